@@ -17,6 +17,7 @@ export const temporalUiSpec = (place: Place, ports: Ports, intakeUrl: string): C
     `${ports.temporalUiBehind}`,
     '--sign-in',
     `${intakeUrl}/sign-in`,
+    ...(place.env.PERENNIAL_TEMPORAL_UI_WRITE === 'on' ? ['--writable'] : []),
   ],
   env: { ...nodeEnv(place.root), ...place.env },
   cwd: place.dir,

@@ -18,9 +18,9 @@ const listening = async (server: Server): Promise<number> => {
 };
 
 /** Asks the front before a UI that answers like this. */
-const before = async (ui: RequestListener) => {
+const before = async (ui: RequestListener, isWritable = false) => {
   const behind = await listening(createServer({ maxHeaderSize: 1_048_576 }, ui));
-  const port = await listening(temporalUiFront({ behind, signIn }));
+  const port = await listening(temporalUiFront({ behind, signIn, isWritable }));
   return (path: string, init?: RequestInit) => fetch(`http://127.0.0.1:${port}${path}`, init);
 };
 
@@ -37,6 +37,7 @@ test('the settings are changed, also where the browser would take them compresse
       DefaultErrorLink: signIn.link,
     },
     asked: null,
+    DisableWriteActions: true,
   });
 });
 
@@ -120,4 +121,19 @@ test.each([
 test('long Chinese details reach the renderer', async () => {
   const ask = await before((_, res) => res.end('rendered'));
   expect(await (await ask(`/render?content=${'库'.repeat(5_000)}`)).text()).toBe('rendered');
+});
+
+test.each([
+  ['POST', 'terminate', 403],
+  ['POST', 'cancel?next=/query/record', 403],
+  ['POST', 'reset', 403],
+  ['POST', 'signal/query', 403],
+  ['DELETE', 'query/record', 403],
+  ['POST', 'query/__temporal_workflow_metadata?', 200],
+  ['GET', 'history', 200],
+])('%s %s gets %i, unless changes are allowed', async (method, action, status) => {
+  const path = `/api/v1/namespaces/default/workflows/ticket%2Fnorth%2FT-1001/${action}`;
+  const statusWith = async (isWritable: boolean) =>
+    (await (await before((_, res) => res.end('{}'), isWritable))(path, { method })).status;
+  expect([await statusWith(false), await statusWith(true)]).toEqual([status, 200]);
 });

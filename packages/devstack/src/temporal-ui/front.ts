@@ -1,6 +1,6 @@
 /**
  * Proxy in front of the UI of `temporal server start-dev`. It adds the codec settings that the command line lacks, and the
- * summaries that Temporal drops at continue-as-new. Everything else passes unchanged.
+ * summaries that Temporal drops at continue-as-new, and refuses changes unless they are allowed.
  */
 
 import { createServer, type IncomingMessage, request, type Server, type ServerResponse } from 'node:http';
@@ -19,13 +19,16 @@ export const foreignCookies = (header: string | undefined): string | undefined =
 /** The UI puts a workflow's details into a URL to render them, at nine bytes per Chinese character. */
 const maxHeaderSize = 256 * 1_024;
 
-type Front = { behind: number; signIn: SignIn };
+type Front = { behind: number; signIn: SignIn; isWritable?: boolean };
 type Rewrite = (text: string) => string | Promise<string>;
 
-const rewriteOf = ({ method, url = '' }: IncomingMessage, { behind, signIn }: Front): Rewrite | undefined => {
+const rewriteOf = (
+  { method, url = '' }: IncomingMessage,
+  { behind, signIn, isWritable }: Front,
+): Rewrite | undefined => {
   if (method !== 'GET') return undefined;
   const [path = ''] = url.split('?');
-  if (path === '/api/v1/settings') return (text) => withSignIn(text, signIn);
+  if (path === '/api/v1/settings') return (text) => withSignIn(text, signIn, isWritable);
   if (!/^\/api\/v1\/namespaces\/[^/]+\/workflows\/[^/]+$/.test(path)) return undefined;
   return (text) =>
     withSummary(text, async (runId) => {
@@ -56,9 +59,21 @@ const away = (res: ServerResponse): void => {
   else res.writeHead(502, { 'content-type': 'text/plain; charset=utf-8' }).end('Temporal is not ready yet\n');
 };
 
+/** A query changes nothing. The UI sends one to show a workflow's current details. */
+const isRead = ({ method = '', url = '' }: IncomingMessage): boolean =>
+  ['GET', 'HEAD', 'OPTIONS'].includes(method) ||
+  (method === 'POST' && /^\/api\/v1\/namespaces\/[\w.-]+\/workflows\/[^/?]+\/query\/\w+(\?|$)/.test(url));
+
+const refuseChange = (res: ServerResponse): void => {
+  const message =
+    'Temporal UI is read-only. Use the console, or start Perennial with PERENNIAL_TEMPORAL_UI_WRITE=on.';
+  res.writeHead(403, { 'content-type': 'application/json' }).end(JSON.stringify({ message }));
+};
+
 /** `behind`: port of the UI itself, on loopback. */
 export const temporalUiFront = (front: Front): Server =>
   createServer({ maxHeaderSize }, (req, res) => {
+    if (!front.isWritable && !isRead(req)) return refuseChange(res);
     const rewrite = rewriteOf(req, front);
     const { cookie, 'accept-encoding': encoding, ...headers } = req.headers;
     const kept = foreignCookies(cookie);

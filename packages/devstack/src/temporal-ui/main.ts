@@ -5,12 +5,14 @@ const { values } = parseArgs({
   options: {
     'http': { type: 'string' },
     'behind': { type: 'string' },
+    'writable': { type: 'boolean', default: false },
     'sign-in': { type: 'string', default: '' },
   },
 });
 const link = values['sign-in'];
 const front = temporalUiFront({
   behind: Number(values.behind),
+  isWritable: values.writable,
   signIn: {
     link,
     // Temporal UI shows the link after it.

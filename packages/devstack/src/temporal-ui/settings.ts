@@ -8,9 +8,10 @@ export type SignIn = {
 
 /**
  * The answer of `/api/v1/settings`, changed so that browsers send the sign-in along and readers learn where to sign in.
+ * Unless `isWritable`, the UI also disables its buttons that change workflows.
  * @throws Error when it is not what Temporal UI answers.
  */
-export const withSignIn = (text: string, { link, message }: SignIn): string => {
+export const withSignIn = (text: string, { link, message }: SignIn, isWritable = false): string => {
   const settings: unknown = JSON.parse(text);
   if (typeof settings !== 'object' || settings === null || !('Codec' in settings))
     throw new Error('the settings of Temporal UI have no codec section');
@@ -18,6 +19,7 @@ export const withSignIn = (text: string, { link, message }: SignIn): string => {
   const codec = typeof Codec === 'object' ? Codec : {};
   return JSON.stringify({
     ...settings,
+    DisableWriteActions: !isWritable,
     Codec: { ...codec, IncludeCredentials: true, DefaultErrorMessage: message, DefaultErrorLink: link },
   });
 };

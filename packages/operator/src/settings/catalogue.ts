@@ -26,6 +26,10 @@ export const cliSettings = {
   PERENNIAL_CONDA_MIRROR: optional(
     'URL of a mirror of the conda-forge channel, from which MongoDB is downloaded.',
   ),
+  PERENNIAL_TEMPORAL_UI_WRITE: z
+    .string()
+    .default('off')
+    .describe('`on` lets the Temporal UI of `perennial up` signal, reset, cancel and terminate workflows.'),
   XDG_CONFIG_HOME: z
     .string()
     .default('~/.config')
