@@ -24,12 +24,7 @@ export type ApprovalDeps = {
   /** Re-authenticates the signer. A TOTP code is valid once. */
   verifyStepUp: VerifyStepUp;
   /** One update of an approval's workflow. Throws DomainErrors. */
-  command: (update: {
-    workflowId: string;
-    name: string;
-    id: string;
-    argument: unknown;
-  }) => Promise<{ seq: number }>;
+  command: (update: { workflowId: string; name: string; id: string; argument: unknown }) => Promise<unknown>;
 };
 
 export type MigrationDeps = {

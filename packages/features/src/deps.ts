@@ -12,10 +12,10 @@ export type UseCaseDeps = {
   command: (
     workflowId: string,
     envelope: AnyEnvelope,
-    stored: { tenant: string; seq: number },
+    stored: { tenant: string; seq: number; updatedAt?: number },
   ) => Promise<unknown>;
   now: () => number;
   logger: Logger;
   /** Called after a workflow start was stored, so that a relay in this process need not wait for its next poll. */
-  wake: (openedTicketOf?: string) => void;
+  wake: () => void;
 };

@@ -40,6 +40,7 @@ import { drawsOf, type Meter, meterOf } from './entitlement/meter.ts';
 import { entitlementRepository } from './entitlement/repository.ts';
 import { erasureRepository } from './erasure/repository.ts';
 import { exportLog } from './export/log.ts';
+import { appliedCommands } from './flow/applied-commands.ts';
 import { healthRepository } from './health/repository.ts';
 import { holidayRepository } from './holiday/repository.ts';
 import { identityStore } from './identity/open.ts';
@@ -83,6 +84,7 @@ import { knownContracts } from './ticket/known-contracts.ts';
 import { ticketRepository } from './ticket/repository.ts';
 import { ticketImportRepository } from './ticket-import/repository.ts';
 import { upgradeRepository } from './upgrade/repository.ts';
+import { watchdogRepository } from './watchdog/repository.ts';
 import { webhookRepository } from './webhook/repository.ts';
 import { wecomCallbackRepository } from './wecom/callbacks.ts';
 import { kfChatRepository } from './wecom/kf-chats.ts';
@@ -161,6 +163,8 @@ export const openPlatformStore = <Types extends AnyRecordTypes>(
     notices: guarded(noticeRepository(context)),
     deliveries: guarded(deliveryRepository(context)),
     periodic: guarded(periodicRepository(context)),
+    appliedCommands: guarded(appliedCommands(context)),
+    watchdog: guarded(watchdogRepository(context)),
     health: guarded(healthRepository(context)),
     digests: guarded(digestRepository(context)),
     registers: guarded(registers),

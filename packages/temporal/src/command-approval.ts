@@ -3,6 +3,7 @@ import { refusedBy } from '@perennial/domain/errors';
 import { msg } from '@perennial/messages/message';
 import { type Client, WorkflowNotFoundError } from '@temporalio/client';
 import { asDomainError } from './failures.ts';
+import { updateIdOf } from './update-id.ts';
 
 export type ApprovalAnswer = { seq: number; rev: number; state: ApprovalState };
 
@@ -22,7 +23,10 @@ export const commandApproval = async (
     return await client.withDeadline(Date.now() + timeoutMs, () =>
       client.workflow
         .getHandle(workflowId)
-        .executeUpdate<ApprovalAnswer, [unknown]>(name, { updateId: id, args: [argument] }),
+        .executeUpdate<ApprovalAnswer, [unknown]>(name, {
+          updateId: updateIdOf(id, argument),
+          args: [argument],
+        }),
     );
   } catch (e) {
     if (e instanceof WorkflowNotFoundError)

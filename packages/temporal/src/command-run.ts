@@ -1,11 +1,12 @@
 import type { DomainError } from '@perennial/domain/errors';
 import type { Client } from '@temporalio/client';
 import { asDomainError, isGone } from './failures.ts';
+import { updateIdOf } from './update-id.ts';
 
 /** What the store holds once a command is answered. */
 export type Commanded<S extends string> = { seq: number; rev: number; state: S };
 
-/** Anything a run takes as an update of its own name; its id is that of the update. */
+/** Anything a run takes as an update of its own name. */
 type Command = { id: string; name: string };
 
 /**
@@ -23,7 +24,10 @@ export const commandRun = async <S extends string>(
     return await client.withDeadline(Date.now() + timeoutMs, () =>
       client.workflow
         .getHandle(workflowId)
-        .executeUpdate<Commanded<S>, [Command]>(command.name, { updateId: command.id, args: [command] }),
+        .executeUpdate<Commanded<S>, [Command]>(command.name, {
+          updateId: updateIdOf(command.id, command),
+          args: [command],
+        }),
     );
   } catch (e) {
     throw isGone(e) ? gone() : asDomainError(e);

@@ -1,7 +1,7 @@
-import { hash } from 'node:crypto';
 import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
 import type { Client } from '@temporalio/client';
 import { asDomainError } from './failures.ts';
+import { updateIdOf } from './update-id.ts';
 
 export const commandTimeoutMs = 5_000;
 
@@ -12,13 +12,6 @@ const within = async <T>(client: Client, timeoutMs: number, call: () => Promise<
     throw asDomainError(e);
   }
 };
-
-/**
- * An update id must stand for one argument. After a reload, the server takes a worker's late answer to an earlier attempt
- * but records the retry's argument, and with another `handover` or `receivedAt` that history cannot be replayed.
- */
-const updateIdOf = (envelope: AnyEnvelope): string =>
-  `${envelope.id}/${hash('sha256', JSON.stringify(envelope)).slice(0, 16)}`;
 
 /**
  * Gives a ticket a command and waits until it is applied. Unless the envelope has a `handover`, it is then also stored.
@@ -34,7 +27,7 @@ export const commandTicket = <Result = { seq: number; rev: number }>(
 ): Promise<Result> =>
   within(client, timeoutMs, () =>
     client.workflow.getHandle(workflowId).executeUpdate<Result, [AnyEnvelope]>(envelope.name, {
-      updateId: updateIdOf(envelope),
+      updateId: updateIdOf(envelope.id, envelope),
       args: [envelope],
     }),
   );

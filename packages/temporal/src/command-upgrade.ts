@@ -12,6 +12,7 @@ import { type Commanded, commandRun } from './command-run.ts';
 import { asDomainError } from './failures.ts';
 import { searchAttributes } from './search-attributes.ts';
 import { taskQueues } from './task-queues.ts';
+import { updateIdOf } from './update-id.ts';
 
 const over = (): DomainError => refusedBy('upgrade.refused', 'state.over', upgradeRefusals['state.over']);
 
@@ -63,7 +64,7 @@ export const commandSite = async (
     return await client.withDeadline(Date.now() + timeoutMs, () =>
       client.workflow.executeUpdateWithStart<Workflow, Commanded<SiteState>, [SiteCommand]>(command.name, {
         startWorkflowOperation,
-        updateId: command.id,
+        updateId: updateIdOf(command.id, command),
         args: [command],
       }),
     );

@@ -1,6 +1,8 @@
 import { type Display, translator } from '@perennial/domain/flow/display/rules';
 import type { RecordIdentity } from '@perennial/domain/flow/identity/rules';
 import { markdownText, summaryLine } from '@perennial/domain/text/rules';
+import type { Level } from '@perennial/domain/ticket/rules';
+import { taskPriority } from '@perennial/domain/ticket/scheduling/rules';
 import type { Client } from '@temporalio/client';
 import { TypedSearchAttributes } from '@temporalio/common';
 import { searchAttributes } from './search-attributes.ts';
@@ -16,7 +18,7 @@ export type TicketStart = Restart & {
   customer: string;
   site: string;
   module: string;
-  level: string;
+  level: Level;
   title: string;
   state: string;
   /** The nearest due instant, epoch ms. */
@@ -67,7 +69,7 @@ export const startTicket = async (client: Client, t: TicketStart): Promise<void>
       typedSearchAttributes: attributesOf(t),
       staticSummary: summaryLine(no, t.level, t.customer, t.title),
       staticDetails: details.join('\n\n'),
-      priority: { priorityKey: 3, fairnessKey: t.tenant.slice(0, 64) },
+      priority: { priorityKey: taskPriority[t.level], fairnessKey: t.tenant.slice(0, 64) },
     },
   );
 };

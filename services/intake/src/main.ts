@@ -12,6 +12,7 @@ import { converse } from '@perennial/features/chat/actions/converse';
 import { createIdentity } from '@perennial/features/identity/api/identity';
 import { drainInbound } from '@perennial/features/inbound/actions/drain';
 import { openStore } from '@perennial/features/open-store';
+import { sendOnce } from '@perennial/features/recovery/send-once';
 import { intakeWork } from '@perennial/features/registry/intake';
 import { ticketCommander } from '@perennial/features/ticket/actions/commander';
 import { kfSyncWork } from '@perennial/features/wecom/actions/kf-sync';
@@ -41,7 +42,6 @@ import { testSite, tryCheck } from '@perennial/temporal/try-check';
 import { listWorkers } from '@perennial/temporal/workers';
 import { createIntake, type IntakeOptions } from './app.ts';
 import { readSettings } from './env.ts';
-import { trackBursts } from './relay/bursts.ts';
 import { runJobRelay } from './relay/jobs.ts';
 import { runRelay } from './relay/relay.ts';
 import { startRow } from './relay/start-row.ts';
@@ -77,9 +77,7 @@ await checkAtStart(logger, {
   Temporal: () => checkNamespace({ connection, namespace }),
 });
 watchStore(logger, store);
-const bursts = trackBursts(Date.now);
 const relay = runRelay({
-  bursting: bursts.tenants,
   starts: store.starts,
   start: startRow(client, env.INTAKE_URL, { heartbeatMs: env.MIGRATION_HEARTBEAT_MS, displayOf }),
   isTransient,
@@ -117,18 +115,22 @@ const deps: IntakeOptions = {
   identity,
   approvals: {
     verifyStepUp: identity.verifyStepUp,
-    command: (update) => commandApproval(client, update),
+    command: (update) => sendOnce(store, update.workflowId, update.id, () => commandApproval(client, update)),
   },
   migrations: {
-    command: (workflowId, given) => commandMigration(client, workflowId, given),
+    command: (workflowId, given) =>
+      sendOnce(store, workflowId, given.id, () => commandMigration(client, workflowId, given)),
     runJob: (job) => runMigrationJob(client, job),
     holdUps: watchHoldUps(client),
     stopping: stopping.signal,
   },
   upgrades: {
-    command: (workflowId, given) => commandUpgrade(client, workflowId, given),
-    commandSite: async (site, given) =>
-      commandSite(client, { ...site, display: await displayOf(site.record.tenant) }, given),
+    command: (workflowId, given) =>
+      sendOnce(store, workflowId, given.id, () => commandUpgrade(client, workflowId, given)),
+    commandSite: (site, given) =>
+      sendOnce(store, site.record.workflow.id, given.id, async () =>
+        commandSite(client, { ...site, display: await displayOf(site.record.tenant) }, given),
+      ),
     stopping: stopping.signal,
   },
   runDiagnosis: (run, waitMs) => runDiagnosis(client, run, waitMs),
@@ -155,10 +157,7 @@ const deps: IntakeOptions = {
     namespace,
     ...(env.TEMPORAL_UI_URL ? { temporalUi: env.TEMPORAL_UI_URL } : {}),
   },
-  wake: (tenant) => {
-    if (tenant !== undefined) bursts.add(tenant);
-    relay.wake();
-  },
+  wake: relay.wake,
   workers: () => listWorkers({ connection, namespace }),
   softChecks: { temporal: temporalCheck({ connection, namespace }) },
 };

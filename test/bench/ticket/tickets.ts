@@ -46,7 +46,8 @@ export const liveDirectly = async (world: World): Promise<string> => {
   const { workflowId, record } = await openDirectly(world, { level: 'P3' });
   const command = ticketCommander(world.client, world.store, 30_000);
   let { seq } = record;
-  for (const step of steps()) ({ seq } = await command(workflowId, step, { tenant: record.tenant, seq }));
+  for (const step of steps())
+    seq = (await command(workflowId, step, { tenant: record.tenant, seq }))?.seq ?? seq;
   return workflowId;
 };
 

@@ -25,6 +25,7 @@ const reached = (step: Step): void => {
 };
 
 const command = ticketCommander(client, {
+  ...store,
   starts: {
     ...store.starts,
     signalLater: (signal) => store.starts.signalLater(signal).finally(() => reached('recovery row')),

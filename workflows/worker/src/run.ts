@@ -49,7 +49,7 @@ export const createWorkers = async (deps: FlowDeps): Promise<Worker[]> => {
     connectors,
   });
   const approvals = approvalActivities({ ...store, now: Date.now });
-  const { planClocks, callStep, draftApproval, projectTicket, ...io } = activities;
+  const { planClocks, wakeUpDelay, callStep, draftApproval, projectTicket, ...io } = activities;
   const steps = stepDepsOf(deps);
   const records = recordActivities({ ...store, ...steps, origin, now: Date.now });
   const testing = { store: deps.store, connectors, now: Date.now };
@@ -71,6 +71,7 @@ export const createWorkers = async (deps: FlowDeps): Promise<Worker[]> => {
       sinks: traceSinks,
       activities: {
         planClocks,
+        wakeUpDelay,
         callStep,
         projectTicket,
         startQueries,

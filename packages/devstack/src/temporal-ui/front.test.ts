@@ -45,7 +45,7 @@ test('everything else passes both ways as it is: method, path, body, headers, st
   const ask = await before((req, res) => {
     res.writeHead(409, { 'x-path': req.url, 'x-method': req.method, 'x-token': req.headers['x-csrf-token'] });
     req.pipe(res);
-  });
+  }, true);
   const answer = await ask('/api/v1/settings/other?a=%20b', {
     method: 'POST',
     headers: { 'X-CSRF-TOKEN': 'abc' },

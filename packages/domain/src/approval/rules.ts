@@ -182,6 +182,8 @@ export type ApprovalEvent = {
   data: { [key: string]: JsonValue };
   reason?: string;
   requestId?: string;
+  /** Set on the last event of a command, on its way to the store. */
+  commandId?: string;
 };
 
 /** Why a signature or a command was not taken; the words are for the one who gave it. */

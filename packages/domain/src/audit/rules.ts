@@ -22,6 +22,8 @@ export type TicketEvent = {
   changes: Change[];
   reason?: string;
   requestId?: string;
+  /** Set on the last event of a command, on its way to the store. */
+  commandId?: string;
 };
 
 /** Stands for a text in an event; see `personal.ts`. */

@@ -13,6 +13,8 @@ export type FlowEvent<K extends string> = {
   data: { [key: string]: JsonValue };
   reason?: string;
   requestId?: string;
+  /** Set on the last event of a command, on its way to the store. */
+  commandId?: string;
 };
 
 /** When a phase warns, is due, and escalates: at 80, 100 and 150 % of the plan. */

@@ -6,11 +6,12 @@ import { followApproval } from '../change/follow-approval.ts';
 import { settleConcession } from '../concession/settle.ts';
 import type { StoreContext } from '../core/context.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
-import { requireContiguous, requireSameRecord } from '../flow/conflicts.ts';
+import { recordCommands } from '../flow/applied-commands.ts';
+import { requireContiguous, requireSameRecord, requireStored, withLaterRevision } from '../flow/conflicts.ts';
 import { wakeSubject } from '../job/write.ts';
 import { recordSecurityEvent } from '../security-event/record.ts';
 import type { ApprovalRepository } from './port.ts';
-import { entriesOf, rowOf, streamOf } from './row.ts';
+import { approvalKey, entriesOf, rowOf, streamOf } from './row.ts';
 
 /** What a security administrator has to look at as well. */
 const watched: Partial<Record<ApprovalEventKind, SecurityKind>> = {
@@ -22,18 +23,27 @@ const watched: Partial<Record<ApprovalEventKind, SecurityKind>> = {
 /** Row, events and letters of one flush in one transaction. */
 export const flushApproval =
   (store: StoreContext): ApprovalRepository['flush'] =>
-  ({ workflowId, runId, record, events, deliveries, contiguous }) =>
+  ({ workflowId, runId, record: given, events, deliveries, contiguous }) =>
     store.transact(async (session) => {
       const { rows } = store;
+      const old = await rows.approvals.findOne({ _id: approvalKey(given.tenant, given.no) }, { session });
+      const record = withLaterRevision(given, old?.record);
       const row = rowOf(record);
       const stream = { tenant: record.tenant, stream: streamOf(record) };
-      const old = await rows.approvals.findOne({ _id: row._id }, { session });
       requireSameRecord(workflowId, old?.record, record);
       const heads = await readHeads(rows, session, [stream]);
       // A stream's numbers have no gaps: what its chain has reached is written.
       const reached = heads.get(headId(stream))?.seq ?? 0;
       if (contiguous) requireContiguous(workflowId, reached, { record, events });
       const missing = events.filter((e) => e.seq > reached);
+      await requireStored(
+        rows,
+        session,
+        stream,
+        events.filter((e) => e.seq <= reached),
+        { numbered: true },
+      );
+      await recordCommands(store, session, [{ workflowId, events: missing }]);
       if (!old) await rows.approvals.insertOne(row, { session });
       else if (old.rev <= row.rev && old.seq <= row.seq) {
         const { _id, ...set } = row;

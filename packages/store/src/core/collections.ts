@@ -70,6 +70,7 @@ import type { InvariantRowsRow, SiteClaimRow, SiteEvidenceRow, SiteUpgradeRow } 
 import type { TicketRow } from '../ticket/row.ts';
 import type { ImportedTicketRow } from '../ticket-import/port.ts';
 import type { UpgradeRow, UpgradeWarningsRow } from '../upgrade/row.ts';
+import type { StallRow, SuspectRow } from '../watchdog/port.ts';
 import type { SealedSecret } from '../webhook/row.ts';
 import type { KfChatRow, KfSyncRow } from '../wecom/row.ts';
 
@@ -100,7 +101,7 @@ export type Rows = Record<RecordCollection, RecordRow> &
       jobBackfills?: string[];
     };
     keyHolders: KeyHolderRow;
-    counters: { _id: string; value: number };
+    counters: { _id: string; value: number; holder?: string };
     /** `{tenant}/{no}`. */
     tickets: TicketRow;
     archive: TicketRow;
@@ -117,6 +118,9 @@ export type Rows = Record<RecordCollection, RecordRow> &
     };
     /** MongoDB deletes a row after `expiresAt`; see `core/expiry.ts`. */
     requests: { _id: string; bodyHash: string; no: string; createdAt: number; expiresAt: Date };
+    appliedCommands: { _id: string; expiresAt: Date };
+    stalls: StallRow;
+    suspects: SuspectRow;
     starts: Queued & { _id: string; tenant: string; input: unknown };
     notices: Queued & {
       _id: string;
@@ -343,6 +347,9 @@ export const collectionsOf = (db: mongo.Db): Collections => ({
   archiveIndex: db.collection('archiveIndex'),
   events: db.collection('events'),
   requests: db.collection('requests'),
+  appliedCommands: db.collection('appliedCommands'),
+  stalls: db.collection('stalls'),
+  suspects: db.collection('suspects'),
   starts: db.collection('starts'),
   notices: db.collection('notices'),
   deliveries: db.collection('deliveries'),

@@ -15,6 +15,9 @@ const indexNotFound = 27;
 /** For `leaseRowsFairly`. */
 const fairQueue = { state: 1, tenant: 1, dueAt: 1, _id: 1 } as const;
 
+/** For the watchdog, which reads all tenants. */
+const openRows: Index = [{ open: 1, _id: 1 }];
+
 const indexes: Record<keyof Rows, Index[]> = {
   storeInfo: [],
   counters: [],
@@ -24,6 +27,7 @@ const indexes: Record<keyof Rows, Index[]> = {
     [{ tenant: 1, site: 1, number: -1 }],
     [{ tenant: 1, position: 1 }],
     [{ tenant: 1, fingerprint: 1 }, { sparse: true }],
+    [{ level: 1, 'record.nextDeadline': 1, _id: 1 }],
     [{ 'record.followUpOf': 1 }, { sparse: true }],
   ],
   archive: [
@@ -42,6 +46,9 @@ const indexes: Record<keyof Rows, Index[]> = {
   archiveIndex: [[{ tenant: 1, page: 1 }]],
   events: [[{ tenant: 1, no: 1, seq: 1 }], [{ 'event.data.mentions': 1 }, { sparse: true }]],
   requests: [[{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
+  appliedCommands: [[{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
+  stalls: [[{ obstacle: 1 }, { sparse: true }]],
+  suspects: [[{ at: 1 }, { expireAfterSeconds: 86_400 }]],
   starts: [[{ state: 1, createdAt: 1 }], [fairQueue]],
   notices: [[{ state: 1, dueAt: 1 }], [fairQueue]],
   deliveries: [
@@ -64,17 +71,17 @@ const indexes: Record<keyof Rows, Index[]> = {
   accountChanges: [[{ tenant: 1, 'change.person': 1 }]],
   breaches: [[{ tenant: 1, contract: 1, year: 1 }], [{ tenant: 1, ticket: 1 }]],
   credits: [[{ tenant: 1, contract: 1, year: 1 }], [{ tenant: 1, customer: 1 }]],
-  approvals: [[{ tenant: 1, open: 1, position: 1 }], [{ tenant: 1, subject: 1, gate: 1 }]],
-  migrations: [[{ tenant: 1, open: 1, position: -1 }], [{ tenant: 1, position: -1 }]],
+  approvals: [openRows, [{ tenant: 1, open: 1, position: 1 }], [{ tenant: 1, subject: 1, gate: 1 }]],
+  migrations: [openRows, [{ tenant: 1, open: 1, position: -1 }], [{ tenant: 1, position: -1 }]],
   migrationPlans: [[{ tenant: 1 }]],
   migrationJobs: [[{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
   migrationIssues: [[{ tenant: 1, no: 1 }], [{ state: 1, dueAt: 1 }]],
   migrationMeasured: [[{ tenant: 1, no: 1 }]],
   migrationReports: [],
-  upgrades: [[{ tenant: 1, open: 1, position: -1 }], [{ tenant: 1, position: -1 }]],
+  upgrades: [openRows, [{ tenant: 1, open: 1, position: -1 }], [{ tenant: 1, position: -1 }]],
   upgradePlans: [[{ tenant: 1 }]],
   upgradeWarnings: [[{ tenant: 1, no: 1 }]],
-  siteUpgrades: [[{ tenant: 1, upgrade: 1, position: 1 }], [{ tenant: 1, site: 1 }]],
+  siteUpgrades: [openRows, [{ tenant: 1, upgrade: 1, position: 1 }], [{ tenant: 1, site: 1 }]],
   invariantRows: [[{ tenant: 1 }], [{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
   dataReadings: [],
   siteClaims: [],

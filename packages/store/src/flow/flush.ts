@@ -8,7 +8,8 @@ import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import type { Delivery } from '../delivery/port.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
-import { requireContiguous, requireSameRecord } from './conflicts.ts';
+import { recordCommands } from './applied-commands.ts';
+import { requireContiguous, requireSameRecord, requireStored } from './conflicts.ts';
 import { type FlowRef, flowEntries, streamOf } from './entries.ts';
 import type { RestoreHold, StoredEvents } from './port.ts';
 
@@ -88,12 +89,13 @@ const changeOf = <R extends FlowRow>(flush: FlowFlush<R>, old: R | undefined, he
 
 /** Writes the rows, events and notifications of different runs in one transaction. */
 export const flushFlows = <R extends FlowRow>(
-  { rows, transact }: StoreContext,
+  store: StoreContext,
   collection: mongo.Collection<R>,
   flushes: FlowFlush<R>[],
   budgetMs?: number,
 ): Promise<void> =>
-  transact(async (session) => {
+  store.transact(async (session) => {
+    const { rows } = store;
     const byId = (_id: unknown) => ({ _id }) as mongo.Filter<R>;
     const stored = await collection
       .find<R>(byId({ $in: flushes.map(({ row }) => row._id) }), { session })
@@ -109,6 +111,21 @@ export const flushFlows = <R extends FlowRow>(
         stored.find(({ _id }) => _id === flush.row._id),
         heads,
       ),
+    );
+    for (const {
+      flush: { of, events, onceOf },
+      missing,
+    } of changes) {
+      const repeats = events.filter((event) => !missing.includes(event) && onceOf?.(event) === undefined);
+      await requireStored(rows, session, streamOf(of), repeats, { numbered: false });
+    }
+    await recordCommands(
+      store,
+      session,
+      changes.map(({ flush: { of }, missing }) => ({
+        workflowId: `${of.type}/${of.tenant}/${of.id}`,
+        events: missing,
+      })),
     );
     const writes = changes
       .filter(({ isNewest, missing }) => isNewest || missing.length > 0)

@@ -4,7 +4,7 @@ import { periodicTasks } from '@perennial/domain/periodic/rules';
 import type { StoreContext } from '../core/context.ts';
 import { failingKey } from '../periodic/repository.ts';
 
-export type Component = 'intake' | 'worker';
+export type Component = 'intake' | 'worker' | 'watchdog';
 export type NotificationQueue = 'notices' | 'deliveries';
 
 export interface HealthRepository {

@@ -15,8 +15,9 @@ import { StoreNotUsable } from './not-usable.ts';
  * 4: has channels, inbound messages, field support and prevention. 5: has the records of the contract year.
  * 6: has the indexes by which tenants share the queues. 7: has product files and the data that upgrades compare,
  * queues all jobs in one outbox, and counts allowances and caps by each contract's own periods.
+ * 8: has the watchdog's findings and the ids of applied commands.
  */
-export const storeFormat = 7;
+export const storeFormat = 8;
 
 /**
  * The format of the oldest build that may still use a store of `storeFormat`. Leave it when a format only adds

@@ -19,13 +19,7 @@ export type DelayedSignal = {
 
 /** Workflow starts and signals that are still to be sent. Rows are leased, so several relays can run. */
 export interface StartOutbox {
-  /** `except` leaves out the starts of tickets that these tenants have opened since that instant. */
-  lease(
-    now: number,
-    leaseMs: number,
-    limit: number,
-    except?: { tenants: string[]; since: number },
-  ): Promise<StartRow[]>;
+  lease(now: number, leaseMs: number, limit: number): Promise<StartRow[]>;
   /** Stores a signal that is sent at `dueAt` unless its row is deleted first. Returns the row's id. */
   signalLater(signal: DelayedSignal): Promise<string>;
   /** Whether such a signal to the workflow is still to be sent. */

@@ -15,9 +15,6 @@ const startOf = ({ _id, tenant, input, attempts, createdAt, traceparent }: Rows[
   ...(traceparent && { traceparent }),
 });
 
-/** Every other row names its kind. */
-const ticketStarts = { 'input.kind': { $exists: false } };
-
 export const startOutbox = ({ rows, transact }: StoreContext): StartOutbox => {
   const anyBefore = async (instant: number): Promise<boolean> => {
     const found = await rows.starts.findOne(
@@ -57,11 +54,8 @@ export const startOutbox = ({ rows, transact }: StoreContext): StartOutbox => {
         (await rows.starts.findOne({ _id: { $gt: prefix, $lt: `${prefix}~` }, state: 'queued' })) !== null
       );
     },
-    async lease(now, leaseMs, limit, except) {
-      const only = except?.tenants.length
-        ? { $nor: [{ ...ticketStarts, tenant: { $in: except.tenants }, createdAt: { $gt: except.since } }] }
-        : {};
-      return (await leaseRowsFairly(rows.starts, transact, now, leaseMs, limit, { only })).map(startOf);
+    async lease(now, leaseMs, limit) {
+      return (await leaseRowsFairly(rows.starts, transact, now, leaseMs, limit)).map(startOf);
     },
     async done(id) {
       await end(id);

@@ -13,7 +13,8 @@ import { isOutage } from '../core/outage.ts';
 import type { Session } from '../core/transaction.ts';
 import { type News, takeBreaches } from '../credit/take-breaches.ts';
 import { changesUse, followAll } from '../entitlement/settle.ts';
-import { requireContiguous, requireSameRecord } from '../flow/conflicts.ts';
+import { recordCommands } from '../flow/applied-commands.ts';
+import { requireContiguous, requireSameRecord, requireStored, withLaterRevision } from '../flow/conflicts.ts';
 import { followTickets } from '../paging/follow-tickets.ts';
 import type { TicketFlush } from '../ports.ts';
 import { queueTickets } from '../search/queue.ts';
@@ -27,14 +28,14 @@ import type { TicketDeps } from './ticket-deps.ts';
 import { eventRowOf, noticeRowOf } from './write-events.ts';
 
 type Outcome = { written: number; stale: boolean; row: TicketRow; left?: LastWrite };
-type Seen = RecordIdentity & { rev: number; archived: boolean };
+type Seen = RecordIdentity & { rev: number; seq: number; archived: boolean };
 
 /** The rows no longer match this process's cache. */
 class Outdated extends Error {}
 
 /** Only the fields needed for comparison. The record is large and is replaced whole. */
-const version = { _id: 1, rev: 1, openedAt: 1, customer: 1 } as const;
-type Version = Pick<TicketRow, keyof typeof version>;
+const version = { _id: 1, rev: 1, openedAt: 1, customer: 1, seq: '$record.seq' } as const;
+type Version = Omit<Seen, 'archived'> & { _id: string };
 
 /** Reads the tickets' stored versions, falling back to the archive. */
 const readSeen = async (
@@ -57,7 +58,8 @@ const readSeen = async (
 
 /** The read model only moves forward. The same revision is rewritten only if dropped or being archived. */
 const isStale = (seen: Seen | undefined, row: TicketRow, archive: boolean): boolean =>
-  seen !== undefined && (seen.archived || seen.rev > row.rev || (seen.rev === row.rev && !archive));
+  seen !== undefined &&
+  (seen.archived || seen.seq > row.record.seq || seen.rev > row.rev || (seen.rev === row.rev && !archive));
 
 /** `openRev`: the version of the open row that is replaced, if there is one. */
 type Change = { row: TicketRow; archive: boolean; openRev: number | undefined };
@@ -81,9 +83,10 @@ const writeRows = async ({ rows }: StoreContext, session: Session, changes: Chan
   await indexArchived(rows, session, tickets);
 };
 
+const keyOf = ({ record: { tenant, no } }: TicketFlush): string => ticketKey(tenant, no);
 const streamOf = ({ record: { tenant, no } }: TicketFlush) => ({ tenant, stream: `ticket/${no}` });
 
-/** A stream has no gaps, so all events up to its head are stored. */
+/** A stream has no gaps, so all numbers up to its head are used. */
 const missingOf = (heads: Heads, flush: TicketFlush) => {
   const reached = heads.get(headId(streamOf(flush)))?.seq ?? 0;
   if (flush.contiguous) requireContiguous(flush.workflowId, reached, flush);
@@ -129,7 +132,6 @@ const readState = async (
 ) => {
   const remembered = flushes.map((flush) => ({ flush, last: memory.take(flush) }));
   const unknown = remembered.flatMap(({ flush, last }) => (last ? [] : [flush]));
-  const keyOf = ({ record: { tenant, no } }: TicketFlush): string => ticketKey(tenant, no);
   const seen: Map<string, Seen> =
     unknown.length === 0 ? new Map() : await readSeen(store, session, unknown.map(keyOf));
   const heads: Heads =
@@ -137,7 +139,7 @@ const readState = async (
   for (const { flush, last } of remembered) {
     if (!last) continue;
     const { openedAt, customer } = flush.record;
-    seen.set(keyOf(flush), { openedAt, customer, rev: last.rev, archived: false });
+    seen.set(keyOf(flush), { openedAt, customer, rev: last.rev, seq: last.seq, archived: false });
     heads.set(headId(streamOf(flush)), { seq: last.seq, hash: last.hash });
   }
   return { seen, heads };
@@ -152,15 +154,20 @@ const writeAll = (
 ): Promise<Outcome[]> =>
   store.transact(async (session) => {
     const { rows, now } = store;
-    const work = flushes.map((flush) => ({ flush, row: rowOf(flush.record, positionAt(now())) }));
     const { seen, heads } = await readState(store, session, flushes, deps.memory);
-    const done = work.map(({ flush, row }) => {
-      const old = seen.get(row._id);
+    const done = flushes.map((given) => {
+      const old = seen.get(keyOf(given));
+      const flush = { ...given, record: withLaterRevision(given.record, old) };
+      const row = rowOf(flush.record, positionAt(now()));
       requireSameRecord(flush.workflowId, old, row);
       const missing = missingOf(heads, flush);
       const openRev = old?.archived === false ? old.rev : undefined;
       return { flush, row, openRev, missing, stale: isStale(old, row, flush.archive) };
     });
+    for (const { flush, missing } of done) {
+      const repeats = flush.events.filter((event) => !missing.includes(event));
+      await requireStored(rows, session, streamOf(flush), repeats, { numbered: true });
+    }
     await writeRows(
       store,
       session,
@@ -169,11 +176,16 @@ const writeAll = (
         .map(({ flush, row, openRev }) => ({ row, archive: flush.archive, openRev })),
     );
     const events = done.flatMap(({ flush: { record, workflowId, untold, trace }, missing }) =>
-      missing.map((event) => ({ record, event, workflowId, untold, trace })),
+      missing.map(({ commandId: _, ...event }) => ({ record, event, workflowId, untold, trace })),
     );
     if (events.length > 0) {
       const eventRows = events.map(({ record, event, workflowId }) => eventRowOf(record, event, workflowId));
       await rows.events.insertMany(eventRows, { session });
+      await recordCommands(
+        store,
+        session,
+        done.map(({ flush: { workflowId }, missing }) => ({ workflowId, events: missing })),
+      );
       await queueTickets(rows, session, eventRows);
       const notices = events
         .filter(({ untold, event }) => !untold && event.actor.id !== withdrawalActor.id)

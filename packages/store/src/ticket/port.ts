@@ -5,6 +5,7 @@ import type { ClockState } from '@perennial/domain/sla/rules';
 import type { MessageAttachment } from '@perennial/domain/ticket/message/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Level, TicketStateName } from '@perennial/domain/ticket/rules';
+import type { TicketDeadline } from '@perennial/domain/ticket/scheduling/rules';
 import type { Traced } from '@perennial/domain/trace/context';
 import type { Page } from '../core/page.ts';
 import type { Delivery } from '../delivery/port.ts';
@@ -71,6 +72,8 @@ export type TicketFlush = {
 };
 
 export interface TicketRepository {
+  /** The ticket's position, from 0, among all vendors' tickets of its level that have this next deadline. */
+  rankAtDeadline(deadline: TicketDeadline): Promise<number>;
   /** Allocates the tenant's next number, from 1001, outside any transaction. Gaps are allowed. */
   nextNumber(tenant: string): Promise<number>;
   open(scope: Scope, write: OpenWrite): Promise<OpenOutcome>;

@@ -52,6 +52,12 @@ export const ticketRepository = (store: StoreContext, deps: TicketDeps): TicketR
       const row = await requestRow(requestKey(scope, key));
       return row ? { bodyHash: row.bodyHash, no: row.no } : undefined;
     },
+    rankAtDeadline: ({ tenant, no, level, at }) =>
+      store.rows.tickets.countDocuments({
+        level,
+        'record.nextDeadline': at,
+        _id: { $lt: ticketKey(tenant, no) },
+      }),
     claimKey: claimKey(store),
     releaseKey: releaseKey(store),
     flush: flushTicket(store, deps),

@@ -124,7 +124,8 @@ test('an archived ticket is found, listed with the others and never opened again
   await store.tickets.nextNumber(t.record.tenant);
   await open(t);
   await flush(t, 2, { kind: 'archived' }, true);
-  await flush(t, 2);
+  await flush(t, 2, { kind: 'archived' });
+  await expect(flush(t, 2)).rejects.toThrow('another event with the number 2');
   expect(await store.tickets.get(t.scope, t.record.no)).toMatchObject({ archived: true });
   expect((await store.tickets.list(t.scope, { limit: 5 })).items.map((r) => r.no)).toEqual([t.record.no]);
   expect((await store.tickets.list(t.scope, { limit: 5, openOnly: true })).items).toEqual([]);

@@ -19,6 +19,8 @@ export const exempt: { readonly [name in Collection]?: string } = {
   keyHolders: 'which master keys each running process has; expires',
   counters: 'numbers are drawn outside the transaction that uses them; gaps are allowed',
   requests: 'remembers Idempotency-Keys for 30 days: says nothing that its ticket does not',
+  suspects: 'the watchdog’s queue',
+  stalls: 'the watchdog’s findings, which change no record',
   starts: 'outbox: leases and attempts; the row goes in with the audited change it belongs to',
   notices: 'outbox, as starts',
   migrationIssues: 'outbox, as starts: it follows from the run, and each ticket has its own trail',

@@ -10,8 +10,6 @@ export type RelayDeps = {
   start: (row: StartRow) => Promise<void>;
   /** Failures that say nothing about the row: the server is away or busy. */
   isTransient: (e: unknown) => boolean;
-  /** The tenants that are opening a burst of tickets. */
-  bursting?: () => string[];
   now: () => number;
   logger: Logger;
 };
@@ -22,21 +20,13 @@ const batch = 64;
 /** Concurrent starts. More would only queue up at the server, ahead of other vendors' timers. */
 const lanes = 4;
 const maxAttempts = 10;
-/**
- * Starting a workflow takes three times the CPU of accepting its ticket, whose clocks and notifications do not wait for it.
- * So a tenant's burst is accepted first, for at most this long. A command waits twice as long for its workflow.
- */
-const maxDeferMs = 2_000;
 
 /** One turn: answers how many rows were taken. `over` ends it early; rows not reached keep their lease until it runs out. */
 export const relayOnce = async (
-  { starts, start, isTransient, bursting, now, logger }: RelayDeps,
+  { starts, start, isTransient, now, logger }: RelayDeps,
   over: () => boolean = () => false,
 ): Promise<number> => {
-  const rows = await starts.lease(now(), leaseMs, batch, {
-    tenants: bursting?.() ?? [],
-    since: now() - maxDeferMs,
-  });
+  const rows = await starts.lease(now(), leaseMs, batch);
   const waiting = [...rows];
   let away = false;
   const relay = (row: StartRow): Promise<void> => {

@@ -8,7 +8,6 @@ import { isTransient } from '@perennial/temporal/failures';
 import { anApproval } from '@perennial/testkit/flow/an-approval';
 import { freshName, temporalAddress } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { trackBursts } from './bursts.ts';
 import { relayOnce } from './relay.ts';
 import { startRow } from './start-row.ts';
 
@@ -107,47 +106,4 @@ test('an approval starts like a ticket, and a signature left over wakes its work
   await handle.terminate();
   for (const workflowId of [record.workflow.id, `approval/north/${freshName('none')}`])
     await send({ ...row, input: { ...wakeUp, workflowId } });
-});
-
-test('a burst defers its own starts until it ends, for two seconds at most', async () => {
-  const { clock, store } = world;
-  const bursts = trackBursts(() => clock.now);
-  const burstOf = (tenant: string) => {
-    for (let i = 0; i < 6; i += 1) bursts.add(tenant);
-  };
-  const relay = () =>
-    relayOnce({
-      starts: store.starts,
-      start: async () => {},
-      bursting: bursts.tenants,
-      isTransient,
-      now: () => clock.now,
-      logger: createLogger('relay', 'silent'),
-    });
-  clock.now += 60_000;
-  await relay();
-
-  await open('beside the burst of another vendor');
-  bursts.add('north');
-  burstOf('south');
-  expect(await relay()).toBe(1);
-
-  await open('in a short burst');
-  burstOf('north');
-  expect(await relay()).toBe(0);
-  await store.starts.signalLater({
-    tenant: 'north',
-    workflowId: 'w',
-    signal: 's',
-    args: [],
-    dueAt: clock.now,
-  });
-  expect(await relay(), 'a signal is not deferred').toBe(1);
-  clock.now += 500;
-  expect(await relay()).toBe(1);
-
-  await open('in a long burst');
-  clock.now += 2_000;
-  burstOf('north');
-  expect(await relay()).toBe(1);
 });

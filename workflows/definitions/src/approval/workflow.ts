@@ -18,6 +18,7 @@ import {
   upsertSearchAttributes,
   workflowInfo,
 } from '@temporalio/workflow';
+import { withCommandId } from '../flow/command-ids.ts';
 import { timerOptions } from '../flow/deadline-name.ts';
 import { ruleFailure } from '../flow/refusal.ts';
 import { requireTarget } from '../flow/require-target.ts';
@@ -62,7 +63,7 @@ export async function approval(input: ApprovalInput): Promise<Outcome> {
   });
 
   const feed = (what: ReducerEvent): void => {
-    state = apply(state, what, Date.now());
+    state = withCommandId(state, apply(state, what, Date.now()));
     dirty = true;
   };
   const written = async (): Promise<CommandResult> => {

@@ -14,6 +14,7 @@ import {
   upsertSearchAttributes,
   workflowInfo,
 } from '@temporalio/workflow';
+import { withCommandId } from './command-ids.ts';
 import { timerOptions } from './deadline-name.ts';
 import type { FlushEvent, Flushed } from './flush.ts';
 
@@ -72,7 +73,7 @@ export const eventLoop = <S extends Flushed<string>, H>(
   let state = begun;
   let dirty = true;
   const feed = (what: H | FlushEvent | { type: 'deadline' }): void => {
-    state = apply(state, what, Date.now());
+    state = withCommandId(state, apply(state, what, Date.now()));
     dirty = true;
   };
 

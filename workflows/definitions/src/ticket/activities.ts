@@ -6,6 +6,7 @@ import type { StepAudience } from '@perennial/domain/sla/policy/rules';
 import type { PlanRequest, PlanResult } from '@perennial/domain/sla/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Level } from '@perennial/domain/ticket/rules';
+import type { TicketDeadline } from '@perennial/domain/ticket/scheduling/rules';
 import type { AutomatedResult, CallOutcome } from './state.ts';
 
 export type Projection = { record: TicketRecord; events: TicketEvent[]; archive: boolean };
@@ -31,6 +32,8 @@ export type FixToApprove = {
 
 export type TicketActivities = {
   planClocks(tenant: string, requests: PlanRequest[]): Promise<PlanResult[]>;
+  /** How many ms after a deadline that it shares with other tickets this one should wake. */
+  wakeUpDelay(deadline: TicketDeadline): Promise<number>;
   /** Finds the recipient of an escalation step: on call, outside quiet hours, and not yet notified for this clock. */
   callStep(call: StepRequest): Promise<Pick<CallOutcome, 'called' | 'passedOver'>>;
   /** Writes the record and its events to the store in one transaction. Idempotent. */

@@ -1,4 +1,5 @@
 /** One ticket, from its opening to the end of its reopen period. The rules are in the reducer, `apply.ts`. */
+
 import { type Display, defaultDisplay, describedAs } from '@perennial/domain/flow/display/rules';
 import { planRequestOf } from '@perennial/domain/sla/clock/rules';
 import { summaryLine } from '@perennial/domain/text/rules';
@@ -21,6 +22,7 @@ import { backgroundTasks } from './run/background.ts';
 import { setHandlers } from './run/handlers.ts';
 import { Machine } from './run/machine.ts';
 import { type Activities, activitiesFor } from './run/proxies.ts';
+import { wakeUpSpreader } from './run/spread.ts';
 import { deadlineTimer } from './run/timer.ts';
 import type { TicketState } from './state.ts';
 import { isArchived, projectionOf } from './writes.ts';
@@ -34,7 +36,8 @@ export async function ticket(input: TicketInput): Promise<TicketRecord> {
   const { no } = machine.state.record;
   const attributes = shownAttributes(machine.state.record, Date.now());
   setHandlers(machine);
-  const activities = activitiesFor(machine.state.record);
+  const activities = activitiesFor(() => machine.state.record);
+  const wakeUps = wakeUpSpreader(activities);
   const tasks = backgroundTasks(machine, activities, display);
   const timer = deadlineTimer(machine, (label) => timerOptions(no, label, display));
   CancellationScope.current().cancelRequested.catch((e: unknown) => machine.fail(e));
@@ -53,12 +56,13 @@ export async function ticket(input: TicketInput): Promise<TicketRecord> {
     if (state.toPlan.length > 0) await planClocks(machine, activities);
     else if (machine.needsFlush()) await flush(machine, activities, display);
     else if (isArchived(state.record) && !tasks.isOpeningApproval() && !state.wanted.tell) break;
+    else if (wakeUps.needsLookup(state)) await wakeUps.lookUp(state);
     else if (shouldContinueAsNew && allHandlersFinished()) {
       timer.set(undefined);
       attributes.write(state.record, Date.now());
       return continueAsNew(input, state, display);
     } else {
-      timer.set(earlier(nextDeadline(state), attributes.nextTurn(state.record)));
+      timer.set(earlier(wakeUps.next(state), attributes.nextTurn(state.record)));
       if (shouldContinueAsNew) await condition(() => machine.changed || allHandlersFinished());
       else if (!machine.changed) await machine.nextChange();
     }

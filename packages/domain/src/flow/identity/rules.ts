@@ -21,3 +21,8 @@ export const isForAnotherRecord = (record: RecordIdentity, { target }: Targeted)
   target !== undefined && !isSameRecord(record, target);
 
 export const numberConflict = msg('service.numberConflict');
+
+export const workflowBehind = msg('service.workflowBehind');
+
+/** The type of a failed write whose events contradict the stored ones. */
+export const divergedFailure = 'DivergedEvents';

@@ -144,6 +144,8 @@ export type Handover = {
   until: number;
   /** The last event that the caller has read from the store. */
   storedSeq: number;
+  /** That event's `notedAt`, which tells it from another event with its number. */
+  storedAt?: number | undefined;
 };
 
 /** One command on its way to a ticket's workflow; it is the only argument of the update of the same name. */

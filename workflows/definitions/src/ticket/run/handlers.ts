@@ -1,6 +1,7 @@
 /** The updates, signals and query of the ticket workflow. */
 
-import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
+import { workflowBehind } from '@perennial/domain/flow/identity/rules';
+import type { AnyEnvelope, Handover } from '@perennial/domain/ticket/commands/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { commandNames } from '@perennial/domain/ticket/rules';
 import { messageOf } from '@perennial/messages/plain';
@@ -26,12 +27,18 @@ const validate = ({ state }: Machine, command: AnyEnvelope): void => {
   if (refused) throw refusalFailure(refused.code, messageOf(refused), refused.details);
 };
 
+/** After a reset, the store may have another event under the number. Unconfirmed events are compared when they are written. */
+const isOwnEvent = ({ state }: Machine, { storedSeq, storedAt }: Handover): boolean =>
+  storedAt === undefined ||
+  (state.handedOver ?? []).some(({ seq, notedAt }) => seq === storedSeq && notedAt === storedAt);
+
 /** Returns once the store or the caller has the command's events, so that the caller reads its own write. */
 const handle = async (machine: Machine, command: AnyEnvelope): Promise<CommandResult> => {
   // Two commands may pass validation before either is applied.
   validate(machine, command);
   const { handover } = command;
-  if (handover) machine.dispatch({ type: 'confirmed', seq: handover.storedSeq });
+  if (handover && isOwnEvent(machine, handover))
+    machine.dispatch({ type: 'confirmed', seq: handover.storedSeq });
   if (!applied(machine.state, command)) {
     const patch = patchOf(machine.state, command);
     const beforePatch = patch !== undefined && !patched(patch);
@@ -49,7 +56,13 @@ const flush = async (machine: Machine): Promise<void> => {
 };
 
 export const setHandlers = (machine: Machine): void => {
-  const validator = (command: AnyEnvelope): void => validate(machine, command);
+  const validator = (command: AnyEnvelope): void => {
+    requireTarget(machine.state.record, command);
+    // Only here, because a validator is not replayed, and older histories have such commands.
+    if ((command.handover?.storedSeq ?? 0) > machine.state.record.seq)
+      throw refusalFailure('flow.unavailable', workflowBehind, { retryAfterS: 30 });
+    validate(machine, command);
+  };
   for (const name of commandNames)
     setHandler(defineUpdate<CommandResult, [AnyEnvelope]>(name), (command) => handle(machine, command), {
       validator,

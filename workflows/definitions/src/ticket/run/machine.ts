@@ -1,6 +1,7 @@
 /** Holds a ticket's state inside its workflow, and wakes the main loop when something changes. */
 
 import type { Handover } from '@perennial/domain/ticket/commands/rules';
+import { withCommandId } from '../../flow/command-ids.ts';
 import type { Projection } from '../activities.ts';
 import { apply } from '../apply.ts';
 import type { ReducerEvent, TicketState } from '../state.ts';
@@ -38,7 +39,7 @@ export class Machine {
 
   dispatch(event: ReducerEvent): void {
     const before = this.state.record.seq;
-    this.state = apply(this.state, event, Date.now());
+    this.state = withCommandId(this.state, apply(this.state, event, Date.now()));
     this.wake();
     const { flushedSeq, record } = this.state;
     if (record.seq > before && event.type !== 'command' && event.type !== 'planned')

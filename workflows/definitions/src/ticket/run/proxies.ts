@@ -1,4 +1,5 @@
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { taskPriority } from '@perennial/domain/ticket/scheduling/rules';
 import { proxyActivities, proxyLocalActivities, workflowInfo } from '@temporalio/workflow';
 import type { TicketActivities } from '../activities.ts';
 
@@ -11,15 +12,22 @@ const { planClocks } = proxyLocalActivities<TicketActivities>({
   summary: 'plan clocks',
 });
 
-/** A ticket's activities with their timeouts, priorities and summaries. */
-export const activitiesFor = ({ no, tenant }: TicketRecord) => {
+const { wakeUpDelay } = proxyLocalActivities<TicketActivities>({
+  startToCloseTimeout: '2s',
+  retry: { maximumAttempts: 1 },
+  summary: 'spread wake-ups',
+});
+
+/** A ticket's activities with their timeouts and summaries, and the priority of its current level. */
+export const activitiesFor = (current: () => TicketRecord): TicketActivities => {
+  const { no, tenant } = current();
   // Short activities stay on the workflow's task queue, where the server hands them to this worker at once.
-  const short = (summary: string, priorityKey: number, startToCloseTimeout: '5s' | '10s') =>
+  const short = (summary: string, startToCloseTimeout: '5s' | '10s') =>
     proxyActivities<TicketActivities>({
       startToCloseTimeout,
       retry: quickRetry,
       summary,
-      priority: { priorityKey, fairnessKey: tenant },
+      priority: { priorityKey: taskPriority[current().level], fairnessKey: tenant },
     });
   const { runChecks, runRollback } = proxyActivities<TicketActivities>({
     // Derived from the workflow's queue, so that a test's pair of queues stays isolated.
@@ -29,9 +37,10 @@ export const activitiesFor = ({ no, tenant }: TicketRecord) => {
   });
   return {
     planClocks,
-    projectTicket: short(`write ${no}`, 2, '5s').projectTicket,
-    callStep: short(`whom to call for ${no}`, 1, '10s').callStep,
-    draftApproval: short(`approval for ${no}`, 2, '10s').draftApproval,
+    wakeUpDelay,
+    projectTicket: (projection) => short(`write ${no}`, '5s').projectTicket(projection),
+    callStep: (call) => short(`whom to call for ${no}`, '10s').callStep(call),
+    draftApproval: (fix) => short(`approval for ${no}`, '10s').draftApproval(fix),
     runChecks,
     runRollback,
   };

@@ -1,0 +1,26 @@
+import { DomainError } from '@perennial/domain/errors';
+import type { Store } from '../store.ts';
+
+export type CommandStore = Pick<Store, 'appliedCommands' | 'watchdog'>;
+
+/** Temporal reports a lost workflow like one that has ended. */
+const mayBeStalled = (e: unknown): boolean =>
+  e instanceof DomainError &&
+  (['flow.unavailable', 'flow.notStarted', 'ticket.archived'].includes(e.code) ||
+    ['state.over', 'state.closed'].includes(e.details.errors?.[0]?.code ?? ''));
+
+/** Sends a command unless the store already has its result. The watchdog examines a workflow that does not take it. */
+export const sendOnce = async <T>(
+  { appliedCommands, watchdog }: CommandStore,
+  workflowId: string,
+  commandId: string,
+  send: () => Promise<T>,
+): Promise<T | undefined> => {
+  if (await appliedCommands.has(workflowId, commandId)) return undefined;
+  try {
+    return await send();
+  } catch (e) {
+    if (mayBeStalled(e)) await watchdog.suspect(workflowId);
+    throw e;
+  }
+};

@@ -1,0 +1,42 @@
+/** The ids of applied commands. A workflow remembers only its latest ones, and none once it is restarted. */
+import type { StoreContext } from '../core/context.ts';
+import { requestKeyExpiry } from '../core/expiry.ts';
+import type { Session } from '../core/transaction.ts';
+
+export interface AppliedCommands {
+  has(workflowId: string, commandId: string): Promise<boolean>;
+  /** Oldest first. */
+  latest(workflowId: string, limit: number): Promise<string[]>;
+}
+
+/** No workflow id has a space. */
+const keyOf = (workflowId: string, commandId: string): string => `${workflowId} ${commandId}`;
+
+/** Call it in the transaction that stores the events. */
+export const recordCommands = async (
+  { rows, now }: StoreContext,
+  session: Session,
+  written: readonly { workflowId: string; events: readonly { commandId?: string }[] }[],
+): Promise<void> => {
+  const update = { $set: { expiresAt: requestKeyExpiry(now()) } };
+  const writes = written
+    .flatMap(({ workflowId, events }) =>
+      events.flatMap(({ commandId }) => (commandId ? keyOf(workflowId, commandId) : [])),
+    )
+    .map((_id) => ({ updateOne: { filter: { _id }, update, upsert: true } }));
+  if (writes.length > 0) await rows.appliedCommands.bulkWrite(writes, { session });
+};
+
+export const appliedCommands = ({ rows }: StoreContext): AppliedCommands => ({
+  has: async (workflowId, commandId) =>
+    (await rows.appliedCommands.findOne({ _id: keyOf(workflowId, commandId) })) !== null,
+  async latest(workflowId, limit) {
+    const prefix = keyOf(workflowId, '');
+    const found = await rows.appliedCommands
+      .find({ _id: { $gt: prefix, $lt: `${workflowId}!` } }, { hint: { _id: 1 } })
+      .sort({ expiresAt: -1 })
+      .limit(limit)
+      .toArray();
+    return found.map(({ _id }) => _id.slice(prefix.length)).reverse();
+  },
+});
