@@ -7,6 +7,8 @@ export const migrationWorkflowId = (tenant: string, no: string): string => `migr
 export const migrationJobWorkflowId = (tenant: string, id: string): string => `migration-job/${tenant}/${id}`;
 export const diagnosisWorkflowId = (tenant: string, id: string): string => `diagnosis/${tenant}/${id}`;
 export const upgradeWorkflowId = (tenant: string, no: string): string => `upgrade/${tenant}/${no}`;
+export const waveWorkflowId = (tenant: string, upgrade: string, wave: number): string =>
+  `wave/${tenant}/${upgrade}/${wave}`;
 export const siteUpgradeWorkflowId = (tenant: string, upgrade: string, site: string): string =>
   `site-upgrade/${tenant}/${upgrade}/${site}`;
 export const jobWorkflowId = (kind: JobKind, { tenant, id }: Job): string => `${kind}/${tenant}/${id}`;

@@ -16,13 +16,15 @@ export type MigrationStart = Restart & {
   link?: string;
   /** How long a worker may say nothing before another gets its work, in ms. Default 45,000. */
   heartbeatMs?: number;
+  /** The state to continue from, for a restart. */
+  carried?: object;
   taskQueue?: string;
 };
 
 /** Starts a run's workflow, which waits for `start`. Starting it twice, even after it has ended, changes nothing. */
 export const startMigration = async (
   client: Client,
-  { record, link, display, heartbeatMs, restart, taskQueue = taskQueues.flow }: MigrationStart,
+  { record, carried, link, display, heartbeatMs, restart, taskQueue = taskQueues.flow }: MigrationStart,
 ): Promise<void> => {
   const { no, tenant, customer, site, phase, title, author } = record;
   const t = translator(display);
@@ -33,7 +35,7 @@ export const startMigration = async (
   await startOnce(
     client,
     'migration',
-    { record, ...(heartbeatMs === undefined ? {} : { heartbeatMs }) },
+    { record, carried, ...(heartbeatMs === undefined ? {} : { heartbeatMs }) },
     {
       workflowId: record.workflow.id,
       taskQueue,

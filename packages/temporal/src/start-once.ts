@@ -1,4 +1,5 @@
 import { isSameRecord, numberConflict, type RecordIdentity } from '@perennial/domain/flow/identity/rules';
+import { inParts } from '@perennial/domain/flow/parts/rules';
 import {
   type Client,
   WorkflowExecutionAlreadyStartedError,
@@ -26,7 +27,7 @@ export const startOnce = async (
   try {
     await client.workflow.start(type, {
       ...options,
-      args: [input],
+      args: type === 'migration' || type === 'upgrade' ? inParts(input) : [input],
       workflowIdConflictPolicy: 'FAIL',
       workflowIdReusePolicy: restart ? 'ALLOW_DUPLICATE' : 'REJECT_DUPLICATE',
     });

@@ -14,13 +14,15 @@ export type UpgradeStart = Restart & {
   display?: Display | undefined;
   /** The record's URL, shown in Temporal UI. */
   link?: string;
+  /** The state to continue from, for a restart. */
+  carried?: object;
   taskQueue?: string;
 };
 
 /** Starts an upgrade's workflow, which waits for `start`. Starting it twice, even after it has ended, changes nothing. */
 export const startUpgrade = async (
   client: Client,
-  { record, link, display, restart, taskQueue = taskQueues.flow }: UpgradeStart,
+  { record, carried, link, display, restart, taskQueue = taskQueues.flow }: UpgradeStart,
 ): Promise<void> => {
   const { no, tenant, customer, phase, title, author, release } = record;
   const t = translator(display);
@@ -32,7 +34,7 @@ export const startUpgrade = async (
   await startOnce(
     client,
     'upgrade',
-    { record },
+    { record, carried },
     {
       workflowId: record.workflow.id,
       taskQueue,

@@ -12,6 +12,7 @@ import { converse } from '@perennial/features/chat/actions/converse';
 import { createIdentity } from '@perennial/features/identity/api/identity';
 import { drainInbound } from '@perennial/features/inbound/actions/drain';
 import { openStore } from '@perennial/features/open-store';
+import { runCommander } from '@perennial/features/recovery/run-commander';
 import { sendOnce } from '@perennial/features/recovery/send-once';
 import { intakeWork } from '@perennial/features/registry/intake';
 import { ticketCommander } from '@perennial/features/ticket/actions/commander';
@@ -28,8 +29,7 @@ import { vendorDisplays } from '@perennial/store/vendor-display';
 import { checkNamespace } from '@perennial/temporal/check-namespace';
 import { encryptingConverter } from '@perennial/temporal/codec/data-converter';
 import { commandApproval } from '@perennial/temporal/command-approval';
-import { commandMigration } from '@perennial/temporal/command-migration';
-import { commandSite, commandUpgrade } from '@perennial/temporal/command-upgrade';
+import { commandSite } from '@perennial/temporal/command-upgrade';
 import { connectTemporal } from '@perennial/temporal/connect';
 import { runErpQueries } from '@perennial/temporal/erp-query';
 import { isTransient } from '@perennial/temporal/failures';
@@ -97,6 +97,9 @@ const indexer = poll({
 });
 const command = ticketCommander(client, store);
 const sealer = env.AUDIT_SEALER === 'intake' ? runSealer({ ...store, master, anchors, logger }) : undefined;
+const runs = runCommander({ store, client, dryRun: false, intakeUrl: env.INTAKE_URL }, (finding) =>
+  logger.warn(finding, 'a command found its workflow lost'),
+);
 const identity = createIdentity({
   store,
   database: database.db,
@@ -119,14 +122,14 @@ const deps: IntakeOptions = {
   },
   migrations: {
     command: (workflowId, given) =>
-      sendOnce(store, workflowId, given.id, () => commandMigration(client, workflowId, given)),
+      sendOnce(store, workflowId, given.id, () => runs.migration(workflowId, given)),
     runJob: (job) => runMigrationJob(client, job),
     holdUps: watchHoldUps(client),
     stopping: stopping.signal,
   },
   upgrades: {
     command: (workflowId, given) =>
-      sendOnce(store, workflowId, given.id, () => commandUpgrade(client, workflowId, given)),
+      sendOnce(store, workflowId, given.id, () => runs.upgrade(workflowId, given)),
     commandSite: (site, given) =>
       sendOnce(store, site.record.workflow.id, given.id, async () =>
         commandSite(client, { ...site, display: await displayOf(site.record.tenant) }, given),

@@ -114,5 +114,5 @@ export const openWorld = async (sites, closing) => {
         PERENNIAL_KEY: lead.token,
       },
     });
-  return { home, engineer, lead, qa, owner, call, sh, cli, signAll };
+  return { ready, home, engineer, lead, qa, owner, call, sh, cli, signAll };
 };

@@ -1,6 +1,7 @@
 /** The worker for bulk copies. It has a process of its own, which loads none of the other activities. */
 import { copyActivities, migrationSteps } from '@perennial/activities/migration/create';
 import { unlessHeld } from '@perennial/activities/recovery/restore-hold';
+import { unlessStale } from '@perennial/activities/recovery/stale-runs';
 import { Worker } from '@temporalio/worker';
 import { openCopySlots } from './copy-slots.ts';
 import { baseOf, stepDepsOf, type WorkerDeps } from './options.ts';
@@ -15,7 +16,11 @@ export const createCopyWorker = (deps: WorkerDeps, taskQueue: string): Promise<W
   return Worker.create({
     ...baseOf(deps),
     taskQueue,
-    activities: unlessHeld(deps.store, 'migration', { ...copyActivities(steps), ...migrationSteps(steps) }),
+    activities: unlessHeld(
+      deps.store,
+      'migration',
+      unlessStale(deps.store, { ...copyActivities(steps), ...migrationSteps(steps) }),
+    ),
     tuner: {
       activityTaskSlotSupplier: supplier,
       workflowTaskSlotSupplier: none,

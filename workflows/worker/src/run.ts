@@ -14,6 +14,7 @@ import { runCheckAt } from '@perennial/activities/probe/run-check';
 import { reportActivities } from '@perennial/activities/quarterly-report/create';
 import { restoreHoldActivities, unlessHeld } from '@perennial/activities/recovery/restore-hold';
 import { selfHealing } from '@perennial/activities/recovery/self-healing';
+import { unlessStale } from '@perennial/activities/recovery/stale-runs';
 import { siteSteps } from '@perennial/activities/site-upgrade/create';
 import { siteRecords } from '@perennial/activities/site-upgrade/record';
 import { ticketActivities } from '@perennial/activities/ticket/create';
@@ -80,6 +81,7 @@ export const createWorkers = async (deps: FlowDeps): Promise<Worker[]> => {
         ...reports,
         ...sites,
         ...upgrades,
+        ...unlessStale(store, { openSite: sites.openSite, openWave: upgrades.openWave }),
         draftApproval: withPreset(store.approvals, draftApproval),
         draftGateApproval: withPreset(store.approvals, records.draftGateApproval),
         draftUpgradeApproval: withPreset(store.approvals, upgrades.draftUpgradeApproval),
@@ -96,12 +98,16 @@ export const createWorkers = async (deps: FlowDeps): Promise<Worker[]> => {
       activities: {
         ...io,
         ...backgroundActivities(useCases, deps.paging),
-        ...unlessHeld(store, 'migration', migrationSteps(steps)),
+        ...unlessHeld(store, 'migration', unlessStale(store, migrationSteps(steps))),
         tryCheck: (request: CheckRequest) => runCheckAt({ store, connectors }, request),
         runQueries,
         sealReport: sealReport(steps),
         answerMigrationJob: answerJob,
-        ...unlessHeld(store, 'upgrade', { ...siteSteps(upgrading), ...upgradeSteps(upgrading) }),
+        ...unlessHeld(
+          store,
+          'upgrade',
+          unlessStale(store, { ...siteSteps(upgrading), ...upgradeSteps(upgrading) }),
+        ),
       },
       // A step at a site may take an hour, in which the worker only waits: nobody else may have to wait for that.
       maxConcurrentActivityTaskExecutions: 200,

@@ -1,19 +1,19 @@
 /** Starts the workflow of an open record from what the store has. Each returns why it cannot, or undefined. */
 
-import { type Outcome, outcomeSignal } from '@perennial/definitions/approval/contract';
+import { outcomeSignal } from '@perennial/definitions/approval/contract';
 import { resumeState } from '@perennial/definitions/ticket/resume-state';
-import { mayNotExecute } from '@perennial/domain/approval/quorum/rules';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { lossRecordType } from '@perennial/domain/upgrade/loss/rules';
-import { termsOf } from '../sla/actions/targets.ts';
-import { withoutSlaClocks } from '../ticket/actions/open-ticket.ts';
 import { everyItem } from '@perennial/store/every-item';
 import { vendorDisplays } from '@perennial/store/vendor-display';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { startApproval } from '@perennial/temporal/start-approval';
 import { startTicket } from '@perennial/temporal/start-ticket';
+import { termsOf } from '../sla/actions/targets.ts';
+import { withoutSlaClocks } from '../ticket/actions/open-ticket.ts';
 import { type Reconciling, scopeOf } from './context.ts';
+import { outcomeOf } from './stored-approvals.ts';
 
 export type Restart<R> = (context: Reconciling, record: R) => Promise<string | undefined>;
 
@@ -24,14 +24,7 @@ export const signalOutcome = async (
   approval: ApprovalRecord | undefined,
 ): Promise<void> => {
   if (!approval || approval.state === 'pending') return;
-  const outcome: Outcome = {
-    no: approval.no,
-    state: approval.state,
-    at: approval.updatedAt,
-    breakGlass: approval.breakGlass !== undefined,
-    mayNotExecute: mayNotExecute(approval),
-  };
-  await client.workflow.getHandle(workflowId).signal(outcomeSignal, outcome);
+  await client.workflow.getHandle(workflowId).signal(outcomeSignal, outcomeOf(approval));
 };
 
 export const restartTicket: Restart<TicketRecord> = async (

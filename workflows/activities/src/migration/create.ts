@@ -8,6 +8,7 @@ import { cutoverSteps } from './cutover-steps.ts';
 import { deltaSteps } from './delta-steps.ts';
 import type { StepDeps } from './deps.ts';
 import { discardLoad } from './discard-load.ts';
+import { findLiveSystem } from './find-live-system.ts';
 import { planTable } from './plan-table.ts';
 import { endRehearsal, prepareRehearsal } from './prepare-rehearsal.ts';
 import { probe } from './probe.ts';
@@ -43,6 +44,7 @@ export const migrationSteps = (deps: StepDeps): MigrationStepActivities =>
     verifyTouched: verifyTouched(deps),
     barrier: barrier(deps),
     discardLoad: discardLoad(deps),
+    findLiveSystem: findLiveSystem(deps),
     watchSlot: watchSlot(deps),
     ...deltaSteps(deps),
     ...cutoverSteps(deps),

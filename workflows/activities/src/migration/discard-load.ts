@@ -1,4 +1,7 @@
 import { discardLoad as discard } from '@perennial/connectors/database/cutover/discard-load';
+import { hasSwitched } from '@perennial/connectors/database/cutover/flip';
+import { createLedger } from '@perennial/connectors/database/ledger/tables';
+import { totalsOf } from '@perennial/connectors/database/ledger/totals';
 import { isRefusal } from '@perennial/connectors/database/target/run-ddl';
 import type { MigrationStepActivities } from '@perennial/definitions/migration/activities';
 import { evidenceOf } from '@perennial/domain/migration/message';
@@ -6,6 +9,7 @@ import { english } from '@perennial/messages/message';
 import type { StepDeps } from './deps.ts';
 import { discardLargeObjects } from './large-objects.ts';
 import { stepOfRun } from './open-run.ts';
+import { newChanges, openCapturePlan } from './reverse-plan.ts';
 import { passed, stepResultOf } from './step-result.ts';
 import { writtenTables } from './written-tables.ts';
 
@@ -17,8 +21,15 @@ export const discardLoad =
   (deps: StepDeps): MigrationStepActivities['discardLoad'] =>
   (of) =>
     stepOfRun(deps, of, async (run) => {
+      // Only a record from an old backup does not know of its cutover. The rows are the users' by now.
+      if (await hasSwitched(run.target, run.run)) {
+        await (await newChanges(run, await openCapturePlan(run, true))).end();
+        return passed();
+      }
+      await createLedger(run.target);
       const { strategy = 'truncate' } = run.plan.rollback ?? {};
-      if (strategy === 'restore')
+      // Restoring the target also removes the load from its ledger.
+      if (strategy === 'restore' && (await totalsOf(run.target, run.run)).length > 0)
         return stepResultOf([
           {
             level: 'L0',

@@ -10,9 +10,12 @@ import type { FollowedTable, ReverseTable } from '@perennial/connectors/database
 import { followedOf } from '@perennial/connectors/database/delta/reverse/touched';
 import type { WriteSession } from '@perennial/connectors/database/delta/reverse/write-session';
 import { postgresTriggers } from '@perennial/connectors/database/delta/source/postgres-triggers';
+import { changeLogTable } from '@perennial/connectors/database/delta/source/trigger-log';
 import { type Shape, shapesOf } from '@perennial/connectors/database/delta/target-rows';
 import { isUnavailable } from '@perennial/connectors/database/is-unavailable';
 import { existingKeysOf } from '@perennial/connectors/database/mapping/shared-tables';
+import { qualified } from '@perennial/connectors/database/postgres/identifier';
+import { textRows } from '@perennial/connectors/database/postgres/session';
 import { reasonOf } from '@perennial/connectors/errors';
 import { listedBecause } from '@perennial/domain/migration/back/listed';
 import { upsertKeyOf } from '@perennial/domain/migration/check/keys';
@@ -171,6 +174,14 @@ export const newChanges = async (
     wholeRows: true,
     idle: true,
   });
+};
+
+/** Whether capture of the new system has begun and not been stopped. */
+export const isCapturing = async ({ target, schema, run }: OpenRun): Promise<boolean> => {
+  const [row] = await textRows(target, 'SELECT to_regclass($1)', [
+    qualified(schema, changeLogTable(slotName(run))),
+  ]);
+  return Boolean(row?.[0]);
 };
 
 /** Peeks at pending writes without confirming them; only the run's own rounds do that. */

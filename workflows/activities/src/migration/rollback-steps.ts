@@ -26,7 +26,7 @@ import { returnLargeObjects } from './large-objects.ts';
 import { dialectOf } from './open-changes.ts';
 import { stepOfRun } from './open-run.ts';
 import { openTable } from './open-table.ts';
-import { oldSystem, openReversePlan } from './reverse-plan.ts';
+import { isCapturing, oldSystem, openReversePlan } from './reverse-plan.ts';
 import { lastReverseRound } from './reverse-steps.ts';
 import type { OpenRun } from './run-context.ts';
 import { passed, stepResultOf } from './step-result.ts';
@@ -162,6 +162,8 @@ export const rollbackSteps = (deps: StepDeps): RollbackSteps => {
       }),
     returnWrites: (of) =>
       stepOfRun(deps, of, async (run, beats) => {
+        // Users were never switched, or their writes have been returned already.
+        if (of.interrupted && !(await isCapturing(run))) return passed({ counts: { caughtUp: 1 } });
         await freezeDatabase(run.target, [], scopeOf(run));
         const still = await waitForTargetWriters(run, beats.signal);
         if (still.verdict !== 'passed') return still;

@@ -12,7 +12,7 @@ import { freezeLimitMs } from './freeze-limit.ts';
 import type { OpenRun } from './run-context.ts';
 import { passed, stepResultOf } from './step-result.ts';
 
-const aliasOf = ({ plan }: OpenRun): string => plan.cutover?.flip?.alias ?? plan.site;
+export const aliasOf = ({ plan }: OpenRun): string => plan.cutover?.flip?.alias ?? plan.site;
 
 /** Rollbacks are fenced separately from cutovers. */
 export const rollbackFenceName = ({ run }: OpenRun): string => `${run} rollback`;
@@ -21,6 +21,11 @@ const expired = (): StepResult => ({
   ...stepResultOf([{ level: 'L3', id: 'freeze', verdict: 'failed', evidence: english('freeze.expired') }]),
   freezeExpired: true,
 });
+
+export const hasBuiltInFreeze = ({ plan }: OpenRun): boolean => {
+  const { freeze = [], unfreeze = [] } = plan.cutover ?? {};
+  return freeze.length + unfreeze.length === 0;
+};
 
 /** Files have no freeze; the comparison that follows finds out whether they changed. */
 export const freezeSource = async ({ source, plan }: OpenRun, limitMs?: number): Promise<void> =>
@@ -55,9 +60,8 @@ export const undoSwitchOver = async (run: OpenRun, of: CutoverRef): Promise<Step
 
 /** Ends a rollback whose comparison has passed, unless the new system has reopened since. */
 export const switchBack = async (run: OpenRun, fence: number, rollbackFence: number): Promise<StepResult> => {
-  const { freeze = [], unfreeze = [] } = run.plan.cutover ?? {};
   // The plan's own statements may not be repeatable, so they are left to the `unfreeze` step.
-  const isBuiltIn = freeze.length + unfreeze.length === 0;
+  const isBuiltIn = hasBuiltInFreeze(run);
   // The switch must not wait for the commit of the fence's transaction.
   const session = await run.connect();
   return fenced(run.target, rollbackFenceName(run), rollbackFence, async () => {

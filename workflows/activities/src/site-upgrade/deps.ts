@@ -4,7 +4,15 @@ import type { Store } from '@perennial/features/store';
 export type SiteDeps = {
   store: Pick<
     Store,
-    'upgrades' | 'siteUpgrades' | 'registers' | 'releases' | 'calendars' | 'tickets' | 'agents' | 'artefacts'
+    | 'upgrades'
+    | 'siteUpgrades'
+    | 'registers'
+    | 'releases'
+    | 'calendars'
+    | 'tickets'
+    | 'agents'
+    | 'approvals'
+    | 'artefacts'
   >;
   connectors: ConnectorHost;
 };

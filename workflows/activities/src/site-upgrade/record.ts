@@ -3,6 +3,7 @@ import type {
   SiteRecordActivities,
   SiteRef,
 } from '@perennial/definitions/site-upgrade/activities';
+import { interruptedStep } from '@perennial/domain/flow/interruption/rules';
 import { inParts, joined } from '@perennial/domain/flow/parts/rules';
 import { nextWindow } from '@perennial/domain/freeze/windows';
 import { systemActor } from '@perennial/domain/scope/rules';
@@ -11,6 +12,7 @@ import { copiedSite, rehearsalId } from '@perennial/domain/upgrade/rehearsal/rul
 import { renewalOf } from '@perennial/domain/upgrade/site/renewal/renew';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { siteTermsOf, termsOf } from '@perennial/domain/upgrade/site/terms/rules';
+import { outcomeOf, storedApprovals } from '@perennial/features/recovery/stored-approvals';
 import { isNotifiedSiteEvent, siteText } from '@perennial/i18n/upgrade';
 import { english } from '@perennial/messages/message';
 import { siteSchedule } from '@perennial/store/site/schedule';
@@ -38,7 +40,8 @@ const readSite =
       record.wave === 0 ? undefined : store.siteUpgrades.get(scope, upgrade, rehearsalId(rehearsal));
     const terms = siteTermsOf(stored.plan, await rehearsedBy(stored.plan));
     if (copiedSite(site)) terms.scratch = stored.plan.recipe.scratch?.map(termsOf) ?? [];
-    if (record.outcome === undefined) return { record, terms };
+    if (record.outcome === undefined)
+      return { record, terms, approvals: (await storedApprovals(store, record)).map(outcomeOf) };
     const run = await store.upgrades.get(scope, upgrade);
     const now = run && (await store.upgrades.plan(tenant, run.planHash));
     if (!run || !now) throw missing(`${upgrade} or its plan is not in the store`);
@@ -94,8 +97,10 @@ const projectSite =
     const { record, events } = joined(projection, parts);
     const { store, origin, now } = deps;
     const { tenant, customer, upgrade, workflow } = record;
-    // A rehearsal's rollback is expected, so nobody is notified.
-    const notified = record.wave === 0 ? [] : events.filter(({ kind }) => isNotifiedSiteEvent(kind));
+    // A rehearsal's rollback is expected, so only the loss of its workflow is notified.
+    const notified = events.filter(({ kind, data }) =>
+      record.wave === 0 ? data.step === interruptedStep : isNotifiedSiteEvent(kind),
+    );
     const scope = { tenant, actor: systemActor, requestId: upgrade };
     const run = notified.length === 0 ? undefined : await store.upgrades.get(scope, upgrade);
     const about = { tenant, customer, no: upgrade, workflowId: workflow.id, author: run?.author.id ?? '' };

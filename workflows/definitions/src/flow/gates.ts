@@ -1,6 +1,7 @@
 /** The approvals that a run needs. Each is requested at a gate and reported back by its own workflow. */
 import type { GateApproval } from '@perennial/domain/flow/rules';
 import { type Actor, systemActor } from '@perennial/domain/scope/rules';
+import { english } from '@perennial/messages/plain';
 import type { ApprovalCommand, Outcome } from '../approval/contract.ts';
 
 export type OutgoingSignal = { no: string; command: ApprovalCommand };
@@ -75,7 +76,8 @@ export const beginExecution = <G extends string>(
   queueSignal(draft, approval.no, { name: 'begin-execution', body: { executor: { id, name: name ?? id } } });
 };
 
-const isOpen = ({ state }: GateApproval<string>): boolean => state === 'pending' || state === 'approved';
+const isOpen = ({ state }: GateApproval<string> | Outcome): boolean =>
+  state === 'pending' || state === 'approved';
 
 export const withdrawAll = <G extends string>(draft: GateDraft<G>, reason: string): void => {
   for (const approval of draft.state.record.approvals.filter(isOpen)) {
@@ -139,4 +141,25 @@ export const handleSignalSent = <G extends string>(
   state.tell = state.tell.filter(({ command }) => command.id !== id);
   const approval = state.record.approvals.find((a) => a.no === no);
   if (gone && approval?.state === 'approved' && approval.begun) approval.state = 'executing';
+};
+
+/**
+ * For a run that is restarted from its record: queues the requests and withdrawals that may have been lost, and returns
+ * the outcomes to handle again. `stored` has the state of each of its approvals that is in the store.
+ */
+export const resumeGates = <G extends string>(draft: GateDraft<G>, stored: readonly Outcome[]): Outcome[] => {
+  const missed: Outcome[] = [];
+  for (const approval of draft.state.record.approvals) {
+    const { no } = approval;
+    const actual = stored.find((one) => one.no === no);
+    if (!actual) {
+      if (approval.state === 'pending') draft.state.asking.push(no);
+    } else if (isOpen(approval)) {
+      if (approval.begun) approval.state = 'pending';
+      delete approval.begun;
+      missed.push(actual);
+    } else if (approval.state === 'withdrawn' && isOpen(actual))
+      queueSignal(draft, no, { name: 'withdraw', body: { reason: english('run.workflowLost') } });
+  }
+  return missed;
 };

@@ -118,7 +118,12 @@ export type MigrationStepActivities = {
   /** Compares both systems while they are frozen. Includes the findings of `checkReverse`. */
   verifyReverse(of: ReverseRef): Promise<StepResult>;
   /** Replicates user writes back after an undone switchover. `counts` as for `applyReverse`. */
-  returnWrites(of: CutoverRef): Promise<StepResult>;
+  returnWrites(of: CutoverRef & { interrupted?: true | undefined }): Promise<StepResult>;
+  /**
+   * After a restart from the store. With `rollbackFence`, stops that rollback and returns `counts.switchedBack` (0 or 1).
+   * Without it, fails if this run has switched users to the new system.
+   */
+  findLiveSystem(of: RunRef & { rollbackFence?: number | undefined }): Promise<StepResult>;
   /** After an abort, restores the target to its state before the load. */
   discardLoad(of: RunRef): Promise<StepResult>;
 };

@@ -1,4 +1,6 @@
 /** Applies validated commands. */
+
+import { interruptionOf } from '@perennial/domain/flow/interruption/rules';
 import type { MigrationCommand } from '@perennial/domain/migration/run/commands/rules';
 import { english } from '@perennial/messages/plain';
 import { remember } from '../flow/command-ids.ts';
@@ -43,6 +45,9 @@ const beginAbort = (draft: Draft, about: About, reason: string): void => {
 const retry = (draft: Draft, about: About, { body: { table, note } }: Of<'retry'>): void => {
   const { record } = draft.state;
   finishRound(draft.state);
+  // Users have worked on the new system meanwhile, so the old deadline must not switch them back.
+  if (record.phase === 'smoke' && record.cutover && interruptionOf(record))
+    record.cutover.deadlineAt = draft.now + record.terms.freezeMs;
   const gone = retriedBy(record, table);
   record.blockers = record.blockers.filter((b) => !gone.includes(b));
   const data = { steps: [...new Set(gone.map((b) => b.step))], ...(table === undefined ? {} : { table }) };
@@ -61,7 +66,7 @@ const retry = (draft: Draft, about: About, { body: { table, note } }: Of<'retry'
 
 const cutover = (draft: Draft, about: About, { actor }: Of<'cutover'>): void => {
   const { record } = draft.state;
-  const freezeAt = draft.now + record.terms.countdownMs;
+  const freezeAt = Math.max(draft.now + record.terms.countdownMs, draft.state.quietUntil ?? 0);
   const attempt = (record.cutover?.attempt ?? 0) + 1;
   record.cutover = { attempt, calledAt: about.at, by: about.actor, freezeAt, done: [], undo: [] };
   draft.emit({ ...about, kind: 'cutover-called', data: { attempt, freezeAt } });

@@ -10,7 +10,7 @@ export const migrationWorkflow = 'migration';
 
 /**
  * `record` is what intake stored when the run was opened, `ready` and with its `opened` event; the run waits for the
- * update `start`. `carried` is set by continue-as-new only.
+ * update `start`. `carried` is set by continue-as-new, and by a restart from the store.
  */
 export type MigrationInput = {
   record: MigrationRecord;

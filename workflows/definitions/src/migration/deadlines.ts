@@ -1,4 +1,6 @@
 /** The run's deadlines, all served by one timer. */
+
+import { interruptionOf } from '@perennial/domain/flow/interruption/rules';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { english } from '@perennial/messages/plain';
 import { gateOf } from '../flow/gates.ts';
@@ -16,7 +18,7 @@ import { nextRoundAt } from './rounds.ts';
 import { nextSlotCheckAt } from './slot.ts';
 import type { WorkflowState } from './state.ts';
 
-type Kind = PhaseDeadline['kind'] | 'freeze-deadline' | 'silence' | 'countdown' | 'wake' | 'show';
+type Kind = PhaseDeadline['kind'] | 'freeze-deadline' | 'silence' | 'countdown' | 'wake' | 'quiet' | 'show';
 export type Deadline = { at: number; kind: Kind; label: string };
 
 /** A table's child workflow is checked after this long without progress. */
@@ -31,7 +33,7 @@ const slaOf = ({ phases, outcome, pausedAt }: MigrationRecord): Deadline[] => {
 
 const ofCutover = (record: MigrationRecord, now: number): Deadline[] => {
   const { cutover, outcome } = record;
-  if (!cutover || cutover.backOut || outcome !== undefined) return [];
+  if (!cutover || cutover.backOut || outcome !== undefined || interruptionOf(record)) return [];
   const { freezeAt, frozenAt, deadlineAt, done } = cutover;
   if (frozenAt === undefined)
     // If the countdown ends before the approval is executing, the approval's signal starts the freeze.
@@ -80,7 +82,7 @@ const slotChecks = (record: MigrationRecord, now: number): Deadline[] => {
 
 /** On a tie, the SLA deadline comes first. */
 export const nextDeadline = (
-  { record, unshown, shownAt }: WorkflowState,
+  { record, unshown, shownAt, quietUntil }: WorkflowState,
   now: number,
 ): Deadline | undefined =>
   earliest<Deadline>([
@@ -90,6 +92,9 @@ export const nextDeadline = (
     ...silences(record),
     ...wakes(record, now),
     ...slotChecks(record, now),
+    ...(quietUntil === undefined
+      ? []
+      : [{ at: quietUntil, kind: 'quiet', label: 'earlier steps have stopped' } as const]),
     ...(unshown ? [{ at: shownAt + showMs, kind: 'show', label: 'show progress' } as const] : []),
   ]);
 
@@ -124,6 +129,9 @@ const fire = (draft: Draft, due: Deadline): void => {
       return;
     case 'countdown':
       beginFreeze(draft);
+      return;
+    case 'quiet':
+      delete draft.state.quietUntil;
       return;
     case 'wake':
       return;

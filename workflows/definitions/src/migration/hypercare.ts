@@ -31,7 +31,9 @@ const mayBegin = ({ rollback, approvals }: MigrationRecord): boolean =>
 
 /** The step of the rollback that is under way, if there is one. */
 export const rollbackStepNow = (record: MigrationRecord): RollbackStep | undefined =>
-  mayBegin(record) && record.rollback?.off === undefined ? nextRollbackStep(record) : undefined;
+  mayBegin(record) && record.rollback?.off === undefined && !record.rollback?.interrupted
+    ? nextRollbackStep(record)
+    : undefined;
 
 export const inHypercare = (state: WorkflowState, now: number): Work[] => {
   const { record } = state;

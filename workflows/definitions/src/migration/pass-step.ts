@@ -4,7 +4,7 @@ import { completeCutoverStep } from './cutover.ts';
 import type { Draft } from './draft.ts';
 import { rollbackStepNow } from './hypercare.ts';
 import type { Work } from './keys.ts';
-import { completeRollbackStep, endRollbackCancellation } from './rollback.ts';
+import { completeRollbackStep, endRollbackCancellation, resolveInterruptedRollback } from './rollback.ts';
 import { addReverse, addRound } from './rounds.ts';
 import { cutoverStepOf } from './work.ts';
 
@@ -78,6 +78,10 @@ export const passStep = (draft: Draft, work: Work, counts: Record<string, number
         const { carried, held, listed } = reverse;
         emit({ kind: 'reverse-closed', data: { carried, held, listed } });
       }
+      return;
+    case 'findLiveSystem':
+      delete state.isUnconfirmed;
+      resolveInterruptedRollback(draft, counts.switchedBack === 1);
       return;
     case 'unfreezeTarget':
       endRollbackCancellation(draft);

@@ -3,6 +3,7 @@
  * system.
  */
 import type { MigrationRecord, Rollback } from '@perennial/domain/migration/run/rules';
+import { rollbackSteps } from '@perennial/domain/migration/run/rules';
 import { english } from '@perennial/messages/plain';
 import { block, type Draft } from './draft.ts';
 import { requestApproval } from './gates.ts';
@@ -22,7 +23,10 @@ export const beginRollback = (
 
 /** After the comparison, a failed step may already have switched users back, so only an expired freeze cancels the rollback. */
 export const mayCancelRollback = ({ rollback }: MigrationRecord): boolean =>
-  rollback !== undefined && rollback.off === undefined && !rollback.done.includes('verify-reverse');
+  rollback !== undefined &&
+  rollback.off === undefined &&
+  !rollback.interrupted &&
+  !rollback.done.includes('verify-reverse');
 
 /** Cancels the rollback. The caller adds blockers for any findings. */
 export const cancelRollback = (draft: Draft, reason: string): void => {
@@ -50,6 +54,18 @@ export const endRollbackCancellation = (draft: Draft): void => {
     reason: english('run.rollbackCancelled', { why: off.reason }),
     waivable: false,
   });
+};
+
+/** A rollback that has switched users back is completed. Any other is cancelled, and they stay on the new system. */
+export const resolveInterruptedRollback = (draft: Draft, isSwitchedBack: boolean): void => {
+  const { rollback } = draft.state.record;
+  if (!rollback) return;
+  delete rollback.interrupted;
+  // The freeze may have begun without the store's knowledge.
+  rollback.frozenAt ??= rollback.calledAt;
+  if (!isSwitchedBack) cancelRollback(draft, english('run.workflowLost'));
+  else if (!rollback.done.includes('unflip'))
+    rollback.done = rollbackSteps.slice(0, rollbackSteps.indexOf('unfreeze'));
 };
 
 export const completeRollbackStep = (draft: Draft, counts: Record<string, number>): void => {

@@ -10,7 +10,7 @@ import type { StepName, Work } from './keys.ts';
 type Steps = MigrationStepActivities;
 type Of = { record: MigrationRecord; table: string; tables: string[] };
 
-const run = ({ tenant, no, planHash }: MigrationRecord) => ({ tenant, no, planHash });
+const run = ({ tenant, no, planHash, seq }: MigrationRecord) => ({ tenant, no, planHash, knownSeq: seq });
 const load = ({ record }: Of) => ({ ...run(record), load: loadOf(record) });
 const limitsOf = ({ lanes, rowsPerSecond }: Limits = {}): Limits => ({
   ...(lanes === undefined ? {} : { lanes }),
@@ -63,7 +63,9 @@ const calls: Record<StepName, (steps: Steps, of: Of) => Promise<StepResult>> = {
   freezeTarget: (s, of) => s.freezeTarget({ ...ofRollback(of), deadlineAt: of.record.rollback?.deadlineAt }),
   unfreezeTarget: (s, of) => s.unfreezeTarget(ofRollback(of)),
   verifyReverse: (s, of) => s.verifyReverse(reverse(of)),
-  returnWrites: (s, of) => s.returnWrites(fenced(of)),
+  returnWrites: (s, of) => s.returnWrites({ ...fenced(of), interrupted: of.record.cutover?.interrupted }),
+  findLiveSystem: (s, { record }) =>
+    s.findLiveSystem({ ...run(record), rollbackFence: record.rollback?.seq }),
   discardLoad: (s, of) => s.discardLoad(run(of.record)),
 };
 

@@ -25,6 +25,10 @@ export type WorkflowState = {
   epoch: number;
   /** Number of invariant re-checks, and the count of applied changes at the last one. */
   lookedAgain?: { times: number; applied: number };
+  /** After a restart from the store: no work starts earlier, because that of the lost workflow may still be running. */
+  quietUntil?: number;
+  /** After a restart before the cutover: the databases have yet to confirm that users are on the old system. */
+  isUnconfirmed?: true;
   /** Progress the read model does not show yet. */
   unshown: boolean;
   shownAt: number;

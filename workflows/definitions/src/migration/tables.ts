@@ -63,6 +63,7 @@ export const loadSteps: readonly StepName[] = ['startDelta'];
 
 const copies = (state: WorkflowState): boolean => {
   const { record } = state;
+  if (state.isUnconfirmed) return false;
   if (record.phase === 'load') return loadSteps.every((step) => isDone(state, step));
   if (record.phase === 'rehearsal') return isDone(state, 'prepareRehearsal');
   return record.phase === 'verify';

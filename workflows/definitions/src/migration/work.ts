@@ -1,4 +1,6 @@
 /** Derives the pending work purely from the state, so that it survives continue-as-new. */
+
+import { interruptionOf } from '@perennial/domain/flow/interruption/rules';
 import {
   type Compensation,
   type CutoverStep,
@@ -118,10 +120,16 @@ export const aborting = (state: WorkflowState): Work[] => {
   ]);
 };
 
+const isBackingOut = ({ cutover }: MigrationRecord): boolean =>
+  cutover?.backOut !== undefined && cutover.backOut.endedAt === undefined;
+
 const wanted = (state: WorkflowState, now: number): Work[] => {
   const { record } = state;
   if (record.state === 'ready' || record.outcome !== undefined) return [];
+  if (interruptionOf(record) || state.quietUntil !== undefined) return [];
   if (record.abort) return aborting(state);
+  if ((state.isUnconfirmed && !isBackingOut(record)) || record.rollback?.interrupted)
+    return [workFor(state, 'findLiveSystem')];
   switch (record.phase) {
     case 'requirements':
       return first(state, ['probe']);

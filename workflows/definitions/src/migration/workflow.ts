@@ -18,6 +18,7 @@ import { type Outcome, outcomeSignal } from '../approval/contract.ts';
 import { eventLoop } from '../flow/event-loop.ts';
 import { handleCommands } from '../flow/handle-commands.ts';
 import { planPhase } from '../flow/plan-phase.ts';
+import { withRunId } from '../flow/with-run-id.ts';
 import { refusalOf, whatOf } from './allow.ts';
 import { apply, begin } from './apply.ts';
 import { attributesOf } from './attributes.ts';
@@ -48,7 +49,9 @@ export const migration = (input: MigrationInput, ...parts: Part[]): Promise<Migr
 
 const run = async (input: MigrationInput, outside: CancellationScope): Promise<MigrationResult> => {
   const { workflowId, firstExecutionRunId, taskQueue } = workflowInfo();
-  const begun = input.carried ?? begin(input, { id: workflowId, runId: firstExecutionRunId });
+  const begun = input.carried
+    ? withRunId(input.carried)
+    : begin(input, { id: workflowId, runId: firstExecutionRunId });
   const { no } = begun.record;
   const { heartbeatMs = defaultHeartbeatMs } = input;
   const { state, feed, runLoop } = eventLoop<WorkflowState, ReducerEvent>(begun, {

@@ -3,6 +3,7 @@
  * Implementations store the full output as evidence.
  */
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
+import type { Positioned } from '@perennial/domain/flow/interruption/rules';
 import type { Part } from '@perennial/domain/flow/parts/rules';
 import type { OpenWindow, Span } from '@perennial/domain/freeze/rules';
 import type { Verdict } from '@perennial/domain/migration/verdict/rules';
@@ -10,6 +11,7 @@ import type { Loss } from '@perennial/domain/upgrade/loss/rules';
 import type { Renewal } from '@perennial/domain/upgrade/site/renewal/rules';
 import type { Comparison, Measured, SiteEvent, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import type { SiteTerms } from '@perennial/domain/upgrade/site/terms/rules';
+import type { Outcome } from '../approval/contract.ts';
 
 export type SiteRef = {
   tenant: string;
@@ -21,16 +23,17 @@ export type SiteRef = {
   attempt: number;
 };
 
-export type Bounded = SiteRef & {
-  /** Identifies the call to the workflow. Timestamps cannot, because they may differ slightly on replay. */
-  key: string;
-  /** When the workflow decided on it, epoch ms. */
-  givenAt: number;
-  /** Hard limit: the window may close right afterwards. */
-  timeoutMs: number;
-  /** A result that did not pass fails the activity as `notPassed`, so that Temporal UI shows it in red. */
-  failsVisibly?: true;
-};
+export type Bounded = SiteRef &
+  Positioned & {
+    /** Identifies the call to the workflow. Timestamps cannot, because they may differ slightly on replay. */
+    key: string;
+    /** When the workflow decided on it, epoch ms. */
+    givenAt: number;
+    /** Hard limit: the window may close right afterwards. */
+    timeoutMs: number;
+    /** A result that did not pass fails the activity as `notPassed`, so that Temporal UI shows it in red. */
+    failsVisibly?: true;
+  };
 
 /**
  * What the data has gone through since it was read. `undo-live`: the steps were undone after users had worked on the new
@@ -115,7 +118,8 @@ export type WindowRequest = Omit<SiteRef, 'planHash' | 'attempt'> & {
 /** The first long enough window, starting at `at` if already open. Absent if there is none within a year. */
 export type WindowResult = { window?: OpenWindow };
 
-export type OpenedSite = { record: SiteUpgrade; terms: SiteTerms; renewal?: Renewal };
+/** `approvals`: the stored states of its approvals, whose outcomes a lost workflow may have missed. */
+export type OpenedSite = { record: SiteUpgrade; terms: SiteTerms; renewal?: Renewal; approvals?: Outcome[] };
 
 export type SiteRecordActivities = {
   /**

@@ -77,6 +77,8 @@ const begin = (draft: Draft, action: Action): void => {
     !record.begun.includes(action.step.id)
   )
     record.begun.push(action.step.id);
+  if (state.isResumable && isDown(action)) state.reflush = true;
+  if (action.stage === 'backup') delete state.isUnrepaired;
   state.epoch += 1;
   state.current = {
     key: `${state.epoch} ${action.name}`,

@@ -1,10 +1,13 @@
 /** The reducer: (state, what happened, now) -> the next state. The old state is left as it was. */
 
+import { interruptedStep } from '@perennial/domain/flow/interruption/rules';
 import { english } from '@perennial/messages/plain';
 import { draftOf } from '../flow/draft.ts';
 import { type FlushEvent, handleFlush, isFlush } from '../flow/flush.ts';
-import { handleSignalSent } from '../flow/gates.ts';
+import { handleSignalSent, resumeGates } from '../flow/gates.ts';
+import type { OpenedSite } from './activities.ts';
 import { advance } from './advance.ts';
+import { restoreCheckpoint } from './checkpoint.ts';
 import { handleCommand, handleOrder } from './commands.ts';
 import { fireDeadlines, nextDeadline } from './deadlines.ts';
 import { block, type Draft } from './draft.ts';
@@ -13,14 +16,15 @@ import { handleFailure, handleResult, handleWindow } from './results.ts';
 import { clearStall, handleStall } from './stall.ts';
 import type { ReducerEvent, WorkflowState } from './state.ts';
 
-export type Beginning = Pick<WorkflowState, 'record' | 'terms' | 'renewal'> & { isFree: boolean };
+export type Beginning = Pick<WorkflowState, 'record' | 'terms' | 'renewal' | 'isResumable'> &
+  Pick<OpenedSite, 'approvals'> & { isFree: boolean };
 
 /**
- * A planned or ended site waits for an order or command. One that was in progress has lost its workflow and exact
- * position, so it is blocked for a person.
+ * A planned or ended site waits for an order or command. One that was in progress has lost its workflow, so it
+ * is blocked for a person.
  */
 export const begin = (
-  { record, terms, renewal, isFree }: Beginning,
+  { record: { checkpoint, ...record }, terms, renewal, approvals = [], isFree, isResumable }: Beginning,
   workflow: { id: string; runId: string },
   now: number,
 ): WorkflowState => {
@@ -44,12 +48,20 @@ export const begin = (
       asks: !isFree,
       ...(renewal ? { renewal } : {}),
       overran: 0,
+      isResumable,
     },
     now,
   );
   if (called && record.outcome === undefined) {
     const reason = english('site.workflowLost', { siteStage: record.stage });
-    block(draft, { step: 'workflow', reason, waivable: false });
+    if (isResumable) restoreCheckpoint(draft, checkpoint);
+    if (isResumable && record.approvals)
+      for (const outcome of atGate(draft, (gate) => resumeGates(gate, approvals)))
+        handleOutcome(draft, outcome);
+    // A held rollback waits for people already.
+    if (!isResumable || !record.heldRollback)
+      block(draft, { step: interruptedStep, reason, waivable: false });
+    if (isResumable) draft.state.reflush = true;
     advance(draft);
   }
   return draft.state;

@@ -4,12 +4,14 @@ import { isRollingBack, type SiteEvent } from '@perennial/domain/upgrade/site/ru
 import { remember } from '../flow/command-ids.ts';
 import { system } from '../flow/draft.ts';
 import { nextAction } from './actions.ts';
+import { continueInterrupted, isOnlyInterrupted, isUntouched } from './checkpoint.ts';
 import type { SiteOrder } from './contract.ts';
 import type { Draft } from './draft.ts';
-import { end } from './end.ts';
+import { leave } from './end.ts';
 import { requestRollback, withdrawRollback } from './hold.ts';
 import { completeAction } from './results.ts';
 import { archiveRollback } from './rollback.ts';
+import type { WorkflowState } from './state.ts';
 
 type EventMeta = Pick<SiteEvent, 'at' | 'actor' | 'requestId'>;
 
@@ -46,6 +48,7 @@ const retry = (draft: Draft, about: EventMeta, note: string | undefined): void =
   state.overran = 0;
   const isOver = record.outcome !== undefined;
   if (isOver) {
+    if (record.outcome === 'failed') state.isUnrepaired = true;
     delete record.outcome;
     delete record.reopenedAt;
     delete record.undoMayLose;
@@ -85,11 +88,12 @@ export const handleCommand = (draft: Draft, command: SiteCommand): void => {
   remember(state, command);
   switch (command.name) {
     case 'skip':
-      // A site that was already changed needs manual recovery.
-      end(draft, record.begun.length === 0 ? 'skipped' : 'failed', { ...about, reason: command.body.reason });
+      leave(draft, { ...about, reason: command.body.reason });
       return;
     case 'retry':
-      retry(draft, about, command.body.note);
+      if (isOnlyInterrupted(state) && !record.heldRollback)
+        continueInterrupted(draft, { ...about, ...(command.body.note && { reason: command.body.note }) });
+      else retry(draft, about, command.body.note);
       return;
     case 'rollback':
       requestRollback(draft, { cause: 'person', by, requestId, ...command.body });
@@ -115,6 +119,13 @@ export const handleCommand = (draft: Draft, command: SiteCommand): void => {
   }
 };
 
+/** Whether a decision about the whole upgrade also lets an interrupted site continue. */
+const continuesOn = ({ name }: SiteOrder, { record, done }: WorkflowState): boolean => {
+  if (isRollingBack(record)) return name === 'abort' || name === 'rollback';
+  const isSoaking = record.downSince === undefined && done.includes('verify');
+  return isSoaking ? name === 'abort' || name === 'go-on' : name === 'go-on' && isUntouched(record);
+};
+
 export const handleOrder = (draft: Draft, order: SiteOrder): void => {
   const { state, now, emit } = draft;
   const { record } = state;
@@ -123,7 +134,12 @@ export const handleOrder = (draft: Draft, order: SiteOrder): void => {
     return;
   }
   if (record.outcome !== undefined && order.name !== 'rollback') return;
+  if (isOnlyInterrupted(state) && continuesOn(order, state))
+    continueInterrupted(draft, 'by' in order ? { actor: order.by } : {});
   switch (order.name) {
+    case 'report':
+    case 'go-on':
+      return;
     case 'begin':
     case 'again':
       if (state.called) return;
@@ -149,7 +165,7 @@ export const handleOrder = (draft: Draft, order: SiteOrder): void => {
       if (record.downSince !== undefined)
         requestRollback(draft, { cause: 'person', reason: order.reason, by: order.by });
       else if (!state.done.includes('verify'))
-        end(draft, 'skipped', { at: now, actor: order.by, reason: order.reason });
+        leave(draft, { at: now, actor: order.by, reason: order.reason });
       return;
     case 'rollback':
       if (record.begun.length > 0 && !isRollingBack(record))
@@ -161,7 +177,7 @@ export const handleOrder = (draft: Draft, order: SiteOrder): void => {
           causedBy: order.causedBy,
         });
       else if (record.begun.length === 0 && record.outcome === undefined)
-        end(draft, 'skipped', { at: now, actor: order.by, reason: order.reason });
+        leave(draft, { at: now, actor: order.by, reason: order.reason });
       return;
   }
 };

@@ -20,6 +20,10 @@ export type SiteOrder =
   /** Like `begin`, but also restarts an ended site. */
   | { name: 'again' }
   | { name: 'go' }
+  /** Repeat the status report, for a parent that was restarted. */
+  | { name: 'report' }
+  /** A person has retried the upgrade. An interrupted site continues if it is unchanged or only soaking. */
+  | { name: 'go-on' }
   /** Takes effect only once users are back online. */
   | ({ name: 'pause' } & By)
   | { name: 'resume' }

@@ -1,4 +1,6 @@
 /** A site's deadlines, which share one timer. */
+
+import { interruptionOf } from '@perennial/domain/flow/interruption/rules';
 import { isRollingBack } from '@perennial/domain/upgrade/site/rules';
 import { english } from '@perennial/messages/plain';
 import {
@@ -32,10 +34,14 @@ const ofWindow = (state: WorkflowState): Deadline[] => {
   const { window, blockers, outcome, downSince } = record;
   const action = nextAction(state);
   if (!window || current || !action || outcome !== undefined || record.heldRollback) return [];
-  if (blockers.length > 0)
-    return downSince === undefined || isRollingBack(record)
+  if (blockers.length > 0) {
+    const at = window.to - rollbackMs(state);
+    // People may have repaired a site whose window ended while it had no workflow.
+    const wasMissed = state.isResumable && (interruptionOf(record)?.since ?? 0) >= at;
+    return downSince === undefined || isRollingBack(record) || wasMissed
       ? []
-      : [{ at: window.to - rollbackMs(state), kind: 'last-moment', label: 'automatic rollback' }];
+      : [{ at, kind: 'last-moment', label: 'automatic rollback' }];
+  }
   if (windowNeededMs(state, action) === 0) return [];
   if (ahead)
     return [

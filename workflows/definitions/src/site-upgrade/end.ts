@@ -14,3 +14,9 @@ export const end = ({ state, now, emit }: Draft, outcome: SiteOutcome, about: Ev
   delete state.asking;
   emit({ kind: outcome, ...about });
 };
+
+/** Leaves the site as it is. One that was changed needs manual recovery, so it never counts as skipped. */
+export const leave = (draft: Draft, about: EventMeta): void => {
+  const { record, isUnrepaired } = draft.state;
+  end(draft, record.begun.length > 0 || isUnrepaired ? 'failed' : 'skipped', about);
+};

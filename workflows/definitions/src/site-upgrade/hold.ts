@@ -1,4 +1,6 @@
 /** A rollback that may discard users' writes is held until they are counted and, unless there are none, signed for. */
+
+import { interruptionOf } from '@perennial/domain/flow/interruption/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
 import {
   heldStep,
@@ -40,8 +42,7 @@ const mayHaveWritten = (state: WorkflowState): boolean => {
   const { record, terms } = state;
   const isNeverOffline = !terms.drain && !terms.stop;
   // People may have put the site back in service without the workflow's knowledge.
-  const wasUnattended =
-    record.outcome === 'failed' || record.blockers.some(({ step }) => step === 'workflow');
+  const wasUnattended = record.outcome === 'failed' || interruptionOf(record) !== undefined;
   return record.downSince === undefined || hasReopened(state) || isNeverOffline || wasUnattended;
 };
 

@@ -33,5 +33,8 @@ export const parentReporter = ({ parent, what, isFree, wake }: ReporterOptions) 
       if (!isSending && !isDone()) void send();
     },
     isDone,
+    repeat: (): void => {
+      lastSent = '';
+    },
   };
 };

@@ -41,7 +41,7 @@ const lossQuery = ({ record, terms }: WorkflowState): LossQuery => ({
 });
 
 const activitiesFor = (
-  { tenant, upgrade, site, planHash, attempt }: SiteUpgrade,
+  { tenant, upgrade, site, planHash, attempt, seq }: SiteUpgrade,
   { key, name, since, endsBy }: Omit<Current, 'bound'>,
   io: string,
 ): [SiteStepActivities, Bounded] => {
@@ -69,6 +69,7 @@ const activitiesFor = (
     givenAt: since,
     timeoutMs,
     failsVisibly: true,
+    knownSeq: seq,
   };
   return [proxyActivities<SiteStepActivities>(options), of];
 };

@@ -1,10 +1,9 @@
 /** State and reducer events of a site upgrade. All JSON-serialisable. */
 
-import type { Span } from '@perennial/domain/freeze/rules';
 import type { Loss } from '@perennial/domain/upgrade/loss/rules';
 import type { SiteCommand } from '@perennial/domain/upgrade/site/commands/rules';
 import type { Renewal } from '@perennial/domain/upgrade/site/renewal/rules';
-import type { SiteEvent, SiteOutcome, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import type { SiteCheckpoint, SiteEvent, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import type { SiteTerms } from '@perennial/domain/upgrade/site/terms/rules';
 import type { Outcome } from '../approval/contract.ts';
 import type { ApprovalOpened, SignalSent } from '../flow/approvals.ts';
@@ -23,7 +22,7 @@ export type Current = {
   bound: 'step' | 'window';
 };
 
-export type WorkflowState = {
+export type WorkflowState = SiteCheckpoint & {
   record: SiteUpgrade;
   terms: SiteTerms;
   /** Events the store has not confirmed yet, ascending by seq. */
@@ -33,8 +32,8 @@ export type WorkflowState = {
   commandIds: string[];
   /** The wave has started this site. */
   called: boolean;
-  /** Names of the completed actions of the current upgrade or rollback. */
-  done: string[];
+  /** Each step is stored before it starts. Unset in runs that an earlier release began. */
+  isResumable?: true;
   /** A counter in every work key, so that stale results are ignored. */
   epoch: number;
   current?: Current;
@@ -50,8 +49,6 @@ export type WorkflowState = {
   askedAt?: number;
   /** When its open window was found: freezes may have been entered since. */
   foundAt?: number;
-  /** Added by `extend-window`. */
-  extra: Span[];
   /** Holds a concurrency slot. With `asks`, the slot must be requested for each window. */
   turn: boolean;
   asks: boolean;
@@ -66,8 +63,6 @@ export type WorkflowState = {
   overran: number;
   /** Approvals to open, and signals to send to them. */
   gate?: Pick<Gated<string>, 'asking' | 'tell'>;
-  /** Where the upgrade continues if the running rollback is withdrawn. */
-  beforeRollback?: { done: string[]; outcome?: SiteOutcome };
   /** Its last rollback was withdrawn. */
   kept?: true;
 };

@@ -4,7 +4,9 @@ import { inParts, joined, type Part } from '@perennial/domain/flow/parts/rules';
 import { type SiteCommand, siteCommands } from '@perennial/domain/upgrade/site/commands/rules';
 import { siteRefusals } from '@perennial/domain/upgrade/site/refusals/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { english } from '@perennial/messages/plain';
 import {
+  CancellationScope,
   continueAsNew,
   defineQuery,
   defineSignal,
@@ -13,6 +15,7 @@ import {
   workflowInfo,
 } from '@temporalio/workflow';
 import { type Outcome, outcomeSignal } from '../approval/contract.ts';
+import { system } from '../flow/draft.ts';
 import { eventLoop } from '../flow/event-loop.ts';
 import { isFlush } from '../flow/flush.ts';
 import { handleCommands } from '../flow/handle-commands.ts';
@@ -21,6 +24,7 @@ import { type Action, nextAction } from './actions.ts';
 import { refusalOf } from './allow.ts';
 import { apply, begin } from './apply.ts';
 import { attributesOf } from './attributes.ts';
+import { withCheckpoint } from './checkpoint.ts';
 import {
   heldUpSignal,
   orderSignal,
@@ -47,8 +51,13 @@ const guarded = (state: WorkflowState): WorkflowState =>
     ? state
     : { ...state, terms: { ...state.terms, guarded: true } };
 
-export const siteUpgrade = async (given: SiteUpgradeInput, ...parts: Part[]): Promise<SiteUpgradeResult> => {
-  const input = joined(given, parts);
+export const siteUpgrade = (input: SiteUpgradeInput, ...parts: Part[]): Promise<SiteUpgradeResult> => {
+  const outside = CancellationScope.current();
+  // Cancellation is handled as an abort, so that users are not left offline.
+  return CancellationScope.nonCancellable(() => run(joined(input, parts), outside));
+};
+
+const run = async (input: SiteUpgradeInput, outside: CancellationScope): Promise<SiteUpgradeResult> => {
   const { tenant, upgrade, site, parent, isFree, order } = input;
   const { workflowId, firstExecutionRunId, taskQueue } = workflowInfo();
   const records = recordsOf(input);
@@ -66,7 +75,11 @@ export const siteUpgrade = async (given: SiteUpgradeInput, ...parts: Part[]): Pr
   const begun =
     input.carried ??
     begin(
-      { ...(await records.openSite({ tenant, upgrade, site })), isFree },
+      {
+        ...(await records.openSite({ tenant, upgrade, site })),
+        isFree,
+        ...(patched('resumable-sites') && { isResumable: true }),
+      },
       { id: workflowId, runId: firstExecutionRunId },
       Date.now(),
     );
@@ -81,12 +94,25 @@ export const siteUpgrade = async (given: SiteUpgradeInput, ...parts: Part[]): Pr
     attributesEveryMs: 30_000,
   });
   loop = { state, feed, wake, runLoop };
-  if (order && !input.carried) feed({ type: 'order', order });
-  setHandler(defineSignal<[SiteOrder]>(orderSignal), (one) => feed({ type: 'order', order: one }));
+  const told = parentReporter({
+    parent: parent.workflowId,
+    what: () => statusReportOf(state()),
+    isFree,
+    wake,
+  });
+  const obey = (one: SiteOrder): void => {
+    if (one.name === 'report' && state().called) told.repeat();
+    feed({ type: 'order', order: one });
+  };
+  if (order && !input.carried) obey(order);
+  outside.cancelRequested.catch(() =>
+    obey({ name: 'abort', by: system, reason: english('run.cancelledInTemporal') }),
+  );
+  setHandler(defineSignal<[SiteOrder]>(orderSignal), obey);
   setHandler(defineSignal<[StallReport]>(heldUpSignal), (told) => feed({ type: 'held-up', ...told }));
   setHandler(defineSignal<[Outcome]>(outcomeSignal), (outcome) => feed({ type: 'approval', outcome }));
   setHandler(defineSignal(reflushSignal), () => feed({ type: 'reflush' }));
-  setHandler(defineQuery<SiteUpgrade>(recordQuery), () => state().record);
+  setHandler(defineQuery<SiteUpgrade>(recordQuery), () => withCheckpoint(state()));
 
   const io = taskQueue.replace(/-flow$/, '-io');
   const actions = workTracker(
@@ -104,24 +130,22 @@ export const siteUpgrade = async (given: SiteUpgradeInput, ...parts: Part[]): Pr
     },
     (what) => feed(what.type === 'answered' ? { ...what, type: 'window' } : what),
   );
-  const told = parentReporter({
-    parent: parent.workflowId,
-    what: () => statusReportOf(state()),
-    isFree,
-    wake,
-  });
   const end = await runLoop({
     startDue: (leaving) => {
-      const { current, asking } = state();
+      const { current, asking, isResumable, events, reflush } = state();
+      const awaitsStore = isResumable && (events.length > 0 || reflush);
       const action = nextAction(state());
-      actions.keep(current && action ? [{ key: current.key, deed: action, current }] : [], !leaving);
+      actions.keep(
+        current && action ? [{ key: current.key, deed: action, current }] : [],
+        !leaving && !awaitsStore,
+      );
       windows.keep(asking ? [asking] : [], !leaving);
       held.startDue(leaving);
       told.startDue();
     },
     idle: () => actions.idle() && windows.idle() && held.idle() && told.isDone(),
     isEnded: ({ record, called }) => record.outcome !== undefined || !called,
-    project: ({ record, events }) => records.projectSite({ record, events }),
+    project: (written) => records.projectSite({ record: withCheckpoint(written), events: written.events }),
   });
   if (end === 'full') return continueAsNew<typeof siteUpgrade>(...inParts({ ...input, carried: state() }));
   const { outcome } = state().record;

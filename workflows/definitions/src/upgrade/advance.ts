@@ -90,6 +90,7 @@ export const end = (draft: Draft, outcome: UpgradeOutcome): void => {
   const run = record.phases.at(-1);
   if (run && run.endedAt === undefined) run.endedAt = draft.now;
   record.outcome = outcome;
+  record.blockers = [];
   draft.emit({ kind: outcome });
   sendAll(draft, { name: 'close' });
 };

@@ -1,5 +1,6 @@
 /** Applies validated commands. */
 
+import { interruptedStep } from '@perennial/domain/flow/interruption/rules';
 import type { UpgradeCommand } from '@perennial/domain/upgrade/run/commands/rules';
 import type { UpgradeGate } from '@perennial/domain/upgrade/run/phases/rules';
 import type { UpgradeEvent } from '@perennial/domain/upgrade/run/rules';
@@ -57,6 +58,8 @@ const retry = (draft: Draft, about: EventMeta, note: string | undefined): void =
   }
   if (record.phase === 'rehearsal' && state.rehearsal !== 'running' && !state.scratchCopy)
     beginRehearsal(draft);
+  else if (state.rehearsal === 'running' && steps.includes(interruptedStep))
+    send(draft, 0, { name: 'go-on' });
   if (record.phase === 'approval') requestApprovals(draft);
   emit({ ...about, kind: 'retried', data: { steps }, ...(note ? { reason: note } : {}) });
 };

@@ -8,7 +8,7 @@ export const upgradeWorkflow = 'upgrade';
 
 /**
  * `record` is what intake stored when the upgrade was opened, `ready` and with its `opened` event; it waits for the update
- * `start`. `carried` is set by continue-as-new only.
+ * `start`. `carried` is set by continue-as-new, and by a restart from the store.
  */
 export type UpgradeInput = { record: UpgradeRecord; carried?: WorkflowState };
 

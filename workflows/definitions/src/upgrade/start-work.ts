@@ -7,6 +7,7 @@ import { english } from '@perennial/messages/plain';
 import {
   type ActivityOptions,
   getExternalWorkflowHandle,
+  patched,
   proxyActivities,
   startChild,
   workflowInfo,
@@ -14,6 +15,7 @@ import {
 import { isAlreadyStarted, openApproval, signalApproval } from '../flow/approvals.ts';
 import { backgroundTasks } from '../flow/background-tasks.ts';
 import { describedChild, workflowDisplay } from '../flow/describe.ts';
+import { isTerminated } from '../flow/is-terminated.ts';
 import { reasonOf } from '../flow/reason.ts';
 import { workTracker } from '../flow/work-tracker.ts';
 import { orderSignal, siteUpgradeWorkflow } from '../site-upgrade/contract.ts';
@@ -64,7 +66,7 @@ export const startWork = ({ state, feed, wake, records }: Deps) => {
   const waveId = (wave: number): string => `wave/${tenant}/${no}/${wave}`;
 
   const runStep = ({ step }: { key: string; step: StepName }): Promise<StepAnswer> => {
-    const { planHash, waves } = state().record;
+    const { planHash, waves, seq } = state().record;
     const steps = proxyActivities<UpgradeStepActivities>({
       // Derived from the workflow's queue, so that tests' queues stay isolated.
       taskQueue: taskQueue.replace(/-flow$/, '-io'),
@@ -74,7 +76,7 @@ export const startWork = ({ state, feed, wake, records }: Deps) => {
       summary: `${no} ${step}`,
       priority,
     });
-    const of = { tenant, no, planHash };
+    const of = { tenant, no, planHash, knownSeq: seq };
     return step === 'planSites'
       ? steps.planSites({ ...of, after: Math.max(0, ...waves.filter(hasBegun).map((w) => w.number)) })
       : steps[step](of);
@@ -82,7 +84,7 @@ export const startWork = ({ state, feed, wake, records }: Deps) => {
   const steps = workTracker(runStep, feed);
 
   /** The child survives continue-as-new and signals whichever run is current. */
-  const rehearse = async (): Promise<void> => {
+  const rehearse = async (name: 'again' | 'begin' = 'again'): Promise<void> => {
     const { terms, abort } = state().record;
     const site = terms.rehearsal;
     const args: SiteUpgradeInput = {
@@ -91,7 +93,7 @@ export const startWork = ({ state, feed, wake, records }: Deps) => {
       site,
       parent: { workflowId },
       isFree: true,
-      order: abort ? { name: 'abort', by: abort.by, reason: abort.reason } : { name: 'again' },
+      order: abort ? { name: 'abort', by: abort.by, reason: abort.reason } : { name },
     };
     try {
       const handle = await startChild(siteUpgradeWorkflow, {
@@ -106,7 +108,11 @@ export const startWork = ({ state, feed, wake, records }: Deps) => {
       // Its final signal arrives first, so `lost` applies only if it sent none.
       void handle.result().then(
         () => feed({ type: 'lost', wave: 0, reason: english('upgrade.rehearsalSilent') }),
-        (e: unknown) => feed({ type: 'lost', wave: 0, reason: reasonOf(e) }),
+        async (e: unknown) => {
+          // The new workflow finds the site under way, and blocks it for a person.
+          if (isTerminated(e) && patched('restart-lost-sites')) await open(0, () => rehearse('begin'));
+          else feed({ type: 'lost', wave: 0, reason: reasonOf(e) });
+        },
       );
     } catch (e) {
       if (!isAlreadyStarted(e)) throw e;
@@ -153,7 +159,13 @@ export const startWork = ({ state, feed, wake, records }: Deps) => {
         ...describedChild({ no, summary: summaryLine(no, `${waveName(number, workflowDisplay())} ${name}`) }),
         priority,
       });
-      void handle.result().catch((e: unknown) => feed({ type: 'lost', wave: number, reason: reasonOf(e) }));
+      void handle.result().catch((e: unknown) =>
+        feed({
+          type: 'lost',
+          wave: number,
+          reason: isTerminated(e) ? english('upgrade.waveLost') : reasonOf(e),
+        }),
+      );
     } catch (e) {
       if (!isAlreadyStarted(e)) throw e;
     }

@@ -1,5 +1,5 @@
 /** Starts waves in order, handles their reports and rolls them back. */
-import { addCounts, noSites, type WaveRun } from '@perennial/domain/upgrade/run/rules';
+import { addCounts, noSites, type UpgradeRecord, type WaveRun } from '@perennial/domain/upgrade/run/rules';
 import { english } from '@perennial/messages/plain';
 import type { WaveStatusReport } from '../wave/contract.ts';
 import { block, type Draft, hasBegun, noteBlockedSites, send } from './draft.ts';
@@ -94,15 +94,18 @@ export const handleWaveReport = (draft: Draft, told: WaveStatusReport): void => 
   }
 };
 
-/** Rolls back in reverse order, since later waves may depend on earlier ones. Returns true when none is left. */
+/** In reverse order, since later waves may depend on earlier ones. */
+export const waveToRollBack = ({ rollback, waves }: UpgradeRecord): WaveRun | undefined =>
+  waves
+    .filter(hasBegun)
+    .findLast(({ number, state }) => state !== 'rolled-back' && (rollback?.wave ?? number) === number);
+
+/** Returns true when no wave is left to roll back. */
 export const rollBackNext = (draft: Draft): boolean => {
   const { state } = draft;
-  const { rollback, waves } = state.record;
+  const { rollback } = state.record;
   if (!rollback) return false;
-  const next = waves
-    .filter((wave) => hasBegun(wave) && wave.state !== 'rolled-back')
-    .filter(({ number }) => (rollback.wave ?? number) === number)
-    .at(-1);
+  const next = waveToRollBack(state.record);
   if (!next) return true;
   if (state.turning === next.number) return false;
   state.turning = next.number;

@@ -17,6 +17,7 @@ import { type Outcome, outcomeSignal } from '../approval/contract.ts';
 import { eventLoop } from '../flow/event-loop.ts';
 import { handleCommands } from '../flow/handle-commands.ts';
 import { planPhase } from '../flow/plan-phase.ts';
+import { withRunId } from '../flow/with-run-id.ts';
 import { type SiteStatusReport, siteSignal } from '../site-upgrade/contract.ts';
 import { type WaveStatusReport, waveSignal } from '../wave/contract.ts';
 import { refusalOf, whatOf } from './allow.ts';
@@ -36,7 +37,9 @@ export const upgrade = (input: UpgradeInput, ...parts: Part[]): Promise<UpgradeR
 
 const run = async (input: UpgradeInput, outside: CancellationScope): Promise<UpgradeResult> => {
   const { workflowId, firstExecutionRunId } = workflowInfo();
-  const begun = input.carried ?? begin(input, { id: workflowId, runId: firstExecutionRunId });
+  const begun = input.carried
+    ? withRunId(input.carried)
+    : begin(input, { id: workflowId, runId: firstExecutionRunId });
   const { no } = begun.record;
   const { state, feed, wake, runLoop } = eventLoop<WorkflowState, ReducerEvent>(begun, {
     apply,

@@ -1,6 +1,7 @@
 /** The wave's pure reducer: grants concurrency slots, and decides when the wave stops or completes. */
 import { noSites, type SiteCounts } from '@perennial/domain/upgrade/run/rules';
 import type { SiteOutcome } from '@perennial/domain/upgrade/site/rules';
+import { english } from '@perennial/messages/plain';
 import { type FlushEvent, handleFlush, isFlush } from '../flow/flush.ts';
 import type { SiteOrder } from '../site-upgrade/contract.ts';
 import type { WaveOrder, WaveStatusReport } from './contract.ts';
@@ -17,7 +18,7 @@ const hasFailed = ({ status }: Member): boolean =>
   status === 'troubled' || status === 'rolled-back' || status === 'failed';
 
 /** Tolerates the failures so far, which the person resuming the wave has seen. */
-const allowFailed = (state: WorkflowState): void => {
+export const allowFailed = (state: WorkflowState): void => {
   state.allowed = Math.max(state.allowed, state.members.filter(hasFailed).length);
 };
 
@@ -55,7 +56,7 @@ export const begin = ({ wave, sites }: WaveInput, now: number): WorkflowState =>
   shownAt: 0,
 });
 
-const send = (state: WorkflowState, { site }: Member, order: SiteOrder): void => {
+export const send = (state: WorkflowState, { site }: Member, order: SiteOrder): void => {
   state.count += 1;
   state.sending.push({ id: state.count, site, order });
 };
@@ -70,14 +71,25 @@ const handleOrder = (state: WorkflowState, order: WaveOrder): void => {
       return;
     case 'abort':
       state.calledOff = true;
+      delete state.isInterrupted;
       for (const member of open) send(state, member, order);
       return;
     case 'rollback':
+      if (order.order !== undefined && order.order <= (state.lastRollback ?? -1)) return;
+      state.lastRollback = order.order;
+      delete state.isInterrupted;
       state.rollback = order;
       delete state.kept;
       for (const member of state.members) delete member.kept;
       return;
+    case 'report':
+      state.unshown = true;
+      state.reflush = true;
+      return;
     case 'go-on':
+      if (state.isInterrupted && !state.paused)
+        for (const member of open) if (member.status !== 'planned') send(state, member, order);
+      delete state.isInterrupted;
       allowFailed(state);
       return;
     case 'close':
@@ -153,11 +165,17 @@ const dispatch = (state: WorkflowState): void => {
   }
 };
 
-const stateOf = ({ members, allowed, rollback, isBack }: WorkflowState): WaveStatusReport['state'] => {
+const stateOf = ({
+  members,
+  allowed,
+  rollback,
+  isBack,
+  isInterrupted,
+}: WorkflowState): WaveStatusReport['state'] => {
   const isQuiescent = !members.some(isOpen);
   if ((rollback || isBack) && isQuiescent && members.every((m) => m.status !== 'done')) return 'rolled-back';
   if (rollback) return 'running';
-  if (members.filter(hasFailed).length > allowed) return 'stopped';
+  if (members.filter(hasFailed).length > allowed || (isInterrupted && !isQuiescent)) return 'stopped';
   return isQuiescent ? 'done' : 'running';
 };
 
@@ -176,7 +194,9 @@ const urgentReportKey = ({ state, blocked, kept }: WaveStatusReport): string =>
 const statusReportOf = (state: WorkflowState): WaveStatusReport => {
   const now = stateOf(state);
   const failed = state.members.filter(hasFailed);
-  const why = failed.map(({ site, reason = 'failed' }) => `${site}: ${reason}`).join('; ');
+  const why = state.isInterrupted
+    ? english('upgrade.waveLost')
+    : failed.map(({ site, reason = 'failed' }) => `${site}: ${reason}`).join('; ');
   const blocked = state.members.filter(isOpen).flatMap((member) => member.blocked ?? []);
   return {
     number: state.terms.number,

@@ -8,7 +8,7 @@ export const waveWorkflow = 'wave';
 /** Signal from the upgrade. */
 export const waveOrderSignal = 'order';
 export type WaveOrder =
-  | Extract<SiteOrder, { name: 'pause' | 'resume' | 'abort' | 'rollback' }>
+  | Extract<SiteOrder, { name: 'pause' | 'resume' | 'abort' | 'rollback' | 'report' }>
   /** Continue despite the failures so far. */
   | { name: 'go-on' }
   /** The upgrade has ended. The wave ends once all its sites have. */

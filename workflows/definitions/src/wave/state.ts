@@ -16,7 +16,7 @@ export type Member = Pick<SiteStatusReport, 'blocked' | 'kept'> & {
   reason?: string;
 };
 
-/** A pending order. An abort or rollback starts the site's workflow if necessary. */
+/** A pending order. An abort, rollback or report starts the site's workflow if necessary. */
 export type PendingOrder = { id: number; site: string; order: SiteOrder };
 
 export type WorkflowState = {
@@ -40,6 +40,10 @@ export type WorkflowState = {
   isBack?: true;
   kept?: WaveStatusReport['kept'];
   closed: boolean;
+  /** It was restarted from the store, and counts as stopped until a person decides. */
+  isInterrupted?: true;
+  /** The last rollback order. An upgrade that was reset sends its earlier ones again. */
+  lastRollback?: number;
   /** There are changes not yet reported to the upgrade. */
   unshown: boolean;
   shownAt: number;
@@ -62,6 +66,6 @@ export type WaveInput = {
   sites: string[];
   /** Receives the `wave` signal. */
   parent: { workflowId: string };
-  /** Set by continue-as-new only. */
+  /** Set by continue-as-new, and by a restart from the store. */
   carried?: WorkflowState;
 };

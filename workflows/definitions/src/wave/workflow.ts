@@ -3,10 +3,13 @@
 import { waveName } from '@perennial/domain/flow/display/rules';
 import { inParts, joined, type Part } from '@perennial/domain/flow/parts/rules';
 import { summaryLine } from '@perennial/domain/text/rules';
+import { english } from '@perennial/messages/plain';
 import {
+  CancellationScope,
   continueAsNew,
   defineSignal,
   getExternalWorkflowHandle,
+  patched,
   setHandler,
   startChild,
   workflowInfo,
@@ -14,7 +17,9 @@ import {
 import { isAlreadyStarted } from '../flow/approvals.ts';
 import { backgroundTasks } from '../flow/background-tasks.ts';
 import { describedChild, workflowDisplay } from '../flow/describe.ts';
+import { system } from '../flow/draft.ts';
 import { eventLoop } from '../flow/event-loop.ts';
+import { isTerminated } from '../flow/is-terminated.ts';
 import { reasonOf } from '../flow/reason.ts';
 import {
   orderSignal,
@@ -33,8 +38,12 @@ import type { ReducerEvent, WaveInput, WorkflowState } from './state.ts';
 /** Each site adds about 15 history events. */
 const historyLimit = 600;
 
-export const wave = async (given: WaveInput, ...parts: Part[]): Promise<void> => {
-  const input = joined(given, parts);
+export const wave = (input: WaveInput, ...parts: Part[]): Promise<void> => {
+  const outside = CancellationScope.current();
+  return CancellationScope.nonCancellable(() => run(joined(input, parts), outside));
+};
+
+const run = async (input: WaveInput, outside: CancellationScope): Promise<void> => {
   const { tenant, upgrade, wave: terms, sites, parent } = input;
   const { workflowId } = workflowInfo();
   const waveLabel = waveName(terms.number, workflowDisplay());
@@ -52,6 +61,17 @@ export const wave = async (given: WaveInput, ...parts: Part[]): Promise<void> =>
   setHandler(defineSignal<[SiteStatusReport]>(siteSignal), (told) => feed({ type: 'site', told }));
   setHandler(defineSignal<[WaveOrder]>(waveOrderSignal), (order) => feed({ type: 'order', order }));
   const tasks = backgroundTasks(feed);
+  // Cancelling a wave aborts its upgrade, since the later waves depend on it.
+  outside.cancelRequested.catch(() => {
+    feed({ type: 'order', order: { name: 'abort', by: system, reason: english('run.cancelledInTemporal') } });
+    tasks.once('cancel', async () => {
+      await getExternalWorkflowHandle(parent.workflowId)
+        .cancel()
+        // The upgrade may have ended.
+        .catch(() => undefined);
+      return undefined;
+    });
+  });
   const idOf = (site: string): string => `site-upgrade/${tenant}/${upgrade}/${site}`;
 
   /** No slots are needed if all sites fit within the concurrency limit. */
@@ -74,7 +94,11 @@ export const wave = async (given: WaveInput, ...parts: Part[]): Promise<void> =>
       void handle.result().then(
         (result: SiteUpgradeResult) =>
           feed({ type: 'ended', site, ...(result.outcome === undefined ? {} : { outcome: result.outcome }) }),
-        (e: unknown) => feed({ type: 'ended', site, reason: reasonOf(e) }),
+        async (e: unknown) => {
+          // The new workflow finds the site under way, and blocks it for a person.
+          if (isTerminated(e) && patched('restart-lost-sites')) await start(site, { name: 'begin' });
+          else feed({ type: 'ended', site, reason: reasonOf(e) });
+        },
       );
       return true;
     } catch (e) {
@@ -84,7 +108,7 @@ export const wave = async (given: WaveInput, ...parts: Part[]): Promise<void> =>
   };
   const send = async (site: string, order: SiteOrder): Promise<void> => {
     const tell = () => getExternalWorkflowHandle(idOf(site)).signal(orderSignal, order);
-    if (order.name === 'abort' || order.name === 'rollback') {
+    if (order.name === 'abort' || order.name === 'rollback' || order.name === 'report') {
       if (!(await start(site, order))) await tell().catch(() => undefined);
     }
     // A site that has ended has already reported that.

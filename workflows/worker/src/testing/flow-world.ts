@@ -37,11 +37,14 @@ export const startFlowWorld = async (
     workerKeys = (ring) => ring,
     now = Date.now,
     secrets,
+    onSecret,
     siteFolders = [],
   }: {
     workerKeys?: (ring: KeyRing) => KeyRing;
     now?: () => number;
     secrets?: ReadonlyMap<string, string>;
+    /** Awaited whenever an activity resolves a secret. */
+    onSecret?: () => unknown;
     siteFolders?: { target: string }[];
   } = {},
 ): Promise<FlowWorld> => {
@@ -62,6 +65,7 @@ export const startFlowWorld = async (
     logger: createLogger('worker', 'silent'),
     connectors: {
       resolveSecret: async (secret: string) => {
+        await onSecret?.();
         const value = secrets?.get(secret);
         if (value === undefined) throw new Error(`there is no secret ${secret} here`);
         return value;

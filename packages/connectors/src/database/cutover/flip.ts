@@ -44,3 +44,13 @@ export const sideOf = async (client: pg.Client, alias: string): Promise<Side> =>
   const [row] = await textRows(client, 'SELECT side FROM perennial.alias WHERE name = $1', [alias]);
   return row?.[0] === 'target' ? 'target' : 'source';
 };
+
+/** Whether users are on the target because of this run. Creates nothing, so it works before the first load. */
+export const hasSwitched = async (client: pg.Client, run: string): Promise<boolean> => {
+  const [exists] = await textRows(client, "SELECT to_regclass('perennial.alias')");
+  if (!exists?.[0]) return false;
+  return (
+    (await textRows(client, "SELECT 1 FROM perennial.alias WHERE run = $1 AND side = 'target'", [run]))
+      .length > 0
+  );
+};

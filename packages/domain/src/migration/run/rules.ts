@@ -170,6 +170,8 @@ export type Cutover = {
   flippedAt?: number;
   /** From the freeze to the end of smoke, or to the source being back. */
   downtimeMs?: number;
+  /** Its workflow was lost, so `undo` may list compensations that are not needed. */
+  interrupted?: true;
   /** Why it is being, or was, undone. */
   backOut?: { reason: string; at: number; endedAt?: number };
 };
@@ -207,6 +209,8 @@ export type Rollback = {
   frozenAt?: number;
   /** The new system is unfrozen by this time unless users have been switched back. */
   deadlineAt?: number;
+  /** Its workflow was lost, and it is not known yet whether users have been switched back. */
+  interrupted?: true;
   /** Set while a cancelled rollback unfreezes the new system. */
   off?: { reason: string; at: number };
   /** From the freeze until the old system was in service. */

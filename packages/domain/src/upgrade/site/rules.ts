@@ -1,7 +1,7 @@
 /** The record of one site's upgrade. Instants are epoch ms, durations ms. */
 import type { RollbackParty } from '../../entitlement/rules.ts';
 import type { Blocker, FlowEvent, GateApproval, PhaseClock } from '../../flow/rules.ts';
-import type { OpenWindow } from '../../freeze/rules.ts';
+import type { OpenWindow, Span } from '../../freeze/rules.ts';
 import type { Verdict } from '../../migration/verdict/rules.ts';
 import type { Actor } from '../../scope/rules.ts';
 import type { Loss } from '../loss/rules.ts';
@@ -123,6 +123,18 @@ export type HeldRollback = Pick<
   after?: SiteOutcome;
 };
 
+/** What a workflow needs, besides the rest of the record, to continue where a lost one stopped. */
+export type SiteCheckpoint = {
+  /** Names of the completed actions of the current upgrade or rollback. */
+  done: string[];
+  /** Windows added by `extend-window`. */
+  extra: Span[];
+  /** Where the upgrade continues if the running rollback is withdrawn. */
+  beforeRollback?: { done: string[]; outcome?: SiteOutcome };
+  /** The site was retried after it had failed, and no pre-flight has found it in order since. */
+  isUnrepaired?: true;
+};
+
 export type SiteUpgrade = {
   tenant: string;
   customer: string;
@@ -166,6 +178,8 @@ export type SiteUpgrade = {
   downSince?: number;
   /** Total of completed downtimes. */
   downtimeMs: number;
+  /** Stored before each step. Absent once the site has ended, and in runs that an earlier release began. */
+  checkpoint?: SiteCheckpoint;
   outcome?: SiteOutcome;
   nextDeadline?: number;
   openedAt: number;

@@ -2,6 +2,8 @@ export const run = {
   'run.moreFindings': '{more} more findings are not shown. {evidence}',
   'run.noSmoke': 'The plan has no smoke check. Add cutover.smoke, then retry.',
   'run.touchRows': 'If {lookups} has changed, update the affected rows of {table}, even to the same values.',
+  'run.switchedUnrecorded':
+    'This migration has switched users to the new system, but its stored record is older. It cannot continue. Abort it; the new system keeps its data.',
   'run.restoreTarget': 'The plan undoes a load by restoring the target. Restore it, then retry.',
   'run.quarantineEmpty': 'All quarantined rows are resolved.',
   'run.byRule': '{rows} by the rule {rule}',

@@ -29,6 +29,8 @@ export const migration = {
   'migrationStep.checkReverse': 'Reverse replication check',
   'migrationStep.verifyReverse': 'Comparison before rollback',
   'migrationStep.discardLoad': 'Removal of loaded data',
+  'migrationStep.workflow': 'Interrupted',
+  'migrationStep.findLiveSystem': 'Check of the system in use',
   'migrationStep.rollback': 'Rollback',
 
   'migrationEvent.opened': 'Created',

@@ -9,6 +9,13 @@ export const run = {
   'run.stepUnfinished': 'The step {migrationStep} did not finish.',
   'run.stepSilent': 'The step {migrationStep} is {verdict} and reported no details.',
   'run.aborted': 'The migration was aborted: {reason}',
+  'run.interrupted':
+    'Its workflow was lost and has been restarted from the stored record. Retry to continue, or abort.',
+  'run.interruptedLive':
+    'Its workflow was lost and has been restarted. Users are on the new system. Retry to continue reverse replication, or roll back.',
+  'run.interruptedSwitched':
+    'Its workflow was lost after users were switched to the new system. Retry to run the smoke checks, or abort to switch them back.',
+  'run.workflowLost': 'Its workflow was lost.',
   'run.cancelledInTemporal': 'Cancelled in Temporal.',
   'run.approvalLapsed': 'Its approval is {approvalState}.',
   'run.cutoverCancelled': 'The cutover was cancelled ({why}). Retry to request a new approval.',

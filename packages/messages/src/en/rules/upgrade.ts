@@ -26,6 +26,8 @@ export const upgrade = {
   'upgrade.site.noticeRunning': 'The notice period of the new plan has not ended. Retry after it has.',
   'upgrade.site.noBlocker': 'This site has no blocker.',
   'upgrade.window.past': 'The window must end in the future, and within seven days.',
+  'upgrade.waveLost':
+    'The wave’s workflow was lost. Check its sites, then retry to continue, or abort the upgrade.',
   'upgrade.waveRolledBack':
     'The wave was rolled back. Retry to continue with the later waves, or abort the upgrade.',
   'upgrade.noticeEnds': 'it ends at {time}',

@@ -5,6 +5,8 @@ export const run = {
   'run.moreFindings': '另有 {more} 项发现未显示。{evidence}',
   'run.noSmoke': '方案没有冒烟检查，请添加 cutover.smoke 后重试。',
   'run.touchRows': '如 {lookups} 已有改动，请更新 {table} 中受影响的行（可按原值更新）。',
+  'run.switchedUnrecorded':
+    '本次迁移已将用户切换到新系统，但保存的记录早于切换，无法继续。请中止迁移，新系统的数据将保留。',
   'run.restoreTarget': '方案通过恢复目标库来撤销加载，请恢复后重试。',
   'run.quarantineEmpty': '隔离的行均已处理。',
   'run.byRule': '规则 {rule}：{rows} 行',

@@ -32,6 +32,8 @@ export const migration = {
   'migrationStep.checkReverse': '反向同步检查',
   'migrationStep.verifyReverse': '回退前比对',
   'migrationStep.discardLoad': '清除已载入数据',
+  'migrationStep.workflow': '运行中断',
+  'migrationStep.findLiveSystem': '确认在用系统',
   'migrationStep.rollback': '回退',
 
   'migrationEvent.opened': '创建',

@@ -14,6 +14,7 @@ export const upgrade = {
   'upgradeStep.judgeRehearsal': '演练结果',
   'upgradeStep.giveNotice': '变更预告',
   'upgradeStep.reviewUpgrade': '复核',
+  'upgradeStep.workflow': '运行中断',
   'upgradeStep.approval': '审批',
 
   'waveState.planned': '待开始',

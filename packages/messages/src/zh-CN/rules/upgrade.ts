@@ -26,6 +26,7 @@ export const upgrade = {
   'upgrade.site.noticeRunning': '新方案的客户通知期尚未结束，请在结束后重试。',
   'upgrade.site.noBlocker': '该站点没有阻塞项。',
   'upgrade.window.past': '窗口的结束时间须在未来七天以内。',
+  'upgrade.waveLost': '该批次的工作流丢失。请检查其站点，然后重试以继续，或中止升级。',
   'upgrade.waveRolledBack': '该批次已回退。重试将继续后续批次，也可中止升级。',
   'upgrade.noticeEnds': '通知期至 {time} 结束',
   'upgrade.noSiteLeft': '没有待升级的站点。',

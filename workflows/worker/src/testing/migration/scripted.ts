@@ -102,6 +102,7 @@ export const scriptedMigration = () => {
     checkReverse: answer('checkReverse'),
     returnWrites: answer('returnWrites'),
     freezeTarget: answer('freezeTarget'),
+    findLiveSystem: answer('findLiveSystem'),
     unfreezeTarget: answer('unfreezeTarget'),
     verifyReverse: answer('verifyReverse'),
     discardLoad: answer('discardLoad'),

@@ -1,0 +1,34 @@
+/** The ways in which a record loses its workflow, applied to a real server. */
+import { randomUUID } from 'node:crypto';
+import type { Temporal } from '@perennial/temporal/connect';
+import { isGone } from '@perennial/temporal/failures';
+import { vi } from 'vitest';
+
+type Fault = (client: Temporal['client'], workflowId: string) => Promise<unknown>;
+
+export const workflowFaults = {
+  terminated: (client, workflowId) => client.workflow.getHandle(workflowId).terminate('test'),
+  cancelled: (client, workflowId) => client.workflow.getHandle(workflowId).cancel(),
+  /** A signal without its argument fails every workflow task, as a bug would. */
+  stuck: (client, workflowId) =>
+    client.workflow.getHandle(workflowId).signal(workflowId.startsWith('wave/') ? 'order' : 'approval-outcome'),
+  /** To its first task, with its signals and updates applied again. */
+  async reset(client, workflowId) {
+    const { events } = await client.workflow.getHandle(workflowId).fetchHistory();
+    await client.workflowService.resetWorkflowExecution({
+      namespace: client.options.namespace,
+      workflowExecution: { workflowId },
+      workflowTaskFinishEventId: events?.find((event) => event.workflowTaskCompletedEventAttributes)?.eventId,
+      requestId: randomUUID(),
+      reason: 'test',
+    });
+  },
+  async deleted(client, workflowId) {
+    const { namespace } = client.options;
+    const found = await client.workflowService.describeWorkflowExecution({ namespace, execution: { workflowId } });
+    const runId = found.workflowExecutionInfo?.execution?.runId ?? undefined;
+    await client.workflowService.deleteWorkflowExecution({ namespace, workflowExecution: { workflowId, runId } });
+    const isDeleted = () => client.workflow.getHandle(workflowId, runId).fetchHistory().then(() => false, isGone);
+    await vi.waitUntil(isDeleted, { timeout: 150_000, interval: 500 });
+  },
+} satisfies Record<string, Fault>;

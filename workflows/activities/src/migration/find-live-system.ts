@@ -1,0 +1,30 @@
+import { createCutover, undoAttempt } from '@perennial/connectors/database/cutover/fence';
+import { hasSwitched, sideOf } from '@perennial/connectors/database/cutover/flip';
+import type { MigrationStepActivities, StepResult } from '@perennial/definitions/migration/activities';
+import { english } from '@perennial/messages/message';
+import type { StepDeps } from './deps.ts';
+import { stepOfRun, withoutSchemas } from './open-run.ts';
+import type { OpenRun } from './run-context.ts';
+import { passed, stepResultOf } from './step-result.ts';
+import { aliasOf, freezeSource, hasBuiltInFreeze, rollbackFenceName } from './switch-over.ts';
+
+const stopRollback = async (run: OpenRun, fence: number): Promise<StepResult> => {
+  await createCutover(run.target);
+  await undoAttempt(run.target, rollbackFenceName(run), fence);
+  const isSwitchedBack = (await sideOf(run.target, aliasOf(run))) === 'source';
+  // The switch reopens the old system first, and may have been interrupted there.
+  if (!isSwitchedBack && hasBuiltInFreeze(run)) await freezeSource(run);
+  return passed({ counts: { switchedBack: Number(isSwitchedBack) } });
+};
+
+/** The alias in the target says which system is in use, whatever the stored record knows. */
+export const findLiveSystem =
+  (deps: StepDeps): MigrationStepActivities['findLiveSystem'] =>
+  (of) =>
+    stepOfRun(deps, withoutSchemas(of), async (run) => {
+      if (of.rollbackFence !== undefined) return stopRollback(run, of.rollbackFence);
+      if (!(await hasSwitched(run.target, run.run))) return passed();
+      return stepResultOf([
+        { level: 'L0', id: 'switched', verdict: 'failed', evidence: english('run.switchedUnrecorded') },
+      ]);
+    });

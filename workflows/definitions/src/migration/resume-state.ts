@@ -1,0 +1,90 @@
+/** Rebuilds the state of a migration whose workflow was lost. The stored record may lack its last few steps. */
+import { interruptedStep } from '@perennial/domain/flow/interruption/rules';
+import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
+import { english } from '@perennial/messages/plain';
+import type { Outcome } from '../approval/contract.ts';
+import { draftOf } from '../flow/draft.ts';
+import { resumeGates } from '../flow/gates.ts';
+import { advance } from './advance.ts';
+import { begin } from './apply.ts';
+import { catchUpAgain } from './checks.ts';
+import { backOut } from './cutover.ts';
+import { block, type Draft } from './draft.ts';
+import { handleOutcome } from './gates.ts';
+import { rollbackStepNow } from './hypercare.ts';
+import { keyOf } from './keys.ts';
+import type { WorkflowState } from './state.ts';
+import { loadSteps, resetTables } from './tables.ts';
+
+/** An activity learns from its heartbeats, within about 4 s, that its workflow has ended. */
+const quietMs = 10_000;
+
+const interrupt = (draft: Draft, reason: string): void => {
+  if (!draft.state.record.abort) block(draft, { step: interruptedStep, reason, waivable: false });
+};
+
+/** Copies continue from the ledger in the target, and the phase's checks are repeated. */
+const beforeCutover = (draft: Draft): void => {
+  const { state, now } = draft;
+  const { record } = state;
+  // The signature may have begun the load, which an abort then has to undo.
+  if (record.phase === 'approval') advance(draft);
+  if (record.phase === 'rehearsal') {
+    resetTables(draft);
+    record.blockers = [];
+  }
+  if (record.phase === 'load' && record.tables.some(({ attempt }) => attempt > 0))
+    state.done = loadSteps.map((step) => keyOf(state, step));
+  if (record.phase === 'delta') catchUpAgain(record);
+  for (const table of record.tables.filter((one) => one.state === 'copying')) {
+    table.state = 'planned';
+    delete table.batch;
+  }
+  state.quietUntil = now + quietMs;
+  state.isUnconfirmed = true;
+  interrupt(draft, english('run.interrupted'));
+};
+
+/** Users may be locked out, so a cutover that has not switched them is backed out at once, as after any other failure. */
+const inCutover = (draft: Draft): void => {
+  const { cutover, phase } = draft.state.record;
+  if (!cutover) return;
+  if (phase === 'smoke' && !cutover.backOut) {
+    interrupt(draft, english('run.interruptedSwitched'));
+    return;
+  }
+  cutover.interrupted = true;
+  if (cutover.backOut) return;
+  if (draft.now >= cutover.freezeAt) {
+    cutover.frozenAt ??= cutover.freezeAt;
+    // No event is stored between the freeze and the switch, so any of those steps may have run.
+    cutover.undo = cutover.done.includes('freeze')
+      ? ['unfreeze', 'stop-reverse', 'return-writes', 'unflip']
+      : ['unfreeze'];
+  }
+  backOut(draft, english('run.workflowLost'));
+};
+
+const inHypercare = (draft: Draft): void => {
+  const { record } = draft.state;
+  if (!record.rollback && !record.finish) interrupt(draft, english('run.interruptedLive'));
+  if (record.rollback && rollbackStepNow(record) !== undefined) {
+    record.rollback.interrupted = true;
+    record.blockers = [];
+  }
+};
+
+/** `approvals`: the stored states of the run's approvals. An abort or an end of hypercare continues by itself. */
+export const resumeMigration = (
+  record: MigrationRecord,
+  approvals: readonly Outcome[],
+  now: number,
+): WorkflowState => {
+  const draft: Draft = draftOf(begin({ record }, { id: record.workflow.id, runId: '' }), now);
+  for (const outcome of resumeGates(draft, approvals)) handleOutcome(draft, outcome);
+  if (record.phase === 'hypercare') inHypercare(draft);
+  else if (record.phase === 'cut-over' || record.phase === 'smoke') inCutover(draft);
+  else if (record.phases.length > 0) beforeCutover(draft);
+  advance(draft);
+  return draft.state;
+};

@@ -1,0 +1,64 @@
+/** Saves a site's position with its record, and continues from there after its workflow was lost. */
+import { interruptedStep } from '@perennial/domain/flow/interruption/rules';
+import {
+  isRollingBack,
+  type SiteCheckpoint,
+  type SiteUpgrade,
+  siteStages,
+} from '@perennial/domain/upgrade/site/rules';
+import { actionsOf, isDown } from './actions.ts';
+import type { Draft } from './draft.ts';
+import type { EventMeta } from './end.ts';
+import type { WorkflowState } from './state.ts';
+
+export const withCheckpoint = ({
+  record,
+  isResumable,
+  done,
+  extra,
+  beforeRollback,
+  isUnrepaired,
+}: WorkflowState): SiteUpgrade =>
+  isResumable && record.outcome === undefined
+    ? { ...record, checkpoint: { done, extra, beforeRollback, isUnrepaired } }
+    : record;
+
+/** Without a checkpoint only the stage is known, and any of its steps may have begun. */
+const assumeStage = ({ state }: Draft): void => {
+  const { record } = state;
+  if (isRollingBack(record)) return;
+  const earlier: readonly string[] = siteStages.slice(0, siteStages.indexOf(record.stage));
+  for (const action of actionsOf(state)) {
+    if (earlier.includes(action.stage)) state.done.push(action.name);
+    else if (action.stage === record.stage && action.does === 'run' && isDown(action))
+      record.begun = [...new Set([...record.begun, action.step.id])];
+  }
+};
+
+export const isUntouched = (record: SiteUpgrade): boolean =>
+  record.begun.length === 0 && record.downSince === undefined && !isRollingBack(record);
+
+export const restoreCheckpoint = (draft: Draft, checkpoint: SiteCheckpoint | undefined): void => {
+  const { state } = draft;
+  Object.assign(state, checkpoint);
+  delete state.record.heldUp;
+  if (isUntouched(state.record)) {
+    // Its pre-flight and backup may be old by the time that somebody retries.
+    state.done = [];
+    return;
+  }
+  if (!checkpoint) assumeStage(draft);
+  state.turn = true;
+};
+
+/** Whether the lost workflow is all that the site waits for. */
+export const isOnlyInterrupted = ({ isResumable, record: { blockers } }: WorkflowState): boolean =>
+  isResumable === true && blockers.length === 1 && blockers[0]?.step === interruptedStep;
+
+/** The attempt stays the same, so the site's journal returns the interrupted step's result instead of running it again. */
+export const continueInterrupted = ({ state: { record }, emit }: Draft, about: EventMeta): void => {
+  record.blockers = [];
+  if (isUntouched(record)) record.attempt += 1;
+  if (record.downSince === undefined) delete record.window;
+  emit({ ...about, kind: 'resumed' });
+};
