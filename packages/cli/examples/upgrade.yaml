@@ -25,6 +25,7 @@ soakMs: 10m # how long each site is monitored after users are back
 # startAt: "2027-03-06T22:00:00+08:00" # earliest start of any site
 # noticeMs: 240h # can extend the contract's notice period, never shorten it
 # preflight: { freeBytes: 5000000000, maxBackupAgeMs: 24h }
+# safetyCopy: { waitMs: 30m, onFailure: wait } # if the copy before a rollback fails: wait for a person, or restore after waitMs
 # stages: { migrate: { plannedMs: 20m } } # a longer stage is reported as late; default: its time in the rehearsal
 # phases: { approval: { workingDays: 2 } } # the same for phases; those that wait for people count business hours
 # approvals: { passFreeze: fleet } # with `risk: emergency`, these signatures override a freeze that allows emergencies

@@ -3,6 +3,7 @@
 import type { JsonValue } from '@perennial/domain/audit/rules';
 import { losesData } from '@perennial/domain/upgrade/loss/rules';
 import type { UpgradeEvent, UpgradeEventKind, UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
+import { copyCheck } from '@perennial/domain/upgrade/safety-copy/rules';
 import {
   dataCheck,
   type SiteEvent,
@@ -47,6 +48,10 @@ export const isNotifiedRunEvent = (kind: UpgradeEventKind): kind is keyof typeof
   Object.hasOwn(runCodes, kind);
 export const isNotifiedSiteEvent = (kind: SiteEventKind): kind is (typeof siteKinds)[number] =>
   siteKinds.some((one) => one === kind);
+
+/** The safety copy has failed or overrun, while users are offline. */
+export const isCopyAlert = ({ kind, data }: SiteEvent): boolean =>
+  kind === 'copy-late' || kind === 'copy-escalated' || (kind === 'blocked' && data.step === copyCheck);
 
 const textOf = (value: JsonValue | undefined): string => (typeof value === 'string' ? value : '');
 
@@ -110,5 +115,22 @@ const siteSentence = ({ kind, data }: SiteEvent, record: SiteUpgrade, locale: Lo
   return isNotifiedSiteEvent(kind) && t(`site.${kind}`, facts);
 };
 
+const copyAlert = ({ kind }: SiteEvent, { site, rollback }: SiteUpgrade, locale: Locale): string => {
+  const t = mailMessages(locale);
+  const restoresAt = rollback?.copy?.restoresAt;
+  return lines(
+    t(kind === 'blocked' ? 'site.copyFailed' : 'site.copyLate', { site }),
+    restoresAt === undefined
+      ? t('site.copyWaits')
+      : t('site.copyRestores', { at: formatInstant(restoresAt, 'Asia/Shanghai') }),
+  );
+};
+
 export const siteText = (event: SiteEvent, record: SiteUpgrade, locale: Locale): NoticeText =>
-  email(record.upgrade, `${record.from} → ${record.to}`, siteSentence(event, record, locale), event, locale);
+  email(
+    record.upgrade,
+    `${record.from} → ${record.to}`,
+    (isCopyAlert(event) ? copyAlert : siteSentence)(event, record, locale),
+    event,
+    locale,
+  );

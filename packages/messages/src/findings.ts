@@ -27,7 +27,7 @@ const storedFields: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Lists of stored sentences. */
-const storedLists = new Set(['discards']);
+const storedLists = new Set(['discards', 'caveats']);
 
 const isFields = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;

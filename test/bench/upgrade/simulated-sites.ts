@@ -36,6 +36,7 @@ export const simulatedSites = (
     runStep: (of) => run(of.step, of),
     measureInvariants: async () => ({ ...(await pass('invariants')), measured: {} }),
     deliverArtefacts: () => pass('deliver'),
+    saveCopy: () => pass('site.copy'),
     compareData: () => pass('compare'),
     countLoss: () => Promise.reject(new Error('A simulated site has no data')),
     verifySite: () => pass('verify'),

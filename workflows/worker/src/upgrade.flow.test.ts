@@ -52,6 +52,7 @@ test('rehearsed, signed, and upgraded in waves; Temporal shows what a project ma
   // There and back, and nobody is left on the new version there.
   expect(u.asked('staging')).toEqual([
     ...there.slice(0, -1),
+    'site.copy',
     'undo schema',
     'undo install',
     'verify 1.0.0',
@@ -120,12 +121,12 @@ test('a command that cannot be taken is refused at once, with its rule', async (
     seq: expect.any(Number),
   });
   expect(await site.handle.result()).toEqual({ site: 'acme', outcome: 'rolled-back' });
-  // Of all that was written, only the command and the end were left to the server: they have to be in the history first.
+  // Of all that was written, only the command, the safety copy and the end were left to the server: they have to be in the history first.
   const { events } = await site.handle.fetchHistory();
   const written = (events ?? []).filter(
     (e) => e.activityTaskScheduledEventAttributes?.activityType?.name === 'projectSite',
   );
-  expect(written).toHaveLength(2);
+  expect(written).toHaveLength(3);
 });
 
 test('each of its workflows goes on as another run when its history is full: nothing it knew is lost, and no command', async () => {

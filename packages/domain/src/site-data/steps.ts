@@ -30,7 +30,11 @@ const site = (data: SiteData): string =>
     'db_connect',
   );
 
+/** Before a rollback, the same step saves whatever state the site is in, under a name that no restore reads. */
+const asSafetyCopy = bash`[ -z "\${PERENNIAL_SAFETY_COPY:-}" ] || kind=safety-copy`;
+
 const start = script(
+  asSafetyCopy,
   common.preamble,
   common.backupRoot,
   common.upgradeFolder,
@@ -54,11 +58,12 @@ const save = bash`
 remove_tree "$home"/.partial-*
 work=$(mktemp -d "$home/.partial-XXXXXX")
 trap 'wait; remove_tree "$work"' EXIT
-date +%s%3N >"$work/started"
+# Drills find the newest backup by this file.
+[ "$kind" = safety-copy ] || date +%s%3N >"$work/started"
 {
   db_save "$work"
   for file in "$work"/*; do
-    [[ $file != *.tar ]] || continue
+    [[ -e $file && $file != *.tar ]] || continue
     sum=$(checksum <"$file")
     echo "$sum  \${file##*/}"
   done >"$work/.sums"
@@ -188,6 +193,7 @@ for group in $(id -G); do foreign_group+=(! -gid "$group"); done
 files_kb=0
 for i in "\${!paths[@]}"; do
   path=\${paths[i]}
+  [ -d "$path" ] || [ "$kind" != safety-copy ] || continue
   [ -d "$path" ] || { problem "The data folder $path does not exist."; continue; }
   [ -w "$path" ] || problem "$(id -un) cannot write to the data folder $path."
   if [ "$EUID" != 0 ]; then
@@ -203,11 +209,24 @@ done
 parent=$root
 until [ -e "$parent" ]; do parent=$(dirname "$parent"); done
 [ -d "$parent" ] && [ -w "$parent" ] || problem "$(id -un) cannot write to $parent. Set BACKUP_FOLDER to a writable folder."
-require_space "$parent" $((2 * db_kb + 3 * files_kb)) 'the backup, its test and the snapshot'
+if [ "$kind" = safety-copy ]; then
+  require_space "$parent" $((db_kb + 2 * files_kb)) 'the safety copy and a restore'
+else
+  require_space "$parent" $((3 * db_kb + 4 * files_kb)) 'the backup, the snapshot, the safety copy and a restore'
+fi
 [ "$problems" = 0 ] || exit 1
 [ "$engine" = none ] || echo "Not checked: the database server needs $((db_kb / 1024 + 1)) MB free for a test restore."
 echo "Backups can be written to $root."`;
 
 /** A bash script that changes nothing. It prints what the built-in steps lack at a site, and then fails. */
 export const builtInPrerequisites = (data: SiteData): string =>
-  script(common.preamble, tools, common.backupRoot, site(data), engineOf(data).prerequisites, prerequisites);
+  script(
+    'kind=backup',
+    asSafetyCopy,
+    common.preamble,
+    tools,
+    common.backupRoot,
+    site(data),
+    engineOf(data).prerequisites,
+    prerequisites,
+  );

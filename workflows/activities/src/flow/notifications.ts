@@ -21,11 +21,13 @@ export type NotifiedRun = {
   author: string;
   /** Extra recipients by event kind. */
   others?: Readonly<Record<string, readonly string[]>>;
+  /** Pages the author and the leads, by SMS where they have a phone number. */
+  isUrgent?: boolean;
 };
 
 const addresseesOf = async (
   { registers }: NotificationDeps,
-  { tenant, customer, author, workflowId, others = {} }: NotifiedRun,
+  { tenant, customer, author, workflowId, others = {}, isUrgent }: NotifiedRun,
 ): Promise<(event: Event) => Recipient[]> => {
   const scope: Scope = { tenant, actor: systemActor, requestId: workflowId };
   const people = await everyItem((page) => registers.list(scope, 'people', page));
@@ -34,7 +36,8 @@ const addresseesOf = async (
     const own = [author, ...(kind.endsWith('-escalated') ? [manager] : []), ...(others[kind] ?? [])];
     return people.filter(
       ({ id, roles, customer: of }) =>
-        own.includes(id) || (roles.includes('project-manager') && (of === undefined || of === customer)),
+        own.includes(id) ||
+        (roles.includes(isUrgent ? 'lead' : 'project-manager') && (of === undefined || of === customer)),
     );
   };
 };
@@ -59,6 +62,7 @@ export const runNotifications = async <E extends Event>(
       about: no,
       seq: event.seq,
       event: 'escalated',
+      ...(about.isUrgent && { byContract: 'sms' }),
       now: deps.now(),
       to: addressees(event),
       text: ({ locale }) => textOf(event, locale),

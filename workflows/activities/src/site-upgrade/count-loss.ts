@@ -12,6 +12,7 @@ import type { SiteDeps } from './deps.ts';
 import { keepLossBackup } from './loss-backup.ts';
 import { type Observation, recordObservations } from './observations.ts';
 import { readData } from './read-data.ts';
+import { withCopyOutlook } from './save-copy.ts';
 
 const maxTables = 50;
 const maxUnknown = 10;
@@ -52,7 +53,8 @@ export const countLoss =
   (deps: SiteDeps): SiteStepActivities['countLoss'] =>
   (of) =>
     atSite(deps, of, async (site) => {
-      const loss = await lossAt(deps, site, of);
+      const counted = await lossAt(deps, site, of);
+      const loss = of.checksCopy ? await withCopyOutlook(deps, site, counted) : counted;
       const lines = losesData(loss) ? lossLines(loss) : [english('data.noLoss')];
       let verdict: Observation['verdict'] = 'passed';
       try {

@@ -6,6 +6,7 @@ import { deliverArtefacts } from './deliver.ts';
 import type { SiteDeps } from './deps.ts';
 import { preflight } from './preflight.ts';
 import { runStep } from './run-step.ts';
+import { saveCopy } from './save-copy.ts';
 import { compareData, measureInvariants, verifySite, watchSite } from './verify.ts';
 
 const failureType: typeof notPassed = 'notPassed';
@@ -31,6 +32,7 @@ export const siteSteps = (deps: SiteDeps): SiteStepActivities => ({
   measureInvariants: failingVisibly(measureInvariants(deps)),
   compareData: failingVisibly(compareData(deps)),
   countLoss: failingVisibly(countLoss(deps)),
+  saveCopy: failingVisibly(saveCopy(deps)),
   verifySite: failingVisibly(verifySite(deps)),
   watchSite: failingVisibly(watchSite(deps)),
 });

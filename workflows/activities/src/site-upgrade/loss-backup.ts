@@ -1,11 +1,13 @@
 /**
- * The backup of what a rollback discards. A step that prints `backup=LOCATION` uses a new location each time. Any other may
+ * Completes the backup of a signed loss in a rollback that an earlier release began. Other rollbacks use `save-copy.ts`.
+ * A step that prints `backup=LOCATION` uses a new location each time. Any other may
  * write to a fixed name. It would then overwrite the backup from before the upgrade, which the rollback may need, and be
  * overwritten by the next attempt. Its files are therefore copied.
  */
 
 import { callTool } from '@perennial/connectors/upgrade/tools/call';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
+import { printedLocation } from '@perennial/domain/upgrade/safety-copy/method';
 import type { SiteEvidence } from '@perennial/domain/upgrade/site/rules';
 import type { OrderOutcome } from '@perennial/domain/upgrade/target/rules';
 import { english } from '@perennial/messages/message';
@@ -22,7 +24,7 @@ const lastBackup = ({ plan, record }: OpenSite, evidence: readonly SiteEvidence[
   return (
     run && {
       key: orderKey({ ...record, attempt: run.attempt }, id, 'run'),
-      location: printed.findLast((line) => line.startsWith('backup='))?.slice('backup='.length, 1_000),
+      location: printedLocation(printed.join('\n')),
       lastLine: printed.at(-1)?.slice(0, 500),
     }
   );

@@ -13,7 +13,7 @@ import { renewalOf } from '@perennial/domain/upgrade/site/renewal/renew';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { siteTermsOf, termsOf } from '@perennial/domain/upgrade/site/terms/rules';
 import { outcomeOf, storedApprovals } from '@perennial/features/recovery/stored-approvals';
-import { isNotifiedSiteEvent, siteText } from '@perennial/i18n/upgrade';
+import { isCopyAlert, isNotifiedSiteEvent, siteText } from '@perennial/i18n/upgrade';
 import { english } from '@perennial/messages/message';
 import { siteSchedule } from '@perennial/store/site/schedule';
 import { ApplicationFailure } from '@temporalio/activity';
@@ -97,19 +97,21 @@ const projectSite =
     const { record, events } = joined(projection, parts);
     const { store, origin, now } = deps;
     const { tenant, customer, upgrade, workflow } = record;
+    const alerts = events.filter(isCopyAlert);
     // A rehearsal's rollback is expected, so only the loss of its workflow is notified.
-    const notified = events.filter(({ kind, data }) =>
-      record.wave === 0 ? data.step === interruptedStep : isNotifiedSiteEvent(kind),
-    );
+    const notified = events
+      .filter((event) => !isCopyAlert(event))
+      .filter(({ kind, data }) =>
+        record.wave === 0 ? data.step === interruptedStep : isNotifiedSiteEvent(kind),
+      );
     const scope = { tenant, actor: systemActor, requestId: upgrade };
-    const run = notified.length === 0 ? undefined : await store.upgrades.get(scope, upgrade);
+    const run = notified.length + alerts.length === 0 ? undefined : await store.upgrades.get(scope, upgrade);
     const about = { tenant, customer, no: upgrade, workflowId: workflow.id, author: run?.author.id ?? '' };
-    const deliveries = await runNotifications(
-      { registers: store.registers, now },
-      about,
-      notified,
-      (event, locale) => siteText(event, record, locale),
-    );
+    const deliveriesOf = (some: typeof events, isUrgent: boolean) =>
+      runNotifications({ registers: store.registers, now }, { ...about, isUrgent }, some, (event, locale) =>
+        siteText(event, record, locale),
+      );
+    const deliveries = [...(await deliveriesOf(notified, false)), ...(await deliveriesOf(alerts, true))];
     await store.siteUpgrades.flush({ ...origin(), record, events, deliveries });
   };
 

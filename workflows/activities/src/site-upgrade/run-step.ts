@@ -1,6 +1,6 @@
 import { OrderRefused } from '@perennial/connectors/upgrade/errors';
 import type { Order, OrderOutcome } from '@perennial/connectors/upgrade/ports';
-import type { SiteStepActivities } from '@perennial/definitions/site-upgrade/activities';
+import type { Bounded, SiteStepActivities } from '@perennial/definitions/site-upgrade/activities';
 import type { Verdict } from '@perennial/domain/migration/verdict/rules';
 import type { Release } from '@perennial/domain/release/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
@@ -8,7 +8,7 @@ import { warningLines } from '@perennial/domain/upgrade/check/rehearsal-warnings
 import { recipeSteps } from '@perennial/domain/upgrade/plan/steps';
 import { english } from '@perennial/messages/message';
 import { ApplicationFailure } from '@temporalio/activity';
-import { atSite } from './at-site.ts';
+import { atSite, type OpenSite } from './at-site.ts';
 import type { SiteDeps } from './deps.ts';
 import { failOnErrorOutput, protectFirstBackup } from './loss-backup.ts';
 import { type Observation, recordObservations } from './observations.ts';
@@ -40,7 +40,10 @@ const outcomeTexts: Record<OrderOutcome['result'], (code: number | undefined) =>
   unknown: () => english('site.stepInterrupted'),
 };
 
-const observationOf = (id: string, { result, exitCode, output, tookMs }: OrderOutcome): Observation => {
+export const observationOf = (
+  id: string,
+  { result, exitCode, output, tookMs }: OrderOutcome,
+): Observation => {
   const head = outcomeTexts[result](exitCode);
   const with_ = (text: string): string => (text === '' ? head : `${head}\n${text}`);
   return {
@@ -57,40 +60,48 @@ const observationOf = (id: string, { result, exitCode, output, tookMs }: OrderOu
 const sumsOf = ({ artefacts }: Pick<Release, 'artefacts'>): string =>
   artefacts.map(({ name, sha256 }) => `${sha256}  ${name}\n`).join('');
 
-/** Idempotent: the site's journal deduplicates by order key. */
+const failIfRefused = (error: unknown): OrderOutcome => {
+  if (!(error instanceof OrderRefused)) throw error;
+  return { result: 'failed', output: error.message, tookMs: 0, repeated: false };
+};
+
+/** Idempotent: the site's journal deduplicates by order key. `env` overrides the usual variables. */
+export const executeStep = async (
+  { store }: SiteDeps,
+  { plan, target, probed, signal, leftMs }: OpenSite,
+  { tenant, upgrade, attempt, planHash, givenAt }: Bounded,
+  { key, step, direction, env }: Pick<Order, 'key' | 'step' | 'direction' | 'env'>,
+): Promise<OrderOutcome> => {
+  const release = await store.releases.get({ tenant, actor: systemActor, requestId: upgrade }, plan.release);
+  const order: Order = {
+    key,
+    // Shortened so that the step cannot overrun the window.
+    step: { ...step, timeoutMs: Math.min(step.timeoutMs, leftMs()) },
+    direction,
+    planHash,
+    givenAt,
+    env: {
+      ...probed.env,
+      PERENNIAL_UPGRADE: upgrade,
+      PERENNIAL_ATTEMPT: String(attempt),
+      PERENNIAL_SHA256SUMS: release ? sumsOf(release) : '',
+      ...env,
+    },
+  };
+  return target.execute(order, { signal }).catch(failIfRefused);
+};
+
 export const runStep =
   (deps: SiteDeps): SiteStepActivities['runStep'] =>
   (of) =>
     atSite(deps, of, async (site) => {
-      const { plan, target, probed, signal, leftMs } = site;
-      const { tenant, upgrade, attempt, step: id, direction, planHash, givenAt } = of;
-      const step = recipeSteps(plan.recipe).find((one) => one.id === id);
+      const { step: id, direction } = of;
+      const step = recipeSteps(site.plan.recipe).find((one) => one.id === id);
       if (!step) throw ApplicationFailure.nonRetryable(`the plan has no step ${id}`, 'notFound');
-      const scope = { tenant, actor: systemActor, requestId: upgrade };
-      const release = await deps.store.releases.get(scope, plan.release);
-      const env = {
-        ...probed.env,
-        PERENNIAL_UPGRADE: upgrade,
-        PERENNIAL_ATTEMPT: String(attempt),
-        PERENNIAL_SHA256SUMS: release ? sumsOf(release) : '',
-      };
-      const order: Order = {
-        key: orderKey(of, id, direction),
-        // Shortened so that the step cannot overrun the window.
-        step: { ...step, timeoutMs: Math.min(step.timeoutMs, leftMs()) },
-        direction,
-        planHash,
-        givenAt,
-        env,
-      };
-      const execute = async (): Promise<OrderOutcome> => {
-        if (!of.savesLoss) return target.execute(order, { signal });
-        await protectFirstBackup(deps, site);
-        return failOnErrorOutput(plan, await target.execute(order, { signal }));
-      };
-      const outcome = await execute().catch((error: unknown): OrderOutcome => {
-        if (!(error instanceof OrderRefused)) throw error;
-        return { result: 'failed', output: error.message, tookMs: 0, repeated: false };
-      });
+      const execute = () =>
+        executeStep(deps, site, of, { key: orderKey(of, id, direction), step, direction, env: {} });
+      const outcome = of.savesLoss
+        ? failOnErrorOutput(site.plan, await protectFirstBackup(deps, site).then(execute, failIfRefused))
+        : await execute();
       return recordObservations(deps, of, `${direction} ${id}`, [observationOf(id, outcome)]);
     });

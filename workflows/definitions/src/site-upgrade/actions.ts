@@ -1,4 +1,5 @@
 /** The ordered actions (steps and checks) of an upgrade and of a rollback. */
+import { copyCheck } from '@perennial/domain/upgrade/safety-copy/rules';
 import { isRollingBack, type SiteRollback, type StageRun } from '@perennial/domain/upgrade/site/rules';
 import type { SiteTerms, StepTerms } from '@perennial/domain/upgrade/site/terms/rules';
 import type { WorkflowState } from './state.ts';
@@ -9,7 +10,7 @@ export type Action = {
   stage: StageRun['stage'];
 } & (
   | { does: 'run' | 'undo'; step: StepTerms }
-  | { does: 'deliver' | 'preflight' | 'measure' | 'compare' | 'count' | 'verify' | 'watch' }
+  | { does: 'deliver' | 'preflight' | 'measure' | 'compare' | 'count' | 'copy' | 'verify' | 'watch' }
 );
 
 const run = (stage: Action['stage'], step: StepTerms | undefined): Action[] =>
@@ -23,6 +24,12 @@ const compare = (stage: Action['stage'], { compareMs }: SiteTerms): Action[] =>
 const deliver: Action = { name: 'deliver', stage: 'pre-flight', does: 'deliver' };
 
 export const countLoss: Action = { name: 'count-loss', stage: 'rollback', does: 'count' };
+
+export const saveCopy: Action = { name: copyCheck, stage: 'rollback', does: 'copy' };
+
+/** A scratch copy holds nothing that its live site lacks. */
+export const savesCopies = ({ safetyCopy, scratch }: SiteTerms): boolean =>
+  safetyCopy !== undefined && !scratch;
 
 /** Without a `drain`, users are back as soon as the application starts. */
 export const letsUsersIn = ({ drain, stop }: SiteTerms, action: Action): boolean =>
@@ -73,7 +80,8 @@ export const rollbackActions = (
     restores: isCalled = false,
     guard,
     reopening,
-  }: Pick<SiteRollback, 'begun' | 'fromService' | 'restores' | 'guard' | 'reopening'>,
+    copy,
+  }: Pick<SiteRollback, 'begun' | 'fromService' | 'restores' | 'guard' | 'reopening' | 'copy'>,
 ): Action[] => {
   const { drain, stop } = terms;
   const restores = isCalled || needsSnapshot(terms, begun);
@@ -85,7 +93,8 @@ export const rollbackActions = (
   return [
     ...(fromService ? run('rollback', drain) : []),
     ...run('rollback', stop),
-    ...(guard === 'backup'
+    // Earlier releases saved only a signed loss, with these steps.
+    ...(guard === 'backup' && !copy
       ? [terms.backup, terms.restoreCheck].flatMap((step) => run('rollback', step))
       : []),
     ...(guard ? [countLoss] : []),
@@ -93,6 +102,8 @@ export const rollbackActions = (
     ...(fromService && !restores && !restoresData(terms, begun)
       ? [{ name: 'invariants', stage: 'rollback', does: 'measure' } as const]
       : []),
+    // Any `undo` script may destroy data, so the copy precedes them all.
+    ...(copy?.isDue ? [saveCopy] : []),
     ...steps.reverse().flatMap((step) => (step.hasUndo ? undo('rollback', step) : [])),
     ...(restores ? undo('rollback', terms.snapshot) : []),
     ...compare('rollback', terms),
@@ -114,6 +125,6 @@ export const actionsOf = ({ record, terms }: WorkflowState): Action[] => {
     : rollbackActions(terms, record.rollback);
 };
 
-/** Undefined when all actions are done. */
+/** Undefined when all actions are done. The safety copy is listed only while the record says that it is due. */
 export const nextAction = (state: WorkflowState): Action | undefined =>
-  actionsOf(state).find(({ name }) => !state.done.includes(name));
+  actionsOf(state).find(({ name, does }) => does === 'copy' || !state.done.includes(name));

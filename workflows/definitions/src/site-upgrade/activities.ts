@@ -8,6 +8,7 @@ import type { Part } from '@perennial/domain/flow/parts/rules';
 import type { OpenWindow, Span } from '@perennial/domain/freeze/rules';
 import type { Verdict } from '@perennial/domain/migration/verdict/rules';
 import type { Loss } from '@perennial/domain/upgrade/loss/rules';
+import type { SafetyCopy } from '@perennial/domain/upgrade/safety-copy/rules';
 import type { Renewal } from '@perennial/domain/upgrade/site/renewal/rules';
 import type { Comparison, Measured, SiteEvent, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import type { SiteTerms } from '@perennial/domain/upgrade/site/terms/rules';
@@ -42,7 +43,13 @@ export type Bounded = SiteRef &
 export type DataChange = { change?: 'upgrade' | 'restore' | 'undo' | 'undo-live' };
 
 /** `restores`: the rollback restores the snapshot. `saved`: the backup step has run in this rollback. */
-export type LossQuery = { since: number; restores: boolean; saved: boolean };
+export type LossQuery = {
+  since: number;
+  restores: boolean;
+  saved: boolean;
+  /** Users are still online: find out whether the safety copy can be made. */
+  checksCopy?: boolean;
+};
 
 export type LossToApprove = Omit<SiteRef, 'attempt'> &
   Pick<SiteUpgrade, 'customer' | 'from' | 'to'> & {
@@ -70,6 +77,7 @@ export type SiteAnswer = {
   comparison?: Comparison;
   undoMayLose?: boolean;
   loss?: Loss;
+  copy?: Omit<SafetyCopy, 'at'>;
 };
 export type Measurement = SiteAnswer & { measured: Measured };
 
@@ -83,7 +91,7 @@ export type SiteStepActivities = {
   preflight(of: Bounded & { from: string }): Promise<Measurement>;
   /**
    * Runs or undoes a step under the key `{upgrade}/{site}/{attempt}/{step}/{run|undo}`. Returns one result,
-   * `inconclusive` if the effect is unknown. `savesLoss`: the step backs up data that a rollback discards.
+   * `inconclusive` if the effect is unknown. `savesLoss`: it backs up a signed loss, in a rollback that an earlier release began.
    */
   runStep(
     of: Bounded & { step: string; direction: 'run' | 'undo'; savesLoss?: boolean },
@@ -92,6 +100,11 @@ export type SiteStepActivities = {
   measureInvariants(of: Bounded & DataChange): Promise<Measurement>;
   /** The invariants, tables and files, for a plan that compares them before the application starts. */
   compareData(of: Bounded & DataChange & { before: Measured }): Promise<SiteAnswer>;
+  /**
+   * Saves the data that a rollback is about to replace. Passes with a warning if no signed step can do that safely.
+   * With `holdsSignedLoss` that is a failure, and the copy is also tested.
+   */
+  saveCopy(of: Bounded & { holdsSignedLoss: boolean }): Promise<SiteAnswer>;
   /** What a rollback would discard now. */
   countLoss(of: Bounded & LossQuery): Promise<SiteAnswer & { loss: Loss }>;
   /**

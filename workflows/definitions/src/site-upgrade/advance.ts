@@ -8,6 +8,7 @@ import { block, type Draft } from './draft.ts';
 import { end } from './end.ts';
 import { endReopening, guardEarlierRollback, requestRollback } from './hold.ts';
 import { endRollback, startOver } from './rollback.ts';
+import { scheduleCopy } from './safety-copy.ts';
 import type { WorkflowState } from './state.ts';
 import { isRecheckingWindow, limitOf, requestWindow, windowNeededMs } from './time.ts';
 
@@ -134,6 +135,7 @@ const step = (draft: Draft): boolean => {
   if (!state.called || record.outcome !== undefined || record.blockers.length > 0) return false;
   if (state.current || state.asking) return false;
   guardEarlierRollback(draft);
+  scheduleCopy(draft);
   const action = nextAction(state);
   endDowntime(draft, action);
   if (record.heldRollback) return false;

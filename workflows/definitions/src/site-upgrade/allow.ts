@@ -5,6 +5,7 @@ import type { SiteCommand } from '@perennial/domain/upgrade/site/commands/rules'
 import type { SiteRefusal } from '@perennial/domain/upgrade/site/refusals/rules';
 import { isRollingBack, type SiteOutcome } from '@perennial/domain/upgrade/site/rules';
 import { countLoss } from './actions.ts';
+import { awaitsFirstCopy } from './safety-copy.ts';
 import type { WorkflowState } from './state.ts';
 
 const isPerson = ({ kind }: Actor): boolean => kind === 'person' || kind === 'customer';
@@ -40,13 +41,12 @@ const ofRollback = ({ record }: WorkflowState, actor: Actor): SiteRefusal | unde
 };
 
 /** A rollback that has begun can be withdrawn between two steps, until its loss is saved and counted. */
-const ofKeep = (
-  { record, current, done, beforeRollback }: WorkflowState,
-  actor: Actor,
-): SiteRefusal | undefined => {
+const ofKeep = (state: WorkflowState, actor: Actor): SiteRefusal | undefined => {
+  const { record, current, done, beforeRollback } = state;
   const { heldRollback, rollback } = record;
+  const isSaved = done.includes(countLoss.name) && !awaitsFirstCopy(state);
   const isGuarded = beforeRollback && isRollingBack(record) && rollback?.guard && !rollback.reopening;
-  if (!heldRollback && (!isGuarded || current || done.includes(countLoss.name))) return 'site.notHeld';
+  if (!heldRollback && (!isGuarded || current || isSaved)) return 'site.notHeld';
   return isPerson(actor) ? undefined : 'person.needed';
 };
 

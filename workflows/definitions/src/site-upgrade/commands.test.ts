@@ -159,6 +159,7 @@ test('a manual rollback of a live site drains users again and keeps their writes
   expect(game.names().slice(before)).toEqual([
     'run drain',
     'invariants',
+    'site.copy',
     'undo schema',
     'undo install',
     'verify',

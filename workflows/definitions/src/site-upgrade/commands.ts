@@ -1,6 +1,7 @@
 /** Applies validated commands and the wave's orders. */
 import type { SiteCommand } from '@perennial/domain/upgrade/site/commands/rules';
 import { isRollingBack, type SiteEvent } from '@perennial/domain/upgrade/site/rules';
+import { english } from '@perennial/messages/plain';
 import { remember } from '../flow/command-ids.ts';
 import { system } from '../flow/draft.ts';
 import { nextAction } from './actions.ts';
@@ -11,6 +12,7 @@ import { leave } from './end.ts';
 import { requestRollback, withdrawRollback } from './hold.ts';
 import { completeAction } from './results.ts';
 import { archiveRollback } from './rollback.ts';
+import { retryCopy, skipCopy } from './safety-copy.ts';
 import type { WorkflowState } from './state.ts';
 
 type EventMeta = Pick<SiteEvent, 'at' | 'actor' | 'requestId'>;
@@ -36,6 +38,7 @@ const retry = (draft: Draft, about: EventMeta, note: string | undefined): void =
     if (record.outcome !== undefined) return;
   }
   record.attempt += 1;
+  retryCopy(draft);
   const steps = record.blockers.map((b) => b.step);
   // A backup that failed its restore check would fail again, so take a new one.
   if (steps.includes(`run ${restoreCheck.id}`))
@@ -74,6 +77,10 @@ const accept = (draft: Draft, about: EventMeta, finding: string, reason: string)
   const run = record.steps.find((step) => step.id === finding && step.stage === action.stage);
   if (run) run.accepted = { by: about.actor.id, at: now, reason };
   emit({ ...about, kind: 'accepted', reason, data: { finding, evidence: blocker.reason } });
+  if (action.does === 'copy') {
+    skipCopy(draft, english('site.copyWaived', { by: about.actor.id, reason }));
+    return;
+  }
   // A rollback with an accepted finding is not verified.
   if (record.rollback && isRollingBack(record)) record.rollback.verdict = blocker.verdict ?? 'inconclusive';
   if (record.blockers.length === 0) completeAction(draft, action);

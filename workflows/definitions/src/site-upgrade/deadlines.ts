@@ -13,10 +13,18 @@ import {
 import { nextAction } from './actions.ts';
 import type { Draft } from './draft.ts';
 import { requestRollback } from './hold.ts';
+import { copyDeadlines, fireCopyDeadline } from './safety-copy.ts';
 import type { WorkflowState } from './state.ts';
 import { requestWindow, rollbackMs, windowNeededMs } from './time.ts';
 
-type Kind = PhaseDeadline['kind'] | 'window-opens' | 'ask-again' | 'window-missed' | 'last-moment' | 'look';
+type Kind =
+  | PhaseDeadline['kind']
+  | 'window-opens'
+  | 'ask-again'
+  | 'window-missed'
+  | 'last-moment'
+  | 'look'
+  | 'copy';
 export type Deadline = { at: number; kind: Kind; label: string };
 
 /** A freeze may be taken away, or a window added, while a site waits for the next one. */
@@ -66,6 +74,7 @@ export const nextDeadline = (state: WorkflowState): Deadline | undefined =>
   earliest<Deadline>([
     ...slaOf(state),
     ...ofWindow(state),
+    ...copyDeadlines(state),
     ...(state.watch?.nextAt === undefined
       ? []
       : [{ at: state.watch.nextAt, kind: 'look', label: 'next health check' } as const]),
@@ -101,6 +110,9 @@ const fire = (draft: Draft, due: Deadline): void => {
         cause: 'gate',
         reason: english('site.undecided', { why: record.blockers.map((b) => b.reason).join(' ') }),
       });
+      return;
+    case 'copy':
+      fireCopyDeadline(draft);
       return;
     case 'look':
       if (state.watch) delete state.watch.nextAt;

@@ -67,6 +67,7 @@ export const detailsOf = (
       [t('阻塞项', 'Blockers'), !outcome && w.sentences(blockers), true],
       [t('处理人', 'Waiting for'), blocked && whoMustAct(w, blocked), true],
       [t('被丢弃数据的备份', 'Backup of discarded data'), loss && losesData(loss) && loss.backup, true],
+      [t('回退前副本', 'Safety copy'), !loss?.backup && record.safetyCopies?.at(-1)?.location, true],
       w.next(outcome ? undefined : nextDeadline(state)),
     ],
     record.updatedAt,

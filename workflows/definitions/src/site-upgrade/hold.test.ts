@@ -1,3 +1,4 @@
+import { siteTermsOf } from '@perennial/domain/upgrade/site/terms/rules';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { describe, expect, test } from 'vitest';
 import { countKey } from './hold.ts';
@@ -36,7 +37,7 @@ const requested = (loss) => {
 };
 
 describe('after users are back', () => {
-  test('users stay online until the loss is signed; then it is saved, tested and counted again', () => {
+  test('users stay online until the loss is signed; then it is counted again and saved', () => {
     const site = requested(lots);
     decide(site, 'approved');
     site.run();
@@ -50,7 +51,7 @@ describe('after users are back', () => {
     const later = { ...lots, backup: '/b' };
     site.run(counting(later));
     expect(rollbackSteps(site).join(', ')).toBe(
-      'run drain, run backup, run restore-check, count-loss, undo install, undo snapshot, verify, undo drain',
+      'run drain, count-loss, site.copy, undo install, undo snapshot, verify, undo drain',
     );
     expect(site.record()).toMatchObject({ outcome: 'rolled-back', rollback: { loss: later } });
     site.say('retry', {});
@@ -107,19 +108,16 @@ describe('after users are back', () => {
     expect(rollbackSteps(site)).toEqual([]);
   });
 
-  test.each(['run backup', 'run restore-check', 'count-loss'])(
-    'if %s fails, nothing is undone, and the site can stay',
-    (name) => {
-      const site = requested(lots);
-      decide(site, 'approved', 'executing');
-      site.run(failing(name, 'rollback'));
-      expect(site.record().blockers).toMatchObject([{ step: name, waivable: false }]);
-      site.say('keep', { reason: 'the disk is full' });
-      site.run();
-      expect(rollbackSteps(site).filter((one) => one.startsWith('undo'))).toEqual(['undo drain']);
-      expect(site.record().outcome).toBe('done');
-    },
-  );
+  test.each(['count-loss', 'site.copy'])('if %s fails, nothing is undone, and the site can stay', (name) => {
+    const site = requested(lots);
+    decide(site, 'approved', 'executing');
+    site.run(failing(name, 'rollback'));
+    expect(site.record().blockers).toMatchObject([{ step: name, waivable: name === 'site.copy' }]);
+    site.say('keep', { reason: 'the disk is full' });
+    site.run();
+    expect(rollbackSteps(site).filter((one) => one.startsWith('undo'))).toEqual(['undo drain']);
+    expect(site.record().outcome).toBe('done');
+  });
 
   test('keep accepts the finding of the soak', () => {
     const site = play({ plan: oneWay({}, { soakMs: 10 * minute }) });
@@ -137,7 +135,7 @@ test('the automatic rollback before users return does not wait, and compares bef
   const site = play({ plan: oneWay({ stop }, { version: 2 }) });
   site.start(failing('verify', 'verify'));
   expect(rollbackSteps(site).join(', ')).toBe(
-    'run stop, undo install, undo snapshot, compare, undo stop, verify, undo drain',
+    'run stop, site.copy, undo install, undo snapshot, compare, undo stop, verify, undo drain',
   );
 });
 
@@ -196,16 +194,13 @@ test.each([
 
 test.each([
   ['run drain', 'run drain, count-loss, undo drain'],
-  [
-    'undo install',
-    'run drain, undo install, run backup, run restore-check, count-loss, undo snapshot, verify, undo drain',
-  ],
+  ['undo install', 'run drain, undo install, count-loss, site.copy, undo snapshot, verify, undo drain'],
   ['undo snapshot', 'run drain, undo install, undo snapshot, verify, undo drain'],
 ])('a rollback that an earlier release has brought to "%s" is guarded', (name, steps) => {
-  const site = play({ plan: oneWay(), terms: { guarded: undefined } });
+  const site = play({ plan: oneWay(), terms: { guarded: undefined, safetyCopy: undefined } });
   lateRollback()(site);
   site.run(undefined, () => site.state().current?.name === name);
-  site.state().terms.guarded = true;
+  site.state().terms = siteTermsOf(oneWay());
   site.run(counting(lots));
   expect(rollbackSteps(site).join(', ')).toBe(steps);
 });

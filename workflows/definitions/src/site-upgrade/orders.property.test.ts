@@ -32,7 +32,7 @@ const step = fc.oneof(
 );
 
 /** Whether the action is an order to the site's shell. */
-const isOrder = ({ name }: { name: string }): boolean => /^(run|undo) /.test(name);
+const isOrder = ({ name }: { name: string }): boolean => /^(run |undo |site.copy)/.test(name);
 
 const { recipe } = aPlan();
 const oneWay = { ...recipe, migrate: [{ id: 'schema', run: 'x', timeoutMs: minute }] };
@@ -61,8 +61,13 @@ const mustSaveWrites = (game: SiteDriver): void => {
   const since = names.slice(names.lastIndexOf('run snapshot', restored), Math.max(0, restored));
   if (since.includes(`undo ${door}`))
     expect(since.slice(since.lastIndexOf(`undo ${door}`)).join()).toMatch(
-      new RegExp(`run ${door}.*run backup.*run restore-check.*count-loss`),
+      new RegExp(`run ${door}.*count-loss.*site.copy`),
     );
+};
+
+const mustCopyFirst = (game: SiteDriver): void => {
+  const changes = game.names().filter((name) => /install|schema|snapshot|site.copy/.test(name));
+  expect(changes.join()).not.toMatch(/run \w+,undo/);
 };
 
 const mustHold = (game: SiteDriver): void => {
@@ -115,6 +120,7 @@ test.each(plans)('no end without its proof, no order given twice, nobody left ou
         answerHold(game);
         mustHold(game);
         mustSaveWrites(game);
+        mustCopyFirst(game);
         const { outcome } = game.record();
         if (outcome !== undefined) ends.add(outcome);
       }

@@ -10,6 +10,7 @@ import { leaveWindow, nextSoakCheck } from './advance.ts';
 import { block, type Draft } from './draft.ts';
 import { requestRollback } from './hold.ts';
 import { mayRestore, restore, startRollback } from './rollback.ts';
+import { endCopy, notePaged } from './safety-copy.ts';
 import { failureReason } from './stall.ts';
 import type { Current } from './state.ts';
 import { mayAutoRollBack } from './time.ts';
@@ -32,7 +33,8 @@ const write = (
     ...(warning && { warning }),
   };
   const before = record.steps.findIndex((step) => step.id === id && step.stage === action.stage);
-  const accepted = record.steps[before]?.accepted;
+  // Going without one safety copy does not excuse the next.
+  const accepted = action.does === 'copy' ? undefined : record.steps[before]?.accepted;
   if (before === -1) record.steps.push(run);
   else record.steps[before] = { ...run, ...(accepted ? { accepted } : {}) };
   if (action.does !== 'undo' || verdict !== 'passed') return;
@@ -107,6 +109,7 @@ const stop = (
     requestRollback(draft, { cause: 'gate', reason: why });
   else if (mayRestore(state, action) && verdictOf(open) === 'failed') restore(draft);
   else blockOn(draft, action, open);
+  if (action.does === 'copy') notePaged(draft);
   // The findings stay open if the rollback is withdrawn.
   if (state.record.heldRollback) blockOn(draft, action, open);
 };
@@ -137,8 +140,9 @@ export const handleResult = (draft: Draft, key: string, answer: SiteAnswer & Par
   if (answer.measured && action.does === 'measure') record.before = answer.measured;
   noteData(draft, answer);
   const open = openOf(draft, action, answer.results);
-  if (open.length === 0) completeAction(draft, action);
-  else stop(draft, action, open, current);
+  if (open.length > 0) stop(draft, action, open, current);
+  else if (action.does === 'copy') endCopy(draft, { at: current.since, caveats: [], ...answer.copy });
+  else completeAction(draft, action);
 };
 
 /** A failed activity's effect is unknown, so it counts as inconclusive. */

@@ -3,6 +3,7 @@ import type { SiteOutcome, SiteRollback } from '@perennial/domain/upgrade/site/r
 import { maxReasonLength } from '../flow/draft.ts';
 import { type Action, isDown, needsSnapshot, upgradeActions } from './actions.ts';
 import type { Draft } from './draft.ts';
+import { scheduleAnotherCopy } from './safety-copy.ts';
 import type { WorkflowState } from './state.ts';
 
 export type RollbackRequest = Pick<
@@ -80,7 +81,7 @@ export const startRollback = (
 };
 
 /**
- * Whether to fall back to the snapshot. Users must have been offline since it was taken, so that no writes are lost.
+ * Whether to fall back to the snapshot. Users must have been offline since it was taken.
  * Never in a rehearsal, which must prove the undo steps alone.
  */
 export const mayRestore = ({ record, terms }: WorkflowState, { does }: Action): boolean => {
@@ -94,8 +95,10 @@ export const mayRestore = ({ record, terms }: WorkflowState, { does }: Action): 
 };
 
 /** Schedules the snapshot restore, followed by another verification. */
-export const restore = ({ state: { record } }: Draft): void => {
-  if (record.rollback) record.rollback.restores = true;
+export const restore = (draft: Draft): void => {
+  const { rollback } = draft.state.record;
+  if (rollback) rollback.restores = true;
+  scheduleAnotherCopy(draft);
 };
 
 /** Actions that need no repeat in a new window: a backup that is still valid, and its check. */

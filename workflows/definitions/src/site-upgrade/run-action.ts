@@ -37,7 +37,8 @@ const changeOf = ({ record, terms }: WorkflowState): DataChange['change'] => {
 const lossQuery = ({ record, terms }: WorkflowState): LossQuery => ({
   since: writtenSince(record),
   restores: restoresData(terms, record.begun),
-  saved: !record.heldRollback && record.rollback?.guard === 'backup',
+  saved: !record.heldRollback && record.rollback?.guard === 'backup' && !record.rollback.copy,
+  checksCopy: record.heldRollback !== undefined,
 });
 
 const activitiesFor = (
@@ -104,6 +105,8 @@ export const runAction = (
       return steps.compareData({ ...of, change, before });
     case 'count':
       return steps.countLoss({ ...of, ...lossQuery(state) });
+    case 'copy':
+      return steps.saveCopy({ ...of, holdsSignedLoss: record.rollback?.guard === 'backup' });
     case 'verify':
       return steps.verifySite({ ...of, change, version, baseline, before });
     case 'watch':

@@ -60,6 +60,7 @@ test.each(there.slice(3))(
     expect(game.names().slice(taken.length)).toEqual([
       // Some users may be back already.
       ...(name === 'undo drain' ? ['run drain', 'invariants'] : []),
+      ...(undone.length > 0 ? ['site.copy'] : []),
       ...undone.map((step) => `undo ${step}`),
       ...(undone.length > 0 ? ['verify', 'undo drain'] : ['undo drain', 'watch']),
     ]);
@@ -153,10 +154,11 @@ test('the snapshot repairs an incomplete undo if users stayed offline', () => {
   const game = play({ plan });
   game.start(back('verify'));
   expect(game.record()).toMatchObject({ outcome: 'rolled-back', rollback: { verdict: 'passed' } });
-  expect(game.names().slice(-6)).toEqual([
+  expect(game.names().slice(-7)).toEqual([
     'undo schema',
     'undo install',
     'verify',
+    'site.copy',
     'undo snapshot',
     'verify',
     'undo drain',

@@ -1,7 +1,15 @@
 /** Time budgets within a maintenance window. During downtime, time for a rollback is always reserved. */
 import { isRollingBack } from '@perennial/domain/upgrade/site/rules';
 import { checkTimeoutMs, type SiteTerms } from '@perennial/domain/upgrade/site/terms/rules';
-import { type Action, isDown, needsSnapshot, rollbackActions, upgradeActions } from './actions.ts';
+import {
+  type Action,
+  isDown,
+  needsSnapshot,
+  rollbackActions,
+  saveCopy,
+  savesCopies,
+  upgradeActions,
+} from './actions.ts';
 import type { Current, WorkflowState } from './state.ts';
 
 type Timed = Pick<WorkflowState, 'record' | 'terms' | 'done' | 'partly' | 'resumes'>;
@@ -17,7 +25,9 @@ export const allowedMs = ({ compareMs = checkTimeoutMs }: SiteTerms, action: Act
 };
 
 /** The larger of the rehearsal's estimate and this site's last duration. */
-const expectedMs = ({ record, terms }: Timed, action: Action): number => {
+const expectedMs = (site: Timed, action: Action): number => {
+  const { record, terms } = site;
+  if (action.does === 'copy') return terms.safetyCopy?.plannedMs ?? (terms.expectsCopy ? copyMs(site) : 0);
   // No rehearsal counts a loss, but it reads the same data.
   const name = action.does === 'count' ? 'invariants' : action.name;
   const known = [terms.expectedMs[name] ?? terms.assumedMs, record.took[name]].filter(
@@ -32,12 +42,45 @@ const expectedMs = ({ record, terms }: Timed, action: Action): number => {
 const sumOf = (site: Timed, actions: Action[]): number =>
   actions.reduce((sum, action) => sum + expectedMs(site, action), 0);
 
+/** The steps that the safety copy resembles. That of a signed loss is also tested. */
+const copySteps = ({ record, terms: { backup, restoreCheck } }: Timed): Action[] =>
+  (record.rollback?.guard === 'backup' ? [backup, restoreCheck] : [backup]).map((step) => ({
+    name: `run ${step.id}`,
+    stage: 'rollback',
+    does: 'run',
+    step,
+  }));
+
+const copyMs = (site: Timed): number =>
+  Math.max(sumOf(site, copySteps(site)), site.terms.expectedMs[saveCopy.name] ?? 0);
+
+/** When a running copy pages people. An estimate gets a margin, so that ordinary variation wakes nobody. */
+export const copyLateMs = (site: Timed): number =>
+  site.terms.safetyCopy?.plannedMs ?? Math.max(60_000, Math.ceil(1.5 * copyMs(site)));
+
+/** Undefined if the site waits for a person however long it takes. Those who signed a loss were promised its copy. */
+export const copyWaitMs = ({ record, terms: { safetyCopy } }: Timed): number | undefined =>
+  safetyCopy?.onFailure === 'restore' && record.rollback?.guard !== 'backup' ? safetyCopy.waitMs : undefined;
+
+const copyLimitMs = (site: Timed): number => {
+  const { backup, restoreCheck, snapshot } = site.terms;
+  const stepsMs = Math.max(backup.timeoutMs + restoreCheck.timeoutMs, snapshot?.timeoutMs ?? 0);
+  return Math.min(stepsMs, copyLateMs(site) + (copyWaitMs(site) ?? stepsMs));
+};
+
 const everyStep = ({ drain, stop, apply, migrate }: SiteTerms): string[] =>
   [drain, stop, ...apply, ...migrate].flatMap((step) => step?.id ?? []);
 
 /** Expected duration of a full rollback. */
 export const rollbackMs = (site: Timed): number =>
-  sumOf(site, rollbackActions(site.terms, { begun: everyStep(site.terms), fromService: false }));
+  sumOf(
+    site,
+    rollbackActions(site.terms, {
+      begun: everyStep(site.terms),
+      fromService: false,
+      copy: { isDue: savesCopies(site.terms) },
+    }),
+  );
 
 const downMs = (site: Timed): number =>
   sumOf(site, upgradeActions(site.terms).filter(isDown)) + rollbackMs(site);
@@ -94,7 +137,7 @@ export const isRecheckingWindow = ({
 /** The action's deadline. A step is aborted rather than allowed to overrun the window. */
 export const limitOf = (site: Timed, action: Action, now: number): Pick<Current, 'endsBy' | 'bound'> => {
   const { record } = site;
-  const own = now + allowedMs(site.terms, action);
+  const own = now + (action.does === 'copy' ? copyLimitMs(site) : allowedMs(site.terms, action));
   const isFree = record.window === undefined || isRollingBack(record) || windowNeededMs(site, action) === 0;
   const left = isFree ? own : (record.window?.to ?? own) - (isDown(action) ? rollbackMs(site) : 0);
   return left < own ? { endsBy: left, bound: 'window' } : { endsBy: own, bound: 'step' };
@@ -106,7 +149,11 @@ export const limitOf = (site: Timed, action: Action, now: number): Pick<Current,
  */
 export const mayAutoRollBack = (site: Timed, { stage }: Action, now: number): boolean => {
   const { begun, window } = site.record;
-  const back = rollbackActions(site.terms, { begun, fromService: true });
+  const back = rollbackActions(site.terms, {
+    begun,
+    fromService: true,
+    copy: { isDue: savesCopies(site.terms) },
+  });
   return (
     stage === 'soak' &&
     !needsSnapshot(site.terms, begun) &&

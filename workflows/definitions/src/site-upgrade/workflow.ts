@@ -1,6 +1,7 @@
 /** Upgrades or rolls back one site. An order or command can restart a site that has ended. */
 
 import { inParts, joined, type Part } from '@perennial/domain/flow/parts/rules';
+import { defaultCopyPolicy } from '@perennial/domain/upgrade/safety-copy/rules';
 import { type SiteCommand, siteCommands } from '@perennial/domain/upgrade/site/commands/rules';
 import { siteRefusals } from '@perennial/domain/upgrade/site/refusals/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
@@ -51,6 +52,18 @@ const guarded = (state: WorkflowState): WorkflowState =>
     ? state
     : { ...state, terms: { ...state.terms, guarded: true } };
 
+const withSafetyCopy = (state: WorkflowState): WorkflowState =>
+  state.terms.safetyCopy || !patched('safety-copy')
+    ? state
+    : {
+        ...state,
+        terms: {
+          ...state.terms,
+          safetyCopy: defaultCopyPolicy,
+          expectsCopy: state.terms.compareMs !== undefined,
+        },
+      };
+
 export const siteUpgrade = (input: SiteUpgradeInput, ...parts: Part[]): Promise<SiteUpgradeResult> => {
   const outside = CancellationScope.current();
   // Cancellation is handled as an abort, so that users are not left offline.
@@ -84,7 +97,7 @@ const run = async (input: SiteUpgradeInput, outside: CancellationScope): Promise
       Date.now(),
     );
   const { state, feed, wake, runLoop } = eventLoop<WorkflowState, ReducerEvent>(begun, {
-    apply: (before, what, now) => apply(isFlush(what) ? before : guarded(before), what, now),
+    apply: (before, what, now) => apply(isFlush(what) ? before : withSafetyCopy(guarded(before)), what, now),
     nextDeadline,
     details: detailsOf,
     attributes: attributesOf,

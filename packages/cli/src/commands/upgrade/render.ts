@@ -36,7 +36,7 @@ import {
   upgradeBlockersText,
   windowText,
 } from './blockers.ts';
-import { lossText } from './loss.ts';
+import { copyText, lossText } from './loss.ts';
 
 const releaseText = ({ release }: Upgrade): string => `${release.product} ${release.version}`;
 
@@ -164,7 +164,10 @@ export const siteSheet = (site: SiteUpgrade | SiteUpgradeDetail): string =>
       })),
     ),
     ...('evidence' in site ? failureDetails(site) : []),
-    site.rollback?.loss?.backup && lossText('discarded', site.site, site.rollback.loss),
+    site.rollback?.loss &&
+      (site.rollback.loss.backup ?? site.rollback.endedAt) &&
+      lossText('discarded', site.site, site.rollback.loss),
+    lines(...(site.safetyCopies ?? []).map((copy) => copyText(site.site, copy))),
     siteBlockersText(site.upgrade, site),
   );
 
@@ -206,7 +209,7 @@ export const scheduleSheet = ({ waves, components }: UpgradeCheck): string =>
 export const upgradeReportSheet = (report: UpgradeReport): string => {
   const { attempted, verified, successPct } = report.rollbacks;
   // An older server sends none.
-  const { losses = [] } = report;
+  const { losses = [], safetyCopies = [] } = report;
   return paragraphs(
     facts({
       no: report.no,
@@ -228,6 +231,7 @@ export const upgradeReportSheet = (report: UpgradeReport): string => {
             ),
     }),
     ...losses.map((loss) => lossText('discarded', loss.site, loss)),
+    lines(...safetyCopies.map((copy) => copyText(copy.site, copy))),
     table(
       report.approvals.map(({ no, state, planHash, signatures, preset }) => ({
         no,

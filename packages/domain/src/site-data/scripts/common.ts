@@ -71,10 +71,15 @@ done`;
 
 export const saveFiles = bash`
 save_files() { # folder archive
+  if [ ! -e "$1" ] && [ "$kind" = safety-copy ]; then
+    echo "WARNING: The data folder $1 does not exist." >&2
+    tar -cf - -b 256 -T /dev/null | tee "$2" | checksum
+    return
+  fi
   [ -d "$1" ] || fail "The data folder $1 does not exist."
   # Exit code 1 means that files changed meanwhile, which is normal while users are online.
   { tar -C "$1" -cf - -b 256 --format=posix --sparse --acls --xattrs --anchored \
-    --exclude=./.perennial-restore --exclude=./lost+found . || [ "$?/$kind" = 1/backup ]; } | tee "$2" | checksum
+    --exclude=./.perennial-restore --exclude=./lost+found . || [[ $? = 1 && $kind != snapshot ]]; } | tee "$2" | checksum
 }`;
 
 export const extractFiles = bash`

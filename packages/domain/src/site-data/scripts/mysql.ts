@@ -50,6 +50,18 @@ require_all() {
       fail "The account lacks $privilege on database $1. Run: GRANT ALL ON $(identifier "$1").* TO <account>"
   done
 }
+# Sets "broken" to the views that would stop mysqldump, for example because a migration dropped their column.
+find_broken_views() {
+  local views view
+  broken=()
+  views=$(sql -D "$db" -e 'SELECT table_name FROM information_schema.views WHERE table_schema = DATABASE()')
+  while IFS= read -r view; do
+    [ -n "$view" ] || continue
+    sql -D "$db" -e "SHOW FIELDS FROM $(identifier "$view"); SELECT 1 FROM $(identifier "$view") LIMIT 0" &>/dev/null && continue
+    broken+=("$view")
+    echo "WARNING: The view $view is broken. The safety copy holds only its definition."
+  done <<<"$views"
+}
 # Reads the rows of the query $definers.
 require_definers() {
   local held account restricted definer logged
@@ -66,8 +78,15 @@ require_definers() {
 
 const save = bash`
 db_save() {
-  local help unsafe options=(--no-tablespaces --skip-force --hex-blob) rows=(--single-transaction)
+  local help found unsafe options=(--no-tablespaces --skip-force --hex-blob) rows=(--single-transaction)
   require_all "$db"
+  if [ "$kind" = safety-copy ]; then
+    found=$(sql -e 'SHOW DATABASES')
+    grep -qixF -- "$db" <<<"$found" || { echo "WARNING: Database $db does not exist."; return; }
+    find_broken_views
+    for i in "\${!broken[@]}"; do options+=("--ignore-table=$db.\${broken[i]}"); done
+    sql -D "$db" -e 'SELECT table_name, view_definition FROM information_schema.views WHERE table_schema = DATABASE()' | cat >"$1/views.txt"
+  fi
   help=$("$dumper" --help)
   [[ $help != *set-gtid-purged* ]] || options+=(--set-gtid-purged=OFF)
   [[ $help != *column-statistics* ]] || options+=(--column-statistics=0)
@@ -77,13 +96,19 @@ db_save() {
   [ "$unsafe" = 0 ] || rows=(--lock-tables)
   [[ $help != *dump-history* ]] || rows+=(--dump-history)
   dump() { "$dumper" "\${login[@]}" "\${options[@]}" "$@" -- "$db"; }
+  dump_programs() {
+    set -- --no-data --no-create-info --skip-lock-tables "$@"
+    if [ "$kind" != safety-copy ]; then dump "$@"; return; fi
+    # Another account's routine cannot be read, which is no reason to go without the rows.
+    { dump --force "$@" || echo 'WARNING: Some routines, triggers or events could not be saved.' >&2; } | cat
+  }
   dump "\${rows[@]}" --skip-routines --skip-triggers --skip-events >"$1/database.sql" &
   trap wait EXIT
   sql -e "SET sql_mode = '', sql_quote_show_create = 1; SHOW CREATE DATABASE $(identifier "$db")" |
     sed -E '1s/^[^\t]*\tCREATE DATABASE (\`[^\`]*\`)+//' >"$1/options"
   sql -D "$db" -e "$definers" | cat >"$1/definers"
-  dump --no-data --no-create-info --skip-lock-tables --routines --skip-triggers --skip-events >"$1/routines.sql"
-  dump --no-data --no-create-info --skip-lock-tables --skip-routines --triggers --events >"$1/triggers.sql"
+  dump_programs --routines --skip-triggers --skip-events >"$1/routines.sql"
+  dump_programs --skip-routines --triggers --events >"$1/triggers.sql"
   wait $!
 }`;
 
@@ -125,7 +150,7 @@ db_prerequisites() {
   require_all "$db"
   require_all "$spare"
   found=$(sql -D "$db" -e "$definers")
-  require_definers <<<"$found"
+  if [ "$kind" = safety-copy ]; then find_broken_views; else require_definers <<<"$found"; fi
   [[ $(sql -e 'SELECT @@read_only') =~ ^(0|OFF)$ ]] || problem 'The server is read-only. Connect to the primary.'
   db_kb=$(sql -D "$db" -e 'SELECT coalesce(sum(data_length), 0) DIV 1024 FROM information_schema.tables WHERE table_schema = DATABASE()')
 }`;

@@ -33,6 +33,10 @@ db_connect() {
 /** pg_dump writes a database's own properties only under its present name, so they are read from the catalogue. */
 const save = bash`
 db_save() {
+  if [ "$kind" = safety-copy ]; then
+    found=$(echo "SELECT 1 FROM pg_database WHERE datname = :'name'" | sql "$maintenance" -v name="$db")
+    [ -n "$found" ] || { echo "WARNING: Database $db does not exist."; return; }
+  fi
   sql "$db" -v create="$1/create.sql" -v settings="$1/settings.sql" <<'SQL'
 SELECT oid AS id FROM pg_database WHERE datname = current_database() \gset
 \o :create

@@ -17,7 +17,7 @@ export const warningLines = (output: string): string[] => [
 ];
 
 export const rehearsalWarnings = (
-  { upgrade: no, site, stages, steps }: SiteUpgrade,
+  { upgrade: no, site, stages, steps, safetyCopies }: SiteUpgrade,
   evidence: readonly SiteEvidence[],
   draft: DataNames | undefined,
 ): PlanFinding[] => {
@@ -34,12 +34,16 @@ export const rehearsalWarnings = (
     }),
   );
   const isUnproven = steps.some((step) => step.id === dataCheck && step.warning);
+  const copy = safetyCopies?.at(-1);
   const remedy = msg('data.rehearsalRemedy', { no, site });
   return [
     ...(names.length > 0
       ? [warning('/release', 'mayChange', msg('data.draft', { names }), msg('data.draftRemedy'))]
       : []),
     ...(isUnproven ? [warning('/rehearsal', 'data', msg('data.rehearsalUnproven'), remedy)] : []),
+    ...(copy && !copy.location
+      ? [warning('/recipe/backup', 'safetyCopy', msg('copy.notRehearsed'), msg('copy.notRehearsedRemedy'))]
+      : []),
     ...printed.map((problem) => warning('/rehearsal', 'output', problem, remedy)),
   ];
 };

@@ -30,6 +30,8 @@ export type Loss = {
   files?: FileChanges;
   /** What could not be counted, and why. */
   unknown: string[];
+  /** What the safety copy will lack, as found while users were online. */
+  warnings?: string[];
   /** Where the discarded data was saved. */
   backup?: string;
 };

@@ -20,9 +20,11 @@ export const lossLines = ({
   moreTables,
   files,
   unknown,
+  warnings = [],
 }: Omit<Loss, 'since' | 'countedAt'>): string[] => [
   ...tables.map(tableLine),
   ...(moreTables ? [english('data.moreTables', { count: moreTables })] : []),
   ...(files && fileCount(files) > 0 ? [filesLine(files)] : []),
   ...unknown,
+  ...warnings,
 ];

@@ -11,6 +11,7 @@ import type { Artefact, ReleaseRef } from '../../release/rules.ts';
 import type { DataNames, SiteData } from '../../site-data/rules.ts';
 import type { Rehearsal } from '../rehearsal/rules.ts';
 import type { UpgradePhase } from '../run/phases/rules.ts';
+import type { CopyPolicy } from '../safety-copy/rules.ts';
 import type { SiteStage } from '../site/rules.ts';
 
 /**
@@ -143,6 +144,8 @@ export type UpgradePlan = {
   soakMs?: number;
   /** Required free disk space and maximum backup age. */
   preflight?: { freeBytes?: number; maxBackupAgeMs?: number };
+  /** The copy that each rollback makes first. */
+  safetyCopy?: Partial<CopyPolicy>;
   /** Planned durations of the upgrade's phases and of each site's stages. */
   phases?: Partial<Record<UpgradePhase, PhasePlan>>;
   stages?: Partial<Record<SiteStage, { plannedMs: number }>>;

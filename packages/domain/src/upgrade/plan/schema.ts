@@ -13,6 +13,7 @@ import { deliveredArtefact } from '../../release/artefacts.ts';
 import { dataNames, siteData } from '../../site-data/schema.ts';
 import { rehearsal } from '../rehearsal/schema.ts';
 import { upgradePhases } from '../run/phases/rules.ts';
+import { copyFailureActions } from '../safety-copy/rules.ts';
 import { siteStages } from '../site/rules.ts';
 import type { Invariant, Probe, WaveTake } from './rules.ts';
 
@@ -135,6 +136,12 @@ export const upgradePlanFile = closed({
   preflight: closed({
     freeBytes: z.int().min(0).optional(),
     maxBackupAgeMs: milliseconds.optional(),
+  }).optional(),
+  safetyCopy: closed({
+    plannedMs: milliseconds.optional(),
+    waitMs: milliseconds.optional(),
+    onFailure: z.enum(copyFailureActions).optional(),
+    rerunBackup: z.boolean().optional(),
   }).optional(),
   phases: z.partialRecord(z.enum(upgradePhases), phasePlan).optional(),
   stages: z.partialRecord(z.enum(siteStages), closed({ plannedMs: milliseconds })).optional(),

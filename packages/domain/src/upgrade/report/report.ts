@@ -9,6 +9,7 @@ import type { PlanWarnings } from '../check/warnings.ts';
 import { type Loss, losesData } from '../loss/rules.ts';
 import type { UpgradePhase } from '../run/phases/rules.ts';
 import type { UpgradeOutcome, UpgradeRecord, WaveRun } from '../run/rules.ts';
+import type { SafetyCopy } from '../safety-copy/rules.ts';
 import {
   type Comparison,
   dataCheck,
@@ -69,6 +70,8 @@ export type UpgradeReport = Pick<
   reported: ReportedSite[];
   rollbacks: RollbackMetrics;
   losses: ReportedLoss[];
+  /** Of every rollback, including the rehearsal's. */
+  safetyCopies: (SafetyCopy & { site: string })[];
 };
 
 const versionOf = ({ outcome, from, to, begun }: SiteUpgrade): string | undefined => {
@@ -226,5 +229,8 @@ export const upgradeReport = (
     reported: taken.map(reportSite),
     rollbacks: rollbackMetrics(taken),
     losses: taken.flatMap((site) => [...lossesOf(site), ...uncountedLossOf(site)]),
+    safetyCopies: sites.flatMap(({ site, safetyCopies = [] }) =>
+      safetyCopies.map((copy) => ({ ...copy, site })),
+    ),
   };
 };

@@ -5,6 +5,7 @@ import type { OpenWindow, Span } from '../../freeze/rules.ts';
 import type { Verdict } from '../../migration/verdict/rules.ts';
 import type { Actor } from '../../scope/rules.ts';
 import type { Loss } from '../loss/rules.ts';
+import type { CopyProgress, SafetyCopy } from '../safety-copy/rules.ts';
 
 /**
  * In execution order. Users are offline from `drain` to `restore-service`. The snapshot follows the drain so that it
@@ -96,13 +97,15 @@ export type SiteRollback = {
   restores?: boolean;
   /** Without waiting for a window. */
   now: boolean;
-  /** Users may have written. Once they are offline their writes are counted, and with `backup` saved first. */
+  /** Users may have written. Once they are offline their writes are counted. `backup`: their loss is signed. */
   guard?: 'count' | 'backup';
   /** The approval that accepts the loss. */
   approval?: string;
   loss?: Loss;
   /** Nothing was undone, and users are being let back in. Then the rollback is held, or withdrawn. */
   reopening?: 'hold' | 'withdraw';
+  /** Absent if there is nothing to undo, or if an earlier release has done that. */
+  copy?: CopyProgress;
   comparison?: Comparison;
   endedAt?: number;
   /** Whether everything measured before is as it was: only `passed` counts as a successful rollback. */
@@ -174,6 +177,8 @@ export type SiteUpgrade = {
   rollback?: SiteRollback;
   /** Rollbacks of earlier attempts. */
   rollbacks?: PastRollback[];
+  /** Of all its rollbacks, oldest first. */
+  safetyCopies?: SafetyCopy[];
   /** Start of the current downtime. */
   downSince?: number;
   /** Total of completed downtimes. */
@@ -218,6 +223,10 @@ export const siteEventKinds = [
   'approval-requested',
   'approval-decided',
   'rollback-called',
+  'copy-saved',
+  'copy-skipped',
+  'copy-late',
+  'copy-escalated',
   'in-service',
   ...siteOutcomes,
 ] as const;

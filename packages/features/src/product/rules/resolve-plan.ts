@@ -9,6 +9,7 @@ import { parseUpgradePlan } from '@perennial/domain/upgrade/plan/read';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import { upgradePlanFile } from '@perennial/domain/upgrade/plan/schema';
 import { resolveRehearsal } from '@perennial/domain/upgrade/rehearsal/resolve';
+import { defaultCopyPolicy } from '@perennial/domain/upgrade/safety-copy/rules';
 import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
 import type { ProductFile } from '../model.ts';
@@ -26,13 +27,16 @@ export const resolvePlan = (value: unknown, files: readonly ProductFile[]): unkn
   const file = files.find(({ product }) => product === productOf(written));
   const data = siteData.safeParse(written.data).data ?? (file && dataOf(file));
   const own = { ...(file?.commands && recipeOf(file.commands)), ...written.recipe };
+  const builtIn = builtInRecipe(data, own);
   const resolved = {
     checks: file && checksOf(file),
     regression: file?.regression ?? [],
     invariants: file?.invariants ?? [],
     data,
+    // Spelled out for the signers. A plan without built-in steps keeps its hash.
+    safetyCopy: builtIn.snapshot && defaultCopyPolicy,
     ...written,
-    recipe: (file?.commands ?? written.recipe) && { migrate: [], ...builtInRecipe(data, own), ...own },
+    recipe: (file?.commands ?? written.recipe) && { migrate: [], ...builtIn, ...own },
   };
   return Object.fromEntries(membersOf(resolveRehearsal(resolved, file?.scratch)));
 };

@@ -32,6 +32,12 @@ export const lossSchema = model('RollbackLoss', {
   discards: z.array(z.string()).optional().describe('The same in sentences'),
 });
 
+export const safetyCopySchema = model('SafetyCopy', {
+  at: instant,
+  location: z.string().optional().describe('Absent if the rollback went on without a copy'),
+  caveats: z.array(z.string()).describe('What the copy lacks, or why there is none'),
+});
+
 export const heldRollbackSchema = model('HeldRollback', {
   cause: z.enum(rollbackCauses),
   reason: z.string(),

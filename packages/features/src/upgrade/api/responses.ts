@@ -30,7 +30,7 @@ import {
 } from '@perennial/feature-kit/http/schemas';
 import { adviceFields, instant, model } from '@perennial/service-kit/response';
 import { z } from 'zod';
-import { comparisonSchema, heldRollbackSchema, lossSchema } from './loss.ts';
+import { comparisonSchema, heldRollbackSchema, lossSchema, safetyCopySchema } from './loss.ts';
 
 export const upgradeWarningSchema = model('UpgradeWarning', {
   message: z.string(),
@@ -178,6 +178,7 @@ export const siteRollbackSchema = model('SiteRollback', {
 export const siteUpgradeSchema = model('SiteUpgrade', {
   state: z.enum(siteStates),
   stage: z.enum(siteStages),
+  safetyCopies: z.array(safetyCopySchema).optional().describe('The data that its rollbacks replaced'),
   site: z.string(),
   customer: z.string(),
   planHash: z.string(),
@@ -315,6 +316,7 @@ export const upgradeReportSchema = model('UpgradeReport', {
   waves: z.array(waveProgressSchema),
   reported: z.array(siteOutcomeSchema),
   rollbacks: z.object({ attempted: z.number(), verified: z.number(), successPct: z.number().nullable() }),
+  safetyCopies: z.array(z.object({ ...safetyCopySchema.shape, site: z.string() })),
   losses: z.array(z.object({ ...lossSchema.shape, site: z.string(), approval: z.string().optional() })),
 });
 

@@ -33,6 +33,8 @@ export const upgrade = {
   'upgrade.loss.held':
     'Rolling {site} back would discard these writes from {since} to {until}, and later ones:',
   'upgrade.loss.discarded': 'The rollback of {site} discarded these writes from {since} to {until}:',
+  'upgrade.copy.saved': 'Safety copy of {site}, made at {time} before its rollback: {location}',
+  'upgrade.copy.none': 'The rollback of {site} continued at {time} without a safety copy.',
   'upgrade.loss.backup': 'Backup: {backup}',
   'upgrade.remedy.fixForward': 'fix forward: repair the site, then repeat its failed checks',
   'upgrade.remedy.keep': 'keep the new version as it is',

@@ -27,6 +27,21 @@ export const data = {
   'data.dropped': 'Table {table} was dropped, with a row count of {before}.',
   'data.rows': 'Table {table} has other rows. Its row count went from {before} to {now}.',
   'data.columns': 'Table {table} differs in these columns: {columns}.',
+  'copy.impossible':
+    'No safety copy was possible: running the step {step} again might overwrite the backup from before the upgrade.',
+  'copy.makeManually':
+    'Save the site’s data manually, then accept this finding and name the location. Running the step {step} again might overwrite the backup from before the upgrade.',
+  'copy.willPause':
+    'The step {step} cannot make a safety copy. Once users are offline, the rollback waits until an engineer has saved the data manually.',
+  'copy.samePlace':
+    'The safety copy was written to the location of the backup. Check that backup before you continue: {location}',
+  'copy.notLoaded': 'The test restore of the safety copy failed: {detail}',
+  'copy.notReady': 'Fix this first, or the safety copy may fail: {detail}',
+  'copy.brokenView': 'The view {view} is broken. The safety copy holds only its definition.',
+  'copy.notRehearsed':
+    'The rehearsal made no safety copy. A rollback would replace a site’s data without saving it first.',
+  'copy.notRehearsedRemedy':
+    'Use the built-in backup, or make the backup step write to a new place each time and set safetyCopy.rerunBackup.',
   'data.backupUnnamed': 'The step {step} did not print the location of its backup.',
   'data.draft':
     'The release has no `mayChange`. By signing, you allow the changes seen in the rehearsal: {names}.',

@@ -37,6 +37,12 @@ export const run = {
   'site.rolled-back': '{site} was rolled back to its previous version and verified.',
   'site.failed': '{site} requires manual recovery.',
   'site.blockedOffline': 'Users of {site} are offline, and action is required in the stage "{stage}".',
+  'site.copyFailed': 'The safety copy of {site} failed, and its users are offline.',
+  'site.copyLate': 'The safety copy of {site} is overdue, and its users are offline.',
+  'site.copyWaits':
+    'The rollback waits for the copy. If it has failed, fix the cause and retry, or accept the finding to continue without it.',
+  'site.copyRestores':
+    'Unless the copy is made by {at}, the site is restored without it, as the plan specifies.',
   'site.rollbackHeld': 'The rollback of {site} is held and needs a decision.',
   'site.doneWithFindings': '{site} was upgraded, with warnings or accepted findings.',
   'site.rolledBackWithLoss': '{site} was rolled back, and users’ writes were discarded.\nBackup: {backup}',

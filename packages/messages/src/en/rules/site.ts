@@ -15,6 +15,8 @@ export const site = {
   'site.lossNotAccepted':
     'The loss in {no} was not accepted. Fix forward, keep the new version, or request the rollback again.',
   'site.lossNotCounted': 'Users’ writes could not be counted: {detail}',
+  'site.copyWaitOver': 'The safety copy failed and the plan’s waiting time ran out.',
+  'site.copyWaived': '{by} let the rollback continue without a safety copy: {reason}',
   'site.keptInWave':
     'The rollback stopped because these sites keep the new version: {sites}. Retry to continue the upgrade, or abort it.',
   'site.rollbackWithdrawn': 'The site keeps the new version.',

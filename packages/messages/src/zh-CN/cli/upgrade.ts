@@ -33,6 +33,8 @@ export const upgrade = {
   'upgrade.loss.counting': '{site} 的回退已挂起，正在统计用户写入的数据；确认无损失后才会自动开始。',
   'upgrade.loss.held': '回退 {site} 将丢弃 {since} 至 {until} 的以下写入，以及此后的写入：',
   'upgrade.loss.discarded': '{site} 的回退丢弃了 {since} 至 {until} 的以下写入：',
+  'upgrade.copy.saved': '{site} 的回退前副本（{time}）：{location}',
+  'upgrade.copy.none': '{site} 于 {time} 继续回退，未保存回退前副本。',
   'upgrade.loss.backup': '备份：{backup}',
   'upgrade.remedy.fixForward': '在新版本上修复后，重新执行未通过的检查',
   'upgrade.remedy.keep': '保留新版本',

@@ -39,6 +39,11 @@ export const run = {
   'site.rolled-back': '{site} 已回退到原版本并通过验证。',
   'site.failed': '{site} 需人工恢复。',
   'site.blockedOffline': '{site} 仍处于停机状态，“{stage}”阶段需要人工处理。',
+  'site.copyFailed': '{site} 的回退前副本保存失败，用户仍处于停机状态。',
+  'site.copyLate': '{site} 的回退前副本超时未完成，用户仍处于停机状态。',
+  'site.copyWaits':
+    '副本保存后才会继续回退。如已失败，请排除原因后重试，或接受该检查项，不保存副本直接回退。',
+  'site.copyRestores': '如到 {at} 仍未保存副本，将按方案直接恢复站点。',
   'site.rollbackHeld': '{site} 的回退已挂起，等待决定。',
   'site.doneWithFindings': '{site} 已升级，但存在警告或已接受的问题。',
   'site.rolledBackWithLoss': '{site} 已回退，用户写入的数据已丢弃。\n备份：{backup}',

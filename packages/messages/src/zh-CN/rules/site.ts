@@ -15,6 +15,8 @@ export const site = {
   'site.lossUnsigned': '回退将丢弃用户写入的数据，须由组长和客户负责人签署 {no}。',
   'site.lossNotAccepted': '{no} 所列的数据损失未获同意。请在新版本上修复、保留新版本，或重新申请回退。',
   'site.lossNotCounted': '无法统计用户写入的数据：{detail}',
+  'site.copyWaitOver': '回退前副本保存失败，且已超过方案规定的等待时间。',
+  'site.copyWaived': '{by} 同意在没有回退前副本的情况下继续回退：{reason}',
   'site.keptInWave': '以下站点保留新版本，回退已停止：{sites}。请重试以继续升级，或中止升级。',
   'site.rollbackWithdrawn': '该站点保留新版本。',
 } satisfies Translation<typeof en>;

@@ -105,8 +105,9 @@ export const play = (options: Options = {}) => {
     const { current, record } = state;
     const action = nextAction(state);
     if (!current || !action) throw new Error('nothing is under way');
+    const usualMs = action.does === 'copy' && !terms.expectsCopy ? 0 : minute;
     const scripted = script(action, record);
-    const { verdict = 'passed', ms = minute, ...more } = scripted instanceof Error ? {} : (scripted ?? {});
+    const { verdict = 'passed', ms = usualMs, ...more } = scripted instanceof Error ? {} : (scripted ?? {});
     const isCut = current.since + ms > current.endsBy;
     const end = isCut ? current.endsBy : current.since + ms;
     const back = record.rollback !== undefined && record.rollback.endedAt === undefined;

@@ -50,6 +50,10 @@ export const scriptedUpgrade = () => {
     measureInvariants: async (of) => ({ ...(await answer(of, 'invariants')), measured: { stock: '7' } }),
     deliverArtefacts: (of) => answer(of, 'deliver'),
     compareData: (of) => answer(of, 'compare'),
+    saveCopy: async (of) => ({
+      ...(await answer(of, 'site.copy')),
+      copy: { location: '/copy', caveats: [] },
+    }),
     countLoss: async (of) => ({
       ...(await answer(of, 'count loss')),
       loss: {

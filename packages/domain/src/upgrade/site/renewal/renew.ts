@@ -12,7 +12,7 @@ type CurrentUpgrade = {
   /** From the master data. */
   ring?: string;
   /** The rehearsal's timings. */
-  rehearsed?: Pick<SiteUpgrade, 'took' | 'stages'>;
+  rehearsed?: Pick<SiteUpgrade, 'took' | 'stages' | 'safetyCopies'>;
 };
 
 /** Why the upgrade's state forbids starting a site of this wave, if it does. */

@@ -1,5 +1,6 @@
 /** The only plan settings that the site workflow sees, besides the hash. */
 import type { Step, UpgradePlan } from '../../plan/rules.ts';
+import { type CopyPolicy, defaultCopyPolicy, isBuiltInSave } from '../../safety-copy/rules.ts';
 import type { SiteUpgrade, StageRun } from '../rules.ts';
 
 export type StepTerms = { id: string; timeoutMs: number; hasUndo: boolean; undoRestores?: true };
@@ -30,6 +31,10 @@ export type SiteTerms = {
   compareMs?: number;
   /** Rollbacks are held for their loss, and blockers are reported to the parent. Unset while an older history replays. */
   guarded?: true;
+  /** Unset while an older history replays. */
+  safetyCopy?: CopyPolicy;
+  /** A safety copy is likely to be possible, so windows must have time for it. */
+  expectsCopy?: boolean;
 };
 
 const minute = 60_000;
@@ -71,8 +76,19 @@ const longer = (ms: number): number => Math.ceil(1.5 * ms);
 
 /** `rehearsed`: the rehearsal's timings, from which planned durations are derived. */
 export const siteTermsOf = (
-  { version, artefacts = [], recipe, stages, soakMs = 0, preflight, approvals, risk, rehearsal }: UpgradePlan,
-  rehearsed?: Pick<SiteUpgrade, 'took' | 'stages'>,
+  {
+    version,
+    artefacts = [],
+    recipe,
+    stages,
+    soakMs = 0,
+    preflight,
+    approvals,
+    risk,
+    rehearsal,
+    safetyCopy,
+  }: UpgradePlan,
+  rehearsed?: Pick<SiteUpgrade, 'took' | 'stages' | 'safetyCopies'>,
 ): SiteTerms => {
   const measured = (rehearsed?.stages ?? []).flatMap(({ stage, startedAt, endedAt, pausedMs }) =>
     endedAt === undefined ? [] : [[stage, Math.max(minute, longer(endedAt - startedAt - pausedMs))]],
@@ -105,5 +121,11 @@ export const siteTermsOf = (
     ...(artefacts.length > 0 && { delivers: true }),
     ...(rehearsal.waived && { assumedMs: assumedStepMs(rehearsal) }),
     guarded: true,
+    safetyCopy: { ...defaultCopyPolicy, ...safetyCopy },
+    expectsCopy:
+      [recipe.backup, recipe.snapshot].some((step) => isBuiltInSave(step?.run)) ||
+      (safetyCopy?.rerunBackup ??
+        rehearsed?.safetyCopies?.some(({ location }) => location) ??
+        recipe.backup.run.includes('backup=')),
   };
 };

@@ -11,7 +11,7 @@ export const Loss = ({ site: { heldRollback, rollback } }: { site: SiteUpgrade }
   const instant = useInstant();
   const { loss, approval } = heldRollback ?? rollback ?? {};
   if (heldRollback && !loss) return <Alert role="status">{d('loss.counting')}</Alert>;
-  if (!loss || (!heldRollback && !loss.backup)) return null;
+  if (!loss || (!heldRollback && !loss.backup && !rollback?.endedAt)) return null;
   return (
     <Alert color="red" role="note" title={d(heldRollback ? 'loss.held' : 'loss.discarded')}>
       <Stack gap="xs" style={{ overflowWrap: 'anywhere' }}>
@@ -27,7 +27,7 @@ export const Loss = ({ site: { heldRollback, rollback } }: { site: SiteUpgrade }
           <Text size="sm">{d('loss.choices')}</Text>
         ) : (
           <Text size="sm">
-            {d('loss.backup')} <Code>{loss.backup}</Code>
+            {d('loss.backup')} <Code>{loss.backup ?? '-'}</Code>
           </Text>
         )}
         {approval ? (

@@ -21,6 +21,7 @@ import { Loss } from './loss.tsx';
 import { offeredAt } from './offered.ts';
 import { Output } from './output.tsx';
 import { type SiteUpgrade, siteQuery, useSiteCommand } from './queries.ts';
+import { SafetyCopies } from './safety-copies.tsx';
 import { Steps } from './steps.tsx';
 import { useTitles } from './titles.ts';
 
@@ -95,6 +96,7 @@ const Whole = ({ no, id }: { no: string; id: string }) => {
         accept={site.heldRollback ? undefined : (body, key) => give('accept', body, key)}
       />
       <Loss site={site} />
+      <SafetyCopies site={site} />
       <Facts
         rows={[
           [t('common.version'), `${site.from} → ${site.to}`],

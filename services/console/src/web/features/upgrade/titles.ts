@@ -7,6 +7,8 @@ import { upgradePlanQuery } from './queries.ts';
 const builtInChecks = [
   'site.data',
   'site.loss',
+  'site.copy',
+  'site.identity',
   'site.artefacts',
   'site.version',
   'site.tickets',

@@ -1,0 +1,114 @@
+/** Makes the safety copy before a rollback, with commands of the signed plan only. */
+import { measure } from '@perennial/connectors/upgrade/health/measure';
+import type { SiteAnswer, SiteStepActivities } from '@perennial/definitions/site-upgrade/activities';
+import type { Loss } from '@perennial/domain/upgrade/loss/rules';
+import type { Step } from '@perennial/domain/upgrade/plan/rules';
+import {
+  type CopyMethod,
+  copyEnv,
+  copyMethodOf,
+  type EarlierBackup,
+  printedLocation,
+  readsCopyEnv,
+} from '@perennial/domain/upgrade/safety-copy/method';
+import { copyCheck } from '@perennial/domain/upgrade/safety-copy/rules';
+import { english } from '@perennial/messages/message';
+import { clip } from '../flow/capped.ts';
+import { atSite, type OpenSite } from './at-site.ts';
+import type { SiteDeps } from './deps.ts';
+import { failOnErrorOutput } from './loss-backup.ts';
+import { type Observation, recordObservations } from './observations.ts';
+import { orderKey } from './order-key.ts';
+import { executeStep, observationOf } from './run-step.ts';
+
+type CopyRequest = Parameters<SiteStepActivities['saveCopy']>[0];
+type Result = { seen: Observation; copy?: SiteAnswer['copy'] };
+
+const maxWarnings = 10;
+
+const warningsIn = (output: string): string[] => {
+  const all = [...output.matchAll(/^WARNING: (.+)$/gm)].map(([, text = '']) => clip(text));
+  return all.length > maxWarnings ? [...all.slice(0, maxWarnings), '…'] : all;
+};
+
+const earlierBackups = async ({ store }: SiteDeps, { plan, record }: OpenSite): Promise<EarlierBackup[]> =>
+  (await store.siteUpgrades.evidence(record)).flatMap(({ what, attempt, results: [result] }) =>
+    what === `run ${plan.recipe.backup.id}` && result?.verdict === 'passed'
+      ? { attempt, location: printedLocation(result.evidence) }
+      : [],
+  );
+
+const failure = (evidence: string): Result => ({
+  seen: { id: copyCheck, verdict: 'failed', evidence, tookMs: 0 },
+});
+
+const withoutCopy = ({ id: step }: Step, { holdsSignedLoss }: CopyRequest): Result => {
+  if (holdsSignedLoss) return failure(english('copy.makeManually', { step }));
+  const evidence = english('copy.impossible', { step });
+  return {
+    seen: { id: copyCheck, verdict: 'passed', warning: true, evidence, tookMs: 0 },
+    copy: { caveats: [evidence] },
+  };
+};
+
+const runForCopy = async (
+  deps: SiteDeps,
+  site: OpenSite,
+  of: CopyRequest,
+  { step, env }: CopyMethod,
+): Promise<Observation> => {
+  const key = orderKey(of, `${copyCheck}.${step.id}`, 'run');
+  const outcome = await executeStep(deps, site, of, { key, step, direction: 'run', env });
+  // It was cut off, and its `check` may have found the backup from before the upgrade.
+  const isUnproven = outcome.result === 'done' && outcome.exitCode === undefined;
+  return observationOf(
+    copyCheck,
+    isUnproven ? { ...outcome, result: 'unknown' } : failOnErrorOutput(site.plan, outcome),
+  );
+};
+
+const copyAt = async (deps: SiteDeps, site: OpenSite, of: CopyRequest): Promise<Result> => {
+  const { backup, restoreCheck } = site.plan.recipe;
+  const earlier = await earlierBackups(deps, site);
+  const method = copyMethodOf(site.plan, of.upgrade, earlier);
+  if (!method) return withoutCopy(backup, of);
+  const seen = await runForCopy(deps, site, of, method);
+  if (seen.verdict !== 'passed') return { seen };
+  const location = printedLocation(seen.evidence) ?? english('data.backupUnnamed', { step: backup.id });
+  if (earlier.some((one) => one.location === location))
+    return failure(english('copy.samePlace', { location }));
+  const caveats = warningsIn(seen.evidence);
+  if (of.holdsSignedLoss && method.step === backup) {
+    const test = await runForCopy(deps, site, of, { ...method, step: restoreCheck });
+    // A built-in copy is complete even if a damaged schema does not load. For any other, the test is the only evidence.
+    if (test.verdict !== 'passed' && !method.isBuiltIn) return { seen: test };
+    if (test.verdict !== 'passed')
+      caveats.push(english('copy.notLoaded', { detail: test.summary ?? test.evidence }));
+  }
+  return { seen: { ...seen, ...(caveats.length > 0 && { warning: true }) }, copy: { location, caveats } };
+};
+
+export const saveCopy =
+  (deps: SiteDeps): SiteStepActivities['saveCopy'] =>
+  (of) =>
+    atSite(deps, of, async (site) => {
+      const { seen, copy } = await copyAt(deps, site, of);
+      return { ...(await recordObservations(deps, of, `run ${copyCheck}`, [seen])), ...(copy && { copy }) };
+    });
+
+/** Finds what would hinder the copy, while users are online. An obstacle counts as an unknown loss, which holds the rollback. */
+export const withCopyOutlook = async (deps: SiteDeps, site: OpenSite, loss: Loss): Promise<Loss> => {
+  const { plan, record, probed, signal } = site;
+  const { backup, prerequisites } = plan.recipe;
+  if (!copyMethodOf(plan, record.upgrade, await earlierBackups(deps, site)))
+    return { ...loss, warnings: [english('copy.willPause', { step: backup.id })] };
+  if (!prerequisites || !readsCopyEnv(prerequisites)) return loss;
+  const { value, evidence } = await measure(
+    { kind: 'command', run: prerequisites.run, timeoutMs: prerequisites.timeoutMs },
+    { ...probed, env: { ...probed.env, ...copyEnv } },
+    { signal },
+  );
+  return value === undefined
+    ? { ...loss, unknown: [english('copy.notReady', { detail: evidence }), ...loss.unknown] }
+    : { ...loss, warnings: warningsIn(value) };
+};
