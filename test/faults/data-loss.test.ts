@@ -88,12 +88,28 @@ describe.skipIf(!systemPostgres)('a migration that cannot be undone', { timeout:
     await sh('m-soak', 'test ! -e closed');
     await addLot('m-soak', 'L5');
     await signAll(approval, owner);
+    // The backup step writes to a fixed name, so it must not run again.
+    await reaches('m-soak', { blockers: [{ finding: 'site.copy' }] });
+    expect(await stock('m-soak')).toMatch(/L4.*L5/s);
+    await cli(
+      'upgrade',
+      'accept',
+      no,
+      '--site',
+      'm-soak',
+      '--finding',
+      'site.copy',
+      '--reason',
+      'saved to /mnt',
+    );
     await reaches('m-soak', { state: 'rolled-back' });
     expect(await stock('m-soak')).toBe(original);
     const { losses } = await get('/report');
     expect(losses).toMatchObject([{ site: 'm-soak', approval, tables: [{ now: 5, written: 2 }] }]);
-    expect(await sh('m-soak', `zcat ${losses[0].backup}/backup.sql.gz`)).toMatch(/L4.*L5/s);
-    expect(await cli('upgrade', 'report', no)).toMatch(/1 discarded users’ writes.*Backup: \//s);
+    expect(await sh('m-soak', 'zcat backup.sql.gz')).not.toContain('L4\t');
+    expect(await cli('upgrade', 'report', no)).toMatch(
+      /1 discarded users’ writes.*m-soak continued .* without a safety copy.*saved to \/mnt/s,
+    );
   });
 
   test('with a version 2 plan, delivered scripts and no invariants', async () => {
@@ -124,6 +140,13 @@ describe.skipIf(!systemPostgres)('a migration that cannot be undone', { timeout:
     await eventually(() => get()).toMatchObject({ state: 'closed', sites: { 'done': 2, 'rolled-back': 2 } });
     expect((await site('s-rows')).rollback.reason).toMatch(/columns: qty.*1 removed \(files\/L1\)/s);
     expect((await site('s-lines')).rollback.reason).toContain('exited with code 1');
+
+    expect(await cli('upgrade', 'show', no, '--site', 's-rows')).toMatch(
+      /Safety copy of s-rows.*safety-copy-2/,
+    );
+    expect((await site('s-agent')).steps.find(({ id }) => id === 'site.identity').evidence).toMatch(
+      /same database.*scripts, DATABASE_URL/,
+    );
 
     await addLot('s-agent', 'L4');
     await sh('s-agent', 'echo scan > files/L4');

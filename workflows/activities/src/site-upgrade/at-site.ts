@@ -5,6 +5,7 @@ import { openTarget, type TargetHost, targetHostOf } from '@perennial/connectors
 import type { UpgradeTarget } from '@perennial/connectors/upgrade/ports';
 import { withShellOf } from '@perennial/connectors/upgrade/strict';
 import type { Bounded } from '@perennial/definitions/site-upgrade/activities';
+import type { Site } from '@perennial/domain/register/schema';
 import { systemActor } from '@perennial/domain/scope/rules';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import { copiedSite } from '@perennial/domain/upgrade/rehearsal/rules';
@@ -21,6 +22,8 @@ import { reportingSilence, stallReporter } from './stall.ts';
 export type OpenSite = {
   plan: UpgradePlan;
   record: SiteUpgrade;
+  /** For a scratch copy, its live site. */
+  registered: Site;
   target: UpgradeTarget;
   probed: ProbedSite;
   invariantRows: InvariantRows;
@@ -97,6 +100,7 @@ export const atSite = <T>(
       const live: OpenSite = {
         plan: stored.plan,
         record,
+        registered: site,
         target,
         signal,
         probed: {

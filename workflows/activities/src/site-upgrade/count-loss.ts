@@ -9,6 +9,7 @@ import { english } from '@perennial/messages/message';
 import { clip, clipLines } from '../flow/capped.ts';
 import { atSite, type OpenSite } from './at-site.ts';
 import type { SiteDeps } from './deps.ts';
+import { connectionsAgree } from './identity.ts';
 import { keepLossBackup } from './loss-backup.ts';
 import { type Observation, recordObservations } from './observations.ts';
 import { readData } from './read-data.ts';
@@ -54,6 +55,8 @@ export const countLoss =
   (of) =>
     atSite(deps, of, async (site) => {
       const counted = await lossAt(deps, site, of);
+      for (const { verdict, evidence } of await connectionsAgree(deps, site))
+        if (verdict === 'failed') counted.unknown.unshift(evidence);
       const loss = of.checksCopy ? await withCopyOutlook(deps, site, counted) : counted;
       const lines = losesData(loss) ? lossLines(loss) : [english('data.noLoss')];
       let verdict: Observation['verdict'] = 'passed';

@@ -9,6 +9,7 @@ import { atSite } from './at-site.ts';
 import { checkVersion, measuredIn, runHealthChecks } from './checks.ts';
 import { deliverAll } from './deliver.ts';
 import type { SiteDeps } from './deps.ts';
+import { connectionsAgree, stagingIsSeparate } from './identity.ts';
 import { type Observation, recordObservations } from './observations.ts';
 import { outdatedAgent, testBeforeDowntime } from './site-test.ts';
 import { SiteTaken } from './stall.ts';
@@ -83,8 +84,10 @@ export const preflight =
       async (site) => {
         const { plan, record } = site;
         const outdated = await outdatedAgent(site);
-        if (outdated)
-          return { ...(await recordObservations(deps, of, 'pre-flight', [outdated])), measured: {} };
+        // Before any of the plan's commands, which nobody has signed at the time of a rehearsal.
+        const first = outdated ? [outdated] : await stagingIsSeparate(deps, site);
+        if (first.some(({ isBinding }) => isBinding))
+          return { ...(await recordObservations(deps, of, 'pre-flight', first)), measured: {} };
         const { seen, freeBytes } = await checkVersion(site, of.from);
         // Regression checks with a baseline rule also need a pre-upgrade value.
         const compared = plan.regression.filter(({ baseline }) => baseline !== undefined);
@@ -96,6 +99,8 @@ export const preflight =
           ...(await deliverAll(deps, site)),
           ...(await withdrawn(deps, of, plan)),
           ...(record.wave === 0 ? [] : [await tickets(deps, of), ...(await replaced(deps, of))]),
+          ...first,
+          ...(await connectionsAgree(deps, site)),
           ...health,
           ...(await testBeforeDowntime(site)),
         ];

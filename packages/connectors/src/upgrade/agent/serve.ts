@@ -13,6 +13,7 @@ import type { SitePart } from '@perennial/domain/upgrade/plan/hash';
 import { type LinkOptions, serveLink } from '../../database/link/at-agent.ts';
 import type { AgentChecks } from '../../probe/agent-checks.ts';
 import { OrderRefused } from '../errors.ts';
+import { identifyAtAgent } from '../identity/read.ts';
 import type { UpgradeTarget } from '../ports.ts';
 import { placeOfTask } from '../scratch/at-agent.ts';
 import { withShellOf } from '../strict.ts';
@@ -64,6 +65,8 @@ const runTask = async (
       }
       case 'link':
         return { id, ...(await serveLink(live, id, work, signal)) };
+      case 'identity':
+        return { id, databases: await identifyAtAgent(journal, site, signal) };
       case 'facts':
         return { id, facts: await target.facts({ signal }) };
       case 'check': {

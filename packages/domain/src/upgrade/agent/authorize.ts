@@ -27,11 +27,11 @@ const isStep = (asked: Step, planned: Step): boolean =>
 const foreignVariables = (env: Record<string, string>): string[] =>
   Object.keys(env).filter((name) => !/^PERENNIAL_[A-Z0-9_]+$/.test(name));
 
-type PlannedWork = Exclude<AgentWork, { kind: 'facts' | 'check' | 'link' }>;
+type PlannedWork = Exclude<AgentWork, { kind: 'facts' | 'identity' | 'check' | 'link' }>;
 
 /** Other work is bounded by the agent itself: by its own script, its signed check set and its list of databases. */
 export const isPlanned = (work: AgentWork): work is PlannedWork =>
-  !['facts', 'check', 'link'].includes(work.kind);
+  !['facts', 'identity', 'check', 'link'].includes(work.kind);
 
 /** The plan that a task claims to be part of, and its variables. */
 export const bindingOf = (work: PlannedWork): { planHash: string; env?: Record<string, string> } =>

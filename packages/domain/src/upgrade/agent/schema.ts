@@ -8,6 +8,7 @@ import { webUrl } from '../../input/web-url.ts';
 import { probeInputs, probeResult, scheduledResult } from '../../probe/schema.ts';
 import { reasonText } from '../../reason/schema.ts';
 import { registerId } from '../../register/schema.ts';
+import { reachedDatabase } from '../../site-data/identity.ts';
 import { probe, sitePart, step } from '../plan/schema.ts';
 import { agentRefusals } from './rules.ts';
 import type { AgentAnswer, AgentTask } from './task.ts';
@@ -37,6 +38,7 @@ const answer: z.ZodType<AgentAnswer> = z.strictObject({
       backupAt: z.number().optional(),
     })
     .optional(),
+  databases: z.array(reachedDatabase).max(10).optional(),
   probed: probeResult.optional(),
   measured: z
     .strictObject({
@@ -100,6 +102,7 @@ const task: z.ZodType<AgentTask> = z.strictObject({
       }),
     }),
     z.strictObject({ kind: z.literal('facts') }),
+    z.strictObject({ kind: z.literal('identity') }),
     z.strictObject({
       kind: z.literal('link'),
       host: z.string(),

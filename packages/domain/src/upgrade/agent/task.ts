@@ -1,6 +1,7 @@
 /** The tasks of a site agent, and its answers. */
 
 import type { ProbeResult } from '../../probe/rules.ts';
+import type { ReachedDatabase } from '../../site-data/identity.ts';
 import type { Measurement } from '../health/rules.ts';
 import type { Probe } from '../plan/rules.ts';
 import type { Order, OrderOutcome, Question, QuestionAnswer, SiteFacts } from '../target/rules.ts';
@@ -22,6 +23,8 @@ export type AgentWork =
   | { kind: 'execute'; order: Order }
   | { kind: 'ask'; question: Question }
   | { kind: 'facts' }
+  /** Asks which databases the agent's own file leads to. */
+  | { kind: 'identity' }
   /** Carries a migration's connections to a database server that the agent's own file names. */
   | { kind: 'link'; host: string; port: number; database?: string | undefined }
   /** Names a check of the signed set. The probe itself is never sent. */
@@ -41,6 +44,7 @@ export type AgentAnswer = {
   outcome?: OrderOutcome;
   answer?: QuestionAnswer;
   facts?: SiteFacts;
+  databases?: ReachedDatabase[];
   probed?: ProbeResult;
   results?: Partial<ToolResults>;
   measured?: Measurement;

@@ -24,11 +24,20 @@ const timestamp = /20\d\d(\D?\d\d){5}|(?<!\d)1[7-9]\d{8}(\d{3})?(?!\d)/;
 /** A site's `facts` print `backup=TIME`, and a step may do the same. */
 const isOnlyTime = (location: string): boolean => /^[\d\sTZ:+.-]*$/.test(location);
 
-const hasUniqueName = ({ run }: Step, { attempt, location = '' }: EarlierBackup): boolean =>
-  !isOnlyTime(location) &&
-  !run.includes(location) &&
-  (timestamp.test(location) ||
-    (run.includes('PERENNIAL_ATTEMPT') && new RegExp(`(?<!\\d)${attempt}(?!\\d)`).test(location)));
+/** Whether the location has the attempt's number between the same text that surrounds the variable in the script. */
+const namesAttempt = (run: string, { attempt, location = '' }: EarlierBackup): boolean =>
+  [...run.matchAll(/(?:\$\{?\w+\}?)?([\w./-]+)\$\{?PERENNIAL_ATTEMPT\b\}?([\w./-]*)(\$?)/g)].some(
+    ([, before, after, more]) => `${location}/`.includes(`${before}${attempt}${after}${more ? '' : '/'}`),
+  );
+
+const hasUniqueName = ({ run }: Step, backup: EarlierBackup): boolean => {
+  const { location = '' } = backup;
+  return (
+    !isOnlyTime(location) &&
+    !run.includes(location) &&
+    (timestamp.test(location) || namesAttempt(run, backup))
+  );
+};
 
 /** Such an `undo` would restore the copy instead of the backup. */
 const restoresNewest = ({ undo = '' }: Step): boolean =>

@@ -9,6 +9,7 @@ import { withDatabaseUrl } from '../../product/rules/site.ts';
 import { upgradePartsOf } from '../../product/rules/upgrade.ts';
 import { addressTrials, databaseTrials, targetTrials } from './connections.ts';
 import { featureTrials } from './features.ts';
+import { identityTrials } from './identity.ts';
 import { trySyntax } from './syntax.ts';
 import { failed, runTrials, type TestDeps, type Tested, type Trial } from './trial.ts';
 import { upgradeTrials } from './upgrade.ts';
@@ -46,6 +47,7 @@ export const testSite = (deps: TestDeps, request: SiteTestRequest): Promise<Test
     return [
       ...targetTrials(tested, file?.commands !== undefined),
       ...databaseTrials(tested, parts?.data?.engine),
+      ...identityTrials(tested),
       ...addressTrials(tested),
       ...(scripts.length > 0 ? [{ id: 'syntax', run: () => trySyntax(scripts) }] : []),
       ...(file && parts ? upgradeTrials(tested, { ...parts, version: 2, product: file.product }) : []),
@@ -63,6 +65,7 @@ export const testForPlan =
       return [
         ...targetTrials(tested, version === 2),
         ...(data?.engine && tested.site.target?.kind !== 'agent' ? databaseTrials(tested, data.engine) : []),
+        ...identityTrials(tested),
         ...upgradeTrials(tested, { ...plan, product: release.product }),
       ];
     });

@@ -15,8 +15,8 @@ export type TestDeps = { store: Store; connectors: ConnectorHost; now: () => num
 /** `signal` aborts when the test's time is up. */
 export type Tested = TestDeps & { scope: Scope; site: Site; signal: AbortSignal };
 
-/** One item of a site test, not yet run. */
-export type Trial = { id: string; run: () => Promise<TestResult> | TestResult };
+/** One item of a site test, not yet run. Without a result, it does not apply to the site. */
+export type Trial = { id: string; run: () => Promise<TestResult | undefined> | TestResult };
 
 export const passed = (evidence: string): TestResult => ({ outcome: 'passed', evidence });
 export const warned = (evidence: string): TestResult => ({ outcome: 'warning', evidence });
@@ -43,17 +43,18 @@ export const tryCheck = async (
 /** Few enough for a production database. */
 const trialsAtOnce = 4;
 
-export const runTrials = (trials: readonly Trial[], signal: AbortSignal): Promise<TestItem[]> => {
+export const runTrials = async (trials: readonly Trial[], signal: AbortSignal): Promise<TestItem[]> => {
   const late = notTried(english('siteTest.noTime'));
   const timeUp = new Promise<TestResult>((resolve) =>
     signal.addEventListener('abort', () => resolve(late), { once: true }),
   );
-  return inParallel(trials, trialsAtOnce, async ({ id, run }) => {
+  const items = await inParallel(trials, trialsAtOnce, async ({ id, run }) => {
     try {
-      const { outcome, evidence } = signal.aborted ? late : await Promise.race([timeUp, run()]);
-      return { id, outcome, evidence: shorten(evidence, 1_000) };
+      const result = signal.aborted ? late : await Promise.race([timeUp, run()]);
+      return result && { id, outcome: result.outcome, evidence: shorten(result.evidence, 1_000) };
     } catch (error) {
       return { id, ...(signal.aborted ? late : failed(shorten(reasonOf(error), 1_000))) };
     }
   });
+  return items.filter((item) => item !== undefined);
 };

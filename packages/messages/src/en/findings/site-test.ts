@@ -3,6 +3,17 @@ export const siteTest = {
   'siteTest.needsCheckAgent':
     'The site agent runs this only in a signed plan. To try it earlier, set the site’s checkAgent.',
   'siteTest.mayWrite': 'This regression test may change data, so it runs only in an upgrade.',
+  'identity.same': 'These reach the same database, or a standby of it: {routes}',
+  'identity.different': 'The database of {routes} is not that of {main}. Correct the site’s connections.',
+  'identity.replica':
+    'The database of {routes} is a replica or read-only, and does not name its source. Check that it replicates that of {main}.',
+  'identity.unread': 'The database of {routes} could not be identified: {detail}',
+  'identity.production':
+    'This staging site reaches the database of the production site {site} through {route}. Give it a database of its own.',
+  'identity.separate':
+    'No production site shares this database. Compared with all that name a database: {count} of {total}.',
+  'identity.notCompared':
+    'The staging database is not proven to be separate. Run a site test where the database could not be identified ({count}): {sites}',
   'siteTest.noConnection': 'The site names no connection and has no readOnlyConnection',
   'siteTest.noTime': 'The site test ran out of time before this finished.',
   'siteTest.noAgent':

@@ -84,6 +84,8 @@ export const connect = {
   'item.target': 'Running commands',
   'item.checkAgent': 'Site agent',
   'item.connection': 'Database connection',
+  'item.sameDatabase': 'Connections reach one database',
+  'item.notProduction': 'Separate from production',
   'item.readOnlyConnection': 'Read-only connection',
   'item.url': 'ERP address',
   'item.prometheus': 'Prometheus',

@@ -353,6 +353,7 @@ export const delivery = {
   'safetyCopy.none': 'At {time}, the rollback continued without a copy of the data that it replaces.',
   'site.copy': 'Safety copy',
   'site.identity': 'Database identity',
+  'site.staging': 'Separate from production',
   'site.loss': 'Discarded writes',
   'site.artefacts': 'Artifacts',
   'site.version': 'Installed version',

@@ -84,6 +84,8 @@ export const connect = {
   'item.target': '执行命令',
   'item.checkAgent': '站点代理',
   'item.connection': '数据库连接',
+  'item.sameDatabase': '各连接指向同一数据库',
+  'item.notProduction': '与生产库隔离',
   'item.readOnlyConnection': '只读连接',
   'item.url': 'ERP 访问地址',
   'item.prometheus': 'Prometheus',

@@ -338,6 +338,7 @@ export const delivery = {
   'safetyCopy.none': '已于 {time} 继续回退，被替换的数据没有副本。',
   'site.copy': '回退前副本',
   'site.identity': '数据库身份核对',
+  'site.staging': '与生产库隔离',
   'site.loss': '被丢弃的数据',
   'site.artefacts': '发布文件',
   'site.version': '已安装版本',

@@ -22,6 +22,8 @@ const singles = [
   'checkAgent',
   'connection',
   'readOnlyConnection',
+  'sameDatabase',
+  'notProduction',
   'url',
   'prometheus',
   'syntax',
