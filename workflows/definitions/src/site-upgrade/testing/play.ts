@@ -69,6 +69,7 @@ export const play = (options: Options = {}) => {
       record: aSite(site),
       terms,
       isFree: !asks,
+      isResumable: true,
       ...(options.renewal ? { renewal: options.renewal } : {}),
     },
     { id: 'w', runId: 'r' },

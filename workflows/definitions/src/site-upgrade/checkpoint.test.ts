@@ -1,0 +1,80 @@
+import { expect, test } from 'vitest';
+import { withCheckpoint } from './checkpoint.ts';
+import { lead, minute, play, type SiteDriver } from './testing/play.ts';
+
+const abort = { name: 'abort', by: lead, reason: 'lost' } as const;
+const runningAt = (name: string): SiteDriver => {
+  const site = play();
+  site.start(undefined, () => site.state().current?.name === name);
+  return site;
+};
+const restarted = (lost: SiteDriver, afterMs = 0): SiteDriver =>
+  play({ site: withCheckpoint(lost.state()), at: lost.now() + afterMs, asks: true });
+const undone = (site: SiteDriver): string[] => site.names().filter((name) => name.startsWith('undo'));
+
+test.each(['run drain', 'invariants', 'run install', 'run schema', 'verify', 'undo drain'])(
+  'lost at "%s", a site waits, and then continues under the same order keys',
+  (name) => {
+    const lost = runningAt(name);
+    const site = restarted(lost);
+    expect([site.record().state, site.state().current]).toEqual(['blocked', undefined]);
+    site.say('retry', {});
+    site.run();
+    const before = lost.did.length;
+    lost.run();
+    expect([site.record().state, site.did]).toEqual(['done', lost.did.slice(before)]);
+  },
+);
+
+test('an abort after the retry of a lost site undoes what had begun', () => {
+  const site = restarted(runningAt('run schema'));
+  site.say('retry', {});
+  site.order(abort);
+  site.run();
+  expect([site.record().state, undone(site)]).toEqual([
+    'rolled-back',
+    ['undo schema', 'undo install', 'undo drain'],
+  ]);
+});
+
+test('a lost rollback continues with the step that it was at', () => {
+  const lost = runningAt('run schema');
+  lost.order(abort);
+  lost.run(undefined, () => lost.state().current?.name === 'undo install');
+  const site = restarted(lost);
+  site.order(abort);
+  site.run();
+  expect([site.record().state, undone(site)]).toEqual(['rolled-back', ['undo install', 'undo drain']]);
+});
+
+test('a record without a checkpoint continues at its stage', () => {
+  const lost = runningAt('run schema');
+  const site = play({ site: lost.record(), at: lost.now() });
+  site.say('retry', {});
+  site.run();
+  expect(site.names()).toEqual(['run schema', 'verify', 'undo drain']);
+});
+
+test('a site whose window ended while it was lost waits for a person', () => {
+  const lost = runningAt('run schema');
+  const site = restarted(lost, lost.record().window.to - lost.now() + minute);
+  site.run();
+  expect([site.record().state, site.names()]).toEqual(['blocked', []]);
+});
+
+test('a half-migrated site is not skipped by way of a new pre-flight', () => {
+  const site = restarted(runningAt('run schema'));
+  site.say('skip', { reason: 'by hand' });
+  site.say('retry', {});
+  site.order(abort);
+  expect(site.record().state).toBe('failed');
+});
+
+test.each([
+  ['run backup', 0],
+  ['run schema', 1],
+])('after a retry of the upgrade, a site lost at "%s" has %i blockers', (name, count) => {
+  const site = restarted(runningAt(name));
+  site.order({ name: 'go-on' });
+  expect(site.record().blockers).toHaveLength(count);
+});
