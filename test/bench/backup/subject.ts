@@ -35,10 +35,10 @@ const backupAndRestore: Part<World> = async ({ stack: { ready, dir, masterKey },
     PERENNIAL_MASTER_KEY: Buffer.from(masterKey).toString('base64'),
     AUDIT_ANCHORS: join(dir, 'anchors'),
   };
-  const perennial = (command: string): Promise<Run> =>
+  const perennial = (command: string, ...flags: string[]): Promise<Run> =>
     timed(
       process.execPath,
-      ['--import', reportMemory, join(rootOf(), 'packages/cli/bin/perennial.mjs'), command, ours],
+      ['--import', reportMemory, join(rootOf(), 'packages/cli/bin/perennial.mjs'), command, ours, ...flags],
       env,
     );
   const mongo = (tool: string, archive: string, ...args: string[]): Promise<Run> =>
@@ -60,7 +60,7 @@ const backupAndRestore: Part<World> = async ({ stack: { ready, dir, masterKey },
     withGzip.push({ ratio: dumps.ours.seconds / seconds, seconds });
     pairs.restore.push(
       await pair(
-        () => perennial('restore'),
+        () => perennial('restore', '--no-copy'),
         () => mongo('mongorestore', theirs, '--drop'),
       ),
     );

@@ -28,7 +28,8 @@ const frameSchema = z.discriminatedUnion('type', [
   z.object({ type: z.literal('documents'), collection: z.string() }),
   /** The next bytes of a file of the data folder. */
   z.object({ type: z.literal('file'), name: z.enum(['temporal.db', 'demo.json']) }),
-  z.object({ type: z.literal('end') }),
+  /** `missingFiles`: attachments that could not be read. Earlier releases did not count them. */
+  z.object({ type: z.literal('end'), missingFiles: z.number().optional() }),
 ]);
 export type Frame = z.infer<typeof frameSchema>;
 export type Manifest = Extract<Frame, { type: 'manifest' }>;
@@ -57,7 +58,10 @@ const uint32 = (value: number, length = 4): Buffer => {
   return bytes;
 };
 
-export type ArchiveWriter = { add(frame: Frame, payload?: Buffer): Promise<void>; end(): Promise<void> };
+export type ArchiveWriter = {
+  add(frame: Frame, payload?: Buffer): Promise<void>;
+  end(missingFiles?: number): Promise<void>;
+};
 
 /** Frames are written in the order of the calls. `add` waits only if too many are pending. */
 export const writeArchive = async (file: FileHandle, masterKey: Uint8Array): Promise<ArchiveWriter> => {
@@ -90,8 +94,8 @@ export const writeArchive = async (file: FileHandle, masterKey: Uint8Array): Pro
   };
   return {
     add,
-    async end() {
-      await add({ type: 'end' });
+    async end(missingFiles) {
+      await add({ type: 'end', missingFiles });
       await writing;
       await file.sync();
     },
@@ -103,6 +107,7 @@ export async function* readArchive(
   file: FileHandle,
   path: string,
   masterKey: MasterKey,
+  onIncomplete?: (missingFiles: number) => void,
 ): AsyncGenerator<{ frame: Frame; payload: Buffer }, void> {
   const refuse = (why: string, remedy = 'use another backup; nothing was replaced'): OperatorFailure =>
     new OperatorFailure(`${path} ${why}`, remedy);
@@ -150,6 +155,7 @@ export async function* readArchive(
     }
     const split = 4 + body.readUInt32BE();
     const frame = frameSchema.parse(JSON.parse(body.toString('utf8', 4, split)));
+    if (frame.type === 'end' && frame.missingFiles) onIncomplete?.(frame.missingFiles);
     if (frame.type === 'end') return;
     const payload = await decompress(body.subarray(split), { chunkSize });
     collect(payload.length);

@@ -20,16 +20,32 @@ export const backupLines = ({
   damaged,
 }: BackupResult): string[] => [
   `Wrote ${file} (${(bytes / 1e6).toFixed(1)} MB): ${documents} documents${temporal ? ' and the local Temporal database' : ''}.`,
+  ...(damaged.length > 0
+    ? [`INCOMPLETE: it has all records, but lacks ${damaged.length} of the attachments.`]
+    : []),
   ...(temporal ? [] : ['Temporal is not included; back up its database separately.']),
   'The backup cannot be restored without the master key. Keep that key and the audit anchors in another place.',
   ...section('Files that were deleted during the backup, and are not in it:', deleted),
   ...damagedLines(damaged),
 ];
 
+const replacedLines = ({ copy, later, laterFiles }: RestoreResult): string[] => [
+  ...(copy ? [`The replaced store is saved in ${copy.file}. Restore that file to undo this restore.`] : []),
+  ...(copy?.incomplete
+    ? [`That copy is incomplete: it lacks ${copy.damaged.length} of the attachments.`]
+    : []),
+  ...(laterFiles > 0 ? [`Later attachments in the bucket that were kept: ${laterFiles}.`] : []),
+  ...section(
+    'Later records, which the backup lacks or has in an older state:',
+    later.map(({ tenant, type, added, changed }) => `${tenant}: ${type}: ${added} added, ${changed} changed`),
+  ),
+];
+
 export const restoreLines = (result: RestoreResult): string[] => [
   `Restored ${result.documents} documents from the backup of ${result.takenAt}.`,
   result.temporal === 'restored' ? 'Temporal was restored too.' : 'Temporal was left as it is.',
   `Sessions ended: ${result.sessionsEnded}.`,
+  ...replacedLines(result),
   ...section(
     'Reapplied from the replaced store:',
     result.reapplied.map(({ tenant, record, action }) => `${tenant}: ${action} ${record}`),

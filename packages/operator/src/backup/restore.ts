@@ -14,18 +14,14 @@ import { type MasterKeyRing, masterKeyId } from '@perennial/store/master-key/rin
 import { OperatorFailure } from '../failure.ts';
 import { installKeys, unusedNewKey, withRetiredKeys } from '../keys/key-files.ts';
 import { type FileName, type Manifest, readArchive } from './archive.ts';
-import {
-  failedAs,
-  findInstallation,
-  hasStore,
-  type Installation,
-  type RunOptions,
-  withStore,
-} from './installation.ts';
+import type { BackupResult } from './backup.ts';
+import { failedAs, findInstallation, hasStore, type Installation, withStore } from './installation.ts';
+import { type CopyOptions, saveReplaced } from './save-replaced.ts';
 import { replaceTemporal } from './temporal-file.ts';
 
-export type RestoreOptions = RunOptions & {
-  file: string;
+export type RestoreOptions = CopyOptions & {
+  /** Whether to save the replaced store. Default true. */
+  copy?: boolean | undefined;
   /** Leave the local Temporal server's newer state in place, for `reconcile` to recover from. */
   keepTemporal?: boolean | undefined;
   /** Asked before an existing store is replaced; throws to cancel. */
@@ -37,6 +33,8 @@ export type RestoreResult = RestoreReport & {
   documents: number;
   temporal: 'restored' | 'kept';
   warnings: string[];
+  /** The backup of the replaced store. Absent if that was empty, unreadable or not wanted. */
+  copy?: BackupResult | undefined;
 };
 
 const fileNames: readonly FileName[] = ['temporal.db', 'demo.json'];
@@ -52,6 +50,7 @@ const restoreInto = async (
   uri: string,
   { manifest, frames }: { manifest: Manifest; frames: ReturnType<typeof readArchive> },
   { keepTemporal, signal, env = environment }: RestoreOptions,
+  saveStore: () => Promise<void>,
 ) => {
   const stagedPath = (name: FileName): string => join(dir ?? '', `${name}.restoring`);
   const wanted = fileNames.filter(
@@ -81,6 +80,7 @@ const restoreInto = async (
       chunks: chunks(),
       signingKeys: await signingKeyCopies({ folder: anchors, uri: env.AUDIT_ANCHORS_URI }),
       anchorOf: (shared ?? folder).newest,
+      saveReplaced: saveStore,
       beforeCommit: async () => {
         signal.throwIfAborted();
         if (dir !== undefined) writeSecrets(dir, masterKey, manifest);
@@ -109,14 +109,24 @@ export const restore = async (options: RestoreOptions): Promise<RestoreResult> =
   if (running)
     throw new OperatorFailure(`Perennial is running in ${dir}`, 'stop it with `perennial down` first');
   await using file = await open(path);
-  const frames = readArchive(file, path, masterKey);
+  const warnings: string[] = [];
+  const warn = (text: string): void => void warnings.push(text);
+  const frames = readArchive(file, path, masterKey, (count) =>
+    warn(
+      `The backup is incomplete. Attachments that it lacks: ${count}. Those that are still in the bucket stay readable; \`perennial storage verify\` lists the others.`,
+    ),
+  );
   const manifest = (await frames.next()).value?.frame;
   if (manifest?.type !== 'manifest')
     throw new OperatorFailure(`${path} has no manifest`, 'use another backup');
   const takenAt = new Date(manifest.store.takenAt).toISOString();
   if (hasStore(installation)) await options.confirm?.(takenAt);
+  let copy: BackupResult | undefined;
   const report = await withStore(installation, options, (uri) =>
-    restoreInto(installation, uri, { manifest, frames }, options),
+    restoreInto(installation, uri, { manifest, frames }, options, async () => {
+      if (options.copy === false) warn('The replaced store was not saved (--no-copy).');
+      else copy = await saveReplaced(installation, uri, options, warn);
+    }),
   ).catch(
     failedAs(
       'The restore',
@@ -124,15 +134,13 @@ export const restore = async (options: RestoreOptions): Promise<RestoreResult> =
     ),
   );
   const secretInUse = dir === undefined ? authSecret : findInstallation(options).authSecret;
-  const warnings =
-    secretInUse && manifest.authSecret && secretInUse !== manifest.authSecret
-      ? [
-          'AUTH_SECRET differs from the one in use at the backup. Authenticator codes work only with the original.',
-        ]
-      : [];
+  if (secretInUse && manifest.authSecret && secretInUse !== manifest.authSecret)
+    warn(
+      'AUTH_SECRET differs from the one in use at the backup. Authenticator codes work only with the original.',
+    );
   if (unusedNewKey(masterKey) || masterKey.previous)
-    warnings.push(
+    warn(
       `The restored store needs the earlier master key ${masterKeyId(masterKey.previous ?? masterKey.active)}. Keep both keys until you have run \`perennial rotate-keys\`.`,
     );
-  return { takenAt, ...report, warnings };
+  return { takenAt, ...report, copy, warnings };
 };

@@ -92,6 +92,11 @@ export const moveOut = async (
   // A run may have been opened since the first check.
   await withStore(findInstallation(stopped), stopped, refuseOpenRuns);
   const result = await backup(stopped);
+  if (result.unreachable > 0)
+    throw new OperatorFailure(
+      `The bucket is unreachable, so ${file} lacks attachments`,
+      'delete that file, run `perennial up`, and move once the bucket is back',
+    );
   writeJson(join(dir, movedOutFile), { file, takenAt: result.takenAt });
   return { ...result, dir };
 };

@@ -4,6 +4,7 @@ import { houseTenant } from '@perennial/domain/scope/rules';
 import type {
   AttachmentStorage,
   BucketSettings,
+  Cleaned,
   FileCount,
   FileReport,
   Progress,
@@ -103,7 +104,7 @@ export const move = (options: RunOptions, to: StorageKind): Promise<FileReport> 
 export const verify = (options: RunOptions): Promise<FileReport> =>
   withStorage(options, (storage) => storage.verify(progressOf(options)));
 
-export const clean = (options: RunOptions, remove: boolean): Promise<FileCount> =>
+export const clean = (options: RunOptions, remove: boolean): Promise<Cleaned> =>
   withStorage(options, (storage) => storage.clean(operatorScope(houseTenant), { remove }));
 
 export const statusText = ({ location, target, mongodb, s3 }: StorageStatus): string =>
@@ -118,7 +119,13 @@ export const statusText = ({ location, target, mongodb, s3 }: StorageStatus): st
 export const reportText = (done: 'moved' | 'verified', report: FileReport): string =>
   [`Attachments ${done}: ${sizeOf(report)}`, ...damagedLines(report.damaged)].join('\n');
 
-export const cleanText = (count: FileCount, isRemoved: boolean): string => {
+const unusedText = (count: FileCount, isRemoved: boolean): string => {
   if (isRemoved) return `Unused objects deleted: ${sizeOf(count)}`;
   return `Unused objects older than a day: ${sizeOf(count)}${count.files > 0 ? '\nAdd --yes to delete them.' : ''}`;
 };
+
+export const cleanText = ({ held, ...count }: Cleaned, isRemoved: boolean): string =>
+  [
+    unusedText(count, isRemoved),
+    ...(held ? [`Kept under the legal hold of ${held.tenants.join(', ')}: ${sizeOf(held)}`] : []),
+  ].join('\n');

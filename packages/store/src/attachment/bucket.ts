@@ -37,12 +37,13 @@ const clientOf = ({
   });
 
 /** Only the error's code: its text may name an internal host, and customers see this message. */
+export const reasonOf = (cause: Error): string => ('code' in cause ? String(cause.code) : cause.name);
+
 const fail = (cause: unknown): never => {
   if (!(cause instanceof Error)) throw cause;
-  const reason = 'code' in cause ? String(cause.code) : cause.name;
   throw new DomainError(
     'store.unavailable',
-    msg('attachment.bucketFailed', { reason }),
+    msg('attachment.bucketFailed', { reason: reasonOf(cause) }),
     { retryAfterS: 5 },
     { cause },
   );

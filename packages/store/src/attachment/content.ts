@@ -21,6 +21,9 @@ export const randomName = (): string => randomBytes(16).toString('hex');
 export const isDamaged = (error: unknown): error is DomainError =>
   error instanceof DomainError && error.code === 'attachment.damaged';
 
+export const isUnavailable = (error: unknown): error is DomainError =>
+  error instanceof DomainError && error.code === 'store.unavailable';
+
 export type Connection = { settings: StorageSettings; bucket: Bucket };
 
 export interface Contents {

@@ -32,6 +32,9 @@ export interface Bucket {
 
 export type FileCount = { files: number; bytes: number };
 
+/** `held`: the unused objects that were kept, and the tenants whose legal holds keep them. */
+export type Cleaned = FileCount & { held?: FileCount & { tenants: string[] } };
+
 /** `id`: `{tenant}/{sha256}`. */
 export type DamagedFile = { id: string; error: string };
 
@@ -50,7 +53,7 @@ type Operator = Omit<Scope, 'tenant'>;
 /** Where the attachments of all tenants are stored. For the operator; no route exposes it. */
 export interface AttachmentStorage {
   status(): Promise<StorageStatus>;
-  /** Tests the settings, then saves them for all processes. Moves nothing. */
+  /** Tests the settings, with the other addressing style if necessary, then saves them for all processes. Moves nothing. */
   connect(by: Operator, settings: BucketSettings): Promise<void>;
   disconnect(by: Operator): Promise<void>;
   /** Writes new attachments to `target`, and moves the existing ones. Repeat it after an interruption. */
@@ -59,6 +62,6 @@ export interface AttachmentStorage {
   verify(progress?: Progress): Promise<FileReport>;
   /** Lists the bucket and verifies a few objects. Changes nothing. Undefined if no bucket is in use. */
   sample(): Promise<(FileReport & { location: string }) | undefined>;
-  /** Counts the objects older than a day that no attachment uses, and deletes them if `remove` is set. */
-  clean(by: Operator, options: { remove: boolean }): Promise<FileCount>;
+  /** Counts the objects older than a day that no attachment uses, and deletes them if `remove` is set. A legal hold keeps them all. */
+  clean(by: Operator, options: { remove: boolean }): Promise<Cleaned>;
 }

@@ -154,7 +154,7 @@ test('wrong credentials, and a location without the objects, are refused', async
   );
 });
 
-test('during an outage of the bucket, uploads go to MongoDB, and reads and backups fail', async () => {
+test('during an outage of the bucket, uploads go to MongoDB, reads fail, and a backup has the rest', async () => {
   await storage.move(scope, 's3');
   const hash = await put('before');
   const settings = JSON.parse(await store.secrets.read(houseTenant, storageSecret));
@@ -164,7 +164,36 @@ test('during an outage of the bucket, uploads go to MongoDB, and reads and backu
   expect(String(await get(await put('during')))).toBe('during');
   expect(warn).toHaveBeenCalledWith(expect.stringContaining('failed to upload'));
   await expect(get(hash)).rejects.toMatchObject({ code: 'store.unavailable' });
-  await expect(backUp()).rejects.toThrow('ECONNREFUSED');
+  const { restoreTo, ...backup } = await backUp();
+  expect(backup).toMatchObject({
+    unreachable: 1,
+    damaged: [{ id: `${tenant}/${hash}`, error: expect.stringContaining('ECONNREFUSED') }],
+  });
+
+  await store.secrets.put(house, {
+    name: storageSecret,
+    value: JSON.stringify(settings),
+    reason: 'it is back',
+  });
+  await storage.move(scope, 'mongodb');
+  await restoreTo(uri);
+  expect(await storage.verify()).toMatchObject({ files: 2, damaged: [] });
+}, 180_000);
+
+test('a server that accepts the bucket only as a subdomain is connected that way', async () => {
+  const { S3Client } = await import('@aws-sdk/client-s3');
+  const { send } = S3Client.prototype;
+  // At an IP address, the SDK sends a path in either style.
+  vi.spyOn(S3Client.prototype, 'send').mockImplementation(async function (command, options) {
+    if (this.config.forcePathStyle) throw Object.assign(new Error(), { name: 'SecondLevelDomainForbidden' });
+    return send.call(this, command, options);
+  });
+  await expect(storage.connect(scope, { ...s3.settings, secretAccessKey: 'wrong' })).rejects.toThrow(
+    /SecondLevelDomainForbidden.*--virtual-host.*SignatureDoesNotMatch/,
+  );
+  await storage.connect(scope, s3.settings);
+  await put('batch record');
+  expect(await storage.move(scope, 's3')).toMatchObject({ files: 1, damaged: [] });
 });
 
 test('the texts of controlled documents stay readable without the master key', async () => {
@@ -193,7 +222,7 @@ test('an erasure removes the person from file names, and the files stay readable
   expect(String(await get(hash))).toBe('a scan');
 });
 
-test('a backup taken during a move restores with and without a bucket, and clean removes only old orphans', async () => {
+test('a backup taken during a move restores with and without a bucket, and clean removes only old orphans that no hold covers', async () => {
   const hash = await put('batch record');
   const { restoreTo, damaged } = await backUp(async (collection) => {
     if (collection === 'audit') await storage.move(scope, 's3');
@@ -208,15 +237,23 @@ test('a backup taken during a move restores with and without a bucket, and clean
   await copy.attachmentStorage.connect(scope, { ...s3.settings, prefix: 'erp/desk' });
   await copy.attachmentStorage.move(scope, 's3');
 
-  expect((await restoreTo(uri)).hasBucket).toBe(true);
+  const later = await put('uploaded after the backup');
+  await store.retention.placeHold(scope, 'lawsuit');
+  expect(await restoreTo(uri)).toMatchObject({ hasBucket: true, laterFiles: 1 });
   expect((await storage.move(scope, 's3')).files).toBe(1);
   expect((await storage.clean(scope, { remove: true })).files).toBe(0);
   aheadMs = 25 * 3_600_000;
+  expect(await storage.clean(scope, { remove: true })).toMatchObject({
+    files: 0,
+    held: { files: 1, tenants: [tenant] },
+  });
+  await store.retention.releaseHold(scope, 'settled');
   for (const remove of [false, true]) {
     expect((await storage.clean(scope, { remove })).files).toBe(1);
     expect((await fetch(orphan)).status).toBe(remove ? 404 : 200);
   }
   for (const one of [store, copy]) expect(String(await get(hash, one))).toBe('batch record');
+  expect(String(await get(later))).toBe('uploaded after the backup');
   await copy.close();
 }, 180_000);
 

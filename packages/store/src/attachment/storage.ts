@@ -8,11 +8,19 @@ import { entryOf } from '../audit/entry.ts';
 import type { Collections, Rows } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { SecretRepository } from '../secret/port.ts';
-import { type Connection, type Contents, isDamaged, randomName, storageSecret } from './content.ts';
+import {
+  type Connection,
+  type Contents,
+  isDamaged,
+  isUnavailable,
+  randomName,
+  storageSecret,
+} from './content.ts';
 import { isDocumentText, moveAttachment, storageOf } from './move.ts';
 import type {
   AttachmentStorage,
   BucketSettings,
+  Cleaned,
   FileReport,
   Progress,
   StorageSettings,
@@ -80,6 +88,24 @@ const testAccess = async ({ settings: { folder }, bucket }: Connection): Promise
   if (!read || !written.equals(read)) throw new DomainError('request.invalid', msg('attachment.bucketTest'));
 };
 
+/** Aliyun OSS and Tencent COS accept a bucket only as a subdomain, and most self-hosted servers only as a path. */
+const inEitherStyle = async (given: StorageSettings): Promise<Connection> => {
+  const { openBucket, reasonOf } = await import('./bucket.ts');
+  const reasons = { path: '', subdomain: '' };
+  for (const virtualHost of [given.virtualHost, !given.virtualHost]) {
+    const settings = { ...given, virtualHost };
+    const connection = { settings, bucket: openBucket(settings) };
+    try {
+      await testAccess(connection);
+      return connection;
+    } catch (error) {
+      if (!isUnavailable(error) || !(error.cause instanceof Error)) throw error;
+      reasons[virtualHost ? 'subdomain' : 'path'] = reasonOf(error.cause);
+    }
+  }
+  throw new DomainError('store.unavailable', msg('attachment.bucketRefused', reasons));
+};
+
 export const attachmentStorage = (
   context: StoreContext,
   contents: Contents,
@@ -108,9 +134,11 @@ export const attachmentStorage = (
     },
     async connect(by, given) {
       const old = await contents.settings();
-      const settings = { ...given, folder: old?.folder ?? randomName(), target: old?.target ?? 'mongodb' };
-      const bucket = (await import('./bucket.ts')).openBucket(settings);
-      await testAccess({ settings, bucket });
+      const { settings, bucket } = await inEitherStyle({
+        ...given,
+        folder: old?.folder ?? randomName(),
+        target: old?.target ?? 'mongodb',
+      });
       if (old && locationOf(old) !== locationOf(settings)) {
         const { damaged } = await forEachFile(
           allPages(rows),
@@ -151,6 +179,7 @@ export const attachmentStorage = (
     async clean(by, { remove }) {
       const { settings, bucket } = await contents.connection();
       const count = { files: 0, bytes: 0 };
+      const held: Cleaned['held'] = { files: 0, bytes: 0, tenants: [] };
       let cursor: string | undefined;
       do {
         const page = await bucket.list(settings.folder, cursor);
@@ -161,9 +190,13 @@ export const attachmentStorage = (
           objectKey: { $in: old.map(({ key }) => key) },
         });
         for (const { key, bytes } of old.filter((object) => !used.includes(object.key))) {
-          if (remove) await bucket.remove(key);
-          count.files += 1;
-          count.bytes += bytes;
+          // No row says whose the object was, so any vendor's hold keeps it.
+          const tenants = await rows.retention.distinct('tenant', { hold: { $type: 'object' } });
+          if (tenants.length > 0) held.tenants = tenants;
+          else if (remove) await bucket.remove(key);
+          const sum = tenants.length > 0 ? held : count;
+          sum.files += 1;
+          sum.bytes += bytes;
         }
         cursor = page.nextCursor;
       } while (cursor);
@@ -181,7 +214,7 @@ export const attachmentStorage = (
           appendAudit(rows, session, [entryOf({ ...by, tenant: houseTenant }, noted)]),
         );
       }
-      return count;
+      return held.files > 0 ? { ...count, held } : count;
     },
   };
 };

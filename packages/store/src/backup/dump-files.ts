@@ -5,7 +5,7 @@
 import { BSON } from 'mongodb';
 import pLimit from 'p-limit';
 import { chunksOf } from '../attachment/chunks.ts';
-import { type Contents, isDamaged } from '../attachment/content.ts';
+import { type Contents, isDamaged, isUnavailable } from '../attachment/content.ts';
 import type { DamagedFile } from '../attachment/storage-port.ts';
 import type { Collections, Rows } from '../core/collections.ts';
 import { documentsIn, type RawBatch } from './raw-batches.ts';
@@ -17,10 +17,14 @@ export type FileDump = {
   /** Collects the files that were deleted between the snapshot and their turn. */
   deleted: Set<string>;
   damaged: DamagedFile[];
+  /** Requests to the bucket that failed: in all, and since the last one that succeeded. */
+  outage: { files: number; inARow: number; error?: Error };
 };
 
 const groupBytes = 4 << 20;
 const filesAtOnce = 8;
+/** The bucket is then given up, since each further file would wait for its timeouts. */
+const maxFailuresInARow = 16;
 
 /** Groups of at most `groupBytes`, or of one larger file. */
 function* groupsOf(bson: Buffer): Generator<Row[]> {
@@ -38,29 +42,40 @@ function* groupsOf(bson: Buffer): Generator<Row[]> {
   yield group;
 }
 
+const inMongoDb = ({ objectKey: _, ...row }: Row): Row => row;
+
 const batchOf = (documents: object[]): RawBatch => ({
   bson: Buffer.concat(documents.map((document) => BSON.serialize(document))),
   count: documents.length,
 });
 
-/** `bson`: rows of `attachments`. A damaged attachment keeps its row, and a deleted one is left out. */
+/** `bson`: rows of `attachments`. An unreadable attachment keeps its row and its object's key, and a deleted one is left out. */
 export const dumpAttachments = async (
   contents: Contents,
   bson: Buffer,
-  { write, deleted, damaged }: FileDump,
+  { write, deleted, damaged, outage }: FileDump,
 ): Promise<void> => {
   const limit = pLimit(filesAtOnce);
+  const unread = new Set<Row>();
   const read = async (row: Row): Promise<Rows['chunks'][]> => {
     try {
+      if (row.objectKey && outage.inARow >= maxFailuresInARow) throw outage.error;
       const bytes = await contents.read(row);
+      if (row.objectKey) outage.inARow = 0;
       if (bytes) return chunksOf(row, bytes);
       deleted.add(row._id);
     } catch (error) {
-      if (!isDamaged(error)) {
+      if (isDamaged(error)) damaged.push({ id: row._id, error: error.message });
+      else if (isUnavailable(error)) {
+        outage.files += 1;
+        outage.inARow += 1;
+        outage.error = error;
+        damaged.push({ id: row._id, error: `${row.meta.sha256}: ${error.message}` });
+      } else {
         limit.clearQueue();
         throw error;
       }
-      damaged.push({ id: row._id, error: error.message });
+      unread.add(row);
     }
     return [];
   };
@@ -69,7 +84,7 @@ export const dumpAttachments = async (
     const frames = group.length === 1 ? chunks.map((chunk) => [chunk]) : [chunks];
     for (const frame of frames) await write('chunks', batchOf(frame));
     const kept = group.filter(({ _id }) => !deleted.has(_id));
-    await write('attachments', batchOf(kept.map(({ objectKey: _, ...row }) => row)));
+    await write('attachments', batchOf(kept.map((row) => (unread.has(row) ? row : inMongoDb(row)))));
   }
 };
 

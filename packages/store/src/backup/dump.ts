@@ -32,8 +32,13 @@ export type DumpSink = {
   documents(collection: string, bson: Buffer): Promise<void>;
 };
 
-/** `deleted` and `damaged`: the files whose bytes are not in the backup. */
-export type DumpResult = { documents: number; deleted: string[]; damaged: DamagedFile[] };
+/** `deleted` and `damaged`: the files whose bytes are not in the backup. `unreachable`: how many of the latter the bucket did not serve. */
+export type DumpResult = {
+  documents: number;
+  deleted: string[];
+  damaged: DamagedFile[];
+  unreachable: number;
+};
 
 /** The files in a snapshot. The rows of `attachments` are compressed, because there may be millions. */
 type FileList = { attachments: Buffer[]; parts: string[] };
@@ -84,16 +89,18 @@ const dumpSnapshot = async (db: mongo.Db, names: string[], { write }: FileDump):
   return files;
 };
 
-/** Writers are not blocked. */
+/** Writers are not blocked. `anyFormat` also accepts a store of a newer release, or one that has lost its format. */
 export const dumpStore = (
-  { uri, masterKey }: { uri: string; masterKey: MasterKey },
+  { uri, masterKey, anyFormat }: { uri: string; masterKey: MasterKey; anyFormat?: boolean },
   sink: DumpSink,
 ): Promise<DumpResult> =>
   withClient(uri, async (client) => {
     const db = client.db();
     await finishRestore(db);
     const store = contextOf(client);
-    const format = await formatOf(store);
+    const format = anyFormat
+      ? ((await store.rows.storeInfo.findOne({ _id: 'store' }))?.format ?? 1)
+      : await formatOf(store);
     if (format === undefined) throw new Error(`The database "${db.databaseName}" is not a Perennial store.`);
     await requireMasterKey(store, masterKey);
     const names = await liveCollections(db);
@@ -107,11 +114,12 @@ export const dumpStore = (
       },
       deleted: new Set(),
       damaged: [],
+      outage: { files: 0, inARow: 0 },
     };
     const files = await withinSnapshotWindow(client, () => dumpSnapshot(db, names, dump));
     const wrapping = wrapper(masterKey);
     const contents = attachmentContents(store, keyRing(store, wrapping), secretRepository(store, wrapping));
     await dumpParts(store.rows, files.parts, dump);
     for (const rows of files.attachments) await dumpAttachments(contents, zstdDecompressSync(rows), dump);
-    return { documents, deleted: [...dump.deleted], damaged: dump.damaged };
+    return { documents, deleted: [...dump.deleted], damaged: dump.damaged, unreachable: dump.outage.files };
   });

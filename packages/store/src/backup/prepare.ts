@@ -9,6 +9,8 @@ import { sealRepository } from '../audit/seal-repository.ts';
 import { holdRun, type RunKind } from '../flow/restore-hold.ts';
 import type { MasterKey } from '../master-key/ring.ts';
 import { counterIds } from '../ticket/number.ts';
+import { keepFiles } from './keep-files.ts';
+import { type LaterRecords, laterRecords } from './later-records.ts';
 import { type Reapplied, reapplyAccess, type Side, type Sides } from './reapply-access.ts';
 import { reapplyErasures } from './reapply-erasures.ts';
 
@@ -30,6 +32,10 @@ export type RestoreReport = {
   auditBehind: string[];
   /** Whether the installation has a bucket. The restored attachments are in MongoDB either way. */
   hasBucket: boolean;
+  /** What the replaced store had and the backup lacks. */
+  later: LaterRecords[];
+  /** Attachments in the bucket that are newer than the backup. They are kept. */
+  laterFiles: number;
 };
 
 /** Sessions, half-finished sign-ins, and orders that a site's agent would otherwise carry out again. */
@@ -155,6 +161,8 @@ export const prepareRestored = async (sides: Sides, options: PrepareOptions): Pr
     held: [],
     auditBehind: [],
     hasBucket: await keepBucket(sides),
+    later: await laterRecords(sides),
+    laterFiles: await keepFiles(sides),
   };
   for (const name of transient) await restored.collection(name).deleteMany({});
   await rows.challenges.deleteMany({ usedBy: { $exists: false } });

@@ -8,7 +8,7 @@ import { requireMasterKey, withCurrentKeys } from './master-key.ts';
 import { type PrepareOptions, prepareRestored, type RestoreReport } from './prepare.ts';
 import type { Side } from './reapply-access.ts';
 import { type Chunk, stageBackup } from './stage.ts';
-import { commitRestore, discardStaged, finishRestore, stagingPrefix } from './swap.ts';
+import { commitRestore, discardStaged, finishRestore, liveCollections, stagingPrefix } from './swap.ts';
 
 export type RestoreOptions = Omit<PrepareOptions, 'takenAt'> & {
   uri: string;
@@ -17,6 +17,8 @@ export type RestoreOptions = Omit<PrepareOptions, 'takenAt'> & {
   chunks: AsyncIterable<Chunk>;
   /** The copies of rotated signing keys in the audit anchors. */
   signingKeys?: readonly SealKeyRow[];
+  /** Called once the backup has been verified, unless the store is empty. */
+  saveReplaced?: () => Promise<void>;
   /** The last chance to fail with nothing replaced. */
   beforeCommit?: () => Promise<void>;
   /** For replacing what goes with the store. */
@@ -27,6 +29,15 @@ const sideOf = (client: mongo.MongoClient, prefix: string): Side => ({
   ...contextOf(client, prefix),
   collection: (name) => client.db().collection(`${prefix}${name}`),
 });
+
+/** What `perennial setup` writes into an empty database. */
+const setUpOnly = ['storeInfo', 'counters'];
+
+const hasRecords = async (db: mongo.Db): Promise<boolean> => {
+  for (const name of await liveCollections(db))
+    if (!setUpOnly.includes(name) && (await db.collection(name).estimatedDocumentCount()) > 0) return true;
+  return false;
+};
 
 /** Replaces the store with a backup, completely or not at all. The services must be stopped. */
 export const restoreStore = (options: RestoreOptions): Promise<RestoreReport & { documents: number }> =>
@@ -45,6 +56,7 @@ export const restoreStore = (options: RestoreOptions): Promise<RestoreReport & {
     const events = await replaced.rows.audit.estimatedDocumentCount();
     const prepare = async () => {
       const documents = await stageBackup(db, manifest, chunks);
+      if (await hasRecords(db)) await options.saveReplaced?.();
       const report = await withCurrentKeys({ replaced, restored }, options, () =>
         prepareRestored({ replaced, restored }, { masterKey, anchorOf, takenAt: manifest.takenAt }),
       );

@@ -23,14 +23,17 @@ export const addBackup: AddCommands = (program, cli) => {
       const { backupLines } = await import('@perennial/operator/backup/report');
       const result = await backup({ ...runOptions(cli), file });
       cli.printResult(result, () => backupLines(result).join('\n'));
+      if (result.unreachable > 0) throw failure(t('operate.incompleteBackup', { count: result.unreachable }));
       failIfDamaged(result);
     });
 
   dataCommand(program, 'restore')
     .argument('<file>')
     .option('--keep-temporal')
+    .option('--copy-to <path>')
+    .option('--no-copy')
     .option('--yes')
-    .action(async (file, { keepTemporal, yes }) => {
+    .action(async (file, { keepTemporal, copyTo, copy, yes }) => {
       const { restore } = await import('@perennial/operator/backup/restore');
       const { restoreLines } = await import('@perennial/operator/backup/report');
       const confirm = async (takenAt: string): Promise<void> => {
@@ -38,8 +41,9 @@ export const addBackup: AddCommands = (program, cli) => {
         const answer = await cli.line(t('operate.confirmRestore', { takenAt }));
         if (!/^y(es)?$/i.test(answer.trim())) throw failure(t('operate.notRestored'));
       };
-      cli.printResult(await restore({ ...runOptions(cli), file, keepTemporal, confirm }), (result) =>
-        restoreLines(result).join('\n'),
+      cli.printResult(
+        await restore({ ...runOptions(cli), file, keepTemporal, copyTo, copy, confirm }),
+        (result) => restoreLines(result).join('\n'),
       );
     });
 

@@ -9,6 +9,8 @@ export const attachment = {
   'attachment.corrupted':
     'Attachment {hash} is corrupted in {storage}. Ask the operator to restore it from a backup.',
   'attachment.bucketFailed': 'A request to the S3 storage of attachments failed ({reason}). Try again later.',
+  'attachment.bucketRefused':
+    'The bucket could not be used, either as a path ({path}) or as a subdomain with --virtual-host ({subdomain}).',
   'attachment.noBucket': 'No S3 bucket is connected. Connect one with `perennial storage connect`.',
   'attachment.bucketTest': 'The bucket did not return a test object as it was written.',
   'attachment.otherBucket':

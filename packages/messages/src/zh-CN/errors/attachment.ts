@@ -9,6 +9,8 @@ export const attachment = {
   'attachment.lost': '附件 {hash} 在 {storage} 中已丢失，请联系运维人员从备份恢复。',
   'attachment.corrupted': '附件 {hash} 在 {storage} 中已损坏，请联系运维人员从备份恢复。',
   'attachment.bucketFailed': '无法访问附件的 S3 存储（{reason}），请稍后重试。',
+  'attachment.bucketRefused':
+    '无法使用该存储桶：路径方式失败（{path}），子域名方式（--virtual-host）也失败（{subdomain}）。',
   'attachment.noBucket': '尚未连接 S3 存储桶，请先运行 `perennial storage connect`。',
   'attachment.bucketTest': '从存储桶读回的测试对象与写入的内容不一致。',
   'attachment.otherBucket': '新位置有 {count} 个附件缺失或损坏，请先将对象复制过去。',

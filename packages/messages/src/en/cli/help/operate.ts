@@ -44,6 +44,8 @@ export const operate = {
   'backup <file>': 'output file or folder (default: perennial-TIME.backup)',
   'restore': 'replace the store and the local Temporal database with a backup; stop Perennial first',
   'restore <file>': 'a file written by `perennial backup`',
+  'restore --copy-to': 'the file or folder for the copy of the replaced store (default: beside the backup)',
+  'restore --no-copy': 'do not save the replaced store; its later records are lost for good',
   'restore --keep-temporal':
     'keep the local Temporal database, so that `reconcile` can recover newer work from it',
   'restore --yes': 'do not ask for confirmation',

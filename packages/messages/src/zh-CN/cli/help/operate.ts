@@ -43,6 +43,8 @@ export const operate = {
   'backup <file>': '输出文件或目录（默认为 perennial-时间.backup）',
   'restore': '用备份替换数据库和本地 Temporal 数据库；请先停止 Perennial',
   'restore <file>': '由 `perennial backup` 生成的文件',
+  'restore --copy-to': '被替换数据的副本文件或目录（默认与备份文件同目录）',
+  'restore --no-copy': '不保存被替换的数据，备份之后的记录将永久丢失',
   'restore --keep-temporal': '保留本地 Temporal 数据库，以便 `reconcile` 从中恢复备份之后的数据',
   'restore --yes': '不再确认',
   'storage': '管理附件的存储位置（MongoDB 或 S3 存储桶）',
