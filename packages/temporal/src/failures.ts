@@ -26,8 +26,12 @@ export const isTransient = (e: unknown): boolean => {
   return cause !== undefined && cause !== e && isTransient(cause);
 };
 
-/** There is no such workflow, or it has ended. */
-export const isGone = (e: unknown): boolean => e instanceof WorkflowNotFoundError;
+const notFound = 5;
+
+/** There is no such workflow, or it has ended. `fetchHistory` throws the gRPC error itself. */
+export const isGone = (e: unknown): boolean =>
+  e instanceof WorkflowNotFoundError ||
+  (isGrpcServiceError(e) && e.code === notFound && !/^namespace/i.test(e.details));
 
 const isDetails = (value: unknown): value is ErrorDetails => typeof value === 'object' && value !== null;
 
