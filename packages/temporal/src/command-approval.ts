@@ -21,12 +21,10 @@ export const commandApproval = async (
 ): Promise<ApprovalAnswer> => {
   try {
     return await client.withDeadline(Date.now() + timeoutMs, () =>
-      client.workflow
-        .getHandle(workflowId)
-        .executeUpdate<ApprovalAnswer, [unknown]>(name, {
-          updateId: updateIdOf(id, argument),
-          args: [argument],
-        }),
+      client.workflow.getHandle(workflowId).executeUpdate<ApprovalAnswer, [unknown]>(name, {
+        updateId: updateIdOf(id, argument),
+        args: [argument],
+      }),
     );
   } catch (e) {
     if (e instanceof WorkflowNotFoundError)

@@ -22,12 +22,10 @@ export const commandRun = async <S extends string>(
 ): Promise<Commanded<S>> => {
   try {
     return await client.withDeadline(Date.now() + timeoutMs, () =>
-      client.workflow
-        .getHandle(workflowId)
-        .executeUpdate<Commanded<S>, [Command]>(command.name, {
-          updateId: updateIdOf(command.id, command),
-          args: [command],
-        }),
+      client.workflow.getHandle(workflowId).executeUpdate<Commanded<S>, [Command]>(command.name, {
+        updateId: updateIdOf(command.id, command),
+        args: [command],
+      }),
     );
   } catch (e) {
     throw isGone(e) ? gone() : asDomainError(e);

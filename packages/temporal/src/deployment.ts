@@ -1,8 +1,10 @@
 /** Temporal's worker versioning. All workflows are auto-upgrade, because a run may last longer than many releases. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isGrpcServiceError } from '@temporalio/client';
 import type { Temporal } from './connect.ts';
 import { taskQueues } from './task-queues.ts';
+import { maxSilenceMs } from './workers.ts';
 
 const deploymentName = 'perennial';
 const notFound = 5;
@@ -28,8 +30,6 @@ const needed = [
   [taskQueues.io, 2],
   [taskQueues.copy, 2],
 ] as const;
-/** A worker renews its long poll every minute, while Temporal lists a dead one for five. */
-const maxSilenceMs = 90_000;
 
 const unservedQueues = async (
   { connection: { workflowService }, namespace }: Server,

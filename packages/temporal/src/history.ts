@@ -99,7 +99,7 @@ const projectionsIn = async <P extends { record: unknown }>(
  */
 export const readHistory = async <I extends object, P extends { record: unknown }>(
   client: Client,
-  { workflowId, activity }: { workflowId: string; activity: string },
+  { workflowId, activity, onlyLatestRun }: { workflowId: string; activity: string; onlyLatestRun?: true },
   fromRun?: string,
 ): Promise<History<I, P>> => {
   const events = (await client.workflow.getHandle(workflowId, fromRun).fetchHistory()).events ?? [];
@@ -108,7 +108,7 @@ export const readHistory = async <I extends object, P extends { record: unknown 
   const projections = await projectionsIn<P>(client, { workflowId, runId, activity }, events);
   const previousRun = started?.continuedExecutionRunId;
   try {
-    if (previousRun) {
+    if (previousRun && !onlyLatestRun) {
       const earlier = await readHistory<I, P>(client, { workflowId, activity }, previousRun);
       return { input: earlier.input, projections: [...earlier.projections, ...projections] };
     }

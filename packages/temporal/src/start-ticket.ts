@@ -22,7 +22,9 @@ export type TicketStart = Restart & {
   title: string;
   state: string;
   /** The nearest due instant, epoch ms. */
-  dueAt?: number;
+  dueAt?: number | undefined;
+  /** The next warning, due instant or escalation step. Default: `dueAt`. */
+  nextDeadline?: number | undefined;
   /** The vendor's language and time zone. */
   display?: Display | undefined;
   /** The record's URL, shown in Temporal UI. */
@@ -44,7 +46,7 @@ const attributesOf = (t: TicketStart): TypedSearchAttributes =>
       ? []
       : [
           { key: searchAttributes.slaDueAt, value: new Date(t.dueAt) },
-          { key: searchAttributes.nextDeadline, value: new Date(t.dueAt) },
+          { key: searchAttributes.nextDeadline, value: new Date(t.nextDeadline ?? t.dueAt) },
         ]),
   ]);
 

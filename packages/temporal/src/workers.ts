@@ -1,4 +1,6 @@
 /** Which of our task queues somebody works on. */
+import { hash } from 'node:crypto';
+import { hostname } from 'node:os';
 import type { Temporal } from './connect.ts';
 import { type TaskQueueName, taskQueues } from './task-queues.ts';
 
@@ -30,3 +32,33 @@ export const listWorkers = (temporal: Connection): Promise<QueueWorkers[]> =>
       };
     }),
   );
+
+/** A worker renews its long poll every minute, while Temporal lists a dead one for five. */
+export const maxSilenceMs = 90_000;
+
+/** Temporal's usual identity, and a hash of the workflow code. */
+export const workerIdentity = (workflowCode: string | Buffer): string =>
+  `${process.pid}@${hostname()}#${hash('sha256', workflowCode).slice(0, 12)}`;
+
+/** `upgrading`: the workers run different workflow code, or that of a release whose identity has no hash. */
+export type WorkerState = 'ready' | 'noWorker' | 'upgrading';
+
+export const workerState = async (
+  { workflowService, options: { namespace } }: Temporal['client'],
+  name: string,
+): Promise<WorkerState> => {
+  const { pollers } = await workflowService.describeTaskQueue({
+    namespace,
+    taskQueue: { name },
+    taskQueueType: kinds[0],
+  });
+  const builds = new Set(
+    pollers
+      .filter(
+        ({ lastAccessTime }) => Date.now() - Number(lastAccessTime?.seconds ?? 0) * 1_000 < maxSilenceMs,
+      )
+      .map(({ identity }) => identity?.split('#')[1]),
+  );
+  if (builds.size === 0) return 'noWorker';
+  return builds.size > 1 || builds.has(undefined) ? 'upgrading' : 'ready';
+};

@@ -49,6 +49,12 @@ export const settings = {
     .describe(
       "Folder for each vendor's newest audit checkpoint, which reveals a restored store, and for the highest numbers issued, so that no restore reuses them. Use persistent storage that no restore of the store overwrites. Intake and `perennial serve all` default to a folder per store under `~/.local/state/perennial/anchors`.",
     ),
+  WATCHDOG: z
+    .enum(['on', 'off'])
+    .default('on')
+    .describe(
+      '`off` stops intake from restarting and reporting stalled workflows, for example while you repair Temporal.',
+    ),
   TEMPORAL_UI_URL: temporalUiUrl,
   MIGRATION_HEARTBEAT_MS: z.coerce
     .number('needs milliseconds, 5000 to 600000')

@@ -14,6 +14,7 @@ import { drainInbound } from '@perennial/features/inbound/actions/drain';
 import { openStore } from '@perennial/features/open-store';
 import { runCommander } from '@perennial/features/recovery/run-commander';
 import { sendOnce } from '@perennial/features/recovery/send-once';
+import { runWatchdog } from '@perennial/features/recovery/watchdog/watchdog';
 import { intakeWork } from '@perennial/features/registry/intake';
 import { ticketCommander } from '@perennial/features/ticket/actions/commander';
 import { kfSyncWork } from '@perennial/features/wecom/actions/kf-sync';
@@ -176,6 +177,18 @@ const liveness = poll({
   intervalMs: 4_000,
   onError: (err) => logger.warn({ err }, 'failed to record that intake is active; will retry'),
 });
+const watchdog =
+  env.WATCHDOG === 'on'
+    ? runWatchdog({
+        store,
+        client,
+        dryRun: false,
+        intakeUrl: env.INTAKE_URL,
+        consoleUrl: env.CONSOLE_URL,
+        now: Date.now,
+        logger,
+      })
+    : undefined;
 const kfSync = poll({
   work: kfSyncWork({ ...deps, api: wecomApi(env.PERENNIAL_WEBHOOK_ALLOW), holder: randomUUID() }),
   intervalMs: 500,
@@ -197,6 +210,7 @@ serve({
   closers: [
     liveness.stop,
     ...moduleLoops.map((loop) => loop.stop),
+    async () => watchdog?.stop(),
     kfSync.stop,
     inbound.stop,
     relay.stop,

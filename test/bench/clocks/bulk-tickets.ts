@@ -17,6 +17,8 @@ import type { Desk } from './world.ts';
 
 type Ticket = ReturnType<typeof nextTicket>;
 
+const batchSize = 200;
+
 /** Returns the tickets' numbers. */
 const openAll = async (
   { mongodb }: Desk,
@@ -26,12 +28,16 @@ const openAll = async (
 ): Promise<string[]> => {
   await withClient(mongodb, async (client) => {
     const { rows } = contextOf(client);
-    await rows.tickets.insertMany(tickets.map(({ record }) => rowOf(record, positionAt(Date.now()))));
-    await rows.events.insertMany(
-      tickets.map(({ record, event, start }) => eventRowOf(record, event, start.workflowId)),
-    );
+    // In small batches, because the watchdog starts a stored ticket whose workflow stays missing.
+    for (let from = 0; from < tickets.length; from += batchSize) {
+      const batch = tickets.slice(from, from + batchSize);
+      await rows.tickets.insertMany(batch.map(({ record }) => rowOf(record, positionAt(Date.now()))));
+      await rows.events.insertMany(
+        batch.map(({ record, event, start }) => eventRowOf(record, event, start.workflowId)),
+      );
+      await timed(batch.length, lanes, async (i) => batch[i] && start(batch[i]));
+    }
   });
-  await timed(tickets.length, lanes, async (i) => tickets[i] && start(tickets[i]));
   return tickets.map(({ record }) => record.no);
 };
 

@@ -1,6 +1,8 @@
 /** Tickets with three clocks each, stored and started as intake does it, without HTTP. */
+
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { ClockPolicy } from '@perennial/domain/sla/policy/rules';
+import type { Level } from '@perennial/domain/ticket/rules';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { startTicket } from '@perennial/temporal/start-ticket';
 import { aPolicy, aTicket, someTerms } from '@perennial/testkit/flow/a-ticket';
@@ -11,7 +13,7 @@ export const tenant = 'clocks-bench';
 export const scope: Scope = { tenant, actor: systemActor, requestId: 'bench' };
 
 /** What one ticket is to say, and when. */
-export type Deadline = { kind: 'clock-warning' | 'clock-breached'; at: number };
+export type Deadline = { kind: 'clock-warning' | 'clock-breached'; at: number; level?: Level };
 export type Planned = Deadline & { no: string };
 
 /** Without warnings and so far ahead that nothing of it happens while anybody measures. */
@@ -31,14 +33,15 @@ export const nextTicket = (deadline?: Deadline) => {
   const openedAt = Date.now();
   const response = deadline ? loud(openedAt, deadline) : quiet('response', 30);
   const clocks = [quiet('acknowledge', 20, 'ola'), response, quiet('resolution', 40)];
+  const level = deadline?.level ?? 'P1';
   const base = someTerms();
   opened += 1;
   const { record, terms, event } = aTicket({
     tenant,
-    level: 'P1',
+    level,
     openedAt,
     number: 1_000 + opened,
-    terms: { ...base, levels: { ...base.levels, P1: { clocks } } },
+    terms: { ...base, levels: { ...base.levels, [level]: { clocks } } },
   });
   return {
     record,

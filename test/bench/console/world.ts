@@ -22,7 +22,7 @@ export const startWorld = async (tickets: number, say: Say): Promise<World> => {
   const stack = await startStack({
     services: ['intake', 'reporting', 'worker', 'console'],
     mail: false,
-    serviceEnv: { LOG_LEVEL: 'error' },
+    serviceEnv: { LOG_LEVEL: 'error', WATCHDOG: 'off' },
     seed: (addresses) =>
       seedDemo({ ...addresses, dir: join(rootOf(), addresses.mail, '..'), stories: false }),
   });

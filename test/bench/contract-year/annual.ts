@@ -60,7 +60,7 @@ export const annualReport: Part<{ tickets: number }> = async ({ tickets }, reps,
   const stack = await startStack({
     services: ['intake', 'reporting'],
     mail: false,
-    serviceEnv: { LOG_LEVEL: 'error' },
+    serviceEnv: { LOG_LEVEL: 'error', WATCHDOG: 'off' },
     seed: (addresses) =>
       seedDemo({ ...addresses, dir: join(rootOf(), addresses.mail, '..'), stories: false }),
   });

@@ -59,7 +59,7 @@ export const bundle: Part<unknown> = async (_, reps, say) => {
   const stack = await startStack({
     services: ['intake', 'reporting'],
     mail: false,
-    serviceEnv: { LOG_LEVEL: 'error' },
+    serviceEnv: { LOG_LEVEL: 'error', WATCHDOG: 'off' },
     seed: (addresses) =>
       seedDemo({ ...addresses, dir: join(rootOf(), addresses.mail, '..'), stories: false }),
   });

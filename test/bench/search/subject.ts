@@ -125,7 +125,7 @@ export const search = async (reps: number, say: Say, tickets: number): Promise<M
   const stack = await startStack({
     services: ['intake', 'worker'],
     mail: false,
-    serviceEnv: { LOG_LEVEL: 'error' },
+    serviceEnv: { LOG_LEVEL: 'error', WATCHDOG: 'off' },
     seed: (addresses, dir) => seedDemo({ ...addresses, dir, stories: false }),
   });
   try {

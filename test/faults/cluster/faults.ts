@@ -9,7 +9,7 @@ import { orderOf } from '../victims.ts';
 import type { Order, Step } from './dying-caller.ts';
 import type { Load } from './load.ts';
 import { memberNames } from './replica-set.ts';
-import type { Cluster } from './start.ts';
+import { type Cluster, portOf } from './start.ts';
 import { until } from './until.ts';
 
 export type Scene = { cluster: Cluster; load: Load };
@@ -127,6 +127,21 @@ const burst: Fault = async ({ load }) => {
   load.factor = 1;
 };
 
+/** Longer than the watchdog waits before any restart. */
+const cutMs = 45_000;
+
+/** The server stays healthy, so nothing fails over. */
+const cutOff = async ({ cluster, load }: Scene, port: number | undefined): Promise<void> => {
+  if (!cluster.network || !port) throw new Error('The cluster was started without proxies');
+  const reconnect = cluster.network.cut(port);
+  const since = Date.now();
+  await wait(cutMs);
+  const passed = load.acks.filter(({ kind, sentAt }) => kind !== 'opened' && sentAt > since);
+  reconnect();
+  if (passed.length > 0)
+    throw new Error(`${passed.length} commands were acknowledged while port ${port} was cut off`);
+};
+
 const crashPostgres: Fault = ({ cluster }) => cluster.postgres.crash();
 
 /** Run one at a time, so that each one's recovery can be measured. */
@@ -136,6 +151,9 @@ export const scenarios: Record<string, Fault> = {
   'fill the primary’s disk': fillDisk,
   'kill the history service': kill('temporal-history'),
   'pause the history service': pause('temporal-history'),
+  'cut off Temporal': (scene) => cutOff(scene, portOf(scene.cluster.temporal)),
+  'cut off the primary': async (scene) =>
+    cutOff(scene, scene.cluster.mongodb.ports.get((await primaryOf(scene.cluster)).name)),
   'kill a worker': kill('worker-1'),
   'pause a worker': pause('worker-2'),
   'kill an intake': kill('intake-1'),

@@ -1,4 +1,5 @@
 /** `npm run test:cluster -- [--kills N] [--seed N] [--only TEXT] [--rounds N]`. Exits with 1 if anything is violated. */
+import { readFileSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { StartFailure } from '@perennial/devstack/process/await-ready';
@@ -9,6 +10,7 @@ import { check } from './check.ts';
 import { collectEvidence } from './evidence.ts';
 import { firstCommandAfter, killAtRandom, type Scene, scenarios, untilReady } from './faults.ts';
 import { startLoad } from './load.ts';
+import { createNetwork } from './network.ts';
 import { startCluster } from './start.ts';
 
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
@@ -81,11 +83,19 @@ const runKills = async (scene: Scene): Promise<void> => {
   );
 };
 
+/** No fault here damages a workflow, so a restart is a false alarm, or hides a bug. */
+const restartsIn = ({ cluster }: Scene): string[] =>
+  [...cluster.processes]
+    .filter(([name]) => name.startsWith('intake'))
+    .flatMap(([, { spec }]) => readFileSync(spec.log, 'utf8').split('\n'))
+    .filter((line) => /repaired a stalled workflow|failed to restart the workflow/.test(line));
+
 const run = async (): Promise<string[]> => {
   const receiver = await startReceiver();
   const cluster = await startCluster({
     say,
     smallDisk: true,
+    network: createNetwork(),
     settings: { PERENNIAL_WEBHOOK_ALLOW: receiver.host },
   });
   try {
@@ -111,7 +121,7 @@ const run = async (): Promise<string[]> => {
       `Checked ${acks.length} acknowledged writes on ${tickets.length} tickets, ${bookings.length} breaches and ${audited.length} audit events`,
     );
     say(`Errors returned: ${statuses.join(', ') || 'none'}. The logs are in ${cluster.dir}/log.`);
-    return [...missed, ...load.failures, ...check({ ...evidence, faultsInjected })];
+    return [...missed, ...load.failures, ...restartsIn(scene), ...check({ ...evidence, faultsInjected })];
   } finally {
     await cluster.stop();
   }

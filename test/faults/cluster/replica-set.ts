@@ -11,6 +11,7 @@ import { until } from './until.ts';
 
 export type ReplicaSet = {
   uri: string;
+  ports: Map<string, number>;
   /** For the audit anchors. */
   anchorsUri: string;
   /** Runs an administrator's command on one member. */
@@ -120,6 +121,7 @@ export const startReplicaSet = async (
   const uriOf = (db: string) =>
     `mongodb://perennial:${password}@${hosts}/${db}?replicaSet=cluster&authSource=admin`;
   return {
+    ports,
     uri: uriOf('perennial'),
     anchorsUri: uriOf('anchors'),
     command: (member, command) => send(root, member, command),

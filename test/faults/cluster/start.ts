@@ -16,6 +16,7 @@ import { newFamily } from '@perennial/devstack/process/family';
 import type { ChildSpec, Supervised } from '@perennial/devstack/process/supervised';
 import { consoleProxyEnv, serviceSpec, services } from '@perennial/devstack/services';
 import { pingTemporal } from '@perennial/devstack/setup-remote';
+import type { Network } from './network.ts';
 import { type ReplicaSet, startReplicaSet } from './replica-set.ts';
 import { openSmallDisk, type SmallDisk } from './small-disk.ts';
 import { prepareTemporal } from './temporal.ts';
@@ -29,6 +30,7 @@ export type Cluster = {
   postgres: TestPostgres;
   /** The disk of `mongod-1`, if it was asked for. */
   disk: SmallDisk | undefined;
+  network: Network | undefined;
   temporal: string;
   masterKey: Uint8Array;
   /** Each console forwards to the services of its own replica. */
@@ -42,6 +44,8 @@ export type ClusterOptions = {
   say: (line: string) => void;
   settings?: Record<string, string>;
   smallDisk?: boolean;
+  /** Perennial's processes reach MongoDB and Temporal through it. */
+  network?: Network;
 };
 
 const urlsOf = (ports: Ports): Cluster['replicas'][number] => ({
@@ -51,8 +55,28 @@ const urlsOf = (ports: Ports): Cluster['replicas'][number] => ({
   reporting: `http://127.0.0.1:${ports.reporting}`,
 });
 
+export const portOf = (address: string): number => Number(address.split(':').at(-1));
+
+const settingsThrough = async (
+  network: Network,
+  mongodb: ReplicaSet,
+  temporal: string,
+): Promise<Record<string, string>> => {
+  const proxy = `&proxyHost=127.0.0.1&proxyPort=${await network.socks([...mongodb.ports.values()])}`;
+  return {
+    MONGODB_URI: `${mongodb.uri}${proxy}`,
+    AUDIT_ANCHORS_URI: `${mongodb.anchorsUri}${proxy}`,
+    TEMPORAL_ADDRESS: `127.0.0.1:${await network.forward(portOf(temporal))}`,
+  };
+};
+
 /** The data and logs stay in `.devstack/cluster` until the next start. */
-export const startCluster = async ({ say, settings, smallDisk }: ClusterOptions): Promise<Cluster> => {
+export const startCluster = async ({
+  say,
+  settings,
+  smallDisk,
+  network,
+}: ClusterOptions): Promise<Cluster> => {
   const root = rootOf();
   const place = { root, dir: join(dirOf(root), 'cluster'), env: inherited(environment, true) };
   // Exiting runs the handlers that end the cluster's processes.
@@ -121,12 +145,13 @@ export const startCluster = async ({ say, settings, smallDisk }: ClusterOptions)
         env: { ...place.env, ...env, ...more },
       });
     await cli(['setup']);
+    const proxied = network && (await settingsThrough(network, mongodb, temporal.address));
     say('Starting two replicas of each Perennial process');
     for (const [index, ports] of portSets.entries())
       await Promise.all(
         services.map((service) => {
           const name = `${service.name}-${index + 1}`;
-          const own = { ...env, ...consoleProxyEnv(urlsOf(ports), env) };
+          const own = { ...env, ...proxied, ...consoleProxyEnv(urlsOf(ports), env) };
           return start({
             ...serviceSpec(service, place, ports, own),
             name,
@@ -140,6 +165,7 @@ export const startCluster = async ({ say, settings, smallDisk }: ClusterOptions)
       mongodb,
       postgres,
       disk,
+      network,
       temporal: temporal.address,
       masterKey,
       replicas,

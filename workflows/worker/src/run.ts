@@ -1,5 +1,6 @@
 /** The workers of the `worker` process: one for workflows and their short activities, and one for slow activities. */
 
+import { readFileSync } from 'node:fs';
 import { approvalActivities } from '@perennial/activities/approval/create';
 import { withPreset } from '@perennial/activities/approval/with-preset';
 import { backgroundActivities } from '@perennial/activities/background/create';
@@ -25,6 +26,7 @@ import type { TestForPlan } from '@perennial/features/background';
 import { queryRunner } from '@perennial/features/check-set/actions/run-queries';
 import { jobs } from '@perennial/features/registry/jobs';
 import type { Logger } from '@perennial/service-kit/logger';
+import { workerIdentity } from '@perennial/temporal/workers';
 import { Worker, type WorkflowBundleOption } from '@temporalio/worker';
 import { baseOf, stepDepsOf, type WorkerDeps } from './options.ts';
 import { traceSinks } from './telemetry/spans.ts';
@@ -69,6 +71,9 @@ export const createWorkers = async (deps: FlowDeps): Promise<Worker[]> => {
       ...base,
       taskQueue: queues.flow,
       workflowBundle,
+      identity: workerIdentity(
+        'code' in workflowBundle ? workflowBundle.code : readFileSync(workflowBundle.codePath),
+      ),
       sinks: traceSinks,
       activities: {
         planClocks,

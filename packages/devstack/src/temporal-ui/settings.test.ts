@@ -9,7 +9,7 @@ test('the browser is told to send its sign-in along, and readers where to sign i
     Codec: { Endpoint: 'http://localhost:4100/codec', PassAccessToken: false, IncludeCredentials: false },
   });
   expect(JSON.parse(withSignIn(text, signIn))).toEqual({
-DisableWriteActions: true,
+    DisableWriteActions: true,
     Version: '2.54.1',
     Codec: {
       Endpoint: 'http://localhost:4100/codec',

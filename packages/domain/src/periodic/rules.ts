@@ -36,7 +36,6 @@ export const platformTasks = {
   warnOfRotaGaps: 'reminders',
   warnOfMissingSigners: 'reminders',
   checkHolidayData: 'reminders',
-  reportStoppedRuns: 'reminders',
   addShippedHolidays: 'shipped-holidays',
 } as const;
 

@@ -1,5 +1,6 @@
 import type { TicketEvent } from '../audit/rules.ts';
 import type { Actor } from '../scope/rules.ts';
+import { nextInstant } from '../sla/clock/rules.ts';
 import type { Clock } from '../sla/rules.ts';
 import type { Estimate } from './commands/rules.ts';
 import type { TicketRecord, TicketSnapshot } from './record/rules.ts';
@@ -65,7 +66,7 @@ export const openRecord = (opening: Opening): { record: TicketRecord; event: Tic
     rev: 1,
   };
   const record: TicketRecord = { ...base, next: nextCommands(base) };
-  const due = clocks.flatMap((c) => (c.dueAt === null ? [] : [c.dueAt]));
+  const due = clocks.flatMap((clock) => nextInstant(clock) ?? []);
   if (due.length > 0) record.nextDeadline = Math.min(...due);
   return { record, event: openedEvent(record, actor, requestId) };
 };

@@ -1,20 +1,31 @@
 import { quarterlyReportWorkflow } from '@perennial/definitions/quarterly-report/contract';
 import { summaryLine } from '@perennial/domain/text/rules';
-import type { AskedReport } from '@perennial/store/backup/survey';
 import { vendorDisplays } from '@perennial/store/vendor-display';
 import { taskQueues } from '@perennial/temporal/task-queues';
 import { statusOf } from './compare.ts';
-import { type Note, type Reconciling, scopeOf } from './context.ts';
+import { type Note, type Reconciling, scopeOf, type Workflow } from './context.ts';
 import { signalOutcome } from './restart.ts';
 
-export const reportWorkflowId = ({ tenant, contract, period }: AskedReport): string =>
-  `quarterly-report/${tenant}/${contract}.${period}`;
+type AskedReport = { contract: string; period: string; approval: string };
+
+/** The workflow's report, if it waits for signatures. */
+export const askedReportOf = async (
+  { store }: Reconciling,
+  { tenant, no }: Workflow,
+): Promise<AskedReport | undefined> => {
+  const dot = no.lastIndexOf('.');
+  const [contract, period] = [no.slice(0, dot), no.slice(dot + 1)];
+  const { review } = (await store.quarterlyReports.read(scopeOf(tenant), { contract, period })) ?? {};
+  return review?.state === 'asked' ? { contract, period, approval: review.approval } : undefined;
+};
 
 /** The schedule starts no workflow for a report that waits for signatures, so without one it would never be sent. */
-export const compareReport = async (context: Reconciling, report: AskedReport, note: Note): Promise<void> => {
+export const compareReport = async (context: Reconciling, workflow: Workflow, note: Note): Promise<void> => {
   const { store, client, dryRun, taskQueue = taskQueues.flow } = context;
-  const { tenant, contract, period, approval } = report;
-  const workflowId = reportWorkflowId(report);
+  const { workflowId, tenant } = workflow;
+  const report = await askedReportOf(context, workflow);
+  if (!report) return;
+  const { contract, period, approval } = report;
   if ((await statusOf(context, workflowId)) === 'RUNNING') return;
   if (!dryRun) {
     const display = await vendorDisplays(store)(tenant);

@@ -1,4 +1,10 @@
 /** Compares one record in the store with its workflow. */
+
+import { isSameRecord } from '@perennial/domain/flow/identity/rules';
+import { DivergedEvents } from '@perennial/store/flow/conflicts';
+import { isGone } from '@perennial/temporal/failures';
+import { type Note, type Reconciling, scopeOf, type Workflow } from './context.ts';
+import type { Kind } from './kinds.ts';
 import {
   historyOf,
   lostProjections,
@@ -6,20 +12,10 @@ import {
   replayProjections,
   type Versioned,
 } from './replay-projections.ts';
-import { isSameRecord } from '@perennial/domain/flow/identity/rules';
-import { isGone } from '@perennial/temporal/failures';
-import type { History } from '@perennial/temporal/history';
-import { type Note, type Reconciling, scopeOf } from './context.ts';
-import type { Kind } from './kinds.ts';
 
-export type Subject = {
-  workflowId: string;
-  tenant: string;
-  no: string;
+export type Subject = Workflow & {
   /** Temporal listed it, and none of its runs as running. */
   closed: boolean;
-  /** Intake has given up starting it. */
-  parked: boolean;
 };
 
 /** Undefined if there is no such workflow. */
@@ -32,17 +28,10 @@ export const statusOf = ({ client }: Reconciling, workflowId: string): Promise<s
       (e: unknown) => (isGone(e) ? undefined : Promise.reject(e)),
     );
 
-/** The number of the last event that the workflow has produced. */
-const seqOf = ({
-  input,
-  projections,
-}: History<{ record: Versioned; carried?: { record: Versioned } }, { record: Versioned }>): number =>
-  (projections.at(-1)?.projection ?? input.carried ?? input).record.seq;
-
 export const compare = async <R extends Versioned, P extends { record: R }>(
   context: Reconciling,
   kind: Kind<R, P>,
-  { workflowId, tenant, no, closed, parked }: Subject,
+  { workflowId, tenant, no, closed }: Subject,
   note: Note,
 ): Promise<void> => {
   const { store, client, dryRun } = context;
@@ -69,7 +58,7 @@ export const compare = async <R extends Versioned, P extends { record: R }>(
   const stored = await read();
   const isOpen = stored !== undefined && (await kind.isOpen(stored, store));
   if (stored && !isOpen && closed) return;
-  const starting = !parked && (await store.starts.pending(workflowId));
+  const starting = await store.starts.isQueued(workflowId);
   const status = await statusOf(context, workflowId);
   if (status === undefined) {
     if (stored && isOpen && !starting) await replace(stored, 'its workflow was missing', false);
@@ -98,12 +87,6 @@ export const compare = async <R extends Versioned, P extends { record: R }>(
     return;
   }
 
-  if (stored && stored.seq > seqOf(whole) && isRunning) {
-    const why = `its workflow was behind the store, at event ${seqOf(whole)} of ${stored.seq}`;
-    if (kind.replaceable && isOpen) return replace(stored, why, true);
-    return note('unresolved', `${why}; check the real state, then terminate the workflow in Temporal UI`);
-  }
-
   // A running workflow writes its pending projection itself, with the notifications.
   const callersDone = !(await store.starts.hasDelayedSignal(workflowId));
   const history = isRunning
@@ -111,15 +94,18 @@ export const compare = async <R extends Versioned, P extends { record: R }>(
     : whole;
   const current = await read();
   const lost = lostProjections(history.projections, current);
-  const latest = lost.at(-1)?.projection.record ?? current ?? history.input.record;
-  const recovered = !current || lost.length > 0;
-  if (recovered) {
-    if (!dryRun) await replayProjections(store, kind.projector, workflowId, history);
+  if (!dryRun && (!current || lost.length > 0))
+    await replayProjections(store, kind.projector, workflowId, history, !isRunning).catch((e: unknown) => {
+      // The store refused these events before, so no caller was told that they are saved.
+      if (!(e instanceof DivergedEvents)) throw e;
+    });
+  const latest = (dryRun ? lost.at(-1)?.projection.record : await read()) ?? current ?? history.input.record;
+  const recovered = !current || (lost.length > 0 && (latest.seq > current.seq || latest.rev > current.rev));
+  if (recovered)
     note(
       'recovered',
       current ? `newer events: ${latest.seq - current.seq}` : `the whole record; events: ${latest.seq}`,
     );
-  }
   // In a dry run the store has not caught up; a workflow that completed has ended its record.
   const stillOpen = dryRun && recovered ? status !== 'COMPLETED' : await kind.isOpen(latest, store);
   if (!isRunning && stillOpen)

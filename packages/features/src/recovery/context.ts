@@ -1,6 +1,6 @@
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import type { Store } from '../store.ts';
 import type { Temporal } from '@perennial/temporal/connect';
+import type { Store } from '../store.ts';
 
 export type Reconciling = {
   store: Store;
@@ -18,3 +18,9 @@ export type Outcome = 'recovered' | 'restarted' | 'unresolved';
 export type Note = (outcome: Outcome, detail: string) => void;
 
 export const scopeOf = (tenant: string): Scope => ({ tenant, actor: systemActor, requestId: 'reconcile' });
+
+/** A workflow id with its parts. */
+export type Workflow = Record<'workflowId' | 'kind' | 'tenant' | 'no', string>;
+
+export const siteOf = (siteWorkflowId: string): string =>
+  siteWorkflowId.slice(siteWorkflowId.lastIndexOf('/') + 1);

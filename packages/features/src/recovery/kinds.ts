@@ -1,4 +1,14 @@
 /** What differs between the kinds of record when the store and Temporal are compared. */
+
+import { isClosed } from '@perennial/domain/approval/quorum/rules';
+import { type HeldRun, heldMessage } from '@perennial/domain/flow/restore-hold/rules';
+import { isOver } from '@perennial/domain/migration/run/rules';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { isUpgradeOver } from '@perennial/domain/upgrade/run/rules';
+import type { History } from '@perennial/temporal/history';
+import type { Store } from '../store.ts';
+import { type Reconciling, scopeOf } from './context.ts';
+import { renumberTicket } from './renumber.ts';
 import {
   approvalProjector,
   migrationProjector,
@@ -8,15 +18,6 @@ import {
   upgradeProjector,
   type Versioned,
 } from './replay-projections.ts';
-import { isClosed } from '@perennial/domain/approval/quorum/rules';
-import { type HeldRun, heldMessage } from '@perennial/domain/flow/restore-hold/rules';
-import { isOver } from '@perennial/domain/migration/run/rules';
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import { isUpgradeOver } from '@perennial/domain/upgrade/run/rules';
-import type { Store } from '../store.ts';
-import type { History } from '@perennial/temporal/history';
-import { type Reconciling, scopeOf } from './context.ts';
-import { renumberTicket } from './renumber.ts';
 import { type Restart, restartApproval, restartTicket } from './restart.ts';
 import { restartMigration, restartUpgrade } from './restart-run.ts';
 
@@ -24,8 +25,6 @@ export type Kind<R extends Versioned, P extends { record: R }> = {
   projector: Projector<R, P>;
   isOpen(record: R, store: Store): boolean | Promise<boolean>;
   restart: Restart<R>;
-  /** Whether the store holds the whole state, so that a running workflow may be replaced. */
-  replaceable: boolean;
   /** What the record refers to and the store does not have, each with its remedy. */
   lacks(record: R, store: Store, recovered: boolean): Promise<string[]>;
   /** Stores the record of a workflow whose number is taken under a new one, and returns it. */
@@ -38,7 +37,6 @@ const ticket = kind<TicketRecord, TicketProjection>({
   projector: ticketProjector,
   isOpen: async ({ tenant, no }, store) => (await store.tickets.get(scopeOf(tenant), no))?.archived === false,
   restart: restartTicket,
-  replaceable: true,
   renumber: renumberTicket,
   async lacks({ tenant, site, attachments, milestones }, store, recovered) {
     if (!recovered) return [];
@@ -62,7 +60,6 @@ const approval = kind({
   projector: approvalProjector,
   isOpen: (record) => !isClosed(record),
   restart: restartApproval,
-  replaceable: true,
   async lacks({ tenant, signatures }, store, recovered) {
     const lost: string[] = [];
     for (const { id, by } of recovered ? signatures : [])
@@ -90,7 +87,6 @@ const migration = kind({
   projector: migrationProjector,
   isOpen: (record) => !isOver(record),
   restart: restartMigration,
-  replaceable: false,
   lacks: lacksOfRun('migration'),
 });
 
@@ -98,7 +94,6 @@ const upgrade = kind({
   projector: upgradeProjector,
   isOpen: (record) => !isUpgradeOver(record),
   restart: restartUpgrade,
-  replaceable: false,
   lacks: lacksOfRun('upgrade'),
 });
 

@@ -1,45 +1,29 @@
 /** Compares the store with Temporal, repairs what either side can tell the other, and lists the rest. Safe to repeat. */
-import { askedReports, openRecords, raiseCounters } from '@perennial/store/backup/survey';
+import { raiseCounters } from '@perennial/store/backup/survey';
 import type { NumberKind } from '@perennial/store/ticket/number';
+import { watchedKinds } from '@perennial/store/watchdog/port';
 import { parseWorkflowId } from '@perennial/temporal/ids';
-import { compare, type Subject } from './compare.ts';
-import { compareReport, reportWorkflowId } from './compare-report.ts';
-import { compareSite } from './compare-site.ts';
+import type { Subject } from './compare.ts';
 import type { Note, Outcome, Reconciling } from './context.ts';
-import { kinds } from './kinds.ts';
+import { diagnose } from './diagnose.ts';
+import { repair } from './repair.ts';
 
 export type Finding = { workflowId: string; detail: string };
 export type Reconciled = Record<Outcome, Finding[]> & { dryRun: boolean; compared: number };
 
-type Compare = (context: Reconciling, subject: Subject, note: Note) => Promise<void>;
-
-/** Parents first: a restarted approval reports to its ticket's workflow. */
-const comparers: Record<string, Compare> = {
-  'ticket': (context, subject, note) => compare(context, kinds.ticket, subject, note),
-  'migration': (context, subject, note) => compare(context, kinds.migration, subject, note),
-  'upgrade': (context, subject, note) => compare(context, kinds.upgrade, subject, note),
-  'site-upgrade': compareSite,
-  'approval': (context, subject, note) => compare(context, kinds.approval, subject, note),
-};
 const atOnce = 8;
 
-type Listed = Subject & { kind: string };
-
-const listSubjects = async (
-  { store, client }: Reconciling,
-  uri: string,
-  only?: string,
-): Promise<Listed[]> => {
-  const parked = new Set((await store.starts.parked(100_000)).map(({ workflowId }) => workflowId));
-  const subjects = new Map<string, Listed>();
+const listSubjects = async ({ store, client }: Reconciling, only?: string): Promise<Subject[]> => {
+  const subjects = new Map<string, Subject>();
   const add = (workflowId: string, closed: boolean): void => {
     const id = parseWorkflowId(workflowId);
     if (!id || (only !== undefined && id.tenant !== only)) return;
     const allClosed = closed && subjects.get(workflowId)?.closed !== false;
-    subjects.set(workflowId, { ...id, workflowId, closed: allClosed, parked: parked.has(workflowId) });
+    subjects.set(workflowId, { ...id, workflowId, closed: allClosed });
   };
-  for (const { kind, tenant, no } of await openRecords(uri)) add(`${kind}/${tenant}/${no}`, false);
-  const types = Object.keys(comparers).map((type) => `'${type}'`);
+  for (const kind of watchedKinds)
+    for (const workflowId of await store.watchdog.open(kind)) add(workflowId, false);
+  const types = watchedKinds.filter((kind) => kind !== 'quarterly-report').map((type) => `'${type}'`);
   const listing = { namespace: client.options.namespace, query: `WorkflowType IN (${types.join(', ')})` };
   // Not `client.workflow.list`, which decrypts every memo and fails as a whole on one missing key.
   for (let nextPageToken: Uint8Array | undefined; nextPageToken?.length !== 0; ) {
@@ -52,7 +36,7 @@ const listSubjects = async (
 };
 
 const highestNumbers = (
-  subjects: Listed[],
+  subjects: Subject[],
 ): Iterable<{ tenant: string; kind: NumberKind; number: number }> => {
   const highest = new Map<string, { tenant: string; kind: NumberKind; number: number }>();
   for (const { tenant, kind, no } of subjects) {
@@ -69,7 +53,7 @@ export const reconcile = async (
   { uri, tenant }: { uri: string; tenant?: string | undefined },
 ): Promise<Reconciled> => {
   const { dryRun } = context;
-  const subjects = await listSubjects(context, uri, tenant);
+  const subjects = await listSubjects(context, tenant);
   if (!dryRun) await raiseCounters(uri, highestNumbers(subjects));
   const result: Reconciled = {
     dryRun,
@@ -84,18 +68,16 @@ export const reconcile = async (
       note('unresolved', `failed to compare: ${e instanceof Error ? e.message : String(e)}`),
     );
   };
-  for (const [kind, compareOne] of Object.entries(comparers)) {
+  for (const kind of watchedKinds) {
     const queue = subjects.filter((subject) => subject.kind === kind).values();
     const work = async (): Promise<void> => {
       for (const subject of queue)
-        await check(subject.workflowId, (note) => compareOne(context, subject, note));
+        await check(subject.workflowId, async (note) =>
+          repair(context, subject, subject.closed ? {} : await diagnose(context, subject, () => false), note),
+        );
     };
     await Promise.all(Array.from({ length: atOnce }, work));
   }
-  // After their approvals, which the report's workflow would otherwise start anew.
-  for (const report of await askedReports(uri))
-    if (tenant === undefined || report.tenant === tenant)
-      await check(reportWorkflowId(report), (note) => compareReport(context, report, note));
   for (const findings of [result.recovered, result.restarted, result.unresolved])
     findings.sort((a, b) => a.workflowId.localeCompare(b.workflowId, 'en', { numeric: true }));
   return result;

@@ -9,10 +9,10 @@ import type { MigrationEvent, MigrationRecord } from '@perennial/domain/migratio
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { UpgradeEvent, UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
-import type { Store } from '../store.ts';
 import { requireSameRecord } from '@perennial/store/flow/conflicts';
 import type { Temporal } from '@perennial/temporal/connect';
 import { type History, readHistory } from '@perennial/temporal/history';
+import type { Store } from '../store.ts';
 
 export type RecoveryStore = Pick<Store, 'tickets' | 'approvals' | 'migrations' | 'upgrades'>;
 export type Versioned = RecordIdentity & { tenant: string; no: string; seq: number; rev: number };
@@ -24,7 +24,7 @@ export type Projector<R extends Versioned, P extends { record: R }> = {
   stored(store: RecoveryStore, scope: Scope, no: string): Promise<R | undefined>;
   /** Writes the opening, which intake stored and the workflow has only as its input. */
   open(store: RecoveryStore, record: R, origin: Origin): Promise<unknown>;
-  write(store: RecoveryStore, projection: P & Origin): Promise<unknown>;
+  write(store: RecoveryStore, projection: P & Origin, notifies: boolean): Promise<unknown>;
 };
 
 const requestId = 'recovered-from-workflow';
@@ -47,7 +47,8 @@ export const ticketProjector: Projector<TicketRecord, TicketProjection> = {
   activity: 'projectTicket',
   stored: async ({ tickets }, scope, no) => (await tickets.get(scope, no))?.record,
   open: ({ tickets }, record, { workflowId }) => tickets.recoverOpening(record, workflowId),
-  write: ({ tickets }, projection) => tickets.flush({ ...projection, untold: true }),
+  write: ({ tickets }, projection, notifies) =>
+    tickets.flush({ ...projection, ...(!notifies && { untold: true }) }),
 };
 
 export const approvalProjector: Projector<
@@ -114,12 +115,16 @@ export const lostProjections = <P extends { record: Versioned }>(
       !stored || record.seq > stored.seq || (record.seq === stored.seq && record.rev > stored.rev),
   );
 
-/** Idempotent. @throws ForeignRecord if the store has another record under the number. */
+/**
+ * Idempotent. `hasEnded`: the workflow will not write its pending projections, so a ticket's get their notifications here.
+ * @throws ForeignRecord if the store has another record under the number.
+ */
 export const replayProjections = async <R extends Versioned, P extends { record: R }>(
   store: RecoveryStore,
   projector: Projector<R, P>,
   workflowId: string,
   { input: { record }, projections }: History<{ record: R }, P>,
+  hasEnded = false,
 ): Promise<void> => {
   const stored = await projector.stored(
     store,
@@ -128,6 +133,7 @@ export const replayProjections = async <R extends Versioned, P extends { record:
   );
   requireSameRecord(workflowId, stored, record);
   if (!stored) await projector.open(store, record, { workflowId, runId: projections[0]?.runId ?? '' });
+  const past = new Set(pastProjections(projections, false).map(({ projection }) => projection));
   for (const { projection, runId } of lostProjections(projections, stored))
-    await projector.write(store, { ...projection, workflowId, runId });
+    await projector.write(store, { ...projection, workflowId, runId }, hasEnded && !past.has(projection));
 };

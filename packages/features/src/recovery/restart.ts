@@ -1,9 +1,10 @@
 /** Starts the workflow of an open record from what the store has. Each returns why it cannot, or undefined. */
 
-import { outcomeSignal } from '@perennial/definitions/approval/contract';
+import { outcomeSignal, signedSignal } from '@perennial/definitions/approval/contract';
 import { resumeState } from '@perennial/definitions/ticket/resume-state';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { nearestDueAt } from '@perennial/domain/ticket/scheduling/rules';
 import { lossRecordType } from '@perennial/domain/upgrade/loss/rules';
 import { everyItem } from '@perennial/store/every-item';
 import { vendorDisplays } from '@perennial/store/vendor-display';
@@ -31,7 +32,7 @@ export const restartTicket: Restart<TicketRecord> = async (
   { store, client, dryRun, intakeUrl, taskQueue },
   record,
 ) => {
-  const { tenant, no, pendingApproval, nextDeadline } = record;
+  const { tenant, no, pendingApproval } = record;
   const scope = scopeOf(tenant);
   const contract = await store.contracts.get(scope, record.contract.id, record.contract.version);
   if (!contract)
@@ -42,14 +43,19 @@ export const restartTicket: Restart<TicketRecord> = async (
   const events = await everyItem((page) => store.tickets.timeline(scope, no, page));
   const approval =
     pendingApproval?.no === undefined ? undefined : await store.approvals.get(scope, pendingApproval.no);
-  const carried = resumeState({ record, terms, events, hasApproval: approval !== undefined });
   const workflowId = ticketWorkflowId(tenant, no);
+  // A retry may be under way that looked for its command in the store before that was recovered.
+  const commandIds = await store.appliedCommands.latest(workflowId, 64);
+  const carried = {
+    ...resumeState({ record, terms, events, hasApproval: approval !== undefined }),
+    commandIds,
+  };
   await startTicket(client, {
     ...record,
     workflowId,
     taskQueue,
     restart: true,
-    dueAt: nextDeadline,
+    dueAt: nearestDueAt(record.clocks),
     link: `${intakeUrl}/v1/tickets/${no}`,
     input: { record, terms, carried },
     display: await vendorDisplays(store)(tenant),
@@ -67,6 +73,9 @@ const parentOf = ({ tenant, subject, record }: ApprovalRecord): string | undefin
     : undefined;
 };
 
+/** How long a signature may be on its way to a working workflow. */
+const signingMs = 10_000;
+
 export const restartApproval: Restart<ApprovalRecord> = async (
   { store, client, dryRun, intakeUrl, taskQueue },
   record,
@@ -82,4 +91,9 @@ export const restartApproval: Restart<ApprovalRecord> = async (
     restart: true,
     ...(workflowId ? { parent: { workflowId } } : {}),
   });
+  // People may have signed while the workflow was stalled.
+  const made = await store.signatures.madeSince(record.tenant, record.no, record.updatedAt - signingMs);
+  for (const { id: signature, requestId } of made)
+    if (!record.signatures.some(({ id }) => id === signature))
+      await client.workflow.getHandle(record.workflow.id).signal(signedSignal, { signature, requestId });
 };

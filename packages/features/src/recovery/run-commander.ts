@@ -20,7 +20,7 @@ const repair = async (context: Reconciling, workflowId: string, log: Log): Promi
   if (!id) return;
   const note = (outcome: Outcome, detail: string): void => log({ workflowId, outcome, detail });
   const status = await client.withDeadline(Date.now() + timeoutMs, () => statusOf(context, workflowId));
-  const subject = { ...id, workflowId, closed: true, parked: false };
+  const subject = { ...id, workflowId, closed: true };
   if (status !== 'RUNNING')
     return id.kind === 'migration'
       ? compare(context, kinds.migration, subject, note)

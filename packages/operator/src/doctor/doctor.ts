@@ -1,4 +1,5 @@
 /** `perennial doctor`: runs every check, also after one has failed. No check may change the installation. */
+
 import { environment, temporalOf } from '@perennial/devstack/env';
 import { redact } from '@perennial/devstack/redact';
 import { serverFreeBytes } from '@perennial/store/local/free-space';
@@ -20,6 +21,7 @@ import {
   withStore,
 } from './store.ts';
 import { checkTemporal, checkWorkers } from './temporal.ts';
+import { checkWorkflows } from './workflows.ts';
 
 /** `ok`: no check failed, and every check could be made. */
 export type Report = { ok: boolean; checks: ({ name: string } & Finding)[] };
@@ -86,6 +88,7 @@ export const diagnose = async (
     'open-files': after('the store', store, () => serverHost(uri).then(checkOpenFiles)),
     'kernel': after('the store', store, () => serverHost(uri).then(checkKernel)).then(orOwnKernel),
     'bucket': after('the store', store, () => checkBucket(uri, masterKey)),
+    'workflows': after('the store', store, () => withStore({ uri }, checkWorkflows)),
     'backup': after('the store', store, () => checkBackup(uri, now())),
   };
   // Last, because loading the browser blocks this process, and the other checks have timeouts.

@@ -1,6 +1,7 @@
 /** Work that would not survive a move to an empty Temporal. */
 import { genericJobWorkflow, jobKinds } from '@perennial/domain/background/rules';
-import { openRecords } from '@perennial/store/backup/survey';
+import { contextOf, withClient } from '@perennial/store/core/bulk-client';
+import { watchdogRepository } from '@perennial/store/watchdog/repository';
 import type { Temporal } from '@perennial/temporal/connect';
 
 /** These keep all their state in the store, and each of their steps can be repeated. */
@@ -9,11 +10,12 @@ const alwaysResumable = new Set<string>([...jobKinds, genericJobWorkflow, 'perio
 /** These resume from the store while they wait. An interrupted drill would count the move as recovery time. */
 const resumableWhenIdle = new Set(['ticket', 'approval', 'quarterly-report', 'drill']);
 
-/** Workflow ids of the open migrations and upgrades. Only their histories record which steps are done. */
-export const openRuns = async (uri: string): Promise<string[]> =>
-  (await openRecords(uri))
-    .filter(({ kind }) => kind === 'migration' || kind === 'upgrade')
-    .map(({ kind, tenant, no }) => `${kind}/${tenant}/${no}`);
+/** Workflow ids of the open migrations and upgrades, which a move would interrupt. */
+export const openRuns = (uri: string): Promise<string[]> =>
+  withClient(uri, async (client) => {
+    const { open } = watchdogRepository(contextOf(client));
+    return [...(await open('migration')), ...(await open('upgrade'))];
+  });
 
 /** Ids of the running workflows that cannot be resumed now. That includes every type that is not listed above. */
 export const busyWorkflows = async ({

@@ -29,5 +29,7 @@ export interface SignatureRepository {
   ): Promise<{ made: true; wakeUpId: string } | { refused: Refusal }>;
   /** An attempt that made no signature. */
   refuse(scope: Scope, approval: string, attempt: { reason: string; challenge?: string }): Promise<void>;
+  /** The approval's signatures that were made at or after the instant, oldest first. */
+  madeSince(tenant: string, approval: string, since: number): Promise<Signature[]>;
   evidence(tenant: string, id: string): Promise<Evidence | undefined>;
 }

@@ -46,6 +46,13 @@ export const signatureRepository = (store: StoreContext): SignatureRepository =>
       const what = { action: 'signature.refused', reason, hash: challenge, changes: [] };
       await transact((session) => appendAudit(rows, session, [signingEntry(scope, approval, now(), what)]));
     },
+    async madeSince(tenant, approval, since) {
+      const found = await rows.signatures
+        .find({ tenant, approval, 'signature.signedAt': { $gte: since } })
+        .sort({ 'signature.signedAt': 1 })
+        .toArray();
+      return found.map(({ signature }) => signature);
+    },
     async evidence(tenant, id) {
       const row = await rows.signatures.findOne({ _id: keyOf(tenant, id) });
       if (!row) return undefined;

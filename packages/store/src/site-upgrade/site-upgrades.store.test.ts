@@ -102,14 +102,14 @@ test('accepts writes of a retried workflow task, but no older ones', async () =>
   const record = await u.get('a');
   const back = { ...ended(record, 'rolled-back', 3), updatedAt: 50 };
   await flush({ ...record, seq: 2, rev: 4, updatedAt: 40 }, [at(2, 'in-service')]);
-  const rolledBack = (seq: number) => ({ ...at(seq, 'rolled-back'), data: { attempt: 1 } });
-  await flush({ ...back, rev: 5 }, [rolledBack(3)]);
+  const called = (seq: number) => ({ ...at(seq, 'rollback-called'), data: { attempt: 1 } });
+  await flush({ ...back, rev: 5 }, [called(3)]);
   // A later write with the same number of events, and then one with an extra event.
   for (const again of [
     { ...back, rev: 4, updatedAt: 60 },
     { ...back, seq: 4, rev: 4, updatedAt: 70 },
   ]) {
-    await flush(again, [at(3, 'stage-late'), rolledBack(4)].slice(0, again.seq - 2));
+    await flush(again, [at(3, 'stage-late'), called(4)].slice(0, again.seq - 2));
     expect(await u.get('a')).toEqual(again);
   }
   await flush({ ...back, rev: 5 }, []);

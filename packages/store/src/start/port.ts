@@ -29,6 +29,8 @@ export interface StartOutbox {
   failed(id: string, error: string, retryAt: number, park: boolean): Promise<void>;
   /** Whether this start is still to be sent (or parked). */
   pending(id: string): Promise<boolean>;
+  /** Whether the relay is still trying to send this start. */
+  isQueued(id: string): Promise<boolean>;
   /** Whether a row that is neither sent nor parked was stored before this instant. Cheap however many there are. */
   waitingSince(instant: number): Promise<boolean>;
   /** Age in ms of the oldest row not sent and not parked; 0 when there is none. Looks at all of them. */

@@ -66,6 +66,7 @@ export const startOutbox = ({ rows, transact }: StoreContext): StartOutbox => {
     async pending(id) {
       return (await rows.starts.findOne({ _id: id })) !== null;
     },
+    isQueued: async (_id) => (await rows.starts.findOne({ _id, state: 'queued' })) !== null,
     waitingSince: (instant) => waiting(instant),
     async oldestAgeMs(now) {
       const [oldest] = await rows.starts

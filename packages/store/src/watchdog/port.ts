@@ -1,7 +1,14 @@
 import type { Level } from '@perennial/domain/ticket/rules';
 
-/** The kinds of record that need a running workflow while they are open. Parents come first. */
-export const watchedKinds = ['ticket', 'migration', 'upgrade', 'site-upgrade', 'approval'] as const;
+/** The kinds of record that need a running workflow while they are open. They are repaired in this order. */
+export const watchedKinds = [
+  'ticket',
+  'migration',
+  'upgrade',
+  'site-upgrade',
+  'approval',
+  'quarterly-report',
+] as const;
 export type WatchedKind = (typeof watchedKinds)[number];
 
 export type Fault =
@@ -33,8 +40,9 @@ export type Stall = {
   since?: number;
   /** The times of the consecutive restarts for this fault. */
   restarts: number[];
-  /** Set once people have been notified. */
+  /** Set once it needs a person. */
   obstacle?: Obstacle;
+  notifiedAt?: number;
   /** In English, for the operator. */
   detail?: string;
 };
@@ -47,10 +55,10 @@ export interface WatchdogRepository {
   /** Takes or renews the right to run the watchdog. */
   lease(holder: string, forMs: number): Promise<boolean>;
   /** Open records in the order of their ids, after the given one. */
-  open(kind: WatchedKind, limit: number, after?: string): Promise<string[]>;
+  open(kind: WatchedKind, limit?: number, after?: string): Promise<string[]>;
   /** Tickets whose next deadline is before the instant, longest overdue first. */
   overdue(level: Level, before: number, limit: number): Promise<string[]>;
-  /** The vendors that have an open record. */
+  /** The vendors that have an open record or a stall. */
   tenants(): Promise<string[]>;
   /** Asks the watchdog to examine the workflow in its next pass. */
   suspect(workflowId: string): Promise<void>;

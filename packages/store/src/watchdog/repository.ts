@@ -18,10 +18,23 @@ const collections = {
   'upgrade': 'upgrades',
   'site-upgrade': 'siteUpgrades',
   'approval': 'approvals',
+  'quarterly-report': 'quarterlyReports',
 } as const;
 
-/** A ticket leaves its collection when it is archived. */
-const openFilter = (kind: WatchedKind): { open?: true } => (kind === 'ticket' ? {} : { open: true });
+const openFilter = (kind: WatchedKind): object => {
+  if (kind === 'quarterly-report') return { 'review.state': 'asked' };
+  // A ticket leaves its collection when it is archived.
+  return kind === 'ticket' ? {} : { open: true };
+};
+
+/** A report's workflow id has a dot before the period, where its row has a slash. */
+const workflowIdOf = (kind: WatchedKind, rowId: string): string =>
+  `${kind}/${kind === 'quarterly-report' ? rowId.replace(/\/(?=[^/]*$)/, '.') : rowId}`;
+
+const rowIdOf = (kind: WatchedKind, workflowId: string): string => {
+  const rest = workflowId.slice(kind.length + 1);
+  return kind === 'quarterly-report' ? rest.replace(/\.(?=[^.]*$)/, '/') : rest;
+};
 
 const stallOf = ({ _id, ...stall }: StallRow): Stall => ({ id: _id, ...stall });
 
@@ -39,13 +52,13 @@ export const watchdogRepository = ({ rows, now }: StoreContext): WatchdogReposit
       throw e;
     }
   },
-  async open(kind, limit, after = '') {
+  async open(kind, limit = 0, after = '') {
     const found = await rows[collections[kind]]
-      .find({ ...openFilter(kind), _id: { $gt: after.slice(kind.length + 1) } }, idOnly)
+      .find({ ...openFilter(kind), _id: { $gt: rowIdOf(kind, after) } }, idOnly)
       .sort({ _id: 1 })
       .limit(limit)
       .toArray();
-    return found.map(({ _id }) => `${kind}/${_id}`);
+    return found.map(({ _id }) => workflowIdOf(kind, _id));
   },
   async overdue(level, before, limit) {
     const found = await rows.tickets
@@ -59,7 +72,7 @@ export const watchdogRepository = ({ rows, now }: StoreContext): WatchdogReposit
     const found: string[][] = await Promise.all(
       watchedKinds.map((kind) => rows[collections[kind]].distinct('tenant', openFilter(kind))),
     );
-    return [...new Set(found.flat())];
+    return [...new Set([...found.flat(), ...(await rows.stalls.distinct('tenant'))])];
   },
   async suspect(_id) {
     await rows.suspects.updateOne({ _id }, { $setOnInsert: { at: new Date(now()) } }, { upsert: true });

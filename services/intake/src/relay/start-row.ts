@@ -1,6 +1,7 @@
 import type { TicketInput } from '@perennial/definitions/ticket/contract';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
+import { nearestDueAt } from '@perennial/domain/ticket/scheduling/rules';
 import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import type { StartRow } from '@perennial/store/ports';
 import type { DisplayOf } from '@perennial/store/vendor-display';
@@ -94,7 +95,8 @@ export const startRow =
       level,
       title,
       state,
-      ...(nextDeadline === undefined ? {} : { dueAt: nextDeadline }),
+      nextDeadline,
+      dueAt: nearestDueAt(input.record.clocks),
       display: await displayOf?.(tenant),
       link: `${consoleUrl}/v1/tickets/${no}`,
     };

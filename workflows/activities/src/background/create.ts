@@ -27,7 +27,7 @@ const combinedTasks = (tasks: PeriodicHandlers): Activities => {
     await Promise.allSettled(running);
     await Promise.all(running);
   };
-  const warnings: PeriodicTaskName[] = ['checkHolidayData', 'reportStoppedRuns'];
+  const warnings: PeriodicTaskName[] = ['checkHolidayData'];
   const calledSeparately = [...warnings, 'remindOfAssessments', 'remindOfRegulations'];
   return {
     warnOfHolidayData: () => runAll(warnings),

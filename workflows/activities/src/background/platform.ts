@@ -26,7 +26,6 @@ import { remindOfAssessments } from '@perennial/features/reminder/actions/queue-
 import { warnOfRotaGaps } from '@perennial/features/rota/actions/warn-of-gaps';
 import { recalculateSlas } from '@perennial/features/sla/actions/recalculate';
 import type { Store } from '@perennial/features/store';
-import { reportStoppedRuns } from './stopped-runs.ts';
 
 /** Runs one step of a tenant at a time. Two recalculations that meet at a ticket would otherwise both send it new terms. */
 const onePerTenant = (step: StepHandler): StepHandler => {
@@ -64,7 +63,6 @@ export const platformWork = (store: Store, allow: readonly string[]): Background
       warnOfRotaGaps,
       warnOfMissingSigners,
       checkHolidayData: warnOfHolidayData,
-      reportStoppedRuns: (deps) => reportStoppedRuns(deps, deps.client, deps.flowQueue),
     },
   });
 };

@@ -1,5 +1,3 @@
-import { MissingEvents } from '@perennial/store/flow/conflicts';
-import { Context } from '@temporalio/activity';
 import {
   approvalProjector,
   historyOf,
@@ -12,12 +10,15 @@ import {
   upgradeProjector,
   type Versioned,
 } from '@perennial/features/recovery/replay-projections';
+import type { Store } from '@perennial/features/store';
+import { DivergedEvents, MissingEvents } from '@perennial/store/flow/conflicts';
+import { Context } from '@temporalio/activity';
 
 /**
  * The store as activities use it. A projection that finds the store behind its workflow, as after a restore that nobody
  * reported, first recovers the lost events: once a later event is written, they can no longer be added.
  */
-export const selfHealing = <S extends RecoveryStore>(store: S): S => {
+export const selfHealing = <S extends RecoveryStore & Pick<Store, 'watchdog'>>(store: S): S => {
   const healing =
     <R extends Versioned, P extends { record: R }, F extends { workflowId: string }, Out>(
       projector: Projector<R, P>,
@@ -27,6 +28,7 @@ export const selfHealing = <S extends RecoveryStore>(store: S): S => {
       try {
         return await write({ ...flush, contiguous: true });
       } catch (e) {
+        if (e instanceof DivergedEvents) await store.watchdog.suspect(flush.workflowId);
         if (!(e instanceof MissingEvents)) throw e;
       }
       const { input, projections } = await historyOf(Context.current().client, projector, flush.workflowId);

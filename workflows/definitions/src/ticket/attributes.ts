@@ -1,6 +1,7 @@
 /** The ticket's search attributes, with the names that `packages/temporal` registers. */
 
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { nearestDueAt } from '@perennial/domain/ticket/scheduling/rules';
 import { type SearchAttributes, upsertSearchAttributes } from '@temporalio/workflow';
 import type { Deadline } from './deadlines.ts';
 
@@ -11,7 +12,7 @@ const slaState = ({ clocks }: TicketRecord): string => {
 };
 
 export const attributesOf = (record: TicketRecord): SearchAttributes => {
-  const due = record.clocks.flatMap((c) => (c.state === 'running' && c.dueAt !== null ? [c.dueAt] : []));
+  const due = nearestDueAt(record.clocks);
   return {
     Phase: [record.state],
     SlaState: [slaState(record)],
@@ -19,7 +20,7 @@ export const attributesOf = (record: TicketRecord): SearchAttributes => {
     Site: [record.site],
     Module: [record.module],
     Assignee: record.assignee === undefined ? [] : [record.assignee],
-    SlaDueAt: due.length === 0 ? [] : [new Date(Math.min(...due))],
+    SlaDueAt: due === undefined ? [] : [new Date(due)],
     NextDeadline: record.nextDeadline === undefined ? [] : [new Date(record.nextDeadline)],
   };
 };

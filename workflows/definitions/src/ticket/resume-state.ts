@@ -1,12 +1,14 @@
 /** Rebuilds the state of a ticket whose workflow is lost from what the store has: its record and its timeline. */
+
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import type { ContractTerms } from '@perennial/domain/contract/rules';
 import { pausesInTimeline } from '@perennial/domain/sla/course/rules';
 import type { Pause } from '@perennial/domain/sla/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { begin } from './apply.ts';
+import { isLive } from './clocks.ts';
 import { lastWritersAfter } from './last-writers.ts';
-import type { TicketState } from './state.ts';
+import type { StepCall, TicketState } from './state.ts';
 
 /** The clocks' own copies win, so that no due date moves. */
 const pausesOf = ({ clocks }: TicketRecord, events: readonly TicketEvent[]): Pause[] => {
@@ -30,6 +32,20 @@ const wantedOf = ({ state, fix, pendingRollback, context }: TicketRecord): Ticke
     : {};
 };
 
+/** A step is marked as fired before its recipient is looked up, so the last one may not have reached anybody. */
+const openCalls = ({ clocks }: TicketRecord, events: readonly TicketEvent[]): StepCall[] =>
+  clocks.filter(isLive).flatMap(({ name, steps }) => {
+    const index = steps.findLastIndex(({ fired }) => fired);
+    const at = steps[index]?.dueAt;
+    const isDone = events.some(
+      ({ kind, data }) =>
+        (kind === 'escalated' || kind === 'escalation-skipped') &&
+        data.clock === name &&
+        data.index === index,
+    );
+    return typeof at === 'number' && !isDone ? [{ clock: name, index, at }] : [];
+  });
+
 export type Stored = {
   record: TicketRecord;
   terms: ContractTerms;
@@ -44,11 +60,14 @@ export const resumeState = ({ record, terms, events, hasApproval }: Stored): Tic
   const approval =
     !hasApproval && no && policy && author ? { no, policy, author: { id: author } } : undefined;
   const lastWriters = lastWritersAfter([], events);
+  const calls = openCalls(record, events);
+  // A reset under an earlier release could leave the timeline ahead of the record.
+  const seq = Math.max(record.seq, events.at(-1)?.seq ?? 0);
   return {
-    ...begin({ record, terms }),
+    ...begin({ record: { ...record, seq }, terms }),
     ...(lastWriters.length > 0 ? { lastWriters } : {}),
     pauses: pausesOf(record, events),
-    wanted: approval ? { approval } : wantedOf(record),
+    wanted: { ...(approval ? { approval } : wantedOf(record)), ...(calls.length > 0 && { calls }) },
     lastCommandAt: Math.max(
       record.openedAt,
       ...events.filter((e) => e.actor.kind !== 'system').map((e) => e.at),

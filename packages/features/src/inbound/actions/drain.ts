@@ -1,6 +1,8 @@
 /** Processes the messages that listeners have stored, and those whose first attempt failed. */
+
 import { DomainError, httpStatus } from '@perennial/domain/errors';
 import type { InboundMessage } from '@perennial/domain/inbound/rules';
+import { reportDelayed } from './delayed.ts';
 import type { InboundDeps } from './deps.ts';
 import { processInbound, toTriage } from './process.ts';
 
@@ -9,6 +11,8 @@ type Leased = { message: InboundMessage; attempts: number };
 /** All senders of a batch are served at once, so that their tickets share transactions. */
 const batch = 32;
 const maxAttempts = 3;
+/** About a minute, in which the watchdog usually repairs the workflow. */
+const quietAttempts = 6;
 
 const isOutage = (e: unknown): boolean => e instanceof DomainError && httpStatus[e.code] === 503;
 
@@ -19,7 +23,9 @@ const attempt = async (deps: InboundDeps, { message, attempts }: Leased): Promis
     await processInbound(deps, message);
   } catch (err) {
     logger.warn({ err, message: message.id, attempts }, 'failed to process an inbound message');
-    if (isOutage(err) || attempts + 1 < maxAttempts)
+    const stalled = isOutage(err) && attempts >= quietAttempts && (await reportDelayed(deps, message));
+    if (stalled) await store.inbound.finish(message, { ...toTriage(message, 'failed'), ticket: stalled });
+    else if (isOutage(err) || attempts + 1 < maxAttempts)
       await store.inbound.retry(message, now() + Math.min(1_000 * 2 ** attempts, 30_000));
     else await store.inbound.finish(message, toTriage(message, 'failed'));
   }

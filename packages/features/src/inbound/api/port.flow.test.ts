@@ -224,6 +224,30 @@ test('a crash before the outcome is stored doubles nothing, an outage loses noth
   expect((await box.li.get(`/inbound/${next.id}`)).json.outcome).toBe('opened');
 });
 
+test('a reply to a stalled ticket reaches a person, and goes to triage once the watchdog gives up', async () => {
+  const { store, clock } = box.world;
+  const { ticket: no } = await box.receive({});
+  const [reply] = await store.inbound.accept('north', [box.mail({ thread: no, text: '还是不行' })]);
+  const attempt = async () => {
+    clock.now += 31_000;
+    const down = new DomainError('flow.unavailable', msg('service.workflowTimeout'));
+    await drainInbound({ ...box.deps, command: () => Promise.reject(down) });
+  };
+  for (let i = 0; i < 9; i += 1) await attempt();
+  const { items } = await store.deliveries.list(box.world.scopeOf('lead'), { ticket: no, limit: 50 });
+  expect(items.map(({ payload }) => payload.text)).toEqual([expect.stringContaining('还是不行')]);
+  expect((await box.li.get(`/inbound/${reply.id}`)).json.triage).toBeUndefined();
+  await store.watchdog.save({
+    id: `ticket/north/${no}`,
+    tenant: 'north',
+    fault: 'failing',
+    restarts: [],
+    obstacle: 'gaveUp',
+  });
+  await attempt();
+  expect((await box.li.get(`/inbound/${reply.id}`)).json).toMatchObject({ outcome: 'triage', ticket: no });
+});
+
 test('any text can be stored and opens a valid ticket', async () => {
   const text = `\0\ud800${'长'.repeat(300_000)}`;
   const { ticket } = await box.receive({

@@ -11,6 +11,7 @@ import { inLocale, type Work } from '@perennial/feature-kit/record/entry';
 import type { WorkQuery } from '../../hooks.ts';
 import { lookupMessages } from '../../lookup/messages.ts';
 import { platformEntry } from '../../lookup/queries/platform-entry.ts';
+import { stallText } from '../../recovery/stall-text.ts';
 import { mentionDays } from '../rules.ts';
 import type { RunHead, TicketHead } from './reads.ts';
 
@@ -157,6 +158,18 @@ const credits: Source = async (query) =>
     }),
   );
 
+const stalls: Source = async ({ store, scope, customer, locale }) =>
+  (customer ? [] : await store.watchdog.reported(scope.tenant)).map((stall) => {
+    const { name, problem, link } = stallText(stall, locale);
+    return {
+      ...platformEntry('stall', { no: name, title: problem, openedAt: stall.since }, locale),
+      link,
+      action: 'unblock',
+      permission: 'system.read',
+      part: `${stall.since}`,
+    };
+  });
+
 const forEverybody: [Action, Source][] = [
   ['ticket.read', tickets],
   ['approval.read', approvals],
@@ -171,6 +184,7 @@ const forStaff: [Action, Source][] = [
   ['article.history', articles],
   ['inbound.read', messages],
   ['credit.read', credits],
+  ['system.read', stalls],
 ];
 
 export const platformWork = (query: WorkQuery): Promise<Work[]>[] =>

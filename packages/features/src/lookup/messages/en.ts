@@ -13,5 +13,6 @@ export const texts = {
   'change': 'Change',
   'notice': 'Change notice',
   'release': 'Release',
+  'stall': 'Stalled workflow',
   'credit': 'Service credit',
 } as const;

@@ -16,5 +16,6 @@ export const texts = {
   'change': '变更',
   'notice': '变更通知',
   'release': '版本',
+  'stall': '流程停滞',
   'credit': '服务补偿',
 } satisfies Translation<typeof en.texts>;

@@ -21,6 +21,7 @@ const pages: Record<PlatformKind, string> = {
   change: '/changes/*',
   notice: '/changes?tab=notices',
   release: '/releases/*',
+  stall: '/admin?tab=system',
   credit: '/contracts/*',
 };
 

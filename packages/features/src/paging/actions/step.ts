@@ -1,7 +1,7 @@
 /** The step of the `paging` workflow. All state is in the store, so a repeated or resumed step goes on where it was. */
+
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
 import { addressOn } from '@perennial/domain/notice/channel';
-import { pagingChain } from '@perennial/domain/paging/chain';
 import {
   emailWaitMs,
   maxPagingMs,
@@ -15,9 +15,9 @@ import {
 import type { Person } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import { everyItem } from '@perennial/store/every-item';
 import type { Store } from '../../store.ts';
 import { acknowledgeTicket } from './acknowledge.ts';
+import { chainOf } from './chain.ts';
 import { type PagingDeps, sendPage } from './send.ts';
 
 /** The channels that the vendor has set up, each with the time that it allows for an acknowledgement. */
@@ -28,22 +28,6 @@ const waitsOf = async ({ channels }: Store, tenant: string): Promise<Map<PageCha
     if (first) waits.set(channel, first.settings.ackWaitSeconds * 1000);
   }
   return waits;
-};
-
-const chainOf = async (
-  { store: { registers }, now }: PagingDeps,
-  scope: Scope,
-  ticket: TicketRecord | undefined,
-  canBePaged: (person: Person) => boolean,
-): Promise<string[]> => {
-  const groupId = ticket?.group ?? ticket?.context.routing.default?.id;
-  const [rotas, people, group] = await Promise.all([
-    everyItem((page) => registers.list(scope, 'rotas', page)),
-    everyItem((page) => registers.list(scope, 'people', page)),
-    groupId === undefined ? undefined : registers.get(scope, 'groups', groupId),
-  ]);
-  const staff = new Map(people.filter(canBePaged).map((person) => [person.id, person]));
-  return pagingChain({ rotas, staff, group, assignee: ticket?.assignee }, now());
 };
 
 const channelNames = { wecom: 'WeCom', sms: 'SMS', voice: 'voice', email: 'email' };

@@ -1,5 +1,6 @@
 /** The record of an imported ticket. */
 
+import { nextInstant } from '@perennial/domain/sla/clock/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { nextCommands } from '@perennial/domain/ticket/rules';
 import type { ExchangeTicket } from '@perennial/domain/ticket-import/schema';
@@ -66,7 +67,7 @@ export const recordOf = (
     const { terms, context } = service;
     const clocks = service.clocksFor(level);
     const group = context.routing.default?.id;
-    const due = clocks.flatMap(({ dueAt }) => dueAt ?? []);
+    const due = clocks.flatMap((clock) => nextInstant(clock) ?? []);
     // Every later clock counts from `openedAt` too, so that is the time of the import.
     const open = {
       ...shared,

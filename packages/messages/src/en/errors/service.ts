@@ -8,7 +8,7 @@ export const service = {
   'service.jobFailed':
     'The worker failed to do this after several attempts. Retry later with the same Idempotency-Key.',
   'service.workflowMissing':
-    'The {what} is open, but its workflow {workflowId} is not running in Temporal. An operator must run `perennial reconcile`.',
+    'The {what} is open, but its workflow {workflowId} is not running in Temporal. It is normally restarted within two minutes. If not, an operator must run `perennial reconcile`.',
   'service.workflowStarting':
     'The {what} is saved, but its workflow has not started yet. Retry with the same Idempotency-Key.',
   'service.unreachable': 'The {service} service is unreachable. Try again in a moment.',

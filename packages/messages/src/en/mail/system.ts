@@ -17,13 +17,40 @@ export const system = {
   'holidayData.text':
     'Calendar {calendar} has no public holidays for {year}. Due dates in that year are provisional: holidays count as working days.\n\nUpdate Perennial, or import the {year} holidays in the console (Administration > Calendars) or with:\n{command}\n\nOpen tickets are then recalculated.\n',
 
-  'stoppedRun.cancelled': 'A workflow of {no} was cancelled in Temporal',
-  'stoppedRun.terminated': 'A workflow of {no} was terminated in Temporal',
-  'stoppedRun.text':
-    'The workflow {workflowId} (run {runId}) was stopped from outside Perennial. Its deadlines no longer fire and its work does not continue. Its history in Temporal UI shows who stopped it.',
-  'stoppedRun.reconcile': 'To restart it from the stored record, run: perennial reconcile',
-  'stoppedRun.reset':
-    'Check the sites and databases first, because a step may have been interrupted. To continue, reset the workflow to its last workflow task in Temporal.',
+  'stall.failing': 'the workflow keeps failing',
+  'stall.cancelled': 'the workflow was cancelled in Temporal',
+  'stall.terminated': 'the workflow was terminated in Temporal',
+  'stall.ended': 'the workflow ended while the record was open',
+  'stall.missing': 'a workflow is missing from Temporal',
+  'stall.behind': 'the workflow was reset or is behind the stored record',
+  'stall.foreign': 'the number belongs to another record in Temporal',
+  'stall.timingOut': 'the workflow keeps timing out',
+  'stall.notStoring': 'the workflow cannot save its changes',
+  'stall.unreadable': 'the workflow’s history cannot be read',
+  'stall.unreachable': 'Temporal is unreachable or too slow, so no open record makes progress',
+  'stall.noWorker': 'no worker is running, so no open record makes progress',
+  'stall.late': 'ticket deadlines are being handled more than 15 minutes late',
+  'stallRemedy.gaveUp':
+    'Three attempts to restart it did not help. Find the cause in its history in Temporal UI, fix it, then run `perennial reconcile`.',
+  'stallRemedy.upgrading':
+    'Nothing is restarted while workers of another release are running. Finish the upgrade of Perennial.',
+  'stallRemedy.noWorker': 'Start the worker. The workflow is then restarted automatically.',
+  'stallRemedy.needsOperator':
+    'Check the worker’s log and the workflow’s history in Temporal UI, then run `perennial reconcile`.',
+  'stallRemedy.desk': 'Check Temporal and the workers. Work continues by itself once they are healthy.',
+  'stalled.subject': 'Action required: {name}{others, plural, =0 { is} other { and # more are}} stalled',
+  'stalled.text':
+    'Until this is repaired, the records concerned take no commands and may send no warnings or escalations. SLA clocks keep running. The inbox has the current list.',
+  'stalled.item': '{name}: {problem}. {remedy}',
+  'restarted.subject': 'The workflow of {name} was restarted',
+  'restarted.text':
+    '{name} was restarted from its stored record, because {problem}.\n\nA ticket or approval continues by itself. A migration or upgrade that was under way waits for a person’s decision.\n{link}\n\nFurther restarts in the next ten minutes may appear only in the log of intake.\n',
+  'overdueP1.subject': 'P1 {no} needs you now: {title}',
+  'overdueP1.text':
+    'A warning, deadline or escalation of {no} was due at {when}, but its workflow has not handled it. Contact the customer now, by phone if the ticket takes no reply. SLA clocks keep running.\n{link}\n',
+  'replyDelayed.subject': 'A reply to {no} could not be added yet',
+  'replyDelayed.text':
+    'The workflow of {no} is not responding. This reply is saved: it will be added to the ticket, or else appear in triage.\n\nFrom {from}:\n{text}\n',
 
   'channelFailing.subject': 'The channel {name} is not working',
   'channelFailing.receiving':

@@ -20,13 +20,39 @@ export const system = {
   'holidayData.text':
     '工作日历 {calendar} 缺少 {year} 年的节假日安排。该年度的节假日暂按工作日计算，相关工单的截止时间将标记为“暂定”。\n\n请升级 Perennial，或在控制台“系统管理 > 工作日历”中导入 {year} 年放假安排，也可执行：\n{command}\n\n导入后，未关闭工单的截止时间会自动重新计算。\n',
 
-  'stoppedRun.cancelled': '{no} 的工作流已在 Temporal 中被取消',
-  'stoppedRun.terminated': '{no} 的工作流已在 Temporal 中被终止',
-  'stoppedRun.text':
-    '工作流 {workflowId}（运行 {runId}）已被人从 Perennial 之外停止，时限不再触发，后续步骤也不会执行。操作人可在 Temporal UI 的历史记录中查看。',
-  'stoppedRun.reconcile': '如需按已保存的记录重新启动，请执行：perennial reconcile',
-  'stoppedRun.reset':
-    '可能有步骤被中断，请先检查相关站点和数据库。如需继续，请在 Temporal 中将该工作流重置（Reset）到最后一个工作流任务。',
+  'stall.failing': '工作流反复出错',
+  'stall.cancelled': '工作流在 Temporal 中被取消',
+  'stall.terminated': '工作流在 Temporal 中被终止',
+  'stall.ended': '记录尚未结束，工作流却已退出',
+  'stall.missing': 'Temporal 中缺少对应的工作流',
+  'stall.behind': '工作流被重置，或落后于已保存的记录',
+  'stall.foreign': '该编号在 Temporal 中对应另一条记录',
+  'stall.timingOut': '工作流任务反复超时',
+  'stall.notStoring': '工作流无法保存变更',
+  'stall.unreadable': '无法读取工作流的历史记录',
+  'stall.unreachable': '无法连接 Temporal 或其响应过慢，所有未结束的记录均无法推进',
+  'stall.noWorker': '工作进程未运行，所有未结束的记录均无法推进',
+  'stall.late': '工单时限的处理已延迟 15 分钟以上',
+  'stallRemedy.gaveUp':
+    '系统已尝试重启三次，仍未恢复。请运维人员在 Temporal UI 的历史记录中查明原因，排除后执行 `perennial reconcile`。',
+  'stallRemedy.upgrading': '仍有其他版本的工作进程在运行，此时不会自动重启。请先完成 Perennial 的升级。',
+  'stallRemedy.noWorker': '请启动工作进程，之后系统会自动重启该工作流。',
+  'stallRemedy.needsOperator':
+    '请运维人员查看工作进程日志及 Temporal UI 中的历史记录，然后执行 `perennial reconcile`。',
+  'stallRemedy.desk': '请运维人员检查 Temporal 和工作进程，恢复后各项工作会自动继续。',
+  'stalled.subject': '需要处理：{name} {others, plural, =0 {} other {及另外 # 项}}流程停滞',
+  'stalled.text':
+    '恢复之前，相关记录无法操作，预警和升级通知也可能无法发出，但 SLA 仍在计时。最新清单见“待办”。',
+  'stalled.item': '{name}：{problem}。{remedy}',
+  'restarted.subject': '{name} 的工作流已自动重启',
+  'restarted.text':
+    '系统已按保存的记录重启 {name}，原因：{problem}。\n\n工单和审批会自动继续；进行中的迁移或升级须由人工决定下一步。\n{link}\n\n十分钟内如再有重启，可能只记入 intake 日志，不再另行通知。\n',
+  'overdueP1.subject': 'P1 工单 {no} 需立即跟进：{title}',
+  'overdueP1.text':
+    '工单 {no} 应于 {when} 触发预警、超时或升级通知，但工作流至今未处理。请立即联系客户；如工单无法回复，请改用电话。SLA 仍在计时。\n{link}\n',
+  'replyDelayed.subject': '工单 {no} 有一条回复暂未写入',
+  'replyDelayed.text':
+    '工单 {no} 的工作流暂无响应。以下回复已保存，恢复后会自动写入工单；如无法恢复，将转入待分拣消息。\n\n发件人 {from}：\n{text}\n',
 
   'channelFailing.subject': '渠道“{name}”出现故障',
   'channelFailing.receiving':
