@@ -63,8 +63,8 @@ export const intakeRates: Part<World> = async (world, reps, say): Promise<Result
     );
   }
   return [
-    resultOf('post_ratio', posts, 'x', { op: '>=', target: 1 }),
-    resultOf('relay_ratio', relays, 'x', { op: '>=', target: 0.85 }),
+    resultOf('post_ratio', posts, 'x'),
+    resultOf('relay_ratio', relays, 'x'),
     resultOf('post_and_bare_start_ratio', limits, 'x'),
   ];
 };

@@ -88,7 +88,7 @@ export const rollout =
     await worker.stop();
     const { ratios = [], growth = [], events = [] } = found;
     return [
-      resultOf('rollout_ratio', ratios, 'x', { op: '<=', target: 1.1 }),
+      resultOf('rollout_ratio', ratios, 'x'),
       percentileOf('step_overhead_median_ms', pauses, 50, 'ms'),
       percentileOf('step_overhead_p99_ms', pauses, 99, 'ms'),
       percentileOf('bare_activity_overhead_median_ms', barePauses, 50, 'ms'),

@@ -122,6 +122,7 @@ const needStore = {
   'disk': 'unknown',
   'open-files': 'unknown',
   'bucket': 'unknown',
+  'workflows': 'unknown',
   'backup': 'unknown',
 };
 

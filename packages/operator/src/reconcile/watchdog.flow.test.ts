@@ -10,7 +10,7 @@ import { inspectWorkflow } from '@perennial/temporal/inspect';
 import { startTicket } from '@perennial/temporal/start-ticket';
 import { workerState } from '@perennial/temporal/workers';
 import { aCommand } from '@perennial/testkit/flow/command';
-import { rewind, sabotages } from '@perennial/testkit/flow/sabotage';
+import { workflowFaults } from '@perennial/testkit/flow/workflow-faults';
 import { freshName, temporalAddress } from '@perennial/testkit/stack/fresh';
 import { openApproval } from '@perennial/worker/testing/approval';
 import { startFlowWorld } from '@perennial/worker/testing/flow-world';
@@ -109,7 +109,7 @@ test.each(ways)('a %s ticket goes on, and applies no command twice', async (way)
   const first = aCommand('updates', note('first'));
   const send = () => ticketCommander(client, store, 20_000)(v.idOf(ticket), first, ticket);
   await send();
-  await sabotages[way](client, v.idOf(ticket));
+  await workflowFaults[way](client, v.idOf(ticket));
   await v.untilRestarted(v.idOf(ticket));
   await send();
   await v.say(ticket, 'acknowledge', {});
@@ -134,7 +134,7 @@ test.each(ways)('a %s approval keeps its signatures, also one made meanwhile', a
   const v = await aDesk();
   const approval = await anApproval(v);
   await approval.sign({ by: 'qiu', role: 'qa' });
-  await sabotages[way](client, approval.workflow.id);
+  await workflowFaults[way](client, approval.workflow.id);
   await approval.made({ by: 'owen', role: 'customer-owner' });
   await v.untilRestarted(approval.workflow.id);
   await expect.poll(approval.actions).toEqual(['requested', 'signed', 'signed', 'approved']);
@@ -162,7 +162,7 @@ test('a workflow from an older dump acknowledges nothing, and is replaced', asyn
   await start();
   await store.starts.done(workflowId);
   await v.say(ticket, 'updates', note('kept'));
-  await sabotages.terminated(client, workflowId);
+  await workflowFaults.terminated(client, workflowId);
   await start();
   const refusal = { code: 'flow.unavailable', message: expect.stringContaining('Nothing was saved') };
   await expect(v.say(ticket, 'updates', note('refused by the workflow'))).rejects.toMatchObject(refusal);
@@ -186,7 +186,7 @@ test('after a reset that keeps the commands, the record follows its timeline', a
   const ticket = await v.open();
   for (const text of 'abcd') await v.say(ticket, 'updates', note(text));
   const { rev } = await v.read(ticket.no);
-  await rewind(client, v.idOf(ticket), true);
+  await workflowFaults.reset(client, v.idOf(ticket));
   await expect
     .poll(async () => (await client.workflow.getHandle(v.idOf(ticket)).query('record')).seq)
     .toBe(5);
@@ -198,10 +198,12 @@ test('after three restarts it gives up, and says so until a person has repaired 
   const v = await aDesk();
   const workflowId = v.idOf(await v.open());
   for (let i = 0; i < 3; i += 1) {
-    await sabotages.stuck(client, workflowId);
+    await workflowFaults.stuck(client, workflowId);
+    await expect.poll(async () => (await runOf(workflowId)).trouble).toBe('failing');
     await v.untilRestarted(workflowId);
   }
-  await sabotages.stuck(client, workflowId);
+  await workflowFaults.stuck(client, workflowId);
+  await expect.poll(async () => (await runOf(workflowId)).trouble).toBe('failing');
   await v.passes(4, 30_000);
   expect((await runOf(workflowId)).trouble).toBe('failing');
   expect((await v.mails()).filter((mail) => mail.includes('stalled'))).toEqual([
@@ -253,7 +255,7 @@ test('nothing is restarted while workers of two builds run', async () => {
   });
   await expect.poll(() => workerState(client, name)).toBe('upgrading');
   const workflowId = v.idOf(await v.open());
-  await sabotages.terminated(client, workflowId);
+  await workflowFaults.terminated(client, workflowId);
   await v.passes(3, 60_000);
   expect((await runOf(workflowId)).status).toBe('terminated');
   expect(await store.watchdog.reported(v.tenant)).toMatchObject([{ id: workflowId, obstacle: 'upgrading' }]);

@@ -6,12 +6,16 @@ import { vi } from 'vitest';
 
 type Fault = (client: Temporal['client'], workflowId: string) => Promise<unknown>;
 
+const signals: Record<string, string> = { wave: 'order', approval: 'command' };
+
 export const workflowFaults = {
   terminated: (client, workflowId) => client.workflow.getHandle(workflowId).terminate('test'),
   cancelled: (client, workflowId) => client.workflow.getHandle(workflowId).cancel(),
   /** A signal without its argument fails every workflow task, as a bug would. */
   stuck: (client, workflowId) =>
-    client.workflow.getHandle(workflowId).signal(workflowId.startsWith('wave/') ? 'order' : 'approval-outcome'),
+    client.workflow
+      .getHandle(workflowId)
+      .signal(signals[workflowId.split('/')[0] ?? ''] ?? 'approval-outcome'),
   /** To its first task, with its signals and updates applied again. */
   async reset(client, workflowId) {
     const { events } = await client.workflow.getHandle(workflowId).fetchHistory();
@@ -25,10 +29,20 @@ export const workflowFaults = {
   },
   async deleted(client, workflowId) {
     const { namespace } = client.options;
-    const found = await client.workflowService.describeWorkflowExecution({ namespace, execution: { workflowId } });
+    const found = await client.workflowService.describeWorkflowExecution({
+      namespace,
+      execution: { workflowId },
+    });
     const runId = found.workflowExecutionInfo?.execution?.runId ?? undefined;
-    await client.workflowService.deleteWorkflowExecution({ namespace, workflowExecution: { workflowId, runId } });
-    const isDeleted = () => client.workflow.getHandle(workflowId, runId).fetchHistory().then(() => false, isGone);
+    await client.workflowService.deleteWorkflowExecution({
+      namespace,
+      workflowExecution: { workflowId, runId },
+    });
+    const isDeleted = () =>
+      client.workflow
+        .getHandle(workflowId, runId)
+        .fetchHistory()
+        .then(() => false, isGone);
     await vi.waitUntil(isDeleted, { timeout: 150_000, interval: 500 });
   },
 } satisfies Record<string, Fault>;
