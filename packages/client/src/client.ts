@@ -30,18 +30,28 @@ export type Input<M extends Method, P extends string> = Field<'params', Record<P
 export type RequestOptions = {
   /** Makes it safe to repeat a POST: the same key returns the first response. */
   idempotencyKey?: string;
+  /** The record’s ETag. The edit is refused with 409 if the record has changed since. */
+  ifMatch?: string;
   headers?: Record<string, string>;
   signal?: AbortSignal;
 };
 
-type Send<M extends Method> = <P extends Path<M>>(
+/** Makes `ifMatch` a required option of the routes that edit a record. */
+export type IfMatch<M extends Method, P extends string> = M extends 'delete'
+  ? unknown
+  : Operation<M, P> extends { versioned: true }
+    ? { ifMatch: string | undefined }
+    : unknown;
+
+type Send<M extends Method, Strict> = <P extends Path<M>>(
   path: P,
   ...input: Record<never, never> extends Input<M, P>
     ? [(Input<M, P> & RequestOptions)?]
-    : [Input<M, P> & RequestOptions]
+    : [Input<M, P> & RequestOptions & (Strict extends true ? IfMatch<M, P> : unknown)]
 ) => Promise<Result<M, P>>;
 
-export type Client = { [M in Method]: Send<M> };
+/** With `Client<true>`, an edit that omits `ifMatch` does not compile. */
+export type Client<Strict extends boolean = false> = { [M in Method]: Send<M, Strict> };
 
 export type ClientOptions = {
   /** The service's URL, such as `https://perennial.example.com`. */
@@ -81,11 +91,16 @@ export const pathOf = (path: string, { params = {}, query = {} }: AnyInput = {})
   return given.length === 0 ? filled : `${filled}?${search}`;
 };
 
-export const createClient = ({ baseUrl, apiKey, language, fetch: send = fetch }: ClientOptions): Client => {
+export const createClient = <Strict extends boolean = false>({
+  baseUrl,
+  apiKey,
+  language,
+  fetch: send = fetch,
+}: ClientOptions): Client<Strict> => {
   const request =
     (method: string) =>
     async (path: string, input: AnyInput & RequestOptions = {}) => {
-      const { body, idempotencyKey, headers, signal } = input;
+      const { body, idempotencyKey, ifMatch, headers, signal } = input;
       const isJson = body !== undefined && !(body instanceof Blob);
       const response = await send(baseUrl.replace(/\/$/, '') + pathOf(path, input), {
         method,
@@ -93,6 +108,7 @@ export const createClient = ({ baseUrl, apiKey, language, fetch: send = fetch }:
           ...(apiKey && { Authorization: `Bearer ${apiKey}` }),
           ...(language && { 'Accept-Language': language }),
           ...(idempotencyKey && { 'Idempotency-Key': idempotencyKey }),
+          ...(ifMatch && { 'If-Match': ifMatch }),
           ...(isJson && { 'Content-Type': 'application/json' }),
           ...headers,
         },
@@ -115,5 +131,5 @@ export const createClient = ({ baseUrl, apiKey, language, fetch: send = fetch }:
     put: request('PUT'),
     patch: request('PATCH'),
     delete: request('DELETE'),
-  } as Client;
+  } as Client<Strict>;
 };

@@ -9,6 +9,7 @@ import { declareRoute, type Method, type Permission } from './may-declare.ts';
 import { reasonHeader, reasonQuery } from './reason.ts';
 import { type Frozen, messageFields, model } from './response.ts';
 import { toResponse } from './to-response.ts';
+import { type Versioned, versioned } from './versions.ts';
 
 export const fieldErrorSchema = model('FieldError', {
   path: z.string().describe('A JSON pointer into the request'),
@@ -48,11 +49,16 @@ type Reply<Body> = Response &
 type BoundSchemas<Body, Query, Result> = {
   readBody: () => Promise<z.output<Body>>;
   readQuery: () => z.output<Query>;
+  /**
+   * For `byWorkflow`: call it after loading the record. It refuses a stale If-Match, and returns whether the workflow
+   * must apply the edit to the loaded version only.
+   */
+  checkVersion: () => Promise<boolean>;
   /** Responds with the fields that `response` declares, and with instants at +08:00. */
   respond: (record: Frozen<z.output<Result>>, status?: ContentfulStatusCode) => Reply<Result>;
 };
 
-type Route<Path extends string, Body, Query, Result> = {
+type Route<Path extends string, Body, Query, Result> = Versioned & {
   method: Method;
   /** With parameters as Hono writes them: `/v1/tickets/:no`. */
   path: Path;
@@ -85,6 +91,16 @@ const idempotencyKey = z
   .max(200)
   .optional()
   .describe('Repeating a request with the same key returns the first response. Another body gives 409.');
+
+const ifMatchOf = (record: string): z.ZodType =>
+  z
+    .string()
+    .optional()
+    .describe(`The ETag of the record \`${record}\`. If it has changed since, the response is 409.`);
+
+const etagHeader = {
+  ETag: { description: 'The record’s version, for If-Match', schema: { type: 'string' } },
+};
 
 const reasonNeeded = { 'always': 'Required', 'if changed': 'Required when an existing record changes' };
 
@@ -126,9 +142,11 @@ export const route = <
     bodyType = 'application/json',
     query = reason && z.object(reasonQuery),
     statuses = { 200: 'OK' },
+    record,
   } = definition;
   const headers = {
     ...(keyed && { 'Idempotency-Key': idempotencyKey }),
+    ...(record && method !== 'get' && { 'If-Match': ifMatchOf(record) }),
     ...(reason && { [reasonHeader]: reasonOf(reasonNeeded[reason]) }),
   };
   const params = [...path.matchAll(parameter)].map(([, name]) => [name, z.string()]);
@@ -136,6 +154,7 @@ export const route = <
     status,
     {
       description: text,
+      ...(record && !definition.byWorkflow && Number(status) < 400 && { headers: etagHeader }),
       ...(Number(status) < 400 ? contentOf(response, definition.orFile) : { content: problem }),
     },
   ]);
@@ -144,15 +163,23 @@ export const route = <
   };
   const responseSchema: z.ZodType | undefined = response instanceof z.ZodType ? response : undefined;
   declareRoute(app, method, path, permission);
-  app.on(method, path, (c: Context<AppEnv, Path>): Response | Promise<Response> =>
-    definition.handle(c, {
-      readBody: () => readBody(c, body ?? undeclared('body')),
-      readQuery: () => readQuery(c, definition.query ?? undeclared('query')),
-      respond: (record, status) => {
-        const reply: Response = c.json(toResponse(responseSchema ?? undeclared('response'), record), status);
-        return reply as Reply<Result>;
-      },
-    }),
+  app.on(
+    method,
+    path,
+    versioned(app, definition, async (c: Context<AppEnv, Path>, checkVersion) =>
+      definition.handle(c, {
+        checkVersion,
+        readBody: () => readBody(c, body ?? undeclared('body')),
+        readQuery: () => readQuery(c, definition.query ?? undeclared('query')),
+        respond: (result, status) => {
+          const reply: Response = c.json(
+            toResponse(responseSchema ?? undeclared('response'), result),
+            status,
+          );
+          return reply as Reply<Result>;
+        },
+      }),
+    ),
   );
   app.openAPIRegistry.registerPath({
     method,

@@ -149,6 +149,8 @@ export type AuditFilter = {
 export type SealedEvent = { leaf: number; hash: string; event: AuditEvent; values: PersonalValue[] };
 
 export interface AuditRepository {
+  /** The version of the record that has this stream. A record outside the scope counts as absent. */
+  etag(scope: Scope, stream: string): Promise<string>;
   /** Events that have their place, in the order of the log; a customer gets its own only. */
   list(scope: Scope, filter: AuditFilter): Promise<Page<SealedEvent>>;
   stream(scope: Scope, stream: string, page: { limit: number; cursor?: string }): Promise<Page<ReadEvent>>;

@@ -19,6 +19,7 @@ import { requireDeclared } from '@perennial/service-kit/may-declare';
 import { guard } from '@perennial/service-kit/may-guard';
 import { limitAddresses, limitCallers, limitRefused } from '@perennial/service-kit/rate-limit';
 import { refusalNotes } from '@perennial/service-kit/refusals';
+import { provideVersions } from '@perennial/service-kit/versions';
 import { pageRoutes } from './pages/routes.ts';
 import { widgetRoutes } from './pages/widget.ts';
 import { addOutboxMetrics } from './relay/metrics.ts';
@@ -58,6 +59,7 @@ export const createIntake = ({ softChecks = {}, ...deps }: IntakeOptions): App =
     selfLimitedPaths: [inboundEmailPath],
     onRefused,
   });
+  provideVersions(app, (scope, record) => store.audit.etag(scope, record));
   addOutboxMetrics(metrics, store.starts, now);
   addSealMetrics(metrics, store.seals);
   // Must run before authentication: CORS preflight requests carry no credentials.

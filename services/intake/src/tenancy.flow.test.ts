@@ -421,6 +421,7 @@ const table: Row[] = [
   { route: 'POST /v1/training', path: () => '/v1/training', call: { body: {} }, bohai: [403], other: [403] },
   { route: 'GET /v1/system', path: () => '/v1/system', bohai: [403], other: [200] },
   // The caller's own, and a key without a person has none.
+  { route: 'GET /v1/etag', path: () => '/v1/etag?record=contract/acme-2026', bohai: [404], other: [200] },
   { route: 'GET /v1/me', path: () => '/v1/me', bohai: [200], other: [200] },
   {
     route: 'GET /v1/me/preferred-channel',

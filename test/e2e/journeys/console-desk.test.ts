@@ -3,6 +3,7 @@
 import { approvalJourneys } from '../console/approvals.ts';
 import { articleJourneys } from '../console/articles.ts';
 import { automationJourneys } from '../console/automation.ts';
+import { formJourneys } from '../console/forms.ts';
 import { phoneJourneys } from '../console/phone.ts';
 import { portalJourneys } from '../console/portal.ts';
 import { reportJourneys } from '../console/report.ts';
@@ -22,3 +23,4 @@ reportJourneys(its);
 phoneJourneys(its);
 supportJourneys(its);
 automationJourneys(its);
+formJourneys(its);

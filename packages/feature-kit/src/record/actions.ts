@@ -66,6 +66,7 @@ export const addAction = <R extends StoredRecord, Body>(
   route(app, {
     method: 'post',
     path: `/v1/${type.path}/:${type.idField}/${name}`,
+    record: `${type.name}/:${type.idField}`,
     permission,
     tag: tagOf(type),
     summary,

@@ -53,6 +53,7 @@ export const addReadRoutes = <R extends StoredRecord>(
   route(app, {
     ...shared,
     path: `/v1/${path}/:${idField}`,
+    record: `${type.name}/:${idField}`,
     summary: `Get one ${labels.en.singular.toLowerCase()}`,
     response: detail.schema,
     handle: async (c) => {

@@ -104,6 +104,7 @@ export const routes: Routes = (app, deps) => {
   route(app, {
     ...shared,
     path: '/v1/assessments/:no',
+    record: 'assessment/:no',
     summary: 'Write a draft’s summary, ratings and findings',
     body: assessmentChange,
     handle: async (c, { readBody }) =>

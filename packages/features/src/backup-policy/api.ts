@@ -108,6 +108,7 @@ export const routes: Routes = (app, deps) => {
   route(app, {
     method: 'get',
     path: '/v1/sites/:id/backups',
+    record: 'backup-policy/:id',
     permission: 'recovery.read',
     summary: 'Get a site’s backup policy, evidence and state',
     tag,
@@ -122,6 +123,7 @@ export const routes: Routes = (app, deps) => {
   route(app, {
     method: 'put',
     path: '/v1/sites/:id/backup-policy',
+    record: 'backup-policy/:id',
     permission: 'recovery.write',
     summary: 'Set a site’s backup policy',
     description: 'A change needs a `reason`. A change of `drill` also needs a newly signed check set.',

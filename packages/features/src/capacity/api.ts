@@ -114,6 +114,7 @@ export const routes: Routes = (app, deps) => {
     ...shared,
     method: 'put',
     path: '/v1/sites/:id/capacity/:resource',
+    record: 'capacity-forecast/:id.:resource',
     permission: 'health-check.write',
     summary: 'Set a resource’s lead time, limit and daily probe',
     body: seriesBody,

@@ -72,6 +72,7 @@ export const routes: Routes = (app, deps) => {
   route(app, {
     method: 'put',
     path: '/v1/channels/:id',
+    record: 'channel/:id',
     permission: 'channel.manage',
     summary: 'Create or change a channel',
     tag,
@@ -120,6 +121,7 @@ export const routes: Routes = (app, deps) => {
   route(app, {
     method: 'delete',
     path: '/v1/channels/:id',
+    record: 'channel/:id',
     permission: 'channel.manage',
     summary: 'Delete a channel and its credentials',
     tag,

@@ -90,6 +90,7 @@ export const routes: Routes = (app, { store, now, logger }) => {
   route(app, {
     ...shared,
     path: '/v1/customers/:id',
+    record: 'customers/:id',
     summary: 'Get a customer’s health, contracts, sites, contacts and timeline',
     query: z.object({ site: registerId.optional().describe('Limits the timeline') }),
     response: overviewSchema,

@@ -47,6 +47,7 @@ const addReadRoutes = <R extends FieldWork & { state: string }>(
   route(app, {
     ...shared,
     path: `/v1/${type.path}/:id`,
+    record: `${type.name}/:id`,
     summary: `Get one ${singular.toLowerCase()}`,
     response,
     handle: async (c) => {

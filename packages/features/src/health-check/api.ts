@@ -52,6 +52,7 @@ export const routes: Routes = (app, deps) => {
   route(app, {
     method: 'put',
     path: '/v1/health-check-plans/:id',
+    record: 'health-check-plan/:id',
     permission: 'health-check.write',
     summary: 'Set when a contract’s sites are checked, and with which checklist',
     description: '`id` is the contract. Its Schedule follows within a minute.',

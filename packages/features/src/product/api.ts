@@ -54,6 +54,7 @@ export const routes: Routes = (app, deps) => {
   route(app, {
     method: 'get',
     path: '/v1/products/:id',
+    record: 'product/:id',
     permission: 'product.read',
     summary: 'Get a product file',
     tag,
@@ -74,6 +75,7 @@ export const routes: Routes = (app, deps) => {
   route(app, {
     method: 'post',
     path: '/v1/products',
+    record: 'product/*',
     permission: 'product.write',
     summary: 'Save a product file as its next version',
     description:

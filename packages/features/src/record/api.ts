@@ -80,6 +80,7 @@ const addStandardRoutes = (
   route(app, {
     ...shared,
     path: `/v1/${type.path}/:no`,
+    record: `${type.name}/:no`,
     summary: `Update one ${noun}`,
     description: 'When it is closed, `reason` becomes its `outcome`.',
     body: update,

@@ -97,6 +97,7 @@ export const routes: Routes = (app, deps) => {
   route(app, {
     method: 'get',
     path: '/v1/registers/:name/:id',
+    record: ':name/:id',
     permission: 'register.read',
     summary: 'Get a master data row',
     tag,
@@ -112,6 +113,7 @@ export const routes: Routes = (app, deps) => {
   route(app, {
     method: 'put',
     path: '/v1/registers/:name',
+    record: ':name/*',
     permission: 'register.write',
     summary: 'Insert or replace master data rows',
     description: 'All rows are written, or none. One reason covers them all.',
@@ -141,6 +143,7 @@ export const routes: Routes = (app, deps) => {
   route(app, {
     method: 'post',
     path: '/v1/registers/:name/import',
+    record: ':name/*',
     permission: 'register.write',
     summary: 'Import master data from a file',
     description:
@@ -174,6 +177,7 @@ export const routes: Routes = (app, deps) => {
   route(app, {
     method: 'delete',
     path: '/v1/registers/:name/:id',
+    record: ':name/:id',
     permission: 'register.write',
     summary: 'Delete a master data row',
     description: `Possible for ${removable.join(', ')}. Records refer to the rows of the other registers.`,

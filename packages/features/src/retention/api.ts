@@ -36,6 +36,7 @@ export const routes: Routes = (app, { store }) => {
   route(app, {
     method: 'get',
     path: '/v1/retention',
+    record: 'retention/:tenant',
     permission: 'retention.read',
     summary: 'Get the retention periods and the legal hold',
     tag,
@@ -60,6 +61,7 @@ export const routes: Routes = (app, { store }) => {
   route(app, {
     method: 'post',
     path: '/v1/retention',
+    record: 'retention/:tenant',
     permission: 'retention.manage',
     summary: 'Change the retention periods',
     description:

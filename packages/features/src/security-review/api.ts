@@ -100,6 +100,7 @@ export const routes: Routes = (app, deps) => {
   route(app, {
     method: 'get',
     path: '/v1/sites/:id/security-policy',
+    record: 'security-policy/:id',
     permission: 'site-security.read',
     summary: 'Get a site’s security policy',
     tag,
@@ -114,6 +115,7 @@ export const routes: Routes = (app, deps) => {
   route(app, {
     method: 'put',
     path: '/v1/sites/:id/security-policy',
+    record: 'security-policy/:id',
     permission: 'site-security.write',
     summary: 'Set a site’s security policy',
     description: '`{}` takes the defaults for PostgreSQL. A change needs a `reason`.',

@@ -2,6 +2,7 @@ import type { AuditEvent, PersonalValue } from '@perennial/domain/audit/rules';
 import type { Collections, Rows } from '../core/collections.ts';
 import { hashOf } from '../core/hash.ts';
 import type { Session } from '../core/transaction.ts';
+import { checkVersions } from './check-versions.ts';
 import type { Entry } from './entry.ts';
 import { type Heads, headId, readHeads } from './heads.ts';
 import { markerOf } from './marker.ts';
@@ -57,5 +58,6 @@ export const appendAudit = async (
       unsealed: markerOf(tenant, waiting),
     };
   });
+  await checkVersions(rows, session, written);
   await rows.audit.insertMany(written, { session });
 };

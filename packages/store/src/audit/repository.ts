@@ -1,4 +1,5 @@
 import { readEvent } from '@perennial/domain/audit/personal';
+import { etagOf } from '@perennial/domain/version/precondition';
 import type { StoreContext } from '../core/context.ts';
 import { numberCursor, pageOf } from '../core/cursor.ts';
 import type { AuditRepository } from '../ports.ts';
@@ -23,6 +24,14 @@ export const auditRepository = (context: StoreContext): AuditRepository => {
         (r) => readEvent(r.event, r.personal ?? []),
         (r) => r.seq,
       );
+    },
+
+    async etag({ tenant, customer }, stream) {
+      const head = await rows.audit.findOne(
+        { tenant, stream },
+        { sort: { seq: -1 }, projection: { 'customer': 1, 'hash': 1, 'event.action': 1 } },
+      );
+      return etagOf(customer === undefined || head?.customer === customer ? head : null);
     },
 
     verify: verifyStream(context),

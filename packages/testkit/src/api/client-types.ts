@@ -74,6 +74,7 @@ const operationOf = ({ parameters = [], requestBody, responses }: Operation): st
   return objectText([
     ...(inQuery.length > 0 ? [`query: ${query}`] : []),
     ...(requestBody ? [`body: ${bodyOf(requestBody)}`] : []),
+    ...(parameters.some(({ name }) => name === 'If-Match') ? ['versioned: true'] : []),
     `response: ${bodyOf(Object.values(responses)[0] ?? {}) ?? 'undefined'}`,
   ]);
 };

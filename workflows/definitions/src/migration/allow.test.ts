@@ -119,7 +119,8 @@ const cases: Case[] = [
     'edit-plan',
     { body: { ...bodies['edit-plan'], planHash: hash } },
   ],
-  ['tables.copying', copying, 'edit-plan'],
+  ['plan.editedMeanwhile', () => play().through('approval'), 'edit-plan', { body: { ...bodies['edit-plan'], basedOn: 'older' } }],
+['tables.copying', copying, 'edit-plan'],
   ['rollback.closed', windowClosed, 'rollback'],
   [
     'issue.known',

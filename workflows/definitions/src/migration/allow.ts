@@ -52,6 +52,7 @@ const editable = ['requirements', 'profile', 'rehearsal', 'approval'];
 
 const ofEdit = ({ record }: WorkflowState, { body }: Of<'edit-plan'>): MigrationRefusal | undefined => {
   if (!editable.includes(record.phase) && !keepsRows(record, body)) return 'phase.loaded';
+  if ((body.basedOn ?? record.planHash) !== record.planHash) return 'plan.editedMeanwhile';
   if (body.planHash === record.planHash) return 'plan.same';
   return isCopying(record) ? 'tables.copying' : undefined;
 };

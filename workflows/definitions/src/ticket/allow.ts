@@ -233,6 +233,9 @@ const ofCommand = (state: TicketState, command: AnyEnvelope): Refusal | undefine
         : overDuties(state);
     }
     case 'set-fields':
+      return (command.body.expectedSeq ?? record.seq) === record.seq
+        ? undefined
+        : { code: 'revision.conflict', ...msg('ticket.changedMeanwhile'), details: {} };
     case 'unlink':
     case 'major-incident':
     case 'absorb':

@@ -37,6 +37,7 @@ const ofCommand = (
       return isPerson(command.actor) ? undefined : 'person.needed';
     }
     case 'replan':
+      if ((command.body.basedOn ?? record.planHash) !== record.planHash) return 'plan.editedMeanwhile';
       if (command.body.planHash === record.planHash) return 'plan.same';
       if (scratchCopy) return 'scratch.exists';
       return begun.some(({ sites }) => sites.open > 0) ? 'wave.running' : undefined;

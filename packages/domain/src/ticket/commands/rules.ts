@@ -73,6 +73,8 @@ export type CommandBodies = {
   'set-fields': {
     requestType?: string;
     fields: Record<string, string>;
+    /** From If-Match: the command is refused if the ticket has a later event. */
+    expectedSeq?: number;
     /** Added by intake. An empty text removes a value. `keys`: all fields of the request type. */
     validated?: { requestType: { no: string; name: string }; values: FieldValue[]; keys: string[] };
   };

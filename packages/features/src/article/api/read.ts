@@ -36,6 +36,7 @@ export const readRoutes: Routes = (app, deps) => {
   route(app, {
     method: 'get',
     path: '/v1/articles/:no',
+    record: 'article/:no',
     permission: 'article.read',
     summary: 'Get an article',
     description: 'Its text is that of the published revision, or of the latest if none is published.',

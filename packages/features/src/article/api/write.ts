@@ -64,6 +64,7 @@ export const writeRoutes: Routes = (app, deps) => {
   route(app, {
     ...shared,
     path: '/v1/articles/:no/edit',
+    record: 'article/:no',
     summary: 'Edit an article',
     description:
       'Replaces its unpublished revision, or starts a new one. Readers keep the published revision.',

@@ -67,6 +67,7 @@ export const dashboardRoutes: Routes = (app, given) => {
   route(app, {
     ...reading,
     path: '/v1/dashboards/:no',
+    record: 'dashboard/:no',
     summary: 'Get one dashboard. Its figures come from `/v1/bi/query`',
     response: dashboardSchema,
     handle: async (c, { respond }) =>
@@ -105,6 +106,7 @@ export const dashboardRoutes: Routes = (app, given) => {
   route(app, {
     ...writing,
     path: '/v1/dashboards/:no',
+    record: 'dashboard/:no',
     summary: 'Change, share, schedule or archive a dashboard',
     description: metered,
     body: dashboardChange,

@@ -63,6 +63,7 @@ export const mappingRoutes: Routes = (app, given) => {
     ...shared,
     method: 'put',
     path: '/v1/metric-mappings/:id',
+    record: 'metric-mapping/:id',
     summary: 'Try a mapping at a site, and save it as the next version',
     description: 'The body is the file, in YAML or JSON. Each error names its line.',
     body: fileSchema,
@@ -112,6 +113,7 @@ export const mappingRoutes: Routes = (app, given) => {
     ...shared,
     method: 'delete',
     path: '/v1/metric-mappings/:id',
+    record: 'metric-mapping/:id',
     summary: 'Retire a mapping. Its versions are kept',
     reason: 'always',
     handle: async (c, { respond }) => {

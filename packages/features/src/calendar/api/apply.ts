@@ -28,6 +28,7 @@ export const applyCalendarRoute: Routes = (app, { store }) => {
   route(app, {
     method: 'post',
     path: '/v1/calendars',
+    record: 'calendar/*',
     permission: 'calendar.write',
     summary: 'Apply a calendar (JSON or YAML)',
     description:

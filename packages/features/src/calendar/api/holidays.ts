@@ -55,6 +55,7 @@ export const importHolidaysRoute: Routes = (app, { store }) => {
   route(app, {
     method: 'post',
     path: '/v1/calendars/:id/holidays',
+    record: 'holidays/*',
     permission: 'calendar.write',
     summary: 'Import a year’s holidays',
     description:

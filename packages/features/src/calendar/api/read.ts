@@ -37,6 +37,7 @@ export const readCalendarRoutes: Routes = (app, { store, now }) => {
   route(app, {
     method: 'get',
     path: '/v1/calendars/:id',
+    record: 'calendar/:id',
     permission: 'calendar.read',
     summary: 'Get a calendar with its hours and dates',
     tag,

@@ -43,6 +43,7 @@ export const applyContractRoutes: Routes = (app, deps) => {
   route(app, {
     method: 'post',
     path: '/v1/contracts',
+    record: 'contract/*',
     permission: 'contract.write',
     summary: 'Apply a contract (JSON or YAML)',
     description:
@@ -96,6 +97,7 @@ export const applyContractRoutes: Routes = (app, deps) => {
   route(app, {
     method: 'put',
     path: '/v1/contracts',
+    record: 'contract/*',
     permission: 'contract.write',
     summary: 'Apply a contract (JSON) and return it',
     tag,

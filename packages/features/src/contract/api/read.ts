@@ -29,6 +29,7 @@ export const readContractRoutes: Routes = (app, { store }) => {
   route(app, {
     method: 'get',
     path: '/v1/contracts/:id',
+    record: 'contract/:id',
     permission: 'contract.read',
     summary: 'Get a contract',
     description: 'The newest version, unless `version` is given.',

@@ -18,6 +18,7 @@ export const contractSourceRoutes: Routes = (app, { store, now }) => {
   route(app, {
     method: 'get',
     path: '/v1/contracts/:id/source',
+    record: 'contract/:id',
     permission: 'contract.write',
     summary: 'Get the newest version of a contract as a file to edit',
     description: 'Unlike the contract itself, it names a calendar version only where its author did.',

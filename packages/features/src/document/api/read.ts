@@ -53,6 +53,7 @@ export const readRoutes: Routes = (app, deps) => {
   route(app, {
     ...shared,
     path: '/v1/documents/:no',
+    record: 'document/:no',
     summary: 'Get one controlled document with its revisions',
     response: documentSchema,
     handle: async (c) => {

@@ -73,6 +73,7 @@ export const writeRoutes: Routes = (app, deps) => {
     route(app, {
       ...shared,
       path: `/v1/documents/:no/${name}`,
+      ...(['draft', 'settings'].includes(name) && { record: 'document/:no' }),
       permission,
       summary,
       body: schema,

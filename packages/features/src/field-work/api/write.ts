@@ -147,6 +147,7 @@ export const addStepRoutes = <R extends Work, Schemas extends Record<string, z.Z
     route(app, {
       method: 'post',
       path: `/v1/${type.path}/:id/${name}`,
+      ...(['reassign', 'revise'].includes(name) && { record: `${type.name}/:id` }),
       permission,
       summary,
       tag,

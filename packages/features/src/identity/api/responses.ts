@@ -29,6 +29,9 @@ export const passkeySchema = model('Passkey', {
 });
 
 export const meSchema = model('Me', {
+  session: z
+    .object({ endsInMs: z.number(), extendable: z.boolean().describe('Whether activity postpones the end') })
+    .optional(),
   id: z.string(),
   tenant: z.string(),
   name: z.string(),

@@ -28,6 +28,8 @@ export const editPlanRoute: Routes = (app, deps) => {
   route(app, {
     method: 'post',
     path: '/v1/migrations/:no/edit-plan',
+    record: 'migration/:no',
+    byWorkflow: true,
     permission: 'migration.plan',
     summary: 'Replace a migration’s plan',
     description: `Signatures of the old plan become void. Changes to cutover, quarantine, phases or hypercareMs keep the loaded rows and are possible until the cutover. Any other change restarts the migration and is possible only before the load. With YAML as the body, send the reason (at most ${maxReason} characters) in X-Reason.`,
@@ -39,9 +41,10 @@ export const editPlanRoute: Routes = (app, deps) => {
       409: 'The edit would affect a load that has begun, or the plan is unchanged',
     },
     response: migrationSchema,
-    handle: async (c, { respond }) => {
+    handle: async (c, { respond, checkVersion }) => {
       const { scope, receivedAt } = c.var;
       const record = await findRun(store, scope, c.req.param('no'));
+      const condition = (await checkVersion()) && { basedOn: record.planHash };
       await authorOf(store, scope);
       const key = idempotencyKey(c);
       const read = await readPlanBody(c, body, async (sound) =>
@@ -74,7 +77,14 @@ export const editPlanRoute: Routes = (app, deps) => {
         // There before the run may follow it.
         await store.migrations.putPlan(scope, { hash, plan, text }, { no, reason });
         const terms = runTermsOf(plan, await knownHours(store, scope, record.customer, receivedAt));
-        const edit = { planHash: hash, planVersion: planVersion + 1, terms, reason, ...corrects };
+        const edit = {
+          planHash: hash,
+          planVersion: planVersion + 1,
+          terms,
+          reason,
+          ...condition,
+          ...corrects,
+        };
         const head = { id, actor, receivedAt, requestId };
         return giveMigration(deps, scope, record, envelopeOf(name, head, edit));
       });

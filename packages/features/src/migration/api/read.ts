@@ -52,6 +52,7 @@ export const readRoutes: Routes = (app, { store, urls, migrations }) => {
   route(app, {
     method: 'get',
     path: '/v1/migrations/:no',
+    record: 'migration/:no',
     permission: 'migration.read',
     summary: 'Get a migration',
     description:
@@ -79,6 +80,7 @@ export const readRoutes: Routes = (app, { store, urls, migrations }) => {
   route(app, {
     method: 'get',
     path: '/v1/migrations/:no/plan',
+    record: 'migration/:no',
     permission: 'migration.read',
     summary: 'Get a migration’s plan, parsed and as written',
     tag,

@@ -66,6 +66,7 @@ export const monitorRoutes: Routes = (app, deps) => {
   route(app, {
     method: 'get',
     path,
+    record: 'monitor/:id/:monitor',
     permission: 'monitor.read',
     summary: 'Get a monitor',
     tag,
@@ -78,6 +79,7 @@ export const monitorRoutes: Routes = (app, deps) => {
   route(app, {
     method: 'put',
     path,
+    record: 'monitor/:id/:monitor',
     permission: 'monitor.write',
     summary: 'Create or replace a monitor',
     description: 'The probe is tried first. A monitor that is saved here no longer follows its template.',
@@ -97,6 +99,7 @@ export const monitorRoutes: Routes = (app, deps) => {
   route(app, {
     method: 'delete',
     path,
+    record: 'monitor/:id/:monitor',
     permission: 'monitor.write',
     summary: 'Remove a monitor',
     description: 'Past availability does not change.',

@@ -55,6 +55,7 @@ export const templateRoutes: Routes = (app, deps) => {
   route(app, {
     method: 'put',
     path: '/v1/monitor-templates/:id',
+    record: 'monitor-template/:id',
     permission: 'monitor.write',
     summary: 'Create or replace a monitor template',
     description: 'No site changes until the template is applied to it.',
@@ -72,6 +73,7 @@ export const templateRoutes: Routes = (app, deps) => {
   route(app, {
     method: 'delete',
     path: '/v1/monitor-templates/:id',
+    record: 'monitor-template/:id',
     permission: 'monitor.write',
     summary: 'Remove a monitor template',
     description: 'The monitors that were made from it stay.',

@@ -26,6 +26,7 @@ export const addReleaseRoute: Routes = (app, { store }) => {
   route(app, {
     method: 'post',
     path: '/v1/releases',
+    record: 'release/*',
     permission: 'release.write',
     summary: 'Add a release (JSON or YAML)',
     description:

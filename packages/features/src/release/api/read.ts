@@ -36,6 +36,7 @@ export const readReleaseRoutes: Routes = (app, { store }) => {
   route(app, {
     method: 'get',
     path: '/v1/releases/:id',
+    record: 'release/:id',
     permission: 'release.read',
     summary: 'Get a release',
     description: 'The id is like `erp@1.3.0`. `components` compares it with the previous release.',

@@ -46,6 +46,7 @@ export const secretRoutes: Routes = (app, { store }) => {
   route(app, {
     method: 'post',
     path: '/v1/secrets',
+    record: 'secret/*',
     permission: 'secret.manage',
     summary: 'Store a secret',
     description: 'Replacing a value needs a reason.',
@@ -62,6 +63,7 @@ export const secretRoutes: Routes = (app, { store }) => {
   route(app, {
     method: 'delete',
     path: '/v1/secrets/:name',
+    record: 'secret/:name',
     permission: 'secret.manage',
     summary: 'Delete a secret',
     description: 'Steps that use it will fail.',

@@ -60,6 +60,7 @@ export const planRoutes: Routes = (app, deps) => {
   route(app, {
     method: 'put',
     path: '/v1/survey-plans/:id',
+    record: 'survey-plan/:id',
     permission: 'survey.write',
     summary: 'Set when a contract’s surveys are sent',
     description: 'Fields that are not given keep their value.',

@@ -90,6 +90,21 @@ test('staff edit the values; neither that nor disabling the request type changes
   expect(pathsOf(await desk.acme.post('/tickets', aBody({ requestType: type })))).toEqual(['/requestType']);
 });
 
+test('of two agents who set the fields of one version at once, one is refused', async () => {
+  const path = `/v1/tickets/${await desk.acme.open({ requestType, fields: { lot: 'A1' } })}`;
+  const headers = { 'if-match': (await desk.world.as('lead', 'GET', path)).headers.get('etag') };
+  const edits = [
+    { lot: 'A1', udi: '01' },
+    { lot: 'B2', udi: '' },
+  ];
+  const replies = await Promise.all(
+    edits.map((fields) => desk.world.as('lead', 'POST', `${path}/set-fields`, { body: { fields }, headers })),
+  );
+  expect(replies.map(({ status }) => status).sort()).toEqual([200, 409]);
+  const winner = replies.find(({ status }) => status === 200);
+  expect((await desk.world.as('lead', 'GET', path)).json.fields).toEqual(winner.json.fields);
+});
+
 test('exports have the values, and a spreadsheet neither runs nor rounds them', async () => {
   const no = await desk.acme.open({ requestType, fields: { lot: '=1+1', udi: '06901234567892' } });
   const { text } = await lead.get('/ticket-export/table?field=udi=06901234567892');

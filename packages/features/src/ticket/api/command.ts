@@ -64,6 +64,7 @@ const commandRoute =
     route(app, {
       method: 'post',
       path: `/v1/tickets/:no/${name}`,
+      ...(name === 'set-fields' && { record: 'ticket/:no', byWorkflow: true }),
       permission: `command:${name}`,
       summary: summaries[name],
       description: `An Idempotency-Key makes a retry safe for ${requestKeyDays} days, unless the command was refused.`,
@@ -71,7 +72,7 @@ const commandRoute =
       keyed: true,
       body: commandBodies[name],
       response: ticketSchema,
-      handle: async (c, { readBody }) => {
+      handle: async (c, { readBody, checkVersion }) => {
         const { scope, receivedAt } = c.var;
         const { record, archived } = await findTicket(store, scope, c.req.param('no'));
         if (!mayCommandOn(scope, name, record))
@@ -83,8 +84,15 @@ const commandRoute =
         requireLive(archived);
         if (posted.name === 'approve' && posted.body.verdict === 'approve')
           await refuseOwnFix(store, scope, record);
+        const expectedSeq = (await checkVersion()) ? record.seq : undefined;
         const prepared = await prepare(store, scope, posted);
-        const after = await sendCommand(deps, { scope, receivedAt, key }, record, posted, prepared);
+        const after = await sendCommand(
+          deps,
+          { scope, receivedAt, key, expectedSeq },
+          record,
+          posted,
+          prepared,
+        );
         const [reader, approval] = await Promise.all([
           readerOf({ store, now }, scope, [after]),
           approvalOf(store, scope, after),

@@ -22,7 +22,7 @@ export const requireLive = (archived: boolean): void => {
 
 export const sendCommand = async (
   deps: SendDeps,
-  { scope, receivedAt, key }: Caller,
+  { scope, receivedAt, key, expectedSeq }: Caller & { expectedSeq?: number },
   record: TicketRecord,
   posted: Posted,
   { name, body, selfAssign }: Prepared,
@@ -39,7 +39,7 @@ export const sendCommand = async (
       return await linkTickets(deps, scope, record, envelope);
     if (envelope.name === 'triage') envelope.body = await withPlace(deps.store, scope, record, envelope.body);
     if (envelope.name === 'set-fields')
-      envelope.body = await withValidatedFields(deps.store, scope, record, envelope.body);
+      envelope.body = await withValidatedFields(deps.store, scope, record, { ...envelope.body, expectedSeq });
     return await giveCommand(deps, record, envelope);
   } catch (e) {
     if (key !== undefined && isRefusal(e)) await tickets.releaseKey(...claim);

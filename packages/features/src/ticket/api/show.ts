@@ -12,6 +12,7 @@ export const showRoute: Routes = (app, { store, now, urls }) => {
   route(app, {
     method: 'get',
     path: '/v1/tickets/:no',
+    record: 'ticket/:no',
     permission: 'ticket.read',
     summary: 'Get a ticket',
     tag: 'Tickets',

@@ -56,6 +56,7 @@ export const readRoutes: Routes = (app, { store, urls }) => {
   route(app, {
     method: 'get',
     path: '/v1/upgrades/:no',
+    record: 'upgrade/:no',
     permission: 'upgrade.read',
     summary: 'Get an upgrade',
     description: 'Phases, waves, approvals, blockers, and the warnings that its plan was signed with.',
@@ -75,6 +76,7 @@ export const readRoutes: Routes = (app, { store, urls }) => {
   route(app, {
     method: 'get',
     path: '/v1/upgrades/:no/plan',
+    record: 'upgrade/:no',
     permission: 'upgrade.read',
     summary: 'Get an upgrade’s plan, parsed and as written',
     tag,

@@ -25,6 +25,8 @@ export const replanRoute: Routes = (app, deps) => {
   route(app, {
     method: 'post',
     path: '/v1/upgrades/:no/replan',
+    record: 'upgrade/:no',
+    byWorkflow: true,
     permission: 'upgrade.plan',
     summary: 'Replace the plan for waves that have not begun',
     description: `Signatures of the old plan become void. With YAML as the body, send the reason (at most ${maxReason} characters) in X-Reason.`,
@@ -33,9 +35,10 @@ export const replanRoute: Routes = (app, deps) => {
     keyed: true,
     statuses: { 200: 'The upgrade', 409: 'A wave is running, or the plan is unchanged' },
     response: upgradeSchema,
-    handle: async (c, { respond }) => {
+    handle: async (c, { respond, checkVersion }) => {
       const { scope, receivedAt } = c.var;
       const record = await findUpgrade(store, scope, c.req.param('no'));
+      const condition = (await checkVersion()) && { basedOn: record.planHash };
       if (isUpgradeOver(record)) throw ruleError('state.over');
       // Said before anything of the plan: held against a wave under way it would have faults it does not have.
       const { no, planVersion, change } = record;
@@ -62,7 +65,7 @@ export const replanRoute: Routes = (app, deps) => {
         await store.upgrades.putPlan(scope, { hash, plan, text }, { no, reason });
         const known = await knownHours(store, scope, customer, receivedAt);
         const terms = upgradeTermsOf(plan, customer, known);
-        const edit = { planHash: hash, planVersion: planVersion + 1, terms, reason };
+        const edit = { planHash: hash, planVersion: planVersion + 1, terms, reason, ...condition };
         const { actor, requestId } = scope;
         return giveUpgrade(deps, scope, record, envelopeOf(name, { id, actor, receivedAt, requestId }, edit));
       });

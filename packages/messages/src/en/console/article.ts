@@ -82,7 +82,6 @@ export const article = {
   'article.write': 'Write',
   'article.preview': 'Preview',
   'article.addImage': 'Insert image',
-  'article.leave': 'Leave without saving your changes?',
   'article.openCurrent': 'Open the current version in a new tab',
   'article.overwrite': 'Replace it with my text',
 

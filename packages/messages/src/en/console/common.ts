@@ -131,6 +131,18 @@ export const common = {
   'rollback.byVendor': 'Vendor (uses no entitlement)',
   'rollback.byCustomer': 'Customer (uses the entitlement)',
 
+  'form.draftRestored': 'Your unsent input was restored.',
+  'form.discardDraft': 'Discard it',
+  'form.conflict': 'Not saved: somebody else has changed this record',
+  'form.conflictHint':
+    'The form now has their changes and yours. Where you both changed the same value, it shows yours. Check it, then submit again.',
+  'form.theyRemoved': 'They removed: {text}',
+  'form.theyEntered': 'They entered: {text}',
+  'session.ending': 'You will be signed out within {minutes, plural, one {# minute} other {# minutes}}',
+  'session.idle': 'You have been inactive. Your unsent input is kept, except for passwords and files.',
+  'session.limit':
+    'This session has reached its time limit. Your unsent input is kept, except for passwords and files.',
+  'session.stay': 'Stay signed in',
   'form.missing': 'Required before this step: {items}',
   'form.lineError': 'Line {line}: {what}',
 

@@ -1,4 +1,5 @@
 export const record = {
+  'record.exists': '{id} already exists. Edit it, or choose another ID.',
   'record.notFound': 'Record {id} does not exist.',
   'record.nothingToChange': 'Give at least one of these fields: {fields}.',
   'record.illegalTransition': 'The state of {id} cannot change from {from} to {to}.',

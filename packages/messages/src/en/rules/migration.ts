@@ -19,6 +19,8 @@ export const migration = {
   'migration.risk.unsigned': 'The signature does not cover this finding of this table in this migration.',
   'migration.waive.nobody':
     'Rows cannot be excluded and findings cannot be accepted, because approvals.waive names no policy. Fix the rows, or abort and open a migration whose plan names one.',
+  'migration.plan.editedMeanwhile':
+    'Somebody else has just changed the migration plan. Read it, then repeat your edit.',
   'migration.plan.same':
     'The plan has not changed. To rehearse it again, for example after a database change, abort this migration and start another.',
   'migration.tables.copying': 'Tables are being copied. Wait until copying stops, or abort.',

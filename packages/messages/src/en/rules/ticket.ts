@@ -32,6 +32,8 @@ export const ticket = {
   'ticket.workInFuture': 'Work cannot be logged for a time in the future.',
   'ticket.tooMuchWork': 'A ticket holds at most {max} work entries. Combine some of them.',
   'ticket.notAllowedNow': 'The command {command} is not allowed while the ticket is {ticketState}.',
+  'ticket.changedMeanwhile':
+    'The ticket has changed since you read it. Read it again, then repeat your edit.',
   'ticket.writtenMeanwhile':
     'Somebody else has written on this ticket since you last read it. Read the new message, then send again.',
   'ticket.listFull': 'A ticket holds at most {max} entries in `{list}`. Remove one first.',

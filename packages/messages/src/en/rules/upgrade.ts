@@ -9,6 +9,8 @@ export const upgrade = {
     'The scratch copy is in use. Wait for the rehearsal to end or skip its site, then change the plan.',
   'upgrade.wave.running': 'A wave is in progress. Pause the upgrade, and wait until its sites stop.',
   'upgrade.finding.none': 'There is no such finding to accept. See the list of blockers.',
+  'upgrade.plan.editedMeanwhile':
+    'Somebody else has just changed the upgrade plan. Read it, then repeat your edit.',
   'upgrade.plan.same': 'The plan has not changed.',
   'upgrade.site.planned': 'The wave of this site has not started yet.',
   'upgrade.site.done': 'The site is on the new version. Roll it back instead.',

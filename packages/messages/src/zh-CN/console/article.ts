@@ -84,7 +84,6 @@ export const article = {
   'article.write': '编写',
   'article.preview': '预览',
   'article.addImage': '插入图片',
-  'article.leave': '修改尚未保存，确定离开吗？',
   'article.openCurrent': '在新标签页中查看最新内容',
   'article.overwrite': '用我的内容覆盖',
 

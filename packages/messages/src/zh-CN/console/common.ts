@@ -134,6 +134,16 @@ export const common = {
   'rollback.byVendor': '服务商（不占用服务额度）',
   'rollback.byCustomer': '客户（占用服务额度）',
 
+  'form.draftRestored': '已恢复您上次未提交的内容。',
+  'form.discardDraft': '清除',
+  'form.conflict': '尚未保存：其他人已修改此记录',
+  'form.conflictHint': '表单已合并双方的修改；双方都改过的内容以您的为准。请核对后重新提交。',
+  'form.theyRemoved': '对方删除：{text}',
+  'form.theyEntered': '对方填写：{text}',
+  'session.ending': '{minutes} 分钟内将自动退出登录',
+  'session.idle': '您已长时间未操作。未提交的内容会保留（密码和文件除外）。',
+  'session.limit': '本次登录即将达到最长时限。未提交的内容会保留（密码和文件除外）。',
+  'session.stay': '保持登录',
   'form.missing': '请先补充：{items}',
   'form.lineError': '第 {line} 行：{what}',
 

@@ -21,6 +21,7 @@ export const migration = {
   'migration.risk.unsigned': '该签名不适用于本次迁移中该表的此项发现。',
   'migration.waive.nobody':
     '方案的 approvals.waive 未指定审批策略，因此不能排除数据行或接受风险。请修正这些行，或中止后用指定了策略的方案新建迁移。',
+  'migration.plan.editedMeanwhile': '方案刚被其他人修改，请查看最新方案后重试。',
   'migration.plan.same': '方案没有变化。如需重新演练（例如数据库已改动），请中止后新建迁移。',
   'migration.tables.copying': '正在复制表，请等待复制停止，或中止迁移。',
   'migration.rollback.closed': '反向同步窗口已关闭，且方案未指定逾期回退的审批策略。',

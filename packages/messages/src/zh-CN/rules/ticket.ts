@@ -29,6 +29,7 @@ export const ticket = {
   'ticket.workInFuture': '不能登记尚未发生的工时。',
   'ticket.tooMuchWork': '每张工单最多登记 {max} 条工时，请合并登记。',
   'ticket.notAllowedNow': '工单当前状态为“{ticketState}”，不能执行此操作（{command}）。',
+  'ticket.changedMeanwhile': '工单在您查看之后已被修改，请查看最新内容后重试。',
   'ticket.writtenMeanwhile': '您上次查看后，有人在此工单中发了新消息。请先阅读，再重新发送。',
   'ticket.listFull': '每张工单的 `{list}` 最多 {max} 项，请先移除部分内容。',
   'ticket.mergeAbsorbed': '{into} 已合并到本工单，请选择其他工单。',

@@ -11,6 +11,7 @@ export const upgrade = {
   'upgrade.scratch.exists': '临时副本仍在使用。请等待演练结束或跳过该副本，再修改方案。',
   'upgrade.wave.running': '有批次正在进行，请先暂停升级，并等待其站点全部停止。',
   'upgrade.finding.none': '没有可接受的此项发现，请查看阻塞项列表。',
+  'upgrade.plan.editedMeanwhile': '方案刚被其他人修改，请查看最新方案后重试。',
   'upgrade.plan.same': '方案没有变化。',
   'upgrade.site.planned': '该站点所在的批次尚未开始。',
   'upgrade.site.done': '该站点已是新版本，请改为回退。',

@@ -3,6 +3,7 @@ import {
   ApiError,
   type Client,
   createClient,
+  type IfMatch,
   type Input,
   type Path,
   type Result,
@@ -22,7 +23,7 @@ const withConsoleRemedies = async (response: Response): Promise<Response> => {
 };
 
 /** A network failure is an `ApiError` with status 0. */
-export const api: Client = createClient({
+export const api: Client<true> = createClient<true>({
   baseUrl: '',
   fetch: (url, init) =>
     fetch(url, { ...init, headers: { ...init.headers, ...languageHeader() } })
@@ -32,13 +33,21 @@ export const api: Client = createClient({
       .then(withConsoleRemedies),
 });
 
-type FormInput<P extends string> = Omit<Input<'post', P>, 'body'> & { body: object; idempotencyKey?: string };
+type FormInput<P extends string> = Omit<Input<'post', P>, 'body'> & {
+  body: object;
+  idempotencyKey?: string;
+  ifMatch?: string;
+} & IfMatch<'post', P>;
 
 /** Posts the values of a form. They are whatever the user typed, so the service validates them, not the compiler. */
 export const postForm = api.post as unknown as <P extends Path<'post'>>(
   path: P,
   input: FormInput<P>,
 ) => Promise<Result<'post', P>>;
+
+/** Get it before the data that the edit is based on. `record` is a type and an id: `problem/PB-7`. */
+export const fetchEtag = async (record: string): Promise<string> =>
+  (await api.get('/v1/etag', { query: { record } })).etag;
 
 export const fetchAllPages = async <T>(
   fetchPage: (position: { cursor?: string }) => Promise<{ items: T[]; nextCursor?: string }>,

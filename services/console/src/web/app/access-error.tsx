@@ -4,13 +4,16 @@ import { Button, Container, Stack, Text } from '@mantine/core';
 import { ApiError } from '@perennial/client/client';
 import type { ErrorComponentProps } from '@tanstack/react-router';
 import { api } from '../api/client.ts';
+import { meQuery } from '../api/me.ts';
+import { queryClient } from '../api/reporting.ts';
 import { toSignIn } from '../api/sign-in.ts';
 import { useT } from '../i18n/hooks.ts';
 import { clearDrafts } from '../parts/drafts.ts';
 import { Failed } from '../parts/state.tsx';
 
 export const signOut = async (): Promise<void> => {
-  clearDrafts();
+  const me = queryClient.getQueryData(meQuery.queryKey);
+  clearDrafts(me && `${me.tenant}/${me.id}/`);
   await api.post('/auth/sign-out');
   toSignIn();
 };

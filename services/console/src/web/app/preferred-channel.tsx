@@ -2,6 +2,7 @@ import { Text } from '@mantine/core';
 import { pagingMessages } from '@perennial/messages/paging';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../api/client.ts';
+import { useMe } from '../api/me.ts';
 import { useMessages, useT } from '../i18n/hooks.ts';
 import { Dialog } from '../parts/dialog.tsx';
 import { choicesOf } from '../parts/form/choices.ts';
@@ -17,6 +18,7 @@ export const PreferredChannel = ({ onClose }: { onClose: () => void }) => {
     queryFn: ({ signal }) => api.get('/v1/me/preferred-channel', { signal }),
     gcTime: 0,
   });
+  const { id } = useMe();
   const title = t('shell.notifications');
   if (!data)
     return error ? (
@@ -48,7 +50,8 @@ export const PreferredChannel = ({ onClose }: { onClose: () => void }) => {
         ],
         bodyOf: ({ channel }) => ({ channel: known(channel) }),
       }}
-      send={(body) => api.post('/v1/me/preferred-channel', { body })}
+      edits={`people/${id}`}
+      send={(body, _key, ifMatch) => api.post('/v1/me/preferred-channel', { ifMatch, body })}
       changes={queryKey}
       onClose={onClose}
     />

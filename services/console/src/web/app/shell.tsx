@@ -36,6 +36,7 @@ import { signOut } from './access-error.tsx';
 import { HolidayWarning } from './holiday-warning.tsx';
 import { useKeys } from './keys.ts';
 import { AreaTabs, MainMenu } from './menu.tsx';
+import { SessionWatch } from './session-watch.tsx';
 import classes from './shell.module.css';
 
 const Palette = lazy(async () => ({ default: (await import('./palette.tsx')).Palette }));
@@ -219,6 +220,7 @@ export const Shell = () => {
         {wall ? null : <AreaTabs />}
         {me.can('calendar.write') && !wall ? <HolidayWarning /> : null}
         <Outlet />
+        <SessionWatch />
         <Suspense>{me.can('inbound.read') && !wall ? <Phone /> : null}</Suspense>
         <Suspense>
           {asked > 0 ? <Palette asked={asked} /> : null}

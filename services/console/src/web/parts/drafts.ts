@@ -44,6 +44,14 @@ export const useStoredDraft = <T>(name: string) => {
   return [useMemo(() => parse<T>(json), [json]), update] as const;
 };
 
-export const clearDrafts = (): void => {
-  for (const key of Object.keys(localStorage)) if (key.startsWith(prefix)) localStorage.removeItem(key);
+export const readDraft = <T>(name: string): T | undefined => parse<T>(read(prefix + name));
+
+/** Undefined deletes the draft. */
+export const writeDraft = (name: string, draft: object | undefined): void =>
+  write(prefix + name, JSON.stringify(draft));
+
+/** Deletes the drafts whose names start with `start`. */
+export const clearDrafts = (start = ''): void => {
+  for (const key of [...Object.keys(localStorage), ...overflow.keys()])
+    if (key.startsWith(prefix + start)) write(key, undefined);
 };

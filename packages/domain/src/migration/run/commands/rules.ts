@@ -24,6 +24,8 @@ export type MigrationCommandBodies = {
   'edit-plan': {
     planHash: string;
     planVersion: number;
+    /** The edit is refused unless this is the hash of the current plan. */
+    basedOn?: string;
     terms: RunTerms;
     reason: string;
     corrects?: { planHash: string; smoke: boolean };

@@ -26,6 +26,7 @@ export const refusals = {
   'finding.none': msg('migration.finding.none'),
   'risk.unsigned': msg('migration.risk.unsigned'),
   'waive.nobody': msg('migration.waive.nobody'),
+  'plan.editedMeanwhile': msg('migration.plan.editedMeanwhile'),
   'plan.same': msg('migration.plan.same'),
   'tables.copying': msg('migration.tables.copying'),
   'rollback.closed': msg('migration.rollback.closed'),

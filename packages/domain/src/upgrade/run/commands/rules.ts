@@ -20,7 +20,8 @@ export type UpgradeCommandBodies = {
    * Replaces the plan and voids its approvals. Before the rollout the upgrade restarts; later only unstarted waves
    * are affected.
    */
-  'replan': { planHash: string; planVersion: number; terms: UpgradeTerms; reason: string };
+  /** With `basedOn`, it is refused unless that is the hash of the current plan. */
+  'replan': { planHash: string; basedOn?: string; planVersion: number; terms: UpgradeTerms; reason: string };
 };
 export type UpgradeCommandName = keyof UpgradeCommandBodies;
 

@@ -16,6 +16,7 @@ export const upgradeRefusals = {
   'scratch.exists': msg('upgrade.scratch.exists'),
   'blocker.none': msg('run.noSuchBlocker'),
   'finding.none': msg('upgrade.finding.none'),
+  'plan.editedMeanwhile': msg('upgrade.plan.editedMeanwhile'),
   'plan.same': msg('upgrade.plan.same'),
   'person.needed': msg('run.personRequired'),
 } as const;

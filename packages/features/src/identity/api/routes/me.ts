@@ -2,13 +2,15 @@
 
 import { accessMatrix } from '@perennial/domain/access/matrix';
 import { may } from '@perennial/domain/access/policy';
+import { sessionMs } from '@perennial/domain/people/sign-in';
 import { rolesOf } from '@perennial/domain/scope/rules';
 import { logoUrlOf } from '@perennial/domain/vendor/rules';
+import { credentialOf } from '@perennial/service-kit/credential';
 import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../../api-deps.ts';
 import { meSchema } from '../responses.ts';
 
-export const meRoute: Routes = (app, { store }) => {
+export const meRoute: Routes = (app, { store, now }) => {
   route(app, {
     method: 'get',
     path: '/v1/me',
@@ -26,6 +28,7 @@ export const meRoute: Routes = (app, { store }) => {
       );
       const { vendors } = store.identity;
       const [vendor, settings] = await Promise.all([vendors.get(tenant), vendors.settings(tenant)]);
+      const session = actor.roles && (await store.identity.sessions.find(credentialOf(c)?.text ?? '', true));
       return c.json({
         id: actor.id,
         name: person?.name ?? actor.id,
@@ -38,6 +41,12 @@ export const meRoute: Routes = (app, { store }) => {
         logoUrl: logoUrlOf(settings),
         ...(customer === undefined ? {} : { customer }),
         timeZone: person?.timeZone ?? 'Asia/Shanghai',
+        ...(session && {
+          session: {
+            endsInMs: session.endsAt - now(),
+            extendable: session.endsAt < session.createdAt + sessionMs,
+          },
+        }),
         may: accessMatrix.filter(({ action }) => may(scope, action)).map(({ action }) => action),
       });
     },

@@ -34,6 +34,7 @@ const choicesOf = async ({ registers, channels }: Store, { customer, ...scope }:
 export const preferredChannelRoutes: Routes = (app, { store }) => {
   const common = {
     path: '/v1/me/preferred-channel',
+    record: 'people/:actor',
     permission: 'session.own',
     tag: 'Sessions',
     response,

@@ -75,6 +75,7 @@ export const identityProviderRoutes: Routes = (app, deps) => {
   route(app, {
     method: 'put',
     path: '/v1/identity-providers/:name',
+    record: 'identity-provider/:name',
     permission,
     summary: 'Add or update an OpenID Connect provider',
     tag,
@@ -96,6 +97,7 @@ export const identityProviderRoutes: Routes = (app, deps) => {
   route(app, {
     method: 'delete',
     path: '/v1/identity-providers/:name',
+    record: 'identity-provider/:name',
     permission,
     summary: 'Remove an identity provider',
     description: 'Existing sessions stay valid.',

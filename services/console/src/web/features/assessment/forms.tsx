@@ -14,8 +14,8 @@ type Props = { of: SiteAssessment };
 export const changes = ['assessments'];
 export const noFields = { fields: [], bodyOf: () => ({}) };
 
-export const edit = ({ no, rev }: SiteAssessment, change: object) =>
-  postForm('/v1/assessments/{no}', { params: { no }, body: { rev, ...change } });
+export const edit = ({ no, rev }: SiteAssessment, change: object, ifMatch: string) =>
+  postForm('/v1/assessments/{no}', { params: { no }, body: { rev, ...change }, ifMatch });
 
 export const EditSummary = ({ of }: Props) => {
   const s = useMessages(assessmentPages);
@@ -28,7 +28,8 @@ export const EditSummary = ({ of }: Props) => {
       submit={s('save')}
       form={form}
       changes={changes}
-      send={(body) => edit(of, body)}
+      edits={`assessment/${of.no}`}
+      send={(body, _key, ifMatch) => edit(of, body, ifMatch)}
     />
   );
 };
@@ -54,7 +55,8 @@ export const RateTopic = ({ of, topic }: Props & { topic: Topic }) => {
       submit={s('save')}
       changes={changes}
       form={bind(fields, topic)}
-      send={(body) => edit(of, { topics: [body] })}
+      edits={`assessment/${of.no}`}
+      send={(body, _key, ifMatch) => edit(of, { topics: [body] }, ifMatch)}
     />
   );
 };
@@ -110,7 +112,11 @@ export const EditFinding = ({ of, index }: Props & { index?: number }) => {
         submit={s('save')}
         changes={changes}
         form={bind(fields, all[index ?? -1])}
-        send={(body) => edit(of, { findings: index === undefined ? [...all, body] : all.with(index, body) })}
+        draftName={`finding ${index}`}
+        edits={`assessment/${of.no}`}
+        send={(body, _key, ifMatch) =>
+          edit(of, { findings: index === undefined ? [...all, body] : all.with(index, body) }, ifMatch)
+        }
       />
       {index === undefined ? null : (
         <DialogButton
@@ -118,7 +124,8 @@ export const EditFinding = ({ of, index }: Props & { index?: number }) => {
           intro={of.findings[index]?.title}
           form={noFields}
           changes={changes}
-          send={() => edit(of, { findings: all.toSpliced(index, 1) })}
+          edits={`assessment/${of.no}`}
+          send={(_body, _key, ifMatch) => edit(of, { findings: all.toSpliced(index, 1) }, ifMatch)}
         />
       )}
     </>

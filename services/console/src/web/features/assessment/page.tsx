@@ -140,7 +140,8 @@ const Topics = ({ of, isDraft }: Props) => {
       intro={s('refresh.about')}
       form={noFields}
       changes={changes}
-      send={() => edit(of, { refresh: true })}
+      edits={`assessment/${of.no}`}
+      send={(_body, _key, ifMatch) => edit(of, { refresh: true }, ifMatch)}
     />
   );
   return (

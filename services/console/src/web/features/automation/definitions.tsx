@@ -33,10 +33,11 @@ const EditButton = ({ path, fields, add, stored }: EditorProps & { stored?: Defi
     ...fields,
     { kind: 'flag', name: 'active', label: s('enabled'), initially: 'true', optional: true },
   ];
-  const send = ({ no: _, ...body }: Json): Promise<unknown> =>
+  const send = ({ no: _, ...body }: Json, _key: string, ifMatch: string): Promise<unknown> =>
     stored
       ? postForm(`/v1/${path}/{no}/replace`, {
           params: { no: stored.no },
+          ifMatch,
           body: { ...body, reason: t('savedReply.edited') },
         })
       : postForm(`/v1/${path}`, { body });
@@ -47,6 +48,7 @@ const EditButton = ({ path, fields, add, stored }: EditorProps & { stored?: Defi
       variant={stored ? 'default' : 'filled'}
       form={bind(all, stored)}
       send={send}
+      edits={stored && `${path === 'request-types' ? 'request-type' : 'ticket-rule'}/${stored.no}`}
       changes={[path]}
     />
   );

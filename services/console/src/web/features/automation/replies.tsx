@@ -5,7 +5,7 @@ import { replyVariables, unknownVariables } from '@perennial/domain/saved-reply/
 import { automationPages } from '@perennial/features/automation/messages';
 import { IconMessageBolt } from '@tabler/icons-react';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { postForm } from '../../api/client.ts';
+import { fetchEtag, postForm } from '../../api/client.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
@@ -22,12 +22,13 @@ const EditButton = ({ reply }: { reply?: SavedReply }) => {
   const t = useT();
   const s = useMessages(automationPages);
   const variables = replyVariables.map((name) => `{{${name}}} ${t(`replyVariable.${name}`)}`).join(' · ');
-  const send = async (body: Record<string, string>) => {
+  const send = async (body: Record<string, string>, _key: string, ifMatch: string) => {
     const unknown = unknownVariables(body.text ?? '');
     if (unknown.length > 0) throw new Error(t('savedReply.unknownVariables', { names: unknown.join(', ') }));
     return reply
       ? postForm('/v1/saved-replies/{no}', {
           params: { no: reply.no },
+          ifMatch,
           body: { action: null, assignee: null, tags: null, ...body, reason: t('savedReply.edited') },
         })
       : postForm('/v1/saved-replies', { body });
@@ -77,6 +78,7 @@ const EditButton = ({ reply }: { reply?: SavedReply }) => {
           given(values, 'title', 'text', 'assignee', 'tags', ...(values.action === 'none' ? [] : ['action'])),
       }}
       send={send}
+      edits={reply && `saved-reply/${reply.no}`}
       changes={changes}
     />
   );
@@ -88,9 +90,10 @@ const ReplyCard = ({ reply }: { reply: SavedReply }) => {
   const isActive = reply.state === 'active';
   const label = isActive ? t('savedReply.retire') : t('savedReply.restore');
   const { mutate, isPending, error } = useMutation({
-    mutationFn: () =>
+    mutationFn: async () =>
       postForm('/v1/saved-replies/{no}', {
         params: { no: reply.no },
+        ifMatch: await fetchEtag(`saved-reply/${reply.no}`),
         body: { state: isActive ? 'retired' : 'active', reason: label },
       }),
     onSuccess: () => client.invalidateQueries({ queryKey: changes }),

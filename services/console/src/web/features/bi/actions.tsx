@@ -68,7 +68,8 @@ export const Share = ({ dashboard: { no, name, sharing } }: { dashboard: Dashboa
       submit={s('save')}
       changes={changes}
       form={{ fields: useNameFields(name, sharing), bodyOf: (values) => values }}
-      send={(body) => postForm('/v1/dashboards/{no}', { params: { no }, body })}
+      edits={`dashboard/${no}`}
+      send={(body, _key, ifMatch) => postForm('/v1/dashboards/{no}', { ifMatch, params: { no }, body })}
     />
   );
 };
@@ -82,8 +83,9 @@ export const Archive = ({ dashboard: { no } }: { dashboard: Dashboard }) => {
       intro={s('archive.about')}
       changes={changes}
       form={{ fields: [], bodyOf: () => ({ archived: true }) }}
-      send={async (body) => {
-        await postForm('/v1/dashboards/{no}', { params: { no }, body });
+      edits={`dashboard/${no}`}
+      send={async (body, _key, ifMatch) => {
+        await postForm('/v1/dashboards/{no}', { ifMatch, params: { no }, body });
         await navigate({ to: '/dashboards', search: {} });
       }}
     />
@@ -162,7 +164,8 @@ export const Schedule = ({ dashboard: { no, sharing, delivery } }: { dashboard: 
       changes={changes}
       disabled={!data}
       form={{ fields, bodyOf: (values) => values }}
-      send={async (values, idempotencyKey) => {
+      edits={`dashboard/${no}`}
+      send={async (values, idempotencyKey, ifMatch) => {
         const timetable = {
           every: values.every,
           day: Number(values.every === 'week' ? values.weekday : values.day),
@@ -170,6 +173,7 @@ export const Schedule = ({ dashboard: { no, sharing, delivery } }: { dashboard: 
         };
         await postForm('/v1/dashboards/{no}', {
           params: { no },
+          ifMatch,
           body: { delivery: isOn(values) ? { ...timetable, to: linesOf(values.to) } : null },
         });
         if (isOn(values) && values.now)

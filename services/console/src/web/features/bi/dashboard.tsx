@@ -13,7 +13,7 @@ import {
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { type ReactNode, useState } from 'react';
-import { api } from '../../api/client.ts';
+import { api, fetchEtag } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
 import { useMessages } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
@@ -99,7 +99,8 @@ export const DashboardView = ({ name, saved, sites, switcher, ...given }: Props)
     mutationFn: async (no: string) => {
       await api.post('/v1/dashboards/{no}', {
         params: { no },
-        body: { rev: draft?.rev, period: view.period, filters: view.filters, charts },
+        ifMatch: await fetchEtag(`dashboard/${no}`),
+        body: { rev: draft?.rev ?? saved?.rev, period: view.period, filters: view.filters, charts },
       });
       await client.invalidateQueries({ queryKey: dashboardsQuery.queryKey });
       setDraft(undefined);

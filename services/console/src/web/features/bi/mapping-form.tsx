@@ -103,12 +103,14 @@ const putMapping = (
   id: string,
   { document, site, reason }: Values,
   dryRun: boolean,
+  ifMatch?: string,
 ): Promise<MetricMapping> =>
   api.put('/v1/metric-mappings/{id}', {
     params: { id },
     query: { site: site || undefined, dryRun: `${dryRun}` },
     headers: reasonHeader(reason || undefined),
     body: yamlFile(document),
+    ifMatch,
   });
 
 const TrialRun = ({ id, values }: { id: string; values: Values }) => {
@@ -189,7 +191,8 @@ export const EditMapping = ({ mapping, taken = [] }: Props) => {
       variant={mapping ? 'default' : 'filled'}
       start={mapping ? undefined : 'mapping'}
       form={{ fields, bodyOf: (values) => values }}
-      send={(values) => putMapping(id, values, false)}
+      edits={mapping && `metric-mapping/${id}`}
+      send={(values, _key, ifMatch) => putMapping(id, values, false, ifMatch)}
       changes={[]}
     />
   );

@@ -39,8 +39,10 @@ const Upload = ({ id }: { id?: string }) => {
       intro={s('upload.about')}
       changes={['bi']}
       form={{ fields, bodyOf: (values) => given(values, 'id', 'reason', 'site') }}
-      send={({ reason, site, ...named }) =>
+      edits={id && `metric-mapping/${id}`}
+      send={({ reason, site, ...named }, _key, ifMatch) =>
         api.put('/v1/metric-mappings/{id}', {
+          ifMatch,
           params: { id: id ?? named.id ?? '' },
           query: { site },
           headers: reasonHeader(reason),

@@ -32,6 +32,8 @@ export const importCalendar = (
   const request = (type: string) => ({
     query: { ...options, dryRun: `${reason === undefined}` },
     body: file,
+    // The file was not made from a stored version.
+    ifMatch: undefined,
     headers: { 'Content-Type': type, ...reasonHeader(reason) },
   });
   return of === 'holidays'

@@ -44,8 +44,10 @@ export const SeriesSettings = ({ series }: { series?: CapacityForecast }) => {
       variant={series ? 'default' : 'filled'}
       submit={s('save')}
       form={bind(fields, { ...settings, site, resource, limit })}
-      send={({ site, resource, limit, reason, ...body }) =>
+      edits={series && `capacity-forecast/${series.id}`}
+      send={({ site, resource, limit, reason, ...body }, _key, ifMatch) =>
         api.put('/v1/sites/{id}/capacity/{resource}', {
+          ifMatch,
           headers: reasonHeader(reason?.toString()),
           params: { id: String(site), resource: String(resource) },
           // A probe whose kind was cleared leaves its timeout behind.

@@ -49,7 +49,10 @@ export const EditChannel = ({ kind, id, channel, view, onClose }: Props) => {
         </Text>
       }
       form={form}
-      send={(body) => api.put('/v1/channels/{id}', { params: { id }, body: { name: '', ...body, kind } })}
+      edits={channel && `channel/${id}`}
+      send={(body, _key, ifMatch) =>
+        api.put('/v1/channels/{id}', { ifMatch, params: { id }, body: { name: '', ...body, kind } })
+      }
       changes={channelsKey}
       onClose={onClose}
     />

@@ -71,7 +71,7 @@ export const Channels = () => {
         <EditChannel
           kind={editing.kind}
           id={editing.id}
-          channel={editing.channel}
+          channel={editing.channel && (data.items.find(({ id }) => id === editing.id) ?? editing.channel)}
           view={view}
           onClose={() => setEditing(undefined)}
         />

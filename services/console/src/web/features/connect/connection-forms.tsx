@@ -1,8 +1,9 @@
 /** The two ways to reach a site: through its agent, or directly. */
 import { Button, type ButtonProps, Code, Group, Stack, Text } from '@mantine/core';
+import { absentEtag } from '@perennial/domain/version/rules';
 import type { ConnectTranslate } from '@perennial/messages/connect';
 import { useState } from 'react';
-import { api, postForm } from '../../api/client.ts';
+import { api, fetchEtag, postForm } from '../../api/client.ts';
 import { download } from '../../parts/download.ts';
 import { bind, type Json, setAt, valueAt } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
@@ -27,6 +28,7 @@ const variablesField = (c: ConnectTranslate, name: string): Field => ({
   kind: 'script',
   name,
   label: c('variables'),
+  sensitive: true,
   hint: c('variablesHint'),
   codec: assignments('\n', /\n/),
   optional: true,
@@ -62,7 +64,7 @@ const AgentFile = ({ config, onDone }: { config: Json; onDone: () => void }) => 
 
 export const EnrolAgent = ({ site, ...button }: SiteProps & ButtonProps) => {
   const [c, { s }] = [useConnectT(), useRegisterContext()];
-  const { fieldsNamed, save } = useSiteEditor(site);
+  const { fieldsNamed, save, edits } = useSiteEditor(site);
   const fields: Field[] = [
     ...fieldsNamed(/^url$/),
     { kind: 'line', name: 'folder', label: s('sites.folder'), placeholder: '/srv/erp', half: true },
@@ -78,12 +80,16 @@ export const EnrolAgent = ({ site, ...button }: SiteProps & ButtonProps) => {
       optional: true,
     },
   ];
-  const enrol = async ({ url, folder, databases, owner, reader, env }: Json): Promise<Json> => {
+  const enrol = async (
+    { url, folder, databases, owner, reader, env }: Json,
+    _key: string,
+    ifMatch: string,
+  ): Promise<Json> => {
     // The key is returned only once, so an invalid URL must be refused before it is made.
-    await save({ ...site, url });
+    await save({ ...site, url }, ifMatch);
     const id = freeId(site.id, 'agent', (await api.get('/v1/agents')).items);
     const { config } = await postForm('/v1/agents', { body: { id, site: site.id, folder, databases } });
-    await save({ ...site, url, target: { kind: 'agent', id }, checkAgent: id });
+    await save({ ...site, url, target: { kind: 'agent', id }, checkAgent: id }, await fetchEtag(edits));
     return { ...config, env, secrets: { DATABASE_URL: owner }, checks: { database: reader } };
   };
   return (
@@ -93,6 +99,7 @@ export const EnrolAgent = ({ site, ...button }: SiteProps & ButtonProps) => {
       intro={<Text size="sm">{c('enrolHint')}</Text>}
       form={bind(fields, { url: site.url })}
       send={enrol}
+      edits={edits}
       answer={(config, close) => <AgentFile config={config} onDone={close} />}
       changes={[]}
     />
@@ -107,7 +114,7 @@ const unusedName = (site: string, purpose: string, taken: readonly { name: strin
 
 export const ConnectDirectly = ({ site, ...button }: SiteProps & ButtonProps) => {
   const [c, { s }] = [useConnectT(), useRegisterContext()];
-  const { fieldsNamed, save } = useSiteEditor(site);
+  const { fieldsNamed, save, edits } = useSiteEditor(site);
   const target = site.target?.kind === 'agent' ? undefined : site.target;
   const fields: Field[] = [
     ...fieldsNamed(/^url$/),
@@ -125,13 +132,18 @@ export const ConnectDirectly = ({ site, ...button }: SiteProps & ButtonProps) =>
     {
       kind: 'script',
       name: 'sshKey',
+      sensitive: true,
       label: s('sites.sshKey'),
       optional: target?.ssh !== undefined,
       when: (values) => Boolean(values['target.kind'] && values['target.ssh.host']),
     },
     { ...variablesField(c, 'target.env'), when: (values) => Boolean(values['target.kind']) },
   ];
-  const connect = async ({ owner, reader, sshKey, ...edited }: Json): Promise<void> => {
+  const connect = async (
+    { owner, reader, sshKey, ...edited }: Json,
+    _key: string,
+    ifMatch: string,
+  ): Promise<void> => {
     const { items } = await api.get('/v1/secrets');
     const secrets = [
       { field: 'connection', name: unusedName(site.id, 'db', items), value: owner },
@@ -140,8 +152,12 @@ export const ConnectDirectly = ({ site, ...button }: SiteProps & ButtonProps) =>
     ].filter(({ value }) => value !== undefined);
     const row = valueAt(edited, 'target.ssh.host') ? edited : setAt(edited, 'target.ssh', undefined);
     // The site comes first: if it is refused, no unused secret is left behind.
-    await save(secrets.reduce((next, { field, name }) => setAt(next, field, `secret:${name}`), row));
-    for (const { name, value } of secrets) await postForm('/v1/secrets', { body: { name, value } });
+    await save(
+      secrets.reduce((next, { field, name }) => setAt(next, field, `secret:${name}`), row),
+      ifMatch,
+    );
+    for (const { name, value } of secrets)
+      await postForm('/v1/secrets', { body: { name, value }, ifMatch: absentEtag });
   };
   return (
     <DialogButton
@@ -151,6 +167,7 @@ export const ConnectDirectly = ({ site, ...button }: SiteProps & ButtonProps) =>
       intro={<Text size="sm">{c('directHint')}</Text>}
       form={bind(fields, { ...site, target, checkAgent: undefined })}
       send={connect}
+      edits={edits}
       changes={[]}
     />
   );

@@ -21,7 +21,7 @@ const { useParams } = getRouteApi('/sites/$id/connect');
 
 const WindowsStep = ({ site }: SiteProps) => {
   const [c, { s, locale }, { can }] = [useConnectT(), useRegisterContext(), useMe()];
-  const { fieldsNamed, save } = useSiteEditor(site);
+  const { fieldsNamed, save, edits } = useSiteEditor(site);
   const isDone = Boolean(site.staging || site.maintenance);
   const windows = site.maintenance?.weekly?.map(({ days, from, to }) => {
     const names = weekdayChoices(locale).filter(({ value }) => days.some((day) => day === value));
@@ -43,7 +43,8 @@ const WindowsStep = ({ site }: SiteProps) => {
           w="fit-content"
           variant={isDone ? 'default' : 'filled'}
           form={bind(fieldsNamed(/^(staging|maintenance\.weekly)$/), site)}
-          send={save}
+          edits={edits}
+          send={(edited, _key, ifMatch) => save(edited, ifMatch)}
           changes={[]}
         />
       ) : null}

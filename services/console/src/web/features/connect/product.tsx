@@ -1,4 +1,5 @@
 import { Group } from '@mantine/core';
+import { absentEtag } from '@perennial/domain/version/rules';
 import { useQuery } from '@tanstack/react-query';
 import { api, reasonHeader } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
@@ -13,10 +14,11 @@ import { type SiteProps, Step, useConnectT, useSiteEditor } from './step.tsx';
 
 const formOf = (...fields: Field[]): Form<Values> => ({ fields, bodyOf: (values) => values });
 
-const apply = ({ document, reason }: Values, dryRun = false) =>
+const apply = ({ document, reason }: Values, ifMatch: string | undefined, dryRun = false) =>
   api.post('/v1/products', {
     query: { dryRun: `${dryRun}` },
     body: yamlFile(document),
+    ifMatch,
     headers: reasonHeader(reason),
   });
 
@@ -32,7 +34,8 @@ const EditProduct = ({ id }: { id: string }) => {
       label={c('editProduct')}
       submit={s('field.save')}
       start="product"
-      send={(values) => apply(values)}
+      edits={`product/${id}`}
+      send={(values, _key, ifMatch) => apply(values, ifMatch)}
       changes={[]}
       form={formOf(documentField(c('productFile'), data.text, productForm(t, c, false)), {
         kind: 'line',
@@ -45,7 +48,7 @@ const EditProduct = ({ id }: { id: string }) => {
 
 export const ProductStep = ({ site }: SiteProps) => {
   const [c, { t, s }, { can }] = [useConnectT(), useRegisterContext(), useMe()];
-  const { save } = useSiteEditor(site);
+  const { save, edits } = useSiteEditor(site);
   const { data, error } = useQuery({
     queryKey: ['products'],
     queryFn: ({ signal }) => api.get('/v1/products', { signal }),
@@ -64,16 +67,22 @@ export const ProductStep = ({ site }: SiteProps) => {
     when: () => can('register.write'),
   };
   // A site takes its defaults from the first of its products that has a file.
-  const install = ({ product, version: typed }: Values) =>
-    save({
-      ...site,
-      installed: [{ product, version: typed?.trim() }, ...installed.filter((one) => one.product !== product)],
-    });
-  const define = async (values: Values): Promise<void> => {
-    const { id, change } = await apply(values, true);
+  const install = ({ product, version: typed }: Values, _key: string, ifMatch: string) =>
+    save(
+      {
+        ...site,
+        installed: [
+          { product, version: typed?.trim() },
+          ...installed.filter((one) => one.product !== product),
+        ],
+      },
+      ifMatch,
+    );
+  const define = async (values: Values, key: string, ifMatch: string): Promise<void> => {
+    const { id, change } = await apply(values, undefined, true);
     if (change === 'updated') throw new Error(c('productTaken', { id }));
-    if (can('register.write')) await install({ ...values, product: id });
-    await apply(values);
+    if (can('register.write')) await install({ ...values, product: id }, key, ifMatch);
+    await apply(values, absentEtag);
   };
   const choices = items.map(({ id, name }) => ({ value: id, label: name }));
   return (
@@ -91,6 +100,7 @@ export const ProductStep = ({ site }: SiteProps) => {
             submit={s('field.save')}
             variant={used ? 'default' : 'filled'}
             send={install}
+            edits={edits}
             changes={[]}
             form={formOf(
               {
@@ -112,6 +122,7 @@ export const ProductStep = ({ site }: SiteProps) => {
             submit={s('field.save')}
             variant={items.length === 0 ? 'filled' : 'default'}
             send={define}
+            edits={edits}
             changes={[]}
             form={formOf(
               documentField(c('productFile'), newProduct(c, current?.product), productForm(t, c, true)),

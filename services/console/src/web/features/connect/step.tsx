@@ -19,7 +19,9 @@ export const useSiteEditor = (site: Site) => {
   const { fields, tidy = (row) => row } = sites(useRegisterContext());
   return {
     fieldsNamed: (pattern: RegExp): Field[] => fields.filter(({ name }) => pattern.test(name)),
-    save: (edited: Json) => patchRow('sites', patchOf('sites', site, tidy(edited)), c('reason')),
+    edits: `sites/${site.id}`,
+    save: (edited: Json, ifMatch: string) =>
+      patchRow('sites', patchOf('sites', site, tidy(edited)), ifMatch, c('reason')),
   };
 };
 

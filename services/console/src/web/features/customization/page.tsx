@@ -53,7 +53,10 @@ const Steps = ({ record: { no, state } }: { record: Customization }) => {
         variant={i === 0 ? 'filled' : 'default'}
         label={s(`step.${step}`)}
         form={bind(fields[step], undefined)}
-        send={(body) => postForm(`/v1/customizations/{no}/${step}`, { params: { no }, body })}
+        edits={`customization/${no}`}
+        send={(body, _key, ifMatch) =>
+          postForm(`/v1/customizations/{no}/${step}`, { ifMatch, params: { no }, body })
+        }
         changes={['customizations']}
       />
     ));

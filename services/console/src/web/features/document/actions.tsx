@@ -52,7 +52,10 @@ export const Settings = ({ document: { no, type, control, rev } }: Pick<Props, '
       title={s('settings')}
       submit={s('save')}
       form={bind([...fields, { kind: 'line', name: 'reason', label: t('common.reason') }], record)}
-      send={(body) => postForm('/v1/documents/{no}/settings', { params: { no }, body })}
+      edits={`document/${no}`}
+      send={(body, _key, ifMatch) =>
+        postForm('/v1/documents/{no}/settings', { ifMatch, params: { no }, body })
+      }
       changes={changes}
     />
   );

@@ -27,8 +27,7 @@ const Editor = ({ document, base }: { document?: ControlledDocument; base?: Docu
   const settings = useSettingsFields();
   const [navigate, client] = [useNavigate(), useQueryClient()];
   const chosen = useRef<File | null>(null);
-  // A refetch must not hide that somebody else has changed it since it was opened.
-  const rev = useRef(document?.rev).current;
+
   const draft = base?.state === 'draft' ? base : undefined;
   const waiting = document?.control?.openCauses ?? [];
   const causes = choicesOf([...new Set([...(draft?.causes ?? []), ...waiting])]);
@@ -138,11 +137,16 @@ const Editor = ({ document, base }: { document?: ControlledDocument; base?: Docu
       <FieldsForm
         form={bind(fields, undefined)}
         button={s('document.save')}
-        send={async ({ source, file: _, ...values }, idempotencyKey) => {
+        edits={document && `document/${document.no}`}
+        send={async ({ source, file: _, ...values }, idempotencyKey, ifMatch) => {
           const file = source === 'file' && chosen.current ? await storeFile(chosen.current) : undefined;
           const body = { effectiveOn: null, causes: [], ...values, file };
           return document
-            ? postForm('/v1/documents/{no}/draft', { params: { no: document.no }, body: { ...body, rev } })
+            ? postForm('/v1/documents/{no}/draft', {
+                ifMatch,
+                params: { no: document.no },
+                body: { ...body, rev: document.rev },
+              })
             : postForm('/v1/documents', { body, idempotencyKey });
         }}
         onDone={({ no, revisions }) => void open(no, revisions.length)}

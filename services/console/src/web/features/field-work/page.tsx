@@ -80,6 +80,7 @@ const Actions = ({ visit }: { visit: Visit }) => {
       size="sm"
       form={formOf(...fields)}
       send={visitStep(id, step)}
+      edits={`visit/${id}`}
     />
   );
   const reason: Field = { kind: 'line', name: 'reason', label: t('common.reason') };

@@ -28,8 +28,8 @@ export const visitQuery = (id: string) =>
 
 export const visitStep =
   (id: string, step: keyof typeof visitBodies) =>
-  (body: object, idempotencyKey: string = crypto.randomUUID()) =>
-    postForm(`/v1/visits/{id}/${step}`, { params: { id }, body, idempotencyKey });
+  (body: object, idempotencyKey: string = crypto.randomUUID(), ifMatch?: string) =>
+    postForm(`/v1/visits/{id}/${step}`, { params: { id }, body, idempotencyKey, ifMatch });
 
 export const sessionStep =
   (id: string, step: keyof typeof sessionBodies) =>

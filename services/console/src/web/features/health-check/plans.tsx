@@ -65,8 +65,10 @@ const EditPlan = ({ id, plan }: { id: string; plan: HealthCheckPlan | undefined 
       submit={s('save')}
       start={`plan-${id}`}
       form={bind(fields, { enabled, every, day, hour, graceDays, checklist })}
-      send={({ reason, ...body }) =>
+      edits={`health-check-plan/${id}`}
+      send={({ reason, ...body }, _key, ifMatch) =>
         api.put('/v1/health-check-plans/{id}', {
+          ifMatch,
           params: { id },
           body,
           headers: reasonHeader(reason?.toString()),

@@ -72,7 +72,9 @@ export const Actions = ({ run }: { run: MigrationDetail }) => {
             key={open}
             form={forms[open]}
             button={t(`migrationCommand.${open}`)}
-            send={(body, key) => give(open, body, key)}
+            edits={open === 'edit-plan' ? `migration/${run.no}` : undefined}
+            changes={planQuery(run.no).queryKey}
+            send={(body, key, ifMatch) => give(open, body, key, ifMatch)}
             onDone={close}
             onBack={close}
           />

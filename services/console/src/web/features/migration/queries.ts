@@ -63,8 +63,14 @@ export const useMigrationCommand = (no: string) => {
     name: MigrationCommandName | 'quarantine/fix' | 'quarantine/waive',
     body: object,
     idempotencyKey: string,
+    ifMatch?: string,
   ) => {
-    const result = await postForm(`/v1/migrations/{no}/${name}`, { params: { no }, body, idempotencyKey });
+    const result = await postForm(`/v1/migrations/{no}/${name}`, {
+      params: { no },
+      body,
+      idempotencyKey,
+      ifMatch,
+    });
     await client.invalidateQueries({ queryKey: keyOf(no) });
     return result;
   };

@@ -83,13 +83,15 @@ export const EditMonitor = ({ monitor, site, isInterface }: Props) => {
       variant={monitor ? 'default' : 'filled'}
       submit={s('save')}
       form={{ fields: form.fields, bodyOf: (values) => ({ values, body: form.bodyOf(values) }) }}
-      send={({ values, body: { site: _, id: __, reason: _reason, ...settings } }) => {
+      edits={monitor && `monitor/${monitor.site}/${monitor.id}`}
+      send={({ values, body: { site: _, id: __, reason: _reason, ...settings } }, _key, ifMatch) => {
         const ofInterface = choices.interfaces.find(({ value }) => value === values['interface.id']);
         const params = {
           id: monitor?.site ?? ofInterface?.site ?? values.site ?? '',
           monitor: monitor?.id ?? values.id?.trim() ?? '',
         };
         return api.put('/v1/sites/{id}/monitors/{monitor}', {
+          ifMatch,
           params,
           body: asJson(settings),
           headers: reasonHeader(values.reason),

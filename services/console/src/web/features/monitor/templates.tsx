@@ -2,7 +2,7 @@ import { Alert, Group, Stack, Text } from '@mantine/core';
 import type { Monitor, MonitorTemplate, SavedMonitor } from '@perennial/client/client';
 import { monitorPages } from '@perennial/features/monitor/messages';
 import { Fragment } from 'react';
-import { api, reasonHeader } from '../../api/client.ts';
+import { api, fetchEtag, reasonHeader } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
@@ -91,8 +91,10 @@ const SaveAsTemplate = ({ monitors }: { monitors: readonly Monitor[] }) => {
         ],
         bodyOf: (values) => values,
       }}
-      send={({ id = '', name, product, reason }) =>
+      send={async ({ id = '', name, product, reason }, _key, ifMatch) =>
         api.put('/v1/monitor-templates/{id}', {
+          // A reason is given in order to replace a template.
+          ifMatch: reason ? await fetchEtag(`monitor-template/${id}`) : ifMatch,
           params: { id },
           body: asJson({ name, product, monitors: own }),
           headers: reasonHeader(reason),

@@ -9,15 +9,7 @@ import { useMe } from '../../api/me.ts';
 import { languages } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { type Field, given, type Values } from '../../parts/form/fields.ts';
-import {
-  createRow,
-  fetchRow,
-  freeId,
-  idField,
-  patchRow,
-  rowsQuery,
-  useRegisterContext,
-} from '../register/index.ts';
+import { createRow, freeId, idField, rowsQuery, updateRow, useRegisterContext } from '../register/index.ts';
 import { dateIn, inOneYear, roleChoices } from './fields.ts';
 import { InvitationLink } from './invitation.tsx';
 import { grantRole, invite, peopleQuery, recordTraining } from './queries.ts';
@@ -132,18 +124,22 @@ export const AddPerson = ({ side, label, firstRole, ...button }: Props) => {
       contacts: given(values, 'email'),
       ...(isStaff ? {} : given(values, 'customer')),
     };
-    if (earlier) await patchRow('people', row, reason);
+    if (earlier) await updateRow('people', id, () => row, reason);
     else await createRow('people', row, s('field.idTaken', { id }));
     created.current = { name, id };
     const invitation = values.invite === 'true' ? await invite(id, { reason }) : undefined;
     if (values.group && takesTickets(values)) {
-      const { members } = await fetchRow('groups', values.group);
-      await patchRow('groups', { id: values.group, members: [...new Set([...members, id])] }, reason);
+      await updateRow(
+        'groups',
+        values.group,
+        ({ members }) => ({ members: [...new Set([...members, id])] }),
+        reason,
+      );
     }
     if (isTrained) await recordTraining(id, given(values, 'date', 'expiresAt'));
     if (mayManage) await grantRole(id, { ...given(values, 'role', 'expiresAt'), reason });
     if (values.group && values.leadsGroup && offersHandover(values))
-      await patchRow('groups', { id: values.group, lead: id }, reason);
+      await updateRow('groups', values.group, () => ({ lead: id }), reason);
     created.current = undefined;
     return invitation;
   };

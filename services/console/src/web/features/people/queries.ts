@@ -3,7 +3,7 @@ import type { Invitation, PersonOverview, RoleGrant } from '@perennial/client/cl
 import { queryOptions } from '@tanstack/react-query';
 import { api, postForm } from '../../api/client.ts';
 import { instantOf } from '../../parts/form/fields.ts';
-import { fetchRow, patchRow } from '../register/index.ts';
+import { updateRow } from '../register/index.ts';
 
 export const peopleQuery = queryOptions({
   queryKey: ['admin', 'people'],
@@ -36,8 +36,12 @@ export const grantRole = async (id: string, { role = '', expiresAt, reason }: Gr
     params: { id },
     body: { role, expiresAt: endOf(expiresAt), reason },
   });
-  const { roles } = await fetchRow('people', id);
-  if (!roles.includes(role)) await patchRow('people', { id, roles: [...roles, role] }, reason);
+  await updateRow(
+    'people',
+    id,
+    ({ roles }) => (roles.includes(role) ? undefined : { roles: [...roles, role] }),
+    reason,
+  );
 };
 
 export const revokeRole = async ({ id, roles: held }: PersonOverview, grant: RoleGrant, reason?: string) => {
@@ -46,8 +50,12 @@ export const revokeRole = async ({ id, roles: held }: PersonOverview, grant: Rol
     body: { reason },
   });
   if (held.some((other) => other.id !== grant.id && other.role === grant.role)) return;
-  const { roles } = await fetchRow('people', id);
-  await patchRow('people', { id, roles: roles.filter((role) => role !== grant.role) }, reason);
+  await updateRow(
+    'people',
+    id,
+    ({ roles }) => ({ roles: roles.filter((role) => role !== grant.role) }),
+    reason,
+  );
 };
 
 export const invite = (id: string, body: { email?: string; reason?: string }): Promise<Invitation> =>

@@ -156,7 +156,10 @@ export const Step = ({ problem, name, primary }: { problem: ProblemRecord; name:
       variant={primary ? 'filled' : 'default'}
       label={s(`step.${name}`)}
       form={bind(fields, from)}
-      send={(body) => postForm(`/v1/problems/{no}/${name}`, { params: { no: problem.no }, body })}
+      edits={`problem/${problem.no}`}
+      send={(body, _key, ifMatch) =>
+        postForm(`/v1/problems/{no}/${name}`, { ifMatch, params: { no: problem.no }, body })
+      }
       changes={['problems']}
     />
   );

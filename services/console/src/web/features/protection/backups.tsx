@@ -71,8 +71,10 @@ const SiteBackups = ({ id }: { id: string }) => {
               ),
               bodyOf: (values) => values,
             }}
-            send={({ document = '', reason }) =>
+            edits={`backup-policy/${id}`}
+            send={({ document = '', reason }, _key, ifMatch) =>
               api.put('/v1/sites/{id}/backup-policy', {
+                ifMatch,
                 params: { id },
                 body: yamlFile(editYaml(document, {}, { reason })),
               })

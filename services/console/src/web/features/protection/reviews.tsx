@@ -64,8 +64,10 @@ const PolicyActions = ({ id }: { id: string }) => {
         variant={policy ? 'default' : 'filled'}
         intro={s('policy.hint')}
         form={bind(withReason(t, securityFields(t, s), policy), policy)}
-        send={(body) =>
+        edits={`security-policy/${id}`}
+        send={(body, _key, ifMatch) =>
           api.put('/v1/sites/{id}/security-policy', {
+            ifMatch,
             params: { id },
             body: body as Body<'put', '/v1/sites/{id}/security-policy'>,
           })

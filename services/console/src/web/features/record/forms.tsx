@@ -113,7 +113,8 @@ export const UpdateRecord = ({
       label={t('record.update')}
       aria-label={`${t('record.update')}: ${id}`}
       form={formOf(fields)}
-      send={(body) => saveRecord(type, body, id)}
+      edits={`${type.name}/${id}`}
+      send={(body, _key, ifMatch) => saveRecord(type, body, id, ifMatch)}
       changes={[type.path]}
     />
   );

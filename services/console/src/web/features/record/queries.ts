@@ -34,5 +34,10 @@ export const recordQuery = ({ path }: RecordType, id: string) =>
   });
 
 /** Creates a record, or updates the one with this id. */
-export const saveRecord = ({ path }: RecordType, body: object, id?: string): Promise<Shown> =>
-  post(id === undefined ? `/v1/${path}` : `/v1/${path}/{id}`, { params: { id }, body });
+export const saveRecord = (
+  { path }: RecordType,
+  body: object,
+  id?: string,
+  ifMatch?: string,
+): Promise<Shown> =>
+  post(id === undefined ? `/v1/${path}` : `/v1/${path}/{id}`, { params: { id }, body, ifMatch });

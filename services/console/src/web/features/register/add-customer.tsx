@@ -1,5 +1,6 @@
 /** Adds a customer together with its first site and, if wanted, the standard contract. */
 import type { ButtonProps } from '@mantine/core';
+import { absentEtag } from '@perennial/domain/version/rules';
 import { IconPlus } from '@tabler/icons-react';
 import { useQueryClient } from '@tanstack/react-query';
 import { useRef } from 'react';
@@ -50,7 +51,10 @@ export const AddCustomer = (button: ButtonProps) => {
       const { standardContract } = await import('@perennial/domain/contract/standard');
       const body = standardContract({ customer, customerName: name, from: todayIn(timeZone), timeZone });
       const { items } = await api.get('/v1/contracts');
-      await postForm('/v1/contracts', { body: { ...body, id: freeId(body.id, 'contract', items) } });
+      await postForm('/v1/contracts', {
+        ifMatch: absentEtag,
+        body: { ...body, id: freeId(body.id, 'contract', items) },
+      });
     }
     created.current = {};
   };

@@ -3,7 +3,7 @@ export { type Description, useRegisterContext } from './description.ts';
 export { freeId } from './free-id.ts';
 export { Customers, Groups, Interfaces, Modules, RegisterList, Rotas, Sites, Synonyms } from './list.tsx';
 export { AddRow, EditRow, idField } from './row-dialog.tsx';
-export { createRow, fetchRow, patchOf, patchRow, rowsQuery } from './rows.ts';
+export { createRow, fetchRow, patchOf, patchRow, rowsQuery, updateRow } from './rows.ts';
 export { sites } from './sites.ts';
 export { RegisterImport } from './tab.tsx';
 export { personEditor } from './team.ts';

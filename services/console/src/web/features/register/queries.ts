@@ -41,6 +41,8 @@ export const importRegister = async (
       params: { name: register },
       query: { ...options, dryRun: `${reason === undefined}` },
       body: file,
+      // The file was not made from a stored version.
+      ifMatch: undefined,
       headers: { 'Content-Type': typeOf(file), ...reasonHeader(reason) },
     });
   } catch (error) {

@@ -58,10 +58,8 @@ export const EditRow = ({
   const t = useT();
   const s = useMessages(setupMessages);
   const [opened, setOpened] = useState(false);
-  // Changes are computed against the row as it was when the dialog opened, even if it is refetched meanwhile.
-  const [original, setOriginal] = useState(row);
-  const form = bind(fields, prepare(original));
-  const changesIn = (values: Values) => patchOf(register, original, tidy(form.bodyOf(values)));
+  const form = bind(fields, prepare(row));
+  const changesIn = (values: Values) => patchOf(register, row, tidy(form.bodyOf(values)));
   const preview: Field[] = Preview
     ? [
         {
@@ -73,13 +71,9 @@ export const EditRow = ({
       ]
     : [];
   const title = s('field.editTitle', { name });
-  const open = (): void => {
-    setOriginal(row);
-    setOpened(true);
-  };
   return (
     <>
-      <Button size="xs" variant="default" aria-label={title} {...button} onClick={open}>
+      <Button size="xs" variant="default" aria-label={title} {...button} onClick={() => setOpened(true)}>
         {s('field.edit')}
       </Button>
       <FormDialog
@@ -98,7 +92,8 @@ export const EditRow = ({
             reason: values.reason,
           }),
         }}
-        send={({ patch, reason }) => patchRow(register, patch, reason)}
+        edits={`${register}/${row.id}`}
+        send={({ patch, reason }, _key, ifMatch) => patchRow(register, patch, ifMatch, reason)}
         changes={[]}
       />
     </>

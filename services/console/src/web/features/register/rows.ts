@@ -1,8 +1,9 @@
 /** Reads and writes single rows of the registers. */
 import { ApiError } from '@perennial/client/client';
 import type { RegisterName, RegisterRow } from '@perennial/domain/register/schema';
+import { absentEtag } from '@perennial/domain/version/rules';
 import { queryOptions } from '@tanstack/react-query';
-import { api, fetchAllPages, problemOf, reasonHeader } from '../../api/client.ts';
+import { api, fetchAllPages, fetchEtag, problemOf, reasonHeader } from '../../api/client.ts';
 import { type Json, valueAt } from '../../parts/form/bind.ts';
 
 export const rowsQuery = <N extends RegisterName>(name: N) =>
@@ -20,12 +21,25 @@ export const fetchRow = async <N extends RegisterName>(name: N, id: string): Pro
   (await api.get('/v1/registers/{name}/{id}', { params: { name, id } })) as RegisterRow<N>;
 
 /** Changes only the given fields; `null` clears one. Without a reason, the API refuses to change an existing row. */
-export const patchRow = (name: RegisterName, patch: Json, reason?: string) =>
+export const patchRow = (name: RegisterName, patch: Json, ifMatch: string, reason?: string) =>
   api.post('/v1/registers/{name}/import', {
     params: { name },
+    ifMatch,
     body: new Blob([JSON.stringify([patch])]),
     headers: { 'Content-Type': 'application/json', ...reasonHeader(reason) },
   });
+
+/** Patches a row based on its current content. `patchOf` returns undefined to change nothing. */
+export const updateRow = async <N extends RegisterName>(
+  name: N,
+  id: string,
+  patchOf: (row: RegisterRow<N>) => Json | undefined,
+  reason?: string,
+): Promise<void> => {
+  const etag = await fetchEtag(`${name}/${id}`);
+  const patch = patchOf(await fetchRow(name, id));
+  if (patch) await patchRow(name, { ...patch, id }, etag, reason);
+};
 
 /** `taken` is the error for an id that exists already, and `field` the input that shows it. */
 export const createRow = async (
@@ -35,7 +49,7 @@ export const createRow = async (
   field = 'id',
 ): Promise<void> => {
   try {
-    await patchRow(name, row);
+    await patchRow(name, row, absentEtag);
   } catch (error) {
     const problem = problemOf(error);
     if (!problem?.errors) throw error;

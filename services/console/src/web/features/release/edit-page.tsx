@@ -25,12 +25,10 @@ import { releaseQuery, releasesQuery, saveRelease } from './queries.ts';
 const optional = true;
 const half = true;
 
-const Editor = ({ release: given }: { release?: Release }) => {
+const Editor = ({ release }: { release?: Release }) => {
   const t = useT();
   const d = useMessages(deliveryMessages);
   const [client, navigate, { can }] = [useQueryClient(), useNavigate(), useMe()];
-  // The form's changes are relative to the release as it was when the page opened.
-  const [release] = useState(given);
   const [sbom, setSbom] = useState<File | null>(null);
   const isNew = () => release === undefined;
   const line = (name: string, label: string, placeholder?: string): Field => ({
@@ -137,13 +135,14 @@ const Editor = ({ release: given }: { release?: Release }) => {
           bodyOf: (values) => ({ edited: form.bodyOf(values), reason: values.reason || undefined }),
         }}
         button={d('release.saveDraft')}
-        send={async ({ edited, reason }) => {
+        edits={release && `release/${releaseId(release)}`}
+        send={async ({ edited, reason }, _key, ifMatch) => {
           const id = `${edited.product}@${edited.version}`;
           if (isNew() && (await client.fetchQuery(releasesQuery)).items.some((one) => releaseId(one) === id))
             throw new Error(d('release.taken', { id }));
           const saved = await saveRelease(
             { ...edited, state: 'draft' },
-            { reason, newSbom: sbom ? await storeFile(sbom) : undefined },
+            { reason, ifMatch, newSbom: sbom ? await storeFile(sbom) : undefined },
           );
           // The release's page must not open with the draft as it was before.
           await readAgain(client, ['releases']);

@@ -4,7 +4,7 @@ import type { ReleaseDetail } from '@perennial/client/client';
 import { deliveryMessages } from '@perennial/messages/delivery';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
-import { api, postForm } from '../../api/client.ts';
+import { api, fetchEtag, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useLocalized, useMessages, useT } from '../../i18n/hooks.ts';
@@ -32,9 +32,10 @@ const Actions = ({ id, release }: Props) => {
   const client = useQueryClient();
   // Publishing writes the whole release and is final, so an outdated page would undo a later edit for good.
   const publish = async (reason?: string): Promise<unknown> => {
+    const ifMatch = await fetchEtag(`release/${id}`);
     const current = await client.fetchQuery({ ...releaseQuery(id), staleTime: 0 });
     if (JSON.stringify(current) !== JSON.stringify(release)) throw new Error(d('release.changed', { id }));
-    return saveRelease({ ...release, state: 'released' }, { reason });
+    return saveRelease({ ...release, state: 'released' }, { reason, ifMatch });
   };
   const step = (name: 'publish' | 'withdraw', send: (reason?: string) => Promise<unknown>) =>
     can('release.write') && (

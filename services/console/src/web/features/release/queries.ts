@@ -14,19 +14,25 @@ export const releaseQuery = (id: string) =>
   });
 
 /** `sbom` is the hash of an uploaded SBOM. */
-export const putRelease = (file: Blob, sbom?: string, reason?: string): Promise<Release> =>
+export const putRelease = (file: Blob, sbom?: string, reason?: string, ifMatch?: string): Promise<Release> =>
   api.post('/v1/releases', {
     query: { sbom },
     body: file,
+    ifMatch,
     headers: { 'Content-Type': file.type, ...reasonHeader(reason) },
   });
 
 /** Writes a release that was read, with changes. What the API derived from the SBOM is derived again. */
 export const saveRelease = (
   { components: _, sbom, ...fields }: Record<string, unknown> & Pick<Release, 'sbom'>,
-  { newSbom, reason }: { newSbom?: string; reason?: string },
+  { newSbom, reason, ifMatch }: { ifMatch: string; newSbom?: string; reason?: string },
 ): Promise<Release> => {
   const kept = sbom && newSbom === undefined ? { format: sbom.format, sha256: sbom.sha256 } : undefined;
   const file = new Blob([JSON.stringify({ ...fields, sbom: kept })], { type: 'application/json' });
-  return putRelease(file, newSbom ?? (sbom?.components === undefined ? undefined : sbom.sha256), reason);
+  return putRelease(
+    file,
+    newSbom ?? (sbom?.components === undefined ? undefined : sbom.sha256),
+    reason,
+    ifMatch,
+  );
 };

@@ -50,6 +50,7 @@ const Preview = ({ kind, days }: { kind: RetentionKind; days: number }) => {
 const ChangePeriod = ({ kind, days }: { kind: RetentionKind; days: number | undefined }) => {
   const t = useT();
   const r = useMessages(retentionMessages);
+  const { tenant } = useMe();
   const title = r('change.title', { kind: r(kind) });
   return (
     <DialogButton
@@ -82,7 +83,8 @@ const ChangePeriod = ({ kind, days }: { kind: RetentionKind; days: number | unde
           reason: values.reason,
         }),
       }}
-      send={(body) => postForm('/v1/retention', { body })}
+      edits={`retention/${tenant}`}
+      send={(body, _key, ifMatch) => postForm('/v1/retention', { ifMatch, body })}
       changes={queryKey}
     />
   );

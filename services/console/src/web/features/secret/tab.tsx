@@ -53,7 +53,8 @@ export const PutSecret = ({ name, exists = false, ...button }: Props) => {
         ],
         bodyOf: (values) => ({ name, ...given(values, 'name', 'reason'), value: values.value }),
       }}
-      send={(body) => postForm('/v1/secrets', { body })}
+      edits={exists ? `secret/${name}` : undefined}
+      send={(body, _key, ifMatch) => postForm('/v1/secrets', { ifMatch, body })}
       changes={secretsQuery.queryKey}
     />
   );

@@ -65,7 +65,10 @@ export const SurveyActions = ({ contract: { id, customer }, plan }: Props) => {
           ],
           { every, annual, ...settings },
         )}
-        send={(body) => api.put('/v1/survey-plans/{id}', { params: { id }, body: { people: [], ...body } })}
+        edits={`survey-plan/${id}`}
+        send={(body, _key, ifMatch) =>
+          api.put('/v1/survey-plans/{id}', { ifMatch, params: { id }, body: { people: [], ...body } })
+        }
         changes={['surveys']}
       />
       <DialogButton

@@ -45,13 +45,13 @@ export const tagsQuery = queryOptions({
   queryFn: ({ signal }) => api.get('/v1/ticket-tags', { signal }).then(({ items }) => items),
 });
 
-type Command = { command: PostedCommand | 'apply-reply'; body: object; key: string };
+type Command = { command: PostedCommand | 'apply-reply'; body: object; key: string; ifMatch?: string };
 
 export const useTicketCommand = (no: string) => {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: ({ command, body, key }: Command) =>
-      postForm(`/v1/tickets/{no}/${command}`, { params: { no }, body, idempotencyKey: key }),
+    mutationFn: ({ command, body, key, ifMatch }: Command) =>
+      postForm(`/v1/tickets/{no}/${command}`, { params: { no }, body, idempotencyKey: key, ifMatch }),
     onSettled: () =>
       Promise.all([
         client.invalidateQueries({ queryKey: ['ticket'] }),

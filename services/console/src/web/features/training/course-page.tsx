@@ -48,7 +48,8 @@ export const CoursePage = () => {
           ],
           undefined,
         )}
-        send={(body) => postForm('/v1/courses/{id}', { params: { id }, body })}
+        edits={`course/${id}`}
+        send={(body, _key, ifMatch) => postForm('/v1/courses/{id}', { ifMatch, params: { id }, body })}
         changes={['training']}
       />
       {retired ? null : <PlanSession course={id} />}

@@ -66,8 +66,13 @@ export const EditCourse = ({
       label={s('change')}
       submit={s('save')}
       form={bind([...fields, ...more], { ...course, owner: control?.owner, audience: control?.audience })}
-      send={(body) =>
-        postForm('/v1/courses/{id}', { params: { id }, body: { documents: [], description: '', ...body } })
+      edits={`course/${id}`}
+      send={(body, _key, ifMatch) =>
+        postForm('/v1/courses/{id}', {
+          ifMatch,
+          params: { id },
+          body: { documents: [], description: '', ...body },
+        })
       }
       changes={['training']}
     />

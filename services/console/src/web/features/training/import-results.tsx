@@ -35,7 +35,10 @@ const Preview = ({ no, read: { results, ignored }, close }: PreviewProps) => {
         bodyOf: () => ({ results: results.map(({ person, score }) => ({ person, score })) }),
       }}
       button={s('results')}
-      send={(scores) => api.post('/v1/training-sessions/{no}/results', { params: { no }, body: scores })}
+      edits={`training-session/${no}`}
+      send={(scores, _key, ifMatch) =>
+        api.post('/v1/training-sessions/{no}/results', { ifMatch, params: { no }, body: scores })
+      }
       onBack={close}
       onDone={() => {
         void client.invalidateQueries({ queryKey: ['training'] });

@@ -46,14 +46,18 @@ const Actions = ({ session }: { session: TrainingSession }) => {
         label={s('session.cancel')}
         intro={s('session.cancel.about')}
         form={bind([reason], undefined)}
-        send={(body) => postForm('/v1/training-sessions/{no}/cancel', { params, body })}
+        edits={`training-session/${params.no}`}
+        send={(body, _key, ifMatch) =>
+          postForm('/v1/training-sessions/{no}/cancel', { ifMatch, params, body })
+        }
         changes={changes}
       />
       <DialogButton
         label={s('change')}
         submit={s('save')}
         form={bind([...fields, reason], record)}
-        send={(body) => postForm('/v1/training-sessions/{no}', { params, body })}
+        edits={`training-session/${params.no}`}
+        send={(body, _key, ifMatch) => postForm('/v1/training-sessions/{no}', { ifMatch, params, body })}
         changes={changes}
       />
       <ImportResults no={no} />
@@ -76,7 +80,10 @@ const Actions = ({ session }: { session: TrainingSession }) => {
             }),
           }),
         }}
-        send={(body) => postForm('/v1/training-sessions/{no}/results', { params, body })}
+        edits={`training-session/${params.no}`}
+        send={(body, _key, ifMatch) =>
+          postForm('/v1/training-sessions/{no}/results', { ifMatch, params, body })
+        }
         changes={changes}
       />
     </>

@@ -61,8 +61,9 @@ const Commands = ({ run }: { run: UpgradeDetail }) => {
             ],
             bodyOf: (values) => ({ plan: values.plan, reason: values.reason }),
           }}
-          send={(body, idempotencyKey) =>
-            postForm('/v1/upgrades/{no}/replan', { params: { no }, body, idempotencyKey })
+          edits={`upgrade/${no}`}
+          send={(body, idempotencyKey, ifMatch) =>
+            postForm('/v1/upgrades/{no}/replan', { ifMatch, params: { no }, body, idempotencyKey })
           }
           changes={['upgrade', no]}
         />

@@ -44,7 +44,10 @@ const Toggle = ({ webhook }: { webhook: Webhook }) => {
         fields: [{ kind: 'text', name: 'reason', label: t('common.reason') }],
         bodyOf: (values) => ({ rows: [{ ...webhook, active: !webhook.active }], ...given(values, 'reason') }),
       }}
-      send={(body) => api.put('/v1/registers/{name}', { params: { name: 'webhooks' }, body })}
+      edits={`webhooks/${webhook.id}`}
+      send={(body, _key, ifMatch) =>
+        api.put('/v1/registers/{name}', { ifMatch, params: { name: 'webhooks' }, body })
+      }
       changes={changes}
     />
   );
@@ -65,7 +68,7 @@ export const Webhooks = () => {
             form={{
               fields: [
                 { kind: 'line', name: 'id', label: t('common.id') },
-                { kind: 'line', name: 'url', label: t('webhook.url') },
+                { kind: 'line', name: 'url', sensitive: true, label: t('webhook.url') },
                 {
                   kind: 'entry',
                   of: 'customers',
@@ -80,7 +83,9 @@ export const Webhooks = () => {
                 ...given(values, 'reason'),
               }),
             }}
-            send={(body) => api.put('/v1/registers/{name}', { params: { name: 'webhooks' }, body })}
+            send={(body, _key, ifMatch) =>
+              api.put('/v1/registers/{name}', { ifMatch, params: { name: 'webhooks' }, body })
+            }
             answer={({ secrets = {} }) => <Secret secret={Object.values(secrets).join('\n')} />}
             changes={changes}
           />

@@ -5,10 +5,10 @@ import { useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Dialog } from '../dialog.tsx';
 import type { Form } from './fields.ts';
-import { FieldsForm } from './form.tsx';
+import { FieldsForm, type Submission } from './form.tsx';
 import { useEndStart, useStart } from './start.ts';
 
-export type FormAction<B extends object, T> = {
+export type FormAction<B extends object, T> = Submission<B, T> & {
   label: string;
   /** Default: the label. */
   title?: string;
@@ -17,7 +17,6 @@ export type FormAction<B extends object, T> = {
   /** Shown above the form, e.g. the consequences of the action. */
   intro?: ReactNode;
   form: Form<B>;
-  send: (body: B, key: string) => Promise<T>;
   /** Shown after a successful submit, e.g. a one-time secret. If there is nothing to show, the dialog closes. */
   answer?: (answer: T, close: () => void) => ReactNode;
   /** The query key to invalidate afterwards. `[]` invalidates every query. */
@@ -39,6 +38,9 @@ const Content = <B extends object, T>(props: DialogProps<B, T>) => {
       intro={intro}
       send={send}
       form={props.form}
+      edits={props.edits}
+      changes={changes}
+      draftName={props.draftName}
       sticky={isLarge(props.form)}
       button={submit}
       onBack={onClose}
@@ -72,13 +74,24 @@ export const FormDialog = <B extends object, T>({
 export const DialogButton = <B extends object, T>(
   props: ButtonProps & FormAction<B, T> & { start?: string },
 ) => {
-  const { label, title, submit, intro, form, send, answer, changes, start, ...button } = props;
+  const { label, title, submit, intro, form, send, answer, changes, start, edits, draftName, ...button } =
+    props;
   const isStarted = useStart().start === start && start !== undefined;
   const endStart = useEndStart();
   const [opened, { open, close }] = useDisclosure();
+  // Each row of a table has its own draft.
+  const [row, setRow] = useState<string>();
   return (
     <>
-      <Button size="xs" variant="default" {...button} onClick={open}>
+      <Button
+        size="xs"
+        variant="default"
+        {...button}
+        onClick={({ currentTarget }) => {
+          setRow(currentTarget.closest('tr')?.cells[0]?.textContent);
+          open();
+        }}
+      >
         {label}
       </Button>
       <FormDialog
@@ -90,6 +103,8 @@ export const DialogButton = <B extends object, T>(
         form={form}
         send={send}
         answer={answer}
+        edits={edits}
+        draftName={draftName ?? (edits ? undefined : row)}
         changes={changes}
         onClose={isStarted ? endStart : close}
       />

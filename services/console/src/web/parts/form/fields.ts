@@ -15,6 +15,8 @@ type Common = {
   /** An example of what to type. */
   placeholder?: string;
   codec?: Codec;
+  /** Holds a secret although it is shown in clear, so it is never saved in a draft. */
+  sensitive?: true;
   optional?: boolean | ((values: Values) => boolean);
   initially?: string | undefined;
   /** Shares its line with the next one, where there is room. */

@@ -2,8 +2,9 @@
 
 import { Alert, Button, Group, Stack, Text } from '@mantine/core';
 import { ApiError, type FieldError } from '@perennial/client/client';
+import { absentEtag } from '@perennial/domain/version/rules';
 import { useIsMutating, useMutation } from '@tanstack/react-query';
-import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react';
+import { type FormEvent, type ReactNode, useEffect, useRef } from 'react';
 import { problemOf } from '../../api/client.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { ApprovalNeeded, approvalsNeeded } from '../approval-needed.tsx';
@@ -11,16 +12,33 @@ import { errorText } from '../state.tsx';
 import { FieldGrid, unplacedFaults } from './field-grid.tsx';
 import { type Form, initialValues } from './fields.ts';
 import { LinkedText } from './linked-text.tsx';
-import { usePrefill } from './start.ts';
+import { Conflict, DraftRestored } from './notices.tsx';
+import type { OtherChange } from './rebase.ts';
+import { sendEdit } from './send-edit.ts';
+import { useFormState } from './use-form-state.ts';
 
-type Props<B extends object, T> = {
+export type Submission<B extends object, T> = {
+  /** `key` is the idempotency key. `ifMatch` is the ETag of `edits`, or else that of a record that does not exist yet. */
+  send: (body: B, key: string, ifMatch: string) => Promise<T>;
+  /**
+   * The record that the form edits, such as `problem/PB-7`. Build the form from a query's current data, not from a copy:
+   * it finds somebody else's change by comparing its fields' `initially`.
+   */
+  edits?: string;
+  /** Separates the drafts of forms that have the same page, title and button. */
+  draftName?: string;
+};
+
+type Props<B extends object, T> = Submission<B, T> & {
   form: Form<B>;
   /** Shown above the fields. */
   intro?: ReactNode;
   /** The label of the submit button. */
   button: string;
-  /** `key` is the idempotency key. */
-  send: (body: B, key: string) => Promise<T>;
+  /** The query key of the record in `edits`. Default: every query of the page. */
+  changes?: readonly unknown[];
+  /** Submitting only opens a preview, so the draft stays until `clearPageDrafts`. */
+  keepDraft?: boolean;
   onDone: (answer: T) => void;
   /** Keeps the buttons in view below a long form. */
   sticky?: boolean;
@@ -73,32 +91,67 @@ const stuck = {
   style: { zIndex: 3, borderTop: '1px solid var(--hairline)' },
 };
 
-export const FieldsForm = <B extends object, T>({
-  form: { fields, bodyOf },
-  intro,
-  button,
-  send,
-  onDone,
-  onBack,
-  sticky,
-}: Props<B, T>) => {
+/** Stops a submit so that the user can review somebody else's change. */
+class ChangedMeanwhile extends Error {
+  changes: readonly OtherChange[] = [];
+}
+
+/** Says what a form does. It can change with the record, as from "Turn on" to "Turn off". */
+const purposeOf = ({ button, intro }: { button: string; intro?: ReactNode }): string =>
+  typeof intro === 'string' ? `${button} ${intro}` : button;
+
+export const FieldsForm = <B extends object, T>(props: Props<B, T>) => {
+  const {
+    form: { fields },
+    intro,
+    button,
+    onDone,
+    onBack,
+    sticky,
+    edits,
+    changes = [],
+  } = props;
   const t = useT();
-  const prefill = usePrefill(fields);
-  const [values, setValues] = useState(() => ({ ...initialValues(fields), ...prefill }));
-  // A retry reuses the idempotency key. Any edit makes a new one.
-  const [key, setKey] = useState(() => crypto.randomUUID());
+  const state = useFormState(fields, [purposeOf(props), edits, props.draftName]);
+  const { values, base, key } = state;
+  const element = useRef<HTMLFormElement>(null);
+  const latest = useRef(props);
+  latest.current = props;
+  const sendUnlessChanged = async (ifMatch: string): Promise<T> => {
+    const { form, send } = latest.current;
+    const isSame = Object.entries(initialValues(form.fields)).every(
+      ([name, text]) => text === (base[name] ?? ''),
+    );
+    // A form that has left the page no longer gets the refetched record.
+    if (isSame && element.current && purposeOf(latest.current) === purposeOf(props))
+      return send(form.bodyOf(values), key, ifMatch);
+    const { rebase } = await import('./rebase.ts');
+    const conflict = new ChangedMeanwhile();
+    state.update((before) => {
+      const { changes: others, ...next } = rebase(form.fields, before.base, before.values);
+      conflict.changes = others;
+      return next;
+    });
+    throw conflict;
+  };
   // `isPending` disables the button only at the next render, which a double click can beat.
   const isSending = useRef(false);
   const { mutate, isPending, error } = useMutation({
-    mutationFn: () => send(bodyOf(values), key),
+    mutationFn: () =>
+      edits === undefined
+        ? props.send(props.form.bodyOf(values), key, absentEtag)
+        : sendEdit(edits, changes, sendUnlessChanged),
+    onSuccess: () => {
+      if (!props.keepDraft) state.deleteDraft();
+    },
     onSettled: () => {
       isSending.current = false;
     },
   });
+  const isConflict = error instanceof ChangedMeanwhile;
   const isUploading = useIsMutating({ mutationKey: ['form-upload'] }) > 0;
   const faults = problemOf(error)?.errors ?? [];
   const elsewhere = unplacedFaults(fields, values, faults);
-  const element = useRef<HTMLFormElement>(null);
   useEffect(() => {
     // In a long form, the field that was refused may be out of view.
     if (error)
@@ -107,8 +160,7 @@ export const FieldsForm = <B extends object, T>({
         ?.scrollIntoView({ block: 'center' });
   }, [error]);
   const change = (name: string, value: string): void => {
-    setValues((before) => ({ ...before, [name]: value }));
-    setKey(crypto.randomUUID());
+    state.update((before) => ({ values: { ...before.values, [name]: value } }));
   };
   const submit = (event: FormEvent): void => {
     event.preventDefault();
@@ -122,10 +174,12 @@ export const FieldsForm = <B extends object, T>({
     <form ref={element} onSubmit={submit}>
       <Stack>
         {intro}
+        {state.isRestored ? <DraftRestored onDiscard={state.reset} /> : null}
+        {isConflict ? <Conflict changes={error.changes} /> : null}
         <FieldGrid fields={fields} values={values} faults={faults} onChange={change} />
         <Stack {...(sticky ? stuck : {})}>
           {' '}
-          {error && (faults.length === 0 || elsewhere.length > 0) ? (
+          {error && !isConflict && (faults.length === 0 || elsewhere.length > 0) ? (
             <Refusal error={error} elsewhere={elsewhere} />
           ) : null}
           <Group justify="flex-end">

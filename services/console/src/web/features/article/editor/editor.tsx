@@ -2,10 +2,13 @@
 import { Alert, Button, Stack, TextInput } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import { keepPreviousData, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { useBlocker, useNavigate } from '@tanstack/react-router';
-import { useRef, useState } from 'react';
-import { api, problemOf } from '../../../api/client.ts';
+import { useNavigate } from '@tanstack/react-router';
+import { useState } from 'react';
+import { api, fetchEtag, problemOf } from '../../../api/client.ts';
+import { useMe } from '../../../api/me.ts';
 import { useT } from '../../../i18n/hooks.ts';
+import { useStoredDraft } from '../../../parts/drafts.ts';
+import { DraftRestored } from '../../../parts/form/notices.tsx';
 import { TextLink } from '../../../parts/links.tsx';
 import { PageTitle } from '../../../parts/page-title.tsx';
 import { errorText } from '../../../parts/state.tsx';
@@ -22,6 +25,9 @@ type Props = {
   existing?: { no: string; rev: number; summary: string };
 };
 
+/** `rev` is the revision that the writing started from, not that of a later refetch. */
+type Draft = { content: Content; summary: string; rev: number };
+
 /** The longest first, so that a name inside an address does not break the address. */
 const without = (text: string, findings: readonly Finding[]): string =>
   findings
@@ -32,20 +38,21 @@ export const Editor = ({ initial, ticket, existing }: Props) => {
   const t = useT();
   const navigate = useNavigate();
   const client = useQueryClient();
-  const [content, setContent] = useState(initial);
-  const [summary, setSummary] = useState(existing?.summary ?? '');
-  // The revision that the editor started from, not that of a later refetch.
-  const [rev] = useState(existing?.rev ?? 0);
-  const isSaved = useRef(true);
-  const change = (next: (old: Content) => Content): void => {
-    isSaved.current = false;
-    setContent(next);
+  const { tenant, id } = useMe();
+  const [stored, updateDraft] = useStoredDraft<Draft>(
+    `${tenant}/${id}/article/${existing?.no ?? `new/${ticket}`}`,
+  );
+  const opened: Draft = { content: initial, summary: existing?.summary ?? '', rev: existing?.rev ?? 0 };
+  const { content, summary, rev } = stored ?? opened;
+  const [isRestored, setRestored] = useState(stored !== undefined);
+  const discard = (): void => {
+    updateDraft(() => undefined);
+    setRestored(false);
   };
+  const change = (next: (old: Content) => Content): void =>
+    updateDraft((old = opened) => ({ ...old, content: next(old.content) }));
   const set = (fields: Partial<Content>): void => change((old) => ({ ...old, ...fields }));
-  useBlocker({
-    shouldBlockFn: () => !isSaved.current && !window.confirm(t('article.leave')),
-    enableBeforeUnload: () => !isSaved.current,
-  });
+  const setSummary = (text: string): void => updateDraft((old = opened) => ({ ...old, summary: text }));
   const source = ticket === undefined ? {} : { ticket };
   const typed = `${content.title}\n${content.body}`;
   const [text] = useDebouncedValue(typed, 500);
@@ -63,13 +70,14 @@ export const Editor = ({ initial, ticket, existing }: Props) => {
     const current = overwrite ? (await api.get('/v1/articles/{no}', { params })).editorial?.rev : undefined;
     return api.post('/v1/articles/{no}/edit', {
       params,
+      ifMatch: await fetchEtag(`article/${existing.no}`),
       body: { ...body, rev: current ?? rev, ...(summary.trim() !== '' && { summary }) },
     });
   };
   const save = useMutation({
     mutationFn: store,
     onSuccess: (article) => {
-      isSaved.current = true;
+      discard();
       client.setQueryData(articleQuery(article.no).queryKey, article);
       void client.invalidateQueries({ queryKey: articlesKey });
       return navigate({
@@ -100,6 +108,7 @@ export const Editor = ({ initial, ticket, existing }: Props) => {
         title={existing ? t('article.editing', { no: existing.no }) : t('article.new')}
         actions={submit}
       />
+      {isRestored ? <DraftRestored onDiscard={discard} /> : null}
       {save.error ? (
         <Alert color="red" role="alert">
           {errorText(save.error, t)}

@@ -9,7 +9,7 @@ const optional = true;
 export const useAliyunKinds = (): Record<'aliyun-sms' | 'aliyun-voice', KindView> => {
   const s = useMessages(providersMessages);
   const fieldsWith = (own: Field[], waitSeconds: string): Field[] => [
-    { kind: 'line', name: 'credentials.accessKeyId', label: s('aliyun.keyId'), half: true },
+    { kind: 'line', name: 'credentials.accessKeyId', sensitive: true, label: s('aliyun.keyId'), half: true },
     { kind: 'secret', name: 'credentials.accessKeySecret', label: s('aliyun.keySecret'), half: true },
     {
       kind: 'line',

@@ -12,6 +12,7 @@ export const usePhoneKind = (): KindView => {
       {
         kind: 'line',
         name: 'credentials.token',
+        sensitive: true,
         label: s('phone.token'),
         initially: exists ? '' : randomToken(),
       },

@@ -31,6 +31,7 @@ export const useWidgetKind = (): KindView => {
       {
         kind: 'line',
         name: 'credentials.signingKey',
+        sensitive: true,
         label: s('widget.key'),
         hint: s('widget.keyHint'),
         initially: exists ? '' : randomToken(),

@@ -10,7 +10,7 @@ import { yearMessages } from '@perennial/messages/contract-year';
 import { IconDownload, IconUpload } from '@tabler/icons-react';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useParams, useSearch } from '@tanstack/react-router';
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import { api } from '../../../api/client.ts';
 import { useEntries } from '../../../api/directory.ts';
 import { useClockName, useMessages } from '../../../i18n/hooks.ts';
@@ -77,8 +77,9 @@ const Editor = ({ source, others }: { source: ContractSource; others: readonly C
     recipients: useRecipients(file),
   };
   const { forCustomer } = useStart();
-  const [text] = useState(() =>
-    contractText(isNew && forCustomer ? { ...file, customer: forCustomer } : file),
+  const text = useMemo(
+    () => contractText(isNew && forCustomer ? { ...file, customer: forCustomer } : file),
+    [file, isNew, forCustomer],
   );
   const editor = documentField(c('contract'), text, {
     fieldsOf: (edited) => contractFields(terms, edited as ContractFile, isNew),
@@ -181,7 +182,10 @@ const Editor = ({ source, others }: { source: ContractSource; others: readonly C
           bodyOf: applicationOf,
         }}
         button={s('terms.review')}
-        send={preview}
+        keepDraft
+        edits={isNew ? undefined : `contract/${file.id}`}
+        changes={['contract-source']}
+        send={(application, _key, ifMatch) => preview({ ...application, ifMatch })}
         onDone={setStep}
       />
       <Dialog
@@ -207,8 +211,8 @@ export const ContractEditPage = () => {
         ? api.get('/v1/contract-template')
         : api.get('/v1/contracts/{id}/source', { params: { id } });
     },
-    // The form's changes are relative to the version that it opened with.
-    staleTime: 'static',
+    // A template or a renewal's draft is only a starting point.
+    staleTime: id === undefined ? 'static' : Number.POSITIVE_INFINITY,
     gcTime: 0,
   });
   const others = useQuery(contractsQuery);

@@ -6,11 +6,13 @@ import { concessionMessages } from '@perennial/messages/concession';
 import { useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { api, reasonHeader } from '../../../api/client.ts';
+import { useMe } from '../../../api/me.ts';
 import { useLocale } from '../../../i18n/hooks.ts';
 import { ConcessionStatement } from '../../../parts/concessions.tsx';
 import { Facts } from '../../../parts/facts.tsx';
 import { given } from '../../../parts/form/fields.ts';
 import { FieldsForm } from '../../../parts/form/form.tsx';
+import { clearPageDrafts } from '../../../parts/form/use-form-state.ts';
 import { useInstant } from '../../../parts/instant.tsx';
 import { useMoney } from '../../../parts/money.ts';
 import { todayIn } from '../../../parts/today.ts';
@@ -20,12 +22,13 @@ import type { Contract } from '../queries.ts';
 import { Stages } from '../sla-targets.tsx';
 import { ContractDiff } from './diff.tsx';
 
-export type Application = { file: Blob; basedOn?: number; effectiveFrom?: string };
+export type Application = { file: Blob; ifMatch?: string; basedOn?: number; effectiveFrom?: string };
 
-export const applyContract = ({ file, ...query }: Application, dryRun: boolean, reason?: string) =>
+export const applyContract = ({ file, ifMatch, ...query }: Application, dryRun: boolean, reason?: string) =>
   api.post('/v1/contracts', {
     query: { ...query, dryRun: `${dryRun}` },
     body: file,
+    ifMatch,
     headers: { 'Content-Type': file.type, ...reasonHeader(reason) },
   });
 
@@ -37,6 +40,7 @@ type Props = {
 };
 
 export const Review = ({ application, preview, others, onBack }: Props) => {
+  const me = useMe();
   const { t, s, nameOf } = useRegisterContext();
   const [instant, money, client, navigate] = [useInstant(), useMoney(), useQueryClient(), useNavigate()];
   const c = concessionMessages(useLocale());
@@ -115,6 +119,7 @@ export const Review = ({ application, preview, others, onBack }: Props) => {
         send={({ reason }) => applyContract({ ...application, basedOn: version - 1 }, false, reason)}
         onBack={onBack}
         onDone={() => {
+          clearPageDrafts(me);
           void client.invalidateQueries();
           void navigate({ to: '/contracts/$id', params: { id } });
         }}

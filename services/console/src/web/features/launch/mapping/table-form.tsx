@@ -10,6 +10,7 @@ import { useMessages } from '../../../i18n/hooks.ts';
 import { bind } from '../../../parts/form/bind.ts';
 import { choicesOf } from '../../../parts/form/choices.ts';
 import type { Field, Values } from '../../../parts/form/fields.ts';
+import { initialValues } from '../../../parts/form/fields.ts';
 import { FieldsForm } from '../../../parts/form/form.tsx';
 import { Rows, Section } from '../../../parts/report-table.tsx';
 import { Failed, Loading } from '../../../parts/state.tsx';
@@ -193,6 +194,7 @@ export const TableForm = ({ plan, entry, from, targets, onDone, onBack }: Props)
       {pair ? (
         <FieldsForm
           key={target}
+          draftName={JSON.stringify(initialValues(formOf(p, pair).fields))}
           sticky
           form={formOf(p, pair)}
           button={p('apply')}

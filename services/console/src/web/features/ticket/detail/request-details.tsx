@@ -43,7 +43,8 @@ export const RequestDetails = ({ ticket }: { ticket: TicketDetail }) => {
             fields: [typeField, ...customInputs(types, fields)],
             bodyOf: (values) => customValues(types, values) ?? {},
           }}
-          send={(body, key) => mutateAsync({ command: 'set-fields', body, key })}
+          edits={`ticket/${ticket.no}`}
+          send={(body, key, ifMatch) => mutateAsync({ ifMatch, command: 'set-fields', body, key })}
           changes={['ticket']}
         />
       ) : null}
