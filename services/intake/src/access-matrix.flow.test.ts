@@ -33,6 +33,8 @@ const vendors = new Set([
   'POST /v1/people/:id/erase',
   'POST /v1/people/:id/erase/confirm',
   'POST /v1/people/:id/erase/cancel',
+  'GET /v1/people/:id/erase/review',
+  'POST /v1/people/:id/erase/review',
   'GET /v1/releases/:id',
   'GET /v1/releases/:id/artefacts',
   'GET /v1/releases/:id/compatibility',

@@ -408,7 +408,15 @@ const table: Row[] = [
     bohai: [403],
     other: [404],
   },
-  ...['', '/confirm', '/cancel'].map(
+  ...['people/:id/erase/review', 'erasures', 'erasures/earlier-changes'].map(
+    (path): Row => ({
+      route: `GET /v1/${path}`,
+      path: () => `/v1/${path.replace(':id', 'acme.person')}`,
+      bohai: [403],
+      other: [403],
+    }),
+  ),
+  ...['', '/confirm', '/cancel', '/review'].map(
     (what): Row => ({
       route: `POST /v1/people/:id/erase${what}`,
       path: () => `/v1/people/acme.person/erase${what}`,
@@ -420,8 +428,8 @@ const table: Row[] = [
   { route: 'GET /v1/training', path: () => '/v1/training', bohai: [403], other: [200] },
   { route: 'POST /v1/training', path: () => '/v1/training', call: { body: {} }, bohai: [403], other: [403] },
   { route: 'GET /v1/system', path: () => '/v1/system', bohai: [403], other: [200] },
-  // The caller's own, and a key without a person has none.
   { route: 'GET /v1/etag', path: () => '/v1/etag?record=contract/acme-2026', bohai: [404], other: [200] },
+  // The caller's own, and a key without a person has none.
   { route: 'GET /v1/me', path: () => '/v1/me', bohai: [200], other: [200] },
   {
     route: 'GET /v1/me/preferred-channel',

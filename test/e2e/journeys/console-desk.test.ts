@@ -3,6 +3,7 @@
 import { approvalJourneys } from '../console/approvals.ts';
 import { articleJourneys } from '../console/articles.ts';
 import { automationJourneys } from '../console/automation.ts';
+import { erasureJourneys } from '../console/erasure.ts';
 import { formJourneys } from '../console/forms.ts';
 import { phoneJourneys } from '../console/phone.ts';
 import { portalJourneys } from '../console/portal.ts';
@@ -24,3 +25,4 @@ phoneJourneys(its);
 supportJourneys(its);
 automationJourneys(its);
 formJourneys(its);
+erasureJourneys(its);

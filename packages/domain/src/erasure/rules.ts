@@ -28,9 +28,47 @@ export type Erasure = {
   /** Open work that still names the person: `ticket/T-1001`, `approval/M-7.cutover.1`. */
   remaining: readonly string[];
   retained: readonly Retained[];
+  /** The items of the review list, by state. */
+  review?: ReviewCounts;
+  /** It began under a release that replaced every matching text, so it may have changed other people's records. */
+  byText?: true;
   doneAt?: number;
   /** Set while a page cannot be swept; it is tried again. */
   error?: string;
+};
+
+/**
+ * `text` contains one of the person's names or addresses, and `contact` has one. `entry` is the title or description of
+ * their ticket, and `field` one of its custom fields. `notifications` are the stored copies of a record's mails.
+ */
+export const reviewKinds = ['text', 'contact', 'entry', 'field', 'file', 'notifications'] as const;
+export type ReviewKind = (typeof reviewKinds)[number];
+
+/** A `ticked` item waits for the next sweep, or until its record is archived. */
+export const reviewStates = ['open', 'ticked', 'erased', 'kept'] as const;
+export type ReviewState = (typeof reviewStates)[number];
+export type ReviewCounts = Record<ReviewState, number>;
+
+/** A value that may be about the person, with its identical copies in the record's timeline and audit trail. */
+export type ReviewItem = {
+  id: string;
+  /** Such as `ticket/T-1001`. */
+  record: string;
+  customer?: string;
+  kind: ReviewKind;
+  field: string;
+  /** Removed when the item is erased, or the review is complete. */
+  excerpt?: string;
+  state: ReviewState;
+};
+
+/** A text outside the person's customer in which an erasure `byText` has put the pseudonym. */
+export type EarlierChange = {
+  person: string;
+  record: string;
+  customer?: string;
+  field: string;
+  excerpt: string;
 };
 
 /** What somebody else has to take over before a person can be erased. */
@@ -61,7 +99,9 @@ export type RetainedKind =
   | 'roles-and-training'
   | 'attachment-bytes'
   | 'workflow-histories'
-  | 'search-terms';
+  | 'search-terms'
+  | 'unreviewed'
+  | 'kept-on-review';
 
 /** Why each of them stays. */
 export const retainedWhy: Record<RetainedKind, Retained['why']> = {
@@ -82,17 +122,21 @@ export const retainedWhy: Record<RetainedKind, Retained['why']> = {
     'en': 'proof of who held which role and training when signing, by the opaque id alone',
   },
   'attachment-bytes': {
-    'zh-CN':
-      '本人的原始邮件及回复中的附件由每日清理任务删除；其他记录仍在使用的文件予以保留，且不检索文件内容',
-    'en': 'the daily purge deletes the original mails of the person and the files of their replies; files that other records use stay, and are not searched',
+    'zh-CN': '本人的原始邮件及勾选的文件由每日清理任务删除；其他记录仍在使用的文件予以保留，且不检索文件内容',
+    'en': 'the daily purge deletes the original mails of the person and the ticked files; files that other records use stay, and are not searched',
   },
   'workflow-histories': {
     'zh-CN': '流程引擎的历史在命名空间的保留期届满后自动删除',
     'en': 'histories of workflows go by themselves when the retention of their namespace has passed',
   },
+  'unreviewed': {
+    'zh-CN': '待核对的文字、自定义字段和文件；勾选之前保持原样',
+    'en': 'texts, custom fields and files on the review list; they stay unchanged unless somebody ticks them',
+  },
+  'kept-on-review': { 'zh-CN': '经核对后决定保留的内容', 'en': 'items that a reviewer decided to keep' },
   'search-terms': {
-    'zh-CN': '未归档的工作仍载有该人信息；检索用的姓名与联系方式保留至最后一项归档为止',
-    'en': 'open work still names the person: what is searched for is kept until the last of it is archived',
+    'zh-CN': '用于检索的姓名和联系方式，保留至核对完毕且相关工作全部归档',
+    'en': 'the names and addresses that are searched for, until the review is complete and open work is archived',
   },
 };
 

@@ -1,45 +1,81 @@
 /** Takes a person out of stored values of any shape; keys stay, and so does what is no plain JSON. */
 import type { Terms } from './terms.ts';
 
-const contactFields: readonly string[] = ['email', 'phone', 'wecom'];
+export const contactFields: readonly string[] = ['email', 'phone', 'wecom'];
 
-type Fields = { readonly [name: string]: unknown };
+/** Ids and enum values. They are never free text, even if a name or a handle happens to match one. */
+export const structuralKeys: ReadonlySet<string> = new Set([
+  '_id',
+  'id',
+  'no',
+  'tenant',
+  'customer',
+  'site',
+  'module',
+  'contract',
+  'person',
+  'assignee',
+  'openedBy',
+  'workflowId',
+  'requestId',
+  'kind',
+  'type',
+  'state',
+  'role',
+  'hash',
+  'sha256',
+]);
 
-const isFields = (value: unknown): value is Fields =>
+export type Fields = { readonly [name: string]: unknown };
+
+export const isFields = (value: unknown): value is Fields =>
   typeof value === 'object' &&
   value !== null &&
   (Object.getPrototypeOf(value) === Object.prototype || Object.getPrototypeOf(value) === null);
 
 /** A person's name and how to reach them, as registers, contracts and tickets hold it. */
-const isOnesContact = (value: Fields, terms: Terms): boolean =>
+export const isOnesContact = (value: Fields, terms: Terms): boolean =>
   contactFields.some((name) => Object.hasOwn(value, name)) &&
   ['name', ...contactFields].some((name) => {
     const text = value[name];
     return typeof text === 'string' && terms.isOne(text);
   });
 
-/**
- * The same value where the person is not in it (by identity, so that a caller sees that nothing has to be written); else
- * one with the pseudonym in its place. Of a contact that is the person's, the ways to reach it go as well.
- */
-export const scrub = (value: unknown, terms: Terms, pseudonym: string): unknown => {
-  if (typeof value === 'string') return terms.replaceIn(value, pseudonym);
+/** Returns the replacement of a value, or undefined to remove it. `key` is the member that holds it or its list. */
+type Edit = (value: unknown, key: string, parent: Fields) => unknown;
+
+/** Applies `edit` from the outside in. Returns the same object if nothing changes, so that nothing has to be written. */
+export const rewrite = (given: unknown, edit: Edit, key = '', parent: Fields = {}): unknown => {
+  const value = edit(given, key, parent);
   if (Array.isArray(value)) {
-    const items: unknown[] = value;
-    const clean = items.map((item) => scrub(item, terms, pseudonym));
-    return clean.some((item, i) => item !== items[i]) ? clean : value;
+    const items = value.map((item) => rewrite(item, edit, key, parent));
+    return items.every((item, i) => Object.is(item, value[i]))
+      ? value
+      : items.filter((item) => item !== undefined);
   }
   if (!isFields(value)) return value;
-  const theirs = isOnesContact(value, terms);
-  const entries = Object.entries(value).flatMap(([name, old]): [string, unknown][] => {
-    const isWay = contactFields.includes(name) && typeof old === 'string';
-    if (isWay && (theirs || terms.isOne(old))) return [];
-    return [[name, theirs && name === 'name' ? pseudonym : scrub(old, terms, pseudonym)]];
-  });
-  const same =
-    entries.length === Object.keys(value).length && entries.every(([name, v]) => v === value[name]);
-  return same ? value : Object.fromEntries(entries);
+  const entries = Object.entries(value).map(
+    ([name, old]) => [name, rewrite(old, edit, name, value)] as const,
+  );
+  return entries.every(([name, one]) => Object.is(one, value[name]))
+    ? value
+    : Object.fromEntries(entries.filter(([, one]) => one !== undefined));
 };
+
+/** The contact under the pseudonym, without its addresses. */
+export const anonymous = (contact: Fields, pseudonym: string): Fields =>
+  Object.fromEntries(
+    Object.entries(contact)
+      .filter(([name, value]) => !contactFields.includes(name) || typeof value !== 'string')
+      .map(([name, value]) => [name, name === 'name' ? pseudonym : value]),
+  );
+
+/** Replaces every match. Use it only on the person's own records, or where a reviewer has agreed. */
+export const scrub = (stored: unknown, terms: Terms, pseudonym: string): unknown =>
+  rewrite(stored, (value, key) => {
+    if (typeof value === 'string') return structuralKeys.has(key) ? value : terms.replaceIn(value, pseudonym);
+    return isFields(value) && isOnesContact(value, terms) ? anonymous(value, pseudonym) : value;
+  });
 
 /** Whether any text of the value holds the person. */
 export const holds = (value: unknown, terms: Terms): boolean => {

@@ -46,6 +46,17 @@ const plain = (text: string): string => text.normalize('NFKC').trim().replaceAll
 const oneOf = (patterns: string[]): RegExp | undefined =>
   patterns.length === 0 ? undefined : new RegExp(patterns.join('|'), 'giu');
 
+/** Ignores the pseudonym, whose id may contain the name: `Feng` is in `erased person gao-feng`. */
+export const outside = (pseudonym: string, terms: Terms): Terms => ({
+  isOne: terms.isOne,
+  isIn: (text) => text.split(pseudonym).some(terms.isIn),
+  replaceIn: (text, by) =>
+    text
+      .split(pseudonym)
+      .map((part) => terms.replaceIn(part, by))
+      .join(pseudonym),
+});
+
 /** `keep`: texts that stay although they look like one of them, the pseudonym above all. */
 export const termsOf = ({ names, emails, phones, handles }: Identifiers, keep: string[] = []): Terms => {
   const kept = new Set(keep.map(plain));

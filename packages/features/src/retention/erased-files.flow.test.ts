@@ -6,6 +6,7 @@ import { contextOf } from '@perennial/store/core/bulk-client';
 import { openClient } from '@perennial/store/core/client';
 import { leaseErasure } from '@perennial/store/erasure/testing/lease';
 import { scopeOf } from '@perennial/store/erasure/testing/person';
+import { tick } from '@perennial/store/erasure/testing/tick';
 import { rawMail } from '@perennial/testkit/channels/raw-mail';
 import { afterAll, expect, test } from 'vitest';
 import { openFebruary } from '../testing/february.ts';
@@ -43,8 +44,10 @@ const archive = async (no: string) => {
 const erase = async (person: string) => {
   await store.erasures.ask(scopeOf('adm'), person, 'written request');
   await store.erasures.confirm(scopeOf('sec'), person);
-  for (let job = await leaseErasure(store, world.clock.now, 30_000); job; )
-    job = await store.erasures.page(job, 30_000);
+  do {
+    for (let job = await leaseErasure(store, world.clock.now, 30_000); job; )
+      job = await store.erasures.page(job, 30_000);
+  } while (await tick(store, scopeOf('adm'), person, ({ excerpt }) => excerpt !== 'screenshot.txt'));
   expect(await store.erasures.get(scope, person)).toMatchObject({ state: 'done' });
 };
 
@@ -56,7 +59,7 @@ const storedFiles = async () => {
   return texts.map((text) => /^From: (\w+)@/m.exec(text)?.[1] ?? text).sort();
 };
 
-test("the purge deletes an erased person's mails and files, but nothing that another record uses", async () => {
+test("the purge deletes an erased person's mails and ticked files, but nothing that another record uses", async () => {
   const people = ['owen', 'zhao'].map((id) =>
     personRow.parse({
       id,

@@ -1,6 +1,7 @@
 import type { Scope } from '@perennial/domain/scope/rules';
 import { gather } from '../erasure/gather.ts';
 import { note } from '../erasure/note.ts';
+import { sweepAgain } from '../erasure/review.ts';
 import type { ErasureRow } from '../erasure/row.ts';
 import { firstStep } from '../erasure/steps.ts';
 import { jobOfRow } from '../job/row.ts';
@@ -8,27 +9,59 @@ import { syncJob } from '../job/write.ts';
 import { registerKey } from '../register/references.ts';
 import type { Reapplied, Sides } from './reapply-access.ts';
 
+const reason = 'Reapplied after a restore';
+
 const confirmed = { phase: { $nin: ['asked', 'cancelled'] as ErasureRow['phase'][] } };
 
+/** Copies the review decisions that the backup lacks, and returns their number. */
+const copyDecisions = async (
+  { replaced, restored }: Sides,
+  { tenant, person }: ErasureRow,
+): Promise<number> => {
+  let count = 0;
+  for await (const item of replaced.rows.erasureItems.find({ tenant, person, state: { $ne: 'open' } })) {
+    const { _id, state } = item;
+    if (await restored.rows.erasureItems.findOne({ _id, state })) continue;
+    await restored.rows.erasureItems.replaceOne(
+      { _id },
+      { ...item, state: state === 'kept' ? state : 'ticked' },
+      { upsert: true },
+    );
+    count += 1;
+  }
+  return count;
+};
+
 /**
- * Queues again every erasure that was confirmed after the backup; intake carries it out when it starts. `unknown` are
+ * Queues again every erasure that was confirmed or reviewed after the backup. `unknown` are
  * persons whom the backup's register does not have, so that nothing says which names to look for.
  */
 export const reapplyErasures = async (
-  { replaced, restored }: Sides,
+  sides: Sides,
   scope: Scope,
 ): Promise<{ reapplied: Reapplied[]; unknown: string[] }> => {
+  const { replaced, restored } = sides;
   const { tenant } = scope;
   const { rows, transact, now } = restored;
   const reapplied: Reapplied[] = [];
   const unknown: string[] = [];
   for (const later of await replaced.rows.erasures.find({ tenant, ...confirmed }).toArray()) {
     const { _id, person } = later;
-    if (await rows.erasures.findOne({ _id, ...confirmed })) continue;
+    const known = await rows.erasures.findOne({ _id, ...confirmed });
+    if (known) {
+      if ((await copyDecisions(sides, later)) === 0) continue;
+      await transact(async (session) => {
+        const row = await sweepAgain(restored, session, known);
+        await note(rows, session, row, scope, { action: 'reviewed', at: now(), reason });
+      });
+      reapplied.push({ tenant, record: `erasure/${person}`, action: 'erasure.reviewed' });
+      continue;
+    }
     if (!(await rows.registers.findOne({ _id: registerKey(tenant, 'people', person) }))) {
       unknown.push(person);
       continue;
     }
+    await copyDecisions(sides, later);
     await transact(async (session) => {
       const row: ErasureRow = {
         _id,
@@ -56,7 +89,7 @@ export const reapplyErasures = async (
       await note(rows, session, row, scope, {
         action: 'confirmed',
         at: now(),
-        reason: 'Reapplied after a restore',
+        reason,
       });
     });
     reapplied.push({ tenant, record: `erasure/${person}`, action: 'erasure.confirmed' });

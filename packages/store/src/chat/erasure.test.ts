@@ -7,10 +7,10 @@ const terms = termsOf({ names: ['王芳'], emails: ['wang@acme.example'], phones
 const swept = (user: object, said = 'Hello') =>
   treatmentsOf(recordTypes).chatTurns.sweep(
     { turn: { user, said } },
-    { person: 'wang-fang', terms, pseudonym: 'Erased 1' },
+    { person: 'wang-fang', terms, pseudonym: 'Erased 1', ownAddresses: terms, decide: () => 'text' },
   );
 
-test('erasure deletes the person’s turns on every surface, and takes the name out of other people’s', () => {
+test('erasure deletes the person’s turns on every surface, and takes a ticked name out of other people’s', () => {
   for (const user of [
     { person: 'wang-fang' },
     { address: 'u1', email: 'Wang@acme.example' },

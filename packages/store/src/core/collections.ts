@@ -34,7 +34,7 @@ import type { SendSlotRow } from '../delivery/send-slot-row.ts';
 import type { DiagnosisRow } from '../diagnosis/row.ts';
 import type { DriftRow } from '../drift/row.ts';
 import type { HoldingRow } from '../entitlement/holding-row.ts';
-import type { ErasureRow } from '../erasure/row.ts';
+import type { ErasureItemRow, ErasureRow } from '../erasure/row.ts';
 import type { PlanRow } from '../flow/plan-row.ts';
 import type {
   CeremonyRow,
@@ -262,6 +262,7 @@ export type Rows = Record<RecordCollection, RecordRow> &
     passkeys: PasskeyRow;
     ceremonies: CeremonyRow;
     erasures: ErasureRow;
+    erasureItems: ErasureItemRow;
     calls: CallRow;
     checkSets: CheckSetRow;
     jobs: QueuedJobRow;
@@ -420,6 +421,7 @@ export const collectionsOf = (db: mongo.Db): Collections => ({
   passkeys: db.collection('passkeys'),
   ceremonies: db.collection('ceremonies'),
   erasures: db.collection('erasures'),
+  erasureItems: db.collection('erasureItems'),
   jobs: db.collection('jobs'),
   protectionJobs: db.collection('protectionJobs'),
   checkSets: db.collection('checkSets'),

@@ -150,6 +150,7 @@ const indexes: Record<keyof Rows, Index[]> = {
   usedAnswers: [[{ forgetAt: 1 }, { expireAfterSeconds: 0 }]],
   passkeys: [[{ tenant: 1, person: 1 }]],
   ceremonies: [[{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
+  erasureItems: [[{ tenant: 1, person: 1, record: 1, id: 1 }]],
   erasures: [[{ state: 1, dueAt: 1 }]],
   monitors: [
     [{ tenant: 1, site: 1 }],

@@ -1,8 +1,10 @@
 /** What is left when everything was swept: open work that names the person, and what stays by law. */
 import { type Retained, type RetainedKind, retainedWhy } from '@perennial/domain/erasure/rules';
-import { holds } from '@perennial/domain/erasure/scrub';
-import type { ErasureRow } from './row.ts';
-import { isOthers } from './treatments.ts';
+import { collectionNamed } from './record-name.ts';
+import { countItems } from './review-list.ts';
+import { type ErasureRow, nextRound } from './row.ts';
+import { planChanges, treatmentOf } from './sweep-step.ts';
+import type { Treatments } from './treatments.ts';
 import type { Done, Work } from './work.ts';
 
 /** How often it is looked whether open work was archived. */
@@ -16,19 +18,6 @@ const retainedOf = (what: RetainedKind, count?: number): Retained => ({
 
 const always = ['audit-events', 'roles-and-training', 'attachment-bytes', 'workflow-histories'] as const;
 
-const remainingIn = async ({ rows, session, terms, row: { tenant, person } }: Work): Promise<string[]> => {
-  const tickets = await rows.tickets.find({ tenant }, { session }).sort({ number: 1, _id: 1 }).toArray();
-  const approvals = await rows.approvals.find({ tenant, open: true }, { session }).sort({ _id: 1 }).toArray();
-  const registers = await rows.registers.find({ tenant }, { session }).sort({ _id: 1 }).toArray();
-  return [
-    ...tickets.filter(({ record }) => holds(record, terms)).map(({ record: { no } }) => `ticket/${no}`),
-    ...approvals.filter(({ record }) => holds(record, terms)).map(({ record: { no } }) => `approval/${no}`),
-    ...registers
-      .filter((one) => !isOthers(one, person) && holds(one.row, terms))
-      .map(({ register, id }) => `${register}/${id}`),
-  ];
-};
-
 const cleanReasons = ({ asked, confirmed }: ErasureRow, { terms, pseudonym }: Work): Partial<ErasureRow> => {
   const clean = <T extends { reason?: string }>(step: T): T => {
     const { reason } = step;
@@ -40,31 +29,56 @@ const cleanReasons = ({ asked, confirmed }: ErasureRow, { terms, pseudonym }: Wo
 const nothing = { names: [], emails: [], phones: [], handles: [] };
 
 export const end = async (work: Work): Promise<Done> => {
-  const { row, now } = work;
-  const remaining = await remainingIn(work);
-  const counted = (['signatures', 'signature-challenges'] as const).flatMap((what) => {
-    const count = row.kept[what] ?? 0;
-    return count === 0 ? [] : [retainedOf(what, count)];
-  });
-  const isOver = remaining.length === 0;
+  const { rows, session, row, now } = work;
+  const { tenant, person, round, blocked = [] } = row;
+  const remaining = [...new Set(blocked.map(({ record }) => record))];
+  // This round did not find them again: their texts were edited or deleted.
+  await rows.erasureItems.deleteMany({ tenant, person, state: 'open', round: { $ne: round } }, { session });
+  await rows.erasureItems.updateMany(
+    { tenant, person, state: 'ticked', record: { $nin: remaining } },
+    { $set: { state: 'erased' }, $unset: { excerpt: '' } },
+    { session },
+  );
+  const review = await countItems(work, row);
+  const isFinal = remaining.length === 0 && review.open === 0;
+  if (isFinal)
+    await rows.erasureItems.updateMany({ tenant, person }, { $unset: { excerpt: '' } }, { session });
+  const counted = [
+    retainedOf('unreviewed', review.open),
+    retainedOf('kept-on-review', review.kept),
+    retainedOf('signatures', row.kept.signatures),
+    retainedOf('signature-challenges', row.kept['signature-challenges']),
+  ].filter(({ count }) => count);
   const retained = [
     ...counted,
     ...always.map((what) => retainedOf(what)),
-    ...(isOver ? [] : [retainedOf('search-terms')]),
+    ...(isFinal ? [] : [retainedOf('search-terms')]),
   ];
-  const set: Partial<ErasureRow> = { ...cleanReasons(row, work), remaining, retained, rev: row.rev + 1 };
-  return isOver
-    ? { set: { ...set, phase: 'done', state: 'done', doneAt: now, identifiers: nothing, streams: [] } }
+  const set: Partial<ErasureRow> = {
+    ...cleanReasons(row, work),
+    remaining,
+    retained,
+    review,
+    rev: row.rev + 1,
+    ...(isFinal && { identifiers: nothing, ownAddresses: nothing, streams: [] }),
+  };
+  return remaining.length === 0
+    ? { set: { ...set, phase: 'done', state: 'done', doneAt: now } }
     : { set: { ...set, phase: 'waiting', step: 'look', dueAt: now + lookEveryMs } };
 };
 
-/** Anew from the first sweep once something that remained is archived or rewritten; else it is looked at again later. */
+/** Starts another round once a blocked row is archived, closed or edited. */
 export const look =
-  (firstSweep: string) =>
+  (treatments: Treatments) =>
   async (work: Work): Promise<Done> => {
-    const { row, now } = work;
-    const remaining = await remainingIn(work);
-    return row.remaining.every((one) => remaining.includes(one))
-      ? { set: { step: 'look', dueAt: now + lookEveryMs } }
-      : { set: { round: row.round + 1, step: firstSweep, kept: {} } };
+    const { rows, session, row, now } = work;
+    for (const [name, waiting] of Map.groupBy(row.blocked ?? [], ({ collection }) => collection)) {
+      const treatment = treatmentOf(treatments, name);
+      const page = await collectionNamed(rows, name)
+        .find({ _id: { $in: waiting.map(({ id }) => id) } }, { session })
+        .toArray();
+      const changes = 'sweep' in treatment ? (await planChanges(name, page, treatment, work)).changes : [];
+      if (changes.filter(({ blocked }) => blocked).length < waiting.length) return { set: nextRound(row) };
+    }
+    return { set: { step: 'look', dueAt: now + lookEveryMs } };
   };

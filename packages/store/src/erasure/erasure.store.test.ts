@@ -21,6 +21,7 @@ import {
   tenant,
   traces,
 } from './testing/person.ts';
+import { tick } from './testing/tick.ts';
 import { treatmentsOf } from './treatments.ts';
 
 let store: Store;
@@ -46,7 +47,8 @@ const counts = {
   'sessions': 1,
   'grants-revoked': 1,
   'keys-revoked': 1,
-  'archive': 1,
+  // Its requester, and after the review its description.
+  'archive': 2,
 };
 const [adm, sec] = [scopeOf('adm'), scopeOf('sec')];
 const leaseMs = 30_000;
@@ -60,6 +62,12 @@ const take = async (pages = Number.POSITIVE_INFINITY): Promise<number> => {
   let taken = 0;
   for (; next && taken < pages; taken += 1) next = await store.erasures.page(next, leaseMs);
   return taken;
+};
+/** Sweeps, ticks everything but the ticket's title, and sweeps again. */
+const finish = async (): Promise<void> => {
+  await take();
+  if (await tick(store, adm, person, ({ kind, field }) => kind !== 'entry' || field !== 'title'))
+    await take();
 };
 const erasure = async () => {
   const found = await store.erasures.get(adm, person);
@@ -85,7 +93,7 @@ const verified = async () => {
     ]);
 };
 
-test('nothing tells who it was in any collection but what stays by law, and every chain verifies', async () => {
+test('after the review nothing tells who it was in any collection but what stays by law, and every chain verifies', async () => {
   const before = await foundIn(client.db());
   const swept = Object.entries(treatmentsOf(recordTypes)).flatMap(([name, how]) =>
     'none' in how ? [] : [name],
@@ -93,11 +101,12 @@ test('nothing tells who it was in any collection but what stays by law, and ever
   for (const name of ['audit', 'logins', 'links', ...swept])
     expect.soft(before, name).toContainEqual(expect.stringContaining(`${name}/`));
   await confirmed();
-  await take();
+  await finish();
   const done = await erasure();
   expect(done).toMatchObject({ state: 'done', remaining: [], doneAt: now });
   expect(await left()).toEqual(['challenges', 'migrationReports', 'signatures']);
   expect(done.retained.map(({ what, count }) => [what, count])).toEqual([
+    ['kept-on-review', 1],
     // With a report that was signed.
     ['signatures', 2],
     ['signature-challenges', 1],
@@ -130,7 +139,7 @@ test('search finds nothing of the person, and the index keeps no older version o
   expect([await found('Quirina'), await found('alone')]).toEqual([['K-1', 'T-1001'], ['T-1001']]);
   const [before] = (await indexes.findOne({ _id: tenant }))?.segments ?? [];
   await confirmed();
-  await take();
+  await finish();
   expect([await found('Quirina'), await found('alone')]).toEqual([[], []]);
   await indexAll();
   expect((await indexes.findOne({ _id: tenant }))?.segments).not.toContainEqual(before);
@@ -139,7 +148,7 @@ test('search finds nothing of the person, and the index keeps no older version o
 
 test('the id stays under a pseudonym; rota and group go on without; nobody signs in', async () => {
   await confirmed();
-  await take();
+  await finish();
   expect(await store.registers.get(adm, 'people', person)).toEqual({
     id: person,
     name: 'erased person p-7',
@@ -167,7 +176,7 @@ test('the id stays under a pseudonym; rota and group go on without; nobody signs
 
 test('messages of the person are gone as a whole, those of others lose the person only', async () => {
   await confirmed();
-  await take();
+  await finish();
   const { items } = await store.tickets.timeline(adm, 'T-1001', { limit: 10 });
   expect(items.map(({ data }) => data.text)).toEqual([
     undefined,
@@ -190,7 +199,7 @@ test('whoever else has the name keeps it', async () => {
   };
   await store.registers.put(adm, 'people', [other], undefined);
   await confirmed();
-  await take();
+  await finish();
   expect(await store.registers.get(adm, 'people', 'p-9')).toMatchObject({ name: 'Quirina Zwick' });
   expect(await erasure()).toMatchObject({ state: 'done' });
 });
@@ -203,6 +212,7 @@ test('ended between any two pages it goes on and ends the same', async () => {
     clock.now += leaseMs + 1;
     expect(await take(1)).toBe(1);
   }
+  await finish();
   expect(await left()).toEqual(['challenges', 'migrationReports', 'signatures']);
   expect((await erasure()).counts).toMatchObject(counts);
   await verified();
@@ -221,7 +231,7 @@ test('an erasure that format 6 left among the record types skips none of them', 
     .updateMany({}, { $set: { format: 6 } });
   await store.ensureIndexes();
   clock.now += leaseMs + 1;
-  await take();
+  await finish();
   expect(await left()).toEqual(['challenges', 'migrationReports', 'signatures']);
 });
 
@@ -250,6 +260,7 @@ test('ended before any write of a page, nothing of that page stands, and the end
     }
   }
   expect(deaths).toBeGreaterThan(60);
+  await finish();
   expect(await left()).toEqual(['challenges', 'migrationReports', 'signatures']);
   expect((await erasure()).counts).toMatchObject(counts);
   await verified();
@@ -265,7 +276,7 @@ test('collections longer than a page are swept to their end, and no other vendor
     }));
   await credits.insertMany([...rowsOf(tenant), ...rowsOf('south')]);
   await confirmed();
-  await take();
+  await finish();
   expect((await erasure()).counts).toMatchObject({ credits: 451 });
   expect(await credits.countDocuments({ text: /Quirina/ })).toBe(450);
   expect(await credits.countDocuments({ tenant: 'south', text: /Quirina/ })).toBe(450);
@@ -282,15 +293,15 @@ test('of two that hold the same place one takes the page', async () => {
 test('open work is listed until it is archived, and swept then', async () => {
   const { no, archive } = await seedTicket(store, 1_002);
   await confirmed();
-  await take();
+  await finish();
   expect(await erasure()).toMatchObject({ state: 'waiting', remaining: [`ticket/${no}`] });
   expect((await erasure()).retained).toContainEqual(expect.objectContaining({ what: 'search-terms' }));
   clock.now += 3_600_000;
-  await take();
+  await finish();
   expect(await erasure()).toMatchObject({ state: 'waiting' });
   await archive();
   clock.now += 3_600_000;
-  await take();
+  await finish();
   expect(await erasure()).toMatchObject({ state: 'done', remaining: [] });
   expect(await left()).toEqual(['challenges', 'migrationReports', 'signatures']);
   await verified();
@@ -298,7 +309,7 @@ test('open work is listed until it is archived, and swept then', async () => {
 
 test('who asked, who confirmed and what was erased stand in the trail, by ids', async () => {
   await confirmed();
-  await take();
+  await finish();
   const { items } = await store.audit.stream(adm, `erasure/${person}`, { limit: 100 });
   const actions = items.map(({ action, actor }) => `${action} ${actor.id}`);
   expect(actions.slice(0, 2)).toEqual(['erasure.asked adm', 'erasure.confirmed sec']);

@@ -13,7 +13,10 @@ const filesOf = (message: unknown): string[] =>
     .map((file) => memberOf(file, 'sha256'))
     .filter((hash) => typeof hash === 'string');
 
-const mark = async ({ rows, session, row: { tenant } }: Work, hashes: string[]): Promise<void> => {
+export const markFiles = async (
+  { rows, session, row: { tenant } }: Work,
+  hashes: string[],
+): Promise<void> => {
   if (hashes.length === 0) return;
   const ids = hashes.map((hash) => `${tenant}/${hash}`);
   await rows.attachments.updateMany({ _id: { $in: ids } }, { $set: { erased: true } }, { session });
@@ -37,11 +40,11 @@ export const markFilesOfEvents = async (page: Rows['events'][], work: Work): Pro
   const opened = own.filter(({ event }) => event.kind === 'opened' && event.data.channel === 'email');
   const sent = own.flatMap(({ event }) => (event.kind === 'message-received' ? filesOf(event.data) : []));
   const tickets = opened.map(({ no }) => no);
-  await mark(work, [...sent, ...(await openingMails(work, tickets))]);
+  await markFiles(work, [...sent, ...(await openingMails(work, tickets))]);
 };
 
 export const markFilesOfMessages = (own: Rows['inbound'][], work: Work): Promise<void> =>
-  mark(
+  markFiles(
     work,
     own.flatMap(({ message }) => filesOf(message)),
   );

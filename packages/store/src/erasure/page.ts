@@ -1,15 +1,17 @@
 import { pseudonymOf } from '@perennial/domain/erasure/rules';
-import { termsOf } from '@perennial/domain/erasure/terms';
+import { outside, termsOf } from '@perennial/domain/erasure/terms';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { appendAudit } from '../audit/append.ts';
 import { personalValues } from '../audit/personal-values.ts';
 import type { StoreContext } from '../core/context.ts';
 import { jobOfRow } from '../job/row.ts';
 import { syncJob } from '../job/write.ts';
+import { registerKey } from '../register/references.ts';
+import { unshared } from './gather.ts';
 import { keptIds } from './ids.ts';
 import { entryOf } from './note.ts';
 import type { ErasureRepository, Place } from './port.ts';
-import { type ErasureRow, erasureKey, jobOf, placeOf } from './row.ts';
+import { type ErasureRow, erasureKey, jobOf, nextRound, placeOf } from './row.ts';
 import type { Done, Step } from './work.ts';
 
 const isAt = (row: ErasureRow, place: Place): boolean => {
@@ -60,10 +62,25 @@ export const takePage = (store: StoreContext, steps: Step[]): ErasureRepository[
       // Somebody else has taken this page, or its answer got lost.
       if (!row || !step || row.state !== 'queued' || !isAt(row, job.place) || row.identifiers === undefined)
         return undefined;
+      if (row.ownAddresses === undefined) {
+        // An earlier release began it, and listed nothing for review.
+        const ownAddresses = await unshared(rows, session, row, row.identifiers);
+        const upgraded = { ...nextRound(row), ownAddresses, byText: true as const };
+        await rows.erasures.updateOne({ _id }, { $set: upgraded }, { session });
+        return jobOf({ ...row, ...upgraded });
+      }
       const at = now();
       const pseudonym = pseudonymOf(person);
-      const terms = termsOf(row.identifiers, [pseudonym, person]);
-      const done = await step.page({ rows, session, values, ids, row, terms, pseudonym, now: at });
+      const terms = outside(pseudonym, termsOf(row.identifiers, [pseudonym, person]));
+      const own = await rows.registers.findOne({ _id: registerKey(tenant, 'people', person) }, { session });
+      const subject = {
+        person,
+        customer: own?.customer,
+        pseudonym,
+        terms,
+        ownAddresses: termsOf(row.ownAddresses),
+      };
+      const done = await step.page({ rows, session, values, ids, row, ...subject, now: at });
       const { counts: taken = {}, entries = [], set = {} } = done;
       const moved = { attempts: 0, error: '', dueAt: at + leaseMs, ...set, ...nextOf(steps, row, done) };
       const counted = Object.values(taken).some((count) => count > 0);

@@ -1,6 +1,13 @@
 /** Erasures of persons: who asked and confirmed, how far each has come, one page at a time. */
-import type { Erasure, Obstacle } from '@perennial/domain/erasure/rules';
+import type {
+  EarlierChange,
+  Erasure,
+  Obstacle,
+  ReviewItem,
+  ReviewState,
+} from '@perennial/domain/erasure/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
+import type { Page } from '../core/page.ts';
 
 /** A leased erasure. `place` is where its next page begins; a page whose place has moved on is somebody else's. */
 export type ErasureJob = {
@@ -24,6 +31,21 @@ export interface ErasureRepository {
   /** @throws DomainError `erasure.conflict` where none waits to be confirmed. */
   cancel(scope: Scope, person: string, reason: string): Promise<Erasure>;
   get(scope: Pick<Scope, 'tenant'>, person: string): Promise<Erasure | undefined>;
+  list(scope: Pick<Scope, 'tenant'>): Promise<Erasure[]>;
+  /** The review list, in order of record. */
+  items(
+    scope: Pick<Scope, 'tenant'>,
+    person: string,
+    query: { state?: ReviewState; limit: number; cursor?: string },
+  ): Promise<Page<ReviewItem>>;
+  /** Ticks or keeps items by id, and starts another sweep. Items that it does not name stay open. */
+  review(
+    scope: Scope,
+    person: string,
+    decisions: { erase: string[]; keep: string[]; reason: string },
+  ): Promise<Erasure>;
+  /** A page may be empty and still have a `nextCursor`. */
+  earlierChanges(scope: Pick<Scope, 'tenant'>, cursor?: string): Promise<Page<EarlierChange>>;
   /** Whether any erasure of the tenant has finished. */
   anyDone(tenant: string): Promise<boolean>;
   obstacles(scope: Scope, person: string): Promise<Obstacle[]>;

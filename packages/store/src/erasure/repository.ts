@@ -2,16 +2,22 @@ import type { StoreContext } from '../core/context.ts';
 import { setJobDue } from '../job/write.ts';
 import type { AnyRecordTypes } from '../record/repository.ts';
 import { erasureCommands } from './ask.ts';
+import { earlierChanges } from './earlier-changes.ts';
 import { takePage } from './page.ts';
 import type { ErasureRepository } from './port.ts';
+import { erasureReview } from './review.ts';
 import { erasureKey, jobOf, viewOf } from './row.ts';
 import { stepsOf } from './steps.ts';
 import { treatmentsOf } from './treatments.ts';
 
 export const erasureRepository = (store: StoreContext, recordTypes: AnyRecordTypes): ErasureRepository => {
   const { rows } = store;
+  const treatments = treatmentsOf(recordTypes);
   return {
     ...erasureCommands(store),
+    ...erasureReview(store),
+    earlierChanges: earlierChanges(store, treatments),
+    list: async ({ tenant }) => (await rows.erasures.find({ tenant }).sort({ _id: 1 }).toArray()).map(viewOf),
     async get({ tenant }, person) {
       const row = await rows.erasures.findOne({ _id: erasureKey(tenant, person) });
       return row ? viewOf(row) : undefined;
@@ -21,7 +27,7 @@ export const erasureRepository = (store: StoreContext, recordTypes: AnyRecordTyp
       const row = await rows.erasures.findOne({ _id: erasureKey(tenant, person), state: 'queued' });
       return row ? { ...jobOf(row), dueAt: row.dueAt } : undefined;
     },
-    page: takePage(store, stepsOf(treatmentsOf(recordTypes))),
+    page: takePage(store, stepsOf(treatments)),
     async failed({ tenant, person, attempts }, error, retryAt) {
       const set = { error: error.slice(0, 500), attempts: attempts + 1, dueAt: retryAt };
       await rows.erasures.updateOne({ _id: erasureKey(tenant, person) }, { $set: set });

@@ -1,4 +1,4 @@
-import type { Erasure, ErasureState, RetainedKind } from '@perennial/domain/erasure/rules';
+import type { Erasure, ErasureState, RetainedKind, ReviewItem } from '@perennial/domain/erasure/rules';
 import type { Identifiers } from '@perennial/domain/erasure/terms';
 import type { ErasureJob, Place } from './port.ts';
 
@@ -17,12 +17,31 @@ export type ErasureRow = Omit<Erasure, 'state'> & {
   after: string;
   /** What is searched for: gathered when it was confirmed, forgotten with the last page. */
   identifiers?: Identifiers;
+  /** The identifiers' addresses that nobody else has. Absent if a release that erased by text confirmed it. */
+  ownAddresses?: Identifiers;
+  /** Rows met in this round that must change, but cannot yet. */
+  blocked?: { collection: string; id: string; record: string }[];
   /** Rows met in this round that name the person and stay. */
   kept: Partial<Record<RetainedKind, number>>;
   /** Of the trail, the streams that are about the person alone: `login/{account}`. */
   streams: string[];
   accounts: string[];
 };
+
+/** `round` is the last one that found the value. */
+export type ErasureItemRow = ReviewItem & { _id: string; tenant: string; person: string; round: number };
+
+/** Open tickets come first, so that one that is archived meanwhile is met again. */
+export const firstSweep = 'tickets';
+
+const beforeSweeps = ['identity', 'accounts', 'register'];
+
+/** Starts the sweeps again, unless they are still to come. */
+export const nextRound = ({ round, step }: ErasureRow): Partial<ErasureRow> =>
+  beforeSweeps.includes(step) ? {} : { round: round + 1, step: firstSweep, after: '', kept: {}, blocked: [] };
+
+export const isByText = ({ byText, confirmed, ownAddresses }: ErasureRow): boolean =>
+  byText ?? (confirmed !== undefined && ownAddresses === undefined);
 
 export const erasureKey = (tenant: string, person: string): string => `${tenant}/${person}`;
 
@@ -39,6 +58,8 @@ export const viewOf = (row: ErasureRow): Erasure => {
     counts,
     remaining,
     retained,
+    ...(row.review && { review: row.review }),
+    ...(isByText(row) && { byText: true }),
     ...(doneAt === undefined ? {} : { doneAt }),
     ...(error === undefined || error === '' ? {} : { error }),
   };

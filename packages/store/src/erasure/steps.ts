@@ -22,6 +22,6 @@ export const stepsOf = (treatments: Treatments): Step[] => {
     ...sweeps,
     { name: 'audit-values', page: eraseValues },
     { name: 'end', page: end },
-    { name: 'look', page: look(sweeps[0]?.name ?? 'audit-values') },
+    { name: 'look', page: look(treatments) },
   ];
 };

@@ -1,104 +1,119 @@
 /** One collection after the other, a page of rows at a time, in the order of their ids. */
+import type { Decide } from '@perennial/domain/erasure/review';
 import { holds } from '@perennial/domain/erasure/scrub';
-import type { mongo } from 'mongoose';
+import type { Entry } from '../audit/entry.ts';
 import type { Rows } from '../core/collections.ts';
 import { queueErased } from '../search/queue.ts';
-import type { Treatment, Treatments } from './treatments.ts';
+import { changedEntry } from './entry.ts';
+import { markFiles } from './files.ts';
+import { collectionNamed, ownerOf, type Swept } from './record-name.ts';
+import { loadReviewList } from './review-list.ts';
+import type { Sweep, Treatment } from './sweeps.ts';
+import type { Treatments } from './treatments.ts';
 import type { Done, Step, Work } from './work.ts';
 
-export const pageSize = 200;
+const pageSize = 200;
 
-type Swept = { _id: string; tenant: string };
+export const treatmentOf = (treatments: Treatments, name: string): Treatment<Swept> =>
+  treatments[name as keyof Rows] as Treatment<Swept>;
 
-const pageOf = async <Row extends Swept>(
+/** The rows that must change, the hashes of the ticked files in them, and the review list. Writes nothing. */
+export const planChanges = async (
   name: string,
-  collection: mongo.Collection<Row>,
-  { session, ids, row: { tenant, person, round, after } }: Work,
-): Promise<{ page: Row[]; last?: string }> => {
-  const of = {
-    sweep: `${tenant}/${person}/${round}/${name}`,
-    tenant,
-    collection: collection as unknown as mongo.Collection<Swept>,
-  };
-  const wanted = await ids.behind(of, after, pageSize);
-  if (wanted.length === 0) return { page: [] };
-  const filter = { _id: { $in: wanted } } as unknown as mongo.Filter<Row>;
-  const found = (await collection.find(filter, { session }).toArray()) as unknown as Row[];
-  const last = wanted.length === pageSize ? wanted.at(-1) : undefined;
-  return { page: found.filter((row) => row.tenant === tenant), ...(last === undefined ? {} : { last }) };
+  page: Swept[],
+  { sweep, isBlocked }: Sweep<Swept>,
+  work: Work,
+) => {
+  const list = await loadReviewList(
+    work,
+    page.map((row) => ownerOf(name, row).record),
+  );
+  const files: string[] = [];
+  const changes = page.flatMap((row) => {
+    const owner = ownerOf(name, row);
+    const decide: Decide = (candidate) => {
+      const ticked = list.decideIn(owner)(candidate);
+      if (ticked === 'file') files.push(candidate.value);
+      return ticked;
+    };
+    const swept = sweep(row, { ...work, decide, isOwn: list.isOwn(owner.record) }) as Swept | undefined;
+    return swept === row
+      ? []
+      : [{ row, swept, record: owner.record, blocked: isBlocked?.(row, swept) ?? false }];
+  });
+  return { changes, files, list };
 };
 
-/** The rows that change, each with its write. */
-const changesOf = <Row extends Swept>(
-  page: Row[],
-  sweep: Extract<Treatment<Row>, { sweep: unknown }>['sweep'],
-  { terms, pseudonym, row: { person } }: Work,
-): { row: Row; write: mongo.AnyBulkWriteOperation<Row> }[] =>
-  page.flatMap((row) => {
-    const clean = sweep(row, { terms, pseudonym, person });
-    if (clean === row) return [];
-    const filter = { _id: row._id } as unknown as mongo.Filter<Row>;
-    // The same shape with other texts.
-    const replacement = clean as mongo.WithoutId<Row>;
-    return [
-      {
-        row,
-        write: clean === undefined ? { deleteOne: { filter } } : { replaceOne: { filter, replacement } },
-      },
-    ];
+const registerEntry = (work: Work, { register, id, customer, rev, row }: Rows['registers']): Entry =>
+  changedEntry(work, {
+    stream: `${register}/${id}`,
+    type: register,
+    id,
+    customer,
+    action: 'register.updated',
+    rev,
+    record: row,
   });
 
-const sweepPage = async <Row extends Swept>(
-  name: string,
-  collection: mongo.Collection<Row>,
-  treatment: Treatment<Row>,
-  work: Work,
-): Promise<Done> => {
-  if ('none' in treatment) return {};
-  const { page, last } = await pageOf(name, collection, work);
-  const isRetained = (row: Row): boolean => 'retain' in treatment && (treatment.only?.(row) ?? true);
-  const done: Done = last === undefined ? {} : { after: last };
-  if ('retain' in treatment) {
-    const { retain: what } = treatment;
-    const { person, kept } = work.row;
-    const theirs = (row: Row): boolean =>
-      holds(row, work.terms) || ('person' in row && row.person === person);
-    const found = page.filter((row) => isRetained(row) && theirs(row)).length;
-    done.set = { kept: { ...kept, [what]: (kept[what] ?? 0) + found } };
-  }
-  if (!('sweep' in treatment)) return done;
-  if ('before' in treatment) await treatment.before?.(page, work);
-  const changes = changesOf(
-    page.filter((row) => !isRetained(row)),
-    treatment.sweep,
-    work,
+const sweepRows = async (name: string, page: Swept[], treatment: Sweep<Swept>, work: Work): Promise<Done> => {
+  const { rows, session } = work;
+  await treatment.before?.(page, work);
+  const { changes, files, list } = await planChanges(name, page, treatment, work);
+  await list.save();
+  await markFiles(work, files);
+  const due = changes.filter(({ blocked }) => !blocked);
+  const writes = due.map(({ row: { _id }, swept }) =>
+    swept ? { replaceOne: { filter: { _id }, replacement: swept } } : { deleteOne: { filter: { _id } } },
   );
-  const writes = changes.map(({ write }) => write);
-  if (writes.length > 0) await collection.bulkWrite(writes, { session: work.session });
+  if (writes.length > 0) await collectionNamed(rows, name).bulkWrite(writes, { session });
   await queueErased(
-    work.rows,
-    work.session,
+    rows,
+    session,
     name,
-    changes.map(({ row }) => row),
+    due.map(({ row }) => row),
   );
-  return { ...done, counts: { [name]: writes.length } };
+  const waiting = changes
+    .filter(({ blocked }) => blocked)
+    .map(({ row, record }) => ({ collection: name, id: row._id, record }));
+  return {
+    counts: { [name]: writes.length },
+    entries:
+      name === 'registers' ? due.map(({ swept }) => registerEntry(work, swept as Rows['registers'])) : [],
+    set: waiting.length === 0 ? {} : { blocked: [...(work.row.blocked ?? []), ...waiting] },
+  };
 };
 
-/** The ones without a tenant of their own in the row are of no person either: see their treatments. */
-type SweptName = { [N in keyof Rows]: Rows[N] extends Swept ? N : never }[keyof Rows];
-
-const stepOf = <N extends SweptName>(treatments: Treatments, name: N): Step => ({
-  name,
-  page: (work) =>
-    sweepPage(
-      name,
-      work.rows[name] as unknown as mongo.Collection<Swept>,
-      treatments[name] as Treatment<Swept>,
-      work,
-    ),
-});
+const sweepPage = async (name: string, treatment: Treatment<Swept>, work: Work): Promise<Done> => {
+  const { tenant, person, round, after, kept } = work.row;
+  const collection = collectionNamed(work.rows, name);
+  const ids = await work.ids.behind(
+    { sweep: `${tenant}/${person}/${round}/${name}`, tenant, collection },
+    after,
+    pageSize,
+  );
+  if (ids.length === 0) return {};
+  const page = await collection.find({ _id: { $in: ids } }, { session: work.session }).toArray();
+  const isRetained = (row: Swept): boolean => 'retain' in treatment && (treatment.only?.(row) ?? true);
+  const done =
+    'sweep' in treatment
+      ? await sweepRows(
+          name,
+          page.filter((row) => !isRetained(row)),
+          treatment,
+          work,
+        )
+      : {};
+  if ('retain' in treatment) {
+    const { retain: what } = treatment;
+    const theirs = (row: Swept): boolean =>
+      holds(row, work.terms) || ('person' in row && row.person === person);
+    const found = page.filter((row) => isRetained(row) && theirs(row)).length;
+    done.set = { ...done.set, kept: { ...kept, [what]: (kept[what] ?? 0) + found } };
+  }
+  return { ...done, ...(ids.length === pageSize && { after: ids.at(-1) }) };
+};
 
 export const sweepSteps = (treatments: Treatments): Step[] =>
   Object.keys(treatments)
-    .filter((name): name is SweptName => !('none' in treatments[name as keyof Rows]))
-    .map((name) => stepOf(treatments, name));
+    .filter((name) => !('none' in treatmentOf(treatments, name)))
+    .map((name) => ({ name, page: (work) => sweepPage(name, treatmentOf(treatments, name), work) }));

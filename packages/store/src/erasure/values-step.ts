@@ -1,41 +1,84 @@
 /** The trail keeps its commitments and loses the values behind those that are the person's: the chain still verifies. */
+import { isCommitment } from '@perennial/domain/audit/personal';
+import type { JsonValue } from '@perennial/domain/audit/rules';
+import { isReference } from '@perennial/domain/erasure/identity';
+import { type Decide, excerptOf, withoutTicked } from '@perennial/domain/erasure/review';
+import { contactFields, isOnesContact } from '@perennial/domain/erasure/scrub';
 import { systemActor } from '@perennial/domain/scope/rules';
-import type { KeptValue } from '../audit/personal-values.ts';
+import type { Rows } from '../core/collections.ts';
+import { loadReviewList, type ReviewList } from './review-list.ts';
 import type { Done, Work } from './work.ts';
 
 const pageSize = 500;
 
-/** Ids of the events that are messages the person wrote. */
-const messagesIn = async (
-  { rows, session, row: { person } }: Work,
-  items: readonly KeptValue[],
-): Promise<Set<string>> => {
-  const asked = new Set(items.filter(({ stream }) => stream.startsWith('ticket/')).map(({ event }) => event));
-  if (asked.size === 0) return new Set();
-  const found = await rows.audit.find({ _id: { $in: [...asked] } }, { session }).toArray();
-  const theirs = found.filter(
-    ({ event: { action, actor } }) => action === 'ticket.message-received' && actor.id === person,
-  );
-  return new Set(theirs.map(({ _id }) => _id));
+/** For each commitment that is part of a matching contact, whether it is erased. A contact is decided as a whole. */
+const contactValues = (
+  { event, personal = [] }: Rows['audit'],
+  work: Work,
+  decide: Decide,
+): Map<string, boolean> => {
+  const texts = new Map(personal.map(({ commit, value }) => [commit, value]));
+  const verdicts = new Map<string, boolean>();
+  const visit = (value: JsonValue): void => {
+    if (value === null || typeof value !== 'object') return;
+    const members = Object.entries(value).filter(([name]) =>
+      ['id', 'person', 'name', ...contactFields].includes(name),
+    );
+    const contact = Object.fromEntries(
+      members.map(([name, one]) => [name, isCommitment(one) ? texts.get(one.commit) : one]),
+    );
+    const isTheirs = isReference(contact, work);
+    if (isTheirs || isOnesContact(contact, work.terms)) {
+      const isErased = isTheirs || withoutTicked(contact, work, false, decide) !== contact;
+      for (const [, one] of members) if (isCommitment(one)) verdicts.set(one.commit, isErased);
+    }
+    for (const one of Object.values(value)) visit(one);
+  };
+  for (const change of event.changes) visit([change.old, change.new]);
+  return verdicts;
 };
 
-/** Another person of the same name keeps what is recorded of that one. */
-const isOthers = (stream: string): boolean => stream.startsWith('people/');
+/** The commitments of one event whose values are erased. */
+const erasedIn = (row: Rows['audit'], work: Work, list: ReviewList): string[] => {
+  const { stream, customer, event, personal = [] } = row;
+  const { person, terms, ownAddresses } = work;
+  const isMessage = event.action === 'ticket.message-received' && event.actor.id === person;
+  if (isMessage || work.row.streams.includes(stream)) return personal.map(({ commit }) => commit);
+  // Another person of the same name keeps it.
+  if (stream.startsWith('people/')) return [];
+  const decide = list.decideIn({ record: stream, customer });
+  const contacts = contactValues(row, work, decide);
+  const isErased = (value: string): boolean => {
+    if (stream === `erasure/${person}`) return terms.isIn(value);
+    if (ownAddresses.isOne(value)) return true;
+    const kind = list.kindOf(stream, value) ?? (terms.isIn(value) ? 'text' : undefined);
+    return (
+      value !== '' &&
+      kind !== undefined &&
+      decide({ kind, field: 'audit', value, excerpt: excerptOf(value, terms.isIn) }) !== undefined
+    );
+  };
+  return personal
+    .filter(({ commit, value }) => contacts.get(commit) ?? isErased(value))
+    .map(({ commit }) => commit);
+};
 
 export const eraseValues = async (work: Work): Promise<Done> => {
-  const { session, terms, row, values } = work;
-  const { tenant, person, streams, after } = row;
+  const { rows, session, row, values } = work;
+  const { tenant, person, after } = row;
   const scope = { tenant, actor: systemActor, requestId: `erasure/${person}` };
-  const { items, next } = await values.page(scope, {
-    ...(after === '' ? {} : { after }),
-    limit: pageSize,
-  });
-  const own = new Set(streams);
-  const messages = await messagesIn(work, items);
-  const doomed = items.filter(
-    ({ event, stream, value }) =>
-      own.has(stream) || messages.has(event) || (!isOthers(stream) && terms.isIn(value)),
+  const { items, next } = await values.page(scope, { ...(after === '' ? {} : { after }), limit: pageSize });
+  const events = await rows.audit
+    .find({ _id: { $in: [...new Set(items.map(({ event }) => event))] } }, { session })
+    .toArray();
+  const list = await loadReviewList(
+    work,
+    events.map(({ stream }) => stream),
   );
+  const doomed = events.flatMap((one) =>
+    erasedIn(one, work, list).map((commit) => ({ event: one._id, commit })),
+  );
+  await list.save();
   const erased = await values.erase(session, scope, doomed);
   return { counts: { 'audit-values': erased }, ...(next === undefined ? {} : { after: next }) };
 };

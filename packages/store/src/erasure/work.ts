@@ -1,4 +1,4 @@
-import type { Terms } from '@perennial/domain/erasure/terms';
+import type { Subject } from '@perennial/domain/erasure/identity';
 import type { Entry } from '../audit/entry.ts';
 import type { PersonalValues } from '../audit/personal-values.ts';
 import type { Collections } from '../core/collections.ts';
@@ -7,14 +7,12 @@ import type { Ids } from './ids.ts';
 import type { ErasureRow } from './row.ts';
 
 /** What a page of an erasure works with, inside its transaction. */
-export type Work = {
+export type Work = Subject & {
   rows: Collections;
   session: Session;
   values: PersonalValues;
   ids: Ids;
   row: ErasureRow;
-  terms: Terms;
-  pseudonym: string;
   now: number;
 };
 

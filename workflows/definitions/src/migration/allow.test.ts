@@ -119,8 +119,13 @@ const cases: Case[] = [
     'edit-plan',
     { body: { ...bodies['edit-plan'], planHash: hash } },
   ],
-  ['plan.editedMeanwhile', () => play().through('approval'), 'edit-plan', { body: { ...bodies['edit-plan'], basedOn: 'older' } }],
-['tables.copying', copying, 'edit-plan'],
+  [
+    'plan.editedMeanwhile',
+    () => play().through('approval'),
+    'edit-plan',
+    { body: { ...bodies['edit-plan'], basedOn: 'older' } },
+  ],
+  ['tables.copying', copying, 'edit-plan'],
   ['rollback.closed', windowClosed, 'rollback'],
   [
     'issue.known',

@@ -296,15 +296,17 @@ const cases: [UpgradeRefusal, () => Fleet, keyof UpgradeCommandBodies, Actor?][]
   ['blocker.none', inCanary, 'retry'],
   ['finding.none', inCanary, 'accept'],
   ['plan.editedMeanwhile', until((f) => f.record().phase === 'rehearsal'), 'replan'],
-['plan.same', until((f) => f.record().phase === 'rehearsal'), 'replan'],
+  ['plan.same', until((f) => f.record().phase === 'rehearsal'), 'replan'],
   ['person.needed', inCanary, 'rollback', key],
 ];
 
 test.each(cases)('%s', (code, of, name, actor) => {
   const fleet = of();
   const basedOn = code === 'plan.editedMeanwhile' ? 'older' : undefined;
-const body =
-    name === 'replan' && code !== 'plan.same' ? { ...bodies.replan, planHash: 'c'.repeat(64), basedOn } : bodies[name];
+  const body =
+    name === 'replan' && code !== 'plan.same'
+      ? { ...bodies.replan, planHash: 'c'.repeat(64), basedOn }
+      : bodies[name];
   expect(fleet.say(name, body as (typeof bodies)[typeof name], actor)).toBe(code);
 });
 

@@ -33,6 +33,11 @@ test.each([
   [['--reason', 'asked by letter'], 'POST /v1/people/p-7/erase', { reason: 'asked by letter' }],
   [['--confirm', '--reason', 'seen'], 'POST /v1/people/p-7/erase/confirm', { reason: 'seen' }],
   [['--cancel', '--reason', 'a mistake'], 'POST /v1/people/p-7/erase/cancel', { reason: 'a mistake' }],
+  [
+    ['--tick', 'a', 'b', '--keep', 'c', '--reason', 'r'],
+    'POST /v1/people/p-7/erase/review',
+    { erase: ['a', 'b'], keep: ['c'], reason: 'r' },
+  ],
   [['--status'], 'GET /v1/people/p-7/erase', undefined],
 ])('%j asks %s', async (argv, asked, body) => {
   api.reply({ body: done });
@@ -63,7 +68,25 @@ test('what is gone, what remains and what stays is said in the reader’s langua
   expect(out).toMatch(/Retained +signatures \(2\): must stay/);
   api.reply({ body: { ...done, state: 'none', obstacles: [{ message: 'T-1 is assigned to p-7' }] } });
   const zh = await erase('zh-CN', 'p-7', '--status');
-  expect(zh.out).toMatch(/依法保留 +signatures \(2\)：须留存/);
+  expect(zh.out).toMatch(/仍保留 +signatures \(2\)：须留存/);
   expect(zh.out).toMatch(/须先移交 +T-1 is assigned to p-7/);
   expect(zh.out).toContain('未申请');
+});
+
+test('an open review shows in the status, and --keep-rest keeps what is not ticked', async () => {
+  const items = ['a', 'b'].map((id) => ({
+    id,
+    record: 'ticket/T-1',
+    field: 'title',
+    kind: 'text',
+    excerpt: '高峰期',
+  }));
+  const body = { ...done, state: 'done', review: { open: 2, ticked: 0, erased: 0, kept: 0 }, items };
+  api.reply({ body });
+  expect((await erase('en', 'p-7', '--status')).out).toContain('Partly erased: 2 items await review');
+  api.reply({ body });
+  expect((await erase('en', 'p-7', '--review')).out).toMatch(/b +ticket\/T-1 .*高峰期/);
+  api.reply({ body }, { body });
+  await erase('en', 'p-7', '--tick', 'a', '--keep-rest', '--reason', 'r');
+  expect(JSON.parse(api.seen.at(-1).body)).toEqual({ erase: ['a'], keep: ['b'], reason: 'r' });
 });

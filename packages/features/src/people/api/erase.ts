@@ -14,7 +14,7 @@ const body = z.strictObject({ reason: reasonText });
 const iso = (at: number): string => new Date(at).toISOString();
 const stepOf = ({ at, ...step }: ErasureStep) => ({ ...step, at: iso(at) });
 
-const viewOf = ({ tenant: _, asked, confirmed, cancelled, doneAt, ...erasure }: Erasure) => ({
+export const viewOf = ({ tenant: _, asked, confirmed, cancelled, doneAt, ...erasure }: Erasure) => ({
   ...erasure,
   asked: stepOf(asked),
   ...(confirmed === undefined ? {} : { confirmed: stepOf(confirmed) }),

@@ -142,6 +142,27 @@ test('asked by one, confirmed by another, carried out: nobody signs in, and noth
   expect(online.unsealed).toBe(0);
 });
 
+test('a match waits for a review, which needs a reason and known items', async () => {
+  const { id, traces } = await somebody();
+  const name = `${traces[0]} Ltd`;
+  await world.store.registers.put(seedScope, 'groups', [{ id: 'namesake', name, members: [] }], undefined);
+  await post(id, '', adm);
+  await post(id, '/confirm', sec);
+  await eraseOnce();
+  expect((await read(id)).json).toMatchObject({ state: 'done', review: { open: 1 } });
+  const { items } = (await world.ask('GET', `/v1/people/${id}/erase/review`, { token: adm })).json;
+  expect(items).toMatchObject([{ record: 'groups/namesake', kind: 'text', excerpt: name, state: 'open' }]);
+  const [erase, reason] = [[items[0].id], 'named after her'];
+  for (const body of [{ erase }, { reason }, { erase: ['unknown'], reason }, { erase, keep: erase, reason }])
+    expect((await post(id, '/review', adm, body)).status).toBe(422);
+  expect((await post(id, '/review', adm, { erase, reason })).status).toBe(202);
+  await eraseOnce();
+  expect(await found(traces)).toEqual([]);
+  const trail = await world.store.audit.stream(seedScope, `erasure/${id}`, { limit: 99 });
+  expect(trail.items).toContainEqual(expect.objectContaining({ action: 'erasure.reviewed', reason }));
+  expect((await post(id, '/review', adm, { erase, reason })).status).toBe(409);
+});
+
 test('ended before or after any page, it ends the same', async () => {
   const { id, traces } = await somebody();
   await post(id, '', adm);

@@ -1,4 +1,4 @@
-import { erasureStates } from '@perennial/domain/erasure/rules';
+import { erasureStates, reviewKinds, reviewStates } from '@perennial/domain/erasure/rules';
 import { roles } from '@perennial/domain/scope/rules';
 import { statementSchema } from '@perennial/feature-kit/http/schemas';
 import { instant, messageFields, model } from '@perennial/service-kit/response';
@@ -49,9 +49,35 @@ export const retainedDataSchema = model('RetainedData', {
     'attachment-bytes',
     'workflow-histories',
     'search-terms',
+    'unreviewed',
+    'kept-on-review',
   ]),
   count: z.number().optional(),
   why: statementSchema,
+});
+
+const reviewFields = {
+  review: z
+    .object({ open: z.number(), ticked: z.number(), erased: z.number(), kept: z.number() })
+    .optional()
+    .describe('The items of the review list. An erasure can be `done` while some are open'),
+  byText: z.boolean().optional().describe('It began under a release that replaced every matching text'),
+};
+
+const place = { record: z.string(), customer: z.string().optional(), field: z.string() };
+
+export const reviewItemSchema = model('ErasureItem', {
+  id: z.string(),
+  ...place,
+  kind: z.enum(reviewKinds),
+  excerpt: z.string().optional(),
+  state: z.enum(reviewStates),
+});
+
+export const earlierChangeSchema = model('EarlierErasureChange', {
+  person: z.string(),
+  ...place,
+  excerpt: z.string(),
 });
 
 export const erasureSchema = model('Erasure', {
@@ -64,6 +90,7 @@ export const erasureSchema = model('Erasure', {
   counts: z.record(z.string(), z.number()),
   remaining: z.array(z.string()),
   retained: z.array(retainedDataSchema),
+  ...reviewFields,
   error: z.string().optional(),
 });
 
@@ -94,6 +121,7 @@ export const erasurePreviewSchema = model('ErasurePreview', {
   counts: z.record(z.string(), z.number()).optional(),
   remaining: z.array(z.string()).optional(),
   retained: z.array(retainedDataSchema).optional(),
+  ...reviewFields,
   error: z.string().optional(),
   obstacles: z.array(dutySchema).optional(),
 });

@@ -27,6 +27,7 @@ const derived: Name[] = [
   'archiveIndex',
   'deliveries',
   'notices',
+  'erasureItems',
   'searchSegments',
   'searchQueue',
   'monitorResults',

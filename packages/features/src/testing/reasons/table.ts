@@ -416,6 +416,9 @@ export const reasonTable: Record<string, Row> = {
   'POST /v1/people/:id/erase/confirm': {
     change: async (world) => ({ ...(await anErasure(world, 'confirm')), fields: {} }),
   },
+  'POST /v1/people/:id/erase/review': {
+    none: 'needs a finished sweep; erasure.flow.test.ts checks its reason',
+  },
   'POST /v1/people/:id/erase/cancel': {
     change: async (world) => ({ ...(await anErasure(world, 'cancel')), fields: {} }),
   },

@@ -2,6 +2,9 @@ export const erasure = {
   'erasure.handOver': '{person} must first hand over: {subjects}.',
   'erasure.notRequested':
     'Nobody has requested the erasure of {person}. Request it first: POST /v1/people/{person}/erase',
+  'erasure.nothingToReview': 'The erasure of {person} has no open review list.',
+  'erasure.itemNotOpen': 'Item {id} is not on the review list, or is already ticked. Read the list again.',
+  'erasure.noDecision': 'Name at least one item to erase or to keep.',
   'erasure.notWaiting': 'The erasure of {person} is {phase} and needs no confirmation.',
   'erasure.alreadyRequested': 'The erasure of {person} is already {phase}.',
   'erasure.assignee': 'Ticket {no} is assigned to {person}. Assign it to someone else.',

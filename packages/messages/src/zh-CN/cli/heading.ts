@@ -161,7 +161,7 @@ export const heading = {
   'heading.handOverFirst': '须先移交',
   'heading.erased': '已删除',
   'heading.erasedWhenArchived': '归档后删除',
-  'heading.retained': '依法保留',
+  'heading.retained': '仍保留',
   'heading.change': '变更',
   'heading.risk': '风险等级',
   'heading.repeatOf': '模板变更',

@@ -4,6 +4,9 @@ import type { Translation } from '../../translate.ts';
 export const erasure = {
   'erasure.handOver': '{person} 须先交接以下事项：{subjects}。',
   'erasure.notRequested': '尚未申请擦除 {person} 的个人数据，请先申请：POST /v1/people/{person}/erase',
+  'erasure.nothingToReview': '{person} 的个人信息删除没有待核对的内容。',
+  'erasure.itemNotOpen': '条目 {id} 不在核对清单中，或已被勾选，请刷新清单。',
+  'erasure.noDecision': '请至少指定一个要删除或保留的条目。',
   'erasure.notWaiting': '{person} 的数据擦除状态为 {phase}，无需确认。',
   'erasure.alreadyRequested': '{person} 的数据擦除已申请，当前状态为 {phase}。',
   'erasure.assignee': '工单 {no} 的处理人是 {person}，请改派他人。',

@@ -12,6 +12,7 @@ import { Failed, Loading } from '../../parts/state.tsx';
 import { EditRow, fetchRow, personEditor, rowsQuery, useRegisterContext } from '../register/index.ts';
 import { Account } from './account.tsx';
 import { Activation, Duties } from './activation.tsx';
+import { Erasure } from './erasure/section.tsx';
 import { peopleQuery } from './queries.ts';
 import { Roles, Training } from './roles.tsx';
 import { StatusBadge } from './status.tsx';
@@ -79,6 +80,7 @@ export const PersonPage = ({ id }: { id: string }) => {
           <Training person={person} />
         </Stack>
       </SimpleGrid>
+      {me.can('person.erase') && me.id !== id ? <Erasure key={id} person={person} /> : null}
     </Stack>
   );
 };

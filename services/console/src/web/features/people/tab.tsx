@@ -1,5 +1,5 @@
 /** The list of people. */
-import { Group, NativeSelect, Text } from '@mantine/core';
+import { Group, NativeSelect, Stack, Text } from '@mantine/core';
 import type { PersonOverview } from '@perennial/client/client';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -9,6 +9,7 @@ import { choicesOf } from '../../parts/form/choices.ts';
 import { TextLink } from '../../parts/links.tsx';
 import { Transfer, useRegisterContext } from '../register/index.ts';
 import { AddPerson } from './add.tsx';
+import { ErasureOverview } from './erasure/overview.tsx';
 import { peopleQuery } from './queries.ts';
 import { StatusBadge } from './status.tsx';
 
@@ -18,7 +19,7 @@ const isIn = (view: string, { customer, status }: PersonOverview): boolean =>
   view === 'all' ||
   view === (status === 'deactivated' ? status : customer === undefined ? 'staff' : 'customer');
 
-export const People = () => {
+const PeopleTable = () => {
   const { t, s, nameOf, locale } = useRegisterContext();
   const { can, vendorName } = useMe();
   const [view, setView] = useState<string>('all');
@@ -79,5 +80,15 @@ export const People = () => {
         [t('common.state'), ({ status }) => <StatusBadge status={status} />],
       ]}
     />
+  );
+};
+
+export const People = () => {
+  const { can } = useMe();
+  return (
+    <Stack>
+      {can('person.erase') ? <ErasureOverview /> : null}
+      <PeopleTable />
+    </Stack>
   );
 };

@@ -1,0 +1,77 @@
+/** Finds what erasures by text changed outside the person's customer. They kept no list, but left the pseudonym. */
+import { excerptOf } from '@perennial/domain/erasure/review';
+import { type EarlierChange, pseudonymOf } from '@perennial/domain/erasure/rules';
+import { isFields } from '@perennial/domain/erasure/scrub';
+import type { StoreContext } from '../core/context.ts';
+import { encodeCursor, pairCursor } from '../core/cursor.ts';
+import { registerKey } from '../register/references.ts';
+import type { ErasureRepository } from './port.ts';
+import { collectionNamed, ownerOf } from './record-name.ts';
+import { isByText } from './row.ts';
+import type { Treatments } from './treatments.ts';
+
+/** Rows read per request. */
+const scanRows = 5_000;
+
+/** Copies of other rows, which need no repair of their own. */
+const copies = ['notices', 'deliveries', 'searchArticles'];
+
+/** The texts of a value with their paths, except in the person's own records and in references to their id. */
+function* textsIn(value: unknown, person: string, path: string[] = []): Generator<[string, string]> {
+  if (typeof value === 'string') yield [path.join('.'), value];
+  else if (
+    Array.isArray(value) ||
+    (isFields(value) &&
+      value.person !== person &&
+      !(value.id === person && value.name === pseudonymOf(person)))
+  )
+    for (const [name, inner] of Object.entries(value)) yield* textsIn(inner, person, [...path, name]);
+}
+
+export const earlierChanges =
+  ({ rows }: StoreContext, treatments: Treatments): ErasureRepository['earlierChanges'] =>
+  async ({ tenant }, cursor) => {
+    const [from, after] = pairCursor(cursor) ?? ['', ''];
+    const erasures = await rows.erasures.find({ tenant }).toArray();
+    const keys = erasures.filter(isByText).map(({ person }) => registerKey(tenant, 'people', person));
+    const people = await rows.registers.find({ _id: { $in: keys } }).toArray();
+    const items: EarlierChange[] = [];
+    if (people.length === 0) return { items };
+    // The pseudonym of `gf2` starts with that of `gf`.
+    const longestFirst = erasures
+      .filter(({ confirmed }) => confirmed)
+      .map(({ person }) => person)
+      .sort((a, b) => b.length - a.length);
+    const names = (text: string, person: string): boolean =>
+      text
+        .split(pseudonymOf(''))
+        .slice(1)
+        .some((rest) => longestFirst.find((id) => rest.startsWith(id)) === person);
+    const collections = Object.entries(treatments).flatMap(([name, how]) =>
+      'sweep' in how && !copies.includes(name) && name >= String(from) ? [name] : [],
+    );
+    let left = scanRows;
+    for (const name of collections.sort()) {
+      const found = collectionNamed(rows, name)
+        .find({ tenant, _id: { $gt: name === from ? after : '' } })
+        .sort({ _id: 1 })
+        .limit(left);
+      for await (const row of found) {
+        const owner = ownerOf(name, row);
+        for (const { id: person, customer } of people) {
+          if (customer !== undefined && customer === owner.customer) continue;
+          for (const [field, text] of textsIn(row, person))
+            if (names(text, person))
+              items.push({
+                person,
+                ...owner,
+                field,
+                excerpt: excerptOf(text, (part) => names(part, person)),
+              });
+        }
+        left -= 1;
+        if (left === 0) return { items, nextCursor: encodeCursor([name, row._id]) };
+      }
+    }
+    return { items };
+  };

@@ -1,0 +1,88 @@
+/** Reads the review list, and records a reviewer's decisions. The next sweep applies them. */
+import { askingFault, secondPersonFaults } from '@perennial/domain/erasure/rules';
+import { DomainError, invalidField } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
+import type { StoreContext } from '../core/context.ts';
+import { pageOf, pairCursor } from '../core/cursor.ts';
+import type { Session } from '../core/transaction.ts';
+import { jobOfRow } from '../job/row.ts';
+import { syncJob } from '../job/write.ts';
+import { note } from './note.ts';
+import type { ErasureRepository } from './port.ts';
+import { countItems } from './review-list.ts';
+import { type ErasureRow, erasureKey, nextRound, viewOf } from './row.ts';
+
+export const sweepAgain = async (
+  { rows, now }: StoreContext,
+  session: Session,
+  old: ErasureRow,
+): Promise<ErasureRow> => {
+  const review = await countItems({ rows, session }, old);
+  const row: ErasureRow = {
+    ...old,
+    ...nextRound(old),
+    review,
+    phase: 'running',
+    state: 'queued',
+    dueAt: now(),
+    doneAt: undefined,
+    rev: old.rev + 1,
+  };
+  await rows.erasures.replaceOne({ _id: row._id }, row, { session, ignoreUndefined: true });
+  await syncJob(rows, session, 'erasure', jobOfRow(row), row);
+  return row;
+};
+
+export const erasureReview = (store: StoreContext): Pick<ErasureRepository, 'items' | 'review'> => {
+  const { rows, transact, now } = store;
+  return {
+    async items({ tenant }, person, { state, limit, cursor }) {
+      const [after, id] = pairCursor(cursor) ?? ['', ''];
+      const record = String(after);
+      const found = await rows.erasureItems
+        .find({
+          tenant,
+          person,
+          ...(state && { state }),
+          $or: [{ record: { $gt: record } }, { record, id: { $gt: id } }],
+        })
+        .sort({ record: 1, id: 1 })
+        .limit(limit + 1)
+        .toArray();
+      return pageOf(
+        found,
+        limit,
+        ({ _id, tenant: _tenant, person: _person, round: _round, ...item }) => item,
+        (item) => [item.record, item.id],
+      );
+    },
+    review: (scope, person, { erase, keep, reason }) =>
+      transact(async (session) => {
+        const { tenant, actor } = scope;
+        const fault = askingFault(actor, person);
+        if (fault) throw new DomainError('erasure.conflict', secondPersonFaults[fault]);
+        const old = await rows.erasures.findOne({ _id: erasureKey(tenant, person) }, { session });
+        if (!old?.confirmed || (old.phase === 'done' && !old.review?.open))
+          throw new DomainError('erasure.conflict', msg('erasure.nothingToReview', { person }));
+        for (const [path, ids, state] of [
+          ['/erase', erase, 'ticked'],
+          ['/keep', keep, 'kept'],
+        ] as const) {
+          const filter = { _id: { $in: ids.map((id) => `${old._id}/${id}`) } };
+          const found = await rows.erasureItems.find(filter, { session }).toArray();
+          // A tick is final, because a sweep may have applied it already.
+          const allowed = found.filter((item) => ['open', 'kept', state].includes(item.state));
+          const id = ids.find((one) => !allowed.some((item) => item.id === one));
+          if (id !== undefined) throw invalidField(path, 'unknown', msg('erasure.itemNotOpen', { id }));
+          await rows.erasureItems.updateMany(filter, { $set: { state } }, { session });
+        }
+        const row = await sweepAgain(store, session, old);
+        const changes = [
+          { path: '/ticked', old: null, new: erase },
+          { path: '/kept', old: null, new: keep },
+        ];
+        await note(rows, session, row, scope, { action: 'reviewed', at: now(), reason, changes });
+        return viewOf(row);
+      }),
+  };
+};
