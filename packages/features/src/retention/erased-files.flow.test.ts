@@ -71,7 +71,7 @@ test("the purge deletes an erased person's mails and ticked files, but nothing t
   await store.registers.put(scope, 'people', people, 'test');
   const opening = await receive('owen', 'Picking list is empty', ['screenshot']);
   const subject = `Re: [${opening.no}] Picking list is empty`;
-  await receive('zhao', subject, ['logo']);
+  await receive('zhao', 'Labels do not print', ['logo']);
   await receive('owen', subject, ['logo', 'passport']);
   await archive(opening.no);
   // Inbound messages expire, so these mails must be found without them.

@@ -96,7 +96,7 @@ const verified = async () => {
 test('after the review nothing tells who it was in any collection but what stays by law, and every chain verifies', async () => {
   const before = await foundIn(client.db());
   const swept = Object.entries(treatmentsOf(recordTypes)).flatMap(([name, how]) =>
-    'none' in how ? [] : [name],
+    'none' in how || name === 'tickets' ? [] : [name],
   );
   for (const name of ['audit', 'logins', 'links', ...swept])
     expect.soft(before, name).toContainEqual(expect.stringContaining(`${name}/`));
@@ -146,9 +146,7 @@ test('search finds nothing of the person, and the index keeps no older version o
   expect(await found('picking')).toEqual(['T-1001']);
 });
 
-test('the id stays under a pseudonym; rota and group go on without; nobody signs in', async () => {
-  await confirmed();
-  await finish();
+test('the id stays under a pseudonym; rota and group go on without; nobody signs in', async () => { await confirmed(); await take();
   expect(await store.registers.get(adm, 'people', person)).toEqual({
     id: person,
     name: 'erased person p-7',
@@ -307,9 +305,7 @@ test('open work is listed until it is archived, and swept then', async () => {
   await verified();
 });
 
-test('who asked, who confirmed and what was erased stand in the trail, by ids', async () => {
-  await confirmed();
-  await finish();
+test('who asked, who confirmed and what was erased stand in the trail, by ids', async () => { await confirmed(); await take();
   const { items } = await store.audit.stream(adm, `erasure/${person}`, { limit: 100 });
   const actions = items.map(({ action, actor }) => `${action} ${actor.id}`);
   expect(actions.slice(0, 2)).toEqual(['erasure.asked adm', 'erasure.confirmed sec']);

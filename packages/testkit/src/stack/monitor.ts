@@ -47,7 +47,8 @@ export const exempt: { readonly [name in Collection]?: string } = {
   deliveries: 'outbox; what a person does to one is audited where it is done',
   chunks: 'bytes nobody reaches before the audited row in attachments stands',
   runs: 'work list of a change: leases, rounds and attempts; its begin and its end are audited where they are written',
-  runItems: 'as runs; what becomes of each ticket is audited with the ticket',
+  erasureItems: 'the findings of a sweep; each decision is audited with its erasure',
+runItems: 'as runs; what becomes of each ticket is audited with the ticket',
   challenges: 'single use, gone after two minutes; the signature is what is audited',
   usedAnswers: 'single use, gone after ten minutes; the sign-in is what is audited',
   ceremonies: 'random challenges of somebody not known yet, single use; what they lead to is audited',
@@ -64,7 +65,7 @@ export const exemptFields: { readonly [name in Collection]?: { fields: readonly 
   customizations: { fields: ['dueAt'], why: 'as healthChecks' },
   articles: { fields: ['article.remindedAt'], why: 'the reminder is in the delivery log' },
   erasures: {
-    fields: ['round', 'step', 'after', 'dueAt', 'attempts', 'error', 'kept', 'accounts'],
+    fields: ['round', 'step', 'after', 'dueAt', 'attempts', 'error', 'kept', 'accounts', 'blocked', 'ownAddresses', 'byText'],
     why: 'how far it has come; what a page takes away has its event, and so has who asked and confirmed',
   },
   changeNotices: {

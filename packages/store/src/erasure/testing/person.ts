@@ -121,7 +121,7 @@ const message = (seq: number, actor: string, text: string): TicketEvent => ({
 export const seedTicket = async (store: Store, number: number) => {
   const { record: opened, event } = aTicket({ tenant, number, openedAt: now });
   const requester = { name: 'Quirina Zwick', email: 'quirina@acme.example', phone: '13712345678' };
-  const record = { ...opened, requester, description: said };
+  const record = { ...opened, requester, description: `${said} today` };
   const workflowId = `ticket/${tenant}/${record.no}`;
   await store.tickets.open(adm, { record, event, start: { workflowId, input: {} } });
   const flushed = { ...record, seq: 3, rev: record.rev + 1 };
@@ -233,7 +233,8 @@ const seedContract = async (store: Store): Promise<void> => {
 const seedRest = async (rows: Collections): Promise<void> => {
   for (const [name, treatment] of Object.entries(treatmentsOf(recordTypes))) {
     const found = Object.entries(rows).find(([one]) => one === name)?.[1];
-    if ('none' in treatment || !found) continue;
+    // An open ticket would keep every erasure waiting.
+if ('none' in treatment || !found || name === 'tickets') continue;
     const collection = found as unknown as mongo.Collection<{ _id: string; tenant: string }>;
     const texts = JSON.stringify(await collection.find({ tenant }).toArray());
     if (traces.some((trace) => texts.includes(trace))) continue;

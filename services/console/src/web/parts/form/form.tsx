@@ -120,7 +120,7 @@ export const FieldsForm = <B extends object, T>(props: Props<B, T>) => {
   const sendUnlessChanged = async (ifMatch: string): Promise<T> => {
     const { form, send } = latest.current;
     const isSame = Object.entries(initialValues(form.fields)).every(
-      ([name, text]) => text === (base[name] ?? ''),
+      ([name, text]) => text === (base[name] ?? '') || text === values[name],
     );
     // A form that has left the page no longer gets the refetched record.
     if (isSame && element.current && purposeOf(latest.current) === purposeOf(props))
