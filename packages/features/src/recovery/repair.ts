@@ -1,4 +1,5 @@
 /** Ends a workflow that cannot go on, recovers what its history holds, and starts a new one from the store. */
+import { jobKinds } from '@perennial/domain/background/rules';
 import type { Fault } from '@perennial/store/watchdog/port';
 import { terminate } from '@perennial/temporal/terminate';
 import { compare, type Subject } from './compare.ts';
@@ -17,7 +18,12 @@ const compareWaves: Compare = async (context, { tenant, no }, note) => {
     note('restarted', `wave ${wave} was lost`);
 };
 
+/** A job keeps its state in the store. An interrupted drill would count the pause as recovery time. */
+const restartableJobs = jobKinds.filter((kind) => kind !== 'drill');
+const leaveToRelay: Compare = async (_, __, note) => note('restarted', 'the relay starts it again');
+
 const comparers: Record<string, Compare> = {
+  ...Object.fromEntries(restartableJobs.map((kind) => [kind, leaveToRelay])),
   'ticket': (context, subject, note) => compare(context, kinds.ticket, subject, note),
   'migration': (context, subject, note) => compare(context, kinds.migration, subject, note),
   'upgrade': async (context, subject, note) => {
