@@ -3,20 +3,20 @@
  * running, tells the world when everything serves, and ends all of it. `npm start` and the test fixtures
  * are thin callers of `runStack`.
  */
-import { mkdirSync, rmSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { anchorsFolder } from './anchors.ts';
 import { authSecret } from './auth-secret.ts';
 import { mailSpec } from './daemons/mail.ts';
 import type { MongodOptions } from './daemons/mongod.ts';
-import { prepareStore, storeFolders } from './daemons/store.ts';
+import { prepareStore } from './daemons/store.ts';
 import { hasOpenMigration, temporalSpec } from './daemons/temporal.ts';
 import { temporalUiSpec } from './daemons/temporal-ui.ts';
 import { type Environment, type RemoteTemporal, remoteStore, remoteTemporal, temporalOf } from './env.ts';
 import { type StackDetails, withGiven } from './given.ts';
 import type { Given } from './given-settings.ts';
 import { masterKeyFile, masterKeyOf } from './master-key.ts';
-import { movedOutFile, refuseIfMovedOut } from './moved-out.ts';
+import { refuseIfMovedOut } from './moved-out.ts';
 import type { Place } from './place.ts';
 import { choosePorts, isFree, type Ports, wantedPorts } from './ports.ts';
 import { awaitReady, StartFailure } from './process/await-ready.ts';
@@ -32,6 +32,7 @@ import { ensureProgram } from './programs.ts';
 import { type Addresses, addressesOf, type Demo, type Ready, readyFile, writeReady } from './ready.ts';
 import { redact } from './redact.ts';
 import { consoleProxyEnv, type NodeProcess, serviceEnv, serviceSpec } from './services.ts';
+import { setDataAside } from './set-aside.ts';
 
 export type StackHooks = Pick<MongodOptions, 'becomePrimary'> & {
   /** Throws when a remote store does not answer. */
@@ -49,7 +50,7 @@ export type StackOptions = {
   /** Absent in tests, which must never send through the developer's own SMTP_URL. */
   given?: Given;
   portBase?: number;
-  /** Wipe the data of the folder first. */
+  /** Move the folder's data aside first. */
   fresh: boolean;
   mail: boolean;
   /** Server parameters of the local MongoDB, as `name=value`. */
@@ -85,19 +86,6 @@ export class AlreadyRunning extends Error {
   }
 }
 
-const data = [
-  'ports.json',
-  ...storeFolders,
-  'temporal.db',
-  'temporal.db-shm',
-  'temporal.db-wal',
-  'mail',
-  'log',
-  'demo.json',
-  movedOutFile,
-  'mail-gateway.json',
-];
-
 const portsFor = async (dir: string, base: number | undefined, { take }: PortClaims): Promise<Ports> => {
   const file = join(dir, 'ports.json');
   const last = readJson<{ base: number | null; ports: Ports }>(file);
@@ -121,12 +109,6 @@ const reachable = async (variable: string, address: string, ping: () => Promise<
       why,
     );
   });
-};
-
-/** An external store is not wiped, so its anchors stay. */
-const wipe = (dir: string) => {
-  for (const path of [...data.map((name) => join(dir, name)), anchorsFolder(dir, 'local')])
-    rmSync(path, { recursive: true, force: true });
 };
 
 /** Whoever interrupts the start does not wait for the demo. @throws the signal's reason */
@@ -169,7 +151,8 @@ export const runStack = async (options: StackOptions): Promise<Stack> => {
       await reachable('TEMPORAL_ADDRESS', temporal.address, () => reachTemporal(temporal));
     }
     if (store) await reachable('MONGODB_URI', redact(store), async () => hooks.pingStore?.(store));
-    if (options.fresh) wipe(place.dir);
+    const replaced = options.fresh && setDataAside(place.dir);
+    if (replaced) options.log(`the previous data is in ${replaced}; delete it when you no longer need it`);
     refuseIfMovedOut(place.dir);
     mkdirSync(join(place.dir, 'mail'), { recursive: true });
     const ports = await portsFor(place.dir, options.portBase, claims);

@@ -66,7 +66,7 @@ const runInBackground = async (options: UpOptions, env: Environment, signal: Abo
   const other = holder(dir);
   if (other) throw new AlreadyRunning(other);
   mkdirSync(dir, { recursive: true });
-  // Not in log/, which --fresh deletes.
+  // Not in log/, which --fresh moves.
   const file = join(dir, 'supervisor.log');
   const log = openSync(file, 'w', 0o600);
   const args = ['--optimize-for-size', entryPoint('packages/devstack/src/start.ts'), ...argumentsOf(options)];

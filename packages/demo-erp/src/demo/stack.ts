@@ -1,6 +1,6 @@
 /** The product itself, as `npm start` starts it, with what its worker has to know of the databases. */
 import { spawn } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { z } from 'zod';
@@ -25,6 +25,8 @@ export const startStack = async (
   inherited: NodeJS.ProcessEnv,
   portBase?: string,
 ): Promise<Stack> => {
+  // Only the previous demo's data is kept.
+  for (const name of globSync('replaced-*', { cwd: dir })) rmSync(join(dir, name), { recursive: true });
   const args = ['packages/devstack/src/start.ts', '--dir', dir, '--fresh', '--no-stories'];
   if (portBase !== undefined) args.push('--port-base', portBase);
   const child = spawn(process.execPath, args, {

@@ -77,7 +77,7 @@ export const commands: Readonly<Record<string, Command>> = {
   'stop': ({ place }) => stopServer(place),
   close,
   open,
-  'backup': ({ place, database }) => backup(database, place),
+  'backup': async ({ place, database }) => `backup=${await backup(database, place)}`,
   'check-restore': ({ place, database }) => checkRestore(database, place),
   snapshot,
   'restore-snapshot': ({ database }) => restoreSnapshot(database),

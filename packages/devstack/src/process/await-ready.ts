@@ -40,7 +40,7 @@ export const awaitReady = async (child: Supervised, signal: AbortSignal): Promis
         : `is not ready after ${readyWithinMs / 1000} s`;
       throw new StartFailure(
         `${name} ${what}`,
-        `read ${log}; if the local data is damaged and no longer needed, --fresh deletes all of it`,
+        `read ${log}; if the local data is damaged and no longer needed, --fresh starts without it`,
         logTail(log),
       );
     }

@@ -99,6 +99,7 @@ describe('from PostgreSQL', () => {
     ];
     const run = await draftedRun(from, to);
     expect(await run.load()).toEqual([]);
+    await to.sql(`INSERT INTO "User" (id, "order", paid) OVERRIDING SYSTEM VALUE VALUES (77, 'Typed in', 1)`);
     await to.sql('CREATE VIEW report AS SELECT * FROM log');
     expect(await run.step('stopDelta', 'discardLoad')).toContainEqual(
       expect.stringContaining('view report depends on table log'),
@@ -106,6 +107,9 @@ describe('from PostgreSQL', () => {
     await to.sql('DROP VIEW report');
     expect(await run.step('discardLoad', 'discardLoad')).toEqual([]);
     expect(await to.sql(userObjects)).toEqual(['theirs']);
+    expect(
+      await to.sql("SELECT content->>'order' FROM perennial.discarded_row WHERE content->>'id' = '77'"),
+    ).toEqual(['Typed in']);
   });
 
   test('faulty DDL is refused before anybody signs, and changes nothing', async () => {

@@ -131,7 +131,7 @@ const openSite = async (plan, { row = {}, target = {}, others = [], secrets = {}
     return driver.state();
   };
   const sh = (script) =>
-    execFileSync('bash', ['-ec', script], { cwd: folder, env: { PATH }, encoding: 'utf8' }).trim();
+    execFileSync('bash', ['--norc', '-ec', script], { cwd: folder, env: { PATH }, encoding: 'utf8' }).trim();
   const tested = async (id) => (await testSite(deps, of)).find((item) => item.id === id);
   return { scope, folder, run: opening.record, call, upgrade, sh, tested };
 };

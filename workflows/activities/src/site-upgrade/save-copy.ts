@@ -1,5 +1,5 @@
 /** Makes the safety copy before a rollback, with commands of the signed plan only. */
-import { measure } from '@perennial/connectors/upgrade/health/measure';
+import { measureCommand } from '@perennial/connectors/upgrade/health/command';
 import type { SiteAnswer, SiteStepActivities } from '@perennial/definitions/site-upgrade/activities';
 import type { Loss } from '@perennial/domain/upgrade/loss/rules';
 import type { Step } from '@perennial/domain/upgrade/plan/rules';
@@ -103,7 +103,7 @@ export const withCopyOutlook = async (deps: SiteDeps, site: OpenSite, loss: Loss
   if (!copyMethodOf(plan, record.upgrade, await earlierBackups(deps, site)))
     return { ...loss, warnings: [english('copy.willPause', { step: backup.id })] };
   if (!prerequisites || !readsCopyEnv(prerequisites)) return loss;
-  const { value, evidence } = await measure(
+  const { value, evidence } = await measureCommand(
     { kind: 'command', run: prerequisites.run, timeoutMs: prerequisites.timeoutMs },
     { ...probed, env: { ...probed.env, ...copyEnv } },
     { signal },

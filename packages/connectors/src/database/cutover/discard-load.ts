@@ -9,6 +9,7 @@ import { textRows } from '../postgres/session.ts';
 import { alter, listConstraints, repairOf, suspendCycles } from '../target/constraints.ts';
 import { dropCreated } from '../target/drop-created.ts';
 import { forgetDdl, hasDdlLedger } from '../target/ledger.ts';
+import { saveDiscarded } from './save-discarded.ts';
 
 export type DiscardLoad = { run: string; schema: string; tables: readonly string[] };
 
@@ -38,15 +39,13 @@ const isReferencedByOthers = async (client: pg.Client, tables: readonly string[]
  */
 const empty = async (
   client: pg.Client,
-  { run, schema }: DiscardLoad,
+  conditions: ReadonlyMap<string, string>,
   tables: readonly string[],
 ): Promise<void> => {
   if (tables.length === 0) return;
-  const shared = [...(await registeredTables(client, run)).values()];
-  const conditions = new Map(shared.map((one) => [qualified(schema, one.table), loadedRows(one)]));
   const deletes = tables.map((table) => `DELETE FROM ${table} t WHERE ${conditions.get(table) ?? 'true'}`);
   if (tables.length > maxTruncated) for (const statement of deletes) await client.query(statement);
-  else if (shared.length > 0 || (await isReferencedByOthers(client, tables)))
+  else if (conditions.size > 0 || (await isReferencedByOthers(client, tables)))
     await client.query(
       `WITH ${deletes.map((statement, i) => `deleted_${i} AS (${statement})`).join(', ')} SELECT`,
     );
@@ -62,6 +61,11 @@ export const discardLoad = async (client: pg.Client, load: DiscardLoad): Promise
   const { run, schema } = load;
   // A run started by an earlier release may lack some ledger tables.
   await createLedger(client);
+  const [known] = await textRows(client, 'SELECT count(*) FROM perennial.copy_table WHERE run = $1', [run]);
+  const loaded = Number(known?.[0]) > 0 ? load.tables.map((table) => qualified(schema, table)).reverse() : [];
+  const shared = [...(await registeredTables(client, run)).values()];
+  const conditions = new Map(shared.map((one) => [qualified(schema, one.table), loadedRows(one)]));
+  await saveDiscarded(client, run, new Map(loaded.map((table) => [table, conditions.get(table) ?? 'true'])));
   await dropCreated(client, run);
   const existing = async (relations: readonly string[]): Promise<string[]> =>
     (
@@ -69,10 +73,8 @@ export const discardLoad = async (client: pg.Client, load: DiscardLoad): Promise
         relations,
       ])
     ).map(([name]) => name ?? '');
-  const [known] = await textRows(client, 'SELECT count(*) FROM perennial.copy_table WHERE run = $1', [run]);
   await suspendCycles(client, load);
-  if (Number(known?.[0]) > 0)
-    await empty(client, load, await existing(load.tables.map((table) => qualified(schema, table)).reverse()));
+  await empty(client, conditions, await existing(loaded));
   for (const constraint of (await hasDdlLedger(client)) ? await listConstraints(client, load) : [])
     if (constraint.state === 'suspended' && (await existing([constraint.relation])).length > 0)
       await alter(client, schema, repairOf(constraint));

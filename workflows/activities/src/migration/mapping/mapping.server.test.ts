@@ -106,7 +106,9 @@ test('the draft names the installer’s rows, which no change overwrites and an 
 
   await fresh.sql("UPDATE app_user SET name = 'Edited' WHERE login = 'admin'");
   expect((await run.disproofs()).join()).toContain('1 of 1 were changed or deleted');
+  await fresh.sql("UPDATE app_user SET name = 'Typed in'");
   expect(await run.step('stopDelta', 'discardLoad', 'discardLoad')).toEqual([]);
+  expect(await fresh.sql("SELECT content->>'name' FROM perennial.discarded_row")).toContain('Typed in');
   expect(await fresh.sql(logins)).toEqual(['admin']);
 });
 

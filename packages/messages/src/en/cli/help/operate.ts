@@ -5,7 +5,7 @@ export const operate = {
   'up --demo': 'add the demo data even to an external store or next to a real vendor',
   'up --no-demo': 'add no demo data',
   'up --no-stories': 'add the demo data without its tickets',
-  'up --fresh': 'delete the local data first',
+  'up --fresh': 'start empty, and move the local data to a subfolder',
   'up --detach': 'keep running in the background',
   'down': 'stop the local stack and keep its data',
   'down --data': 'data folder (PERENNIAL_DATA; default: .devstack)',

@@ -8,7 +8,7 @@ export const operate = {
   'up --demo': '即使使用外部数据库或已有真实服务商，也添加演示数据',
   'up --no-demo': '不添加演示数据',
   'up --no-stories': '添加演示数据，但不含工单',
-  'up --fresh': '先删除本地数据',
+  'up --fresh': '以空数据启动，原有本地数据移入子目录',
   'up --detach': '在后台运行',
   'down': '停止本地环境，保留数据',
   'down --data': '数据目录（PERENNIAL_DATA；默认为 .devstack）',
