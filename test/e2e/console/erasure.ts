@@ -37,7 +37,6 @@ export const erasureJourneys = (its: Its): void => {
     }
     await page.getByRole('checkbox', { name: 'customers/own: 高峰 · 13900001111' }).check();
     await page.getByText(/^Partly erased/).waitFor();
-    await page.screenshot({ path: '/tmp/edits/c.png', fullPage: true });
     await page.getByRole('button', { name: 'Finish review' }).click();
     await dialog.getByLabel(/^Keep the unticked/).check();
     await fillIn(dialog, { Reason: 'the company only shares the name' });

@@ -31,7 +31,6 @@ export const formJourneys = (its: Its): void => {
     });
     await dialog.locator('button[type=submit]').click();
     await dialog.getByText('They entered: Theirs').waitFor();
-    await page.screenshot({ path: '/tmp/edits/a.png' });
     await submit(dialog);
     expect((await aside.store.registers.get(scope, 'customers', 'duo'))?.contacts).toEqual([
       { name: 'Theirs' },
@@ -45,6 +44,8 @@ export const formJourneys = (its: Its): void => {
     const { visits } = its();
     await visits.become('lead');
     const page = await visits.open('/tickets/new');
+    const { session } = await (await page.request.get(new URL('/v1/me', page.url()).href)).json();
+    expect(session).toEqual({ endsInMs: expect.any(Number), extendable: true });
     const text = page.locator('form textarea').first();
     await text.fill('Half written');
     await page.route('**/v1/me', async (route) => {
@@ -58,7 +59,6 @@ export const formJourneys = (its: Its): void => {
     const warning = page.getByText('You will be signed out within 1 minute');
     await warning.waitFor();
     expect(await text.inputValue()).toBe('Half written');
-    await page.screenshot({ path: '/tmp/edits/b.png' });
 
     await page.evaluate('{ const { now } = Date; Date.now = () => now() + 60_000; }');
     const activity = page.waitForRequest(
@@ -67,8 +67,8 @@ export const formJourneys = (its: Its): void => {
     await text.fill('Half written, and more');
     await activity;
     await page.context().clearCookies();
-    await page.waitForURL(/sign-in/);
-    await page.unrouteAll({ behavior: 'wait' });
+    await page.locator('input[type=password]').first().waitFor();
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
 
     for (const [role, draft] of [
       ['agent', ''],

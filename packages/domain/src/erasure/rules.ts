@@ -111,15 +111,15 @@ export const retainedWhy: Record<RetainedKind, Retained['why']> = {
   },
   'signature-challenges': {
     'zh-CN': '签名所应答的挑战即其签署内容，属于签名证据',
-    'en': 'the challenge a signature answered is the manifest that was signed: evidence of the signature',
+    'en': 'the statements that the person signed, as evidence of those signatures',
   },
   'audit-events': {
     'zh-CN': '事件发生的事实及不含姓名的标识须留存，否则无法证明审计链完整',
-    'en': 'that an event took place, by an opaque id without its values: without it the trail proves nothing',
+    'en': 'audit events, with the person’s ID but without the erased values, so that the audit trail still verifies',
   },
   'roles-and-training': {
     'zh-CN': '签署时所持角色与培训的证明，仅含标识',
-    'en': 'proof of who held which role and training when signing, by the opaque id alone',
+    'en': 'the roles and training that the person had when signing, by ID only',
   },
   'attachment-bytes': {
     'zh-CN': '本人的原始邮件及勾选的文件由每日清理任务删除；其他记录仍在使用的文件予以保留，且不检索文件内容',
@@ -127,7 +127,7 @@ export const retainedWhy: Record<RetainedKind, Retained['why']> = {
   },
   'workflow-histories': {
     'zh-CN': '流程引擎的历史在命名空间的保留期届满后自动删除',
-    'en': 'histories of workflows go by themselves when the retention of their namespace has passed',
+    'en': 'workflow histories, until Temporal’s retention period ends',
   },
   'unreviewed': {
     'zh-CN': '待核对的文字、自定义字段和文件；勾选之前保持原样',

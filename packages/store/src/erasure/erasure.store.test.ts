@@ -146,7 +146,9 @@ test('search finds nothing of the person, and the index keeps no older version o
   expect(await found('picking')).toEqual(['T-1001']);
 });
 
-test('the id stays under a pseudonym; rota and group go on without; nobody signs in', async () => { await confirmed(); await take();
+test('the id stays under a pseudonym; rota and group go on without; nobody signs in', async () => {
+  await confirmed();
+  await take();
   expect(await store.registers.get(adm, 'people', person)).toEqual({
     id: person,
     name: 'erased person p-7',
@@ -305,7 +307,9 @@ test('open work is listed until it is archived, and swept then', async () => {
   await verified();
 });
 
-test('who asked, who confirmed and what was erased stand in the trail, by ids', async () => { await confirmed(); await take();
+test('who asked, who confirmed and what was erased stand in the trail, by ids', async () => {
+  await confirmed();
+  await take();
   const { items } = await store.audit.stream(adm, `erasure/${person}`, { limit: 100 });
   const actions = items.map(({ action, actor }) => `${action} ${actor.id}`);
   expect(actions.slice(0, 2)).toEqual(['erasure.asked adm', 'erasure.confirmed sec']);

@@ -234,7 +234,7 @@ const seedRest = async (rows: Collections): Promise<void> => {
   for (const [name, treatment] of Object.entries(treatmentsOf(recordTypes))) {
     const found = Object.entries(rows).find(([one]) => one === name)?.[1];
     // An open ticket would keep every erasure waiting.
-if ('none' in treatment || !found || name === 'tickets') continue;
+    if ('none' in treatment || !found || name === 'tickets') continue;
     const collection = found as unknown as mongo.Collection<{ _id: string; tenant: string }>;
     const texts = JSON.stringify(await collection.find({ tenant }).toArray());
     if (traces.some((trace) => texts.includes(trace))) continue;

@@ -220,7 +220,7 @@ export const Shell = () => {
         {wall ? null : <AreaTabs />}
         {me.can('calendar.write') && !wall ? <HolidayWarning /> : null}
         <Outlet />
-        <SessionWatch />
+        {wall ? null : <SessionWatch />}
         <Suspense>{me.can('inbound.read') && !wall ? <Phone /> : null}</Suspense>
         <Suspense>
           {asked > 0 ? <Palette asked={asked} /> : null}
