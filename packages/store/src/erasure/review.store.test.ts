@@ -46,6 +46,7 @@ const openWorld = async () => {
     customer: 'a',
     contacts: { email: own.email, phone: own.phone },
   });
+  await store.identity.logins.attach(adm, { account: 'gf', person: 'gf', email: own.email, customer: 'a' });
   const archive = async (number: number, fields: object) => {
     const opened = aTicket({ tenant, number, openedAt: now });
     const record = { ...opened.record, ...fields };

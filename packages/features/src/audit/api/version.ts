@@ -26,7 +26,7 @@ export const versionRoute: Routes = (app, { store }) => {
       const isAllowed = Object.hasOwn(registers, type)
         ? may(scope, 'register.read') || record === `people/${scope.actor.id}`
         : mayEditType(app, scope, type);
-      if (!isAllowed) throw new DomainError('notFound', msg('record.notFound', { id: record }));
+      if (!isAllowed) throw new DomainError('notFound', msg('record.notFound', { id: type }));
       return c.json({ etag: await store.audit.etag(scope, record) });
     },
   });

@@ -37,7 +37,7 @@ export const SessionWatch = () => {
   if (!data?.session || data.session.endsInMs > warningMs) return null;
   const { endsInMs, extendable } = data.session;
   return (
-    <Affix position={{ top: 12, right: 12 }} zIndex={1000} maw={340} bg="var(--mantine-color-body)">
+    <Affix position={{ bottom: 12, left: 12 }} zIndex={1000} maw={340} bg="var(--mantine-color-body)">
       <Alert
         color="orange"
         role="alert"
