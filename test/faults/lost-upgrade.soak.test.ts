@@ -63,7 +63,7 @@ describe.skipIf(!systemPostgres)('a lost workflow', { timeout: 900_000 }, () => 
   let signing = Promise.resolve();
 
   beforeAll(async () => {
-    world = await openWorld(cases.flatMap(({ site, staging }) => [site, staging]), closing);
+    world = await openWorld([...cases.flatMap(({ site, staging }) => [site, staging]), 'r-live', 'r-stg'], closing);
     const connection = await Connection.connect({ address: world.ready.temporal });
     closing.push(() => connection.close());
     client = new Client({ connection, namespace: world.ready.namespace });
@@ -71,6 +71,20 @@ describe.skipIf(!systemPostgres)('a lost workflow', { timeout: 900_000 }, () => 
   }, 400_000);
   afterAll(async () => {
     for (const close of closing.reverse()) await close();
+  });
+
+  test.concurrent('an upgrade that is lost with its rehearsal is aborted at once', async () => {
+    const { call, sh, engineer } = world;
+    await sh('r-stg', 'touch hold');
+    const { no } = await call('POST', '/v1/upgrades', { plan: planFor('r-live', 'r-stg') }, engineer);
+    const path = `/v1/upgrades/${no}`;
+    await call('POST', `${path}/start`, {}, engineer);
+    await until(() => sh('r-stg', 'grep convert log'));
+    for (const id of [`upgrade/demo-vendor/${no}`, `site-upgrade/demo-vendor/${no}/r-stg`]) await workflowFaults.terminated(client, id);
+    await call('POST', `${path}/abort`, { reason: 'lost' });
+    await sh('r-stg', 'rm hold');
+    await until(async () => expect(await call('GET', path)).toMatchObject({ state: 'aborted' }));
+    expect(await sh('r-stg', 'cat log')).toBe(undone.join('\n'));
   });
 
   test.concurrent.each(cases)('$victims $fault, then $decision', async ({ victims, fault, decision, site, staging }) => {
@@ -91,7 +105,7 @@ describe.skipIf(!systemPostgres)('a lost workflow', { timeout: 900_000 }, () => 
     if (decision !== 'nothing') {
       const blocked = [...(victims.includes('site') ? [`/sites/${site}`] : []), ...(victims === 'site' ? [] : [''])];
       for (const part of blocked) await reaches(part, { state: 'blocked' });
-      if (decision === 'abort') await cli('upgrade', 'abort', no, '--reason', 'lost');
+      if (decision === 'abort') await cli('upgrade', 'abort', no, '--reason', 'lost', '--wait', '60');
       else for (const part of blocked) await call('POST', `${path}${part}/retry`, {});
     }
     if (decision !== 'retry') await reaches(`/sites/${site}`, { state: 'rolling-back' });
@@ -99,7 +113,9 @@ describe.skipIf(!systemPostgres)('a lost workflow', { timeout: 900_000 }, () => 
 
     const isUpgraded = decision === 'retry';
     await reaches(`/sites/${site}`, { state: isUpgraded ? 'done' : 'rolled-back', blockers: [] });
-    if (victims === 'site' && fault === 'cancelled') await call('POST', `${path}/abort`, { reason: 'lost' });
+    const isWaveStopped = victims === 'site' && fault === 'cancelled';
+ if (isWaveStopped) await reaches('', { state: 'blocked', blockers: [{ reason: `${site}: Cancelled in Temporal.` }] });
+ else 
     await reaches('', { state: isUpgraded ? 'closed' : 'aborted', sites: { open: 0 } });
     expect([await log(site), await log(staging)]).toEqual([isUpgraded ? upgraded : undone, undone]);
     expect(await sh(site, `psql -Atc "SELECT to_regclass('by_qty')"`)).toBe(isUpgraded ? 'by_qty' : '');

@@ -11,7 +11,7 @@ import { environment } from '@perennial/demo-site/env';
 import { seedDemo } from '@perennial/devstack/demo/seed';
 import { demoFreezes } from '@perennial/devstack/demo/versions';
 import { startStack } from '@perennial/testkit/stack/start';
-import { expect } from 'vitest';
+import { expect, vi } from 'vitest';
 import { z } from 'zod';
 
 const root = join(import.meta.dirname, '../../..');
@@ -100,7 +100,7 @@ export const openWorld = async (sites, closing) => {
     closing.push(async () => agent.kill());
   }
   const signAll = async (approval, ...signers) => {
-    await eventually(() => isThere(lead, approval)).toBe(true);
+    await vi.waitUntil(() => isThere(lead, approval), { timeout: 180_000, interval: 500 });
     for (const signer of signers) await sign(signer, approval);
   };
   const cli = (...args) =>

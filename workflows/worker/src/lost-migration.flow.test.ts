@@ -42,6 +42,8 @@ const open = async (strategy: 'reverse-delta' | 'restore' = 'reverse-delta') => 
   const fresh = await postgresDatabase(server, ddl);
   const run = await openDrafted(world, secrets, [old, fresh], { edit: (plan) => ({ ...plan, rollback: { strategy } }) });
   const { id } = (await run.record()).workflow;
+  // As the relay does.
+  await store.starts.done(id);
   const commander = runCommander({ store, client, dryRun: false, intakeUrl: '', taskQueue: queues.flow }, () => {});
   const reaches = (expected: object) => expect.poll(run.record, { timeout: 90_000, interval: 200 }).toMatchObject(expected);
   const stopped = () => waitFor('its end', () => client.workflow.getHandle(id).describe().then(({ status }) => status.name !== 'RUNNING', () => true));
@@ -95,10 +97,10 @@ test.each(sized(['reset'], ['reset', 'terminated', 'stuck', 'deleted', 'cancelle
   expect([...new Set(run.steps)].filter((step) => step !== 'applyDelta' && step !== 'sealReport')).toEqual(['stopDelta', 'discardLoad']);
 });
 
-soak.each([['copyTables', 'abort'], ['endRehearsal', 'retry'], ['startDelta', 'abort'], ['startDelta', 'retry'], ['compareAll', 'retry']])('lost at %s, it takes %s', async (step, command) => {
+soak.each([['copyLane', 'abort'], ['copyLane', 'retry'], ['endRehearsal', 'retry'], ['startDelta', 'abort'], ['startDelta', 'retry'], ['compareAll', 'retry']])('lost at %s, it takes %s', async (step, command) => {
   const run = await open();
   const lost = run.loseAt(step);
-  const isRehearsing = step === 'copyTables' || step === 'endRehearsal';
+  const isRehearsing = step === 'copyLane' || step === 'endRehearsal';
   await run.say('start', {});
   if (!isRehearsing) await run.sign('load');
   await lost;
