@@ -20,7 +20,12 @@ const bundle = (): Promise<{ code: string }> => {
     preloadModules: [workflowsPath, interceptorsPath, failureConverterPath],
     logger: new DefaultLogger('WARN'),
     // Stack traces need the map, and file and line of it; the sources themselves lie on the disk of whoever reads one.
-    webpackConfigHook: (config) => ({ ...config, devtool: 'inline-nosources-cheap-module-source-map' }),
+    webpackConfigHook: (config) => ({
+      ...config,
+      devtool: 'inline-nosources-cheap-module-source-map',
+      // Webpack's comments would only repeat each module's path.
+      output: { ...config.output, pathinfo: false },
+    }),
   });
 };
 
