@@ -21,10 +21,21 @@ const cases = [
   ['upgrade', 'stuck', 'abort'],
   ['upgrade wave site', 'deleted', 'abort'],
   ['upgrade wave site', 'deleted', 'retry'],
-].map(([victims, fault, decision], i) => ({ victims, fault, decision, site: `c${i}-live`, staging: `c${i}-stg` }));
+].map(([victims, fault, decision], i) => ({
+  victims,
+  fault,
+  decision,
+  site: `c${i}-live`,
+  staging: `c${i}-stg`,
+}));
 
 const release = { product: 'mini', version: '2.0.0' };
-const step = (id: string, run: string, undo: string) => ({ id, timeoutMs: '10m', run: `echo ${id} >> log; ${run}`, undo: `echo undo-${id} >> log; ${undo}` });
+const step = (id: string, run: string, undo: string) => ({
+  id,
+  timeoutMs: '10m',
+  run: `echo ${id} >> log; ${run}`,
+  undo: `echo undo-${id} >> log; ${undo}`,
+});
 const planFor = (site: string, staging: string) => ({
   version: 1,
   name: site,
@@ -63,11 +74,20 @@ describe.skipIf(!systemPostgres)('a lost workflow', { timeout: 900_000 }, () => 
   let signing = Promise.resolve();
 
   beforeAll(async () => {
-    world = await openWorld([...cases.flatMap(({ site, staging }) => [site, staging]), 'r-live', 'r-stg'], closing);
+    world = await openWorld(
+      [...cases.flatMap(({ site, staging }) => [site, staging]), 'r-live', 'r-stg'],
+      closing,
+    );
     const connection = await Connection.connect({ address: world.ready.temporal });
     closing.push(() => connection.close());
     client = new Client({ connection, namespace: world.ready.namespace });
-    await world.call('POST', '/v1/releases', { ...release, kind: 'feature', title: { zh: '第二版', en: 'Second version' }, notes: { zh: '新增索引', en: 'Adds an index' }, from: '1.0.0' });
+    await world.call('POST', '/v1/releases', {
+      ...release,
+      kind: 'feature',
+      title: { zh: '第二版', en: 'Second version' },
+      notes: { zh: '新增索引', en: 'Adds an index' },
+      from: '1.0.0',
+    });
   }, 400_000);
   afterAll(async () => {
     for (const close of closing.reverse()) await close();
@@ -80,44 +100,56 @@ describe.skipIf(!systemPostgres)('a lost workflow', { timeout: 900_000 }, () => 
     const path = `/v1/upgrades/${no}`;
     await call('POST', `${path}/start`, {}, engineer);
     await until(() => sh('r-stg', 'grep convert log'));
-    for (const id of [`upgrade/demo-vendor/${no}`, `site-upgrade/demo-vendor/${no}/r-stg`]) await workflowFaults.terminated(client, id);
+    for (const id of [`upgrade/demo-vendor/${no}`, `site-upgrade/demo-vendor/${no}/r-stg`])
+      await workflowFaults.terminated(client, id);
     await call('POST', `${path}/abort`, { reason: 'lost' });
     await sh('r-stg', 'rm hold');
     await until(async () => expect(await call('GET', path)).toMatchObject({ state: 'aborted' }));
     expect(await sh('r-stg', 'cat log')).toBe(undone.join('\n'));
   });
 
-  test.concurrent.each(cases)('$victims $fault, then $decision', async ({ victims, fault, decision, site, staging }) => {
-    const { call, cli, sh, engineer, qa, owner, signAll } = world;
-    await sh(site, 'touch hold log');
-    const { no } = await call('POST', '/v1/upgrades', { plan: planFor(site, staging) }, engineer);
-    const path = `/v1/upgrades/${no}`;
-    const reaches = (part: string, expected: object) => until(async () => expect(await call('GET', path + part)).toMatchObject(expected));
-    const log = async (of: string) => (await sh(of, 'cat log')).split('\n');
-    await call('POST', `${path}/start`, {}, engineer);
-    await reaches('', { phase: 'approval', blockers: [] });
-    signing = signing.then(() => signAll(`${no}.plan.1`, qa, owner));
-    await signing;
-    await until(async () => expect(await log(site)).toEqual(forward));
+  test.concurrent.each(cases)(
+    '$victims $fault, then $decision',
+    async ({ victims, fault, decision, site, staging }) => {
+      const { call, cli, sh, engineer, qa, owner, signAll } = world;
+      await sh(site, 'touch hold log');
+      const { no } = await call('POST', '/v1/upgrades', { plan: planFor(site, staging) }, engineer);
+      const path = `/v1/upgrades/${no}`;
+      const reaches = (part: string, expected: object) =>
+        until(async () => expect(await call('GET', path + part)).toMatchObject(expected));
+      const log = async (of: string) => (await sh(of, 'cat log')).split('\n');
+      await call('POST', `${path}/start`, {}, engineer);
+      await reaches('', { phase: 'approval', blockers: [] });
+      signing = signing.then(() => signAll(`${no}.plan.1`, qa, owner));
+      await signing;
+      await until(async () => expect(await log(site)).toEqual(forward));
 
-    const ids = { upgrade: `upgrade/demo-vendor/${no}`, wave: `wave/demo-vendor/${no}/1`, site: `site-upgrade/demo-vendor/${no}/${site}` };
-    await Promise.all(victims.split(' ').map((victim) => workflowFaults[fault](client, ids[victim])));
-    if (decision !== 'nothing') {
-      const blocked = [...(victims.includes('site') ? [`/sites/${site}`] : []), ...(victims === 'site' ? [] : [''])];
-      for (const part of blocked) await reaches(part, { state: 'blocked' });
-      if (decision === 'abort') await cli('upgrade', 'abort', no, '--reason', 'lost', '--wait', '60');
-      else for (const part of blocked) await call('POST', `${path}${part}/retry`, {});
-    }
-    if (decision !== 'retry') await reaches(`/sites/${site}`, { state: 'rolling-back' });
-    await sh(site, 'rm hold');
+      const ids = {
+        upgrade: `upgrade/demo-vendor/${no}`,
+        wave: `wave/demo-vendor/${no}/1`,
+        site: `site-upgrade/demo-vendor/${no}/${site}`,
+      };
+      await Promise.all(victims.split(' ').map((victim) => workflowFaults[fault](client, ids[victim])));
+      if (decision !== 'nothing') {
+        const blocked = [
+          ...(victims.includes('site') ? [`/sites/${site}`] : []),
+          ...(victims === 'site' ? [] : ['']),
+        ];
+        for (const part of blocked) await reaches(part, { state: 'blocked' });
+        if (decision === 'abort') await cli('upgrade', 'abort', no, '--reason', 'lost', '--wait', '60');
+        else for (const part of blocked) await call('POST', `${path}${part}/retry`, {});
+      }
+      if (decision !== 'retry') await reaches(`/sites/${site}`, { state: 'rolling-back' });
+      await sh(site, 'rm hold');
 
-    const isUpgraded = decision === 'retry';
-    await reaches(`/sites/${site}`, { state: isUpgraded ? 'done' : 'rolled-back', blockers: [] });
-    const isWaveStopped = victims === 'site' && fault === 'cancelled';
- if (isWaveStopped) await reaches('', { state: 'blocked', blockers: [{ reason: `${site}: Cancelled in Temporal.` }] });
- else 
-    await reaches('', { state: isUpgraded ? 'closed' : 'aborted', sites: { open: 0 } });
-    expect([await log(site), await log(staging)]).toEqual([isUpgraded ? upgraded : undone, undone]);
-    expect(await sh(site, `psql -Atc "SELECT to_regclass('by_qty')"`)).toBe(isUpgraded ? 'by_qty' : '');
-  });
+      const isUpgraded = decision === 'retry';
+      await reaches(`/sites/${site}`, { state: isUpgraded ? 'done' : 'rolled-back', blockers: [] });
+      const isWaveStopped = victims === 'site' && fault === 'cancelled';
+      if (isWaveStopped)
+        await reaches('', { state: 'blocked', blockers: [{ reason: `${site}: Cancelled in Temporal.` }] });
+      else await reaches('', { state: isUpgraded ? 'closed' : 'aborted', sites: { open: 0 } });
+      expect([await log(site), await log(staging)]).toEqual([isUpgraded ? upgraded : undone, undone]);
+      expect(await sh(site, `psql -Atc "SELECT to_regclass('by_qty')"`)).toBe(isUpgraded ? 'by_qty' : '');
+    },
+  );
 });

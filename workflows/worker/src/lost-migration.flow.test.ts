@@ -22,7 +22,10 @@ let world: FlowWorld;
 let server: Awaited<ReturnType<typeof startPostgres>>;
 beforeAll(async () => {
   server = await startPostgres();
-  world = await startFlowWorld('lost', { secrets, onSecret: () => onStep(Context.current().info.activityType) });
+  world = await startFlowWorld('lost', {
+    secrets,
+    onSecret: () => onStep(Context.current().info.activityType),
+  });
 }, 120_000);
 afterAll(async () => {
   await world?.stop();
@@ -35,18 +38,37 @@ const leftovers = `SELECT tgname FROM pg_trigger WHERE NOT tgisinternal
   UNION SELECT slot_name FROM pg_replication_slots WHERE database = current_database()`;
 
 const open = async (strategy: 'reverse-delta' | 'restore' = 'reverse-delta') => {
-  const { store, temporal: { client }, queues } = world;
+  const {
+    store,
+    temporal: { client },
+    queues,
+  } = world;
   const steps: string[] = [];
   onStep = (step) => steps.push(step);
   const old = await postgresDatabase(server, `${ddl}; INSERT INTO item VALUES (1)`);
   const fresh = await postgresDatabase(server, ddl);
-  const run = await openDrafted(world, secrets, [old, fresh], { edit: (plan) => ({ ...plan, rollback: { strategy } }) });
+  const run = await openDrafted(world, secrets, [old, fresh], {
+    edit: (plan) => ({ ...plan, rollback: { strategy } }),
+  });
   const { id } = (await run.record()).workflow;
   // As the relay does.
   await store.starts.done(id);
-  const commander = runCommander({ store, client, dryRun: false, intakeUrl: '', taskQueue: queues.flow }, () => {});
-  const reaches = (expected: object) => expect.poll(run.record, { timeout: 90_000, interval: 200 }).toMatchObject(expected);
-  const stopped = () => waitFor('its end', () => client.workflow.getHandle(id).describe().then(({ status }) => status.name !== 'RUNNING', () => true));
+  const commander = runCommander(
+    { store, client, dryRun: false, intakeUrl: '', taskQueue: queues.flow },
+    () => {},
+  );
+  const reaches = (expected: object) =>
+    expect.poll(run.record, { timeout: 90_000, interval: 200 }).toMatchObject(expected);
+  const stopped = () =>
+    waitFor('its end', () =>
+      client.workflow
+        .getHandle(id)
+        .describe()
+        .then(
+          ({ status }) => status.name !== 'RUNNING',
+          () => true,
+        ),
+    );
   const lose = async (fault: keyof typeof workflowFaults): Promise<void> => {
     await workflowFaults[fault](client, id);
     // As the watchdog does.
@@ -60,7 +82,14 @@ const open = async (strategy: 'reverse-delta' | 'restore' = 'reverse-delta') => 
     await vi.waitFor(() => commander.migration(id, sent), { timeout: 30_000, interval: 1_000 });
   };
   return {
-    ...run, old, fresh, steps, reaches, stopped, lose, command,
+    ...run,
+    old,
+    fresh,
+    steps,
+    reaches,
+    stopped,
+    lose,
+    command,
     restart: () => command('add-issue', { ticket: 'T-1' }),
     loseAt: (at: string): Promise<void> =>
       new Promise((resolve) => {
@@ -78,7 +107,11 @@ const open = async (strategy: 'reverse-delta' | 'restore' = 'reverse-delta') => 
     },
     expectAborted: async (): Promise<void> => {
       await reaches({ state: 'aborted', blockers: [] });
-      expect([await old.run(leftovers), await fresh.run(leftovers), await fresh.run('TABLE item')]).toEqual([[], [], []]);
+      expect([await old.run(leftovers), await fresh.run(leftovers), await fresh.run('TABLE item')]).toEqual([
+        [],
+        [],
+        [],
+      ]);
       await old.run('INSERT INTO item VALUES (99)');
     },
   };
@@ -86,18 +119,31 @@ const open = async (strategy: 'reverse-delta' | 'restore' = 'reverse-delta') => 
 
 const soak = test.runIf(sized(false, true));
 
-test.each(sized(['reset'], ['reset', 'terminated', 'stuck', 'deleted', 'cancelled']))('%s at the go/no-go, it is aborted', async (fault) => {
-  const run = await open();
-  await run.toGo();
-  expect(await run.old.run(leftovers)).not.toEqual([]);
-  run.steps.length = 0;
-  await run.lose(fault);
-  if (fault !== 'cancelled') await run.command('abort');
-  await run.expectAborted();
-  expect([...new Set(run.steps)].filter((step) => step !== 'applyDelta' && step !== 'sealReport')).toEqual(['stopDelta', 'discardLoad']);
-});
+test.each(sized(['reset'], ['reset', 'terminated', 'stuck', 'deleted', 'cancelled']))(
+  '%s at the go/no-go, it is aborted',
+  async (fault) => {
+    const run = await open();
+    await run.toGo();
+    expect(await run.old.run(leftovers)).not.toEqual([]);
+    run.steps.length = 0;
+    await run.lose(fault);
+    if (fault !== 'cancelled') await run.command('abort');
+    await run.expectAborted();
+    expect([...new Set(run.steps)].filter((step) => step !== 'applyDelta' && step !== 'sealReport')).toEqual([
+      'stopDelta',
+      'discardLoad',
+    ]);
+  },
+);
 
-soak.each([['copyLane', 'abort'], ['copyLane', 'retry'], ['endRehearsal', 'retry'], ['startDelta', 'abort'], ['startDelta', 'retry'], ['compareAll', 'retry']])('lost at %s, it takes %s', async (step, command) => {
+soak.each([
+  ['copyLane', 'abort'],
+  ['copyLane', 'retry'],
+  ['endRehearsal', 'retry'],
+  ['startDelta', 'abort'],
+  ['startDelta', 'retry'],
+  ['compareAll', 'retry'],
+])('lost at %s, it takes %s', async (step, command) => {
   const run = await open();
   const lost = run.loseAt(step);
   const isRehearsing = step === 'copyLane' || step === 'endRehearsal';
@@ -113,50 +159,62 @@ soak.each([['copyLane', 'abort'], ['copyLane', 'retry'], ['endRehearsal', 'retry
   await run.rollBack();
 });
 
-test.each(sized(['lastDelta'], ['freeze', 'lastDelta', 'startReverse', 'flip']))('a cutover that is lost at %s is backed out', async (step) => {
-  const run = await open();
-  await run.toGo();
-  await Promise.all([run.loseAt(step), run.callCutover()]);
-  await run.restart();
-  await run.reaches({ phase: 'go-no-go', blockers: [{ step: 'cut-over' }] });
-  await run.old.run('INSERT INTO item VALUES (2)');
-  await run.command('abort');
-  await run.expectAborted();
-});
+test.each(sized(['lastDelta'], ['freeze', 'lastDelta', 'startReverse', 'flip']))(
+  'a cutover that is lost at %s is backed out',
+  async (step) => {
+    const run = await open();
+    await run.toGo();
+    await Promise.all([run.loseAt(step), run.callCutover()]);
+    await run.restart();
+    await run.reaches({ phase: 'go-no-go', blockers: [{ step: 'cut-over' }] });
+    await run.old.run('INSERT INTO item VALUES (2)');
+    await run.command('abort');
+    await run.expectAborted();
+  },
+);
 
-soak.each(['abort', 'retry'])('lost after the switch, it takes %s and keeps users’ writes', async (command) => {
-  const run = await open();
-  await run.toGo();
-  await Promise.all([run.loseAt('smoke'), run.callCutover()]);
-  await run.fresh.run('INSERT INTO item VALUES (2)');
-  await run.command(command);
-  if (command === 'abort') await run.expectAborted();
-  else {
-    await run.reaches({ phase: 'hypercare' });
-    await run.lose('terminated');
-    await run.command('retry');
-    await run.command('finish-hypercare');
-    await run.reaches({ state: 'closed' });
-    expect(await run.fresh.run(leftovers)).toEqual([]);
-  }
-  expect(await run.old.run('TABLE item')).toContainEqual(['2']);
-});
-
-test.each(sized(['stopReverse'], ['freezeTarget', 'verifyReverse', 'stopReverse']))('a rollback that is lost at %s leaves users where they are', async (step) => {
-  const run = await open();
-  await run.toGo();
-  await run.cutOver();
-  await Promise.all([run.loseAt(step), run.say('rollback', { reason: 'test' })]);
-  if (step === 'stopReverse') await run.old.run('INSERT INTO item VALUES (2)');
-  await run.restart();
-  if (step !== 'stopReverse') {
-    await run.reaches({ blockers: [{ step: 'rollback' }] });
+soak.each(['abort', 'retry'])(
+  'lost after the switch, it takes %s and keeps users’ writes',
+  async (command) => {
+    const run = await open();
+    await run.toGo();
+    await Promise.all([run.loseAt('smoke'), run.callCutover()]);
     await run.fresh.run('INSERT INTO item VALUES (2)');
-    await run.command('rollback');
-  }
-  await run.reaches({ state: 'rolled-back' });
-  expect([await run.old.run('TABLE item ORDER BY 1'), await run.old.run(leftovers)]).toEqual([[['1'], ['2']], []]);
-});
+    await run.command(command);
+    if (command === 'abort') await run.expectAborted();
+    else {
+      await run.reaches({ phase: 'hypercare' });
+      await run.lose('terminated');
+      await run.command('retry');
+      await run.command('finish-hypercare');
+      await run.reaches({ state: 'closed' });
+      expect(await run.fresh.run(leftovers)).toEqual([]);
+    }
+    expect(await run.old.run('TABLE item')).toContainEqual(['2']);
+  },
+);
+
+test.each(sized(['stopReverse'], ['freezeTarget', 'verifyReverse', 'stopReverse']))(
+  'a rollback that is lost at %s leaves users where they are',
+  async (step) => {
+    const run = await open();
+    await run.toGo();
+    await run.cutOver();
+    await Promise.all([run.loseAt(step), run.say('rollback', { reason: 'test' })]);
+    if (step === 'stopReverse') await run.old.run('INSERT INTO item VALUES (2)');
+    await run.restart();
+    if (step !== 'stopReverse') {
+      await run.reaches({ blockers: [{ step: 'rollback' }] });
+      await run.fresh.run('INSERT INTO item VALUES (2)');
+      await run.command('rollback');
+    }
+    await run.reaches({ state: 'rolled-back' });
+    expect([await run.old.run('TABLE item ORDER BY 1'), await run.old.run(leftovers)]).toEqual([
+      [['1'], ['2']],
+      [],
+    ]);
+  },
+);
 
 test('a workflow from an older dump of Temporal does not touch the system in use', async () => {
   const run = await open();
@@ -167,7 +225,12 @@ test('a workflow from an older dump of Temporal does not touch the system in use
   run.steps.length = 0;
   const { quietUntil: _, ...state } = resumeMigration(record, [], Date.now());
   const carried = { ...state, record, events: [], asking: [] };
-  await startMigration(world.temporal.client, { record, carried, restart: true, taskQueue: world.queues.flow });
+  await startMigration(world.temporal.client, {
+    record,
+    carried,
+    restart: true,
+    taskQueue: world.queues.flow,
+  });
   await run.stopped();
   expect(run.steps).not.toContain('findLiveSystem');
   await run.command('rollback');
