@@ -1,10 +1,10 @@
 /** Upgrades or rolls back one site. An order or command can restart a site that has ended. */
 
 import { inParts, joined, type Part } from '@perennial/domain/flow/parts/rules';
-import { defaultCopyPolicy } from '@perennial/domain/upgrade/safety-copy/rules';
 import { type SiteCommand, siteCommands } from '@perennial/domain/upgrade/site/commands/rules';
 import { siteRefusals } from '@perennial/domain/upgrade/site/refusals/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { defaultCopyPolicy } from '@perennial/domain/upgrade/site/terms/rules';
 import { english } from '@perennial/messages/plain';
 import {
   CancellationScope,

@@ -1,7 +1,7 @@
 /** Chooses the signed step that makes a safety copy. It must not touch the backup or the snapshot from before the upgrade. */
 import type { Step, UpgradePlan } from '../plan/rules.ts';
 import { recipeSteps } from '../plan/steps.ts';
-import { isBuiltInSave } from './rules.ts';
+import { isBuiltInSave } from '../site/terms/rules.ts';
 
 export const copyEnv = { PERENNIAL_SAFETY_COPY: '1' };
 

@@ -16,8 +16,6 @@ export type CopyPolicy = {
   rerunBackup?: boolean;
 };
 
-export const defaultCopyPolicy: CopyPolicy = { waitMs: 30 * 60_000, onFailure: 'wait' };
-
 export type SafetyCopy = {
   /** When it was begun or given up. Later writes are not in it. */
   at: number;
@@ -35,8 +33,3 @@ export type CopyProgress = {
   restoresAt?: number;
   isEscalated?: true;
 };
-
-/** Recognises the built-in backup and snapshot of every release. */
-export const isBuiltInSave = (script = ''): boolean =>
-  /^kind=(backup|snapshot)\n/.test(script) &&
-  script.includes('\nhome=$root/$PERENNIAL_SITE/$PERENNIAL_UPGRADE\n');

@@ -9,7 +9,7 @@ import { parseUpgradePlan } from '@perennial/domain/upgrade/plan/read';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import { upgradePlanFile } from '@perennial/domain/upgrade/plan/schema';
 import { resolveRehearsal } from '@perennial/domain/upgrade/rehearsal/resolve';
-import { defaultCopyPolicy } from '@perennial/domain/upgrade/safety-copy/rules';
+import { defaultCopyPolicy } from '@perennial/domain/upgrade/site/terms/rules';
 import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
 import type { ProductFile } from '../model.ts';

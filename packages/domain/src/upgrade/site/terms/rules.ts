@@ -1,6 +1,6 @@
 /** The only plan settings that the site workflow sees, besides the hash. */
 import type { Step, UpgradePlan } from '../../plan/rules.ts';
-import { type CopyPolicy, defaultCopyPolicy, isBuiltInSave } from '../../safety-copy/rules.ts';
+import type { CopyPolicy } from '../../safety-copy/rules.ts';
 import type { SiteUpgrade, StageRun } from '../rules.ts';
 
 export type StepTerms = { id: string; timeoutMs: number; hasUndo: boolean; undoRestores?: true };
@@ -55,6 +55,13 @@ const defaultPlannedMs: Record<StageRun['stage'], number> = {
   'soak': hour,
   'rollback': hour,
 };
+
+export const defaultCopyPolicy: CopyPolicy = { waitMs: 30 * minute, onFailure: 'wait' };
+
+/** Recognises the built-in backup and snapshot of every release. */
+export const isBuiltInSave = (script = ''): boolean =>
+  /^kind=(backup|snapshot)\n/.test(script) &&
+  script.includes('\nhome=$root/$PERENNIAL_SITE/$PERENNIAL_UPGRADE\n');
 
 /** An `undo` that seems to restore a dump. A wrong guess only makes a late rollback wait for signatures. */
 const restoring = /restore|\.dump\b|(backup|snapshot|dump)\S*\.sql/i;
