@@ -1,3 +1,4 @@
+import { tick } from '@perennial/store/erasure/testing/tick';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { erasePerson } from '../erasure/actions/erase.ts';
 import { day, openLearners } from '../testing/learners.ts';
@@ -139,8 +140,10 @@ test('erasure removes a person’s comment, links and name, and keeps the figure
   await t.store.erasures.ask(as('one'), 'abe', 'asked for it');
   await t.store.erasures.confirm(as('two'), 'abe');
   const deps = { store: t.store, now: () => t.clock.now, logger: console };
-  while (await t.store.erasures.pending('north', 'abe'))
-    await erasePerson(deps, { tenant: 'north', id: 'abe' });
+  do {
+    while (await t.store.erasures.pending('north', 'abe'))
+      await erasePerson(deps, { tenant: 'north', id: 'abe' });
+  } while (await tick(t.store, as('one'), 'abe'));
   const left = [await t.get('lei', 'surveys'), await t.get('lei', `documents/${draft}/revisions/1`)];
   expect(left.map(({ text }) => text).join()).not.toMatch(/Too slow|Printed abe/);
   expect([(await open(link)).status, await figures()]).toEqual([404, before]);

@@ -14,6 +14,7 @@ import type { Chunk } from '../backup/stage.ts';
 import { type Collections, collectionsOf } from '../core/collections.ts';
 import { leaseErasure } from '../erasure/testing/lease.ts';
 import { person, scopeOf, seedPerson, tenant } from '../erasure/testing/person.ts';
+import { tick } from '../erasure/testing/tick.ts';
 import { storageSecret } from './content.ts';
 
 const masterKey = randomBytes(32);
@@ -58,8 +59,10 @@ const overwrite = async (hash: string, body: Buffer) => fetch(await urlOf(hash),
 const erase = async () => {
   await store.erasures.ask(scope, person, 'asked for it');
   await store.erasures.confirm(scopeOf('sec'), person);
-  for (let job = await leaseErasure(store, Date.now(), 30_000); job; )
-    job = await store.erasures.page(job, 30_000);
+  do {
+    for (let job = await leaseErasure(store, Date.now(), 30_000); job; )
+      job = await store.erasures.page(job, 30_000);
+  } while (await tick(store, scope, person));
 };
 
 const backUp = async (meanwhile = async (_collection: string) => {}) => {
@@ -212,7 +215,7 @@ test('the texts of controlled documents stay readable without the master key', a
   await reporting.close();
 });
 
-test('an erasure removes the person from file names, and the files stay readable', async () => {
+test('an erasure removes the person from ticked file names, and the files stay readable', async () => {
   await storage.move(scope, 's3');
   await seedPerson(store, rows);
   const { name } = await store.registers.get(scope, 'people', person);

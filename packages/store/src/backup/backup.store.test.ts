@@ -9,6 +9,7 @@ import { collectionsOf } from '../core/collections.ts';
 import type { ErasureJob } from '../erasure/port.ts';
 import { leaseErasure } from '../erasure/testing/lease.ts';
 import { foundIn, now, person, scopeOf, seedPerson, tenant } from '../erasure/testing/person.ts';
+import { tick } from '../erasure/testing/tick.ts';
 import { storeFormat } from '../set-up/format.ts';
 import { dumpStore, type StoreManifest } from './dump.ts';
 import { type RestoreOptions, restoreStore } from './restore.ts';
@@ -167,8 +168,10 @@ test('a restore reapplies later revocations and erasures, ends sessions and hold
   ).toBe(3);
   expect(await store.migrations.restoreHold(tenant, 'M-1001')).toEqual({ backupAt: manifest.takenAt });
 
-  let job: ErasureJob | undefined = await leaseErasure(store, Date.now(), 30_000);
-  while (job) job = await store.erasures.page(job, 30_000);
+  do {
+    let job: ErasureJob | undefined = await leaseErasure(store, Date.now(), 30_000);
+    while (job) job = await store.erasures.page(job, 30_000);
+  } while (await tick(store, adm, person));
   expect((await store.erasures.get(adm, person))?.state).toBe('done');
   // Nobody relays starts here, and what was signed or sealed is retained.
   expect(
