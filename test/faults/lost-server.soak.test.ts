@@ -9,12 +9,12 @@ import { randomBase } from '@perennial/devstack/ports';
 import { readReady } from '@perennial/devstack/ready';
 import { inspectWorkflow } from '@perennial/temporal/inspect';
 import { workflowFaults } from '@perennial/testkit/flow/workflow-faults';
-import { openAside } from '@perennial/testkit/stack/aside';
-import { startStack } from '@perennial/testkit/stack/start';
+import { type Aside, openAside } from '@perennial/testkit/stack/aside';
+import { startStack, type TestStack } from '@perennial/testkit/stack/start';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 
-let stack;
-let aside;
+let stack: TestStack;
+let aside: Aside;
 beforeAll(async () => {
   stack = await startStack({
     services: ['intake', 'worker'],

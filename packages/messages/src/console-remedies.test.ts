@@ -9,8 +9,8 @@ import { type Catalogue, format, locales } from './translate.ts';
 const command =
   /\bperennial [a-z]|\/v1\/|(?<![\w-])--[a-z]|`(migrate|upgrade|monitor|site) [a-z]|\bCLI\b|command line|(用|在|通过)命令行|API[:：]/;
 
-/** Only the CLI imports tickets, and only the holder of such a key gets these errors. */
-const neverInConsole = /^(ticketImport\.|auth\.setupKey$|email\.keyOnly$)/;
+/** Only the CLI imports tickets or connects a bucket, and only the holder of such a key gets these errors. */
+const neverInConsole = /^(ticketImport\.|attachment\.bucketRefused$|auth\.setupKey$|email\.keyOnly$)/;
 
 test.each(locales)('no error or finding sends a console user to the CLI or the API (%s)', (locale) => {
   const faults = Object.entries<string>(catalogue).flatMap(([messageCode, template]) => {

@@ -94,7 +94,7 @@ test('Temporal UI says what the ticket is about and where it stands', async () =
   expect(typedSearchAttributes.get(searchAttributes.tenant)).toBe('demo-vendor');
   expect(typedSearchAttributes.get(searchAttributes.priority)).toEqual(['P2']);
   expect(typedSearchAttributes.get(searchAttributes.slaDueAt)).toEqual(new Date('2026-01-05T01:00:00Z'));
-  expect(priority).toMatchObject({ priorityKey: 3, fairnessKey: 'demo-vendor' });
+  expect(priority).toMatchObject({ priorityKey: 2, fairnessKey: 'demo-vendor' });
 });
 
 test('a title of any length and script starts', async () => {

@@ -1,13 +1,9 @@
-import {
-  replayProjections,
-  type TicketProjection,
-  ticketProjector,
-} from './replay-projections.ts';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { ticketNo } from '@perennial/store/ticket/number';
 import type { History } from '@perennial/temporal/history';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import type { Reconciling } from './context.ts';
+import { replayProjections, type TicketProjection, ticketProjector } from './replay-projections.ts';
 
 /** Stores the ticket of a workflow, with its whole timeline, under a new number. */
 export const renumberTicket = async (

@@ -103,7 +103,7 @@ test('a queue without a worker fails and names the process; with it, all checks 
   void poll(taskQueues.copy);
   const report = await run();
   expect(problems(report)).toEqual({});
-  expect(report.checks).toHaveLength(15);
+  expect(report.checks).toHaveLength(16);
   expect(report.ok).toBe(true);
   expect(JSON.stringify(report)).not.toContain('hunter2');
 });

@@ -1,5 +1,6 @@
 import { environment } from '@perennial/devstack/env';
 import { openStore } from '@perennial/features/open-store';
+import { type Finding, type Reconciled, reconcile } from '@perennial/features/recovery/reconcile';
 import { sharedAnchors } from '@perennial/store/audit/shared-anchors';
 import { encryptingConverter } from '@perennial/temporal/codec/data-converter';
 import { Client, Connection } from '@temporalio/client';
@@ -7,7 +8,6 @@ import { failedAs } from '../backup/installation.ts';
 import { section } from '../backup/report.ts';
 import { OperatorFailure } from '../failure.ts';
 import { resolveTarget, type TargetOptions } from '../target.ts';
-import { type Finding, type Reconciled, reconcile } from '@perennial/features/recovery/reconcile';
 
 export const reconcileCommand = async (
   options: TargetOptions & { dryRun: boolean; log: (line: string) => void; tenant?: string | undefined },

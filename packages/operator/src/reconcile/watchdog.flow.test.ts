@@ -13,14 +13,14 @@ import { aCommand } from '@perennial/testkit/flow/command';
 import { workflowFaults } from '@perennial/testkit/flow/workflow-faults';
 import { freshName, temporalAddress } from '@perennial/testkit/stack/fresh';
 import { openApproval } from '@perennial/worker/testing/approval';
-import { startFlowWorld } from '@perennial/worker/testing/flow-world';
+import { type FlowWorld, startFlowWorld } from '@perennial/worker/testing/flow-world';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { checkWorkflows } from '../doctor/workflows.ts';
 import { vendorIn } from './testing/vendor.ts';
 
-let world;
-let client;
-let store;
+let world: FlowWorld;
+let client: FlowWorld['temporal']['client'];
+let store: FlowWorld['store'];
 beforeAll(async () => {
   world = await startFlowWorld('watchdog');
   ({

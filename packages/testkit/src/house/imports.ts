@@ -51,7 +51,11 @@ const ownRule = (ws: Workspace, one: Import): string | undefined => {
       `${ws.name} may import ${packages.join(', ') || 'nothing of ours'}`,
       ...(types.length > 0 ? [`types of ${types.join(', ')}`] : []),
     ].join(', and ');
-  if (contractOnly.includes(ws.name) && target === 'definitions' && !/\/(contract|resume-state)$/.test(module))
+  if (
+    contractOnly.includes(ws.name) &&
+    target === 'definitions' &&
+    !/\/(contract|resume-state)$/.test(module)
+  )
     return 'a service sees a flow through its contract.ts only';
   if (
     ws.name === 'definitions' &&

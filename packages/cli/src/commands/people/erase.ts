@@ -44,7 +44,7 @@ const erasureSheet = (erasure: ErasurePreview): string => {
         review?.open && state !== 'running' ? e('state.review', review) : t(`identity.erasure.${state}`),
       ),
       ...(review ? [[e('review'), e('counts', review)]] : []),
-      ...(review?.open ? [['', e('review.next', { person })]] : []),
+      ...(review?.open ? [['', t('identity.erasure.reviewHint', { person })]] : []),
       ...rows('requestedBy', decision(erasure.asked)),
       ...rows('confirmedBy', decision(erasure.confirmed)),
       ...rows('cancelledBy', decision(erasure.cancelled)),

@@ -27,6 +27,7 @@ export const identity = {
   'identity.erasure.cancelled': 'cancelled',
   'identity.erasure.running': 'in progress',
   'identity.erasure.waiting': 'erased, except in open work that still names the person',
+  'identity.erasure.reviewHint': 'List them: perennial user erase {person} --review',
   'identity.erasure.done': 'erased',
   'identity.keyShownOnce': 'Save this key now. It will not be shown again.',
   'identity.noSecretPrompt': 'Cannot prompt for the value. Pipe it in.',

@@ -22,7 +22,6 @@ export const erasure = {
   'review.about': 'Tick only what is about this person. Unticked items do not change.',
   'review.none': 'Nothing to review.',
   'review.shown': 'Showing {shown} of {open}. The others follow when these are decided.',
-  'review.next': 'List them: perennial user erase {person} --review',
   'tick': 'Erase',
   'tickOwn': 'Tick all of this customer',
   'apply': 'Finish review',

@@ -29,6 +29,7 @@ export const identity = {
   'identity.erasure.cancelled': '已撤回',
   'identity.erasure.running': '执行中',
   'identity.erasure.waiting': '已删除，未归档的工作中仍有该人员的信息',
+  'identity.erasure.reviewHint': '查看清单：perennial user erase {person} --review',
   'identity.erasure.done': '已删除',
   'identity.keyShownOnce': '密钥仅显示这一次，请立即保存。',
   'identity.noSecretPrompt': '无法提示输入机密内容，请通过管道传入。',

@@ -25,7 +25,6 @@ export const erasure = {
   'review.about': '请只勾选确属此人的内容，未勾选的内容不会改动。',
   'review.none': '没有待核对的内容。',
   'review.shown': '共 {open} 项，当前显示 {shown} 项，处理后显示其余条目。',
-  'review.next': '查看清单：perennial user erase {person} --review',
   'tick': '删除',
   'tickOwn': '勾选本客户的全部条目',
   'apply': '提交核对结果',

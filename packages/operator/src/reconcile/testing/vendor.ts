@@ -11,7 +11,7 @@ import { startTicket } from '@perennial/temporal/start-ticket';
 import { type ATicket, aTicket, someTerms } from '@perennial/testkit/flow/a-ticket';
 import { aCommand, agent } from '@perennial/testkit/flow/command';
 import { freshName } from '@perennial/testkit/stack/fresh';
-import { type FlowWorld } from '@perennial/worker/testing/flow-world';
+import type { FlowWorld } from '@perennial/worker/testing/flow-world';
 import { expect } from 'vitest';
 
 /** A vendor with a contract, whose tickets run on the world's workers. */
