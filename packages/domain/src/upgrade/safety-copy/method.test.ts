@@ -17,6 +17,14 @@ test.each([
   [false, 'echo $PERENNIAL_ATTEMPT; dump /disk1/erp', '/disk1/erp'],
   [false, 'dump $DIR/erp 2>log-$PERENNIAL_ATTEMPT', '/disk1/erp'],
   [false, './backup', dated, 'restore $(ls -t /b | head -1)'],
+  [false, 'rm -f /b/*.dump; ./backup', dated],
+  [false, './backup; ls -t /b/* | tail -n +2 | xargs rm', dated],
+  [false, './backup; find /b -mtime +1 -delete', dated],
+  [false, 'ln -sf "$(./backup)" /b/current', dated, 'restore /b/current'],
+  [false, 'mv /b/new /b/old; ./backup', dated],
+  [false, './backup | tee /b/current', dated],
+  [true, './backup; test -n "$PERENNIAL_SAFETY_COPY" || rm /b/old', dated],
+  [true, './erp-crm backup', dated],
 ])('rerun is %s for "%s", which printed %s', (mayRerun, run, location, undo = 'restore') => {
   const own = { ...recipe, backup: { ...recipe.backup, run }, snapshot: { ...recipe.snapshot, undo } };
   expect(copyMethodOf({ recipe: own }, 'U-1', [{ attempt: 1, location }]) !== undefined).toBe(mayRerun);

@@ -43,6 +43,10 @@ const hasUniqueName = ({ run }: Step, backup: EarlierBackup): boolean => {
 const restoresNewest = ({ undo = '' }: Step): boolean =>
   /latest|newest|\bls +-\w*t|\| *(head|tail)\b/.test(undo);
 
+/** Rotation can delete the good backup, and a link or a second file with a fixed name can take its place. */
+const mayReplaceEarlier = (step: Step): boolean =>
+  !readsCopyEnv(step) && /(?<![\w./-])(rm|unlink|ln|mv|logrotate|tee)(\s|$)|\s--?delete\b/.test(step.run);
+
 /** Returns undefined if no step is known to write elsewhere. */
 export const copyMethodOf = (
   { recipe, safetyCopy }: Pick<UpgradePlan, 'recipe' | 'safetyCopy'>,
@@ -59,6 +63,7 @@ export const copyMethodOf = (
     earlier.length > 0 &&
     earlier.every((one) => hasUniqueName(recipe.backup, one)) &&
     new Set(earlier.map(({ location }) => location)).size === earlier.length &&
+    !mayReplaceEarlier(recipe.backup) &&
     !recipeSteps({ ...recipe, scratch: [] }).some(restoresNewest);
   return (safetyCopy?.rerunBackup ?? writesElsewhere)
     ? { step: recipe.backup, env: copyEnv, isBuiltIn: false }
