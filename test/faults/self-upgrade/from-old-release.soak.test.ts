@@ -1,5 +1,6 @@
-/** From both releases that report version 0.1.0 to this build: stop, migrate, start. */
+/** From each earlier release to this build: stop, migrate, start. */
 import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { environment, inherited } from '@perennial/devstack/env';
 import { rootOf } from '@perennial/devstack/here';
@@ -10,9 +11,12 @@ import { expect, onTestFinished, test } from 'vitest';
 import { buildOf } from './builds.ts';
 import { runScenario } from './scenario.ts';
 
+const layoutOf = (checkout: string): string =>
+  existsSync(join(checkout, 'packages/devstack')) ? 'packages' : 'deploy';
+
 /** As `npm start` in that checkout. */
 const startIn = async (cwd: string, dir: string, portBase: number, settings: Record<string, string>) => {
-  const start = `${cwd === rootOf() ? 'packages' : 'deploy'}/devstack/src/start.ts`;
+  const start = `${layoutOf(cwd)}/devstack/src/start.ts`;
   const args = [start, '--dir', dir, '--port-base', `${portBase}`, '--no-stories'];
   const child = execFile(process.execPath, args, {
     cwd,
@@ -47,28 +51,29 @@ const retentionDays = async ({ temporal: address, namespace }: Ready): Promise<n
 };
 
 const releases = [
-  { format: 1, commit: '4d4da4a' },
-  { format: 6, commit: 'a8d01b63' },
+  { format: 1, commit: '4d4da4a', retainedDays: 1 },
+  { format: 6, commit: 'a8d01b63', retainedDays: 1 },
+  { format: 7, commit: 'bc3c0eb3', retainedDays: 30 },
 ];
 
 test.for(releases)(
   'this build finishes the work of store format $format',
   { timeout: 1_200_000 },
-  async ({ commit }) => {
+  async ({ commit, retainedDays }) => {
     const old = await buildOf(commit);
     const [dir, portBase] = [join(old, 'data'), await randomBase()];
     let settings: Record<string, string> = {};
     let stopOld = async (): Promise<void> => {};
     await runScenario({
       plans: {
-        demoPlan: (await import(join(old, 'deploy/demo-erp/src/demo/plan.ts'))).demoPlan,
-        planFor: (await import(join(old, 'deploy/demo-site/src/demo/plan-for.ts'))).planFor,
+        demoPlan: (await import(join(old, layoutOf(old), 'demo-erp/src/demo/plan.ts'))).demoPlan,
+        planFor: (await import(join(old, layoutOf(old), 'demo-site/src/demo/plan-for.ts'))).planFor,
       },
       async start(given) {
         settings = given;
         const { ready, stop } = await startIn(old, dir, portBase, settings);
         stopOld = stop;
-        expect(await retentionDays(ready)).toBe(1);
+        expect(await retentionDays(ready)).toBe(retainedDays);
         return ready;
       },
       async replace(front) {
