@@ -5,12 +5,13 @@ import { join } from 'node:path';
 import { checkCalendar } from '@perennial/domain/calendar/check';
 import type { CalendarFile } from '@perennial/domain/calendar/schema';
 import { checkContract } from '@perennial/domain/contract/check';
+import { moveExample } from '@perennial/domain/contract/move-example';
 import { pinCalendars } from '@perennial/domain/contract/pin';
 import type { ContractDraft, ContractOf } from '@perennial/domain/contract/rules';
 import { contractRow } from '@perennial/domain/contract/schema';
 import type { FieldFault } from '@perennial/domain/errors';
 import type { Hours } from '@perennial/domain/sla/policy/rules';
-import { addDays, addMonths, dateAt } from '@perennial/domain/time/dates';
+import { addMonths, dateAt } from '@perennial/domain/time/dates';
 import { parse } from 'yaml';
 import { rootOf } from '../here.ts';
 
@@ -78,14 +79,7 @@ export const demoStart = (now: number): string =>
 /** The example is written for one calendar year; the demo's runs for two, since it may be left running. */
 const annual = (from: string, id = 'acme-service', years = 2): ContractDraft => {
   const name = 'annual-contract.yaml';
-  const moved: Record<string, string> = {
-    '2026': from.slice(0, 4),
-    '2026-01-01': from,
-    '2026-06-30': addDays(addMonths(from, 6), -1),
-    '2026-07-01': addMonths(from, 6),
-    '2026-12-31': addDays(addMonths(from, 12 * years), -1),
-  };
-  const file = parse(example(name).replaceAll(/2026(-\d\d-\d\d)?/g, (date) => moved[date] ?? date));
+  const file = parse(moveExample(example(name), from, years));
   // The demo migration and upgrade can be run any number of times, so they are billed beyond the limit, not refused.
   for (const service of ['maintenance', 'migration'])
     Object.assign(file.services[service], { atZero: 'bill', rate: 2_000_000 });

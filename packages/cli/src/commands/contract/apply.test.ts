@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { type ApiDouble, apiDouble } from '../../testing/api-double.ts';
 import { anImpact, anImpactItem, aRun } from '../../testing/contracts.ts';
 import { folderWith } from '../../testing/files.ts';
@@ -247,9 +247,11 @@ test('without a run there is nothing to follow', async () => {
   expect(api.seen).toHaveLength(1);
 });
 
-test('the shipped example is printed as it is, and with --json as what the API takes as JSON', async () => {
+test('in its first month the example is printed as it is shipped, and with --json as what the API takes as JSON', async () => {
   const shipped = await readFile(new URL('../../../examples/annual-contract.yaml', import.meta.url), 'utf8');
   api.reply({});
+  const clock = vi.spyOn(Date, 'now').mockReturnValue(Date.parse('2026-01-20T00:00:00Z'));
+  onTestFinished(() => clock.mockRestore());
   expect(await perennial('contract', 'example')).toEqual({ code: 0, out: shipped, err: '' });
   const { out } = await perennial('contract', 'example', '--json');
   expect(JSON.parse(out)).toMatchObject({ id: 'acme-2026', levels: { P1: { updateEvery: '2h' } } });

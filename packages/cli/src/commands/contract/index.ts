@@ -65,5 +65,8 @@ export const addContracts: AddCommands = (program, cli) => {
 
   addEntitlements(contract, cli);
 
-  contract.command('example').action(() => printExample(cli, 'annual-contract.yaml'));
+  contract.command('example').action(async () => {
+    const { inForceAt } = await import('./example.ts');
+    await printExample(cli, 'annual-contract.yaml', (text) => inForceAt(text, Date.now()));
+  });
 };
