@@ -68,7 +68,7 @@ export default defineConfig(({ mode }) => {
   });
   return {
     test: {
-      reporters: ['default', `${testkit}/house/count-reporter.ts`],
+      reporters: ['default', `${testkit}/house/times-reporter.ts`, `${testkit}/house/count-reporter.ts`],
       sequence: { sequencer: LongestFirst },
       projects: [
         project({

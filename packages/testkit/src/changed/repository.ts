@@ -1,0 +1,56 @@
+/** Reads the changed files and the test files from the checkout. */
+import { execFileSync } from 'node:child_process';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { workspacesOf } from '../house/check.ts';
+import { readModule } from '../house/module.ts';
+import { readTimes } from '../house/times.ts';
+import type { TestFile } from './select.ts';
+import { platformTopics } from './topics.ts';
+
+const git = (cwd: string, command: string, ...args: string[]): string[] =>
+  execFileSync('git', [command, '-z', ...args], { cwd, encoding: 'utf8', maxBuffer: 2 ** 26 })
+    .split('\0')
+    .filter(Boolean);
+
+/** Includes deleted files, and those that are not committed yet. */
+export const changedSince = (root: string, commit: string): string[] => [
+  ...git(root, 'diff', '--name-only', '--no-renames', '--end-of-options', commit, '--'),
+  ...git(root, 'ls-files', '--others', '--exclude-standard'),
+];
+
+export const featuresIn = (root: string): string[] => [
+  ...platformTopics,
+  ...['packages/features/src', 'services/console/src/web/features'].flatMap((folder) =>
+    readdirSync(join(root, folder)).filter((name) => !/^(testing|registry)$|\./.test(name)),
+  ),
+];
+
+/** For a file that has not run on this machine yet. */
+const estimateMs = (path: string, slowFiles: string[]): number => {
+  if (path.startsWith('test/')) return 300_000;
+  if (slowFiles.includes(path) || path.endsWith('.slow.test.ts')) return 60_000;
+  return /\.(flow|store|server)\.test\.ts$/.test(path) ? 8_000 : 1_000;
+};
+
+export const testFilesIn = (root: string): TestFile[] => {
+  const read = (path: string): string => readFileSync(join(root, path), 'utf8');
+  const slowFiles = read('test/slow-files.txt').split('\n');
+  const times = readTimes(root);
+  const workspaces = workspacesOf(root);
+  const resolve = (importer: string, from: string): string[] => {
+    if (from.startsWith('.')) return [join(dirname(importer), from)];
+    const [, name, module] = /^@perennial\/([^/]+)\/(.+)/.exec(from) ?? [];
+    return workspaces.filter((one) => one.name === name).map(({ dir }) => `${dir}/src/${module}.ts`);
+  };
+  return git(root, 'ls-files', '--cached', '--others', '--exclude-standard', '*.test.ts')
+    .filter((path) => !path.endsWith('.soak.test.ts') && existsSync(join(root, path)))
+    .map((path) => {
+      const time = times[path];
+      return {
+        path,
+        imports: readModule(read(path), 'ts').imports.flatMap(({ from }) => resolve(path, from)),
+        ms: time ? time.setUpMs + time.testMs : estimateMs(path, slowFiles),
+      };
+    });
+};
