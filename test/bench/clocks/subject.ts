@@ -17,7 +17,7 @@ const flowParts = {
   'closing-time': closingTime,
   'watchdog': watchdogCost,
 };
-export const clocksCases = Object.keys({ ...engineParts, ...flowParts });
+export const clocksCases = { ...engineParts, ...flowParts };
 
 /** The engine by itself first, while nothing else runs; then clocks among many open tickets on a private stack. */
 export const clocks = async (
