@@ -8,6 +8,7 @@ import { externalIdentityRepository } from './external.ts';
 import { grantRepository } from './grants.ts';
 import { linkRepository } from './links.ts';
 import { loginRepository } from './logins.ts';
+import { notifiedRoles } from './notified-roles.ts';
 import { passkeyRepository } from './passkeys.ts';
 import type { IdentityStore } from './port.ts';
 import { providerRepository } from './providers.ts';
@@ -21,6 +22,7 @@ export const identityStore = (context: StoreContext): IdentityStore => ({
   sessions: guarded(sessionRepository(context)),
   sentCodes: guarded(sentCodeRepository(context)),
   grants: guarded(grantRepository(context)),
+  notifiedRoles: guarded(notifiedRoles(context)),
   activation: guarded(activationRepository(context)),
   accountChanges: accountChangesOf(context),
   training: guarded(trainingRepository(context)),

@@ -288,6 +288,8 @@ export type IdentityStore = {
   sessions: SessionRepository;
   sentCodes: SentCodeRepository;
   grants: GrantRepository;
+  /** As in `grants`, but the person is also notified as the role, or no longer. */
+  notifiedRoles: Pick<GrantRepository, 'grant' | 'revoke'>;
   activation: ActivationRepository;
   /** The newest 200 changes that the vendor made to the accounts of customers' people, newest first. */
   accountChanges(scope: Scope, people?: string[]): Promise<AccountChange[]>;

@@ -104,6 +104,23 @@ test('invited, accepted, enrolled: the person works in the roles that were grant
   expect(json.items.find((one) => one.person === id)).toMatchObject({ roles: [{ role: 'agent' }] });
 });
 
+test('a person is notified as a role while they have a grant of it', async () => {
+  const { id } = await register();
+  const listed = async () =>
+    (await world.ask('GET', `/v1/registers/people/${id}`, { token: administrator })).json.roles;
+  const revoke = ({ json }) =>
+    world.ask('POST', `/v1/people/${id}/roles/${json.id}/revoke`, {
+      token: administrator,
+      body: { reason: 'moved' },
+    });
+  const [first, second] = [await grant(id, 'agent'), await grant(id, 'agent')];
+  expect(await listed()).toEqual(['agent']);
+  await revoke(first);
+  expect(await listed()).toEqual(['agent']);
+  await revoke(second);
+  expect(await listed()).toEqual([]);
+});
+
 test('a link works once, in its time, and only with a password of some length', async () => {
   const { id, email } = await register();
   await invite(id);

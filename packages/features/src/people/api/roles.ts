@@ -34,7 +34,7 @@ export const viewOfGrant = ({ from, expiresAt, revokedAt, ...grant }: RoleGrant)
 
 export const peopleRoleRoutes: Routes = (app, { store, now }) => {
   const tag = 'People';
-  const { grants } = store.identity;
+  const { grants, notifiedRoles } = store.identity;
   route(app, {
     method: 'get',
     path: '/v1/people/:id/roles',
@@ -83,7 +83,7 @@ export const peopleRoleRoutes: Routes = (app, { store, now }) => {
             ...msg('role.expiry'),
           },
         ]);
-      const granted = await grants.grant(scope, {
+      const granted = await notifiedRoles.grant(scope, {
         ...given,
         person: id,
         from,
@@ -105,7 +105,7 @@ export const peopleRoleRoutes: Routes = (app, { store, now }) => {
       const { grant } = c.req.param();
       const { id } = await findPerson(store, scope, c.req.param('id'));
       const given = await readBody();
-      const revoked = await grants.revoke(scope, id, grant, given.reason);
+      const revoked = await notifiedRoles.revoke(scope, id, grant, given.reason);
       if (!revoked) throw notFound(msg('role.grantNotFound', { person: id, grant }));
       return c.json(viewOfGrant(revoked));
     },

@@ -3,7 +3,6 @@ import type { Invitation, PersonOverview, RoleGrant } from '@perennial/client/cl
 import { queryOptions } from '@tanstack/react-query';
 import { api, postForm } from '../../api/client.ts';
 import { instantOf } from '../../parts/form/fields.ts';
-import { updateRow } from '../register/index.ts';
 
 export const peopleQuery = queryOptions({
   queryKey: ['admin', 'people'],
@@ -30,33 +29,17 @@ export const recordTraining = (
 
 type Grant = { role?: string; expiresAt?: string; reason?: string };
 
-/** Approvals and escalations notify by the roles in the person's row, so the row follows the grants. */
-export const grantRole = async (id: string, { role = '', expiresAt, reason }: Grant): Promise<void> => {
-  await postForm('/v1/people/{id}/roles', {
+export const grantRole = (id: string, { role = '', expiresAt, reason }: Grant) =>
+  postForm('/v1/people/{id}/roles', {
     params: { id },
     body: { role, expiresAt: endOf(expiresAt), reason },
   });
-  await updateRow(
-    'people',
-    id,
-    ({ roles }) => (roles.includes(role) ? undefined : { roles: [...roles, role] }),
-    reason,
-  );
-};
 
-export const revokeRole = async ({ id, roles: held }: PersonOverview, grant: RoleGrant, reason?: string) => {
-  await postForm('/v1/people/{id}/roles/{grant}/revoke', {
+export const revokeRole = ({ id }: PersonOverview, grant: RoleGrant, reason?: string) =>
+  postForm('/v1/people/{id}/roles/{grant}/revoke', {
     params: { id, grant: grant.id },
     body: { reason },
   });
-  if (held.some((other) => other.id !== grant.id && other.role === grant.role)) return;
-  await updateRow(
-    'people',
-    id,
-    ({ roles }) => ({ roles: roles.filter((role) => role !== grant.role) }),
-    reason,
-  );
-};
 
 export const invite = (id: string, body: { email?: string; reason?: string }): Promise<Invitation> =>
   postForm('/v1/people/{id}/invite', {

@@ -1,0 +1,48 @@
+/** Notifications go by the roles in a person's register row, so that row follows their grants. */
+import { isPending, type RoleGrant } from '@perennial/domain/people/roles';
+import { personRow } from '@perennial/domain/register/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { StoreContext } from '../core/context.ts';
+import type { Session } from '../core/transaction.ts';
+import { registerKey } from '../register/references.ts';
+import { writeRow } from '../register/write-row.ts';
+import { grantRepository } from './grants.ts';
+import type { GrantRepository } from './port.ts';
+
+/** Grants and revokes, and changes the person's row in the same transaction. */
+export const notifiedRoles = (context: StoreContext): Pick<GrantRepository, 'grant' | 'revoke'> => {
+  const { rows, transact, now } = context;
+  const grantsIn = (session: Session): GrantRepository =>
+    grantRepository({ ...context, transact: (work) => work(session) });
+  const follow = async (
+    session: Session,
+    by: Scope,
+    { person, role }: RoleGrant,
+    reason: string,
+  ): Promise<void> => {
+    const { tenant } = by;
+    const old = await rows.registers.findOne({ _id: registerKey(tenant, 'people', person) }, { session });
+    if (!old) return;
+    const held = await rows.grants.find({ tenant, person, 'grant.role': role }, { session }).toArray();
+    const isHeld = held.some(({ grant }) => isPending(grant, now()));
+    const row = personRow.parse(old.row);
+    if (row.roles.includes(role) === isHeld) return;
+    const roles = isHeld ? [...row.roles, role] : row.roles.filter((one) => one !== role);
+    const next = { ...old, row: { ...row, roles }, rev: old.rev + 1 };
+    await writeRow(rows, session, { next, old, by, at: now(), reason });
+  };
+  return {
+    grant: (scope, wanted) =>
+      transact(async (session) => {
+        const grant = await grantsIn(session).grant(scope, wanted);
+        await follow(session, scope, grant, grant.reason);
+        return grant;
+      }),
+    revoke: (scope, person, id, reason) =>
+      transact(async (session) => {
+        const grant = await grantsIn(session).revoke(scope, person, id, reason);
+        if (grant) await follow(session, scope, grant, reason);
+        return grant;
+      }),
+  };
+};
