@@ -89,6 +89,18 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)(
       ).toBe('');
     });
 
+    it('saves what links lead to, and puts back only what is missing there', async () => {
+      await site.must(`mkdir -p disk2/2019; echo scan >disk2/2019/a.pdf; echo old >disk2/b.pdf
+        ln -s ../disk2 files/old; ln -s .. files/up; ln -s locked files/inside`);
+      await site.must(prerequisites);
+      await site.must(snapshot.run);
+      await site.must('rm -r files/old/2019; echo new >disk2/b.pdf');
+      await site.must(undo, later);
+      expect(await site.must('cat files/old/2019/a.pdf files/old/b.pdf')).toBe('scan\nnew');
+      const saved = await site.must(`tar -tPf ${home}/snapshot-1/linked.tar | sed "s|$PWD/||" | sort`);
+      expect(saved.split('\n')).toEqual(['disk2/', 'disk2/2019/', 'disk2/2019/a.pdf', 'disk2/b.pdf']);
+    });
+
     it('changes nothing if the copy is damaged, missing or of another database', async () => {
       await site.must(backup.run);
       await site.must(snapshot.run);

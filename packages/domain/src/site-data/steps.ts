@@ -68,14 +68,22 @@ trap 'wait; remove_tree "$work"' EXIT
     echo "$sum  \${file##*/}"
   done >"$work/.sums"
 } &
+dumping=$!
 # Files are read once the dump's transaction has begun, so that the files of its rows already exist.
-while kill -0 $! 2>/dev/null && [ -z "$(find "$work" -name 'database.*' -size +64k)" ]; do sleep 0.05; done
+while kill -0 "$dumping" 2>/dev/null && [ -z "$(find "$work" -name 'database.*' -size +64k)" ]; do sleep 0.05; done
 sums=
 for i in "\${!paths[@]}"; do
   sums+="$(save_files "\${paths[i]}" "$work/files-$i.tar")  files-$i.tar"$'\n'
   sync "$work/files-$i.tar"
 done
-wait $!
+link_targets >"$work/.links"
+if [ -s "$work/.links" ]; then
+  tar -cPf "$work/linked.tar" -b 256 --format=posix --sparse --acls --xattrs --null -T "$work/.links" ||
+    [[ $? = 1 && $kind != snapshot ]]
+  sums+="$(checksum <"$work/linked.tar")  linked.tar"$'\n'
+fi
+rm "$work/.links"
+wait "$dumping"
 printf %s "$sums" >>"$work/.sums"
 mv "$work/.sums" "$work/SHA256SUMS"
 describe >"$work/contents"
@@ -131,6 +139,8 @@ wait $!
 db_replace "$backup"
 for i in "\${!paths[@]}"; do replace_files "$backup/files-$i.tar" "\${paths[i]}"; done
 trap - EXIT
+# Others may use those places too, so only missing files are put back.
+[ ! -e "$backup/linked.tar" ] || extract "$backup/linked.tar" / -P --skip-old-files
 echo "backup=$backup"`;
 
 const timeoutMs = 4 * 3_600_000;
@@ -140,7 +150,15 @@ export type BuiltInSteps = { backup: Step; restoreCheck: Step; snapshot: Step };
 /** `data` must name an engine or a folder; otherwise the steps fail. */
 export const builtInSteps = (data: SiteData): BuiltInSteps => {
   const engine = engineOf(data);
-  const saving = script(beginSave, site(data), describe, engine.save, common.saveFiles, save);
+  const saving = script(
+    beginSave,
+    site(data),
+    describe,
+    engine.save,
+    common.saveFiles,
+    common.linkTargets,
+    save,
+  );
   const loading = script(site(data), describe, common.verify, common.extractFiles, engine.load, open);
   return {
     backup: {
@@ -177,7 +195,7 @@ const tools = bash`
 problems=0
 problem() { echo "$*" >&2; problems=1; }
 need() { for tool; do command -v "$tool" >/dev/null || fail "$tool is not installed, or not in PATH."; done; }
-need tar sha256sum realpath find sed du df sync
+need tar sha256sum realpath find xargs sort sed du df sync
 [[ $(tar --help 2>&1) = *--xattrs* ]] || fail 'Built-in backups need GNU tar 1.27 or newer.'
 [[ $(sync --help 2>&1) = *--file-system* ]] || fail 'Built-in backups need GNU coreutils 8.24 or newer.'`;
 
@@ -206,6 +224,10 @@ for i in "\${!paths[@]}"; do
   require_space "$path" "$kb" 'a restore'
   files_kb=$((files_kb + kb))
 done
+linked_kb=$({ link_targets | du -skc --files0-from=- || true; } | tail -n 1 | cut -f1)
+unreadable=$(link_targets 2>/dev/null | xargs -0 -r -I {} find {} ! -type l ! -readable -print -quit)
+[ -z "$unreadable" ] || problem "$(id -un) cannot read $unreadable, which a link in a data folder leads to."
+files_kb=$((files_kb + linked_kb))
 parent=$root
 until [ -e "$parent" ]; do parent=$(dirname "$parent"); done
 [ -d "$parent" ] && [ -w "$parent" ] || problem "$(id -un) cannot write to $parent. Set BACKUP_FOLDER to a writable folder."
@@ -228,5 +250,6 @@ export const builtInPrerequisites = (data: SiteData): string =>
     common.backupRoot,
     site(data),
     engineOf(data).prerequisites,
+    common.linkTargets,
     prerequisites,
   );

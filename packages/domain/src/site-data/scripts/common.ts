@@ -82,6 +82,25 @@ save_files() { # folder archive
     --exclude=./.perennial-restore --exclude=./lost+found . || [[ $? = 1 && $kind != snapshot ]]; } | tee "$2" | checksum
 }`;
 
+/** The comparison follows links, so what they lead to outside the data folders is saved too. */
+export const linkTargets = bash`
+link_targets() { # prints absolute paths, each ended by a NUL
+  local link target path
+  while IFS= read -r -d '' link; do
+    target=$(realpath -e -- "$link" 2>/dev/null) || continue
+    for path in "\${paths[@]}"; do [[ $target/ != "$path"/* ]] || continue 2; done
+    for path in "\${paths[@]}" "$root"; do
+      [[ $path/ = "\${target%/}"/* ]] || continue
+      echo "WARNING: $link leads to $target, which contains $path. It is saved only as a link." >&2
+      continue 2
+    done
+    printf '%s\0' "$target"
+  done < <(for path in \${paths[@]+"\${paths[@]}"}; do
+    # find reports loops, and folders that a safety copy may lack, but lists the rest.
+    find -L "$path" -name '.perennial*' -prune -o -xtype l -print0 2>/dev/null || true
+  done) | sort -zu
+}`;
+
 export const extractFiles = bash`
 extract() { tar -xf "$1" -C "$2" -b 256 --same-owner --same-permissions --acls --xattrs "\${@:3}"; }`;
 
