@@ -40,6 +40,23 @@ export const formJourneys = (its: Its): void => {
     expect(await dialog.getByLabel(/^Reason/).inputValue()).toBe('');
   });
 
+  test('a draft survives the renaming of its record', async () => {
+    const { visits, aside, scope } = its();
+    const rename = (name: string) =>
+      aside.store.registers.put(scope, 'customers', [customerRow.parse({ id: 'renamed', name })], 'test');
+    await rename('Old Name');
+    await visits.become('lead');
+    const page = await visits.open('/admin?tab=customers');
+    const dialog = page.getByRole('dialog');
+    await page.getByRole('button', { name: 'Edit Old Name' }).click();
+    await fillIn(dialog, { Reason: 'half written' });
+    await rename('New Name');
+    await page.reload();
+    await page.getByRole('button', { name: 'Edit New Name' }).click();
+    await expect.poll(() => dialog.getByLabel(/^Reason/).inputValue()).toBe('half written');
+    await page.keyboard.press('Escape');
+  });
+
   test('typing is activity, a warning precedes the sign-out, and the draft returns for its author only', async () => {
     const { visits } = its();
     await visits.become('lead');

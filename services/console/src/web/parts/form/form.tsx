@@ -112,7 +112,7 @@ export const FieldsForm = <B extends object, T>(props: Props<B, T>) => {
     changes = [],
   } = props;
   const t = useT();
-  const state = useFormState(fields, [purposeOf(props), edits, props.draftName]);
+  const state = useFormState(fields, edits, [edits ? button : purposeOf(props), props.draftName]);
   const { values, base, key } = state;
   const element = useRef<HTMLFormElement>(null);
   const latest = useRef(props);

@@ -12,14 +12,18 @@ const pageOf = ({ tenant, id }: Me): string => `${tenant}/${id}/form${location.p
 /** For a page whose form has `keepDraft`. */
 export const clearPageDrafts = (me: Me): void => clearDrafts(pageOf(me));
 
-/** `names` tell the form apart from the others on its page. */
-export const useFormState = (fields: readonly Field[], names: readonly (string | undefined)[]) => {
+/** `names` tell the form apart from the others on its page. `edits` replaces the dialog's title, which a rename changes. */
+export const useFormState = (
+  fields: readonly Field[],
+  edits: string | undefined,
+  names: readonly (string | undefined)[],
+) => {
   const [me, title, prefill] = [useMe(), use(DialogTitle), usePrefill(fields)];
   const [name] = useState(() => {
     const search = [...new URLSearchParams(location.search)].filter(
       ([key]) => !/^(start$|for[A-Z])/.test(key),
     );
-    return pageOf(me) + JSON.stringify([search, prefill, title, fields[0]?.name, ...names]);
+    return pageOf(me) + JSON.stringify([search, prefill, edits ?? title, fields[0]?.name, ...names]);
   });
   const opened = (draft?: FormState): FormState => ({
     values: { ...initialValues(fields), ...prefill, ...draft?.values },
