@@ -106,6 +106,8 @@ export const compare = async <R extends Versioned, P extends { record: R }>(
       'recovered',
       current ? `newer events: ${latest.seq - current.seq}` : `the whole record; events: ${latest.seq}`,
     );
+  // A history is never erased, so it may have brought a person's data back.
+  if (recovered && !dryRun) await store.erasures.sweepUnfinished(scopeOf(tenant));
   // In a dry run the store has not caught up; a workflow that completed has ended its record.
   const stillOpen = dryRun && recovered ? status !== 'COMPLETED' : await kind.isOpen(latest, store);
   if (!isRunning && stillOpen)

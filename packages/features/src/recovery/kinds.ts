@@ -38,7 +38,7 @@ const ticket = kind<TicketRecord, TicketProjection>({
   isOpen: async ({ tenant, no }, store) => (await store.tickets.get(scopeOf(tenant), no))?.archived === false,
   restart: restartTicket,
   renumber: renumberTicket,
-  async lacks({ tenant, site, attachments, milestones }, store, recovered) {
+  async lacks({ tenant, site, attachments }, store, recovered) {
     if (!recovered) return [];
     const scope = scopeOf(tenant);
     const present = attachments.length === 0 ? [] : await store.attachments.exists(scope, attachments);
@@ -49,7 +49,7 @@ const ticket = kind<TicketRecord, TicketProjection>({
       ...attachments
         .filter((hash) => !present.includes(hash))
         .map((hash) => `attachment ${hash} is lost; upload it again`),
-      ...(milestones.archivedAt !== undefined && (await store.erasures.anyDone(tenant))
+      ...((await store.erasures.anyDone(tenant))
         ? ['it was recovered after persons had been erased; check that it names none of them']
         : []),
     ];

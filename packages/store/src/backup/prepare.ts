@@ -182,7 +182,10 @@ export const prepareRestored = async (sides: Sides, options: PrepareOptions): Pr
       report.unknown.push({
         tenant,
         why: 'these persons were added and erased after the backup, and older tickets may name them',
-        review: erasures.unknown.map((person) => `erasure of ${person}`),
+        review: erasures.unknown.map(
+          (person) =>
+            `erasure of ${person}, who is not in the backup: if reconcile recovers their tickets, add them again with the same name and addresses, and erase them`,
+        ),
       });
     for (const run of await holdRuns(restored, scope, takenAt)) report.held.push(run);
     const anchor = isRealVendor(tenant) ? await options.anchorOf(tenant) : undefined;

@@ -48,6 +48,10 @@ export interface ErasureRepository {
   earlierChanges(scope: Pick<Scope, 'tenant'>, cursor?: string): Promise<Page<EarlierChange>>;
   /** Whether any erasure of the tenant has finished. */
   anyDone(tenant: string): Promise<boolean>;
+  /** Whether the address was only a person's whose erasure is unfinished, so that open work may still have it. */
+  isErasedAddress(tenant: string, address: string): Promise<boolean>;
+  /** Sweeps again for every erasure that still knows its names. For records that come back from a workflow's history. */
+  sweepUnfinished(scope: Scope): Promise<void>;
   obstacles(scope: Scope, person: string): Promise<Obstacle[]>;
   /** Undefined unless the erasure is confirmed and unfinished. `dueAt` is when it should go on at the latest. */
   pending(tenant: string, person: string): Promise<(ErasureJob & { dueAt: number }) | undefined>;

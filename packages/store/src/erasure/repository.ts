@@ -1,17 +1,19 @@
+import { termsOf } from '@perennial/domain/erasure/terms';
 import type { StoreContext } from '../core/context.ts';
 import { setJobDue } from '../job/write.ts';
 import type { AnyRecordTypes } from '../record/repository.ts';
 import { erasureCommands } from './ask.ts';
 import { earlierChanges } from './earlier-changes.ts';
+import { note } from './note.ts';
 import { takePage } from './page.ts';
 import type { ErasureRepository } from './port.ts';
-import { erasureReview } from './review.ts';
-import { erasureKey, jobOf, viewOf } from './row.ts';
+import { erasureReview, sweepAgain } from './review.ts';
+import { type ErasureRow, erasureKey, jobOf, viewOf } from './row.ts';
 import { stepsOf } from './steps.ts';
 import { treatmentsOf } from './treatments.ts';
 
 export const erasureRepository = (store: StoreContext, recordTypes: AnyRecordTypes): ErasureRepository => {
-  const { rows } = store;
+  const { rows, transact, now } = store;
   const treatments = treatmentsOf(recordTypes);
   return {
     ...erasureCommands(store),
@@ -23,6 +25,23 @@ export const erasureRepository = (store: StoreContext, recordTypes: AnyRecordTyp
       return row ? viewOf(row) : undefined;
     },
     anyDone: async (tenant) => (await rows.erasures.findOne({ state: 'done', tenant })) !== null,
+    async isErasedAddress(tenant, address) {
+      const unfinished = await rows.erasures
+        .find({ state: 'queued', tenant })
+        .project<Pick<ErasureRow, 'ownAddresses'>>({ ownAddresses: 1 })
+        .toArray();
+      return unfinished.some(({ ownAddresses }) => ownAddresses && termsOf(ownAddresses).isOne(address));
+    },
+    sweepUnfinished: (scope) =>
+      transact(async (session) => {
+        const filter = {
+          tenant: scope.tenant,
+          $or: [{ state: 'queued' as const }, { 'review.open': { $gt: 0 } }],
+        };
+        const noted = { action: 'reviewed', at: now(), reason: 'Reapplied to a recovered record' };
+        for (const row of await rows.erasures.find(filter, { session }).toArray())
+          await note(rows, session, await sweepAgain(store, session, row), scope, noted);
+      }),
     async pending(tenant, person) {
       const row = await rows.erasures.findOne({ _id: erasureKey(tenant, person), state: 'queued' });
       return row ? { ...jobOf(row), dueAt: row.dueAt } : undefined;

@@ -182,3 +182,23 @@ test.each(['erasure', 'review'])(
     expect(await restored.found(idNumber, address, own.email)).toEqual([]);
   },
 );
+
+test('what comes back from a history is swept again, by the same decisions', async () => {
+  const { store, rows, sweep, confirm } = await openWorld();
+  const filter = { _id: `${tenant}/T-1` };
+  const original = await rows.archive.findOne(filter);
+  await confirm();
+  await sweep();
+  const { items } = await store.erasures.items(adm, 'gf', { limit: 100 });
+  await store.erasures.review(adm, 'gf', {
+    erase: items.filter(isPersonal).map(({ id }) => id),
+    keep: [],
+    reason: 'checked',
+  });
+  await sweep();
+  await rows.archive.replaceOne(filter, original);
+  await store.erasures.sweepUnfinished(adm);
+  await sweep();
+  const text = JSON.stringify(await rows.archive.findOne(filter));
+  expect([own.email, address, idNumber].filter((one) => text.includes(one))).toEqual([]);
+});

@@ -19,7 +19,7 @@ import { type DisableStore, disableWebhook } from './disable-webhook.ts';
 import type { MailRate } from './mail-rate.ts';
 
 export type DispatchDeps = ExpandDeps & {
-  store: Pick<Store, 'notices' | 'deliveries'> & DisableStore;
+  store: Pick<Store, 'notices' | 'deliveries' | 'erasures'> & DisableStore;
   channels: Channels;
   logger: Logger;
   mailRate?: MailRate;
@@ -124,6 +124,11 @@ const pauseFor = ({ mailRate, now }: DispatchDeps, pauses: Pauses, delivery: Del
 const sendOne = async (deps: DispatchDeps, pauses: Pauses, delivery: Delivery, span: Span): Promise<void> => {
   const { store, channels, now, onOutcome } = deps;
   const { id, address, tenant, ticket, letter, locale } = delivery;
+  // An open ticket keeps its requester and Cc until it is archived.
+  if (isPersonalChannel(delivery.channel) && (await store.erasures.isErasedAddress(tenant, address))) {
+    const [at, error] = [now(), english('sender.erased')];
+    return settle(deps, delivery, { error, at, retryAt: at, park: true, attempted: false });
+  }
   const pause = pauseFor(deps, pauses, delivery);
   if (pause) {
     span.fail('paused');

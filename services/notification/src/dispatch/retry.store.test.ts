@@ -230,3 +230,36 @@ test("bulk replay takes only the vendor's dead letters that match, in several ba
   const trail = await store.audit.stream(scope, `delivery/${scope.tenant}/mail-99`, { limit: 9 });
   expect(trail.items).toMatchObject([{ action: 'delivery.replayed', reason: 'fixed' }]);
 });
+
+test('nothing is sent to a person whose erasure has begun, but a namesake gets their mail', async () => {
+  const people = ['gone', 'namesake'].map((id) =>
+    personRow.parse({ id, name: '高峰', contacts: { email: `${id}@acme.example` } }),
+  );
+  await store.registers.put(scope, 'people', people, undefined);
+  const as = (id) => ({
+    ...scope,
+    actor: { id, kind: 'person', role: 'administrator', roles: ['administrator'] },
+  });
+  await store.erasures.ask(as('first'), 'gone', 'written request');
+  await store.erasures.confirm(as('second'), 'gone');
+  const text = () => ({ subject: 'Reply', text: 'Done' });
+  await store.deliveries.queue(
+    notify({
+      id: `${scope.tenant}/reply`,
+      tenant: scope.tenant,
+      event: 'reminder',
+      about: 'T-1',
+      now,
+      to: people,
+      text,
+    }),
+  );
+  await sendOnce({ store, channels, logger, now: () => now }, pauses);
+  const { items } = await store.deliveries.list(scope, { limit: 10 });
+  expect(
+    items
+      .filter(({ ticket }) => ticket === 'T-1')
+      .map(({ address, state }) => `${address} ${state}`)
+      .sort(),
+  ).toEqual(['gone@acme.example parked', 'namesake@acme.example sent']);
+});
