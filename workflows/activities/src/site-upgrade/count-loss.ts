@@ -26,8 +26,14 @@ const lossAt = async ({ store }: SiteDeps, site: OpenSite, { since, restores }: 
   ]);
   // An older one is left from an earlier attempt.
   const upgraded = after && after.at >= (before?.at ?? 0) ? after : undefined;
-  const now = await readData(site, { earlier: { name: 'after', reading: upgraded }, countsWrites: true });
-  const { tables, files, failures, gaps } = changesBetween(upgraded, now);
+  // An upgrade that did not get that far is compared with the state that the restore brings back.
+  const isUnfinished = restores && !upgraded && before !== undefined;
+  const earlier = isUnfinished
+    ? ({ name: 'before', reading: before } as const)
+    : ({ name: 'after', reading: upgraded } as const);
+  const now = await readData(site, { earlier, countsWrites: true });
+  const { tables, files, failures, gaps } = changesBetween(earlier.reading, now);
+  if (isUnfinished && losesData({ tables, files, unknown: [] })) gaps.push(english('data.includesUpgrade'));
   const original = restores ? undefined : before?.tables;
   const lost = (original ? inAddedParts(tables, original) : tables).map(({ kind, columns, ...table }) =>
     original && kind === 'columns' ? { ...table, columns } : table,

@@ -311,6 +311,18 @@ describe('with a vendor’s own steps', () => {
     ]);
   });
 
+  test('the loss of an unfinished upgrade is counted from its snapshot', async () => {
+    const site = await openSite(planOf({ folders: ['upload'] }));
+    const lost = async () => (await site.call('countLoss', { since: 0, restores: true })).loss;
+    await site.call('measureInvariants', { change: 'upgrade' });
+    expect(await lost()).toMatchObject({ files: { added: 0 }, unknown: [] });
+    site.sh('echo order >upload/new');
+    expect(await lost()).toMatchObject({
+      files: { added: 1, paths: ['upload/new'] },
+      unknown: [expect.stringContaining('did not finish')],
+    });
+  });
+
   test('a backup that is named after the attempt makes the copy', async () => {
     const { record, data, sh } = await upgradeWith(
       'to=backup-$PERENNIAL_ATTEMPT; cp upload/data $to; echo backup=$to',

@@ -1,6 +1,7 @@
 /** The reducer: (state, what happened, now) -> the next state. The old state is left as it was. */
 
 import { interruptedStep } from '@perennial/domain/flow/interruption/rules';
+import { isRollingBack } from '@perennial/domain/upgrade/site/rules';
 import { english } from '@perennial/messages/plain';
 import { draftOf } from '../flow/draft.ts';
 import { type FlushEvent, handleFlush, isFlush } from '../flow/flush.ts';
@@ -53,7 +54,9 @@ export const begin = (
     now,
   );
   if (called && record.outcome === undefined) {
-    const reason = english('site.workflowLost', { siteStage: record.stage });
+    const reason = isRollingBack(record)
+      ? english('site.lostInRollback')
+      : english('site.workflowLost', { siteStage: record.stage });
     if (isResumable) restoreCheckpoint(draft, checkpoint);
     if (isResumable && record.approvals)
       for (const outcome of atGate(draft, (gate) => resumeGates(gate, approvals)))

@@ -1,3 +1,4 @@
+import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { expect, test } from 'vitest';
 import { withCheckpoint } from './checkpoint.ts';
 import { lead, minute, play, type SiteDriver } from './testing/play.ts';
@@ -77,4 +78,16 @@ test.each([
   const site = restarted(runningAt(name));
   site.order({ name: 'go-on' });
   expect(site.record().blockers).toHaveLength(count);
+});
+
+test('after the retry of a lost site, a restore is held, because people may have worked meanwhile', () => {
+  const plan = aPlan({
+    recipe: { ...aPlan().recipe, migrate: [{ id: 'schema', run: 'x', timeoutMs: minute }] },
+  });
+  const lost = play({ plan });
+  lost.start(undefined, () => lost.state().current?.name === 'run schema');
+  const site = play({ plan, site: withCheckpoint(lost.state()), at: lost.now(), asks: true });
+  site.say('retry', {});
+  site.run(({ name }) => (name === 'verify' ? { verdict: 'failed' } : undefined));
+  expect([site.record().heldRollback?.cause, undone(site)]).toEqual([expect.any(String), []]);
 });

@@ -18,9 +18,10 @@ export const withCheckpoint = ({
   extra,
   beforeRollback,
   isUnrepaired,
+  wasUnattended,
 }: WorkflowState): SiteUpgrade =>
   isResumable && record.outcome === undefined
-    ? { ...record, checkpoint: { done, extra, beforeRollback, isUnrepaired } }
+    ? { ...record, checkpoint: { done, extra, beforeRollback, isUnrepaired, wasUnattended } }
     : record;
 
 /** Without a checkpoint only the stage is known, and any of its steps may have begun. */
@@ -48,6 +49,7 @@ export const restoreCheckpoint = (draft: Draft, checkpoint: SiteCheckpoint | und
     return;
   }
   if (!checkpoint) assumeStage(draft);
+  if (state.record.downSince !== undefined) state.wasUnattended = true;
   state.turn = true;
 };
 

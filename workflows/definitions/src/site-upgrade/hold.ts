@@ -42,7 +42,8 @@ const mayHaveWritten = (state: WorkflowState): boolean => {
   const { record, terms } = state;
   const isNeverOffline = !terms.drain && !terms.stop;
   // People may have put the site back in service without the workflow's knowledge.
-  const wasUnattended = record.outcome === 'failed' || interruptionOf(record) !== undefined;
+  const wasUnattended =
+    state.wasUnattended || record.outcome === 'failed' || interruptionOf(record) !== undefined;
   return record.downSince === undefined || hasReopened(state) || isNeverOffline || wasUnattended;
 };
 

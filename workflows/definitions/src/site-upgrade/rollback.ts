@@ -126,6 +126,7 @@ export const endRollback = ({ state, now }: Draft, rollback: SiteRollback): Site
   rollback.verdict ??= rollback.comparison?.verdict ?? 'passed';
   delete record.reopenedAt;
   delete record.undoMayLose;
+  delete state.wasUnattended;
   record.begun = [];
   if (hasAcceptedFinding) return 'failed';
   if (rollback.cause !== 'window' || rollback.verdict === 'failed') return 'rolled-back';

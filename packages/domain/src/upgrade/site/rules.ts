@@ -136,6 +136,8 @@ export type SiteCheckpoint = {
   beforeRollback?: { done: string[]; outcome?: SiteOutcome };
   /** The site was retried after it had failed, and no pre-flight has found it in order since. */
   isUnrepaired?: true;
+  /** The workflow was lost during this downtime, so people may have put the site back in service. */
+  wasUnattended?: true;
 };
 
 export type SiteUpgrade = {

@@ -27,7 +27,7 @@ export const upgrade = {
   'upgrade.unknownVersion': 'unknown',
   'upgrade.warning': 'warning',
   'upgrade.outputNeedsSite': '--output needs --site.',
-  'upgrade.lossy': '· {count} discarded users’ writes',
+  'upgrade.lossy': '· {count} discarded users’ writes, or may have',
   'upgrade.loss.counting':
     'The rollback of {site} is held while users’ writes are counted. It starts by itself only if it loses none.',
   'upgrade.loss.held':

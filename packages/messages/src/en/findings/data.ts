@@ -9,6 +9,8 @@ export const data = {
   'data.noConnection': 'Changes to tables are unknown: the site has no database connection.',
   'data.noFolders': 'Changes to files are unknown: the plan has no `data.folders`.',
   'data.noEarlier': 'Changes to tables and files are unknown: there is no earlier reading to compare with.',
+  'data.includesUpgrade':
+    'The upgrade did not finish, so these changes include its own. Whether users made any of them is unknown.',
   'data.neverOffline':
     'Writes during the upgrade are unknown: the plan has no `drain` or `stop`, so users were never offline.',
   'data.tablesFailed': 'Changes to tables are unknown, because reading them failed: {detail}',

@@ -29,7 +29,7 @@ export const upgrade = {
   'upgrade.unknownVersion': '未知',
   'upgrade.warning': '警告',
   'upgrade.outputNeedsSite': '--output 须与 --site 一起使用。',
-  'upgrade.lossy': '· 其中 {count} 次丢弃了用户写入的数据',
+  'upgrade.lossy': '· 其中 {count} 次丢弃或可能丢弃了用户写入的数据',
   'upgrade.loss.counting': '{site} 的回退已挂起，正在统计用户写入的数据；确认无损失后才会自动开始。',
   'upgrade.loss.held': '回退 {site} 将丢弃 {since} 至 {until} 的以下写入，以及此后的写入：',
   'upgrade.loss.discarded': '{site} 的回退丢弃了 {since} 至 {until} 的以下写入：',

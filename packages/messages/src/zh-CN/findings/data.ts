@@ -10,6 +10,7 @@ export const data = {
   'data.noConnection': '数据表的改动未知：该站点未配置数据库连接。',
   'data.noFolders': '文件的改动未知：方案未配置 `data.folders`。',
   'data.noEarlier': '数据表和文件的改动未知：没有可供比对的基线。',
+  'data.includesUpgrade': '升级未完成，以上改动包含升级本身所做的修改，无法判断其中是否有用户写入。',
   'data.neverOffline': '升级期间的写入未知：方案没有 `drain` 或 `stop` 步骤，用户始终在线。',
   'data.tablesFailed': '读取数据表失败，改动未知：{detail}',
   'data.filesFailed': '列出文件失败，改动未知：{detail}',
