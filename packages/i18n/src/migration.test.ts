@@ -31,3 +31,10 @@ test('a late phase is named', () => {
     /^The phase "Load" is overdue\./,
   );
 });
+
+test('an abort says what it removed, saved and left', () => {
+  const aborted = { ...record, abort: { savedRows: 2, skipped: ['stopDelta'] } };
+  expect(migrationText(event({ kind: 'aborted' }), aborted, 'en').text).toMatch(
+    /was removed.*2 rows were saved.*perennial\.discarded_row.*capture stays in the old system/,
+  );
+});

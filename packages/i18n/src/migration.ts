@@ -1,11 +1,14 @@
 /** The email about an event of a migration. */
+
 import type {
   MigrationEvent,
   MigrationEventKind,
   MigrationRecord,
 } from '@perennial/domain/migration/run/rules';
+import { cleanUpText } from '@perennial/messages/abort';
 import { label } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';
+import { storedIn } from '@perennial/messages/stored/read';
 import type { Locale } from '@perennial/messages/translate';
 import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';
@@ -41,13 +44,12 @@ export const migrationText = (
     limitMb: `${data.limitMb}`,
   };
   const t = mailMessages(locale);
-  const cause =
-    [data.table, data.step, data.reason]
-      .filter((value) => typeof value === 'string' && value !== '')
-      .join(' · ') || reason;
+  const why = typeof data.reason === 'string' ? data.reason : reason;
+  const cause = [data.table, why ? storedIn(locale, why) : data.step].filter(Boolean).join(' · ');
   const body = lines(
     hasText(kind) && t(codes[kind], facts),
     withCause.includes(kind) && cause && t('detail.reason', { value: cause }),
+    kind === 'aborted' && cleanUpText(locale, record.abort),
   );
   return { subject: `${record.no} ${record.title}`, text: `${body}\n\nperennial migrate watch ${record.no}` };
 };

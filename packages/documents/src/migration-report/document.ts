@@ -1,4 +1,5 @@
 import type { MigrationReport } from '@perennial/domain/migration/report/rules';
+import { cleanUpText } from '@perennial/messages/abort';
 import type { Locale } from '@perennial/messages/translate';
 import type { PrintedDocument, Section } from '../page/model.ts';
 import { cutoverSection, issuesSection, laterWritesSection, timelineSection } from './course-sections.ts';
@@ -59,6 +60,7 @@ export const migrationDocument = (
 ): PrintedDocument => {
   const fmt = formatter(lang);
   const { ledger, verification, cutovers, state } = report;
+  const note = [report.reason, cleanUpText(lang, report.cleanUp)].filter(Boolean).join(' · ');
   const passed = verification.tables.filter(({ verdict }) => verdict === 'passed').length;
   return {
     lang,
@@ -67,7 +69,7 @@ export const migrationDocument = (
     title: report.title,
     status: {
       ...fmt.state('runState', state),
-      ...(state === 'interim' ? { note: fmt.t('interim') } : report.reason ? { note: report.reason } : {}),
+      ...(state === 'interim' ? { note: fmt.t('interim') } : note ? { note } : {}),
     },
     facts: [
       [fmt.t('customer'), report.customer],

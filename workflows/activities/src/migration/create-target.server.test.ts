@@ -112,6 +112,47 @@ describe('from PostgreSQL', () => {
     ).toEqual(['Typed in']);
   });
 
+  test.each(['CASCADE', 'SET NULL', 'RESTRICT'])(
+    'an abort leaves the rows of another table alone: ON DELETE %s',
+    async (action) => {
+      const item = 'CREATE TABLE item (id int PRIMARY KEY)';
+      const from = await aPostgres(postgres, `${item}; INSERT INTO item VALUES (1), (2)`);
+      const to = await aPostgres(postgres, item);
+      const run = await draftedRun(from, to);
+      expect(await run.load()).toEqual([]);
+      await to.sql(`CREATE TABLE cert (item int REFERENCES item ON DELETE ${action})`);
+      await to.sql('INSERT INTO cert VALUES (1), (NULL)');
+      expect(await run.step('stopDelta', 'discardLoad')).toEqual([
+        'discardLoad failed',
+        expect.stringContaining('Rows of cert refer'),
+      ]);
+      expect(await to.sql('SELECT item::text FROM cert WHERE item IS NOT NULL')).toEqual(['1']);
+      await to.sql('DELETE FROM cert WHERE item = 1');
+      expect(await run.step('discardLoad')).toEqual([]);
+      expect(
+        await to.sql("SELECT concat((SELECT count(*) FROM item), ' ', (SELECT count(*) FROM cert))"),
+      ).toEqual(['0 1']);
+    },
+  );
+
+  test.each([
+    ['SELECT 1', []],
+    ['DELETE FROM item WHERE id = 2', ['1', '2']],
+    ['DROP TABLE item', ['1', '2']],
+  ])('after "%s" in the source, an abort saves the loaded rows %j', async (change, saved) => {
+    const from = await aPostgres(
+      postgres,
+      'CREATE TABLE item (id int PRIMARY KEY); INSERT INTO item VALUES (1), (2)',
+    );
+    const to = await aPostgres(postgres, '');
+    const run = await draftedRun(from, to);
+    expect(await run.load()).toEqual([]);
+    expect(await run.step('stopDelta')).toEqual([]);
+    await from.sql(change);
+    expect(await run.step('discardLoad')).toEqual([]);
+    expect(await to.sql("SELECT content->>'id' FROM perennial.discarded_row ORDER BY 1")).toEqual(saved);
+  });
+
   test('faulty DDL is refused before anybody signs, and changes nothing', async () => {
     const from = await aPostgres(postgres, 'CREATE TABLE item (id int PRIMARY KEY)');
     const to = await aPostgres(postgres, 'CREATE SCHEMA other; CREATE TABLE other.live (id int)');

@@ -17,7 +17,7 @@ import type { StepDeps } from './deps.ts';
 import { refreshDerived } from './mapping/refresh-derived.ts';
 import { snapshotTargetLookups } from './mapping/target-lookups.ts';
 import { applyCaptured, type Following, openChanges, withChanges } from './open-changes.ts';
-import { loadName, type RunRef, skipping, stepOfRun } from './open-run.ts';
+import { loadName, type RunRef, skipping, stepOfRun, stepOfTarget, withSource } from './open-run.ts';
 import { quarantineCheck } from './quarantine-check.ts';
 import { type Compared, changedOf, compareWithSource, type Watching } from './repair-tables.ts';
 import { reconcileTables, rereadTables } from './reread-tables.ts';
@@ -154,9 +154,14 @@ export const deltaSteps = (deps: StepDeps): DeltaSteps => ({
       follow(run, () => withChanges(run, (following) => lastRound(run, following, beats))),
     ),
   stopDelta: (of) =>
-    stepOfRun(deps, of, async (run) => {
-      await resumeTargetTriggers(run);
-      if (!run.plan.loadOnly) await (await openChanges(run)).changes.end();
+    stepOfTarget(deps, of, async (target, _, reached) => {
+      // First, so that the target is left in order even if the source is gone.
+      await resumeTargetTriggers(target);
+      if (target.plan.loadOnly) return passed();
+      await withSource(target, async (run) => {
+        reached();
+        await (await openChanges(run)).changes.end();
+      });
       return passed();
     }),
 });

@@ -21,7 +21,7 @@ import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
 import type { StepDeps } from './deps.ts';
 import { loadName, type RunRef } from './open-run.ts';
 import { recordChecks } from './record-measured.ts';
-import type { OpenRun } from './run-context.ts';
+import type { OpenRun, OpenTarget } from './run-context.ts';
 
 type Outcome = Omit<CheckResult, 'level' | 'id'>;
 
@@ -34,7 +34,7 @@ const outcomeOf = ({ total, taken, differing }: Synced): Outcome => {
   return { verdict: 'passed', ...evidenceOf('largeObjects.equal', { count: total }) };
 };
 
-const targetSide = ({ target, schema, run }: OpenRun): Omit<Sides, 'source'> => ({
+const targetSide = ({ target, schema, run }: OpenTarget): Omit<Sides, 'source'> => ({
   target: largeObjectStore(target, schema),
   ledger: largeObjectLedger(target, run),
 });
@@ -85,7 +85,7 @@ export const returnLargeObjects = (run: OpenRun): Promise<CheckResult[]> =>
     return outcomeOf({ total: now.size, taken: [], differing: [...written.map(([id]) => id), ...deleted] });
   });
 
-export const discardLargeObjects = (run: OpenRun): Promise<void> => discardCopies(targetSide(run));
+export const discardLargeObjects = (run: OpenTarget): Promise<void> => discardCopies(targetSide(run));
 
 /** Compares the target with the ledger. The source is compared by its OIDs, and with `deep` by content. */
 export const proveLargeObjects = (

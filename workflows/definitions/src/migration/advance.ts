@@ -94,7 +94,8 @@ const following = ({ phase, terms, rehearsals }: MigrationRecord): Phase | undef
 export const end = (draft: Draft, outcome: Outcome): void => {
   endPhase(draft);
   draft.state.record.outcome = outcome;
-  draft.emit({ kind: outcome });
+  const { savedRows } = draft.state.record.abort ?? {};
+  draft.emit({ kind: outcome, ...(savedRows !== undefined && { data: { savedRows } }) });
 };
 
 /** A run with a cutover closes only when all its steps are done, all tables are final and nothing blocks. */

@@ -1,4 +1,5 @@
 /** Decides whether a command is allowed now. Synchronous, so that update validators can use it. */
+import { blockedCleanUp } from '@perennial/domain/migration/run/abort/rules';
 import type { MigrationCommand } from '@perennial/domain/migration/run/commands/rules';
 import type { MigrationRefusal } from '@perennial/domain/migration/run/refusals/rules';
 import { isLimited } from '@perennial/domain/migration/run/rules';
@@ -134,6 +135,7 @@ export const refusalOf = (state: WorkflowState, command: MigrationCommand): Migr
   const { record } = state;
   if (record.outcome !== undefined) return 'state.over';
   if (record.phases.length === 0 && !beforeStart.includes(command.name)) return 'state.ready';
+  if (command.name === 'abort' && command.body.skipBlocked && blockedCleanUp(record)) return undefined;
   if (record.abort && !always.includes(command.name)) return 'state.aborting';
   if (record.rollback && !always.includes(command.name)) return 'state.rollingBack';
   return ofCommand(state, command);

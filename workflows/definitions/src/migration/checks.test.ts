@@ -168,3 +168,17 @@ test('a run of an earlier release that is not upgraded runs none of the new chec
   expect(game.through('end').record().outcome).toBe('closed');
   expect(game.asked.filter((step) => step === 'compareAll' || step === 'checkLoad')).toEqual([]);
 });
+
+test('an abort whose source is gone ends once a person skips that step', () => {
+  const game = play().through('go-no-go');
+  expect(game.say('abort', { reason: 'wrong source' })).toBeUndefined();
+  expect(game.say('abort', { reason: 'too early', skipBlocked: true })).toBe('state.aborting');
+  game.settle(({ step }) => (step === 'stopDelta' ? failed(undefined) : passed));
+  expect(game.say('abort', { reason: 'pressed twice' })).toBe('state.aborting');
+  expect(game.say('abort', { reason: 'it was dropped', skipBlocked: true })).toBeUndefined();
+  game.settle(() => ({ ...passed, counts: { savedRows: 3 } }));
+  expect(game.record()).toMatchObject({
+    outcome: 'aborted',
+    abort: { reason: 'wrong source', skipped: ['stopDelta'], savedRows: 3 },
+  });
+});

@@ -1,6 +1,7 @@
 /** Applies validated commands. */
 
 import { interruptionOf } from '@perennial/domain/flow/interruption/rules';
+import { blockedCleanUp } from '@perennial/domain/migration/run/abort/rules';
 import type { MigrationCommand } from '@perennial/domain/migration/run/commands/rules';
 import { english } from '@perennial/messages/plain';
 import { remember } from '../flow/command-ids.ts';
@@ -40,6 +41,15 @@ const beginAbort = (draft: Draft, about: About, reason: string): void => {
   if (record.phases.length === 0) end(draft, 'aborted');
   else if (record.phase === 'cut-over' || record.phase === 'smoke')
     backOut(draft, english('run.aborted', { reason }));
+};
+
+/** Lets an abort end although one of its steps cannot succeed, as when the source is gone. */
+const skipCleanUp = ({ state: { record }, emit }: Draft, about: About, reason: string): void => {
+  const step = blockedCleanUp(record);
+  if (!record.abort || !step) return;
+  record.abort.skipped = [...(record.abort.skipped ?? []), step];
+  record.blockers = record.blockers.filter((one) => one.step !== step);
+  emit({ ...about, kind: 'abort-called', reason, data: { skipped: step } });
 };
 
 const retry = (draft: Draft, about: About, { body: { table, note } }: Of<'retry'>): void => {
@@ -108,7 +118,8 @@ export const handleCommand = (draft: Draft, command: MigrationCommand): void => 
       throttle(draft, about, command.body);
       return;
     case 'abort':
-      beginAbort(draft, about, command.body.reason);
+      if (record.abort) skipCleanUp(draft, about, command.body.reason);
+      else beginAbort(draft, about, command.body.reason);
       return;
     case 'retry':
       retry(draft, about, command);

@@ -18,7 +18,7 @@ const bodiesFor = ({ blockers, terms, planHash }: MigrationRecord): MigrationCom
     'resume': {},
     // Limits can be set as long as rows are copied, and lifted only where they are set.
     'throttle': { lanes: 1 },
-    'abort': { reason: '' },
+    'abort': { reason: '', skipBlocked: true },
     'retry': about(blockers[0]),
     'accept-risk': { ...about(waivable), finding: waivable?.finding ?? '', approval: '' },
     'edit-plan': { planHash: '', planVersion: 0, terms, reason: '', corrects: { planHash, smoke: false } },

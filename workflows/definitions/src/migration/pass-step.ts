@@ -89,6 +89,9 @@ export const passStep = (draft: Draft, work: Work, counts: Record<string, number
     case 'stopDelta':
       if (record.delta) record.delta.stoppedAt = now;
       return;
+    case 'discardLoad':
+      if (record.abort && counts.savedRows !== undefined) record.abort.savedRows = counts.savedRows;
+      return;
     case 'stopReverse':
       if (reverse) reverse.stoppedAt = now;
       return;

@@ -1,6 +1,7 @@
 /** Derives the pending work purely from the state, so that it survives continue-as-new. */
 
 import { interruptionOf } from '@perennial/domain/flow/interruption/rules';
+import type { CleanUpStep } from '@perennial/domain/migration/run/abort/rules';
 import {
   type Compensation,
   type CutoverStep,
@@ -113,11 +114,15 @@ export const aborting = (state: WorkflowState): Work[] => {
   // A batch is not cancelled but waited for: the load is undone only once nobody writes any more.
   if (isCopying(record)) return copyingBatches(state);
   const isLoading = record.phases.some((p) => p.phase === 'load');
-  return first(state, [
+  const steps: CleanUpStep[] = [
     ...(record.rehearsals.some((r) => r.endedAt === undefined) ? (['endRehearsal'] as const) : []),
     ...(isLoading && !record.delta?.stoppedAt ? (['stopDelta'] as const) : []),
     ...(isLoading ? (['discardLoad'] as const) : []),
-  ]);
+  ];
+  return first(
+    state,
+    steps.filter((step) => !record.abort?.skipped?.includes(step)),
+  );
 };
 
 const isBackingOut = ({ cutover }: MigrationRecord): boolean =>

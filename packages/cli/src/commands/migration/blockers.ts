@@ -4,6 +4,7 @@ import { locale, named, t } from '@perennial/cli-kit/language';
 import { joined, labelled, lines } from '@perennial/cli-kit/output/format';
 import { heading } from '@perennial/cli-kit/output/table';
 import type { Migration, MigrationBlocker } from '@perennial/client/client';
+import { blockedCleanUp } from '@perennial/domain/migration/run/abort/rules';
 import { labelOrId } from '@perennial/messages/labels';
 
 export const blockerText = ({ step, table, reason }: MigrationBlocker): string => {
@@ -32,12 +33,13 @@ const remediesOf = (no: string, blocker: MigrationBlocker): string[] => {
   return finding.startsWith('L0.back.') ? [command('later-writes', forTable), accept] : [accept];
 };
 
-export const blockersSheet = ({ no, blockers }: Migration): string =>
+export const blockersSheet = ({ no, blockers, abort }: Migration): string =>
   lines(
     blockers.length > 0 && heading('blockers'),
     ...blockers.flatMap((one) => [
       `! ${blockerText(one)}`,
       ...remediesOf(no, one).map((remedy) => `    ${remedy}`),
     ]),
+    blockedCleanUp({ abort, blockers }) && `    perennial migrate abort ${no} --skip-blocked --reason TEXT`,
     blockers.some(hasQuarantinedRows) && retryHint(no),
   );

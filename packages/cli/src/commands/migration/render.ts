@@ -1,4 +1,4 @@
-import { named, t } from '@perennial/cli-kit/language';
+import { locale, named, t } from '@perennial/cli-kit/language';
 import {
   formatCount,
   formatDuration,
@@ -12,6 +12,7 @@ import {
 import { facts, table } from '@perennial/cli-kit/output/table';
 import type { Cutover, Migration, MigrationCheck, MigrationDetail, Throttle } from '@perennial/client/client';
 import { maxListedTables, notableFirst } from '@perennial/domain/migration/progress/notable';
+import { cleanUpText } from '@perennial/messages/abort';
 import { blockersSheet, blockerText } from './blockers.ts';
 
 /** Only GET returns the additional fields. */
@@ -147,6 +148,7 @@ export const migrationSheet = (run: Run, allTables = false): string => {
       downtime: formatDuration(run.cutover?.downtimeMs),
       liveSystem: liveSystem(run),
     }),
+    cleanUpText(locale(), run.abort),
     blockersSheet(run),
     tablesSheet(run, allTables),
     run.tickets &&

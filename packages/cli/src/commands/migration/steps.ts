@@ -43,10 +43,14 @@ export const addMigrationSteps: AddCommands = (migrate, cli) => {
         : step('retry', no, body),
     );
 
-  for (const name of ['pause', 'abort'] as const)
-    command(name)
-      .option('--reason <text>')
-      .action(async (no, options) => step(name, no, await withRequiredReason(cli, options)));
+  command('pause')
+    .option('--reason <text>')
+    .action(async (no, options) => step('pause', no, await withRequiredReason(cli, options)));
+
+  command('abort')
+    .option('--reason <text>')
+    .option('--skip-blocked')
+    .action(async (no, options) => step('abort', no, await withRequiredReason(cli, options)));
 
   command('resume')
     .option('--note <text>')

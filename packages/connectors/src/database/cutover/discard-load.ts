@@ -9,9 +9,19 @@ import { textRows } from '../postgres/session.ts';
 import { alter, listConstraints, repairOf, suspendCycles } from '../target/constraints.ts';
 import { dropCreated } from '../target/drop-created.ts';
 import { forgetDdl, hasDdlLedger } from '../target/ledger.ts';
+import { cascadedTables } from './cascades.ts';
 import { saveDiscarded } from './save-discarded.ts';
 
-export type DiscardLoad = { run: string; schema: string; tables: readonly string[] };
+export type DiscardLoad = {
+  run: string;
+  schema: string;
+  tables: readonly string[];
+  /** The tables whose rows the source may no longer have. */
+  lastCopies: readonly string[];
+};
+
+/** `referring`: nothing was removed, because rows of these tables would have been deleted or changed too. */
+export type Discarded = { savedRows: number } | { referring: string[] };
 
 /**
  * Deletes a load's ledger so that it can restart. Call it in the transaction that deletes the loaded rows.
@@ -57,7 +67,7 @@ const empty = async (
  * forgets its ledger. `tables` are in load order; a shared one keeps the rows that the run did not write.
  * Repeating it changes nothing.
  */
-export const discardLoad = async (client: pg.Client, load: DiscardLoad): Promise<void> => {
+export const discardLoad = async (client: pg.Client, load: DiscardLoad): Promise<Discarded> => {
   const { run, schema } = load;
   // A run started by an earlier release may lack some ledger tables.
   await createLedger(client);
@@ -65,7 +75,10 @@ export const discardLoad = async (client: pg.Client, load: DiscardLoad): Promise
   const loaded = Number(known?.[0]) > 0 ? load.tables.map((table) => qualified(schema, table)).reverse() : [];
   const shared = [...(await registeredTables(client, run)).values()];
   const conditions = new Map(shared.map((one) => [qualified(schema, one.table), loadedRows(one)]));
-  await saveDiscarded(client, run, new Map(loaded.map((table) => [table, conditions.get(table) ?? 'true'])));
+  const emptied = new Map(loaded.map((table) => [table, conditions.get(table) ?? 'true']));
+  const referring = await cascadedTables(client, emptied);
+  if (referring.length > 0) return { referring };
+  const savedRows = await saveDiscarded(client, run, emptied, load.lastCopies);
   await dropCreated(client, run);
   const existing = async (relations: readonly string[]): Promise<string[]> =>
     (
@@ -79,4 +92,5 @@ export const discardLoad = async (client: pg.Client, load: DiscardLoad): Promise
     if (constraint.state === 'suspended' && (await existing([constraint.relation])).length > 0)
       await alter(client, schema, repairOf(constraint));
   await inTransaction(client, () => forgetLoad(client, run));
+  return { savedRows };
 };

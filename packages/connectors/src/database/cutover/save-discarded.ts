@@ -13,6 +13,8 @@ CREATE TABLE IF NOT EXISTS perennial.discarded_row (
   PRIMARY KEY (run, version)
 )`;
 
+const isNotFromSource = 'NOT EXISTS (SELECT FROM perennial.chunk c WHERE c.run = $1 AND c.xmin = t.xmin)';
+
 const createdTables = async (client: pg.Client, run: string): Promise<(string | null)[]> => {
   if (!(await hasDdlLedger(client))) return [];
   const sql = `SELECT c.oid::regclass FROM perennial.ddl_object o JOIN pg_class c ON c.oid = o.object
@@ -23,12 +25,14 @@ const createdTables = async (client: pg.Client, run: string): Promise<(string | 
 /**
  * Covers the tables that the run created, and `emptied`: for each, the condition on `t` under which a row is deleted.
  * A chunk commits together with its rows, so a row with its transaction id is unchanged since it came from the source.
+ * Of the tables in `whole`, every deleted row is saved. Returns how many rows the run has saved in all.
  */
 export const saveDiscarded = async (
   client: pg.Client,
   run: string,
   emptied: ReadonlyMap<string, string>,
-): Promise<void> => {
+  whole: readonly string[],
+): Promise<number> => {
   const conditions = new Map<string | null, string>(emptied);
   for (const table of await createdTables(client, run)) conditions.set(table, 'true');
   const tables = await textRows(
@@ -42,8 +46,12 @@ export const saveDiscarded = async (
     await client.query(
       `INSERT INTO perennial.discarded_row
        SELECT $1, $2, concat_ws(' ', t.tableoid, t.ctid, t.xmin), to_json(t.*) FROM ${table} t
-       WHERE NOT EXISTS (SELECT FROM perennial.chunk c WHERE c.run = $1 AND c.xmin = t.xmin) AND ${conditions.get(table)}
+       WHERE ${whole.includes(name ?? '') ? 'true' : isNotFromSource} AND ${conditions.get(table)}
        ON CONFLICT DO NOTHING`,
       [run, name],
     );
+  const [saved] = await textRows(client, 'SELECT count(*) FROM perennial.discarded_row WHERE run = $1', [
+    run,
+  ]);
+  return Number(saved?.[0]);
 };

@@ -4,6 +4,7 @@ import { laterWriteStates } from '../back/rules.ts';
 import type { Plan } from '../plan/rules.ts';
 import { type MigrationRecord, outcomes } from '../run/rules.ts';
 import { termsOf } from '../run/terms/rules.ts';
+import { cleanUpOf } from './clean-up.ts';
 import { actionsOf, cutoversOf, phasesOf, rehearsalsOf } from './course.ts';
 import { mappingOf, plansInForce, reportPlans } from './plans.ts';
 import type { Measured, MigrationReport, ReportApproval, ReportIssue, ReportRisk } from './rules.ts';
@@ -108,7 +109,10 @@ export const composeReport = (sources: ReportSources, now: number): MigrationRep
   const end = events.find(isKind(...outcomes));
   const outcome = outcomes.find((one) => one === end?.kind);
   const until = end?.at ?? now;
-  const reason = events.findLast(isKind('abort-called', 'rollback-called'))?.reason;
+  const reason = events
+    .filter((one) => !one.text('skipped'))
+    .findLast(isKind('abort-called', 'rollback-called'))?.reason;
+  const cleanUp = cleanUpOf(events);
   const databases = databasesOf(measured, plan);
   const risks = risksOf(events, approvals);
   const scope = scopeOf(plan, measured);
@@ -123,6 +127,7 @@ export const composeReport = (sources: ReportSources, now: number): MigrationRep
     state: outcome ?? 'interim',
     asOf: iso(until),
     ...(reason === undefined ? {} : { reason }),
+    ...(cleanUp && { cleanUp }),
     requirements: requirementsOf(plan, databases.verification, risks),
     plans: reportPlans(events, inForce),
     mapping: mappingOf(plan),

@@ -10,6 +10,7 @@ import type { Caveats, Coverage, SequencePosition } from '../coverage/rules.ts';
 import type { IssueKind } from '../issues/rules.ts';
 import type { ColumnPlan, exclusionKinds, Phase } from '../plan/rules.ts';
 import type { HeldRowState } from '../row/rules.ts';
+import type { CleanUp } from '../run/abort/rules.ts';
 import type { GateApproval, Outcome, RowCounts } from '../run/rules.ts';
 import type { DatabaseObject, ObjectKind } from '../schema-info/rules.ts';
 import type { CheckResult, Verdict } from '../verdict/rules.ts';
@@ -297,6 +298,7 @@ export type MigrationReport = {
   asOf: string;
   /** Why it was aborted or rolled back. */
   reason?: string;
+  cleanUp?: CleanUp;
   requirements: ReportRequirement[];
   plans: ReportPlan[];
   mapping: ReportMapping[];

@@ -2,6 +2,7 @@
  * One run of a migration as its workflow holds it and the store shows it. Instants are epoch ms, durations ms, counts of
  * rows safe integers. It names rows only by findings of an activity, never by their values.
  */
+
 import type { Metering, RollbackParty } from '../../entitlement/rules.ts';
 import type {
   GateApproval as FlowApproval,
@@ -13,6 +14,7 @@ import type { Actor } from '../../scope/rules.ts';
 import type { Person } from '../../signature/rules.ts';
 import type { Phase } from '../plan/rules.ts';
 import type { Verdict } from '../verdict/rules.ts';
+import type { CleanUp } from './abort/rules.ts';
 import type { RunTerms } from './terms/rules.ts';
 
 export const outcomes = ['closed', 'rolled-back', 'aborted'] as const;
@@ -249,7 +251,7 @@ export type MigrationRecord = Metering & {
   /** The request to end hypercare, which completes once reverse capture has stopped. */
   finish?: { at: number; by: Pick<Actor, 'id' | 'kind'> };
   /** The abort request. `outcome` is set once everything is undone. */
-  abort?: { at: number; by: Pick<Actor, 'id' | 'kind'>; reason: string };
+  abort?: CleanUp & { at: number; by: Pick<Actor, 'id' | 'kind'>; reason: string };
   pausedAt?: number;
   outcome?: Outcome;
   openedAt: number;

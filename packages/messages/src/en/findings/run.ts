@@ -5,6 +5,8 @@ export const run = {
   'run.switchedUnrecorded':
     'This migration has switched users to the new system, but its stored record is older. It cannot continue. Abort it; the new system keeps its data.',
   'run.restoreTarget': 'The plan undoes a load by restoring the target. Restore it, then retry.',
+  'run.loadReferred':
+    'Rows of {tables} refer to loaded rows, but the migration did not write them. Save and remove them, then retry; or skip this step to keep the loaded data.',
   'run.quarantineEmpty': 'All quarantined rows are resolved.',
   'run.byRule': '{rows} by the rule {rule}',
   'run.quarantined': 'Rows are quarantined ({counts}). Fix or exclude them.',

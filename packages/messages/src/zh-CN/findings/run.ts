@@ -8,6 +8,8 @@ export const run = {
   'run.switchedUnrecorded':
     '本次迁移已将用户切换到新系统，但保存的记录早于切换，无法继续。请中止迁移，新系统的数据将保留。',
   'run.restoreTarget': '方案通过恢复目标库来撤销加载，请恢复后重试。',
+  'run.loadReferred':
+    '{tables} 中有记录引用了已载入的数据，且并非本次迁移写入。请先另存并删除这些记录再重试，或跳过此步、保留已载入的数据。',
   'run.quarantineEmpty': '隔离的行均已处理。',
   'run.byRule': '规则 {rule}：{rows} 行',
   'run.quarantined': '有数据行被隔离（{counts}），请修正或排除。',

@@ -12,7 +12,8 @@ export type MigrationCommandBodies = {
   /** Replaces earlier manual limits. `off` restores the plan's. */
   'throttle': Limits & { off?: boolean; note?: string };
   /** Before the flip; everything done so far is undone. */
-  'abort': { reason: string };
+  /** `skipBlocked`: an abort that is blocked continues without that step. */
+  'abort': { reason: string; skipBlocked?: boolean };
   /** `table`: a table whose copy stopped or whose check failed. Without it, retries the other blockers. */
   'retry': { table?: string; note?: string };
   /** Signed for exactly this finding: `approval` is the number of an approval bound to it, or the id of a signature. */

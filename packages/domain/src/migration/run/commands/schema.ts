@@ -35,7 +35,13 @@ export const migrationBodies = {
       path: ['off'],
       ...rule('migration.throttleFields'),
     }),
-  'abort': z.strictObject({ reason: reasonText }),
+  'abort': z.strictObject({
+    reason: reasonText,
+    skipBlocked: z
+      .boolean()
+      .optional()
+      .describe('If an abort is blocked, continue it without the blocked step'),
+  }),
   'retry': z.strictObject({ table: table.optional(), note }),
   'cutover': z.strictObject({
     checklist: z.array(text(200), rule('migration.checklistFormat')).max(200),

@@ -32,7 +32,7 @@ import {
   emergencyApprovalSchema,
   retrospectiveSchema,
 } from '../../../approval/api/index.ts';
-import { migrationSchema, migrationTicketSchema, ruleCountSchema } from './run.ts';
+import { cleanUpSchema, migrationSchema, migrationTicketSchema, ruleCountSchema } from './run.ts';
 
 export const tableCheckSchema = model('TableCheck', {
   id: z.string(),
@@ -205,6 +205,7 @@ export const migrationDocumentSchema = model('MigrationDocument', {
   author: personRefSchema,
   asOf: instant,
   reason: z.string().optional(),
+  cleanUp: cleanUpSchema.optional(),
   requirements: z.array(
     z.object({
       id: z.string(),

@@ -1,5 +1,6 @@
 import { rollbackParties } from '@perennial/domain/entitlement/rules';
 import { phases } from '@perennial/domain/migration/plan/rules';
+import { cleanUpSteps } from '@perennial/domain/migration/run/abort/rules';
 import { migrationCommands } from '@perennial/domain/migration/run/commands/rules';
 import {
   compensations,
@@ -24,6 +25,14 @@ import {
 import { instant, model } from '@perennial/service-kit/response';
 import { z } from 'zod';
 import { migrationFindingSchema } from './plan.ts';
+
+export const cleanUpSchema = z.object({
+  savedRows: z
+    .number()
+    .optional()
+    .describe('Set once the loaded data is removed: the rows in perennial.discarded_row'),
+  skipped: z.array(z.enum(cleanUpSteps)).optional(),
+});
 
 export const migrationLinksSchema = model('MigrationLinks', {
   temporal: z.string().optional(),
@@ -218,7 +227,7 @@ export const migrationSchema = model('Migration', {
   phase: z.enum(phases),
   site: z.string(),
   customer: z.string(),
-  abort: decisionSchema.optional(),
+  abort: decisionSchema.extend(cleanUpSchema.shape).optional(),
   rollback: migrationRollbackSchema.optional(),
   issues: z.array(z.string()),
   reverse: reverseReplicationSchema.optional(),

@@ -46,6 +46,7 @@ export const migration = {
   'migrate throttle --rows-per-second': 'maximum rows read per second across all lanes',
   'migrate throttle --off': "return to the plan's settings",
   'migrate abort': 'undo everything and end the migration; possible until the cutover',
+  'migrate abort --skip-blocked': 'continue a blocked abort without the blocked step',
   'migrate accept-risk':
     'accept a finding: the first call requests the signatures; run it again once they are given',
   'migrate accept-risk --finding': 'finding ID from `migrate show`',

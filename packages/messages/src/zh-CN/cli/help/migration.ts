@@ -45,6 +45,7 @@ export const migration = {
   'migrate throttle --rows-per-second': '所有通道合计每秒最多读取的行数',
   'migrate throttle --off': '恢复为方案中的设置',
   'migrate abort': '撤销全部操作并中止迁移；仅限割接前',
+  'migrate abort --skip-blocked': '中止受阻时，跳过受阻的步骤继续',
   'migrate accept-risk': '接受某个发现项的风险：首次执行发起审批，签署后再次执行即生效',
   'migrate accept-risk --finding': '发现项 ID，见 `migrate show`',
   'migrate accept-risk --approval': '使用已有的审批',

@@ -2,9 +2,11 @@
 
 import { Button, Group } from '@mantine/core';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
+import { blockedCleanUp } from '@perennial/domain/migration/run/abort/rules';
+import { abortMessages } from '@perennial/messages/abort';
 import { useQuery } from '@tanstack/react-query';
 import { useMemo, useState } from 'react';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { FieldsForm } from '../../parts/form/form.tsx';
 import { planField } from '../launch/index.ts';
@@ -32,6 +34,7 @@ const checklistOf = (plan: Partial<Plan> = {}) => plan.cutover?.checklist ?? [];
 
 export const Actions = ({ run }: { run: MigrationDetail }) => {
   const t = useT();
+  const a = useMessages(abortMessages);
   const give = useMigrationCommand(run.no);
   const [open, setOpen] = useState<RunCommand>();
   const { data } = useQuery({ ...planQuery(run.no), enabled: open === 'cutover' || open === 'edit-plan' });
@@ -42,6 +45,10 @@ export const Actions = ({ run }: { run: MigrationDetail }) => {
   const close = (): void => setOpen(undefined);
   const possible = order.filter((name) => run.next.includes(name));
   const isReady = (open !== 'cutover' && open !== 'edit-plan') || data !== undefined;
+  const blocked = blockedCleanUp(run);
+  const nameOf = (name: RunCommand): string =>
+    name === 'abort' && blocked ? a('skip') : t(`migrationCommand.${name}`);
+  const aboutAbort = blocked ? a('skip.about', { left: a(`left.${blocked}`) }) : a('about');
   if (possible.length === 0) return null;
   return (
     <>
@@ -54,14 +61,14 @@ export const Actions = ({ run }: { run: MigrationDetail }) => {
             {...(undoing.includes(name) ? { c: 'red' } : {})}
             onClick={() => setOpen(name)}
           >
-            {t(`migrationCommand.${name}`)}
+            {nameOf(name)}
           </Button>
         ))}
       </Group>
       <Dialog
         opened={open !== undefined}
         onClose={close}
-        title={open && t(`migrationCommand.${open}`)}
+        title={open && nameOf(open)}
         size={open === 'edit-plan' ? 'xl' : 'lg'}
         closeOnClickOutside={false}
         // Escape in a table's dialog would close this one too, and discard the edits.
@@ -71,10 +78,13 @@ export const Actions = ({ run }: { run: MigrationDetail }) => {
           <FieldsForm
             key={open}
             form={forms[open]}
-            button={t(`migrationCommand.${open}`)}
+            intro={open === 'abort' ? aboutAbort : undefined}
+            button={nameOf(open)}
             edits={open === 'edit-plan' ? `migration/${run.no}` : undefined}
             changes={planQuery(run.no).queryKey}
-            send={(body, key, ifMatch) => give(open, body, key, ifMatch)}
+            send={(body, key, ifMatch) =>
+              give(open, open === 'abort' && blocked ? { ...body, skipBlocked: true } : body, key, ifMatch)
+            }
             onDone={close}
             onBack={close}
           />

@@ -1,7 +1,8 @@
 /** The page of one migration, updated live. */
 
-import { Anchor, Badge, Grid, Group, Paper, Stack, Tabs, Text } from '@mantine/core';
+import { Alert, Anchor, Badge, Grid, Group, Paper, Stack, Tabs, Text } from '@mantine/core';
 import { phases } from '@perennial/domain/migration/plan/rules';
+import { cleanUpText } from '@perennial/messages/abort';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useMe } from '../../api/me.ts';
@@ -68,12 +69,14 @@ export const MigrationPage = () => {
   const t = useT();
   const duration = useDuration();
   const digits = useNumber();
+  const locale = useLocale();
   const { can } = useMe();
   const { data: run, error, refetch } = useQuery(runQuery(no));
   const { data: progress } = useProgress(no);
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!run || !progress) return <Loading />;
   const { total } = progress;
+  const cleanUp = cleanUpText(locale, run.abort);
   return (
     <Stack>
       <BackLink to="/migrations">{t('page.migrations')}</BackLink>
@@ -87,6 +90,11 @@ export const MigrationPage = () => {
         </Badge>
       </PageTitle>
       <Actions run={run} />
+      {cleanUp ? (
+        <Alert color="orange" role="status">
+          {cleanUp}
+        </Alert>
+      ) : null}
       <Blockers run={run} />
       <PhaseLine
         phases={run.terms.loadOnly ? loadOnlyPhases : phases}

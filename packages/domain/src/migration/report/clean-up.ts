@@ -1,0 +1,11 @@
+import { type CleanUp, cleanUpSteps } from '../run/abort/rules.ts';
+import { isKind, type RunEvent } from './trail.ts';
+
+/** Undefined for the aborts of earlier releases, so that their reports keep their hashes. */
+export const cleanUpOf = (events: readonly RunEvent[]): CleanUp | undefined => {
+  const savedRows = events.find(isKind('aborted'))?.number('savedRows');
+  const calls = events.filter(isKind('abort-called'));
+  const skipped = cleanUpSteps.filter((step) => calls.some((one) => one.text('skipped') === step));
+  if (savedRows === undefined && skipped.length === 0) return undefined;
+  return { ...(savedRows !== undefined && { savedRows }), ...(skipped.length > 0 && { skipped }) };
+};

@@ -1,0 +1,20 @@
+import { abort as en } from './en/pages/abort.ts';
+import { defineMessages, type Locale } from './translate.ts';
+import { abort as zhCN } from './zh-CN/pages/abort.ts';
+
+export const abortMessages = defineMessages(en, zhCN);
+
+type CleanUp = {
+  savedRows?: number | undefined;
+  skipped?: readonly ('endRehearsal' | 'stopDelta' | 'discardLoad')[] | undefined;
+};
+
+/** What a migration's abort has removed, saved and left. Empty if there is nothing to say. */
+export const cleanUpText = (locale: Locale, { savedRows, skipped = [] }: CleanUp = {}): string => {
+  const t = abortMessages(locale);
+  return [
+    ...(savedRows === undefined ? [] : [t('removed')]),
+    ...(savedRows ? [t('saved', { rows: savedRows })] : []),
+    ...skipped.map((step) => t(`left.${step}`)),
+  ].join(locale === 'en' ? ' ' : '');
+};

@@ -1,0 +1,13 @@
+export const abort = {
+  'about':
+    'Removes the change capture from the old system, and the loaded data from the new one. Rows that exist only in the new one are saved first.',
+  'skip': 'Skip the blocked step',
+  'skip.about': 'The abort continues without this step. {left}',
+  'removed': 'The loaded data was removed from the new system.',
+  'saved':
+    '{rows, plural, one {# row was} other {# rows were}} saved first, in its table perennial.discarded_row.',
+  'left.endRehearsal': 'The rehearsal’s schema stays in its database.',
+  'left.stopDelta':
+    'The change capture stays in the old system. If that database still exists, remove its triggers or replication slot.',
+  'left.discardLoad': 'The loaded data stays in the new system.',
+} as const;

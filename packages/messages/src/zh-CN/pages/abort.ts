@@ -1,0 +1,10 @@
+export const abort = {
+  'about': '将移除旧系统中的变更捕获，并清除新系统中已载入的数据。仅存在于新系统的记录会先另存。',
+  'skip': '跳过受阻的步骤',
+  'skip.about': '将跳过此步，继续中止。{left}',
+  'removed': '已清除新系统中载入的数据。',
+  'saved': '清除前已将 {rows} 行另存到新系统的 perennial.discarded_row 表。',
+  'left.endRehearsal': '演练所用的模式仍留在数据库中。',
+  'left.stopDelta': '变更捕获仍留在旧系统中。如果该数据库还在，请删除其触发器或复制槽。',
+  'left.discardLoad': '已载入的数据仍留在新系统中。',
+} as const;
