@@ -1,17 +1,20 @@
 /** Emails about an upgrade and about its sites. */
 
 import type { JsonValue } from '@perennial/domain/audit/rules';
+import { interruptedStep } from '@perennial/domain/flow/interruption/rules';
 import { losesData } from '@perennial/domain/upgrade/loss/rules';
 import type { UpgradeEvent, UpgradeEventKind, UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import { copyCheck } from '@perennial/domain/upgrade/safety-copy/rules';
 import {
   dataCheck,
+  isRollingBack,
   type SiteEvent,
   type SiteEventKind,
   type SiteUpgrade,
 } from '@perennial/domain/upgrade/site/rules';
 import { labelOrId } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';
+import { storedIn } from '@perennial/messages/stored/read';
 import type { Locale } from '@perennial/messages/translate';
 import { formatInstant } from './format.ts';
 import { lines } from './lines.ts';
@@ -65,7 +68,9 @@ const email = (
   locale: Locale,
 ): NoticeText => {
   const hasCause = kind === 'blocked' || kind === 'wave-stopped' || kind === 'rollback-called';
-  const value = [textOf(data.step), reason].filter(Boolean).join(' · ');
+  const value = [data.step !== interruptedStep && textOf(data.step), reason && storedIn(locale, reason)]
+    .filter(Boolean)
+    .join(' · ');
   const body = lines(sentence, hasCause && value && mailMessages(locale)('detail.reason', { value }));
   const outcome = sentence ? ` · ${firstSentence(sentence)}` : '';
   return { subject: `${no} ${title}${outcome}`, text: `${body}\n\nperennial upgrade watch ${no}` };
@@ -104,7 +109,8 @@ export const upgradeText = (
 const siteSentence = ({ kind, data }: SiteEvent, record: SiteUpgrade, locale: Locale): string | false => {
   const t = mailMessages(locale);
   const { site, rollback, heldRollback, downSince, steps } = record;
-  const facts = { site, stage: labelOrId(locale, 'siteStage', textOf(data.stage) || record.stage) };
+  const stage = kind === 'blocked' && isRollingBack(record) ? 'rollback' : textOf(data.stage) || record.stage;
+  const facts = { site, stage: labelOrId(locale, 'siteStage', stage) };
   if (kind === 'blocked' && downSince !== undefined) return t('site.blockedOffline', facts);
   if (kind === 'blocked' && heldRollback) return t('site.rollbackHeld', facts);
   if (kind === 'done' && steps.some(({ id, accepted, warning }) => accepted || (warning && id === dataCheck)))
@@ -126,11 +132,28 @@ const copyAlert = ({ kind }: SiteEvent, { site, rollback }: SiteUpgrade, locale:
   );
 };
 
+/** Whatever was written during the downtime is only in these copies. */
+const copiesText = (
+  { kind }: SiteEvent,
+  { safetyCopies = [] }: SiteUpgrade,
+  locale: Locale,
+): string | false => {
+  const locations = safetyCopies.flatMap(({ location }) => location ?? []);
+  return (
+    kind === 'rolled-back' &&
+    locations.length > 0 &&
+    mailMessages(locale)('site.copies', { locations: locations.join(', ') })
+  );
+};
+
 export const siteText = (event: SiteEvent, record: SiteUpgrade, locale: Locale): NoticeText =>
   email(
     record.upgrade,
     `${record.from} → ${record.to}`,
-    (isCopyAlert(event) ? copyAlert : siteSentence)(event, record, locale),
+    lines(
+      (isCopyAlert(event) ? copyAlert : siteSentence)(event, record, locale),
+      copiesText(event, record, locale),
+    ),
     event,
     locale,
   );

@@ -128,3 +128,7 @@ export const actionsOf = ({ record, terms }: WorkflowState): Action[] => {
 /** Undefined when all actions are done. The safety copy is listed only while the record says that it is due. */
 export const nextAction = (state: WorkflowState): Action | undefined =>
   actionsOf(state).find(({ name, does }) => does === 'copy' || !state.done.includes(name));
+
+/** The attempt in the action's order key. */
+export const attemptOf = ({ record, interrupted }: WorkflowState, { name, stage }: Action): number =>
+  interrupted?.name === name && interrupted.stage === stage ? interrupted.attempt : record.attempt;

@@ -7,7 +7,7 @@ import { type Action, isDown, letsUsersIn, nextAction, upgradeActions } from './
 import { block, type Draft } from './draft.ts';
 import { end } from './end.ts';
 import { endReopening, guardEarlierRollback, requestRollback } from './hold.ts';
-import { endRollback, startOver } from './rollback.ts';
+import { endRollback, forgetChanges, startOver } from './rollback.ts';
 import { scheduleCopy } from './safety-copy.ts';
 import type { WorkflowState } from './state.ts';
 import { isRecheckingWindow, limitOf, requestWindow, windowNeededMs } from './time.ts';
@@ -79,7 +79,10 @@ const begin = (draft: Draft, action: Action): void => {
   )
     record.begun.push(action.step.id);
   if (state.isResumable && isDown(action)) state.reflush = true;
-  if (action.stage === 'backup') delete state.isUnrepaired;
+  if (action.stage === 'backup' && state.isUnrepaired) {
+    delete state.isUnrepaired;
+    forgetChanges(draft);
+  }
   state.epoch += 1;
   state.current = {
     key: `${state.epoch} ${action.name}`,

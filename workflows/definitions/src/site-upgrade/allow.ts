@@ -44,7 +44,8 @@ const ofRollback = ({ record }: WorkflowState, actor: Actor): SiteRefusal | unde
 const ofKeep = (state: WorkflowState, actor: Actor): SiteRefusal | undefined => {
   const { record, current, done, beforeRollback } = state;
   const { heldRollback, rollback } = record;
-  const isSaved = done.includes(countLoss.name) && !awaitsFirstCopy(state);
+  const mayHaveUndone = state.interrupted?.stage === 'rollback' && state.interrupted.name.startsWith('undo');
+  const isSaved = done.includes(countLoss.name) && (mayHaveUndone || !awaitsFirstCopy(state));
   const isGuarded = beforeRollback && isRollingBack(record) && rollback?.guard && !rollback.reopening;
   if (!heldRollback && (!isGuarded || current || isSaved)) return 'site.notHeld';
   return isPerson(actor) ? undefined : 'person.needed';

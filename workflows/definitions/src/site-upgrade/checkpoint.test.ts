@@ -1,6 +1,7 @@
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { expect, test } from 'vitest';
 import { withCheckpoint } from './checkpoint.ts';
+import { countKey } from './hold.ts';
 import { lead, minute, play, type SiteDriver } from './testing/play.ts';
 
 const abort = { name: 'abort', by: lead, reason: 'lost' } as const;
@@ -90,4 +91,73 @@ test('after the retry of a lost site, a restore is held, because people may have
   site.say('retry', {});
   site.run(({ name }) => (name === 'verify' ? { verdict: 'failed' } : undefined));
   expect([site.record().heldRollback?.cause, undone(site)]).toEqual([expect.any(String), []]);
+});
+
+const stop = { id: 'stop', run: 'stop', undo: 'start', timeoutMs: minute };
+const oneWay = aPlan({
+  recipe: { ...aPlan().recipe, stop, migrate: [{ id: 'schema', run: 'x', timeoutMs: minute }] },
+});
+const lostAt = (name, script) => {
+  const lost = play({ plan: oneWay });
+  lost.start(script, () => lost.state().current?.name === name);
+  const site = play({ plan: oneWay, site: withCheckpoint(lost.state()), at: lost.now(), asks: true });
+  return { site, attempt: lost.record().attempt };
+};
+const count = (site, tables) =>
+  site.feed({
+    type: 'counted',
+    result: {
+      type: 'answered',
+      key: countKey(site.state()),
+      answer: { loss: { since: 1, countedAt: 2, tables, unknown: [] } },
+    },
+  });
+
+test.each(['undo install', 'undo snapshot'])(
+  'a rollback that was lost at "%s" stops the site and copies it again',
+  (name) => {
+    const { site, attempt } = lostAt(name, (action) =>
+      action.name === 'run schema' ? { verdict: 'failed' } : undefined,
+    );
+    site.say('retry', {});
+    site.run();
+    expect(site.did.slice(0, 3)).toMatchObject([
+      { name: 'run stop', attempt: attempt + 1 },
+      { name: 'site.copy', attempt: attempt + 1 },
+      { name, attempt },
+    ]);
+    expect([site.record().state, site.record().safetyCopies.length]).toEqual(['rolled-back', 2]);
+  },
+);
+
+test('a rollback that was lost after its restore restores nothing again', () => {
+  const { site } = lostAt('undo stop', (action) =>
+    action.name === 'run schema' ? { verdict: 'failed' } : undefined,
+  );
+  site.say('retry', {});
+  site.run();
+  expect(site.names()).toEqual(['undo stop', 'verify', 'undo drain']);
+});
+
+test('a retry that withdraws a held rollback does not run the interrupted step again', () => {
+  const { site, attempt } = lostAt('run schema');
+  site.order(abort);
+  count(site, [{ name: 'stock', before: 3, now: 4 }]);
+  site.say('retry', {});
+  site.run();
+  expect([site.did[0], site.record().state]).toMatchObject([{ name: 'run schema', attempt }, 'done']);
+});
+
+test('a half-migrated site can still be rolled back after a skip and a failed pre-flight', () => {
+  const { site } = lostAt('run schema');
+  site.say('skip', { reason: 'by hand' });
+  site.say('retry', {});
+  site.run(({ name }) => (name === 'pre-flight' ? { verdict: 'failed' } : undefined));
+  expect(site.say('rollback', { reason: 'cannot repair', now: true })).toBeUndefined();
+  count(site, []);
+  site.run();
+  expect([site.record().state, undone(site)]).toEqual([
+    'rolled-back',
+    expect.arrayContaining(['undo snapshot']),
+  ]);
 });

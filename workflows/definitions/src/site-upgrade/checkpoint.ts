@@ -1,4 +1,5 @@
 /** Saves a site's position with its record, and continues from there after its workflow was lost. */
+
 import { interruptedStep } from '@perennial/domain/flow/interruption/rules';
 import {
   isRollingBack,
@@ -6,9 +7,10 @@ import {
   type SiteUpgrade,
   siteStages,
 } from '@perennial/domain/upgrade/site/rules';
-import { actionsOf, isDown } from './actions.ts';
+import { actionsOf, isDown, nextAction } from './actions.ts';
 import type { Draft } from './draft.ts';
 import type { EventMeta } from './end.ts';
+import { hasRestoreLeft, scheduleAnotherCopy } from './safety-copy.ts';
 import type { WorkflowState } from './state.ts';
 
 export const withCheckpoint = ({
@@ -19,9 +21,10 @@ export const withCheckpoint = ({
   beforeRollback,
   isUnrepaired,
   wasUnattended,
+  interrupted,
 }: WorkflowState): SiteUpgrade =>
   isResumable && record.outcome === undefined
-    ? { ...record, checkpoint: { done, extra, beforeRollback, isUnrepaired, wasUnattended } }
+    ? { ...record, checkpoint: { done, extra, beforeRollback, isUnrepaired, wasUnattended, interrupted } }
     : record;
 
 /** Without a checkpoint only the stage is known, and any of its steps may have begun. */
@@ -39,6 +42,16 @@ const assumeStage = ({ state }: Draft): void => {
 export const isUntouched = (record: SiteUpgrade): boolean =>
   record.begun.length === 0 && record.downSince === undefined && !isRollingBack(record);
 
+/** Until somebody continues the rollback, people may work again. So they go offline again, and there is a new copy. */
+const protectRestore = (draft: Draft): void => {
+  const { state } = draft;
+  if (!state.record.rollback?.copy || !hasRestoreLeft(state)) return;
+  const offline = [state.terms.drain, state.terms.stop].flatMap((step) => (step ? `run ${step.id}` : []));
+  state.done = state.done.filter((name) => !offline.includes(name));
+  if (offline.includes(state.interrupted?.name ?? '')) delete state.interrupted;
+  scheduleAnotherCopy(draft);
+};
+
 export const restoreCheckpoint = (draft: Draft, checkpoint: SiteCheckpoint | undefined): void => {
   const { state } = draft;
   Object.assign(state, checkpoint);
@@ -50,6 +63,10 @@ export const restoreCheckpoint = (draft: Draft, checkpoint: SiteCheckpoint | und
   }
   if (!checkpoint) assumeStage(draft);
   if (state.record.downSince !== undefined) state.wasUnattended = true;
+  const action = nextAction(state);
+  if (action && 'step' in action && isDown(action))
+    state.interrupted ??= { name: action.name, stage: action.stage, attempt: state.record.attempt };
+  if (isRollingBack(state.record)) protectRestore(draft);
   state.turn = true;
 };
 
@@ -57,7 +74,6 @@ export const restoreCheckpoint = (draft: Draft, checkpoint: SiteCheckpoint | und
 export const isOnlyInterrupted = ({ isResumable, record: { blockers } }: WorkflowState): boolean =>
   isResumable === true && blockers.length === 1 && blockers[0]?.step === interruptedStep;
 
-/** The attempt stays the same, so the site's journal returns the interrupted step's result instead of running it again. */
 export const continueInterrupted = ({ state: { record }, emit }: Draft, about: EventMeta): void => {
   record.blockers = [];
   if (isUntouched(record)) record.attempt += 1;

@@ -11,7 +11,7 @@ import type { Draft } from './draft.ts';
 import { leave } from './end.ts';
 import { requestRollback, withdrawRollback } from './hold.ts';
 import { completeAction } from './results.ts';
-import { archiveRollback } from './rollback.ts';
+import { archiveRollback, forgetChanges } from './rollback.ts';
 import { retryCopy, skipCopy } from './safety-copy.ts';
 import type { WorkflowState } from './state.ts';
 
@@ -54,9 +54,11 @@ const retry = (draft: Draft, about: EventMeta, note: string | undefined): void =
     if (record.outcome === 'failed') state.isUnrepaired = true;
     delete record.outcome;
     delete record.reopenedAt;
-    delete record.undoMayLose;
+    delete state.interrupted;
+    // A half-upgraded site can still be rolled back, until a pre-flight finds it in order.
+    if (!state.isUnrepaired || !state.isResumable) forgetChanges(draft);
     archiveRollback(draft);
-    Object.assign(record, { stage: 'pre-flight', stages: [], steps: [], begun: [] });
+    Object.assign(record, { stage: 'pre-flight', stages: [], steps: [] });
     state.done = [];
   }
   emit({

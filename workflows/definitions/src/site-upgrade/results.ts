@@ -134,6 +134,8 @@ export const handleResult = (draft: Draft, key: string, answer: SiteAnswer & Par
   const action = nextAction(state);
   if (current?.key !== key || !action) return;
   delete state.current;
+  if (state.interrupted?.name === action.name && state.interrupted.stage === action.stage)
+    delete state.interrupted;
   record.took[action.name] = now - current.since;
   for (const result of answer.results) write(draft, action, result);
   if (answer.measured && action.does === 'preflight') record.baseline = answer.measured;

@@ -33,6 +33,14 @@ export const archiveRollback = ({ state: { record } }: Draft): void => {
   delete record.rollback;
 };
 
+/** The site is as it was before the upgrade, so a rollback has nothing to undo. */
+export const forgetChanges = ({ state }: Draft): void => {
+  state.record.begun = [];
+  delete state.record.undoMayLose;
+  delete state.wasUnattended;
+  delete state.interrupted;
+};
+
 /** Whether users may be back already, although the site still counts as down. */
 export const hasReopened = ({ record, terms }: WorkflowState): boolean =>
   terms.guarded === true && (record.reopenedAt !== undefined || record.stage === 'restore-service');
@@ -118,16 +126,15 @@ export const startOver = (draft: Draft): void => {
 };
 
 /** Returns the site's outcome, or undefined if it tries again in its next window. */
-export const endRollback = ({ state, now }: Draft, rollback: SiteRollback): SiteOutcome | undefined => {
+export const endRollback = (draft: Draft, rollback: SiteRollback): SiteOutcome | undefined => {
+  const { state, now } = draft;
   const { record, terms } = state;
   rollback.endedAt = now;
   const hasAcceptedFinding = rollback.verdict !== undefined;
   // A comparison that only warns lets users back in, but the rollback is not verified.
   rollback.verdict ??= rollback.comparison?.verdict ?? 'passed';
   delete record.reopenedAt;
-  delete record.undoMayLose;
-  delete state.wasUnattended;
-  record.begun = [];
+  forgetChanges(draft);
   if (hasAcceptedFinding) return 'failed';
   if (rollback.cause !== 'window' || rollback.verdict === 'failed') return 'rolled-back';
   state.overran += 1;

@@ -1,4 +1,5 @@
 /** Calls each action's activity with its timeouts and retry policy. */
+
 import { markdownText } from '@perennial/domain/text/rules';
 import type { Loss } from '@perennial/domain/upgrade/loss/rules';
 import { isRollingBack, type SiteUpgrade, writtenSince } from '@perennial/domain/upgrade/site/rules';
@@ -9,7 +10,7 @@ import {
   ApplicationFailure,
   proxyActivities,
 } from '@temporalio/workflow';
-import { type Action, countLoss, restoresData } from './actions.ts';
+import { type Action, attemptOf, countLoss, restoresData } from './actions.ts';
 import type {
   Bounded,
   DataChange,
@@ -82,7 +83,7 @@ export const runAction = (
   io: string,
 ): Promise<Answer> => {
   const { record } = state;
-  const [steps, of] = activitiesFor(record, current, io);
+  const [steps, of] = activitiesFor({ ...record, attempt: attemptOf(state, action) }, current, io);
   const { from, to, baseline = {}, before = {} } = record;
   const version = isRollingBack(record) ? from : to;
   const change = changeOf(state);

@@ -90,13 +90,16 @@ test.each([
   expect(new Set(site.record().safetyCopies.map(({ location }) => location)).size).toBe(count);
 });
 
-test('a site that has lost its workflow does not repeat a finished copy', () => {
+test('a site that has lost its workflow keeps its copy, and makes another before the restore', () => {
   const lost = play({ plan: planWith() });
   lost.start(script(), () => lost.state().current?.name === 'undo install');
   const site = play({ plan: planWith(), site: lost.record(), at: lost.now() });
   site.say('retry', {});
   site.run(script());
-  expect(site.record()).toMatchObject({ outcome: 'rolled-back', safetyCopies: [{ location: '/copy-2' }] });
+  expect(site.record()).toMatchObject({
+    outcome: 'rolled-back',
+    safetyCopies: [{ location: '/copy-2' }, { location: '/copy-3' }],
+  });
 });
 
 test('the window has time for the copy, if one is possible', () => {

@@ -23,14 +23,16 @@ export const awaitsFirstCopy = (state: WorkflowState): boolean => {
   return rollback?.copy?.isDue === true && !hasTried(state, rollback, changingSteps(state.terms));
 };
 
+export const hasRestoreLeft = (state: WorkflowState): boolean =>
+  actionsOf(state).some((action) => replacesData(state.terms, action) && !state.done.includes(action.name));
+
 /** Called between two actions, so that it also covers a rollback that an earlier release began. */
 export const scheduleCopy = ({ state }: Draft): void => {
-  const { record, terms, done } = state;
+  const { record, terms } = state;
   const { rollback } = record;
   if (!rollback || rollback.copy || !isRollingBack(record) || !savesCopies(terms)) return;
   if (hasTried(state, rollback, [terms.backup.id])) return;
-  if (actionsOf(state).some((action) => replacesData(terms, action) && !done.includes(action.name)))
-    rollback.copy = { isDue: true };
+  if (hasRestoreLeft(state)) rollback.copy = { isDue: true };
 };
 
 /** A further restore gets a further copy, because others may have written since the last one. */

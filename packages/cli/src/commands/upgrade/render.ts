@@ -166,7 +166,7 @@ export const siteSheet = (site: SiteUpgrade | SiteUpgradeDetail): string =>
     ...('evidence' in site ? failureDetails(site) : []),
     site.rollback?.loss &&
       (site.rollback.loss.backup ?? site.rollback.endedAt) &&
-      lossText('discarded', site.site, site.rollback.loss),
+      lossText(site.rollback.endedAt ? 'discarded' : 'held', site.site, site.rollback.loss),
     lines(...(site.safetyCopies ?? []).map((copy) => copyText(site.site, copy))),
     siteBlockersText(site.upgrade, site),
   );

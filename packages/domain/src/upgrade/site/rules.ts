@@ -138,6 +138,8 @@ export type SiteCheckpoint = {
   isUnrepaired?: true;
   /** The workflow was lost during this downtime, so people may have put the site back in service. */
   wasUnattended?: true;
+  /** The step at which the workflow was lost. It keeps its order key, so that the site's journal does not run it twice. */
+  interrupted?: { name: string; stage: StageRun['stage']; attempt: number };
 };
 
 export type SiteUpgrade = {

@@ -35,6 +35,7 @@ export const run = {
   'site.rollback-called': '{site} is being rolled back.',
   'site.done': '{site} was upgraded and verified.',
   'site.rolled-back': '{site} was rolled back to its previous version and verified.',
+  'site.copies': 'The data that it replaced, with any writes since the upgrade began, is in: {locations}',
   'site.failed': '{site} requires manual recovery.',
   'site.blockedOffline': 'Users of {site} are offline, and action is required in the stage "{stage}".',
   'site.copyFailed': 'The safety copy of {site} failed, and its users are offline.',

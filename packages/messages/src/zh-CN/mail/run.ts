@@ -37,6 +37,7 @@ export const run = {
   'site.rollback-called': '{site} 正在回退。',
   'site.done': '{site} 已升级并通过验证。',
   'site.rolled-back': '{site} 已回退到原版本并通过验证。',
+  'site.copies': '被替换的数据（含升级开始后的写入）保存在：{locations}',
   'site.failed': '{site} 需人工恢复。',
   'site.blockedOffline': '{site} 仍处于停机状态，“{stage}”阶段需要人工处理。',
   'site.copyFailed': '{site} 的回退前副本保存失败，用户仍处于停机状态。',

@@ -15,7 +15,7 @@ import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { type SiteTerms, siteTermsOf } from '@perennial/domain/upgrade/site/terms/rules';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { aSite, opening } from '@perennial/domain/upgrade/testing/a-site';
-import { type Action, nextAction } from '../actions.ts';
+import { type Action, attemptOf, nextAction } from '../actions.ts';
 import type { Measurement, SiteResult } from '../activities.ts';
 import { refusalOf } from '../allow.ts';
 import { apply, begin } from '../apply.ts';
@@ -112,7 +112,7 @@ export const play = (options: Options = {}) => {
     const isCut = current.since + ms > current.endsBy;
     const end = isCut ? current.endsBy : current.since + ms;
     const back = record.rollback !== undefined && record.rollback.endedAt === undefined;
-    did.push({ name: action.name, attempt: record.attempt, from: current.since, to: end, back });
+    did.push({ name: action.name, attempt: attemptOf(state, action), from: current.since, to: end, back });
     wait(end - now);
     if (state.current?.key !== current.key) return;
     if (scripted instanceof Error) {

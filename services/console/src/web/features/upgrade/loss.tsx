@@ -13,7 +13,11 @@ export const Loss = ({ site: { heldRollback, rollback } }: { site: SiteUpgrade }
   if (heldRollback && !loss) return <Alert role="status">{d('loss.counting')}</Alert>;
   if (!loss || (!heldRollback && !loss.backup && !rollback?.endedAt)) return null;
   return (
-    <Alert color="red" role="note" title={d(heldRollback ? 'loss.held' : 'loss.discarded')}>
+    <Alert
+      color="red"
+      role="note"
+      title={d(heldRollback || !rollback?.endedAt ? 'loss.held' : 'loss.discarded')}
+    >
       <Stack gap="xs" style={{ overflowWrap: 'anywhere' }}>
         <Text size="sm">
           {d('loss.period', { since: instant(loss.since), until: instant(loss.countedAt) })}
