@@ -1,4 +1,5 @@
 /** Reads a record's past from its workflow history. Needs no worker, and works for closed workflows too. */
+import { isSameRecord, type RecordIdentity } from '@perennial/domain/flow/identity/rules';
 import { joined, type Part, sinceOf } from '@perennial/domain/flow/parts/rules';
 import type { Client, WorkflowHandle } from '@temporalio/client';
 import type { Payload } from '@temporalio/common';
@@ -91,29 +92,57 @@ const projectionsIn = async <P extends { record: unknown }>(
   return found;
 };
 
+const unlessGone = <T>(reading: Promise<T>): Promise<T | undefined> =>
+  reading.catch((e: unknown) => (isGone(e) ? undefined : Promise.reject(e)));
+
+/** Temporal does not link a restarted workflow to the run that it replaces, so its memo does. */
+export const restartMemo = async (client: Client, workflowId: string): Promise<{ replaces?: string }> => {
+  const last = await unlessGone(client.workflow.getHandle(workflowId).describe());
+  return last ? { replaces: last.runId } : {};
+};
+
+type WithRecord = { record: RecordIdentity & { seq: number; updatedAt?: number } };
+
+/** The part of a replaced run that led to the restart. Undefined if it was another record's, or had diverged from the store. */
+const leadingTo = <I extends WithRecord, P extends WithRecord>(
+  { record: start }: I,
+  replaced: History<I, P>,
+): History<I, P> | undefined => {
+  const projections = replaced.projections.filter(({ projection }) => projection.record.seq <= start.seq);
+  const reachesStart = [replaced.input, ...projections.map(({ projection }) => projection)].some(
+    ({ record }) =>
+      isSameRecord(record, start) && record.seq === start.seq && record.updatedAt === start.updatedAt,
+  );
+  // The store had all of them at the restart.
+  const stored = projections.map((one) => ({ ...one, done: true }));
+  return reachesStart ? { input: replaced.input, projections: stored } : undefined;
+};
+
 /**
  * The workflow's projections, oldest first: the arguments of every `activity`, and those that updates returned. Reads
- * back through continue-as-new for as long as Temporal retains the earlier runs.
+ * back through continue-as-new and restarts for as long as Temporal retains the earlier runs.
  * `input` is that of the oldest run read.
  * @throws WorkflowNotFoundError
  */
-export const readHistory = async <I extends object, P extends { record: unknown }>(
+export const readHistory = async <I extends WithRecord, P extends WithRecord>(
   client: Client,
   { workflowId, activity, onlyLatestRun }: { workflowId: string; activity: string; onlyLatestRun?: true },
   fromRun?: string,
 ): Promise<History<I, P>> => {
-  const events = (await client.workflow.getHandle(workflowId, fromRun).fetchHistory()).events ?? [];
+  const handle = client.workflow.getHandle(workflowId, fromRun);
+  const events = (await handle.fetchHistory()).events ?? [];
   const started = events[0]?.workflowExecutionStartedEventAttributes;
   const runId = fromRun ?? started?.originalExecutionRunId ?? '';
   const projections = await projectionsIn<P>(client, { workflowId, runId, activity }, events);
-  const previousRun = started?.continuedExecutionRunId;
-  try {
-    if (previousRun && !onlyLatestRun) {
-      const earlier = await readHistory<I, P>(client, { workflowId, activity }, previousRun);
-      return { input: earlier.input, projections: [...earlier.projections, ...projections] };
-    }
-  } catch (e) {
-    if (!isGone(e)) throw e;
-  }
-  return { input: await inputOf<I>(client, workflowId, events[0]), projections };
+  const input = await inputOf<I>(client, workflowId, events[0]);
+  const readRun = (run: string) => unlessGone(readHistory<I, P>(client, { workflowId, activity }, run));
+  const readEarlier = async (): Promise<History<I, P> | undefined> => {
+    if (started?.continuedExecutionRunId) return readRun(started.continuedExecutionRunId);
+    const payload = started?.memo?.fields?.replaces;
+    const [replacedRun] = payload ? await decode<string>(client, workflowId, [payload]) : [];
+    const replaced = replacedRun === undefined ? undefined : await readRun(replacedRun);
+    return replaced && leadingTo(input, replaced);
+  };
+  const earlier = onlyLatestRun ? undefined : await readEarlier();
+  return { input: earlier?.input ?? input, projections: [...(earlier?.projections ?? []), ...projections] };
 };

@@ -5,7 +5,7 @@ import {
   WorkflowExecutionAlreadyStartedError,
   type WorkflowStartOptions,
 } from '@temporalio/client';
-import { readInput } from './history.ts';
+import { readInput, restartMemo } from './history.ts';
 
 type Input = { record: RecordIdentity };
 
@@ -24,9 +24,11 @@ export const startOnce = async (
   input: Input & Record<string, unknown>,
   { restart = false, ...options }: Omit<WorkflowStartOptions, 'args'> & { restart?: boolean | undefined },
 ): Promise<void> => {
+  const memo = restart ? await restartMemo(client, options.workflowId) : {};
   try {
     await client.workflow.start(type, {
       ...options,
+      ...(restart && { memo: { ...options.memo, ...memo } }),
       args: type === 'migration' || type === 'upgrade' ? inParts(input) : [input],
       workflowIdConflictPolicy: 'FAIL',
       workflowIdReusePolicy: restart ? 'ALLOW_DUPLICATE' : 'REJECT_DUPLICATE',

@@ -1,6 +1,8 @@
 /** A ticket whose fix is approved by signatures, on the real server with the real store. */
+
 import type { CommandBodies } from '@perennial/domain/ticket/commands/rules';
 import type { CommandName } from '@perennial/domain/ticket/rules';
+import { restartApproval } from '@perennial/features/recovery/restart';
 import { commandTicket } from '@perennial/temporal/command-ticket';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { startTicket } from '@perennial/temporal/start-ticket';
@@ -125,6 +127,23 @@ test('a cancelled ticket withdraws its approval: nobody is asked any more', asyn
   expect(await a.handle.result()).toMatchObject({ state: 'expired' });
   const [last] = (await a.stream()).slice(-1);
   expect(last).toMatchObject({ action: 'approval.expired', reason: expect.stringContaining('opened twice') });
+});
+
+test.each([
+  ['cancel', { reason: 'opened twice' }, 'expired'],
+  ['verify', allPassed, 'executing'],
+])('an approval that was down at "%s" follows its ticket after the restart', async (name, body, state) => {
+  const { store, temporal, queues } = world;
+  const t = await proposed();
+  const a = await t.approval(1);
+  await a.sign(qa);
+  await a.sign(owner);
+  await t.become('verifying');
+  await a.handle.terminate('lost');
+  await t.say(name, body, { actor: verifier });
+  const context = { store, client: temporal.client, intakeUrl: 'http://intake', taskQueue: queues.flow };
+  await restartApproval(context, await a.read());
+  await expect.poll(async () => (await a.read()).state).toBe(state);
 });
 
 test('signatures taken back before anybody checked undo the fix', async () => {

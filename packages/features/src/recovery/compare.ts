@@ -93,6 +93,12 @@ export const compare = async <R extends Versioned, P extends { record: R }>(
     ? { ...whole, projections: pastProjections(whole.projections, callersDone) }
     : whole;
   const current = await read();
+  const [firstMissing, lastMissing] = [(current?.seq ?? 1) + 1, history.input.record.seq];
+  if (firstMissing <= lastMissing)
+    note(
+      'unresolved',
+      `its events ${firstMissing} to ${lastMissing} are in no history; look them up in the copy of the replaced store`,
+    );
   const lost = lostProjections(history.projections, current);
   if (!dryRun && (!current || lost.length > 0))
     await replayProjections(store, kind.projector, workflowId, history, !isRunning).catch((e: unknown) => {

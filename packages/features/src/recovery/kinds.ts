@@ -38,7 +38,7 @@ const ticket = kind<TicketRecord, TicketProjection>({
   isOpen: async ({ tenant, no }, store) => (await store.tickets.get(scopeOf(tenant), no))?.archived === false,
   restart: restartTicket,
   renumber: renumberTicket,
-  async lacks({ tenant, site, attachments }, store, recovered) {
+  async lacks({ tenant, site, contract, attachments }, store, recovered) {
     if (!recovered) return [];
     const scope = scopeOf(tenant);
     const present = attachments.length === 0 ? [] : await store.attachments.exists(scope, attachments);
@@ -46,6 +46,9 @@ const ticket = kind<TicketRecord, TicketProjection>({
       ...((await store.registers.get(scope, 'sites', site))
         ? []
         : [`site ${site} is not in the store; add it again`]),
+      ...((await store.contracts.get(scope, contract.id, contract.version))
+        ? []
+        : [`version ${contract.version} of contract ${contract.id} is not in the store; apply it again`]),
       ...attachments
         .filter((hash) => !present.includes(hash))
         .map((hash) => `attachment ${hash} is lost; upload it again`),
@@ -60,8 +63,10 @@ const approval = kind({
   projector: approvalProjector,
   isOpen: (record) => !isClosed(record),
   restart: restartApproval,
-  async lacks({ tenant, signatures }, store, recovered) {
+  async lacks({ tenant, subject, signatures }, store, recovered) {
     const lost: string[] = [];
+    if (recovered && subject.type === 'change' && !(await store.changes.get(scopeOf(tenant), subject.id)))
+      lost.push(`its change ${subject.id} is lost; do not sign it, and enter the change again`);
     for (const { id, by } of recovered ? signatures : [])
       if (!(await store.signatures.evidence(tenant, id)))
         lost.push(`the evidence of the signature by ${by.id} is lost; record this as a deviation`);

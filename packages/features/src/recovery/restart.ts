@@ -1,6 +1,6 @@
 /** Starts the workflow of an open record from what the store has. Each returns why it cannot, or undefined. */
 
-import { outcomeSignal, signedSignal } from '@perennial/definitions/approval/contract';
+import { commandSignal, outcomeSignal, signedSignal } from '@perennial/definitions/approval/contract';
 import { resumeState } from '@perennial/definitions/ticket/resume-state';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
@@ -14,6 +14,7 @@ import { startTicket } from '@perennial/temporal/start-ticket';
 import { termsOf } from '../sla/actions/targets.ts';
 import { withoutSlaClocks } from '../ticket/actions/open-ticket.ts';
 import { type Reconciling, scopeOf } from './context.ts';
+import { missedCommand } from './missed-command.ts';
 import { outcomeOf } from './stored-approvals.ts';
 
 export type Restart<R> = (context: Reconciling, record: R) => Promise<string | undefined>;
@@ -91,6 +92,9 @@ export const restartApproval: Restart<ApprovalRecord> = async (
     restart: true,
     ...(workflowId ? { parent: { workflowId } } : {}),
   });
+  const missed = await missedCommand(store, record);
+  if (missed) await client.workflow.getHandle(record.workflow.id).signal(commandSignal, missed);
+  if (missed?.name === 'withdraw') return undefined;
   // People may have signed while the workflow was stalled.
   const made = await store.signatures.madeSince(record.tenant, record.no, record.updatedAt - signingMs);
   for (const { id: signature, requestId } of made)

@@ -5,9 +5,11 @@ import { snapshot } from '@perennial/store/audit/testing/snapshot';
 import { commandMigration } from '@perennial/temporal/command-migration';
 import { highestStarted } from '@perennial/temporal/highest-started';
 import { startMigration } from '@perennial/temporal/start-migration';
+import { startTicket } from '@perennial/temporal/start-ticket';
 import { aMigration } from '@perennial/testkit/flow/a-migration';
 import { someTerms } from '@perennial/testkit/flow/a-ticket';
 import { agent, aPlan, aRecord } from '@perennial/testkit/flow/command';
+import { workflowFaults } from '@perennial/testkit/flow/workflow-faults';
 import { type FlowWorld, startFlowWorld } from '@perennial/worker/testing/flow-world';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { vendorIn } from './testing/vendor.ts';
@@ -66,6 +68,36 @@ test('what the store lost comes back from the workflows, without notifying anybo
   const notices = await world.store.notices.lease(Date.now(), 1_000, 500);
   expect(notices.filter(({ record }) => record.tenant === v.tenant)).toHaveLength(1);
   expect(await world.store.tickets.nextNumber(v.tenant)).toBe(1_005);
+});
+
+test('events from before a restart come back too', async () => {
+  const v = await aVendor();
+  const ticket = await v.open();
+  const restore = await snapshot(world.uri);
+  await v.say(ticket, 'acknowledge', {});
+  await workflowFaults.terminated(world.temporal.client, v.idOf(ticket));
+  expect((await v.reconcile()).restarted).toEqual([ticket.no]);
+  await v.say(ticket, 'respond', aPlan);
+  await restore();
+  expect((await v.reconcile()).unresolved).toEqual([noSite]);
+  expect(await v.kinds(ticket.no)).toEqual(['opened', 'acknowledged', 'responded']);
+});
+
+test('events that no history has are listed', async () => {
+  const v = await aVendor();
+  const input = await v.stored({});
+  const workflowId = v.idOf(input.record);
+  const record = { ...input.record, seq: 4 };
+  await startTicket(world.temporal.client, {
+    ...record,
+    workflowId,
+    input: { ...input, record },
+    taskQueue: 'unserved',
+  });
+  await world.store.starts.done(workflowId);
+  expect((await v.reconcile(true)).unresolved).toContainEqual(
+    expect.stringContaining('events 2 to 4 are in no history'),
+  );
 });
 
 test('a workflow that finds the store behind fills the gap by itself', async () => {
