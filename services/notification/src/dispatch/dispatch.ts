@@ -16,10 +16,11 @@ import type { Delivery } from '@perennial/store/ports';
 import { type ExpandDeps, expandNotice } from '../expand/expand.ts';
 import { backOffMs, fallBackAfterMs, maxBackOffMs, retryPeriodMs } from './back-off.ts';
 import { type DisableStore, disableWebhook } from './disable-webhook.ts';
+import { type ErasedStore, reportUnsent } from './erased.ts';
 import type { MailRate } from './mail-rate.ts';
 
 export type DispatchDeps = ExpandDeps & {
-  store: Pick<Store, 'notices' | 'deliveries' | 'erasures'> & DisableStore;
+  store: Pick<Store, 'notices' | 'deliveries'> & ErasedStore & DisableStore;
   channels: Channels;
   logger: Logger;
   mailRate?: MailRate;
@@ -124,8 +125,8 @@ const pauseFor = ({ mailRate, now }: DispatchDeps, pauses: Pauses, delivery: Del
 const sendOne = async (deps: DispatchDeps, pauses: Pauses, delivery: Delivery, span: Span): Promise<void> => {
   const { store, channels, now, onOutcome } = deps;
   const { id, address, tenant, ticket, letter, locale } = delivery;
-  // An open ticket keeps its requester and Cc until it is archived.
   if (isPersonalChannel(delivery.channel) && (await store.erasures.isErasedAddress(tenant, address))) {
+    await reportUnsent(deps, delivery);
     const [at, error] = [now(), english('sender.erased')];
     return settle(deps, delivery, { error, at, retryAt: at, park: true, attempted: false });
   }

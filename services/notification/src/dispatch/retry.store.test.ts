@@ -1,4 +1,5 @@
 /** Retries against a real mail server and a real HTTP endpoint, on a clock that the test moves. */
+
 import { randomBytes } from 'node:crypto';
 import { emailChannel } from '@perennial/channels/email';
 import { webhookChannel } from '@perennial/channels/webhook';
@@ -10,6 +11,7 @@ import { notify } from '@perennial/store/delivery/notify';
 import type { Delivery } from '@perennial/store/ports';
 import { httpFarSide } from '@perennial/testkit/channels/http-far-side';
 import { smtpFarSide } from '@perennial/testkit/channels/smtp-far-side';
+import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { createNotification } from '../app.ts';
@@ -242,6 +244,19 @@ test('nothing is sent to a person whose erasure has begun, but a namesake gets t
   });
   await store.erasures.ask(as('first'), 'gone', 'written request');
   await store.erasures.confirm(as('second'), 'gone');
+  const lead = personRow.parse({
+    id: 'lei',
+    name: 'Lei',
+    roles: ['lead'],
+    contacts: { email: 'lei@vendor.example' },
+  });
+  await store.registers.put(scope, 'people', [lead], undefined);
+  const { record, event } = aTicket({ tenant: scope.tenant, number: 1 });
+  await store.tickets.open(scope, {
+    record,
+    event,
+    start: { workflowId: `ticket/${scope.tenant}/T-1`, input: {} },
+  });
   const text = () => ({ subject: 'Reply', text: 'Done' });
   await store.deliveries.queue(
     notify({
@@ -261,5 +276,5 @@ test('nothing is sent to a person whose erasure has begun, but a namesake gets t
       .filter(({ ticket }) => ticket === 'T-1')
       .map(({ address, state }) => `${address} ${state}`)
       .sort(),
-  ).toEqual(['gone@acme.example parked', 'namesake@acme.example sent']);
+  ).toEqual(['gone@acme.example parked', 'lei@vendor.example queued', 'namesake@acme.example sent']);
 });

@@ -11,7 +11,7 @@ import { type MasterKey, ringOf } from '@perennial/store/master-key/ring';
 import { customerThreadOf, staffGrantOf } from './conversation.ts';
 
 export type ComposeDeps = {
-  store: Pick<Store, 'attachments' | 'channels' | 'identity' | 'inbound' | 'tickets'>;
+  store: Pick<Store, 'attachments' | 'channels' | 'erasures' | 'identity' | 'inbound' | 'tickets'>;
   master: MasterKey;
   /** For a vendor without a mail channel. `+{token}` in it stands for the reply token. */
   replyTo: string;

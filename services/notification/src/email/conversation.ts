@@ -16,7 +16,7 @@ export const staffGrantOf = ({ notice, to }: Message): StaffGrant | undefined =>
 const messageId = /^[!-;=?-~]{1,250}@[!-;=?-~]{1,250}$/;
 
 export const customerThreadOf = async (
-  store: Pick<Store, 'inbound' | 'tickets'>,
+  store: Pick<Store, 'inbound' | 'tickets' | 'erasures'>,
   scope: Scope,
   no: string,
   { notice, to }: Message,
@@ -35,8 +35,10 @@ export const customerThreadOf = async (
     .filter((id) => messageId.test(id));
   const readers = [requester.email?.toLowerCase() ?? [], cc].flat();
   const isShared = notice.event !== 'answer' && readers.includes(to.toLowerCase());
+  const others = isShared ? readers.filter((one) => one !== to.toLowerCase()) : [];
+  const areErased = await Promise.all(others.map((one) => store.erasures.isErasedAddress(scope.tenant, one)));
   return {
     references: [...new Set([...ids.slice(0, 1), ...ids.slice(-1)])],
-    cc: isShared ? readers.filter((one) => one !== to.toLowerCase()) : [],
+    cc: others.filter((_, i) => !areErased[i]),
   };
 };
