@@ -98,5 +98,6 @@ export const restoreOf = (
 export type NamedRestore = Omit<Restore, 'lost'>;
 export const nameRestore = ({ lost: _, ...named }: Restore): NamedRestore => named;
 
+/** `from` is also 0 where it is unknown at which place the two logs diverge. */
 export const restoreText = ({ from, to, leaf, after, until }: NamedRestore): string =>
-  `restored from a backup: places ${from} to ${to - 1} of the log were lost, events after ${after ?? 'its beginning'} and before ${until}, as the event at leaf ${leaf} says`;
+  `restored from a backup: ${from === 0 ? 'at most ' : ''}places ${from} to ${to - 1} of the log were lost, events after ${after ?? 'its beginning'} and before ${until}, as the event at leaf ${leaf} says`;

@@ -522,8 +522,8 @@ def main(argv):
     for line in year.summary() if year else []:
         print(line)
     for r in restores:
-        print("restored from a backup: places %d to %d of the log were lost, events after %s and before %s, as the event "
-              "at leaf %d says" % (r["from"], r["to"] - 1, r["after"] or "its beginning", r["until"], r["leaf"]))
+        print("restored from a backup: %splaces %d to %d of the log were lost, events after %s and before %s, as the event "
+              "at leaf %d says" % ("" if r["from"] else "at most ", r["from"], r["to"] - 1, r["after"] or "its beginning", r["until"], r["leaf"]))
     if lost:
         print("the checkpoint kept before covers some of what was lost there, leaf %d" % lost["leaf"])
     if pinned is None:

@@ -131,7 +131,7 @@ export const common = {
   'rollback.byVendor': 'Vendor (uses no entitlement)',
   'rollback.byCustomer': 'Customer (uses the entitlement)',
 
-  'form.draftRestored': 'Your unsent input was restored.',
+  'form.draftRestored': 'Your unsent input was restored, without files and passwords.',
   'form.discardDraft': 'Discard it',
   'form.conflict': 'Not saved: somebody else has changed this record',
   'form.conflictHint':

@@ -1,6 +1,6 @@
 export const abort = {
   'about':
-    'Removes the change capture from the old system, and the loaded data from the new one. Rows that exist only in the new one are saved first.',
+    'Removes the change capture from the old system, and the loaded data from the new one. Rows that were added or changed there after the load are saved first.',
   'skip': 'Skip the blocked step',
   'skip.about': 'The abort continues without this step. {left}',
   'removed': 'The loaded data was removed from the new system.',

@@ -134,7 +134,7 @@ export const common = {
   'rollback.byVendor': '服务商（不占用服务额度）',
   'rollback.byCustomer': '客户（占用服务额度）',
 
-  'form.draftRestored': '已恢复您上次未提交的内容。',
+  'form.draftRestored': '已恢复您上次未提交的内容，不含附件和密码。',
   'form.discardDraft': '清除',
   'form.conflict': '尚未保存：其他人已修改此记录',
   'form.conflictHint': '表单已合并双方的修改；双方都改过的内容以您的为准。请核对后重新提交。',
