@@ -15,12 +15,18 @@ const list = async (
 };
 
 /** Those with a run that ended abnormally after `since` (epoch ms). A reset also terminates a run. */
-export const stoppedWorkflows = (client: Client, taskQueue: string, since: number): Promise<string[]> =>
-  list(
-    client,
-    taskQueue,
-    `ExecutionStatus IN ('Canceled', 'Terminated', 'Failed', 'TimedOut') AND CloseTime > '${new Date(since).toISOString()}'`,
+export const stoppedWorkflows = async (
+  client: Client,
+  taskQueue: string,
+  since: number,
+): Promise<string[]> => {
+  const closed = `CloseTime > '${new Date(since).toISOString()}'`;
+  // One query for each status: with `IN`, it took eight times the CPU among 36,000 running workflows.
+  const lists = ['Canceled', 'Terminated', 'Failed', 'TimedOut'].map((status) =>
+    list(client, taskQueue, `ExecutionStatus = '${status}' AND ${closed}`),
   );
+  return (await Promise.all(lists)).flat();
+};
 
 /** Those whose tasks keep failing or timing out. An older server, which lacks the attribute, reports none. */
 export const failingWorkflows = (client: Client, taskQueue: string): Promise<string[]> =>
