@@ -58,3 +58,7 @@ export const asDomainError = (e: unknown): unknown => {
     });
   return e;
 };
+
+/** Undefined if Temporal does not have the workflow or its history. */
+export const unlessGone = <T>(reading: Promise<T>): Promise<T | undefined> =>
+  reading.catch((e: unknown) => (isGone(e) ? undefined : Promise.reject(e)));

@@ -3,7 +3,7 @@ import { isSameRecord, type RecordIdentity } from '@perennial/domain/flow/identi
 import { joined, type Part, sinceOf } from '@perennial/domain/flow/parts/rules';
 import type { Client, WorkflowHandle } from '@temporalio/client';
 import type { Payload } from '@temporalio/common';
-import { isGone } from './failures.ts';
+import { unlessGone } from './failures.ts';
 
 type HistoryEvent = NonNullable<Awaited<ReturnType<WorkflowHandle['fetchHistory']>>['events']>[number];
 
@@ -91,9 +91,6 @@ const projectionsIn = async <P extends { record: unknown }>(
   }
   return found;
 };
-
-const unlessGone = <T>(reading: Promise<T>): Promise<T | undefined> =>
-  reading.catch((e: unknown) => (isGone(e) ? undefined : Promise.reject(e)));
 
 /** Temporal does not link a restarted workflow to the run that it replaces, so its memo does. */
 export const restartMemo = async (client: Client, workflowId: string): Promise<{ replaces?: string }> => {

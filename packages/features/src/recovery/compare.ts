@@ -2,7 +2,7 @@
 
 import { isSameRecord } from '@perennial/domain/flow/identity/rules';
 import { DivergedEvents } from '@perennial/store/flow/conflicts';
-import { isGone } from '@perennial/temporal/failures';
+import { unlessGone } from '@perennial/temporal/failures';
 import { type Note, type Reconciling, scopeOf, type Workflow } from './context.ts';
 import type { Kind } from './kinds.ts';
 import {
@@ -19,14 +19,8 @@ export type Subject = Workflow & {
 };
 
 /** Undefined if there is no such workflow. */
-export const statusOf = ({ client }: Reconciling, workflowId: string): Promise<string | undefined> =>
-  client.workflow
-    .getHandle(workflowId)
-    .describe()
-    .then(
-      ({ status }) => status.name,
-      (e: unknown) => (isGone(e) ? undefined : Promise.reject(e)),
-    );
+export const statusOf = async ({ client }: Reconciling, workflowId: string): Promise<string | undefined> =>
+  (await unlessGone(client.workflow.getHandle(workflowId).describe()))?.status.name;
 
 export const compare = async <R extends Versioned, P extends { record: R }>(
   context: Reconciling,

@@ -11,7 +11,7 @@ import { isUpgradeOver, type UpgradeRecord, type WaveRun } from '@perennial/doma
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { everyItem } from '@perennial/store/every-item';
 import { vendorDisplays } from '@perennial/store/vendor-display';
-import { isGone } from '@perennial/temporal/failures';
+import { unlessGone } from '@perennial/temporal/failures';
 import { waveWorkflowId } from '@perennial/temporal/ids';
 import { lineageOf } from '@perennial/temporal/lineage';
 import { startMigration } from '@perennial/temporal/start-migration';
@@ -26,10 +26,7 @@ import { outcomeOf, storedApprovals } from './stored-approvals.ts';
 type Run = MigrationRecord | UpgradeRecord;
 
 const describe = ({ client }: Reconciling, workflowId: string) =>
-  client.workflow
-    .getHandle(workflowId)
-    .describe()
-    .catch((e: unknown) => (isGone(e) ? undefined : Promise.reject(e)));
+  unlessGone(client.workflow.getHandle(workflowId).describe());
 
 const isRunning = async (context: Reconciling, { workflow }: Run): Promise<boolean> =>
   (await describe(context, workflow.id))?.status.name === 'RUNNING';

@@ -11,8 +11,7 @@ export type MigrationCommandBodies = {
   'resume': { note?: string };
   /** Replaces earlier manual limits. `off` restores the plan's. */
   'throttle': Limits & { off?: boolean; note?: string };
-  /** Before the flip; everything done so far is undone. */
-  /** `skipBlocked`: an abort that is blocked continues without that step. */
+  /** Before the flip; everything done so far is undone. `skipBlocked`: a blocked abort continues without that step. */
   'abort': { reason: string; skipBlocked?: boolean };
   /** `table`: a table whose copy stopped or whose check failed. Without it, retries the other blockers. */
   'retry': { table?: string; note?: string };
