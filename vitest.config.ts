@@ -3,7 +3,7 @@ import { join, matchesGlob, relative } from 'node:path';
 import { configDefaults, defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { BaseSequencer, parseCLI, type TestSpecification } from 'vitest/node';
 
-const sources = '{packages,services,workflows,deploy}/*/src/**';
+const sources = '{packages,services,workflows,deploy,examples}/*/src/**';
 const testkit = './packages/testkit/src';
 const setupFiles = [`${testkit}/house/property-setup.ts`, `${testkit}/house/compile-cache-setup.ts`];
 

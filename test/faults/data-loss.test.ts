@@ -3,8 +3,8 @@ import { hash, randomBytes } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { systemPostgres } from '@perennial/connectors/testing/postgres';
-import { sign } from '@perennial/demo-erp/demo/http';
 import { parseUpgradePlan } from '@perennial/domain/upgrade/plan/read';
+import { sign } from '@perennial/legacy-erp/demo/http';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { eventually, openWorld } from './data-loss/world.ts';
 

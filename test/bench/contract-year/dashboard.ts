@@ -2,8 +2,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { startPostgres } from '@perennial/connectors/testing/postgres';
-import { fillOperations } from '@perennial/demo-erp/bi/fill';
-import { operationsOf } from '@perennial/demo-erp/bi/operations';
 import { demoTenant, seedDemo } from '@perennial/devstack/demo/seed';
 import { rootOf } from '@perennial/devstack/here';
 import { dayMs } from '@perennial/domain/calendar/dates';
@@ -15,6 +13,8 @@ import { figuresAt, findSite, settingOf } from '@perennial/features/bi/actions/q
 import { readMapping } from '@perennial/features/bi/rules/mapping';
 import { templateIds, templates } from '@perennial/features/bi/rules/templates';
 import { openStore } from '@perennial/features/open-store';
+import { fillOperations } from '@perennial/legacy-erp/bi/fill';
+import { operationsOf } from '@perennial/legacy-erp/bi/operations';
 import { median, type Result, resultOf } from '@perennial/testkit/bench/statistics';
 import { startStack } from '@perennial/testkit/stack/start';
 import pg from 'pg';

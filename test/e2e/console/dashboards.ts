@@ -2,8 +2,8 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { terminal } from '@perennial/cli/testing/terminal';
-import { fillOperations } from '@perennial/demo-erp/bi/fill';
-import { operationsOf } from '@perennial/demo-erp/bi/operations';
+import { fillOperations } from '@perennial/legacy-erp/bi/fill';
+import { operationsOf } from '@perennial/legacy-erp/bi/operations';
 import { expect, test } from 'vitest';
 import { choose, openDialog, press, typeInto } from '../browser/keyboard.ts';
 import { barriersOn } from '../browser/look-over.ts';

@@ -22,7 +22,7 @@ test('rehearsed, signed, loaded, verified, followed, cut over; taken back with w
   onTestFinished(() => rm(dir, { recursive: true, force: true }));
   const own = ['--dir', dir, '--port-base', `${await randomBase()}`];
   const small = ['--rows', '6000', '--minutes', '6', '--rollback'];
-  const { stdout } = await run(process.execPath, ['packages/demo-erp/src/demo/main.ts', ...own, ...small], {
+  const { stdout } = await run(process.execPath, ['examples/legacy-erp/src/demo/main.ts', ...own, ...small], {
     cwd: root,
     maxBuffer: 1 << 24,
     // A demo that takes too long takes its servers along.

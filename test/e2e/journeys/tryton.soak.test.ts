@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 
-const main = fileURLToPath(new URL('../../../packages/demo-site/src/tryton/main.ts', import.meta.url));
+const main = fileURLToPath(new URL('../../../examples/scenarios/src/tryton/main.ts', import.meta.url));
 const timeout = 40 * 60_000;
 
 test(

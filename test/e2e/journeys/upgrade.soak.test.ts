@@ -17,7 +17,7 @@ import { parse, stringify } from 'yaml';
 const root = fileURLToPath(new URL('../../../', import.meta.url));
 const shell = promisify(execFile);
 
-const script = 'packages/demo-site/src/demo/main.ts';
+const script = 'examples/scenarios/src/demo/main.ts';
 const demo = spawn(
   process.execPath,
   [script, '--by-hand', '--sites', '3', '--faulty', '3', '--fault', 'lost-column'],

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 
 test('the year demo escalates a late drill, and closes with evidence of every service', async () => {
   const { stdout } = await promisify(execFile)(process.execPath, [
-    join(rootOf(), 'packages/demo-site/src/year/main.ts'),
+    join(rootOf(), 'examples/scenarios/src/year/main.ts'),
   ]);
   expect(stdout).toMatch(/Recovery drill, due ([\d-]+): escalated[\s\S]*Recovery drill, due \1: done late/);
   expect(stdout).toContain('The year is closed');

@@ -11,7 +11,7 @@ import { desk } from './stack.ts';
 const paper = { viewport: { width: 794, height: 1123 }, deviceScaleFactor: 1.5 } as const;
 
 export const shootMigration = async (browser: Browser): Promise<void> => {
-  const main = 'packages/demo-erp/src/demo/main.ts';
+  const main = 'examples/legacy-erp/src/demo/main.ts';
   const { said, ready, stop } = await runDemo(main, 'demo-migration', '--rows', '20000');
   try {
     const [, no] = /(M-\d+) is closed/.exec(said) ?? [];

@@ -7,7 +7,7 @@ import { shoot } from './shoot.ts';
 import { desk } from './stack.ts';
 
 export const shootUpgrade = async (browser: Browser): Promise<void> => {
-  const { said, ready, stop } = await runDemo('packages/demo-site/src/demo/main.ts', 'demo-upgrade');
+  const { said, ready, stop } = await runDemo('examples/scenarios/src/demo/main.ts', 'demo-upgrade');
   try {
     const [, no] = /(U-\d+) is closed/.exec(said) ?? [];
     if (!ready.people || no === undefined) throw new Error(said);

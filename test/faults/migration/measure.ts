@@ -2,8 +2,8 @@
 
 import { ident } from '@perennial/connectors/database/postgres/identifier';
 import { openSession, textRows } from '@perennial/connectors/database/postgres/session';
-import type { LegacyOptions } from '@perennial/demo-erp/legacy';
-import { fillErp } from '@perennial/demo-erp/testing/fill-erp';
+import type { LegacyOptions } from '@perennial/legacy-erp/legacy';
+import { fillErp } from '@perennial/legacy-erp/testing/fill-erp';
 
 type Client = Awaited<ReturnType<typeof openSession>>;
 export type Again = { chunks: number; rows: number };

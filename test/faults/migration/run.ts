@@ -2,12 +2,12 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { cancelDelivery, enterDelivery } from '@perennial/demo-erp/demo/later-delivery';
-import { demoPlan } from '@perennial/demo-erp/demo/plan';
-import { proveRun } from '@perennial/demo-erp/demo/reports';
-import { migrate } from '@perennial/demo-erp/demo/run';
-import { openWorld } from '@perennial/demo-erp/demo/world';
-import type { LegacyOptions } from '@perennial/demo-erp/legacy';
+import { cancelDelivery, enterDelivery } from '@perennial/legacy-erp/demo/later-delivery';
+import { demoPlan } from '@perennial/legacy-erp/demo/plan';
+import { proveRun } from '@perennial/legacy-erp/demo/reports';
+import { migrate } from '@perennial/legacy-erp/demo/run';
+import { openWorld } from '@perennial/legacy-erp/demo/world';
+import type { LegacyOptions } from '@perennial/legacy-erp/legacy';
 import { compareHistory } from './compare-history.ts';
 import { killAll, type Victim } from './killer.ts';
 import { type Again, compareWithIdeal, type Difference, readAgain } from './measure.ts';

@@ -42,7 +42,7 @@ export const compatibleBuild = async (): Promise<string> => {
   const folder = await newFolder();
   // The links to the workspaces are relative, so in the copy they lead to the copy.
   await shell(
-    `tar -c --exclude=node_modules package.json tsconfig.json packages services workflows deploy | tar -x -C "$1"
+    `tar -c --exclude=node_modules package.json tsconfig.json packages services workflows deploy examples | tar -x -C "$1"
     for modules in node_modules packages/*/node_modules services/*/node_modules workflows/*/node_modules; do
       [ -d $modules ] || continue
       mkdir "$1/$modules"

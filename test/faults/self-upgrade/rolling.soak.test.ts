@@ -2,8 +2,6 @@
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { demoPlan } from '@perennial/demo-erp/demo/plan';
-import { planFor } from '@perennial/demo-site/demo/plan-for';
 import { answersReady } from '@perennial/devstack/daemons/probe';
 import { seedDemo } from '@perennial/devstack/demo/seed';
 import { environment, inherited } from '@perennial/devstack/env';
@@ -12,6 +10,8 @@ import { randomBase } from '@perennial/devstack/ports';
 import { awaitReady } from '@perennial/devstack/process/await-ready';
 import { supervise } from '@perennial/devstack/process/supervised';
 import { serviceEnv, services } from '@perennial/devstack/services';
+import { demoPlan } from '@perennial/legacy-erp/demo/plan';
+import { planFor } from '@perennial/scenarios/demo/plan-for';
 import { sharedAnchors } from '@perennial/store/audit/shared-anchors';
 import { withClient } from '@perennial/store/core/bulk-client';
 import { connectTemporal } from '@perennial/temporal/connect';

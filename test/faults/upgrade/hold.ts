@@ -1,7 +1,7 @@
 /** Stops one command of a site's ERP where a test wants whoever works there killed. */
 import { existsSync } from 'node:fs';
 import { chmod, readdir, readFile, rename, writeFile } from 'node:fs/promises';
-import type { DemoPlace } from '@perennial/demo-site/demo/sites';
+import type { DemoPlace } from '@perennial/scenarios/demo/sites';
 
 export const points = ['before', 'within', 'after'] as const;
 

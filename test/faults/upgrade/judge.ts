@@ -1,8 +1,8 @@
 /** Whether each site has ended as it should, by what it says itself. */
 import { isDeepStrictEqual } from 'node:util';
-import type { Report } from '@perennial/demo-site/demo/report';
-import { dbOf, withClient } from '@perennial/demo-site/erp/database';
-import { stateOf } from '@perennial/demo-site/testing/look';
+import type { Report } from '@perennial/scenarios/demo/report';
+import { dbOf, withClient } from '@perennial/scenarios/erp/database';
+import { stateOf } from '@perennial/scenarios/testing/look';
 import { gates } from './cast.ts';
 import { calledTwice } from './hold.ts';
 import type { Played } from './kill.ts';

@@ -1,8 +1,8 @@
 /** Kills whoever an upgrade stands on: first while its sites are held, each in another step, then at moments that a seed decides. */
 import { setTimeout as wait } from 'node:timers/promises';
-import type { DemoPlace } from '@perennial/demo-site/demo/sites';
-import type { DemoWorld } from '@perennial/demo-site/demo/world';
-import { withClient } from '@perennial/demo-site/erp/database';
+import type { DemoPlace } from '@perennial/scenarios/demo/sites';
+import type { DemoWorld } from '@perennial/scenarios/demo/world';
+import { withClient } from '@perennial/scenarios/erp/database';
 import { killAndWait, killInStack, orderOf } from '../victims.ts';
 import type { Part } from './cast.ts';
 import { isHeld, killAtSite, letGo } from './hold.ts';

@@ -1,15 +1,15 @@
 /** Sites are upgraded while whoever works on them is killed; answers what became of each. */
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { readyFile } from '@perennial/demo-erp/demo/stack';
-import { planFor } from '@perennial/demo-site/demo/plan-for';
-import { fileReport, type Report } from '@perennial/demo-site/demo/report';
-import { upgrade } from '@perennial/demo-site/demo/run';
-import { openWorld } from '@perennial/demo-site/demo/world';
-import { stateOf } from '@perennial/demo-site/testing/look';
 import { seedDemo } from '@perennial/devstack/demo/seed';
 import type { Step, UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import { maxSitesPerWave } from '@perennial/domain/upgrade/waves/rules';
+import { readyFile } from '@perennial/legacy-erp/demo/stack';
+import { planFor } from '@perennial/scenarios/demo/plan-for';
+import { fileReport, type Report } from '@perennial/scenarios/demo/report';
+import { upgrade } from '@perennial/scenarios/demo/run';
+import { openWorld } from '@perennial/scenarios/demo/world';
+import { stateOf } from '@perennial/scenarios/testing/look';
 import { startStack, type TestStack } from '@perennial/testkit/stack/start';
 import { seeded } from '../random.ts';
 import { cast } from './cast.ts';

@@ -40,7 +40,7 @@ const bundleSources = (): Promise<string> =>
       'workflows/definitions/src/**/*.ts',
       'packages/domain/src/**/*.ts',
       'packages/features/src/**/rules.ts',
-      'packages/{i18n,messages}/src/**/*.ts',
+      'packages/{compose,messages}/src/**/*.ts',
       'packages/temporal/src/codec/**/*.ts',
       'workflows/worker/src/bundle.ts',
     ],

@@ -1,7 +1,6 @@
 /** The drill workflow, with real workers, PostgreSQL and pgBackRest. */
 import { readdirSync } from 'node:fs';
 import { outcomeSignal } from '@perennial/definitions/approval/contract';
-import { canRunBackupSite, startBackupSite } from '@perennial/demo-site/backup-site';
 import { aContract } from '@perennial/domain/contract/testing/files';
 import { eachService } from '@perennial/domain/entitlement/each-service';
 import { closed } from '@perennial/domain/input/closed';
@@ -11,6 +10,7 @@ import { policyShape } from '@perennial/features/backup-policy/model';
 import { proposeCheckSet, wantedChecks } from '@perennial/features/check-set/actions/propose';
 import { recordManualDrill, requestDrill } from '@perennial/features/drill/actions/request';
 import { systemScope } from '@perennial/features/protection/actions/ticket';
+import { canRunBackupSite, startBackupSite } from '@perennial/scenarios/backup-site';
 import { jobWorkflowId } from '@perennial/temporal/ids';
 import { startJob } from '@perennial/temporal/start-job';
 import { sized } from '@perennial/testkit/env';

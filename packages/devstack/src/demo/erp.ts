@@ -15,7 +15,7 @@ export type DemoErp = { urls: Record<string, string>; runQueries: RunQueries };
 let running: { child: ChildProcess; ready: Promise<DemoErp> } | undefined;
 
 const launch = (): NonNullable<typeof running> => {
-  const main = join(rootOf(), 'packages/demo-erp/src/bi/main.ts');
+  const main = join(rootOf(), 'examples/legacy-erp/src/bi/main.ts');
   const child = fork(main, erpSites, {
     execArgv: ['--optimize-for-size'],
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],

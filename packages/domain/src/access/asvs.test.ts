@@ -19,7 +19,8 @@ const required = [...sections.matchAll(/(\d+\.\d+):(\d+)/g)].flatMap(([, section
 
 const statuses = ['Tested', 'By design', 'Not applicable', 'Open'];
 const testPaths = /^`[\w./-]+\.test\.ts`(, `[\w./-]+\.test\.ts`)*(: .+)?$/;
-const runByVitest = /^((packages|services|workflows|deploy)\/[\w-]+\/src|test\/(e2e|faults))\/.*\.test\.ts$/;
+const runByVitest =
+  /^((packages|services|workflows|deploy|examples)\/[\w-]+\/src|test\/(e2e|faults))\/.*\.test\.ts$/;
 
 const problemsIn = (text: string): string[] => {
   const problems: string[] = [];

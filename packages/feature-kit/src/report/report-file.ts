@@ -1,9 +1,9 @@
 /** A report that leaves as a file: what was hashed, or a document made of it. */
 import { createHash } from 'node:crypto';
-import type { PrintedDocument } from '@perennial/documents/page/model';
-import { documentPage } from '@perennial/documents/page/page';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { type Locale, locales } from '@perennial/messages/translate';
+import type { PrintedDocument } from '@perennial/report-layout/page/model';
+import { documentPage } from '@perennial/report-layout/page/page';
 import type { Export, PlatformStore } from '@perennial/store/ports';
 import type { Context } from 'hono';
 import { z } from 'zod';

@@ -1,6 +1,6 @@
+import { formatDuration } from '@perennial/compose/duration';
 import { isoIn } from '@perennial/domain/calendar/iso';
 import { fact } from '@perennial/feature-kit/gate/facts';
-import { formatDuration } from '@perennial/i18n/duration';
 import type { Describe, GatesOf } from '../gate.ts';
 import { recoveryTexts } from '../protection/messages.ts';
 import type { meta } from './meta.ts';

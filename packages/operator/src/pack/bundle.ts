@@ -27,7 +27,7 @@ const assetPatterns = [
   // Intake strips their types when it serves them.
   'services/intake/src/pages/browser/*.ts',
 ];
-const notShipped = /(^|\/)(node_modules|testing|testkit|demo-erp|demo-site|web)(\/|$)|\.test\.ts$/;
+const notShipped = /(^|\/)(node_modules|testing|testkit|web)(\/|$)|\.test\.ts$/;
 
 const packageOf = (id: string): string => id.split('/', id.startsWith('@') ? 2 : 1).join('/');
 

@@ -1,6 +1,6 @@
-import type { Block, PrintedDocument, Rich, Section, Tone } from '@perennial/documents/page/model';
 import { qualifyMessages } from '@perennial/messages/qualify';
 import type { Locale } from '@perennial/messages/translate';
+import type { Block, PrintedDocument, Rich, Section, Tone } from '@perennial/report-layout/page/model';
 import { type CheckResult, type Qualification, type Result, results } from './protocol.ts';
 
 type Translate = ReturnType<typeof qualifyMessages>;

@@ -8,7 +8,7 @@ const synonyms: Record<string, string> = {
   'scratch-rehearsal': 'upgrade',
   'copy-table': 'migration',
   'database': 'migration',
-  'demo-erp': 'migration',
+  'legacy-erp': 'migration',
   'clocks': 'sla',
   'erasure': 'people',
   'reconcile': 'recovery',

@@ -45,7 +45,7 @@ test('every page and anchor that code or a deployment file names exists', () => 
     [
       '.env.example',
       'biome.json',
-      '{deploy,packages,services,test,workflows}/**/*.{ts,tsx,mjs,yaml,yml,env,sh}',
+      '{deploy,examples,packages,services,test,workflows}/**/*.{ts,tsx,mjs,yaml,yml,env,sh}',
     ],
     { cwd: root, exclude: (path) => ['node_modules', 'dist'].includes(basename(path)) },
   );

@@ -9,21 +9,21 @@ export type Layer = {
   types?: string[];
 };
 
-const shared = ['store', 'temporal', 'connectors', 'channels', 'service-kit', 'i18n'];
+const shared = ['store', 'temporal', 'connectors', 'channels', 'service-kit', 'compose'];
 
 const above: Record<string, Layer> = {
   'domain': { packages: [] },
   ...Object.fromEntries(shared.map((name) => [name, { packages: ['domain'] }])),
-  'documents': { packages: ['domain', 'i18n'] },
+  'report-layout': { packages: ['domain', 'compose'] },
   'tabular': { packages: ['domain'] },
   'connectors': { packages: ['domain', 'tabular'] },
   'cli-kit': { packages: ['domain', 'client'], types: ['reporting'] },
-  'feature-kit': { packages: ['domain', ...shared, 'documents', 'tabular'] },
+  'feature-kit': { packages: ['domain', ...shared, 'report-layout', 'tabular'] },
   'features': {
     packages: [
       'domain',
       ...shared,
-      'documents',
+      'report-layout',
       'tabular',
       'client',
       'cli-kit',
@@ -33,13 +33,22 @@ const above: Record<string, Layer> = {
   },
   'activities': { packages: ['domain', ...shared, 'features'], types: ['definitions'] },
   // Workflows describe themselves in Temporal UI in the vendor's language.
-  'definitions': { packages: ['domain', 'i18n', 'features'], types: ['activities'] },
+  'definitions': { packages: ['domain', 'compose', 'features'], types: ['activities'] },
   'worker': { packages: ['domain', ...shared, 'features', 'activities', 'definitions', 'tabular'] },
   'intake': {
     packages: ['domain', 'store', 'temporal', 'channels', 'service-kit', 'features', 'definitions'],
   },
   'notification': {
-    packages: ['domain', 'store', 'temporal', 'service-kit', 'definitions', 'channels', 'i18n', 'features'],
+    packages: [
+      'domain',
+      'store',
+      'temporal',
+      'service-kit',
+      'definitions',
+      'channels',
+      'compose',
+      'features',
+    ],
   },
   'reporting': {
     packages: [
@@ -48,19 +57,19 @@ const above: Record<string, Layer> = {
       'temporal',
       'service-kit',
       'definitions',
-      'i18n',
-      'documents',
+      'compose',
+      'report-layout',
       'feature-kit',
       'features',
     ],
   },
-  'console': { packages: ['domain', 'client', 'i18n', 'service-kit', 'features'], types: ['reporting'] },
-  'cli': { packages: ['domain', 'client', 'i18n', 'operator', 'tabular', 'cli-kit', 'features'] },
+  'console': { packages: ['domain', 'client', 'compose', 'service-kit', 'features'], types: ['reporting'] },
+  'cli': { packages: ['domain', 'client', 'compose', 'operator', 'tabular', 'cli-kit', 'features'] },
   // Commands that need the store or local processes, not the HTTP API.
   'operator': {
     packages: [
       'client',
-      'documents',
+      'report-layout',
       'domain',
       ...shared,
       'features',
@@ -74,8 +83,10 @@ const above: Record<string, Layer> = {
       'worker',
     ],
   },
-  'demo-erp': { packages: ['domain', 'connectors', 'devstack', 'features'] },
-  'demo-site': { packages: ['domain', 'connectors', 'devstack', 'demo-erp', 'store', 'features', 'worker'] },
+  'legacy-erp': { packages: ['domain', 'connectors', 'devstack', 'features'] },
+  'scenarios': {
+    packages: ['domain', 'connectors', 'devstack', 'legacy-erp', 'store', 'features', 'worker'],
+  },
   'site-agent': { packages: ['domain', 'connectors'] },
   // The demo's past is played by the flows' own reducers.
   'devstack': { packages: ['domain', 'store', 'temporal', 'definitions', 'features'] },

@@ -1,6 +1,6 @@
+import { webhookDisabledText } from '@perennial/compose/webhook-disabled';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/features/store';
-import { webhookDisabledText } from '@perennial/i18n/webhook-disabled';
 import {
   type AdministratorStore,
   notifyAdministrators,

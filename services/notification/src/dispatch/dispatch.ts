@@ -2,9 +2,9 @@
 
 import { DeliveryFailed } from '@perennial/channels/port';
 import type { Channels } from '@perennial/channels/registry';
+import { letterText } from '@perennial/compose/letter';
 import { isPersonalChannel } from '@perennial/domain/notice/channel';
 import type { Store } from '@perennial/features/store';
-import { letterText } from '@perennial/i18n/letter';
 import { english } from '@perennial/messages/message';
 import type { Logger } from '@perennial/service-kit/logger';
 import { type Poller, poll } from '@perennial/service-kit/poll';

@@ -1,8 +1,8 @@
 /** Each date in a notification is the due time of the clock that it names, as it was when the event happened. */
 
+import { formatDeadline, formatInstant } from '@perennial/compose/format';
+import { noticeText } from '@perennial/compose/notice';
 import { day, hour, minute, opening, play, someTerms } from '@perennial/definitions/ticket/testing/play';
-import { formatDeadline, formatInstant } from '@perennial/i18n/format';
-import { noticeText } from '@perennial/i18n/notice';
 import { label } from '@perennial/messages/labels';
 import { locales } from '@perennial/messages/translate';
 import { aPolicy, aTicket } from '@perennial/testkit/flow/a-ticket';

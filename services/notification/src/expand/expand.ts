@@ -1,5 +1,6 @@
 /** One event becomes the deliveries the notice table asks for. */
 
+import { noticeText } from '@perennial/compose/notice';
 import {
   audiences,
   customerAudiences,
@@ -10,7 +11,6 @@ import {
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { attachmentsOf, isAnswer } from '@perennial/domain/ticket/message/rules';
 import type { Store } from '@perennial/features/store';
-import { noticeText } from '@perennial/i18n/notice';
 import { notify } from '@perennial/store/delivery/notify';
 import type { MasterKey } from '@perennial/store/master-key/ring';
 import type { Delivery, NoticeRow } from '@perennial/store/ports';

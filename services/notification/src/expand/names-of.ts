@@ -1,8 +1,9 @@
 /** What an event's ids are called, looked up once for all who are told of it. */
+
+import type { NameOf } from '@perennial/compose/notice';
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import type { NameOf } from '@perennial/i18n/notice';
 import type { Locale } from '@perennial/messages/translate';
 import type { Registers } from './recipients.ts';
 

@@ -1,8 +1,8 @@
-import { migrationDocument } from '@perennial/documents/migration-report/document';
-import type { PrintedDocument } from '@perennial/documents/page/model';
-import { documentPage } from '@perennial/documents/page/page';
 import { aReport } from '@perennial/domain/migration/report/testing/a-run';
 import { locales } from '@perennial/messages/translate';
+import { migrationDocument } from '@perennial/report-layout/migration-report/document';
+import type { PrintedDocument } from '@perennial/report-layout/page/model';
+import { documentPage } from '@perennial/report-layout/page/page';
 import { awkwardTexts, controlsIn, squeezed } from '@perennial/testkit/awkward-text';
 import { html } from 'hono/html';
 import { expect, test } from 'vitest';

@@ -1,6 +1,6 @@
-import { migrationDocument } from '@perennial/documents/migration-report/document';
-import { documentPage } from '@perennial/documents/page/page';
 import { aReport } from '@perennial/domain/migration/report/testing/a-run';
+import { migrationDocument } from '@perennial/report-layout/migration-report/document';
+import { documentPage } from '@perennial/report-layout/page/page';
 import { awkwardTexts } from '@perennial/testkit/awkward-text';
 import { afterAll, expect, test } from 'vitest';
 import { openPrinter } from './pdf.ts';

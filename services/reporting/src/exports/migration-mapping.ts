@@ -1,5 +1,3 @@
-import { fieldMappingSheets, type TextSheet } from '@perennial/documents/migration-report/field-mapping';
-import { formatter } from '@perennial/documents/migration-report/format';
 import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { heading } from '@perennial/feature-kit/report/cells';
@@ -7,6 +5,8 @@ import { sendBytes } from '@perennial/feature-kit/report/report-file';
 import { xlsxOf } from '@perennial/feature-kit/report/tables';
 import type { Store } from '@perennial/features/store';
 import { msg } from '@perennial/messages/message';
+import { fieldMappingSheets, type TextSheet } from '@perennial/report-layout/migration-report/field-mapping';
+import { formatter } from '@perennial/report-layout/migration-report/format';
 import { readQuery } from '@perennial/service-kit/body';
 import type { Handler } from 'hono';
 import { migrationQuery } from './migration-report.ts';

@@ -1,4 +1,3 @@
-import { migrationDocument } from '@perennial/documents/migration-report/document';
 import { notFound } from '@perennial/domain/errors';
 import { rule } from '@perennial/domain/input/rule';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -6,6 +5,7 @@ import { type FileDeps, type ReportFormat, sendReport } from '@perennial/feature
 import type { Store } from '@perennial/features/store';
 import { msg } from '@perennial/messages/message';
 import { locales } from '@perennial/messages/translate';
+import { migrationDocument } from '@perennial/report-layout/migration-report/document';
 import { faultsOf, invalid } from '@perennial/service-kit/problem';
 import type { Handler } from 'hono';
 import { z } from 'zod';

@@ -1,4 +1,3 @@
-import { type Formatter, formatter } from '@perennial/documents/quarterly-report/format';
 import { reportInput } from '@perennial/domain/attainment/schema';
 import { metricIds } from '@perennial/domain/metrics/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -6,6 +5,7 @@ import { sendBytes } from '@perennial/feature-kit/report/report-file';
 import { csvOf, xlsxOf } from '@perennial/feature-kit/report/tables';
 import type { Store } from '@perennial/features/store';
 import { locales } from '@perennial/messages/translate';
+import { type Formatter, formatter } from '@perennial/report-layout/quarterly-report/format';
 import { faultsOf, invalid } from '@perennial/service-kit/problem';
 import type { StoredQuarterlyReport } from '@perennial/store/ports';
 import type { Handler } from 'hono';

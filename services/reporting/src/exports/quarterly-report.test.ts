@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { quarterlyDocument } from '@perennial/documents/quarterly-report/document';
+import { quarterlyDocument } from '@perennial/report-layout/quarterly-report/document';
 import { expect, test } from 'vitest';
 import { routesFor } from '../testing/app.ts';
 import { aContract } from '../testing/contracts.ts';

@@ -1,9 +1,9 @@
-import { quarterlyDocument } from '@perennial/documents/quarterly-report/document';
 import { reportInput } from '@perennial/domain/attainment/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { type FileDeps, type ReportFormat, sendReport } from '@perennial/feature-kit/report/report-file';
 import type { Store } from '@perennial/features/store';
 import { locales } from '@perennial/messages/translate';
+import { quarterlyDocument } from '@perennial/report-layout/quarterly-report/document';
 import { faultsOf, invalid } from '@perennial/service-kit/problem';
 import type { Handler } from 'hono';
 import { z } from 'zod';

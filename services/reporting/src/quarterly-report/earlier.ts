@@ -1,6 +1,5 @@
 /** The figures of the periods before a report's. They are not part of the report, nor of its hash. */
 
-import type { EarlierPeriod } from '@perennial/documents/quarterly-report/earlier';
 import { isPeriod, periodBefore, periodRange } from '@perennial/domain/attainment/period';
 import type { ReportInput } from '@perennial/domain/attainment/schema';
 import { localDate } from '@perennial/domain/contract/local-date';
@@ -9,6 +8,7 @@ import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/features/store';
 import { msg } from '@perennial/messages/message';
+import type { EarlierPeriod } from '@perennial/report-layout/quarterly-report/earlier';
 
 const covers = ({ from, to, timeZone }: Contract, period: string): boolean => {
   const range = periodRange(period, timeZone);

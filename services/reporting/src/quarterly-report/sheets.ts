@@ -1,13 +1,13 @@
 /** A quarterly report as the sheets of a workbook: its figures, and for each of them the records it is made of. Pure. */
 
-import type { Formatter } from '@perennial/documents/quarterly-report/format';
-import { textOf } from '@perennial/documents/quarterly-report/measures';
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import { type MetricId, metricIds } from '@perennial/domain/metrics/rules';
 import { evidenceOf } from '@perennial/domain/quarterly-report/evidence';
 import type { Figure, QuarterFacts, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import { count, heading, hours, money, text } from '@perennial/feature-kit/report/cells';
 import type { QuarterlyCode } from '@perennial/messages/quarterly-report';
+import type { Formatter } from '@perennial/report-layout/quarterly-report/format';
+import { textOf } from '@perennial/report-layout/quarterly-report/measures';
 import type { Cell } from 'write-excel-file/node';
 import type { SheetOf } from '../exports/sla-sheets.ts';
 import { evidenceColumns } from './evidence-cells.ts';

@@ -1,10 +1,10 @@
 /** All rows of evidence as one table of text, the figure each belongs to in front: for whatever reads no workbook. */
 
-import type { Formatter } from '@perennial/documents/quarterly-report/format';
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import { type MetricId, metricIds } from '@perennial/domain/metrics/rules';
 import { evidenceOf } from '@perennial/domain/quarterly-report/evidence';
 import type { QuarterFacts, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
+import type { Formatter } from '@perennial/report-layout/quarterly-report/format';
 import type { Cell } from 'write-excel-file/node';
 import { evidenceColumns } from './evidence-cells.ts';
 

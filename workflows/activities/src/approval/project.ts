@@ -1,7 +1,7 @@
+import { approvalText } from '@perennial/compose/approval';
 import type { ApprovalActivities } from '@perennial/definitions/approval/activities';
 import type { ApprovalEvent, ApprovalEventKind, ApprovalRecord } from '@perennial/domain/approval/rules';
 import type { EventKind } from '@perennial/domain/notice/rules';
-import { approvalText } from '@perennial/i18n/approval';
 import { notify } from '@perennial/store/delivery/notify';
 import type { ApprovalRepository, Delivery } from '@perennial/store/ports';
 import { addresseesOf, type Registers } from './recipients.ts';

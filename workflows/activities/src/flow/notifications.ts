@@ -2,9 +2,10 @@
  * Notifies a run's author and the vendor's and customer's project managers. Escalations also go to the author's
  * manager.
  */
+
+import type { NoticeText } from '@perennial/compose/notice';
 import type { FlowEvent } from '@perennial/domain/flow/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import type { NoticeText } from '@perennial/i18n/notice';
 import type { Locale } from '@perennial/messages/translate';
 import { notify, type Recipient } from '@perennial/store/delivery/notify';
 import { everyItem } from '@perennial/store/every-item';

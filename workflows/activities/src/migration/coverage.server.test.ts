@@ -1,4 +1,6 @@
 /** Everything in the source's catalogue is compared, excluded by name, or stated as a limit. */
+
+import { statementFacts } from '@perennial/compose/migration-statement';
 import {
   mariadbMissing,
   mariadbTitle,
@@ -7,7 +9,6 @@ import {
 } from '@perennial/connectors/testing/mariadb';
 import { startPostgres, type TestPostgres } from '@perennial/connectors/testing/postgres';
 import { scopeOf } from '@perennial/domain/migration/report/scope';
-import { statementFacts } from '@perennial/i18n/migration-statement';
 import type { Locale } from '@perennial/messages/translate';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { asSuperuser, disproofs, goLive } from './testing/go-live.ts';

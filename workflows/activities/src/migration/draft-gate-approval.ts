@@ -1,7 +1,7 @@
+import { mappingFacts } from '@perennial/compose/mapping-statement';
+import { statementFacts } from '@perennial/compose/migration-statement';
 import type { MigrationRecordActivities } from '@perennial/definitions/migration/activities';
 import { scopeOf } from '@perennial/domain/migration/report/scope';
-import { mappingFacts } from '@perennial/i18n/mapping-statement';
-import { statementFacts } from '@perennial/i18n/migration-statement';
 import { statementOf } from '@perennial/messages/statement';
 import type { Locale } from '@perennial/messages/translate';
 import { gateApproval } from '../flow/gate-approval.ts';

@@ -1,8 +1,8 @@
+import { migrationText } from '@perennial/compose/migration';
 import type { MigrationRecordActivities } from '@perennial/definitions/migration/activities';
 import { joined, sinceOf } from '@perennial/domain/flow/parts/rules';
 import type { MigrationEventKind } from '@perennial/domain/migration/run/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
-import { migrationText } from '@perennial/i18n/migration';
 import type { MigrationRepository, RegisterRepository } from '@perennial/store/ports';
 import { runNotifications } from '../flow/notifications.ts';
 import type { RiskDeps } from './check-risk.ts';

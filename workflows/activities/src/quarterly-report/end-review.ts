@@ -1,7 +1,7 @@
+import { reportReturnedText, reportSentText } from '@perennial/compose/quarterly-report/letters';
 import type { QuarterlyReportActivities } from '@perennial/definitions/quarterly-report/contract';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { reportReturnedText, reportSentText } from '@perennial/i18n/quarterly-report/letters';
 import { notify, type Recipient } from '@perennial/store/delivery/notify';
 import { everyItem } from '@perennial/store/every-item';
 import type { Delivery, StoredQuarterlyReport } from '@perennial/store/ports';

@@ -1,3 +1,4 @@
+import { formatInstant } from '@perennial/compose/format';
 import type { SiteRecordActivities } from '@perennial/definitions/site-upgrade/activities';
 import { pendingApproval } from '@perennial/domain/approval/pending';
 import { lossPolicy } from '@perennial/domain/approval/policies';
@@ -7,7 +8,6 @@ import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { oneLine } from '@perennial/domain/text/rules';
 import { lossRecordType } from '@perennial/domain/upgrade/loss/rules';
 import { lossLines } from '@perennial/domain/upgrade/loss/text';
-import { formatInstant } from '@perennial/i18n/format';
 import { statementOf } from '@perennial/messages/statement';
 import { storedIn } from '@perennial/messages/stored/read';
 import { approvalWorkflowId } from '@perennial/temporal/ids';

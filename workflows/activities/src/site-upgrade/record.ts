@@ -1,3 +1,4 @@
+import { isCopyAlert, isNotifiedSiteEvent, siteText } from '@perennial/compose/upgrade';
 import type {
   OpenedSite,
   SiteRecordActivities,
@@ -13,7 +14,6 @@ import { renewalOf } from '@perennial/domain/upgrade/site/renewal/renew';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { siteTermsOf, termsOf } from '@perennial/domain/upgrade/site/terms/rules';
 import { outcomeOf, storedApprovals } from '@perennial/features/recovery/stored-approvals';
-import { isCopyAlert, isNotifiedSiteEvent, siteText } from '@perennial/i18n/upgrade';
 import { english } from '@perennial/messages/message';
 import { siteSchedule } from '@perennial/store/site/schedule';
 import { ApplicationFailure } from '@temporalio/activity';

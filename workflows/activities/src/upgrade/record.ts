@@ -1,6 +1,6 @@
+import { isNotifiedRunEvent, upgradeText } from '@perennial/compose/upgrade';
 import type { UpgradeRecordActivities } from '@perennial/definitions/upgrade/activities';
 import { joined } from '@perennial/domain/flow/parts/rules';
-import { isNotifiedRunEvent, upgradeText } from '@perennial/i18n/upgrade';
 import { type NotifiedRun, runNotifications } from '../flow/notifications.ts';
 import type { UpgradeDeps } from './deps.ts';
 import { draftUpgradeApproval } from './draft-approval.ts';

@@ -1,9 +1,10 @@
 /** Building blocks of the current details in Temporal UI. Rows hold plain text; `render` escapes all of it. */
+
+import { formatDuration } from '@perennial/compose/duration';
 import { type Display, localTime, translator } from '@perennial/domain/flow/display/rules';
 import { dueOf } from '@perennial/domain/flow/phase-clock/rules';
 import type { GateApproval, PhaseClock } from '@perennial/domain/flow/rules';
 import { markdownText, summaryLine } from '@perennial/domain/text/rules';
-import { formatDuration } from '@perennial/i18n/duration';
 import { type LabelGroup, labelOrId } from '@perennial/messages/labels';
 import { deadlineName } from './deadline-name.ts';
 

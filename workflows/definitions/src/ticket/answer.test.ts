@@ -1,8 +1,8 @@
+import { eventText } from '@perennial/compose/notice';
 import { sample } from '@perennial/domain/oversight/sample';
 import { ticketFact } from '@perennial/domain/quarterly-report/ticket-fact';
 import { ruleActor } from '@perennial/domain/scope/rules';
 import { commandNames } from '@perennial/domain/ticket/rules';
-import { eventText } from '@perennial/i18n/notice';
 import { aPolicy } from '@perennial/testkit/flow/a-ticket';
 import { aPlan, customer } from '@perennial/testkit/flow/command';
 import { expect, test } from 'vitest';

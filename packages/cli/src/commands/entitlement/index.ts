@@ -3,8 +3,8 @@ import { locale, named, t } from '@perennial/cli-kit/language';
 import { time } from '@perennial/cli-kit/options/common';
 import { table } from '@perennial/cli-kit/output/table';
 import type { EntitlementUse } from '@perennial/client/client';
+import { recalculationLines } from '@perennial/compose/recalculation';
 import { formatDuration as formatTerm } from '@perennial/domain/contract/duration/format';
-import { recalculationLines } from '@perennial/i18n/recalculation';
 import { label } from '@perennial/messages/labels';
 import { recalculationMessages } from '@perennial/messages/recalculation';
 

@@ -3,7 +3,7 @@ import { locale, t } from '@perennial/cli-kit/language';
 import { requireReason } from '@perennial/cli-kit/options/reason';
 import { lines } from '@perennial/cli-kit/output/format';
 import type { SignedReport } from '@perennial/client/client';
-import { differenceLines } from '@perennial/i18n/correction';
+import { differenceLines } from '@perennial/compose/correction';
 import { correctionMessages } from '@perennial/messages/correction';
 
 const verdictOf = ({ report, differences, correction }: SignedReport, currency: string): string => {

@@ -1,10 +1,11 @@
 /** Gives each firing alert of a site its ticket. */
+
+import { alertList, alertRemarks } from '@perennial/compose/alert';
 import { priorityOf } from '@perennial/domain/alert/priority';
 import type { Alert } from '@perennial/domain/alert/schema';
 import { DomainError } from '@perennial/domain/errors';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { unresolvedStates } from '@perennial/domain/ticket/rules';
-import { alertList, alertRemarks } from '@perennial/i18n/alert';
 import { everyItem } from '@perennial/store/every-item';
 import { envelopeOf } from '../../ticket/actions/envelope.ts';
 import { type Batch, commandTicket, headOf, type Outcome } from './batch.ts';

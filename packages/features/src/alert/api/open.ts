@@ -1,8 +1,8 @@
+import { alertRemarks, alertTicketText } from '@perennial/compose/alert';
 import { type AlertPriority, unknownPriority } from '@perennial/domain/alert/priority';
 import type { Alert } from '@perennial/domain/alert/schema';
 import { DomainError } from '@perennial/domain/errors';
 import { shorten } from '@perennial/domain/text/rules';
-import { alertRemarks, alertTicketText } from '@perennial/i18n/alert';
 import { msg } from '@perennial/messages/message';
 import { invalid } from '@perennial/service-kit/problem';
 import { moduleOf } from '../../ticket/actions/module-of.ts';

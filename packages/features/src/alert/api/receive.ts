@@ -1,8 +1,8 @@
+import { alertsRefusedText } from '@perennial/compose/alert';
 import type { Alert } from '@perennial/domain/alert/schema';
 import { dayMs } from '@perennial/domain/calendar/dates';
 import { DomainError } from '@perennial/domain/errors';
 import { shorten } from '@perennial/domain/text/rules';
-import { alertsRefusedText } from '@perennial/i18n/alert';
 import { bodyHash } from '@perennial/service-kit/idempotency';
 import { notifyAdministrators } from '@perennial/store/delivery/notify-administrators';
 import type { Batch, Outcome } from './batch.ts';

@@ -1,6 +1,6 @@
-import type { Column, Section } from '@perennial/documents/page/model';
-import { formatter } from '@perennial/documents/quarterly-report/format';
 import type { Locale } from '@perennial/messages/translate';
+import type { Column, Section } from '@perennial/report-layout/page/model';
+import { formatter } from '@perennial/report-layout/quarterly-report/format';
 import { annualMessages } from '../messages.ts';
 import type { AnnualReport } from '../rules.ts';
 

@@ -1,10 +1,10 @@
-import type { Cell, PrintedDocument, Section } from '@perennial/documents/page/model';
-import { concessionsSection } from '@perennial/documents/quarterly-report/concessions';
-import { correctionSection } from '@perennial/documents/quarterly-report/correction';
-import { feeSection } from '@perennial/documents/quarterly-report/fee';
 import { labelOrId } from '@perennial/messages/labels';
 import { presetFacts } from '@perennial/messages/signers';
 import type { Locale } from '@perennial/messages/translate';
+import type { Cell, PrintedDocument, Section } from '@perennial/report-layout/page/model';
+import { concessionsSection } from '@perennial/report-layout/quarterly-report/concessions';
+import { correctionSection } from '@perennial/report-layout/quarterly-report/correction';
+import { feeSection } from '@perennial/report-layout/quarterly-report/fee';
 import type { AnnualReport, AnnualReview, Signer } from '../rules.ts';
 import { annualFormatter, type SectionOf } from './context.ts';
 import { counterpartsSection, planSection, renewalSection, valueSection } from './outlook.ts';

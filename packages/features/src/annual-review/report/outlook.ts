@@ -1,8 +1,8 @@
 /** What the year was worth, and what comes next. */
 
-import type { Block, Cell } from '@perennial/documents/page/model';
-import { tableOr } from '@perennial/documents/quarterly-report/blocks';
 import { label } from '@perennial/messages/labels';
+import type { Block, Cell } from '@perennial/report-layout/page/model';
+import { tableOr } from '@perennial/report-layout/quarterly-report/blocks';
 import type { Benefit, CostBenefit, ValueLine } from '../rules.ts';
 import { type AnnualFormatter, numeric, type SectionOf } from './context.ts';
 import { targetText } from './what-if.ts';

@@ -1,11 +1,11 @@
 /** How good the service was: service levels, satisfaction and root causes. */
 
-import type { Cell } from '@perennial/documents/page/model';
-import { tableOr } from '@perennial/documents/quarterly-report/blocks';
-import { attainmentSection } from '@perennial/documents/quarterly-report/promises';
+import { coveredCell } from '@perennial/compose/coverage';
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import type { MetricId } from '@perennial/domain/metrics/rules';
-import { coveredCell } from '@perennial/i18n/coverage';
+import type { Cell } from '@perennial/report-layout/page/model';
+import { tableOr } from '@perennial/report-layout/quarterly-report/blocks';
+import { attainmentSection } from '@perennial/report-layout/quarterly-report/promises';
 import { problemMessages } from '../../problem/messages.ts';
 import { type Measure, type PeriodFigures, periodMetrics } from '../rules.ts';
 import { type AnnualFormatter, numeric, type SectionOf } from './context.ts';

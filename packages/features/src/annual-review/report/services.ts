@@ -1,8 +1,8 @@
 /** What was promised and delivered, and its evidence. */
 
-import type { Block, Cell } from '@perennial/documents/page/model';
 import { yearMessages } from '@perennial/messages/contract-year';
 import { label } from '@perennial/messages/labels';
+import type { Block, Cell } from '@perennial/report-layout/page/model';
 import type { ServiceLine } from '../rules.ts';
 import type { AnnualFormatter, SectionOf } from './context.ts';
 

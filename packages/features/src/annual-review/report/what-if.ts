@@ -1,6 +1,7 @@
 /** A what-if as table rows, shared by the printed review, the console and the CLI. */
+
+import { formatDuration } from '@perennial/compose/duration';
 import { percentText } from '@perennial/domain/metrics/percent';
-import { formatDuration } from '@perennial/i18n/duration';
 import { labelOrId } from '@perennial/messages/labels';
 import { moneyText } from '@perennial/messages/money';
 import type { Locale } from '@perennial/messages/translate';

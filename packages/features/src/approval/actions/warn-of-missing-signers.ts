@@ -1,7 +1,8 @@
 /** Notifies the author and the administrators of each open approval that nobody can sign. */
+
+import { missingSigners } from '@perennial/compose/approval';
 import { blockingSeats } from '@perennial/domain/approval/signers';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import { missingSigners } from '@perennial/i18n/approval';
 import { signerMessages } from '@perennial/messages/signers';
 import { notify } from '@perennial/store/delivery/notify';
 import { staffOrLeads } from '@perennial/store/delivery/recipients';

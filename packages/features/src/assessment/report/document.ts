@@ -1,7 +1,7 @@
-import type { Block, Cell, PrintedDocument, Rich } from '@perennial/documents/page/model';
 import { localDate } from '@perennial/domain/contract/local-date';
 import { presetFacts } from '@perennial/messages/signers';
 import type { Locale } from '@perennial/messages/translate';
+import type { Block, Cell, PrintedDocument, Rich } from '@perennial/report-layout/page/model';
 import { assessmentMessages, figureText } from '../messages.ts';
 import { type Assessment, type Finding, figuresOf, paybackMonths, siteFigures, totalsOf } from '../rules.ts';
 

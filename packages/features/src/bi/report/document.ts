@@ -1,8 +1,8 @@
 /** A dashboard's report on paper. */
 
-import type { Block, Cell, PrintedDocument, Section } from '@perennial/documents/page/model';
 import { localAt } from '@perennial/domain/calendar/zone';
 import type { Locale } from '@perennial/messages/translate';
+import type { Block, Cell, PrintedDocument, Section } from '@perennial/report-layout/page/model';
 import {
   type BiText,
   biMessages,

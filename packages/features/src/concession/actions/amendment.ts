@@ -1,5 +1,6 @@
 /** Decides whether an amendment takes something from the past, and states what for the owner to sign. */
 
+import { formatInstant } from '@perennial/compose/format';
 import type { Change, JsonValue } from '@perennial/domain/audit/rules';
 import { type Clause, movesPastDays, weakenedClauses } from '@perennial/domain/concession/weakened';
 import { currencyOf } from '@perennial/domain/contract/currency';
@@ -9,7 +10,6 @@ import { invalidField } from '@perennial/domain/errors';
 import { feeOver } from '@perennial/domain/fee/earned';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { dateAt } from '@perennial/domain/time/dates';
-import { formatInstant } from '@perennial/i18n/format';
 import { labelOrId } from '@perennial/messages/labels';
 import { msg } from '@perennial/messages/message';
 import { moneyText } from '@perennial/messages/money';

@@ -1,5 +1,5 @@
+import { formatInstant } from '@perennial/compose/format';
 import type { CreditCommand } from '@perennial/domain/credit/rules';
-import { formatInstant } from '@perennial/i18n/format';
 import { moneyText } from '@perennial/messages/money';
 import type { ConcessionDraft } from '@perennial/store/concession/port';
 import type { CreditRecord } from '@perennial/store/ports';

@@ -1,10 +1,11 @@
 /** Opens the ticket of a diagnosis. Its description is the customer's too, so the evidence stays in the diagnosis. */
+
+import { formatDeadline } from '@perennial/compose/format';
 import { type Severity, severities } from '@perennial/domain/chat/rules';
 import { type Diagnosis, suggestedClass, verdictOf } from '@perennial/domain/diagnosis/rules';
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { oneLine } from '@perennial/domain/text/rules';
-import { formatDeadline } from '@perennial/i18n/format';
 import { chatMessages } from '@perennial/messages/chat';
 import { label } from '@perennial/messages/labels';
 import { msg } from '@perennial/messages/message';

@@ -1,11 +1,12 @@
 /** What a digest says: open tickets by time to breach, credits to decide, approvals to sign, the newest checkpoint. */
+
+import type { DigestFacts } from '@perennial/compose/digest';
 import { waitsFor } from '@perennial/domain/approval/quorum/rules';
 import { printCheckpoint } from '@perennial/domain/audit/printed-checkpoint';
 import type { Person } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { unresolvedStates } from '@perennial/domain/ticket/rules';
-import type { DigestFacts } from '@perennial/i18n/digest';
 import { everyItem } from '@perennial/store/every-item';
 import type { Store } from '../../store.ts';
 

@@ -1,9 +1,9 @@
 /** Queues each lead's daily digest once; the dispatcher sends it. */
 
+import { digestText } from '@perennial/compose/digest';
 import { digestDue } from '@perennial/domain/register/digest';
 import type { Person } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import { digestText } from '@perennial/i18n/digest';
 import type { Logger } from '@perennial/service-kit/logger';
 import { notify } from '@perennial/store/delivery/notify';
 import type { Store } from '../../store.ts';

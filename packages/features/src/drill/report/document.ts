@@ -1,11 +1,11 @@
-import type { Cell, PrintedDocument, Rich, Tone } from '@perennial/documents/page/model';
+import { formatDuration } from '@perennial/compose/duration';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { isoIn } from '@perennial/domain/calendar/iso';
 import { msOf } from '@perennial/domain/contract/duration/parse';
-import { formatDuration } from '@perennial/i18n/duration';
 import { labelOrId } from '@perennial/messages/labels';
 import { withPresetName } from '@perennial/messages/signers';
 import type { Locale } from '@perennial/messages/translate';
+import type { Cell, PrintedDocument, Rich, Tone } from '@perennial/report-layout/page/model';
 import { recoveryTexts } from '../../protection/messages.ts';
 import type { DrillReport } from '../records.ts';
 import type { Outcome } from '../rules.ts';

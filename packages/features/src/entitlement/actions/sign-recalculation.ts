@@ -1,8 +1,8 @@
+import { recalculationLines } from '@perennial/compose/recalculation';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { DomainError } from '@perennial/domain/errors';
 import { costOf } from '@perennial/domain/recalculation/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { recalculationLines } from '@perennial/i18n/recalculation';
 import { msg } from '@perennial/messages/message';
 import { moneyText } from '@perennial/messages/money';
 import { recalculationMessages } from '@perennial/messages/recalculation';

@@ -1,7 +1,7 @@
+import { formatDeadline } from '@perennial/compose/format';
 import { invalidField } from '@perennial/domain/errors';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import { formatDeadline } from '@perennial/i18n/format';
 import { msg } from '@perennial/messages/message';
 import { nameOf } from '../../people/actions/name-of.ts';
 import type { Store } from '../../store.ts';

@@ -1,4 +1,4 @@
-import { documentPage } from '@perennial/documents/page/page';
+import { documentPage } from '@perennial/report-layout/page/page';
 import { aHealthCheck } from '@perennial/reporting/testing/a-health-check';
 import { expect, test } from 'vitest';
 import { healthCheckDocument } from './document.ts';

@@ -1,9 +1,9 @@
-import type { Cell, PrintedDocument, Section } from '@perennial/documents/page/model';
-import { tableOr } from '@perennial/documents/quarterly-report/blocks';
-import { formatter } from '@perennial/documents/quarterly-report/format';
 import { label } from '@perennial/messages/labels';
 import { presetFacts } from '@perennial/messages/signers';
 import type { Locale } from '@perennial/messages/translate';
+import type { Cell, PrintedDocument, Section } from '@perennial/report-layout/page/model';
+import { tableOr } from '@perennial/report-layout/quarterly-report/blocks';
+import { formatter } from '@perennial/report-layout/quarterly-report/format';
 import { healthCheckMessages, itemName, resultText } from '../messages.ts';
 import { countOutcomes, type HealthCheck, type ItemResult, outcomes } from '../rules.ts';
 

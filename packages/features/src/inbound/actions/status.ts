@@ -1,10 +1,11 @@
 /** A customer's tickets with their state and next due time, for channels that answer a status request. */
+
+import { formatDeadline } from '@perennial/compose/format';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { oneLine } from '@perennial/domain/text/rules';
 import { firstDeadline } from '@perennial/domain/ticket/open';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { openStates } from '@perennial/domain/ticket/rules';
-import { formatDeadline } from '@perennial/i18n/format';
 import { label, labelOrId } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';

@@ -1,5 +1,5 @@
+import { preventionFacts } from '@perennial/compose/quarterly-report/prevention';
 import { siteRow } from '@perennial/domain/register/schema';
-import { preventionFacts } from '@perennial/i18n/quarterly-report/prevention';
 import { createLogger } from '@perennial/service-kit/logger';
 import { anUpgrade } from '@perennial/testkit/flow/an-upgrade';
 import fc from 'fast-check';

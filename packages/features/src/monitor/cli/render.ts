@@ -10,7 +10,7 @@ import type {
   SiteStatus,
   StateInterval,
 } from '@perennial/client/client';
-import { availabilityText } from '@perennial/i18n/coverage';
+import { availabilityText } from '@perennial/compose/coverage';
 
 const stateText = (state: StateInterval['state']): string => t('monitor.state', { state });
 const percentText = (percent: number | undefined): string => (percent === undefined ? '' : `${percent} %`);

@@ -1,10 +1,10 @@
 /** One attempt to page one person on one channel. */
 import { type Channel, RateLimited } from '@perennial/channels/port';
+import { pageText } from '@perennial/compose/paging';
 import { addressOn } from '@perennial/domain/notice/channel';
 import type { PageAttempt, PageChannel, Paging } from '@perennial/domain/paging/rules';
 import type { Person } from '@perennial/domain/register/schema';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import { pageText } from '@perennial/i18n/paging';
 import { notify } from '@perennial/store/delivery/notify';
 import type { Delivery } from '@perennial/store/ports';
 import type { UseCaseDeps } from '../../deps.ts';

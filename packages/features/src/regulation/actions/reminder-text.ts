@@ -1,6 +1,6 @@
 /** The reminder of a regulation's open items. */
 
-import type { NoticeText } from '@perennial/i18n/notice';
+import type { NoticeText } from '@perennial/compose/notice';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
 import type { Regulation, RegulationTrace } from '../rules.ts';

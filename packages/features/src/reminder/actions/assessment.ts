@@ -1,7 +1,8 @@
 /** Reminds a change's author to assess its effect. Repeated reminders also go to the leads. */
+
+import { assessText } from '@perennial/compose/change-notice';
 import type { ChangeRecord } from '@perennial/domain/change/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import { assessText } from '@perennial/i18n/change-notice';
 import { notify } from '@perennial/store/delivery/notify';
 import { staffOrLeads } from '@perennial/store/delivery/recipients';
 import type { ReminderDeps } from './deps.ts';

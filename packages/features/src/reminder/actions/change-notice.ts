@@ -1,8 +1,9 @@
 /** Sends a change notice to the contacts of the customer and its sites, and escalates to the account manager if nobody acknowledges it. */
+
+import { calledOffText, changeNoticeText, silenceText } from '@perennial/compose/change-notice';
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
 import type { ChangeNotice } from '@perennial/domain/change-notice/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import { calledOffText, changeNoticeText, silenceText } from '@perennial/i18n/change-notice';
 import { notify } from '@perennial/store/delivery/notify';
 import { accountManagers, staffOrLeads } from '@perennial/store/delivery/recipients';
 import type { Delivery } from '@perennial/store/ports';

@@ -1,6 +1,7 @@
 /** Mails administrators before a calendar's holiday data ends, and once more when it has ended. */
+
+import { holidayDataText } from '@perennial/compose/holiday-data';
 import { holidayWarningDays } from '@perennial/domain/calendar/coverage';
-import { holidayDataText } from '@perennial/i18n/holiday-data';
 import {
   type AdministratorStore,
   notifyAdministrators,

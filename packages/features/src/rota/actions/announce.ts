@@ -1,6 +1,6 @@
+import { formatDeadline } from '@perennial/compose/format';
 import type { ShiftChange } from '@perennial/domain/rota/edit';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { formatDeadline } from '@perennial/i18n/format';
 import { mailMessages } from '@perennial/messages/mail';
 import { notify } from '@perennial/store/delivery/notify';
 import type { UseCaseDeps } from '../../deps.ts';

@@ -1,8 +1,8 @@
 /** Mails the leads about a gap in a rota two weeks before it, and again a day before. */
 
+import { formatDeadline } from '@perennial/compose/format';
 import { dayMs } from '@perennial/domain/calendar/dates';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import { formatDeadline } from '@perennial/i18n/format';
 import { mailMessages } from '@perennial/messages/mail';
 import { notify } from '@perennial/store/delivery/notify';
 import { staffOrLeads } from '@perennial/store/delivery/recipients';

@@ -1,6 +1,6 @@
-import type { Cell, Column, PrintedDocument } from '@perennial/documents/page/model';
-import { formatter } from '@perennial/documents/quarterly-report/format';
 import type { Locale } from '@perennial/messages/translate';
+import type { Cell, Column, PrintedDocument } from '@perennial/report-layout/page/model';
+import { formatter } from '@perennial/report-layout/quarterly-report/format';
 import { accountMessages } from '../messages.ts';
 import { type LoadedStatement, lineKinds } from '../model.ts';
 import { accountHeadings, accountRows } from './lines.ts';

@@ -1,6 +1,6 @@
+import { formatInstant } from '@perennial/compose/format';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { oneLine } from '@perennial/domain/text/rules';
-import { formatInstant } from '@perennial/i18n/format';
 import { notify } from '@perennial/store/delivery/notify';
 import { trainingMessages } from '../messages.ts';
 import { invitationOf } from '../rules/invitation.ts';

@@ -1,10 +1,10 @@
 /** A revision of a controlled document, and a training certificate, as printed documents. */
 
-import type { Block, Cell, PrintedDocument, Tone } from '@perennial/documents/page/model';
+import { formatInstant } from '@perennial/compose/format';
 import type { TrainingRecord } from '@perennial/domain/people/roles';
 import { dayAt } from '@perennial/domain/time/china';
-import { formatInstant } from '@perennial/i18n/format';
 import type { Locale } from '@perennial/messages/translate';
+import type { Block, Cell, PrintedDocument, Tone } from '@perennial/report-layout/page/model';
 import {
   type ControlledDocument,
   type DocumentRevision,

@@ -2,8 +2,8 @@
 import { hash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { extname } from 'node:path';
-import { documentPage } from '@perennial/documents/page/page';
 import { vendorOf } from '@perennial/domain/scope/rules';
+import { documentPage } from '@perennial/report-layout/page/page';
 import { isDamaged } from '@perennial/store/attachment/content';
 import type { BundleFile } from '../../audit/bundle/tiles.ts';
 import type { StoredFile } from '../../audit/bundle/write.ts';

@@ -1,6 +1,6 @@
-import type { Cell, PrintedDocument, Section } from '@perennial/documents/page/model';
-import { formatter } from '@perennial/documents/quarterly-report/format';
-import { coveredText } from '@perennial/i18n/coverage';
+import { coveredText } from '@perennial/compose/coverage';
+import type { Cell, PrintedDocument, Section } from '@perennial/report-layout/page/model';
+import { formatter } from '@perennial/report-layout/quarterly-report/format';
 import { yearBundleMessages } from '../messages.ts';
 import { type ExportedYear, folders, type Item } from './item.ts';
 import type { ItemSignature } from './proofs.ts';

@@ -1,6 +1,6 @@
-import type { PrintedDocument } from '@perennial/documents/page/model';
 import type { Evidence } from '@perennial/domain/obligation/rules';
 import type { Locale } from '@perennial/messages/translate';
+import type { PrintedDocument } from '@perennial/report-layout/page/model';
 import type { ReviewedYear } from '../../annual-review/queries/year.ts';
 import type { Store } from '../../store.ts';
 

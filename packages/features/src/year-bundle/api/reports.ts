@@ -1,9 +1,9 @@
 /** The finalised reports of a year, each with the exact text that was signed. */
 
-import { migrationDocument } from '@perennial/documents/migration-report/document';
-import { quarterlyDocument } from '@perennial/documents/quarterly-report/document';
 import { periodDates } from '@perennial/domain/attainment/period';
 import { textHash } from '@perennial/domain/hash/text';
+import { migrationDocument } from '@perennial/report-layout/migration-report/document';
+import { quarterlyDocument } from '@perennial/report-layout/quarterly-report/document';
 import { approvalFor } from '@perennial/store/approval/find';
 import { annualDocument } from '../../annual-review/report/document.ts';
 import { annualReviewSubject, reportOf } from '../../annual-review/rules.ts';

@@ -1,7 +1,7 @@
 /** Flags a finalised report whose figures no longer hold, and leads to its correction. */
 import { Alert, List, Stack } from '@mantine/core';
 import type { SignedReport } from '@perennial/client/client';
-import { differenceLines } from '@perennial/i18n/correction';
+import { differenceLines } from '@perennial/compose/correction';
 import { correctionMessages } from '@perennial/messages/correction';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../api/client.ts';

@@ -1,6 +1,7 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { mappingFacts } from '@perennial/compose/mapping-statement';
 import {
   mariadbMissing,
   mariadbTitle,
@@ -8,7 +9,6 @@ import {
   type TestMariadb,
 } from '@perennial/connectors/testing/mariadb';
 import { startPostgres, type TestPostgres } from '@perennial/connectors/testing/postgres';
-import { mappingFacts } from '@perennial/i18n/mapping-statement';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { aMariadb, aPostgres } from '../testing/target-world.ts';
 import { caseFile, mappedRun, planOf, planText } from './testing/mapped-run.ts';

@@ -1,5 +1,5 @@
 import { Alert, Button, List } from '@mantine/core';
-import { recalculationLines } from '@perennial/i18n/recalculation';
+import { recalculationLines } from '@perennial/compose/recalculation';
 import { recalculationMessages } from '@perennial/messages/recalculation';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';

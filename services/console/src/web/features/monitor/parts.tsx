@@ -1,7 +1,7 @@
 import { Badge, Group, NativeSelect, Text } from '@mantine/core';
 import type { StateInterval } from '@perennial/client/client';
+import { availabilityText } from '@perennial/compose/coverage';
 import { monitorPages } from '@perennial/features/monitor/messages';
-import { availabilityText } from '@perennial/i18n/coverage';
 import { useLocale, useMessages } from '../../i18n/hooks.ts';
 import { useDuration } from '../../parts/duration.ts';
 import { useInstant } from '../../parts/instant.tsx';

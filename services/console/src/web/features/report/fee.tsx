@@ -1,10 +1,10 @@
 /** The value of the services used, and the fee adjustment. */
 
 import { Grid, Text } from '@mantine/core';
+import { type FeeFormatter, feeLines, feeSteps } from '@perennial/compose/quarterly-report/fee';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import type { FeeAdjustment } from '@perennial/domain/fee/rules';
 import { percentOf } from '@perennial/domain/metrics/percent';
-import { type FeeFormatter, feeLines, feeSteps } from '@perennial/i18n/quarterly-report/fee';
 import { useLocalized } from '../../i18n/hooks.ts';
 import { Facts } from '../../parts/facts.tsx';
 import { useMoney } from '../../parts/money.ts';

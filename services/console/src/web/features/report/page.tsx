@@ -1,8 +1,8 @@
 /** The page of a contract's quarterly report. */
 
 import { Alert, Badge, Button, Code, Grid, Group, Select, Stack, Text } from '@mantine/core';
+import { preventionFacts } from '@perennial/compose/quarterly-report/prevention';
 import { isPeriod } from '@perennial/domain/attainment/period';
-import { preventionFacts } from '@perennial/i18n/quarterly-report/prevention';
 import { signerMessages } from '@perennial/messages/signers';
 import { useMutation, usePrefetchQuery, useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';

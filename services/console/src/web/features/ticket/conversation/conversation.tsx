@@ -1,11 +1,11 @@
 /** A ticket's description, messages and events, oldest first. */
 
 import { Button } from '@mantine/core';
+import { eventText } from '@perennial/compose/notice';
 import { isRule } from '@perennial/domain/scope/rules';
 import { attachmentsOf, isAnswer, isMessage } from '@perennial/domain/ticket/message/rules';
 import { messageChannels, ticketChannels } from '@perennial/domain/ticket/rules';
 import { automationPages } from '@perennial/features/automation/messages';
-import { eventText } from '@perennial/i18n/notice';
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { useMe } from '../../../api/me.ts';

@@ -1,8 +1,8 @@
 /** What was entered at a step. It comes from the event, so earlier attempts stay readable after a rollback or reopening. */
 import { Badge, Group } from '@mantine/core';
+import type { NameOf } from '@perennial/compose/notice';
 import type { ChangeRecord, NextStep } from '@perennial/domain/ticket/commands/rules';
 import type { CheckResult, Fix } from '@perennial/domain/ticket/record/rules';
-import type { NameOf } from '@perennial/i18n/notice';
 import type { Translate } from '../../../i18n/hooks.ts';
 import type { Fact } from '../../../parts/facts.tsx';
 import type { TimelineEvent } from '../queries.ts';

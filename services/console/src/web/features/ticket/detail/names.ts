@@ -1,8 +1,8 @@
 /** Names for the ids that a ticket and its events carry. */
 
+import type { NameOf } from '@perennial/compose/notice';
 import { isRule } from '@perennial/domain/scope/rules';
 import { automationPages } from '@perennial/features/automation/messages';
-import type { NameOf } from '@perennial/i18n/notice';
 import { useQuery } from '@tanstack/react-query';
 import { useNameOf } from '../../../api/directory.ts';
 import { useMessages, useT } from '../../../i18n/hooks.ts';

@@ -1,0 +1,136 @@
+import { preventionFacts } from '@perennial/compose/quarterly-report/prevention';
+import { metrics } from '@perennial/domain/metrics/dictionary';
+import type { MetricId } from '@perennial/domain/metrics/rules';
+import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
+import { signerMessages } from '@perennial/messages/signers';
+import type { Locale } from '@perennial/messages/translate';
+import type { PrintedDocument, Section } from '../page/model.ts';
+import { concessionsSection } from './concessions.ts';
+import { correctionSection } from './correction.ts';
+import type { EarlierPeriod } from './earlier.ts';
+import { channelsSection, faultsSection } from './faults.ts';
+import { feeSection } from './fee.ts';
+import { actionsSection, oversightSection } from './followed.ts';
+import { type Formatter, formatter } from './format.ts';
+import { dictionarySection, measuresSection, textOf } from './measures.ts';
+import { attainmentSection, breachesSection } from './promises.ts';
+import { creditsSection, useSection, worthSection } from './services.ts';
+
+const signOff = ({ smallTeamApprovals: count }: QuarterlyReport, fmt: Formatter): Section => ({
+  title: fmt.t('signOff'),
+  ...(count !== undefined && { lead: signerMessages(fmt.lang)('quarter', { count }) }),
+  together: true,
+  blocks: [
+    {
+      kind: 'form',
+      columns: [fmt.t('name'), fmt.t('role'), fmt.t('date'), fmt.t('signature')],
+      lines: 3,
+    },
+  ],
+});
+
+const preventionSection = ({ prevention }: QuarterlyReport, { t, lang }: Formatter): Section | undefined =>
+  prevention && {
+    title: t('prevention'),
+    together: true,
+    blocks: [{ kind: 'facts', facts: preventionFacts(prevention, lang) }],
+  };
+
+type SectionOf = (report: QuarterlyReport, fmt: Formatter, previous?: EarlierPeriod) => Section | undefined;
+
+const sections: readonly SectionOf[] = [
+  correctionSection,
+  measuresSection,
+  attainmentSection,
+  breachesSection,
+  faultsSection,
+  channelsSection,
+  preventionSection,
+  creditsSection,
+  concessionsSection,
+  useSection,
+  worthSection,
+  feeSection,
+  actionsSection,
+  oversightSection,
+  signOff,
+  dictionarySection,
+];
+
+/** What everybody asks for first. */
+const first: readonly MetricId[] = [
+  'sla-attainment',
+  'first-response-time',
+  'resolution-time',
+  'handling-efficiency',
+  'rollback-success-rate',
+];
+
+export type Printing = {
+  /** SHA-256 of the report's canonical JSON. */
+  hash: string;
+  /** Epoch ms; absent for an interim report. */
+  sealedAt?: number;
+  previous?: EarlierPeriod | undefined;
+};
+
+const statusOf = (
+  { final, until }: QuarterlyReport,
+  sealedAt: number | undefined,
+  { t, at }: Formatter,
+): PrintedDocument['status'] => {
+  if (sealedAt !== undefined) return { text: t('sealed'), tone: 'good' };
+  return final
+    ? { text: t('unsealed'), tone: 'open', note: t('periodEnded') }
+    : { text: t('interim'), tone: 'open', note: t('inProgress', { time: at(until) }) };
+};
+
+/** The same input gives the same document, byte for byte. */
+export const quarterlyDocument = (
+  report: QuarterlyReport,
+  { hash, sealedAt, previous }: Printing,
+  lang: Locale,
+): PrintedDocument => {
+  const { contract, period } = report;
+  const fmt = formatter(lang, contract.timeZone, report.names);
+  const title = (lang === 'zh-CN' ? contract.titleZh : contract.title) ?? contract.titleZh ?? contract.title;
+  return {
+    lang,
+    kind: fmt.t('title'),
+    no: period.name,
+    title: title ?? contract.id,
+    status: statusOf(report, sealedAt, fmt),
+    facts: [
+      [fmt.t('customer'), fmt.name('customer', contract.customer)],
+      [fmt.t('contract'), `${contract.id}, ${fmt.t('version')} ${contract.version}`],
+      [fmt.t('period'), { text: `${fmt.at(period.from)} – ${fmt.at(period.to)}`, note: contract.timeZone }],
+      ...(contract.annualFee
+        ? ([
+            [fmt.t('fee'), fmt.money(contract.annualFee.amount, contract.annualFee.currency)],
+          ] satisfies PrintedDocument['facts'])
+        : []),
+    ],
+    figures: report.figures
+      .filter(({ metric }) => first.includes(metric))
+      .map((figure) => ({
+        value: textOf(figure, fmt),
+        label: [
+          fmt.localized(metrics[figure.metric].name),
+          figure.of?.whole && `${figure.of.part}/${figure.of.whole}`,
+        ]
+          .filter(Boolean)
+          .join(' · '),
+      })),
+    sections: sections.flatMap((section) => section(report, fmt, previous) ?? []),
+    proof: {
+      title: fmt.t('proof'),
+      lead: fmt.t('proofLead'),
+      hash,
+      facts: [
+        [fmt.t('hash'), { text: hash, code: true }],
+        [fmt.t('sealedAt'), sealedAt === undefined ? fmt.t('unsealed') : fmt.at(sealedAt)],
+      ],
+    },
+    pages: fmt.t('pageNumber', { page: '#', pages: '#' }).split('#'),
+  };
+};
