@@ -1,12 +1,8 @@
 /** Signature gates: a record requests an approval of its hash, waits, and then acts on the decision. */
 import type { ApprovalRecord, Signed } from '@perennial/domain/approval/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { approvalFor } from '@perennial/store/approval/find';
 import type { ApprovalDraft } from '@perennial/store/approval/port';
-import type { PlatformStore } from '@perennial/store/ports';
-import { approvalWorkflowId } from '@perennial/temporal/ids';
-
-type Deps = { store: Pick<PlatformStore, 'approvals'>; wake: () => void };
+import { requestSignature, type SignatureDeps } from './request.ts';
 
 export type Decision = {
   approval: ApprovalRecord;
@@ -32,42 +28,21 @@ export const decidingSignature = ({ signatures }: ApprovalRecord): Signed | unde
   signatures.findLast((one) => one.void === undefined);
 
 /**
- * Requests one approval per subject and hash, or per `key`. A repeat returns that approval in its current state.
- * Returns undefined while another approval of the same gate is open.
- */
-export const requestSignature = async (
-  { store, wake }: Deps,
-  scope: Scope,
-  draft: ApprovalDraft,
-  key?: string,
-): Promise<ApprovalRecord | undefined> => {
-  const { tenant, subject, record } = draft;
-  // Idempotency keys expire, and earlier releases requested some approvals without one.
-  const known = key === undefined ? await approvalFor(store, draft) : undefined;
-  if (known) return known;
-  const outcome = await store.approvals.request(scope, draft, {
-    workflowIdOf: (no) => approvalWorkflowId(tenant, no),
-    request: { key: key ?? `${subject.id}/${record.hash}`, bodyHash: record.hash },
-  });
-  wake();
-  return 'record' in outcome ? outcome.record : undefined;
-};
-
-/**
  * Takes the gate's next step, and returns its callback's result, or undefined while the approval is pending.
  * Both callbacks must be safe to repeat.
  * @throws Error if another approval of the same gate is open.
  */
 export const followGate = async <Result>(
-  deps: Deps,
+  deps: SignatureDeps,
   scope: Scope,
   gate: SignatureGate<Result>,
 ): Promise<Result | undefined> => {
   if (gate.approvalNo === undefined) {
     const draft = await gate.draft();
-    const requested = await requestSignature(deps, scope, draft, gate.key?.(draft));
-    if (!requested) throw new Error(`Another approval of ${draft.subject.id} is still open`);
-    return gate.onRequested(requested);
+    const idempotency = gate.key ? { key: gate.key(draft), bodyHash: draft.record.hash } : 'hash';
+    const outcome = await requestSignature(deps, scope, draft, { idempotency });
+    if (!('record' in outcome)) throw new Error(`Another approval of ${draft.subject.id} is still open`);
+    return gate.onRequested(outcome.record);
   }
   const approval = await deps.store.approvals.get(scope, gate.approvalNo);
   if (!approval || approval.state === 'pending') return undefined;

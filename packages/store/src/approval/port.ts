@@ -7,6 +7,7 @@ import type {
 } from '@perennial/domain/approval/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Page } from '../core/page.ts';
+import type { Session } from '../core/transaction.ts';
 import type { Delivery } from '../delivery/port.ts';
 
 /** What an approval is asked with; its number follows from the subject, the gate and the attempts before it. */
@@ -24,6 +25,14 @@ export type ApprovalDraft = Pick<
   | 'openedAt'
 > &
   Partial<Pick<ApprovalRecord, 'window'>>;
+
+export type RequestOptions = {
+  workflowIdOf: (no: string) => string;
+  /** The idempotency key, and the hash of the request that it stands for. */
+  request?: { key: string; bodyHash: string } | undefined;
+  /** Runs in the transaction that creates the approval. */
+  onCreated?: ((session: Session, record: ApprovalRecord) => Promise<void>) | undefined;
+};
 
 export type ApprovalOutcome =
   | { kind: 'created' | 'repeated'; record: ApprovalRecord }
@@ -61,12 +70,8 @@ export interface ApprovalRepository {
   signerCheck(tenant: string, customer?: string): Promise<SignerCheck>;
   /** Adapts a new approval to the vendor's preset. `request` does this itself. */
   applyPreset<Draft extends ApprovalDraft>(draft: Draft): Promise<Draft>;
-  /** Row, event, request key and the start of the workflow in one transaction. */
-  request(
-    scope: Scope,
-    draft: ApprovalDraft,
-    how: { workflowIdOf: (no: string) => string; request?: { key: string; bodyHash: string } },
-  ): Promise<ApprovalOutcome>;
+  /** Row, event, request key and the start of the workflow in one transaction. Features call `requestSignature`. */
+  request(scope: Scope, draft: ApprovalDraft, options: RequestOptions): Promise<ApprovalOutcome>;
   /** Scope-free: the record carries its tenant. Idempotent; an older one adds only events that are missing. */
   flush(flush: ApprovalFlush): Promise<void>;
   /** Undefined when absent or outside the scope. */

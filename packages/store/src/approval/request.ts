@@ -6,7 +6,6 @@ import { appendAudit } from '../audit/append.ts';
 import { followApproval } from '../change/follow-approval.ts';
 import type { StoreContext } from '../core/context.ts';
 import { requestKeyExpiry } from '../core/expiry.ts';
-import type { Session } from '../core/transaction.ts';
 import { attemptSeries, type Guarded, highestAttempt, numberGuard } from '../number/guard.ts';
 import { requestKey } from '../ticket/open.ts';
 import type { ApprovalDraft, ApprovalOutcome, ApprovalRepository } from './port.ts';
@@ -31,13 +30,9 @@ const requested = ({ openedAt, policy }: ApprovalRecord, { actor, requestId }: S
   requestId,
 });
 
-/** `onCreated` runs in the same transaction. */
 export const requestApproval =
-  (
-    { rows, transact, now, numbers = numberGuard() }: Guarded<StoreContext>,
-    onCreated?: (session: Session, record: ApprovalRecord) => Promise<void>,
-  ): ApprovalRepository['request'] =>
-  async (scope, given, { workflowIdOf, request }) => {
+  ({ rows, transact, now, numbers = numberGuard() }: Guarded<StoreContext>): ApprovalRepository['request'] =>
+  async (scope, given, { workflowIdOf, request, onCreated }) => {
     const draft = await signerQueries({ rows, now }).applyPreset(given);
     const series = attemptSeries(draft.tenant, draft.subject.id, draft.gate);
     const issued = await highestAttempt(numbers, series);

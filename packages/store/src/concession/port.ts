@@ -3,6 +3,7 @@ import type { Contract, ContractDraft } from '@perennial/domain/contract/rules';
 import type { CreditCommand, CreditState } from '@perennial/domain/credit/rules';
 import type { RecalculationLine } from '@perennial/domain/recalculation/schema';
 import type { Actor, Scope } from '@perennial/domain/scope/rules';
+import type { ApprovalDraft, RequestOptions } from '../approval/port.ts';
 
 /** What each kind does, with enough of its subject's state to detect a later change. The signature covers its hash. */
 export type ConcessionChanges = {
@@ -41,12 +42,12 @@ export type ConcessionRow = {
 };
 
 export interface ConcessionRepository {
-  /** Stores it with its approval, and returns the approval's number. A repeat returns the pending one. */
-  request(
+  /** Returns the approval to request, and the write that stores the concession in that request's transaction. */
+  draftRequest(
     scope: Scope,
     draft: ConcessionDraft,
-    how: { author: Concession['requestedBy']; workflowIdOf: (no: string) => string },
-  ): Promise<string>;
+    author: Concession['requestedBy'],
+  ): { approval: ApprovalDraft; onCreated: RequestOptions['onCreated'] };
   /** Whether the approval belongs to a concession whose subject has changed since the request. */
   isStale(scope: Scope, approval: string): Promise<boolean>;
   /** Whether anything has been reported, delivered, measured or submitted for signature under the contract. */

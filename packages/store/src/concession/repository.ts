@@ -1,8 +1,7 @@
 import { policies } from '@perennial/domain/approval/policies';
 import { concerns } from '@perennial/domain/concession/in-period';
 import { type Concession, concessionSubject } from '@perennial/domain/concession/schema';
-import type { ApprovalDraft } from '../approval/port.ts';
-import { requestApproval } from '../approval/request.ts';
+import type { ApprovalDraft, RequestOptions } from '../approval/port.ts';
 import { approvalKey } from '../approval/row.ts';
 import { appendAudit } from '../audit/append.ts';
 import type { StoreContext } from '../core/context.ts';
@@ -13,7 +12,7 @@ import type { ConcessionRepository } from './port.ts';
 import { concessionEntry } from './settle.ts';
 
 export const concessionRepository = (store: StoreContext): ConcessionRepository => ({
-  async request(scope, draft, { author, workflowIdOf }) {
+  draftRequest(scope, draft, author) {
     const { customer, contract, about, statement, cost, affects, title, reason, ...what } = draft;
     const { rows, now } = store;
     const { tenant, actor } = scope;
@@ -31,7 +30,7 @@ export const concessionRepository = (store: StoreContext): ConcessionRepository 
       author,
       openedAt: now(),
     };
-    const request = requestApproval(store, async (session, { no, openedAt }) => {
+    const onCreated: RequestOptions['onCreated'] = async (session, { no, openedAt }) => {
       const record: Concession = {
         approval: no,
         kind: what.kind,
@@ -48,10 +47,8 @@ export const concessionRepository = (store: StoreContext): ConcessionRepository 
       const _id = approvalKey(tenant, no);
       await rows.concessions.insertOne({ _id, tenant, customer, actor, what, record }, { session });
       await appendAudit(rows, session, [concessionEntry(scope, record, openedAt, reason)]);
-    });
-    const outcome = await request(scope, approval, { workflowIdOf });
-    if (outcome.kind === 'conflict') throw new Error(`Failed to request a signature for ${about}`);
-    return outcome.kind === 'open' ? outcome.no : outcome.record.no;
+    };
+    return { approval, onCreated };
   },
 
   async isStale(scope, approval) {

@@ -86,6 +86,17 @@ describe('a violating file is red', () => {
     ['intake', 'src/x.ts', `const port = process['env'].PORT;`, /env.ts/],
     ['intake', 'src/x.ts', `const { env } = process;`, /env.ts/],
     ['intake', 'src/x.ts', `import { env } from 'node:process';`, /env.ts/],
+    ['features', 'src/a/x.ts', 'await deps.store.approvals.request(scope, draft);', /call requestSignature/],
+    ['features', 'src/a/x.ts', `approvals['request'](scope, draft);`, /call requestSignature/],
+    ['features', 'src/a/x.ts', 'const { request: ask } = store.approvals;', /call requestSignature/],
+    ['features', 'src/a/x.ts', 'const f = ({ approvals: { request } }) => 1;', /call requestSignature/],
+    [
+      'features',
+      'src/a/x.ts',
+      `import { a } from '@perennial/store/approval/request';`,
+      /call requestSignature/,
+    ],
+    ['feature-kit', 'src/gate/follow.ts', 'store.approvals.request(scope, draft);', /call requestSignature/],
     ['bench', 'ticket/baseline.ts', `import { a } from '@perennial/temporal/ids';`, /nothing of ours/],
   ])('%s %s: %s', (name, file, source, rule) => {
     const declared = name === 'intake' ? ['mongoose'] : ['zod', '@temporalio/workflow'];
@@ -99,6 +110,9 @@ describe('what the design allows is green', () => {
     ['domain', 'src/sla/rules.ts', `import type { Level } from '../ticket/rules.ts';`],
     ['store', 'src/x.ts', `import { DomainError } from '@perennial/domain/errors';`],
     ['store', 'src/x.ts', `import mongoose from 'mongoose';`],
+    ['feature-kit', 'src/gate/request.ts', 'store.approvals.request(scope, draft);'],
+    ['features', 'src/testing/x.ts', 'store.approvals.request(scope, draft);'],
+    ['features', 'src/a/x.ts', 'store.approvals.get(scope, no); app.request(path);'],
     ['intake', 'src/x.ts', `import { ticketWorkflow } from '@perennial/definitions/ticket/contract';`],
     ['intake', 'src/x.ts', `import { guardedFetch } from '@perennial/channels/guarded-fetch';`],
     ['intake', 'src/features/a/x.ts', `import { b } from '../b/index.ts';`],

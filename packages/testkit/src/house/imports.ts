@@ -20,6 +20,9 @@ const scope = '@perennial/';
 /** Builds messages without the ICU formatter, which must stay out of the workflow sandbox. */
 const plainMessages = '@perennial/messages/plain';
 
+/** The only caller of `store.approvals.request`. */
+const signatureRequest = 'packages/feature-kit/src/gate/request.ts';
+
 /** Plain data that imports nothing. */
 const generatedTables = /\/generated\/features(\.ts)?$/;
 
@@ -131,6 +134,13 @@ const checkBaseline = (path: string, module: Module, complain: Complain): void =
     if (isOwn(one.from)) complain(`imports ${one.from}`, 'a baseline imports nothing of ours');
 };
 
+const checkSignatures = (ws: Workspace, path: string, module: Module, complain: Complain): void => {
+  if (path === signatureRequest || ws.name === 'store' || isTest(path)) return;
+  const importsRequest = module.imports.some(({ from }) => from === `${scope}store/approval/request`);
+  if (module.requestsApproval || importsRequest)
+    complain('requests an approval from the store', `call requestSignature of ${signatureRequest}`);
+};
+
 export const checkFile = (
   ws: Workspace,
   path: string,
@@ -146,6 +156,7 @@ export const checkFile = (
   checkBaseline(path, module, complain);
   checkRules(path, module, complain);
   checkReducer(ws, path, module, complain);
+  checkSignatures(ws, path, module, complain);
   for (const one of module.imports) {
     const rule = isTest(path) ? undefined : featureRule(path, one.from, modules);
     if (rule) complain(`imports ${one.from}`, rule);

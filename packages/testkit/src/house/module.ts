@@ -8,7 +8,13 @@ export type Import = {
   typeOnly: boolean;
 };
 
-export type Module = { imports: Import[]; readsEnvironment: boolean; spreadsLiteral: boolean };
+export type Module = {
+  imports: Import[];
+  readsEnvironment: boolean;
+  spreadsLiteral: boolean;
+  /** Uses `request` of the approvals repository. */
+  requestsApproval: boolean;
+};
 
 type Node = { type: string } & Record<string, unknown>;
 
@@ -62,8 +68,28 @@ const isLiteral = (node: unknown): boolean =>
 const isLiteralSpread = ({ type, argument }: Node): boolean =>
   ['SpreadElement', 'JSXSpreadAttribute'].includes(type) && isLiteral(argument);
 
+/** Matches `approvals` and `store.approvals`. */
+const isApprovals = (node: unknown): boolean =>
+  isNode(node) && nameOf(node.type === 'MemberExpression' ? node.property : node) === 'approvals';
+
+const destructuresRequest = (pattern: unknown): boolean =>
+  isNode(pattern) &&
+  pattern.type === 'ObjectPattern' &&
+  Array.isArray(pattern.properties) &&
+  pattern.properties.some((property) => isNode(property) && nameOf(property.key) === 'request');
+
+const usesApprovalRequest = (node: Node): boolean =>
+  (node.type === 'MemberExpression' && isApprovals(node.object) && nameOf(node.property) === 'request') ||
+  (node.type === 'VariableDeclarator' && isApprovals(node.init) && destructuresRequest(node.id)) ||
+  (node.type === 'Property' && isApprovals(node.key) && destructuresRequest(node.value));
+
 export const readModule = (source: string, lang: 'ts' | 'tsx'): Module => {
-  const found: Module = { imports: [], readsEnvironment: false, spreadsLiteral: false };
+  const found: Module = {
+    imports: [],
+    readsEnvironment: false,
+    spreadsLiteral: false,
+    requestsApproval: false,
+  };
   const visit = (value: unknown): void => {
     if (Array.isArray(value)) for (const item of value) visit(item);
     if (!isNode(value)) return;
@@ -72,6 +98,7 @@ export const readModule = (source: string, lang: 'ts' | 'tsx'): Module => {
     if (isEnvironment(value) || takesEnvironment(value) || namesEnvironment(value))
       found.readsEnvironment = true;
     if (isLiteralSpread(value)) found.spreadsLiteral = true;
+    if (usesApprovalRequest(value)) found.requestsApproval = true;
     for (const child of Object.values(value)) visit(child);
   };
   visit(parseAst(source, { lang }));

@@ -1,10 +1,10 @@
 import { policies } from '@perennial/domain/approval/policies';
 import { requestBody } from '@perennial/domain/approval/schema';
 import { DomainError, invalidField } from '@perennial/domain/errors';
+import { requestSignature } from '@perennial/feature-kit/gate/request';
 import { msg } from '@perennial/messages/message';
 import { bodyHash, idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
-import { approvalWorkflowId } from '@perennial/temporal/ids';
 import type { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { nameOf } from '../../people/actions/name-of.ts';
@@ -50,7 +50,8 @@ export const requestRoute: Routes = (app, { store, now, urls, wake }) => {
         throw invalidField('/window/to', 'past', message);
       }
       const { tenant, actor } = scope;
-      const asked = await store.approvals.request(
+      const asked = await requestSignature(
+        { store, wake },
         scope,
         {
           ...rest,
@@ -60,16 +61,12 @@ export const requestRoute: Routes = (app, { store, now, urls, wake }) => {
           openedAt: receivedAt,
           ...(window ? { window } : {}),
         },
-        {
-          workflowIdOf: (no) => approvalWorkflowId(tenant, no),
-          ...(key === undefined ? {} : { request: { key, bodyHash: bodyHash(body) } }),
-        },
+        key === undefined ? {} : { idempotency: { key, bodyHash: bodyHash(body) } },
       );
       if (asked.kind === 'conflict')
         throw new DomainError('idempotency.conflict', msg('request.idempotencyKeyReused'));
       if (asked.kind === 'open')
         throw new DomainError('approval.open', msg('approval.inProgress', { no: asked.no }));
-      wake();
       return c.json(approvalView(asked.record, scope, urls, now()), 201);
     },
   });

@@ -4,9 +4,9 @@ import { refusalOfStep, stepsFrom } from '@perennial/domain/change/machine';
 import { changePolicyOf, changeRefusals } from '@perennial/domain/change/rules';
 import { changeStepBodies } from '@perennial/domain/change/schema';
 import { DomainError } from '@perennial/domain/errors';
+import { requestSignature } from '@perennial/feature-kit/gate/request';
 import { msg } from '@perennial/messages/message';
 import { route } from '@perennial/service-kit/route';
-import { approvalWorkflowId } from '@perennial/temporal/ids';
 import type { Routes } from '../../api-deps.ts';
 import { requirePerson } from '../../approval/api/index.ts';
 import { findChange, findOwnChange, tag } from './find.ts';
@@ -44,23 +44,18 @@ export const approveChangeRoute: Routes = (app, { store, wake }) => {
           },
         );
       // Two at once find the same approval open: the change follows it, whoever asked first.
-      await store.approvals.request(
-        scope,
-        {
-          tenant,
-          customer,
-          subject: { type: 'change', id: no },
-          gate: changeGate,
-          title: `${no}: ${title}`.slice(0, 200),
-          statement: changeStatement(record),
-          record: changeRef(record),
-          policy: policies[changePolicyOf(record)],
-          author,
-          openedAt: receivedAt,
-        },
-        { workflowIdOf: (of) => approvalWorkflowId(tenant, of) },
-      );
-      wake();
+      await requestSignature({ store, wake }, scope, {
+        tenant,
+        customer,
+        subject: { type: 'change', id: no },
+        gate: changeGate,
+        title: `${no}: ${title}`.slice(0, 200),
+        statement: changeStatement(record),
+        record: changeRef(record),
+        policy: policies[changePolicyOf(record)],
+        author,
+        openedAt: receivedAt,
+      });
       return c.json(changeView(await findChange(store, scope, no)));
     },
   });

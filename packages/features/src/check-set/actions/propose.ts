@@ -6,10 +6,10 @@ import { type CheckSet, type CheckSetContent, probeLimits } from '@perennial/dom
 import type { Site } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
+import { requestSignature } from '@perennial/feature-kit/gate/request';
 import { msg } from '@perennial/messages/message';
 import { statementOf } from '@perennial/messages/statement';
 import { checkSetSubject } from '@perennial/store/check-set/repository';
-import { approvalWorkflowId } from '@perennial/temporal/ids';
 import type { UseCaseDeps } from '../../deps.ts';
 import { authorOf } from '../../people/actions/name-of.ts';
 import { checksAt as checkSources } from '../../registry/checks.ts';
@@ -48,22 +48,17 @@ export const proposeCheckSet = async (
   const { tenant, customer, no, version, hash } = set;
   const state = (await store.checkSets.get(scope, no))?.approval?.state;
   if (state !== undefined && state !== 'rejected' && state !== 'expired') return set;
-  await store.approvals.request(
-    scope,
-    {
-      tenant,
-      customer,
-      subject: { type: checkSetSubject, id: no },
-      gate: 'checks',
-      title: `${site.name} · ${no}`,
-      statement: statementOf((t) => t('checkSet', { no, version, n, site: site.name })),
-      record: { type: 'check-set', id: no, version, hash },
-      policy: policies.customer,
-      author: await authorOf(store, scope),
-      openedAt: now(),
-    },
-    { workflowIdOf: (approval) => approvalWorkflowId(tenant, approval) },
-  );
-  wake();
+  await requestSignature({ store, wake }, scope, {
+    tenant,
+    customer,
+    subject: { type: checkSetSubject, id: no },
+    gate: 'checks',
+    title: `${site.name} · ${no}`,
+    statement: statementOf((t) => t('checkSet', { no, version, n, site: site.name })),
+    record: { type: 'check-set', id: no, version, hash },
+    policy: policies.customer,
+    author: await authorOf(store, scope),
+    openedAt: now(),
+  });
   return set;
 };

@@ -2,7 +2,7 @@ import type { DrillEnd } from '@perennial/definitions/drill/contract';
 import type { Job } from '@perennial/domain/background/rules';
 import { textHash } from '@perennial/domain/hash/text';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
-import { requestSignature } from '@perennial/feature-kit/gate/follow';
+import { requestSignature } from '@perennial/feature-kit/gate/request';
 import type { UseCaseDeps } from '../../deps.ts';
 import { draftOf } from '../../protection/actions/signature.ts';
 import { openFindingTicket, systemScope } from '../../protection/actions/ticket.ts';
@@ -60,6 +60,7 @@ export const endDrill = async (deps: UseCaseDeps, job: Job): Promise<DrillEnd> =
         (t) => t(drill.plan.manual ? 'drill.reportManual' : 'drill.report', { no, site, outcome, hash }),
         now(),
       ),
+      { idempotency: 'hash' },
     );
     if (outcome !== 'passed' && drill.ticket === undefined) {
       const ticket = await openFindingTicket(deps, scope, {

@@ -10,9 +10,9 @@ import {
 } from '@perennial/domain/entitlement/overdraw';
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { requestSignature } from '@perennial/feature-kit/gate/request';
 import { msg } from '@perennial/messages/message';
 import type { EntitlementRefusal } from '@perennial/store/ports';
-import { approvalWorkflowId } from '@perennial/temporal/ids';
 import type { UseCaseDeps } from '../../deps.ts';
 import { nameOf } from '../../people/actions/name-of.ts';
 
@@ -39,27 +39,22 @@ export const askOverdraw = async (
     units: unitsToApprove(unit, units),
   };
   const record = overdrawRecord(wanted);
-  const asked = await store.approvals.request(
-    scope,
-    {
-      tenant,
-      customer,
-      subject: { type: 'contract', id },
-      gate: service,
-      title: `${id}: more of ${service} in ${period}`,
-      statement: overdrawStatement(wanted),
-      record,
-      policy: policies[overdrawPolicy],
-      author: { id: actor.id, name: await nameOf(store, scope, actor.id) },
-      openedAt,
-    },
-    { workflowIdOf: (no) => approvalWorkflowId(tenant, no) },
-  );
+  const asked = await requestSignature({ store, wake }, scope, {
+    tenant,
+    customer,
+    subject: { type: 'contract', id },
+    gate: service,
+    title: `${id}: more of ${service} in ${period}`,
+    statement: overdrawStatement(wanted),
+    record,
+    policy: policies[overdrawPolicy],
+    author: { id: actor.id, name: await nameOf(store, scope, actor.id) },
+    openedAt,
+  });
   if (asked.kind === 'conflict') throw new DomainError('internal', msg('entitlement.requestMismatch'));
   if (asked.kind === 'open') {
     const open = await store.approvals.get(scope, asked.no);
     return { no: asked.no, other: open?.record.hash !== record.hash };
   }
-  wake();
   return { no: asked.record.no, other: false };
 };

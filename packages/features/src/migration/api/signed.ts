@@ -5,8 +5,8 @@ import { DomainError } from '@perennial/domain/errors';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { RecordRef, Statement } from '@perennial/domain/signature/rules';
+import { requestSignature } from '@perennial/feature-kit/gate/request';
 import { msg } from '@perennial/messages/message';
-import { approvalWorkflowId } from '@perennial/temporal/ids';
 import type { IntakeDeps } from '../../api-deps.ts';
 import { requirePerson } from '../../approval/api/index.ts';
 import { nameOf } from '../../people/actions/name-of.ts';
@@ -64,25 +64,20 @@ export const signedFor = async (
     if (last.state === 'pending') throw needed(last, 'migration.approvalPending');
   }
   const { id } = scope.actor;
-  const asked = await deps.store.approvals.request(
-    scope,
-    {
-      tenant,
-      customer,
-      subject: { type: 'migration', id: no },
-      gate,
-      record,
-      openedAt,
-      title: title.slice(0, 200),
-      statement,
-      policy: policies[policy],
-      author: { id, name: await nameOf(deps.store, scope, id) },
-    },
-    { workflowIdOf: (approval) => approvalWorkflowId(tenant, approval) },
-  );
+  const asked = await requestSignature(deps, scope, {
+    tenant,
+    customer,
+    subject: { type: 'migration', id: no },
+    gate,
+    record,
+    openedAt,
+    title: title.slice(0, 200),
+    statement,
+    policy: policies[policy],
+    author: { id, name: await nameOf(deps.store, scope, id) },
+  });
   if (asked.kind === 'conflict') throw new DomainError('internal', msg('approval.requestMismatch'));
   if (asked.kind === 'open')
     throw new DomainError('approval.open', msg('approval.decideFirst', { no: asked.no }));
-  deps.wake();
   throw needed(asked.record, 'migration.approvalRequested');
 };

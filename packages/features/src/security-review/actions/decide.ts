@@ -4,7 +4,7 @@ import { DomainError, invalidField } from '@perennial/domain/errors';
 import { textHash } from '@perennial/domain/hash/text';
 import type { Edit } from '@perennial/domain/record/lifecycle';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
-import { requestSignature } from '@perennial/feature-kit/gate/follow';
+import { requestSignature } from '@perennial/feature-kit/gate/request';
 import { msg } from '@perennial/messages/message';
 import type { Wanted } from '@perennial/store/approval/find';
 import type { UseCaseDeps } from '../../deps.ts';
@@ -55,12 +55,14 @@ export const trackSignature = async (deps: UseCaseDeps, review: SecurityReview):
     record: { type: 'security-review', id: no, version: round, hash: decisionsHash(review) },
   };
   const counts = { confirmed: accounts.length - revoked.length, revoked: revoked.length };
-  const approval = await requestSignature(
+  const outcome = await requestSignature(
     deps,
     scope,
     draftOf(wanted, `${site} · ${no}`, (t) => t('accounts.sign', { no, site, ...counts }), deps.now()),
+    { idempotency: 'hash' },
   );
-  if (!approval) return;
+  if (!('record' in outcome)) return;
+  const approval = outcome.record;
   const save = (action: string, changed: Partial<SecurityReview>) =>
     deps.store.securityReviews.update(scope, no, (old) =>
       old.state === review.state && old.round === round

@@ -2,10 +2,10 @@ import type { Contract } from '@perennial/domain/contract/rules';
 import { DomainError } from '@perennial/domain/errors';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { dateAt } from '@perennial/domain/time/dates';
+import { requestSignature } from '@perennial/feature-kit/gate/request';
 import { msg } from '@perennial/messages/message';
 import { moneyText } from '@perennial/messages/money';
 import type { Locale } from '@perennial/messages/translate';
-import { approvalWorkflowId } from '@perennial/temporal/ids';
 import type { UseCaseDeps } from '../../deps.ts';
 import { accountMessages } from '../messages.ts';
 import type { LoadedStatement } from '../model.ts';
@@ -37,18 +37,13 @@ export const submitStatement = async (
       to,
       closing: moneyText(statement.closing, statement.currency, locale),
     });
-  await store.approvals.request(
-    scope,
-    {
-      ...confirmationOf(record),
-      title: `${record.no} · ${contract.id} · ${period}`,
-      statement: { 'zh-CN': textIn('zh-CN'), 'en': textIn('en') },
-      // An author cannot sign, and the owner may have submitted it.
-      author: { id: systemActor.id, name: 'Perennial' },
-      openedAt: now(),
-    },
-    { workflowIdOf: (no) => approvalWorkflowId(scope.tenant, no) },
-  );
-  wake();
+  await requestSignature({ store, wake }, scope, {
+    ...confirmationOf(record),
+    title: `${record.no} · ${contract.id} · ${period}`,
+    statement: { 'zh-CN': textIn('zh-CN'), 'en': textIn('en') },
+    // An author cannot sign, and the owner may have submitted it.
+    author: { id: systemActor.id, name: 'Perennial' },
+    openedAt: now(),
+  });
   return loadSubmitted(store, record);
 };
