@@ -15,7 +15,7 @@ const installed = import.meta.filename.endsWith('.js');
 const stamp = '.sources';
 
 const sources = [
-  'packages/{client,domain,feature-kit,features,i18n,messages}/src/**/*.ts',
+  'packages/{client,domain,feature-kit,compose,features,messages}/src/**/*.ts',
   'services/console/src/web/**/*.{ts,tsx,css,html,svg}',
   'services/console/src/build.ts',
 ];
