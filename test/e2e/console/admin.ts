@@ -38,7 +38,7 @@ export const adminJourneys = (its: Its): void => {
     const submit = form.getByRole('button', { name: 'New key' });
     await tabTo(page, form.getByLabel('Expires'));
     await withLateTimers(page, () => tabTo(page, submit));
-    expect(await form.locator(':focus').textContent()).toBe('New key');
+    await expect.poll(() => form.locator(':focus').textContent()).toBe('New key');
     // The dialog still keeps the focus to itself.
     await page.keyboard.press('Tab');
     expect(await hasFocus(form.getByRole('button', { name: 'Close' }))).toBe(true);

@@ -17,7 +17,7 @@ export const articleJourneys = (its: Its): void => {
     await page.locator('ins', { hasText: '×××' }).waitFor();
     await button('Submit for review').click();
     await page.getByText('Awaiting review').waitFor();
-    expect(await button('Publish').count()).toBe(0);
+    await expect.poll(() => button('Publish').count()).toBe(0);
 
     await visits.become('lead');
     await visits.open('/knowledge?view=in-review&lang=en');
@@ -32,7 +32,7 @@ export const articleJourneys = (its: Its): void => {
     await page.getByRole('searchbox').fill('致电');
     await page.getByRole('link', { name: /K-1002.*致电/ }).click();
     await page.getByText('<img src=x onerror=alert(1)> run tracker').waitFor();
-    expect(await page.locator('#content img, #content a[href^=javascript]').count()).toBe(0);
+    await expect.poll(() => page.locator('#content img, #content a[href^=javascript]').count()).toBe(0);
     await button('This solved it').click();
     await page.getByText('1 time').waitFor();
   });

@@ -44,11 +44,9 @@ export const automationJourneys = (its: Its): void => {
       await checkScreen();
       await button('回复并解决').click();
       await page().getByRole('article').filter({ hasText: '已答复并解决' }).waitFor();
-      expect(await page().getByRole('list', { name: '处理进度' }).locator('b').allTextContents()).toEqual([
-        '提问',
-        '答复',
-        '关闭',
-      ]);
+      await expect
+        .poll(() => page().getByRole('list', { name: '处理进度' }).locator('b').allTextContents())
+        .toEqual(['提问', '答复', '关闭']);
       await button('关闭').click();
       await eventually(async () => expect((await its().ticket(no))?.state).toBe('closed'));
     });
@@ -111,7 +109,7 @@ export const automationJourneys = (its: Its): void => {
       await button('视图').click();
       await page().getByRole('menuitem', { name: '召回批次' }).click();
       await button('召回批次').waitFor();
-      await eventually(async () => expect(await page().getByRole('link', { name: /^T-/ }).count()).toBe(1));
+      await expect.poll(() => page().getByRole('link', { name: /^T-/ }).count()).toBe(1);
       await checkScreen();
       await page().getByRole('link', { name: /^T-/ }).click();
       await page().getByText('由规则“追溯问题转李伟”执行').waitFor();

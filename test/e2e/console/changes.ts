@@ -44,9 +44,9 @@ export const changeJourneys = (its: Its): void => {
         expect(await (await page.request.get(new URL(href ?? '', page.url()).href)).text()).toBe('200 ok');
       }
       // The emergency path is a separate, labelled choice, and only for the roles that have it.
-      expect(await page.getByRole('button', { name: 'Use the emergency path' }).count()).toBe(
-        role === 'qa' ? 1 : 0,
-      );
+      await expect
+        .poll(() => page.getByRole('button', { name: 'Use the emergency path' }).count())
+        .toBe(role === 'qa' ? 1 : 0);
     }
     const sheet = await openDialog(page, page.getByRole('button', { name: 'Continue to signing' }));
     expect([await overflowOf(page), await clippedOn(page)]).toEqual([0, []]);

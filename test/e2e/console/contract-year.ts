@@ -3,32 +3,33 @@ import { execFile } from 'node:child_process';
 import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { demoStart } from '@perennial/devstack/demo/contracts';
 import { expect, test } from 'vitest';
 import { choose, closeDialog, openDialog, press, typeInto } from '../browser/keyboard.ts';
-import type { Its } from './world.ts';
+import type { Its, World } from './world.ts';
 
 const run = promisify(execFile);
+
+const firstYearPath = async ({ aside, scope }: World): Promise<string> => {
+  const { id, from } =
+    (await aside.store.contracts.get(scope, 'acme-service')) ?? expect.fail('no demo contract');
+  return `/contract-years/${id}.${from.slice(0, 4)}?lang=en`;
+};
 
 export const yearJourneys = (its: Its): void => {
   test('a customer opens a cell of the contract year', async () => {
     const { visits } = its();
     await visits.become('customer');
-    const page = await visits.open(
-      `/contract-years/acme-service.${demoStart(Date.now()).slice(0, 4)}?lang=en`,
-    );
+    const page = await visits.open(await firstYearPath(its()));
     const cell = await openDialog(page, page.getByRole('button', { name: /^Training, / }).last());
     await cell.getByText('Completed by a finished training session.').or(cell.getByText('Done')).waitFor();
-    expect(await cell.textContent()).toContain('何静');
+    await expect.poll(() => cell.textContent()).toContain('何静');
     await closeDialog(page);
   });
 
   test('the customer’s owner downloads the year’s evidence, which verifies, and opens the statement', async () => {
     const { visits, folder } = its();
     await visits.become('customer-owner');
-    const page = await visits.open(
-      `/contract-years/acme-service.${demoStart(Date.now()).slice(0, 4)}?lang=en`,
-    );
+    const page = await visits.open(await firstYearPath(its()));
     const [download] = await Promise.all([
       page.waitForEvent('download'),
       press(page, page.getByRole('link', { name: 'Download the evidence' })),

@@ -37,7 +37,7 @@ export const formJourneys = (its: Its): void => {
       { name: 'Mine' },
     ]);
     await page.getByRole('button', { name: 'Edit Duo' }).click();
-    expect(await dialog.getByLabel(/^Reason/).inputValue()).toBe('');
+    await expect.poll(() => dialog.getByLabel(/^Reason/).inputValue()).toBe('');
   });
 
   test('a draft survives the renaming of its record', async () => {
@@ -75,7 +75,7 @@ export const formJourneys = (its: Its): void => {
     await page.reload();
     const warning = page.getByText('You will be signed out within 1 minute');
     await warning.waitFor();
-    expect(await text.inputValue()).toBe('Half written');
+    await expect.poll(() => text.inputValue()).toBe('Half written');
 
     await page.evaluate('{ const { now } = Date; Date.now = () => now() + 60_000; }');
     const activity = page.waitForRequest(
@@ -93,9 +93,9 @@ export const formJourneys = (its: Its): void => {
     ] as const) {
       await visits.become(role);
       await visits.open('/tickets/new');
-      expect(await text.inputValue()).toBe(draft);
+      await expect.poll(() => text.inputValue()).toBe(draft);
     }
     await page.getByRole('button', { name: 'Discard it' }).click();
-    expect(await text.inputValue()).toBe('');
+    await expect.poll(() => text.inputValue()).toBe('');
   });
 };

@@ -32,10 +32,10 @@ export const migrationJourneys = (its: Its): void => {
       page.getByLabel('Plan (YAML)'),
       page.getByRole('button', { name: 'Start migration' }),
     ];
-    expect(await editor.inputValue()).toContain('plainTables: [item]');
+    await expect.poll(() => editor.inputValue()).toContain('plainTables: [item]');
     // An edited plan cannot start until it has been checked again.
     await editor.fill(JSON.stringify(plan, null, 1));
-    expect(await start.isDisabled()).toBe(true);
+    await expect.poll(() => start.isDisabled()).toBe(true);
     await page.getByRole('button', { name: 'Check plan' }).click();
     await start.click();
     await page.waitForURL(/M-\d+/);
@@ -53,7 +53,7 @@ export const migrationJourneys = (its: Its): void => {
     await page.keyboard.press('Enter');
     const signed = page.getByText('You have signed.');
     await signed.or(sheet.getByRole('alert')).first().waitFor({ timeout: 60_000 });
-    expect(await sheet.getByRole('alert').allTextContents()).toEqual([]);
+    await expect.poll(() => sheet.getByRole('alert').allTextContents()).toEqual([]);
     await signed.waitFor();
 
     await eventually(async () =>

@@ -30,7 +30,7 @@ export const portalJourneys = (its: Its): void => {
     });
     await visits.open('/');
     await page.getByRole('link', { name: /^T-/ }).first().waitFor();
-    expect(await page.getByText('Bohai').count()).toBe(0);
+    await expect.poll(() => page.getByText('Bohai').count()).toBe(0);
   });
 
   test('a customer accepts a solution and rates it', async () => {
@@ -73,7 +73,7 @@ export const portalJourneys = (its: Its): void => {
     await visits.become('customer');
     const page = await visits.open('/admin?tab=keys');
     await page.getByRole('alert').waitFor();
-    expect(await page.getByRole('navigation').getByText('Administration').count()).toBe(0);
+    await expect.poll(() => page.getByRole('navigation').getByText('Administration').count()).toBe(0);
     const refused = await page.evaluate(async () =>
       Promise.all(
         ['/v1/keys', '/v1/system', '/v1/deliveries', '/v1/people'].map(

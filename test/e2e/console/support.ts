@@ -98,7 +98,7 @@ export const supportJourneys = (its: Its): void => {
     const refusal = page.waitForEvent('console', (message) => message.text().includes('frame-ancestors'));
     await page.goto(url.replace('127.0.0.1', 'localhost'));
     await refusal;
-    expect(await page.locator('iframe').isVisible()).toBe(false);
+    await expect.poll(() => page.locator('iframe').isVisible()).toBe(false);
     await page.goto('about:blank');
     desk.faults.splice(0, Infinity, ...desk.faults.filter((fault) => !fault.includes('frame-ancestors')));
   });

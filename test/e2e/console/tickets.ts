@@ -69,7 +69,7 @@ export const ticketJourneys = (its: Its): void => {
       site: 'bohai-tianjin',
     });
     await card.getByText(/ left$/).waitFor();
-    expect(await card.getAttribute('aria-label')).toBe(`${no} ${title}`);
+    await expect.poll(() => card.getAttribute('aria-label')).toBe(`${no} ${title}`);
     await post(`/v1/tickets/${no}/priority`, { level: 'P1', reason: 'the whole site is affected' });
     await card.getByText(/ overdue$/).waitFor();
     // The card counts down by the browser's clock, so it can turn before the workflow has stored the breach.
@@ -88,7 +88,7 @@ export const ticketJourneys = (its: Its): void => {
     await visits.become('agent');
     await visits.open('/');
     const no = await openP1(its, 'Acme 上海工厂');
-    expect(await page.locator('h1').locator('b, img').count()).toBe(0);
+    await expect.poll(() => page.locator('h1').locator('b, img').count()).toBe(0);
     await press(page, page.getByRole('button', { name: 'Acknowledge' }));
     await page.getByText('acknowledged the ticket').waitFor();
     const respond = { name: 'Respond with a plan' };
@@ -104,7 +104,7 @@ export const ticketJourneys = (its: Its): void => {
     await form.getByRole('button', respond).press('Enter');
     // What intake refuses is said at its field, and what was typed is still there.
     await form.locator('textarea[aria-invalid=true]').waitFor();
-    expect(await form.getByLabel('Next step').inputValue()).toBe('compare both views');
+    await expect.poll(() => form.getByLabel('Next step').inputValue()).toBe('compare both views');
     const plan = 'Restore the view of the picking list from last night, then print the open orders again.';
     await form.getByLabel('Preliminary plan').fill(plan);
     await form.getByRole('button', respond).press('Enter');
@@ -126,12 +126,12 @@ export const ticketJourneys = (its: Its): void => {
     const calculation = await openDialog(page, clock.getByRole('button', { name: 'Show calculation' }));
     await calculation.getByRole('columnheader', { name: 'Counted' }).waitFor();
     const promised = (await ticket(no))?.clocks.find(({ name }) => name === 'resolution');
-    const due = await clock.locator('time').first().getAttribute('datetime');
-    expect(Date.parse(due ?? '')).toBe(promised?.dueAt);
+    const due = () => clock.locator('time').first().getAttribute('datetime');
+    await expect.poll(async () => Date.parse((await due()) ?? '')).toBe(promised?.dueAt);
     // The stretches end when it is due, and add up to the eight hours that were promised.
     const last = calculation.getByRole('row').last();
-    expect(await last.locator('time').last().getAttribute('datetime')).toBe(due);
-    expect(await last.getByRole('cell').last().textContent()).toBe('8 h');
+    await expect.poll(() => last.locator('time').last().getAttribute('datetime')).toBe(await due());
+    await expect.poll(() => last.getByRole('cell').last().textContent()).toBe('8 h');
   });
 
   test('a change made before the live stream connects is shown', async () => {
@@ -147,7 +147,7 @@ export const ticketJourneys = (its: Its): void => {
     await post(`/v1/tickets/${no}/acknowledge`, {});
     // Older than whatever a new listener is told of.
     await wait(2 * settleMs);
-    expect(await noted.count()).toBe(0);
+    await expect.poll(() => noted.count()).toBe(0);
     changed.resolve();
     await noted.waitFor();
   });
@@ -229,6 +229,6 @@ export const ticketJourneys = (its: Its): void => {
     await page.getByRole('heading', { name: '服务看板' }).waitFor();
     await page.reload();
     await page.getByRole('heading', { name: '服务看板' }).waitFor();
-    expect(await page.locator('html').getAttribute('lang')).toBe('zh-CN');
+    await expect.poll(() => page.locator('html').getAttribute('lang')).toBe('zh-CN');
   });
 };

@@ -45,7 +45,7 @@ export const trainingJourneys = (its: Its): void => {
     await visits.become('customer');
     await visits.open('/documents/DOC-1002?revision=2&lang=en');
     await page.getByText('一人一号').waitFor();
-    expect(await page.getByText('Lock the screen').count()).toBe(0);
+    await expect.poll(() => page.getByText('Lock the screen').count()).toBe(0);
   });
 
   test('the CLI runs documents, training and surveys, and saves their files', async () => {

@@ -21,7 +21,7 @@ export const upgradeJourneys = (its: Its): void => {
     const start = page.getByRole('button', { name: 'Start upgrade' });
     await upload({ ...site.plan, risk: 'daring' });
     await page.getByRole('button', { name: /^Line \d+$/ }).waitFor();
-    expect(await start.isDisabled()).toBe(true);
+    await expect.poll(() => start.isDisabled()).toBe(true);
     await upload(site.plan);
     await start.click();
     await page.waitForURL(/U-\d+/);

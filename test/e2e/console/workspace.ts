@@ -37,7 +37,7 @@ export const workspaceJourneys = (its: Its): void => {
 
     const card = page.getByRole('article', { name: no }).filter({ hasText: 'Unassigned' });
     await card.waitFor();
-    expect(await page.getByRole('article').filter({ hasNotText: 'Unassigned' }).count()).toBe(0);
+    await expect.poll(() => page.getByRole('article').filter({ hasNotText: 'Unassigned' }).count()).toBe(0);
     const lastLane = await page.getByRole('region', { name: 'Resolved' }).boundingBox();
     expect((lastLane?.x ?? Infinity) + (lastLane?.width ?? 0)).toBeLessThanOrEqual(
       page.viewportSize()?.width ?? 0,
@@ -81,12 +81,12 @@ export const workspaceJourneys = (its: Its): void => {
     await page.keyboard.press('Enter');
     await pasteScreenshot(note);
     await page.reload();
-    expect(await note.inputValue()).toBe('Ask @陈杰 ');
+    await expect.poll(() => note.inputValue()).toBe('Ask @陈杰 ');
     await note.press('Control+Enter');
     const image = page.getByRole('article').filter({ hasText: 'Ask @陈杰' }).locator('img');
     // Waits for the note, and rejects if the picture cannot be loaded.
     await image.evaluate((one) => one.decode());
-    await eventually(async () => expect(await note.inputValue()).toBe(''));
+    await expect.poll(() => note.inputValue()).toBe('');
     const url = new URL((await image.getAttribute('src')) ?? '', page.url()).href;
     await eventually(async () => {
       const { items } = await aside.store.deliveries.list(scope, { ticket: no, limit: 50 });
@@ -95,8 +95,8 @@ export const workspaceJourneys = (its: Its): void => {
 
     await visits.become('customer');
     await visits.open(`/tickets/${no}`);
-    expect(await page.getByRole('textbox', { name: 'Message' }).inputValue()).toBe('');
-    expect(await page.getByText('Ask @').count()).toBe(0);
+    await expect.poll(() => page.getByRole('textbox', { name: 'Message' }).inputValue()).toBe('');
+    await expect.poll(() => page.getByText('Ask @').count()).toBe(0);
     expect((await page.request.get(url)).status()).toBe(404);
   });
 
@@ -111,7 +111,7 @@ export const workspaceJourneys = (its: Its): void => {
     await page.getByRole('menuitem', { name: 'Sign out' }).click();
     await page.waitForURL(/sign-in/, { waitUntil: 'commit' });
     await openAsAgent(path);
-    expect(await reply.inputValue()).toBe('');
+    await expect.poll(() => reply.inputValue()).toBe('');
   });
 
   test("on a phone, an agent acknowledges, inserts a saved reply, and is warned of a colleague's reply", async () => {
@@ -137,7 +137,7 @@ export const workspaceJourneys = (its: Its): void => {
       await page.getByRole('button', { name: 'Send reply' }).click();
       await page.getByText('Somebody else has written').waitFor();
       const text = `王芳, the log of ${no}?`;
-      expect(await page.getByRole('textbox', { name: 'Reply' }).inputValue()).toBe(text);
+      await expect.poll(() => page.getByRole('textbox', { name: 'Reply' }).inputValue()).toBe(text);
       expect(await overflowOf(page)).toBe(0);
       await page.getByRole('button', { name: 'Send anyway' }).click();
       await page.getByRole('article').filter({ hasText: text }).waitFor();
@@ -183,8 +183,8 @@ export const workspaceJourneys = (its: Its): void => {
     await its().visits.become('customer');
     await its().visits.open(`/tickets/${ours}`);
     await page.getByText('The gateway is back').waitFor();
-    expect(await page.locator('body').textContent()).not.toMatch(
-      new RegExp(`${theirs}|Bohai|MI-|UDI gateway`),
-    );
+    await expect
+      .poll(() => page.locator('body').textContent())
+      .not.toMatch(new RegExp(`${theirs}|Bohai|MI-|UDI gateway`));
   });
 };

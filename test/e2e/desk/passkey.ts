@@ -196,7 +196,6 @@ test('invitation, password, authenticator app, passkey, and an approval signed w
 
   await page.getByRole('button', { name: 'Continue to signing' }).click();
   await page.getByRole('heading', { name: 'Review and sign' }).waitFor();
-  const shown = (await page.locator('main').textContent()) ?? '';
   for (const part of [
     'zhou-na',
     'Lead',
@@ -205,7 +204,7 @@ test('invitation, password, authenticator app, passkey, and an approval signed w
     'passkey: desk',
     `approval/demo-vendor/${asked}`,
   ])
-    expect(shown).toContain(part);
+    await expect.poll(() => page.locator('main').textContent()).toContain(part);
 
   await desk.holderIsThere(false);
   await page.getByRole('button', { name: 'Sign with passkey' }).click();

@@ -167,10 +167,10 @@ test("users' text is rendered as text, in a summary and in a cell of the details
   ];
 
   await render(escaped.join('\n\n'));
-  expect([await textsOf('p'), await markup.count()]).toEqual([shown, 0]);
+  await expect.poll(async () => [await textsOf('p'), await markup.count()]).toEqual([shown, 0]);
   await render(['| text |', '|---|', ...escaped.map((text) => `| ${text} |`)].join('\n'));
-  expect([await textsOf('td'), await markup.count()]).toEqual([shown, 0]);
+  await expect.poll(async () => [await textsOf('td'), await markup.count()]).toEqual([shown, 0]);
   await render('**bold** [link](/docs)');
-  expect(await markup.count()).toBe(2);
+  await expect.poll(() => markup.count()).toBe(2);
   await page.close();
 });

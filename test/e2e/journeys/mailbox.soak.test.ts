@@ -158,13 +158,11 @@ test.skipIf(!hasDovecot)('no request is dropped, hidden or misread', { timeout: 
   await api(`/inbound/${(await deliver(caseMail('staff-reply'))).id}/adopt`, { ticket: no });
   await page.goto(`${origin}/tickets/${no}`);
   await page.locator('[data-tone=internal]').getByText('今晚发补丁').waitFor();
-  const shown = await page.getByRole('main').textContent();
-  expect(await page.getByRole('row', { name: 'B01' }).getByRole('cell').allTextContents()).toEqual([
-    'B01',
-    '',
-    '40',
-  ]);
-  for (const words of Object.values(replies)) expect(shown).toContain(words);
+  await expect
+    .poll(() => page.getByRole('row', { name: 'B01' }).getByRole('cell').allTextContents())
+    .toEqual(['B01', '', '40']);
+  for (const words of Object.values(replies))
+    await expect.poll(() => page.getByRole('main').textContent()).toContain(words);
 
   await page.goto(/http\S+\/hooks\/outage\/\S+/.exec(acknowledgement.text)[0]);
   await page.getByRole('checkbox').check();

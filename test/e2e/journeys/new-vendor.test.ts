@@ -64,7 +64,7 @@ test('the manual takes a new vendor from an empty machine to a closed ticket', a
   onTestFinished(close);
   const secret = await acceptInvitation(page, invitation, password);
   await page.getByText('无法出库').waitFor();
-  expect(await page.getByRole('banner').textContent()).toMatch(/华信医疗软件.*张敏/s);
+  await expect.poll(() => page.getByRole('banner').textContent()).toMatch(/华信医疗软件.*张敏/s);
   expect(faults).toEqual([]);
 
   // The enrolment used the current code, and a code works only once.

@@ -57,7 +57,9 @@ export const connectByAgent = async (world: World): Promise<void> => {
   await page.getByText(/失败 0 项，未测试 1 项/).waitFor();
   await page.getByRole('row', { name: '监控 · 数据库连接 通过' }).waitFor();
   await inspect('site-test');
-  expect(await page.getByRole('region', { name: '站点测试' }).textContent()).not.toMatch(/ [a-z]+ [a-z\d]/);
+  await expect
+    .poll(() => page.getByRole('region', { name: '站点测试' }).textContent())
+    .not.toMatch(/ [a-z]+ [a-z\d]/);
 };
 
 /** Connects the staging site without an agent. The product must exist. */
@@ -83,5 +85,7 @@ export const connectDirectly = async (world: World): Promise<void> => {
   await page.getByRole('row', { name: '预演环境 是' }).waitFor();
   await button(page, '开始测试').click();
   await page.getByText(/^测试不完整.*失败 0 项/).waitFor();
-  expect(await page.getByRole('row', { name: '已安装版本' }).textContent()).toMatch(/客户尚未签署.*提请签署/);
+  await expect
+    .poll(() => page.getByRole('row', { name: '已安装版本' }).textContent())
+    .toMatch(/客户尚未签署.*提请签署/);
 };

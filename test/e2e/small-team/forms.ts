@@ -9,7 +9,7 @@ export const checkUnconnectedSite = async ({ page, inspect }: World): Promise<vo
   const results = page.getByRole('region', { name: sites.production.name });
   await results.getByText(`${sites.production.name}：尚未连接数据库`).waitFor();
   await inspect('unconnected');
-  expect(await results.textContent()).not.toMatch(/[a-z]+ [a-z]+ /);
+  await expect.poll(() => results.textContent()).not.toMatch(/[a-z]+ [a-z]+ /);
   await results.getByRole('link', { name: '接入 ERP' }).click();
   await button(page, '登记站点代理').waitFor();
 };
@@ -24,19 +24,19 @@ export const switchViews = async ({ page }: World): Promise<void> => {
   const source = page.getByLabel('合同（YAML）');
   await fillIn(page, { 中文名称: '续约合同' });
   await show('YAML（高级）');
+  await expect.poll(() => source.inputValue()).toContain(`customer: ${customer.id}`);
+  await expect.poll(() => source.inputValue()).toContain('续约合同');
   const typed = `# 待法务确认\n${await source.inputValue()}availability: { target: 99, per: month, weeklyWindows: false }\n`;
-  expect(typed).toContain(`customer: ${customer.id}`);
-  expect(typed).toContain('续约合同');
   await source.fill(`${typed}[`);
   await show('表单');
   await page.getByText('无法以表单显示').waitFor();
   await show('YAML（高级）');
-  expect(await source.inputValue()).toBe(`${typed}[`);
+  await expect.poll(() => source.inputValue()).toBe(`${typed}[`);
   await source.fill(typed);
   await show('表单');
   await fillIn(page, { 各站点目标: '99.5' });
   await show('YAML（高级）');
-  expect(await source.inputValue()).toBe(typed.replace('target: 99,', 'target: 99.5,'));
+  await expect.poll(() => source.inputValue()).toBe(typed.replace('target: 99,', 'target: 99.5,'));
 };
 
 export const planVersion = async ({ page, inspect }: World): Promise<void> => {

@@ -20,6 +20,6 @@ export const completeHealthCheck = async (world: World): Promise<void> => {
   await page.waitForURL(/HC-\d+/);
   await sign(world, new RegExp(`^${/HC-\d+/.exec(page.url())}`), 'qa');
   await page.getByText('已签署并发送').waitFor();
-  expect(await page.getByText('客户尚未签署此项检查').count()).toBe(0);
+  await expect.poll(() => page.getByText('客户尚未签署此项检查').count()).toBe(0);
   await inspect('health-check');
 };

@@ -32,7 +32,7 @@ export const completeUpgrade = async (world: World): Promise<void> => {
   const form = await openForm(page, '生成草稿');
   await form.getByRole('combobox', { name: '预演站点' }).click();
   await page.getByRole('option', { name: sites.staging.name }).waitFor();
-  expect(await page.getByRole('option').allTextContents()).toEqual([sites.staging.name]);
+  await expect.poll(() => page.getByRole('option').allTextContents()).toEqual([sites.staging.name]);
   await page.getByRole('option').click();
   await pick(form, '版本', version);
   await fillIn(form, { 原因: '启用批次效期管理', 影响: '停机约五分钟' });
