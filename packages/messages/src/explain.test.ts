@@ -52,11 +52,3 @@ test('a row that the target refused is explained without its rule id', () => {
     '3 by Duplicate key (23505); see target.schema',
   );
 });
-
-test('a remedy names the console’s buttons instead of commands', () => {
-  const remedy = english('quarantine.overall.remedy');
-  expect(explain(en, remedy)).toBe(
-    'See why with the Quarantine tab, then correct the mapping or raise quarantine.maxPercent with “Edit plan”.',
-  );
-  expect(explain(zh, storedIn('zh-CN', remedy))).toMatch(/^请用“隔离区”标签页查看原因，再用“修改方案”修正/);
-});

@@ -3,7 +3,6 @@
  * text, so it is reworded here, when it is shown.
  */
 
-import { forConsole } from './console-remedies.ts';
 import type { DeliveryTranslate } from './delivery.ts';
 
 /** https://www.postgresql.org/docs/current/errcodes-appendix.html */
@@ -72,7 +71,7 @@ export const explain = (
     .reduce(
       (result, [pattern, reword]) =>
         result.replace(pattern, (_, ...groups: string[]) => reword(d, ...groups)),
-      forConsole(text),
+      text,
     )
     .replace(/(?<=^|[.;] |[。；])[a-z0-9-]+(?=: |：)/g, (id) => titles.get(id) ?? id);
 

@@ -1,13 +1,27 @@
 /** Translates the findings in a response. Text that users typed, and their data, stay as they are. */
-import { localize } from './localize.ts';
+import type { Surface } from './localize.ts';
 import type { Text } from './plain.ts';
-import { storedIn } from './stored/read.ts';
+import { findingIn } from './stored/finding.ts';
+import { storedIn, withConsoleVariants } from './stored/read.ts';
 import type { Locale } from './translate.ts';
 
 type Fields = Record<string, unknown>;
+type Reader = { locale: Locale; surface: Surface };
 
 /** Fields whose content users define. */
-const userData = new Set(['plan', 'row', 'values', 'data', 'messageParams', 'remedyParams', 'text', 'zh']);
+const userData = new Set([
+  'plan',
+  'row',
+  'values',
+  'data',
+  'messageParams',
+  'remedyParams',
+  'evidenceParams',
+  'reasonParams',
+  'summaryParams',
+  'text',
+  'zh',
+]);
 
 /** Elsewhere `reason`, `message` and `what` hold what a user typed. */
 const storedFields: Readonly<Record<string, readonly string[]>> = {
@@ -26,35 +40,50 @@ const storedFields: Readonly<Record<string, readonly string[]>> = {
   '': ['why'],
 };
 
+/** These hold a finding or what a user typed, and nothing says which. Only a known remedy in them is reworded. */
+const mixedFields = new Set(['reason', 'stopReason']);
+
 /** Lists of stored sentences. */
 const storedLists = new Set(['discards', 'caveats']);
 
 const isFields = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;
 
-const textIn = (locale: Locale, owner: Fields, field: string, message: string, parent: string): string => {
+const textIn = (
+  { locale, surface }: Reader,
+  owner: Fields,
+  field: string,
+  message: string,
+  parent: string,
+): string => {
   const { zh, [`${field}Code`]: messageCode, [`${field}Params`]: messageParams } = owner;
   if (typeof messageCode === 'string')
-    return localize({ message, messageCode, messageParams } as Text, locale);
-  // Earlier releases stored an upgrade's warnings in both languages.
+    return findingIn(locale, { message, messageCode, messageParams } as Text, surface);
+  // Earlier releases stored an upgrade's warnings in both languages, in the CLI's wording.
   const stored = isFields(zh) ? zh[field] : undefined;
-  if (typeof stored === 'string') return stored;
+  if (typeof stored === 'string') {
+    const hasVariant = surface === 'console' && withConsoleVariants(message) !== message;
+    return locale === 'en' || hasVariant ? storedIn(locale, message, surface) : stored;
+  }
   // A person types the reason of a site's rollback only if the cause is `person`.
   const isAutomatic =
     (parent === 'rollback' || parent === 'heldRollback') &&
     field === 'reason' &&
     'cause' in owner &&
     owner.cause !== 'person';
-  return isAutomatic ||
+  if (
+    isAutomatic ||
     field === 'evidence' ||
     (Object.hasOwn(storedFields, parent) && storedFields[parent]?.includes(field))
-    ? storedIn(locale, message)
-    : message;
+  )
+    return storedIn(locale, message, surface);
+  return surface === 'console' && mixedFields.has(field) ? withConsoleVariants(message) : message;
 };
 
-const translate = (value: unknown, locale: Locale, parent: string): unknown => {
-  if (Array.isArray(value)) return value.map((item) => translate(item, locale, parent));
-  if (typeof value === 'string' && storedLists.has(parent)) return storedIn(locale, value);
+const translate = (value: unknown, reader: Reader, parent: string): unknown => {
+  if (Array.isArray(value)) return value.map((item) => translate(item, reader, parent));
+  if (typeof value === 'string' && storedLists.has(parent))
+    return storedIn(reader.locale, value, reader.surface);
   if (!isFields(value)) return value;
   return Object.fromEntries(
     Object.entries(value).map(([field, inner]) => {
@@ -62,13 +91,13 @@ const translate = (value: unknown, locale: Locale, parent: string): unknown => {
       return [
         field,
         typeof inner === 'string'
-          ? textIn(locale, value, field, inner, parent)
-          : translate(inner, locale, field),
+          ? textIn(reader, value, field, inner, parent)
+          : translate(inner, reader, field),
       ];
     }),
   );
 };
 
 /** Returns a copy of `value` with its findings, blockers and warnings in the given language. */
-export const localizeFindings = <T>(value: T, locale: Locale): T =>
-  locale === 'en' ? value : (translate(value, locale, '') as T);
+export const localizeFindings = <T>(value: T, locale: Locale, surface: Surface = 'api'): T =>
+  locale === 'en' && surface === 'api' ? value : (translate(value, { locale, surface }, '') as T);

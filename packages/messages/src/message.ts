@@ -2,7 +2,15 @@
 import { errors } from './en/errors/index.ts';
 import { findings } from './en/findings/index.ts';
 import { rules } from './en/rules/index.ts';
-import { type ArgsOf, type Message, type Msg, messageOf, messagesOf, type Text } from './plain.ts';
+import {
+  type ArgsOf,
+  type Message,
+  type MessageParams,
+  type Msg,
+  messageOf,
+  messagesOf,
+  type Text,
+} from './plain.ts';
 import { format } from './translate.ts';
 
 export { type Message, type MessageParams, messageOf, type Text } from './plain.ts';
@@ -14,6 +22,25 @@ export type MessageCode = keyof English;
 export type MessageArgs<Code extends MessageCode> = ArgsOf<English[Code]>;
 
 export const msg: Msg<English> = messagesOf(catalogue, (template, values) => format(template, 'en', values));
+
+/**
+ * Whether the text has a code, and that code renders to exactly its English, as do those of its parameters. It does not
+ * once the English has been clipped or edited, or the catalogue reworded.
+ */
+export const matchesCode = ({ message, messageCode, messageParams = {} }: Text): boolean => {
+  if (messageCode === undefined || !Object.hasOwn(catalogue, messageCode)) return false;
+  const build = msg as (code: string, params: MessageParams) => Message;
+  try {
+    const parts = Object.values(messageParams).flat();
+    return (
+      parts.every((one) => typeof one !== 'object' || one.messageCode === undefined || matchesCode(one)) &&
+      build(messageCode, messageParams).message === message
+    );
+  } catch {
+    // The stored parameters are not those of this build's template.
+    return false;
+  }
+};
 
 /** Gives text from outside the catalogue a code, so that it can stand where a message is required. */
 export const coded = (text: Text): Message => {

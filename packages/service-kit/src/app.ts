@@ -8,7 +8,7 @@ import type { Context } from 'hono';
 import { bodyLimit } from 'hono/body-limit';
 import { routePath } from 'hono/route';
 import type { AppEnv } from './app-env.ts';
-import { localeOf } from './language.ts';
+import { localeOf, surfaceOf } from './language.ts';
 import type { Logger } from './logger.ts';
 import { declareRoute } from './may-declare.ts';
 import { createGauges, createMetrics, type Metrics, scrape } from './metrics.ts';
@@ -169,7 +169,7 @@ export const createApp = (options: AppOptions): { app: App; metrics: Metrics } =
         procedure: `${c.req.method}:${routePath(c, -1)}`,
       });
     const error = shown ?? new DomainError('internal', msg('request.internal', { requestId }));
-    return problemResponse(error, requestId, localeOf(c));
+    return problemResponse(error, requestId, localeOf(c), surfaceOf(c));
   });
   return { app, metrics };
 };

@@ -1,8 +1,9 @@
 /** RFC 9457 problem documents: the only shape in which an error leaves a service. */
 import { DomainError, type ErrorCode, type FieldFault, httpStatus } from '@perennial/domain/errors';
 import { messageOfIssue, pointer, unknownField } from '@perennial/domain/input/faults';
-import { localize, localized } from '@perennial/messages/localize';
-import { type MessageParams, msg } from '@perennial/messages/message';
+import { localize, type Surface } from '@perennial/messages/localize';
+import { type MessageParams, msg, type Text } from '@perennial/messages/message';
+import { withConsoleVariants } from '@perennial/messages/stored/read';
 import type { Locale } from '@perennial/messages/translate';
 import { HTTPException } from 'hono/http-exception';
 import type { z } from 'zod';
@@ -66,9 +67,19 @@ export const known = (e: unknown): DomainError | undefined => {
     : undefined;
 };
 
-export const toProblem = (e: DomainError, requestId: string, locale: Locale = 'en'): Problem => {
+export const toProblem = (
+  e: DomainError,
+  requestId: string,
+  locale: Locale = 'en',
+  surface: Surface = 'api',
+): Problem => {
+  const shown = <T extends Text>(text: T): T => {
+    const message = localize(text, locale, surface);
+    // A parameter may hold the English of another error.
+    return { ...text, message: surface === 'console' ? withConsoleVariants(message) : message };
+  };
   const { errors, allowed, missing } = e.details;
-  const { message: detail, ...byCode } = localized(e.text, locale);
+  const { message: detail, ...byCode } = shown(e.text);
   return {
     type: `urn:perennial:problem:${e.code}`,
     title: localize(msg(`problem.${e.code}`), locale),
@@ -77,14 +88,19 @@ export const toProblem = (e: DomainError, requestId: string, locale: Locale = 'e
     detail,
     ...byCode,
     requestId,
-    ...(errors ? { errors: errors.map((fault) => localized(fault, locale)) } : {}),
+    ...(errors ? { errors: errors.map(shown) } : {}),
     ...(allowed ? { allowed } : {}),
     ...(missing ? { missing } : {}),
   };
 };
 
-export const problemResponse = (e: DomainError, requestId: string, locale: Locale = 'en'): Response =>
-  new Response(JSON.stringify(toProblem(e, requestId, locale)), {
+export const problemResponse = (
+  e: DomainError,
+  requestId: string,
+  locale: Locale = 'en',
+  surface: Surface = 'api',
+): Response =>
+  new Response(JSON.stringify(toProblem(e, requestId, locale, surface)), {
     status: httpStatus[e.code],
     headers: {
       'Content-Type': 'application/problem+json',

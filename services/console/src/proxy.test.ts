@@ -54,7 +54,7 @@ test('users behind a trusted proxy in front of the console have a rate limit eac
 });
 
 test.each([
-  ['text/event-stream', 'zh-CN '],
+  ['text/event-stream', 'zh-CN-x-console '],
   ['application/pdf', 'de ?lang=zh-CN'],
 ])('with Accept: %s, the service gets the language and query "%s"', async (accept, expected) => {
   const { console } = await start();

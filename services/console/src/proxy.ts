@@ -21,10 +21,10 @@ export const passOn =
     if (secret !== undefined) headers.set(proxySecretHeader, secret);
     const traceparent = currentTraceparent();
     if (traceparent !== undefined) headers.set(traceHeader, traceparent);
-    // EventSource cannot set headers, so a stream names its language in the URL.
+    // EventSource cannot set headers, so the console's streams name their language in the URL.
     const lang = locales.find((one) => one === url.searchParams.get('lang'));
     if (lang && headers.get('Accept') === 'text/event-stream') {
-      headers.set('Accept-Language', lang);
+      headers.set('Accept-Language', `${lang}-x-console`);
       url.searchParams.delete('lang');
     }
     try {

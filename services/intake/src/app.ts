@@ -76,6 +76,8 @@ export const createIntake = ({ softChecks = {}, ...deps }: IntakeOptions): App =
     'sites/:id/test',
   ])
     app.use(`/v1/${feature}/*`, translateFindings);
+  // An upgrade's change repeats why it was rolled back.
+  app.get('/v1/changes/:no', translateFindings);
   const { identity } = deps;
   const findKey = noticingBadKeys(store.keys.find, onRefused, now);
   const knownFrom = (origins: readonly string[]) =>

@@ -5,7 +5,7 @@ import { reportFormats } from '@perennial/feature-kit/report/report-file';
 import { reports } from '@perennial/features/registry/report';
 import { defineReport } from '@perennial/features/report';
 import type { Store } from '@perennial/features/store';
-import { localeOf } from '@perennial/service-kit/language';
+import { localeOf, surfaceOf } from '@perennial/service-kit/language';
 import { declareRoute, requireDeclared } from '@perennial/service-kit/may-declare';
 import { type Admission, guard } from '@perennial/service-kit/may-guard';
 import { Hono } from 'hono';
@@ -64,6 +64,7 @@ export const reportingRoutes = ({ store, print, now, stopping, onOutage, onError
       createContext: (): ReportingContext => ({
         scope: c.var.scope,
         locale: localeOf(c),
+        surface: surfaceOf(c),
         store,
         now,
         stopping,

@@ -1,5 +1,5 @@
 import { localizeFindings } from '@perennial/messages/findings';
-import { localeOf } from '@perennial/service-kit/language';
+import { localeOf, surfaceOf } from '@perennial/service-kit/language';
 import type { Context } from 'hono';
 import { streamSSE } from 'hono/streaming';
 import { runChanges, type Watchable } from './run-changes.ts';
@@ -37,7 +37,7 @@ export const answerLive = async <R extends Watchable & { rev: number }>(
         await stream.writeSSE({
           id: String(next.rev),
           event: 'progress',
-          data: JSON.stringify(localizeFindings(await shown(next), localeOf(c))),
+          data: JSON.stringify(localizeFindings(await shown(next), localeOf(c), surfaceOf(c))),
         });
         if (next.outcome) await stream.writeSSE({ event: 'end', data: JSON.stringify(next.outcome) });
       }

@@ -13,7 +13,7 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { storedIn } from '@perennial/messages/stored/read';
 import { parseJson } from '@perennial/service-kit/body';
-import { localeOf } from '@perennial/service-kit/language';
+import { localeOf, surfaceOf } from '@perennial/service-kit/language';
 import { needReason } from '@perennial/service-kit/reason';
 import { list } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
@@ -115,7 +115,7 @@ export const routes: Routes = (app, deps) => {
       const channel = await channels.open({ tenant: scope.tenant, id });
       if (!channel) throw missing(id);
       const { result, error } = await check(channel, deps, scope);
-      return c.json({ result, ...(error && { error: storedIn(localeOf(c), error) }) });
+      return c.json({ result, ...(error && { error: storedIn(localeOf(c), error, surfaceOf(c)) }) });
     },
   });
   route(app, {

@@ -3,6 +3,7 @@ import type { Procedure } from '@perennial/domain/access/rules';
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/features/store';
+import type { Surface } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
 import type { Locale } from '@perennial/messages/translate';
 import type { Admission } from '@perennial/service-kit/may-guard';
@@ -13,6 +14,7 @@ import { toTrpcError } from './errors.ts';
 export type ReportingContext = {
   scope: Scope;
   locale: Locale;
+  surface?: Surface;
   store: Store;
   now: () => number;
   /** Fires when the process is about to stop: open subscriptions end. */
@@ -37,7 +39,7 @@ const t = initTRPC
       const shown = leaks
         ? new DomainError('internal', msg('request.internal', { requestId: requestId ?? '-' }))
         : known;
-      const problem = shown && toProblem(shown, requestId ?? '', ctx?.locale);
+      const problem = shown && toProblem(shown, requestId ?? '', ctx?.locale, ctx?.surface);
       return {
         ...shape,
         message: problem?.detail ?? shape.message,

@@ -8,6 +8,5 @@ export const record = {
   'record.more': 'Show more',
   'record.openedAt': 'Created',
   'record.closedAt': 'Closed',
-  'record.approval': 'Approval',
   'record.outcome': 'Outcome',
 } as const;

@@ -3,7 +3,5 @@ export const record = {
   'record.notFound': 'Record {id} does not exist.',
   'record.nothingToChange': 'Give at least one of these fields: {fields}.',
   'record.illegalTransition': 'The state of {id} cannot change from {from} to {to}.',
-  'record.locked': '{id} cannot be changed, because it is signed or waits for a signature.',
-  'record.ownGate': 'Submit the record by changing its state.',
   'problem.record.illegalTransition': 'Not allowed in the current state of the record',
 } as const;

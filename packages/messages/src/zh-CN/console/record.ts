@@ -11,6 +11,5 @@ export const record = {
   'record.more': '显示更多',
   'record.openedAt': '创建时间',
   'record.closedAt': '关闭时间',
-  'record.approval': '审批',
   'record.outcome': '处理结果',
 } satisfies Translation<typeof en>;

@@ -6,7 +6,5 @@ export const record = {
   'record.notFound': '记录 {id} 不存在。',
   'record.nothingToChange': '请至少提供以下字段之一：{fields}。',
   'record.illegalTransition': '{id} 的状态不能从 {from} 改为 {to}。',
-  'record.locked': '{id} 已签署或正在等待签署，不能修改。',
-  'record.ownGate': '请通过变更记录状态来提交签署。',
   'problem.record.illegalTransition': '记录的当前状态不允许此操作',
 } satisfies Translation<typeof en>;

@@ -10,8 +10,8 @@ import {
 } from '@perennial/client/client';
 import { languageHeader } from '../i18n/lang.ts';
 
-/** The services' errors name CLI commands and API paths, for which the console has pages. */
-const withConsoleRemedies = async (response: Response): Promise<Response> => {
+/** The services' errors name sites by their ids. */
+const withNamesInProblem = async (response: Response): Promise<Response> => {
   // A 401 leads to the sign-in page, and is never shown.
   if (
     response.status === 401 ||
@@ -30,7 +30,7 @@ export const api: Client<true> = createClient<true>({
       .catch((error: unknown) => {
         throw init.signal?.aborted ? error : new ApiError(0, undefined);
       })
-      .then(withConsoleRemedies),
+      .then(withNamesInProblem),
 });
 
 type FormInput<P extends string> = Omit<Input<'post', P>, 'body'> & {

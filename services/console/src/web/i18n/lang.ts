@@ -48,7 +48,7 @@ export const onLangChange = (listener: () => void): (() => void) => {
   return () => listeners.delete(listener);
 };
 
-/** Makes the services answer in the console's language rather than the browser's. */
+/** Makes the services answer in the console's language rather than the browser's, and in the console's wording. */
 export const languageHeader = (): Record<string, string> => ({
-  'Accept-Language': localeOf(getLanguage().lang),
+  'Accept-Language': `${localeOf(getLanguage().lang)}-x-console`,
 });

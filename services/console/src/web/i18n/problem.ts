@@ -1,11 +1,10 @@
-/** Rewords what the services report: pages in place of commands, and names in place of ids. */
+/** Rewords what the services report: the names of sites in place of their ids. */
 import type { Problem } from '@perennial/client/client';
-import { forConsole } from '@perennial/messages/console-remedies';
 import { withSiteNames } from '../api/directory.ts';
 import { queries, queryClient } from '../api/reporting.ts';
 
 const reword = (text: string): string =>
-  withSiteNames(forConsole(text), queryClient.getQueryData(queries.tickets.directory.queryKey()));
+  withSiteNames(text, queryClient.getQueryData(queries.tickets.directory.queryKey()));
 
 export const rewordProblem = ({ detail, errors, ...problem }: Problem): Problem => ({
   ...problem,

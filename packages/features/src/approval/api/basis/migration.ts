@@ -30,7 +30,7 @@ export const describeMigration: Describe = async (store, scope, { no, subject, g
   );
   const sum = (count: 'written' | 'quarantined'): number => tables.reduce((n, table) => n + table[count], 0);
   return (d, locale) => {
-    const inWords = (stored: string): string => explain(d, storedIn(locale, stored));
+    const inWords = (stored: string): string => explain(d, storedIn(locale, stored, 'console'));
     const titleOf = (finding?: string): string | undefined =>
       stored?.plan.verify.invariants?.find(({ id }) => `L3.${id}` === finding)?.title[
         locale === 'en' ? 'en' : 'zh'

@@ -38,8 +38,8 @@ export const describeUpgrade: Describe = async (store, scope, { no, subject, rec
     const titles = new Map(
       steps.flatMap(({ id, title }) => (title ? [[id, locale === 'en' ? title.en : title.zh]] : [])),
     );
-    const inWords = (text: string): string => explain(d, storedIn(locale, text), titles);
-    const warned = localizeFindings(warnings?.items ?? [], locale);
+    const inWords = (text: string): string => explain(d, storedIn(locale, text, 'console'), titles);
+    const warned = localizeFindings(warnings?.items ?? [], locale, 'console');
     return [
       ...(approvals.some((one) => one.no === no && one.planHash !== planHash) ? superseded(d) : []),
       ...fact(d('change.risk'), label(locale, 'riskClass', risk)),

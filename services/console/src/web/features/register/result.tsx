@@ -1,7 +1,6 @@
 /** What an import changes, or would change. */
 
 import { Alert, List, Stack, Table, Text } from '@mantine/core';
-import { forConsole } from '@perennial/messages/console-remedies';
 import { useT } from '../../i18n/hooks.ts';
 import { Secret } from '../../parts/secret.tsx';
 import type { ImportResult } from './queries.ts';
@@ -12,7 +11,7 @@ const shownChanges = 500;
 export const RegisterResult = ({ result }: { result: ImportResult }) => {
   const t = useT();
   const { created, updated, unchanged, changes = [], ignored = [], warnings = [], secrets } = result;
-  const notes = new Set([...ignored, ...warnings].map(({ message }) => forConsole(message)));
+  const notes = new Set([...ignored, ...warnings].map(({ message }) => message));
   const text = (value: unknown): string =>
     value === null
       ? t('registerImport.emptyValue')

@@ -1,7 +1,6 @@
 /** The warnings from the check of an upgrade's plan. */
 
 import { Alert, List, Text } from '@mantine/core';
-import { forConsole } from '@perennial/messages/console-remedies';
 import { useSiteNames } from '../../api/directory.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { useNumber } from '../../parts/number.ts';
@@ -20,7 +19,7 @@ export const PlanWarnings = ({ warnings }: Pick<UpgradeDetail, 'warnings'>) => {
           <List.Item key={`${path} ${code} ${message}`}>
             {named(message)}
             <Text size="sm" c="dimmed">
-              {remedy && forConsole(remedy)}
+              {remedy}
             </Text>
           </List.Item>
         ))}

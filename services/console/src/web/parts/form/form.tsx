@@ -14,6 +14,7 @@ import { type Form, initialValues } from './fields.ts';
 import { LinkedText } from './linked-text.tsx';
 import { Conflict, DraftRestored } from './notices.tsx';
 import type { OtherChange } from './rebase.ts';
+import { RemedyLink } from './remedy-link.tsx';
 import { sendEdit } from './send-edit.ts';
 import { useFormState } from './use-form-state.ts';
 
@@ -77,6 +78,7 @@ export const Refusal = ({ error, elsewhere = problemOf(error)?.errors ?? [] }: R
               )}
             </div>
           ))}
+      <RemedyLink messageCode={(elsewhere[0] ?? problemOf(error))?.messageCode} />
       {missing ? <Text size="sm">{t('form.missing', { items: missing.join(', ') })}</Text> : null}
     </Alert>
   );

@@ -1,0 +1,79 @@
+import type { consoleVariants as en } from '../en/console-variants.ts';
+import type { Translation } from '../translate.ts';
+
+export const consoleVariants = {
+  'approval.gateOfChange': '请在变更上发起并执行。',
+  'approval.gateOfEntitlement': '该审批在工单所需额度不足时发起。',
+  'approval.gateOfFix': '该审批在提交修复方案时发起。',
+  'approval.gateOfMigration': '该审批由迁移在到达此关口时发起。',
+  'approval.gateOfUpgrade': '该审批由升级在演练后发起。',
+  'attachment.hashFormat': '请重新上传附件。',
+  'attachment.noBucket': '尚未连接 S3 存储桶，请联系运维人员。',
+  'attachment.notFound': '附件不存在。客户须通过工单读取附件。',
+  'attachment.notUploaded': '请先上传附件。',
+  'auditGrant.required': '审计员须有生效的审计授权，请向管理员或安全管理员申请。',
+  'bi.grouping': '该指标不支持此分组维度，可用维度见“指标目录”。',
+  'change.approvalRequired': '变更 {no} 的状态为 {state}，请先发起审批。',
+  'change.noticeRequired': '客户 {customer} 的合同要求提前通知，请先发布变更通知。',
+  'contract.noneInForce': '客户 {customer} 当前没有生效的合同，请先在合同页面录入。',
+  'data.notUploadedRemedy': '请在版本页面上传交付物，或由步骤自行获取并校验。',
+  'data.rehearsalRemedy': '可在升级页面点击该站点，查看完整输出。',
+  'entitlement.approvalRequested': '已发起审批 {no}，请在签署后重新提交。',
+  'erasure.notRequested': '尚未申请擦除 {person} 的个人数据，请先申请。',
+  'holidays.dropsMost':
+    '导入该文件会删除 {year} 年现有 {total} 个日期中的 {dropped} 个。如需保留请选择“追加日期”，确需删除请选择“强制替换”。',
+  'holidays.noYear': '“{text}”缺少年份，请补全，或在表单中指定。',
+  'holidays.severalYears': '文件包含多个年份（{years}），请在表单中选择一个。',
+  'link.noAgent': '连接串指定的站点代理 {agent} 不存在或已吊销，请在站点的“接入 ERP”页面登记代理。',
+  'load.ownRows.remedy':
+    '请保留这些数据。如需修正该迁移的方案，请用“修改方案”；新建迁移则需更换目标库，或先中止该迁移。',
+  'migration.approvalPending': '审批 {no} 正在等待签署（{seats}）。签署后请原样再次提交。',
+  'migration.approvalRequested': '已发起审批 {no}（{seats}）。签署后请原样再次提交。',
+  'product.noCommands':
+    '产品 {product} 还没有定义升级命令。请在站点的“接入 ERP”页面定义，或在方案中填写 recipe 和 checks。',
+  'product.notFound': '产品 {id} 还没有产品文件，请先在站点的“接入 ERP”页面定义产品和升级命令。',
+  'proof.differs.remedy': '可通过全量比对列出这些行。',
+  'proof.trailOnly': '报告仅与审计记录作了核对。',
+  'proof.viewChanged.remedy': '常规复核会用割接时的校验和核对目标库。',
+  'quarantine.overall.remedy':
+    '请在“隔离区”标签页查看原因，再用“修改方案”修正映射或调高 quarantine.maxPercent。',
+  'quarantine.table.remedy':
+    '请在“隔离区”标签页查看原因，再用“修改方案”修正映射或在 quarantine.tables 中设置上限。',
+  'recovery.noPolicy': '站点 {site} 尚无备份策略，请先在“备份”页面设置。',
+  'remedy.connectionUrl': '请在“系统管理 > 凭据”中更正连接串，或在工作进程的环境中设置 env:NAME。',
+  'remedy.importCalendar': '请在“系统管理 > 工作日历”中导入，或删除 `hours`。',
+  'remedy.listSites': '请使用列表中的站点。',
+  'review.noPolicy': '站点 {site} 尚无安全策略，请先在“安全审查”页面设置。',
+  'role.trainingRequired': '授予“{role}”角色须有课程 {course} 的有效培训记录，请先在该人员的页面登记。',
+  'run.restored': '{no} 是从备份恢复的。请核实站点的实际状态后点击“继续”，并在备注中填写核实结果。',
+  'secret.addFirst': '密钥 {name} 不存在，请先在“系统管理 > 凭据”中保存。',
+  'service.numberConflict':
+    '该编号在数据库和 Temporal 中对应不同的记录，可能由备份恢复引起。请联系运维人员核对并修复数据库与工作流的记录。',
+  'service.workflowMissing':
+    '{what, select, ticket {工单} upgrade {升级} other {任务}}尚未结束，但其工作流 {workflowId} 未在 Temporal 中运行。系统通常会在两分钟内自动恢复；如未恢复，请联系运维人员核对并修复数据库与工作流的记录。',
+  'site.unknown': '站点 {site} 不存在。',
+  'site.unknownModule': '模块 {module} 不存在。',
+  'siteTest.noAgent': '站点代理 {id} 已吊销或未在此站点登记，请在站点的“接入 ERP”页面登记代理。',
+  'siteTest.unsigned': '客户尚未签署此项，请在站点的“接入 ERP”页面提请签署。',
+  'smoke.error.remedy': '请修复目标库后重试，或用“修改方案”修改 cutover.smoke，已载入的数据会保留。',
+  'smoke.noRows.remedy': '请用“修改方案”修改 cutover.smoke，已载入的数据会保留。',
+  'smoke.noRowsAsRole.remedy': '请用“修改方案”修改 cutover.smoke，已载入的数据会保留。',
+  'source.envNotAllowed':
+    '{tenant} 无权使用 {name}。可请运维人员设置 PERENNIAL_ENV_ALLOW={tenant}={key}，或将连接串保存为密钥（见“系统管理 > 凭据”）。',
+  'source.noSecret': '密钥 {key} 不存在，请在“系统管理 > 凭据”中保存。',
+  'table.ambiguousDate': '无法确定“{text}”中日和月的顺序。请把年份写在最前，或在表单中选择日期顺序。',
+  'table.damagedRow': '本行含有不符合 {encoding} 编码的字节。请重新录入，或在表单中指定正确的编码。',
+  'table.encodingUnclear':
+    '无法判断文件的编码。请另存为 UTF-8（Excel 中选择“CSV UTF-8”），或在表单中指定，例如 gbk、big5 或 windows-1252。',
+  'table.noSuchSheet': '工作簿中没有含数据的工作表“{wanted}”，请在表单中选择：{names}。',
+  'table.noVisibleSheet': '工作簿中没有含数据的可见工作表，请在表单中选择：{names}。',
+  'table.otherSheet': '未读取工作表“{name}”，可在表单中指定该工作表后导入。',
+  'table.wrongEncoding': '文件不是有效的 {encoding} 编码。请另存为 UTF-8，或在表单中指定正确的编码。',
+  'target.ddl.notDrafted.remedy':
+    '请在表单中指定目标库用户有权创建对象的空模式，安装缺少的扩展，或在表单中排除该表。',
+  'ticket.signaturesRequired': '该修复方案须签署审批，请签署审批 {no}。',
+  'ticket.unknownName':
+    '未找到{what, select, person {人员} group {维护组} other {记录}} {id}，请先新增，或从列表中选择。',
+  'upgrade.plan.leftOut': '方案已不包含该站点，请用“修改方案”加入，或另建升级。',
+  'upgrade.plan.unsigned': '当前方案尚未签署，请先完成签署再重试。',
+} satisfies Translation<typeof en>;
