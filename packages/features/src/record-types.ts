@@ -1,6 +1,5 @@
 import { isStandard, type RecordType, type StandardType } from '@perennial/domain/record/define';
 import type { RecordCollection } from '@perennial/domain/record/layout';
-import { isSigned, type SignedType } from '@perennial/domain/record/signature';
 import { records } from './registry/records.ts';
 
 /** Every record type, by the name of its collection and of its repository in the store. */
@@ -11,8 +10,4 @@ export const allRecordTypes = Object.entries(recordTypes) as [RecordCollection, 
 
 export const standardTypes = allRecordTypes.filter((entry): entry is [RecordCollection, StandardType] =>
   isStandard(entry[1]),
-);
-
-export const signedTypes = allRecordTypes.filter((entry): entry is [RecordCollection, SignedType] =>
-  isSigned(entry[1]),
 );

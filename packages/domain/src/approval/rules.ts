@@ -2,7 +2,7 @@
 
 import { msg } from '@perennial/messages/plain';
 import type { JsonValue } from '../audit/rules.ts';
-import type { recordSubjects, subjectLinks } from '../generated/features.ts';
+import type { subjectLinks } from '../generated/features.ts';
 import type { Actor, Role } from '../scope/rules.ts';
 import type {
   Authentication,
@@ -113,7 +113,7 @@ export type PlatformSubject =
   | 'migration'
   | 'ticket'
   | 'upgrade';
-export type ApprovalSubject = PlatformSubject | keyof typeof subjectLinks | keyof typeof recordSubjects;
+export type ApprovalSubject = PlatformSubject | keyof typeof subjectLinks;
 
 export type ApprovalRecord = {
   tenant: string;

@@ -1,5 +1,5 @@
 /** Jobs: work that a change queues in the store's outbox. The relay starts a job's workflow when its row is due. */
-import { moduleJobs, signedRecords } from '../generated/features.ts';
+import { moduleJobs } from '../generated/features.ts';
 
 /** Each open record of this type has a job, which is due whenever the record is saved. */
 export type FollowedRecord = {
@@ -7,8 +7,6 @@ export type FollowedRecord = {
   record: string;
   /** The job is also due when an approval with this type of subject, and the record's id, is decided. */
   subject?: string;
-  /** Precedes the record's id in the job's id. A kind that follows several record types needs it. */
-  idPrefix?: string;
 };
 
 export type JobDeclaration = {
@@ -25,13 +23,6 @@ export const platformJobs = {
   'sla-recalculation': { activities: ['recalculateSlas'] },
   'migration-issue': { activities: ['trackMigrationIssue'] },
   'change-notice': { activities: ['sendChangeNotice'] },
-  'record-signature': {
-    follows: Object.entries<string>(signedRecords).map(([record, subject]) => ({
-      record,
-      subject,
-      idPrefix: `${record}.`,
-    })),
-  },
 } as const satisfies Record<string, JobDeclaration>;
 
 export type JobKind = keyof typeof platformJobs | keyof typeof moduleJobs;

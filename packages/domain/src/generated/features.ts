@@ -156,9 +156,3 @@ export const recordLayouts = {
   "trainingSessions": {"name":"training-session","prefix":"TS-","indexes":["course","state","customer"],"sortBy":"startsAt"},
   "assignments": {"name":"assignment","indexes":["person","item","customer"]},
 } as const;
-
-export const recordSubjects = {
-} as const;
-
-export const signedRecords = {
-} as const;

@@ -4,7 +4,6 @@
  */
 import type { Locale } from '@perennial/messages/translate';
 import type { Procedure } from '../access/rules.ts';
-import type { PolicyId } from '../approval/rules.ts';
 import type { Scope } from '../scope/rules.ts';
 import type { Task } from './task.ts';
 
@@ -119,17 +118,6 @@ export type StandardRecord<State extends string = string> = StoredRecord & {
   closedAt?: number;
   outcome?: string;
   remindedAt?: number;
-  /** The last request for a signature. `rev` tells repeated submissions of the same content apart. */
-  submission?: { by: { id: string; name: string }; rev: number; approval?: string };
-};
-
-/** A record in the state `waitsIn` is locked, and its fields are put up for signature. Only the decision moves it on. */
-export type RecordSignature<State extends string = string> = {
-  policy: PolicyId;
-  waitsIn: State;
-  /** Final, and one of `closedStates`. */
-  approved: State;
-  rejected: State;
 };
 
 type Lifecycle<State extends string, Name extends string> = {
@@ -139,7 +127,6 @@ type Lifecycle<State extends string, Name extends string> = {
   closedStates: readonly NoInfer<State>[];
   /** While the record is open after its `due` date, its `owner` gets a weekly reminder. */
   reminder?: { due: Name; owner: Name };
-  signature?: RecordSignature<NoInfer<State>>;
 };
 
 /** A numbered record with states. It also gets the routes, commands and forms that create and update it. */
@@ -206,13 +193,12 @@ export const defineRecord = <const F extends Fields, const State extends string>
   page: pageAt(`/records/${definition.path}/`, definition.title),
   unique: Object.keys(definition.fields),
   ownership: byPersonFields(definition.fields),
-  erasure: definition.signature && { signedIn: [definition.signature.approved] },
   ...definition,
   idField: 'no',
   isOpen: ({ state }) => !definition.closedStates.includes(state),
   tasks(record) {
-    const { reminder, closedStates, signature } = definition;
-    if (!reminder || closedStates.includes(record.state) || record.state === signature?.waitsIn) return [];
+    const { reminder, closedStates } = definition;
+    if (!reminder || closedStates.includes(record.state)) return [];
     const [owner, dueOn] = [reminder.owner, reminder.due].map((name) => fieldValue(record, name)?.toString());
     return [{ action: 'complete', owner, dueOn }];
   },

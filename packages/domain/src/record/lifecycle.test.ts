@@ -48,3 +48,17 @@ test.each([
 ])('%s is refused', (_, schemaOf, body) => {
   expect(schemaOf(problem).safeParse(body).success).toBe(false);
 });
+
+test('numbers and booleans are validated', () => {
+  const gauge = defineRecord({
+    ...problem,
+    fields: { error: { kind: 'number', min: -1, max: 1 }, sealed: { kind: 'boolean' } },
+  });
+  const accepts = (change) => createBody(gauge).safeParse({ error: 0, sealed: false, ...change }).success;
+  expect([{ error: -0.5 }, { error: 2 }, { error: '0' }, { sealed: 'no' }].map(accepts)).toEqual([
+    true,
+    false,
+    false,
+    false,
+  ]);
+});

@@ -6,7 +6,6 @@ import { DomainError } from '../errors.ts';
 import { canonicalize } from '../signature/canonicalize.ts';
 import { fieldValue, type StandardRecord, type StandardType } from './define.ts';
 import type { RecordUpdate } from './schema.ts';
-import { isLocked } from './signature.ts';
 
 /** A new version of a record, and its audit event. The event's action is `{type}.{action}`. */
 export type Edit<R> = { record: R; action: string; reason?: string; changes?: Change[] };
@@ -34,8 +33,6 @@ export const applyUpdate = <R extends StandardRecord>(
     }))
     .filter((change) => canonicalize(change.old) !== canonicalize(change.new));
   if (changes.length === 0) return undefined;
-  if (isLocked(type, old))
-    throw new DomainError('record.illegalTransition', msg('record.locked', { id: old.no }));
   const { closedAt: _, outcome: __, remindedAt: ___, ...kept } = old;
   const values = Object.fromEntries(
     Object.entries(fields).map(([name, value]) => [name, value ?? undefined]),

@@ -1,6 +1,6 @@
 /** The routes of every standard record type. */
 import { type StandardRecord, type StandardType, statesOf } from '@perennial/domain/record/define';
-import { isOverdue } from '@perennial/domain/record/lifecycle';
+import { applyUpdate, isOverdue } from '@perennial/domain/record/lifecycle';
 import { createBody, fieldsShape, updateBody } from '@perennial/domain/record/schema';
 import { addReadRoutes, findRecord, show, tagOf, type View } from '@perennial/feature-kit/record/read-routes';
 import type { App } from '@perennial/service-kit/app';
@@ -11,7 +11,6 @@ import { z } from 'zod';
 import type { IntakeDeps, Routes } from '../api-deps.ts';
 import { standardTypes } from '../record-types.ts';
 import { standardRepository } from '../store.ts';
-import { updateRecord } from './actions/update.ts';
 import { checkReferences } from './api/references.ts';
 
 const pascalCase = (name: string): string =>
@@ -24,27 +23,21 @@ const viewOf = (type: StandardType, now: () => number): View<StandardRecord> => 
     customer: z.string().optional(),
     ...fieldsShape(type),
     ...(type.reminder && { overdue: z.boolean() }),
-    ...(type.signature && { approval: z.string().optional().describe('The last request for its signature') }),
     openedAt: instant,
     openedBy: z.string(),
     closedAt: instant.optional(),
     outcome: z.string().optional().describe('The reason given when it was closed'),
     rev: z.number(),
   }),
-  of: (record) => ({
-    ...record,
-    approval: record.submission?.approval,
-    overdue: isOverdue(type, record, now()),
-  }),
+  of: (record) => ({ ...record, overdue: isOverdue(type, record, now()) }),
 });
 
 const addStandardRoutes = (
   app: App,
-  deps: Pick<IntakeDeps, 'store' | 'now' | 'wake'>,
+  { store, now }: Pick<IntakeDeps, 'store' | 'now'>,
   type: StandardType,
   records: RecordRepository<StandardRecord>,
 ): void => {
-  const { store, now } = deps;
   const view = viewOf(type, now);
   const [create, update] = [createBody(type), updateBody(type)];
   const [state = ''] = statesOf(type);
@@ -89,7 +82,8 @@ const addStandardRoutes = (
       const found = await findRecord(records, scope, c.req.param('no') ?? '');
       const change = await readBody();
       await checkReferences(store, scope, type, change);
-      const record = await updateRecord(deps, scope, { type, records, no: found.no }, change);
+      await records.update(scope, found.no, (old) => applyUpdate(type, old, change, now()));
+      const record = await findRecord(records, scope, found.no);
       return c.json(await show(view, record, scope));
     },
   });

@@ -5,7 +5,6 @@ import { gates as customizationGates } from '../customization/gates.ts';
 import { gates as documentGates } from '../document/gates.ts';
 import { gates as drillGates } from '../drill/gates.ts';
 import { gates as healthCheckGates } from '../health-check/gates.ts';
-import { gates as recordGates } from '../record/gates.ts';
 import { gates as securityReviewGates } from '../security-review/gates.ts';
 import { gates as statementGates } from '../statement/gates.ts';
 
@@ -16,7 +15,6 @@ export const gates = {
   ...documentGates,
   ...drillGates,
   ...healthCheckGates,
-  ...recordGates,
   ...securityReviewGates,
   ...statementGates,
 };

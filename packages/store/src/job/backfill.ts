@@ -50,7 +50,7 @@ type Backfill = { name: string; run: (store: StoreContext) => Promise<void> };
 
 const backfills: Backfill[] = [
   { name: 'old-queues', run: copyOldQueues },
-  ...followedRecords.map(({ kind, record, idPrefix = '' }): Backfill => {
+  ...followedRecords.map(({ kind, record }): Backfill => {
     const [collection] = allRecordLayouts.find(([, { name }]) => name === record) ?? [];
     return {
       name: `${kind}/${record}`,
@@ -61,7 +61,7 @@ const backfills: Backfill[] = [
           );
         await copy(store, store.rows[collection], { isOpen: true }, (row) => [
           kind,
-          { tenant: row.tenant, id: idPrefix + jobOfRow(row).id },
+          { tenant: row.tenant, id: jobOfRow(row).id },
         ]);
       },
     };

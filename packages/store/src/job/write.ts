@@ -60,8 +60,8 @@ export const syncRecordJobs = async (
   typeName: string,
   { tenant, id, isOpen }: Job & { isOpen: boolean },
 ): Promise<void> => {
-  for (const { kind, idPrefix = '' } of followedRecords.filter(({ record }) => record === typeName)) {
-    const job = { tenant, id: idPrefix + id };
+  for (const { kind } of followedRecords.filter(({ record }) => record === typeName)) {
+    const job = { tenant, id };
     if (isOpen) await scheduleJob(rows, session, kind, job, 0);
     else await removeJob(rows, session, kind, job);
   }
@@ -74,6 +74,6 @@ export const wakeSubject = async (
   { tenant, subject, state }: ApprovalRecord,
 ): Promise<void> => {
   if (state === 'pending') return;
-  for (const { kind, idPrefix = '' } of followedRecords.filter((one) => one.subject === subject.type))
-    await setJobDue(rows, kind, { tenant, id: idPrefix + subject.id }, 0, session);
+  for (const { kind } of followedRecords.filter((one) => one.subject === subject.type))
+    await setJobDue(rows, kind, { tenant, id: subject.id }, 0, session);
 };

@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { RecordType } from '@perennial/domain/record/define';
 import type { RecordLayout } from '@perennial/domain/record/layout';
-import { isSigned, signatureFaults, subjectOf } from '@perennial/domain/record/signature';
 import type { FeatureMeta } from '@perennial/feature-kit/define';
 import { featuresFolder, featuresWith } from './registries.ts';
 
@@ -57,14 +56,6 @@ const layoutOf = ({ name, prefix, indexes, sortBy, customerPath }: RecordType): 
   customerPath,
 });
 
-/** Its subject and console URL, if the type declares a signature. @throws Error if that declaration is invalid. */
-const signedSubjectOf = (type: RecordType): [string, string][] => {
-  if (!isSigned(type)) return [];
-  const faults = signatureFaults(type);
-  if (faults.length > 0) throw new Error(`Record type ${type.name} cannot be signed: ${faults.join('; ')}`);
-  return [[subjectOf(type), `/records/${type.path}/`]];
-};
-
 export const tableFiles = async (root: string): Promise<[string, string][]> => {
   const metas = await loadAll<FeatureMeta>(root, 'meta');
   const records = merged(await loadAll<Record<string, RecordType>>(root, 'records'), (types) => types);
@@ -100,14 +91,6 @@ export const tableFiles = async (root: string): Promise<[string, string][]> => {
     tableOf(
       'recordLayouts',
       records.map(([collection, type]) => [collection, layoutOf(type)]),
-    ),
-    tableOf(
-      'recordSubjects',
-      records.flatMap(([, type]) => signedSubjectOf(type)),
-    ),
-    tableOf(
-      'signedRecords',
-      records.filter(([, type]) => isSigned(type)).map(([, type]) => [type.name, subjectOf(type)]),
     ),
   ];
   return [['packages/domain/src/generated/features.ts', tables.join('\n')]];

@@ -18,7 +18,6 @@ import { checkDrift } from '@perennial/features/fleet/actions/check-drift';
 import { remindOfTriage } from '@perennial/features/inbound/actions/answers';
 import { trackMigrationIssue } from '@perennial/features/migration/actions/track-issue';
 import { pageNext } from '@perennial/features/paging/actions/step';
-import { followSignedRecord } from '@perennial/features/record/actions/follow';
 import { sendChangeNotice } from '@perennial/features/reminder/actions/change-notice';
 import { warnOfHolidayData } from '@perennial/features/reminder/actions/holiday-data';
 import { remindOfOverdueRecords } from '@perennial/features/reminder/actions/overdue-records';
@@ -51,7 +50,6 @@ export const platformWork = (store: Store, allow: readonly string[]): Background
   };
   return defineJobs(meta, {
     activities,
-    steps: { 'record-signature': followSignedRecord },
     tasks: {
       checkDrift,
       queueDigests: async (deps) => void (await queueDigests(deps)),

@@ -1,7 +1,7 @@
 /** Links to a record if its type has a page. */
 import { Anchor } from '@mantine/core';
 import type { ApprovalSubject } from '@perennial/domain/approval/rules';
-import { recordSubjects, subjectLinks } from '@perennial/domain/generated/features';
+import { subjectLinks } from '@perennial/domain/generated/features';
 import { useNameOf } from '../api/directory.ts';
 import { useT } from '../i18n/hooks.ts';
 import { PathLink } from './links.tsx';
@@ -25,7 +25,6 @@ const pages: Record<string, string> & Record<WithPage, string> = {
   survey: '/surveys/',
   checkset: '/check-sets/',
   ...subjectLinks,
-  ...recordSubjects,
 };
 
 export const SubjectLink = ({ type, id }: { type: string; id: string }) => {

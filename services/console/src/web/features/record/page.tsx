@@ -2,7 +2,6 @@
 import { Anchor, Card, Stack } from '@mantine/core';
 import { ApiError } from '@perennial/client/client';
 import { isStandard, type RecordType } from '@perennial/domain/record/define';
-import { isLocked } from '@perennial/domain/record/signature';
 import { allRecordTypes } from '@perennial/features/record-types';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi, Link, Navigate } from '@tanstack/react-router';
@@ -13,7 +12,6 @@ import { type Fact, Facts } from '../../parts/facts.tsx';
 import { useInstant } from '../../parts/instant.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
-import { SubjectLink } from '../../parts/subject-link.tsx';
 import { UpdateRecord } from './forms.tsx';
 import { recordQuery } from './queries.ts';
 import { StateBadge, useLabel, useText } from './values.tsx';
@@ -34,13 +32,9 @@ const RecordDetail = ({ type, id }: { type: RecordType; id: string }) => {
     [t('common.customer'), !hasCustomerField && nameOf('customers', record.customer)],
     [t('record.openedAt'), instant(record.openedAt)],
     [t('record.closedAt'), record.closedAt && instant(record.closedAt)],
-    [
-      t('record.approval'),
-      record.approval && <SubjectLink key="approval" type="approval" id={record.approval} />,
-    ],
     [t('record.outcome'), record.outcome],
   ];
-  const mayUpdate = isStandard(type) && can(type.permissions.write) && !isLocked(type, record);
+  const mayUpdate = isStandard(type) && can(type.permissions.write);
   return (
     <Stack maw={880}>
       <Anchor component={Link} to={`/records?type=${type.path}`} size="sm">

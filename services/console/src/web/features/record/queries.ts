@@ -8,7 +8,6 @@ export type Shown = {
   customer?: string;
   overdue?: boolean;
   outcome?: string;
-  approval?: string;
   openedAt: string;
   closedAt?: string;
 };
