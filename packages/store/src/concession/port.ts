@@ -47,7 +47,7 @@ export interface ConcessionRepository {
     scope: Scope,
     draft: ConcessionDraft,
     author: Concession['requestedBy'],
-  ): { approval: ApprovalDraft; onCreated: RequestOptions['onCreated'] };
+  ): Promise<{ approval: ApprovalDraft; onCreated: RequestOptions['onCreated'] }>;
   /** Whether the approval belongs to a concession whose subject has changed since the request. */
   isStale(scope: Scope, approval: string): Promise<boolean>;
   /** Whether anything has been reported, delivered, measured or submitted for signature under the contract. */

@@ -12,7 +12,7 @@ import type { ConcessionRepository } from './port.ts';
 import { concessionEntry } from './settle.ts';
 
 export const concessionRepository = (store: StoreContext): ConcessionRepository => ({
-  draftRequest(scope, draft, author) {
+  async draftRequest(scope, draft, author) {
     const { customer, contract, about, statement, cost, affects, title, reason, ...what } = draft;
     const { rows, now } = store;
     const { tenant, actor } = scope;

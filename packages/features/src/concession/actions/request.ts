@@ -14,7 +14,7 @@ export const requestConcession = async (
   // An author cannot sign, so a key in the owner's name must not make the owner the author.
   const key = scope.customer === undefined ? undefined : scope.key;
   const author = key ? { id: key.id, name: key.name } : { id, name: await nameOf(store, scope, id) };
-  const { approval, onCreated } = store.concessions.draftRequest(scope, draft, author);
+  const { approval, onCreated } = await store.concessions.draftRequest(scope, draft, author);
   const outcome = await requestSignature({ store, wake }, scope, approval, { onCreated });
   if (outcome.kind === 'conflict') throw new Error(`Failed to request a signature for ${draft.about}`);
   return outcome.kind === 'open' ? outcome.no : outcome.record.no;
