@@ -2,6 +2,7 @@
 
 import { type Command, Option } from '@commander-js/extra-typings';
 import { rollbackParties } from '@perennial/domain/entitlement/rules';
+import { dayAt } from '@perennial/domain/time/china';
 import type { Cli } from '../cli.ts';
 import { instant, wholeNumber } from './parse.ts';
 
@@ -24,6 +25,18 @@ export const causedBy = () => choice('--caused-by <party>', rollbackParties);
 export const pagedCommand = (parent: Command, name: string) =>
   parent.command(name).addOption(integer('--limit <n>')).option('--cursor <cursor>');
 
+/** By the date in China, and without the calendar library, which would slow down every command's start. */
+const quarterBefore = (at: number): string => {
+  const today = new Date(dayAt(at));
+  const [year, quarter] = [today.getUTCFullYear(), Math.floor(today.getUTCMonth() / 3)];
+  return quarter === 0 ? `${year - 1}-Q4` : `${year}-Q${quarter}`;
+};
+
+export const reportPeriod = (cli: Cli) =>
+  parsed('--period <period>', (text) =>
+    text === 'last-quarter' ? quarterBefore(cli.now()) : text,
+  ).makeOptionMandatory();
+
 /** A subcommand about one contract in one period. */
-export const periodCommand = (parent: Command, name: string) =>
-  parent.command(name).requiredOption('--contract <id>').requiredOption('--period <period>');
+export const periodCommand = (parent: Command, name: string, cli: Cli) =>
+  parent.command(name).requiredOption('--contract <id>').addOption(reportPeriod(cli));

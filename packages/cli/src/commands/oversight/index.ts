@@ -25,11 +25,11 @@ const sampleTable = ({ tickets }: Queried<'reports.oversight'>): string =>
   ) || t('output.empty');
 
 export const addOversight: AddCommands = (report, cli) => {
-  periodCommand(report, 'oversight').action(async (input) =>
+  periodCommand(report, 'oversight', cli).action(async (input) =>
     cli.printResult(await query(cli, 'reports.oversight', input), sampleTable),
   );
 
-  periodCommand(report, 'review')
+  periodCommand(report, 'review', cli)
     .argument('<ticket>')
     .addOption(choice('--verdict <verdict>', verdicts).makeOptionMandatory())
     .requiredOption('--note <text>')

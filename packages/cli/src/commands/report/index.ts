@@ -14,7 +14,7 @@ const formats = [...reportFormats, 'xlsx', 'csv'] as const;
 export const addReports: AddCommands = (program, cli) => {
   const report = program.command('report');
 
-  periodCommand(report, 'quarterly')
+  periodCommand(report, 'quarterly', cli)
     .addOption(choice('--format <format>', formats))
     .option('--out <file>')
     .option('--seal')
@@ -26,13 +26,13 @@ export const addReports: AddCommands = (program, cli) => {
       cli.printResult({ contract, period, format, lang: locale(), file }, reportSaved);
     });
 
-  periodCommand(report, 'figures').action(async (input) => {
+  periodCommand(report, 'figures', cli).action(async (input) => {
     const quarterly = await query(cli, 'reports.quarterly', input);
     const [previous] = cli.flags.json ? [] : await query(cli, 'reports.earlier', input);
     cli.printResult(quarterly, (result) => metricsSheet(result, previous));
   });
 
-  periodCommand(report, 'evidence')
+  periodCommand(report, 'evidence', cli)
     .addArgument(new Argument('<figure>').choices(metricIds))
     .action(async (figure, input) =>
       cli.printResult(await query(cli, 'reports.evidence', { ...input, figure }), (evidence) =>

@@ -36,6 +36,18 @@ test('it is saved under the names it was asked by', async () => {
   expect(readFileSync(join(cwd, 'acme-2026-2026Q3-en.pdf'), 'utf8')).toContain('bytes');
 });
 
+test.each([
+  ['2026-12-31T23:59:59+08:00', '2026-Q3'],
+  ['2027-01-01T00:00:00+08:00', '2026-Q4'],
+  ['2028-04-01T00:00:00+08:00', '2028-Q1'],
+])('at %s, last-quarter is %s', async (at, period) => {
+  api.reply({ body: {} });
+  const run = terminal({ cwd, now: () => Date.parse(at) });
+  const command = 'report quarterly --contract acme --period last-quarter --lang en';
+  const { out } = await run('--reporting', api.url, '--key', 'pk_test', ...command.split(' '));
+  expect(out).toBe(`Saved the report as acme-${period}-en.pdf\n`);
+});
+
 test('sealing comes first, and where that is refused nothing is saved', async () => {
   api.reply({ status: 409, body: { code: 'report.early', status: 409, title: 'The period has not ended' } });
   const { code } = await perennial(...asked, '--seal', '--out', 'early.json');

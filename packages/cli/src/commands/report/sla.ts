@@ -2,7 +2,7 @@ import type { AddCommands } from '@perennial/cli-kit/cli';
 import { reportSaved } from '@perennial/cli-kit/files/write';
 import { download, type Queried, query } from '@perennial/cli-kit/http/reporting';
 import { named, t } from '@perennial/cli-kit/language';
-import { choice, periodCommand } from '@perennial/cli-kit/options/common';
+import { choice, periodCommand, reportPeriod } from '@perennial/cli-kit/options/common';
 import {
   formatDuration,
   formatMoney,
@@ -69,7 +69,7 @@ const reportSheet = (report: Queried<'sla.report'>): string => {
 export const addSla: AddCommands = (program, cli) => {
   const sla = program.command('sla');
 
-  periodCommand(sla, 'report')
+  periodCommand(sla, 'report', cli)
     .option('--xlsx <file>')
     .action(async ({ xlsx, ...input }) => {
       const report = await query(cli, 'sla.report', input);
@@ -82,7 +82,7 @@ export const addSla: AddCommands = (program, cli) => {
 
   sla
     .command('attainment')
-    .requiredOption('--period <period>')
+    .addOption(reportPeriod(cli))
     .addOption(choice('--by <what>', cuts).default('customer' as const))
     .action(async ({ period, by }) =>
       cli.printResult(await query(cli, 'sla.kept', { period, by }), ({ rows, total }) => {

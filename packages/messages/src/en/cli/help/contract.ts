@@ -63,11 +63,13 @@ export const contract = {
   'credit choose': 'take the higher service level instead of the money',
   'credit reverse': 'reverse a settled credit whose breach was withdrawn',
   'sla': 'report SLA attainment',
+  'sla --period': 'such as 2026-Q1, 2026-03, 2026 or last-quarter',
   'sla report': "show a contract's SLA attainment and breaches in a period",
   'sla report --xlsx': 'also save the report as an Excel file',
   'sla attainment': 'show SLA attainment across all contracts in a period',
   'sla attainment --by': 'group the rows by this field',
   'report': 'create and review service reports',
+  'report --period': 'such as 2026-Q1, 2026-03, 2026 or last-quarter',
   'report quarterly':
     'save the service report of a period; xlsx and csv include the records behind every metric',
   'report quarterly --out': 'output file (default: named after the contract, period and language)',
