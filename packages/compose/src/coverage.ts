@@ -1,10 +1,10 @@
 /** The one way to print a measured percentage: with what it covers. */
+
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { type Coverage, type Covered, isConclusive } from '@perennial/domain/coverage/rules';
 import { coverageMessages } from '@perennial/messages/coverage';
 import type { Locale } from '@perennial/messages/translate';
 import { formatDuration } from './duration.ts';
-
-const dayMs = 86_400_000;
 
 const coverageText = (coverage: Coverage | undefined, locale: Locale): string => {
   const t = coverageMessages(locale);

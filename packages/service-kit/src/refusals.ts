@@ -2,6 +2,8 @@
  * Records refused requests as security events. To survive a flood, each process counts them per caller and procedure,
  * and writes only the 1st, 2nd, 4th, 8th ... of an hour.
  */
+
+import { hourMs } from '@perennial/domain/calendar/dates';
 import type { Scope } from '@perennial/domain/scope/rules';
 import {
   isWorthWriting,
@@ -30,8 +32,6 @@ export type RefusalDeps = {
   /** How many pairs of caller and procedure are counted at a time. Further ones are only logged. Default 10,000. */
   most?: number;
 };
-
-const hourMs = 3_600_000;
 
 /** Never throws, so that the caller gets its refusal even if the event cannot be stored. */
 export const refusalNotes = ({ record, now, logger, most = 10_000 }: RefusalDeps): NoteRefusal => {

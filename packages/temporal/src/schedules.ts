@@ -1,4 +1,6 @@
 /** The Schedules of periodic work. In Temporal UI an operator can pause, trigger or change each one. */
+
+import { hourMs } from '@perennial/domain/calendar/dates';
 import { periodicGroups, periodicWorkflow, type Timing } from '@perennial/domain/periodic/rules';
 import {
   Client,
@@ -15,8 +17,6 @@ type Spec = Timing & {
   overlap: 'SKIP' | 'ALLOW_ALL';
   timeoutMs: number;
 };
-
-const hourMs = 3_600_000;
 
 export const schedules: Record<string, Spec> = {
   [periodicWorkflow]: {

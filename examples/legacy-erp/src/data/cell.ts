@@ -1,4 +1,5 @@
 /** A value as the legacy system keeps it, before it is written for one engine. */
+import { dayMs } from '@perennial/domain/calendar/dates';
 
 /** Of a binary column. */
 export type Binary = { bytes: Uint8Array };
@@ -28,7 +29,6 @@ export const decimal6 = (millionths: number): string =>
 export const decimal2 = (hundredths: number): string =>
   `${Math.floor(hundredths / 100)}.${pad(hundredths % 100, 2)}`;
 
-const dayMs = 86_400_000;
 const first = Date.UTC(2015, 0, 1);
 const days = new Map<number, string>();
 

@@ -1,6 +1,7 @@
 /** An outage, a stalled interface and a filling disk. Each scene throws unless Perennial did what it should. */
 import assert from 'node:assert/strict';
 import { setTimeout as wait } from 'node:timers/promises';
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { say } from '@perennial/legacy-erp/demo/program';
 import { z } from 'zod';
 import { withClient } from '../erp/database.ts';
@@ -25,7 +26,6 @@ const forecast = z.object({
 });
 
 const everyMs = 1_000;
-const dayMs = 86_400_000;
 
 const monitorsOf = async ({ lead }: World) =>
   (await lead.call('GET', `/v1/monitors?site=${siteId}`, monitors)).items;

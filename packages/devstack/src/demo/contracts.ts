@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { checkCalendar } from '@perennial/domain/calendar/check';
+import { dayMs, hourMs, minuteMs } from '@perennial/domain/calendar/dates';
 import type { CalendarFile } from '@perennial/domain/calendar/schema';
 import { checkContract } from '@perennial/domain/contract/check';
 import { moveExample } from '@perennial/domain/contract/move-example';
@@ -15,9 +16,6 @@ import { addMonths, dateAt } from '@perennial/domain/time/dates';
 import { parse } from 'yaml';
 import { rootOf } from '../here.ts';
 
-const minute = 60_000;
-const hour = 60 * minute;
-const day = 24 * hour;
 const always = { kind: '24x7' } as const;
 const office = { kind: 'weekdays', tz: 'Asia/Shanghai', from: '09:00', to: '18:00' } as const;
 
@@ -36,30 +34,30 @@ const row = (yearFrom: number, id: string, customer: string) => ({
   levels: {
     P1: {
       clocks: [
-        { name: 'acknowledge', kind: 'ola', targetMs: 15 * minute, hours: always, pausesOn: [] },
-        { name: 'triage', kind: 'ola', targetMs: 30 * minute, hours: always, pausesOn: [] },
-        { name: 'response', targetMs: hour, hours: always },
+        { name: 'acknowledge', kind: 'ola', targetMs: 15 * minuteMs, hours: always, pausesOn: [] },
+        { name: 'triage', kind: 'ola', targetMs: 30 * minuteMs, hours: always, pausesOn: [] },
+        { name: 'response', targetMs: hourMs, hours: always },
       ],
-      updateEveryMs: hour,
+      updateEveryMs: hourMs,
     },
     P2: {
       clocks: [
-        { name: 'triage', kind: 'ola', targetMs: hour, hours: always, pausesOn: [] },
-        { name: 'workaround', targetMs: 4 * hour, hours: always },
+        { name: 'triage', kind: 'ola', targetMs: hourMs, hours: always, pausesOn: [] },
+        { name: 'workaround', targetMs: 4 * hourMs, hours: always },
       ],
-      updateEveryMs: 4 * hour,
+      updateEveryMs: 4 * hourMs,
     },
     P3: {
       clocks: [
-        { name: 'triage', kind: 'ola', targetMs: 4 * hour, hours: office, pausesOn: [] },
-        { name: 'resolution', targetMs: 24 * hour, hours: always },
+        { name: 'triage', kind: 'ola', targetMs: 4 * hourMs, hours: office, pausesOn: [] },
+        { name: 'resolution', targetMs: 24 * hourMs, hours: always },
       ],
-      updateEveryMs: day,
+      updateEveryMs: dayMs,
     },
   },
   approval: { classes: ['code'], types: ['change'] },
-  autoCloseAfterMs: 5 * day,
-  reopenWithinMs: 14 * day,
+  autoCloseAfterMs: 5 * dayMs,
+  reopenWithinMs: 14 * dayMs,
 });
 
 const example = (name: string): string => readFileSync(join(rootOf(), 'packages/cli/examples', name), 'utf8');

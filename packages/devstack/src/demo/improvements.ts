@@ -1,8 +1,8 @@
 /** What is done about the demo's faults: each quarterly report carries it until it is done. */
+
+import { dayMs } from '@perennial/domain/calendar/dates';
 import type { Improvement } from '@perennial/domain/improvement/record';
 import type { Post } from './tickets.ts';
-
-const dayMs = 86_400_000;
 
 const demoImprovements = (now: number): Partial<Improvement>[] => {
   const inDays = (days: number): string => new Date(now + days * dayMs).toISOString().slice(0, 10);

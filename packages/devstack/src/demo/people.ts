@@ -1,6 +1,7 @@
 /** One person for each role, with a login, so that everything can be tried as everybody. Secrets of the local demo only. */
 import { randomBytes } from 'node:crypto';
 import { requiredCourse } from '@perennial/domain/access/training';
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { isCustomerRole, type Role, roles, type Scope } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/features/store';
 import type { DemoPeople, DemoPerson } from '../ready.ts';
@@ -20,7 +21,6 @@ export const personOf: Record<Role, string> = {
   'auditor': 'gao-feng',
 };
 
-const dayMs = 86_400_000;
 const grantRole = async (store: Store, scope: Scope, role: Role, now: number): Promise<void> => {
   const person = personOf[role];
   const expiresAt = now + 365 * dayMs;

@@ -1,21 +1,20 @@
 /** The policies the product comes with. A change of one is a new version: approvals keep the one they began with. */
+
+import { dayMs, hourMs } from '../calendar/dates.ts';
 import { lossPolicyId } from '../upgrade/loss/rules.ts';
 import type { ApprovalPolicy, PolicyId } from './rules.ts';
-
-const hour = 3_600_000;
-const day = 24 * hour;
 
 const breakGlass = {
   roles: ['lead', 'qa'],
   reviewers: ['qa', 'customer-owner', 'security-administrator'],
-  reviewWithinMs: day,
+  reviewWithinMs: dayMs,
 } as const satisfies ApprovalPolicy['breakGlass'];
 
 const shared = {
   version: 1,
   meaning: 'approved',
-  remindEveryMs: day,
-  delegation: { maxMs: 14 * day },
+  remindEveryMs: dayMs,
+  delegation: { maxMs: 14 * dayMs },
 } as const;
 
 export const policies = {
@@ -27,8 +26,8 @@ export const policies = {
       { role: 'qa', count: 1 },
       { role: 'customer-owner', count: 1 },
     ],
-    deadline: { afterMs: 3 * day, outcome: 'escalate', to: 'project-manager' },
-    validForMs: 14 * day,
+    deadline: { afterMs: 3 * dayMs, outcome: 'escalate', to: 'project-manager' },
+    validForMs: 14 * dayMs,
     breakGlass,
   },
   /** A repeat of a change whose signers have agreed to that: a lead sees that it is one. */
@@ -36,8 +35,8 @@ export const policies = {
     ...shared,
     id: 'standard-change',
     seats: [{ role: 'lead', count: 1 }],
-    deadline: { afterMs: day, outcome: 'escalate', to: 'project-manager' },
-    validForMs: 7 * day,
+    deadline: { afterMs: dayMs, outcome: 'escalate', to: 'project-manager' },
+    validForMs: 7 * dayMs,
   },
   /** What much hangs on: nobody can be left out. */
   'major-change': {
@@ -48,8 +47,8 @@ export const policies = {
       { role: 'lead', count: 1 },
       { role: 'customer-owner', count: 1 },
     ],
-    deadline: { afterMs: 3 * day, outcome: 'escalate', to: 'project-manager' },
-    validForMs: 14 * day,
+    deadline: { afterMs: 3 * dayMs, outcome: 'escalate', to: 'project-manager' },
+    validForMs: 14 * dayMs,
     breakGlass,
   },
   /** What cannot wait: any two of those who sign a major one, within hours; somebody else reviews it afterwards. */
@@ -62,9 +61,9 @@ export const policies = {
       { role: 'customer-owner', count: 1 },
     ],
     need: 2,
-    remindEveryMs: hour,
-    deadline: { afterMs: 4 * hour, outcome: 'escalate', to: 'project-manager' },
-    validForMs: 2 * day,
+    remindEveryMs: hourMs,
+    deadline: { afterMs: 4 * hourMs, outcome: 'escalate', to: 'project-manager' },
+    validForMs: 2 * dayMs,
     breakGlass: { ...breakGlass, reviewers: [...breakGlass.reviewers, 'lead', 'project-manager'] },
     retrospective: true,
   },
@@ -78,8 +77,8 @@ export const policies = {
       { role: 'customer-owner', count: 1, required: true },
     ],
     need: 2,
-    deadline: { afterMs: 3 * day, outcome: 'reject' },
-    validForMs: 14 * day,
+    deadline: { afterMs: 3 * dayMs, outcome: 'reject' },
+    validForMs: 14 * dayMs,
     breakGlass,
   },
   /** What changes the systems of several customers at once, whose owners cannot sign for each other. */
@@ -90,8 +89,8 @@ export const policies = {
       { role: 'qa', count: 1 },
       { role: 'lead', count: 1 },
     ],
-    deadline: { afterMs: 3 * day, outcome: 'escalate', to: 'project-manager' },
-    validForMs: 14 * day,
+    deadline: { afterMs: 3 * dayMs, outcome: 'escalate', to: 'project-manager' },
+    validForMs: 14 * dayMs,
     breakGlass,
   },
   /** The same where much hangs on it. */
@@ -103,8 +102,8 @@ export const policies = {
       { role: 'lead', count: 1 },
       { role: 'project-manager', count: 1 },
     ],
-    deadline: { afterMs: 3 * day, outcome: 'escalate', to: 'project-manager' },
-    validForMs: 14 * day,
+    deadline: { afterMs: 3 * dayMs, outcome: 'escalate', to: 'project-manager' },
+    validForMs: 14 * dayMs,
     breakGlass,
   },
   /** A fix of a ticket. */
@@ -112,8 +111,8 @@ export const policies = {
     ...shared,
     id: 'fix',
     seats: [{ role: 'lead', count: 1 }],
-    deadline: { afterMs: day, outcome: 'escalate', to: 'project-manager' },
-    validForMs: 7 * day,
+    deadline: { afterMs: dayMs, outcome: 'escalate', to: 'project-manager' },
+    validForMs: 7 * dayMs,
     breakGlass,
   },
   /** Words only: nothing is executed once it is approved. */
@@ -124,7 +123,7 @@ export const policies = {
       { role: 'project-manager', count: 1 },
       { role: 'customer-owner', count: 1 },
     ],
-    deadline: { afterMs: 14 * day, outcome: 'reject' },
+    deadline: { afterMs: 14 * dayMs, outcome: 'reject' },
   },
   /** What the vendor tells a customer about its own service: who leads the desk has read it, the project manager stands for it. */
   'report': {
@@ -134,7 +133,7 @@ export const policies = {
       { role: 'lead', count: 1 },
       { role: 'project-manager', count: 1 },
     ],
-    deadline: { afterMs: 5 * day, outcome: 'escalate', to: 'project-manager' },
+    deadline: { afterMs: 5 * dayMs, outcome: 'escalate', to: 'project-manager' },
   },
   /** A report that Perennial has drawn up, which an engineer reviews before the customer gets it. */
   'engineer': { ...shared, id: 'engineer', meaning: 'reviewed', seats: [{ role: 'engineer', count: 1 }] },
@@ -143,7 +142,7 @@ export const policies = {
     ...shared,
     id: 'customer',
     seats: [{ role: 'customer-owner', count: 1 }],
-    deadline: { afterMs: 14 * day, outcome: 'reject' },
+    deadline: { afterMs: 14 * dayMs, outcome: 'reject' },
   },
 } as const satisfies Record<PolicyId, ApprovalPolicy>;
 
@@ -155,9 +154,9 @@ export const lossPolicy: ApprovalPolicy = {
     { role: 'lead', count: 1 },
     { role: 'customer-owner', count: 1 },
   ],
-  remindEveryMs: 4 * hour,
-  deadline: { afterMs: 4 * hour, outcome: 'escalate', to: 'project-manager' },
-  validForMs: day,
+  remindEveryMs: 4 * hourMs,
+  deadline: { afterMs: 4 * hourMs, outcome: 'escalate', to: 'project-manager' },
+  validForMs: dayMs,
   breakGlass,
   executorMayBeAuthor: true,
 };

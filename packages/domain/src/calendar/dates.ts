@@ -1,5 +1,9 @@
 /** Local dates as day numbers (days since 1970-01-01) and wall times as ms of the day. No time zone is involved. */
-export const dayMs = 86_400_000;
+
+// A `rules.ts` may import no values, so those files and workflow code define their own units.
+export const minuteMs = 60_000;
+export const hourMs = 60 * minuteMs;
+export const dayMs = 24 * hourMs;
 
 const pattern = /^(\d{4})-(\d{2})-(\d{2})$/;
 

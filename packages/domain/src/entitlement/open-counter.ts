@@ -1,9 +1,8 @@
+import { hourMs } from '../calendar/dates.ts';
 import { amountIn, type ContractPeriod, type PeriodTerms } from '../contract/periods.ts';
 import { allowedOf } from './grants.ts';
 import { counterKey } from './period.ts';
 import type { Counter, Holding, Per, ServiceClause, ServiceKey } from './rules.ts';
-
-const msPerHour = 3_600_000;
 
 /** In the counter's units: ms for hours, whole units otherwise; `null` without a limit, 0 for what is not included. */
 export const limitOf = ({
@@ -12,7 +11,7 @@ export const limitOf = ({
 }: Pick<ServiceClause, 'included' | 'entitlement'>): number | null => {
   if (!included) return 0;
   if (entitlement.unit === 'unlimited') return null;
-  return entitlement.unit === 'hours' ? entitlement.amount * msPerHour : entitlement.amount;
+  return entitlement.unit === 'hours' ? entitlement.amount * hourMs : entitlement.amount;
 };
 
 /** An unlimited service is counted by the year. */
@@ -22,7 +21,7 @@ export const perOfClause = ({ entitlement }: Pick<ServiceClause, 'entitlement'>)
 /** Hours are prorated in the quarter-hours in which they are drawn. */
 export const limitIn = (terms: PeriodTerms, clause: ServiceClause, period: ContractPeriod): number | null => {
   const limit = limitOf(clause);
-  const step = clause.entitlement.unit === 'hours' ? msPerHour / 4 : 1;
+  const step = clause.entitlement.unit === 'hours' ? hourMs / 4 : 1;
   return limit === null ? null : amountIn(terms, limit / step, period) * step;
 };
 

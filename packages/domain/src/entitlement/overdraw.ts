@@ -3,11 +3,10 @@
 import { createHash } from 'node:crypto';
 import { statementOf } from '@perennial/messages/statement';
 import type { PolicyId } from '../approval/rules.ts';
+import { hourMs } from '../calendar/dates.ts';
 import { canonicalize } from '../signature/canonicalize.ts';
 import type { RecordRef, Statement } from '../signature/rules.ts';
 import type { Entitlement, ServiceKey } from './rules.ts';
-
-const msPerHour = 3_600_000;
 
 /** Project manager and customer's owner; nothing is executed beyond the words. */
 export const overdrawPolicy = 'document' satisfies PolicyId;
@@ -24,7 +23,7 @@ export type Overdraw = {
 
 /** A request in hours that nobody has estimated stands for one hour. */
 export const unitsToApprove = (unit: Entitlement['unit'], units: number): number =>
-  unit === 'hours' && units === 0 ? msPerHour : units;
+  unit === 'hours' && units === 0 ? hourMs : units;
 
 /** Another service, period or amount is another record, for which no signature of this one counts. */
 export const overdrawRecord = ({ tenant, contract, service, period, unit, units }: Overdraw): RecordRef => ({
@@ -36,7 +35,7 @@ export const overdrawRecord = ({ tenant, contract, service, period, unit, units 
     .digest('hex'),
 });
 
-const hoursOf = (ms: number): number => Math.ceil((ms * 100) / msPerHour) / 100;
+const hoursOf = (ms: number): number => Math.ceil((ms * 100) / hourMs) / 100;
 
 export const overdrawStatement = ({ contract, service, period, unit, units }: Overdraw): Statement =>
   statementOf((t) =>

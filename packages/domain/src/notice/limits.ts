@@ -1,7 +1,5 @@
 /** The providers' published limits for one recipient. */
-const minute = 60_000;
-const hour = 60 * minute;
-const day = 24 * hour;
+import { dayMs, hourMs, minuteMs } from '../calendar/dates.ts';
 
 /** At most `count` messages in any `ms`. */
 export type SendLimit = { count: number; ms: number };
@@ -12,23 +10,23 @@ export type SendLimit = { count: number; ms: number };
  */
 export const sendLimits = {
   'wecom-page': [
-    { count: 10, ms: minute },
-    { count: 200, ms: hour },
+    { count: 10, ms: minuteMs },
+    { count: 200, ms: hourMs },
   ],
   'wecom-notice': [
-    { count: 20, ms: minute },
-    { count: 800, ms: hour },
+    { count: 20, ms: minuteMs },
+    { count: 800, ms: hourMs },
   ],
-  'robot': [{ count: 20, ms: minute }],
+  'robot': [{ count: 20, ms: minuteMs }],
   'sms-page': [
-    { count: 1, ms: minute },
-    { count: 50, ms: day },
+    { count: 1, ms: minuteMs },
+    { count: 50, ms: dayMs },
   ],
-  'sms-notice': [{ count: 50, ms: day }],
+  'sms-notice': [{ count: 50, ms: dayMs }],
   'voice': [
-    { count: 1, ms: minute },
-    { count: 5, ms: hour },
-    { count: 20, ms: day },
+    { count: 1, ms: minuteMs },
+    { count: 5, ms: hourMs },
+    { count: 20, ms: dayMs },
   ],
 } satisfies Record<string, SendLimit[]>;
 
@@ -40,7 +38,7 @@ export const waitForSlot = (limits: readonly SendLimit[], sent: readonly number[
   Math.max(0, ...limits.map(({ count, ms }) => (sent.at(-count) ?? Number.NEGATIVE_INFINITY) + ms - now));
 
 /** WeChat customer service takes this many messages after each message of the customer, within this time. */
-export const kfWindow = { count: 5, ms: 48 * hour } satisfies SendLimit;
+export const kfWindow = { count: 5, ms: 48 * hourMs } satisfies SendLimit;
 
 /** The right to send one message in a customer's chat, or why there is none. */
 export type KfSlot = { channel: string; msgid: string; isLast: boolean } | { refused: 'expired' | 'used' };

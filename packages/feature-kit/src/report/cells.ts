@@ -1,8 +1,8 @@
 /** Cells with a real type: numbers are reckoned with, dates sorted, and no text of a ticket is ever a formula. */
+
+import { hourMs } from '@perennial/domain/calendar/dates';
 import { localAt } from '@perennial/domain/calendar/zone';
 import type { Cell } from 'write-excel-file/node';
-
-const hourMs = 3_600_000;
 
 export const heading = (text: string): Cell => ({ value: text, type: String, fontWeight: 'bold' });
 export const text = (value: string): Cell => ({ value, type: String });

@@ -1,3 +1,4 @@
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { invalidField, notFound } from '@perennial/domain/errors';
 import { probeSchema } from '@perennial/domain/probe/schema';
 import { requireReason } from '@perennial/domain/reason/wanted';
@@ -14,7 +15,7 @@ import { resourceName, samplesBody, seriesBody } from './model.ts';
 import { capacitySeries } from './records.ts';
 import { forecast } from './rules/forecast.ts';
 import { dayAt, mergeSamples } from './rules/samples.ts';
-import { type CapacitySeries, capacityLimits, dateOfDay, dayMs, forecastStates, isDue } from './rules.ts';
+import { type CapacitySeries, capacityLimits, dateOfDay, forecastStates, isDue } from './rules.ts';
 
 const summarySchema = model('CapacitySummary', {
   id: z.string(),

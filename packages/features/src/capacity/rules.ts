@@ -65,7 +65,7 @@ export const capacityLimits = {
   nearlyFull: 0.95,
 } as const;
 
-export const dayMs = 86_400_000;
+const dayMs = 86_400_000;
 export const dateOfDay = (day: number): string => new Date(day * dayMs).toISOString().slice(0, 10);
 
 export const kindOf = (resource: string): ResourceKind =>

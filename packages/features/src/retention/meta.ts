@@ -1,6 +1,5 @@
+import { hourMs } from '@perennial/domain/calendar/dates';
 import { defineFeature } from '@perennial/feature-kit/define';
-
-const hourMs = 3_600_000;
 
 export const meta = defineFeature({
   permissions: {

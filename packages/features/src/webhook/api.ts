@@ -1,3 +1,4 @@
+import { hourMs } from '@perennial/domain/calendar/dates';
 import { notFound } from '@perennial/domain/errors';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { msg } from '@perennial/messages/message';
@@ -5,8 +6,6 @@ import { instant } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';
-
-const hour = 3_600_000;
 
 const rotation = z.strictObject({
   reason: reasonText,
@@ -36,7 +35,7 @@ export const routes: Routes = (app, { store }) => {
       const { reason, overlapHours } = await readBody();
       const rotated = await store.webhooks.rotate(c.var.scope, id, {
         reason,
-        overlapMs: overlapHours * hour,
+        overlapMs: overlapHours * hourMs,
       });
       if (!rotated) throw gone;
       const { secret, earlierUntil } = rotated;

@@ -3,6 +3,7 @@ import { randomBytes, randomUUID } from 'node:crypto';
 import type { Body, Client, Result } from '@perennial/client/client';
 import { type Ask, enrol, nextCode } from '@perennial/devstack/demo/login';
 import { requiredCourse } from '@perennial/domain/access/training';
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { contractRow } from '@perennial/domain/contract/schema';
 import { customerRow, groupRow, moduleRow, personRow, siteRow } from '@perennial/domain/register/schema';
 import { isCustomerRole, type Role } from '@perennial/domain/scope/rules';
@@ -17,7 +18,6 @@ export const responseMs = 5_000;
 
 /** Keys and roles expire by themselves, in case the run is killed. */
 const accessMs = 15 * 60_000;
-const dayMs = 86_400_000;
 
 export const scratchTenant = (startedAt: number): string => `${scratchPrefix}${startedAt}`;
 

@@ -1,12 +1,12 @@
 /** What the fee covers, what was used of it, and what that is worth. */
+
+import { hourMs } from '@perennial/domain/calendar/dates';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import { percentOf } from '@perennial/domain/metrics/percent';
 import type { DrawFact, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import type { Cell, Section } from '../page/model.ts';
 import { tableOr } from './blocks.ts';
 import type { Formatter } from './format.ts';
-
-const hourMs = 3_600_000;
 
 export const creditsSection = ({ credits }: QuarterlyReport, fmt: Formatter): Section => ({
   title: fmt.t('credits'),

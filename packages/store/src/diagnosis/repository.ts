@@ -1,3 +1,4 @@
+import { hourMs } from '@perennial/domain/calendar/dates';
 import { type Diagnosis, diagnosisLimits as limits } from '@perennial/domain/diagnosis/rules';
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -6,8 +7,6 @@ import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
-
-const hourMs = 3_600_000;
 
 export interface DiagnosisRepository {
   /**

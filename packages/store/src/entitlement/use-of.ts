@@ -1,5 +1,6 @@
 /** What a ticket draws on, and how much of it. Pure. */
 
+import { hourMs } from '@perennial/domain/calendar/dates';
 import { businessHours, type CalendarLookup } from '@perennial/domain/calendar/hours';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import { periodAt } from '@perennial/domain/contract/periods';
@@ -11,8 +12,6 @@ import { ticketWork, type Work } from '@perennial/domain/entitlement/service-of'
 import type { Hours } from '@perennial/domain/sla/policy/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { HoldingRow } from './holding-row.ts';
-
-const msPerHour = 3_600_000;
 
 export type Asks = Pick<
   TicketRecord,
@@ -74,7 +73,7 @@ export const useOf = (contract: Contract, asks: Asks): Use | undefined =>
 
 /** Without an estimate nobody knows how many hours it will take. */
 export const unitsForeseen = (unit: Entitlement['unit'], { estimate }: Pick<TicketRecord, 'estimate'>) =>
-  unit === 'hours' ? (estimate?.hours ?? 0) * msPerHour : 1;
+  unit === 'hours' ? (estimate?.hours ?? 0) * hourMs : 1;
 
 /** The business calendar that says which hours of work weigh more. */
 export const hoursOf = ({ clause: { entitlement } }: Use): Hours[] =>

@@ -1,4 +1,5 @@
 import { randomInt } from 'node:crypto';
+import { hourMs } from '@perennial/domain/calendar/dates';
 import { DomainError } from '@perennial/domain/errors';
 import { sentCode } from '@perennial/domain/people/sign-in';
 import { msg } from '@perennial/messages/message';
@@ -10,8 +11,6 @@ import { queueDeliveries } from '../delivery/queue.ts';
 import { note } from './note.ts';
 import type { Cause, SentCodeRepository } from './port.ts';
 import type { LoginRow, SessionRow } from './rows.ts';
-
-const hourMs = 3_600_000;
 
 const codeHash = (token: string, code: string): string => sha256(`${token}/${code}`);
 

@@ -1,4 +1,6 @@
 /** The queue of inbound messages. */
+
+import { hourMs } from '@perennial/domain/calendar/dates';
 import { type InboundDraft, type InboundMessage, inboundLimits } from '@perennial/domain/inbound/rules';
 import type { StoreContext } from '../core/context.ts';
 import { leaseRows } from '../core/queue.ts';
@@ -10,7 +12,6 @@ import type { InboundRepository } from './port.ts';
 import { bounded, expiry, externalKeyOf, leaseMs, newRow, rowId, senderKeyOf } from './row.ts';
 import { triageInbox } from './triage.ts';
 
-const hourMs = 3_600_000;
 const latestMails = 50;
 
 export const inboundRepository = (context: StoreContext): InboundRepository => {

@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import type { Change } from '@perennial/domain/audit/rules';
+import { hourMs } from '@perennial/domain/calendar/dates';
 import type { Actor } from '@perennial/domain/scope/rules';
 import { plainDetail, type SecurityEvent } from '@perennial/domain/security-event/rules';
 import { appendAudit } from '../audit/append.ts';
@@ -9,14 +10,12 @@ import type { Session } from '../core/transaction.ts';
 import type { SecurityDraft } from './port.ts';
 import { rowOf } from './row.ts';
 
-const hour = 3_600_000;
-
 /** Who caused it; what was asked before anybody signed in has no scope. */
 export type Causer = { tenant: string; actor: Pick<Actor, 'id' | 'kind'>; requestId: string };
 
 const idOf = ({ actor }: Causer, { kind, about, gather }: SecurityDraft, at: number): string =>
   gather
-    ? `${at - (at % hour)}-${hashOf([kind, actor.id, about ?? null, gather.by]).slice(0, 12)}`
+    ? `${at - (at % hourMs)}-${hashOf([kind, actor.id, about ?? null, gather.by]).slice(0, 12)}`
     : `${at}-${randomBytes(6).toString('hex')}`;
 
 const begin = (scope: Causer, draft: SecurityDraft, id: string, at: number): SecurityEvent => ({

@@ -1,4 +1,6 @@
 /** A cell as text: either the stored value at full precision, or what Excel displays. */
+
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { format, isValidFormat } from 'numfmt';
 
 export type Cell =
@@ -33,7 +35,6 @@ export const numberText = (text: string): string => {
   return shown === Number(text) && text.includes('.') ? plain(String(shown)) : plain(text);
 };
 
-const dayMs = 86_400_000;
 const pad = (n: number, width = 2): string => String(n).padStart(width, '0');
 
 /** `text`: days since 1899-12-31, counting a 29 February 1900 as Excel does, or since 1904-01-01 in old Mac files. */

@@ -1,4 +1,6 @@
 /** Notifies the administrators of channels whose failure would otherwise go unnoticed. */
+
+import { dayMs } from '@perennial/domain/calendar/dates';
 import type { ChannelConfig, ChannelKind } from '@perennial/domain/channel/schema';
 import type { Store } from '@perennial/features/store';
 import { mailMessages } from '@perennial/messages/mail';
@@ -13,7 +15,6 @@ import {
 type AlertDeps = { store: AdministratorStore & Pick<Store, 'channels'>; logger: Logger; now: () => number };
 
 const graceMs = 300_000;
-const dayMs = 86_400_000;
 
 /** These retry by themselves, so a short failure needs nobody. */
 const receiving: ChannelKind[] = ['imap', 'wecom-kf'];

@@ -1,5 +1,6 @@
 /** Decodes SQL Server's native binary values to the text that PostgreSQL reads. Numbers are little-endian. */
 
+import { dayMs } from '@perennial/domain/calendar/dates';
 import type { Field } from '@perennial/domain/migration/row/rules';
 import { floatText } from '../float-text.ts';
 
@@ -45,7 +46,6 @@ export const guid: Decode = (bytes) => {
   return [reversed(0, 4), reversed(4, 6), reversed(6, 8), ...rest].join('-');
 };
 
-const dayMs = 86_400_000;
 const year1 = Date.parse('0001-01-01T00:00:00Z');
 const year1900 = Date.parse('1900-01-01T00:00:00Z');
 

@@ -1,11 +1,10 @@
 /** Changes of the last quarter: three that held, and one that was rolled back. */
+
+import { dayMs, hourMs } from '@perennial/domain/calendar/dates';
 import type { ChangeContent, ChangeStep } from '@perennial/domain/change/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { checkKinds } from '@perennial/domain/ticket/rules';
 import type { Store } from '@perennial/features/store';
-
-const hour = 3_600_000;
-const day = 24 * hour;
 
 type Change = Pick<ChangeContent, 'kind' | 'title' | 'reason' | 'modules' | 'impact'> & {
   /** Of the quarter, from 0. */
@@ -55,18 +54,18 @@ const engineer = { id: 'wu-tao', name: '吴涛' };
 const stepsOf = (no: string, { undone }: Change): [after: number, step: ChangeStep][] => {
   const checks = checkKinds.map((kind) => ({ kind, result: 'pass' as const }));
   const begun: [number, ChangeStep][] = [
-    [hour, { name: 'ask', approval: `${no}.change.1` }],
-    [5 * hour, { name: 'grant' }],
-    [11 * hour, { name: 'execute', executor: engineer }],
+    [hourMs, { name: 'ask', approval: `${no}.change.1` }],
+    [5 * hourMs, { name: 'grant' }],
+    [11 * hourMs, { name: 'execute', executor: engineer }],
   ];
   return undone === undefined
     ? [
         ...begun,
-        [12 * hour, { name: 'verify', checks }],
-        [12 * hour, { name: 'close' }],
-        [15 * day, { name: 'assess', result: 'effective', note: '未再出现' }],
+        [12 * hourMs, { name: 'verify', checks }],
+        [12 * hourMs, { name: 'close' }],
+        [15 * dayMs, { name: 'assess', result: 'effective', note: '未再出现' }],
       ]
-    : [...begun, [13 * hour, { name: 'rollback', result: 'equal', reason: undone }]];
+    : [...begun, [13 * hourMs, { name: 'rollback', result: 'equal', reason: undone }]];
 };
 
 /** `from`: when the quarter began. Repeated, they are the same changes. */
@@ -78,7 +77,7 @@ export const seedChanges = async (store: Store, { tenant }: Scope, from: number)
   };
   for (const [i, change] of changes.entries()) {
     const { on, undone: _, ...what } = change;
-    const openedAt = from + on * day + 10 * hour;
+    const openedAt = from + on * dayMs + 10 * hourMs;
     const opening = await store.changes.open(scope, {
       content: {
         ...what,

@@ -4,6 +4,7 @@ import { refusal } from '@perennial/definitions/ticket/allow';
 import type { TicketInput } from '@perennial/definitions/ticket/contract';
 import { pastOf } from '@perennial/definitions/ticket/past';
 import type { TicketEvent } from '@perennial/domain/audit/rules';
+import { hourMs, minuteMs } from '@perennial/domain/calendar/dates';
 import type { CalendarLookup } from '@perennial/domain/calendar/hours';
 import type { Actor } from '@perennial/domain/scope/rules';
 import { planClock } from '@perennial/domain/sla/plan';
@@ -38,9 +39,6 @@ export type Case = {
   rating?: number;
 };
 
-const minute = 60_000;
-const hour = 60 * minute;
-
 const agent: Actor = { id: 'li-wei', kind: 'person', role: 'agent', name: '李伟' };
 const checker: Actor = { id: 'zhou-na', kind: 'person', role: 'agent', name: '周娜' };
 const lead: Actor = { id: 'chen-jie', kind: 'person', role: 'lead', name: '陈杰' };
@@ -74,12 +72,12 @@ const checks = (['function', 'data', 'regression'] as const).map((kind) => ({
 /** A fix that is in effect at `at`; one of the code, and a change, is approved first. */
 const solving = (at: number, { kind, type }: Case): Step[] => {
   const approval: Step = [
-    at - 10 * minute,
+    at - 10 * minuteMs,
     { name: 'approve', body: { verdict: 'approve', reason: '已在测试库验证' } },
     lead,
   ];
   return [
-    [at - 20 * minute, { name: 'propose-fix', body: fix }],
+    [at - 20 * minuteMs, { name: 'propose-fix', body: fix }],
     ...(kind === 'code' || type === 'change' ? [approval] : []),
     [at, { name: 'verify', body: { checks } }, checker],
   ];
@@ -88,8 +86,8 @@ const solving = (at: number, { kind, type }: Case): Step[] => {
 /** Customers who rate accept it themselves, the next day; for the others it is closed. */
 const ending = (at: number, { rating }: Case, writer: Actor): Step =>
   rating === undefined
-    ? [at + 30 * hour, { name: 'close', body: {} }]
-    : [at + 20 * hour, { name: 'accept', body: { rating } }, writer];
+    ? [at + 30 * hourMs, { name: 'close', body: {} }]
+    : [at + 20 * hourMs, { name: 'accept', body: { rating } }, writer];
 
 /** In the order of their instants. */
 const stepsOf = (
@@ -100,54 +98,54 @@ const stepsOf = (
   const { routing } = context;
   const writer = writerOf(requester);
   const assignee = ((isFault(of.kind) && routing[of.kind]) || routing.default)?.members[0];
-  const answeredAt = openedAt + of.answered * minute;
+  const answeredAt = openedAt + of.answered * minuteMs;
   const plan = { plan: '先核对最近一次变更，再处理受影响的单据', none: '尚未改动系统', nextSteps: [] };
   const steps: Step[] = [
-    [Math.min(openedAt + 4 * minute, answeredAt), { name: 'acknowledge', body: {} }],
+    [Math.min(openedAt + 4 * minuteMs, answeredAt), { name: 'acknowledge', body: {} }],
     [
-      Math.min(openedAt + 9 * minute, answeredAt),
+      Math.min(openedAt + 9 * minuteMs, answeredAt),
       { name: 'triage', body: isFault(of.kind) ? { class: of.kind } : { requestKind: of.kind } },
     ],
     ...(assignee === undefined
       ? []
       : ([
-          [Math.min(openedAt + 10 * minute, answeredAt), { name: 'assign', body: { assignee } }],
+          [Math.min(openedAt + 10 * minuteMs, answeredAt), { name: 'assign', body: { assignee } }],
         ] satisfies Step[])),
     [answeredAt, { name: 'respond', body: plan }],
-    [answeredAt + minute, { name: 'start', body: {} }],
+    [answeredAt + minuteMs, { name: 'start', body: {} }],
   ];
   if (of.workaround !== undefined)
     steps.push([
-      openedAt + of.workaround * minute,
+      openedAt + of.workaround * minuteMs,
       { name: 'workaround', body: { what: '改用备用流程，业务可继续', confirmedBy: '现场主管' } },
     ]);
   if (of.asked) {
     const [after, answered] = of.asked;
-    const askedAt = openedAt + after * hour;
+    const askedAt = openedAt + after * hourMs;
     steps.push(
       [askedAt, { name: 'hold', body: { on: 'customer', reason: '等待客户提供样例' } }],
-      [askedAt + answered * hour, { name: 'messages', body: { text: '样例已上传' } }, writer],
+      [askedAt + answered * hourMs, { name: 'messages', body: { text: '样例已上传' } }, writer],
     );
   }
   if (of.solved === undefined) {
-    steps.push([openedAt + (of.withdrawn ?? 1) * hour, { name: 'cancel', body: { reason: '重复提交' } }]);
+    steps.push([openedAt + (of.withdrawn ?? 1) * hourMs, { name: 'cancel', body: { reason: '重复提交' } }]);
     return steps.toSorted(([a], [b]) => a - b);
   }
-  let solvedAt = openedAt + of.solved * hour;
+  let solvedAt = openedAt + of.solved * hourMs;
   if (of.work !== undefined) {
-    const to = solvedAt - hour;
-    steps.push([to, { name: 'log-work', body: { from: to - of.work * hour, to } }]);
+    const to = solvedAt - hourMs;
+    steps.push([to, { name: 'log-work', body: { from: to - of.work * hourMs, to } }]);
   }
   for (let at = answeredAt; updateEveryMs !== undefined; ) {
-    at += updateEveryMs - 5 * minute;
+    at += updateEveryMs - 5 * minuteMs;
     if (at >= solvedAt) break;
     steps.push([at, { name: 'updates', body: { text: '处理中，稍后继续通报', visibility: 'public' } }]);
   }
   steps.push(...solving(solvedAt, of));
   if (of.again) {
     const [after, solved] = of.again;
-    const reopenedAt = solvedAt + after * hour;
-    solvedAt = reopenedAt + solved * hour;
+    const reopenedAt = solvedAt + after * hourMs;
+    solvedAt = reopenedAt + solved * hourMs;
     steps.push([reopenedAt, { name: 'reopen', body: { reason: '问题再次出现' } }, writer]);
     steps.push(...solving(solvedAt, of));
   }

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { lastQuarter, periodRange } from '@perennial/domain/attainment/period';
+import { dayMs } from '@perennial/domain/calendar/dates';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Store } from '@perennial/features/store';
@@ -14,7 +15,6 @@ import { opened, placeOf, type Registers } from './open.ts';
 import { type Case, played } from './play.ts';
 
 const timeZone = 'Asia/Shanghai';
-const dayMs = 86_400_000;
 
 /** Wall time of a day of the quarter that begins at `from`; the zone has no summer time. */
 const instantIn = (from: number, [day, time]: Case['on']): number =>

@@ -1,5 +1,6 @@
 /** What a drafted plan says besides its tables: connections, gates, planned times and the cutover. */
 
+import { hourMs } from '../../calendar/dates.ts';
 import type { ConnectionName, Encoding, Exclusion, Plan, TablePlan } from '../plan/rules.ts';
 import { isFileKind } from '../plan/source-kind.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';
@@ -28,8 +29,6 @@ export type DraftOptions = {
   /** The application's role in the target. Default: the source's, if the target has it too. */
   appRole?: string;
 };
-
-const hour = 3_600_000;
 
 export const frameOf = (
   options: DraftOptions,
@@ -63,11 +62,11 @@ export const loadGates: Gates = {
   approvals: { load: 'change', waive: 'change' },
   phases: {
     requirements: { workingDays: 1 },
-    profile: { plannedMs: 4 * hour },
-    rehearsal: { plannedMs: 24 * hour },
+    profile: { plannedMs: 4 * hourMs },
+    rehearsal: { plannedMs: 24 * hourMs },
     approval: { workingDays: 1 },
-    load: { plannedMs: 8 * hour },
-    verify: { plannedMs: 4 * hour },
+    load: { plannedMs: 8 * hourMs },
+    verify: { plannedMs: 4 * hourMs },
   },
 };
 
@@ -89,18 +88,18 @@ export const cutoverGates = (tables: readonly TablePlan[], { engine }: SchemaInf
   approvals: { load: 'change', goNoGo: 'two-of-three', waive: 'change', rollbackLate: 'two-of-three' },
   phases: {
     ...loadGates.phases,
-    delta: { plannedMs: 4 * hour },
+    delta: { plannedMs: 4 * hourMs },
     'go-no-go': { workingDays: 3 },
-    'cut-over': { plannedMs: hour },
-    'smoke': { plannedMs: hour / 2 },
-    'hypercare': { plannedMs: 14 * 24 * hour },
+    'cut-over': { plannedMs: hourMs },
+    'smoke': { plannedMs: hourMs / 2 },
+    'hypercare': { plannedMs: 14 * 24 * hourMs },
   },
   cutover: {
     checklist: [{ id: 'backup', title: 'Backup taken and restored once' }],
-    countdownMs: hour / 6,
-    freezeMs: 2 * hour,
+    countdownMs: hourMs / 6,
+    freezeMs: 2 * hourMs,
     smoke: [{ id: 'rows', sql: smokeSql(tables) }],
-    ...(isFileKind(engine) ? {} : { reverseWindowMs: 72 * hour }),
+    ...(isFileKind(engine) ? {} : { reverseWindowMs: 72 * hourMs }),
   },
   rollback: { strategy: isFileKind(engine) ? 'truncate' : 'reverse-delta' },
 });

@@ -1,4 +1,6 @@
 /** Explains the gaps between business hours: closed dates with their reasons, or out-of-hours time. */
+
+import { dayMs } from '../../calendar/dates.ts';
 import type { BusinessHours, ClosedDay, ClosedKind, Named } from '../../calendar/rules.ts';
 
 /** `outside`: before opening, after closing, or between two windows of a working date. Dates are the calendar's own. */
@@ -14,8 +16,6 @@ export type ClosedReason =
 export type ClosedStretch = { from: number; to: number; closed: ClosedReason };
 
 type Run = { first: ClosedDay; last: ClosedDay };
-
-const dayMs = 86_400_000;
 
 const continuesRun = ({ first, last }: Run, day: ClosedDay): boolean =>
   Date.parse(day.date) - Date.parse(last.date) === dayMs &&

@@ -1,6 +1,7 @@
 /** Checks the schedule against maintenance windows, freezes and notice periods. */
 
 import { msg } from '@perennial/messages/message';
+import { minuteMs } from '../../calendar/dates.ts';
 import { isoIn } from '../../calendar/iso.ts';
 import { frozenSpans } from '../../freeze/frozen.ts';
 import type { Freeze } from '../../freeze/rules.ts';
@@ -9,8 +10,6 @@ import type { ValidPlanFields } from '../plan/valid-fields.ts';
 import type { KnownSite, PlanFinding, UpgradeFacts } from './facts.ts';
 import { error, warning } from './find.ts';
 import { placeOf } from './sites.ts';
-
-const minute = 60_000;
 
 const startOf = ({ startAt }: ValidPlanFields): number | undefined =>
   startAt === undefined ? undefined : Date.parse(startAt);
@@ -56,7 +55,7 @@ const ofSite = (plan: ValidPlanFields, site: KnownSite, facts: UpgradeFacts): Pl
     return freeze ? [freezeFinding(site, freeze, span.to, next?.from)] : [];
   });
   if (next) return frozen;
-  const minutes = Math.ceil(needMs / minute);
+  const minutes = Math.ceil(needMs / minuteMs);
   return [
     ...frozen,
     error(path, 'window', msg('rollout.windowsTooShort', { id, minutes }), msg('remedy.longerWindow')),

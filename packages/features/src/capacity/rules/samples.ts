@@ -1,6 +1,7 @@
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { localDate } from '@perennial/domain/contract/local-date';
 import type { ProbeResult } from '@perennial/domain/probe/rules';
-import { capacityLimits, dayMs, type Sample } from '../rules.ts';
+import { capacityLimits, type Sample } from '../rules.ts';
 
 export const dayAt = (timeZone: string, at: number): number => Date.parse(localDate(timeZone, at)) / dayMs;
 

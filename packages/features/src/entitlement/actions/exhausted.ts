@@ -1,14 +1,14 @@
 /** The error for a service that is used up: what is left, and what to do. */
+
+import { hourMs } from '@perennial/domain/calendar/dates';
 import { DomainError } from '@perennial/domain/errors';
 import { type Message, msg } from '@perennial/messages/message';
 import type { EntitlementRefusal } from '@perennial/store/ports';
 import type { Asked } from './ask-overdraw.ts';
 
-const msPerHour = 3_600_000;
-
 const amountIn = (unit: EntitlementRefusal['unit'], amount: number): Message | number => {
   if (unit !== 'hours') return amount;
-  return msg('entitlement.hours', { hours: Math.floor((amount * 100) / msPerHour) / 100 });
+  return msg('entitlement.hours', { hours: Math.floor((amount * 100) / hourMs) / 100 });
 };
 
 const leftOf = ({ service, unit, period, limit, free }: EntitlementRefusal): Message => {

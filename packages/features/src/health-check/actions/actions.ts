@@ -1,11 +1,11 @@
 /** Turns a finding into a ticket or an improvement action, and records what a tuning action achieved. */
 
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { localDate } from '@perennial/domain/contract/local-date';
 import { invalidField } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { inBothLanguages } from '@perennial/messages/translate';
-import { dayMs } from '../../capacity/rules.ts';
 import type { UseCaseDeps } from '../../deps.ts';
 import { findPerson, nameOf } from '../../people/actions/name-of.ts';
 import { moduleOf } from '../../ticket/actions/module-of.ts';

@@ -1,11 +1,11 @@
 /** Opens the check that a plan's Schedule asks for, and escalates the missed ones. */
 import type { Job } from '@perennial/domain/background/rules';
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { localDate } from '@perennial/domain/contract/local-date';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { notify } from '@perennial/store/delivery/notify';
 import { staffOrLeads } from '@perennial/store/delivery/recipients';
-import { dayMs } from '../../capacity/rules.ts';
 import type { UseCaseDeps } from '../../deps.ts';
 import { healthCheckMessages } from '../messages.ts';
 import { lastDue } from '../rules/due.ts';

@@ -1,3 +1,4 @@
+import { dayMs } from '@perennial/domain/calendar/dates';
 import type { Contract } from '@perennial/domain/contract/rules';
 import type { Metering } from '@perennial/domain/entitlement/rules';
 import { invalidField } from '@perennial/domain/errors';
@@ -5,7 +6,6 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import type { Draw } from '@perennial/store/entitlement/draws';
 import { sitesOf } from '../../capacity/actions/collect.ts';
-import { dayMs } from '../../capacity/rules.ts';
 import type { UseCaseDeps } from '../../deps.ts';
 import { defaultPlan } from '../rules/checklist.ts';
 import type { HealthCheck } from '../rules.ts';

@@ -1,6 +1,7 @@
 /** When a plan's checks are due. Temporal's Schedule starts them; this says which one it was, and which were missed. */
+
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { localAt } from '@perennial/domain/calendar/zone';
-import { dayMs } from '../../capacity/rules.ts';
 import type { HealthCheckPlan } from '../rules.ts';
 
 type Timetable = Pick<HealthCheckPlan, 'every' | 'day' | 'hour' | 'timeZone'>;

@@ -1,4 +1,6 @@
 /** What the inbound port itself sends: answers to the sender, and reports to the vendor's staff. */
+
+import { hourMs } from '@perennial/domain/calendar/dates';
 import type { InboundMessage, Sender } from '@perennial/domain/inbound/rules';
 import { oneLine } from '@perennial/domain/text/rules';
 import { mailMessages } from '@perennial/messages/mail';
@@ -13,8 +15,6 @@ import { vendorScope } from './deps.ts';
 import { escalateOverdue } from './escalate.ts';
 
 type Deps = Pick<UseCaseDeps, 'store' | 'now'>;
-
-const hourMs = 3_600_000;
 
 /** Goes back on the channel if that proved the sender, and otherwise only to the registered address. */
 export const answer = (

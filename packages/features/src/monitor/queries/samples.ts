@@ -1,8 +1,8 @@
 /** An hour of results as text, about 12 bytes each: `offset,verdict,tookMs[,value];`. */
 import { type Sample, verdicts } from '@perennial/domain/availability/rules';
+import { hourMs } from '@perennial/domain/calendar/dates';
 import type { ResultsRow } from '@perennial/store/availability/row';
 
-export const hourMs = 3_600_000;
 export const hourOf = (at: number): number => at - (at % hourMs);
 
 export const packSamples = (samples: readonly Sample[]): string =>

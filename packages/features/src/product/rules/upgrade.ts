@@ -1,5 +1,6 @@
 /** What upgrade plans take from a product file. */
 
+import { minuteMs } from '@perennial/domain/calendar/dates';
 import type { SiteData } from '@perennial/domain/site-data/rules';
 import { builtInPrerequisites, builtInSteps } from '@perennial/domain/site-data/steps';
 import type { UpgradeParts } from '@perennial/domain/site-test/checks';
@@ -9,8 +10,6 @@ import { withDefaults } from '../../monitor/model.ts';
 import type { ProductCommands, ProductFile } from '../model.ts';
 import { withPlanProbes } from './plan-probe.ts';
 import { dataOf } from './site.ts';
-
-const minuteMs = 60_000;
 
 const stepDefaults = {
   'version': { title: { zh: '读取版本', en: 'Read the version' }, timeoutMs: minuteMs },

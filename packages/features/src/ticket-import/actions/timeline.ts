@@ -1,5 +1,6 @@
 /** The times and messages of an imported ticket, as events. */
 import type { EventActor, TicketEvent } from '@perennial/domain/audit/rules';
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { instantOf } from '@perennial/domain/calendar/zone';
 import { invalidField } from '@perennial/domain/errors';
 import type { Site } from '@perennial/domain/register/schema';
@@ -8,8 +9,6 @@ import { unknownAuthor } from '@perennial/domain/ticket-import/export';
 import type { ExchangeMessage, ExchangeTicket } from '@perennial/domain/ticket-import/schema';
 import { msg } from '@perennial/messages/message';
 import { type Directory, nameKey } from './directory.ts';
-
-const day = 86_400_000;
 
 export type Times = {
   openedAt: number;
@@ -24,7 +23,7 @@ export const isHistory = ({ state }: ExchangeTicket): boolean =>
 export const timesOf = (ticket: ExchangeTicket, { timeZone }: Site, now: number): Times => {
   const instant = (path: string, time: string): number => {
     const written = Date.parse(/(Z|[+-]\d\d:\d\d)$/.test(time) ? time : `${time}Z`);
-    if (written < day || written > now + day)
+    if (written < dayMs || written > now + dayMs)
       throw invalidField(path, 'range', msg('ticketImport.timeOutOfRange', { time }));
     return /(Z|[+-]\d\d:\d\d)$/.test(time) ? written : instantOf(timeZone, written);
   };
@@ -37,7 +36,7 @@ export const timesOf = (ticket: ExchangeTicket, { timeZone }: Site, now: number)
   messages.sort((a, b) => a.at - b.at);
   const closedAt = ticket.closedAt === undefined ? undefined : instant('/closedAt', ticket.closedAt);
   // A closing date without a time is midnight, which may be before the opening on the same day.
-  if (closedAt !== undefined && closedAt <= openedAt - day && isHistory(ticket))
+  if (closedAt !== undefined && closedAt <= openedAt - dayMs && isHistory(ticket))
     throw invalidField('/closedAt', 'range', msg('ticketImport.closedBeforeOpened'));
   return { openedAt, closedAt: Math.max(openedAt, closedAt ?? messages.at(-1)?.at ?? 0), messages };
 };

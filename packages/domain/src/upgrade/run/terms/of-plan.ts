@@ -1,6 +1,7 @@
 /** Extracts the plan settings that the workflows need. */
 
 import type { PolicyId } from '../../../approval/rules.ts';
+import { dayMs, hourMs } from '../../../calendar/dates.ts';
 import { policyOfRisk, type RiskClass } from '../../../change/rules.ts';
 import { configuredMs, type KnownHours, phaseHours } from '../../../flow/phase-plan/of-plan.ts';
 import type { UpgradePlan } from '../../plan/rules.ts';
@@ -10,21 +11,18 @@ import type { PlannedWave } from '../../waves/rules.ts';
 import { type UpgradePhase, upgradePhases } from '../phases/rules.ts';
 import type { UpgradeTerms, WaveTerms } from './rules.ts';
 
-const hour = 3_600_000;
-const day = 24 * hour;
-
 /** The rollout's default is replaced by an estimate from the windows once its start is known. */
 const defaultPlannedMs: Omit<Record<UpgradePhase, number>, 'rehearsal'> = {
-  impact: hour,
-  approval: 3 * day,
-  notice: day,
-  rollout: 90 * day,
-  review: 7 * day,
+  impact: hourMs,
+  approval: 3 * dayMs,
+  notice: dayMs,
+  rollout: 90 * dayMs,
+  review: 7 * dayMs,
 };
 
 /** One site's upgrade and rollback, plus a day for its window to open. */
 const rehearsalMs = (plan: UpgradePlan): number =>
-  Object.values(siteTermsOf(plan).plannedMs).reduce((sum, ms) => sum + ms, day);
+  Object.values(siteTermsOf(plan).plannedMs).reduce((sum, ms) => sum + ms, dayMs);
 
 /** Phases that wait for people. The notice period itself does not count against `notice`. */
 export const waitingPhases: Partial<Record<UpgradePhase, { workingDays?: number }>> = {

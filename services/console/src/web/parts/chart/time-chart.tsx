@@ -1,6 +1,7 @@
 /** A time-series chart with lines, a range band and a limit. The pointer and the arrow keys read out its values. */
 import { Group, Text } from '@mantine/core';
 import { useElementSize } from '@mantine/hooks';
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { useState } from 'react';
 import { useMe } from '../../api/me.ts';
 import { useLocale } from '../../i18n/hooks.ts';
@@ -30,7 +31,6 @@ const [red, grid, dimmed] = ['error', 'default-border', 'dimmed'].map(
   (name) => `var(--mantine-color-${name})`,
 );
 const [left, right, top, bottom] = [68, 8, 10, 24];
-const day = 86_400_000;
 
 const Key = ({
   name,
@@ -76,15 +76,15 @@ export const TimeChart = ({ label, lines, band, limit, format, fromZero = true, 
   const span = to - from;
   const axisTime = new Intl.DateTimeFormat(locale, {
     timeZone,
-    ...(span > 300 * day && { year: 'numeric' }),
-    ...(span > day || span === 0 ? { month: 'short', day: 'numeric' } : {}),
-    ...(span < 5 * day && { hour: '2-digit', minute: '2-digit' }),
+    ...(span > 300 * dayMs && { year: 'numeric' }),
+    ...(span > dayMs || span === 0 ? { month: 'short', day: 'numeric' } : {}),
+    ...(span < 5 * dayMs && { hour: '2-digit', minute: '2-digit' }),
     ...(span < 600_000 && { second: '2-digit' }),
   });
   const fullTime = new Intl.DateTimeFormat(locale, {
     timeZone,
     dateStyle: 'medium',
-    ...(span < 14 * day && { timeStyle: 'medium' }),
+    ...(span < 14 * dayMs && { timeStyle: 'medium' }),
   });
   const steps = span === 0 ? 0 : width < 520 ? 2 : 4;
   const index = Math.min(cursor ?? times.length - 1, times.length - 1);
