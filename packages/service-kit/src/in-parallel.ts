@@ -1,14 +1,11 @@
-/** Returns the results in the order of the items. */
-export const inParallel = async <T, R>(
+import pLimit from 'p-limit';
+
+/** Returns the results in the order of the items. After a failure, the queued items are dropped. */
+export const inParallel = <T, R>(
   items: readonly T[],
   max: number,
   work: (item: T) => Promise<R>,
 ): Promise<R[]> => {
-  const results: R[] = [];
-  const queue = items.entries();
-  const drain = async (): Promise<void> => {
-    for (const [i, item] of queue) results[i] = await work(item);
-  };
-  await Promise.all(Array.from({ length: max }, drain));
-  return results;
+  const limit = pLimit(max);
+  return Promise.all(items.map((item) => limit(work, item))).finally(limit.clearQueue);
 };
