@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { invalid } from '@perennial/domain/errors';
+import { isObject } from '@perennial/domain/input/is-object';
 import { msg } from '@perennial/messages/message';
 import type { Context } from 'hono';
 
@@ -17,9 +18,7 @@ export const idempotencyKey = (c: Context): string | undefined => {
 /** The same request has the same hash, however its members are ordered. */
 export const bodyHash = (body: unknown): string => {
   const ordered = JSON.stringify(body, (_, value: unknown) =>
-    value !== null && typeof value === 'object' && !Array.isArray(value)
-      ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
-      : value,
+    isObject(value) ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value,
   );
   return createHash('sha256').update(ordered).digest('hex');
 };

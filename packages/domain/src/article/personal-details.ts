@@ -1,4 +1,6 @@
 /** Finds text that identifies a person or a customer, so that it can be removed before other customers read it. */
+
+import { escapeRegExp } from '../text/escape-regexp.ts';
 import { imageUrl } from './rules.ts';
 
 export const detailKinds = ['email', 'id-number', 'phone', 'ip-address', 'customer', 'name'] as const;
@@ -34,10 +36,7 @@ const namePattern = (names: readonly string[]): RegExp | undefined => {
   const usable = [...new Set(names.map((name) => name.trim()))].filter((name) => name.length > 1);
   const choices = usable
     .toSorted((a, b) => b.length - a.length)
-    .map(
-      (name) =>
-        `${/^\w/.test(name) ? '\\b' : ''}${name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')}${/\w$/.test(name) ? '\\b' : ''}`,
-    );
+    .map((name) => `${/^\w/.test(name) ? '\\b' : ''}${escapeRegExp(name)}${/\w$/.test(name) ? '\\b' : ''}`);
   return choices.length > 0 ? new RegExp(choices.join('|'), 'gi') : undefined;
 };
 

@@ -1,15 +1,13 @@
 import type { Change, JsonValue } from '../audit/rules.ts';
 import { pointer } from '../input/faults.ts';
-import { type ContractTree, type Tree, treeOf } from './tree.ts';
-
-const isBranch = (tree: Tree | undefined): tree is ContractTree =>
-  typeof tree === 'object' && tree !== null && !Array.isArray(tree);
+import { isObject } from '../input/is-object.ts';
+import { type Tree, treeOf } from './tree.ts';
 
 const same = (a: Tree | undefined, b: Tree | undefined): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 /** Whole things that came or went are one row; inside of those that stayed, every difference is its own. */
 const compare = (old: Tree | undefined, now: Tree | undefined, path: string[]): Change[] => {
-  if (isBranch(old) && isBranch(now)) {
+  if (isObject(old) && isObject(now)) {
     const keys = [...new Set([...Object.keys(old), ...Object.keys(now)])];
     return keys.flatMap((key) => compare(old[key], now[key], [...path, key]));
   }

@@ -1,4 +1,5 @@
 /** What tells who a person is, and where it stands in a text, however it is written there. */
+import { escapeRegExp } from '../text/escape-regexp.ts';
 
 /** As registers and logins held them, now and before. */
 export type Identifiers = { names: string[]; emails: string[]; phones: string[]; handles: string[] };
@@ -16,8 +17,6 @@ export type Terms = {
 const leastName = 2;
 const leastDigits = 5;
 
-const literally = (text: string): string => text.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&');
-
 /** Letters that are written without spaces between words: a name ends nowhere in particular. */
 const unspaced = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Thai}]/u;
 const wordEdge = (letter: string, side: 'before' | 'after'): string => {
@@ -28,7 +27,7 @@ const wordEdge = (letter: string, side: 'before' | 'after'): string => {
 
 const wordsPattern = (text: string): string => {
   const letters = [...text];
-  const words = text.split(/\s+/u).map(literally).join(String.raw`\s+`);
+  const words = text.split(/\s+/u).map(escapeRegExp).join(String.raw`\s+`);
   return `${wordEdge(letters[0] ?? '', 'before')}${words}${wordEdge(letters.at(-1) ?? '', 'after')}`;
 };
 

@@ -1,9 +1,7 @@
 import { type Message, msg } from '@perennial/messages/message';
 import { z } from 'zod';
 import { unknownField } from './faults.ts';
-
-const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
+import { isObject } from './is-object.ts';
 
 /**
  * An object with exactly one field, whose name says which form it is. A union would answer with the faults of whatever
@@ -21,7 +19,7 @@ export const oneOf = <T>(
       return z.NEVER;
     };
     if (value === undefined) return fail('missing', msg('input.formRequired', { names }));
-    if (!isRecord(value)) return fail('invalid_type', msg('input.formObject', { names }));
+    if (!isObject(value)) return fail('invalid_type', msg('input.formObject', { names }));
     const given = Object.keys(value).filter((name) => !beside.includes(name));
     const unknown = given.filter((name) => !Object.hasOwn(forms, name));
     for (const name of unknown) fail('unknown', unknownField(name, names), [name]);

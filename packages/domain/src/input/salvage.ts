@@ -3,6 +3,7 @@
  * shows every fault. Positions in lists stay as written.
  */
 import type { z } from 'zod';
+import { isObject } from './is-object.ts';
 
 export type Salvaged<T> = {
   /** Fields that are sound by themselves. */
@@ -11,14 +12,11 @@ export type Salvaged<T> = {
   given: ReadonlySet<string>;
 };
 
-const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
 export const membersOf = (value: unknown): [string, unknown][] =>
-  isRecord(value) ? Object.entries(value).filter(([, member]) => member !== undefined) : [];
+  isObject(value) ? Object.entries(value).filter(([, member]) => member !== undefined) : [];
 
 export const memberOf = (value: unknown, name: string): unknown =>
-  isRecord(value) && Object.hasOwn(value, name) ? value[name] : undefined;
+  isObject(value) && Object.hasOwn(value, name) ? value[name] : undefined;
 
 /** No list of a contract may be this long: the schema has refused it, and comparing its items in pairs would take ages. */
 const mostItems = 500;
@@ -27,7 +25,7 @@ export const itemsOf = (value: unknown): unknown[] => (Array.isArray(value) ? va
 
 /** `schema` is the object's schema with every field optional; undefined when the value is no object at all. */
 export const salvage = <T>(schema: z.ZodType<T>, value: unknown): Salvaged<T> | undefined => {
-  if (!isRecord(value)) return undefined;
+  if (!isObject(value)) return undefined;
   const members = membersOf(value);
   const given = new Set(members.map(([name]) => name));
   const first = schema.safeParse(Object.fromEntries(members));

@@ -1,3 +1,4 @@
+import { escapeRegExp } from '../text/escape-regexp.ts';
 import type { Alternative } from './query.ts';
 import { simplify } from './simplify.ts';
 import { normalize } from './terms.ts';
@@ -6,7 +7,7 @@ export const foldTerm = (text: string): string => simplify(normalize(text)).toLo
 
 /** Matches a folded term. A Latin one must be a whole word, or its plural. */
 export const termPattern = (term: string): RegExp => {
-  const literal = term.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&');
+  const literal = escapeRegExp(term);
   return new RegExp(/^[ -~]+$/.test(term) ? `(?<![a-z\\d])${literal}s?(?![a-z\\d])` : literal, 'gi');
 };
 

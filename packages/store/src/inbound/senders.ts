@@ -3,6 +3,7 @@ import { addressKey } from '@perennial/domain/inbound/address';
 import type { InboundChannel, Sender } from '@perennial/domain/inbound/rules';
 import type { Customer, Person, Site } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { escapeRegExp } from '@perennial/domain/text/escape-regexp';
 import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
@@ -41,7 +42,7 @@ const senderOf = (customer: string, { name, email, phone }: Contact): Sender => 
 const patternOf = (channel: InboundChannel, key: string): RegExp =>
   channel === 'phone'
     ? new RegExp([...key.slice(-7)].join('\\D*'))
-    : new RegExp(`^${key.replace(/\W/g, '\\$&')}$`, 'i');
+    : new RegExp(`^${escapeRegExp(key)}$`, 'i');
 
 export const senderRepository = ({ rows, transact, now }: StoreContext): SenderRepository => {
   const inRegisters = async (

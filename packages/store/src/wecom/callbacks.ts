@@ -1,5 +1,6 @@
 /** What WeCom's callbacks leave behind: that they were handled, and that an account has messages to fetch. */
 
+import { escapeRegExp } from '@perennial/domain/text/escape-regexp';
 import type { ChannelRef } from '../channel/port.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
@@ -25,7 +26,7 @@ const answerOf = (signature: string) => ({ _id: hashOf(`wecom ${signature}`) });
 
 export const wecomCallbackRepository = ({ rows, now }: StoreContext): WecomCallbackRepository => ({
   peopleWith(tenant, userId) {
-    const pattern = new RegExp(`^${userId.replace(/\W/g, '\\$&')}$`, 'i');
+    const pattern = new RegExp(`^${escapeRegExp(userId)}$`, 'i');
     return rows.registers.distinct('id', { tenant, 'register': 'people', 'row.contacts.wecom': pattern });
   },
   isHandled: async (signature) => (await rows.usedAnswers.findOne(answerOf(signature))) !== null,

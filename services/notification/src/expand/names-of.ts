@@ -2,6 +2,7 @@
 
 import type { NameOf } from '@perennial/compose/notice';
 import type { TicketEvent } from '@perennial/domain/audit/rules';
+import { isObject } from '@perennial/domain/input/is-object';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Locale } from '@perennial/messages/translate';
@@ -10,9 +11,7 @@ import type { Registers } from './recipients.ts';
 /** Those who carry out the steps of a plan. */
 const ownersIn = ({ data: { nextSteps } }: TicketEvent): string[] =>
   (Array.isArray(nextSteps) ? nextSteps : []).flatMap((step) =>
-    step !== null && typeof step === 'object' && !Array.isArray(step) && typeof step.owner === 'string'
-      ? [step.owner]
-      : [],
+    isObject(step) && typeof step.owner === 'string' ? [step.owner] : [],
   );
 
 export const namesOf = async (

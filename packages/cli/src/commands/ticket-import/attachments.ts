@@ -3,8 +3,9 @@ import { createHash } from 'node:crypto';
 import { readFile, realpath, stat } from 'node:fs/promises';
 import { isAbsolute, relative, resolve, sep } from 'node:path';
 import { causeOf } from '@perennial/cli-kit/failure';
+import { isObject } from '@perennial/domain/input/is-object';
 import { type Message, msg } from '@perennial/messages/message';
-import { type Entry, isObject, objectsIn, type Warn } from './entry.ts';
+import { type Entry, objectsIn, type Warn } from './entry.ts';
 
 const maxBytes = 25 * 1024 * 1024;
 

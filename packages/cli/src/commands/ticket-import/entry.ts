@@ -1,5 +1,6 @@
 /** What the readers of all file formats produce. */
 import type { FieldFault } from '@perennial/domain/errors';
+import { isObject } from '@perennial/domain/input/is-object';
 import type { Message } from '@perennial/messages/message';
 
 /** One ticket in the exchange format, not yet validated, with its attachments still as paths or content. */
@@ -13,9 +14,6 @@ export type Entry = {
 
 /** `line` is absent for a warning about the whole file. */
 export type Warn = (message: Message, line?: number) => void;
-
-export const isObject = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 export const objectsIn = (value: unknown): Record<string, unknown>[] =>
   Array.isArray(value) ? value.filter(isObject) : [];

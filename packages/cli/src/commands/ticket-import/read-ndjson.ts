@@ -1,12 +1,13 @@
 /** Reads tickets from NDJSON, one per line. */
 
 import { stat } from 'node:fs/promises';
+import { isObject } from '@perennial/domain/input/is-object';
 import type { ColumnMap } from '@perennial/domain/ticket-import/column-map';
 import { type Message, msg } from '@perennial/messages/message';
 import { TableError } from '@perennial/tabular/error';
 import { openTextFile, type TextFile } from '@perennial/tabular/stream/text-file';
 import { valueMapper } from './column-map.ts';
-import { type Entry, isObject, objectsIn } from './entry.ts';
+import { type Entry, objectsIn } from './entry.ts';
 import { readTime, type TimeOptions } from './times.ts';
 import { known, readRating } from './values.ts';
 

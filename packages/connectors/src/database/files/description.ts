@@ -2,6 +2,8 @@
  * Metadata from the sidecar file `TABLE.columns`: either one column name per line, or a JSON object with
  * `columns` and format options.
  */
+
+import { isObject } from '@perennial/domain/input/is-object';
 import { encodings } from '@perennial/domain/migration/plan/rules';
 import type { Dialect, FileEncoding } from '@perennial/tabular/stream/dialect';
 
@@ -17,9 +19,6 @@ export type Description = {
 const known: readonly FileEncoding[] = [...encodings, 'utf-16le'];
 const fields = ['columns', 'header', 'skip', 'separator', 'terminator', 'quote', 'null', 'encoding'];
 
-const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
 const isNames = (value: unknown): value is string[] =>
   Array.isArray(value) && value.length > 0 && value.every((name) => typeof name === 'string' && name !== '');
 
@@ -34,7 +33,7 @@ const token = (value: unknown, name: string): string => {
 };
 
 const fromJson = (value: unknown): Description => {
-  if (!isRecord(value)) throw new Error('it is a list of names, one a line, or a JSON object');
+  if (!isObject(value)) throw new Error('it is a list of names, one a line, or a JSON object');
   const unknown = Object.keys(value).filter((key) => !fields.includes(key));
   if (unknown.length > 0) throw new Error(`${unknown.join(', ')} is unknown; known: ${fields.join(', ')}`);
   const { columns, header, skip, separator, terminator, quote, null: nullText, encoding } = value;

@@ -1,4 +1,5 @@
 /** What the lines of SHOW GRANTS allow. Source: MariaDB documentation, "GRANT"; MySQL Reference Manual, "GRANT Statement". */
+import { escapeRegExp } from '@perennial/domain/text/escape-regexp';
 
 /** `database` and `table`: undefined where the grant is for all of them. */
 type Grant = { privileges: ReadonlySet<string>; database?: RegExp; table?: string };
@@ -6,7 +7,6 @@ type Grant = { privileges: ReadonlySet<string>; database?: RegExp; table?: strin
 const name = '(\\*|`(?:[^`]|``)+`)';
 const grantLine = new RegExp(`^GRANT (.+?) ON (?:TABLE )?${name}\\.${name} TO `, 'i');
 
-const escaped = (text: string): string => text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 const unquoted = (text: string): string => text.slice(1, -1).replaceAll('``', '`');
 
 /** In a grant for a whole database `_` and `%` stand for anything, unless a backslash is before them. */
@@ -15,7 +15,7 @@ const patternOf = (text: string): RegExp => {
   const source = parts.map((part) => {
     if (part === '%') return '.*';
     if (part === '_') return '.';
-    return escaped(part.startsWith('\\') && part.length > 1 ? part.slice(1) : part);
+    return escapeRegExp(part.startsWith('\\') && part.length > 1 ? part.slice(1) : part);
   });
   return new RegExp(`^${source.join('')}$`, 'su');
 };
@@ -36,7 +36,7 @@ const grantOf = (line: string): Grant[] => {
   const where =
     own === undefined || database === '*'
       ? patternOf
-      : (text: string) => new RegExp(`^${escaped(text)}$`, 'u');
+      : (text: string) => new RegExp(`^${escapeRegExp(text)}$`, 'u');
   return [
     {
       privileges: privilegesIn(privileges),

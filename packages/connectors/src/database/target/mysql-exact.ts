@@ -1,4 +1,6 @@
 /** Recovers the defaults and expressions that information_schema garbles, rounds or cuts off. */
+
+import { escapeRegExp } from '@perennial/domain/text/escape-regexp';
 import { isPermanentError } from '../is-permanent-error.ts';
 import { ident, qualified } from '../mysql/identifier.ts';
 import { type CatalogColumn, kindOf } from '../mysql/kinds.ts';
@@ -48,7 +50,7 @@ const exactExpression = async (
 ): Promise<string> => {
   if (!table.isMariadb) return ungarbled(listed);
   if (!listed.includes('????')) return listed;
-  const parts = listed.split('????').map((part) => part.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&'));
+  const parts = listed.split('????').map(escapeRegExp);
   return (
     new RegExp(parts.join('(?:\\?{4}|[\\u{10000}-\\u{10ffff}])'), 'u').exec(
       await definitionOf(client, table, owner),

@@ -1,6 +1,7 @@
 /** Lists a site's file folders with a checksum of each file, and compares two listings, at the site. */
 import type { SiteData } from '@perennial/domain/site-data/rules';
 import { quote } from '@perennial/domain/site-data/scripts/bash';
+import { escapeRegExp } from '@perennial/domain/text/escape-regexp';
 import type { FileListing, FilesRequest } from '@perennial/domain/upgrade/data/schema';
 import type { RunScript } from '../ports.ts';
 
@@ -26,7 +27,7 @@ END {
 
 /** A pattern that names a folder covers the files in it. */
 const expressionOf = (patterns: readonly string[] = []): string =>
-  patterns.map((one) => `^${one.replace(/[\\^$.|?+()[\]{}]/g, '\\$&').replaceAll('*', '.*')}(/|$)`).join('|');
+  patterns.map((one) => `^${one.split('*').map(escapeRegExp).join('.*')}(/|$)`).join('|');
 
 const scriptOf = (
   { folders = [], volatile }: SiteData,

@@ -1,6 +1,7 @@
 /** Opens a site's scratch copy. Only the steps that make and remove it run at the live site; nothing falls back to that. */
 
 import { quote } from '@perennial/domain/site-data/scripts/bash';
+import { escapeRegExp } from '@perennial/domain/text/escape-regexp';
 import type { Recipe } from '@perennial/domain/upgrade/plan/rules';
 import { readyFile } from '@perennial/domain/upgrade/rehearsal/schema';
 import { english } from '@perennial/messages/message';
@@ -22,7 +23,7 @@ const refuse = (reason: string): Promise<never> => Promise.reject(new OrderRefus
 
 const namesFolder = (script: string, folder: string): boolean =>
   !script.includes('PERENNIAL_SCRATCH') &&
-  new RegExp(`(?<![\\w.})-])${folder.replaceAll(/\W/g, '\\$&')}(?![\\w.-])`).test(script);
+  new RegExp(`(?<![\\w.})-])${escapeRegExp(folder)}(?![\\w.-])`).test(script);
 
 const gone = (): Promise<never> => refuse(english('scratch.gone'));
 

@@ -1,19 +1,17 @@
 /** Edits YAML text by value. Comments, order and notation stay wherever the value is unchanged. */
 import { type Document, isMap, isNode, isScalar, isSeq, parseDocument, stringify, visit } from 'yaml';
+import { isObject } from '../is-object.ts';
 import { nameNulls } from './name-nulls.ts';
 
 type Members = Record<string, unknown>;
 
 const options = { lineWidth: 0, aliasDuplicateObjects: false };
 
-const isMembers = (value: unknown): value is Members =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
 /** Deep equality of JSON values. An undefined member counts as absent. */
 export const isSameValue = (a: unknown, b: unknown): boolean => {
   if (Array.isArray(a) && Array.isArray(b))
     return a.length === b.length && a.every((item, i) => isSameValue(item, b[i]));
-  if (isMembers(a) && isMembers(b))
+  if (isObject(a) && isObject(b))
     return Object.keys({ ...a, ...b }).every((key) => isSameValue(a[key], b[key]));
   return Object.is(a, b);
 };
@@ -30,11 +28,11 @@ export const yamlOf = (value: object): string => stringify(value, options);
 /** @throws Error if the text is not a YAML mapping. */
 export const readYaml = (text: string): Members => {
   const value: unknown = documentOf(text).toJS() ?? {};
-  if (!isMembers(value)) throw new TypeError('The document is not a mapping.');
+  if (!isObject(value)) throw new TypeError('The document is not a mapping.');
   return value;
 };
 
-const identityOf = (item: unknown): unknown => (isMembers(item) ? (item.id ?? item.name ?? item.to) : item);
+const identityOf = (item: unknown): unknown => (isObject(item) ? (item.id ?? item.name ?? item.to) : item);
 
 /** For each item of `after`, its index in `before`, or -1 if it is new. */
 const originsOf = (before: readonly unknown[], after: readonly unknown[]): number[] => {
@@ -56,7 +54,7 @@ const originsOf = (before: readonly unknown[], after: readonly unknown[]): numbe
 
 const edited = (doc: Document, node: unknown, before: unknown, after: unknown): unknown => {
   if (isSameValue(before, after)) return node;
-  if (isMap(node) && isMembers(before) && isMembers(after)) {
+  if (isMap(node) && isObject(before) && isObject(after)) {
     if (node.items.length === 0) node.flow = false;
     for (const name of Object.keys({ ...before, ...after })) {
       if (isSameValue(before[name], after[name])) continue;

@@ -1,4 +1,6 @@
 /** `--include` and `--exclude`: which tables and sequences a draft takes, and the exclusions that account for the rest. */
+
+import { escapeRegExp } from '../../text/escape-regexp.ts';
 import { standaloneSequences } from '../check/accounting.ts';
 import { schemaOfObject } from '../coverage/exclusions.ts';
 import type { Exclusion, Plan } from '../plan/rules.ts';
@@ -11,8 +13,8 @@ export type Selection = { source: SchemaInfo; exclude: Exclusion[]; unmatched: s
 
 /** `*` stands for any text and `?` for one character. */
 const matcher = (pattern: string): RegExp => {
-  const escaped = pattern.replaceAll(/[.+^${}()|[\]\\]/g, '\\$&');
-  return new RegExp(`^${escaped.replaceAll(/\*+/g, '.*').replaceAll('?', '.')}$`, 'su');
+  const parts = pattern.split(/\*+/).map((part) => part.split('?').map(escapeRegExp).join('.'));
+  return new RegExp(`^${parts.join('.*')}$`, 'su');
 };
 
 export const selectTables = (

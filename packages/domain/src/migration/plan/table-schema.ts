@@ -1,6 +1,7 @@
 import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
 import { closed } from '../../input/closed.ts';
+import { isObject } from '../../input/is-object.ts';
 import { rule } from '../../input/rule.ts';
 import { condition, expression, identifier } from './expression-schema.ts';
 import { fixes, type Rule } from './rules.ts';
@@ -29,7 +30,7 @@ export const planRule: z.ZodType<Rule> = z.unknown().transform((value, ctx): Rul
   const action = member(value, 'action');
   const fix = member(value, 'default') === undefined ? fixRule : defaultRule;
   const known = action === 'fix' || action === 'warn' || action === 'reject' || action === 'stop';
-  if (typeof value === 'object' && value !== null && !Array.isArray(value) && !known) {
+  if (isObject(value) && !known) {
     const hint = msg('input.oneOf', { values: ['fix', 'warn', 'reject', 'stop'] });
     const message = action === undefined ? msg('input.requiredWith', { hint }) : hint;
     const code = action === undefined ? 'missing' : 'invalid_value';

@@ -1,10 +1,8 @@
 /** Diffs two versions of a report, identifying each difference by a readable path. */
 import type { JsonValue } from '../../audit/rules.ts';
+import { isObject } from '../../input/is-object.ts';
 
 export type ReportDifference = { path: string; reported: JsonValue; recomputed: JsonValue };
-
-const isObject = (value: JsonValue): value is { [key: string]: JsonValue } =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** An item's identifying fields, or its index if it has none. */
 const nameOf = (item: JsonValue, i: number): string => {

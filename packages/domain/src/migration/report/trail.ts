@@ -1,5 +1,6 @@
 /** The run's own events, as the audit trail has them, read for the report. */
 import type { JsonValue, ReadEvent } from '../../audit/rules.ts';
+import { isObject } from '../../input/is-object.ts';
 import type { MigrationEventKind } from '../run/rules.ts';
 
 export type RunEvent = {
@@ -15,7 +16,7 @@ export type RunEvent = {
 
 const dataOf = ({ changes }: ReadEvent): { [key: string]: JsonValue } => {
   const data = changes[0]?.new;
-  return typeof data === 'object' && data !== null && !Array.isArray(data) ? data : {};
+  return isObject(data) ? data : {};
 };
 
 export const runEventOf = (event: ReadEvent): RunEvent => {

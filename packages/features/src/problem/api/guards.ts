@@ -1,6 +1,7 @@
 /** What a change to a problem is checked against. */
 import { invalidField } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { escapeRegExp } from '@perennial/domain/text/escape-regexp';
 import { msg } from '@perennial/messages/message';
 import { everyItem } from '@perennial/store/every-item';
 import type { Store } from '../../store.ts';
@@ -27,7 +28,7 @@ export const requireStaff = async (store: Store, scope: Scope, person: string | 
 
 /** A short Latin name counts only as a whole word: `ace` is not in `interface`. */
 const mentions = (text: string, name: string): boolean =>
-  new RegExp(`(?<![a-z0-9])${name.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')}(?![a-z0-9])`, 'i').test(text) ||
+  new RegExp(`(?<![a-z0-9])${escapeRegExp(name)}(?![a-z0-9])`, 'i').test(text) ||
   (/[^\x20-\x7e]/.test(name) && text.includes(name));
 
 /** Refuses a text for `readers` that names another customer, or one of its sites or contacts. */

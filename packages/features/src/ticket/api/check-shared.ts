@@ -1,5 +1,6 @@
 import { invalidField } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { escapeRegExp } from '@perennial/domain/text/escape-regexp';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { msg } from '@perennial/messages/message';
 import type { Store } from '../../store.ts';
@@ -16,7 +17,7 @@ const publicTextOf = (command: Prepared): { path: string; text: string } | undef
 
 /** A Latin name counts only as a whole word: "Acme" is not in "acmeist". */
 const contains = (text: string, name: string): boolean =>
-  new RegExp(`(?<![a-z0-9])${name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')}(?![a-z0-9])`, 'i').test(text);
+  new RegExp(`(?<![a-z0-9])${escapeRegExp(name)}(?![a-z0-9])`, 'i').test(text);
 
 /** @throws DomainError `request.invalid` if a text for several customers names one of them or one of these tickets. */
 export const checkShared = async (

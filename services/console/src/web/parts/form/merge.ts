@@ -1,10 +1,9 @@
 /** A three-way merge of JSON values. Where both sides have changed the same value, mine wins. */
+
+import { isObject } from '@perennial/domain/input/is-object';
 import { isSameValue } from '@perennial/domain/input/yaml/edit';
 import type { Json } from './bind.ts';
 import { rowKey } from './fields.ts';
-
-const isObject = (value: unknown): value is Json =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 const contentOf = (item: unknown): unknown => (isObject(item) ? { ...item, [rowKey]: undefined } : item);
 
