@@ -17,5 +17,5 @@ export const texts = {
   'notice': '变更通知',
   'release': '版本',
   'stall': '流程停滞',
-  'credit': '服务补偿',
+  'credit': '服务抵扣',
 } satisfies Translation<typeof en.texts>;
