@@ -1,10 +1,8 @@
 /** A customer reports a fault, gets an answer, replies and asks for the status, all by mail and through the local viewer. */
-import { readdir, readFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { readMail } from '@perennial/channels/email/read';
 import { seedMailGateway } from '@perennial/devstack/demo/mail';
 import { rawMail } from '@perennial/testkit/channels/raw-mail';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
+import { inboxOf } from '../vendor/inbox.ts';
 import { sharedStack } from './stack.ts';
 
 const customer = 'wang.fang@acme.example';
@@ -16,20 +14,6 @@ const asAgent = async (path: string, body?: string | Uint8Array<ArrayBuffer>, ty
   expect(response.ok, await response.clone().text()).toBe(true);
   return JSON.parse(await response.text());
 };
-
-const mailWith = (words: string) =>
-  vi.waitFor(
-    async () => {
-      const folder = join((await sharedStack()).dir, 'mail');
-      for (const name of (await readdir(folder)).filter((one) => one.endsWith('.eml')).reverse()) {
-        const raw = await readFile(join(folder, name));
-        const mail = readMail(raw);
-        if (mail.to.includes(customer) && mail.text.includes(words)) return { ...mail, name, raw };
-      }
-      throw new Error(`no mail says ${words}`);
-    },
-    { timeout: 30_000, interval: 200 },
-  );
 
 /** Fills in one of the viewer's forms, and returns the page that follows. */
 const write = async (path: string, fields: Record<string, string>): Promise<string> => {
@@ -47,6 +31,7 @@ const write = async (path: string, fields: Record<string, string>): Promise<stri
 
 test('a ticket is opened, answered, continued and queried by mail, and a bounce shows on it', async () => {
   const { ready, dir, masterKey } = await sharedStack();
+  const inbox = inboxOf({ dir }, customer);
   await seedMailGateway(ready.mongodb, dir, masterKey);
   const [no = ''] =
     /T-\d+/.exec(
@@ -67,7 +52,7 @@ test('a ticket is opened, answered, continued and queried by mail, and a bounce 
     `/v1/tickets/${no}/updates`,
     JSON.stringify({ text: '请换用附件中的标签模板。', attachments: [{ sha256, name: '模板.txt' }] }),
   );
-  const answer = await mailWith('请换用附件中的标签模板');
+  const answer = await inbox.next('请换用附件中的标签模板');
   expect(answer.files.map(({ name, content }) => [name, `${Buffer.from(content())}`])).toEqual([
     ['模板.txt', '^XA label template'],
   ]);
@@ -77,7 +62,7 @@ test('a ticket is opened, answered, continued and queried by mail, and a bounce 
     no,
   );
   await write('/new', { subject: `${no} 进度`, text: '' });
-  expect((await mailWith(`${no} 效期标签缺少批号（P3）：`)).subject).toBe('您的工单进度');
+  expect((await inbox.next(`${no} 效期标签缺少批号（P3）：`)).subject).toBe('您的工单进度');
 
   const report = rawMail({
     from: 'mailer-daemon@acme.example',

@@ -1,6 +1,6 @@
 /** A person comes to the desk: invited from the command line, accepted by mail, enrolled by API, at work, and gone. */
 import { execFile } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -10,7 +10,8 @@ import type { DemoPeople } from '@perennial/devstack/ready';
 import { roles } from '@perennial/domain/scope/rules';
 import type { TestStack } from '@perennial/testkit/stack/start';
 import { Secret, TOTP } from 'otpauth';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { inboxOf, linkIn } from '../vendor/inbox.ts';
 import { sharedStack } from './stack.ts';
 
 let stack: TestStack;
@@ -75,20 +76,6 @@ const perennial = async (args: string[], password = ''): Promise<string> => {
   return (await promisify(execFile)(process.execPath, [bin, ...args], { env })).stdout;
 };
 
-/** The link in the letter to this address; its lines are broken and encoded as mail does. */
-const linkTo = (email: string): string | undefined => {
-  const dir = join(stack.dir, 'mail');
-  for (const file of readdirSync(dir).filter((name) => name.endsWith('.eml'))) {
-    const mail = readFileSync(join(dir, file), 'utf8');
-    if (!mail.includes(email)) continue;
-    const found = /\/accept#([\w-]{43})/.exec(
-      `${mail.replace(/=\r?\n/g, '')}\n${Buffer.from(mail.split(/\r?\n\r?\n/).at(-1) ?? '', 'base64').toString('utf8')}`,
-    );
-    if (found?.[1]) return found[1];
-  }
-  return undefined;
-};
-
 test('there is a login for every role, and each of them signs in', () => {
   expect(Object.keys(people).sort()).toEqual([...roles].sort());
   for (const role of roles) expect(people[role].totpSecret).toMatch(/^[A-Z2-7]{16,}=*$/);
@@ -102,14 +89,8 @@ test('invite, accept, sign in, enrol, work, revoke', async () => {
     'liu-yang@vendor.example',
   );
 
-  const link = await vi.waitFor(
-    () => {
-      const found = linkTo('liu-yang@vendor.example');
-      if (found === undefined) throw new Error('no letter yet');
-      return found;
-    },
-    { timeout: 20_000, interval: 200 },
-  );
+  const mail = await inboxOf(stack, 'liu-yang@vendor.example').next('/accept#');
+  const link = new URL(linkIn(mail, '/accept#')).hash.slice(1);
   const password = 'liu yang chooses this';
   const accepted = await ask('POST', '/auth/links/accept', { body: { token: link, password } });
   expect(accepted).toMatchObject({ status: 200, json: { person: 'liu-yang' } });

@@ -1,16 +1,15 @@
 /** From the mailed link to a signature, in a browser: password, authenticator app, passkey, and an approval signed by it. */
 import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { manifestHash } from '@perennial/domain/signature/hash';
 import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';
 import type { TestStack } from '@perennial/testkit/stack/start';
 import { Secret, TOTP } from 'otpauth';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type Desk, openDesk } from '../browser/open.ts';
 import { forgetSession } from '../browser/sign-in.ts';
+import { inboxOf, linkIn } from '../vendor/inbox.ts';
 import { sharedStack } from './stack.ts';
 
 let stack: TestStack;
@@ -79,37 +78,12 @@ const welcome = async (person: string): Promise<void> => {
   });
 };
 
-const letters = (): string[] => {
-  const dir = join(stack.dir, 'mail');
-  return readdirSync(dir)
-    .filter((name) => name.endsWith('.eml'))
-    .map((name) => {
-      const mail = readFileSync(join(dir, name), 'utf8');
-      const body = mail.split(/\r?\n\r?\n/).at(-1) ?? '';
-      return `${mail.replace(/=\r?\n/g, '')}\n${Buffer.from(body, 'base64').toString('utf8')}`;
-    });
-};
-const waitedFor = <T>(look: () => T | undefined): Promise<T> =>
-  vi.waitFor(
-    () => {
-      const found = look();
-      if (found === undefined) throw new Error('not there yet');
-      return found;
-    },
-    { timeout: 20_000, interval: 200 },
-  );
-
-const waitedForAsync = <T>(look: () => Promise<T | undefined>): Promise<T> =>
-  vi.waitFor(
-    async () => {
-      const found = await look();
-      if (found === undefined) throw new Error('not there yet');
-      return found;
-    },
-    { timeout: 20_000, interval: 200 },
-  );
-
 const scope = { tenant: 'demo-vendor', actor: systemActor, requestId: 'journey' };
+
+const approvalOnce = async (state: string, no: string) => {
+  await expect.poll(async () => (await store.approvals.get(scope, no))?.state).toBe(state);
+  return (await store.approvals.get(scope, no)) ?? expect.fail(`no approval ${no}`);
+};
 
 /** The number of a new approval whose workflow has begun. */
 const requested = async (document: string): Promise<string> => {
@@ -130,19 +104,15 @@ const requested = async (document: string): Promise<string> => {
       },
     })
   ).json;
-  await waitedForAsync(async () => (await store.approvals.get(scope, no))?.workflow.runId);
+  await expect.poll(async () => (await store.approvals.get(scope, no))?.workflow.runId).toBeDefined();
   return no;
 };
 
 test('invitation, password, authenticator app, passkey, and an approval signed with it', async () => {
   const { page } = desk;
   await welcome('zhou-na');
-  const link = await waitedFor(() =>
-    letters()
-      .filter((mail) => mail.includes('zhou-na@'))
-      .map((mail) => /https?:\/\/[^\s#]+\/accept#[\w-]{43}/.exec(mail)?.[0])
-      .find((found) => found !== undefined),
-  );
+  const inbox = inboxOf(stack, 'zhou-na@vendor.example');
+  const link = linkIn(await inbox.next('/accept#'), '/accept#');
   expect(link.startsWith(`${stack.ready.intake}/accept#`)).toBe(true);
 
   await page.goto(link);
@@ -173,11 +143,7 @@ test('invitation, password, authenticator app, passkey, and an approval signed w
   await page.getByLabel('Device name').fill('desk');
   await page.getByRole('button', { name: 'Add passkey' }).click();
   await page.getByText('The passkey was added.').waitFor();
-  await waitedFor(() =>
-    letters().find(
-      (mail) => mail.includes('zhou-na@') && /passkey|通行密钥/.test(mail) && mail.includes('desk'),
-    ),
-  );
+  expect((await inbox.next('“desk”')).text).toMatch(/passkey|通行密钥/);
 
   const asked = await requested('D-77');
 
@@ -213,10 +179,7 @@ test('invitation, password, authenticator app, passkey, and an approval signed w
   await page.getByRole('button', { name: 'Sign with passkey' }).click();
   await page.getByRole('heading', { name: 'Signed', exact: true }).waitFor();
 
-  const approval = await waitedForAsync(async () => {
-    const record = await store.approvals.get(scope, asked);
-    return record?.state === 'approved' ? record : undefined;
-  });
+  const approval = await approvalOnce('approved', asked);
   const [counted] = approval.signatures;
   const evidence = await store.signatures.evidence('demo-vendor', counted?.id ?? '');
   const { manifest, hash, assertion } = evidence?.signature ?? {};
@@ -273,10 +236,7 @@ test('password and code, in Chinese and by keyboard: what is wrong is told, and 
     await page.getByLabel('密码').fill(password);
     await page.keyboard.press('Enter');
     await page.getByRole('heading', { name: '已签署' }).waitFor();
-    const record = await waitedForAsync(async () => {
-      const found = await store.approvals.get(scope, asked);
-      return found?.state === 'rejected' ? found : undefined;
-    });
+    const record = await approvalOnce('rejected', asked);
     expect(record.signatures).toMatchObject([
       {
         by: { id: 'chen-jie' },

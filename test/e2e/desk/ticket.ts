@@ -1,6 +1,6 @@
 /** A ticket as its people see it: by curl, by the command line, in Temporal, on the live board and in the mail. */
 import { execFile } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { rootOf } from '@perennial/devstack/here';
@@ -8,6 +8,7 @@ import type { DemoKeyName } from '@perennial/devstack/ready';
 import { openAside } from '@perennial/testkit/stack/aside';
 import type { TestStack } from '@perennial/testkit/stack/start';
 import { beforeAll, expect, test, vi } from 'vitest';
+import { inboxOf } from '../vendor/inbox.ts';
 import { sharedStack } from './stack.ts';
 
 let stack: TestStack;
@@ -69,14 +70,9 @@ const perennial = async (...args: string[]): Promise<string> => {
   ).stdout;
 };
 
-const patience = { timeout: 40_000, interval: 200 };
+const tomorrow = (): string => new Date(Date.now() + 86_400_000).toISOString();
 
-const mails = (): string[] => {
-  const dir = join(stack.dir, 'mail');
-  return readdirSync(dir)
-    .filter((f) => f.endsWith('.eml'))
-    .map((f) => readFileSync(join(dir, f), 'utf8'));
-};
+const patience = { timeout: 40_000, interval: 200 };
 
 test('a P1 is opened, shown by the command line, seen in Temporal and told by mail', async () => {
   const opened = await call('customer', 'POST', '/v1/tickets', p1);
@@ -98,10 +94,7 @@ test('a P1 is opened, shown by the command line, seen in Temporal and told by ma
     expect(await described.staticSummary()).toContain(`${no} · P1 · acme`);
   }, patience);
   await close();
-  await vi.waitFor(
-    () => expect(mails().filter((m) => /^To: .*journey@acme\.example/m.test(m))).toHaveLength(1),
-    patience,
-  );
+  await expect.poll(inboxOf(stack, p1.requester.email).all, patience).toHaveLength(1);
 });
 
 test('the command line takes a ticket to its end, and an illegal step says what is possible', async () => {
@@ -121,7 +114,7 @@ test('the command line takes a ticket to its end, and an illegal step says what 
     '--none',
     'nothing changed yet',
     '--next',
-    'compare stock|li-wei|2030-01-01T00:00:00+08:00',
+    `compare stock|li-wei|${tomorrow()}`,
   );
   expect(JSON.parse(await perennial('ticket', 'show', no, '--json'))).toMatchObject({ state: 'responded' });
 });
@@ -131,7 +124,7 @@ test('"received" is no plan, an unknown field is named, and nothing is stored', 
   const empty = await call('agent', 'POST', `/v1/tickets/${body.no}/respond`, {
     plan: 'received',
     none: 'no',
-    nextSteps: [{ what: 'x', owner: 'y', by: '2030-01-01T00:00:00+08:00' }],
+    nextSteps: [{ what: 'x', owner: 'y', by: tomorrow() }],
   });
   expect(empty).toMatchObject({ status: 422, body: { code: 'request.invalid' } });
   expect(empty.body).toHaveProperty('errors.0.path', '/plan');
@@ -150,7 +143,7 @@ test('twenty equal requests at once are one ticket', async () => {
   expect(other).toMatchObject({ status: 409, body: { code: 'idempotency.conflict' } });
 });
 
-test('a change is on the live stream within a second or so', async () => {
+test('a change is on the live stream', async () => {
   const stop = new AbortController();
   const live = await fetch(`${stack.ready.reporting}/v1/live`, {
     headers: { Authorization: `Bearer ${keys.agent}` },

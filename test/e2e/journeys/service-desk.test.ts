@@ -1,4 +1,4 @@
-/** A new vendor's first day. After `perennial init`, everything happens in the browser, in Chinese. */
+/** A new vendor's first day in the Chinese console, and a customer's owner who reads only mail. They share a stack. */
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -7,9 +7,11 @@ import { startStack, type TestStack } from '@perennial/testkit/stack/start';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { acceptInvitation } from '../browser/accept-invitation.ts';
 import { choose } from '../browser/keyboard.ts';
+import { overflowOf } from '../browser/look-over.ts';
 import { openDesk } from '../browser/open.ts';
 import { pasteScreenshot } from '../browser/paste.ts';
 import { forgetSession } from '../browser/sign-in.ts';
+import { openOrdinaryVendor } from '../vendor/ordinary.ts';
 
 const title = '灭菌批次无法放行';
 
@@ -133,7 +135,7 @@ test('a ticket goes from the portal to closure, becomes an article, and both are
     await page.getByText('请联系××× ×××').first().waitFor();
     const screenshot = page.locator('#content img');
     await expect
-      .poll(() => screenshot.evaluate((one) => Reflect.get(one, 'naturalWidth')), { timeout: 20_000 })
+      .poll(() => screenshot.evaluate((one) => Reflect.get(one, 'naturalWidth')))
       .toBeGreaterThan(0);
   }
   await asCustomer('/tickets/new');
@@ -142,4 +144,28 @@ test('a ticket goes from the portal to closure, becomes an article, and both are
   await click('解决了我的问题');
   await page.getByText('感谢反馈').waitFor();
   expect(faults).toEqual([]);
+}, 300_000);
+
+test('at an ordinary vendor, a customer’s owner accepts her invitation and answers a survey on her phone', async () => {
+  const desk = await openDesk('zh-CN');
+  onTestFinished(desk.close);
+  const { call, customer, owner } = await openOrdinaryVendor(stack, desk);
+  const { items: contracts } = await call('GET', '/v1/contracts');
+  expect(new Set(contracts.map(({ from }: { from: string }) => from)).size).toBe(40);
+  await owner.page.getByRole('link', { name: '提交工单' }).first().waitFor();
+
+  const { no } = await call('POST', '/v1/surveys', { contract: customer.contract.id });
+  const phone = await owner.follow('/hooks/survey/');
+  await phone.getByRole('group').first().getByRole('radio', { name: '4' }).tap();
+  await phone.getByRole('textbox').fill('月底高峰时高峰处理得很快');
+  expect(await overflowOf(phone)).toBe(0);
+  await phone.getByRole('button', { name: '提交' }).tap();
+  await phone.getByRole('heading', { name: '感谢您的反馈' }).waitFor();
+
+  const { invitations } = await call('GET', `/v1/surveys/${no}`);
+  expect(invitations).toHaveLength(10);
+  expect(invitations.filter(({ answer }: { answer?: object }) => answer)).toMatchObject([
+    { person: 'ma-li', answer: { via: 'link', scores: { overall: 4 }, comment: '月底高峰时高峰处理得很快' } },
+  ]);
+  expect(owner.faults).toEqual([]);
 }, 300_000);

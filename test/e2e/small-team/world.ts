@@ -1,23 +1,16 @@
 /** A new vendor of three people from `perennial init --small-team`, a Chinese browser, and a customer's ERP. */
-import { execFile, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
-import { askOf, enrol } from '@perennial/devstack/demo/login';
 import { environment } from '@perennial/devstack/env';
 import { rootOf } from '@perennial/devstack/here';
-import type { DemoPerson } from '@perennial/devstack/ready';
-import type { Role } from '@perennial/domain/scope/rules';
 import { startStack } from '@perennial/testkit/stack/start';
 import { afterAll, afterEach, beforeAll, expect } from 'vitest';
 import { barriersOn } from '../browser/look-over.ts';
 import { openDesk } from '../browser/open.ts';
-import { visitsTo } from '../browser/visits.ts';
+import { foundTeam } from '../vendor/team.ts';
 import { countEffort } from './effort.ts';
 import { startErp } from './erp.ts';
-
-const password = 'correct horse battery';
-const dayMs = 86_400_000;
 
 export const customer = { id: 'kangda', name: '康达医疗器械' };
 export const sites = {
@@ -39,46 +32,14 @@ const openWorld = async (cleanUps: (() => Promise<unknown>)[]) => {
   cleanUps.push(close);
   await page.setViewportSize({ width: 1440, height: 900 });
   const effort = await countEffort(page);
-  const people: Partial<Record<Role, DemoPerson>> = {};
-  const visits = visitsTo({ ...stack.ready, people }, page);
-
-  /** Calls the API as the signed-in user. */
-  const call = async (method: string, path: string, data?: object) => {
-    const { console: origin } = stack.ready;
-    const response = await page.request.fetch(`${origin}${path}`, {
-      method,
-      data,
-      headers: { Origin: origin },
-    });
-    if (!response.ok()) throw new Error(`${method} ${path} failed: ${await response.text()}`);
-    return response.json();
-  };
-  /** Accepts an invitation, after which `visits.become(role)` signs the person in. */
-  const accept = async (role: Role, email: string, invitation: string): Promise<void> => {
-    const ask = askOf(stack.ready.intake);
-    await ask('/auth/links/accept', { token: new URL(invitation).hash.slice(1), password });
-    people[role] = { email, password, totpSecret: await enrol(ask, email, password) };
-  };
-  /** Needs the administrator to be signed in. */
-  const addPerson = async (role: Role, row: { id: string; name: string }): Promise<void> => {
-    const { id } = row;
-    const [email, reason] = [`${id}@example.com`, '新同事'];
-    const [date, expiresAt] = [-dayMs, 300 * dayMs].map((ms) => new Date(Date.now() + ms).toISOString());
-    await call('PUT', '/v1/registers/people', { rows: [{ ...row, contacts: { email } }] });
-    const { url } = await call('POST', `/v1/people/${id}/invite`, { reason, showLink: true });
-    await call('POST', '/v1/training', { person: id, course: 'signing', version: '1', date, expiresAt });
-    await call('POST', `/v1/people/${id}/roles`, { role, expiresAt, reason });
-    await accept(role, email, url);
-  };
-
-  const email = 'zhang.min@example.com';
-  const init = `init --small-team --vendor huaxin --name 华信医疗软件 --admin-name 张敏 --admin-email ${email} --json`;
-  const cli = [join(rootOf(), 'packages/cli/src/main.ts'), '--data', stack.dir, ...init.split(' ')];
-  const { stdout } = await promisify(execFile)(process.execPath, cli);
-  await accept('administrator', email, JSON.parse(stdout).invitation);
-  await visits.become('administrator');
-  await addPerson('lead', { id: 'li-wei', name: '李伟' });
-  await addPerson('qa', { id: 'sun-qian', name: '孙倩' });
+  const { visits, call, accept } = await foundTeam(stack, page, {
+    id: 'huaxin',
+    name: '华信医疗软件',
+    domain: 'example.com',
+    founder: '张敏',
+    lead: { id: 'li-wei', name: '李伟' },
+    qa: { id: 'sun-qian', name: '孙倩' },
+  });
 
   return {
     stack,
