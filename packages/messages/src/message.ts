@@ -13,7 +13,16 @@ import {
 } from './plain.ts';
 import { format } from './translate.ts';
 
-export { type Message, type MessageParams, messageOf, type Text } from './plain.ts';
+export {
+  asEvidence,
+  type Coded,
+  evidenceIn,
+  type Message,
+  type MessageParams,
+  messageOf,
+  type Text,
+  toField,
+} from './plain.ts';
 
 type English = typeof errors & typeof findings & typeof rules;
 export const catalogue: English = { ...errors, ...findings, ...rules };
@@ -42,6 +51,16 @@ export const matchesCode = ({ message, messageCode, messageParams = {} }: Text):
   }
 };
 
+/** Drops a code that does not match. Its parameters could hold what was cut from the English. */
+export const trusted = (text: Text): Text => {
+  // As it will be stored: a parameter such as NaN has no JSON form, and could not be hashed.
+  const stored: Text = JSON.parse(JSON.stringify(text));
+  return matchesCode(stored) ? stored : { message: text.message };
+};
+
+/** One message of several sentences. */
+export const sentences = (...texts: Text[]): Message => msg('list.sentences', { sentences: texts });
+
 /** Gives text from outside the catalogue a code, so that it can stand where a message is required. */
 export const coded = (text: Text): Message => {
   const { messageCode } = text;
@@ -50,6 +69,6 @@ export const coded = (text: Text): Message => {
     : messageOf({ ...text, messageCode });
 };
 
-/** The English text alone, for findings that are stored as one string, such as a check's evidence. */
+/** The English text alone, for an error's message or a field that has no place for a code. */
 export const english = <Code extends MessageCode>(code: Code, ...params: MessageArgs<Code>): string =>
   msg(code, ...params).message;

@@ -65,7 +65,7 @@ export const msg: Msg<typeof rules> = messagesOf(rules, (template, values) =>
   template.replaceAll(/\{(\w+)\}/g, (_, name: string) => String(values[name])),
 );
 
-/** The English text alone, for findings that are stored as one string, such as a blocker's reason. */
+/** The English text alone, for a field that has no place for a code. */
 export const english = <Code extends keyof typeof rules>(
   code: Code,
   ...params: ArgsOf<(typeof rules)[Code]>
@@ -78,3 +78,32 @@ export const messageOf = <T extends Text>({ message, messageCode, messageParams 
     ...(messageCode && { messageCode }),
     ...(messageParams && { messageParams }),
   }) as T extends Message ? Message : Text;
+
+/** A record's English `Field`, with the code and parameters that it was rendered from. Older records have neither. */
+export type Coded<Field extends string> = Record<Field, string> &
+  Partial<Record<`${Field}Code`, string> & Record<`${Field}Params`, MessageParams>>;
+
+export const toField = <Field extends string>(field: Field, text: Text): Coded<Field> =>
+  ({
+    [field]: text.message,
+    ...(text.messageCode && { [`${field}Code`]: text.messageCode }),
+    ...(text.messageParams && { [`${field}Params`]: text.messageParams }),
+  }) as Coded<Field>;
+
+export const fromField = <Field extends string>(field: Field, owner: Coded<NoInfer<Field>>): Text => {
+  const {
+    [field]: message,
+    [`${field}Code`]: messageCode,
+    [`${field}Params`]: messageParams,
+  } = owner as Record<string, unknown>;
+  return messageOf({ message, messageCode, messageParams } as Text);
+};
+
+export const asEvidence = (text: Text): Coded<'evidence'> => toField('evidence', text);
+
+/** The text of a check's result or a finding. */
+export const evidenceIn = (owner: Coded<'evidence'>): Text => fromField('evidence', owner);
+
+/** A finding's evidence as a blocker's reason. */
+export const asReason = (finding: Coded<'evidence'>): Coded<'reason'> =>
+  toField('reason', evidenceIn(finding));

@@ -17,6 +17,18 @@ export const model = <Shape extends z.ZodRawShape>(id: string, shape: Shape): z.
 /** Identify a text in any language: its code in the message catalogue, and its parameters. */
 export const messageFields = { messageCode: z.string().optional(), messageParams: jsonObject.optional() };
 
+/** A finding's `evidence` and a blocker's `reason`, with the code and parameters that newer records store beside them. */
+export const evidenceFields = {
+  evidence: z.string(),
+  evidenceCode: z.string().optional(),
+  evidenceParams: jsonObject.optional(),
+};
+export const reasonFields = {
+  reason: z.string(),
+  reasonCode: z.string().optional(),
+  reasonParams: jsonObject.optional(),
+};
+
 /** The same for a finding's `remedy`. */
 export const adviceFields = {
   ...messageFields,

@@ -76,8 +76,10 @@ export const createIntake = ({ softChecks = {}, ...deps }: IntakeOptions): App =
     'sites/:id/test',
   ])
     app.use(`/v1/${feature}/*`, translateFindings);
-  // An upgrade's change repeats why it was rolled back.
-  app.get('/v1/changes/:no', translateFindings);
+  // An upgrade's change repeats why it was rolled back. Its attachments must pass untouched.
+  app.use('/v1/changes/*', (c, next) =>
+    /^\/v1\/changes\/[^/]+$/.test(c.req.path) ? translateFindings(c, next) : next(),
+  );
   const { identity } = deps;
   const findKey = noticingBadKeys(store.keys.find, onRefused, now);
   const knownFrom = (origins: readonly string[]) =>

@@ -1,4 +1,5 @@
 /** Types shared by migrations, upgrades and site upgrades. Instants are epoch ms. */
+import type { Coded } from '@perennial/messages/plain';
 import type { JsonValue } from '../audit/rules.ts';
 import type { Verdict } from '../migration/verdict/rules.ts';
 import type { Actor } from '../scope/rules.ts';
@@ -38,13 +39,12 @@ export type PhaseClock = Partial<PhaseHours> & {
 };
 
 /** A successful `retry` clears any blocker. If `waivable`, a person may also accept its finding. */
-export type Blocker = {
+export type Blocker = Coded<'reason'> & {
   /** The workflow step, e.g. `verify-table`. */
   step: string;
   /** The finding's id. */
   finding?: string;
   verdict?: Exclude<Verdict, 'passed'>;
-  reason: string;
   since: number;
   waivable: boolean;
 };

@@ -1,5 +1,7 @@
 /** Migration messages whose remedy is in the catalogue too, under `<code>.remedy`, with the same parameters. */
 import {
+  asEvidence,
+  type Coded,
   catalogue,
   type Message,
   type MessageArgs,
@@ -32,8 +34,8 @@ export const explained = <Code extends MessageCode>(code: Code, params: ParamsFo
 export const evidenceOf = <Code extends MessageCode>(
   code: Code,
   params: ParamsFor<Code>,
-): { evidence: string; text: CodedText } => ({
-  evidence: explained(code, params).message,
+): Coded<'evidence'> & { text: CodedText } => ({
+  ...asEvidence(explained(code, params)),
   text: { code, params },
 });
 

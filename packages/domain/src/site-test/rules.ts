@@ -1,10 +1,11 @@
 /** The result of trying, without changing anything, what Perennial needs at a site. */
+import type { Coded } from '@perennial/messages/plain';
 
 /** `warning`: it works, but what it found needs attention, or nothing depends on it. */
 export const testOutcomes = ['passed', 'warning', 'failed', 'notTried'] as const;
 export const testStates = ['passed', 'incomplete', 'failed'] as const;
 
-export type TestResult = { outcome: (typeof testOutcomes)[number]; evidence: string };
+export type TestResult = Coded<'evidence'> & { outcome: (typeof testOutcomes)[number] };
 export type TestItem = TestResult & { id: string };
 
 export type SiteTestRequest = { tenant: string; site: string };
@@ -13,7 +14,7 @@ export type SiteTestRequest = { tenant: string; site: string };
 export const siteTestMs = 45_000;
 
 /** A test passes only if everything was tried. */
-export const stateOf = (items: readonly TestItem[]): (typeof testStates)[number] => {
+export const stateOf = (items: readonly Pick<TestItem, 'outcome'>[]): (typeof testStates)[number] => {
   if (items.some(({ outcome }) => outcome === 'failed')) return 'failed';
   return items.length === 0 || items.some(({ outcome }) => outcome === 'notTried') ? 'incomplete' : 'passed';
 };

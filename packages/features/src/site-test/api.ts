@@ -1,7 +1,7 @@
 import { DomainError } from '@perennial/domain/errors';
 import { stateOf, testOutcomes, testStates } from '@perennial/domain/site-test/rules';
 import { msg } from '@perennial/messages/message';
-import { model } from '@perennial/service-kit/response';
+import { evidenceFields, model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';
@@ -12,7 +12,7 @@ const response = model('SiteTest', {
   site: z.string(),
   product: z.object({ id: z.string(), version: z.number() }).optional().describe('Its product file'),
   state: z.enum(testStates).describe('`incomplete`: nothing failed, but not everything was tried'),
-  items: z.array(z.object({ id: z.string(), outcome: z.enum(testOutcomes), evidence: z.string() })),
+  items: z.array(z.object({ id: z.string(), outcome: z.enum(testOutcomes), ...evidenceFields })),
 });
 
 export const routes: Routes = (app, deps) => {

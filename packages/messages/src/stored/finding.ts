@@ -5,13 +5,18 @@ import type { Param, Text } from '../plain.ts';
 import type { Locale } from '../translate.ts';
 import { storedIn, withConsoleVariants } from './read.ts';
 
-/** Replaces each nested text that has no code, such as another activity's error, by what the parser makes of it. */
+/** A string in one of these parameters is another sentence that came without its code, such as an error's message. */
+const sentenceParams = /^(why|detail|cause|evidence|reason|summary)$/;
+
+/** Parses the nested sentences that have no code. Names and values stay as they are, whatever they look like. */
 const withParsedParts = (text: Text, parse: (english: string) => string): Text => {
   if (text.messageCode === undefined) return { message: parse(text.message) };
   const part = (one: string | number | Text) => (typeof one === 'object' ? withParsedParts(one, parse) : one);
-  const parts = (param: Param): Param =>
-    typeof param !== 'object' || 'message' in param ? part(param) : param.map(part);
-  const params = Object.entries(text.messageParams ?? {}).map(([name, param]) => [name, parts(param)]);
+  const parsed = (name: string, param: Param): Param => {
+    if (typeof param === 'string' && sentenceParams.test(name)) return parse(param);
+    return typeof param !== 'object' || 'message' in param ? part(param) : param.map(part);
+  };
+  const params = Object.entries(text.messageParams ?? {}).map(([name, param]) => [name, parsed(name, param)]);
   return { ...text, messageParams: Object.fromEntries(params) };
 };
 

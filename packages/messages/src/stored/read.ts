@@ -1,6 +1,6 @@
 /**
- * Reads a finding that is stored as English without a code: one of an earlier release, or one that reached its record as
- * an error's message. Its code and parameters are recovered from the catalogue's template.
+ * Reads a finding that is stored as English without a code: one of an earlier release, or one built with `english()`.
+ * Its code and parameters are recovered from the catalogue's template.
  */
 import type { Surface } from '../localize.ts';
 import type { Locale } from '../translate.ts';

@@ -1,5 +1,8 @@
 /** What the databases said: accounts, verdicts, and the rows that were held back. */
+
 import type { MigrationReport, ReportCheck } from '@perennial/domain/migration/report/rules';
+import { evidenceIn } from '@perennial/messages/message';
+import { findingIn } from '@perennial/messages/stored/finding';
 import { storedIn } from '@perennial/messages/stored/read';
 import type { Block, Cell, Section } from '../page/model.ts';
 import type { Formatter } from './format.ts';
@@ -50,9 +53,9 @@ export const ledgerSection = (report: MigrationReport, fmt: Formatter): Section 
 };
 
 const checksOf = (checks: readonly ReportCheck[], fmt: Formatter): Cell[][] =>
-  checks.map(({ level, id, evidence, verdict }) => [
+  checks.map(({ level, id, verdict, ...check }) => [
     `${level} ${id}`,
-    storedIn(fmt.lang, evidence),
+    findingIn(fmt.lang, evidenceIn(check)),
     fmt.state('verdict', verdict),
   ]);
 
@@ -79,7 +82,7 @@ export const verificationSection = ({ verification }: MigrationReport, fmt: Form
     ],
     rows: tables.map(({ name, checks: of, verdict, at }) => [
       { text: name, code: true, note: fmt.at(at) },
-      of.map(({ level, evidence }) => `${level}: ${storedIn(fmt.lang, evidence)}`).join('; '),
+      of.map((check) => `${check.level}: ${findingIn(fmt.lang, evidenceIn(check))}`).join('; '),
       fmt.state('verdict', verdict),
     ]),
   };

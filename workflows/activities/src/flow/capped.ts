@@ -1,5 +1,6 @@
 import { bytesOf, maxPayloadBytes } from '@perennial/domain/flow/parts/rules';
-import { english } from '@perennial/messages/message';
+import { asEvidence, type Coded, evidenceIn, msg, type Text, trusted } from '@perennial/messages/message';
+import { fromField } from '@perennial/messages/plain';
 
 /** Maximum findings returned to a workflow. */
 const maxFindings = 50;
@@ -7,6 +8,28 @@ const maxEvidenceLength = 300;
 
 export const clip = (text: string): string =>
   text.length <= maxEvidenceLength ? text : `${text.slice(0, maxEvidenceLength - 1).toWellFormed()}…`;
+
+/** A finding's evidence for a workflow or a report. It keeps its code unless it had to be clipped. */
+export const clippedEvidence = (text: Text): Coded<'evidence'> =>
+  asEvidence(trusted({ ...text, message: clip(text.message) }));
+
+/** The same for a check's summary, which has no row values, or for its evidence if it needs no summary. */
+export const briefEvidence = ({
+  summary,
+  ...result
+}: Coded<'evidence'> & Partial<Coded<'summary'>>): Coded<'evidence'> =>
+  clippedEvidence(summary === undefined ? evidenceIn(result) : fromField('summary', { ...result, summary }));
+
+const withoutCode = <F extends Coded<'evidence'>>(finding: F): F => {
+  const copy = { ...finding };
+  delete copy.evidenceCode;
+  delete copy.evidenceParams;
+  return copy;
+};
+
+/** Codes are the first to go when a payload is full: the English can still be parsed. */
+const codesIfRoom = <F extends Coded<'evidence'>>(findings: readonly F[], room: number): readonly F[] =>
+  bytesOf(findings) <= room ? findings : findings.map(withoutCode);
 
 /** Cuts between lines where it can, because only whole sentences are translated. */
 export const clipLines = (text: string, max = maxEvidenceLength): string => {
@@ -16,15 +39,15 @@ export const clipLines = (text: string, max = maxEvidenceLength): string => {
 };
 
 /** Keeps every result but truncates evidence to fit one payload together with `beside`. The store has the full text. */
-export const shortened = <R extends { evidence: string }>(
-  results: readonly R[],
-  beside: unknown = {},
-): R[] => {
+export const shortened = <R extends Coded<'evidence'>>(all: readonly R[], beside: unknown = {}): R[] => {
+  const clipped = all.map((one) => ({ ...withoutCode(one), ...clippedEvidence(evidenceIn(one)) }));
+  if (bytesOf(clipped) + bytesOf(beside) <= maxPayloadBytes) return clipped;
+  const results = clipped.map(withoutCode);
   const bare = results.map((one) => ({ ...one, evidence: '' }));
   const room = maxPayloadBytes - bytesOf(bare) - bytesOf(beside);
   const each = Math.max(0, Math.floor(room / Math.max(1, results.length)));
   return results.map((one) => {
-    let evidence = clip(one.evidence);
+    let { evidence } = one;
     while (evidence !== '' && bytesOf(evidence) > each + 2)
       evidence = evidence.slice(0, Math.floor(evidence.length * 0.9)).toWellFormed();
     return { ...one, evidence };
@@ -35,10 +58,10 @@ export const shortened = <R extends { evidence: string }>(
  * Limits findings by count, and to one payload together with `beside`. The last one states how many were omitted; a
  * retry reports those.
  */
-export const capped = <F extends { evidence: string }>(findings: readonly F[], beside: unknown = {}): F[] => {
+export const capped = <F extends Coded<'evidence'>>(findings: readonly F[], beside: unknown = {}): F[] => {
   let room = maxPayloadBytes - maxEvidenceLength * 3 - bytesOf(beside);
   const kept: F[] = [];
-  for (const finding of findings.slice(0, maxFindings)) {
+  for (const finding of codesIfRoom(findings.slice(0, maxFindings), room)) {
     room -= bytesOf(finding) + 1;
     // One at least: a step that did not pass has to say why.
     if (room < 0 && kept.length > 0) break;
@@ -48,8 +71,8 @@ export const capped = <F extends { evidence: string }>(findings: readonly F[], b
   const more = findings.length - kept.length;
   if (more > 0 && last !== undefined)
     kept[kept.length - 1] = {
-      ...last,
-      evidence: clip(english('run.moreFindings', { more, evidence: last.evidence })),
+      ...withoutCode(last),
+      ...clippedEvidence(msg('run.moreFindings', { more, evidence: last.evidence })),
     };
   return kept;
 };

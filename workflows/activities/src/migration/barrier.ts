@@ -1,5 +1,5 @@
 import type { MigrationStepActivities } from '@perennial/definitions/migration/activities';
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import type { StepDeps } from './deps.ts';
 import { stepOfRun, withoutSchemas } from './open-run.ts';
 import { waitForWriters } from './wait-for-writers.ts';
@@ -9,9 +9,5 @@ export const barrier =
   (deps: StepDeps): MigrationStepActivities['barrier'] =>
   (of) =>
     stepOfRun(deps, withoutSchemas(of), (run, { signal }) =>
-      waitForWriters(
-        english('run.oldSystem'),
-        async () => (await run.source.freezing?.writers()) ?? [],
-        signal,
-      ),
+      waitForWriters(msg('run.oldSystem'), async () => (await run.source.freezing?.writers()) ?? [], signal),
     );

@@ -1,7 +1,7 @@
 import { createCutover, undoAttempt } from '@perennial/connectors/database/cutover/fence';
 import { hasSwitched, sideOf } from '@perennial/connectors/database/cutover/flip';
 import type { MigrationStepActivities, StepResult } from '@perennial/definitions/migration/activities';
-import { english } from '@perennial/messages/message';
+import { asEvidence, msg } from '@perennial/messages/message';
 import type { StepDeps } from './deps.ts';
 import { stepOfRun, withoutSchemas } from './open-run.ts';
 import type { OpenRun } from './run-context.ts';
@@ -25,6 +25,6 @@ export const findLiveSystem =
       if (of.rollbackFence !== undefined) return stopRollback(run, of.rollbackFence);
       if (!(await hasSwitched(run.target, run.run))) return passed();
       return stepResultOf([
-        { level: 'L0', id: 'switched', verdict: 'failed', evidence: english('run.switchedUnrecorded') },
+        { level: 'L0', id: 'switched', verdict: 'failed', ...asEvidence(msg('run.switchedUnrecorded')) },
       ]);
     });

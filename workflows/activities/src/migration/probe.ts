@@ -14,7 +14,8 @@ import type { Plan } from '@perennial/domain/migration/plan/rules';
 import { isFileSource } from '@perennial/domain/migration/plan/source-kind';
 import { fieldsOf } from '@perennial/domain/migration/report/fields';
 import type { Finding } from '@perennial/domain/migration/run/rules';
-import { capped, clip } from '../flow/capped.ts';
+import { msg } from '@perennial/messages/message';
+import { capped, clippedEvidence } from '../flow/capped.ts';
 import { captureFacts } from './capture-facts.ts';
 import type { StepDeps } from './deps.ts';
 import { expressionFacts } from './expression-facts.ts';
@@ -113,7 +114,7 @@ export const probe =
         ({ path, code, ...finding }): Finding => ({
           id: `plan.${code}${path.replaceAll('/', '.')}`,
           verdict: 'failed',
-          evidence: clip(`${path}: ${withRemedy(finding).message}`),
+          ...clippedEvidence(msg('list.labelled', { name: path, cause: withRemedy(finding) })),
         }),
       );
       if (errors.length > 0) return { verdict: 'failed', findings: capped(findings) };

@@ -4,8 +4,8 @@ import { SpillFile } from '@perennial/connectors/database/profile/spill-file';
 import type { MigrationStepActivities } from '@perennial/definitions/migration/activities';
 import { isShared } from '@perennial/domain/migration/plan/shared-tables';
 import type { Finding } from '@perennial/domain/migration/run/rules';
-import { english } from '@perennial/messages/message';
-import { capped, clip } from '../flow/capped.ts';
+import { msg } from '@perennial/messages/message';
+import { capped, clippedEvidence } from '../flow/capped.ts';
 import type { StepDeps } from './deps.ts';
 import type { Heartbeat } from './heartbeat.ts';
 import { stepOfRun } from './open-run.ts';
@@ -78,8 +78,8 @@ const stopsOf = ({ name, rows, stopped }: TableFacts): Finding[] =>
     id: `profile.${rule}.${column}`,
     table: name,
     verdict: 'failed',
-    evidence: clip(
-      english('run.wouldStop', { met, rows, rule: column === '' ? rule : `${rule} @ ${column}` }),
+    ...clippedEvidence(
+      msg('run.wouldStop', { met, rows, rule: column === '' ? rule : `${rule} @ ${column}` }),
     ),
   }));
 

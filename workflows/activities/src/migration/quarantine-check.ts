@@ -1,6 +1,6 @@
 import { countQuarantine } from '@perennial/connectors/database/quarantine/list';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
-import { english, msg } from '@perennial/messages/message';
+import { asEvidence, msg } from '@perennial/messages/message';
 import type { OpenRun } from './run-context.ts';
 
 /** Fails on open quarantined rows, which would otherwise be missing from the new system without approval. */
@@ -13,11 +13,12 @@ export const quarantineCheck = async (run: OpenRun, table: string): Promise<Chec
     level: 'L0',
     id: 'held-back',
     verdict: rows === 0 ? 'passed' : 'failed',
-    evidence:
+    ...asEvidence(
       rows === 0
-        ? english('run.quarantineEmpty')
-        : english('run.quarantined', {
+        ? msg('run.quarantineEmpty')
+        : msg('run.quarantined', {
             counts: open.map(({ rows, rule }) => msg('run.byRule', { rows, rule })),
           }),
+    ),
   };
 };

@@ -8,18 +8,18 @@ import { type TableTotals, totalsOf } from '@perennial/connectors/database/ledge
 import { quarantinedByRule } from '@perennial/connectors/database/quarantine/by-rule';
 import type { Measured, ReportCheck } from '@perennial/domain/migration/report/rules';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
-import { clip } from '../flow/capped.ts';
+import { briefEvidence } from '../flow/capped.ts';
 import type { StepDeps } from './deps.ts';
 import { loadName } from './open-run.ts';
 import type { OpenRun } from './run-context.ts';
 
 type Run = { tenant: string; no: string; load: string };
 
-export const reportCheck = ({ level, id, verdict, evidence, summary }: CheckResult): ReportCheck => ({
+export const reportCheck = ({ level, id, verdict, ...result }: CheckResult): ReportCheck => ({
   level,
   id,
   verdict,
-  evidence: clip(summary ?? evidence),
+  ...briefEvidence(result),
 });
 
 type Ledger = Pick<Measured, 'rows' | 'held' | 'rules'>;

@@ -18,7 +18,7 @@ import { openSource } from '@perennial/connectors/database/open-source';
 import type { MigrationStepActivities, StepResult } from '@perennial/definitions/migration/activities';
 import { evidenceOf } from '@perennial/domain/migration/message';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
-import { english } from '@perennial/messages/message';
+import { asEvidence, msg } from '@perennial/messages/message';
 import { advanceSource } from './counters.ts';
 import type { StepDeps } from './deps.ts';
 import { freezeLimitMs } from './freeze-limit.ts';
@@ -41,8 +41,8 @@ type RollbackSteps = Pick<
 type Check = CheckResult & { table?: string };
 
 const why = {
-  held: english('run.rejectedBySource'),
-  listed: english('run.notReplicated'),
+  held: msg('run.rejectedBySource'),
+  listed: msg('run.notReplicated'),
 } as const;
 
 /**
@@ -61,7 +61,7 @@ const unreplicatedChecks = async (run: OpenRun, late: boolean): Promise<Check[]>
             id: `back.${state}`,
             table: name,
             verdict: 'failed',
-            evidence: english('run.writesStay', { rows, why: why[state] }),
+            ...asEvidence(msg('run.writesStay', { rows, why: why[state] })),
           },
         ],
   );
@@ -73,7 +73,7 @@ const unreplicatedChecks = async (run: OpenRun, late: boolean): Promise<Check[]>
           level: 'L0',
           id: 'back.writes',
           verdict: 'passed',
-          evidence: english('run.writesSince', { rows }),
+          ...asEvidence(msg('run.writesSince', { rows })),
         },
       ];
 };
@@ -98,7 +98,7 @@ const scopeOf = ({ schema, plan }: OpenRun): FreezeScope => ({ schema, tables: w
 
 export const rollbackSteps = (deps: StepDeps): RollbackSteps => {
   const waitForTargetWriters = (run: OpenRun, signal: AbortSignal): Promise<StepResult> =>
-    waitForWriters(english('run.newSystem'), () => writersOf(run.target), signal);
+    waitForWriters(msg('run.newSystem'), () => writersOf(run.target), signal);
   return {
     checkReverse: (of) =>
       stepOfRun(deps, of, async (run) => stepResultOf(await unreplicatedChecks(run, of.late))),

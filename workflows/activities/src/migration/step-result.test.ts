@@ -1,4 +1,5 @@
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import { asEvidence, msg, toField } from '@perennial/messages/message';
 import { expect, test } from 'vitest';
 import { passed, stepResultOf } from './step-result.ts';
 
@@ -33,4 +34,26 @@ test('at most 50 findings of at most 300 characters; the others are counted', ()
   expect(findings).toHaveLength(50);
   expect(findings[49]?.evidence).toMatch(/^10 more findings/);
   expect(Math.max(...findings.map((f) => f.evidence.length))).toBe(300);
+});
+
+test('a finding keeps its code, but never parameters that its evidence does not show', () => {
+  const head = { level: 'L3', id: 'I1', verdict: 'failed' } as const;
+  const rows = asEvidence(msg('verify.sourceOnly', { row: 'Zhang San' }));
+  const summary = msg('verify.violations', { count: 1 });
+  const { findings } = stepResultOf([
+    { ...head, ...rows, ...toField('summary', summary) },
+    { ...head, ...rows, summary: 'one row' },
+    { ...head, ...asEvidence(msg('verify.queryFailed', { detail: 'x'.repeat(400) })) },
+  ]);
+  const finding = { id: 'L3.I1', verdict: 'failed' };
+  expect(findings).toEqual([
+    {
+      ...finding,
+      evidence: summary.message,
+      evidenceCode: 'verify.violations',
+      evidenceParams: { count: 1 },
+    },
+    { ...finding, evidence: 'one row' },
+    { ...finding, evidence: expect.stringMatching(/x…$/) },
+  ]);
 });

@@ -1,23 +1,16 @@
 import type { StepResult } from '@perennial/definitions/migration/activities';
 import type { Finding } from '@perennial/domain/migration/run/rules';
 import { type CheckResult, verdictOf } from '@perennial/domain/migration/verdict/rules';
-import { capped, clip } from '../flow/capped.ts';
+import { briefEvidence, capped } from '../flow/capped.ts';
 
-const findingOf = ({
-  level,
-  id,
-  verdict,
-  evidence,
-  summary,
-  table,
-}: CheckResult & { table?: string }): Finding[] =>
+const findingOf = ({ level, id, verdict, table, ...result }: CheckResult & { table?: string }): Finding[] =>
   verdict === 'passed'
     ? []
     : [
         {
           id: `${level}.${id}`,
           verdict,
-          evidence: clip(summary ?? evidence),
+          ...briefEvidence(result),
           ...(table === undefined ? {} : { table }),
         },
       ];

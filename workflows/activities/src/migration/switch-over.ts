@@ -7,7 +7,7 @@ import { flip, unflip, unflipFrozen } from '@perennial/connectors/database/cutov
 import { hasFreezeExpired, unfreezeDatabase } from '@perennial/connectors/database/cutover/freeze';
 import type { CutoverRef, StepResult } from '@perennial/definitions/migration/activities';
 import { tablesRead } from '@perennial/domain/migration/check/reads';
-import { english } from '@perennial/messages/message';
+import { asEvidence, msg } from '@perennial/messages/message';
 import { freezeLimitMs } from './freeze-limit.ts';
 import type { OpenRun } from './run-context.ts';
 import { passed, stepResultOf } from './step-result.ts';
@@ -18,7 +18,7 @@ export const aliasOf = ({ plan }: OpenRun): string => plan.cutover?.flip?.alias 
 export const rollbackFenceName = ({ run }: OpenRun): string => `${run} rollback`;
 
 const expired = (): StepResult => ({
-  ...stepResultOf([{ level: 'L3', id: 'freeze', verdict: 'failed', evidence: english('freeze.expired') }]),
+  ...stepResultOf([{ level: 'L3', id: 'freeze', verdict: 'failed', ...asEvidence(msg('freeze.expired')) }]),
   freezeExpired: true,
 });
 

@@ -1,5 +1,5 @@
 import type { StepResult } from '@perennial/definitions/migration/activities';
-import { english } from '@perennial/messages/message';
+import { asEvidence, type Message, msg } from '@perennial/messages/message';
 import { passed, stepResultOf } from './step-result.ts';
 
 /** How long transactions that were under way may take to end. */
@@ -8,7 +8,7 @@ const pollMs = 200;
 
 /** Waits for writers to finish, and lists any that remain after a minute. `where` names the system. */
 export const waitForWriters = async (
-  where: string,
+  where: Message,
   writersNow: () => Promise<string[]>,
   signal: AbortSignal,
 ): Promise<StepResult> => {
@@ -23,7 +23,7 @@ export const waitForWriters = async (
           level: 'L3',
           id: 'barrier',
           verdict: 'failed',
-          evidence: english('run.writers', { where, sessions: writers.slice(0, 10) }),
+          ...asEvidence(msg('run.writers', { where, sessions: writers.slice(0, 10) })),
         },
       ]);
     await new Promise((resolve) => setTimeout(resolve, pollMs));

@@ -11,7 +11,7 @@ import type { HealthResult } from '@perennial/domain/upgrade/health/rules';
 import { evaluateVersion, printedVersion } from '@perennial/domain/upgrade/health/version';
 import type { HealthCheck, Invariant, Step } from '@perennial/domain/upgrade/plan/rules';
 import type { Measured } from '@perennial/domain/upgrade/site/rules';
-import { english } from '@perennial/messages/message';
+import { asEvidence, english, evidenceIn, msg } from '@perennial/messages/message';
 import type { OpenSite } from './at-site.ts';
 import type { Observation } from './observations.ts';
 
@@ -32,7 +32,7 @@ const runSequentially = async <C extends { id: string }>(
     const from = performance.now();
     const result = await look(check, waiting).catch((error: unknown): HealthResult => {
       if (signal.aborted || !over.aborted) throw error;
-      return { id: check.id, verdict: 'inconclusive', evidence: english('health.noTime') };
+      return { id: check.id, verdict: 'inconclusive', ...asEvidence(msg('health.noTime')) };
     });
     seen.push({ ...result, tookMs: Math.round(performance.now() - from) });
   }
@@ -51,11 +51,13 @@ export const runHealthChecks = (
 /** Measures each invariant's whole result, and stores its rows. Pass the outcome to `measuredIn`. */
 export const measureAll = (site: OpenSite, invariants: readonly Invariant[]): Promise<CheckObservation[]> =>
   runSequentially(site, invariants, async ({ id, probe }, waiting) => {
-    const { value, digest, evidence } = await measure(probe, site.probed, { ...waiting, whole: true });
-    if (value === undefined) return { id, verdict: 'inconclusive', evidence };
+    const measured = await measure(probe, site.probed, { ...waiting, whole: true });
+    const { value, digest } = measured;
+    const evidence = asEvidence(evidenceIn(measured));
+    if (value === undefined) return { id, verdict: 'inconclusive', ...evidence };
     if (digest?.text !== undefined) await site.invariantRows.put(site.record, { id, value }, digest.text);
     // A command's short output needs no mark: it has always been recorded in full.
-    return { id, verdict: 'passed', evidence, value, isWhole: probe.kind === 'sql' };
+    return { id, verdict: 'passed', ...evidence, value, isWhole: probe.kind === 'sql' };
   });
 
 export const compareAll = (
@@ -66,7 +68,7 @@ export const compareAll = (
   runSequentially(site, invariants, async (one, waiting) => {
     const { id, probe } = one;
     const value = before[id];
-    if (value === undefined) return { id, verdict: 'inconclusive', evidence: english('health.noBaseline') };
+    if (value === undefined) return { id, verdict: 'inconclusive', ...asEvidence(msg('health.noBaseline')) };
     if (!(wholeKey in before) && !isFingerprint(value))
       return compareAsEarlier(one, site.probed, value, waiting);
     const now = await measure(probe, site.probed, { ...waiting, whole: true });

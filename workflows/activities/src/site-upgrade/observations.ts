@@ -4,11 +4,12 @@ import type {
   SiteAnswer,
   SiteResult,
 } from '@perennial/definitions/site-upgrade/activities';
-import { shortened } from '../flow/capped.ts';
+import { asEvidence, type Coded, evidenceIn, trusted } from '@perennial/messages/message';
+import { briefEvidence, shortened } from '../flow/capped.ts';
 import type { SiteDeps } from './deps.ts';
 
 /** `summary` replaces the evidence in the workflow's result when its beginning is uninformative. */
-export type Observation = SiteResult & { summary?: string };
+export type Observation = SiteResult & Partial<Coded<'summary'>>;
 
 /** Stores the full evidence and returns results that fit one payload together with `beside`. */
 export const recordObservations = async (
@@ -18,18 +19,22 @@ export const recordObservations = async (
   seen: readonly Observation[],
   beside: Partial<Measurement> = {},
 ): Promise<SiteAnswer> => {
-  const results = seen.map(({ id, verdict, evidence }) => ({ id, verdict, evidence }));
+  const results = seen.map(({ id, verdict, ...result }) => ({
+    id,
+    verdict,
+    ...asEvidence(trusted(evidenceIn(result))),
+  }));
   await store.siteUpgrades.noteEvidence(
     { tenant, upgrade, site },
     { attempt, what, at: Date.now(), results },
   );
-  const told = seen.map(({ id, verdict, evidence, summary = evidence, tookMs, isBinding, warning }) => ({
+  const told = seen.map(({ id, verdict, tookMs, isBinding, warning, ...result }) => ({
     id,
     verdict,
     tookMs,
     ...(warning && { warning }),
     ...(isBinding ? { isBinding } : {}),
-    evidence: summary,
+    ...briefEvidence(result),
   }));
   return { results: shortened(told, beside) };
 };

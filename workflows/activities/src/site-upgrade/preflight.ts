@@ -4,7 +4,7 @@ import { systemActor } from '@perennial/domain/scope/rules';
 import { unresolvedStates } from '@perennial/domain/ticket/rules';
 import { withoutBaseline } from '@perennial/domain/upgrade/health/rules';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
-import { english } from '@perennial/messages/message';
+import { asEvidence, type Coded, evidenceIn, msg } from '@perennial/messages/message';
 import { atSite } from './at-site.ts';
 import { checkVersion, measuredIn, runHealthChecks } from './checks.ts';
 import { deliverAll } from './deliver.ts';
@@ -18,9 +18,9 @@ const space = (freeBytes: number | undefined, wanted: number | undefined): Obser
   if (wanted === undefined) return [];
   const of = { id: 'site.space', tookMs: 0 };
   if (freeBytes === undefined)
-    return [{ ...of, verdict: 'inconclusive', evidence: english('site.spaceUnknown') }];
-  const evidence = english('site.space', { freeBytes, wanted });
-  return [{ ...of, verdict: freeBytes >= wanted ? 'passed' : 'failed', evidence }];
+    return [{ ...of, verdict: 'inconclusive', ...asEvidence(msg('site.spaceUnknown')) }];
+  const evidence = asEvidence(msg('site.space', { freeBytes, wanted }));
+  return [{ ...of, verdict: freeBytes >= wanted ? 'passed' : 'failed', ...evidence }];
 };
 
 /** A site with an open P1 or P2 is not upgraded. */
@@ -36,8 +36,8 @@ const tickets = async (
     id: 'site.tickets',
     tookMs: 0,
     ...(open.length === 0
-      ? { verdict: 'passed', evidence: english('site.noIncidents') }
-      : { verdict: 'failed', evidence: english('site.incidents', { tickets: open }) }),
+      ? { verdict: 'passed', ...asEvidence(msg('site.noIncidents')) }
+      : { verdict: 'failed', ...asEvidence(msg('site.incidents', { tickets: open })) }),
   };
 };
 
@@ -48,8 +48,8 @@ const replaced = async (
 ): Promise<Observation[]> => {
   const run = await store.upgrades.get({ tenant, actor: systemActor, requestId: upgrade }, upgrade);
   if (!run || run.planHash === planHash) return [];
-  const evidence = english('site.planChanged');
-  return [{ id: 'site.plan', verdict: 'failed', evidence, tookMs: 0, isBinding: true }];
+  const evidence = asEvidence(msg('site.planChanged'));
+  return [{ id: 'site.plan', verdict: 'failed', ...evidence, tookMs: 0, isBinding: true }];
 };
 
 /** A withdrawn release must not be installed at further sites. */
@@ -60,12 +60,12 @@ const withdrawn = async (
 ): Promise<Observation[]> => {
   const scope = { tenant, actor: systemActor, requestId: upgrade };
   if ((await store.releases.get(scope, release))?.state !== 'withdrawn') return [];
-  const evidence = english('site.releaseWithdrawn', { release: releaseId(release) });
-  return [{ id: 'site.release', verdict: 'failed', evidence, tookMs: 0, isBinding: true }];
+  const evidence = asEvidence(msg('site.releaseWithdrawn', { release: releaseId(release) }));
+  return [{ id: 'site.release', verdict: 'failed', ...evidence, tookMs: 0, isBinding: true }];
 };
 
-const otherVersion = ({ evidence }: Observation): Pick<Observation, 'evidence' | 'isBinding'> => ({
-  evidence: english('site.correctInstalled', { evidence }),
+const otherVersion = (seen: Observation): Coded<'evidence'> & Pick<Observation, 'isBinding'> => ({
+  ...asEvidence(msg('site.correctInstalled', { evidence: evidenceIn(seen) })),
   isBinding: true,
 });
 

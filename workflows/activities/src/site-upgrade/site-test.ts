@@ -8,7 +8,7 @@ import { scriptsIn } from '@perennial/domain/upgrade/plan/scripts';
 import { trySyntax } from '@perennial/features/site-test/worker/syntax';
 import { tryTables } from '@perennial/features/site-test/worker/tables';
 import { failed, passed, runTrials, warned } from '@perennial/features/site-test/worker/trial';
-import { english } from '@perennial/messages/message';
+import { asEvidence, english, evidenceIn, msg } from '@perennial/messages/message';
 import type { OpenSite } from './at-site.ts';
 import type { Observation } from './observations.ts';
 
@@ -16,10 +16,10 @@ import type { Observation } from './observations.ts';
 const cannotRun = (evidence: string): boolean =>
   [126, 127].some((code) => evidence.startsWith(english('health.exitCode', { code })));
 
-const observationOf = ({ id, outcome, evidence }: TestItem, tookMs: number): Observation => ({
+const observationOf = ({ id, outcome, ...evidence }: TestItem, tookMs: number): Observation => ({
   id: `site.${id.replace('/', '.')}`,
   verdict: outcome === 'failed' ? 'failed' : 'passed',
-  evidence,
+  ...evidence,
   tookMs,
   ...((outcome === 'warning' || outcome === 'notTried') && { warning: true }),
 });
@@ -48,7 +48,7 @@ export const testBeforeDowntime = async ({
   };
   const tryScripts = async () => {
     const result = await trySyntax(scriptsIn(plan));
-    return isLenient && result.outcome === 'failed' ? warned(result.evidence) : result;
+    return isLenient && result.outcome === 'failed' ? warned(evidenceIn(result)) : result;
   };
   const probes = readingChecks(plan)
     .filter(({ part }) => part === 'prerequisites' || part === 'invariant')
@@ -62,7 +62,7 @@ export const testBeforeDowntime = async ({
     items.push(...(await runTrials([trial], limited)));
   signal.throwIfAborted();
   const open = items.filter(({ outcome }) => outcome !== 'passed');
-  const summary = { id: 'test', ...passed(english('siteTest.allPassed', { count: items.length })) };
+  const summary = { id: 'test', ...passed(msg('siteTest.allPassed', { count: items.length })) };
   return (open.length > 0 ? open : [summary]).map((item) =>
     observationOf(item, Math.round(performance.now() - began)),
   );
@@ -82,7 +82,7 @@ export const outdatedAgent = async ({
   return {
     id: 'site.agent',
     verdict: 'failed',
-    evidence: english('siteTest.agentOld'),
+    ...asEvidence(msg('siteTest.agentOld')),
     tookMs: 0,
     isBinding: true,
   };

@@ -1,6 +1,6 @@
 import type { SiteStepActivities } from '@perennial/definitions/site-upgrade/activities';
 import { comparesSeparately } from '@perennial/domain/upgrade/site/terms/rules';
-import { english } from '@perennial/messages/message';
+import { asEvidence, msg } from '@perennial/messages/message';
 import { atSite } from './at-site.ts';
 import { checkVersion, compareAll, measureAll, measuredIn, runHealthChecks } from './checks.ts';
 import { compareWithEarlier, recordData } from './compare-data.ts';
@@ -16,7 +16,7 @@ export const measureInvariants =
       const all =
         seen.length > 0
           ? seen
-          : [{ id: 'invariants', verdict: 'passed', evidence: english('health.none'), tookMs: 0 } as const];
+          : [{ id: 'invariants', verdict: 'passed', ...asEvidence(msg('health.none')), tookMs: 0 } as const];
       const data = of.change ? [await recordData(deps, site, of.change)] : [];
       const measured = measuredIn(seen);
       return {

@@ -1,9 +1,10 @@
 import type { UpgradeFinding } from '@perennial/definitions/upgrade/activities';
+import { withRemedy } from '@perennial/domain/input/advice';
 import { checkUpgrade } from '@perennial/domain/upgrade/check/check';
 import type { UpgradeFacts } from '@perennial/domain/upgrade/check/facts';
 import { warningsOf } from '@perennial/domain/upgrade/check/warnings';
 import { upgradeFacts } from '@perennial/store/site/upgrade-facts';
-import { capped, clip } from '../flow/capped.ts';
+import { capped, clip, clippedEvidence } from '../flow/capped.ts';
 import type { UpgradeDeps } from './deps.ts';
 import type { OpenUpgrade } from './open-upgrade.ts';
 import { rehearsalNotes } from './rehearsal-notes.ts';
@@ -35,11 +36,11 @@ export const revalidatePlan = async (
   const errors = found
     // The workflow enforces the notice period itself.
     .filter(({ level, code }) => level === 'error' && code !== 'notice')
-    .map(({ path, message, remedy }) => ({
-      id: clip(`${path} ${message}`),
+    .map((finding) => ({
+      id: clip(`${finding.path} ${finding.message}`),
       verdict: 'failed' as const,
       waivable: false,
-      evidence: clip(`${message} ${remedy}`),
+      ...clippedEvidence({ ...withRemedy(finding), message: `${finding.message} ${finding.remedy}` }),
     }));
   return { facts, findings: capped([...errors, ...(tested?.findings ?? [])]) };
 };

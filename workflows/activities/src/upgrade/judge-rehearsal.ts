@@ -3,8 +3,8 @@ import { recipeSteps } from '@perennial/domain/upgrade/plan/steps';
 import { rehearsalId } from '@perennial/domain/upgrade/rehearsal/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { assumedStepMs } from '@perennial/domain/upgrade/site/terms/rules';
-import { english } from '@perennial/messages/message';
-import { clip } from '../flow/capped.ts';
+import { english, msg } from '@perennial/messages/message';
+import { clippedEvidence } from '../flow/capped.ts';
 import { revalidatePlan } from './check-plan.ts';
 import type { UpgradeDeps } from './deps.ts';
 import { mustHaveEnded, openUpgrade } from './open-upgrade.ts';
@@ -19,7 +19,7 @@ const faultOf = (site: SiteUpgrade | undefined): UpgradeFinding | undefined => {
     id: 'rehearsal',
     verdict: 'failed',
     waivable: false,
-    evidence: clip(english('site.rehearsalFailed', { site: site?.site ?? '-', why: reason })),
+    ...clippedEvidence(msg('site.rehearsalFailed', { site: site?.site ?? '-', why: reason })),
   };
 };
 

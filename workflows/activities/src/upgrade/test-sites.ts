@@ -6,7 +6,7 @@ import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import type { TestForPlan } from '@perennial/features/background';
 import { msg } from '@perennial/messages/message';
 import { inParallel } from '@perennial/service-kit/in-parallel';
-import { clip } from '../flow/capped.ts';
+import { clippedEvidence } from '../flow/capped.ts';
 import { withHeartbeat } from '../migration/heartbeat.ts';
 
 const sitesAtOnce = 10;
@@ -54,7 +54,7 @@ export const testSites = (
         id,
         verdict: 'failed',
         waivable: true,
-        evidence: clip(problem.message),
+        ...clippedEvidence(problem),
       }),
     );
     return { warnings, findings: plan.version === 2 ? findings : [] };

@@ -1,4 +1,5 @@
 import type { Finding } from '@perennial/domain/migration/run/rules';
+import { asReason } from '@perennial/messages/plain';
 import { block, type Draft } from './draft.ts';
 
 /** Not the name of a step, so the rounds go on for all other tables. */
@@ -11,13 +12,13 @@ export const handleStalled = (draft: Draft, stalled: readonly Finding[] = []): v
   const left = record.blockers.filter((b) => b.step !== step || stalled.some((f) => f.table === b.table));
   if (left.length < record.blockers.length) state.unshown = true;
   record.blockers = left;
-  for (const { id, table, verdict, evidence } of stalled)
+  for (const { id, table, verdict, ...finding } of stalled)
     block(draft, {
       step,
       ...(table === undefined ? {} : { table }),
       finding: id,
       verdict,
-      reason: evidence,
+      ...asReason(finding),
       waivable: false,
     });
 };

@@ -1,7 +1,7 @@
 /** Handles step results. Anything but a full pass blocks the run or backs out the cutover. */
 import type { AcceptedRisk, Finding, MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { Verdict } from '@perennial/domain/migration/verdict/rules';
-import { english } from '@perennial/messages/plain';
+import { asReason, english } from '@perennial/messages/plain';
 import type { StepResult } from './activities.ts';
 import { handleBatch } from './batches.ts';
 import { backOut } from './cutover.ts';
@@ -70,13 +70,13 @@ const openOf = (
 };
 
 const blockBy = (draft: Draft, { step, table }: Work, findings: Finding[]): void => {
-  for (const { id, table: of = table, verdict, evidence } of findings)
+  for (const { id, table: of = table, verdict, ...finding } of findings)
     block(draft, {
       step,
       ...(of === undefined ? {} : { table: of }),
       ...(id === '' ? {} : { finding: id }),
       verdict,
-      reason: evidence,
+      ...asReason(finding),
       waivable: id !== '' && waivable.includes(step),
     });
 };

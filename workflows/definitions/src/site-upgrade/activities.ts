@@ -2,6 +2,7 @@
  * Activities of a site upgrade. All are idempotent: steps by their order key, checks by being read-only.
  * Implementations store the full output as evidence.
  */
+
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import type { Positioned } from '@perennial/domain/flow/interruption/rules';
 import type { Part } from '@perennial/domain/flow/parts/rules';
@@ -12,6 +13,7 @@ import type { SafetyCopy } from '@perennial/domain/upgrade/safety-copy/rules';
 import type { Renewal } from '@perennial/domain/upgrade/site/renewal/rules';
 import type { Comparison, Measured, SiteEvent, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import type { SiteTerms } from '@perennial/domain/upgrade/site/terms/rules';
+import type { Coded } from '@perennial/messages/plain';
 import type { Outcome } from '../approval/contract.ts';
 
 export type SiteRef = {
@@ -58,12 +60,10 @@ export type LossToApprove = Omit<SiteRef, 'attempt'> &
     loss: Loss;
   };
 
-/** One step, or one check by its id. */
-export type SiteResult = {
+/** One step, or one check by its id. `evidence` has at most 300 characters, and no personal data. */
+export type SiteResult = Coded<'evidence'> & {
   id: string;
   verdict: Verdict;
-  /** At most 300 characters, without personal data. */
-  evidence: string;
   tookMs: number;
   /** The finding cannot be waived. */
   isBinding?: true;

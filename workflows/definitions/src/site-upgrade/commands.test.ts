@@ -242,3 +242,19 @@ test('the details of a site show its window only while it runs, and its rollback
   for (const game of [done(), rolledBack(), skipped()])
     expect(details(game)).not.toMatch(/维护窗口|截止|下一时间点|进行中/);
 });
+
+test('a step and its blocker keep the code of the finding', () => {
+  const found = {
+    evidence: 'Open: T-1.',
+    evidenceCode: 'site.incidents',
+    evidenceParams: { tickets: ['T-1'] },
+  };
+  const game = play();
+  game.start(() => ({ results: [{ id: 'site.incidents', verdict: 'failed', tookMs: 0, ...found }] }));
+  expect(game.record()).toMatchObject({
+    steps: [found],
+    blockers: [
+      { reason: found.evidence, reasonCode: found.evidenceCode, reasonParams: found.evidenceParams },
+    ],
+  });
+});

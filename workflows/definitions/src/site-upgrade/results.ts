@@ -3,7 +3,7 @@
 import { verdictOf } from '@perennial/domain/migration/verdict/rules';
 import { losesData } from '@perennial/domain/upgrade/loss/rules';
 import { isRollingBack, type StepRun } from '@perennial/domain/upgrade/site/rules';
-import { english } from '@perennial/messages/plain';
+import { asEvidence, asReason, english, evidenceIn } from '@perennial/messages/plain';
 import { type Action, isDown, nextAction } from './actions.ts';
 import type { Measurement, SiteAnswer, SiteResult, WindowResult } from './activities.ts';
 import { leaveWindow, nextSoakCheck } from './advance.ts';
@@ -21,13 +21,13 @@ const isWaivable = ({ does }: Action): boolean => !['run', 'undo', 'count', 'del
 const write = (
   { state: { record }, now }: Draft,
   action: Action,
-  { id, verdict, evidence, tookMs, warning }: SiteResult,
+  { id, verdict, tookMs, warning, ...result }: SiteResult,
 ): void => {
   const run: StepRun = {
     id,
     stage: action.stage,
     verdict,
-    evidence: evidence.slice(0, 300),
+    ...asEvidence({ ...evidenceIn(result), message: result.evidence.slice(0, 300) }),
     at: now,
     tookMs,
     ...(warning && { warning }),
@@ -84,12 +84,12 @@ const handleOverrun = (draft: Draft, action: Action, why: string): void => {
 };
 
 const blockOn = (draft: Draft, action: Action, open: readonly SiteResult[]): void => {
-  for (const { id, verdict, evidence, isBinding } of open)
+  for (const { id, verdict, isBinding, ...result } of open)
     block(draft, {
       step: action.name,
       finding: id,
       ...(verdict === 'passed' ? {} : { verdict }),
-      reason: evidence,
+      ...asReason(result),
       waivable: isWaivable(action) && !isBinding,
     });
 };

@@ -1,4 +1,5 @@
 /** Activities of the upgrade workflow. All are idempotent. */
+
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import type { Part } from '@perennial/domain/flow/parts/rules';
 import type { Verdict } from '@perennial/domain/migration/verdict/rules';
@@ -6,15 +7,14 @@ import type { Person } from '@perennial/domain/signature/rules';
 import type { UpgradeGate } from '@perennial/domain/upgrade/run/phases/rules';
 import type { UpgradeEvent, UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import type { WaveTerms } from '@perennial/domain/upgrade/run/terms/rules';
+import type { Coded } from '@perennial/messages/plain';
 
 export type UpgradeRef = { tenant: string; no: string; planHash: string };
 
-/** The same finding keeps its id when it is found again. */
-export type UpgradeFinding = {
+/** The same finding keeps its id when it is found again. `evidence` has at most 300 characters. */
+export type UpgradeFinding = Coded<'evidence'> & {
   id: string;
   verdict: Exclude<Verdict, 'passed'>;
-  /** At most 300 characters. */
-  evidence: string;
   /** A person may accept it as a risk. */
   waivable: boolean;
 };

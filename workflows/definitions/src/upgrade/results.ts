@@ -4,7 +4,7 @@ import { systemActor } from '@perennial/domain/scope/rules';
 import { rehearsalGates } from '@perennial/domain/upgrade/rehearsal/rules';
 import type { UpgradeGate, UpgradePhase } from '@perennial/domain/upgrade/run/phases/rules';
 import { noSites, type WaveRun } from '@perennial/domain/upgrade/run/rules';
-import { english } from '@perennial/messages/plain';
+import { asReason, english } from '@perennial/messages/plain';
 import type { Outcome } from '../approval/contract.ts';
 import * as gates from '../flow/gates.ts';
 import { leaveOut } from '../flow/phase-clock.ts';
@@ -66,8 +66,8 @@ export const handleResult = (draft: Draft, key: string, answer: StepAnswer): voi
     block(draft, { step, reason: english('upgrade.noSiteLeft'), waivable: false });
     return;
   }
-  for (const { id, verdict, evidence, waivable } of open)
-    block(draft, { step, finding: id, verdict, reason: evidence, waivable });
+  for (const { id, verdict, waivable, ...finding } of open)
+    block(draft, { step, finding: id, verdict, ...asReason(finding), waivable });
   if (open.length === 0) passStep(draft, step, { findings, ...found });
 };
 

@@ -8,6 +8,7 @@ import { locale, t } from '@perennial/cli-kit/language';
 import { choice } from '@perennial/cli-kit/options/common';
 import { labelled, lines } from '@perennial/cli-kit/output/format';
 import type { MigrationReport } from '@perennial/client/client';
+import type { JsonValue } from '@perennial/domain/audit/rules';
 import { differencesOf } from '@perennial/domain/migration/report/differences';
 import { canonicalize } from '@perennial/domain/signature/canonicalize';
 import { type ClaimName, sha256, storedReport } from './prove.ts';
@@ -38,7 +39,9 @@ const verify = async (cli: Cli, given: string | undefined, file: string): Promis
   const { document } = await storedReport(cli, no);
   const verdict = verdictOf(bytes, copy, document);
   const found = (
-    copy && verdict.judged === 'reportForged' ? differencesOf(copy, document.report ?? null) : []
+    copy && verdict.judged === 'reportForged'
+      ? differencesOf(copy, (document.report ?? null) as JsonValue)
+      : []
   ).map((one) => ({
     path: one.path,
     copy: JSON.stringify(one.reported),

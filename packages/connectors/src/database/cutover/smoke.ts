@@ -1,6 +1,6 @@
 import { evidenceOf } from '@perennial/domain/migration/message';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
-import { english } from '@perennial/messages/message';
+import { asEvidence, msg } from '@perennial/messages/message';
 import type pg from 'pg';
 import { reasonOf } from '../../errors.ts';
 import { inTransaction } from '../ledger/transaction.ts';
@@ -48,8 +48,8 @@ export const smokeCheck = async (
     }
   }
   if (isMeaningless) return { ...head, verdict: 'skipped', ...evidenceOf('smoke.notRehearsed', { id }) };
-  const by = role === undefined ? english('smoke.asMigrationUser') : english('smoke.asRole', { name: role });
-  if (rows > 0) return { ...head, verdict: 'passed', evidence: english('smoke.rows', { rows, by }) };
+  const by = role === undefined ? msg('smoke.asMigrationUser') : msg('smoke.asRole', { name: role });
+  if (rows > 0) return { ...head, verdict: 'passed', ...asEvidence(msg('smoke.rows', { rows, by })) };
   const params = { id, sql: excerpt(sql) };
   const why =
     role === undefined

@@ -1,5 +1,5 @@
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
-import { english } from '@perennial/messages/message';
+import { asEvidence, msg } from '@perennial/messages/message';
 import type pg from 'pg';
 import { type TableTotals, totalsOf } from '../ledger/totals.ts';
 import type { ReadSpec, SourcePort } from '../ports.ts';
@@ -21,11 +21,12 @@ export const verifyCount = async (
 ): Promise<CheckResult> => {
   const head = { level: 'L0', id: 'source-count' } as const;
   const totals = known ?? (await totalsOf(job.target, job.run, [job.name]))[0];
-  if (totals === undefined) return { ...head, verdict: 'inconclusive', evidence: english('verify.noLedger') };
+  if (totals === undefined)
+    return { ...head, verdict: 'inconclusive', ...asEvidence(msg('verify.noLedger')) };
   const rows = counted ?? (await job.source.count(job.spec));
   return {
     ...head,
     verdict: rows === totals.read ? 'passed' : 'failed',
-    evidence: english('verify.sourceCount', { rows: String(rows), read: String(totals.read) }),
+    ...asEvidence(msg('verify.sourceCount', { rows: String(rows), read: String(totals.read) })),
   };
 };

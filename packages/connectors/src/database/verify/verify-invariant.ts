@@ -1,6 +1,6 @@
 import type { Invariant } from '@perennial/domain/migration/plan/rules';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
-import { english } from '@perennial/messages/message';
+import { asEvidence, english, msg, sentences, toField } from '@perennial/messages/message';
 import type pg from 'pg';
 import { reasonOf } from '../../errors.ts';
 import { isUnavailable } from '../is-unavailable.ts';
@@ -55,16 +55,18 @@ export const verifyInvariant = async (
     if (invariant.source === undefined) {
       const rows = await askTarget(invariant.target, shown + 1);
       if (rows.length === 0)
-        return { ...head, verdict: 'passed', evidence: english('verify.invariantHolds') };
+        return { ...head, verdict: 'passed', ...asEvidence(msg('verify.invariantHolds')) };
       const more = rows.length > shown ? '\n…' : '';
       return {
         ...head,
         verdict: 'failed',
         evidence: `${english('verify.violatedBy')}\n${rows.slice(0, shown).map(line).join('\n')}${more}`,
-        summary:
+        ...toField(
+          'summary',
           rows.length > shown
-            ? english('verify.manyViolations', { count: shown })
-            : english('verify.violations', { count: rows.length }),
+            ? msg('verify.manyViolations', { count: shown })
+            : msg('verify.violations', { count: rows.length }),
+        ),
       };
     }
     const limit = 100_000;
@@ -76,23 +78,24 @@ export const verifyInvariant = async (
       return {
         ...head,
         verdict: 'inconclusive',
-        evidence: english('verify.tooManyRows', { limit }),
+        ...asEvidence(msg('verify.tooManyRows', { limit })),
       };
     const [expected, actual] = [before, after].map((rows) => rows.map(line).sort());
     const lost = without(expected ?? [], actual ?? []);
     const added = without(actual ?? [], expected ?? []);
     if (before.length === after.length && lost.length === 0 && added.length === 0)
-      return { ...head, verdict: 'passed', evidence: english('verify.rowsEqual', { count: before.length }) };
+      return { ...head, verdict: 'passed', ...asEvidence(msg('verify.rowsEqual', { count: before.length })) };
     const words = [
       ...lost.slice(0, shown).map((row) => english('verify.sourceOnly', { row })),
       ...added.slice(0, shown).map((row) => english('verify.targetOnly', { row })),
     ];
-    const counts = english('verify.rowCounts', { before: before.length, after: after.length });
+    const counts = msg('verify.rowCounts', { before: before.length, after: after.length });
+    const unmatched = msg('verify.unmatchedRows', { before: lost.length, after: added.length });
     return {
       ...head,
       verdict: 'failed',
-      evidence: [counts, ...words].join('\n'),
-      summary: `${counts} ${english('verify.unmatchedRows', { before: lost.length, after: added.length })}`,
+      evidence: [counts.message, ...words].join('\n'),
+      ...toField('summary', sentences(counts, unmatched)),
     };
   } catch (error) {
     // An outage is retried instead of being reported as a finding.
@@ -100,7 +103,7 @@ export const verifyInvariant = async (
     return {
       ...head,
       verdict: 'inconclusive',
-      evidence: english('verify.queryFailed', { detail: reasonOf(error) }),
+      ...asEvidence(msg('verify.queryFailed', { detail: reasonOf(error) })),
     };
   }
 };

@@ -3,7 +3,7 @@
  * since the cutover.
  */
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
-import { english } from '@perennial/messages/message';
+import { asEvidence, msg, toField } from '@perennial/messages/message';
 import { bucketOf } from '../checksum/bucket-sums.ts';
 import type { Difference } from '../checksum/find-differences.ts';
 import type { Change } from '../delta/ports.ts';
@@ -176,7 +176,7 @@ export const verifySince = async (job: VerifySince): Promise<Sealed> => {
   const sums = await compareSums(job);
   if ('notEnded' in sums)
     return {
-      results: [{ level: 'L0', id: 'counts', verdict: 'inconclusive', evidence: sums.notEnded }],
+      results: [{ level: 'L0', id: 'counts', verdict: 'inconclusive', ...asEvidence(sums.notEnded) }],
       written: 0,
     };
   const { totals } = sums;
@@ -184,12 +184,14 @@ export const verifySince = async (job: VerifySince): Promise<Sealed> => {
     level: 'L0',
     id: 'accounts',
     verdict: totals.read === totals.written + totals.quarantined + totals.merged ? 'passed' : 'failed',
-    evidence: english('verify.accounts', {
-      read: String(totals.read),
-      written: String(totals.written),
-      quarantined: String(totals.quarantined),
-      merged: String(totals.merged),
-    }),
+    ...asEvidence(
+      msg('verify.accounts', {
+        read: String(totals.read),
+        written: String(totals.written),
+        quarantined: String(totals.quarantined),
+        merged: String(totals.merged),
+      }),
+    ),
   };
   const wrong = sums.compared.filter(({ differing }) => differing.length > 0);
   const { found } = await findDifferingRows(job, wrong, Number.POSITIVE_INFINITY);
@@ -198,10 +200,13 @@ export const verifySince = async (job: VerifySince): Promise<Sealed> => {
   const written = hasKey ? rowsIn(found) - rowsIn(strange) : found.length - strange.length;
   const head = { level: 'L2', id: 'since' } as const;
   if (strange.length === 0) {
-    const evidence = english('verify.onlyUserWrites', { written });
-    return { results: [accounts, { ...head, verdict: 'passed', evidence }], written };
+    const evidence = asEvidence(msg('verify.onlyUserWrites', { written }));
+    return { results: [accounts, { ...head, verdict: 'passed', ...evidence }], written };
   }
-  const summary = english('verify.unexplained', { summary: summaryOf(strange, 0) });
-  const evidence = [summary, ...strange.slice(0, named).map(describe)].join('\n');
-  return { results: [accounts, { ...head, verdict: 'failed', evidence, summary }], written };
+  const summary = msg('verify.unexplained', { summary: summaryOf(strange, 0) });
+  const evidence = [summary.message, ...strange.slice(0, named).map(describe)].join('\n');
+  return {
+    results: [accounts, { ...head, verdict: 'failed', evidence, ...toField('summary', summary) }],
+    written,
+  };
 };

@@ -4,7 +4,7 @@
  */
 import type { RowMapper, SourceRow } from '@perennial/domain/migration/row/rules';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
-import { english } from '@perennial/messages/message';
+import { asEvidence, msg, sentences } from '@perennial/messages/message';
 import type pg from 'pg';
 import type { XXHashAPI } from 'xxhash-wasm';
 import { BucketSums, loadHash } from '../checksum/bucket-sums.ts';
@@ -64,13 +64,13 @@ export const verifySource = async (job: VerifySource): Promise<CheckResult & { d
     return {
       ...head,
       verdict: 'inconclusive',
-      evidence: english('verify.merged'),
+      ...asEvidence(msg('verify.merged')),
     };
   const tables = writes.map((write) => write.table);
   const expected = await sumsOf(target, run, name, tables);
   const totals = (await totalsOf(target, run, [name]))[0];
   if (expected === undefined || totals === undefined)
-    return { ...head, verdict: 'inconclusive', evidence: english('verify.loadRunning') };
+    return { ...head, verdict: 'inconclusive', ...asEvidence(msg('verify.loadRunning')) };
   const hash = await loadHash();
   const there = summing(hash, writes, expected);
   const map = batchMapper({ mapper, fields: spec.columns.length, sinks: there.sinks });
@@ -104,21 +104,21 @@ export const verifySource = async (job: VerifySource): Promise<CheckResult & { d
   const wrong = tables.flatMap((table) => {
     const [written, refused, all] = [expected.get(table), heldBack.get(table), found.get(table)];
     if (written === undefined || refused === undefined || all === undefined)
-      return [english('verify.sumsMissing', { table })];
+      return [msg('verify.sumsMissing', { table })];
     written.addAll(refused);
     const differing = written.differing(all);
     buckets.set(table, new Set(differing));
     return differing.length === 0
       ? []
-      : [english('verify.sumsDiffer', { differing: differing.length, total: all.sums.length, table })];
+      : [msg('verify.sumsDiffer', { differing: differing.length, total: all.sums.length, table })];
   });
-  const counts = english('verify.sourceCountNow', { rows: read, read: String(totals.read) });
+  const counts = msg('verify.sourceCountNow', { rows: read, read: String(totals.read) });
   return BigInt(read) === totals.read && wrong.length === 0
-    ? { ...head, verdict: 'passed', evidence: `${counts} ${english('verify.allMatch')}` }
+    ? { ...head, verdict: 'passed', ...asEvidence(sentences(counts, msg('verify.allMatch'))) }
     : {
         ...head,
         verdict: 'failed',
         differing: buckets,
-        evidence: [counts, ...wrong].join(' '),
+        ...asEvidence(sentences(counts, ...wrong)),
       };
 };

@@ -2,7 +2,7 @@
 import type { VerifyLevel } from '@perennial/domain/migration/plan/rules';
 import type { RowMapper } from '@perennial/domain/migration/row/rules';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
-import { english, msg } from '@perennial/messages/message';
+import { asEvidence, english, type Message, msg, sentences } from '@perennial/messages/message';
 import type pg from 'pg';
 import type { BucketSums } from '../checksum/bucket-sums.ts';
 import { type Difference, type FindDifferences, findDifferences } from '../checksum/find-differences.ts';
@@ -105,7 +105,7 @@ const boundOf = async ({ target, run, name }: VerifyTable): Promise<string[] | u
 
 export type Compared = { table: string; expected: BucketSums; rows: number; differing: number[] };
 export type Totals = Awaited<ReturnType<typeof totalsOf>>[number];
-export type Sums = { totals: Totals; compared: Compared[] } | { notEnded: string };
+export type Sums = { totals: Totals; compared: Compared[] } | { notEnded: Message };
 
 /** Compares each target table with the ledger. Returns `notEnded` if the load is incomplete. */
 export const compareSums = async (job: VerifyTable): Promise<Sums> => {
@@ -113,10 +113,10 @@ export const compareSums = async (job: VerifyTable): Promise<Sums> => {
   const totals = (await totalsOf(target, run, [name]))[0];
   const tables = writes.map((write) => write.table);
   const sums = await sumsOf(target, run, name, tables);
-  if (totals === undefined) return { notEnded: english('verify.noRunLedger', { name }) };
+  if (totals === undefined) return { notEnded: msg('verify.noRunLedger', { name }) };
   if (sums === undefined)
     return {
-      notEnded: english(totals.planned ? 'verify.chunks' : 'verify.chunksSoFar', {
+      notEnded: msg(totals.planned ? 'verify.chunks' : 'verify.chunksSoFar', {
         done: totals.done,
         chunks: totals.chunks,
       }),
@@ -188,13 +188,15 @@ export const accountsCheck = (
   level: 'L0',
   id: 'counts',
   verdict: read === written + quarantined + merged && BigInt(there) === written ? 'passed' : 'failed',
-  evidence: english('verify.accountsAndTarget', {
-    read: `${read}`,
-    written: `${written}`,
-    quarantined: `${quarantined}`,
-    merged: `${merged}`,
-    rows: there,
-  }),
+  ...asEvidence(
+    msg('verify.accountsAndTarget', {
+      read: `${read}`,
+      written: `${written}`,
+      quarantined: `${quarantined}`,
+      merged: `${merged}`,
+      rows: there,
+    }),
+  ),
 });
 
 export const sumsCheck = (compared: readonly Compared[]): CheckResult => {
@@ -204,21 +206,22 @@ export const sumsCheck = (compared: readonly Compared[]): CheckResult => {
     level: 'L1',
     id: 'checksum',
     verdict: wrong.length === 0 ? 'passed' : 'failed',
-    evidence:
+    ...asEvidence(
       wrong.length === 0
-        ? english('verify.sumsMatch', {
+        ? msg('verify.sumsMatch', {
             buckets,
             tables: compared.map(({ rows, table }) => msg('verify.rowsOf', { rows, table })),
           })
-        : wrong
-            .map((c) =>
-              english('verify.sumsDiffer', {
+        : sentences(
+            ...wrong.map((c) =>
+              msg('verify.sumsDiffer', {
                 differing: c.differing.length,
                 total: c.expected.sums.length,
                 table: c.table,
               }),
-            )
-            .join(' '),
+            ),
+          ),
+    ),
   };
 };
 
@@ -226,7 +229,7 @@ export const noneDiffers: CheckResult = {
   level: 'L2',
   id: 'rows',
   verdict: 'passed',
-  evidence: english('verify.allMatch'),
+  ...asEvidence(msg('verify.allMatch')),
 };
 
 /** Reloading does not help if the target computes the column that differs. */
@@ -243,7 +246,7 @@ const formulaHint = ({ writes }: VerifyTable, found: readonly Difference[]): str
 export const checksFromSums = async (job: VerifyTable, sums: Sums): Promise<CheckResult[]> => {
   const { level } = job;
   if ('notEnded' in sums)
-    return [{ level: 'L0', id: 'counts', verdict: 'inconclusive', evidence: sums.notEnded }];
+    return [{ level: 'L0', id: 'counts', verdict: 'inconclusive', ...asEvidence(sums.notEnded) }];
   const { totals, compared } = sums;
   const results: CheckResult[] = [accountsCheck(totals, compared[0]?.rows ?? 0)];
   if (level === 'L0') return results;
@@ -253,8 +256,8 @@ export const checksFromSums = async (job: VerifyTable, sums: Sums): Promise<Chec
   if (wrong.length === 0) return [...results, noneDiffers];
   const { found, more } = await findDifferingRows(job, wrong, named);
   if (found.length === 0) {
-    const evidence = english('verify.reload');
-    return [...results, { level: 'L2', id: 'rows', verdict: 'failed', evidence }];
+    const evidence = asEvidence(msg('verify.reload'));
+    return [...results, { level: 'L2', id: 'rows', verdict: 'failed', ...evidence }];
   }
   results.push({
     level: 'L2',

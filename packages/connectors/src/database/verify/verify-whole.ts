@@ -39,7 +39,7 @@ const provenBy = async (job: VerifyTable, sums: Sums): Promise<Proven | undefine
 };
 
 /** Saves the result unless changes were applied meanwhile, whose deletes it would not reflect. */
-const note = async (job: VerifyTable, proven: Proven, sums: Exclude<Sums, { notEnded: string }>) => {
+const note = async (job: VerifyTable, proven: Proven, sums: Exclude<Sums, { notEnded: unknown }>) => {
   const { target, run, name } = job;
   await inTransaction(target, async () => {
     await textRows(

@@ -33,7 +33,14 @@ const prepared = async (table: string) => {
 test('a load that has not ended is inconclusive, and so is one that never began', async () => {
   const { verify } = await prepared('early');
   expect(await verify()).toEqual([
-    { level: 'L0', id: 'counts', verdict: 'inconclusive', evidence: '0 of 3 chunks are loaded.' },
+    {
+      level: 'L0',
+      id: 'counts',
+      verdict: 'inconclusive',
+      evidence: '0 of 3 chunks are loaded.',
+      evidenceCode: 'verify.chunks',
+      evidenceParams: { done: 0, chunks: 3 },
+    },
   ]);
   expect(verdictOf(await verify({ run: 'M-none' }))).toBe('inconclusive');
 });

@@ -23,8 +23,8 @@ const loopback = ['localhost', '127.0.0.1', '[::1]'];
 const sendsData = (probe: Probe): boolean =>
   probe.kind === 'http' && (!['GET', 'HEAD'].includes(methodOf(probe)) || secretsOf(probe).length > 0);
 
-/** Without its rows, a digest still covers the whole result. */
-const sendable = (measured: Measurement): Measurement =>
+/** Without its rows, a digest still covers the whole result. The agents' protocol has no field for a code. */
+const sendable = ({ evidenceCode: _code, evidenceParams: _params, ...measured }: Measurement): Measurement =>
   measured.digest && Buffer.byteLength(JSON.stringify(measured)) > probeLimits.agentResultBytes
     ? { ...measured, digest: { count: measured.digest.count, hash: measured.digest.hash } }
     : measured;

@@ -3,7 +3,7 @@ import { quote } from '@perennial/domain/site-data/scripts/bash';
 import { wholeValue } from '@perennial/domain/upgrade/health/invariant';
 import type { Measurement } from '@perennial/domain/upgrade/health/rules';
 import type { Probe } from '@perennial/domain/upgrade/plan/rules';
-import { english } from '@perennial/messages/message';
+import { asEvidence, english, msg } from '@perennial/messages/message';
 import { evidenceOf } from '../../evidence.ts';
 import type { QuestionAnswer } from '../ports.ts';
 import type { Measuring, ProbedSite } from './site.ts';
@@ -28,7 +28,7 @@ const hashedOutput = (answer: QuestionAnswer): Measurement => {
   const [, count, sum] = /^\s*(\d+)\s+([0-9a-f]{64})\b/.exec(answer.output) ?? [];
   if (answer.exitCode !== 0 || !count || !sum) return failure(answer);
   const digest = { count: Number(count), hash: sum };
-  return { value: wholeValue(digest), digest, evidence: english('health.rows', { count }) };
+  return { value: wholeValue(digest), digest, ...asEvidence(msg('health.rows', { count })) };
 };
 
 export const measureCommand = async (
@@ -40,13 +40,13 @@ export const measureCommand = async (
   const answer = await ask(run);
   if (answer.exitCode !== 0) return failure(answer);
   const text = answer.output.trim();
-  const evidence = english('health.printed', { value: text });
-  if (!whole) return { value: text, evidence };
+  const evidence = msg('health.printed', { value: text });
+  if (!whole) return { value: text, ...asEvidence(evidence) };
   // An agent runs only the plan's own scripts, so it has to do the hashing itself.
   if (answer.output.length >= returnedLength)
-    return agent ? { evidence: english('health.outputTooLong') } : hashedOutput(await ask(hashed(run)));
+    return agent ? { ...asEvidence(msg('health.outputTooLong')) } : hashedOutput(await ask(hashed(run)));
   const count = text.split('\n').length;
   const digest = { count, hash: hash('sha256', text), text };
   const value = wholeValue(digest, count === 1 ? text : undefined);
-  return { value, digest, evidence: value === text ? evidence : english('health.rows', { count }) };
+  return { value, digest, ...asEvidence(value === text ? evidence : msg('health.rows', { count })) };
 };

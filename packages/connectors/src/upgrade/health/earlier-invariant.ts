@@ -2,7 +2,7 @@
 import { carriedValue, firstCellsOf } from '@perennial/domain/upgrade/health/invariant';
 import { evaluateInvariant, type HealthResult } from '@perennial/domain/upgrade/health/rules';
 import type { Invariant } from '@perennial/domain/upgrade/plan/rules';
-import { english } from '@perennial/messages/message';
+import { asEvidence, msg } from '@perennial/messages/message';
 import type { Waiting } from '../ports.ts';
 import { measure } from './measure.ts';
 import type { ProbedSite } from './site.ts';
@@ -29,6 +29,6 @@ export const compareAsEarlier = async (
   return {
     id,
     verdict: 'passed',
-    evidence: english(probe.kind === 'sql' ? 'health.firstValueOnly' : 'health.outputEndOnly'),
+    ...asEvidence(msg(probe.kind === 'sql' ? 'health.firstValueOnly' : 'health.outputEndOnly')),
   };
 };

@@ -82,6 +82,8 @@ describe('a page', () => {
     site = { ...site, url: 'http://10.0.0.1' };
     expect(await look({ kind: 'http', path: '/' })).toEqual({
       evidence: expect.stringContaining('No response from GET http://10.0.0.1/: 10.0.0.1 does not use TLS.'),
+      evidenceCode: 'health.noResponse',
+      evidenceParams: expect.any(Object),
     });
     site = { ...site, url: 'https://absent.invalid' };
     expect(await look({ kind: 'http', path: '/' })).not.toHaveProperty('pass');
@@ -98,7 +100,8 @@ describe('a query', () => {
     'delete from stock',
     'selekt',
   ])('no value is no measurement: %s', async (query) => {
-    expect(await look({ kind: 'sql', query })).toEqual({ evidence: expect.any(String) });
+    const { evidenceCode: _code, evidenceParams: _params, ...measured } = await look({ kind: 'sql', query });
+    expect(measured).toEqual({ evidence: expect.any(String) });
   });
   test('a long value is replaced by its hash', async () => {
     const { value } = await look({ kind: 'sql', query: `select repeat('x', 5000)` });
@@ -130,12 +133,19 @@ describe('Prometheus', () => {
     ['a page', { body: '<html>' }],
   ])('%s is none', async (_, answer) => {
     answers = [answer];
-    expect(await look({ kind: 'prometheus', query: 'up' })).toEqual({ evidence: expect.any(String) });
+    const {
+      evidenceCode: _code,
+      evidenceParams: _params,
+      ...measured
+    } = await look({ kind: 'prometheus', query: 'up' });
+    expect(measured).toEqual({ evidence: expect.any(String) });
   });
   test('reports query errors from Prometheus verbatim', async () => {
     answers = [{ status: 400, body: '{"status":"error","error":"parse error: unclosed left parenthesis"}' }];
     expect(await look({ kind: 'prometheus', query: 'max(up' })).toEqual({
       evidence: expect.stringContaining('answered 400: parse error: unclosed left parenthesis'),
+      evidenceCode: 'health.failed',
+      evidenceParams: expect.any(Object),
     });
   });
 });
@@ -147,6 +157,8 @@ test('a command prints its measurement; one that fails, or cannot be asked, has 
   });
   expect(await look({ kind: 'command', run: 'away' })).toEqual({
     evidence: 'The measurement failed: no route to host',
+    evidenceCode: 'health.failed',
+    evidenceParams: { detail: 'no route to host' },
   });
 });
 
@@ -155,7 +167,11 @@ test('a webhook returns a verdict or a value', async () => {
   answers = [{ body: '{"pass":false,"value":3}' }, { body: '{"value":"ok"}' }, { body: '{"ok":true}' }];
   expect(await look({ kind: 'webhook', url })).toMatchObject({ pass: false, value: '3' });
   expect(await look({ kind: 'webhook', url })).toMatchObject({ value: 'ok' });
-  expect(await look({ kind: 'webhook', url })).toEqual({ evidence: expect.stringContaining('returned {}') });
+  expect(await look({ kind: 'webhook', url })).toEqual({
+    evidence: expect.stringContaining('returned {}'),
+    evidenceCode: 'health.webhook',
+    evidenceParams: expect.objectContaining({ result: '{}' }),
+  });
   expect(asked[0]).toBe('/judge?site=acme%201');
 });
 

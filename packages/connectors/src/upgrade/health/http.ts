@@ -1,6 +1,6 @@
 import type { Measurement } from '@perennial/domain/upgrade/health/rules';
 import type { Probe } from '@perennial/domain/upgrade/plan/rules';
-import { english } from '@perennial/messages/message';
+import { asEvidence, msg } from '@perennial/messages/message';
 import { shownStatuses } from '../../probe/http.ts';
 import { runProbe } from '../../probe/run.ts';
 import { type ProbedSite, probeSiteOf } from './site.ts';
@@ -18,17 +18,17 @@ export const measureHttp = async (
   if (!http) throw new Error(detail);
   const { request: name, status, missing } = http;
   if (status === undefined)
-    return { ...(missing && { pass: false }), evidence: english('health.noResponse', { name, detail }) };
-  const evidence = english('health.http', { name, status, ms });
+    return { ...(missing && { pass: false }), ...asEvidence(msg('health.noResponse', { name, detail })) };
+  const evidence = msg('health.http', { name, status, ms });
   if (missing === 'status')
     return {
       pass: false,
-      evidence: english('health.expectedStatus', { evidence, status: shownStatuses(expectStatus) }),
+      ...asEvidence(msg('health.expectedStatus', { evidence, status: shownStatuses(expectStatus) })),
     };
   if (missing === 'text')
     return {
       pass: false,
-      evidence: english('health.missingText', { evidence, text: rest.expectText ?? '' }),
+      ...asEvidence(msg('health.missingText', { evidence, text: rest.expectText ?? '' })),
     };
-  return { pass: true, value: String(ms), evidence };
+  return { pass: true, value: String(ms), ...asEvidence(evidence) };
 };

@@ -2,7 +2,7 @@
 import { measuredValue } from '@perennial/domain/upgrade/health/invariant';
 import type { Measurement } from '@perennial/domain/upgrade/health/rules';
 import type { Probe } from '@perennial/domain/upgrade/plan/rules';
-import { english } from '@perennial/messages/message';
+import { asEvidence, msg } from '@perennial/messages/message';
 import { reasonOf } from '../../errors.ts';
 import { evidenceOf } from '../../evidence.ts';
 import { queryPrometheus } from '../../probe/prometheus.ts';
@@ -41,6 +41,7 @@ export const measure = async (probe: Probe, site: ProbedSite, options: Measuring
     };
   } catch (error) {
     options.signal.throwIfAborted();
-    return { evidence: evidenceOf(english('health.failed', { detail: reasonOf(error) })) };
+    const failure = msg('health.failed', { detail: reasonOf(error) });
+    return asEvidence({ ...failure, message: evidenceOf(failure.message) });
   }
 };

@@ -1,7 +1,7 @@
 import { wholeValue } from '@perennial/domain/upgrade/health/invariant';
 import type { Measurement } from '@perennial/domain/upgrade/health/rules';
 import type { Probe } from '@perennial/domain/upgrade/plan/rules';
-import { english } from '@perennial/messages/message';
+import { asEvidence, msg } from '@perennial/messages/message';
 import { shownValue } from '../../probe/port.ts';
 import { runProbe } from '../../probe/run.ts';
 import { type Measuring, type ProbedSite, probeSiteOf } from './site.ts';
@@ -18,9 +18,9 @@ export const measureSql = async (
   const { rows, digest } = result;
   if (!rows) throw new Error(result.evidence);
   const [first, ...others] = rows[0] ?? [];
-  const evidence = english('health.query', { value: shownValue(first) });
-  if (!digest) return typeof first === 'string' ? { value: first, evidence } : { evidence };
+  const evidence = asEvidence(msg('health.query', { value: shownValue(first) }));
+  if (!digest) return typeof first === 'string' ? { value: first, ...evidence } : evidence;
   const { count } = digest;
   const value = wholeValue(digest, count === 1 && others.length === 0 ? first : undefined);
-  return { value, digest, evidence: value === first ? evidence : english('health.rows', { count }) };
+  return { value, digest, ...(value === first ? evidence : asEvidence(msg('health.rows', { count }))) };
 };

@@ -2,7 +2,7 @@
 import { destinationOf } from '@perennial/domain/net/destination';
 import type { Measurement } from '@perennial/domain/upgrade/health/rules';
 import type { Probe } from '@perennial/domain/upgrade/plan/rules';
-import { english } from '@perennial/messages/message';
+import { asEvidence, english, msg } from '@perennial/messages/message';
 import { askAgent } from '../agent/target.ts';
 import type { Measuring, ProbedSite } from './site.ts';
 
@@ -30,6 +30,6 @@ export const measureThroughAgent = async (
   const answer = await askAgent(agent.box, { kind: 'probe', planHash, probe, whole, env, url }, waiting);
   if (answer.measured) return answer.measured;
   if (answer.noDatabase)
-    return hasConnection(site) ? undefined : { evidence: english('health.agentNoDatabase') };
+    return hasConnection(site) ? undefined : { ...asEvidence(msg('health.agentNoDatabase')) };
   throw new Error(answer.refused ?? answer.unavailable ?? english('site.agentUnexpected'));
 };

@@ -1,5 +1,5 @@
 import type { Measurement } from '@perennial/domain/upgrade/health/rules';
-import { english } from '@perennial/messages/message';
+import { asEvidence, msg } from '@perennial/messages/message';
 import { shownUrl } from '../../http/target.ts';
 import { fieldOf, readJson } from '../../probe/json.ts';
 import type { ProbedSite } from './site.ts';
@@ -17,6 +17,6 @@ export const measureWebhook = async (address: string, site: ProbedSite): Promise
   return {
     ...(measured === undefined ? {} : { value: measured }),
     ...(typeof pass === 'boolean' ? { pass } : {}),
-    evidence: english('health.webhook', { url: shownUrl(url), result: said.length > 0 ? said : '{}' }),
+    ...asEvidence(msg('health.webhook', { url: shownUrl(url), result: said.length > 0 ? said : '{}' })),
   };
 };

@@ -30,6 +30,9 @@ const inPlaceOf = (known: readonly Measured[], fresh: readonly Measured[]): Meas
 const isErased = ({ path, recomputed }: ReportDifference): boolean =>
   /\/(reason|why|evidence)$/.test(path) && (recomputed === null || recomputed === '');
 
+/** A check's code differs only where its English does, which is reported. */
+const isCode = ({ path }: ReportDifference): boolean => /\/evidence(Code$|Params\b)/.test(path);
+
 const jsonOf = (report: MigrationReport): JsonValue => JSON.parse(reportText(report));
 
 /**
@@ -43,5 +46,5 @@ export const proveReport = (
 ): ReportDifference[] => {
   const measured = inPlaceOf(sources.measured, fresh);
   const again = composeReport({ ...sources, measured, issues: reported.issues }, Date.parse(reported.asOf));
-  return differencesOf(jsonOf(reported), jsonOf(again)).filter((one) => !isErased(one));
+  return differencesOf(jsonOf(reported), jsonOf(again)).filter((one) => !isErased(one) && !isCode(one));
 };

@@ -3,6 +3,7 @@
  * milliseconds, counts of rows safe integers. Apart from the plan's business totals, it holds no values of rows.
  */
 
+import type { Coded } from '@perennial/messages/plain';
 import type { Preset } from '../../approval/rules.ts';
 import type { Authentication, Meaning, Person, Verdict as SignedVerdict } from '../../signature/rules.ts';
 import type { LaterWriteState } from '../back/rules.ts';
@@ -18,7 +19,7 @@ import type { CheckResult, Verdict } from '../verdict/rules.ts';
 export type LocalizedText = { zh: string; en: string };
 
 /** `evidence` has at most 300 characters. */
-export type ReportCheck = Pick<CheckResult, 'level' | 'id' | 'verdict' | 'evidence'>;
+export type ReportCheck = Pick<CheckResult, 'level' | 'id' | 'verdict'> & Coded<'evidence'>;
 
 /**
  * Quarantined rows by first violated rule. Resolved rows have `why` and `by`; waived ones also `approval`.

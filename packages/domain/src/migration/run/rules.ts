@@ -3,6 +3,7 @@
  * rows safe integers. It names rows only by findings of an activity, never by their values.
  */
 
+import type { Coded } from '@perennial/messages/plain';
 import type { Metering, RollbackParty } from '../../entitlement/rules.ts';
 import type {
   GateApproval as FlowApproval,
@@ -61,13 +62,11 @@ export type TableRun = RowCounts & {
   silences?: number;
 };
 
-/** A problem found by a check or the profile. Its ID is stable when the check is repeated. */
-export type Finding = {
+/** A problem found by a check or the profile. A repeated check gives the same ID. `evidence` has at most 300 characters. */
+export type Finding = Coded<'evidence'> & {
   id: string;
   table?: string;
   verdict: Exclude<Verdict, 'passed'>;
-  /** At most 300 characters. */
-  evidence: string;
 };
 
 export type Blocker = FlowBlocker & { table?: string };

@@ -1,4 +1,5 @@
 /** What a check of a migration found. Only `passed` lets a gate open: what was skipped or could not be measured does not. */
+import type { Coded } from '@perennial/messages/plain';
 
 /** A message's code in the catalogue, and its parameters. */
 export type CodedText = { code: string; params: Readonly<Record<string, string | number>> };
@@ -8,18 +9,19 @@ export type Verdict = (typeof verdicts)[number];
 
 export type CheckLevel = 'L0' | 'L1' | 'L2' | 'L3';
 
-export type CheckResult = {
-  level: CheckLevel;
-  /** `counts`, `checksum`, or the invariant's id. */
-  id: string;
-  verdict: Verdict;
-  /** What was compared and, for a failure, what is wrong and where. */
-  evidence: string;
-  /** What `evidence` was rendered from. */
-  text?: CodedText;
-  /** The evidence without row values, for places that must not hold them. Defaults to `evidence`. */
-  summary?: string;
-};
+/**
+ * `evidence` says what was compared and, for a failure, what is wrong and where. `summary` is the evidence without row
+ * values, for places that must not hold them; it defaults to `evidence`.
+ */
+export type CheckResult = Coded<'evidence'> &
+  Partial<Coded<'summary'>> & {
+    level: CheckLevel;
+    /** `counts`, `checksum`, or the invariant's id. */
+    id: string;
+    verdict: Verdict;
+    /** A released field of a proof's results. Translation uses `evidenceCode`. */
+    text?: CodedText;
+  };
 
 /** An empty list is inconclusive, not a pass. */
 export const verdictOf = (results: readonly Pick<CheckResult, 'verdict'>[]): Verdict => {

@@ -36,6 +36,8 @@ describe('one measurement', () => {
       id: 'orders',
       verdict: 'failed',
       evidence: 'answered "12" The maximum is 10.',
+      evidenceCode: 'health.aboveMax',
+      evidenceParams: { evidence: { message: 'answered "12"' }, max: 10 },
       value: '12',
     });
   });

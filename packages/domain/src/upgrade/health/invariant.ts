@@ -1,6 +1,6 @@
 /** Compares the whole result of an invariant with the one from before the upgrade. */
 import { hash } from 'node:crypto';
-import { english } from '@perennial/messages/message';
+import { asEvidence, type Coded, english, evidenceIn, msg, toField } from '@perennial/messages/message';
 import type { ResultDigest } from '../../probe/rules.ts';
 import { shorten } from '../../text/rules.ts';
 import type { Invariant } from '../plan/rules.ts';
@@ -61,18 +61,19 @@ export const evaluateWholeResult = (
   invariant: Invariant,
   before: { value: string; text: string | undefined },
   after: Measurement,
-): HealthResult & { summary?: string } => {
+): HealthResult & Partial<Coded<'summary'>> => {
   const { id } = invariant;
   const { value, digest } = after;
-  if (value === undefined || !digest) return { id, verdict: 'inconclusive', evidence: after.evidence };
+  if (value === undefined || !digest)
+    return { id, verdict: 'inconclusive', ...asEvidence(evidenceIn(after)) };
   if (!isFingerprint(value) && !isFingerprint(before.value))
     return evaluateInvariant(invariant, { value: before.value, evidence: '' }, after);
   const { count } = digest;
   if (value === before.value)
-    return { id, verdict: 'passed', evidence: english('health.rowsUnchanged', { count }), value };
-  const summary = english('health.rowsChanged', { count, before: fingerprint.exec(before.value)?.[1] ?? 1 });
-  const evidence = [summary, ...differences(before.text, digest.text)].join('\n');
-  return { id, verdict: 'failed', evidence, summary, value };
+    return { id, verdict: 'passed', ...asEvidence(msg('health.rowsUnchanged', { count })), value };
+  const summary = msg('health.rowsChanged', { count, before: fingerprint.exec(before.value)?.[1] ?? 1 });
+  const evidence = [summary.message, ...differences(before.text, digest.text)].join('\n');
+  return { id, verdict: 'failed', evidence, ...toField('summary', summary), value };
 };
 
 /** The values that could have come first. Without ORDER BY, that is the first cell of any row. */

@@ -1,6 +1,6 @@
 /** Evaluates a site's measurements. A missing measurement never passes. */
 
-import { english } from '@perennial/messages/plain';
+import { asEvidence, type Coded, evidenceIn, msg, type Text } from '@perennial/messages/plain';
 import type { Verdict } from '../../migration/verdict/rules.ts';
 import type { ResultDigest } from '../../probe/rules.ts';
 import type { HealthCheck, Invariant } from '../plan/rules.ts';
@@ -9,10 +9,10 @@ import type { HealthCheck, Invariant } from '../plan/rules.ts';
  * One probe result. `pass` is the probe's own verdict, e.g. from an HTTP status. Without `pass` or `value` the
  * measurement failed, and `evidence` says why.
  */
-export type Measurement = { value?: string; pass?: boolean; evidence: string; digest?: ResultDigest };
+export type Measurement = Coded<'evidence'> & { value?: string; pass?: boolean; digest?: ResultDigest };
 
 /** `value`: the median of numbers, else the last text. A later check, or the same invariant, is compared with it. */
-export type HealthResult = { id: string; verdict: Verdict; evidence: string; value?: string };
+export type HealthResult = Coded<'evidence'> & { id: string; verdict: Verdict; value?: string };
 
 /** Undefined unless the entire text is a number. */
 export const numberOf = (text: string | undefined): number | undefined => {
@@ -27,31 +27,33 @@ export const medianOf = (numbers: readonly number[]): number | undefined => {
   return low === undefined || high === undefined ? undefined : (low + high) / 2;
 };
 
-type Evaluation = { verdict: 'passed' | 'failed' | 'inconclusive'; evidence: string };
+type Evaluation = { verdict: 'passed' | 'failed' | 'inconclusive'; evidence: Text };
 
-const evaluateMeasurement = (
-  { expect, baseline }: HealthCheck,
-  { value, pass, evidence }: Measurement,
-): Evaluation => {
+const evaluateMeasurement = ({ expect, baseline }: HealthCheck, measured: Measurement): Evaluation => {
+  const { value, pass } = measured;
+  const evidence = evidenceIn(measured);
   if (pass === false) return { verdict: 'failed', evidence };
-  const unclear = (why: string): Evaluation => ({ verdict: 'inconclusive', evidence: `${evidence} ${why}` });
+  const unclear = (why: Text): Evaluation => ({
+    verdict: 'inconclusive',
+    evidence: msg('health.unclear', { evidence, why }),
+  });
   if (expect === undefined) {
     if (pass === true) return { verdict: 'passed', evidence };
     if (value === undefined) return { verdict: 'inconclusive', evidence };
-    return baseline ? { verdict: 'passed', evidence } : unclear(english('health.noExpectation'));
+    return baseline ? { verdict: 'passed', evidence } : unclear(msg('health.noExpectation'));
   }
   if (value === undefined) return { verdict: 'inconclusive', evidence };
   const { min, max, equals } = expect;
   if (equals !== undefined && value !== equals)
-    return { verdict: 'failed', evidence: english('health.expected', { evidence, equals }) };
+    return { verdict: 'failed', evidence: msg('health.expected', { evidence, equals }) };
   if (min === undefined && max === undefined)
-    return equals === undefined ? unclear(english('health.noExpectation')) : { verdict: 'passed', evidence };
+    return equals === undefined ? unclear(msg('health.noExpectation')) : { verdict: 'passed', evidence };
   const number = numberOf(value);
-  if (number === undefined) return unclear(english('health.notNumber'));
+  if (number === undefined) return unclear(msg('health.notNumber'));
   if (min !== undefined && number < min)
-    return { verdict: 'failed', evidence: english('health.belowMin', { evidence, min }) };
+    return { verdict: 'failed', evidence: msg('health.belowMin', { evidence, min }) };
   if (max !== undefined && number > max)
-    return { verdict: 'failed', evidence: english('health.aboveMax', { evidence, max }) };
+    return { verdict: 'failed', evidence: msg('health.aboveMax', { evidence, max }) };
   return { verdict: 'passed', evidence };
 };
 
@@ -76,14 +78,14 @@ const againstBaseline = (
   if (now === undefined || then === undefined)
     return {
       verdict: 'inconclusive',
-      evidence: english('health.notComparable'),
+      evidence: msg('health.notComparable'),
     };
   const most = then + (Math.abs(then) * baseline.maxIncreasePct) / 100;
-  const seen = english('health.compared', { now, then });
+  const seen = msg('health.compared', { now, then });
   return now > most && now - then > (baseline.ignoreBelow ?? 0)
     ? {
         verdict: 'failed',
-        evidence: english('health.increase', { evidence: seen, percent: baseline.maxIncreasePct }),
+        evidence: msg('health.increase', { evidence: seen, percent: baseline.maxIncreasePct }),
       }
     : { verdict: 'passed', evidence: seen };
 };
@@ -105,10 +107,11 @@ export const evaluateHealth = (
   const result = ({ verdict, evidence }: Evaluation): HealthResult => ({
     id,
     verdict,
-    evidence:
+    ...asEvidence(
       judged.length > 1
-        ? english('health.passedOf', { passed: passed.length, total: judged.length, evidence })
+        ? msg('health.passedOf', { passed: passed.length, total: judged.length, evidence })
         : evidence,
+    ),
     ...(value === undefined ? {} : { value }),
   });
   const [worst, vague, fine] = [failed.at(-1), unclear.at(-1), passed.at(-1)];
@@ -117,10 +120,7 @@ export const evaluateHealth = (
   if (measured.length < count) return undefined;
   const compared = fine && againstBaseline(check, value, before);
   return result(
-    compared ??
-      fine ??
-      worst ??
-      vague ?? { verdict: 'inconclusive', evidence: english('health.notMeasured') },
+    compared ?? fine ?? worst ?? vague ?? { verdict: 'inconclusive', evidence: msg('health.notMeasured') },
   );
 };
 
@@ -131,14 +131,14 @@ export const evaluateInvariant = (
   after: Measurement,
 ): HealthResult => {
   const missing = [before, after].find(({ value }) => value === undefined);
-  if (missing) return { id, verdict: 'inconclusive', evidence: missing.evidence };
+  if (missing) return { id, verdict: 'inconclusive', ...asEvidence(evidenceIn(missing)) };
   const value = after.value ?? '';
   return before.value === value
-    ? { id, verdict: 'passed', evidence: english('health.unchanged', { value }), value }
+    ? { id, verdict: 'passed', ...asEvidence(msg('health.unchanged', { value })), value }
     : {
         id,
         verdict: 'failed',
-        evidence: english('health.changed', { value, before: before.value ?? '' }),
+        ...asEvidence(msg('health.changed', { value, before: before.value ?? '' })),
         value,
       };
 };

@@ -1,4 +1,4 @@
-import { english } from '@perennial/messages/message';
+import { asEvidence, msg } from '@perennial/messages/message';
 import { isSameVersion } from '../../release/versions.ts';
 import type { HealthResult } from './rules.ts';
 
@@ -14,9 +14,9 @@ export const printedVersion = (output: string): string | undefined =>
 export const evaluateVersion = (
   version: string | undefined,
   wanted: string,
-): Pick<HealthResult, 'verdict' | 'evidence'> => {
-  if (version === undefined) return { verdict: 'inconclusive', evidence: english('site.versionUnknown') };
+): Omit<HealthResult, 'id' | 'value'> => {
+  if (version === undefined) return { verdict: 'inconclusive', ...asEvidence(msg('site.versionUnknown')) };
   return isSameVersion(version, wanted)
-    ? { verdict: 'passed', evidence: english('site.version', { version }) }
-    : { verdict: 'failed', evidence: english('site.wrongVersion', { version, wanted }) };
+    ? { verdict: 'passed', ...asEvidence(msg('site.version', { version })) }
+    : { verdict: 'failed', ...asEvidence(msg('site.wrongVersion', { version, wanted })) };
 };

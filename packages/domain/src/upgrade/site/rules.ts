@@ -1,4 +1,5 @@
 /** The record of one site's upgrade. Instants are epoch ms, durations ms. */
+import type { Coded } from '@perennial/messages/plain';
 import type { RollbackParty } from '../../entitlement/rules.ts';
 import type { Blocker, FlowEvent, GateApproval, PhaseClock } from '../../flow/rules.ts';
 import type { OpenWindow, Span } from '../../freeze/rules.ts';
@@ -44,11 +45,10 @@ export type SiteState = (typeof siteStates)[number];
 export type StageRun = PhaseClock & { stage: SiteStage | 'rollback' };
 
 /** The result of a step or check. `evidence` is cut to 300 characters; the store has the full text. */
-export type StepRun = {
+export type StepRun = Coded<'evidence'> & {
   id: string;
   stage: StageRun['stage'];
   verdict: Verdict;
-  evidence: string;
   at: number;
   tookMs: number;
   /** It passed, but its evidence should be read. */
@@ -204,7 +204,7 @@ export type SiteEvidence = {
   /** `run install`, `undo install`, `verify 1.3.0` */
   what: string;
   at: number;
-  results: { id: string; verdict: Verdict; evidence: string }[];
+  results: (Coded<'evidence'> & { id: string; verdict: Verdict })[];
 };
 
 export const siteEventKinds = [

@@ -1,7 +1,8 @@
 import { riskRecord } from '@perennial/domain/migration/run/risk';
 import type { Blocker, MigrationRecord } from '@perennial/domain/migration/run/rules';
+import { fromField } from '@perennial/messages/plain';
 import { statementOf } from '@perennial/messages/statement';
-import { storedIn } from '@perennial/messages/stored/read';
+import { findingIn } from '@perennial/messages/stored/finding';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
@@ -33,7 +34,7 @@ const toSign = ({ no, planHash }: MigrationRecord, blocker: Blocker | undefined)
     record: riskRecord({ no, planHash, table, finding, evidence }),
     title: `${no}: accept ${what}`,
     statement: statementOf((t, locale) =>
-      t('migration.risk', { no, what, evidence: storedIn(locale, evidence) }),
+      t('migration.risk', { no, what, evidence: findingIn(locale, fromField('reason', blocker)) }),
     ),
   };
 };

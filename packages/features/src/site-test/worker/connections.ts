@@ -8,7 +8,7 @@ import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
 import { quote } from '@perennial/domain/site-data/scripts/bash';
 import { agentSilentMs, type TestResult } from '@perennial/domain/site-test/rules';
 import type { TargetRef } from '@perennial/domain/upgrade/target/rules';
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import { byOutcome, failed, passed, type Tested, type Trial } from './trial.ts';
 
 const timeoutMs = 10_000;
@@ -23,10 +23,10 @@ const tryAgent = async (
 ): Promise<TestResult> => {
   const { agent } = (await store.agents.find(scope.tenant, id)) ?? {};
   if (agent?.site !== site.id || agent.revokedAt !== undefined)
-    return failed(english('siteTest.noAgent', { id }));
-  if (now() - (agent.seenAt ?? 0) > agentSilentMs) return failed(english('siteTest.agentSilent', { id }));
-  if (isStrict && (agent.protocol ?? 1) < 2) return failed(english('siteTest.agentOld'));
-  return passed(english('siteTest.agentPolls', { id }));
+    return failed(msg('siteTest.noAgent', { id }));
+  if (now() - (agent.seenAt ?? 0) > agentSilentMs) return failed(msg('siteTest.agentSilent', { id }));
+  if (isStrict && (agent.protocol ?? 1) < 2) return failed(msg('siteTest.agentOld'));
+  return passed(msg('siteTest.agentPolls', { id }));
 };
 
 /** Logs in and looks at the folder. It runs none of the vendor's scripts, and creates no journal. */
@@ -38,17 +38,17 @@ const tryTarget = async (tested: Tested, target: TargetRef, isStrict: boolean): 
   const shell = await shellOf(target, hostOf(tested));
   const script = `cd ${quote(folder)} && test -w . || exit 3\ncommand -v bash || exit 4\n`;
   const { exitCode } = await shell.run(script, { signal: tested.signal }).finally(shell.close);
-  if (exitCode === 4 && isStrict) return failed(english('siteTest.noBash'));
+  if (exitCode === 4 && isStrict) return failed(msg('siteTest.noBash'));
   return exitCode === 0 || exitCode === 4
-    ? passed(english('siteTest.folderWritable', { folder }))
-    : failed(english('siteTest.noFolder', { folder }));
+    ? passed(msg('siteTest.folderWritable', { folder }))
+    : failed(msg('siteTest.noFolder', { folder }));
 };
 
 /** `isStrict`: the site is to run version 2 plans. */
 export const targetTrials = (tested: Tested, isStrict: boolean): Trial[] => {
   const { id, target } = tested.site;
   if (target) return [{ id: 'target', run: () => tryTarget(tested, target, isStrict) }];
-  return isStrict ? [{ id: 'target', run: () => failed(english('rollout.noTarget', { id })) }] : [];
+  return isStrict ? [{ id: 'target', run: () => failed(msg('rollout.noTarget', { id })) }] : [];
 };
 
 const tryDatabase = async (
@@ -65,8 +65,8 @@ const tryDatabase = async (
   });
   if (outcome !== 'ok') return failed(evidence);
   const found = isMysqlAddress((await direct.database()).url) ? 'mysql' : 'postgresql';
-  if (engine && found !== engine) return failed(english('siteTest.otherEngine', { found, engine }));
-  return passed(english('siteTest.connected', { user: rows?.[0]?.[0] ?? '' }));
+  if (engine && found !== engine) return failed(msg('siteTest.otherEngine', { found, engine }));
+  return passed(msg('siteTest.connected', { user: rows?.[0]?.[0] ?? '' }));
 };
 
 /** The worker makes no connection to a site that has a `checkAgent`. */

@@ -3,7 +3,7 @@ import { notSigned } from '@perennial/connectors/probe/at-site';
 import type { ProbeResult } from '@perennial/domain/probe/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import type { TestResult } from '@perennial/domain/site-test/rules';
-import { english } from '@perennial/messages/message';
+import { english, msg } from '@perennial/messages/message';
 import { mappingsOf } from '../../bi/actions/query.ts';
 import { tryMapping } from '../../bi/actions/try-mapping.ts';
 import { boundMetrics, mappingAt } from '../../bi/rules/mapping.ts';
@@ -51,7 +51,7 @@ const healthTrials = async (tested: Tested): Promise<Trial[]> => {
 
 /** A security query returns a row without a subject for what it cannot judge. */
 const judged = (result: ProbeResult): TestResult =>
-  result.rows?.some(([subject]) => subject === null) ? warned(english('siteTest.inconclusive')) : ran(result);
+  result.rows?.some(([subject]) => subject === null) ? warned(msg('siteTest.inconclusive')) : ran(result);
 
 const securityTrials = async (tested: Tested): Promise<Trial[]> =>
   (await securityChecks(tested.store, tested.scope, tested.site)).map((check) => ({
@@ -74,7 +74,7 @@ const metricTrials = async (tested: Tested): Promise<Trial[]> => {
         site,
       );
       const [fault] = faults;
-      if (!fault) return passed(english('siteTest.queryRan'));
+      if (!fault) return passed(msg('siteTest.queryRan'));
       return fault.message.includes(notSigned) ? unsigned(site) : failed(fault.message);
     },
   }));

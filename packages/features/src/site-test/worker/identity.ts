@@ -16,7 +16,7 @@ import {
 } from '@perennial/domain/site-data/identity';
 import { agentSilentMs, type TestResult } from '@perennial/domain/site-test/rules';
 import { shorten } from '@perennial/domain/text/rules';
-import { english } from '@perennial/messages/message';
+import { english, msg } from '@perennial/messages/message';
 import { inParallel } from '@perennial/service-kit/in-parallel';
 import { everyItem } from '@perennial/store/every-item';
 import { withDatabaseUrl } from '../../product/rules/site.ts';
@@ -65,7 +65,7 @@ export const checkSameDatabase = async (check: IdentityCheck): Promise<TestResul
   const [{ route, failure } = {}] = all;
   return (
     compareRoutes(all) ??
-    (route && failure ? warned(english('identity.unread', { routes: route, detail: failure })) : undefined)
+    (route && failure ? warned(msg('identity.unread', { routes: route, detail: failure })) : undefined)
   );
 };
 
@@ -95,12 +95,12 @@ export const checkNotProduction = async (check: IdentityCheck): Promise<TestResu
   const nameOf = ({ id, customer }: Site): string => (customer === staging.customer ? id : '***');
   for (const { site, found } of others) {
     const route = sharedRoute(own, found);
-    if (route) return failed(english('identity.production', { route, site: nameOf(site) }));
+    if (route) return failed(msg('identity.production', { route, site: nameOf(site) }));
   }
   const named = [{ site: staging, found: own }, ...others].filter(({ found }) => found.length > 0);
   const unread = named.filter(({ found }) => identified(found).length === 0);
   if (unread.length === 0)
-    return passed(english('identity.separate', { count: named.length - 1, total: production.length }));
+    return passed(msg('identity.separate', { count: named.length - 1, total: production.length }));
   const names = shorten([...new Set(unread.map(({ site }) => nameOf(site)))].join(', '), 150);
   const matters = unread.some(({ site, found }) => isRelated(staging, site) && !found.includes(oldAgent));
   return (matters ? notTried : warned)(

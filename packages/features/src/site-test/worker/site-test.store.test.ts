@@ -132,6 +132,8 @@ describe.skipIf(!systemPostgres)('at a site', () => {
       id: 'upgrade/tables',
       outcome: 'failed',
       evidence: expect.stringMatching(/lot.*row-level/),
+      evidenceCode: 'siteTest.unreadable',
+      evidenceParams: expect.objectContaining({ table: expect.stringContaining('lot') }),
     });
   });
 
@@ -170,11 +172,9 @@ describe.skipIf(!systemPostgres)('at a site', () => {
       { file: { metrics: { 'customer-otif': { sql: 'SELECT current_date AS day' } } } },
     ],
   ])('%s fails with %s', async (id, cause, broken) => {
-    expect(await (await aSite(broken)).open()).toContainEqual({
-      id,
-      outcome: 'failed',
-      evidence: expect.stringMatching(cause),
-    });
+    expect(await (await aSite(broken)).open()).toContainEqual(
+      expect.objectContaining({ id, outcome: 'failed', evidence: expect.stringMatching(cause) }),
+    );
   });
 
   test.each([

@@ -1,6 +1,6 @@
 import type { TestResult } from '@perennial/domain/site-test/rules';
 import type { Script } from '@perennial/domain/upgrade/plan/scripts';
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import { checkSyntax } from '../../product/actions/syntax.ts';
 import { failed, notTried, passed } from './trial.ts';
 
@@ -9,8 +9,8 @@ export const trySyntax = async (scripts: readonly Script[]): Promise<TestResult>
   for (const { path, text } of scripts) {
     const syntax = await checkSyntax(text);
     if (syntax.state === 'invalid')
-      return failed(english('siteTest.syntaxError', { path, detail: syntax.detail }));
+      return failed(msg('siteTest.syntaxError', { path, detail: syntax.detail }));
     if (syntax.state === 'unchecked') return notTried(syntax.detail);
   }
-  return passed(english('siteTest.syntaxValid', { count: scripts.length }));
+  return passed(msg('siteTest.syntaxValid', { count: scripts.length }));
 };

@@ -1,6 +1,6 @@
 import { callTool } from '@perennial/connectors/upgrade/tools/call';
 import type { TestResult } from '@perennial/domain/site-test/rules';
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import { failed, passed } from './trial.ts';
 
 /** Whether the data comparison can read every table. */
@@ -18,11 +18,11 @@ export const tryTables = async (
       withoutRows: true,
       timeoutMs,
     });
-    if (!page) return failed(english('siteTest.noDatabase'));
+    if (!page) return failed(msg('siteTest.noDatabase'));
     const [first] = page.unreadable;
-    if (first) return failed(english('siteTest.unreadable', { table: first.name, detail: first.reason }));
+    if (first) return failed(msg('siteTest.unreadable', { table: first.name, detail: first.reason }));
     count += page.tables.length;
     after = page.next;
   } while (after !== undefined);
-  return passed(english('siteTest.readable', { count }));
+  return passed(msg('siteTest.readable', { count }));
 };

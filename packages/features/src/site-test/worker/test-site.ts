@@ -1,7 +1,7 @@
 import { systemActor } from '@perennial/domain/scope/rules';
 import { type SiteTestRequest, siteTestMs, type TestItem } from '@perennial/domain/site-test/rules';
 import { scriptsIn } from '@perennial/domain/upgrade/plan/scripts';
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import type { TestForPlan } from '../../background.ts';
 import { wantedChecks } from '../../check-set/actions/propose.ts';
 import { productOfSite } from '../../product/queries/of-site.ts';
@@ -22,7 +22,7 @@ const test = async (
 ): Promise<TestItem[]> => {
   const scope = { tenant, actor: systemActor, requestId: `site-test/${id}` };
   const site = await deps.store.registers.get(scope, 'sites', id);
-  if (!site) return [{ id: 'site', ...failed(english('site.removed', { site: id })) }];
+  if (!site) return [{ id: 'site', ...failed(msg('site.removed', { site: id })) }];
   return runTrials(await trialsOf({ ...deps, scope, site, signal }), signal);
 };
 

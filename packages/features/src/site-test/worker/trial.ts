@@ -6,7 +6,7 @@ import type { Site } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TestItem, TestResult } from '@perennial/domain/site-test/rules';
 import { shorten } from '@perennial/domain/text/rules';
-import { english } from '@perennial/messages/message';
+import { asEvidence, evidenceIn, msg, type Text, trusted } from '@perennial/messages/message';
 import { inParallel } from '@perennial/service-kit/in-parallel';
 import type { Store } from '../../store.ts';
 
@@ -18,15 +18,22 @@ export type Tested = TestDeps & { scope: Scope; site: Site; signal: AbortSignal 
 /** One item of a site test, not yet run. Without a result, it does not apply to the site. */
 export type Trial = { id: string; run: () => Promise<TestResult | undefined> | TestResult };
 
-export const passed = (evidence: string): TestResult => ({ outcome: 'passed', evidence });
-export const warned = (evidence: string): TestResult => ({ outcome: 'warning', evidence });
-export const failed = (evidence: string): TestResult => ({ outcome: 'failed', evidence });
-export const notTried = (evidence: string): TestResult => ({ outcome: 'notTried', evidence });
+/** A string is another system's output. */
+type Builder = (evidence: Text | string) => TestResult;
+
+const resultOf =
+  (outcome: TestResult['outcome']): Builder =>
+  (evidence) => ({ outcome, ...asEvidence(typeof evidence === 'string' ? { message: evidence } : evidence) });
+
+export const passed: Builder = resultOf('passed');
+export const warned: Builder = resultOf('warning');
+export const failed: Builder = resultOf('failed');
+export const notTried: Builder = resultOf('notTried');
 
 export const byOutcome = ({ outcome, evidence }: ProbeResult): TestResult =>
   outcome === 'ok' ? passed(evidence) : failed(evidence);
 
-export const unsigned = ({ id }: Site): TestResult => notTried(english('siteTest.unsigned', { site: id }));
+export const unsigned = ({ id }: Site): TestResult => notTried(msg('siteTest.unsigned', { site: id }));
 
 /** Runs a check under the same rules as its feature does: a script, or anything through an agent, only if it is signed. */
 export const tryCheck = async (
@@ -44,14 +51,16 @@ export const tryCheck = async (
 const trialsAtOnce = 4;
 
 export const runTrials = async (trials: readonly Trial[], signal: AbortSignal): Promise<TestItem[]> => {
-  const late = notTried(english('siteTest.noTime'));
+  const late = notTried(msg('siteTest.noTime'));
   const timeUp = new Promise<TestResult>((resolve) =>
     signal.addEventListener('abort', () => resolve(late), { once: true }),
   );
   const items = await inParallel(trials, trialsAtOnce, async ({ id, run }) => {
     try {
       const result = signal.aborted ? late : await Promise.race([timeUp, run()]);
-      return result && { id, outcome: result.outcome, evidence: shorten(result.evidence, 1_000) };
+      if (!result) return undefined;
+      const text = trusted({ ...evidenceIn(result), message: shorten(result.evidence, 1_000) });
+      return { id, outcome: result.outcome, ...asEvidence(text) };
     } catch (error) {
       return { id, ...(signal.aborted ? late : failed(shorten(reasonOf(error), 1_000))) };
     }

@@ -15,7 +15,7 @@ import { siteTestMs, type TestResult } from '@perennial/domain/site-test/rules';
 import { evaluateHealth, type Measurement, withoutBaseline } from '@perennial/domain/upgrade/health/rules';
 import { evaluateVersion, printedVersion } from '@perennial/domain/upgrade/health/version';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
-import { english } from '@perennial/messages/message';
+import { evidenceIn, msg } from '@perennial/messages/message';
 import { hostOf } from './connections.ts';
 import { tryTables } from './tables.ts';
 import { failed, notTried, passed, type Tested, type Trial, tryCheck } from './trial.ts';
@@ -39,7 +39,7 @@ const judge = (check: ReadingCheck, measured: Measurement, installed: string): T
     check.part === 'version'
       ? evaluateVersion(printedVersion(value ?? ''), installed)
       : evaluateHealth({ ...withoutBaseline(check), count: 1 }, [measured]);
-  return (result?.verdict === 'passed' ? passed : failed)(result?.evidence ?? evidence);
+  return (result?.verdict === 'passed' ? passed : failed)(result ? evidenceIn(result) : evidence);
 };
 
 const fromWorker = (tested: Tested, planVersion: Subject['version'], installed = ''): ProbedSite => ({
@@ -55,7 +55,7 @@ const tablesTrial = (tested: Tested, plan: Subject): Trial => ({
   id: 'upgrade/tables',
   run: () =>
     tested.site.target?.kind === 'agent'
-      ? notTried(english('siteTest.tablesAtAgent'))
+      ? notTried(msg('siteTest.tablesAtAgent'))
       : tryTables({ plan, probed: fromWorker(tested, plan.version), signal: tested.signal }, siteTestMs),
 });
 
@@ -74,7 +74,7 @@ const tryOne = async (
     !site.checkAgent &&
     (version === 2 || kind !== 'sql' || !(site.readOnlyConnection ?? site.connection))
   )
-    return notTried(english('siteTest.needsCheckAgent'));
+    return notTried(msg('siteTest.needsCheckAgent'));
   if (siteCheck && (kind === 'command' || site.checkAgent)) {
     const inputs = kind === 'command' ? [site.id, installed] : [];
     return tryCheck(
@@ -100,6 +100,6 @@ export const upgradeTrials = (tested: Tested, subject: Subject): Trial[] => [
   ...(subject.data?.engine && subject.recipe.apply ? [tablesTrial(tested, subject)] : []),
   ...writingChecks(subject).map(({ id }) => ({
     id: `upgrade/check/${id}`,
-    run: () => notTried(english('siteTest.mayWrite')),
+    run: () => notTried(msg('siteTest.mayWrite')),
   })),
 ];

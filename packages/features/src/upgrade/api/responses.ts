@@ -28,7 +28,7 @@ import {
   productVersionSchema,
   signatureSummarySchema,
 } from '@perennial/feature-kit/http/schemas';
-import { adviceFields, instant, model } from '@perennial/service-kit/response';
+import { adviceFields, evidenceFields, instant, model, reasonFields } from '@perennial/service-kit/response';
 import { z } from 'zod';
 import { comparisonSchema, heldRollbackSchema, lossSchema, safetyCopySchema } from './loss.ts';
 
@@ -89,7 +89,7 @@ export const siteBlockerSchema = model('SiteBlocker', {
   step: z.string(),
   finding: z.string().optional(),
   verdict: z.enum(['failed', 'skipped', 'inconclusive']).optional(),
-  reason: z.string(),
+  ...reasonFields,
   since: instant,
   waivable: z.boolean(),
 });
@@ -192,7 +192,7 @@ export const siteUpgradeSchema = model('SiteUpgrade', {
       id: z.string(),
       stage: z.enum([...siteStages, 'rollback']),
       verdict: z.enum(verdicts),
-      evidence: z.string(),
+      ...evidenceFields,
       at: instant,
       tookMs: z.number(),
       warning: z.literal(true).optional(),
@@ -239,7 +239,7 @@ export const siteUpgradeDetailSchema = model('SiteUpgradeDetail', {
       attempt: z.number(),
       what: z.string(),
       at: instant,
-      results: z.array(z.object({ id: z.string(), verdict: z.enum(verdicts), evidence: z.string() })),
+      results: z.array(z.object({ id: z.string(), verdict: z.enum(verdicts), ...evidenceFields })),
     }),
   ),
 });

@@ -1,6 +1,7 @@
 export const health = {
   'health.nothingMeasured': 'Nothing was measured.',
   'health.noExpectation': 'The plan gives no expected value.',
+  'health.unclear': '{evidence} {why}',
   'health.expected': '{evidence} Expected "{equals}".',
   'health.notNumber': 'The result is not a number.',
   'health.belowMin': '{evidence} The minimum is {min}.',

@@ -4,6 +4,7 @@ import type { Translation } from '../../translate.ts';
 export const health = {
   'health.nothingMeasured': '没有任何测量结果。',
   'health.noExpectation': '方案未给出期望值。',
+  'health.unclear': '{evidence}{why}',
   'health.expected': '{evidence}期望值为“{equals}”。',
   'health.notNumber': '结果不是数字。',
   'health.belowMin': '{evidence}下限为 {min}。',

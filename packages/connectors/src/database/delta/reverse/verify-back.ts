@@ -1,7 +1,7 @@
 /** Verification before switching back: compares post-cutover writes and all other rows on both sides. */
 import type { VerifyLevel } from '@perennial/domain/migration/plan/rules';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
-import { english } from '@perennial/messages/message';
+import { asEvidence, type Message, msg } from '@perennial/messages/message';
 import { listLaterWrites } from './later-writes.ts';
 import { newRowsOf } from './new-rows.ts';
 import { oldRowsOf } from './old-rows.ts';
@@ -70,14 +70,16 @@ const heldRows = async ({ ledger, run }: VerifyBack, name: string): Promise<numb
 
 const named = 20;
 
-const differ = (id: string, keys: readonly string[], rows: string): Omit<CheckResult, 'level'> => ({
+const differ = (id: string, keys: readonly string[], rows: Message): Omit<CheckResult, 'level'> => ({
   id,
   verdict: 'failed',
-  evidence: english('verify.backDiffers', {
-    rows,
-    keys: `${keys.slice(0, named).join(', ')}${keys.length > named ? ', …' : ''}`,
-  }),
-  summary: `${rows} are not the same on both sides`,
+  ...asEvidence(
+    msg('verify.backDiffers', {
+      rows,
+      keys: `${keys.slice(0, named).join(', ')}${keys.length > named ? ', …' : ''}`,
+    }),
+  ),
+  summary: `${rows.message} are not the same on both sides`,
 });
 
 const verifyOne = async (job: VerifyBack, table: ReverseTable): Promise<CheckResult[]> => {
@@ -86,15 +88,11 @@ const verifyOne = async (job: VerifyBack, table: ReverseTable): Promise<CheckRes
   const written: CheckResult = {
     level: 'L2',
     ...(differing.length > 0
-      ? differ(
-          'back.written',
-          differing,
-          english('verify.ofWritten', { differing: differing.length, carried }),
-        )
+      ? differ('back.written', differing, msg('verify.ofWritten', { differing: differing.length, carried }))
       : {
           id: 'back.written',
           verdict: 'passed',
-          evidence: english('verify.backEqual', { carried }),
+          ...asEvidence(msg('verify.backEqual', { carried })),
         }),
   };
   if (job.level === 'L0') {
@@ -109,7 +107,7 @@ const verifyOne = async (job: VerifyBack, table: ReverseTable): Promise<CheckRes
         level: 'L0',
         id: 'back.counts',
         verdict: now === old ? 'passed' : 'failed',
-        evidence: english('verify.untouchedCount', { old, now }),
+        ...asEvidence(msg('verify.untouchedCount', { old, now })),
       },
     ];
   }
@@ -120,11 +118,11 @@ const verifyOne = async (job: VerifyBack, table: ReverseTable): Promise<CheckRes
     {
       level: 'L1',
       ...(others.length > 0
-        ? differ('back.others', others, english('verify.untouched', { many }))
+        ? differ('back.others', others, msg('verify.untouched', { many }))
         : {
             id: 'back.others',
             verdict: 'passed',
-            evidence: english('verify.othersEqual', { rows }),
+            ...asEvidence(msg('verify.othersEqual', { rows })),
           }),
     },
   ];

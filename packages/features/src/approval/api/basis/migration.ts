@@ -1,7 +1,9 @@
 import { capped, fact, siteName, superseded, timeText } from '@perennial/feature-kit/gate/facts';
 import { explain } from '@perennial/messages/explain';
 import { label } from '@perennial/messages/labels';
-import { storedIn } from '@perennial/messages/stored/read';
+import { evidenceIn, type Text } from '@perennial/messages/message';
+import { fromField } from '@perennial/messages/plain';
+import { findingIn } from '@perennial/messages/stored/finding';
 import type { Describe } from '../../../gate.ts';
 import { nameOf } from '../../../people/actions/name-of.ts';
 
@@ -30,7 +32,7 @@ export const describeMigration: Describe = async (store, scope, { no, subject, g
   );
   const sum = (count: 'written' | 'quarantined'): number => tables.reduce((n, table) => n + table[count], 0);
   return (d, locale) => {
-    const inWords = (stored: string): string => explain(d, storedIn(locale, stored, 'console'));
+    const inWords = (text: Text): string => explain(d, findingIn(locale, text, 'console'));
     const titleOf = (finding?: string): string | undefined =>
       stored?.plan.verify.invariants?.find(({ id }) => `L3.${id}` === finding)?.title[
         locale === 'en' ? 'en' : 'zh'
@@ -51,8 +53,8 @@ export const describeMigration: Describe = async (store, scope, { no, subject, g
         d('basis.blockers'),
         ...capped(
           d,
-          blockers.map(({ table, finding, reason }) =>
-            [table, titleOf(finding), inWords(reason)].filter(Boolean).join(' · '),
+          blockers.map(({ table, finding, ...blocker }) =>
+            [table, titleOf(finding), inWords(fromField('reason', blocker))].filter(Boolean).join(' · '),
           ),
         ),
       ),
@@ -69,7 +71,7 @@ export const describeMigration: Describe = async (store, scope, { no, subject, g
         fact(
           d('risk.title'),
           [table, titleOf(finding) ?? finding].filter(Boolean).join(' · '),
-          inWords(evidence),
+          inWords({ message: evidence }),
           d('risk.acceptedBy', { name, time: timeText(at) }),
           ...signatures
             .filter((signature) => !signature.void)
@@ -90,8 +92,8 @@ export const describeMigration: Describe = async (store, scope, { no, subject, g
         ...capped(
           d,
           notPassed.map(
-            ({ id, verdict, evidence }) =>
-              `${id} · ${label(locale, 'verdict', verdict)} · ${inWords(evidence)}`,
+            ({ id, verdict, ...check }) =>
+              `${id} · ${label(locale, 'verdict', verdict)} · ${inWords(evidenceIn(check))}`,
           ),
         ),
       ),

@@ -3,7 +3,8 @@ import { capped, fact, maxLines, siteName, superseded, timeText } from '@perenni
 import { explain } from '@perennial/messages/explain';
 import { localizeFindings } from '@perennial/messages/findings';
 import { label } from '@perennial/messages/labels';
-import { storedIn } from '@perennial/messages/stored/read';
+import { evidenceIn, type Text } from '@perennial/messages/message';
+import { findingIn } from '@perennial/messages/stored/finding';
 import { everyItem } from '@perennial/store/every-item';
 import type { Describe } from '../../../gate.ts';
 import { nameOf } from '../../../people/actions/name-of.ts';
@@ -38,7 +39,7 @@ export const describeUpgrade: Describe = async (store, scope, { no, subject, rec
     const titles = new Map(
       steps.flatMap(({ id, title }) => (title ? [[id, locale === 'en' ? title.en : title.zh]] : [])),
     );
-    const inWords = (text: string): string => explain(d, storedIn(locale, text, 'console'), titles);
+    const inWords = (text: Text): string => explain(d, findingIn(locale, text, 'console'), titles);
     const warned = localizeFindings(warnings?.items ?? [], locale, 'console');
     return [
       ...(approvals.some((one) => one.no === no && one.planHash !== planHash) ? superseded(d) : []),
@@ -58,12 +59,12 @@ export const describeUpgrade: Describe = async (store, scope, { no, subject, rec
       ...rehearsals.flatMap(({ site, steps: done }) =>
         fact(
           d('basis.rehearsalAt', { site }),
-          ...done.map(({ id, stage, verdict, evidence }) =>
+          ...done.map(({ id, stage, verdict, ...step }) =>
             [
               label(locale, 'siteStage', stage),
               titles.get(id) ?? id,
               label(locale, 'verdict', verdict),
-              inWords(evidence),
+              inWords(evidenceIn(step)),
             ]
               .filter(Boolean)
               .join(' · '),
@@ -74,7 +75,7 @@ export const describeUpgrade: Describe = async (store, scope, { no, subject, rec
         fact(
           d('risk.title'),
           [site, titles.get(finding) ?? finding].filter(Boolean).join(' · '),
-          inWords(evidence),
+          inWords({ message: evidence }),
           d('risk.acceptedBecause', { name, time: timeText(at), reason: why }),
         ),
       ),

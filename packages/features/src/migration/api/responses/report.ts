@@ -24,7 +24,7 @@ import {
   seatSchema,
   statementSchema,
 } from '@perennial/feature-kit/http/schemas';
-import { instant, jsonObject, model } from '@perennial/service-kit/response';
+import { evidenceFields, instant, jsonObject, model } from '@perennial/service-kit/response';
 import { z } from 'zod';
 import {
   approvalPolicySchema,
@@ -37,7 +37,7 @@ import { cleanUpSchema, migrationSchema, migrationTicketSchema, ruleCountSchema 
 export const tableCheckSchema = model('TableCheck', {
   id: z.string(),
   level: z.enum(['L0', 'L1', 'L2', 'L3']),
-  evidence: z.string(),
+  ...evidenceFields,
   verdict: z.enum(verdicts),
 });
 
@@ -74,6 +74,8 @@ export const proofSchema = model('Proof', {
       ...tableCheckSchema.shape,
       text: messageSchema.optional(),
       summary: z.string().optional(),
+      summaryCode: z.string().optional(),
+      summaryParams: jsonObject.optional(),
       table: z.string().optional(),
     }),
   ),

@@ -22,7 +22,7 @@ import {
   phaseClockSchema,
   phaseHoursSchema,
 } from '@perennial/feature-kit/http/schemas';
-import { instant, model } from '@perennial/service-kit/response';
+import { instant, model, reasonFields } from '@perennial/service-kit/response';
 import { z } from 'zod';
 import { migrationFindingSchema } from './plan.ts';
 
@@ -81,7 +81,7 @@ export const migrationBlockerSchema = model('MigrationBlocker', {
   step: z.string(),
   finding: z.string().optional(),
   verdict: z.enum(['failed', 'skipped', 'inconclusive']).optional(),
-  reason: z.string(),
+  ...reasonFields,
   since: instant,
   waivable: z.boolean(),
   table: z.string().optional(),
