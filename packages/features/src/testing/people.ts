@@ -2,6 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { guardedFetch } from '@perennial/channels/guarded-fetch';
 import { type Role, type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { dayAt } from '@perennial/domain/time/china';
 import { createIntake } from '@perennial/intake/app';
 import type { App } from '@perennial/service-kit/app';
 import { createLogger } from '@perennial/service-kit/logger';
@@ -86,7 +87,7 @@ export const openPeople = async (
   const uri = freshDatabase();
   const store = openStore({ uri, now, masterKey });
   await store.ensureIndexes();
-  await seedTenant(store, tenant);
+  await seedTenant(store, tenant, { from: dayAt(clock.now - yearMs / 2), to: dayAt(clock.now + yearMs) });
   const database: AuthDatabase = openAuthDatabase(uri);
   const identity = createIdentity({
     store,

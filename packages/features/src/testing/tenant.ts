@@ -1,6 +1,7 @@
 import { type Contract, contractRow } from '@perennial/domain/contract/schema';
 import { type RegisterName, registers } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import type { DateRange } from '@perennial/domain/time/rules';
 import type { Store } from '../store.ts';
 
 const hour = 3_600_000;
@@ -29,8 +30,11 @@ export const aContract = (customer: string, over: object = {}): Omit<Contract, '
     ...over,
   });
 
-/** Customers acme and bohai with a site each, a module with groups, an interface and two changes. Gamma has no contract. */
-export const seedTenant = async (store: Store, tenant: string): Promise<void> => {
+/**
+ * Customers acme and bohai with a site each, a module with groups, an interface and two changes. Gamma has no contract.
+ * The contracts run through 2026, so a world on the real clock must pass its own `term`.
+ */
+export const seedTenant = async (store: Store, tenant: string, term?: DateRange): Promise<void> => {
   const scope: Scope = { tenant, actor: systemActor, requestId: `seed-${tenant}` };
   const put = async <N extends RegisterName>(name: N, rows: object[]): Promise<void> => {
     await store.registers.put(scope, name, rows.map((row) => registers[name].parse(row)) as never, undefined);
@@ -97,7 +101,7 @@ export const seedTenant = async (store: Store, tenant: string): Promise<void> =>
     change('c-3', 'quality', '2026-01-02T22:00:00+08:00'),
   ]);
   for (const customer of ['acme', 'bohai'])
-    await store.contracts.put(scope, aContract(customer), { reason: undefined });
+    await store.contracts.put(scope, aContract(customer, term), { reason: undefined });
 };
 
 /** A ticket body HTTP takes. */

@@ -15,7 +15,8 @@ import { aVendor, openedAt } from './testing/tickets.ts';
 
 let store: Store;
 beforeAll(async () => {
-  store = openStore({ uri: freshDatabase() });
+  // A site's upgrade is dated by the store's clock, which must lie within the contracts' term.
+  store = openStore({ uri: freshDatabase(), now: () => openedAt });
   await store.ensureIndexes();
 });
 afterAll(() => store.close());

@@ -2,7 +2,6 @@
 import { personRow } from '@perennial/domain/register/schema';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openPeople, seedScope } from '../../testing/people.ts';
-import { aContract } from '../../testing/tenant.ts';
 
 let world: Awaited<ReturnType<typeof openPeople>>;
 const tokens = {};
@@ -19,7 +18,6 @@ const addPerson = (id, customer, email = `${id}@${customer}.example`) =>
 
 beforeAll(async () => {
   world = await openPeople();
-  await world.store.contracts.put(seedScope, aContract('acme', { to: '2099-12-31' }), { reason });
   for (const [id, customer] of [
     ['ko', 'acme'],
     ['bo', 'bohai'],
