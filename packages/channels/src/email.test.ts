@@ -23,7 +23,6 @@ const world = async (
   const channel = emailChannel({
     smtpUrl: url(far.port),
     from: '常年 <desk@vendor.example>',
-    timeoutMs: 5_000,
   });
   onTestFinished(async () => {
     channel.close();

@@ -21,7 +21,7 @@ const world = async (given: string | string[] = secret, clock = () => now) => {
   const far = await httpFarSide();
   onTestFinished(far.close);
   const target = async () => ({ url: `http://${far.host}/hook`, secrets: [given].flat() });
-  return { far, channel: webhookChannel({ target, allow: [far.host], now: clock, timeoutMs: 5_000 }) };
+  return { far, channel: webhookChannel({ target, allow: [far.host], now: clock }) };
 };
 
 type Signed = HttpFarSide['requests'][number];

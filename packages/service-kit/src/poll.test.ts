@@ -6,9 +6,9 @@ const hour = 3_600_000;
 test('repeats without a pause while work is waiting, and again when woken', async () => {
   const work = vi.fn(async (): Promise<boolean> => work.mock.calls.length < 3);
   const poller = poll({ work, intervalMs: hour, onError: vi.fn() });
-  await vi.waitFor(() => expect(work).toHaveBeenCalledTimes(3));
+  await expect.poll(() => work).toHaveBeenCalledTimes(3);
   poller.wake();
-  await vi.waitFor(() => expect(work).toHaveBeenCalledTimes(4));
+  await expect.poll(() => work).toHaveBeenCalledTimes(4);
   await poller.stop();
   expect(work).toHaveBeenCalledTimes(4);
 });
@@ -17,7 +17,7 @@ test('a wake-up during an iteration is not lost', async () => {
   const work = vi.fn(async () => false);
   const poller = poll({ work, intervalMs: hour, onError: vi.fn() });
   poller.wake();
-  await vi.waitFor(() => expect(work).toHaveBeenCalledTimes(2));
+  await expect.poll(() => work).toHaveBeenCalledTimes(2);
   await poller.stop();
 });
 
@@ -26,7 +26,7 @@ test('reports a failure and goes on', async () => {
   const work = vi.fn(async () => false).mockRejectedValueOnce(failure);
   const onError = vi.fn();
   const poller = poll({ work, intervalMs: 1, onError });
-  await vi.waitFor(() => expect(work.mock.calls.length).toBeGreaterThan(1));
+  await expect.poll(() => work.mock.calls.length).toBeGreaterThan(1);
   await poller.stop();
   expect(onError.mock.calls).toEqual([[failure]]);
 });

@@ -105,8 +105,11 @@ test('an outage opens a P1 beside a hanging probe, and its recovery is noted', a
 }, 120_000);
 
 test('a job that stops sending heartbeats opens a ticket', async () => {
-  const { heartbeatUrl } = await monitor('job', { probe: { how: 'heartbeat', graceMs: 1_000 } });
+  const { heartbeatUrl } = await monitor('job', { probe: { how: 'heartbeat', graceMs: 3_600_000 } });
   expect((await fetch(heartbeatUrl, { method: 'POST' })).status).toBe(200);
+  // The next heartbeat becomes due only now, so that the first one cannot be late.
+  const overdue = { name: 'job', probe: { how: 'heartbeat', graceMs: 1_000 } };
+  expect(await monitor('job?reason=overdue', overdue)).toMatchObject({ status: 200 });
   expect(await api('GET', await ticketOf('job'))).toMatchObject({
     level: 'P2',
     description: expect.stringContaining('The last heartbeat'),

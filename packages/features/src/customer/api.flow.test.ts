@@ -1,5 +1,5 @@
 import { customerRow } from '@perennial/domain/register/schema';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { day, openLearners } from '../testing/learners.ts';
 import { storedTicket } from '../testing/stored-ticket.ts';
 import { availabilitySignal } from './rules.ts';
@@ -86,5 +86,5 @@ test('a long list states its age, shows a new customer at once, and is refreshed
   const measuredAt = t.clock.now;
   t.clock.now += 120_000;
   expect(Date.parse((await list()).asOf)).toBe(measuredAt);
-  await vi.waitFor(async () => expect(Date.parse((await list()).asOf)).toBe(t.clock.now), 20_000);
+  await expect.poll(async () => Date.parse((await list()).asOf)).toBe(t.clock.now);
 });

@@ -16,7 +16,7 @@ test('those who ask at the same time share a round, those who come meanwhile the
     return items.map((i) => i * 2);
   });
   const first = [double(1), double(2)];
-  await vi.waitFor(() => expect(rounds).toHaveLength(1));
+  await expect.poll(() => rounds).toHaveLength(1);
   const second = [double(3), double(4)];
   release();
   expect(await Promise.all([...first, ...second])).toEqual([2, 4, 6, 8]);
@@ -62,9 +62,9 @@ test('who waits for a locked row waits alone: the others and whoever comes later
   }, never);
   const done: string[] = [];
   const waiting = ['locked', 'a', 'b'].map((item) => write(item).then((out) => done.push(out)));
-  await vi.waitFor(() => expect(done.toSorted()).toEqual(['a', 'b']));
+  await expect.poll(() => done.toSorted()).toEqual(['a', 'b']);
   waiting.push(write('later').then((out) => done.push(out)));
-  await vi.waitFor(() => expect(done).toContain('later'));
+  await expect.poll(() => done).toContain('later');
   expect(done).not.toContain('locked');
   unlock();
   await Promise.all(waiting);

@@ -101,7 +101,7 @@ test('a key opens by its secret alone, which is stored nowhere, until it is revo
   const { secret, key } = await store.keys.create(staff, {
     role: 'agent',
     name: 'test',
-    expiresAt: Date.now() + 1_000,
+    expiresAt: Date.now() + 86_400_000,
   });
   expect(secret).toMatch(/^pk_[\w-]{43}$/);
   expect(await store.keys.find(secret)).toEqual(key);

@@ -1,6 +1,6 @@
 import { createLogger } from '@perennial/service-kit/logger';
 import type { StartOutbox, StartRow } from '@perennial/store/ports';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { type RelayDeps, relayOnce, runRelay } from './relay.ts';
 
 class Away extends Error {}
@@ -131,7 +131,7 @@ test('a woken relay turns at once, and stops when told', async () => {
     dueAt: 0,
   });
   relay.wake();
-  await vi.waitFor(() => expect(started).toEqual(['late']));
+  await expect.poll(() => started).toEqual(['late']);
   await relay.stop();
 });
 
@@ -148,6 +148,6 @@ test('an outbox that cannot be read is tried again', async () => {
     return lease(...args);
   };
   const relay = runRelay(w.deps, 1);
-  await vi.waitFor(() => expect(started).toEqual(['a']));
+  await expect.poll(() => started).toEqual(['a']);
   await relay.stop();
 });

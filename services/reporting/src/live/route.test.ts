@@ -86,7 +86,7 @@ test('polling stops when the client has gone', async () => {
     return scopes.length - before;
   };
   expect(scopes).not.toEqual([]);
-  await expect.poll(newPolls, { timeout: 10_000 }).toBe(0);
+  await expect.poll(newPolls).toBe(0);
 });
 
 test('a service that stops ends its streams', async () => {

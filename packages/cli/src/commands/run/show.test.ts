@@ -74,8 +74,10 @@ test('Ctrl-C ends the waiting, not the run', async () => {
   const stop = new AbortController();
   const stopping = terminal({ signal: stop.signal });
   api.reply({ body: aRun() });
+  const before = api.seen.length;
   const shown = stopping('--intake', api.url, '--key', 'k', 'run', 'show', 'r-1', '--wait');
-  setTimeout(() => stop.abort(), 150);
+  await expect.poll(() => api.seen.length).toBeGreaterThan(before);
+  stop.abort();
   expect((await shown).code).toBe(1);
 });
 

@@ -1,5 +1,5 @@
 import { QueryClient, QueryObserver } from '@tanstack/react-query';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { readAgain } from './refetch.ts';
 
 test('a change that is told while a page is being read is seen on it', async () => {
@@ -13,7 +13,7 @@ test('a change that is told while a page is being read is seen on it', async () 
   const leave = page.subscribe(() => undefined);
   const again = readAgain(client, ['run']);
   answers[0]?.('before');
-  await vi.waitFor(() => expect(answers).toHaveLength(2));
+  await expect.poll(() => answers).toHaveLength(2);
   answers[1]?.('after');
   await again;
   expect(page.getCurrentResult().data).toBe('after');
