@@ -47,9 +47,10 @@ const bundleSources = (): Promise<string> =>
     build: async () => (await bundle()).code,
   });
 
-/** All workflows as one script for the sandbox. A checkout rebuilds it when the sources have changed. */
-export const bundleWorkflows = async (): Promise<{ code: string }> => ({
-  code: await (import.meta.filename.endsWith('.js')
-    ? readFile(root + prebuiltBundle, 'utf8')
-    : bundleSources()),
-});
+let code: Promise<string> | undefined;
+
+/** All workflows as one script for the sandbox, read once per process. A checkout rebuilds it when the sources have changed. */
+export const bundleWorkflows = async (): Promise<{ code: string }> => {
+  code ??= import.meta.filename.endsWith('.js') ? readFile(root + prebuiltBundle, 'utf8') : bundleSources();
+  return { code: await code };
+};

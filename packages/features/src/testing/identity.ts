@@ -5,7 +5,8 @@ import type { ApprovalDeps } from '../api-deps.ts';
 
 type Login = { account: string; salt: string; hash: Buffer; secret: Buffer; used: Set<number> };
 
-const hashOf = (password: string, salt: string): Buffer => scryptSync(password, salt, 32);
+/** At the least cost, because these passwords protect nothing. */
+const hashOf = (password: string, salt: string): Buffer => scryptSync(password, salt, 32, { N: 2 });
 
 const codeAt = (secret: Buffer, step: number): string =>
   HOTP.generate({ secret: Secret.fromHex(secret.toString('hex')), counter: step });

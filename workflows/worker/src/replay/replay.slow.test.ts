@@ -4,26 +4,16 @@
  */
 import { type EventKind, eventKinds } from '@perennial/domain/notice/rules';
 import { commandNames } from '@perennial/domain/ticket/rules';
-import { DefaultLogger, makeTelemetryFilterString, Runtime, Worker } from '@temporalio/worker';
-import { beforeAll, expect, test } from 'vitest';
-import { bundleWorkflows } from '../bundle.ts';
-import { fileNames, historyOf, type RecordedHistory, readHistories } from './testing/history-file.ts';
+import { expect, test } from 'vitest';
+import { fileNames, type RecordedHistory, readHistories } from './testing/history-file.ts';
 import { paths } from './testing/paths/all.ts';
+import { setUpReplays } from './testing/replayer.ts';
 import { type Mark, missingMark, storyOf } from './testing/story.ts';
 
 const histories = readHistories();
 const stories = new Map([...histories].map(([name, history]) => [name, storyOf(history)]));
-let workflowBundle: { code: string };
-
-beforeAll(async () => {
-  // The violations provoked below are told by what is thrown, not by the log.
-  const filter = makeTelemetryFilterString({ core: 'ERROR' });
-  Runtime.install({ logger: new DefaultLogger('ERROR'), telemetryOptions: { logging: { filter } } });
-  workflowBundle = await bundleWorkflows();
-}, 60_000);
-
-const replay = (history: RecordedHistory): Promise<void> =>
-  Worker.runReplayHistory({ workflowBundle }, historyOf(history), storyOf(history).workflowId);
+const replayAs = setUpReplays();
+const replay = (history: RecordedHistory): Promise<void> => replayAs(history, storyOf(history).workflowId);
 
 test.each([...histories])('%s replays', async (_, history) => {
   await expect(replay(history)).resolves.toBeUndefined();

@@ -1,22 +1,13 @@
 /** Recorded approvals against the workflow code of now; see the one of tickets for what to do when one fails. */
 import { approvalEventKinds } from '@perennial/domain/approval/rules';
-import { DefaultLogger, makeTelemetryFilterString, Runtime, Worker } from '@temporalio/worker';
-import { beforeAll, expect, test } from 'vitest';
-import { bundleWorkflows } from '../../bundle.ts';
-import { historyOf, type RecordedHistory, readHistories } from '../testing/history-file.ts';
+import { expect, test } from 'vitest';
+import { type RecordedHistory, readHistories } from '../testing/history-file.ts';
+import { setUpReplays } from '../testing/replayer.ts';
 import { folder } from './testing/folder.ts';
 import { approvalPaths } from './testing/paths.ts';
 
 const histories = readHistories(folder);
-let workflowBundle: { code: string };
-beforeAll(async () => {
-  const filter = makeTelemetryFilterString({ core: 'ERROR' });
-  Runtime.install({ logger: new DefaultLogger('ERROR'), telemetryOptions: { logging: { filter } } });
-  workflowBundle = await bundleWorkflows();
-}, 60_000);
-
-const replay = (history: RecordedHistory): Promise<void> =>
-  Worker.runReplayHistory({ workflowBundle }, historyOf(history), 'approval/replayed');
+const replay = setUpReplays('approval/replayed');
 
 /** Kinds of the events that were handed to the store, each once. */
 const kindsIn = ({ events }: RecordedHistory): string[] => {

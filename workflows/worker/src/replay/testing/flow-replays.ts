@@ -1,8 +1,7 @@
 /** Recorded runs of a flow against the workflow code of now; see the replays of tickets for what to do when one fails. */
-import { DefaultLogger, makeTelemetryFilterString, Runtime, Worker } from '@temporalio/worker';
-import { beforeAll, expect, test } from 'vitest';
-import { bundleWorkflows } from '../../bundle.ts';
-import { historyOf, type RecordedHistory, readHistories } from './history-file.ts';
+import { expect, test } from 'vitest';
+import { type RecordedHistory, readHistories } from './history-file.ts';
+import { setUpReplays } from './replayer.ts';
 
 export type RecordedPath = {
   name: string;
@@ -24,15 +23,7 @@ type Suite = {
 /** Declares the tests, and answers the runs that were recorded for a name, the first one first. */
 export const testReplays = ({ folder, paths, project, tampered }: Suite) => {
   const histories = readHistories(folder);
-  let workflowBundle: { code: string };
-  beforeAll(async () => {
-    const filter = makeTelemetryFilterString({ core: 'ERROR' });
-    Runtime.install({ logger: new DefaultLogger('ERROR'), telemetryOptions: { logging: { filter } } });
-    workflowBundle = await bundleWorkflows();
-  }, 60_000);
-
-  const replay = (history: RecordedHistory): Promise<void> =>
-    Worker.runReplayHistory({ workflowBundle }, historyOf(history), 'run/replayed');
+  const replay = setUpReplays('run/replayed');
 
   /** `closed.1`, `closed.2`; how many runs a chain takes is its own affair. */
   const runsOf = (name: string): RecordedHistory[] =>
