@@ -5,10 +5,10 @@ import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';
 import type { LogFinding } from '@perennial/store/ports';
+import { seeded } from '@perennial/testkit/random';
 import { startStack, type TestStack } from '@perennial/testkit/stack/start';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { readFaults } from './env.ts';
-import { seeded } from './random.ts';
 import { recoveryMs } from './recovery.ts';
 
 const { faults, seed } = readFaults();

@@ -2,12 +2,12 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { pick, seeded } from '@perennial/testkit/random';
 import { type Aside, openAside } from '@perennial/testkit/stack/aside';
 import { startStack, type TestStack } from '@perennial/testkit/stack/start';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { type Answer, eventsOnce, liveTicket, openTicket, steps } from './driver.ts';
 import { readFaults } from './env.ts';
-import { pick, seeded } from './random.ts';
 import { type Receiver, startReceiver } from './receiver.ts';
 import { recoveryMs } from './recovery.ts';
 import { responseMs, scope, seedForFaults } from './seed.ts';

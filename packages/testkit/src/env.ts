@@ -12,3 +12,21 @@ export const soak: boolean = process.env.SOAK === '1';
 
 /** The size of a test: `usual` in `npm test`, `full` in `npm run test:soak`. The seed is the same in both. */
 export const sized = <T>(usual: T, full: T): T => (soak ? full : usual);
+
+/** Set to run the journeys with seeded delays. */
+export const delaySeed: number | undefined = process.env.DELAY_SEED
+  ? wholeNumber('DELAY_SEED', 1)
+  : undefined;
+
+/** Makes the processes that this one starts recognisable. Returns the entry that their environment has. */
+export const markChildren = (): string => {
+  process.env.TEST_WORKER_PID = `${process.pid}`;
+  return `TEST_WORKER_PID=${process.pid}`;
+};
+
+/** The folder that `useBundledPrograms` was given before this process started. */
+export const bundledPrograms: string | undefined = process.env.TEST_PROGRAMS;
+
+export const useBundledPrograms = (folder: string): void => {
+  process.env.TEST_PROGRAMS = folder;
+};

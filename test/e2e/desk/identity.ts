@@ -1,13 +1,14 @@
 /** A person comes to the desk: invited from the command line, accepted by mail, enrolled by API, at work, and gone. */
+
 import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { environment } from '@perennial/devstack/env';
-import { rootOf } from '@perennial/devstack/here';
 import type { DemoPeople } from '@perennial/devstack/ready';
 import { roles } from '@perennial/domain/scope/rules';
+import { cliPath } from '@perennial/testkit/programs';
 import type { TestStack } from '@perennial/testkit/stack/start';
 import { Secret, TOTP } from 'otpauth';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -66,14 +67,13 @@ const ask = async (
 };
 
 const perennial = async (args: string[], password = ''): Promise<string> => {
-  const bin = join(rootOf(), 'packages/cli/bin/perennial.mjs');
   const env = {
     ...environment,
     XDG_CONFIG_HOME: home,
     PERENNIAL_PASSWORD: password,
     PERENNIAL_INTAKE: stack.ready.intake,
   };
-  return (await promisify(execFile)(process.execPath, [bin, ...args], { env })).stdout;
+  return (await promisify(execFile)(process.execPath, [cliPath, ...args], { env })).stdout;
 };
 
 test('there is a login for every role, and each of them signs in', () => {

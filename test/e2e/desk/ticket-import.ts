@@ -1,9 +1,10 @@
 /** Old tickets come in by the command line, are worked on and found, and go out again. */
+
 import { execFile } from 'node:child_process';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { rootOf } from '@perennial/devstack/here';
+import { cliPath } from '@perennial/testkit/programs';
 import { afterAll, expect, test, vi } from 'vitest';
 import { sharedStack } from './stack.ts';
 
@@ -12,8 +13,7 @@ afterAll(() => rm(dir, { recursive: true }));
 
 const perennial = async (...args: string[]): Promise<{ code: unknown; out: string }> => {
   const { intake, keys } = (await sharedStack()).ready;
-  const bin = join(rootOf(), 'packages/cli/bin/perennial.mjs');
-  const all = [bin, ...args, '--intake', intake, '--key', keys?.lead ?? '', '--lang', 'en'];
+  const all = [cliPath, ...args, '--intake', intake, '--key', keys?.lead ?? '', '--lang', 'en'];
   return new Promise((resolve) =>
     execFile(process.execPath, all, { cwd: dir }, (error, out) => resolve({ code: error?.code ?? 0, out })),
   );

@@ -1,10 +1,11 @@
 /** A ticket as its people see it: by curl, by the command line, in Temporal, on the live board and in the mail. */
+
 import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { rootOf } from '@perennial/devstack/here';
 import type { DemoKeyName } from '@perennial/devstack/ready';
+import { cliPath } from '@perennial/testkit/programs';
 import { openAside } from '@perennial/testkit/stack/aside';
 import type { TestStack } from '@perennial/testkit/stack/start';
 import { beforeAll, expect, test, vi } from 'vitest';
@@ -53,12 +54,11 @@ const p1 = {
 };
 
 const perennial = async (...args: string[]): Promise<string> => {
-  const bin = join(rootOf(), 'packages/cli/bin/perennial.mjs');
   const { intake, reporting } = stack.ready;
   const run = promisify(execFile);
   return (
     await run(process.execPath, [
-      bin,
+      cliPath,
       ...args,
       '--intake',
       intake,

@@ -53,6 +53,7 @@ beforeAll(async () => {
   [erpAddress, prometheus] = [await listen(erp), await freeAddress()];
   stack = await startStack({
     services: ['intake', 'worker'],
+    disposable: true,
     serviceEnv: { PERENNIAL_SITE_ALLOW: `${erpAddress},${prometheus}` },
     seed: async ({ mongodb, intake }) => {
       const store = openStore({ uri: mongodb });

@@ -1,11 +1,11 @@
 /** `perennial qualify` passes on a healthy installation, and each of its checks fails when its subject is broken. */
+
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { readdirSync, readFileSync, truncateSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { rootOf } from '@perennial/devstack/here';
 import { checkAccess } from '@perennial/operator/qualify/checks/access';
 import { checkAudit } from '@perennial/operator/qualify/checks/audit';
 import { checkBackup } from '@perennial/operator/qualify/checks/backup';
@@ -18,6 +18,7 @@ import { openContext } from '@perennial/operator/qualify/open-context';
 import { runCheck } from '@perennial/operator/qualify/protocol';
 import { addKey, createScratchVendor, openTicket, scratchTenant } from '@perennial/operator/qualify/scratch';
 import { contextOf, withClient } from '@perennial/store/core/bulk-client';
+import { cliPath } from '@perennial/testkit/programs';
 import { startStack, type TestStack } from '@perennial/testkit/stack/start';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 
@@ -44,7 +45,7 @@ const withRows = (work) => withClient(stack.ready.mongodb, (client) => work(cont
 
 const qualify = (...args: string[]) =>
   new Promise((resolve) => {
-    const argv = [join(rootOf(), 'packages/cli/src/main.ts'), 'qualify', '--json', ...args];
+    const argv = [cliPath, 'qualify', '--json', ...args];
     execFile(process.execPath, argv, { env, cwd: stack.dir }, (error, out, err) =>
       resolve({ code: error?.code ?? 0, out, err }),
     );

@@ -1,4 +1,5 @@
 /** A store that is put back behind Perennial's back, and a backup that moves to a new machine. */
+
 import { execFile } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,9 +7,9 @@ import { DatabaseSync } from 'node:sqlite';
 import { promisify } from 'node:util';
 import { seedDemo } from '@perennial/devstack/demo/seed';
 import { environment } from '@perennial/devstack/env';
-import { rootOf } from '@perennial/devstack/here';
 import type { DemoKeyName } from '@perennial/devstack/ready';
 import { snapshot } from '@perennial/store/audit/testing/snapshot';
+import { cliPath } from '@perennial/testkit/programs';
 import { startStack, type TestStack } from '@perennial/testkit/stack/start';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 
@@ -41,9 +42,10 @@ const write = (as: DemoKeyName, no: string, text: string) =>
     interval: 200,
   });
 const perennial = async (args: string[], env = {}) => {
-  const main = join(rootOf(), 'packages/cli/src/main.ts');
   const options = { env: { ...environment, ...env } };
-  return JSON.parse((await promisify(execFile)(process.execPath, [main, ...args, '--json'], options)).stdout);
+  return JSON.parse(
+    (await promisify(execFile)(process.execPath, [cliPath, ...args, '--json'], options)).stdout,
+  );
 };
 
 test("after an unreported restore, Bohai does not get Acme's number, even from a new intake that cannot reach Temporal", async () => {

@@ -1,8 +1,8 @@
 /** Clients that work on tickets and send alerts at a bounded rate, retry as the API tells them to, and record every response. */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
+import { pick } from '@perennial/testkit/random';
 import { steps } from '../driver.ts';
-import { pick } from '../random.ts';
 import { recoveryMs } from '../recovery.ts';
 import type { Ack, Refusal } from './check.ts';
 

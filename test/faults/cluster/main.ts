@@ -3,14 +3,14 @@ import { readFileSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { StartFailure } from '@perennial/devstack/process/await-ready';
-import { seeded } from '../random.ts';
+import { seeded } from '@perennial/testkit/random';
+import { createNetwork } from '@perennial/testkit/stack/network';
 import { startReceiver } from '../receiver.ts';
 import { responseMs, seedForFaults } from '../seed.ts';
 import { check } from './check.ts';
 import { collectEvidence } from './evidence.ts';
 import { firstCommandAfter, killAtRandom, type Scene, scenarios, untilReady } from './faults.ts';
 import { startLoad } from './load.ts';
-import { createNetwork } from './network.ts';
 import { startCluster } from './start.ts';
 
 const say = (line: string): void => void process.stdout.write(`${line}\n`);

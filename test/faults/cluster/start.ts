@@ -16,7 +16,7 @@ import { newFamily } from '@perennial/devstack/process/family';
 import type { ChildSpec, Supervised } from '@perennial/devstack/process/supervised';
 import { consoleProxyEnv, serviceSpec, services } from '@perennial/devstack/services';
 import { pingTemporal } from '@perennial/devstack/setup-remote';
-import type { Network } from './network.ts';
+import type { Network } from '@perennial/testkit/stack/network';
 import { type ReplicaSet, startReplicaSet } from './replica-set.ts';
 import { openSmallDisk, type SmallDisk } from './small-disk.ts';
 import { prepareTemporal } from './temporal.ts';

@@ -1,4 +1,5 @@
 /** Small sites on PostgreSQL whose migration cannot be undone, and a whole Perennial beside them. */
+
 import { execFile, spawn } from 'node:child_process';
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -10,11 +11,11 @@ import { demoFreezes } from '@perennial/devstack/demo/versions';
 import { isThere, sign, withPasskey } from '@perennial/legacy-erp/demo/http';
 import { signInAs } from '@perennial/legacy-erp/demo/run';
 import { environment } from '@perennial/scenarios/env';
+import { cliPath, siteAgentPath } from '@perennial/testkit/programs';
 import { startStack } from '@perennial/testkit/stack/start';
 import { expect, vi } from 'vitest';
 import { z } from 'zod';
 
-const root = join(import.meta.dirname, '../../..');
 const days = ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'];
 const facts = 'echo "version=$(cat VERSION)"';
 const databaseOf = (site) => site.replace('-', '_');
@@ -54,6 +55,7 @@ export const openWorld = async (sites, closing) => {
   const settings = Object.fromEntries(sites.map((site) => [settingOf(site), urlOf(site, 'reader')]));
   const { ready, stop } = await startStack({
     services: ['intake', 'worker'],
+    disposable: true,
     serviceEnv: { ...settings, PERENNIAL_SITE_FOLDERS: home },
     seed: (addresses, dir) => seedDemo({ ...addresses, dir, stories: false }),
   });
@@ -93,8 +95,7 @@ export const openWorld = async (sites, closing) => {
       JSON.stringify({ ...config, env: envOf(id), secrets: { DATABASE_URL: urlOf(id, 'erp') } }),
       { mode: 0o600 },
     );
-    const agent = spawn(process.execPath, ['deploy/site-agent/src/main.ts', file], {
-      cwd: root,
+    const agent = spawn(process.execPath, [siteAgentPath, file], {
       stdio: 'ignore',
     });
     closing.push(async () => agent.kill());
@@ -104,7 +105,7 @@ export const openWorld = async (sites, closing) => {
     for (const signer of signers) await sign(signer, approval);
   };
   const cli = (...args) =>
-    run(process.execPath, [join(root, 'packages/cli/bin/perennial.mjs'), ...args], {
+    run(process.execPath, [cliPath, ...args], {
       cwd: home,
       env: {
         PATH: environment.PATH,

@@ -1,7 +1,7 @@
 /** Kills whoever a migration stands on, one after the other, at points of its course that a seed decides. */
 import { setTimeout as wait } from 'node:timers/promises';
 import type { World } from '@perennial/legacy-erp/demo/world';
-import { seeded } from '../random.ts';
+import { seeded } from '@perennial/testkit/random';
 import { killInStack, orderOf } from '../victims.ts';
 import { type Load, partCopied } from './measure.ts';
 

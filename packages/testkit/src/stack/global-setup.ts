@@ -9,6 +9,8 @@ declare module 'vitest' {
     namespace: string;
     /** URI without a database of its own: use `freshDatabase`. */
     mongodb: string;
+    /** The stack's data folder. */
+    stackDir: string;
   }
 }
 
@@ -26,5 +28,6 @@ export default async function setup(project: TestProject): Promise<() => Promise
   project.provide('temporal', stack.ready.temporal.replace(/^localhost:/, '127.0.0.1:'));
   project.provide('namespace', stack.ready.namespace);
   project.provide('mongodb', stack.ready.mongodb);
+  project.provide('stackDir', stack.dir);
   return stack.stop;
 }

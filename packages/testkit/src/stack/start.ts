@@ -1,6 +1,6 @@
 /** A private stack for tests: own data folder, own free ports, gone when stopped. */
-import { existsSync, mkdirSync, readdirSync, rmSync, statfsSync } from 'node:fs';
-import { join } from 'node:path';
+import { cpSync, existsSync, mkdirSync, readdirSync, rmSync, statfsSync } from 'node:fs';
+import { basename, join, relative } from 'node:path';
 import { environment, inherited, remoteTemporal } from '@perennial/devstack/env';
 import { dirOf, rootOf } from '@perennial/devstack/here';
 import { masterKeyOf } from '@perennial/devstack/master-key';
@@ -12,7 +12,11 @@ import type { Demo, Ready } from '@perennial/devstack/ready';
 import { services as all, type NodeProcess } from '@perennial/devstack/services';
 import { pingStore, setUpStore, setUpTemporal } from '@perennial/devstack/setup-remote';
 import { runStack } from '@perennial/devstack/stack';
-import { sized } from '../env.ts';
+import { delaySeed, sized } from '../env.ts';
+import { keepOnFailure, saveEvidence } from '../failure/evidence.ts';
+import { saveHistories } from '../failure/histories.ts';
+import { programPath } from '../programs.ts';
+import { delayingSettings } from './delays.ts';
 
 export type TestStackOptions = {
   /** `true` for all of ours, or the ones named. Default none: Temporal and the store only. */
@@ -62,13 +66,25 @@ const memoryFolder = (): string | undefined => {
 const chosen = (wanted: TestStackOptions['services'] = []): NodeProcess[] =>
   Array.isArray(wanted) ? all.filter((s) => wanted.includes(s.name)) : wanted ? all : [];
 
+/** Copies a stack's logs and mail, and returns the folder that they are in now. */
+export const saveLogs = (dir: string, evidence: string): string => {
+  const folder = join(evidence, `stack-${basename(dir)}`);
+  for (const name of ['log', 'mail'])
+    if (existsSync(join(dir, name))) cpSync(join(dir, name), join(folder, name), { recursive: true });
+  return folder;
+};
+
 export const startStack = async (options: TestStackOptions = {}): Promise<TestStack> => {
   const root = rootOf();
   const folder = (options.disposable && memoryFolder()) || join(dirOf(root), 'test');
   await sweep(folder);
   const portBase = await randomBase();
   const dir = join(folder, `${process.pid}-${portBase}`);
-  const services = chosen(options.services);
+  const services = chosen(options.services).map((one) => ({
+    ...one,
+    main: relative(root, programPath(one.main)),
+  }));
+  const serviceEnv = { ...options.serviceEnv };
   const { seed } = options;
   const stack = await runStack({
     place: { root, dir, env: inherited(environment, remoteTemporal(environment) === undefined) },
@@ -77,7 +93,7 @@ export const startStack = async (options: TestStackOptions = {}): Promise<TestSt
     fresh: true,
     mail: options.mail ?? services.length > 0,
     services,
-    ...(options.serviceEnv ? { serviceEnv: options.serviceEnv } : {}),
+    serviceEnv,
     // Without a running service, nothing else aborts the transaction of a process that a test has killed.
     storeParameters: [`transactionLifetimeLimitSeconds=${sized(12, 60)}`, ...(options.storeParameters ?? [])],
     disposable: options.disposable ?? false,
@@ -88,11 +104,23 @@ export const startStack = async (options: TestStackOptions = {}): Promise<TestSt
       pingStore,
       prepare: async (addresses, temporal) => {
         await setUpTemporal(temporal);
-        if (services.length > 0) await setUpStore(addresses.mongodb);
+        if (services.length === 0) return;
+        await setUpStore(addresses.mongodb);
+        if (delaySeed) Object.assign(serviceEnv, await delayingSettings(addresses, delaySeed));
       },
       ...(seed ? { seed: (addresses) => seed(addresses, dir) } : {}),
     },
+  }).catch(async (error: unknown) => {
+    await saveEvidence(`start of ${basename(dir)}`, [async (evidence) => void saveLogs(dir, evidence)]);
+    throw error;
   });
+  const { temporal, namespace } = stack.ready;
+  const forget = keepOnFailure((evidence) =>
+    saveHistories(saveLogs(dir, evidence), {
+      address: temporal.replace('localhost', '127.0.0.1'),
+      namespace,
+    }),
+  );
   return {
     ready: stack.ready,
     pids: stack.pids,
@@ -102,6 +130,7 @@ export const startStack = async (options: TestStackOptions = {}): Promise<TestSt
       'base64',
     ),
     stop: async () => {
+      forget();
       await stack.stop();
       rmSync(dir, { recursive: true, force: true });
     },

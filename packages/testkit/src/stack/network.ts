@@ -1,6 +1,7 @@
 /** TCP proxies between Perennial's processes and their servers. A cut link drops all bytes and closes nothing. */
 import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
+import { setTimeout as wait } from 'node:timers/promises';
 
 export type Network = {
   /** Returns a port that leads to the given one. */
@@ -11,14 +12,17 @@ export type Network = {
   cut: (port: number) => () => void;
 };
 
-export const createNetwork = (): Network => {
+/** `delayMs` says how long each next piece of a response is held back. */
+export const createNetwork = (delayMs?: () => number): Network => {
   const cuts = new Map<number, Set<Socket>>();
   const link = (client: Socket, port: number): void => {
     const server = connect({ host: '127.0.0.1', port, noDelay: true });
-    const pass = (from: Socket, to: Socket): void => {
+    const pass = (from: Socket, to: Socket, delay?: () => number): void => {
+      let delivered = Promise.resolve();
       const unlessCut = (deliver: () => void): void => {
         const damaged = cuts.get(port);
         if (damaged) damaged.add(from).add(to);
+        else if (delay) delivered = Promise.all([delivered, wait(delay())]).then(deliver);
         else deliver();
       };
       from.on('data', (bytes) => unlessCut(() => to.write(bytes)));
@@ -26,7 +30,7 @@ export const createNetwork = (): Network => {
       from.on('error', () => from.destroy());
     };
     pass(client, server);
-    pass(server, client);
+    pass(server, client, delayMs);
   };
   const listen = async (onConnection: (client: Socket) => void): Promise<number> => {
     const server = createServer({ noDelay: true }, onConnection).listen(0, '127.0.0.1').unref();

@@ -1,0 +1,25 @@
+/** What a failed test leaves behind for its reader, in `.devstack/failures`. */
+import { mkdir, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { dirOf, rootOf } from '@perennial/devstack/here';
+
+export type SaveEvidence = (folder: string) => Promise<void>;
+
+const sources = new Set<SaveEvidence>();
+
+/** Has `save` called when a test fails, until the returned function is called. */
+export const keepOnFailure = (save: SaveEvidence): (() => void) => {
+  sources.add(save);
+  return () => void sources.delete(save);
+};
+
+/** Replaces the evidence of an earlier failure of that name. A source that fails is reported, and stops no other. */
+export const saveEvidence = async (name: string, from: SaveEvidence[] = [...sources]): Promise<void> => {
+  if (from.length === 0) return;
+  const folder = join(dirOf(rootOf()), 'failures', name.replaceAll(/[^\w.]+/g, '-').slice(0, 150));
+  await rm(folder, { recursive: true, force: true });
+  await mkdir(folder, { recursive: true });
+  const results = await Promise.allSettled(from.map((save) => save(folder)));
+  const gaps = results.flatMap((one) => (one.status === 'rejected' ? [`  Not saved: ${one.reason}\n`] : []));
+  process.stderr.write(`The evidence of "${name}" is in ${folder}\n${gaps.join('')}`);
+};
