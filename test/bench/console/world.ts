@@ -40,7 +40,7 @@ export const startWorld = async (tickets: number, say: Say): Promise<World> => {
     say(`${tickets} tickets seeded in ${Math.round((performance.now() - began) / 1_000)} s`);
     const desk = await openDesk('en-GB');
     closers.push(desk.close);
-    return { ready, key: ready.keys.lead, desk, visits: visitsTo(ready, desk.page), stop };
+    return { ready, key: ready.keys.lead, desk, visits: visitsTo(ready, async () => desk), stop };
   } catch (e) {
     await stop();
     throw e;

@@ -1,6 +1,15 @@
 /** A real browser with an authenticator of its own, as a person at a desk has it. */
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { keepOnFailure } from '@perennial/testkit/failure/evidence';
 import chromium from '@sparticuz/chromium';
-import { type Browser, chromium as browsers, type CDPSession, type Page } from 'playwright-core';
+import {
+  type Browser,
+  type BrowserContextOptions,
+  chromium as browsers,
+  type CDPSession,
+  type Page,
+} from 'playwright-core';
 
 export type Desk = {
   page: Page;
@@ -35,12 +44,39 @@ export const openBrowser = async (flags: readonly string[] = []): Promise<Browse
     headless: true,
   });
 
-export const openDesk = async (locale: string): Promise<Desk> => {
-  const browser = await openBrowser();
-  const context = await browser.newContext({ locale, reducedMotion: 'reduce' });
+let traces = 0;
+
+/**
+ * A failed test keeps the page's picture and text, and a trace of the steps. The trace has no snapshots, which would slow
+ * down every step.
+ */
+const watchForFailure = async (page: Page): Promise<void> => {
+  const { tracing } = page.context();
+  await tracing.start();
+  const forget = keepOnFailure(async (folder) => {
+    traces += 1;
+    const name = join(folder, `browser-${traces}`);
+    await tracing.stopChunk({ path: `${name}.trace.zip` });
+    await tracing.startChunk();
+    if (page.url() === 'about:blank') return;
+    const text = `${page.url()} showed:\n${await page.locator('body').ariaSnapshot()}\n`;
+    // For a run of which only the output is kept.
+    process.stderr.write(text);
+    await Promise.all([writeFile(`${name}.txt`, text), page.screenshot({ path: `${name}.png` })]);
+  });
+  page.once('close', forget);
+};
+
+/** A browser context that shares no cookies, storage or passkeys with another. Desks may share their `faults`. */
+export const addDesk = async (
+  browser: Browser,
+  options: BrowserContextOptions,
+  faults: string[] = [],
+): Promise<Desk> => {
+  const context = await browser.newContext({ reducedMotion: 'reduce', ...options });
   const page = await context.newPage();
   page.setDefaultTimeout(60_000);
-  const faults: string[] = [];
+  await watchForFailure(page);
   page.on('pageerror', (e) => faults.push(e.message));
   page.on('console', (message) => {
     // What the service refuses on purpose is an error to the browser, and no fault of the page.
@@ -55,6 +91,12 @@ export const openDesk = async (locale: string): Promise<Desk> => {
     holderIsThere: async (there) => {
       await session.send('WebAuthn.setUserVerified', { authenticatorId, isUserVerified: there });
     },
-    close: () => browser.close(),
+    close: () => context.close(),
   };
+};
+
+/** For a journey of one person. */
+export const openDesk = async (locale: string): Promise<Desk> => {
+  const browser = await openBrowser();
+  return { ...(await addDesk(browser, { locale })), close: () => browser.close() };
 };

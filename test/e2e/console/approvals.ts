@@ -68,7 +68,7 @@ export const approvalJourneys = (its: Its): void => {
   });
 
   test('a project manager adds a passkey and signs by a touch', async () => {
-    const { visits, desk, aside, scope } = its();
+    const { visits, aside, scope } = its();
     const no = await createApproval(its(), 'reprint', 'document');
     await visits.become('project-manager');
     const page = await visits.open(`/approvals/${no}`);
@@ -78,10 +78,10 @@ export const approvalJourneys = (its: Its): void => {
     await page.reload();
     await page.getByText('Passkey: desk').waitFor();
     await openDialog(page, page.getByRole('button', { name: 'Continue to signing' }));
-    await desk.holderIsThere(false);
+    await visits.desk().holderIsThere(false);
     await press(page, page.getByRole('button', { name: 'Sign with passkey' }));
     await page.getByText('The passkey did not respond, so nothing was signed.').waitFor();
-    await desk.holderIsThere(true);
+    await visits.desk().holderIsThere(true);
     await press(page, page.getByRole('button', { name: 'Sign with passkey' }));
     await page.getByText('You have signed.').waitFor();
     await eventually(async () =>

@@ -5,7 +5,7 @@ export const articleJourneys = (its: Its): void => {
   test('an edit is flagged, reviewed as a diff and read by a customer, and its HTML stays text', async () => {
     const { visits } = its();
     await visits.become('agent');
-    const page = await visits.open('/knowledge/K-1002/edit?lang=en');
+    let page = await visits.open('/knowledge/K-1002/edit?lang=en');
     const button = (name: string) => page.getByRole('button', { name, exact: true });
     const hostile =
       '<img src=x onerror=alert(1)> [run](javascript:alert(1)) ![tracker](https://example.com/t.png)';
@@ -20,7 +20,7 @@ export const articleJourneys = (its: Its): void => {
     await expect.poll(() => button('Publish').count()).toBe(0);
 
     await visits.become('lead');
-    await visits.open('/knowledge?view=in-review&lang=en');
+    page = await visits.open('/knowledge?view=in-review&lang=en');
     await page.getByRole('link', { name: /K-1002/ }).click();
     await page.locator('del', { hasText: '效期取自' }).waitFor();
     await button('Publish').click();
@@ -28,7 +28,7 @@ export const articleJourneys = (its: Its): void => {
     await page.getByText('Awaiting review').waitFor({ state: 'detached' });
 
     await visits.become('customer');
-    await visits.open('/knowledge?lang=en');
+    page = await visits.open('/knowledge?lang=en');
     await page.getByRole('searchbox').fill('致电');
     await page.getByRole('link', { name: /K-1002.*致电/ }).click();
     await page.getByText('<img src=x onerror=alert(1)> run tracker').waitFor();

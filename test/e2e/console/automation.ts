@@ -6,7 +6,7 @@ import { createTicket } from './records.ts';
 import { eventually, type Its } from './world.ts';
 
 export const automationJourneys = (its: Its): void => {
-  const page = () => its().desk.page;
+  const page = () => its().visits.desk().page;
   const button = (name: string) => page().getByRole('button', { name, exact: true });
   const fill = (name: string, text: string) =>
     page().getByRole('textbox', { name, exact: true }).last().fill(text);
@@ -75,23 +75,18 @@ export const automationJourneys = (its: Its): void => {
       await checkScreen();
 
       await openAs('customer', '/tickets/new');
-      const desktop = page().viewportSize();
       await page().setViewportSize({ width: 390, height: 844 });
-      try {
-        await page().getByRole('radio', { name: '批号追溯' }).check();
-        await fill('标题', '追溯报告缺少出库记录');
-        await fill('批号', 'ZX2603');
-        await page().getByLabel('问题描述').fill('上周的两笔出库没有显示。');
-        await checkScreen();
-        for (const name of ['站点', '模块']) {
-          await page().getByRole('combobox', { name }).click();
-          await page().getByRole('listbox', { name }).getByRole('option').first().click();
-        }
-        await button('提交').click();
-        await page().getByRole('cell', { name: 'ZX2603' }).waitFor();
-      } finally {
-        if (desktop) await page().setViewportSize(desktop);
+      await page().getByRole('radio', { name: '批号追溯' }).check();
+      await fill('标题', '追溯报告缺少出库记录');
+      await fill('批号', 'ZX2603');
+      await page().getByLabel('问题描述').fill('上周的两笔出库没有显示。');
+      await checkScreen();
+      for (const name of ['站点', '模块']) {
+        await page().getByRole('combobox', { name }).click();
+        await page().getByRole('listbox', { name }).getByRole('option').first().click();
       }
+      await button('提交').click();
+      await page().getByRole('cell', { name: 'ZX2603' }).waitFor();
 
       await openAs('lead', '/tickets');
       await pick('自定义字段', '批号');

@@ -1,5 +1,5 @@
 /** Changes, releases, freezes and regulations, managed in the browser. */
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { choose, openDialog } from '../browser/keyboard.ts';
 import { clippedOn, overflowOf } from '../browser/look-over.ts';
 import { fillIn, submit } from './setup.ts';
@@ -9,7 +9,7 @@ export const changeJourneys = (its: Its): void => {
   test('the signers of a change see its risk class, reason and evidence, and sign on a phone', async () => {
     const { visits, aside, scope, stack } = its();
     await visits.become('engineer');
-    const page = await visits.open('/changes/new');
+    let page = await visits.open('/changes/new');
     await page.getByRole('radio', { name: 'Major' }).press('Space');
     await choose(page, page.getByRole('combobox', { name: 'Sites' }), 'Acme 上海');
     await page.keyboard.press('Escape');
@@ -30,11 +30,9 @@ export const changeJourneys = (its: Its): void => {
     const approval = `${page.url().split('/').at(-1)}.change.1`;
     await eventually(async () => expect(await aside.store.approvals.get(scope, approval)).toBeDefined());
 
-    const size = page.viewportSize() ?? { width: 1280, height: 720 };
-    onTestFinished(() => page.setViewportSize(size));
-    await page.setViewportSize({ width: 390, height: 844 });
     for (const role of ['qa', 'customer-owner'] as const) {
-      await visits.become(role);
+      page = await visits.become(role);
+      await page.setViewportSize({ width: 390, height: 844 });
       const { intake, console: origin } = stack.ready;
       for (const url of [`${intake}/auth/step-up/${approval}`, `${origin}/approvals/${approval}`]) {
         await page.goto(url);

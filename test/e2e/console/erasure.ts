@@ -5,7 +5,7 @@ import type { Its } from './world.ts';
 
 export const erasureJourneys = (its: Its): void => {
   test('two administrators erase a person, and only the ticked match changes', async () => {
-    const { visits, aside, scope, desk } = its();
+    const { visits, aside, scope } = its();
     const { registers } = aside.store;
     const customers = [
       { id: 'own', name: 'Own', contacts: [{ name: '高峰', phone: '13900001111' }] },
@@ -23,18 +23,18 @@ export const erasureJourneys = (its: Its): void => {
       [personRow.parse({ id: 'gf', name: '高峰', customer: 'own' })],
       undefined,
     );
-    const { page } = desk;
-    const dialog = page.getByRole('dialog');
     for (const [role, name] of [
       ['administrator', 'Request erasure'],
       ['security-administrator', 'Confirm erasure'],
     ] as const) {
       await visits.become(role);
-      await visits.open('/admin?tab=people&person=gf');
-      await page.getByRole('button', { name }).click();
-      await fillIn(dialog, { Reason: 'written request' });
-      await submit(dialog);
+      const own = await visits.open('/admin?tab=people&person=gf');
+      await own.getByRole('button', { name }).click();
+      await fillIn(own.getByRole('dialog'), { Reason: 'written request' });
+      await submit(own.getByRole('dialog'));
     }
+    const { page } = visits.desk();
+    const dialog = page.getByRole('dialog');
     await page.getByRole('checkbox', { name: 'customers/own: 高峰 · 13900001111' }).check();
     await page.getByText(/^Partly erased/).waitFor();
     await page.getByRole('button', { name: 'Finish review' }).click();

@@ -91,7 +91,7 @@ export const formJourneys = (its: Its): void => {
       ['agent', ''],
       ['lead', 'Half written, and more'],
     ] as const) {
-      await visits.become(role);
+      await visits.takeOver(role);
       await visits.open('/tickets/new');
       await expect.poll(() => text.inputValue()).toBe(draft);
     }

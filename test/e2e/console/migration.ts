@@ -11,7 +11,7 @@ export const migrationJourneys = (its: Its): void => {
     const { visits, inDatabase, aside, scope, attributes } = its();
     const plan = await migrationPlan(its(), 'item');
     await visits.become('engineer');
-    const page = await visits.open('/migrations/new');
+    let page = await visits.open('/migrations/new');
     await page.getByLabel('Name for the files').fill('exports');
     const file = { name: '物料.csv', mimeType: 'text/csv', buffer: Buffer.alloc(5_000_000, 'a\n') };
     await page.locator('input[type=file][multiple]').setInputFiles(file);
@@ -44,7 +44,7 @@ export const migrationJourneys = (its: Its): void => {
     await gate.waitFor();
 
     await visits.become('lead');
-    await visits.open('/inbox');
+    page = await visits.open('/inbox');
     await press(page, page.getByRole('article', { name: `${no}.load.1` }).getByRole('link'));
     const sheet = await openDialog(page, page.getByRole('button', { name: 'Continue to signing' }));
     await sheet.getByText(`approval/demo-vendor/${no}.load.1`).first().waitFor();

@@ -7,9 +7,9 @@ export const phoneJourneys = (its: Its): void => {
   test('an agent opens a ticket from a call, sees its status on the next one, and adopts a missed call', async () => {
     const { visits, ticket } = its();
     await visits.become('administrator');
-    const page = await visits.open('/admin?tab=channels');
+    let page = await visits.open('/admin?tab=channels');
     const button = (name: string) => page.getByRole('button', { name, exact: true });
-    const dialog = page.getByRole('dialog');
+    let dialog = page.getByRole('dialog');
     await button('Add a channel').click();
     await page.getByRole('menuitem', { name: /Phone system/ }).click();
     const url = await dialog.getByRole('textbox', { name: 'Webhook URL' }).inputValue();
@@ -21,7 +21,8 @@ export const phoneJourneys = (its: Its): void => {
     };
 
     await visits.become('agent');
-    await visits.open('/work');
+    page = await visits.open('/work');
+    dialog = page.getByRole('dialog');
     await report('answer', 'first');
     const caller = page.getByRole('region', { name: /^王芳/ });
     await caller.getByRole('button', { name: 'Log the call' }).click();

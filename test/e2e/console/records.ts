@@ -65,16 +65,16 @@ export const createApproval = async (
   return no;
 };
 
-/** Leaves the browser signed in with that role. */
+/** Afterwards it is that role's turn. */
 export const postAs = async (
-  { visits, stack, desk }: World,
+  { visits, stack }: World,
   role: Role,
   path: string,
   data: object,
 ): Promise<{ no: string }> => {
-  await visits.become(role);
+  const page = await visits.become(role);
   const { console: origin } = stack.ready;
-  const response = await desk.page.request.post(`${origin}${path}`, { headers: { Origin: origin }, data });
+  const response = await page.request.post(`${origin}${path}`, { headers: { Origin: origin }, data });
   if (!response.ok()) throw new Error(`${path}: ${await response.text()}`);
   return response.json();
 };

@@ -6,7 +6,6 @@ import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { choose, openDialog, press, typeInto } from '../browser/keyboard.ts';
 import { barriersOn, overflowOf } from '../browser/look-over.ts';
-import { forgetSession } from '../browser/sign-in.ts';
 import { createTicket } from './records.ts';
 import type { Its } from './world.ts';
 
@@ -46,7 +45,7 @@ export const supportJourneys = (its: Its): void => {
   });
 
   test('the widget on another site opens a P1 with the ERP’s context, and shows the agent’s reply', async () => {
-    const { visits, stack, ticket, post, desk } = its();
+    const { visits, stack, ticket, post, faults } = its();
     const { console: origin } = stack.ready;
     const signingKey = 'a-key-of-the-journey-with-32-characters';
     const sample = join(import.meta.dirname, '../../../packages/cli/examples/widget-page.mjs');
@@ -58,19 +57,18 @@ export const supportJourneys = (its: Its): void => {
     ]);
     onTestFinished(() => void erp.kill());
     const url = String((await once(erp.stdout, 'data'))[0]).trim();
-    await visits.become('administrator');
-    const { page } = desk;
+    const { request } = await visits.become('administrator');
     const data = {
       kind: 'widget',
       name: 'ERP',
       settings: { customer: 'acme', origins: [url] },
       credentials: { signingKey },
     };
-    expect(
-      (await page.request.put(`${origin}/v1/channels/erp`, { data, headers: { Origin: origin } })).ok(),
-    ).toBe(true);
-    await forgetSession(page);
+    expect((await request.put(`${origin}/v1/channels/erp`, { data, headers: { Origin: origin } })).ok()).toBe(
+      true,
+    );
 
+    const page = await visits.become('visitor');
     await page.goto(url);
     const frame = page.frameLocator('iframe');
     await frame.getByRole('button', { name: 'Open the service desk chat' }).press('Enter');
@@ -100,13 +98,13 @@ export const supportJourneys = (its: Its): void => {
     await refusal;
     await expect.poll(() => page.locator('iframe').isVisible()).toBe(false);
     await page.goto('about:blank');
-    desk.faults.splice(0, Infinity, ...desk.faults.filter((fault) => !fault.includes('frame-ancestors')));
+    faults.splice(0, Infinity, ...faults.filter((fault) => !fault.includes('frame-ancestors')));
   });
 
   test('self-diagnosis runs the checks on a worker, and opens a ticket whose evidence staff see', async () => {
     const { visits, ticket } = its();
     await visits.become('customer');
-    const page = await visits.open('/diagnosis');
+    let page = await visits.open('/diagnosis');
     await choose(page, page.getByRole('combobox', { name: 'Site' }), 'Acme 上海工厂');
     await choose(page, page.getByRole('combobox', { name: 'Module' }), 'Finance');
     await page.getByRole('radio', { name: 'Quantities or amounts are wrong' }).press('Space');
@@ -119,7 +117,7 @@ export const supportJourneys = (its: Its): void => {
     expect(await ticket(no)).toMatchObject({ channel: 'self-diagnosis', module: 'finance' });
     await expectUsable(page);
     await visits.become('agent');
-    await visits.open(`/tickets/${no}`);
+    page = await visits.open(`/tickets/${no}`);
     await page.getByRole('region', { name: 'Self-diagnosis' }).getByText('finance-answers').waitFor();
   });
 
@@ -128,7 +126,7 @@ export const supportJourneys = (its: Its): void => {
     const no = await createTicket(its(), { type: 'incident', impact: 'module', urgency: 'high' });
     await post(`/v1/tickets/${no}/remote-sessions`, { tool: 'ToDesk', purpose: 'Read the log' });
     await visits.become('customer');
-    const page = await visits.open('/');
+    let page = await visits.open('/');
     const request = page.getByRole('article', { name: no });
     await press(page, button(request, 'Allow'));
     await request.waitFor({ state: 'detached' });
@@ -136,15 +134,13 @@ export const supportJourneys = (its: Its): void => {
     await post(`/v1/remote-sessions/${no}-R1/end`, { summary: 'The scanner is broken' });
 
     await visits.become('engineer');
-    await visits.open(`/tickets/${no}`);
+    page = await visits.open(`/tickets/${no}`);
     const form = await openDialog(page, button(page, 'Dispatch an engineer'));
     await choose(page, form.getByRole('combobox', { name: 'Engineer' }), '吴涛');
     await form.getByRole('textbox', { name: 'Checklist' }).fill('Replace the scanner');
     await press(page, button(form, 'Dispatch an engineer'));
     await page.getByRole('link', { name: 'Visit V1' }).waitFor();
 
-    const size = page.viewportSize();
-    onTestFinished(async () => void (size && (await page.setViewportSize(size))));
     await page.setViewportSize({ width: 390, height: 844 });
     await visits.open(`/visits/${no}-V1`);
     await press(page, button(page, 'Check in'));

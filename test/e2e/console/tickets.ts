@@ -4,7 +4,6 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { settleMs } from '@perennial/store/ticket/position';
 import { expect, test } from 'vitest';
 import { choose, closeDialog, hasFocus, openDialog, press, typeInto } from '../browser/keyboard.ts';
-import { forgetSession } from '../browser/sign-in.ts';
 import { createTicket, toResponded } from './records.ts';
 import { eventually, type Its } from './world.ts';
 
@@ -27,7 +26,7 @@ const shortenResponseTarget = async (its: Its, ms: number): Promise<void> => {
 
 /** By keyboard alone, as the phone rings. */
 const openP1 = async (its: Its, site: string): Promise<string> => {
-  const { page } = its().desk;
+  const { page } = its().visits.desk();
   await page.getByRole('link', { name: 'New ticket' }).waitFor();
   await page.keyboard.press('c');
   await typeInto(page, page.getByRole('textbox', { name: 'Title' }), title);
@@ -44,13 +43,13 @@ const openP1 = async (its: Its, site: string): Promise<string> => {
 
 export const ticketJourneys = (its: Its): void => {
   test('a visitor without a session is sent to sign in', async () => {
-    const { desk, stack, visits } = its();
-    await forgetSession(desk.page);
-    await desk.page.goto(`${stack.ready.console}/tickets?level=P1`);
-    await desk.page.waitForURL(/\/sign-in\?next=/);
-    await visits.become('agent');
+    const { visits } = its();
+    await visits.become('visitor');
+    const page = await visits.open('/tickets?level=P1');
+    await page.waitForURL(/\/sign-in\?next=/);
+    await visits.takeOver('agent');
     await visits.open('/');
-    await desk.page.getByText('Live', { exact: true }).waitFor();
+    await page.getByText('Live', { exact: true }).waitFor();
   });
 
   test('a new P1 breaches its target on the live board', async () => {
@@ -83,10 +82,9 @@ export const ticketJourneys = (its: Its): void => {
   });
 
   test('an agent responds to a P1 within its target', async () => {
-    const { desk, visits, ticket } = its();
-    const { page } = desk;
+    const { visits, ticket } = its();
     await visits.become('agent');
-    await visits.open('/');
+    const page = await visits.open('/');
     const no = await openP1(its, 'Acme 上海工厂');
     await expect.poll(() => page.locator('h1').locator('b, img').count()).toBe(0);
     await press(page, page.getByRole('button', { name: 'Acknowledge' }));
@@ -135,13 +133,13 @@ export const ticketJourneys = (its: Its): void => {
   });
 
   test('a change made before the live stream connects is shown', async () => {
-    const { desk, visits, post } = its();
+    const { visits, post } = its();
     const no = await createTicket(its());
-    await visits.become('agent');
+    const page = await visits.become('agent');
     const stream = /tickets\.changes/;
     const changed = Promise.withResolvers<void>();
-    await desk.page.route(stream, (route) => changed.promise.then(() => route.continue()), { times: 1 });
-    const page = await visits.open(`/tickets/${no}`);
+    await page.route(stream, (route) => changed.promise.then(() => route.continue()), { times: 1 });
+    await visits.open(`/tickets/${no}`);
     await page.getByRole('region', { name: 'Timeline' }).waitFor();
     const noted = page.getByText('acknowledged the ticket');
     await post(`/v1/tickets/${no}/acknowledge`, {});

@@ -23,7 +23,7 @@ export const trainingJourneys = (its: Its): void => {
     await seedTrainingYear(its());
     const { visits } = its();
     await visits.become('engineer');
-    const page = await visits.open('/documents/DOC-1002/edit?lang=en');
+    let page = await visits.open('/documents/DOC-1002/edit?lang=en');
     const button = (name: string) => page.getByRole('button', { name, exact: true });
     await page.getByRole('textbox', { name: 'Text' }).fill('Lock the screen. <img src=x onerror=alert(1)>');
     await page.getByRole('textbox', { name: 'What changed, and why' }).fill('Shorter');
@@ -32,7 +32,7 @@ export const trainingJourneys = (its: Its): void => {
     await page.getByRole('dialog').getByRole('button', { name: 'Submit for review' }).click();
     await page.getByRole('link', { name: 'Open approval' }).waitFor();
 
-    await visits.become('lead');
+    page = await visits.become('lead');
     // The link is there before the approval is, so the page must ask again.
     await page.route('**/v1/approvals/DOC-1002.review.2', (route) => route.fulfill({ status: 404 }), {
       times: 1,
@@ -42,7 +42,7 @@ export const trainingJourneys = (its: Its): void => {
     await page.locator('ins', { hasText: 'Lock' }).waitFor();
     await button('Continue to signing').waitFor();
 
-    await visits.become('customer');
+    page = await visits.become('customer');
     await visits.open('/documents/DOC-1002?revision=2&lang=en');
     await page.getByText('一人一号').waitFor();
     await expect.poll(() => page.getByText('Lock the screen').count()).toBe(0);

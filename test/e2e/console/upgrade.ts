@@ -11,7 +11,7 @@ export const upgradeJourneys = (its: Its): void => {
     const { visits, aside, scope, attributes } = its();
     const site = await addSites(its(), 'labels');
     await visits.become('engineer');
-    const page = await visits.open('/upgrades/new');
+    let page = await visits.open('/upgrades/new');
     const upload = async (plan: object): Promise<void> => {
       const buffer = Buffer.from(JSON.stringify(plan, null, 1));
       await page
@@ -31,7 +31,7 @@ export const upgradeJourneys = (its: Its): void => {
     await readAsProjectManager(its(), no);
 
     await visits.become('qa');
-    await visits.open('/inbox');
+    page = await visits.open('/inbox');
     await press(page, page.getByRole('article', { name: `${no}.plan.1` }).getByRole('link'));
     await page.getByText('Evidence: rehearsal at Label line, staging').waitFor();
     await page.getByRole('radio', { name: 'Reject' }).press('Space');
@@ -47,7 +47,7 @@ export const upgradeJourneys = (its: Its): void => {
     );
 
     await visits.become('engineer');
-    await visits.open(`/upgrades/${no}`);
+    page = await visits.open(`/upgrades/${no}`);
     await page.getByText('Action required').first().waitFor();
     const off = { name: 'Abort' };
     const ending = await openDialog(page, page.getByRole('button', off));

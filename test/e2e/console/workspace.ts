@@ -93,7 +93,7 @@ export const workspaceJourneys = (its: Its): void => {
       expect(items).toContainEqual(expect.objectContaining({ audience: 'mentioned', recipient: 'chen-jie' }));
     });
 
-    await visits.become('customer');
+    await visits.takeOver('customer');
     await visits.open(`/tickets/${no}`);
     await expect.poll(() => page.getByRole('textbox', { name: 'Message' }).inputValue()).toBe('');
     await expect.poll(() => page.getByText('Ask @').count()).toBe(0);
@@ -110,7 +110,8 @@ export const workspaceJourneys = (its: Its): void => {
     await page.getByRole('banner').getByRole('button', { name: '李伟' }).click();
     await page.getByRole('menuitem', { name: 'Sign out' }).click();
     await page.waitForURL(/sign-in/, { waitUntil: 'commit' });
-    await openAsAgent(path);
+    await its().visits.takeOver('agent');
+    await its().visits.open(path);
     await expect.poll(() => reply.inputValue()).toBe('');
   });
 
@@ -121,29 +122,24 @@ export const workspaceJourneys = (its: Its): void => {
       text: '{{requester}}, the log of {{ticket}}?',
     });
     const page = await its().visits.open(`/tickets/${no}`);
-    const desktop = page.viewportSize();
     await page.setViewportSize({ width: 390, height: 844 });
-    try {
-      await page.getByRole('button', { name: 'Acknowledge' }).click();
-      await page.getByRole('button', { name: 'Saved replies' }).click();
-      await page.getByRole('option', { name: 'Ask for the log' }).click();
-      const { intake, keys } = its().stack.ready;
-      await fetch(`${intake}/v1/tickets/${no}/updates`, {
-        method: 'POST',
-        headers: { 'authorization': `Bearer ${keys?.lead}`, 'content-type': 'application/json' },
-        body: JSON.stringify({ text: 'We have the log already' }),
-      });
-      await page.getByText('wrote while you were typing').waitFor();
-      await page.getByRole('button', { name: 'Send reply' }).click();
-      await page.getByText('Somebody else has written').waitFor();
-      const text = `王芳, the log of ${no}?`;
-      await expect.poll(() => page.getByRole('textbox', { name: 'Reply' }).inputValue()).toBe(text);
-      expect(await overflowOf(page)).toBe(0);
-      await page.getByRole('button', { name: 'Send anyway' }).click();
-      await page.getByRole('article').filter({ hasText: text }).waitFor();
-    } finally {
-      if (desktop) await page.setViewportSize(desktop);
-    }
+    await page.getByRole('button', { name: 'Acknowledge' }).click();
+    await page.getByRole('button', { name: 'Saved replies' }).click();
+    await page.getByRole('option', { name: 'Ask for the log' }).click();
+    const { intake, keys } = its().stack.ready;
+    await fetch(`${intake}/v1/tickets/${no}/updates`, {
+      method: 'POST',
+      headers: { 'authorization': `Bearer ${keys?.lead}`, 'content-type': 'application/json' },
+      body: JSON.stringify({ text: 'We have the log already' }),
+    });
+    await page.getByText('wrote while you were typing').waitFor();
+    await page.getByRole('button', { name: 'Send reply' }).click();
+    await page.getByText('Somebody else has written').waitFor();
+    const text = `王芳, the log of ${no}?`;
+    await expect.poll(() => page.getByRole('textbox', { name: 'Reply' }).inputValue()).toBe(text);
+    expect(await overflowOf(page)).toBe(0);
+    await page.getByRole('button', { name: 'Send anyway' }).click();
+    await page.getByRole('article').filter({ hasText: text }).waitFor();
   });
 
   test('a duplicate is merged, and its conversation is read from the other ticket', async () => {
@@ -164,7 +160,7 @@ export const workspaceJourneys = (its: Its): void => {
     const tagged = { tag: { add: ['gateway'] } };
     const ours = await createTicket(its(), {}, tagged);
     const theirs = await createTicket(its(), { site: 'bohai-tianjin' }, tagged);
-    const page = await openAsAgent('/tickets?tag=gateway');
+    let page = await openAsAgent('/tickets?tag=gateway');
     const dialog = page.getByRole('dialog');
     await page.getByRole('checkbox', { name: 'Select all' }).check();
     await page.getByRole('button', { name: 'Set major incident' }).click();
@@ -181,7 +177,7 @@ export const workspaceJourneys = (its: Its): void => {
     await dialog.getByText('2 updated.').waitFor();
 
     await its().visits.become('customer');
-    await its().visits.open(`/tickets/${ours}`);
+    page = await its().visits.open(`/tickets/${ours}`);
     await page.getByText('The gateway is back').waitFor();
     await expect
       .poll(() => page.locator('body').textContent())

@@ -8,8 +8,9 @@ import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { type Aside, openAside } from '@perennial/testkit/stack/aside';
 import { startStack, type TestStack } from '@perennial/testkit/stack/start';
-import { afterAll, afterEach, beforeAll, expect, vi } from 'vitest';
-import { type Desk, openDesk } from '../browser/open.ts';
+import { afterAll, beforeAll, vi } from 'vitest';
+import { isolateTests } from '../browser/isolate.ts';
+import { addDesk, openBrowser } from '../browser/open.ts';
 import { type Visits, visitsTo } from '../browser/visits.ts';
 
 /** One pair of databases for each migration, because a plan must cover every table of its source. */
@@ -19,8 +20,9 @@ type DatabaseName = (typeof databaseNames)[number];
 export type World = {
   stack: TestStack;
   aside: Aside;
-  desk: Desk;
   visits: Visits;
+  /** Script errors on the pages of all people. */
+  faults: string[];
   scope: Scope;
   /** A temporary folder, in which scripted sites are allowed. */
   folder: string;
@@ -75,17 +77,18 @@ const openWorld = async (): Promise<World> => {
     throw error;
   });
   const aside = await openAside(stack);
-  const desk = await openDesk('en-GB');
+  const browser = await openBrowser();
+  const faults: string[] = [];
   const scope: Scope = { tenant: 'demo-vendor', actor: systemActor, requestId: 'journey' };
   return {
     stack,
     aside,
-    desk,
+    faults,
     scope,
     folder,
     inDatabase,
     databaseServer: databases.url,
-    visits: visitsTo(stack.ready, desk.page),
+    visits: visitsTo(stack.ready, () => addDesk(browser, { locale: 'en-GB' }, faults)),
     ticket: async (no) => (await aside.store.tickets.get(scope, no))?.record,
     attributes: async (workflow) => {
       const run = await aside.temporal.client.workflow.getHandle(workflow).describe();
@@ -107,7 +110,7 @@ const openWorld = async (): Promise<World> => {
       return JSON.parse(text);
     },
     close: async () => {
-      await desk.close();
+      await browser.close();
       await aside.close();
       await stack.stop();
       await databases.stop();
@@ -116,7 +119,7 @@ const openWorld = async (): Promise<World> => {
   };
 };
 
-/** Starts one stack and one browser for the calling test file. A script error on any page fails the current test. */
+/** Starts one stack and one browser for the calling test file. */
 export const setUpWorld = (): Its => {
   let world: World | undefined;
   const its: Its = () => {
@@ -127,11 +130,6 @@ export const setUpWorld = (): Its => {
     world = await openWorld();
   }, 360_000);
   afterAll(() => world?.close());
-  afterEach(async ({ task }) => {
-    const { page, faults } = its().desk;
-    if (task.result?.state === 'fail')
-      throw new Error(`${page.url()} showed:\n${await page.locator('body').ariaSnapshot()}`);
-    expect(faults.splice(0)).toEqual([]);
-  });
+  isolateTests(its);
   return its;
 };

@@ -18,7 +18,6 @@ let screens: ReturnType<typeof screensOf>;
 
 beforeAll(async () => {
   screens = screensOf(await createRecords(its()));
-  await its().desk.page.setViewportSize({ width: 1440, height: 900 });
 }, 360_000);
 
 const layoutOf = async (page: Page): Promise<string[]> => {
@@ -49,12 +48,18 @@ const crowdedOn = async (page: Page): Promise<string[]> => {
 };
 
 /** Loads the console once for each role, and returns the faults that `check` finds on all screens. */
-const checkScreens = async (lang: string, check: (page: Page) => Promise<string[]>): Promise<string[]> => {
+const checkScreens = async (
+  lang: string,
+  check: (page: Page) => Promise<string[]>,
+  colorScheme: 'light' | 'dark' = 'light',
+): Promise<string[]> => {
   const { visits } = its();
   const faults: string[] = [];
   for (const [role, ofRole] of screens) {
-    await visits.become(role);
-    const page = await visits.open(`/?lang=${lang}`);
+    const page = await visits.become(role);
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await page.emulateMedia({ colorScheme });
+    await visits.open(`/?lang=${lang}`);
     await page.locator('h1').waitFor();
     for (const screen of ofRole) {
       const found = await onScreen(page, screen, () => check(page));
@@ -94,14 +99,14 @@ const asIntended = [
 ];
 
 test('no Chinese screen violates WCAG, or shows an id or an English sentence', { timeout }, async () => {
-  const { desk, aside, scope } = its();
+  const { visits, aside, scope } = its();
   const ids = await namedIds(aside.store, scope);
   const typed = typedText();
-  await desk.page.goto('about:blank');
-  await desk.page.setContent(
+  const sample = await visits.become('visitor');
+  await sample.setContent(
     '<p>处理人：li-wei</p><p>Site has no readOnlyConnection</p><p>李伟 <code>li-wei</code></p>',
   );
-  expect(await idsAndEnglishOn(desk.page, ids, typed)).toHaveLength(2);
+  expect(await idsAndEnglishOn(sample, ids, typed)).toHaveLength(2);
   const faults = await checkScreens('zh-CN', async (page) => [
     ...(await barriersOn(page)),
     ...(await idsAndEnglishOn(page, ids, typed)),
@@ -110,6 +115,5 @@ test('no Chinese screen violates WCAG, or shows an id or an English sentence', {
 });
 
 test('no English screen violates WCAG in the dark scheme', { timeout }, async () => {
-  await its().desk.page.emulateMedia({ colorScheme: 'dark' });
-  expect(await checkScreens('en', barriersOn)).toEqual([]);
+  expect(await checkScreens('en', barriersOn, 'dark')).toEqual([]);
 });

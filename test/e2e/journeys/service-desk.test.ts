@@ -1,14 +1,14 @@
 /** A new vendor's first day in the Chinese console, and a customer's owner who reads only mail. They share a stack. */
+
 import { execFile } from 'node:child_process';
-import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { rootOf } from '@perennial/devstack/here';
+import { cliPath } from '@perennial/testkit/programs';
 import { startStack, type TestStack } from '@perennial/testkit/stack/start';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { acceptInvitation } from '../browser/accept-invitation.ts';
 import { choose } from '../browser/keyboard.ts';
 import { overflowOf } from '../browser/look-over.ts';
-import { openDesk } from '../browser/open.ts';
+import { openBrowser, openDesk } from '../browser/open.ts';
 import { pasteScreenshot } from '../browser/paste.ts';
 import { forgetSession } from '../browser/sign-in.ts';
 import { openOrdinaryVendor } from '../vendor/ordinary.ts';
@@ -24,17 +24,13 @@ afterAll(() => stack?.stop());
 test('a ticket goes from the portal to closure, becomes an article, and both are found by a word in a message', async () => {
   const init =
     'init --vendor huaxin --name 华信医疗软件 --admin-name 张敏 --admin-email zhang.min@huaxin.example';
-  const { stdout } = await promisify(execFile)(
-    process.execPath,
-    [join(rootOf(), 'packages/cli/src/main.ts'), ...init.split(' ')],
-    {
-      env: {
-        MONGODB_URI: stack.ready.mongodb,
-        INTAKE_URL: stack.ready.intake,
-        PERENNIAL_MASTER_KEY: Buffer.from(stack.masterKey).toString('base64'),
-      },
+  const { stdout } = await promisify(execFile)(process.execPath, [cliPath, ...init.split(' ')], {
+    env: {
+      MONGODB_URI: stack.ready.mongodb,
+      INTAKE_URL: stack.ready.intake,
+      PERENNIAL_MASTER_KEY: Buffer.from(stack.masterKey).toString('base64'),
     },
-  );
+  });
   const { page, faults, close } = await openDesk('zh-CN');
   onTestFinished(close);
   const context = page.context();
@@ -147,9 +143,9 @@ test('a ticket goes from the portal to closure, becomes an article, and both are
 }, 300_000);
 
 test('at an ordinary vendor, a customer’s owner accepts her invitation and answers a survey on her phone', async () => {
-  const desk = await openDesk('zh-CN');
-  onTestFinished(desk.close);
-  const { call, customer, owner } = await openOrdinaryVendor(stack, desk);
+  const browser = await openBrowser();
+  onTestFinished(() => browser.close());
+  const { call, customer, owner } = await openOrdinaryVendor(stack, browser);
   const { items: contracts } = await call('GET', '/v1/contracts');
   expect(new Set(contracts.map(({ from }: { from: string }) => from)).size).toBe(40);
   await owner.page.getByRole('link', { name: '提交工单' }).first().waitFor();

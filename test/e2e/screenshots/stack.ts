@@ -39,7 +39,6 @@ export const shootStack = async (browser: Browser): Promise<void> => {
     { name: 'ticket-zh', url: `${ready.console}/tickets/${waiting}?lang=zh-CN`, shows: '四位小数' },
     { name: 'search', url: `${ready.console}/search?q=拣货任务为空&lang=zh-CN`, shows: 'K-1001' },
     { name: 'report', url: `${ready.console}/reports?lang=en`, shows: 'Better' },
-    { name: 'api', url: `${ready.intake}/docs` },
     {
       name: 'temporal',
       url: `${ready.temporalUi}/namespaces/${ready.namespace}/workflows/${run}`,

@@ -6,8 +6,8 @@ import { customer, sites, type World } from './world.ts';
 
 /** With two sites, the standard contract and its owner. */
 export const addCustomer = async (world: World): Promise<void> => {
-  const { page, visits, accept, inspect } = world;
-  await visits.become('administrator');
+  const { visits, accept, inspect } = world;
+  const page = await visits.become('administrator');
   await visits.open('/inbox');
   await menuEntry(page, '客户').click();
   const form = await openForm(page, '新增客户');
@@ -35,9 +35,9 @@ export const addCustomer = async (world: World): Promise<void> => {
   await inspect('new-customer');
 };
 
-export const answerQuestion = async ({ page, visits, inspect }: World): Promise<void> => {
+export const answerQuestion = async ({ visits, inspect }: World): Promise<void> => {
   const title = '怎么导出盘点表';
-  await visits.become('customer-owner');
+  let page = await visits.become('customer-owner');
   await visits.open('/');
   await page.getByRole('link', { name: '提交工单' }).click();
   const form = page.locator('#content form');
@@ -48,7 +48,7 @@ export const answerQuestion = async ({ page, visits, inspect }: World): Promise<
   await form.locator('button[type=submit]').click();
   await page.getByRole('heading', { name: title }).waitFor();
 
-  await visits.become('administrator');
+  page = await visits.become('administrator');
   await visits.open('/inbox');
   await page.getByRole('link', { name: title }).click();
   await page.getByRole('textbox', { name: '回复' }).fill('在盘点单页面右上角点“导出”。');
@@ -77,12 +77,11 @@ export const completeTraining = async (world: World): Promise<void> => {
   await inspect('plan-session');
   await submit(form);
 
-  await visits.become('customer-owner');
-  await page.setViewportSize({ width: 390, height: 844 });
+  const phone = await visits.become('customer-owner');
+  await phone.setViewportSize({ width: 390, height: 844 });
   await visits.open('/');
-  await page.getByRole('region', { name: '近期安排' }).getByRole('link', { name: title }).waitFor();
+  await phone.getByRole('region', { name: '近期安排' }).getByRole('link', { name: title }).waitFor();
   await inspect('portal');
-  await page.setViewportSize({ width: 1440, height: 900 });
 
   await visits.become('lead');
   await visits.open('/inbox');

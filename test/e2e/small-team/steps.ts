@@ -58,14 +58,10 @@ export const pick = async (root: Locator, label: string, ...options: string[]): 
 };
 
 /** Each person signs the approval whose number matches, once it is in their inbox. The lead then returns to the page. */
-export const sign = async (
-  { page, visits, call }: World,
-  approval: RegExp,
-  ...signers: Role[]
-): Promise<void> => {
-  const back = page.url();
+export const sign = async ({ visits, call }: World, approval: RegExp, ...signers: Role[]): Promise<void> => {
+  const back = visits.desk().page.url();
   for (const role of signers) {
-    await visits.become(role);
+    const page = await visits.become(role);
     const { no } = await vi.waitFor(
       async () => {
         const { items } = await call('GET', '/v1/approvals?waitingFor=me');
@@ -84,8 +80,7 @@ export const sign = async (
     await button(sheet, '签署').click();
     await page.getByText(/^您已签署/).waitFor();
   }
-  await visits.become('lead');
-  await page.goto(back);
+  await (await visits.become('lead')).goto(back);
 };
 
 export const haveChecksSigned = async (world: World): Promise<void> => {

@@ -1,13 +1,15 @@
 /** A new vendor of three people from `perennial init --small-team`, a Chinese browser, and a customer's ERP. */
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { environment } from '@perennial/devstack/env';
-import { rootOf } from '@perennial/devstack/here';
+import { siteAgentPath } from '@perennial/testkit/programs';
 import { startStack } from '@perennial/testkit/stack/start';
-import { afterAll, afterEach, beforeAll, expect } from 'vitest';
+import { afterAll, beforeAll, expect } from 'vitest';
+import { isolateTests } from '../browser/isolate.ts';
 import { barriersOn } from '../browser/look-over.ts';
-import { openDesk } from '../browser/open.ts';
+import { addDesk, type Desk, openBrowser } from '../browser/open.ts';
 import { foundTeam } from '../vendor/team.ts';
 import { countEffort } from './effort.ts';
 import { startErp } from './erp.ts';
@@ -28,11 +30,16 @@ const openWorld = async (cleanUps: (() => Promise<unknown>)[]) => {
     serviceEnv: { PERENNIAL_SITE_FOLDERS: erp.folderOf('staging'), PERENNIAL_SITE_ALLOW: erp.hosts.join() },
   });
   cleanUps.push(stack.stop);
-  const { page, faults, close } = await openDesk('zh-CN');
-  cleanUps.push(close);
-  await page.setViewportSize({ width: 1440, height: 900 });
-  const effort = await countEffort(page);
-  const { visits, call, accept } = await foundTeam(stack, page, {
+  const browser = await openBrowser();
+  cleanUps.push(() => browser.close());
+  const faults: string[] = [];
+  const effort = countEffort();
+  const newDesk = async (): Promise<Desk> => {
+    const desk = await addDesk(browser, { locale: 'zh-CN', viewport: { width: 1440, height: 900 } }, faults);
+    await effort.watch(desk.page);
+    return desk;
+  };
+  const { visits, call, accept } = await foundTeam(stack, newDesk, {
     id: 'huaxin',
     name: '华信医疗软件',
     domain: 'example.com',
@@ -44,21 +51,25 @@ const openWorld = async (cleanUps: (() => Promise<unknown>)[]) => {
   return {
     stack,
     erp,
-    page,
+    /** Of the person whose turn it is. */
+    get page() {
+      return visits.desk().page;
+    },
     faults,
     visits,
     call,
     accept,
-    effort,
+    effort: effort.of,
     /** The one command that is run outside the browser. */
     startAgent: (file: string): void => {
-      const agent = spawn(process.execPath, [join(rootOf(), 'deploy/site-agent/src/main.ts'), file], {
+      const agent = spawn(process.execPath, [siteAgentPath, file], {
         stdio: 'ignore',
       });
       cleanUps.push(async () => agent.kill() && once(agent, 'exit'));
     },
     /** Checks the screen's accessibility, and saves a picture of it if `JOURNEY_PICTURES` names a folder. */
     inspect: async (name: string): Promise<void> => {
+      const { page } = visits.desk();
       const folder = environment.JOURNEY_PICTURES;
       const fullPage = (await page.getByRole('dialog').count()) === 0;
       if (folder && fullPage) await page.evaluate('scrollTo(0, 0)');
@@ -70,7 +81,7 @@ const openWorld = async (cleanUps: (() => Promise<unknown>)[]) => {
 
 export type World = Awaited<ReturnType<typeof openWorld>>;
 
-/** Starts the world for the calling test file. A script error on any page fails the current test. */
+/** Starts the world for the calling test file. */
 export const setUpWorld = (): (() => World) => {
   const cleanUps: (() => Promise<unknown>)[] = [];
   let world: World;
@@ -80,11 +91,6 @@ export const setUpWorld = (): (() => World) => {
   afterAll(async () => {
     for (const cleanUp of cleanUps.toReversed()) await cleanUp();
   });
-  afterEach(async ({ task }) => {
-    const { page, faults } = world;
-    if (task.result?.state === 'fail')
-      throw new Error(`${page.url()} showed:\n${await page.locator('body').ariaSnapshot()}`);
-    expect(faults.splice(0)).toEqual([]);
-  });
+  isolateTests(() => world);
   return () => world;
 };
