@@ -5,7 +5,11 @@ import { BaseSequencer, parseCLI, type TestSpecification } from 'vitest/node';
 
 const sources = '{packages,services,workflows,deploy,examples}/*/src/**';
 const testkit = './packages/testkit/src';
-const setupFiles = [`${testkit}/house/property-setup.ts`, `${testkit}/house/compile-cache-setup.ts`];
+const setupFiles = [
+  `${testkit}/failure/setup.ts`,
+  `${testkit}/house/property-setup.ts`,
+  `${testkit}/house/compile-cache-setup.ts`,
+];
 
 const listed = readFileSync(join(import.meta.dirname, 'test/slow-files.txt'), 'utf8')
   .trim()
@@ -15,24 +19,37 @@ const slowFiles = [...listed, `${sources}/*.slow.test.ts`, 'test/{e2e,faults}/**
 /** Files that the command line names run whether or not they are slow. */
 const hasFilter = (): boolean => parseCLI(['vitest', ...process.argv.slice(2)]).filter.length > 0;
 
-/** These files take minutes. Vitest orders a first run by file size, which would start most of them last. */
-const longestFiles = [
-  'test/e2e/journeys/console-screens.test.ts',
+/** Vitest orders a first run by file size, which would start most of the long files last. */
+const longestFirst = [
+  'test/e2e/journeys/{console-screens,small-team}.test.ts',
   'test/e2e/journeys/{console-*,desk}.test.ts',
   'test/faults/*.test.ts',
+  'workflows/worker/src/replay/**',
+  ...listed,
 ];
+
+/** A worker serves one project, so each project's files stay together. Those of the next fill the wait for the last. */
+const projectOrder = ['journey', 'server', 'unit', 'flow'];
 
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const longest = longestFiles.flatMap((pattern) =>
-      files.filter(({ moduleId }) => matchesGlob(relative(import.meta.dirname, moduleId), pattern)),
-    );
-    return [...new Set([...longest, ...(await super.sort(files))])];
+    const rankOf = ({ moduleId, project }: TestSpecification): number => {
+      const path = relative(import.meta.dirname, moduleId);
+      const place = longestFirst.findIndex((one) =>
+        one.includes('*') || one.includes('{') ? matchesGlob(path, one) : one === path,
+      );
+      const places = longestFirst.length + 1;
+      return projectOrder.indexOf(project.name) * places + (place === -1 ? places - 1 : place);
+    };
+    return (await super.sort(files))
+      .map((file) => ({ file, rank: rankOf(file) }))
+      .sort((a, b) => a.rank - b.rank)
+      .map(({ file }) => file);
   }
 }
 
 /**
- * The modes `quick` and `slow` divide the files between them. `soak` runs every test at its full size, and the
+ * The modes `quick` and `slow` divide the files between them, and any other has both. `soak` runs every test at its full size, and the
  * `*.soak.test.ts` files as well.
  */
 export default defineConfig(({ mode }) => {
@@ -56,6 +73,10 @@ export default defineConfig(({ mode }) => {
         NODE_COMPILE_CACHE: join(import.meta.dirname, '.devstack', 'compiled'),
         ...(soak && { SOAK: '1' }),
       },
+      maxWorkers: 3,
+      sequence: { groupOrder: 1 },
+      // With V8's default, a worker spends a tenth of its time on garbage.
+      execArgv: ['--max-semi-space-size=64'],
       setupFiles,
       testTimeout: soak ? 600_000 : 60_000,
       hookTimeout: 90_000,
@@ -75,24 +96,22 @@ export default defineConfig(({ mode }) => {
           name: 'unit',
           include: [`${sources}/*.test.ts`],
           exclude: ['**/*.{flow,store,server,slow,soak}.test.ts'],
-          maxWorkers: 3,
-          sequence: { groupOrder: 0 },
         }),
         // Each file starts its own PostgreSQL, MariaDB, SSH server or browser, or runs a bundler or Python.
         project({
           name: 'server',
           include: [`${sources}/*.{server,soak}.test.ts`, `${sources}/*.slow.test.ts`],
-          maxWorkers: 3,
-          sequence: { groupOrder: 1 },
         }),
         // All files share one MongoDB and one Temporal server. Last, because both stay busy with what the tests leave.
         project({
           name: 'flow',
           include: [`${sources}/*.{flow,store}.test.ts`],
           globalSetup: [`${testkit}/stack/global-setup.ts`],
-          setupFiles: [...setupFiles, `${testkit}/stack/monitor-setup.ts`],
-          maxWorkers: 3,
-          sequence: { groupOrder: 3 },
+          setupFiles: [
+            ...setupFiles,
+            `${testkit}/stack/evidence-setup.ts`,
+            `${testkit}/stack/monitor-setup.ts`,
+          ],
         }),
         project({
           name: 'journey',
@@ -101,7 +120,7 @@ export default defineConfig(({ mode }) => {
           testTimeout: soak ? 600_000 : 120_000,
           hookTimeout: 180_000,
           maxWorkers: 2,
-          sequence: { groupOrder: 2 },
+          sequence: { groupOrder: 0 },
         }),
       ],
     },

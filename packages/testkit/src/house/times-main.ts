@@ -1,0 +1,47 @@
+/** `npm run test:times -- [--write]`: shows where the recorded time went. `--write` renews `test/slow-files.txt` from it. */
+import { existsSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { rootOf } from '@perennial/devstack/here';
+import { testFilesIn } from '../changed/repository.ts';
+import { slowFilesOf } from './slow-files.ts';
+import { type FileTime, readTimes } from './times.ts';
+
+const { write } = parseArgs({ options: { write: { type: 'boolean', default: false } } }).values;
+const root = rootOf();
+const recorded = Object.entries(readTimes(root)).filter(([path]) => existsSync(join(root, path)));
+
+const totalOf = ({ setUpMs, testMs }: FileTime): number => setUpMs + testMs;
+const kindOf = (path: string): string =>
+  path.startsWith('test/') ? 'journey' : (/\.(flow|store|server|slow)\.test\.ts$/.exec(path)?.[1] ?? 'unit');
+
+const rowOf = (name: string, times: FileTime[]): string => {
+  const sum = (of: (time: FileTime) => number): number => times.reduce((all, one) => all + of(one), 0);
+  const idlePct = sum((one) => one.idleCpuPct * totalOf(one)) / sum(totalOf);
+  const cells = [sum((one) => one.setUpMs) / 1_000, sum((one) => one.testMs) / 1_000, idlePct];
+  return `${cells.map((cell) => cell.toFixed(0).padStart(9)).join('')}  ${name}`;
+};
+
+const kinds = Map.groupBy(recorded, ([path]) => kindOf(path));
+const longest = recorded.toSorted(([, a], [, b]) => totalOf(b) - totalOf(a)).slice(0, 30);
+const lines = [
+  ' Set-up s  Tests s   Idle %',
+  ...[...kinds].map(([kind, files]) =>
+    rowOf(
+      `${files.length} ${kind} files`,
+      files.map(([, time]) => time),
+    ),
+  ),
+  '',
+  ...longest.map(([path, time]) => rowOf(path, [time])),
+];
+process.stdout.write(`${lines.join('\n')}\n`);
+
+if (write) {
+  const times = Object.fromEntries(recorded);
+  const unknown = testFilesIn(root).filter(({ path }) => !(path in times));
+  // A file whose tests were all skipped has no time either.
+  for (const { path } of unknown)
+    process.stdout.write(`No time is recorded, so it counts as quick: ${path}\n`);
+  writeFileSync(join(root, 'test/slow-files.txt'), `${slowFilesOf(times).join('\n')}\n`);
+}
