@@ -225,3 +225,17 @@ export const consoleUrl = addressSetting('http://localhost:4000').describe(
 export const temporalUiUrl = optionalAddress.describe(
   'URL of Temporal UI. Tickets link to it, and intake lets this origin decrypt payloads for signed-in staff.',
 );
+
+const pauseRule = 'needs a whole number from 0 to 2000';
+
+export const pollSettings = {
+  POLL_PAUSE_MS: z.coerce
+    .number(pauseRule)
+    .int(pauseRule)
+    .min(0, pauseRule)
+    .max(2_000, pauseRule)
+    .default(0)
+    .describe(
+      'The least pause between two looks for new work, up to 2000. With 0 it is 250 to 500 ms. A longer pause saves CPU on a small machine, and delays notifications, monitors and search by as much.',
+    ),
+};

@@ -1,5 +1,5 @@
-import { expect, test, vi } from 'vitest';
-import { poll } from './poll.ts';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { poll, setPollPause } from './poll.ts';
 
 const hour = 3_600_000;
 
@@ -40,4 +40,16 @@ test('stop signals the running iteration and waits for it', async () => {
   };
   await poll({ work, intervalMs: hour, onError: vi.fn() }).stop();
   expect(ended).toBe(true);
+});
+
+test('POLL_PAUSE_MS lengthens a shorter pause, which waking still ends', async () => {
+  setPollPause({ POLL_PAUSE_MS: hour });
+  onTestFinished(() => setPollPause({ POLL_PAUSE_MS: 0 }));
+  const work = vi.fn(async () => false);
+  const poller = poll({ work, intervalMs: 1, onError: vi.fn() });
+  await new Promise((resolve) => setTimeout(resolve, 50));
+  expect(work).toHaveBeenCalledTimes(1);
+  poller.wake();
+  await expect.poll(() => work).toHaveBeenCalledTimes(2);
+  await poller.stop();
 });

@@ -16,6 +16,13 @@ export type Poller = {
   stop: () => Promise<void>;
 };
 
+let leastPauseMs = 0;
+
+/** Applies to all loops of this process. */
+export const setPollPause = ({ POLL_PAUSE_MS }: { POLL_PAUSE_MS: number }): void => {
+  leastPauseMs = POLL_PAUSE_MS;
+};
+
 export const poll = ({ work, intervalMs, onError }: PollOptions): Poller => {
   const stopping = new AbortController();
   let woken = new AbortController();
@@ -28,7 +35,9 @@ export const poll = ({ work, intervalMs, onError }: PollOptions): Poller => {
         onError(err);
       }
       // Rejects only when woken.
-      await wait(intervalMs, undefined, { signal: woken.signal }).catch(() => undefined);
+      await wait(Math.max(intervalMs, leastPauseMs), undefined, { signal: woken.signal }).catch(
+        () => undefined,
+      );
     }
   };
   const running = loop();

@@ -19,7 +19,7 @@ import { intakeWork } from '@perennial/features/registry/intake';
 import { ticketCommander } from '@perennial/features/ticket/actions/commander';
 import { kfSyncWork } from '@perennial/features/wecom/actions/kf-sync';
 import { createLogger } from '@perennial/service-kit/logger';
-import { poll } from '@perennial/service-kit/poll';
+import { poll, setPollPause } from '@perennial/service-kit/poll';
 import { proxyTrustOf } from '@perennial/service-kit/proxy-settings';
 import { serve } from '@perennial/service-kit/serve';
 import { checkAtStart, watchStore } from '@perennial/service-kit/start-checks';
@@ -50,6 +50,7 @@ import { temporalCheck } from './temporal-check.ts';
 
 const env = readSettings();
 setOutboundProxy(env);
+setPollPause(env);
 const logger = createLogger('intake', env.LOG_LEVEL);
 await startTracing('intake', env, logger);
 const { anchors, mirror, close: closeAnchors } = await openAnchors(env, logger);

@@ -6,6 +6,7 @@ import {
   intakeUrl,
   masterKeySetting,
   outboundProxySettings,
+  pollSettings,
   storeSettings,
   webhookSetting,
 } from '@perennial/service-kit/env';
@@ -24,6 +25,7 @@ export const settings = {
   ...masterKeySetting,
   ...webhookSetting,
   ...outboundProxySettings,
+  ...pollSettings,
   SMTP_URL: smtpUrl
     .superRefine((url, context) => {
       try {

@@ -7,6 +7,7 @@ import { providerChannels } from '@perennial/channels/providers';
 import { createChannels } from '@perennial/channels/registry';
 import { openStore } from '@perennial/features/open-store';
 import { createLogger } from '@perennial/service-kit/logger';
+import { setPollPause } from '@perennial/service-kit/poll';
 import { proxyTrustOf } from '@perennial/service-kit/proxy-settings';
 import { serve } from '@perennial/service-kit/serve';
 import { checkAtStart, watchStore } from '@perennial/service-kit/start-checks';
@@ -25,6 +26,7 @@ import { webhookTarget } from './webhook-target.ts';
 
 const env = readSettings();
 setOutboundProxy(env);
+setPollPause(env);
 const logger = createLogger('notification', env.LOG_LEVEL);
 await startTracing('notification', env, logger);
 const master = serviceKeyRing(env);

@@ -9,6 +9,7 @@ import {
   listSetting,
   masterKeySetting,
   outboundProxySettings,
+  pollSettings,
   sealerSetting,
   siteSetting,
   storeSettings,
@@ -54,6 +55,7 @@ export const settings = {
   ...sealerSetting,
   ...webhookSetting,
   ...outboundProxySettings,
+  ...pollSettings,
   CONSOLE_URL: consoleUrl,
   AUDIT_ANCHORS: z
     .string()

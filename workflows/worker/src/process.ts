@@ -10,6 +10,7 @@ import { ticketCommander } from '@perennial/features/ticket/actions/commander';
 import { createApp } from '@perennial/service-kit/app';
 import { createLogger, type Logger } from '@perennial/service-kit/logger';
 import { createGauge } from '@perennial/service-kit/metrics';
+import { setPollPause } from '@perennial/service-kit/poll';
 import { serve } from '@perennial/service-kit/serve';
 import { checkAtStart, watchStore } from '@perennial/service-kit/start-checks';
 import { startTracing } from '@perennial/service-kit/tracing';
@@ -33,6 +34,7 @@ export const runProcess = async (
 ): Promise<void> => {
   const env = readSettings();
   setOutboundProxy(env);
+  setPollPause(env);
   const logger = createLogger(name, env.LOG_LEVEL);
   await startTracing(name, env, logger);
   const temporal = await connectTemporal({ lazy: true });

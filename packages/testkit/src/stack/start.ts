@@ -12,7 +12,7 @@ import type { Demo, Ready } from '@perennial/devstack/ready';
 import { services as all, type NodeProcess } from '@perennial/devstack/services';
 import { pingStore, setUpStore, setUpTemporal } from '@perennial/devstack/setup-remote';
 import { runStack } from '@perennial/devstack/stack';
-import { delaySeed, sized } from '../env.ts';
+import { bundledPrograms, delaySeed, sized } from '../env.ts';
 import { keepOnFailure, saveEvidence } from '../failure/evidence.ts';
 import { saveHistories } from '../failure/histories.ts';
 import { programPath } from '../programs.ts';
@@ -84,7 +84,10 @@ export const startStack = async (options: TestStackOptions = {}): Promise<TestSt
     ...one,
     main: relative(root, programPath(one.main)),
   }));
-  const serviceEnv = { ...options.serviceEnv };
+  // Idle services would take a third of a core from the journeys. The other stacks keep the default.
+  const pause: Record<string, string> =
+    bundledPrograms && options.disposable ? { POLL_PAUSE_MS: '1000' } : {};
+  const serviceEnv = { ...pause, ...options.serviceEnv };
   const { seed } = options;
   const stack = await runStack({
     place: { root, dir, env: inherited(environment, remoteTemporal(environment) === undefined) },
