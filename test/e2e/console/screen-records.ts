@@ -84,5 +84,14 @@ export const createRecords = async (world: World): Promise<Records> => {
     expect((await store.migrations.get(scope, migration))?.approvals).toHaveLength(1);
     expect((await store.upgrades.get(scope, upgrade))?.approvals).toHaveLength(1);
   });
-  return { migration, upgrade, approval, improvement, problem, detailPaths };
+  const { id, from } = (await store.contracts.get(scope, 'acme-service')) ?? expect.fail('no demo contract');
+  return {
+    year: `${id}.${from.slice(0, 4)}`,
+    migration,
+    upgrade,
+    approval,
+    improvement,
+    problem,
+    detailPaths,
+  };
 };

@@ -1,5 +1,4 @@
 /** Every screen of the console, by somebody who may see all of it; those that open above a page, too. */
-import { demoStart } from '@perennial/devstack/demo/contracts';
 import type { Role } from '@perennial/domain/scope/rules';
 
 export type Screen = {
@@ -28,11 +27,9 @@ const adminScreens: Screen[] = [
   ),
 ];
 
-/** The running year of Acme's contract. */
-const year = `/contract-years/acme-service.${demoStart(Date.now()).slice(0, 4)}`;
-const review = year.replace('contract-years', 'annual-reviews');
-
 export type Records = {
+  /** The id of the running year of Acme's contract. */
+  year: string;
   migration: string;
   upgrade: string;
   approval: string;
@@ -57,6 +54,7 @@ const trainingScreens: Screen[] = [
 
 /** The tickets and the contract are the demo's, and no test changes them. */
 export const screensOf = ({
+  year,
   migration,
   upgrade,
   approval,
@@ -109,10 +107,10 @@ export const screensOf = ({
       adding('/dashboards?tab=mappings'),
       adding('/prevention?tab=assessments'),
       ...adminScreens,
-      ...pages('/contract-years', year, '/problems', `/problems/${problem}`),
-      above(year, '#content td button'),
-      ...pages(review, `${review}?tab=what-if`),
-      adding(review),
+      ...pages('/contract-years', `/contract-years/${year}`, '/problems', `/problems/${problem}`),
+      above(`/contract-years/${year}`, '#content td button'),
+      ...pages(`/annual-reviews/${year}`, `/annual-reviews/${year}?tab=what-if`),
+      adding(`/annual-reviews/${year}`),
       above(`/problems/${problem}`, '#content section:nth-of-type(2) button'),
       ...trainingScreens,
       ...pages(...detailPaths, '/statements/acme-service', '/knowledge/new'),

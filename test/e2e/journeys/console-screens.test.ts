@@ -1,7 +1,7 @@
 /** Checks every screen of the console for untranslated text, clipped layout and WCAG violations. */
 
 import type { Page } from 'playwright-core';
-import { beforeAll, expect, test, vi } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { idsAndEnglishOn } from '../browser/chinese.ts';
 import { barriersOn, clippedOn, overflowOf, untranslatedOn } from '../browser/look-over.ts';
 import { namedIds, typedText } from '../console/demo-text.ts';
@@ -20,21 +20,22 @@ beforeAll(async () => {
   screens = screensOf(await createRecords(its()));
 }, 360_000);
 
+const misfitsOn = async (page: Page): Promise<string[]> => {
+  const wider = await overflowOf(page);
+  return [...(wider > 0 ? [`${wider} px too wide`] : []), ...(await clippedOn(page))];
+};
+
 const layoutOf = async (page: Page): Promise<string[]> => {
   const found: string[] = [];
   for (const width of widths) {
     await page.setViewportSize({ width, height: 900 });
-    let faults: string[] = [];
-    // Tables that scroll learn of their new width a moment later.
-    const fits = vi.waitFor(
-      async () => {
-        const wider = await overflowOf(page);
-        faults = [...(wider > 0 ? [`${wider} px too wide`] : []), ...(await clippedOn(page))];
-        expect(faults).toEqual([]);
-      },
-      { timeout: 5_000 },
-    );
-    await fits.catch(() => found.push(...faults.map((fault) => `at ${width}: ${fault}`)));
+    let faults = await misfitsOn(page);
+    // Tables that scroll learn of their new width some frames later.
+    for (let frame = 0; frame < 30 && faults.length > 0; frame += 1) {
+      await page.evaluate('new Promise((done) => requestAnimationFrame(() => setTimeout(done)))');
+      faults = await misfitsOn(page);
+    }
+    found.push(...faults.map((fault) => `at ${width}: ${fault}`));
   }
   await page.setViewportSize({ width: 1440, height: 900 });
   return found;
