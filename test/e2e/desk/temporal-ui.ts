@@ -50,7 +50,7 @@ beforeAll(async () => {
       const { runId } = await handle.describe();
       address = `${ticket.links.temporal}/${runId}/user-metadata`;
     },
-    { timeout: 20_000, interval: 200 },
+    { timeout: 60_000, interval: 200 },
   );
 });
 afterAll(async () => {

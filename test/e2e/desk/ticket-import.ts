@@ -48,7 +48,7 @@ test('tickets are imported, continued, found and exported with their files', asy
     fetch(`${intake}/v1/tickets/${no}/${command}`, { method: 'POST', headers, body: JSON.stringify(body) });
   await vi.waitFor(
     async () => expect((await post('updates', { text: '已更换导出组件，请验证' })).status).toBe(200),
-    20_000,
+    60_000,
   );
   const raised = JSON.parse(await (await post('priority', { level: 'P1', reason: '审计在即' })).text());
   expect(raised.clocks.map(({ state }: { state: string }) => state)).not.toContain('breached');

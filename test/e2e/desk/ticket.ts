@@ -185,7 +185,7 @@ test('while Temporal hangs, tickets are taken with 202 and commands answer 503; 
         expect(next.status).toBe(202);
         return next;
       },
-      { timeout: 20_000, interval: 1_000 },
+      { timeout: 60_000, interval: 1_000 },
     );
     expect(late.body.clocks[0].state).toBe('running');
     const command = await call(

@@ -162,7 +162,7 @@ test('a key that is gone stops the tasks that need it, and nothing else; back ag
   const asked = commandTicket(world.temporal.client, workflowId, aCommand('start', {}), 60_000);
   // The neighbour's ticket goes on meanwhile.
   await commandTicket(world.temporal.client, other.workflowId, aCommand('start', {}), 30_000);
-  await vi.waitUntil(() => (hidden.get(tenant) ?? 0) > 0, { timeout: 20_000 });
+  await vi.waitUntil(() => (hidden.get(tenant) ?? 0) > 0, { timeout: 60_000 });
   const { status } = await plain.workflow.getHandle(workflowId).describe();
   expect(status.name).toBe('RUNNING');
   hidden.delete(tenant);

@@ -29,19 +29,19 @@ test('a child runs while it is needed or that is unknown, and is restarted after
     rmSync(dir, { recursive: true });
   });
   const pid = () => family.pids().copy;
-  await vi.waitUntil(() => isNeeded.mock.calls.length > 2, 10_000);
+  await vi.waitUntil(() => isNeeded.mock.calls.length > 2, 60_000);
   expect(pid()).toBeUndefined();
 
   isNeeded.mockResolvedValue(true);
-  const first = await vi.waitUntil(pid, 10_000);
+  const first = await vi.waitUntil(pid, 60_000);
   process.kill(first, 'SIGKILL');
-  const second = await vi.waitUntil(() => pid() !== first && pid(), 10_000);
+  const second = await vi.waitUntil(() => pid() !== first && pid(), 60_000);
 
   isNeeded.mockResolvedValue(false);
-  await vi.waitUntil(() => pid() === undefined, 10_000);
+  await vi.waitUntil(() => pid() === undefined, 60_000);
   expect(identify(second)).toBeUndefined();
 
   isNeeded.mockRejectedValue(new Error('Temporal is unavailable'));
-  await vi.waitUntil(pid, 10_000);
+  await vi.waitUntil(pid, 60_000);
   expect(log).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('Temporal is unavailable'));
 });

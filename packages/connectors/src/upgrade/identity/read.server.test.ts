@@ -51,7 +51,7 @@ test.skipIf(mariadbMissing)(
       MASTER_USER = 'site', MASTER_PASSWORD = 'site-password'; START SLAVE`,
     });
     await expect
-      .poll(() => judge(primary.url(), copy.url()), { timeout: 20_000 })
+      .poll(() => judge(primary.url(), copy.url()))
       .toEqual({ asReader: 'warning', isShared: false });
   },
 );
