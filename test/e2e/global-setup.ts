@@ -1,5 +1,5 @@
 /** Prepares what the journeys share on disk, before several of them start at once. */
-import { existsSync, globSync, mkdirSync, mkdtempSync, renameSync, rmSync, statSync } from 'node:fs';
+import { cpSync, existsSync, globSync, mkdirSync, mkdtempSync, renameSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { ensureBuilt } from '@perennial/console/build';
 import { dirOf, rootOf } from '@perennial/devstack/here';
@@ -19,7 +19,7 @@ const sources = [
 /** Longer than any run that might still use an older build. */
 const keptForMs = 3 * 3_600_000;
 
-/** Returns the folder with the bundled programs of the present sources. */
+/** Returns a folder with the programs of the present sources, laid out as the installed package. */
 const ensurePrograms = async (): Promise<string> => {
   const builds = join(dirOf(root), 'programs');
   const folder = join(builds, await hashOfSources(root, sources));
@@ -28,7 +28,8 @@ const ensurePrograms = async (): Promise<string> => {
     if (statSync(old).mtimeMs < Date.now() - keptForMs) rmSync(old, { recursive: true, force: true });
   mkdirSync(builds, { recursive: true });
   const partial = mkdtempSync(`${folder}-`);
-  await buildPrograms(root, partial);
+  await buildPrograms(root, join(partial, 'dist'));
+  cpSync(join(root, 'package.json'), join(partial, 'package.json'));
   // A concurrent run may have built the same.
   if (!existsSync(folder)) renameSync(partial, folder);
   return folder;
@@ -38,5 +39,5 @@ export default async function setup({ vitest }: TestProject): Promise<void> {
   // Chromium is unpacked in place, so a second process could start a partly written file.
   await Promise.all([chromium.executablePath(), ensureBuilt(), bundleWorkflows()]);
   // The soak run keeps the sources under test, which a checkout runs.
-  if (vitest.config.mode !== 'soak') useBundledPrograms(await ensurePrograms());
+  if (vitest.config.mode !== 'soak') useBundledPrograms(join(await ensurePrograms(), 'dist'));
 }

@@ -8,12 +8,12 @@ const options = {
   runOnly: { type: 'tag', values: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'] },
 };
 
-/** Faults against WCAG 2.2 A and AA, each with the elements it is about. */
-export const barriersOn = async (page: Page): Promise<string[]> => {
+/** Faults against WCAG 2.2 A and AA, each with the elements it is about. `exclude`: selectors of parts to leave out. */
+export const barriersOn = async (page: Page, exclude: string[] = []): Promise<string[]> => {
   // By the debugger: the page itself may load no foreign script.
   if (!(await page.evaluate('"axe" in window'))) await page.evaluate(axe.source);
   const violations = await page.evaluate<Result[]>(
-    `axe.run(document, ${JSON.stringify(options)}).then(({ violations }) => violations)`,
+    `axe.run(${JSON.stringify({ exclude })}, ${JSON.stringify(options)}).then(({ violations }) => violations)`,
   );
   return violations.map(
     ({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html.slice(0, 160)).join(' | ')}`,

@@ -8,7 +8,7 @@ export const typedText = (): string =>
     [
       'packages/domain/src/upgrade/testing/a-plan.ts',
       'packages/devstack/src/demo/**/*.*',
-      'packages/demo-{erp,site}/{src,plans}/**/*.{ts,yaml}',
+      'examples/*/{src,plans}/**/*.{ts,yaml}',
       'test/e2e/console/{records,screen-records,site}.ts',
     ],
     { cwd: rootOf() },

@@ -48,10 +48,15 @@ const crowdedOn = async (page: Page): Promise<string[]> => {
   return sizes.filter((size) => size > 6).map((size) => `${size} tabs in a row`);
 };
 
+/** `seen`: selectors of the parts that are on an earlier screen of this role, too. */
+type Check = (page: Page, seen: string[]) => Promise<string[]>;
+
+const shell = ['.mantine-AppShell-header', '.mantine-AppShell-navbar'];
+
 /** Loads the console once for each role, and returns the faults that `check` finds on all screens. */
 const checkScreens = async (
   lang: string,
-  check: (page: Page) => Promise<string[]>,
+  check: Check,
   colorScheme: 'light' | 'dark' = 'light',
 ): Promise<string[]> => {
   const { visits } = its();
@@ -62,8 +67,10 @@ const checkScreens = async (
     await page.emulateMedia({ colorScheme });
     await visits.open(`/?lang=${lang}`);
     await page.locator('h1').waitFor();
-    for (const screen of ofRole) {
-      const found = await onScreen(page, screen, () => check(page));
+    for (const [i, screen] of ofRole.entries()) {
+      // A button may open a part of the shell.
+      const seen = i > 0 && !screen.open ? shell : [];
+      const found = await onScreen(page, screen, () => check(page, seen));
       faults.push(...found.map((fault) => `${role} ${nameOf(screen)} ${fault}`));
     }
   }
@@ -91,6 +98,8 @@ test('every word is translated, and nothing is cut off or too wide when words gr
 });
 
 const asIntended = [
+  // A database's own error is shown as it is.
+  /\/health-checks\/.* English: relation "[\w.]+" does not exist$/,
   // The synonyms pair Chinese terms with English ones.
   /tab=synonyms (id|English): /,
   // A role that the demo's contract defines has no other name, and is spelled like one of its modules.
@@ -108,8 +117,8 @@ test('no Chinese screen violates WCAG, or shows an id or an English sentence', {
     '<p>处理人：li-wei</p><p>Site has no readOnlyConnection</p><p>李伟 <code>li-wei</code></p>',
   );
   expect(await idsAndEnglishOn(sample, ids, typed)).toHaveLength(2);
-  const faults = await checkScreens('zh-CN', async (page) => [
-    ...(await barriersOn(page)),
+  const faults = await checkScreens('zh-CN', async (page, seen) => [
+    ...(await barriersOn(page, seen)),
     ...(await idsAndEnglishOn(page, ids, typed)),
   ]);
   expect(faults.filter((fault) => !asIntended.some((pattern) => pattern.test(fault)))).toEqual([]);

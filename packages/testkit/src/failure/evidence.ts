@@ -1,6 +1,7 @@
 /** What a failed test leaves behind for its reader, in `.devstack/failures`. */
-import { mkdir, rm } from 'node:fs/promises';
+import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { inspect } from 'node:util';
 import { dirOf, rootOf } from '@perennial/devstack/here';
 
 export type SaveEvidence = (folder: string) => Promise<void>;
@@ -14,11 +15,16 @@ export const keepOnFailure = (save: SaveEvidence): (() => void) => {
 };
 
 /** Replaces the evidence of an earlier failure of that name. A source that fails is reported, and stops no other. */
-export const saveEvidence = async (name: string, from: SaveEvidence[] = [...sources]): Promise<void> => {
+export const saveEvidence = async (
+  name: string,
+  errors: unknown,
+  from: SaveEvidence[] = [...sources],
+): Promise<void> => {
   if (from.length === 0) return;
   const folder = join(dirOf(rootOf()), 'failures', name.replaceAll(/[^\w.]+/g, '-').slice(0, 150));
   await rm(folder, { recursive: true, force: true });
   await mkdir(folder, { recursive: true });
+  await writeFile(join(folder, 'errors.txt'), inspect(errors, { depth: 4, maxStringLength: null }));
   const results = await Promise.allSettled(from.map((save) => save(folder)));
   const gaps = results.flatMap((one) => (one.status === 'rejected' ? [`  Not saved: ${one.reason}\n`] : []));
   process.stderr.write(`The evidence of "${name}" is in ${folder}\n${gaps.join('')}`);

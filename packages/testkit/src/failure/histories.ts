@@ -1,7 +1,6 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { connectTemporal } from '@perennial/temporal/connect';
-import { historyToJSON } from '@temporalio/common/lib/proto-utils.js';
 
 const maxWorkflows = 40;
 /** The test may have killed or frozen the server. */
@@ -17,13 +16,17 @@ export const saveHistories = async (
   await mkdir(join(folder, 'histories'), { recursive: true });
   try {
     await client.withDeadline(Date.now() + deadlineMs, async () => {
-      let left = maxWorkflows;
-      for await (const { workflowId, runId } of client.workflow.list({ query })) {
+      // The client's own list would try to decrypt the memos.
+      const { executions } = await connection.workflowService.listWorkflowExecutions({
+        namespace: server.namespace,
+        pageSize: maxWorkflows,
+        query,
+      });
+      for (const { execution } of executions) {
+        const [workflowId, runId] = [execution?.workflowId ?? '', execution?.runId ?? ''];
         const history = await client.workflow.getHandle(workflowId, runId).fetchHistory();
         const name = `${workflowId.replaceAll(/[^\w.]+/g, '-').slice(0, 150)}.${runId}.json`;
-        await writeFile(join(folder, 'histories', name), historyToJSON(history));
-        left -= 1;
-        if (left === 0) return;
+        await writeFile(join(folder, 'histories', name), JSON.stringify(history, null, 1));
       }
     });
   } finally {

@@ -8,7 +8,8 @@ import { endLeftovers } from './leftovers.ts';
 const mark = markChildren();
 
 afterEach(async ({ task }) => {
-  if (task.result?.state === 'fail') await saveEvidence(`${basename(task.file.name)} ${task.name}`);
+  if (task.result?.state === 'fail')
+    await saveEvidence(`${basename(task.file.name)} ${task.name}`, task.result.errors);
 });
 
 afterAll(async () => {

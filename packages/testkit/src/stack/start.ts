@@ -114,7 +114,9 @@ export const startStack = async (options: TestStackOptions = {}): Promise<TestSt
       ...(seed ? { seed: (addresses) => seed(addresses, dir) } : {}),
     },
   }).catch(async (error: unknown) => {
-    await saveEvidence(`start of ${basename(dir)}`, [async (evidence) => void saveLogs(dir, evidence)]);
+    await saveEvidence(`start of ${basename(dir)}`, error, [
+      async (evidence) => void saveLogs(dir, evidence),
+    ]);
     throw error;
   });
   const { temporal, namespace } = stack.ready;
