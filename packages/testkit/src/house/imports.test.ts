@@ -162,6 +162,7 @@ test('every workspace of this checkout has its layer, and every layer a workspac
   expect(names.sort()).toEqual(Object.keys(layers).sort());
 });
 
-test('this checkout keeps the rules', () => {
+// It parses every file, so its time grows with the repository.
+test('this checkout keeps the rules', { timeout: 300_000 }, () => {
   expect(checkHouse(root)).toEqual([]);
 });
