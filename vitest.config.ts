@@ -75,7 +75,7 @@ export default defineConfig(({ mode }) => {
       },
       maxWorkers: 3,
       sequence: { groupOrder: 1 },
-      // With V8's default, a worker spends a tenth of its time on garbage.
+      // Fewer garbage collections: tests are short of CPU, not of memory.
       execArgv: ['--max-semi-space-size=64'],
       setupFiles,
       testTimeout: soak ? 600_000 : 60_000,

@@ -1,4 +1,4 @@
-/** Journeys run the services and the CLI bundled, as the package has them. They start in a quarter of the time. */
+/** Journeys run the services and the CLI bundled, as the package has them. They start faster than the sources. */
 import { join } from 'node:path';
 import { rootOf } from '@perennial/devstack/here';
 import { bundledPrograms } from './env.ts';

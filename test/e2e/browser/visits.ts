@@ -30,7 +30,7 @@ export const visitsTo = ({ console: url, people }: Ready, newDesk: () => Promise
   const desks = new Map<Who, Desk>();
   let current: Desk | undefined;
   const desk = (): Desk => {
-    if (!current) throw new Error('nobody is at a desk: call `become` first');
+    if (!current) throw new Error('no browser context is open; call `become` first');
     return current;
   };
   const personOf = (role: Role): DemoPerson => {

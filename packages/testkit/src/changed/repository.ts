@@ -4,6 +4,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { workspacesOf } from '../house/check.ts';
 import { readModule } from '../house/module.ts';
+import { kindOf, usesServers } from '../house/test-kind.ts';
 import { readTimes } from '../house/times.ts';
 import type { TestFile } from './select.ts';
 import { platformTopics } from './topics.ts';
@@ -28,9 +29,9 @@ export const featuresIn = (root: string): string[] => [
 
 /** For a file that has not run on this machine yet. */
 const estimateMs = (path: string, slowFiles: string[]): number => {
-  if (path.startsWith('test/')) return 300_000;
-  if (slowFiles.includes(path) || path.endsWith('.slow.test.ts')) return 60_000;
-  return /\.(flow|store|server)\.test\.ts$/.test(path) ? 8_000 : 1_000;
+  if (kindOf(path) === 'journey') return 300_000;
+  if (slowFiles.includes(path) || kindOf(path) === 'slow') return 60_000;
+  return usesServers(path) ? 8_000 : 1_000;
 };
 
 export const testFilesIn = (root: string): TestFile[] => {

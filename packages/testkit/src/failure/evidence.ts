@@ -8,6 +8,8 @@ export type SaveEvidence = (folder: string) => Promise<void>;
 
 const sources = new Set<SaveEvidence>();
 
+export const fileNameOf = (text: string): string => text.replaceAll(/[^\w.]+/g, '-').slice(0, 150);
+
 /** Has `save` called when a test fails, until the returned function is called. */
 export const keepOnFailure = (save: SaveEvidence): (() => void) => {
   sources.add(save);
@@ -21,7 +23,7 @@ export const saveEvidence = async (
   from: SaveEvidence[] = [...sources],
 ): Promise<void> => {
   if (from.length === 0) return;
-  const folder = join(dirOf(rootOf()), 'failures', name.replaceAll(/[^\w.]+/g, '-').slice(0, 150));
+  const folder = join(dirOf(rootOf()), 'failures', fileNameOf(name));
   await rm(folder, { recursive: true, force: true });
   await mkdir(folder, { recursive: true });
   await writeFile(join(folder, 'errors.txt'), inspect(errors, { depth: 4, maxStringLength: null }));

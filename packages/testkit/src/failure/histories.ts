@@ -1,6 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { connectTemporal } from '@perennial/temporal/connect';
+import { fileNameOf } from './evidence.ts';
 
 const maxWorkflows = 40;
 /** The test may have killed or frozen the server. */
@@ -25,7 +26,7 @@ export const saveHistories = async (
       for (const { execution } of executions) {
         const [workflowId, runId] = [execution?.workflowId ?? '', execution?.runId ?? ''];
         const history = await client.workflow.getHandle(workflowId, runId).fetchHistory();
-        const name = `${workflowId.replaceAll(/[^\w.]+/g, '-').slice(0, 150)}.${runId}.json`;
+        const name = `${fileNameOf(workflowId)}.${runId}.json`;
         await writeFile(join(folder, 'histories', name), JSON.stringify(history, null, 1));
       }
     });

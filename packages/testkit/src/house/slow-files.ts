@@ -1,10 +1,10 @@
 /** Decides from the recorded times which files `npm test` leaves to `npm run test:slow`. */
+import { kindOf, usesServers } from './test-kind.ts';
 import type { Times } from './times.ts';
 
 const slowMs = 15_000;
 
-const usesServers = (path: string): boolean => /\.(flow|store|server)\.test\.ts$/.test(path);
-const isSlowByName = (path: string): boolean => path.startsWith('test/') || path.endsWith('.slow.test.ts');
+const isSlowByName = (path: string): boolean => ['journey', 'slow'].includes(kindOf(path));
 const featureOf = (path: string): string | undefined => /^packages\/features\/src\/([^/]+)\//.exec(path)?.[1];
 
 /** Longest first. Each feature's quickest file on real servers is never listed, so that `npm test` covers every feature. */

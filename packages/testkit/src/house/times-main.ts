@@ -5,6 +5,7 @@ import { parseArgs } from 'node:util';
 import { rootOf } from '@perennial/devstack/here';
 import { testFilesIn } from '../changed/repository.ts';
 import { slowFilesOf } from './slow-files.ts';
+import { kindOf } from './test-kind.ts';
 import { type FileTime, readTimes } from './times.ts';
 
 const { write } = parseArgs({ options: { write: { type: 'boolean', default: false } } }).values;
@@ -12,8 +13,6 @@ const root = rootOf();
 const recorded = Object.entries(readTimes(root)).filter(([path]) => existsSync(join(root, path)));
 
 const totalOf = ({ setUpMs, testMs }: FileTime): number => setUpMs + testMs;
-const kindOf = (path: string): string =>
-  path.startsWith('test/') ? 'journey' : (/\.(flow|store|server|slow)\.test\.ts$/.exec(path)?.[1] ?? 'unit');
 
 const rowOf = (name: string, times: FileTime[]): string => {
   const sum = (of: (time: FileTime) => number): number => times.reduce((all, one) => all + of(one), 0);

@@ -12,7 +12,7 @@ export type Network = {
   cut: (port: number) => () => void;
 };
 
-/** `delayMs` says how long each next piece of a response is held back. */
+/** `delayMs` returns the delay of each chunk of a response. */
 export const createNetwork = (delayMs?: () => number): Network => {
   const cuts = new Map<number, Set<Socket>>();
   const link = (client: Socket, port: number): void => {
