@@ -1,5 +1,8 @@
+import { asEvidence, msg } from '@perennial/messages/message';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import type { Subject } from './identity.ts';
+import { withoutTicked } from './review.ts';
 import { askingFault, confirmingFault } from './rules.ts';
 import { holds, scrub } from './scrub.ts';
 import { termsOf } from './terms.ts';
@@ -120,4 +123,13 @@ test('it takes two persons, both signed in, neither of them the one it is about'
   expect(confirmingFault({ id: 'sec' }, erasure)).toBe('key');
   expect(confirmingFault(session('p-7'), erasure)).toBe('self');
   expect(confirmingFault(session('sec'), erasure)).toBeUndefined();
+});
+
+test('erasing the text of a finding removes its parameters, even if they were not ticked', () => {
+  const printed = (value: string) => asEvidence(msg('health.printed', { value }));
+  const results = [printed('Wang Fang'), printed('17')];
+  const subject = { terms, pseudonym: 'p-7' } as Subject;
+  expect(
+    withoutTicked(results, subject, false, ({ field }) => (field === 'evidence' ? 'text' : undefined)),
+  ).toEqual([{ evidence: printed('p-7').evidence }, printed('17')]);
 });

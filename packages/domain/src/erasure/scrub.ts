@@ -57,9 +57,13 @@ export const rewrite = (given: unknown, edit: Edit, key = '', parent: Fields = {
   const entries = Object.entries(value).map(
     ([name, old]) => [name, rewrite(old, edit, name, value)] as const,
   );
-  return entries.every(([name, one]) => Object.is(one, value[name]))
-    ? value
-    : Object.fromEntries(entries.filter(([, one]) => one !== undefined));
+  const changed = entries.filter(([name, one]) => !Object.is(one, value[name]));
+  if (changed.length === 0) return value;
+  // A finding's parameters repeat what was erased from its text.
+  const stale = changed.flatMap(([name]) =>
+    isFields(value[`${name}Params`]) ? [`${name}Code`, `${name}Params`] : [],
+  );
+  return Object.fromEntries(entries.filter(([name, one]) => one !== undefined && !stale.includes(name)));
 };
 
 /** The contact under the pseudonym, without its addresses. */
