@@ -27,6 +27,7 @@ const shownParam = (name: string, param: Param, locale: Locale, surface: Surface
     return locale === 'en' ? param : labelOrId(locale, name as LabelGroup, param);
   if ('message' in param) return localize(param, locale, surface);
   return joined(
+    name,
     param.map((one) => String(shownParam(name, one, locale, surface))),
     locale,
   );

@@ -17,6 +17,7 @@ export {
   asEvidence,
   type Coded,
   evidenceIn,
+  fromField,
   type Message,
   type MessageParams,
   messageOf,
@@ -60,6 +61,27 @@ export const trusted = (text: Text): Text => {
 
 /** One message of several sentences. */
 export const sentences = (...texts: Text[]): Message => msg('list.sentences', { sentences: texts });
+
+/** `name: cause`. Unlike `msg`, it does not trim the cause. */
+export const labelled = (name: string, cause: Text): Message => ({
+  ...msg('list.labelled', { name, cause: messageOf(cause) }),
+  message: `${name}: ${cause.message}`,
+});
+
+/** Parameters repeat their text, so a longer one is stored without them. */
+const maxCodedLength = 10_000;
+
+/** One text of several lines. A string is data, such as a row, and is shown as it is. */
+export const multiline = (lines: readonly (Text | string)[]): Text => {
+  const [first] = lines;
+  if (lines.length === 1 && typeof first === 'object') return first;
+  const message = lines.map((line) => (typeof line === 'string' ? line : line.message)).join('\n');
+  const hasCode = lines.some((line) => typeof line === 'object' && line.messageCode !== undefined);
+  // `msg` trims its text, and a row may end in a space.
+  return hasCode && message.length <= maxCodedLength
+    ? { ...msg('list.lines', { onePerLine: lines }), message }
+    : { message };
+};
 
 /** Gives text from outside the catalogue a code, so that it can stand where a message is required. */
 export const coded = (text: Text): Message => {

@@ -34,8 +34,9 @@ export type Msg<English extends Catalogue> = <Code extends keyof English & strin
   ...params: ArgsOf<English[Code]>
 ) => Message;
 
-/** Sentences follow each other; names and phrases are separated by commas. */
-export const joined = (parts: readonly string[], locale: Locale = 'en'): string => {
+/** Sentences follow each other, and names and phrases are separated by commas, except in the parameter `{onePerLine}`. */
+export const joined = (name: string, parts: readonly string[], locale: Locale = 'en'): string => {
+  if (name === 'onePerLine') return parts.join('\n');
   const separator = (part: string): string => {
     if (/[。？]$/.test(part)) return '';
     if (/[.?]$/.test(part)) return ' ';
@@ -44,9 +45,14 @@ export const joined = (parts: readonly string[], locale: Locale = 'en'): string 
   return parts.map((part, i) => (i < parts.length - 1 ? part + separator(part) : part)).join('');
 };
 
-const inEnglish = (param: Param): string | number => {
+const inEnglish = (name: string, param: Param): string | number => {
   if (typeof param !== 'object') return param;
-  return 'message' in param ? param.message : joined(param.map((one) => String(inEnglish(one))));
+  return 'message' in param
+    ? param.message
+    : joined(
+        name,
+        param.map((one) => String(inEnglish(name, one))),
+      );
 };
 
 export const messagesOf =
@@ -56,7 +62,7 @@ export const messagesOf =
   ): Msg<English> =>
   (messageCode, ...[params]) => {
     const messageParams = params as MessageParams | undefined;
-    const values = Object.entries(messageParams ?? {}).map(([name, param]) => [name, inEnglish(param)]);
+    const values = Object.entries(messageParams ?? {}).map(([name, param]) => [name, inEnglish(name, param)]);
     const message = fill(catalogue[messageCode] ?? messageCode, Object.fromEntries(values)).trim();
     return { message, messageCode, ...(messageParams && { messageParams }) };
   };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { localizeFindings } from '../findings.ts';
-import { asEvidence, english, matchesCode, msg, type Text, toField, trusted } from '../message.ts';
+import { asEvidence, english, matchesCode, msg, multiline, type Text, toField, trusted } from '../message.ts';
 import { findingIn } from './finding.ts';
 import { storedIn } from './read.ts';
 
@@ -54,3 +54,19 @@ test('a code is not stored with a parameter that JSON cannot hold', () => {
   const text = msg('verify.violations', { count: Number.NaN });
   expect(trusted(text)).toEqual({ message: text.message });
 });
+
+test('each line is translated by its own code, and data stays as it is', () => {
+  const row = english('verify.allMatch');
+  expect(findingIn('zh-CN', asStored(multiline([printed, row, { message: row }]))).split('\n')).toEqual([
+    '命令输出“Done. Really? Yes”。',
+    row,
+    '校验和全部一致。',
+  ]);
+});
+
+test.each(['L1, ', '', 'x'.repeat(10_000)])(
+  'lines that cannot have a code keep their exact English (%#)',
+  (row) => {
+    expect(trusted(multiline([printed, row]))).toEqual({ message: `${printed.message}\n${row}` });
+  },
+);

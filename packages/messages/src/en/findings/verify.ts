@@ -1,4 +1,5 @@
 export const verify = {
+  'verify.backSummary': '{rows} are not the same on both sides',
   'verify.backDiffers': '{rows} differ between the two systems: {keys}',
   'verify.ofWritten': '{differing} of {carried} rows written since the cutover',
   'verify.backEqual': 'The {carried} rows written since the cutover are equal in both systems.',

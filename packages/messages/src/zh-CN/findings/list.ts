@@ -3,4 +3,6 @@ import type { Translation } from '../../translate.ts';
 
 export const list = {
   'list.labelled': '{name}：{cause}',
+  'list.lines': '{onePerLine}',
+  'list.withRemedy': '{summary}。{remedy}',
 } satisfies Translation<typeof en>;

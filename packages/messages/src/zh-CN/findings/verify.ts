@@ -2,6 +2,7 @@ import type { verify as en } from '../../en/findings/verify.ts';
 import type { Translation } from '../../translate.ts';
 
 export const verify = {
+  'verify.backSummary': '{rows}在两侧不一致',
   'verify.backDiffers': '{rows}在两侧不一致：{keys}',
   'verify.ofWritten': '割接后写入的 {carried} 行中有 {differing} 行',
   'verify.backEqual': '割接后写入的 {carried} 行在两侧一致。',
