@@ -1,5 +1,5 @@
 import type { Measurement } from '@perennial/domain/upgrade/health/rules';
-import { english } from '@perennial/messages/message';
+import { asEvidence, msg } from '@perennial/messages/message';
 import { fieldOf, readJson } from './json.ts';
 import type { ProbeSite } from './port.ts';
 
@@ -19,11 +19,11 @@ export const queryPrometheus = async (
     fieldOf(data, 'resultType') === 'scalar' ? [result] : result.map((series) => fieldOf(series, 'value'));
   if (samples.length !== 1)
     return {
-      evidence: english('health.series', { count: samples.length }),
+      ...asEvidence(msg('health.series', { count: samples.length })),
     };
   const [sample] = samples;
   const value: unknown = Array.isArray(sample) ? sample[1] : undefined;
   return typeof value === 'string' && Number.isFinite(Number(value))
-    ? { value, evidence: english('health.prometheus', { value }) }
-    : { evidence: english('health.prometheus', { value: String(value) }) };
+    ? { value, ...asEvidence(msg('health.prometheus', { value })) }
+    : { ...asEvidence(msg('health.prometheus', { value: String(value) })) };
 };

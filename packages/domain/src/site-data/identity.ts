@@ -1,5 +1,5 @@
 /** Tells databases apart by what their servers report, because one database can have many URLs and two can share one. */
-import { english } from '@perennial/messages/message';
+import { asEvidence, msg } from '@perennial/messages/message';
 import { z } from 'zod';
 import type { TestResult } from '../site-test/rules.ts';
 
@@ -60,23 +60,26 @@ export const compareRoutes = (all: readonly ReachedDatabase[]): TestResult | und
   if (main && different)
     return {
       outcome: 'failed',
-      evidence: english('identity.different', { routes: routesOf(different), main: main.route }),
+      ...asEvidence(msg('identity.different', { routes: routesOf(different), main: main.route })),
     };
   const unread = all.filter(({ identity }) => !identity);
   if (unread.length > 0) {
-    const evidence = english('identity.unread', {
+    const evidence = msg('identity.unread', {
       routes: routesOf(unread),
       detail: unread[0]?.failure ?? '',
     });
     // A vendor's own steps may need no database client on the site's machine.
-    return { outcome: unread.every(({ route }) => route === 'scripts') ? 'warning' : 'notTried', evidence };
+    return {
+      outcome: unread.every(({ route }) => route === 'scripts') ? 'warning' : 'notTried',
+      ...asEvidence(evidence),
+    };
   }
   return main && unproven
     ? {
         outcome: 'warning',
-        evidence: english('identity.replica', { routes: routesOf(unproven), main: main.route }),
+        ...asEvidence(msg('identity.replica', { routes: routesOf(unproven), main: main.route })),
       }
-    : { outcome: 'passed', evidence: english('identity.same', { routes: routesOf(known) }) };
+    : { outcome: 'passed', ...asEvidence(msg('identity.same', { routes: routesOf(known) })) };
 };
 
 /** Returns the staging site's route that leads to the production site's database, if any does. */

@@ -1,6 +1,14 @@
 import { bytesOf, maxPayloadBytes } from '@perennial/domain/flow/parts/rules';
-import { asEvidence, type Coded, evidenceIn, msg, type Text, trusted } from '@perennial/messages/message';
-import { fromField } from '@perennial/messages/plain';
+import {
+  asEvidence,
+  type Coded,
+  evidenceIn,
+  fromField,
+  msg,
+  multiline,
+  type Text,
+  trusted,
+} from '@perennial/messages/message';
 
 /** Maximum findings returned to a workflow. */
 const maxFindings = 50;
@@ -32,10 +40,14 @@ const codesIfRoom = <F extends Coded<'evidence'>>(findings: readonly F[], room: 
   bytesOf(findings) <= room ? findings : findings.map(withoutCode);
 
 /** Cuts between lines where it can, because only whole sentences are translated. */
-export const clipLines = (text: string, max = maxEvidenceLength): string => {
-  if (text.length <= max) return text;
-  const end = text.lastIndexOf('\n', max - 2);
-  return end === -1 ? clip(text) : `${text.slice(0, end)}\n…`;
+export const clipLines = (text: Text, max = maxEvidenceLength): Text => {
+  const { message, messageParams: { onePerLine: lines } = {} } = text;
+  if (message.length <= max) return trusted(text);
+  const end = message.lastIndexOf('\n', max - 2);
+  if (end === -1) return { message: clip(message) };
+  const kept = message.slice(0, end);
+  const parts: Text[] = Array.isArray(lines) ? lines.slice(0, kept.split('\n').length) : [];
+  return trusted({ ...multiline([...parts, '…']), message: `${kept}\n…` });
 };
 
 /** Keeps every result but truncates evidence to fit one payload together with `beside`. The store has the full text. */

@@ -1,7 +1,7 @@
 /** Runs a plan's checks sequentially, so that they do not slow each other down. */
 
-import { evidenceOf } from '@perennial/connectors/evidence';
 import { checkHealth } from '@perennial/connectors/upgrade/health/check';
+import { commandFailure } from '@perennial/connectors/upgrade/health/command';
 import { compareAsEarlier } from '@perennial/connectors/upgrade/health/earlier-invariant';
 import { measure } from '@perennial/connectors/upgrade/health/measure';
 import type { Waiting } from '@perennial/connectors/upgrade/ports';
@@ -11,7 +11,7 @@ import type { HealthResult } from '@perennial/domain/upgrade/health/rules';
 import { evaluateVersion, printedVersion } from '@perennial/domain/upgrade/health/version';
 import type { HealthCheck, Invariant, Step } from '@perennial/domain/upgrade/plan/rules';
 import type { Measured } from '@perennial/domain/upgrade/site/rules';
-import { asEvidence, english, evidenceIn, msg } from '@perennial/messages/message';
+import { asEvidence, evidenceIn, msg } from '@perennial/messages/message';
 import type { OpenSite } from './at-site.ts';
 import type { Observation } from './observations.ts';
 
@@ -93,13 +93,10 @@ const askVersion = async (
   { run: script, timeoutMs }: Step,
   wanted: string,
 ) => {
-  const { exitCode: code, output } = await target.ask({ script, planHash, env, timeoutMs }, { signal });
-  return code === 0
-    ? evaluateVersion(printedVersion(output), wanted)
-    : {
-        verdict: 'inconclusive' as const,
-        evidence: evidenceOf(english('health.exitCode', { code }), output),
-      };
+  const answer = await target.ask({ script, planHash, env, timeoutMs }, { signal });
+  return answer.exitCode === 0
+    ? evaluateVersion(printedVersion(answer.output), wanted)
+    : { verdict: 'inconclusive' as const, ...commandFailure(answer) };
 };
 
 /** Uses the plan's version command, or else the target's `facts`. No check of a plan has a dot in its id. */

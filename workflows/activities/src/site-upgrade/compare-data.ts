@@ -4,8 +4,9 @@ import { systemActor } from '@perennial/domain/scope/rules';
 import { inAddedParts } from '@perennial/domain/upgrade/data/differences';
 import { coverageOf, draftOf, type Expectation, evaluateData } from '@perennial/domain/upgrade/data/evaluate';
 import { mergeNames } from '@perennial/domain/upgrade/data/names';
-import { changesBetween } from '@perennial/domain/upgrade/data/reading';
+import { changesBetween, unreadIn } from '@perennial/domain/upgrade/data/reading';
 import { type Comparison, dataCheck } from '@perennial/domain/upgrade/site/rules';
+import { asEvidence, evidenceIn, multiline, type Text, toField } from '@perennial/messages/message';
 import { clipLines } from '../flow/capped.ts';
 import type { OpenSite } from './at-site.ts';
 import type { SiteDeps } from './deps.ts';
@@ -17,8 +18,8 @@ type Change = NonNullable<DataChange['change']>;
 /** Only a version 2 plan is stopped, and only by what it could be expected to compare. */
 const observationOf = (
   { plan }: OpenSite,
-  { verdict, evidence }: Comparison,
-  failures: readonly string[],
+  { verdict, ...evidence }: Comparison,
+  failures: readonly Text[],
   since: number,
 ): Observation => {
   const stops = plan.version > 1 && (verdict === 'failed' || failures.length > 0);
@@ -26,8 +27,8 @@ const observationOf = (
     id: dataCheck,
     verdict: stops ? verdict : 'passed',
     ...(!stops && verdict !== 'passed' && { warning: true }),
-    evidence,
-    summary: clipLines(evidence),
+    ...evidence,
+    ...toField('summary', clipLines(evidenceIn(evidence))),
     tookMs: Date.now() - since,
   };
 };
@@ -40,10 +41,11 @@ export const recordData = async (
   const name = change === 'upgrade' ? 'before' : 'live';
   const reading = await readData(site, { saveAs: name });
   await store.siteUpgrades.readings.put(site.record, name, reading);
-  const { failures, gaps, tables, files, at } = reading;
-  const evidence = [...failures, ...gaps, ...coverageOf(reading, site.plan.data)].join('\n');
+  const { tables, files, at } = reading;
+  const { failures, gaps } = unreadIn(reading);
+  const evidence = asEvidence(multiline([...failures, ...gaps, ...coverageOf(reading, site.plan.data)]));
   const isRead = failures.length === 0 && (tables ?? files) !== undefined;
-  return observationOf(site, { verdict: isRead ? 'passed' : 'inconclusive', evidence }, failures, at);
+  return observationOf(site, { verdict: isRead ? 'passed' : 'inconclusive', ...evidence }, failures, at);
 };
 
 const expectationOf = async (
@@ -83,14 +85,17 @@ export const compareWithEarlier = async (
     declaredFiles: expectation.declared.files,
   });
   const changes = changesBetween(earlier, now);
-  const { verdict, evidence } = evaluateData(now, changes, expectation);
-  const seen = observationOf(site, { verdict, evidence }, changes.failures, now.at);
+  const { verdict, ...evidence } = evaluateData(now, changes, expectation);
+  const seen = observationOf(site, { verdict, ...evidence }, changes.failures, now.at);
   if (change !== 'upgrade') {
     // Undone steps are verified by the plan's invariants. A restore is verified only by comparing the data.
     const isByInvariants = !restores && verdict === 'inconclusive' && plan.invariants.length > 0;
     return {
       seen,
-      comparison: { verdict: isByInvariants ? 'passed' : verdict, evidence: clipLines(evidence, 1_000) },
+      comparison: {
+        verdict: isByInvariants ? 'passed' : verdict,
+        ...asEvidence(clipLines(evidenceIn(evidence), 1_000)),
+      },
     };
   }
   const draft = expectation.kind === 'draft' ? draftOf(changes, expectation) : undefined;

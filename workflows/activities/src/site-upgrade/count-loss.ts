@@ -5,7 +5,7 @@ import { inAddedParts } from '@perennial/domain/upgrade/data/differences';
 import { changesBetween } from '@perennial/domain/upgrade/data/reading';
 import { type Loss, losesData } from '@perennial/domain/upgrade/loss/rules';
 import { lossLines } from '@perennial/domain/upgrade/loss/text';
-import { english } from '@perennial/messages/message';
+import { asEvidence, msg, multiline, type Text, toField } from '@perennial/messages/message';
 import { clip, clipLines } from '../flow/capped.ts';
 import { atSite, type OpenSite } from './at-site.ts';
 import type { SiteDeps } from './deps.ts';
@@ -17,6 +17,9 @@ import { withCopyOutlook } from './save-copy.ts';
 
 const maxTables = 50;
 const maxUnknown = 10;
+
+/** Signatures cover the whole loss, which has only the English. */
+const inEnglish = (texts: readonly Text[]): string[] => texts.map(({ message }) => message);
 
 const lossAt = async ({ store }: SiteDeps, site: OpenSite, { since, restores }: LossQuery): Promise<Loss> => {
   const { readings } = store.siteUpgrades;
@@ -33,19 +36,23 @@ const lossAt = async ({ store }: SiteDeps, site: OpenSite, { since, restores }: 
     : ({ name: 'after', reading: upgraded } as const);
   const now = await readData(site, { earlier, countsWrites: true });
   const { tables, files, failures, gaps } = changesBetween(earlier.reading, now);
-  if (isUnfinished && losesData({ tables, files, unknown: [] })) gaps.push(english('data.includesUpgrade'));
+  if (isUnfinished && losesData({ tables, files, unknown: [] })) gaps.push(msg('data.includesUpgrade'));
   const original = restores ? undefined : before?.tables;
   const lost = (original ? inAddedParts(tables, original) : tables).map(({ kind, columns, ...table }) =>
     original && kind === 'columns' ? { ...table, columns } : table,
   );
   const counted = { since, countedAt: now.at, tables: lost };
   if (original)
-    return { ...counted, addedOnly: true, unknown: now.tables ? failures : [...failures, ...gaps] };
+    return {
+      ...counted,
+      addedOnly: true,
+      unknown: inEnglish(now.tables ? failures : [...failures, ...gaps]),
+    };
   const { drain, stop } = site.plan.recipe;
   return {
     ...counted,
     ...(files && { files }),
-    unknown: [...failures, ...gaps, ...(drain || stop ? [] : [english('data.neverOffline')])],
+    unknown: inEnglish([...failures, ...gaps, ...(drain || stop ? [] : [msg('data.neverOffline')])]),
   };
 };
 
@@ -64,23 +71,23 @@ export const countLoss =
       for (const { verdict, evidence } of await connectionsAgree(deps, site))
         if (verdict === 'failed') counted.unknown.unshift(evidence);
       const loss = of.checksCopy ? await withCopyOutlook(deps, site, counted) : counted;
-      const lines = losesData(loss) ? lossLines(loss) : [english('data.noLoss')];
+      const lines: Text[] = losesData(loss) ? lossLines(loss) : [msg('data.noLoss')];
       let verdict: Observation['verdict'] = 'passed';
       try {
         if (of.saved) loss.backup = await keepLossBackup(deps, site);
-        if (loss.backup) lines.push(english('data.backupAt', { backup: loss.backup }));
+        if (loss.backup) lines.push(msg('data.backupAt', { backup: { message: loss.backup } }));
       } catch (error) {
         if (!(error instanceof OrderRefused)) throw error;
         verdict = 'failed';
-        lines.unshift(english('data.notKept', { detail: error.message }));
+        lines.unshift(msg('data.notKept', { detail: error.message }));
       }
-      const evidence = lines.join('\n');
+      const evidence = multiline(lines);
       const seen: Observation = {
         id: 'site.loss',
         verdict,
         ...(verdict === 'passed' && losesData(loss) && { warning: true }),
-        evidence,
-        summary: clipLines(evidence),
+        ...asEvidence(evidence),
+        ...toField('summary', clipLines(evidence)),
         tookMs: Date.now() - loss.countedAt,
       };
       return { ...(await recordObservations(deps, of, 'count loss', [seen])), loss: forWorkflow(loss) };

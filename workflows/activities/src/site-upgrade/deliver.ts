@@ -2,7 +2,7 @@ import { OrderRefused } from '@perennial/connectors/upgrade/errors';
 import { callTool } from '@perennial/connectors/upgrade/tools/call';
 import type { SiteStepActivities } from '@perennial/definitions/site-upgrade/activities';
 import { type Artefact, artefactLimits } from '@perennial/domain/release/rules';
-import { english } from '@perennial/messages/message';
+import { asEvidence, msg, type Text } from '@perennial/messages/message';
 import { atSite, type OpenSite } from './at-site.ts';
 import type { SiteDeps } from './deps.ts';
 import { type Observation, recordObservations } from './observations.ts';
@@ -33,22 +33,22 @@ export const deliverAll = async (deps: SiteDeps, site: OpenSite): Promise<Observ
   const { artefacts = [] } = site.plan;
   if (artefacts.length === 0) return [];
   const began = Date.now();
-  const seen = (verdict: Observation['verdict'], evidence: string): Observation[] => [
-    { id: 'site.artefacts', verdict, evidence, tookMs: Date.now() - began, isBinding: true },
+  const seen = (verdict: Observation['verdict'], evidence: Text): Observation[] => [
+    { id: 'site.artefacts', verdict, ...asEvidence(evidence), tookMs: Date.now() - began, isBinding: true },
   ];
   for (const artefact of artefacts) {
-    const failed = (detail: string) =>
-      seen('failed', english('data.notDelivered', { name: artefact.name, detail }));
+    const failed = (detail: Text | string) =>
+      seen('failed', msg('data.notDelivered', { name: artefact.name, detail }));
     try {
       // The first attempt may have continued a damaged part.
       if (!(await send(deps, site, artefact)) && !(await send(deps, site, artefact)))
-        return failed(english('data.wrongHash'));
+        return failed(msg('data.wrongHash'));
     } catch (error) {
       if (error instanceof OrderRefused) return failed(error.message);
       throw error;
     }
   }
-  return seen('passed', english('data.delivered', { names: artefacts.map(({ name }) => name) }));
+  return seen('passed', msg('data.delivered', { names: artefacts.map(({ name }) => name) }));
 };
 
 export const deliverArtefacts =

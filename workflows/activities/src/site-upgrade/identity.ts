@@ -25,8 +25,8 @@ export const stagingIsSeparate = async (deps: SiteDeps, site: OpenSite): Promise
   const result =
     record.wave === 0 && !copiedSite(record.site) && (await checkNotProduction(checkOf(deps, site)));
   if (!result) return [];
-  const { outcome, evidence } = result;
-  const seen = { id: 'site.staging', evidence, tookMs: Date.now() - began };
+  const { outcome, ...evidence } = result;
+  const seen = { id: 'site.staging', ...evidence, tookMs: Date.now() - began };
   if (outcome === 'failed') return [{ ...seen, verdict: 'failed', isBinding: true }];
   if (outcome === 'notTried' && plan.version > 1) return [{ ...seen, verdict: 'inconclusive' }];
   return [{ ...seen, verdict: 'passed', ...(outcome !== 'passed' && { warning: true }) }];
@@ -37,8 +37,8 @@ export const connectionsAgree = async (deps: SiteDeps, site: OpenSite): Promise<
   const began = Date.now();
   const result = !copiedSite(site.record.site) && (await checkSameDatabase(checkOf(deps, site)));
   if (!result) return [];
-  const { outcome, evidence } = result;
-  const seen = { id: 'site.identity', evidence, tookMs: Date.now() - began };
+  const { outcome, ...evidence } = result;
+  const seen = { id: 'site.identity', ...evidence, tookMs: Date.now() - began };
   if (outcome === 'failed') return [{ ...seen, verdict: 'failed' }];
   return [{ ...seen, verdict: 'passed', ...(outcome !== 'passed' && { warning: true }) }];
 };

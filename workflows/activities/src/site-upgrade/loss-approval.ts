@@ -9,6 +9,7 @@ import { oneLine } from '@perennial/domain/text/rules';
 import { lossRecordType } from '@perennial/domain/upgrade/loss/rules';
 import { lossLines } from '@perennial/domain/upgrade/loss/text';
 import { statementOf } from '@perennial/messages/statement';
+import { findingIn } from '@perennial/messages/stored/finding';
 import { storedIn } from '@perennial/messages/stored/read';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 import type { SiteDeps } from './deps.ts';
@@ -40,7 +41,7 @@ export const draftLossApproval =
           at: formatInstant(loss.countedAt, timeZone),
           reason: oneLine(storedIn(locale, reason)),
           lines: lossLines(loss)
-            .map((line) => `- ${oneLine(storedIn(locale, line))}`)
+            .map((line) => `- ${oneLine(findingIn(locale, line))}`)
             .join('\n'),
         }),
       ),

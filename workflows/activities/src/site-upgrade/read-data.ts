@@ -2,7 +2,7 @@ import { reasonOf } from '@perennial/connectors/errors';
 import { callTool } from '@perennial/connectors/upgrade/tools/call';
 import type { DataReading, ReadingName } from '@perennial/domain/upgrade/data/reading';
 import type { TableChecksums } from '@perennial/domain/upgrade/data/schema';
-import { english } from '@perennial/messages/message';
+import { english, type Message, msg } from '@perennial/messages/message';
 import type { OpenSite } from './at-site.ts';
 
 type Options = {
@@ -45,24 +45,29 @@ export const readData = async (site: OpenSite, options: Options): Promise<DataRe
   const { plan, record, signal } = site;
   const { saveAs, earlier, declaredFiles: declared = [] } = options;
   const { engine, folders = [] } = plan.data ?? {};
-  const reading: DataReading = { at: Date.now(), failures: [], gaps: [] };
+  const messages: Message[] = [];
+  const reading: DataReading = { at: Date.now(), failures: [], gaps: [], messages };
+  const note = (kind: 'failures' | 'gaps', text: Message): void => {
+    reading[kind].push(text.message);
+    messages.push(text);
+  };
   // A version 1 plan did not ask for the comparison, so its own checks keep half of the time.
   const endsAt = reading.at + site.leftMs() / (plan.version === 1 ? 2 : 1);
   const leftMs = (): number => Math.max(1, Math.floor(endsAt - Date.now()));
   const fail = (code: 'data.tablesFailed' | 'data.filesFailed', error: unknown): void => {
     signal.throwIfAborted();
-    reading.failures.push(english(code, { detail: reasonOf(error) }));
+    note('failures', msg(code, { detail: reasonOf(error) }));
   };
   try {
     reading.tables = await readAllTables(site, options, leftMs);
-    if (!reading.tables && engine) reading.failures.push(english('data.noConnection'));
-    else if (!reading.tables && folders.length === 0) reading.gaps.push(english('data.noConnection'));
+    if (!reading.tables && engine) note('failures', msg('data.noConnection'));
+    else if (!reading.tables && folders.length === 0) note('gaps', msg('data.noConnection'));
     for (const { name: table, reason: detail } of reading.tables?.unreadable ?? [])
-      reading.failures.push(english('data.unreadable', { table, detail }));
+      note('failures', msg('data.unreadable', { table, detail }));
   } catch (error) {
     fail('data.tablesFailed', error);
   }
-  if (!plan.data) reading.gaps.push(english('data.noFolders'));
+  if (!plan.data) note('gaps', msg('data.noFolders'));
   if (folders.length === 0) return reading;
   try {
     const { files } = await callTool(site, {

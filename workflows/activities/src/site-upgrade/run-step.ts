@@ -6,7 +6,7 @@ import type { Release } from '@perennial/domain/release/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { warningLines } from '@perennial/domain/upgrade/check/rehearsal-warnings';
 import { recipeSteps } from '@perennial/domain/upgrade/plan/steps';
-import { english } from '@perennial/messages/message';
+import { asEvidence, msg, multiline, type Text, toField } from '@perennial/messages/message';
 import { ApplicationFailure } from '@temporalio/activity';
 import { atSite, type OpenSite } from './at-site.ts';
 import type { SiteDeps } from './deps.ts';
@@ -29,15 +29,15 @@ const endOf = (output: string): string => {
 /** The journal's exit code for a timeout. */
 const timedOut = 124;
 
-const outcomeTexts: Record<OrderOutcome['result'], (code: number | undefined) => string> = {
-  done: () => 'done',
+const outcomeTexts: Record<OrderOutcome['result'], (code: number | undefined) => Text> = {
+  done: () => ({ message: 'done' }),
   failed: (code) =>
     code === undefined
-      ? 'failed'
+      ? { message: 'failed' }
       : code === timedOut
-        ? english('site.stepTimeout')
-        : english('site.stepExit', { code }),
-  unknown: () => english('site.stepInterrupted'),
+        ? msg('site.stepTimeout')
+        : msg('site.stepExit', { code }),
+  unknown: () => msg('site.stepInterrupted'),
 };
 
 export const observationOf = (
@@ -45,14 +45,14 @@ export const observationOf = (
   { result, exitCode, output, tookMs }: OrderOutcome,
 ): Observation => {
   const head = outcomeTexts[result](exitCode);
-  const with_ = (text: string): string => (text === '' ? head : `${head}\n${text}`);
+  const with_ = (message: string): Text => (message === '' ? head : multiline([head, { message }]));
   return {
     id,
     verdict: verdicts[result],
     tookMs,
     ...(result === 'done' && warningLines(output).length > 0 && { warning: true }),
-    evidence: with_(output.trim()),
-    summary: with_(endOf(output)),
+    ...asEvidence(with_(output.trim())),
+    ...toField('summary', with_(endOf(output))),
   };
 };
 

@@ -12,7 +12,7 @@ import {
   readsCopyEnv,
 } from '@perennial/domain/upgrade/safety-copy/method';
 import { copyCheck } from '@perennial/domain/upgrade/safety-copy/rules';
-import { english } from '@perennial/messages/message';
+import { asEvidence, english, msg, type Text } from '@perennial/messages/message';
 import { clip } from '../flow/capped.ts';
 import { atSite, type OpenSite } from './at-site.ts';
 import type { SiteDeps } from './deps.ts';
@@ -38,16 +38,16 @@ const earlierBackups = async ({ store }: SiteDeps, { plan, record }: OpenSite): 
       : [],
   );
 
-const failure = (evidence: string): Result => ({
-  seen: { id: copyCheck, verdict: 'failed', evidence, tookMs: 0 },
+const failure = (evidence: Text): Result => ({
+  seen: { id: copyCheck, verdict: 'failed', ...asEvidence(evidence), tookMs: 0 },
 });
 
 const withoutCopy = ({ id: step }: Step, { holdsSignedLoss }: CopyRequest): Result => {
-  if (holdsSignedLoss) return failure(english('copy.makeManually', { step }));
-  const evidence = english('copy.impossible', { step });
+  if (holdsSignedLoss) return failure(msg('copy.makeManually', { step }));
+  const evidence = msg('copy.impossible', { step });
   return {
-    seen: { id: copyCheck, verdict: 'passed', warning: true, evidence, tookMs: 0 },
-    copy: { caveats: [evidence] },
+    seen: { id: copyCheck, verdict: 'passed', warning: true, ...asEvidence(evidence), tookMs: 0 },
+    copy: { caveats: [evidence.message] },
   };
 };
 
@@ -76,7 +76,7 @@ const copyAt = async (deps: SiteDeps, site: OpenSite, of: CopyRequest): Promise<
   if (seen.verdict !== 'passed') return { seen };
   const location = printedLocation(seen.evidence) ?? english('data.backupUnnamed', { step: backup.id });
   if (earlier.some((one) => one.location === location))
-    return failure(english('copy.samePlace', { location }));
+    return failure(msg('copy.samePlace', { location: { message: location } }));
   const caveats = warningsIn(seen.evidence);
   if (of.holdsSignedLoss && method.step === backup) {
     const test = await runForCopy(deps, site, of, { ...method, step: restoreCheck });

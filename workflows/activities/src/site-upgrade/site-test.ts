@@ -37,12 +37,13 @@ export const testBeforeDowntime = async ({
   const isLenient = plan.version === 1;
   const limited = AbortSignal.any([signal, AbortSignal.timeout(Math.ceil(leftMs() / 2))]);
   const tryProbe = async ({ probe, part }: ReadingCheck) => {
-    const { value, evidence } = await measure(probe, probed, {
+    const measured = await measure(probe, probed, {
       signal: limited,
       whole: part === 'invariant',
     });
-    if (value !== undefined) return passed(evidence);
-    return isLenient && probe.kind === 'command' && !cannotRun(evidence)
+    const evidence = evidenceIn(measured);
+    if (measured.value !== undefined) return passed(evidence);
+    return isLenient && probe.kind === 'command' && !cannotRun(evidence.message)
       ? warned(evidence)
       : failed(evidence);
   };

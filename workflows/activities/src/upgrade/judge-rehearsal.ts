@@ -3,7 +3,7 @@ import { recipeSteps } from '@perennial/domain/upgrade/plan/steps';
 import { rehearsalId } from '@perennial/domain/upgrade/rehearsal/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { assumedStepMs } from '@perennial/domain/upgrade/site/terms/rules';
-import { english, msg } from '@perennial/messages/message';
+import { fromField, msg, trusted } from '@perennial/messages/message';
 import { clippedEvidence } from '../flow/capped.ts';
 import { revalidatePlan } from './check-plan.ts';
 import type { UpgradeDeps } from './deps.ts';
@@ -14,7 +14,10 @@ const faultOf = (site: SiteUpgrade | undefined): UpgradeFinding | undefined => {
   const { outcome, rollback, blockers = [] } = site ?? {};
   if (outcome === 'rolled-back' && rollback?.cause === 'rehearsed') return undefined;
   const why = rollback?.cause === 'rehearsed' ? undefined : rollback?.reason;
-  const reason = why ?? blockers[0]?.reason ?? english('site.endedAs', { siteState: outcome ?? '-' });
+  const [blocker] = blockers;
+  const reason =
+    why ??
+    (blocker ? trusted(fromField('reason', blocker)) : msg('site.endedAs', { siteState: outcome ?? '-' }));
   return {
     id: 'rehearsal',
     verdict: 'failed',

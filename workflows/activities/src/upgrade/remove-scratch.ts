@@ -4,8 +4,8 @@ import { openTarget, targetHostOf } from '@perennial/connectors/upgrade/open-tar
 import type { Order } from '@perennial/connectors/upgrade/ports';
 import { withShellOf } from '@perennial/connectors/upgrade/strict';
 import type { UpgradeStepActivities } from '@perennial/definitions/upgrade/activities';
-import { english } from '@perennial/messages/message';
-import { clip } from '../flow/capped.ts';
+import { english, msg } from '@perennial/messages/message';
+import { clippedEvidence } from '../flow/capped.ts';
 import { withHeartbeat } from '../migration/heartbeat.ts';
 import type { UpgradeDeps } from './deps.ts';
 import { type OpenUpgrade, openUpgrade } from './open-upgrade.ts';
@@ -51,9 +51,11 @@ export const removeScratch =
         return { findings: [] };
       } catch (error) {
         signal.throwIfAborted();
-        const evidence = clip(
-          english('scratch.notRemoved', { site: run.plan.rehearsal.site, detail: reasonOf(error) }),
+        const evidence = clippedEvidence(
+          msg('scratch.notRemoved', { site: run.plan.rehearsal.site, detail: reasonOf(error) }),
         );
-        return { findings: [{ id: 'scratch', verdict: 'inconclusive' as const, waivable: true, evidence }] };
+        return {
+          findings: [{ id: 'scratch', verdict: 'inconclusive' as const, waivable: true, ...evidence }],
+        };
       }
     });

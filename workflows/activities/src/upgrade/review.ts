@@ -1,14 +1,15 @@
 import type { UpgradeStepActivities } from '@perennial/definitions/upgrade/activities';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
-import { english } from '@perennial/messages/message';
-import { capped, clip } from '../flow/capped.ts';
+import { fromField, labelled, msg, type Text } from '@perennial/messages/message';
+import { capped, clippedEvidence } from '../flow/capped.ts';
 import type { UpgradeDeps } from './deps.ts';
 import { mustHaveEnded, openUpgrade } from './open-upgrade.ts';
 
 /** Why the site needs manual recovery. A verified rollback needs none. */
-const whyOpen = ({ outcome, rollback, blockers }: SiteUpgrade): string | undefined => {
+const whyOpen = ({ outcome, rollback, blockers: [blocker] }: SiteUpgrade): Text | undefined => {
   if (outcome !== 'failed') return undefined;
-  return rollback?.reason ?? blockers[0]?.reason ?? english('site.handedOver');
+  if (rollback) return { message: rollback.reason };
+  return blocker ? fromField('reason', blocker) : msg('site.handedOver');
 };
 
 export const reviewUpgrade =
@@ -19,7 +20,8 @@ export const reviewUpgrade =
     mustHaveEnded(sites);
     const left = sites.flatMap((site) => {
       const why = whyOpen(site);
-      return why === undefined ? [] : [{ id: `site ${site.site}`, evidence: clip(`${site.site}: ${why}`) }];
+      if (why === undefined) return [];
+      return { id: `site ${site.site}`, ...clippedEvidence(labelled(site.site, why)) };
     });
     return {
       findings: capped(left.map((one) => ({ ...one, verdict: 'failed', waivable: true }))),

@@ -4,7 +4,7 @@ import type { PlanFinding } from '@perennial/domain/upgrade/check/facts';
 import { warning } from '@perennial/domain/upgrade/check/find';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import type { TestForPlan } from '@perennial/features/background';
-import { msg } from '@perennial/messages/message';
+import { evidenceIn, msg } from '@perennial/messages/message';
 import { inParallel } from '@perennial/service-kit/in-parallel';
 import { clippedEvidence } from '../flow/capped.ts';
 import { withHeartbeat } from '../migration/heartbeat.ts';
@@ -33,9 +33,9 @@ export const testSites = (
     );
     signal.throwIfAborted();
     const { failed = [], notTried = [] } = Object.groupBy(tests.flat(), ({ outcome }) => outcome);
-    const failures = failed.map(({ site, id, evidence }) => ({
+    const failures = failed.map(({ site, id, ...item }) => ({
       id: `${site}/${id}`,
-      problem: msg('siteTest.failedAt', { site, id, evidence }),
+      problem: msg('siteTest.failedAt', { site, id, evidence: evidenceIn(item) }),
     }));
     const warnings = failures.map(({ problem }) =>
       warning('/select', 'siteTest', problem, msg('siteTest.fixIt')),

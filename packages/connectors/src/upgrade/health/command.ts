@@ -3,7 +3,7 @@ import { quote } from '@perennial/domain/site-data/scripts/bash';
 import { wholeValue } from '@perennial/domain/upgrade/health/invariant';
 import type { Measurement } from '@perennial/domain/upgrade/health/rules';
 import type { Probe } from '@perennial/domain/upgrade/plan/rules';
-import { asEvidence, english, msg } from '@perennial/messages/message';
+import { asEvidence, type Coded, msg, multiline } from '@perennial/messages/message';
 import { evidenceOf } from '../../evidence.ts';
 import type { QuestionAnswer } from '../ports.ts';
 import type { Measuring, ProbedSite } from './site.ts';
@@ -20,13 +20,15 @@ status=$?
 [ $status = 0 ] || exit $status
 wc -l <"$output" && sha256sum <"$output"`;
 
-const failure = ({ exitCode, output }: QuestionAnswer): Measurement => ({
-  evidence: evidenceOf(english('health.exitCode', { code: exitCode }), output),
-});
+export const commandFailure = ({ exitCode, output }: QuestionAnswer): Coded<'evidence'> => {
+  const head = msg('health.exitCode', { code: exitCode });
+  const shown = evidenceOf(head.message, output).slice(head.message.length + 1);
+  return asEvidence(shown === '' ? head : multiline([head, { message: shown }]));
+};
 
 const hashedOutput = (answer: QuestionAnswer): Measurement => {
   const [, count, sum] = /^\s*(\d+)\s+([0-9a-f]{64})\b/.exec(answer.output) ?? [];
-  if (answer.exitCode !== 0 || !count || !sum) return failure(answer);
+  if (answer.exitCode !== 0 || !count || !sum) return commandFailure(answer);
   const digest = { count: Number(count), hash: sum };
   return { value: wholeValue(digest), digest, ...asEvidence(msg('health.rows', { count })) };
 };
@@ -38,7 +40,7 @@ export const measureCommand = async (
 ): Promise<Measurement> => {
   const ask = (script: string) => target.ask({ script, planHash, env, timeoutMs }, waiting);
   const answer = await ask(run);
-  if (answer.exitCode !== 0) return failure(answer);
+  if (answer.exitCode !== 0) return commandFailure(answer);
   const text = answer.output.trim();
   const evidence = msg('health.printed', { value: text });
   if (!whole) return { value: text, ...asEvidence(evidence) };

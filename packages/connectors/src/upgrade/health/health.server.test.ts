@@ -154,6 +154,10 @@ test('a command prints its measurement; one that fails, or cannot be asked, has 
   expect(await look({ kind: 'command', run: '42' })).toMatchObject({ value: '42' });
   expect(await look({ kind: 'command', run: 'fails' })).toEqual({
     evidence: 'The command exited with code 3.\nno',
+    evidenceCode: 'list.lines',
+    evidenceParams: {
+      onePerLine: [expect.objectContaining({ messageCode: 'health.exitCode' }), { message: 'no' }],
+    },
   });
   expect(await look({ kind: 'command', run: 'away' })).toEqual({
     evidence: 'The measurement failed: no route to host',

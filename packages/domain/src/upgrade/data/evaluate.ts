@@ -1,5 +1,5 @@
 /** The verdict on a site's data. Its evidence always says what was read, and what was not. */
-import { english } from '@perennial/messages/message';
+import { asEvidence, msg, multiline, type Text } from '@perennial/messages/message';
 import type { DataNames, SiteData } from '../../site-data/rules.ts';
 import { fileCount } from '../loss/rules.ts';
 import { filesLine } from '../loss/text.ts';
@@ -8,26 +8,26 @@ import { declarationOf, type TableDifference, undeclared } from './differences.t
 import { allNames } from './names.ts';
 import type { DataChanges, DataReading } from './reading.ts';
 
-export const coverageOf = ({ tables: read, files }: DataReading, data: SiteData | undefined): string[] => {
+export const coverageOf = ({ tables: read, files }: DataReading, data: SiteData | undefined): Text[] => {
   const rows = read?.tables.reduce((sum, table) => sum + table.rows, 0) ?? 0;
   const names = allNames(data?.volatile);
   return [
-    ...(read ? [english('data.tablesRead', { tables: read.tables.length, rows })] : []),
-    ...(files ? [english('data.filesRead', { files: files.total })] : []),
-    ...(names.length > 0 ? [english('data.volatile', { names })] : []),
+    ...(read ? [msg('data.tablesRead', { tables: read.tables.length, rows })] : []),
+    ...(files ? [msg('data.filesRead', { files: files.total })] : []),
+    ...(names.length > 0 ? [msg('data.volatile', { names })] : []),
   ];
 };
 
-const differenceLine = ({ kind, name: table, before, now, columns }: TableDifference): string => {
+const differenceLine = ({ kind, name: table, before, now, columns }: TableDifference): Text => {
   switch (kind) {
     case 'created':
-      return english('data.created', { table, now });
+      return msg('data.created', { table, now });
     case 'dropped':
-      return english('data.dropped', { table, before });
+      return msg('data.dropped', { table, before });
     case 'rows':
-      return english('data.rows', { table, before, now });
+      return msg('data.rows', { table, before, now });
     case 'columns':
-      return english('data.columns', { table, columns });
+      return msg('data.columns', { table, columns });
   }
 };
 
@@ -54,17 +54,18 @@ export const evaluateData = (
     ...undeclared(tables, declared).map(differenceLine),
     ...(files && fileCount(files) > 0 ? [filesLine(files)] : []),
   ];
-  const result = (verdict: Comparison['verdict'], ...lines: string[]): Comparison => ({
+  const result = (verdict: Comparison['verdict'], ...lines: Text[]): Comparison => ({
     verdict,
-    evidence: [...lines, ...failures, ...gaps, ...coverageOf(now, data)].join('\n'),
+    ...asEvidence(multiline([...lines, ...failures, ...gaps, ...coverageOf(now, data)])),
   });
   if (differences.length > 0 && kind !== 'draft')
-    return result('failed', english(headings[kind]), ...differences);
-  if (failures.length > 0 || gaps.includes(english('data.noConnection'))) return result('inconclusive');
-  if (differences.length > 0) return result('passed', english(headings[kind]), ...differences);
+    return result('failed', msg(headings[kind]), ...differences);
+  const lacksConnection = gaps.some(({ message }) => message === msg('data.noConnection').message);
+  if (failures.length > 0 || lacksConnection) return result('inconclusive');
+  if (differences.length > 0) return result('passed', msg(headings[kind]), ...differences);
   const count = tables.length + (files?.declared ?? 0);
-  if (count > 0) return result('passed', english('data.asDeclared', { count }));
-  return result('passed', english(kind === 'restore' ? 'data.equal' : 'data.unchanged'));
+  if (count > 0) return result('passed', msg('data.asDeclared', { count }));
+  return result('passed', msg(kind === 'restore' ? 'data.equal' : 'data.unchanged'));
 };
 
 export const draftOf = ({ tables, files }: DataChanges, { declared, data }: Expectation): DataNames => ({

@@ -1,4 +1,4 @@
-import { english } from '@perennial/messages/message';
+import { type Message, msg, type Text } from '@perennial/messages/message';
 import type { DataNames } from '../../site-data/rules.ts';
 import { type TableDifference, tableDifferences } from './differences.ts';
 import type { FileListing, TableChecksums } from './schema.ts';
@@ -16,18 +16,29 @@ export type DataReading = {
   failures: string[];
   /** What the plan and the site give no access to. */
   gaps: string[];
+  /** The codes of `failures` and `gaps`. Older readings have none. */
+  messages?: Message[];
   /** Of a rehearsal: the changes that neither the release nor the plan declares. */
   draft?: DataNames;
 };
 
-export type DataChanges = Pick<DataReading, 'files' | 'failures' | 'gaps'> & { tables: TableDifference[] };
+type Unread = Record<'failures' | 'gaps', Text[]>;
+
+export type DataChanges = Pick<DataReading, 'files'> & Unread & { tables: TableDifference[] };
+
+/** The distinct failures and gaps of the readings, with their codes. */
+export const unreadIn = (...readings: DataReading[]): Unread => {
+  const known = new Map(readings.flatMap(({ messages = [] }) => messages).map((one) => [one.message, one]));
+  const textsOf = (kind: keyof Unread): Text[] =>
+    [...new Set(readings.flatMap((one) => one[kind]))].map((message) => known.get(message) ?? { message });
+  return { failures: textsOf('failures'), gaps: textsOf('gaps') };
+};
 
 export const changesBetween = (earlier: DataReading | undefined, now: DataReading): DataChanges => {
-  if (!earlier) return { tables: [], failures: [english('data.noEarlier')], gaps: [] };
+  if (!earlier) return { tables: [], failures: [msg('data.noEarlier')], gaps: [] };
   return {
     tables: earlier.tables && now.tables ? tableDifferences(earlier.tables, now.tables) : [],
     files: earlier.files && now.files,
-    failures: [...new Set([...earlier.failures, ...now.failures])],
-    gaps: [...new Set([...earlier.gaps, ...now.gaps])],
+    ...unreadIn(earlier, now),
   };
 };

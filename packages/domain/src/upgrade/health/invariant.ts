@@ -1,6 +1,14 @@
 /** Compares the whole result of an invariant with the one from before the upgrade. */
 import { hash } from 'node:crypto';
-import { asEvidence, type Coded, english, evidenceIn, msg, toField } from '@perennial/messages/message';
+import {
+  asEvidence,
+  type Coded,
+  evidenceIn,
+  msg,
+  multiline,
+  type Text,
+  toField,
+} from '@perennial/messages/message';
 import type { ResultDigest } from '../../probe/rules.ts';
 import { shorten } from '../../text/rules.ts';
 import type { Invariant } from '../plan/rules.ts';
@@ -39,18 +47,18 @@ const without = (rows: readonly string[], others: readonly string[]): string[] =
   });
 };
 
-const listed = (sign: string, rows: readonly string[]): string[] => [
+const listed = (sign: string, rows: readonly string[]): (Text | string)[] => [
   ...rows.slice(0, listedRows).map((row) => `${sign} ${shorten(row.replace(/\p{Cc}/gu, ' '), 500)}`),
-  ...(rows.length > listedRows ? [english('health.moreRows', { count: rows.length - listedRows })] : []),
+  ...(rows.length > listedRows ? [msg('health.moreRows', { count: rows.length - listedRows })] : []),
 ];
 
-const differences = (before: string | undefined, after: string | undefined): string[] => {
-  if (before === undefined || after === undefined) return [english('health.rowsNotKept')];
+const differences = (before: string | undefined, after: string | undefined): (Text | string)[] => {
+  if (before === undefined || after === undefined) return [msg('health.rowsNotKept')];
   const [then, now] = [linesOf(before), linesOf(after)];
   const [gone, added] = [without(then, now), without(now, then)];
-  if (gone.length + added.length === 0) return [english('health.orderChanged')];
+  if (gone.length + added.length === 0) return [msg('health.orderChanged')];
   return [
-    english('health.rowsDiffer', { gone: gone.length, added: added.length }),
+    msg('health.rowsDiffer', { gone: gone.length, added: added.length }),
     ...listed('-', gone),
     ...listed('+', added),
   ];
@@ -72,8 +80,8 @@ export const evaluateWholeResult = (
   if (value === before.value)
     return { id, verdict: 'passed', ...asEvidence(msg('health.rowsUnchanged', { count })), value };
   const summary = msg('health.rowsChanged', { count, before: fingerprint.exec(before.value)?.[1] ?? 1 });
-  const evidence = [summary.message, ...differences(before.text, digest.text)].join('\n');
-  return { id, verdict: 'failed', evidence, ...toField('summary', summary), value };
+  const evidence = asEvidence(multiline([summary, ...differences(before.text, digest.text)]));
+  return { id, verdict: 'failed', ...evidence, ...toField('summary', summary), value };
 };
 
 /** The values that could have come first. Without ORDER BY, that is the first cell of any row. */

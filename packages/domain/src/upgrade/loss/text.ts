@@ -1,30 +1,29 @@
-import { english } from '@perennial/messages/message';
+import { msg, type Text } from '@perennial/messages/message';
 import { type FileChanges, fileCount, type Loss, type TableLoss } from './rules.ts';
 
-const tableLine = ({ name, before, now, written, columns }: TableLoss): string => {
+const tableLine = ({ name, before, now, written, columns }: TableLoss): Text => {
   const table = columns ? `${name} (${columns.join(', ')})` : name;
   return written === undefined
-    ? english('data.lostUncounted', { table, before, now, least: Math.abs(now - before) || Math.min(now, 1) })
-    : english('data.lostRows', { table, before, now, written });
+    ? msg('data.lostUncounted', { table, before, now, least: Math.abs(now - before) || Math.min(now, 1) })
+    : msg('data.lostRows', { table, before, now, written });
 };
 
-export const filesLine = (files: FileChanges): string => {
+export const filesLine = (files: FileChanges): Text => {
   const { added, changed, removed, paths } = files;
   const more = fileCount(files) > paths.length ? ['…'] : [];
-  return english('data.files', { added, changed, removed, paths: [...paths, ...more].join(', ') });
+  return msg('data.files', { added, changed, removed, paths: [...paths, ...more].join(', ') });
 };
 
-/** One sentence for each item, in English. `storedIn` translates them. */
+/** One sentence for each item. */
 export const lossLines = ({
   tables,
   moreTables,
   files,
   unknown,
   warnings = [],
-}: Omit<Loss, 'since' | 'countedAt'>): string[] => [
+}: Omit<Loss, 'since' | 'countedAt'>): Text[] => [
   ...tables.map(tableLine),
-  ...(moreTables ? [english('data.moreTables', { count: moreTables })] : []),
+  ...(moreTables ? [msg('data.moreTables', { count: moreTables })] : []),
   ...(files && fileCount(files) > 0 ? [filesLine(files)] : []),
-  ...unknown,
-  ...warnings,
+  ...[...unknown, ...warnings].map((message) => ({ message })),
 ];

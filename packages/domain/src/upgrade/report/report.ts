@@ -1,6 +1,6 @@
 /** The upgrade report: approvals and each site's outcome. Instants are epoch ms, durations ms. */
 
-import { english } from '@perennial/messages/message';
+import { asEvidence, type Coded, english, evidenceIn } from '@perennial/messages/message';
 import type { ApprovalRecord, Preset, Signed } from '../../approval/rules.ts';
 import { dueOf } from '../../flow/phase-clock/rules.ts';
 import type { GateApproval, PhaseClock } from '../../flow/rules.ts';
@@ -32,7 +32,7 @@ export type ReportedSite = Pick<SiteUpgrade, 'site' | 'customer' | 'wave' | 'fro
   accepted: { id: string; by: string; reason: string }[];
   rollback?: { cause: RollbackCause; reason: string; verdict?: Verdict; comparison?: Comparison };
   /** The comparison of its data after the upgrade, with what it covered. */
-  comparison?: { evidence: string; warning?: true };
+  comparison?: Coded<'evidence'> & { warning?: true };
 };
 
 /** Users' writes that a rollback discarded. `approval` is absent for a rollback that an earlier release began. */
@@ -96,7 +96,7 @@ const reportSite = (record: SiteUpgrade): ReportedSite => {
     ...(downSince === undefined ? {} : { downSince }),
     ...(version === undefined ? {} : { version }),
     ...(compared && {
-      comparison: { evidence: compared.evidence, ...(compared.warning && { warning: true }) },
+      comparison: { ...asEvidence(evidenceIn(compared)), ...(compared.warning && { warning: true }) },
     }),
     verdicts: {
       passed: count('passed'),

@@ -80,7 +80,7 @@ export type RollbackCause = (typeof rollbackCauses)[number];
 export const dataCheck = 'site.data';
 
 /** The data after a rollback, compared with the data before. `evidence` says what was covered. */
-export type Comparison = { verdict: Verdict; evidence: string };
+export type Comparison = Coded<'evidence'> & { verdict: Verdict };
 
 export type SiteRollback = {
   cause: RollbackCause;

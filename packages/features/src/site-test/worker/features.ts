@@ -3,7 +3,7 @@ import { notSigned } from '@perennial/connectors/probe/at-site';
 import type { ProbeResult } from '@perennial/domain/probe/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import type { TestResult } from '@perennial/domain/site-test/rules';
-import { english, msg } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import { mappingsOf } from '../../bi/actions/query.ts';
 import { tryMapping } from '../../bi/actions/try-mapping.ts';
 import { boundMetrics, mappingAt } from '../../bi/rules/mapping.ts';
@@ -17,7 +17,7 @@ import { failed, passed, type Tested, type Trial, tryCheck, unsigned, warned } f
 
 /** A query's rows may name people, so only its success is reported. */
 const ran = ({ outcome, rows, evidence }: ProbeResult): TestResult =>
-  outcome === 'ok' ? passed(rows ? english('siteTest.queryRan') : evidence) : failed(evidence);
+  outcome === 'ok' ? passed(rows ? msg('siteTest.queryRan') : evidence) : failed(evidence);
 
 const monitorTrials = async (tested: Tested): Promise<Trial[]> => {
   const { store, scope, site } = tested;

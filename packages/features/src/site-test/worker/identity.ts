@@ -103,9 +103,7 @@ export const checkNotProduction = async (check: IdentityCheck): Promise<TestResu
     return passed(msg('identity.separate', { count: named.length - 1, total: production.length }));
   const names = shorten([...new Set(unread.map(({ site }) => nameOf(site)))].join(', '), 150);
   const matters = unread.some(({ site, found }) => isRelated(staging, site) && !found.includes(oldAgent));
-  return (matters ? notTried : warned)(
-    english('identity.notCompared', { count: unread.length, sites: names }),
-  );
+  return (matters ? notTried : warned)(msg('identity.notCompared', { count: unread.length, sites: names }));
 };
 
 export const identityTrials = (tested: Tested): Trial[] => [

@@ -4,7 +4,7 @@ import type { Loss } from '@perennial/domain/upgrade/loss/rules';
 import { lossLines } from '@perennial/domain/upgrade/loss/text';
 import { rollbackCauses } from '@perennial/domain/upgrade/site/rules';
 import { actorSchema } from '@perennial/feature-kit/http/schemas';
-import { instant, model } from '@perennial/service-kit/response';
+import { evidenceFields, instant, model } from '@perennial/service-kit/response';
 import { z } from 'zod';
 
 export const lossSchema = model('RollbackLoss', {
@@ -48,9 +48,12 @@ export const heldRollbackSchema = model('HeldRollback', {
   approval: z.string().optional(),
 });
 
-export const comparisonSchema = z.object({ verdict: z.enum(verdicts), evidence: z.string() });
+export const comparisonSchema = z.object({ verdict: z.enum(verdicts), ...evidenceFields });
 
-export const lossView = <L extends Loss>(loss: L): L => ({ ...loss, discards: lossLines(loss) });
+export const lossView = <L extends Loss>(loss: L): L => ({
+  ...loss,
+  discards: lossLines(loss).map(({ message }) => message),
+});
 
 export const withLossView = <R extends { loss?: Loss }>(rollback: R | undefined): R | undefined =>
   rollback?.loss ? { ...rollback, loss: lossView(rollback.loss) } : rollback;

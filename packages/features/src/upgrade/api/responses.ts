@@ -265,7 +265,7 @@ export const siteOutcomeSchema = model('SiteOutcome', {
       comparison: comparisonSchema.optional(),
     })
     .optional(),
-  comparison: z.object({ evidence: z.string(), warning: z.literal(true).optional() }).optional(),
+  comparison: z.object({ ...evidenceFields, warning: z.literal(true).optional() }).optional(),
 });
 
 export const upgradeWarningsSchema = model('UpgradeWarnings', {
