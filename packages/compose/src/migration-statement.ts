@@ -4,6 +4,8 @@ import type { ReportScope } from '@perennial/domain/migration/report/rules';
 import type { RowCounts } from '@perennial/domain/migration/run/rules';
 import { labelOrId } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';
+import { evidenceIn } from '@perennial/messages/message';
+import { findingIn } from '@perennial/messages/stored/finding';
 import { storedIn } from '@perennial/messages/stored/read';
 import type { Locale } from '@perennial/messages/translate';
 
@@ -44,7 +46,7 @@ export const statementFacts = (lang: Locale, { rows, rehearsed, scope }: Stateme
       Number.isFinite(max) && text.length > maxCaveat ? `${text.slice(0, maxCaveat).toWellFormed()}…` : text;
     const prose = (caveats: Caveats['limits'], most = max): string =>
       cut(
-        caveats.map(({ evidence }) => brief(storedIn(lang, evidence))),
+        caveats.map((caveat) => brief(findingIn(lang, evidenceIn(caveat)))),
         most,
       ).join(lang === 'en' ? ' ' : '');
     return [

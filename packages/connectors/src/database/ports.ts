@@ -2,6 +2,7 @@
 
 import type { SourceRow, TargetRow } from '@perennial/domain/migration/row/rules';
 import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
+import type { Text } from '@perennial/messages/message';
 import type { LargeObjectStore } from './large-objects/store.ts';
 import type { Lines } from './postgres/copy-text/row-reader.ts';
 import type { SourceFacts } from './probe/source-facts.ts';
@@ -44,7 +45,7 @@ export type RowBatch = {
 };
 
 /** `rule` appears in the quarantine and the report. */
-export type RowFault = { rule: string; message: string };
+export type RowFault = Text & { rule: string };
 
 /**
  * Slow parts of a catalogue that a reader may leave out. `sizes`: the tables' `bytes`, which opens every table's files,

@@ -8,6 +8,7 @@ import {
   type MessageCode,
   type MessageParams,
   msg,
+  type Text,
 } from '@perennial/messages/message';
 import { advice, withRemedy } from '../input/advice.ts';
 import type { Finding, FindingLevel } from './check/rules.ts';
@@ -18,7 +19,9 @@ type Named<Code> = Code extends MessageCode
     ? Params
     : unknown
   : unknown;
-export type ParamsFor<Code extends MessageCode> = CodedText['params'] & Named<Code> & Named<`${Code}.remedy`>;
+export type ParamsFor<Code extends MessageCode, Value = string | number> = Readonly<Record<string, Value>> &
+  Named<Code> &
+  Named<`${Code}.remedy`>;
 
 const adviceFor = (code: string, params: MessageParams) => {
   const build = msg as (code: string, params: MessageParams) => Message;
@@ -27,16 +30,23 @@ const adviceFor = (code: string, params: MessageParams) => {
 };
 
 /** The message, followed by its remedy. */
-export const explained = <Code extends MessageCode>(code: Code, params: ParamsFor<Code>): Message =>
-  withRemedy(adviceFor(code, params));
+export const explained = <Code extends MessageCode>(
+  code: Code,
+  params: ParamsFor<Code, string | number | Text>,
+): Message => withRemedy(adviceFor(code, params));
+
+const inEnglish = (params: Readonly<Record<string, string | number | Text>>): CodedText['params'] =>
+  Object.fromEntries(
+    Object.entries(params).map(([name, one]) => [name, typeof one === 'object' ? one.message : one]),
+  );
 
 /** The `evidence` and `text` of a check's result or a run's finding. */
 export const evidenceOf = <Code extends MessageCode>(
   code: Code,
-  params: ParamsFor<Code>,
+  params: ParamsFor<Code, string | number | Text>,
 ): Coded<'evidence'> & { text: CodedText } => ({
   ...asEvidence(explained(code, params)),
-  text: { code, params },
+  text: { code, params: inEnglish(params) },
 });
 
 /** A finding of `migrate validate`. Its `code` is the message's, unless a released `kind` has to stay. */

@@ -1,6 +1,7 @@
 import type { Caveats } from '@perennial/domain/migration/coverage/rules';
 import type { MigrationReport } from '@perennial/domain/migration/report/rules';
-import { storedIn } from '@perennial/messages/stored/read';
+import { evidenceIn } from '@perennial/messages/message';
+import { findingIn } from '@perennial/messages/stored/finding';
 import type { Block, Cell, Section } from '../page/model.ts';
 import type { Formatter } from './format.ts';
 
@@ -22,7 +23,9 @@ export const coverageSections = ({ scope }: MigrationReport, fmt: Formatter): Se
       ? []
       : [
           { kind: 'heading', text },
-          ...caveats.map(({ evidence }): Block => ({ kind: 'text', text: storedIn(fmt.lang, evidence) })),
+          ...caveats.map(
+            (caveat): Block => ({ kind: 'text', text: findingIn(fmt.lang, evidenceIn(caveat)) }),
+          ),
         ];
   const table: Block = {
     kind: 'table',

@@ -2,7 +2,8 @@
 
 import type { MigrationReport, TotalLine } from '@perennial/domain/migration/report/rules';
 import { groupedDigits, isZeroText } from '@perennial/domain/migration/value/amount';
-import { storedIn } from '@perennial/messages/stored/read';
+import { evidenceIn } from '@perennial/messages/message';
+import { findingIn } from '@perennial/messages/stored/finding';
 import type { Block, Cell, Section } from '../page/model.ts';
 import type { Formatter } from './format.ts';
 
@@ -13,10 +14,10 @@ const amounts = ({ source, target, difference }: TotalLine): Cell[] => [
 ];
 
 const blocksOf = (total: NonNullable<MigrationReport['totals']>[number], fmt: Formatter): Block[] => {
-  const { rows, groups, sum, verdict, evidence, at } = total;
+  const { rows, groups, sum, verdict, at } = total;
   const blocks: Block[] = [
     { kind: 'heading', text: `${fmt.lang === 'en' ? total.en : total.zh} · ${fmt.name('verdict', verdict)}` },
-    { kind: 'text', text: `${fmt.at(at)} · ${storedIn(fmt.lang, evidence)}` },
+    { kind: 'text', text: `${fmt.at(at)} · ${findingIn(fmt.lang, evidenceIn(total))}` },
   ];
   if (sum === undefined) return blocks;
   const figures = (['totalSource', 'totalTarget', 'totalDifference'] as const).map(

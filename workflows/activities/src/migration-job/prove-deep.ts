@@ -6,7 +6,7 @@ import { notWrittenByUsers } from '@perennial/connectors/database/verify/verify-
 import { describe, rowsIn, summaryOf } from '@perennial/connectors/database/verify/verify-table';
 import { evidenceOf } from '@perennial/domain/migration/message';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
-import { english } from '@perennial/messages/message';
+import { asEvidence, evidenceIn, msg, multiline } from '@perennial/messages/message';
 import type { OpenRun } from '../migration/run-context.ts';
 import { type InService, jobsOf } from './prove-jobs.ts';
 
@@ -16,20 +16,24 @@ type Outcome = Omit<CheckResult, 'level' | 'id'>;
 const named = 20;
 
 const unequal = (code: 'proof.rowsDiffer' | 'proof.sourceInUse', found: readonly Difference[]): Outcome => {
-  const { evidence, text } = evidenceOf(code, { summary: summaryOf(found, 0) });
-  return { verdict: 'failed', text, evidence: [evidence, ...found.slice(0, named).map(describe)].join('\n') };
+  const { text, ...head } = evidenceOf(code, { summary: summaryOf(found, 0) });
+  return {
+    verdict: 'failed',
+    text,
+    ...asEvidence(multiline([evidenceIn(head), ...found.slice(0, named).map(describe)])),
+  };
 };
 
 const equal = ({ sourceRows: rows, quarantined, differences }: Comparison): Outcome => {
   const counts = { rows, quarantined: quarantined.length };
-  const { evidence, text } =
+  const { text, ...head } =
     differences.length === 0
       ? evidenceOf('proof.equal', counts)
       : evidenceOf('proof.equalButLaterWrites', { ...counts, written: rowsIn(differences) });
   const listed = quarantined
     .slice(0, named)
-    .map((key) => english('proof.quarantinedRow', { key: key.join(', ') }));
-  return { verdict: 'passed', text, evidence: [evidence, ...listed].join('\n') };
+    .map((key) => msg('proof.quarantinedRow', { key: key.join(', ') }));
+  return { verdict: 'passed', text, ...asEvidence(multiline([evidenceIn(head), ...listed])) };
 };
 
 /** Reverse replication into a view's tables changes the view, and the affected rows are unknown. */

@@ -13,7 +13,7 @@ import { isReadAgain } from '@perennial/domain/migration/plan/delta-method';
 import { isKeyless } from '@perennial/domain/migration/plan/keyless';
 import { isFileSource } from '@perennial/domain/migration/plan/source-kind';
 import { type CheckResult, verdictOf } from '@perennial/domain/migration/verdict/rules';
-import { english } from '@perennial/messages/message';
+import { asEvidence, evidenceIn, msg, sentences } from '@perennial/messages/message';
 import { applyRound } from './capture-gaps.ts';
 import { accountsOf } from './counts-of.ts';
 import { canRegroup, canRepair } from './delta-table.ts';
@@ -155,8 +155,9 @@ export const compareAll =
       for (const result of results) {
         if (!merging.has(result.table) || result.verdict !== 'passed') continue;
         const { conflicting } = await compareGroups(await verifyJobOf(run, result.table, beats));
-        if (conflicting > 0)
-          result.evidence += ` ${english('mapping.mergeConflicts', { rows: conflicting })}`;
+        if (conflicting === 0) continue;
+        const conflicts = msg('mapping.mergeConflicts', { rows: conflicting });
+        Object.assign(result, asEvidence(sentences(evidenceIn(result), conflicts)));
       }
       const checks = results.map(({ table, ...check }) => ({ ...check, id: table }));
       await recordChecks(deps, { ...of, load: loadName, part: 'comparison', checks });

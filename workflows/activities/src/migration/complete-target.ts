@@ -32,6 +32,7 @@ import {
   unvalidatedBy,
 } from '@perennial/domain/migration/target/statements';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import { asEvidence } from '@perennial/messages/message';
 import { isTransient } from './is-transient.ts';
 import { prepareMapping } from './mapping/shared-tables.ts';
 import type { OpenRun } from './run-context.ts';
@@ -64,7 +65,7 @@ const refusal = (error: DdlRefused, id = 'ddl'): CheckResult => ({
   level: 'L0',
   id,
   verdict: 'failed',
-  evidence: error.message,
+  ...asEvidence(error.text),
 });
 
 /** A refused statement blocks the run with its reason; retrying it unchanged would not help. */

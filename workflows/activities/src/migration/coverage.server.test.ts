@@ -164,7 +164,13 @@ describe.skipIf(mariadbMissing)(mariadbTitle('from MariaDB'), () => {
     ]).toEqual([]);
     expect(statement(run)).toMatch(/^The proof is limited: .* may be hidden/);
     const { results, coverage } = await run.prove();
-    expect(coverage?.limits).toEqual([{ evidence: expect.stringContaining('may be hidden') }]);
+    expect(coverage?.limits).toEqual([
+      {
+        evidence: expect.stringContaining('may be hidden'),
+        evidenceCode: 'scope.hidden',
+        evidenceParams: {},
+      },
+    ]);
     expect(JSON.stringify(results)).not.toContain('Every table');
   });
 

@@ -11,7 +11,7 @@ import type {
 } from '@perennial/definitions/migration/activities';
 import { smokeChecksOf } from '@perennial/domain/migration/plan/smoke';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
-import { english } from '@perennial/messages/message';
+import { asEvidence, msg, type Text } from '@perennial/messages/message';
 import { grantApplication } from './application.ts';
 import { compareSequences } from './compare-sequences.ts';
 import { sourcePositions } from './counters.ts';
@@ -30,8 +30,8 @@ type CutoverSteps = Pick<
   'freeze' | 'unfreeze' | 'setSequences' | 'flip' | 'unflip' | 'smoke'
 >;
 
-const refused = (id: string, evidence: string): StepResult =>
-  stepResultOf([{ level: 'L3', id, verdict: 'failed', evidence }]);
+const refused = (id: string, evidence: Text): StepResult =>
+  stepResultOf([{ level: 'L3', id, verdict: 'failed', ...asEvidence(evidence) }]);
 
 export const cutoverSteps = (deps: StepDeps): CutoverSteps => {
   const step = (of: CutoverRef, work: (run: OpenRun) => Promise<StepResult>): Promise<StepResult> =>
@@ -83,8 +83,7 @@ export const cutoverSteps = (deps: StepDeps): CutoverSteps => {
         const results: CheckResult[] = [];
         for (const check of smokeChecksOf(run.plan)) results.push(await smokeCheck(run.target, check));
         await recordChecks(deps, { ...of, load: loadName, part: 'smoke', checks: results });
-        const answer =
-          results.length === 0 ? refused('smoke', english('run.noSmoke')) : stepResultOf(results);
+        const answer = results.length === 0 ? refused('smoke', msg('run.noSmoke')) : stepResultOf(results);
         if (answer.verdict !== 'passed') return answer;
         // A worker of an earlier release may have switched over without lifting the limit.
         return (await holdSource(run, of.fence)) ?? answer;

@@ -9,8 +9,7 @@ import type { MigrationStepActivities, StepResult } from '@perennial/definitions
 import { lookupsOf } from '@perennial/domain/migration/expression/lookup';
 import { isReadAgain } from '@perennial/domain/migration/plan/delta-method';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
-import { english } from '@perennial/messages/message';
-import { clip } from '../flow/capped.ts';
+import { asEvidence, evidenceIn, msg, sentences } from '@perennial/messages/message';
 import { applyRound, miscountedTables, recordBaselines, tablesWithGaps } from './capture-gaps.ts';
 import { accountsOf } from './counts-of.ts';
 import type { StepDeps } from './deps.ts';
@@ -32,9 +31,9 @@ type DeltaSteps = Pick<MigrationStepActivities, 'startDelta' | 'applyDelta' | 's
 const resultOf = ({ name, open: { table }, check }: Compared): CheckResult & { table: string } => {
   const { differing: _, ...result } = check;
   const looked = [...new Set(lookupsOf(table).map((one) => one.table))].join(', ');
-  const remedy = english('run.touchRows', { lookups: looked, table: table.from });
+  const remedy = msg('run.touchRows', { lookups: looked, table: table.from });
   const isStale = check.verdict === 'failed' && looked !== '';
-  return { ...result, evidence: isStale ? `${check.evidence} ${remedy}` : check.evidence, table: name };
+  return { ...result, ...(isStale && asEvidence(sentences(evidenceIn(check), remedy))), table: name };
 };
 
 /** During the freeze: repairs uncaptured changes in these tables and compares them again. */
@@ -131,7 +130,7 @@ const follow = async (run: OpenRun, work: () => Promise<StepResult>): Promise<St
     return await work();
   } catch (error) {
     if (!(error instanceof CannotFollow)) throw error;
-    return stepResultOf([{ level: 'L0', id: 'delta', verdict: 'failed', evidence: clip(error.message) }]);
+    return stepResultOf([{ level: 'L0', id: 'delta', verdict: 'failed', ...asEvidence(error.text) }]);
   }
 };
 

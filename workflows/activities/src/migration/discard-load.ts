@@ -7,7 +7,7 @@ import { reasonOf } from '@perennial/connectors/errors';
 import type { MigrationStepActivities, StepResult } from '@perennial/definitions/migration/activities';
 import { evidenceOf } from '@perennial/domain/migration/message';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
-import { english } from '@perennial/messages/message';
+import { asEvidence, msg, type Text } from '@perennial/messages/message';
 import { log } from '@temporalio/activity';
 import { countSmallTables } from './count-small-tables.ts';
 import type { StepDeps } from './deps.ts';
@@ -23,11 +23,10 @@ const referenceCodes = ['23001', '23503'];
 /** Somebody else's objects depend on what the run created. */
 const dependencyCode = '2BP01';
 
-const failed = (id: string, evidence: string): StepResult =>
-  stepResultOf([{ level: 'L0', id, verdict: 'failed', evidence }]);
+const failed = (id: string, evidence: Text): StepResult =>
+  stepResultOf([{ level: 'L0', id, verdict: 'failed', ...asEvidence(evidence) }]);
 
-const referredTo = (tables: string): StepResult =>
-  failed('references', english('run.loadReferred', { tables }));
+const referredTo = (tables: string): StepResult => failed('references', msg('run.loadReferred', { tables }));
 
 /** The target's tables whose source has fewer rows than were read from it. */
 const shrunkTables = async (run: OpenRun, totals: readonly TableTotals[]): Promise<string[]> => {
@@ -77,7 +76,7 @@ export const discardLoad =
       const totals = await totalsOf(run.target, run.run);
       // Restoring the target also removes the load from its ledger.
       if (run.plan.rollback?.strategy === 'restore' && totals.length > 0)
-        return failed('restore', english('run.restoreTarget'));
+        return failed('restore', msg('run.restoreTarget'));
       try {
         const discarded = await removeLoad(run, totals);
         if ('referring' in discarded) return referredTo(discarded.referring.join(', '));

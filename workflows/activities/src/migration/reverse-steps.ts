@@ -18,8 +18,8 @@ import {
 import type { MigrationStepActivities, StepResult } from '@perennial/definitions/migration/activities';
 import type { LaterWriteState } from '@perennial/domain/migration/back/rules';
 import { isFileSource } from '@perennial/domain/migration/plan/source-kind';
+import { asEvidence } from '@perennial/messages/message';
 import { ApplicationFailure } from '@temporalio/activity';
-import { clip } from '../flow/capped.ts';
 import type { StepDeps } from './deps.ts';
 import type { Heartbeat } from './heartbeat.ts';
 import { dialectOf } from './open-changes.ts';
@@ -110,7 +110,7 @@ export const reverseSteps = (deps: StepDeps): ReverseSteps => ({
       const changes = await newChanges(run, way);
       try {
         const [broken] = way.broken;
-        if (broken) throw new CannotFollow(broken.reason);
+        if (broken) throw new CannotFollow({ message: broken.reason });
         await createCutover(run.target);
         // The freeze may reach its limit meanwhile. Capture that outlived the back-out would record the run's own writes.
         await fenced(await run.connect(), run.run, of.fence, async () => {
@@ -122,9 +122,7 @@ export const reverseSteps = (deps: StepDeps): ReverseSteps => ({
         return passed({ counts: { carried: way.carried.length, listed: way.listed.length } });
       } catch (error) {
         if (!(error instanceof CannotFollow)) throw error;
-        return stepResultOf([
-          { level: 'L0', id: 'reverse', verdict: 'failed', evidence: clip(error.message) },
-        ]);
+        return stepResultOf([{ level: 'L0', id: 'reverse', verdict: 'failed', ...asEvidence(error.text) }]);
       } finally {
         await changes.close();
       }

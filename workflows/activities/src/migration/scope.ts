@@ -8,6 +8,7 @@ import { coverageOf } from '@perennial/domain/migration/coverage/summary';
 import { evidenceOf } from '@perennial/domain/migration/message';
 import type { Measured } from '@perennial/domain/migration/report/rules';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import { asEvidence } from '@perennial/messages/message';
 import type { StepDeps } from './deps.ts';
 import type { OpenRun } from './run-context.ts';
 
@@ -30,7 +31,7 @@ export const accountingChecks = (items: readonly Item[], { limits }: Coverage): 
     level: 'L0',
     id: `scope.${Object.values(text?.params ?? {}).join() || 'access'}`.slice(0, 100),
     verdict: 'failed',
-    evidence: withRemedy(finding).message,
+    ...asEvidence(withRemedy(finding)),
   }));
 };
 

@@ -1,6 +1,6 @@
 /** Pure logic that decides which target rows to delete, write or quarantine. */
 
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import type { Mapped, WantedRow } from './map-changes.ts';
 import { collisionRule, type Entry, type HeldRow } from './quarantine.ts';
 
@@ -63,7 +63,7 @@ export const decide = (mapped: Mapped, { entries, there, pending, owners, foreig
       held.push({
         key: row.source,
         ...row.sent,
-        reasons: [{ rule: collisionRule, message: english('row.duplicateKey') }],
+        reasons: [{ rule: collisionRule, ...msg('row.duplicateKey') }],
       });
     else write.set(key, row);
   }

@@ -3,6 +3,7 @@
  * in its current state. Order and duplicates therefore do not matter, and a crash only repeats work.
  */
 import type { Field } from '@perennial/domain/migration/row/rules';
+import type { Text } from '@perennial/messages/message';
 
 /** A table to capture and its key columns, in key order. */
 export type CapturedTable = { table: string; key: readonly string[] };
@@ -61,8 +62,10 @@ export type ChangeSource = {
 
 /** The source is not configured for change capture. The message includes the remedy. */
 export class CannotFollow extends Error {
-  constructor(message: string) {
-    super(message);
+  readonly text: Text;
+  constructor(text: Text) {
+    super(text.message);
+    this.text = text;
     this.name = 'CannotFollow';
   }
 }

@@ -3,7 +3,7 @@
 import { type EncodingOfColumn, encodingsOf } from '@perennial/domain/migration/plan/encoding-of';
 import type { TextSettings } from '@perennial/domain/migration/plan/rules';
 import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import { CannotFollow, type CapturedTable, type Change, type ChangeSource } from '../delta/ports.ts';
 import type { ReadSpec, RowBatch, SourceRow } from '../ports.ts';
 import { latin1Bytes, recode } from './codec.ts';
@@ -62,9 +62,7 @@ export const recodedChanges = (
     key: key.map((value, i) => {
       const text = recode(value, encodingOf(table, keys.get(table)?.[i] ?? ''));
       if (typeof text === 'string') return text;
-      throw new CannotFollow(
-        english('capture.keyEncoding', { table, hex: latin1Bytes(value).toString('hex') }),
-      );
+      throw new CannotFollow(msg('capture.keyEncoding', { table, hex: latin1Bytes(value).toString('hex') }));
     }),
     ...(old && {
       old: Object.fromEntries(

@@ -1,6 +1,6 @@
 /** In-memory hash join for file sources. The merged file is loaded whole. */
 import type { Field, SourceRow } from '@perennial/domain/migration/row/rules';
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import type { ChunkRange, ReadSpec, RowBatch, RowFault } from '../ports.ts';
 
 type Read = (spec: ReadSpec, range: ChunkRange, signal: AbortSignal) => AsyncIterable<RowBatch>;
@@ -80,7 +80,7 @@ export async function* mergedRows(
     const several = found(row).indexOf('several');
     if (several === -1) return undefined;
     const { table, on } = merge[several] ?? { table: '', on: [] };
-    return { rule: 'merge.several', message: english('row.severalMatches', { table, on }) };
+    return { rule: 'merge.several', ...msg('row.severalMatches', { table, on }) };
   };
   for await (const batch of read({ ...rest, columns: kept }, range, signal))
     yield {

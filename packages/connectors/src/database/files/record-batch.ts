@@ -1,6 +1,6 @@
 import { TextDecoder } from 'node:util';
 import type { Field } from '@perennial/domain/migration/row/rules';
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import type { Dialect, FileEncoding } from '@perennial/tabular/stream/dialect';
 import type { RecordBlock } from '@perennial/tabular/stream/read-records';
 import type { RecordFault, RecordScanner } from '@perennial/tabular/stream/record-scanner';
@@ -43,15 +43,15 @@ export const fieldReader = ({ encoding, quote, nullText }: Dialect) => {
 };
 
 const faults: Readonly<Record<RecordFault, RowFault>> = {
-  quotes: { rule: 'file.quotes', message: english('row.unpairedQuotes') },
-  long: { rule: 'file.long', message: english('row.endless') },
+  quotes: { rule: 'file.quotes', ...msg('row.unpairedQuotes') },
+  long: { rule: 'file.long', ...msg('row.endless') },
 };
 
 const faultOf = (found: RecordFault | undefined, fields: number, expected: number): RowFault | undefined => {
   if (found !== undefined) return faults[found];
   return fields === expected
     ? undefined
-    : { rule: 'file.fields', message: english('row.fieldCount', { fields, expected }) };
+    : { rule: 'file.fields', ...msg('row.fieldCount', { fields, expected }) };
 };
 
 export type BatchShape = {

@@ -1,5 +1,5 @@
 import type { Field } from '@perennial/domain/migration/row/rules';
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import type { RowFault } from '../ports.ts';
 import type { Description } from './description.ts';
 import { columnNames, type FileTable, placeOf } from './file-table.ts';
@@ -12,11 +12,9 @@ const faultOf = (
   error: string | undefined,
   width: number,
 ): RowFault | undefined => {
-  if (error !== undefined) return { rule: 'file.cell', message: english('row.errorCell', { detail: error }) };
+  if (error !== undefined) return { rule: 'file.cell', ...msg('row.errorCell', { detail: error }) };
   const used = cells.findLastIndex((cell) => cell !== null) + 1;
-  return used <= width
-    ? undefined
-    : { rule: 'file.fields', message: english('row.cellCount', { used, width }) };
+  return used <= width ? undefined : { rule: 'file.fields', ...msg('row.cellCount', { used, width }) };
 };
 
 const batchRows = 1_000;

@@ -64,9 +64,22 @@ describe('a folder of workbooks', () => {
       for (let i = 0; i < batch.length; i++)
         if (batch.fault?.(i)) faults.push([batch.fault(i), Buffer.from(batch.raw(i)).toString()]);
     expect(faults).toEqual([
-      [{ rule: 'file.cell', message: 'A cell holds an error: A3000 holds #DIV/0!' }, '["#DIV/0!"]'],
       [
-        { rule: 'file.fields', message: 'The row has 4 cells, but at most 2 were expected.' },
+        {
+          rule: 'file.cell',
+          message: 'A cell holds an error: A3000 holds #DIV/0!',
+          messageCode: 'row.errorCell',
+          messageParams: { detail: 'A3000 holds #DIV/0!' },
+        },
+        '["#DIV/0!"]',
+      ],
+      [
+        {
+          rule: 'file.fields',
+          message: 'The row has 4 cells, but at most 2 were expected.',
+          messageCode: 'row.cellCount',
+          messageParams: { used: 4, width: 2 },
+        },
         '[null,null,null,"1"]',
       ],
     ]);

@@ -1,5 +1,5 @@
 /** Reads and maps one source range into target lines, quarantined rows and rule counts. */
-import type { RowMapper, SourceRow } from '@perennial/domain/migration/row/rules';
+import type { Rejection, RowMapper, SourceRow } from '@perennial/domain/migration/row/rules';
 import { english } from '@perennial/messages/message';
 import { loadHash } from '../checksum/bucket-sums.ts';
 import type { ChunkRange, ReadSpec, RowBatch, SourcePort, WriteSpec } from '../ports.ts';
@@ -13,7 +13,7 @@ export type RejectedRow = {
   ordinal: number;
   raw: Uint8Array;
   row: SourceRow;
-  reasons: { rule: string; column?: string; value?: string; message: string }[];
+  reasons: Rejection[];
 };
 
 export type MappedRange = { read: number; heldBack: RejectedRow[]; rules: RuleCounts };

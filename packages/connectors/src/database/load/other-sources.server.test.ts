@@ -55,10 +55,29 @@ describe('a file', () => {
   test('is loaded but for its faulty records, which are held back with their bytes', async () => {
     const held = await world.quarantine(run);
     expect(held.map(({ reasons }) => JSON.parse(reasons))).toEqual([
-      [{ rule: 'file.fields', message: 'The record has 3 fields, but 2 were expected.' }],
+      [
+        {
+          rule: 'file.fields',
+          message: 'The record has 3 fields, but 2 were expected.',
+          messageCode: 'row.fieldCount',
+          messageParams: { fields: 3, expected: 2 },
+        },
+      ],
       // The next line closes its quote, so that line is quarantined too.
-      [{ rule: 'file.quotes', message: 'The record has unpaired quotes.' }],
-      [{ rule: 'file.quotes', message: 'The record has unpaired quotes.' }],
+      [
+        {
+          rule: 'file.quotes',
+          message: 'The record has unpaired quotes.',
+          messageCode: 'row.unpairedQuotes',
+        },
+      ],
+      [
+        {
+          rule: 'file.quotes',
+          message: 'The record has unpaired quotes.',
+          messageCode: 'row.unpairedQuotes',
+        },
+      ],
     ]);
     const { rows } = await world.target.query(
       'SELECT raw FROM perennial.quarantine WHERE run = $1 ORDER BY chunk, ordinal',

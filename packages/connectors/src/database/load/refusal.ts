@@ -1,6 +1,6 @@
 /** Converts target errors to quarantine reasons. */
 import type { Rejection } from '@perennial/domain/migration/row/rules';
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import type { Collided, Refused } from './write-rows.ts';
 
 export type RefusedRow = { row: number; reason: Rejection };
@@ -16,5 +16,5 @@ export const refusal = ({ row, table, code, column, message }: Refused): Refused
 
 export const collision = ({ row, table }: Collided): RefusedRow => ({
   row,
-  reason: { rule: 'key.collision', message: english('row.keyExists', { table }) },
+  reason: { rule: 'key.collision', ...msg('row.keyExists', { table }) },
 });

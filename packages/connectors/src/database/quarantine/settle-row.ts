@@ -1,5 +1,5 @@
 import type { Field, Rejection, RowMapper } from '@perennial/domain/migration/row/rules';
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import type pg from 'pg';
 import { BucketSums, loadHash } from '../checksum/bucket-sums.ts';
 import { createLedger } from '../ledger/tables.ts';
@@ -116,7 +116,7 @@ export const fixRow = async (client: pg.Client, job: FixRow): Promise<Fixed> => 
         })),
         ...collided
           .filter((c) => c.table === main.table)
-          .map(() => ({ rule: 'key.collision', message: english('row.duplicateKey') })),
+          .map(() => ({ rule: 'key.collision', ...msg('row.duplicateKey') })),
       ];
       if (rejections.length > 0) throw new Rejected(rejections);
       for (const { write, store } of stores) {

@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import { explained } from '@perennial/domain/migration/message';
 import { headOf, isAllowed } from '@perennial/domain/migration/target/statements';
+import type { Text } from '@perennial/messages/message';
 import pg from 'pg';
 import { isUnavailable } from '../is-unavailable.ts';
 import { inTransaction } from '../ledger/transaction.ts';
@@ -14,8 +15,10 @@ export type DdlTarget = { run: string; schema: string; scratch?: (statement: str
 /** The statement is at fault, and repeating it will not help. `code` is the SQLSTATE, if the server refused it. */
 export class DdlRefused extends Error {
   readonly code: string | undefined;
-  constructor(message: string, code?: string) {
-    super(message);
+  readonly text: Text;
+  constructor(text: Text, code?: string) {
+    super(text.message);
+    this.text = text;
     this.name = 'DdlRefused';
     this.code = code;
   }
@@ -46,13 +49,13 @@ export const prepareDdl = async (client: pg.Client, schema: string, withScratch 
 /** @throws DdlRefused */
 export const execute = async (client: pg.Client, statement: string, shown = statement): Promise<void> => {
   if (!isAllowed(statement))
-    throw new DdlRefused(explained('target.ddl.notAllowed', { statement: headOf(shown) }).message);
+    throw new DdlRefused(explained('target.ddl.notAllowed', { statement: headOf(shown) }));
   try {
     await oneStatement(client, statement);
   } catch (error) {
     if (!isRefusal(error)) throw error;
     throw new DdlRefused(
-      explained('target.ddl.refused', { statement: headOf(shown), reason: error.message }).message,
+      explained('target.ddl.refused', { statement: headOf(shown), reason: error.message }),
       error.code,
     );
   }
@@ -99,7 +102,7 @@ const refuseOutside = async (
      WHERE l.pid = pg_backend_pid() AND l.mode IN ('ShareLock', 'AccessExclusiveLock') AND n.nspname !~ '^pg_' AND NOT ${isUserSchema(schema)}`,
   );
   const object = locked?.[0] ?? created.find((name) => !/_rehearsal_\d+"?(\.|$)/.test(name));
-  if (object) throw new DdlRefused(explained('target.ddl.outside', { object }).message);
+  if (object) throw new DdlRefused(explained('target.ddl.outside', { object }));
 };
 
 const hashOf = (statement: string): string => createHash('sha256').update(statement).digest('base64url');

@@ -5,7 +5,7 @@
 
 import { evidenceOf } from '@perennial/domain/migration/message';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import { loadHash } from '../checksum/bucket-sums.ts';
 import type { WantedRow } from '../delta/map-changes.ts';
 import { collisionRule, type HeldRow } from '../delta/quarantine.ts';
@@ -80,7 +80,7 @@ export const compareGroups = async (job: CompareGroups): Promise<GroupDifference
       if (!merges && (group || taken.has(key)))
         return void rejected.push({
           ...sent(),
-          reasons: [{ rule: collisionRule, message: english('row.duplicateKey') }],
+          reasons: [{ rule: collisionRule, ...msg('row.duplicateKey') }],
         });
       const there = stored.get(key) ?? foreign?.get(key);
       const isEqual = there === hash.h64(line);

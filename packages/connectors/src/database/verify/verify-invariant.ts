@@ -1,6 +1,6 @@
 import type { Invariant } from '@perennial/domain/migration/plan/rules';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
-import { asEvidence, english, msg, sentences, toField } from '@perennial/messages/message';
+import { asEvidence, msg, multiline, sentences, toField } from '@perennial/messages/message';
 import type pg from 'pg';
 import { reasonOf } from '../../errors.ts';
 import { isUnavailable } from '../is-unavailable.ts';
@@ -56,11 +56,11 @@ export const verifyInvariant = async (
       const rows = await askTarget(invariant.target, shown + 1);
       if (rows.length === 0)
         return { ...head, verdict: 'passed', ...asEvidence(msg('verify.invariantHolds')) };
-      const more = rows.length > shown ? '\n…' : '';
+      const more = rows.length > shown ? ['…'] : [];
       return {
         ...head,
         verdict: 'failed',
-        evidence: `${english('verify.violatedBy')}\n${rows.slice(0, shown).map(line).join('\n')}${more}`,
+        ...asEvidence(multiline([msg('verify.violatedBy'), ...rows.slice(0, shown).map(line), ...more])),
         ...toField(
           'summary',
           rows.length > shown
@@ -86,15 +86,15 @@ export const verifyInvariant = async (
     if (before.length === after.length && lost.length === 0 && added.length === 0)
       return { ...head, verdict: 'passed', ...asEvidence(msg('verify.rowsEqual', { count: before.length })) };
     const words = [
-      ...lost.slice(0, shown).map((row) => english('verify.sourceOnly', { row })),
-      ...added.slice(0, shown).map((row) => english('verify.targetOnly', { row })),
+      ...lost.slice(0, shown).map((row) => msg('verify.sourceOnly', { row })),
+      ...added.slice(0, shown).map((row) => msg('verify.targetOnly', { row })),
     ];
     const counts = msg('verify.rowCounts', { before: before.length, after: after.length });
     const unmatched = msg('verify.unmatchedRows', { before: lost.length, after: added.length });
     return {
       ...head,
       verdict: 'failed',
-      evidence: [counts.message, ...words].join('\n'),
+      ...asEvidence(multiline([counts, ...words])),
       ...toField('summary', sentences(counts, unmatched)),
     };
   } catch (error) {

@@ -3,7 +3,7 @@
  * since the cutover.
  */
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
-import { asEvidence, msg, toField } from '@perennial/messages/message';
+import { asEvidence, msg, multiline, toField } from '@perennial/messages/message';
 import { bucketOf } from '../checksum/bucket-sums.ts';
 import type { Difference } from '../checksum/find-differences.ts';
 import type { Change } from '../delta/ports.ts';
@@ -204,9 +204,9 @@ export const verifySince = async (job: VerifySince): Promise<Sealed> => {
     return { results: [accounts, { ...head, verdict: 'passed', ...evidence }], written };
   }
   const summary = msg('verify.unexplained', { summary: summaryOf(strange, 0) });
-  const evidence = [summary.message, ...strange.slice(0, named).map(describe)].join('\n');
+  const evidence = asEvidence(multiline([summary, ...strange.slice(0, named).map(describe)]));
   return {
-    results: [accounts, { ...head, verdict: 'failed', evidence, ...toField('summary', summary) }],
+    results: [accounts, { ...head, verdict: 'failed', ...evidence, ...toField('summary', summary) }],
     written,
   };
 };

@@ -2,7 +2,7 @@
 import type { VerifyLevel } from '@perennial/domain/migration/plan/rules';
 import type { RowMapper } from '@perennial/domain/migration/row/rules';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
-import { asEvidence, english, type Message, msg, sentences } from '@perennial/messages/message';
+import { asEvidence, type Message, msg, multiline, sentences, toField } from '@perennial/messages/message';
 import type pg from 'pg';
 import type { BucketSums } from '../checksum/bucket-sums.ts';
 import { type Difference, type FindDifferences, findDifferences } from '../checksum/find-differences.ts';
@@ -36,13 +36,13 @@ export type VerifyTable = {
 /** Maximum differences listed in the evidence; all are counted. */
 const named = 20;
 
-export const describe = (difference: Difference): string => {
+export const describe = (difference: Difference): Message => {
   const row = { table: difference.table, key: difference.key };
   if (difference.kind !== 'changed')
-    return english(difference.kind === 'missing' ? 'verify.rowMissing' : 'verify.rowExtra', row);
+    return msg(difference.kind === 'missing' ? 'verify.rowMissing' : 'verify.rowExtra', row);
   const text = (value: string | null): string => (value === null ? 'NULL' : JSON.stringify(value));
   const { column, actual, expected } = difference;
-  return english('verify.valueDiffers', { ...row, column, actual: text(actual), expected: text(expected) });
+  return msg('verify.valueDiffers', { ...row, column, actual: text(actual), expected: text(expected) });
 };
 
 /** Source keys of the quarantined rows. */
@@ -75,20 +75,22 @@ export const rowsIn = (found: readonly Difference[]): number =>
   new Set(found.map(({ table, key }) => JSON.stringify([table, ...key]))).size;
 
 /** Summarises the differences without revealing any values. */
-export const summaryOf = (found: readonly Difference[], more: number): string => {
+export const summaryOf = (found: readonly Difference[], more: number): Message => {
   const groups = Map.groupBy(found, (one) =>
     JSON.stringify([one.kind, one.table, one.kind === 'changed' && one.column]),
   );
   const parts = [...groups.values()].flatMap(({ 0: one, length: count }) => {
     if (one === undefined) return [];
     if (one.kind === 'changed')
-      return english('verify.countChanged', { count, column: `${one.table}.${one.column}` });
-    return english(one.kind === 'missing' ? 'verify.countMissing' : 'verify.countExtra', {
+      return msg('verify.countChanged', { count, column: `${one.table}.${one.column}` });
+    return msg(one.kind === 'missing' ? 'verify.countMissing' : 'verify.countExtra', {
       count,
       table: one.table,
     });
   });
-  return [...parts, ...(more > 0 ? [english('verify.more', { more })] : [])].join(', ');
+  if (more > 0) parts.push(msg('verify.more', { more }));
+  // `sentences` alone would omit the comma after a name that ends like a sentence.
+  return { ...sentences(...parts), message: parts.map(({ message }) => message).join(', ') };
 };
 
 /** The copy's upper key bound, or undefined once changes have been applied (chunk 0 exists). */
@@ -233,13 +235,19 @@ export const noneDiffers: CheckResult = {
 };
 
 /** Reloading does not help if the target computes the column that differs. */
-const formulaHint = ({ writes }: VerifyTable, found: readonly Difference[]): string[] => {
+const withFormulaHint = (
+  summary: Message,
+  { writes }: VerifyTable,
+  found: readonly Difference[],
+): Message => {
   const columns = writes.flatMap(({ table, computed = [] }) =>
     computed.filter((column) =>
       found.some((one) => one.kind === 'changed' && one.table === table && one.column === column),
     ),
   );
-  return columns.length === 0 ? [] : [english('scope.otherFormula', { columns: columns.join(', ') })];
+  if (columns.length === 0) return summary;
+  const remedy = msg('scope.otherFormula', { columns: columns.join(', ') });
+  return msg('list.withRemedy', { summary, remedy });
 };
 
 /** Turns compared checksums into check results, up to the plan's verification level. */
@@ -263,11 +271,13 @@ export const checksFromSums = async (job: VerifyTable, sums: Sums): Promise<Chec
     level: 'L2',
     id: 'rows',
     verdict: 'failed',
-    evidence: [
-      ...found.slice(0, named).map(describe),
-      ...(more > 0 ? [english('verify.more', { more })] : []),
-    ].join('\n'),
-    summary: [summaryOf(found, more), ...formulaHint(job, found)].join(' '),
+    ...asEvidence(
+      multiline([
+        ...found.slice(0, named).map(describe),
+        ...(more > 0 ? [msg('verify.more', { more })] : []),
+      ]),
+    ),
+    ...toField('summary', withFormulaHint(summaryOf(found, more), job, found)),
   });
   return results;
 };

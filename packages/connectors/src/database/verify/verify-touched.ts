@@ -3,7 +3,7 @@
  * verification. Together with the unchanged rows they must match the ledger.
  */
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
-import { english } from '@perennial/messages/message';
+import { asEvidence, msg } from '@perennial/messages/message';
 import { createLedger } from '../ledger/tables.ts';
 import { sumsOfTables, type TableTotals, totalsOf } from '../ledger/totals.ts';
 import { laterRowsOfTables, tableFingerprints, verifiedOfTables } from '../ledger/verified.ts';
@@ -54,12 +54,12 @@ const checksOf = (
   const accounts = accountsCheck(totals, touched[0]?.rows ?? 0);
   if (accounts.verdict === 'failed') return undefined;
   if (level === 'L0') return [accounts];
-  const evidence = english('verify.reread', { rows: touched.reduce((sum, { read }) => sum + read, 0) });
+  const evidence = msg('verify.reread', { rows: touched.reduce((sum, { read }) => sum + read, 0) });
   return [
     accounts,
     sumsCheck(touched),
     ...(level === 'L2' ? [noneDiffers] : []),
-    { level: 'L1', id: 'touched', verdict: 'passed', evidence },
+    { level: 'L1', id: 'touched', verdict: 'passed', ...asEvidence(evidence) },
   ];
 };
 

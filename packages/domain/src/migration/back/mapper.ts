@@ -1,6 +1,6 @@
 /** One table's reverse mapping, derived from its forward mapping. */
 
-import { english } from '@perennial/messages/message';
+import { english, msg } from '@perennial/messages/message';
 import { isComputed } from '../check/find.ts';
 import { UnusablePlan } from '../expression/cell.ts';
 import { clockOf } from '../expression/date.ts';
@@ -43,7 +43,7 @@ const refusalOf = ({ column, now, again }: Difference): Rejection => ({
   rule: 'back.differs',
   column,
   ...(now === null ? {} : { value: now.slice(0, 200) }),
-  message: english('row.notRoundTrip', {
+  ...msg('row.notRoundTrip', {
     value: again === null ? 'NULL' : JSON.stringify(again.slice(0, 80)),
   }),
 });

@@ -1,4 +1,5 @@
 /** How much of the source a migration's proof covers. */
+import type { Coded } from '@perennial/messages/plain';
 
 export const coveredKinds = ['tables', 'columns', 'sequences', 'largeObjects', 'features'] as const;
 export type CoveredKind = (typeof coveredKinds)[number];
@@ -14,7 +15,7 @@ export type CoverageCount = {
 };
 
 /** Sentences for the signers, stored in English like other evidence. A limit restricts the proof; a notice does not. */
-export type Caveats = { limits: { evidence: string }[]; notices: { evidence: string }[] };
+export type Caveats = { limits: Coded<'evidence'>[]; notices: Coded<'evidence'>[] };
 
 export type Coverage = Caveats & { counts: CoverageCount[] };
 

@@ -1,5 +1,5 @@
 /** Condenses the list of the source's objects for approval statements, reports and proofs. */
-import { english } from '@perennial/messages/message';
+import { asEvidence, messageOf, msg, trusted } from '@perennial/messages/message';
 import { tablesRead } from '../check/reads.ts';
 import type { Finding } from '../check/rules.ts';
 import type { Plan } from '../plan/rules.ts';
@@ -8,7 +8,7 @@ import { findingsOf, type Item } from './list.ts';
 import { type Caveats, type Coverage, type CoverageCount, coveredKinds } from './rules.ts';
 
 const sentences = (findings: readonly Finding[]): Caveats['limits'] =>
-  findings.map(({ message }) => ({ evidence: message }));
+  findings.map((finding) => asEvidence(trusted(messageOf(finding))));
 
 /** Any check of a plan can address the signers, with a finding whose code is `limit` or `notice`. */
 export const caveatsOf = (findings: readonly Finding[]): Caveats => ({
@@ -34,10 +34,10 @@ const noticesOf = ({ tables, createTarget }: Plan, { unlisted = [] }: SchemaInfo
     tables.flatMap((table) => [...tablesRead(table)]).filter((name) => !copied.has(name)),
   );
   return [
-    ...(joined.size > 0 ? [english('scope.joinedOnly', { tables: [...joined].join(', ') })] : []),
-    ...(unlisted.length > 0 ? [english('scope.unlisted', { kinds: unlisted.join(', ').toUpperCase() })] : []),
-    ...(createTarget?.notes ?? []),
-  ].map((evidence) => ({ evidence }));
+    ...(joined.size > 0 ? [msg('scope.joinedOnly', { tables: [...joined].join(', ') })] : []),
+    ...(unlisted.length > 0 ? [msg('scope.unlisted', { kinds: unlisted.join(', ').toUpperCase() })] : []),
+    ...(createTarget?.notes ?? []).map((message) => ({ message })),
+  ].map(asEvidence);
 };
 
 /** `checked`: the caveats that the plan's check found when the run began. */

@@ -1,3 +1,4 @@
+import { asEvidence } from '@perennial/messages/message';
 import { addRows, noRows } from '../accounts/rules.ts';
 import { explained } from '../message.ts';
 import type { Plan } from '../plan/rules.ts';
@@ -23,11 +24,11 @@ export const thresholdFindings = (
   const head = { id: 'quarantine.threshold', verdict: 'failed' } as const;
   const overall = excessOf(tables.reduce(addRows, noRows), maxPercent);
   return [
-    ...(overall ? [{ ...head, evidence: explained('quarantine.overall', overall).message }] : []),
+    ...(overall ? [{ ...head, ...asEvidence(explained('quarantine.overall', overall)) }] : []),
     ...tables.flatMap((table) => {
       const excess = excessOf(table, own.get(table.name) ?? maxTablePercent);
       return excess
-        ? [{ ...head, table: table.name, evidence: explained('quarantine.table', excess).message }]
+        ? [{ ...head, table: table.name, ...asEvidence(explained('quarantine.table', excess)) }]
         : [];
     }),
   ];

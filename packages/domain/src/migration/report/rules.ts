@@ -77,15 +77,15 @@ export type TableProfile = {
 export type TotalLine = { source: string | null; target: string | null; difference: string };
 
 /** `rows` may be fewer than `groups`, and has the differing ones first. `sum` covers all; it is absent if a query failed. */
-export type ReportTotal = LocalizedText & {
-  id: string;
-  verdict: Verdict;
-  evidence: string;
-  groups: number;
-  differing: number;
-  rows: (TotalLine & { group: (string | null)[] })[];
-  sum?: TotalLine;
-};
+export type ReportTotal = LocalizedText &
+  Coded<'evidence'> & {
+    id: string;
+    verdict: Verdict;
+    groups: number;
+    differing: number;
+    rows: (TotalLine & { group: (string | null)[] })[];
+    sum?: TotalLine;
+  };
 
 /** A tuple, because one document holds the columns of all tables. */
 export type TypedColumn = [name: string, type: string, required: boolean];

@@ -1,6 +1,6 @@
 /** Compares a business total of the source with the target's, group by group and exactly. */
 
-import { english } from '@perennial/messages/message';
+import { asEvidence, type Coded, msg } from '@perennial/messages/message';
 import type { Total } from '../plan/rules.ts';
 import {
   type Amount,
@@ -33,11 +33,11 @@ const lineOf = (sides: Sides): TotalLine => {
   return { source: text(sides.source), target: text(sides.target), difference: amountText(difference) };
 };
 
-export const unmeasuredTotal = ({ id, title }: Total, evidence: string): ReportTotal => ({
+export const unmeasuredTotal = ({ id, title }: Total, evidence: Coded<'evidence'>): ReportTotal => ({
   id,
   ...title,
   verdict: 'inconclusive',
-  evidence,
+  ...evidence,
   groups: 0,
   differing: 0,
   rows: [],
@@ -50,11 +50,11 @@ export const compareTotal = (total: Total, results: Record<keyof Sides, TotalRow
   const sum = { source: zeroAmount, target: zeroAmount };
   for (const side of ['source', 'target'] as const) {
     if (results[side].length > maxTotalRows)
-      return unmeasuredTotal(total, english('verify.tooManyRows', { limit: maxTotalRows }));
+      return unmeasuredTotal(total, asEvidence(msg('verify.tooManyRows', { limit: maxTotalRows })));
     for (const row of results[side]) {
       const amount = parseAmount(row.at(-1) ?? '0');
       if (amount === undefined || row.length !== width)
-        return unmeasuredTotal(total, english('mapping.totalShape'));
+        return unmeasuredTotal(total, asEvidence(msg('mapping.totalShape')));
       const group = row.slice(0, -1);
       const key = JSON.stringify(group);
       const entry = groups.get(key) ?? { group };
@@ -72,7 +72,7 @@ export const compareTotal = (total: Total, results: Record<keyof Sides, TotalRow
     id: total.id,
     ...total.title,
     verdict: differing.length === 0 ? 'passed' : 'failed',
-    evidence: english('mapping.totalCompared', counts),
+    ...asEvidence(msg('mapping.totalCompared', counts)),
     ...counts,
     rows: [...differing, ...equal].slice(0, maxListed).map((entry) => ({
       group: entry.group.map((value) => value && [...value].slice(0, maxLength).join('')),

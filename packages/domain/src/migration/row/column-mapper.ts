@@ -1,4 +1,4 @@
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import type { Cell, Evaluate, Scope } from '../expression/cell.ts';
 import { compileExpression } from '../expression/compile.ts';
 import type { ColumnPlan } from '../plan/rules.ts';
@@ -54,7 +54,7 @@ export const validate = (
       rule: id,
       ...(column === undefined ? {} : { column }),
       ...shown(cell.value),
-      message: english('row.rule', { id }),
+      ...msg('row.rule', { id }),
     };
     if (action === 'stop') verdicts.stopped ??= rejection;
     else verdicts.rejections.push(rejection);
@@ -98,11 +98,10 @@ export const compileColumn = (
   const { nullable } = column;
   const { to } = plan;
   const refused = (cell: Cell, value: string | null, verdicts: Verdicts): null => {
-    const { rule, message } = cell.fault ?? {
-      rule: 'value.null',
-      message: english('row.null'),
-    };
-    verdicts.rejections.push({ rule, column: to, ...shown(value), message });
+    const { rule, ...text } = cell.fault ?? { rule: 'value.null', ...msg('row.null') };
+    // A wrong encoding can reject every row of a table, and the parameters would repeat each hex dump.
+    const reason = rule === 'encoding' ? { message: text.message } : text;
+    verdicts.rejections.push({ rule, column: to, ...shown(value), ...reason });
     cell.reset();
     return null;
   };

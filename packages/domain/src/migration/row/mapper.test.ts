@@ -83,7 +83,7 @@ test('all that is wrong with a row is said at once, by column, rule and value', 
   expect(mapped(table, { id: null, price: '1,5', made: '0000-00-00' })).toMatchObject({
     kind: 'rejected',
     rejections: [
-      { column: 'id', rule: 'value.null' },
+      { column: 'id', rule: 'value.null', messageCode: 'row.null' },
       { column: 'price', rule: 'value.decimal', value: '1,5' },
       { column: 'made', rule: 'value.zero-date', value: '0000-00-00' },
     ],

@@ -1,6 +1,6 @@
 /** The mapping of one table, built from plan and schemas: source rows in, rows as the target prints them out. */
 
-import { english } from '@perennial/messages/message';
+import { english, labelled } from '@perennial/messages/message';
 import { isComputed } from '../check/find.ts';
 import { Cell, type Evaluate, type Scope, UnusablePlan } from '../expression/cell.ts';
 import { compileExpression } from '../expression/compile.ts';
@@ -180,7 +180,7 @@ export const mapperOf = ({
     for (const { split: plan, of, target } of parts) {
       const whole = of(row, cell);
       if (cell.fault !== undefined) {
-        verdicts.rejections.push({ rule: cell.fault.rule, message: `${plan.into}: ${cell.fault.message}` });
+        verdicts.rejections.push({ rule: cell.fault.rule, ...labelled(plan.into, cell.fault) });
       }
       cell.reset();
       let index = 0;
@@ -198,8 +198,7 @@ export const mapperOf = ({
   const judgeRow = (row: SourceRow): void => {
     cell.value = null;
     validate(judgements, undefined, row, cell, verdicts);
-    if (cell.fault !== undefined)
-      verdicts.rejections.push({ rule: cell.fault.rule, message: cell.fault.message });
+    if (cell.fault !== undefined) verdicts.rejections.push(cell.fault);
     cell.reset();
   };
 

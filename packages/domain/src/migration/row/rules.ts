@@ -1,6 +1,7 @@
 /**
  * Row types. Values stay text throughout: decimals, big integers and dates never become JavaScript numbers.
  */
+import type { Text } from '@perennial/messages/plain';
 
 /** A binary value, or text that could not be decoded. */
 export type RawBytes = { bytes: Uint8Array; undecodable: boolean };
@@ -14,7 +15,7 @@ export type SourceRow = readonly Field[];
 export type TargetRow = readonly (string | null)[];
 
 /** Why a row is quarantined. `column` is the target's; `value` is the decoded text, if any. */
-export type Rejection = { rule: string; column?: string; value?: string; message: string };
+export type Rejection = Text & { rule: string; column?: string; value?: string };
 
 /** A rule's correction or warning. */
 export type Notice = { rule: string; column: string; kind: 'fixed' | 'warned' };

@@ -13,8 +13,8 @@ import {
 } from '@perennial/domain/migration/report/totals';
 import { hexOf } from '@perennial/domain/migration/value/binary';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
-import { english } from '@perennial/messages/message';
-import { clip } from '../../flow/capped.ts';
+import { asEvidence, evidenceIn, msg } from '@perennial/messages/message';
+import { clippedEvidence } from '../../flow/capped.ts';
 import { querySource, queryTarget } from '../query-sides.ts';
 import type { OpenRun } from '../run-context.ts';
 
@@ -38,16 +38,18 @@ export const measureTotals = async (run: OpenRun): Promise<ReportTotal[]> => {
       );
     } catch (error) {
       if (isUnavailable(error)) throw error;
-      totals.push(unmeasuredTotal(total, clip(english('verify.queryFailed', { detail: reasonOf(error) }))));
+      totals.push(
+        unmeasuredTotal(total, clippedEvidence(msg('verify.queryFailed', { detail: reasonOf(error) }))),
+      );
     }
   return totals;
 };
 
-export const totalCheck = ({ id, verdict, evidence }: ReportTotal): CheckResult => ({
+export const totalCheck = ({ id, verdict, ...total }: ReportTotal): CheckResult => ({
   level: 'L3',
   id: `total.${id}`,
   verdict,
-  evidence,
+  ...asEvidence(evidenceIn(total)),
 });
 
 export const totalsMeasured = (load: string, totals: ReportTotal[]): Measured[] =>

@@ -1,7 +1,7 @@
 /** Replicates rows from the new system to the old one in a single transaction. */
 import type { NewRow, ReverseOutcome } from '@perennial/domain/migration/back/rules';
 import type { Rejection } from '@perennial/domain/migration/row/rules';
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import { settleEntries } from '../quarantine.ts';
 import { type Noted, recordWrites } from './later-writes.ts';
 import { newRowsOf } from './new-rows.ts';
@@ -58,7 +58,7 @@ const operationsOf = (
       const reasons = outcome.left.map((column) => ({
         rule: 'irreversible',
         column,
-        message: english('row.staysInTarget'),
+        ...msg('row.staysInTarget'),
       }));
       verdicts.set(name, { reasons, held: false });
       if (outcome.kind === 'write')
@@ -131,7 +131,7 @@ const checked = async (
     const columns = outcome.kind === 'write' ? [...outcome.values.keys()].join(', ') : '';
     const changed = {
       rule: 'back.changed',
-      message: english('row.alteredBySource', { columns }),
+      ...msg('row.alteredBySource', { columns }),
     };
     found.set(json(key), { reasons: outcome.kind === 'write' ? [changed] : outcome.rejections, held: true });
   }

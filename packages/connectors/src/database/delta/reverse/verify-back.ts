@@ -1,7 +1,7 @@
 /** Verification before switching back: compares post-cutover writes and all other rows on both sides. */
 import type { VerifyLevel } from '@perennial/domain/migration/plan/rules';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
-import { asEvidence, type Message, msg } from '@perennial/messages/message';
+import { asEvidence, type Message, msg, toField } from '@perennial/messages/message';
 import { listLaterWrites } from './later-writes.ts';
 import { newRowsOf } from './new-rows.ts';
 import { oldRowsOf } from './old-rows.ts';
@@ -79,7 +79,7 @@ const differ = (id: string, keys: readonly string[], rows: Message): Omit<CheckR
       keys: `${keys.slice(0, named).join(', ')}${keys.length > named ? ', …' : ''}`,
     }),
   ),
-  summary: `${rows.message} are not the same on both sides`,
+  ...toField('summary', msg('verify.backSummary', { rows })),
 });
 
 const verifyOne = async (job: VerifyBack, table: ReverseTable): Promise<CheckResult[]> => {

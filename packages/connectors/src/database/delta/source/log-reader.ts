@@ -1,7 +1,7 @@
 /** Converts replication log messages to row changes. */
 
 import type { Field } from '@perennial/domain/migration/row/rules';
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import { nameOf } from '../../postgres/identifier.ts';
 import type { StrictDecoder } from '../../text-decoder.ts';
 import { CannotFollow, type CapturedTable, type Change } from '../ports.ts';
@@ -25,11 +25,11 @@ const keyText = (
 ): string => {
   const value = tuples.map((tuple) => tuple[at]).find((v) => v !== undefined && v !== null);
   if (value === undefined || value === null)
-    throw new CannotFollow(english('capture.logLacksKey', { table, column }));
+    throw new CannotFollow(msg('capture.logLacksKey', { table, column }));
   const field = fieldOf(value, decoder);
   if (typeof field === 'string') return field;
   throw new CannotFollow(
-    english('capture.keyColumnEncoding', { column, table, hex: Buffer.from(value).toString('hex') }),
+    msg('capture.keyColumnEncoding', { column, table, hex: Buffer.from(value).toString('hex') }),
   );
 };
 

@@ -2,7 +2,7 @@
 
 import { explained } from '@perennial/domain/migration/message';
 import type { TextSettings } from '@perennial/domain/migration/plan/rules';
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import { catalogColumns } from '../../mysql/catalog.ts';
 import { ident, literal } from '../../mysql/identifier.ts';
 import { keyColumn } from '../../mysql/key-column.ts';
@@ -73,7 +73,7 @@ export const loggedColumn = (column: CatalogColumn): LoggedColumn => {
     }
     default:
       if (isAddressType(column.dataType)) return { note: plain, literal };
-      throw new CannotFollow(explained('capture.keyType', { table, column: name, type }).message);
+      throw new CannotFollow(explained('capture.keyType', { table, column: name, type }));
   }
 };
 
@@ -82,12 +82,12 @@ export const loggedKey = (
   columns: readonly CatalogColumn[],
   { table, key }: CapturedTable,
 ): readonly LoggedColumn[] => {
-  if (key.length === 0) throw new CannotFollow(explained('capture.noKey', { table }).message);
+  if (key.length === 0) throw new CannotFollow(explained('capture.noKey', { table }));
   const own = columns.filter((column) => column.table === table);
-  if (own.length === 0) throw new CannotFollow(english('capture.noTable', { table }));
+  if (own.length === 0) throw new CannotFollow(msg('capture.noTable', { table }));
   return key.map((name) => {
     const column = own.find((c) => c.name === name);
-    if (column === undefined) throw new CannotFollow(english('capture.noColumn', { table, column: name }));
+    if (column === undefined) throw new CannotFollow(msg('capture.noColumn', { table, column: name }));
     return loggedColumn(column);
   });
 };

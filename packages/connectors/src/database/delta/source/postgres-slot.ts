@@ -76,7 +76,7 @@ export const postgresSlot = async (options: PostgresSlotOptions): Promise<Change
       'SELECT confirmed_flush_lsn FROM pg_replication_slots WHERE slot_name = $1',
       [name],
     );
-    if (row === undefined) throw new CannotFollow(explained('capture.slotGone', { slot: name }).message);
+    if (row === undefined) throw new CannotFollow(explained('capture.slotGone', { slot: name }));
     return parseLsn(row[0] ?? '');
   };
 

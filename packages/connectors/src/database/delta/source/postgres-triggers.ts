@@ -1,6 +1,6 @@
 import { explained } from '@perennial/domain/migration/message';
 import type { Encoding } from '@perennial/domain/migration/plan/rules';
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import type pg from 'pg';
 import { acrossSessions, minTablesInParallel } from '../../postgres/across-sessions.ts';
 import type { TableDdl } from '../../postgres/alter-tables.ts';
@@ -179,7 +179,7 @@ class PostgresChangeLog implements ChangeLog {
       try {
         return decoder.decode(Buffer.from(hex, 'hex'));
       } catch {
-        throw new CannotFollow(english('capture.keyEncoding', { table, hex }));
+        throw new CannotFollow(msg('capture.keyEncoding', { table, hex }));
       }
     };
     return {
@@ -223,10 +223,10 @@ class PostgresChangeLog implements ChangeLog {
   #ddlOf(followed: CapturedTable, state: TableState | undefined, isWorking: boolean): TableDdl {
     const { table, key } = followed;
     if (key.length === 0 && !this.#options.wholeRows)
-      throw new CannotFollow(explained('capture.noKey', { table }).message);
-    if (state === undefined) throw new CannotFollow(english('capture.noTable', { table }));
+      throw new CannotFollow(explained('capture.noKey', { table }));
+    if (state === undefined) throw new CannotFollow(msg('capture.noTable', { table }));
     const column = key.find((name) => !state.columns.includes(name));
-    if (column !== undefined) throw new CannotFollow(english('capture.noColumn', { table, column }));
+    if (column !== undefined) throw new CannotFollow(msg('capture.noColumn', { table, column }));
     const on = qualified(this.#schema, table);
     const statements = [functionSql(this.#schema, this.#name, followed, this.#options)];
     const enabling: string[] = [];

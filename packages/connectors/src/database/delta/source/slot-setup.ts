@@ -1,5 +1,5 @@
 import { explained } from '@perennial/domain/migration/message';
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import type pg from 'pg';
 import { ident, qualified } from '../../postgres/identifier.ts';
 import { textRows } from '../../postgres/session.ts';
@@ -13,20 +13,19 @@ const namesOf = ({ tables }: Setup): string[] => [...new Set(tables.map(({ table
 
 const mustBeLogical = async (client: pg.Client): Promise<void> => {
   const [row] = await textRows(client, "SELECT current_setting('wal_level')");
-  if (row?.[0] !== 'logical')
-    throw new CannotFollow(english('capture.walLevel', { level: String(row?.[0]) }));
+  if (row?.[0] !== 'logical') throw new CannotFollow(msg('capture.walLevel', { level: String(row?.[0]) }));
 };
 
 const mustNameRows = async (client: pg.Client, setup: Setup): Promise<void> => {
   const identities = await replicaIdentities(client, setup.schema, namesOf(setup));
   for (const { table, key } of setup.tables) {
-    if (key.length === 0) throw new CannotFollow(explained('capture.noKey', { table }).message);
+    if (key.length === 0) throw new CannotFollow(explained('capture.noKey', { table }));
     const identity = identities[table];
-    if (identity === undefined) throw new CannotFollow(english('capture.noTable', { table }));
+    if (identity === undefined) throw new CannotFollow(msg('capture.noTable', { table }));
     const columns = key.filter((column) => !identity.includes(column)).join(', ');
     if (columns !== '')
       throw new CannotFollow(
-        explained('capture.identity', { table, columns, name: qualified(setup.schema, table) }).message,
+        explained('capture.identity', { table, columns, name: qualified(setup.schema, table) }),
       );
   }
 };
@@ -68,7 +67,7 @@ export const createSlot = async (client: pg.Client, setup: Setup): Promise<void>
             EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = $3 AND (plugin = 'pgoutput' AND database = current_database()) IS NOT TRUE)`,
     [tables, tables.length, name],
   );
-  if (state?.[1] === 't') throw new CannotFollow(english('capture.foreignSlot', { name }));
+  if (state?.[1] === 't') throw new CannotFollow(msg('capture.foreignSlot', { name }));
   if (state?.[0] === 't') return;
   await dropSlot(client, name);
   // The publication comes first: a slot decodes the log with the publications that existed when it was written.

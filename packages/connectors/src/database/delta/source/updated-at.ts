@@ -3,7 +3,7 @@
  * and rows where the column is NULL; a count comparison finds those.
  */
 
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import * as mysql from '../../mysql/identifier.ts';
 import type { ReadSpec, SourcePort } from '../../ports.ts';
 import * as postgres from '../../postgres/identifier.ts';
@@ -34,7 +34,7 @@ export const earlier = (instant: string, byMs: number): string => {
   const [, date, time = '00:00:00', zone = ''] =
     /^(\d{4}-\d\d-\d\d)(?:[ T](\d\d:\d\d:\d\d(?:\.\d{1,6})?))?(\+00)?$/.exec(instant) ?? [];
   const at = date === undefined ? Number.NaN : Date.parse(`${date}T${time}Z`);
-  if (Number.isNaN(at)) throw new CannotFollow(english('capture.badInstant', { instant }));
+  if (Number.isNaN(at)) throw new CannotFollow(msg('capture.badInstant', { instant }));
   return `${new Date(at - byMs).toISOString().replace('T', ' ').replace('Z', '')}${zone}`;
 };
 
@@ -65,7 +65,7 @@ export const updatedAt = (options: UpdatedAtOptions): ChangeSource => {
     const there = await watermarks.load();
     for (const followed of tables) {
       if (followed.key.length === 0)
-        throw new CannotFollow(english('capture.keyless', { table: followed.table }));
+        throw new CannotFollow(msg('capture.keyless', { table: followed.table }));
       if (there.has(followed.table)) continue;
       const [latest] = (await source.upperBound(specOf(followed))) ?? [];
       // In an empty table every future row is a change.
@@ -82,8 +82,7 @@ export const updatedAt = (options: UpdatedAtOptions): ChangeSource => {
     looks += 1;
     for (const followed of tables) {
       const since = from.get(followed.table);
-      if (since === undefined)
-        throw new CannotFollow(english('capture.notStarted', { table: followed.table }));
+      if (since === undefined) throw new CannotFollow(msg('capture.notStarted', { table: followed.table }));
       const spec = specOf(followed, since);
       const bound = await source.upperBound(spec);
       if (bound === undefined) continue;
@@ -101,7 +100,7 @@ export const updatedAt = (options: UpdatedAtOptions): ChangeSource => {
     for await (const batch of source.read(spec, range, never))
       batch.each((row) => {
         const key = row.map((field) => {
-          if (typeof field !== 'string') throw new CannotFollow(english('capture.binaryKey', { table }));
+          if (typeof field !== 'string') throw new CannotFollow(msg('capture.binaryKey', { table }));
           return field;
         });
         items.push({ table, key, op: 'touched' });

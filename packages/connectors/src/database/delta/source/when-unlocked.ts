@@ -18,7 +18,7 @@ const whenUnlocked = async (table: string, attempt: () => Promise<boolean>): Pro
     if (await attempt()) return;
     await wait(pauseMs);
   }
-  throw new CannotFollow(explained('capture.tableBusy', { table }).message);
+  throw new CannotFollow(explained('capture.tableBusy', { table }));
 };
 
 /** @throws CannotFollow when a table stays in use for about two minutes. */

@@ -1,6 +1,6 @@
 import { laterWriteStates } from '@perennial/domain/migration/back/rules';
 import { heldRowStates } from '@perennial/domain/migration/row/rules';
-import { instant, model } from '@perennial/service-kit/response';
+import { instant, messageFields, model } from '@perennial/service-kit/response';
 import { z } from 'zod';
 
 export const waivedRowsSchema = model('WaivedRows', {
@@ -21,6 +21,7 @@ export const rejectionSchema = model('Rejection', {
   column: z.string().optional(),
   value: z.string().optional(),
   message: z.string(),
+  ...messageFields,
 });
 
 export const fixResultSchema = model('FixResult', {

@@ -41,7 +41,7 @@ export const tableCheckSchema = model('TableCheck', {
   verdict: z.enum(verdicts),
 });
 
-const caveats = z.array(z.object({ evidence: z.string() }));
+const caveats = z.array(z.object(evidenceFields));
 
 export const proofCoverageSchema = model('ProofCoverage', {
   counts: z.array(
@@ -190,7 +190,7 @@ const businessTotalSchema = model('BusinessTotal', {
   en: z.string(),
   at: instant,
   verdict: z.enum(verdicts),
-  evidence: z.string(),
+  ...evidenceFields,
   groups: z.number(),
   differing: z.number(),
   rows: z.array(totalLineSchema.extend({ group: z.array(z.string().nullable()) })),

@@ -19,7 +19,11 @@ const Line = ({ name, line }: { name: string; line: TotalLine }) => (
   </Table.Tr>
 );
 
-const Total = ({ total: { zh, en, evidence, rows, groups, sum } }: { total: ReportTotal }) => {
+const Total = ({
+  total: { zh, en, evidence, rows, groups, sum },
+}: {
+  total: Omit<ReportTotal, 'evidenceParams'>;
+}) => {
   const t = useT();
   const explain = useExplain();
   const locale = useLocale();

@@ -1,0 +1,96 @@
+/** Each kind of finding, from its producer to Chinese without the parser. */
+import { collision } from '@perennial/connectors/database/load/refusal';
+import { DdlRefused } from '@perennial/connectors/database/target/run-ddl';
+import { verifyInvariant } from '@perennial/connectors/database/verify/verify-invariant';
+import { summaryOf } from '@perennial/connectors/database/verify/verify-table';
+import { caveatsOf } from '@perennial/domain/migration/coverage/summary';
+import { evidenceOf, explained, planFinding } from '@perennial/domain/migration/message';
+import { thresholdFindings } from '@perennial/domain/migration/quarantine/thresholds';
+import { compareTotal } from '@perennial/domain/migration/report/totals';
+import { evaluateData } from '@perennial/domain/upgrade/data/evaluate';
+import { changesBetween, type DataReading } from '@perennial/domain/upgrade/data/reading';
+import { localizeFindings } from '@perennial/messages/findings';
+import { localize } from '@perennial/messages/localize';
+import { asEvidence, type Coded, evidenceIn, msg, multiline, trusted } from '@perennial/messages/message';
+import { expect, test } from 'vitest';
+import { unlessDdlRefused } from '../migration/complete-target.ts';
+import { stepResultOf } from '../migration/step-result.ts';
+import { observationOf } from '../site-upgrade/run-step.ts';
+import { briefEvidence, clipLines } from './capped.ts';
+
+/** `localize` has no parser to fall back on. */
+const byCode = (finding: Coded<'evidence'>): string => localize(trusted(evidenceIn(finding)), 'zh-CN');
+
+const onlyChinese = /^[^a-z]*\p{sc=Han}[^a-z]*$/u;
+const title = { zh: '库存', en: 'Stock' };
+
+test('a data comparison, also with a reading of an earlier release', () => {
+  const [failure, gap] = [msg('data.unreadable', { table: 'lot', detail: '42501' }), msg('data.noFolders')];
+  const earlier: DataReading = { at: 1, failures: [], gaps: [gap.message] };
+  const now: DataReading = { ...earlier, failures: [failure.message], messages: [failure, gap] };
+  const result = evaluateData(now, changesBetween(earlier, now), {
+    kind: 'restore',
+    declared: {},
+    data: undefined,
+  });
+  expect(result).toMatchObject({ verdict: 'inconclusive', evidence: `${failure.message}\n${gap.message}` });
+  expect(byCode(result)).toBe('表 lot 的改动未知：42501\n文件的改动未知：方案未配置 `data.folders`。');
+});
+
+test('clipped lines keep only their own codes', () => {
+  const clipped = clipLines(
+    multiline(['lot', 'hidden'].map((table) => msg('data.created', { table, now: 1 }))),
+    60,
+  );
+  expect(byCode(asEvidence(clipped))).toBe('新建了表 lot，共 1 行。\n…');
+  expect(JSON.stringify(clipped)).not.toContain('hidden');
+  const cutInside = multiline([msg('data.equal'), { message: `a\n${'hidden'.repeat(60)}` }]);
+  expect(clipLines(cutInside)).toEqual({ message: `${msg('data.equal').message}\na\n…` });
+});
+
+test('a failed step, whose summary has only the end of its output', () => {
+  const output = `HIDDEN${'0'.repeat(300)}`;
+  const seen = observationOf('schema', { result: 'failed', exitCode: 3, output, tookMs: 1, repeated: false });
+  expect(seen.evidence).toBe(`The step exited with code 3.\n${output}`);
+  expect(byCode(seen)).toMatch(onlyChinese);
+  expect(byCode(briefEvidence(seen))).toMatch(onlyChinese);
+  expect(JSON.stringify(briefEvidence(seen))).not.toContain('HIDDEN');
+});
+
+test('a violated invariant, whose rows stay out of the workflow', async () => {
+  const rows = async () => [['HIDDEN', '-3']];
+  const result = await verifyInvariant({ id: 'I1', title, target: 'SELECT' }, rows, rows);
+  expect(byCode(result)).toMatch(/^\p{sc=Han}+：\nHIDDEN, -3$/u);
+  expect(JSON.stringify(stepResultOf([result]))).not.toContain('HIDDEN');
+});
+
+test('a summary of differing rows, which is still a string in `text`', () => {
+  const summary = summaryOf([{ kind: 'missing', table: 'lot', key: ['1'] }], 2);
+  const result = evidenceOf('proof.rowsDiffer', { summary });
+  expect(result.text.params).toEqual({ summary: '1 missing in lot, and 2 more' });
+  expect(byCode(result)).toBe('源库与目标库不一致：lot 缺少 1 行、另有 2 处。');
+});
+
+test('a business total, a quarantine threshold and a refused statement', async () => {
+  const total = compareTotal(
+    { id: 'T', title, source: '', target: '' },
+    { source: [['1']], target: [['2']] },
+  );
+  const thresholds = thresholdFindings({}, [{ name: 'lot', read: 2, written: 1, quarantined: 1, merged: 0 }]);
+  const { findings } = await unlessDdlRefused(
+    Promise.reject(new DdlRefused(explained('target.ddl.outside', { object: 'lot' }))),
+  );
+  expect([total, ...thresholds, ...findings].map(byCode)).toEqual(
+    Array(4).fill(expect.stringMatching(/\p{sc=Han}/u)),
+  );
+});
+
+test('a notice to the signers', () => {
+  const { notices } = caveatsOf([planFinding('info', '', 'scope.joinedOnly', { tables: 'LOT' }, 'notice')]);
+  expect(notices.map(byCode)).toEqual([expect.stringMatching(/\p{sc=Han}/u)]);
+});
+
+test('a rejected row, in a table whose name the parser cannot read', () => {
+  const { reason } = collision({ row: 0, line: 0, table: 'A. B' });
+  expect(localizeFindings({ reasons: [reason] }, 'zh-CN').reasons[0]?.message).toMatch(onlyChinese);
+});
