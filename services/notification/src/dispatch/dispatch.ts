@@ -125,12 +125,13 @@ const pauseFor = ({ mailRate, now }: DispatchDeps, pauses: Pauses, delivery: Del
 const sendOne = async (deps: DispatchDeps, pauses: Pauses, delivery: Delivery, span: Span): Promise<void> => {
   const { store, channels, now, onOutcome } = deps;
   const { id, address, tenant, ticket, letter, locale } = delivery;
+  // Before the first await, so that the mail rate's slots go to the deliveries in their order.
+  const pause = pauseFor(deps, pauses, delivery);
   if (isPersonalChannel(delivery.channel) && (await store.erasures.isErasedAddress(tenant, address))) {
     await reportUnsent(deps, delivery);
     const [at, error] = [now(), english('sender.erased')];
     return settle(deps, delivery, { error, at, retryAt: at, park: true, attempted: false });
   }
-  const pause = pauseFor(deps, pauses, delivery);
   if (pause) {
     span.fail('paused');
     const park = isOverdue(delivery, now());

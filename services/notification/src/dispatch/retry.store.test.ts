@@ -60,7 +60,7 @@ const queue = (name: string, over: Partial<Delivery> = {}) =>
     }).map((delivery) => ({ ...delivery, id: `${scope.tenant}/${name}`, ...over })),
   );
 const toHook = { channel: 'webhook', recipient: 'erp', address: 'erp' } as const;
-const sendAfter = (ms: number, more: Pick<DispatchDeps, 'mailRate'> = {}): Promise<number> => {
+const sendAfter = (ms: number, more: Partial<DispatchDeps> = {}): Promise<number> => {
   now += ms;
   return sendOnce(
     { store, channels, logger, now: () => now, intakeUrl: '', consoleUrl: '', ...more },
@@ -117,6 +117,23 @@ test('mail beyond the configured rate waits, but a page does not', async () => {
   expect(await states()).toEqual({ a: 'sent', b: 'sent', c: 'queued', page: 'sent' });
   await sendAfter(minute, limit);
   expect(await states()).toMatchObject({ c: 'sent' });
+});
+
+test('the oldest mail gets the last slot of the rate, even if the store responds for a later one first', async () => {
+  const laterAsked = Promise.withResolvers();
+  const isErasedAddress = async (tenant, address) => {
+    if (address === 'early@vendor.example') await laterAsked.promise;
+    const erased = await store.erasures.isErasedAddress(tenant, address);
+    laterAsked.resolve();
+    return erased;
+  };
+  const slow = { ...store, erasures: { ...store.erasures, isErasedAddress } };
+  await queue('early', { address: 'early@vendor.example' });
+  await queue('later');
+  await sendAfter(0, { store: slow, mailRate: mailRate(1) });
+  expect(await states()).toEqual({ early: 'sent', later: 'queued' });
+  await sendAfter(minute);
+  expect(await states()).toEqual({ early: 'sent', later: 'sent' });
 });
 
 test('a delivery is retried for three days from its first failure, and for three more after a replay', async () => {
