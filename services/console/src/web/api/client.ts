@@ -19,7 +19,7 @@ const withNamesInProblem = async (response: Response): Promise<Response> => {
   )
     return response;
   const { rewordProblem } = await import('../i18n/problem.ts');
-  return new Response(JSON.stringify(rewordProblem(await response.json())), response);
+  return new Response(JSON.stringify(await rewordProblem(await response.json())), response);
 };
 
 /** A network failure is an `ApiError` with status 0. */

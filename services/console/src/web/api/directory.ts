@@ -24,8 +24,10 @@ const none: Directory = {
   names: [],
 };
 
+export const directoryQuery = { ...queries.tickets.directory.queryOptions(), staleTime: 5 * 60_000 };
+
 export const useDirectory = (): Directory => {
-  const { data } = useQuery({ ...queries.tickets.directory.queryOptions(), staleTime: 5 * 60_000 });
+  const { data } = useQuery(directoryQuery);
   return data ?? none;
 };
 

@@ -1,13 +1,17 @@
 /** Rewords what the services report: the names of sites in place of their ids. */
 import type { Problem } from '@perennial/client/client';
-import { withSiteNames } from '../api/directory.ts';
-import { queries, queryClient } from '../api/reporting.ts';
+import { directoryQuery, withSiteNames } from '../api/directory.ts';
+import { queryClient } from '../api/reporting.ts';
 
-const reword = (text: string): string =>
-  withSiteNames(text, queryClient.getQueryData(queries.tickets.directory.queryKey()));
-
-export const rewordProblem = ({ detail, errors, ...problem }: Problem): Problem => ({
-  ...problem,
-  detail: reword(detail),
-  errors: errors?.map((fault) => ({ ...fault, message: reword(fault.message) })),
-});
+export const rewordProblem = async ({ detail, errors, ...problem }: Problem): Promise<Problem> => {
+  // The names may still be loading. Without them, as while their service is down, the error is shown with its ids.
+  const state = queryClient.getQueryState(directoryQuery.queryKey);
+  if (state?.fetchStatus === 'fetching' && state.fetchFailureCount === 0)
+    await queryClient.prefetchQuery({ ...directoryQuery, staleTime: 0 });
+  const directory = queryClient.getQueryData(directoryQuery.queryKey);
+  return {
+    ...problem,
+    detail: withSiteNames(detail, directory),
+    errors: errors?.map((fault) => ({ ...fault, message: withSiteNames(fault.message, directory) })),
+  };
+};
