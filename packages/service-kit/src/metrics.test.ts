@@ -26,3 +26,11 @@ test('two services in one process have figures of their own', async () => {
   createGauge(one, 'rows_waiting', 'Rows that wait', async () => 1);
   expect(await linesOf(other, 'rows_waiting')).toEqual([]);
 });
+
+test('they share the collectors of the process, each under its own name', async () => {
+  const [one, other] = [createMetrics('one'), createMetrics('other')];
+  const name = 'nodejs_eventloop_lag_max_seconds';
+  expect(one.registry.getSingleMetric(name)).toBe(other.registry.getSingleMetric(name));
+  expect(await linesOf(one, name)).toEqual([expect.stringContaining('{service="one"}')]);
+  expect(await linesOf(other, name)).toEqual([expect.stringContaining('{service="other"}')]);
+});

@@ -8,11 +8,21 @@ export type Metrics = {
   sources: (() => Promise<string>)[];
 };
 
+let ofProcess: Registry | undefined;
+
+/** Collected once, because the collectors' timers and observers cannot be stopped. */
+const processMetrics = (): Registry => {
+  if (!ofProcess) {
+    ofProcess = new Registry();
+    collectDefaultMetrics({ register: ofProcess });
+  }
+  return ofProcess;
+};
+
 /** A registry of its own for each app, so that two apps in one process do not clash. */
 export const createMetrics = (service: string): Metrics => {
-  const registry = new Registry();
+  const registry = Registry.merge([processMetrics()]);
   registry.setDefaultLabels({ service });
-  collectDefaultMetrics({ register: registry });
   const requests = new Histogram({
     name: 'http_request_duration_seconds',
     help: 'Time to answer, by route pattern and status',
