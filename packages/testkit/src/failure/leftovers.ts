@@ -21,12 +21,14 @@ const isOurs = (pid: string, mark: string): boolean =>
   read(pid, 'status').includes(`\nPPid:\t${process.pid}\n`) ||
   read(pid, 'environ').split('\0').includes(mark);
 
+/** An empty command line does not tell: a zombie has none, but neither has a process in the middle of `exec`. */
+const isAlive = (pid: string): boolean => /^State:\t[^ZX]/m.test(read(pid, 'status'));
+
 const running = (mark: string): Leftover[] =>
   (existsSync('/proc/self') ? readdirSync('/proc') : [])
     .filter((name) => /^\d+$/.test(name) && Number(name) !== process.pid && isOurs(name, mark))
-    .map((pid) => ({ pid: Number(pid), command: read(pid, 'cmdline').replaceAll('\0', ' ').trim() }))
-    // A zombie has no command line.
-    .filter(({ command }) => command !== '');
+    .filter(isAlive)
+    .map((pid) => ({ pid: Number(pid), command: read(pid, 'cmdline').replaceAll('\0', ' ').trim() }));
 
 /**
  * Gives them `graceMs` to end, and then kills and returns the rest.
