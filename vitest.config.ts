@@ -68,15 +68,17 @@ export default defineConfig(({ mode }) => {
       // Loading the sources once per worker, by Node itself, saves more time than most files take to run.
       isolate: false,
       experimental: { viteModuleRunner: false, nodeLoader: false },
-      // Processes that tests start share compiled code.
       env: {
+        // Page faults are slow on virtual machines, and huge pages need fewer. The soak run measures memory.
+        ...(!soak && { GLIBC_TUNABLES: 'glibc.malloc.hugetlb=1' }),
+        // Processes that tests start share compiled code.
         NODE_COMPILE_CACHE: join(import.meta.dirname, '.devstack', 'compiled'),
         ...(soak && { SOAK: '1' }),
       },
       maxWorkers: 3,
       sequence: { groupOrder: 1 },
       // Fewer garbage collections: tests are short of CPU, not of memory.
-      execArgv: ['--max-semi-space-size=64'],
+      execArgv: ['--max-semi-space-size=64', '--no-parallel-scavenge'],
       setupFiles,
       testTimeout: soak ? 600_000 : 60_000,
       hookTimeout: 90_000,

@@ -7,6 +7,9 @@ export const wholeNumber = (name: string, fallback: number): number => {
   return value;
 };
 
+/** False in benchmarks and other scripts that use these fixtures. */
+export const underVitest: boolean = process.env.VITEST === 'true';
+
 /** Set by `npm run test:soak`. */
 export const soak: boolean = process.env.SOAK === '1';
 

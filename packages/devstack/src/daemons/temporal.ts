@@ -7,6 +7,9 @@ import { daemonBinary } from '../setup/daemons.mjs';
 /** Time skipping is for tests, fairness for tenants; both are off in a server by default. */
 const dynamicConfig = ['frontend.WorkflowTimeSkippingEnabled=true', 'matching.enableFairness=true'];
 
+/** Tests create many short-lived task queues, and each of the default four partitions costs CPU. */
+const onePartition = ['matching.numTaskqueueReadPartitions=1', 'matching.numTaskqueueWritePartitions=1'];
+
 /**
  * A commit is synced once before it is answered, so a power cut takes no acknowledged history. A disposable server waits
  * for no disk, and still loses nothing when it is killed. Source: SQLite, "Write-Ahead Logging".
@@ -46,7 +49,10 @@ export const temporalSpec = (
     `${ports.temporalHttp}`,
     '--metrics-port',
     `${ports.temporalMetrics}`,
-    ...dynamicConfig.flatMap((value) => ['--dynamic-config-value', value]),
+    ...[...dynamicConfig, ...(disposable ? onePartition : [])].flatMap((value) => [
+      '--dynamic-config-value',
+      value,
+    ]),
   ],
   // Tests are short of CPU, not of memory.
   env: disposable ? { ...place.env, GOGC: '400' } : place.env,

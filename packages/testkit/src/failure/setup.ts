@@ -7,6 +7,10 @@ import { endLeftovers } from './leftovers.ts';
 
 const mark = markChildren();
 
+/** Ctrl-C does not reach the servers that run in sessions of their own. */
+const interrupt = (): void => void endLeftovers(mark, 0).finally(() => process.kill(process.pid, 'SIGKILL'));
+process.once('SIGINT', interrupt);
+
 afterEach(async ({ task }) => {
   if (task.result?.state === 'fail')
     await saveEvidence(`${basename(task.file.name)} ${task.name}`, task.result.errors);
@@ -14,6 +18,7 @@ afterEach(async ({ task }) => {
 
 afterAll(async () => {
   const left = await endLeftovers(mark, 30_000);
+  process.off('SIGINT', interrupt);
   if (left.length > 0)
     throw new Error(
       `the file left processes behind:\n${left.map(({ command }) => `  ${command}`).join('\n')}`,

@@ -12,7 +12,7 @@ import type { Demo, Ready } from '@perennial/devstack/ready';
 import { services as all, type NodeProcess } from '@perennial/devstack/services';
 import { pingStore, setUpStore, setUpTemporal } from '@perennial/devstack/setup-remote';
 import { runStack } from '@perennial/devstack/stack';
-import { bundledPrograms, delaySeed, sized } from '../env.ts';
+import { delaySeed, sized, underVitest } from '../env.ts';
 import { keepOnFailure, saveEvidence } from '../failure/evidence.ts';
 import { saveHistories } from '../failure/histories.ts';
 import { programPath } from '../programs.ts';
@@ -25,7 +25,7 @@ export type TestStackOptions = {
   mail?: boolean;
   /** Server parameters of MongoDB, as `name=value`. */
   storeParameters?: readonly string[];
-  /** The data need not outlast a power cut, so it is kept in memory where possible. Default false. */
+  /** Saves CPU: the data is kept in memory where possible, and services poll and collect garbage less. Default false. */
   disposable?: boolean;
   /** Settings for the services on top of the addresses. */
   serviceEnv?: Record<string, string>;
@@ -63,6 +63,13 @@ const memoryFolder = (): string | undefined => {
   return bavail * bsize > 4 * 2 ** 30 ? `/dev/shm/perennial-test-${process.getuid?.()}` : undefined;
 };
 
+const savingCpu = {
+  // Idle services would take a third of a core.
+  env: { POLL_PAUSE_MS: '1000' },
+  // The services' own flags collect garbage often, to save memory.
+  nodeArgs: ['--max-semi-space-size=32', '--heap-growing-percent=200', '--no-parallel-scavenge'],
+};
+
 const chosen = (wanted: TestStackOptions['services'] = []): NodeProcess[] =>
   Array.isArray(wanted) ? all.filter((s) => wanted.includes(s.name)) : wanted ? all : [];
 
@@ -83,11 +90,9 @@ export const startStack = async (options: TestStackOptions = {}): Promise<TestSt
   const services = chosen(options.services).map((one) => ({
     ...one,
     main: relative(root, programPath(one.main)),
+    nodeArgs: [...(one.nodeArgs ?? []), ...(options.disposable ? savingCpu.nodeArgs : [])],
   }));
-  // Idle services would take a third of a core from the journeys. The other stacks keep the default.
-  const pause: Record<string, string> =
-    bundledPrograms && options.disposable ? { POLL_PAUSE_MS: '1000' } : {};
-  const serviceEnv = { ...pause, ...options.serviceEnv };
+  const serviceEnv = { ...(options.disposable && savingCpu.env), ...options.serviceEnv };
   const { seed } = options;
   const stack = await runStack({
     place: { root, dir, env: inherited(environment, remoteTemporal(environment) === undefined) },
@@ -100,7 +105,9 @@ export const startStack = async (options: TestStackOptions = {}): Promise<TestSt
     // Without a running service, nothing else aborts the transaction of a process that a test has killed.
     storeParameters: [`transactionLifetimeLimitSeconds=${sized(12, 60)}`, ...(options.storeParameters ?? [])],
     disposable: options.disposable ?? false,
-    detached: false,
+    // As in `npm start`. MongoDB yields the CPU after each command, and Linux shares CPU by session: in the session of
+    // busy tests, a command would take five times as long.
+    detached: underVitest,
     log: () => {},
     signal: new AbortController().signal,
     hooks: {
