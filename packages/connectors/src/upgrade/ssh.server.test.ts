@@ -67,9 +67,7 @@ describe.skipIf(sshdMissing)(sshdTitle('who is let in, and who is believed'), ()
   });
 
   test('nothing is sent to a host with the wrong key', async () => {
-    const [kind, key = ''] = sshd.hostKeys.ed25519.split(' ');
-    const other = `${kind} ${key.replace(/.{4}$/, (end) => [...end].reverse().join(''))}`;
-    const refused = ask({ hostKey: other });
+    const refused = ask({ hostKey: ed25519Pair().public });
     await expect(refused).rejects.toThrow(SiteUnavailable);
     await expect(refused).rejects.toThrow(/The ssh-ed25519 key of the host differs from the pinned key\./);
   });
@@ -79,6 +77,10 @@ describe.skipIf(sshdMissing)(sshdTitle('who is let in, and who is believed'), ()
     const failure = await ask({}, { key: 'hunter2' }).catch((error: unknown) => error);
     expect(failure).toBeInstanceOf(SiteUnavailable);
     expect(String(failure)).not.toContain('hunter2');
+  });
+
+  test('an invalid key for an unreachable host raises no uncaught error', async () => {
+    await expect(ask({ port: await freePort() }, { key: 'hunter2' })).rejects.toThrow(/privateKey/);
   });
 
   test('an internal host needs an allowlist entry', async () => {

@@ -37,9 +37,10 @@ const connect = async ({ host, port = 22, user, key, hostKey, allow }: SshOption
     client.on('error', fail);
     client.once('close', () => fail(new Error('the connection was closed')));
     client.once('ready', () => resolve(client));
+    const socket = new GuardedSocket({ allow, trusted: false }).setNoDelay().on('error', fail);
     try {
       client.connect({
-        sock: new GuardedSocket({ allow, trusted: false }).setNoDelay().connect(port, host),
+        sock: socket.connect(port, host),
         username: user,
         privateKey: key,
         algorithms: { serverHostKey: algorithms.get(kind) ?? [] },
@@ -54,7 +55,8 @@ const connect = async ({ host, port = 22, user, key, hostKey, allow }: SshOption
         keepaliveCountMax: 3,
       });
     } catch (error) {
-      // Thrown synchronously for an invalid private key.
+      // Thrown synchronously for an invalid private key, before the client has taken over the socket.
+      socket.destroy();
       fail(error instanceof Error ? error : new Error(String(error)));
     }
   });
