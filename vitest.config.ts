@@ -121,8 +121,6 @@ export default defineConfig(({ mode }) => {
           globalSetup: ['./test/e2e/global-setup.ts'],
           testTimeout: soak ? 600_000 : 120_000,
           hookTimeout: 180_000,
-          maxWorkers: 2,
-          sequence: { groupOrder: 0 },
         }),
       ],
     },

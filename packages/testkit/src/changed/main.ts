@@ -5,7 +5,7 @@ import { rootOf } from '@perennial/devstack/here';
 import { changedSince, featuresIn, testFilesIn } from './repository.ts';
 import { selectTests, type TestFile } from './select.ts';
 
-/** Two or three files run at a time, but each group of files waits for its last. */
+/** Three files run at a time, but a run waits for its last. */
 const parallelism = 1.8;
 
 const { positionals, values } = parseArgs({
