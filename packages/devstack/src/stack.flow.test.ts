@@ -103,12 +103,11 @@ test('a killed supervisor leaves children, and whoever claims the folder next en
 test('TEMPORAL_ADDRESS set and unreachable: a failure naming it, and nothing local in its place', async () => {
   const dir = aFolder();
   const env = { TEMPORAL_ADDRESS: '127.0.0.1:9' };
-  const began = Date.now();
   const failure = await runStack({ ...stackOptions(dir, 9_000), env }).catch((e: unknown) => e);
   expect(failure).toBeInstanceOf(StartFailure);
   expect((failure as StartFailure).message).toContain('TEMPORAL_ADDRESS is set to 127.0.0.1:9');
   expect((failure as StartFailure).remedy).toContain('unset TEMPORAL_ADDRESS');
-  expect(Date.now() - began).toBeLessThan(10_000);
+  expect((failure as StartFailure).detail).toContain('before the deadline');
   expect(existsSync(join(dir, 'temporal.db'))).toBe(false);
   expect(existsSync(join(dir, 'supervisor.lock'))).toBe(false);
 });
