@@ -40,6 +40,12 @@ export const addBlocker = <B extends Blocker>(
   same: (b: B) => boolean = () => true,
 ): boolean => {
   if (blockers.some((b) => b.step === blocker.step && b.finding === blocker.finding && same(b))) return false;
-  blockers.push({ ...blocker, reason: blocker.reason.slice(0, maxReasonLength) });
+  const stored = { ...blocker, reason: blocker.reason.slice(0, maxReasonLength) };
+  // The parameters would hold what was cut.
+  if (stored.reason !== blocker.reason) {
+    delete stored.reasonCode;
+    delete stored.reasonParams;
+  }
+  blockers.push(stored);
   return true;
 };

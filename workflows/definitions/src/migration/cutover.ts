@@ -8,9 +8,10 @@ import type {
   CutoverStep,
   MigrationRecord,
 } from '@perennial/domain/migration/run/rules';
-import { english } from '@perennial/messages/plain';
+import { english, msg } from '@perennial/messages/plain';
 import { gateOf } from '../flow/gates.ts';
 import { block, type Draft } from './draft.ts';
+import { ownText } from './own-text.ts';
 import { nextCutoverStep } from './work.ts';
 
 const compensationsOf: Partial<Record<CutoverStep, Compensation[]>> = {
@@ -105,7 +106,7 @@ export const endBackOut = (draft: Draft): boolean => {
   if (!record.abort)
     block(draft, {
       step: 'cut-over',
-      reason: english('run.cutoverCancelled', { why: reason }),
+      ...ownText(record, 'reason', msg('run.cutoverCancelled', { why: reason })),
       waivable: false,
     });
   return true;

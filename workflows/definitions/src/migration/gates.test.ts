@@ -31,12 +31,35 @@ test('a policy that knows no execution: its approval has ended, and is as good',
 test.each(['rejected', 'expired'] as const)('%s stops the run; retry asks for another', (state) => {
   const game = toApproval();
   game.outcome('M-1.load.1', state);
-  expect(game.record()).toMatchObject({ state: 'blocked', blockers: [{ step: 'approval' }] });
+  expect(game.record()).toMatchObject({
+    state: 'blocked',
+    blockers: [
+      {
+        step: 'approval',
+        reasonCode: 'run.approvalEnded',
+        reasonParams: { no: 'M-1.load.1', approvalState: state },
+      },
+    ],
+  });
   expect(game.say('retry', {})).toBeUndefined();
   expect(game.record().approvals.map((a) => a.no)).toEqual(['M-1.load.1', 'M-1.load.2']);
   // A late outcome of the first approval does not affect the second.
   game.outcome('M-1.load.1', 'executing');
   expect(game.record().phase).toBe('approval');
+});
+
+test('the blocker of an older run has no code, so its record stays as large as its history has it', () => {
+  const game = toApproval();
+  delete game.state().record.terms.storesCodes;
+  game.outcome('M-1.load.1', 'rejected');
+  expect(Object.keys(game.record().blockers[0])).toEqual(['step', 'reason', 'waivable', 'since']);
+});
+
+test('a blocker whose reason is cut keeps nothing of the rest', () => {
+  const game = toApproval();
+  game.feed({ type: 'asked', no: 'M-1.load.1', failed: `${'x'.repeat(300)} the rest` });
+  expect(game.record().blockers).toHaveLength(1);
+  expect(JSON.stringify(game.record().blockers)).not.toContain('the rest');
 });
 
 test('one that could not be opened is asked for again', () => {

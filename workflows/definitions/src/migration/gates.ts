@@ -1,10 +1,11 @@
 /** A migration's approval gates, and the handling of rejected or expired approvals. */
 import type { Gate, GateApproval } from '@perennial/domain/migration/run/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
-import { english } from '@perennial/messages/plain';
+import { msg } from '@perennial/messages/plain';
 import type { Outcome } from '../approval/contract.ts';
 import * as gates from '../flow/gates.ts';
 import { block, type Draft } from './draft.ts';
+import { ownText } from './own-text.ts';
 
 export const requestApproval = (draft: Draft, gate: Gate): string | undefined => {
   const policy = draft.state.record.terms.policies[gate];
@@ -20,7 +21,7 @@ const refuse = (draft: Draft, { gate, no, state }: GateApproval): void => {
   if (record.abort || record.outcome !== undefined) return;
   block(draft, {
     step: 'approval',
-    reason: english('run.approvalEnded', { no, approvalState: state }),
+    ...ownText(record, 'reason', msg('run.approvalEnded', { no, approvalState: state })),
     waivable: false,
   });
 };
@@ -30,8 +31,8 @@ export const handleApprovalOpened = (draft: Draft, asked: { no: string; failed?:
   const approval = gates.handleApprovalOpened(draft, asked);
   if (!approval || record.abort) return;
   if (approval.gate === 'rollback-late') delete record.rollback;
-  const reason = english('run.approvalNotOpened', { no: asked.no, detail: asked.failed ?? '' });
-  block(draft, { step: 'approval', reason, waivable: false });
+  const reason = msg('run.approvalNotOpened', { no: asked.no, detail: asked.failed ?? '' });
+  block(draft, { step: 'approval', ...ownText(record, 'reason', reason), waivable: false });
 };
 
 export const handleOutcome = (draft: Draft, outcome: Outcome): void => {

@@ -1,7 +1,7 @@
 /** Rebuilds the state of a migration whose workflow was lost. The stored record may lack its last few steps. */
 import { interruptedStep } from '@perennial/domain/flow/interruption/rules';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
-import { english } from '@perennial/messages/plain';
+import { english, msg, type Text } from '@perennial/messages/plain';
 import type { Outcome } from '../approval/contract.ts';
 import { draftOf } from '../flow/draft.ts';
 import { resumeGates } from '../flow/gates.ts';
@@ -13,14 +13,20 @@ import { block, type Draft } from './draft.ts';
 import { handleOutcome } from './gates.ts';
 import { rollbackStepNow } from './hypercare.ts';
 import { keyOf } from './keys.ts';
+import { ownText } from './own-text.ts';
 import type { WorkflowState } from './state.ts';
 import { loadSteps, resetTables } from './tables.ts';
 
 /** An activity learns from its heartbeats, within about 4 s, that its workflow has ended. */
 const quietMs = 10_000;
 
-const interrupt = (draft: Draft, reason: string): void => {
-  if (!draft.state.record.abort) block(draft, { step: interruptedStep, reason, waivable: false });
+const interrupt = (draft: Draft, reason: Text): void => {
+  if (!draft.state.record.abort)
+    block(draft, {
+      step: interruptedStep,
+      ...ownText(draft.state.record, 'reason', reason),
+      waivable: false,
+    });
 };
 
 /** Copies continue from the ledger in the target, and the phase's checks are repeated. */
@@ -42,7 +48,7 @@ const beforeCutover = (draft: Draft): void => {
   }
   state.quietUntil = now + quietMs;
   state.isUnconfirmed = true;
-  interrupt(draft, english('run.interrupted'));
+  interrupt(draft, msg('run.interrupted'));
 };
 
 /** Users may be locked out, so a cutover that has not switched them is backed out at once, as after any other failure. */
@@ -50,7 +56,7 @@ const inCutover = (draft: Draft): void => {
   const { cutover, phase } = draft.state.record;
   if (!cutover) return;
   if (phase === 'smoke' && !cutover.backOut) {
-    interrupt(draft, english('run.interruptedSwitched'));
+    interrupt(draft, msg('run.interruptedSwitched'));
     return;
   }
   cutover.interrupted = true;
@@ -67,7 +73,7 @@ const inCutover = (draft: Draft): void => {
 
 const inHypercare = (draft: Draft): void => {
   const { record } = draft.state;
-  if (!record.rollback && !record.finish) interrupt(draft, english('run.interruptedLive'));
+  if (!record.rollback && !record.finish) interrupt(draft, msg('run.interruptedLive'));
   if (record.rollback && rollbackStepNow(record) !== undefined) {
     record.rollback.interrupted = true;
     record.blockers = [];

@@ -4,10 +4,11 @@
  */
 import type { MigrationRecord, Rollback } from '@perennial/domain/migration/run/rules';
 import { rollbackSteps } from '@perennial/domain/migration/run/rules';
-import { english } from '@perennial/messages/plain';
+import { english, msg } from '@perennial/messages/plain';
 import { block, type Draft } from './draft.ts';
 import { requestApproval } from './gates.ts';
 import { nextRollbackStep } from './hypercare.ts';
+import { ownText } from './own-text.ts';
 import { addReverse } from './rounds.ts';
 
 export const beginRollback = (
@@ -51,7 +52,7 @@ export const endRollbackCancellation = (draft: Draft): void => {
   });
   block(draft, {
     step: 'rollback',
-    reason: english('run.rollbackCancelled', { why: off.reason }),
+    ...ownText(state.record, 'reason', msg('run.rollbackCancelled', { why: off.reason })),
     waivable: false,
   });
 };

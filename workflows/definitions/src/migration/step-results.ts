@@ -1,13 +1,14 @@
 /** Handles step results. Anything but a full pass blocks the run or backs out the cutover. */
 import type { AcceptedRisk, Finding, MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { Verdict } from '@perennial/domain/migration/verdict/rules';
-import { asReason, english } from '@perennial/messages/plain';
+import { asReason, msg } from '@perennial/messages/plain';
 import type { StepResult } from './activities.ts';
 import { handleBatch } from './batches.ts';
 import { backOut } from './cutover.ts';
 import { block, type Draft } from './draft.ts';
 import { rollbackStepNow } from './hypercare.ts';
 import { type StepName, type Work, workFor } from './keys.ts';
+import { ownText } from './own-text.ts';
 import { passStep } from './pass-step.ts';
 import { scheduleRecheck } from './recheck.ts';
 import { cancelRollback, mayCancelRollback } from './rollback.ts';
@@ -62,11 +63,17 @@ const openOf = (
       {
         id: '',
         verdict: 'inconclusive',
-        evidence: english('run.stepUnfinished', { migrationStep: work.step }),
+        ...ownText(record, 'evidence', msg('run.stepUnfinished', { migrationStep: work.step })),
       },
     ];
   if (verdict === 'passed' || named.length > 0) return open;
-  return [{ id: '', verdict, evidence: english('run.stepSilent', { migrationStep: work.step, verdict }) }];
+  return [
+    {
+      id: '',
+      verdict,
+      ...ownText(record, 'evidence', msg('run.stepSilent', { migrationStep: work.step, verdict })),
+    },
+  ];
 };
 
 const blockBy = (draft: Draft, { step, table }: Work, findings: Finding[]): void => {
@@ -115,7 +122,7 @@ export const handleResult = (draft: Draft, key: string, answer: StepResult): voi
   if (work.step === 'probe' && open.length === 0) {
     const fault = handleTables(draft, answer.tables);
     if (fault !== undefined) {
-      block(draft, { step: work.step, reason: fault, waivable: false });
+      block(draft, { step: work.step, ...ownText(record, 'reason', fault), waivable: false });
       return;
     }
   }

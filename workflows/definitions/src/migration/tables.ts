@@ -2,7 +2,7 @@
 import { maxPlanTables } from '@perennial/domain/migration/plan/rules';
 import { loadOf } from '@perennial/domain/migration/run/load/rules';
 import type { MigrationRecord, TableRun } from '@perennial/domain/migration/run/rules';
-import { english } from '@perennial/messages/plain';
+import { english, msg, type Text } from '@perennial/messages/plain';
 import type { StepResult } from './activities.ts';
 import { inBatches, isBatched, nextBatch } from './batches.ts';
 import { block, type Draft } from './draft.ts';
@@ -34,11 +34,11 @@ const fresh = ({
 export const handleTables = (
   { state: { record } }: Draft,
   found: StepResult['tables'] = [],
-): string | undefined => {
-  if (found.length === 0) return english('run.noTables');
+): Text | undefined => {
+  if (found.length === 0) return msg('run.noTables');
   if (found.length > maxPlanTables)
-    return english('run.tooManyTables', { count: found.length, max: maxPlanTables });
-  if (new Set(found.map((t) => t.name)).size < found.length) return english('run.duplicateTable');
+    return msg('run.tooManyTables', { count: found.length, max: maxPlanTables });
+  if (new Set(found.map((t) => t.name)).size < found.length) return msg('run.duplicateTable');
   record.tables = found.map(fresh);
   return undefined;
 };

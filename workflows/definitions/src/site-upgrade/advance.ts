@@ -1,7 +1,7 @@
 /** Automatic transitions after each event: start the next action, wait or finish. */
 
 import { isRollingBack, type SiteState } from '@perennial/domain/upgrade/site/rules';
-import { english } from '@perennial/messages/plain';
+import { english, msg, toField } from '@perennial/messages/plain';
 import { leaveOut } from '../flow/phase-clock.ts';
 import { type Action, isDown, letsUsersIn, nextAction, upgradeActions } from './actions.ts';
 import { block, type Draft } from './draft.ts';
@@ -36,7 +36,7 @@ const finishActions = (draft: Draft): void => {
   else if (state.overran >= maxOverruns)
     block(draft, {
       step: 'window',
-      reason: english('site.overran', { count: state.overran }),
+      ...toField('reason', msg('site.overran', { count: state.overran })),
       waivable: false,
     });
 };

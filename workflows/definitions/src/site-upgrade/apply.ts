@@ -2,7 +2,7 @@
 
 import { interruptedStep } from '@perennial/domain/flow/interruption/rules';
 import { isRollingBack } from '@perennial/domain/upgrade/site/rules';
-import { english } from '@perennial/messages/plain';
+import { msg, toField } from '@perennial/messages/plain';
 import { draftOf } from '../flow/draft.ts';
 import { type FlushEvent, handleFlush, isFlush } from '../flow/flush.ts';
 import { handleSignalSent, resumeGates } from '../flow/gates.ts';
@@ -55,15 +55,15 @@ export const begin = (
   );
   if (called && record.outcome === undefined) {
     const reason = isRollingBack(record)
-      ? english('site.lostInRollback')
-      : english('site.workflowLost', { siteStage: record.stage });
+      ? msg('site.lostInRollback')
+      : msg('site.workflowLost', { siteStage: record.stage });
     if (isResumable) restoreCheckpoint(draft, checkpoint);
     if (isResumable && record.approvals)
       for (const outcome of atGate(draft, (gate) => resumeGates(gate, approvals)))
         handleOutcome(draft, outcome);
     // A held rollback waits for people already.
     if (!isResumable || !record.heldRollback)
-      block(draft, { step: interruptedStep, reason, waivable: false });
+      block(draft, { step: interruptedStep, ...toField('reason', reason), waivable: false });
     if (isResumable) draft.state.reflush = true;
     advance(draft);
   }

@@ -16,7 +16,7 @@ import {
   type SiteUpgrade,
   writtenSince,
 } from '@perennial/domain/upgrade/site/rules';
-import { english } from '@perennial/messages/plain';
+import { english, msg, type Text, toField } from '@perennial/messages/plain';
 import type { Outcome } from '../approval/contract.ts';
 import type { ApprovalOpened } from '../flow/approvals.ts';
 import { maxReasonLength } from '../flow/draft.ts';
@@ -65,9 +65,9 @@ const unblock = ({ state: { record } }: Draft): void => {
   record.blockers = record.blockers.filter(({ step }) => step !== heldStep);
 };
 
-const blockFor = (draft: Draft, reason: string): void => {
+const blockFor = (draft: Draft, reason: Text): void => {
   unblock(draft);
-  block(draft, { step: heldStep, reason, waivable: false });
+  block(draft, { step: heldStep, ...toField('reason', reason), waivable: false });
 };
 
 const hold = (
@@ -129,7 +129,7 @@ const decide = (draft: Draft, loss: Loss): void => {
   held.approval = atGate(draft, (gate) =>
     gates.requestApproval(gate, `${lossGatePrefix}${site}`, lossPolicyId),
   );
-  blockFor(draft, english('site.lossUnsigned', { no: held.approval }));
+  blockFor(draft, msg('site.lossUnsigned', { no: held.approval }));
 };
 
 export const handleCount = (draft: Draft, result: Answered<{ loss: Loss }>): void => {
@@ -147,7 +147,7 @@ export const handleCount = (draft: Draft, result: Answered<{ loss: Loss }>): voi
 
 export const handleApprovalOpened = (draft: Draft, opened: ApprovalOpened): void => {
   if (atGate(draft, (gate) => gates.handleApprovalOpened(gate, opened)))
-    blockFor(draft, english('run.approvalNotOpened', { no: opened.no, detail: opened.failed ?? '' }));
+    blockFor(draft, msg('run.approvalNotOpened', { no: opened.no, detail: opened.failed ?? '' }));
 };
 
 export const handleOutcome = (draft: Draft, outcome: Outcome): void => {
@@ -157,8 +157,7 @@ export const handleOutcome = (draft: Draft, outcome: Outcome): void => {
   if (approval.state === 'approved')
     atGate(draft, (gate) => gates.beginExecution(gate, approval, systemActor));
   else if (approval.state === 'executing') release(draft, held);
-  else if (approval.state !== 'pending')
-    blockFor(draft, english('site.lossNotAccepted', { no: approval.no }));
+  else if (approval.state !== 'pending') blockFor(draft, msg('site.lossNotAccepted', { no: approval.no }));
 };
 
 /** The site stays on the new version. */

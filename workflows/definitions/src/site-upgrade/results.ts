@@ -3,7 +3,7 @@
 import { verdictOf } from '@perennial/domain/migration/verdict/rules';
 import { losesData } from '@perennial/domain/upgrade/loss/rules';
 import { isRollingBack, type StepRun } from '@perennial/domain/upgrade/site/rules';
-import { asEvidence, asReason, english, evidenceIn } from '@perennial/messages/plain';
+import { asEvidence, asReason, english, evidenceIn, msg, toField } from '@perennial/messages/plain';
 import { type Action, isDown, nextAction } from './actions.ts';
 import type { Measurement, SiteAnswer, SiteResult, WindowResult } from './activities.ts';
 import { leaveWindow, nextSoakCheck } from './advance.ts';
@@ -52,7 +52,7 @@ const openOf = (
   const open = results.filter((r) => r.verdict !== 'passed' && !isAccepted(r));
   return results.length > 0
     ? open
-    : [{ id: action.name, verdict: 'inconclusive', evidence: english('health.nothingMeasured'), tookMs: 0 }];
+    : [{ id: action.name, verdict: 'inconclusive', ...asEvidence(msg('health.nothingMeasured')), tookMs: 0 }];
 };
 
 export const completeAction = (draft: Draft, action: Action): void => {
@@ -191,7 +191,7 @@ export const handleWindow = (draft: Draft, key: string, { window }: WindowResult
   else
     block(draft, {
       step: 'window',
-      reason: english('site.noWindow', { duration: hours(asking.needMs) }),
+      ...toField('reason', msg('site.noWindow', { duration: hours(asking.needMs) })),
       waivable: false,
     });
 };

@@ -8,7 +8,7 @@ import {
   upgradePhases,
 } from '@perennial/domain/upgrade/run/phases/rules';
 import { isSigned, type UpgradeOutcome, type UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
-import { english } from '@perennial/messages/plain';
+import { msg, toField } from '@perennial/messages/plain';
 import { gateOf, requestApproval } from '../flow/gates.ts';
 import { block, type Draft, hasBegun, sendAll } from './draft.ts';
 import { beginRehearsal } from './rehearsal.ts';
@@ -108,7 +108,7 @@ const advanceRollback = (draft: Draft): boolean => {
   delete record.rollback;
   block(draft, {
     step: blockerOf(wave),
-    reason: english('upgrade.waveRolledBack'),
+    ...toField('reason', msg('upgrade.waveRolledBack')),
     waivable: false,
   });
   return true;

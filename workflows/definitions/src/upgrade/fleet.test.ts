@@ -153,7 +153,16 @@ test('nothing begins at a customer without the signatures for exactly this plan'
   fleet.outcome('U-1.plan.1', 'executing');
   expect(fleet.record().phase).toBe('approval');
   fleet.outcome('U-1.plan.2', 'rejected');
-  expect(fleet.record()).toMatchObject({ state: 'blocked', blockers: [{ step: 'approval' }] });
+  expect(fleet.record()).toMatchObject({
+    state: 'blocked',
+    blockers: [
+      {
+        step: 'approval',
+        reasonCode: 'upgrade.retryApproval',
+        reasonParams: { why: { messageCode: 'risk.state' } },
+      },
+    ],
+  });
   fleet.say('retry', {});
   expect(fleet.state().asking).toEqual(['U-1.plan.3']);
   expect(fleet.did.filter(({ site }) => site !== 'staging')).toEqual([]);

@@ -4,7 +4,7 @@ import { systemActor } from '@perennial/domain/scope/rules';
 import { rehearsalGates } from '@perennial/domain/upgrade/rehearsal/rules';
 import type { UpgradeGate, UpgradePhase } from '@perennial/domain/upgrade/run/phases/rules';
 import { noSites, type WaveRun } from '@perennial/domain/upgrade/run/rules';
-import { asReason, english } from '@perennial/messages/plain';
+import { asReason, msg, type Text, toField } from '@perennial/messages/plain';
 import type { Outcome } from '../approval/contract.ts';
 import * as gates from '../flow/gates.ts';
 import { leaveOut } from '../flow/phase-clock.ts';
@@ -63,7 +63,7 @@ export const handleResult = (draft: Draft, key: string, answer: StepAnswer): voi
   // A plan without new waves is valid if there are sites to retry.
   const isForNobody = (answer.waves ?? []).length === 0 && !draft.state.record.waves.some(hasLeft);
   if (step === 'planSites' && open.length === 0 && isForNobody) {
-    block(draft, { step, reason: english('upgrade.noSiteLeft'), waivable: false });
+    block(draft, { step, ...toField('reason', msg('upgrade.noSiteLeft')), waivable: false });
     return;
   }
   for (const { id, verdict, waivable, ...finding } of open)
@@ -93,19 +93,19 @@ export const handleLostChild = (draft: Draft, wave: number, reason: string): voi
   }
 };
 
-const refuse = (draft: Draft, reason: string): void => {
+const refuse = (draft: Draft, reason: Text): void => {
   const { record } = draft.state;
   if (!record.abort && record.outcome === undefined)
     block(draft, {
       step: 'approval',
-      reason: english('upgrade.retryApproval', { why: reason }),
+      ...toField('reason', msg('upgrade.retryApproval', { why: reason })),
       waivable: false,
     });
 };
 
 export const handleApprovalOpened = (draft: Draft, asked: { no: string; failed?: string }): void => {
   if (gates.handleApprovalOpened<UpgradeGate>(draft, asked))
-    refuse(draft, english('run.approvalNotOpened', { no: asked.no, detail: asked.failed ?? '' }));
+    refuse(draft, msg('run.approvalNotOpened', { no: asked.no, detail: asked.failed ?? '' }));
 };
 
 export const handleOutcome = (draft: Draft, outcome: Outcome): void => {
@@ -113,7 +113,7 @@ export const handleOutcome = (draft: Draft, outcome: Outcome): void => {
   if (!approval) return;
   const { no, state } = approval;
   if (state === 'rejected' || state === 'expired')
-    refuse(draft, english('risk.state', { no, approvalState: state }));
+    refuse(draft, msg('risk.state', { no, approvalState: state }));
   if (state === 'approved' && rehearsalGates.some((gate) => gate === approval.gate)) {
     // The customer's policy has no execution step.
     approval.state = 'executing';

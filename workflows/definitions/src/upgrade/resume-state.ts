@@ -2,7 +2,7 @@
 import { interruptedStep } from '@perennial/domain/flow/interruption/rules';
 import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
-import { english } from '@perennial/messages/plain';
+import { english, msg, toField } from '@perennial/messages/plain';
 import type { Outcome } from '../approval/contract.ts';
 import { draftOf } from '../flow/draft.ts';
 import { gateOf, resumeGates } from '../flow/gates.ts';
@@ -53,7 +53,7 @@ export const resumeUpgrade = (
   sendAll(draft, { name: 'report' });
   if (abort) sendAll(draft, { name: 'abort', by: abort.by, reason: abort.reason });
   else if (phases.length > 0 && !rollback)
-    block(draft, { step: interruptedStep, reason: english('run.interrupted'), waivable: false });
+    block(draft, { step: interruptedStep, ...toField('reason', msg('run.interrupted')), waivable: false });
   advance(draft);
   return draft.state;
 };

@@ -1,6 +1,6 @@
 /** Starts waves in order, handles their reports and rolls them back. */
 import { addCounts, noSites, type UpgradeRecord, type WaveRun } from '@perennial/domain/upgrade/run/rules';
-import { english } from '@perennial/messages/plain';
+import { english, msg, toField } from '@perennial/messages/plain';
 import type { WaveStatusReport } from '../wave/contract.ts';
 import { block, type Draft, hasBegun, noteBlockedSites, send } from './draft.ts';
 
@@ -54,7 +54,7 @@ const stopRollback = (draft: Draft, { number, kept }: WaveStatusReport): void =>
   delete state.turning;
   block(draft, {
     step: 'rollback',
-    reason: english('site.keptInWave', { sites: kept.sites }),
+    ...toField('reason', msg('site.keptInWave', { sites: kept.sites })),
     waivable: false,
   });
 };

@@ -20,6 +20,8 @@ export type RunTerms = {
    * after their table was read would stay quarantined. Absent in runs of earlier releases.
    */
   followsFirst?: true;
+  /** The workflow's own blockers have message codes. Absent in older runs. */
+  storesCodes?: true;
   /**
    * A rehearsal includes thresholds and smoke checks, and a full comparison precedes each request for a go. Runs of earlier
    * releases get it on upgrade.
@@ -71,6 +73,7 @@ export const termsOf = (plan: Plan): RunTerms => {
     freezeMs: cutover?.freezeMs ?? hour,
     reverseWindowMs: cutover?.reverseWindowMs ?? 3 * day,
     followsFirst: true,
+    storesCodes: true,
     fullChecks: true,
     ...(plan.loadOnly ? { loadOnly: true } : {}),
   };

@@ -214,6 +214,7 @@ export const migrationTermsSchema = model('MigrationTerms', {
   freezeMs: z.number(),
   reverseWindowMs: z.number(),
   followsFirst: z.literal(true).optional(),
+  storesCodes: z.literal(true).optional(),
   fullChecks: z.literal(true).optional(),
   loadOnly: z.literal(true).optional(),
 });

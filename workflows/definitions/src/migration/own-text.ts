@@ -1,0 +1,12 @@
+import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
+import { type Coded, type Text, toField } from '@perennial/messages/plain';
+
+/**
+ * A text that the workflow itself words. An older run stores no code: a larger record may be written in more parts,
+ * which could change the order of the commands in its history.
+ */
+export const ownText = <Field extends string>(
+  { terms }: MigrationRecord,
+  field: Field,
+  text: Text,
+): Coded<Field> => toField(field, terms.storesCodes ? text : { message: text.message });
