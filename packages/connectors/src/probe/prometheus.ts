@@ -25,5 +25,5 @@ export const queryPrometheus = async (
   const value: unknown = Array.isArray(sample) ? sample[1] : undefined;
   return typeof value === 'string' && Number.isFinite(Number(value))
     ? { value, ...asEvidence(msg('health.prometheus', { value })) }
-    : { ...asEvidence(msg('health.prometheus', { value: String(value) })) };
+    : asEvidence(msg('health.prometheus', { value: String(value) }));
 };
