@@ -1,5 +1,5 @@
 import { type ApprovalEventKind, approvalEventKinds } from '@perennial/domain/approval/rules';
-import { anApproval } from '@perennial/testkit/flow/an-approval';
+import { anApproval, aSummary } from '@perennial/testkit/flow/an-approval';
 import { expect, test } from 'vitest';
 import { approvalText } from './approval.ts';
 
@@ -24,26 +24,62 @@ const event = (kind: ApprovalEventKind, over: object = {}) => ({
   ...over,
 });
 
-test('a request says what is signed, who is missing, and that no reply signs', () => {
-  expect(approvalText(event('requested'), record, 'en')).toEqual({
-    subject: '[M-1.cutover.1] cut over to 9.0',
-    text: [
-      'Your signature is requested:',
-      'I agree to the cutover.',
-      'Awaiting: QA, Lead, Customer owner.',
-      '',
-      'Sign or reject in the console, or with: perennial approve M-1.cutover.1',
-      'Replying to this email does not sign the approval.',
-      '',
-    ].join('\n'),
+const url = 'https://desk.example/approvals/M-1.cutover.1';
+const reader = (locale, over = {}) => ({ locale, url, isSigner: true, isGroup: false, ...over });
+const summarized = anApproval({ summary: aSummary() });
+
+test('a request has the summary, who is missing, and the link last', () => {
+  expect(approvalText(event('requested'), summarized, reader('zh-CN'))).toEqual({
+    subject: '请签署：一厂割接',
+    text: `请您审阅并签署以下事项。
+待签署：质量负责人、组长、客户负责人。
+
+同意改用新系统。
+
+签署内容：
+- 物料
+- 库存
+费用：另收 ¥800.00。
+如果不同意：继续使用旧系统。
+
+回复本消息不构成签署。请打开以下链接签署或驳回：
+${url}
+`,
   });
 });
 
-test('in Chinese the statement is the Chinese one, with reason and due instant', () => {
-  const { text } = approvalText(event('glass-broken', { reason: '产线停摆' }), record, 'zh-CN');
-  expect(text).toContain(
-    '紧急批准：Author 已单独批准，请于 2026-03-03 09:00:00 (UTC+08:00) 前复核：\n同意切换。\n原因：产线停摆',
+test('without a summary it has the statement, with reason and due instant', () => {
+  const { subject, text } = approvalText(
+    event('glass-broken', { reason: '产线停摆' }),
+    record,
+    reader('zh-CN'),
   );
+  expect(subject).toBe('请复核：cut over to 9.0');
+  expect(text).toContain(
+    '紧急批准：Author 已单独批准，须于 2026-03-03 09:00:00 (UTC+08:00) 前复核。\n原因：产线停摆',
+  );
+  expect(text).toContain('同意切换。');
+});
+
+test('a group chat gets only the link', () => {
+  expect(approvalText(event('requested'), summarized, reader('en', { isGroup: true }))).toEqual({
+    subject: 'An approval has been updated',
+    text: `Details:\n${url}\n`,
+  });
+});
+
+test('a missed deadline names no rejecter, and asks for no signature', () => {
+  const late = event('rejected', {
+    actor: { id: 'system', kind: 'system' },
+    reason: 'not signed before the deadline',
+  });
+  const { text } = approvalText(
+    late,
+    { ...summarized, state: 'rejected' },
+    reader('zh-CN', { isSigner: false }),
+  );
+  expect(text).toMatch(/^以下事项逾期未签署，视为驳回。/);
+  expect(text).not.toMatch(/deadline|签署或驳回/);
 });
 
 /** What nobody is written to about. */
@@ -53,6 +89,6 @@ test.each(approvalEventKinds.filter((kind) => !silent.includes(kind)))(
   '%s has words in both languages',
   (kind) => {
     for (const locale of ['en', 'zh-CN'] as const)
-      expect(approvalText(event(kind), record, locale).text).toContain(record.statement[locale]);
+      expect(approvalText(event(kind), record, reader(locale)).text).toContain(record.statement[locale]);
   },
 );

@@ -1,6 +1,6 @@
-/** The email about an event of an approval. */
+/** The notification about an event of an approval. */
 
-import { reviewOf } from '@perennial/domain/approval/quorum/rules';
+import { awaitsReview, reviewOf } from '@perennial/domain/approval/quorum/rules';
 import type { ApprovalEvent, ApprovalEventKind, ApprovalRecord } from '@perennial/domain/approval/rules';
 import { label } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';
@@ -8,6 +8,7 @@ import type { Locale } from '@perennial/messages/translate';
 import { formatInstant } from './format.ts';
 import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';
+import { summaryText, titleIn } from './summary/read.ts';
 
 /** Times are printed with their offset, so they are unambiguous in other zones too. */
 const timeZone = 'Asia/Shanghai';
@@ -38,25 +39,35 @@ export const missingSigners = (missing: ApprovalRecord['missing'], locale: Local
     .map(({ role, count }) => `${label(locale, 'role', role)}${count > 1 ? ` × ${count}` : ''}`)
     .join(mailMessages(locale)('format.listComma'));
 
-const reviews: readonly ApprovalEventKind[] = ['glass-broken', 'review-due', 'review-overdue'];
-
-export const approvalText = (event: ApprovalEvent, record: ApprovalRecord, locale: Locale): NoticeText => {
+const headline = (event: ApprovalEvent, record: ApprovalRecord, locale: Locale): string | undefined => {
   const t = mailMessages(locale);
-  const review = reviewOf(record);
-  const facts = {
-    statement: record.statement[locale],
-    actor: nameOf(record, event.actor.id),
-    missing: missingSigners(record.missing, locale),
-    due: review ? formatInstant(review.reviewDueAt, timeZone) : '',
-  };
-  const kind = notified.find((one) => one === event.kind);
-  const body = lines(
-    kind && t(`approval.${kind}`, facts),
+  if (event.kind === 'rejected' && event.actor.kind === 'system') return t('approval.unsigned');
+  const [kind, review] = [notified.find((one) => one === event.kind), reviewOf(record)];
+  const due = review ? formatInstant(review.reviewDueAt, timeZone) : '';
+  return lines(
+    kind && t(`approval.${kind}`, { actor: nameOf(record, event.actor.id), due }),
     event.reason && t('detail.reason', { value: event.reason }),
+    record.state === 'pending' && t('approval.awaiting', { missing: missingSigners(record.missing, locale) }),
   );
-  const command = `perennial approve ${record.no}${reviews.includes(event.kind) ? ' --review' : ''}`;
+};
+
+/** `isSigner`: it is the reader's turn. `isGroup`: a chat whose members may not all read the approval. */
+type Reader = { locale: Locale; url: string; isSigner: boolean; isGroup: boolean };
+
+export const approvalText = (
+  event: ApprovalEvent,
+  record: ApprovalRecord,
+  { locale, url, isSigner, isGroup }: Reader,
+): NoticeText => {
+  const t = mailMessages(locale);
+  if (isGroup) return { subject: t('approval.inGroup'), text: `${t('approval.readAt')}\n${url}\n` };
+  const state = isSigner
+    ? t(awaitsReview(record) ? 'approval.pleaseReview' : 'approval.pleaseSign')
+    : label(locale, 'approvalState', record.state);
+  // The link is last, where chat channels keep it when they cut the text.
+  const link = `${t(isSigner ? 'approval.signAt' : 'approval.readAt')}\n${url}`;
   return {
-    subject: `[${record.no}] ${record.title.replace(/\s+/g, ' ')}`,
-    text: `${body.trimEnd()}\n\n${t('approval.footer', { command })}\n`,
+    subject: t('approval.subject', { state, title: titleIn(record, locale) }),
+    text: `${[headline(event, record, locale), summaryText(record, locale), link].join('\n\n')}\n`,
   };
 };

@@ -10,6 +10,12 @@ import type { Locale } from '@perennial/messages/translate';
 /** Characters of names in one sentence; further names are counted. A statement's length is limited. */
 const maxListLength = 50;
 
+/** The ids of the totals that differed when they were last measured. */
+export const differingTotals = (measured: readonly Measured[]): string[] => {
+  const latest = measured.toSorted((a, b) => b.at - a.at).find(({ part }) => part === 'totals')?.totals ?? [];
+  return latest.filter(({ verdict }) => verdict === 'failed').map(({ id }) => id);
+};
+
 export const mappingFacts = (lang: Locale, plan: Plan, measured: readonly Measured[]): string[] => {
   const t = mailMessages(lang);
   const sentence = (
@@ -22,15 +28,11 @@ export const mappingFacts = (lang: Locale, plan: Plan, measured: readonly Measur
     return names.length === 0 ? [] : [t(`statement.${code}`, { list: shown.join(t('format.listComma')) })];
   };
   const listed = plan.loadOnly ? [] : plan.tables.filter((table) => listedBecause(plan, table) !== undefined);
-  const latest = measured.toSorted((a, b) => b.at - a.at).find(({ part }) => part === 'totals')?.totals ?? [];
   return [
     ...(listed.length === plan.tables.length
       ? [t('statement.noReverse')]
       : sentence('partialReverse', listed.flatMap(tablesWritten))),
     ...sentence('existingRows', plan.existingRows ?? []),
-    ...sentence(
-      'totalsDiffer',
-      latest.filter(({ verdict }) => verdict === 'failed').map(({ id }) => id),
-    ),
+    ...sentence('totalsDiffer', differingTotals(measured)),
   ];
 };

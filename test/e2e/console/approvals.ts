@@ -3,6 +3,7 @@
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { openDialog, press, typeInto } from '../browser/keyboard.ts';
+import { unfoldProof } from '../browser/unfold.ts';
 import { createApproval } from './records.ts';
 import { eventually, type Its } from './world.ts';
 
@@ -52,6 +53,7 @@ export const approvalJourneys = (its: Its): void => {
     const page = await visits.open('/work');
     await press(page, page.getByRole('article', { name: no }).getByRole('link'));
     const sheet = await openDialog(page, page.getByRole('button', { name: 'Continue to signing' }));
+    await unfoldProof(sheet);
     await sheet.getByText('d'.repeat(64)).first().waitFor();
     await sheet.getByText(`approval/demo-vendor/${no}`).first().waitFor();
     await changeMeanwhile(its, page, no);

@@ -1,7 +1,9 @@
 /** Changes, releases, freezes and regulations, managed in the browser. */
+
 import { expect, test } from 'vitest';
 import { choose, openDialog } from '../browser/keyboard.ts';
 import { clippedOn, overflowOf } from '../browser/look-over.ts';
+import { unfoldProof } from '../browser/unfold.ts';
 import { fillIn, submit } from './setup.ts';
 import { eventually, type Its } from './world.ts';
 
@@ -36,6 +38,7 @@ export const changeJourneys = (its: Its): void => {
       const { intake, console: origin } = stack.ready;
       for (const url of [`${intake}/auth/step-up/${approval}`, `${origin}/approvals/${approval}`]) {
         await page.goto(url);
+        await unfoldProof(page);
         const basis = page.getByRole('region', { name: 'What you are signing' });
         for (const text of ['Major', '近效期批次积压', 'All in order']) await basis.getByText(text).waitFor();
         const href = await basis.getByRole('link', { name: 'File 1' }).getAttribute('href');

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { choose, openDialog, press, typeInto } from '../browser/keyboard.ts';
+import { unfoldProof } from '../browser/unfold.ts';
 import { migrationPlan } from './records.ts';
 import { fillIn, submit } from './setup.ts';
 import { eventually, type Its } from './world.ts';
@@ -47,6 +48,7 @@ export const migrationJourneys = (its: Its): void => {
     page = await visits.open('/inbox');
     await press(page, page.getByRole('article', { name: `${no}.load.1` }).getByRole('link'));
     const sheet = await openDialog(page, page.getByRole('button', { name: 'Continue to signing' }));
+    await unfoldProof(sheet);
     await sheet.getByText(`approval/demo-vendor/${no}.load.1`).first().waitFor();
     await typeInto(page, sheet.getByRole('textbox', { name: 'Password' }), visits.personOf('lead').password);
     await typeInto(page, sheet.getByRole('textbox', { name: 'Code' }), await visits.nextCodeOf('lead'));

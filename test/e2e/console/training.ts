@@ -6,6 +6,7 @@ import { seedSurveys } from '@perennial/devstack/demo/year/surveys';
 import { seedTraining } from '@perennial/devstack/demo/year/training';
 import { startOf } from '@perennial/store/contract/effective';
 import { expect, test } from 'vitest';
+import { unfoldProof } from '../browser/unfold.ts';
 import { eventually, type Its, type World } from './world.ts';
 
 /** Seeds the demo's documents, courses and surveys once, over the last 365 days whatever today's date is. */
@@ -38,6 +39,7 @@ export const trainingJourneys = (its: Its): void => {
       times: 1,
     });
     await visits.open('/approvals/DOC-1002.review.2?lang=en');
+    await unfoldProof(page);
     await page.getByRole('switch', { name: 'Show changes since revision 1' }).check();
     await page.locator('ins', { hasText: 'Lock' }).waitFor();
     await button('Continue to signing').waitFor();

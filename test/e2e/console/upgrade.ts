@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { openDialog, press, typeInto } from '../browser/keyboard.ts';
+import { unfoldProof } from '../browser/unfold.ts';
 import { addSites } from './site.ts';
 import { readAsProjectManager } from './temporal-ui.ts';
 import { eventually, type Its } from './world.ts';
@@ -33,6 +34,7 @@ export const upgradeJourneys = (its: Its): void => {
     await visits.become('qa');
     page = await visits.open('/inbox');
     await press(page, page.getByRole('article', { name: `${no}.plan.1` }).getByRole('link'));
+    await unfoldProof(page);
     await page.getByText('Evidence: rehearsal at Label line, staging').waitFor();
     await page.getByRole('radio', { name: 'Reject' }).press('Space');
     const why = 'The printer of line 2 is away for repair until Friday.';

@@ -1,4 +1,8 @@
-/** A new vendor of three people sets up and delivers its services in the Chinese console, by forms alone. */
+/**
+ * A new vendor of three people sets up and delivers its services in the Chinese console. The customer's owner signs
+ * everything on her phone, from the links in her mail.
+ */
+
 import { expect, test } from 'vitest';
 import { connectByAgent, connectDirectly } from '../small-team/connect.ts';
 import { amendContract } from '../small-team/contract.ts';
@@ -24,8 +28,10 @@ import {
 } from '../small-team/forms.ts';
 import { completeHealthCheck } from '../small-team/health-check.ts';
 import { completeMigration } from '../small-team/migration.ts';
+import { enrolOwner } from '../small-team/owner.ts';
 import { completeUpgrade } from '../small-team/upgrade.ts';
 import { customer, setUpWorld, sites, type World } from '../small-team/world.ts';
+import { signAmendment, signAnnualReview, signStatement } from '../small-team/year-end.ts';
 
 const its = setUpWorld();
 const forSite = `forSite=${sites.production.id}`;
@@ -54,6 +60,7 @@ const fromPage = (name: string, path: string, step: Step) =>
   });
 
 fromInbox('a customer is added', addCustomer, 11);
+test('the owner enrols on her phone', { timeout }, () => enrolOwner(its()));
 fromPage(
   'a health check of an unconnected site links to its connection',
   `/prevention?tab=healthChecks&start=health-check&${forSite}`,
@@ -99,3 +106,6 @@ fromPage(
 );
 fromPage('only the file that a release names is accepted', '/releases', uploadArtefact);
 fromPage('a revoked agent is missed', `/sites/${sites.production.id}/connect`, revokeAgent);
+fromPage('the owner signs an amendment', '/inbox', signAmendment);
+fromPage('the owner signs a statement', '/inbox', signStatement);
+fromPage('the owner signs the annual review', '/inbox', signAnnualReview);

@@ -6,7 +6,7 @@ import { customer, sites, type World } from './world.ts';
 
 /** With two sites, the standard contract and its owner. */
 export const addCustomer = async (world: World): Promise<void> => {
-  const { visits, accept, inspect } = world;
+  const { visits, owner, inspect } = world;
   const page = await visits.become('administrator');
   await visits.open('/inbox');
   await menuEntry(page, '客户').click();
@@ -24,12 +24,10 @@ export const addCustomer = async (world: World): Promise<void> => {
   });
   await form.getByRole('checkbox', { name: '预演环境' }).check();
   await submit(form);
-  const email = 'ma-li@example.com';
-  await fillIn(await openForm(page, '新增用户'), { 姓名: '马丽', 邮箱: email });
+  await fillIn(await openForm(page, '新增用户'), { 姓名: '马丽', 邮箱: owner.address });
   await pick(form, '角色', '客户负责人');
   await fillIn(form, { 电子签名培训: '2020-01-06' });
   await form.locator('button[type=submit]').click();
-  await accept('customer-owner', email, await form.getByLabel('邀请链接').inputValue());
   await button(form, '完成').click();
   await page.getByRole('region', { name: '联系人' }).getByText('客户负责人').waitFor();
   await inspect('new-customer');

@@ -1,7 +1,9 @@
 /** What the steps of the journey share. Each step starts and ends with the lead signed in. */
+
 import type { Role } from '@perennial/domain/scope/rules';
 import type { Locator, Page } from 'playwright-core';
 import { expect, vi } from 'vitest';
+import { signFromMail } from './owner.ts';
 import { customer, sites, type World } from './world.ts';
 
 /** For what a workflow does at a site. */
@@ -57,10 +59,11 @@ export const pick = async (root: Locator, label: string, ...options: string[]): 
   await list.blur();
 };
 
-/** Each person signs the approval whose number matches, once it is in their inbox. The lead then returns to the page. */
-export const sign = async ({ visits, call }: World, approval: RegExp, ...signers: Role[]): Promise<void> => {
+/** Each person signs the approval whose number matches, from their inbox or the owner's mail. The lead then returns to the page. */
+export const sign = async (world: World, approval: RegExp, ...signers: Role[]): Promise<void> => {
+  const { visits, call } = world;
   const back = visits.desk().page.url();
-  for (const role of signers) {
+  for (const role of signers.filter((one) => one !== 'customer-owner')) {
     const page = await visits.become(role);
     const { no } = await vi.waitFor(
       async () => {
@@ -72,7 +75,7 @@ export const sign = async ({ visits, call }: World, approval: RegExp, ...signers
       },
       { ...longWait, interval: 1_000 },
     );
-    await visits.open(role === 'customer-owner' ? '/' : '/inbox');
+    await visits.open('/inbox');
     await inboxItem(page, no).getByRole('link').click();
     const sheet = await openForm(page, '下一步：确认签署内容');
     await sheet.getByRole('textbox', { name: '密码' }).fill(visits.personOf(role).password);
@@ -80,6 +83,7 @@ export const sign = async ({ visits, call }: World, approval: RegExp, ...signers
     await button(sheet, '签署').click();
     await page.getByText(/^您已签署/).waitFor();
   }
+  if (signers.includes('customer-owner')) await signFromMail(world, approval);
   await (await visits.become('lead')).goto(back);
 };
 

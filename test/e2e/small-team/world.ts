@@ -10,6 +10,7 @@ import { afterAll, beforeAll, expect } from 'vitest';
 import { isolateTests } from '../browser/isolate.ts';
 import { barriersOn } from '../browser/look-over.ts';
 import { addDesk, type Desk, openBrowser } from '../browser/open.ts';
+import { openMailReader } from '../vendor/mail-reader.ts';
 import { foundTeam } from '../vendor/team.ts';
 import { countEffort } from './effort.ts';
 import { startErp } from './erp.ts';
@@ -39,7 +40,7 @@ const openWorld = async (cleanUps: (() => Promise<unknown>)[]) => {
     await effort.watch(desk.page);
     return desk;
   };
-  const { visits, call, accept } = await foundTeam(stack, newDesk, {
+  const { visits, call, people } = await foundTeam(stack, newDesk, {
     id: 'huaxin',
     name: '华信医疗软件',
     domain: 'example.com',
@@ -47,6 +48,8 @@ const openWorld = async (cleanUps: (() => Promise<unknown>)[]) => {
     lead: { id: 'li-wei', name: '李伟' },
     qa: { id: 'sun-qian', name: '孙倩' },
   });
+  const owner = await openMailReader(stack, browser, 'ma-li@example.com');
+  await effort.watch(owner.page);
 
   return {
     stack,
@@ -58,7 +61,8 @@ const openWorld = async (cleanUps: (() => Promise<unknown>)[]) => {
     faults,
     visits,
     call,
-    accept,
+    people,
+    owner,
     effort: effort.of,
     /** The one command that is run outside the browser. */
     startAgent: (file: string): void => {
@@ -68,8 +72,7 @@ const openWorld = async (cleanUps: (() => Promise<unknown>)[]) => {
       cleanUps.push(async () => agent.kill() && once(agent, 'exit'));
     },
     /** Checks the screen's accessibility, and saves a picture of it if `JOURNEY_PICTURES` names a folder. */
-    inspect: async (name: string): Promise<void> => {
-      const { page } = visits.desk();
+    inspect: async (name: string, page = visits.desk().page): Promise<void> => {
       const folder = environment.JOURNEY_PICTURES;
       const fullPage = (await page.getByRole('dialog').count()) === 0;
       if (folder && fullPage) await page.evaluate('scrollTo(0, 0)');

@@ -1,6 +1,10 @@
 /** Approvals on the real server with the real store; the server skips the time in between. */
+import { platformSubjects } from '@perennial/domain/approval/rules';
+import { subjectLinks } from '@perennial/domain/generated/features';
+import { customerRow, personRow } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { encryptingCodec } from '@perennial/temporal/codec/codec';
+import { aSummary } from '@perennial/testkit/flow/an-approval';
 import type { Signing } from '@perennial/testkit/flow/sign';
 import { freshName } from '@perennial/testkit/stack/fresh';
 import type { Client } from '@temporalio/client';
@@ -221,3 +225,55 @@ test('a long history hands over to a new run, which knows what was judged and go
   expect([signatures.length, workflow.runId]).toEqual([2, first]);
   expect(await world.store.audit.verify(a.scope.tenant, `approval/${a.no}`)).toEqual({ events: seq });
 }, 120_000);
+
+const withPeople = async (): Promise<string> => {
+  const scope: Scope = { tenant: freshName('north'), actor: systemActor, requestId: 'test' };
+  const customers = [
+    { id: 'acme', name: '瑞康' },
+    { id: 'bohai', name: '渤海' },
+  ];
+  await world.store.registers.import(
+    scope,
+    'customers',
+    customers.map((row) => customerRow.parse(row)),
+    {},
+  );
+  const people = [
+    { id: 'author', roles: ['lead'] },
+    { id: 'lei', roles: ['lead'] },
+    { id: 'qiu', roles: ['qa'] },
+    { id: 'owen', roles: ['customer-owner'], customer: 'acme' },
+    { id: 'other', roles: ['customer-owner'], customer: 'bohai' },
+  ].map((row) => personRow.parse({ ...row, name: row.id, contacts: { email: `${row.id}@example.com` } }));
+  await world.store.registers.import(scope, 'people', people, {});
+  return scope.tenant;
+};
+
+test('the signers of every subject are notified once, with the summary and a link', async () => {
+  const tenant = await withPeople();
+  for (const type of [...platformSubjects, ...Object.keys(subjectLinks)]) {
+    const a = await opened({ tenant, subject: { type, id: type }, summary: aSummary() });
+    if (type === 'statement') await a.sign(qa);
+    const letters = await a.letters();
+    expect(letters.map(({ recipient }) => recipient).sort(), type).toEqual(['lei', 'owen', 'qiu']);
+    for (const { payload } of letters) {
+      expect(payload).toMatchObject({ subject: '请签署：一厂割接', card: { url: `/approvals/${a.no}` } });
+      expect(payload.text).toContain('申请方：Author\n客户：瑞康');
+      expect(payload.text).toContain(`\n/approvals/${a.no}\n`);
+    }
+  }
+});
+
+test('a refusal reaches the leads if no person asked, and does not ask them to sign', async () => {
+  const a = await opened({
+    tenant: await withPeople(),
+    author: { id: systemActor.id, name: 'Perennial' },
+    summary: aSummary(),
+  });
+  await a.sign({ ...owner, manifest: { verdict: 'reject', reason: '金额不对' } });
+  const refusals = (await a.letters()).filter(({ event }) => event === 'rejected');
+  expect(refusals.map(({ recipient, payload }) => `${recipient} ${payload.subject}`).sort()).toEqual([
+    'author 已驳回：一厂割接',
+    'lei 已驳回：一厂割接',
+  ]);
+});

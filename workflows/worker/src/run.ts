@@ -1,8 +1,8 @@
 /** The workers of the `worker` process: one for workflows and their short activities, and one for slow activities. */
 
 import { readFileSync } from 'node:fs';
+import { completed } from '@perennial/activities/approval/completed';
 import { approvalActivities } from '@perennial/activities/approval/create';
-import { withPreset } from '@perennial/activities/approval/with-preset';
 import { backgroundActivities } from '@perennial/activities/background/create';
 import { queryActivities } from '@perennial/activities/bi/queries';
 import { migrationSteps } from '@perennial/activities/migration/create';
@@ -51,7 +51,11 @@ export const createWorkers = async (deps: FlowDeps): Promise<Worker[]> => {
     checkSets: store.checkSets,
     connectors,
   });
-  const approvals = approvalActivities({ ...store, now: Date.now });
+  const approvals = approvalActivities({
+    ...store,
+    now: Date.now,
+    consoleUrl: deps.paging?.consoleUrl ?? '',
+  });
   const { planClocks, wakeUpDelay, callStep, draftApproval, projectTicket, ...io } = activities;
   const steps = stepDepsOf(deps);
   const records = recordActivities({ ...store, ...steps, origin, now: Date.now });
@@ -87,11 +91,11 @@ export const createWorkers = async (deps: FlowDeps): Promise<Worker[]> => {
         ...sites,
         ...upgrades,
         ...unlessStale(store, { openSite: sites.openSite, openWave: upgrades.openWave }),
-        draftApproval: withPreset(store.approvals, draftApproval),
-        draftGateApproval: withPreset(store.approvals, records.draftGateApproval),
-        draftUpgradeApproval: withPreset(store.approvals, upgrades.draftUpgradeApproval),
-        draftLossApproval: withPreset(store.approvals, sites.draftLossApproval),
-        askForReview: withPreset(store.approvals, reports.askForReview),
+        draftApproval: completed(store.approvals, draftApproval),
+        draftGateApproval: completed(store.approvals, records.draftGateApproval),
+        draftUpgradeApproval: completed(store.approvals, upgrades.draftUpgradeApproval),
+        draftLossApproval: completed(store.approvals, sites.draftLossApproval),
+        askForReview: completed(store.approvals, reports.askForReview),
         ...restoreHoldActivities(store),
       },
       maxCachedWorkflows: deps.maxCachedWorkflows ?? 2_000,

@@ -11,6 +11,7 @@ import type {
   Purpose,
   RecordRef,
   Statement,
+  Summary,
   Verdict,
 } from '../signature/rules.ts';
 
@@ -104,15 +105,17 @@ export type BreakGlass = Retrospective & { signature: string; by: Person; reason
  * Every kind of record that can be approved. `review` is a security review, `revision` belongs to a controlled
  * document, and `document` is any document that an API caller names.
  */
-export type PlatformSubject =
-  | 'change'
-  | 'checkset'
-  | 'concession'
-  | 'contract'
-  | 'document'
-  | 'migration'
-  | 'ticket'
-  | 'upgrade';
+export const platformSubjects = [
+  'change',
+  'checkset',
+  'concession',
+  'contract',
+  'document',
+  'migration',
+  'ticket',
+  'upgrade',
+] as const;
+export type PlatformSubject = (typeof platformSubjects)[number];
 export type ApprovalSubject = PlatformSubject | keyof typeof subjectLinks;
 
 export type ApprovalRecord = {
@@ -125,6 +128,8 @@ export type ApprovalRecord = {
   attempt: number;
   title: string;
   statement: Statement;
+  /** Absent from an API caller's approval, and from those of earlier releases: the statement serves instead. */
+  summary?: Summary;
   record: RecordRef;
   policy: ApprovalPolicy;
   /** Whose work is approved. */

@@ -20,6 +20,22 @@ export const challengeTtlMs = 120_000;
 /** The sentence the signer agrees to, in both languages; what was shown is what is signed. */
 export type Statement = { 'zh-CN': string; en: string };
 
+/** In the order in which they are shown. `unchecked`: what was not checked. `refusal`: what happens on refusal. */
+export const summarySections = ['changes', 'money', 'time', 'risk', 'unchecked', 'refusal'] as const;
+export type SummarySection = (typeof summarySections)[number];
+
+/** What a signature commits to, in plain words and without ids. Every text is one line. */
+export type SummaryText = Record<SummarySection, string[]> & {
+  title: string;
+  /** One sentence: what the signer agrees to. */
+  request: string;
+  /** The names of who asks, and of the customer concerned. */
+  requester?: string;
+  customer?: string;
+};
+
+export type Summary = Record<keyof Statement, SummaryText>;
+
 /** A version of a record by its content; `hash` is SHA-256 in hex. */
 export type RecordRef = { type: string; id: string; version: number; hash: string };
 
@@ -39,6 +55,7 @@ export type Manifest = {
   verdict: Verdict;
   reason?: string;
   statement: Statement;
+  summary?: Summary;
   record: RecordRef;
   policy: { id: string; version: number };
   authentication: Authentication;

@@ -56,6 +56,25 @@ export const personRefSchema = model('PersonRef', { id: z.string(), name: z.stri
 
 export const statementSchema = model('Statement', { 'zh-CN': z.string(), en: z.string() });
 
+const lines = z.array(z.string());
+
+const summaryTextSchema = model('SummaryText', {
+  title: z.string(),
+  request: z.string().describe('What the signer agrees to'),
+  requester: z.string().optional(),
+  customer: z.string().optional().describe('The customer’s name'),
+  changes: lines,
+  money: lines,
+  time: lines,
+  risk: lines,
+  unchecked: lines.describe('What was not checked'),
+  refusal: lines.describe('What happens if it is refused'),
+});
+
+export const summarySchema = model('ApprovalSummary', { 'zh-CN': summaryTextSchema, en: summaryTextSchema })
+  .optional()
+  .describe('What signers read and sign. If it is absent, the statement serves as the summary');
+
 export const recordRefSchema = model('RecordRef', {
   id: z.string(),
   type: z.string(),

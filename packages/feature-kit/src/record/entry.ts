@@ -22,6 +22,7 @@ export type Work = Entry &
     /** Tells apart the tasks of one record. A snooze ends when it changes. */
     part?: string;
     level?: Level;
+    summary?: string;
     /** For work that neither an owner nor a permission assigns. */
     isMine?: boolean;
     isForCustomer?: boolean;

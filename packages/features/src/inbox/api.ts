@@ -39,6 +39,10 @@ const query = z.object({
 
 const itemSchema = model('InboxItem', {
   ...entrySchema.shape,
+  summary: z
+    .string()
+    .optional()
+    .describe('Of an approval that the caller can sign: what it asks for, and the money'),
   key: z.string(),
   action: z.enum(taskActions),
   urgency: z.enum(urgencies),

@@ -1,3 +1,4 @@
+import type { AskedApproval } from '@perennial/domain/approval/pending';
 import type {
   ApprovalEvent,
   ApprovalPolicy,
@@ -12,13 +13,14 @@ import type { Delivery } from '../delivery/port.ts';
 
 /** What an approval is asked with; its number follows from the subject, the gate and the attempts before it. */
 export type ApprovalDraft = Pick<
-  ApprovalRecord,
+  AskedApproval,
   | 'tenant'
   | 'customer'
   | 'subject'
   | 'gate'
   | 'title'
   | 'statement'
+  | 'summary'
   | 'record'
   | 'policy'
   | 'author'
@@ -68,8 +70,8 @@ export type SignerCheck = (
 export interface ApprovalRepository {
   /** Reads the signers of the vendor and one customer. The result checks any number of policies without a query. */
   signerCheck(tenant: string, customer?: string): Promise<SignerCheck>;
-  /** Adapts a new approval to the vendor's preset. `request` does this itself. */
-  applyPreset<Draft extends ApprovalDraft>(draft: Draft): Promise<Draft>;
+  /** Adapts a new approval to the vendor's preset, and names the parties in its summary. `request` does this itself. */
+  completeDraft<Draft extends ApprovalDraft>(draft: Draft): Promise<Draft>;
   /** Row, event, request key and the start of the workflow in one transaction. Features call `requestSignature`. */
   request(scope: Scope, draft: ApprovalDraft, options: RequestOptions): Promise<ApprovalOutcome>;
   /** Scope-free: the record carries its tenant. Idempotent; an older one adds only events that are missing. */

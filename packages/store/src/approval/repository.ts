@@ -4,15 +4,17 @@ import type { StoreContext } from '../core/context.ts';
 import { textCursor } from '../core/cursor.ts';
 import { inPeriod, positionAt, reach } from '../core/reach.ts';
 import { readPage } from '../core/read-page.ts';
+import { completeDraft } from './complete.ts';
 import { flushApproval } from './flush.ts';
 import type { ApprovalRepository } from './port.ts';
 import { requestApproval } from './request.ts';
 import { approvalKey } from './row.ts';
-import { signerQueries } from './signers.ts';
+import { signerCheck } from './signers.ts';
 
 export const approvalRepository = (store: StoreContext): ApprovalRepository => ({
   request: requestApproval(store),
-  ...signerQueries(store),
+  signerCheck: signerCheck(store),
+  completeDraft: completeDraft(store),
   flush: flushApproval(store),
   async get(scope, no) {
     const { tenant, customer } = scope;

@@ -8,9 +8,9 @@ import type { StoreContext } from '../core/context.ts';
 import { requestKeyExpiry } from '../core/expiry.ts';
 import { attemptSeries, type Guarded, highestAttempt, numberGuard } from '../number/guard.ts';
 import { requestKey } from '../ticket/open.ts';
+import { completeDraft } from './complete.ts';
 import type { ApprovalDraft, ApprovalOutcome, ApprovalRepository } from './port.ts';
 import { approvalKey, entriesOf, rowOf, subjectOf } from './row.ts';
-import { signerQueries } from './signers.ts';
 
 const recordOf = (
   draft: ApprovalDraft,
@@ -31,9 +31,10 @@ const requested = ({ openedAt, policy }: ApprovalRecord, { actor, requestId }: S
 });
 
 export const requestApproval =
-  ({ rows, transact, now, numbers = numberGuard() }: Guarded<StoreContext>): ApprovalRepository['request'] =>
+  (store: Guarded<StoreContext>): ApprovalRepository['request'] =>
   async (scope, given, { workflowIdOf, request, onCreated }) => {
-    const draft = await signerQueries({ rows, now }).applyPreset(given);
+    const { rows, transact, now, numbers = numberGuard() } = store;
+    const draft = await completeDraft(store)(given);
     const series = attemptSeries(draft.tenant, draft.subject.id, draft.gate);
     const issued = await highestAttempt(numbers, series);
     const outcome = await transact(async (session): Promise<ApprovalOutcome> => {

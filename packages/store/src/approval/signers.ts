@@ -1,18 +1,14 @@
 /** Applies the vendor's preset to approval policies, and checks that somebody can sign them. */
 import { type Candidates, unfillableSeats } from '@perennial/domain/approval/signers';
 import { smallTeamPolicy, withSubstitutes } from '@perennial/domain/approval/small-team';
-import { signerMessages } from '@perennial/messages/signers';
-import type { Locale } from '@perennial/messages/translate';
 import type { StoreContext } from '../core/context.ts';
 import { roleHolders } from '../identity/holders.ts';
 import { readSettings } from '../vendor/read-settings.ts';
 import type { ApprovalRepository } from './port.ts';
 
-export const signerQueries = ({
-  rows,
-  now,
-}: Pick<StoreContext, 'rows' | 'now'>): Pick<ApprovalRepository, 'signerCheck' | 'applyPreset'> => {
-  const signerCheck: ApprovalRepository['signerCheck'] = async (tenant, customer = '') => {
+export const signerCheck =
+  ({ rows, now }: Pick<StoreContext, 'rows' | 'now'>): ApprovalRepository['signerCheck'] =>
+  async (tenant, customer = '') => {
     const [{ smallTeam }, holders] = await Promise.all([
       readSettings(rows, tenant),
       roleHolders(rows, tenant, now(), customer),
@@ -27,17 +23,3 @@ export const signerQueries = ({
       return { policy, unfillable, ...(isFillable && { alternative: seats }) };
     };
   };
-  return {
-    signerCheck,
-    async applyPreset(draft) {
-      if (!(await readSettings(rows, draft.tenant)).smallTeam) return draft;
-      const check = await signerCheck(draft.tenant, draft.customer);
-      const { policy } = check(draft.policy, draft.author.id);
-      if (!policy.preset) return draft;
-      // The signature covers the statement, so it also proves which policy the signer accepted.
-      const textIn = (locale: Locale): string =>
-        `${draft.statement[locale]}\n${signerMessages(locale)('statement')}`;
-      return { ...draft, policy, statement: { 'zh-CN': textIn('zh-CN'), 'en': textIn('en') } };
-    },
-  };
-};

@@ -3,6 +3,7 @@ import type { Contract, ContractDraft } from '@perennial/domain/contract/rules';
 import type { CreditCommand, CreditState } from '@perennial/domain/credit/rules';
 import type { RecalculationLine } from '@perennial/domain/recalculation/schema';
 import type { Actor, Scope } from '@perennial/domain/scope/rules';
+import type { Summary } from '@perennial/domain/signature/rules';
 import type { ApprovalDraft, RequestOptions } from '../approval/port.ts';
 
 /** What each kind does, with enough of its subject's state to detect a later change. The signature covers its hash. */
@@ -27,6 +28,7 @@ export type ConcessionChange<K extends keyof ConcessionChanges = keyof Concessio
 export type ConcessionDraft = ConcessionChange &
   Pick<Concession, 'customer' | 'contract' | 'about' | 'statement' | 'cost' | 'affects'> & {
     title: string;
+    summary: Summary;
     reason?: string;
   };
 

@@ -13,7 +13,7 @@ import { concessionEntry } from './settle.ts';
 
 export const concessionRepository = (store: StoreContext): ConcessionRepository => ({
   async draftRequest(scope, draft, author) {
-    const { customer, contract, about, statement, cost, affects, title, reason, ...what } = draft;
+    const { customer, contract, about, statement, summary, cost, affects, title, reason, ...what } = draft;
     const { rows, now } = store;
     const { tenant, actor } = scope;
     const hash = hashOf(what);
@@ -25,6 +25,7 @@ export const concessionRepository = (store: StoreContext): ConcessionRepository 
       gate: `${what.kind}-${hash.slice(0, 10)}`,
       title,
       statement,
+      summary,
       record: { type: what.kind, id: about, version: 1, hash },
       policy: policies.customer,
       author,

@@ -1,5 +1,7 @@
 import { missingOf } from '@perennial/domain/approval/quorum/rules';
 import type { ApprovalPolicy, ApprovalRecord } from '@perennial/domain/approval/rules';
+import { type SummaryParts, summarize } from '@perennial/domain/approval/summary';
+import type { Summary } from '@perennial/domain/signature/rules';
 
 export const aPolicy = (over: Partial<ApprovalPolicy> = {}): ApprovalPolicy => ({
   id: 'two-of-three',
@@ -16,6 +18,20 @@ export const aPolicy = (over: Partial<ApprovalPolicy> = {}): ApprovalPolicy => (
   breakGlass: { roles: ['lead'], reviewers: ['qa'], reviewWithinMs: 86_400_000 },
   ...over,
 });
+
+/** The same in both languages. */
+export const aSummary = (over: Partial<SummaryParts> = {}): Summary =>
+  summarize(String, () => ({
+    title: '一厂割接',
+    request: '同意改用新系统。',
+    changes: ['物料', '库存'],
+    money: ['另收 ¥800.00。'],
+    time: [],
+    risk: [],
+    unchecked: [],
+    refusal: ['继续使用旧系统。'],
+    ...over,
+  }));
 
 /** An approval nobody has signed; author is `author`. */
 export const anApproval = (over: Partial<ApprovalRecord> = {}): ApprovalRecord => {

@@ -1,6 +1,7 @@
 import { approvalText } from '@perennial/compose/approval';
 import type { ApprovalActivities } from '@perennial/definitions/approval/activities';
 import type { ApprovalEvent, ApprovalEventKind, ApprovalRecord } from '@perennial/domain/approval/rules';
+import { isPersonalChannel } from '@perennial/domain/notice/channel';
 import type { EventKind } from '@perennial/domain/notice/rules';
 import { notify } from '@perennial/store/delivery/notify';
 import type { ApprovalRepository, Delivery } from '@perennial/store/ports';
@@ -10,6 +11,7 @@ export type ProjectDeps = Registers & {
   approvals: Pick<ApprovalRepository, 'flush'>;
   origin: () => { workflowId: string; runId: string };
   now: () => number;
+  consoleUrl: string;
 };
 
 /** As the list of deliveries names them. */
@@ -36,6 +38,7 @@ const lettersOf = async (
   const kind = told[event.kind];
   if (kind === undefined) return [];
   const { tenant, customer, no, workflow } = record;
+  const url = `${deps.consoleUrl}/approvals/${encodeURIComponent(no)}`;
   return notify({
     id: `${workflow.id}/${event.seq}`,
     tenant,
@@ -46,14 +49,27 @@ const lettersOf = async (
     audience: 'escalation',
     now: deps.now(),
     to: await addresseesOf(deps, event, record),
-    text: ({ locale }) => approvalText(event, record, locale),
+    text: ({ locale, isSigner }, channel) => ({
+      ...approvalText(event, record, { locale, url, isSigner, isGroup: !isPersonalChannel(channel) }),
+      card: { url },
+    }),
   });
 };
+
+/** A feature stores an approval together with its first event, so the workflow's first projection announces that event. */
+const storedRequest = (
+  { seq, openedAt: at, author }: ApprovalRecord,
+  events: ApprovalEvent[],
+): ApprovalEvent[] =>
+  seq - events.length === 1
+    ? [{ seq: 1, kind: 'requested', at, actor: { id: author.id, kind: 'person' }, data: {} }]
+    : [];
 
 /** Writes an approval's read model, its events and letters. A store that is down is retried until it is back. */
 export const projectApproval =
   (deps: ProjectDeps): ApprovalActivities['projectApproval'] =>
   async ({ record, events }) => {
-    const deliveries = (await Promise.all(events.map((event) => lettersOf(deps, record, event)))).flat();
+    const announced = [...storedRequest(record, events), ...events];
+    const deliveries = (await Promise.all(announced.map((event) => lettersOf(deps, record, event)))).flat();
     await deps.approvals.flush({ ...deps.origin(), record, events, deliveries });
   };

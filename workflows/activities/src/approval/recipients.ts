@@ -1,7 +1,9 @@
 /** Who is written to about an approval: whose signature is missing, whose work it is, and whom the policy names. */
 
+import { waitsFor } from '@perennial/domain/approval/quorum/rules';
 import type { ApprovalEvent, ApprovalRecord } from '@perennial/domain/approval/rules';
-import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { isReachable } from '@perennial/domain/notice/channel';
+import { roles as allRoles, type Role, type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { Recipient } from '@perennial/store/delivery/notify';
 import { everyItem } from '@perennial/store/every-item';
 import type { RegisterRepository } from '@perennial/store/ports';
@@ -12,22 +14,25 @@ export type Registers = { registers: Pick<RegisterRepository, 'list' | 'get'> };
 const isOf = (customer: string | undefined, record: ApprovalRecord): boolean =>
   customer === undefined || customer === record.customer;
 
-type Wanted = { roles: string[]; persons: string[] };
+/** `signers`: everybody whose turn it is. */
+type Wanted = { signers?: true; roles?: readonly Role[]; persons?: string[] };
 
 const wantedBy = ({ kind, data }: ApprovalEvent, record: ApprovalRecord): Wanted => {
-  const { missing, author, policy, signatures, breakGlass } = record;
+  const { author, policy, signatures, breakGlass } = record;
   switch (kind) {
     case 'requested':
     case 'reminded':
+      return { signers: true };
     case 'record-changed':
-      return { roles: missing.map((s) => s.role), persons: signatures.map((s) => s.by.id) };
+      return { signers: true, persons: signatures.map((s) => s.by.id) };
     case 'delegated':
-      return { roles: [], persons: typeof data.to === 'string' ? [data.to] : [] };
+      return { persons: typeof data.to === 'string' ? [data.to] : [] };
     case 'approved':
     case 'rejected':
     case 'expired':
+      return { persons: [author.id] };
     case 'revoked':
-      return { roles: [], persons: [author.id] };
+      return { signers: true, persons: [author.id] };
     case 'escalated':
       return {
         roles: policy.deadline?.outcome === 'escalate' ? [policy.deadline.to] : [],
@@ -37,11 +42,11 @@ const wantedBy = ({ kind, data }: ApprovalEvent, record: ApprovalRecord): Wanted
     case 'review-due':
     case 'review-overdue':
       return {
-        roles: [...(policy.breakGlass?.reviewers ?? [])],
+        roles: policy.breakGlass?.reviewers ?? [],
         persons: [author.id, ...(breakGlass ? [breakGlass.by.id] : [])],
       };
     default:
-      return { roles: [], persons: [] };
+      return {};
   }
 };
 
@@ -49,15 +54,20 @@ export const addresseesOf = async (
   { registers }: Registers,
   event: ApprovalEvent,
   record: ApprovalRecord,
-): Promise<Recipient[]> => {
-  const { roles, persons } = wantedBy(event, record);
-  if (roles.length + persons.length === 0) return [];
+): Promise<(Recipient & { isSigner: boolean })[]> => {
   const scope: Scope = { tenant: record.tenant, actor: systemActor, requestId: `${record.no}/${event.seq}` };
   const people = await everyItem((page) => registers.list(scope, 'people', page));
-  return people.filter(
-    ({ id, roles: held, customer }) =>
-      isOf(customer, record) &&
-      id !== event.actor.id &&
-      (persons.includes(id) || held.some((r) => roles.includes(r))),
-  );
+  // A refusal must reach somebody, also if Perennial or an API key asked, or the author has left.
+  const hasNoAuthor = !people.some((one) => one.id === record.author.id && isReachable(one));
+  const isRefusal = event.kind === 'rejected' || event.kind === 'expired';
+  const wanted: Wanted = isRefusal && hasNoAuthor ? { roles: ['lead'] } : wantedBy(event, record);
+  const { signers, roles = [], persons = [] } = wanted;
+  return people
+    .filter(({ id, customer }) => isOf(customer, record) && id !== event.actor.id)
+    .flatMap((person) => {
+      const held = allRoles.filter((role) => person.roles.includes(role));
+      const isSigner = waitsFor(record, person.id, held, event.at);
+      const isNamed = persons.includes(person.id) || held.some((role) => roles.includes(role));
+      return isNamed || (signers && isSigner) ? { ...person, isSigner } : [];
+    });
 };

@@ -2,7 +2,7 @@
 import { manifestHash } from '@perennial/domain/signature/hash';
 import { challengeTtlMs, type Manifest, type Signature } from '@perennial/domain/signature/rules';
 import type { Evidence } from '@perennial/store/ports';
-import { anApproval } from '@perennial/testkit/flow/an-approval';
+import { anApproval, aSummary } from '@perennial/testkit/flow/an-approval';
 import { aManifest, aSignatureOf, type Signing } from '@perennial/testkit/flow/sign';
 import { expect, test } from 'vitest';
 import { verifySignature } from './verify-signature.ts';
@@ -113,4 +113,13 @@ test('a signature counted before is looked at again: one that was changed since 
     })({ record: counted, signature: second.signature.id, purpose: 'approve', now });
   expect(await judged(first)).toMatchObject({ signed: { by: { id: 'owen' } } });
   expect(await judged({ ...first, hash: 'changed' })).toMatchObject({ refused: 'quorum.broken' });
+});
+
+test('a signature counts only for the summary that it names', async () => {
+  const [signed, other] = [aSummary(), aSummary({ money: ['另收 ¥8,000.00。'] })];
+  const evidence = withManifest({ summary: signed });
+  expect(await judge(evidence, { record: { ...record, summary: signed } })).toHaveProperty('signed');
+  expect(await judge(evidence, { record: { ...record, summary: other } })).toMatchObject({
+    refused: 'signature.stale',
+  });
 });

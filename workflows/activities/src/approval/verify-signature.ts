@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { ApprovalActivities, Verification } from '@perennial/definitions/approval/activities';
 import { counted } from '@perennial/domain/approval/quorum/rules';
 import type { ApprovalRecord, Refusal, Signed } from '@perennial/domain/approval/rules';
@@ -34,7 +35,9 @@ const ofContent = ({ manifest: m }: Signature, { record, purpose }: Verification
   const { hash, version } = record.record;
   const sameRecord = m.record.hash === hash && m.record.version === version;
   const samePolicy = m.policy.id === record.policy.id && m.policy.version === record.policy.version;
-  return sameRecord && samePolicy ? undefined : 'signature.stale';
+  // An earlier release, still running during an upgrade, shows and signs the statement alone.
+  const sameSummary = m.summary === undefined || isDeepStrictEqual(m.summary, record.summary);
+  return sameRecord && samePolicy && sameSummary ? undefined : 'signature.stale';
 };
 
 /** Roles of the customer are held by people of that customer; a delegate need not hold the role. */

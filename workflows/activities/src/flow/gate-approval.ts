@@ -1,7 +1,7 @@
 import { pendingApproval } from '@perennial/domain/approval/pending';
 import { policies } from '@perennial/domain/approval/policies';
-import type { ApprovalRecord, PolicyId } from '@perennial/domain/approval/rules';
-import type { Person, Statement } from '@perennial/domain/signature/rules';
+import type { ApprovalPolicy, ApprovalRecord, PolicyId } from '@perennial/domain/approval/rules';
+import type { Person, Statement, Summary } from '@perennial/domain/signature/rules';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 import { ApplicationFailure } from '@temporalio/activity';
 
@@ -28,6 +28,7 @@ export const gateApproval = (
   type: 'migration' | 'upgrade',
   { tenant, customer, no, planHash, planVersion, gate, attempt, approval, policy: id, ...of }: GateRequest,
   statement: Statement,
+  summaryUnder: (policy: ApprovalPolicy) => Summary,
 ): ApprovalRecord => {
   if (!isPolicy(id)) throw ApplicationFailure.nonRetryable(`there is no policy ${id}`, `${type}.plan`);
   const { title, author, openedAt } = of;
@@ -40,6 +41,7 @@ export const gateApproval = (
     attempt,
     title: title.slice(0, 200),
     statement,
+    summary: summaryUnder(policies[id]),
     record: { type: `${type}-plan`, id: no, version: planVersion, hash: planHash },
     policy: policies[id],
     author,

@@ -1,3 +1,4 @@
+import { quarterSummary } from '@perennial/compose/summary/contract';
 import type { QuarterlyReportActivities } from '@perennial/definitions/quarterly-report/contract';
 import { pendingApproval } from '@perennial/domain/approval/pending';
 import { policies } from '@perennial/domain/approval/policies';
@@ -29,6 +30,7 @@ export const askForReview =
       statement: statementOf((t, locale) =>
         t('quarterlyReport', { title: locale === 'en' ? title : titleZh, period, hash: short }),
       ),
+      summary: quarterSummary(report),
       record: { type: 'quarterly-report', id: `${contract}.${period}`, version: review.attempt, hash },
       // A correction may cost the customer something, so their owner signs it too.
       policy: report.corrects ? policies.document : policies.report,

@@ -1,4 +1,5 @@
 import { formatInstant } from '@perennial/compose/format';
+import { lossSummary } from '@perennial/compose/summary/upgrade';
 import type { SiteRecordActivities } from '@perennial/definitions/site-upgrade/activities';
 import { pendingApproval } from '@perennial/domain/approval/pending';
 import { lossPolicy } from '@perennial/domain/approval/policies';
@@ -11,6 +12,7 @@ import { lossLines } from '@perennial/domain/upgrade/loss/text';
 import { statementOf } from '@perennial/messages/statement';
 import { findingIn } from '@perennial/messages/stored/finding';
 import { storedIn } from '@perennial/messages/stored/read';
+import type { Locale } from '@perennial/messages/translate';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 import type { SiteDeps } from './deps.ts';
 
@@ -23,6 +25,7 @@ export const draftLossApproval =
       (await store.registers.get(scope, 'sites', site)) ?? {};
     const { no, gate, attempt, at } = approval;
     const hash = textHash(canonicalText({ upgrade, site, planHash, loss }));
+    const reasonIn = (locale: Locale): string => oneLine(storedIn(locale, reason));
     return pendingApproval({
       tenant,
       customer,
@@ -39,12 +42,13 @@ export const draftLossApproval =
           scope: loss.addedOnly ? 'added' : 'all',
           since: formatInstant(loss.since, timeZone),
           at: formatInstant(loss.countedAt, timeZone),
-          reason: oneLine(storedIn(locale, reason)),
+          reason: reasonIn(locale),
           lines: lossLines(loss)
             .map((line) => `- ${oneLine(findingIn(locale, line))}`)
             .join('\n'),
         }),
       ),
+      summary: lossSummary({ no: upgrade, site: name, from, to, timeZone, loss, reasonIn }),
       record: { type: lossRecordType, id: `${upgrade}/${site}`, version: attempt, hash },
       policy: lossPolicy,
       author: { id: systemActor.id, name: 'Perennial' },

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { fixSummary } from '@perennial/compose/summary/change';
 import type { TicketActivities } from '@perennial/definitions/ticket/activities';
 import { pendingApproval } from '@perennial/domain/approval/pending';
 import { policies } from '@perennial/domain/approval/policies';
@@ -10,13 +11,16 @@ import { approvalWorkflowId } from '@perennial/temporal/ids';
 
 export type DraftDeps = { registers: Pick<RegisterRepository, 'get'> };
 
-/** Deterministic for a given fix, apart from the lookup of the author's name. */
+/** Deterministic for a given fix, apart from the lookup of names. */
 export const draftApproval =
   ({ registers }: DraftDeps): TicketActivities['draftApproval'] =>
   async ({ record: ticket, no, policy: id, author }) => {
     const { tenant, customer, fix } = ticket;
     const scope = { tenant, actor: systemActor, requestId: no };
     const person = await registers.get(scope, 'people', author.id);
+    const site = (await registers.get(scope, 'sites', ticket.site))?.name ?? ticket.site;
+    const { name = ticket.module, nameZh = name } =
+      (await registers.get(scope, 'modules', ticket.module)) ?? {};
     const policy = policies[id];
     const [attempt, openedAt] = [fix?.attempt ?? 1, fix?.proposedAt ?? ticket.updatedAt];
     return pendingApproval({
@@ -28,6 +32,7 @@ export const draftApproval =
       attempt,
       title: `${ticket.title}: ${fix?.summary ?? ''}`.slice(0, 200),
       statement: fixStatement(ticket),
+      summary: fixSummary(ticket, { site, module: { 'zh-CN': nameZh, 'en': name } }, policy),
       record: {
         type: 'fix',
         id: ticket.no,

@@ -13,6 +13,7 @@ export type UpgradeDeps = {
     | 'releases'
     | 'changes'
     | 'contracts'
+    | 'entitlements'
     | 'changeNotices'
   >;
   /** Absent where the sites are simulated. */

@@ -39,6 +39,8 @@ const edited = (draft: Draft, about: About, { record: next, statement, reason }:
   delete record.breakGlass;
   const old = record.record;
   record.record = next;
+  // It describes the earlier version.
+  delete record.summary;
   if (statement) record.statement = statement;
   draft.emit({
     ...about,

@@ -1,6 +1,7 @@
 /** Every rule of an approval: once kept, once broken. */
+
 import { isClosed, waitsFor } from '@perennial/domain/approval/quorum/rules';
-import { aPolicy } from '@perennial/testkit/flow/an-approval';
+import { aPolicy, aSummary } from '@perennial/testkit/flow/an-approval';
 import { describe, expect, test } from 'vitest';
 import { aSignature, day, hour, play, start } from './testing/play.ts';
 
@@ -208,6 +209,12 @@ describe('revoking and editing', () => {
     expect(p.record().signatures[0]?.void).toMatchObject({ why: 'record-changed' });
     p.sign(aSignature('qiu', { id: 's-again' }));
     expect(p.state()).toBe('approved');
+  });
+  test('an edit drops the summary of the earlier version', () => {
+    const p = play({ summary: aSummary() });
+    expect(p.record().summary).toBeDefined();
+    p.tell('author', 'edited', { record: next, reason: 'one table more' });
+    expect(p.record().summary).toBeUndefined();
   });
   test('an edit of what is approved makes it wait again; the same record is no edit; none once execution began', () => {
     const p = approved();

@@ -32,9 +32,13 @@ export const openApproval = async ({ client, plain, store, flow }: World, over: 
   const { policy, parent, tenant = freshName('north'), ...rest } = over;
   const draft = anApproval({ tenant, policy: aPolicy(policy), ...rest });
   const scope: Scope = { tenant, actor: systemActor, requestId: 'test' };
-  const asked = await store.approvals.request(scope, draft, {
-    workflowIdOf: (no) => approvalWorkflowId(tenant, no),
-  });
+  const asked = await store.approvals.request(
+    scope,
+    { summary: 'statement', ...draft },
+    {
+      workflowIdOf: (no) => approvalWorkflowId(tenant, no),
+    },
+  );
   if (asked.kind !== 'created') throw new Error(`not created: ${asked.kind}`);
   const { record } = asked;
   const { no } = record;

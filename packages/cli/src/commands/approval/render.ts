@@ -4,6 +4,7 @@ import { formatTime, paragraphs, shortHash, versioned } from '@perennial/cli-kit
 import { dueText } from '@perennial/cli-kit/output/live';
 import { facts, table } from '@perennial/cli-kit/output/table';
 import type { Approval, ApprovalDetail, SignatureManifest } from '@perennial/client/client';
+import { summaryText, titleIn } from '@perennial/compose/summary/read';
 import { oneLine } from '@perennial/domain/text/rules';
 import { accountChangeMessages } from '@perennial/messages/account-change';
 import { signerMessages } from '@perennial/messages/signers';
@@ -20,7 +21,7 @@ export const approvalsTable = (approvals: Approval[]): string =>
       no: one.no,
       state: named('approvalState', one.state),
       customer: one.customer,
-      title: one.title,
+      title: titleIn(one, locale()),
       missingSignatures: missingText(one),
       due: formatTime(one.deadline),
     })),
@@ -41,6 +42,7 @@ const basisText = (basis?: ApprovalDetail['basis']): string | undefined =>
 /** What the signer is about to sign. */
 export const statementText = (manifest: SignatureManifest, basis?: ApprovalDetail['basis']): string =>
   paragraphs(
+    manifest.summary && summaryText(manifest, locale()),
     manifest.statement[locale()],
     basisText(basis),
     facts({
@@ -58,7 +60,7 @@ export const approvalSheet = (approval: ApprovalDetail): string => {
     facts({
       no: approval.no,
       state: named('approvalState', approval.state),
-      title: approval.title,
+      title: titleIn(approval, locale()),
       customer: approval.customer,
       statement: approval.statement[locale()],
       record: recordText(approval.record),
@@ -74,6 +76,7 @@ export const approvalSheet = (approval: ApprovalDetail): string => {
       breakGlass: approval.breakGlass?.reason,
       review: emergency?.review?.by.name ?? dueText(emergency?.reviewDueAt),
     }),
+    approval.summary && summaryText(approval, locale()),
     basisText(approval.basis),
     table(
       approval.signatures.map(({ at, by, onBehalfOf, role, meaning, id, void: voided }) => ({

@@ -24,6 +24,7 @@ const customerName = 'Acme 医疗器械';
 export const described = (no: string) => ({
   title: `${customerName} · ${no}`,
   statement: { 'zh-CN': `演示历史：${no}`, 'en': `Demo history: ${no}` },
+  summary: 'statement' as const,
   author: { id: 'perennial', name: 'Perennial' },
 });
 

@@ -14,6 +14,7 @@ import type { UseCaseDeps } from '../../deps.ts';
 import { annualMessages, annualWords } from '../messages.ts';
 import { draftContract } from '../rules/renewal.ts';
 import { type AnnualReview, annualReviewSubject, reportOf, type Signer } from '../rules.ts';
+import { renewalSummary, reviewSummary } from '../summary.ts';
 import { sourceOf } from './submit.ts';
 
 type Deps = Pick<UseCaseDeps, 'store' | 'now' | 'wake'> & { consoleUrl: string };
@@ -36,6 +37,7 @@ export const approvalOf = (review: AnnualReview): Omit<ApprovalDraft, 'openedAt'
     subject: { type: annualReviewSubject, id: no },
     title: `${annualWords(report, 'zh-CN').customer} · ${no}`.slice(-200),
     statement: { 'zh-CN': textIn('zh-CN'), 'en': textIn('en') },
+    summary: choice ? renewalSummary(no, report, choice.option) : reviewSummary(no, report),
     record: {
       type: 'annual-review',
       id: no,

@@ -3,6 +3,38 @@ export const labels = {
   'plural': 'Annual reviews',
 } as const;
 
+export const summary = {
+  'review.title': 'Annual review, {year} ({no})',
+  'review.request':
+    'You agree that the report describes this year’s service correctly. This does not renew the contract.',
+  'review.tickets': 'Tickets recorded: {count, number}.',
+  'review.targets': 'SLA targets met: {part, number} of {whole, number}.',
+  'review.availability': 'Availability: {text}.',
+  'review.services': 'Of {count} scheduled services, {done} are done and {overdue} are overdue.',
+  'review.plan': 'The vendor commits to {count, plural, one {# improvement} other {# improvements}}.',
+  'review.credits': 'Service credits for missed targets: {amount}.',
+  'review.final': 'It covers the whole contract year.',
+  'review.interim': 'The year has not ended. The data is as of {date}.',
+  'review.corrects': 'It replaces a report that was already signed.',
+  'review.risk': 'The renewal offer and next year’s fee are based on this report.',
+  'review.unchecked':
+    'It covers only what was recorded in this system. Any benefits are the vendor’s estimates.',
+  'review.refusal': 'The report goes back to the vendor. The contract is not affected.',
+  'renewal.title': 'Renewal for {term} ({no})',
+  'renewal.request': 'You accept the offer “{option}” for the next contract year.',
+  'renewal.same': 'The SLA targets stay as agreed.',
+  'renewal.target':
+    '{level} {clock}{modules, select, some { for some modules} other {}}: {time}, {hours, select, always {around the clock} other {in service hours}}',
+  'workingDays': '{n, plural, one {# working day} other {# working days}}',
+  'renewal.fee': 'New annual fee: {fee}.',
+  'renewal.feeBefore': 'Present annual fee: {amount}.',
+  'renewal.carried': 'Credits of {amount} are deducted from the new fee.',
+  'renewal.time': 'It applies to {term}.',
+  'renewal.risk': 'The vendor can put these terms into force without another signature.',
+  'renewal.unchecked': 'The report’s forecast replays this year’s tickets, and is no promise.',
+  'renewal.refusal': 'This offer is not accepted. The present contract runs to its end.',
+} as const;
+
 export const errors = {
   'whatIf.unknownPhase': 'The contract has no phase {phase}. Its phases: {phases}.',
   'whatIf.unknownClock': '{level} has no SLA clock {clock}. Use one of: {clocks}.',

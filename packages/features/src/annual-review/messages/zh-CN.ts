@@ -6,6 +6,36 @@ export const labels = {
   'plural': '年度评估报告',
 } satisfies Translation<typeof en.labels>;
 
+export const summary = {
+  'review.title': '年度评估报告：{year}（{no}）',
+  'review.request': '认可报告所述的本年度服务情况。本次签署不代表同意续约。',
+  'review.tickets': '有记录的工单 {count, number} 张。',
+  'review.targets': '服务时限应达 {whole, number} 项，达标 {part, number} 项。',
+  'review.availability': '系统可用率：{text}。',
+  'review.services': '计划内服务 {count} 项：已完成 {done} 项，逾期未完成 {overdue} 项。',
+  'review.plan': '服务商承诺改进措施 {count} 项。',
+  'review.credits': '因未达标产生的服务抵扣：{amount}。',
+  'review.final': '统计至合同年度结束。',
+  'review.interim': '合同年度尚未结束，数据截至 {date}。',
+  'review.corrects': '本报告取代此前已签署的版本。',
+  'review.risk': '续约方案和下一年度的服务费以本报告为依据。',
+  'review.unchecked': '只统计本系统中有记录的事项；收益数字（如有）为服务商估算。',
+  'review.refusal': '报告退回服务商修改，现行合同不受影响。',
+  'renewal.title': '续约：{term}（{no}）',
+  'renewal.request': '同意下一合同年度按“{option}”方案续约。',
+  'renewal.same': '服务时限沿用合同的约定。',
+  'renewal.target':
+    '{modules, select, some {部分模块的 } other {}}{level} {clock}：{time}，{hours, select, always {全天候计时} other {按服务时间计时}}',
+  'workingDays': '{n} 个工作日',
+  'renewal.fee': '新的年服务费：{fee}。',
+  'renewal.feeBefore': '现行年服务费：{amount}。',
+  'renewal.carried': '结转的服务抵扣 {amount} 将从中扣除。',
+  'renewal.time': '适用期：{term}。',
+  'renewal.risk': '服务商可据此启用新的合同条款，无须您再次签署。',
+  'renewal.unchecked': '报告中的达标预测按本年度工单推算，并非承诺。',
+  'renewal.refusal': '不按此方案续约，现行合同执行至期满。',
+} satisfies Translation<typeof en.summary>;
+
 export const errors = {
   'whatIf.unknownPhase': '合同中没有阶段 {phase}。现有阶段：{phases}。',
   'whatIf.unknownClock': '{level} 没有名为 {clock} 的 SLA 指标。可选：{clocks}。',

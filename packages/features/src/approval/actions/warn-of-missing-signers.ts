@@ -1,6 +1,7 @@
 /** Notifies the author and the administrators of each open approval that nobody can sign. */
 
 import { missingSigners } from '@perennial/compose/approval';
+import { titleIn } from '@perennial/compose/summary/read';
 import { blockingSeats } from '@perennial/domain/approval/signers';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { signerMessages } from '@perennial/messages/signers';
@@ -22,7 +23,7 @@ const warnVendor = async ({ store, now, consoleUrl }: Deps, tenant: string): Pro
   for (const approval of open) {
     const seats = blockingSeats(approval, holders, now());
     if (seats.length === 0) continue;
-    const { no, title, author, openedAt } = approval;
+    const { no, author, openedAt } = approval;
     const week = Math.floor((now() - openedAt) / weekMs);
     const deliveries = notify({
       id: `missing-signers/${tenant}/${no}/${seats.map(({ role }) => role).join('+')}.${week}`,
@@ -34,7 +35,12 @@ const warnVendor = async ({ store, now, consoleUrl }: Deps, tenant: string): Pro
       text: ({ locale }) => {
         const s = signerMessages(locale);
         const nobody = s('nobody', { roles: missingSigners(seats, locale) });
-        const paragraphs = [nobody, s('mail.text', { no, title }), s('why'), `${consoleUrl}/approvals/${no}`];
+        const paragraphs = [
+          nobody,
+          s('mail.text', { no, title: titleIn(approval, locale) }),
+          s('why'),
+          `${consoleUrl}/approvals/${no}`,
+        ];
         return { subject: `[${no}] ${nobody}`, text: paragraphs.join('\n\n') };
       },
     });

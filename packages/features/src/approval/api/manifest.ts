@@ -46,7 +46,7 @@ export const manifestOf = (
   body: Body,
   { name, now, credential }: { name: string; now: number; credential?: string | undefined },
 ): Manifest => {
-  const { workflow, policy, statement, no, tenant } = record;
+  const { workflow, policy, statement, summary, no, tenant } = record;
   if (workflow.runId === undefined)
     throw new DomainError('flow.notStarted', msg('approval.starting'), {
       retryAfterS: 2,
@@ -69,6 +69,7 @@ export const manifestOf = (
     verdict: body.verdict,
     ...(body.reason === undefined ? {} : { reason: body.reason }),
     statement,
+    ...(summary && { summary }),
     record: record.record,
     policy: { id: policy.id, version: policy.version },
     authentication: body.authentication,

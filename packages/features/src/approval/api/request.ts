@@ -56,6 +56,7 @@ export const requestRoute: Routes = (app, { store, now, urls, wake }) => {
         {
           ...rest,
           tenant,
+          summary: 'statement',
           policy: policies[policy],
           author: { id: actor.id, name: await nameOf(store, scope, actor.id) },
           openedAt: receivedAt,

@@ -7,6 +7,7 @@ import {
   recordRefSchema,
   seatSchema,
   statementSchema,
+  summarySchema,
   versionRefSchema,
 } from '@perennial/feature-kit/http/schemas';
 import { instant, model } from '@perennial/service-kit/response';
@@ -28,6 +29,7 @@ export const signatureManifestSchema = model('SignatureManifest', {
   verdict: z.enum(verdicts),
   reason: z.string().optional(),
   statement: statementSchema,
+  summary: summarySchema,
   record: recordRefSchema,
   policy: versionRefSchema,
   authentication: z.enum(authentications),
@@ -167,6 +169,7 @@ export const approvalSchema = model('Approval', {
   gate: z.string(),
   attempt: z.number(),
   statement: statementSchema,
+  summary: summarySchema,
   record: recordRefSchema,
   author: personRefSchema,
   executor: personRefSchema.optional(),

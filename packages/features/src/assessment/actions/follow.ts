@@ -1,4 +1,5 @@
 /** An assessment's job: requests the signature, then delivers the report or returns it to its author. */
+
 import { policies } from '@perennial/domain/approval/policies';
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
 import { textHash } from '@perennial/domain/hash/text';
@@ -12,16 +13,15 @@ import type { UseCaseDeps } from '../../deps.ts';
 import { assessmentMessages } from '../messages.ts';
 import { assessmentText } from '../rules/report.ts';
 import { type Assessment, assessmentSubject } from '../rules.ts';
+import { assessmentSummary } from '../summary.ts';
 import { openActions } from './decide.ts';
 import { drawOf } from './draft.ts';
 
 type Deps = Pick<UseCaseDeps, 'store' | 'now' | 'wake'> & { consoleUrl: string };
 
 /** Perennial is its author, so that the assessor can sign their own report. */
-export const approvalOf = (
-  { tenant, customer, no, version, siteName, findings, hash = '' }: Assessment,
-  openedAt: number,
-): ApprovalDraft => {
+export const approvalOf = (assessment: Assessment, openedAt: number): ApprovalDraft => {
+  const { tenant, customer, no, version, siteName, findings, hash = '' } = assessment;
   const words = { no, site: siteName, n: findings.length };
   return {
     tenant,
@@ -34,6 +34,7 @@ export const approvalOf = (
       'zh-CN': assessmentMessages('zh-CN')('statement', words),
       'en': assessmentMessages('en')('statement', words),
     },
+    summary: assessmentSummary(assessment),
     record: { type: 'assessment', id: no, version, hash },
     policy: policies.engineer,
     author: { id: systemActor.id, name: 'Perennial' },

@@ -3,6 +3,17 @@ export const labels = {
   'assessment.plural': 'Assessments',
 } as const;
 
+export const summary = {
+  'title': 'Assessment of {site} ({no})',
+  'request': 'You have reviewed the report, and agree that it is delivered to the customer.',
+  'findings':
+    'It has {count, plural, one {# finding} other {# findings}}. The customer decides on each recommendation.',
+  'money': 'It then counts as delivered under the contract.',
+  'risk': 'A delivered report cannot be edited.',
+  'unchecked': 'The findings are the assessor’s judgement.',
+  'refusal': 'The report becomes a draft again.',
+} as const;
+
 export const errors = {
   'assessment.noContract': 'Customer {customer} has no contract in force.',
   'assessment.assessor': '{person} is not one of the vendor’s people. Name the assessor.',

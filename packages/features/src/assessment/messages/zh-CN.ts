@@ -6,6 +6,16 @@ export const labels = {
   'assessment.plural': '评估',
 } satisfies Translation<typeof en.labels>;
 
+export const summary = {
+  'title': '{site}：评估报告（{no}）',
+  'request': '确认已审核此报告，同意交付客户。',
+  'findings': '共 {count} 项问题，各项建议由客户决定是否采纳。',
+  'money': '交付后按合同计入服务额度。',
+  'risk': '交付后不能修改。',
+  'unchecked': '各项结论为评估人的判断。',
+  'refusal': '报告退回为草稿。',
+} satisfies Translation<typeof en.summary>;
+
 export const errors = {
   'assessment.noContract': '客户 {customer} 没有生效中的合同',
   'assessment.assessor': '{person} 不是服务商人员，请指定评估人',

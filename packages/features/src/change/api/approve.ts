@@ -1,9 +1,11 @@
+import { changeSummary } from '@perennial/compose/summary/change';
 import { policies } from '@perennial/domain/approval/policies';
 import { changeGate, changeRef, changeStatement } from '@perennial/domain/change/approval';
 import { refusalOfStep, stepsFrom } from '@perennial/domain/change/machine';
 import { changePolicyOf, changeRefusals } from '@perennial/domain/change/rules';
 import { changeStepBodies } from '@perennial/domain/change/schema';
 import { DomainError } from '@perennial/domain/errors';
+import { siteName } from '@perennial/feature-kit/gate/facts';
 import { requestSignature } from '@perennial/feature-kit/gate/request';
 import { msg } from '@perennial/messages/message';
 import { route } from '@perennial/service-kit/route';
@@ -43,6 +45,8 @@ export const approveChangeRoute: Routes = (app, { store, wake }) => {
             allowed: stepsFrom(state),
           },
         );
+      const policy = policies[changePolicyOf(record)];
+      const sites = await Promise.all(record.sites.map((id) => siteName(store, scope, id)));
       // Two at once find the same approval open: the change follows it, whoever asked first.
       await requestSignature({ store, wake }, scope, {
         tenant,
@@ -52,7 +56,8 @@ export const approveChangeRoute: Routes = (app, { store, wake }) => {
         title: `${no}: ${title}`.slice(0, 200),
         statement: changeStatement(record),
         record: changeRef(record),
-        policy: policies[changePolicyOf(record)],
+        summary: changeSummary(record, sites, policy),
+        policy,
         author,
         openedAt: receivedAt,
       });

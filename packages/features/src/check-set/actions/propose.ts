@@ -1,7 +1,8 @@
 /** Asks the customer to sign the checks that their site needs now. */
+import { checkSetSummary } from '@perennial/compose/summary/check-set';
 import { policies } from '@perennial/domain/approval/policies';
 import { invalidField } from '@perennial/domain/errors';
-import { needsSignature } from '@perennial/domain/probe/check-set';
+import { contentOf, needsSignature } from '@perennial/domain/probe/check-set';
 import { type CheckSet, type CheckSetContent, probeLimits } from '@perennial/domain/probe/rules';
 import type { Site } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
@@ -48,6 +49,7 @@ export const proposeCheckSet = async (
   const { tenant, customer, no, version, hash } = set;
   const state = (await store.checkSets.get(scope, no))?.approval?.state;
   if (state !== undefined && state !== 'rejected' && state !== 'expired') return set;
+  const signed = await store.checkSets.signed(tenant, site.id);
   await requestSignature({ store, wake }, scope, {
     tenant,
     customer,
@@ -55,6 +57,7 @@ export const proposeCheckSet = async (
     gate: 'checks',
     title: `${site.name} · ${no}`,
     statement: statementOf((t) => t('checkSet', { no, version, n, site: site.name })),
+    summary: checkSetSummary({ no, site: site.name }, contentOf(set), signed && contentOf(signed)),
     record: { type: 'check-set', id: no, version, hash },
     policy: policies.customer,
     author: await authorOf(store, scope),

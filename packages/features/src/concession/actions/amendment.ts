@@ -1,7 +1,7 @@
-/** Decides whether an amendment takes something from the past, and states what for the owner to sign. */
+/** Decides whether an amendment takes something from the past, so that the owner must sign it. */
 
-import { formatInstant } from '@perennial/compose/format';
-import type { Change, JsonValue } from '@perennial/domain/audit/rules';
+import type { DiffContext } from '@perennial/compose/contract-diff/rows';
+import type { Change } from '@perennial/domain/audit/rules';
 import { type Clause, movesPastDays, weakenedClauses } from '@perennial/domain/concession/weakened';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import { diffContracts } from '@perennial/domain/contract/diff';
@@ -10,10 +10,7 @@ import { invalidField } from '@perennial/domain/errors';
 import { feeOver } from '@perennial/domain/fee/earned';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { dateAt } from '@perennial/domain/time/dates';
-import { labelOrId } from '@perennial/messages/labels';
 import { msg } from '@perennial/messages/message';
-import { moneyText } from '@perennial/messages/money';
-import type { Locale } from '@perennial/messages/translate';
 import type { ConcessionDraft } from '@perennial/store/concession/port';
 import { endOf, startOf } from '@perennial/store/contract/effective';
 import { feeStepsOf, historyOf, inForceAt, type VersionInForce } from '@perennial/store/contract/history';
@@ -21,7 +18,7 @@ import { everyItem } from '@perennial/store/every-item';
 import { hooks } from '../../registry/hooks.ts';
 import { targetsOf } from '../../sla/actions/targets.ts';
 import type { Store } from '../../store.ts';
-import { type Describe, textsOf } from './texts.ts';
+import { amendmentTexts, type Breach } from './amendment-texts.ts';
 
 export type Proposal = {
   contract: Contract;
@@ -30,8 +27,6 @@ export type Proposal = {
   reason: string | undefined;
   now: number;
 };
-
-type Breach = { ticket: string; clock: string };
 
 const withdrawnBreaches = async (
   store: Store,
@@ -86,11 +81,18 @@ const changesOf = (newest: Contract, replaced: ContractDraft, draft: ContractDra
   ...diffContracts(replaced, draft).filter(({ path }) => !termPaths.includes(path)),
 ];
 
-const valueText = (path: string, value: JsonValue, contract: Contract, locale: Locale): string => {
-  if (typeof value === 'number' && /^\/annualFee\/amount$|\/rate$|^\/credits\/caps\//.test(path))
-    return moneyText(value, currencyOf(contract), locale);
-  if (value === null) return '–';
-  return typeof value === 'string' ? value : JSON.stringify(value);
+const namesOf = async ({ registers }: Store, scope: Scope): Promise<DiffContext['nameOf']> => {
+  const rowsOf = (register: 'people' | 'groups' | 'modules') =>
+    everyItem((page) => registers.list(scope, register, page));
+  const rows = {
+    people: await rowsOf('people'),
+    groups: await rowsOf('groups'),
+    modules: await rowsOf('modules'),
+  };
+  return (register, id, locale) => {
+    const row = rows[register].find((one) => one.id === id);
+    return (locale === 'zh-CN' && row && 'nameZh' in row && row.nameZh) || row?.name;
+  };
 };
 
 /** Undefined if the amendment needs no signature. @throws DomainError for a new contract that differs from its signed renewal. */
@@ -100,7 +102,7 @@ export const amendmentConcession = async (
   proposal: Proposal,
 ): Promise<ConcessionDraft | undefined> => {
   const { contract, draft, effectiveFrom, reason = '', now } = proposal;
-  const { id, customer, version, timeZone } = contract;
+  const { id, customer } = contract;
   const history = await historyOf(store.contracts, scope, id);
   const newest = await store.contracts.get(scope, id);
   const replaced = inForceAt(history, effectiveFrom);
@@ -141,37 +143,8 @@ export const amendmentConcession = async (
   const changes = changesOf(newest, before, draft);
   const edgeOf = changes.some(({ path }) => path !== '/to' && termPaths.includes(path)) ? startOf : endOf;
   const from = movesTerm ? Math.min(effectiveFrom, edgeOf(newest), edgeOf(contract)) : effectiveFrom;
-  const describe: Describe = (t, locale) => {
-    const list = (items: string[]): string => new Intl.ListFormat(locale).format(items);
-    return {
-      title: t('amendmentTitle', { id }),
-      lines: [
-        t('amendment', {
-          id,
-          version,
-          time: formatInstant(from, timeZone),
-          clauses: list(clauses.map((clause) => t(`clause.${clause}`))),
-        }),
-        oldFee !== nextFee &&
-          t('fee', {
-            date: today,
-            old: moneyText(oldFee, currencyOf(replaced), locale),
-            next: moneyText(nextFee, currency, locale),
-          }),
-        breaches.length > 0 &&
-          t('breaches', {
-            amount: moneyText(credits, currencyOf(replaced), locale),
-            list: list(breaches.map(({ ticket, clock }) => `${ticket} ${labelOrId(locale, 'clock', clock)}`)),
-          }),
-        clauses.includes('sla') && t('openTickets'),
-        t('diff'),
-        ...changes.map(
-          ({ path, old, new: next }) =>
-            `${path}: ${valueText(path, old, replaced, locale)} → ${valueText(path, next, contract, locale)}`,
-        ),
-      ],
-    };
-  };
+  const earned = { date: today, old: oldFee, next: nextFee };
+  const nameOf = await namesOf(store, scope);
   return {
     kind: 'amendment',
     change: {
@@ -187,6 +160,18 @@ export const amendmentConcession = async (
     ...(amount > 0 && currency === currencyOf(replaced) && { cost: { amount, currency } }),
     affects: { from, to: Math.max(from, now) },
     reason,
-    ...textsOf(describe, reason),
+    ...amendmentTexts({
+      contract,
+      replaced,
+      changes,
+      clauses,
+      from,
+      now,
+      earned,
+      breaches,
+      credits,
+      reason,
+      nameOf,
+    }),
   };
 };

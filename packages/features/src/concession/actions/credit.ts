@@ -1,6 +1,9 @@
 import { formatInstant } from '@perennial/compose/format';
+import { listOf, timeText } from '@perennial/compose/summary/words';
+import { summarize } from '@perennial/domain/approval/summary';
 import type { CreditCommand } from '@perennial/domain/credit/rules';
-import { moneyText } from '@perennial/messages/money';
+import { contractSummaryMessages } from '@perennial/messages/contract-summary';
+import { amountText, moneyText } from '@perennial/messages/money';
 import type { ConcessionDraft } from '@perennial/store/concession/port';
 import type { CreditRecord } from '@perennial/store/ports';
 import { type Describe, textsOf } from './texts.ts';
@@ -11,15 +14,31 @@ export const creditConcession = (
   command: CreditCommand,
 ): ConcessionDraft => {
   const { state, amount, dueAt, alternative } = credit;
+  const isChoice = command.name === 'choose' && alternative;
   const describe: Describe = (t, locale) => {
     const facts = { id, amount: moneyText(amount, currency, locale), time: formatInstant(dueAt, timeZone) };
-    const isChoice = command.name === 'choose' && alternative;
     return {
       title: t('creditTitle', { id }),
       lines: [isChoice ? t('choose', { ...facts, note: alternative.note }) : t('waive', facts)],
     };
   };
+  const tickets = credit.evidence.flatMap((one) => (one.kind === 'breach' && !one.site ? one.ticket : []));
+  const summary = summarize(contractSummaryMessages, (t, common, locale) => ({
+    title: t('credit.title'),
+    request: t('credit.request', { time: timeText(dueAt, timeZone, locale) }),
+    changes: [
+      isChoice && t('credit.instead', { note: alternative.note }),
+      tickets.length > 0 && t('credit.tickets', { list: listOf(tickets, locale) }),
+      command.reason && common('reason', { text: command.reason }),
+    ],
+    money: [t('credit.money', { amount: amountText(amount, currency, locale) })],
+    time: [common('atOnce')],
+    risk: [t('credit.risk')],
+    unchecked: [],
+    refusal: [t('credit.refusal')],
+  }));
   return {
+    summary,
     kind: 'credit',
     change: { id, command, state, amount },
     customer,

@@ -1,16 +1,21 @@
 /** A customization's job: asks for the customer's signature, and acts on it. */
+
 import { policies } from '@perennial/domain/approval/policies';
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
 import { textHash } from '@perennial/domain/hash/text';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
+import type { Summary } from '@perennial/domain/signature/rules';
+import { siteName } from '@perennial/feature-kit/gate/facts';
 import { type Decision, followGate } from '@perennial/feature-kit/gate/follow';
 import type { Locale } from '@perennial/messages/translate';
 import type { ApprovalDraft } from '@perennial/store/approval/port';
 import type { Draw } from '@perennial/store/entitlement/draws';
 import type { UseCaseDeps } from '../../deps.ts';
+import { costOfWork } from '../../entitlement/queries/cost-of-work.ts';
 import { customizationMessages } from '../messages.ts';
 import { type Customization, customizationSubject } from '../rules.ts';
+import { acceptanceSummary, estimateSummary } from '../summary.ts';
 
 type Deps = Pick<UseCaseDeps, 'store' | 'now' | 'wake'>;
 
@@ -101,13 +106,19 @@ const followPart = async (
   if (!submitted || !estimate) return;
   const words = { no, title, site, hours: submitted.hours, note: submitted.note, dueOn: estimate.dueOn };
   const textIn = (locale: Locale): string => customizationMessages(locale)(`statement.${part}`, words);
-  const draft = (): ApprovalDraft => ({
+  const summary = async (): Promise<Summary> => {
+    const cost = await costOfWork(deps.store, scope, drawOf(record));
+    const facts = { no, title, estimate, cost, site: await siteName(deps.store, scope, site) };
+    return part === 'estimate' ? estimateSummary(facts) : acceptanceSummary(facts, submitted);
+  };
+  const draft = async (): Promise<ApprovalDraft> => ({
     tenant,
     customer,
     subject: { type: customizationSubject, id: no },
     title: `${no} · ${title}`,
     gate: part === 'estimate' ? 'estimate' : 'acceptance',
     statement: { 'zh-CN': textIn('zh-CN'), 'en': textIn('en') },
+    summary: await summary(),
     record: {
       type: 'customization',
       id: no,

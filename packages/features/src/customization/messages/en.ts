@@ -3,6 +3,26 @@ export const labels = {
   'customization.plural': 'Customizations',
 } as const;
 
+export const summary = {
+  'estimate.title': 'Estimate for “{title}” ({no})',
+  'estimate.request': 'You order this customization for {site}, for at most {hours} hours of work.',
+  'estimate.scope': 'Scope: {note}',
+  'estimate.time': 'It is delivered by {dueOn}. You then sign its acceptance.',
+  'estimate.risk':
+    'More hours need a new signature. A later upgrade may require the customization to be adapted.',
+  'estimate.unchecked': 'The hours are the vendor’s own estimate.',
+  'estimate.refusal': 'The work does not start, and no hours are counted. The vendor can estimate again.',
+  'acceptance.title': 'Acceptance of “{title}” ({no})',
+  'acceptance.request':
+    'You accept this customization for {site} as delivered, and confirm {hours} hours of work.',
+  'acceptance.delivered': 'Delivered: {note}',
+  'acceptance.fewer':
+    'Only the actual {hours} of the estimated {estimated} hours count, so the following is an upper limit.',
+  'acceptance.risk': 'The hours are final once you accept.',
+  'acceptance.unchecked': 'The result and the hours are as the vendor reports them. Try it before you sign.',
+  'acceptance.refusal': 'It goes back to the vendor to be delivered again. The hours are not settled yet.',
+} as const;
+
 export const errors = {
   'customization.cannot.estimate':
     '{no} cannot be estimated: it is waiting for the customer’s signature, or has ended.',

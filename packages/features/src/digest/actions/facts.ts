@@ -1,6 +1,7 @@
 /** What a digest says: open tickets by time to breach, credits to decide, approvals to sign, the newest checkpoint. */
 
 import type { DigestFacts } from '@perennial/compose/digest';
+import { titleIn } from '@perennial/compose/summary/read';
 import { waitsFor } from '@perennial/domain/approval/quorum/rules';
 import { printCheckpoint } from '@perennial/domain/audit/printed-checkpoint';
 import type { Person } from '@perennial/domain/register/schema';
@@ -30,7 +31,7 @@ const byDue = (a: { no: string; dueAt: number | null }, b: { no: string; dueAt: 
 export const digestFacts = async (
   { tickets, credits, approvals, seals }: FactsStore,
   scope: Scope,
-  { id, timeZone }: Person,
+  { id, timeZone, locale }: Person,
   { day, now }: { day: string; now: number },
 ): Promise<DigestFacts> => {
   const records = await everyItem(
@@ -60,7 +61,7 @@ export const digestFacts = async (
     credits: proposed.map((credit) => ({ id: credit.id, customer: credit.customer })),
     approvals: pending.map((record) => ({
       no: record.no,
-      title: record.title,
+      title: titleIn(record, locale),
       missing: record.missing,
       mine: waitsFor(record, id, ['lead'], now),
     })),

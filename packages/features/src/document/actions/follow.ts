@@ -1,4 +1,5 @@
 /** Takes a submitted revision through its two signatures, and stores that it has taken effect. */
+
 import { policies } from '@perennial/domain/approval/policies';
 import type { Edit } from '@perennial/domain/record/lifecycle';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
@@ -12,6 +13,7 @@ import { trainingMessages } from '../../training/messages.ts';
 import { textOf } from '../queries/content.ts';
 import { asOf, giveBack, withSubmission } from '../rules/steps.ts';
 import { type ControlledDocument, latestOf, revisionSubject, type Submission } from '../rules.ts';
+import { revisionSummary } from '../summary.ts';
 
 type Deps = Pick<TrainingDeps, 'store' | 'now' | 'wake'>;
 type Document = ControlledDocument;
@@ -37,6 +39,7 @@ export const approvalDraft = (
     gate: recalls === 0 ? stage : `${stage}-${recalls + 1}`,
     title: oneLine(`${no} · ${content.title}`, 200),
     statement: { 'zh-CN': textIn('zh-CN'), 'en': textIn('en') },
+    summary: revisionSummary(document, stage),
     record: { type: 'document', id: no, version: number, hash },
     author: { id: by, name },
     policy: {

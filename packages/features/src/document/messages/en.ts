@@ -3,6 +3,20 @@ export const labels = {
   'document.plural': 'Controlled documents',
 } as const;
 
+export const summary = {
+  'review.title': 'Review “{title}”, revision {number} ({no})',
+  'review.request': 'You confirm that this revision is correct and complete. It then goes to its approver.',
+  'approval.title': 'Approve “{title}”, revision {number} ({no})',
+  'approval.request': 'You release this revision.',
+  'retraining': 'Its readers must be trained again.',
+  'effectiveOn': 'Once approved, it takes effect on {date}.',
+  'onApproval': 'It takes effect when it is approved.',
+  'risk': 'It replaces any revision in effect.',
+  'unchecked':
+    'The author described the changes. You sign the whole text, which is under “Full details and proof”.',
+  'refusal': 'The revision goes back to its author.',
+} as const;
+
 export const errors = {
   'document.number': 'Enter a document number, such as DOC-1001.',
   'document.textOrFile': 'Give either a text or a file.',

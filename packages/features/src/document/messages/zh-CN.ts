@@ -6,6 +6,19 @@ export const labels = {
   'document.plural': '受控文件',
 } satisfies Translation<typeof en.labels>;
 
+export const summary = {
+  'review.title': '审核《{title}》第 {number} 版（{no}）',
+  'review.request': '确认此版本内容正确、完整，随后交批准人签署。',
+  'approval.title': '批准《{title}》第 {number} 版（{no}）',
+  'approval.request': '批准发布此版本。',
+  'retraining': '相关人员须重新培训。',
+  'effectiveOn': '批准后于 {date} 生效。',
+  'onApproval': '批准后即生效。',
+  'risk': '生效后取代现行版本（如有）。',
+  'unchecked': '修订说明由作者填写。签名针对全文，请在“完整内容与凭据”中阅读。',
+  'refusal': '此版本退回作者修改。',
+} satisfies Translation<typeof en.summary>;
+
 export const errors = {
   'document.number': '请填写文件编号，如 DOC-1001。',
   'document.textOrFile': '请填写正文或上传文件，二者选其一。',

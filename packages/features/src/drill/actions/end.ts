@@ -13,6 +13,7 @@ import { reportApproval } from '../rules/approvals.ts';
 import { stepsOf } from '../rules/checks.ts';
 import { manualResult } from '../rules/manual.ts';
 import { resultOf } from '../rules.ts';
+import { drillReportSummary } from '../summary.ts';
 
 const ended = (old: Drill, now: number): Drill => {
   const { no, customer, site, siteName, openedBy, plan, targets, steps } = old;
@@ -55,7 +56,7 @@ export const endDrill = async (deps: UseCaseDeps, job: Job): Promise<DrillEnd> =
       deps,
       scope,
       draftOf(
-        wanted,
+        { ...wanted, summary: drillReportSummary(drill, drill.result) },
         `${site} · ${no}`,
         (t) => t(drill.plan.manual ? 'drill.reportManual' : 'drill.report', { no, site, outcome, hash }),
         now(),

@@ -1,4 +1,5 @@
 /** The steps of a drill's workflow. The drill's state is in the store, so each is safe to repeat. */
+
 import type { DrillProgress } from '@perennial/definitions/drill/contract';
 import { pendingApproval } from '@perennial/domain/approval/pending';
 import type { Job } from '@perennial/domain/background/rules';
@@ -7,6 +8,7 @@ import { approvalFor } from '@perennial/store/approval/find';
 import { vendorDisplays } from '@perennial/store/vendor-display';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 import type { UseCaseDeps } from '../../deps.ts';
+import { costOfWork } from '../../entitlement/queries/cost-of-work.ts';
 import { nameOf } from '../../people/actions/name-of.ts';
 import { draftOf } from '../../protection/actions/signature.ts';
 import { systemScope } from '../../protection/actions/ticket.ts';
@@ -14,6 +16,7 @@ import { type Drill, drill as type } from '../records.ts';
 import { planApproval } from '../rules/approvals.ts';
 import { checkOf, readStep, stepsOf } from '../rules/checks.ts';
 import { cleanUp, type Outcome } from '../rules.ts';
+import { drillSummary } from '../summary.ts';
 
 export type RunCheck = (request: CheckRequest, inputs?: string[]) => Promise<ProbeResult>;
 
@@ -23,9 +26,10 @@ const restartMs = 3_600_000;
 const approvalOf = async ({ store }: UseCaseDeps, drill: Drill) => {
   const { tenant, no, siteName: site, plan, openedBy, openedAt } = drill;
   const number = `${no}.restore.1`;
-  return pendingApproval({
+  const cost = await costOfWork(store, systemScope(tenant), drill);
+  const draft = await store.approvals.completeDraft({
     ...draftOf(
-      planApproval(drill),
+      { ...planApproval(drill), summary: drillSummary(drill, cost) },
       `${site} · ${no}`,
       (t) =>
         plan.manual
@@ -39,6 +43,7 @@ const approvalOf = async ({ store }: UseCaseDeps, drill: Drill) => {
     seq: 0,
     workflow: { id: approvalWorkflowId(tenant, number) },
   });
+  return pendingApproval(draft);
 };
 
 /** Starts the drill if the store has its approval. No signal can start it without one. */

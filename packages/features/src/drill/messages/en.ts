@@ -3,6 +3,30 @@ export const labels = {
   'drill.plural': 'Drills',
 } as const;
 
+export const summary = {
+  'outcome': 'Result: {outcome}.',
+  'rpo': 'Most recent data that would be lost: {time} (target: {target}).',
+  'rto': 'Time to recover: {time} (target: {target}).',
+  'unchecked': 'The drill tests the backup, not whether the ERP runs on the restored data.',
+  'plan.title': 'Recovery drill at {site} ({no})',
+  'plan.request':
+    'You allow the vendor to restore the latest backup of {site} as a temporary copy, to test it.',
+  'plan.changes': 'The copy is checked and then deleted. The system in use keeps running.',
+  'plan.time': 'It starts when you have signed.',
+  'plan.risk': 'The copy takes disk space, and may slow the server down.',
+  'plan.script': 'The restore script is the vendor’s own, and its purpose is as the vendor describes it.',
+  'plan.refusal': 'There is no drill, so this backup stays untested.',
+  'manual.title': 'Confirm the manual drill at {site} ({no})',
+  'manual.request':
+    'You confirm that this drill took place as recorded, and that it counts under the contract.',
+  'manual.time': 'It ended at {time}.',
+  'manual.unchecked': 'The vendor entered the result and the times. They were not measured.',
+  'manual.refusal': 'The drill does not count.',
+  'report.title': 'Report of the recovery drill at {site} ({no})',
+  'report.request': 'You have reviewed the report, and confirm its result.',
+  'report.refusal': 'The report stays unsigned. Its result does not change.',
+} as const;
+
 export const errors = {
   'drill.noSettings': 'The backup policy of site {site} has no drill settings.',
   'drill.notSigned':

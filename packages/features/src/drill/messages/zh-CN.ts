@@ -6,6 +6,28 @@ export const labels = {
   'drill.plural': '灾备演练',
 } satisfies Translation<typeof en.labels>;
 
+export const summary = {
+  'outcome': '演练结论：{outcome}。',
+  'rpo': '故障时会丢失的数据时长：{time}（要求 {target}以内）。',
+  'rto': '恢复耗时：{time}（要求 {target}以内）。',
+  'unchecked': '只验证备份能否恢复，不验证 ERP 在恢复后的数据上能否运行。',
+  'plan.title': '{site}：开展灾备演练（{no}）',
+  'plan.request': '同意服务商把{site}的最新备份恢复为临时副本，以检验备份是否可用。',
+  'plan.changes': '副本核对后即删除，正式系统不停机。',
+  'plan.time': '签署后即开始。',
+  'plan.risk': '副本会占用磁盘空间，演练期间服务器可能变慢。',
+  'plan.script': '恢复脚本由服务商编写，用途以服务商的说明为准。',
+  'plan.refusal': '不开展演练，该备份能否恢复得不到验证。',
+  'manual.title': '{site}：确认人工灾备演练（{no}）',
+  'manual.request': '确认此次演练已按记录实施，并同意计入合同额度。',
+  'manual.time': '演练于 {time} 结束。',
+  'manual.unchecked': '结论和时间均由服务商登记，未经系统测量。',
+  'manual.refusal': '此次演练不计入合同。',
+  'report.title': '{site}：灾备演练报告（{no}）',
+  'report.request': '确认已审阅此报告，认可演练结论。',
+  'report.refusal': '报告保持未签署，演练结论不变。',
+} satisfies Translation<typeof en.summary>;
+
 export const errors = {
   'drill.noSettings': '站点 {site} 的备份策略中没有演练设置。',
   'drill.notSigned': '客户尚未签署站点 {site} 的演练脚本，请先提请客户签署检查集。',

@@ -1,4 +1,5 @@
 /** Requests the approval that is needed to use more of a service than the contract has left. */
+import { overdrawSummary } from '@perennial/compose/summary/contract';
 import { policies } from '@perennial/domain/approval/policies';
 import type { Contract } from '@perennial/domain/contract/schema';
 import {
@@ -46,6 +47,7 @@ export const askOverdraw = async (
     gate: service,
     title: `${id}: more of ${service} in ${period}`,
     statement: overdrawStatement(wanted),
+    summary: overdrawSummary(wanted),
     record,
     policy: policies[overdrawPolicy],
     author: { id: actor.id, name: await nameOf(store, scope, actor.id) },

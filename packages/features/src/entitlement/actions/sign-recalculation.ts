@@ -1,4 +1,5 @@
 import { recalculationLines } from '@perennial/compose/recalculation';
+import { recalculationSummary } from '@perennial/compose/summary/contract';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { DomainError } from '@perennial/domain/errors';
 import { costOf } from '@perennial/domain/recalculation/schema';
@@ -42,6 +43,7 @@ export const requestRecalculation = async (
     about: id,
     title: id,
     statement: { 'zh-CN': textIn('zh-CN'), 'en': textIn('en') },
+    summary: recalculationSummary(contract, lines, currency),
     cost: { amount, currency },
     affects: { from: startOf(contract), to: at },
   });

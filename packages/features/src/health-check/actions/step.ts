@@ -1,4 +1,5 @@
 /** A health check's job: one site per step, then the signature, then the report to the customer. */
+
 import { policies } from '@perennial/domain/approval/policies';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
@@ -10,6 +11,7 @@ import type { ProbingDeps } from '../../capacity/actions/collect.ts';
 import { healthCheckMessages } from '../messages.ts';
 import { reportText } from '../rules/report.ts';
 import { countOutcomes, type HealthCheck, healthCheckSubject } from '../rules.ts';
+import { healthCheckSummary } from '../summary.ts';
 import { measureFinishedTunings } from './actions.ts';
 import { checkSite } from './check-site.ts';
 import { reportDeliveries } from './deliveries.ts';
@@ -32,6 +34,7 @@ const approvalOf = (check: HealthCheck, openedAt: number): ApprovalDraft => {
       'zh-CN': healthCheckMessages('zh-CN')('statement', words),
       'en': healthCheckMessages('en')('statement', words),
     },
+    summary: healthCheckSummary(check),
     record: { type: 'health-check', id: no, version: 1, hash },
     policy: { ...policies.engineer, seats: [{ role: check.reviewer ?? 'engineer', count: 1 }] },
     author: { id: systemActor.id, name: 'Perennial' },

@@ -7,6 +7,18 @@ export const labels = {
   'health-check-plan.plural': 'Health-check plans',
 } as const;
 
+export const summary = {
+  'title': 'Health check of {customer} ({no})',
+  'request': 'You have reviewed the report, and agree that it is sent to the customer.',
+  'results': 'Passed: {passed}. Failed: {failed}. Inconclusive: {inconclusive}.',
+  'money': 'It then counts as delivered under the contract.',
+  'failed': 'Signing does not resolve the failed items ({failed}).',
+  'risk': 'A signed report cannot be edited.',
+  'inconclusive': 'Items without a result: {inconclusive}.',
+  'unchecked': 'Only the items of the checklist were examined.',
+  'refusal': 'The report is not sent, and does not count under the contract.',
+} as const;
+
 export const errors = {
   'healthCheck.probe':
     'An item of kind probe needs a probe, and table-growth needs a SQL query. Only these and certificate take one.',

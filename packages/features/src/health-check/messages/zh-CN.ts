@@ -9,6 +9,18 @@ export const labels = {
   'health-check-plan.plural': '巡检计划',
 } satisfies Translation<typeof en.labels>;
 
+export const summary = {
+  'title': '{customer}：巡检报告（{no}）',
+  'request': '确认已审核此报告，同意发送给客户。',
+  'results': '正常 {passed} 项，异常 {failed} 项，无法判定 {inconclusive} 项。',
+  'money': '发送后按合同计入服务额度。',
+  'failed': '签署不代表 {failed} 项异常已经解决。',
+  'risk': '签署后不能修改。',
+  'inconclusive': '有 {inconclusive} 项未取得结果。',
+  'unchecked': '只检查了巡检清单内的项目。',
+  'refusal': '报告不发送，不计入服务额度。',
+} satisfies Translation<typeof en.summary>;
+
 export const errors = {
   'healthCheck.probe':
     'probe 类检查项必须配置探测，table-growth 必须配置 SQL 查询；除 certificate 外，其他类型不能配置探测。',

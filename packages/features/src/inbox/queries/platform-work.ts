@@ -1,5 +1,6 @@
 /** The work that tickets, approvals, runs and the platform's other records are waiting for. */
 
+import { titleIn } from '@perennial/compose/summary/read';
 import type { Action } from '@perennial/domain/access/matrix';
 import { may } from '@perennial/domain/access/policy';
 import { awaitsReview, waitsFor } from '@perennial/domain/approval/quorum/rules';
@@ -76,13 +77,17 @@ const approvals: Source = async (query) => {
   return open
     .filter((one) => one.state === 'pending' || awaitsReview(one))
     .map((one) => {
-      const { title, subject, policy, openedAt, missing } = one;
+      const { subject, policy, openedAt, missing } = one;
+      const [title, summary] = [titleIn(one, locale), one.summary?.[locale]];
+      const isMine = waitsFor(one, actor.id, rolesOf(actor), now);
       const review = awaitsReview(one) ? (one.breakGlass ?? one.retrospective) : undefined;
       return {
         ...platformEntry('approval', { ...one, title: title.replace(`${subject.id}: `, '') }, locale),
         action: review ? 'review' : 'sign',
         dueAt: review?.reviewDueAt ?? (policy.deadline && openedAt + policy.deadline.afterMs),
-        isMine: waitsFor(one, actor.id, rolesOf(actor), now),
+        isMine,
+        // Others may not be allowed to see the amounts.
+        ...(isMine && summary && { summary: [summary.request, ...summary.money.slice(0, 2)].join(' ') }),
         isForCustomer: !review && missing.every(({ role }) => isCustomerRole(role)),
       };
     });

@@ -1,3 +1,4 @@
+import { acceptedRiskSummary } from '@perennial/compose/summary/migration';
 import { riskRecord } from '@perennial/domain/migration/run/risk';
 import type { Blocker, MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { fromField } from '@perennial/messages/plain';
@@ -33,6 +34,7 @@ const toSign = ({ no, planHash }: MigrationRecord, blocker: Blocker | undefined)
     what: 'risk',
     record: riskRecord({ no, planHash, table, finding, evidence }),
     title: `${no}: accept ${what}`,
+    summaryAt: (site) => acceptedRiskSummary({ no, site }, table, fromField('reason', blocker)),
     statement: statementOf((t, locale) =>
       t('migration.risk', { no, what, evidence: findingIn(locale, fromField('reason', blocker)) }),
     ),

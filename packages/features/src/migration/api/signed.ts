@@ -1,10 +1,12 @@
 /** What a plan lets pass only by signature: rows that are left out, findings that are accepted. */
+
 import { policies } from '@perennial/domain/approval/policies';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { DomainError } from '@perennial/domain/errors';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { RecordRef, Statement } from '@perennial/domain/signature/rules';
+import type { RecordRef, Statement, Summary } from '@perennial/domain/signature/rules';
+import { siteName } from '@perennial/feature-kit/gate/facts';
 import { requestSignature } from '@perennial/feature-kit/gate/request';
 import { msg } from '@perennial/messages/message';
 import type { IntakeDeps } from '../../api-deps.ts';
@@ -18,6 +20,7 @@ export type ToSign = {
   record: RecordRef;
   title: string;
   statement: Statement;
+  summaryAt: (siteName: string) => Summary;
 };
 
 /** The last attempt, decided or not. */
@@ -49,8 +52,8 @@ const needed = (
 export const signedFor = async (
   deps: Pick<IntakeDeps, 'store' | 'wake'>,
   scope: Scope,
-  { tenant, customer, no, planHash }: MigrationRecord,
-  { what, record, title, statement }: ToSign,
+  { tenant, customer, no, site, planHash }: MigrationRecord,
+  { what, record, title, statement, summaryAt }: ToSign,
   openedAt: number,
 ): Promise<string> => {
   requirePerson(scope);
@@ -73,6 +76,7 @@ export const signedFor = async (
     openedAt,
     title: title.slice(0, 200),
     statement,
+    summary: summaryAt(await siteName(deps.store, scope, site)),
     policy: policies[policy],
     author: { id, name: await nameOf(deps.store, scope, id) },
   });

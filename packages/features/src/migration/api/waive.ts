@@ -1,3 +1,4 @@
+import { waivedRowsSummary } from '@perennial/compose/summary/migration';
 import type { HeldRowName } from '@perennial/domain/migration/job/rules';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { waiverRecord } from '@perennial/domain/migration/run/waiver';
@@ -22,6 +23,7 @@ const toSign = ({ no, planHash }: MigrationRecord, rows: HeldRowName[], reason: 
   what: 'rows',
   record: waiverRecord({ no, planHash, rows, reason }),
   title: `${no}: exclude ${rows.length} rows (${countsOf(rows)})`,
+  summaryAt: (site) => waivedRowsSummary({ no, site }, rows, reason),
   statement: statementOf((t) =>
     t('migration.rows', { no, count: rows.length, tables: countsOf(rows), reason }),
   ),

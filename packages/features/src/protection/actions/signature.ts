@@ -4,7 +4,12 @@ import type { Wanted } from '@perennial/store/approval/find';
 import type { ApprovalDraft } from '@perennial/store/approval/port';
 import { protectionTexts, type Text } from './ticket.ts';
 
-export const draftOf = (wanted: Wanted, title: string, statement: Text, openedAt: number): ApprovalDraft => ({
+export const draftOf = (
+  wanted: Wanted & Pick<ApprovalDraft, 'summary'>,
+  title: string,
+  statement: Text,
+  openedAt: number,
+): ApprovalDraft => ({
   ...wanted,
   title: title.slice(0, 200).toWellFormed(),
   statement: { 'zh-CN': statement(protectionTexts('zh-CN')), en: statement(protectionTexts('en')) },

@@ -1,4 +1,5 @@
 /** The customer's decisions about a review's accounts, their signature, and the work that follows from it. */
+
 import { policies } from '@perennial/domain/approval/policies';
 import { DomainError, invalidField } from '@perennial/domain/errors';
 import { textHash } from '@perennial/domain/hash/text';
@@ -11,6 +12,7 @@ import type { UseCaseDeps } from '../../deps.ts';
 import { draftOf } from '../../protection/actions/signature.ts';
 import { openFindingTicket, systemScope } from '../../protection/actions/ticket.ts';
 import type { Account, SecurityReview } from '../records.ts';
+import { accountsSummary } from '../summary.ts';
 
 type Decision = { account: string; decision: NonNullable<Account['decision']> };
 
@@ -58,7 +60,12 @@ export const trackSignature = async (deps: UseCaseDeps, review: SecurityReview):
   const outcome = await requestSignature(
     deps,
     scope,
-    draftOf(wanted, `${site} · ${no}`, (t) => t('accounts.sign', { no, site, ...counts }), deps.now()),
+    draftOf(
+      { ...wanted, summary: accountsSummary(review, site) },
+      `${site} · ${no}`,
+      (t) => t('accounts.sign', { no, site, ...counts }),
+      deps.now(),
+    ),
     { idempotency: 'hash' },
   );
   if (!('record' in outcome)) return;

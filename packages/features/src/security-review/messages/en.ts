@@ -5,6 +5,18 @@ export const labels = {
   'securityReview.plural': 'Security reviews',
 } as const;
 
+export const summary = {
+  'title': 'Accounts at {site} ({no})',
+  'request': 'You have reviewed each account at {site}, and confirm which stay and which are revoked.',
+  'revoked': 'Revoke {count}: {list}',
+  'kept': 'Keep {count}: {list}',
+  'flagged': 'Kept despite a security finding ({count}): {list}',
+  'time': 'The vendor then gets a ticket to revoke them. They work until that is done.',
+  'risk': 'People and programs that use a revoked account lose their access.',
+  'unchecked': 'Only the accounts that the review found are listed.',
+  'refusal': 'No account is revoked, and the decisions can be changed.',
+} as const;
+
 export const errors = {
   'review.role': 'Use a role name of at most 63 characters, without quotes or backslashes.',
   'review.noPolicy':

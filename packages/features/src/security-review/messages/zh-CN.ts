@@ -8,6 +8,18 @@ export const labels = {
   'securityReview.plural': '安全审查',
 } satisfies Translation<typeof en.labels>;
 
+export const summary = {
+  'title': '{site}：账号审查（{no}）',
+  'request': '确认已逐一审查{site}的账号，同意按以下结果保留或撤销。',
+  'revoked': '撤销 {count} 个：{list}',
+  'kept': '保留 {count} 个：{list}',
+  'flagged': '有 {count} 个保留的账号存在安全问题：{list}',
+  'time': '签署后生成工单，由服务商撤销；撤销完成前账号仍可使用。',
+  'risk': '使用被撤销账号的人员和程序将无法再登录。',
+  'unchecked': '只包含本次审查查询到的账号。',
+  'refusal': '不撤销任何账号，可重新逐一决定。',
+} satisfies Translation<typeof en.summary>;
+
 export const errors = {
   'review.role': '角色名最多 63 个字符，不能包含引号或反斜杠。',
   'review.noPolicy': '站点 {site} 尚无安全策略，请先用 `perennial security-review configure` 设置。',

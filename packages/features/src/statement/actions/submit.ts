@@ -10,6 +10,7 @@ import type { UseCaseDeps } from '../../deps.ts';
 import { accountMessages } from '../messages.ts';
 import type { LoadedStatement } from '../model.ts';
 import { confirmationOf, loadSubmitted, statementOf } from '../queries/read.ts';
+import { statementSummary } from '../summary.ts';
 
 /** Freezes the statement of an ended period, and asks the customer's owner to sign it. Safe to repeat. */
 export const submitStatement = async (
@@ -41,6 +42,7 @@ export const submitStatement = async (
     ...confirmationOf(record),
     title: `${record.no} · ${contract.id} · ${period}`,
     statement: { 'zh-CN': textIn('zh-CN'), 'en': textIn('en') },
+    summary: statementSummary(record.no, contract, statement),
     // An author cannot sign, and the owner may have submitted it.
     author: { id: systemActor.id, name: 'Perennial' },
     openedAt: now(),

@@ -5,6 +5,28 @@ export const errors = {
   'statement.which': 'Give a contract, or the number of a statement.',
 } as const;
 
+export const summary = {
+  'title': 'Statement of account, {from} to {to} ({no})',
+  'request': 'You confirm that this account of {contract} is correct.',
+  'opening': 'Opening balance',
+  'fee': 'Service fee',
+  'overage': 'Extra charges',
+  'credit': 'Service credits',
+  'carried': 'Credits carried over',
+  'payment': 'Paid by the customer',
+  'adjustment': 'Adjustments to confirmed periods',
+  'owed': 'On {to}, the customer owed {amount}.',
+  'overpaid': 'On {to}, the customer had {amount} in their favour.',
+  'settled': 'On {to}, nothing was owed.',
+  'noInvoice': 'This is no invoice, and signing pays nothing.',
+  'time': 'It covers {from} to {to}. Later payments are not included.',
+  'risk': 'A confirmed statement never changes. Corrections appear in a later one.',
+  'unsettled':
+    'It includes {count, plural, one {# credit that is} other {# credits that are}} not agreed yet.',
+  'unchecked': 'The vendor entered the payments. They were not compared with the bank’s records.',
+  'refusal': 'It goes back to the vendor, unconfirmed. What is owed does not change.',
+} as const;
+
 export const help = {
   'statement': 'statements of account and payments',
   'statement <contract>': 'contract ID',

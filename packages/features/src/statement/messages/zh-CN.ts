@@ -8,6 +8,27 @@ export const errors = {
   'statement.which': '请填写合同，或对账单编号。',
 } satisfies Translation<typeof en.errors>;
 
+export const summary = {
+  'title': '对账单：{from} 至 {to}（{no}）',
+  'request': '确认《{contract}》本期的以下账目无误。',
+  'opening': '期初余额',
+  'fee': '服务费',
+  'overage': '超额费用',
+  'credit': '服务抵扣',
+  'carried': '抵扣结转',
+  'payment': '客户已付款',
+  'adjustment': '以往期间的调整',
+  'owed': '截至 {to}，客户尚应支付 {amount}。',
+  'overpaid': '截至 {to}，客户账上结余 {amount}。',
+  'settled': '截至 {to}，款项已结清。',
+  'noInvoice': '对账单不是发票，签署不会扣款。',
+  'time': '对账期间为 {from} 至 {to}，不含此后的付款。',
+  'risk': '确认后不能修改，如有差错在以后的对账单中调整。',
+  'unsettled': '其中 {count} 笔服务抵扣尚未商定。',
+  'unchecked': '付款记录由服务商登记，未与银行流水核对。',
+  'refusal': '对账单退回服务商核对，应付金额不因此改变。',
+} satisfies Translation<typeof en.summary>;
+
 export const help = {
   'statement': '对账单与收款',
   'statement <contract>': '合同 ID',

@@ -25,8 +25,6 @@ export const approval = {
   'signing.workflow': 'Workflow',
   'signing.manifestHash': 'Manifest hash',
   'signing.manifest': 'Full manifest',
-  'signing.showAll': 'Show all',
-  'signing.showLess': 'Show less',
   'signing.password': 'Password',
   'signing.code': 'Authenticator code (6 digits)',
   'signing.sign': 'Sign',
@@ -74,4 +72,6 @@ export const approval = {
   'policy.customer': 'The customer’s owner',
   'policy.report': 'Report: lead and project manager',
   'policy.data-loss': 'Data loss: lead and customer owner',
+  'approval.number': 'Approval number',
+  'approval.openSubject': 'Open the record that this is about',
 } as const;

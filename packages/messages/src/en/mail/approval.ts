@@ -1,23 +1,4 @@
 export const approval = {
-  'approval.requested': 'Your signature is requested:\n{statement}\nAwaiting: {missing}.',
-  'approval.reminded': 'Reminder: this approval still needs signatures:\n{statement}\nAwaiting: {missing}.',
-  'approval.record-changed':
-    'The record has changed, so all earlier signatures are void. Please review it again:\n{statement}',
-  'approval.delegated': '{actor} has delegated a signature to you:\n{statement}',
-  'approval.approved': 'Approved:\n{statement}',
-  'approval.rejected': 'Rejected by {actor}:\n{statement}',
-  'approval.expired': 'The approval has expired:\n{statement}',
-  'approval.revoked': '{actor} revoked a signature:\n{statement}',
-  'approval.escalated': 'The approval is overdue and still awaits: {missing}.\n{statement}',
-  'approval.glass-broken':
-    'Emergency approval: {actor} approved alone. Please review it by {due}:\n{statement}',
-  'approval.review-due':
-    'Execution began under an emergency approval with fewer signatures. Someone who neither signed nor executed it must review it by {due}:\n{statement}',
-  'approval.review-overdue':
-    'The review of an emergency approval is overdue. It was due at {due}:\n{statement}',
-  'approval.footer':
-    'Sign or reject in the console, or with: {command}\nReplying to this email does not sign the approval.',
-
   'statement.rows':
     '{source, select, rehearsal {The rehearsal} other {The load}} read {read, number} rows: {written, number} written, {quarantined, number} quarantined, {merged, number} merged.',
   'statement.limited': 'The proof is limited: {list}',
@@ -35,4 +16,26 @@ export const approval = {
   'statement.existingRows': 'Existing rows stay in the target only: {list}.',
   'statement.totalsDiffer': 'Business totals that differed when last measured: {list}.',
   'statement.notices': 'Notes: {list}',
+  'approval.requested': 'Your signature is requested.',
+  'approval.reminded': 'Reminder: this still needs your signature.',
+  'approval.record-changed':
+    'The record has changed, so all earlier signatures are void. Please review it again.',
+  'approval.delegated': '{actor} has delegated a signature to you.',
+  'approval.approved': 'This has been approved.',
+  'approval.rejected': '{actor} has rejected this.',
+  'approval.unsigned': 'This was not signed in time, and counts as rejected.',
+  'approval.expired': 'This approval has expired.',
+  'approval.revoked': '{actor} revoked a signature.',
+  'approval.escalated': 'This approval is overdue.',
+  'approval.glass-broken': 'Emergency approval: {actor} approved alone. It must be reviewed by {due}.',
+  'approval.review-due':
+    'Execution began under an emergency approval with fewer signatures. Someone who neither signed nor executed it must review it by {due}.',
+  'approval.review-overdue': 'The review of an emergency approval is overdue. It was due at {due}.',
+  'approval.awaiting': 'Awaiting: {missing}.',
+  'approval.subject': '{state}: {title}',
+  'approval.pleaseSign': 'Please sign',
+  'approval.pleaseReview': 'Please review',
+  'approval.signAt': 'A reply to this message is no signature. Sign or reject here:',
+  'approval.readAt': 'Details:',
+  'approval.inGroup': 'An approval has been updated',
 } as const;

@@ -17,7 +17,7 @@ export const concession = {
     'The customer gives up service credit {id} of {amount}, for the breach of {time}, and receives instead: {note}',
   'amendmentTitle': 'Amend contract {id} retroactively',
   'amendment':
-    'Version {version} of contract {id} changes the past from {time}. It may be worse for the customer in: {clauses}.',
+    'Version {version} of {name} changes the past from {time}. It may be worse for the customer in: {clauses}.',
   'clause.term': 'term and periods',
   'clause.sla': 'SLA',
   'clause.credits': 'service credits',
@@ -25,9 +25,9 @@ export const concession = {
   'clause.fee': 'fee',
   'clause.services': 'allowances and rates',
   'clause.obligations': 'obligations',
-  'diff': 'Changes (amounts without a currency are in minor units):',
   'fee': 'The fee for the days through {date} changes from {old} to {next}.',
   'breaches': 'These breaches are withdrawn, with credits of {amount}: {list}.',
   'openTickets': 'The breaches of tickets that are not listed here stay.',
   'reason': 'Reason: {reason}',
+  'diff': 'Changes:',
 } as const;

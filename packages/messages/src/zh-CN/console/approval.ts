@@ -28,8 +28,6 @@ export const approval = {
   'signing.workflow': '流程',
   'signing.manifestHash': '签署内容哈希',
   'signing.manifest': '完整签署内容',
-  'signing.showAll': '展开',
-  'signing.showLess': '收起',
   'signing.password': '密码',
   'signing.code': '动态验证码（6 位）',
   'signing.sign': '签署',
@@ -75,4 +73,6 @@ export const approval = {
   'policy.customer': '客户负责人',
   'policy.report': '报告：组长、项目经理',
   'policy.data-loss': '数据损失确认：组长、客户负责人',
+  'approval.number': '审批编号',
+  'approval.openSubject': '打开相关记录或报告',
 } satisfies Translation<typeof en>;

@@ -27,10 +27,11 @@ const pages: Record<string, string> & Record<WithPage, string> = {
   ...subjectLinks,
 };
 
-export const SubjectLink = ({ type, id }: { type: string; id: string }) => {
+/** With a `label`, a type without a page shows nothing. */
+export const SubjectLink = ({ type, id, label }: { type: string; id: string; label?: string }) => {
   const nameOf = useNameOf();
   const t = useT();
-  if (pages[type] === undefined) return id;
+  if (pages[type] === undefined) return label ? null : id;
   const names: Record<string, string | undefined> = {
     contract: nameOf('contracts', id),
     approval: t('common.viewApproval'),
@@ -42,7 +43,7 @@ export const SubjectLink = ({ type, id }: { type: string; id: string }) => {
       size="sm"
       underline="always"
     >
-      {names[type] ?? id}
+      {label ?? names[type] ?? id}
     </Anchor>
   );
 };

@@ -1,4 +1,6 @@
 /** As much of the API's answers as the step-up page shows. */
+import type { Summary } from '@perennial/domain/signature/rules';
+
 export type Approval = {
   no: string;
   title: string;
@@ -7,6 +9,7 @@ export type Approval = {
   waitsForMe: boolean;
   customer: string;
   statement: { 'zh-CN': string; 'en': string };
+  summary?: Summary;
   record: { type: string; id: string; version: number; hash: string };
   policy: { id: string; version: number };
   author: { id: string; name: string };
@@ -18,7 +21,7 @@ export type Approval = {
 
 type Fact = { label: string; lines: readonly string[]; files?: readonly { name: string; path: string }[] };
 
-export type Manifest = Pick<Approval, 'statement' | 'record' | 'policy'> & {
+export type Manifest = Pick<Approval, 'statement' | 'summary' | 'record' | 'policy'> & {
   signer: { id: string; name: string; role: string };
   onBehalfOf?: { name: string };
   meaning: string;

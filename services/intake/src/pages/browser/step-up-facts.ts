@@ -41,6 +41,13 @@ export const overview = (approval: Approval): HTMLElement =>
     [t('deadline'), approval.deadline && timeText(approval.deadline)],
   ]);
 
+/** Stays in sight when the manifest is folded away. */
+export const signerFacts = ({ manifest: { signer, meaning } }: Challenge): HTMLElement =>
+  facts([
+    [t('signer'), signer.name],
+    [t('meaning'), label('meaning', meaning)],
+  ]);
+
 export const manifestFacts = (
   { manifest, hash, expiresAt }: Challenge,
   passkeys: readonly Passkey[],

@@ -1,4 +1,5 @@
 /** Signing one approval: read it, choose, see exactly what is signed, and prove who signs. */
+
 import type { Approval, Challenge, Passkey } from './approval-types.ts';
 import { el, facts } from './dom.ts';
 import { action, codeField, form, passwordField } from './form.ts';
@@ -6,7 +7,8 @@ import { ask } from './http.ts';
 import { goTo, label, show, t } from './page.ts';
 import { startWith } from './start.ts';
 import { basisOf } from './step-up-basis.ts';
-import { manifestFacts, overview, statementOf } from './step-up-facts.ts';
+import { manifestFacts, overview, signerFacts, statementOf } from './step-up-facts.ts';
+import { withSummary } from './step-up-summary.ts';
 import { askPasskey, hasPasskeys } from './webauthn.ts';
 
 const url = new URL(location.href);
@@ -43,8 +45,8 @@ const confirm = (approval: Approval, passkeys: readonly Passkey[], shown: Challe
     title: t('reviewAndSign'),
     toRead: true,
     body: [
-      statementOf(shown.manifest),
-      manifestFacts(shown, passkeys),
+      ...withSummary(shown.manifest, statementOf(shown.manifest), manifestFacts(shown, passkeys)),
+      shown.manifest.summary && signerFacts(shown),
       shown.passkey
         ? action(t('signWithPasskey'), async () => {
             if (shown.passkey) await answer(shown, { assertion: await askPasskey(shown.passkey) });
@@ -89,10 +91,13 @@ const choose = (approval: Approval, passkeys: readonly Passkey[]): void =>
       purpose === 'approve'
         ? undefined
         : el('p', { class: 'note' }, t(purpose === 'review' ? 'reviewing' : 'emergency')),
-      statementOf(approval),
-      basisOf(approval),
-      el('h2', {}, t('details')),
-      overview(approval),
+      ...withSummary(
+        approval,
+        statementOf(approval),
+        basisOf(approval),
+        el('h2', {}, t('details')),
+        overview(approval),
+      ),
       approval.waitsForMe || purpose !== 'approve' ? undefined : el('p', { class: 'note' }, t('notNeeded')),
       form({
         fields: [

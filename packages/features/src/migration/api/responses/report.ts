@@ -23,6 +23,7 @@ import {
   recordRefSchema,
   seatSchema,
   statementSchema,
+  summarySchema,
 } from '@perennial/feature-kit/http/schemas';
 import { evidenceFields, instant, jsonObject, model } from '@perennial/service-kit/response';
 import { z } from 'zod';
@@ -118,6 +119,7 @@ export const storedApprovalSchema = model('StoredApproval', {
   gate: z.string(),
   attempt: z.number(),
   statement: statementSchema,
+  summary: summarySchema,
   record: recordRefSchema,
   policy: approvalPolicySchema,
   author: personRefSchema,

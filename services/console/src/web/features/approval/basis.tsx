@@ -19,6 +19,7 @@ import { Section } from '../../parts/section.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
 import { ChangeContent, changeQuery, RiskBadge } from '../change/index.ts';
+import { CheckList } from '../check-set/index.ts';
 import { RevisionBasis } from '../document/index.ts';
 import { AcceptedRisks, Checks, runQuery, useFindingTitle } from '../migration/index.ts';
 import {
@@ -35,11 +36,17 @@ type Props = { approval: ApprovalDetail };
 const Pending = ({ query: { error, refetch } }: { query: Pick<UseQueryResult, 'error' | 'refetch'> }) =>
   error ? <Failed error={error} retry={() => void refetch()} /> : <Loading />;
 
-const Superseded = () => (
-  <Alert color="orange" role="note">
-    {useMessages(deliveryMessages)('basis.superseded')}
-  </Alert>
-);
+/** Shown outside the folded proof. The API's basis has this note if the subject has a newer version. */
+export const Superseded = ({ approval: { basis } }: Props) => {
+  const [note, locale] = [useMessages(deliveryMessages)('basis.superseded'), useLocale()];
+  return basis?.[locale][0]?.lines[0] === note ? (
+    <Alert color="orange" role="note">
+      {note}
+    </Alert>
+  ) : null;
+};
+
+const OfCheckSet = ({ approval: { subject } }: Props) => <CheckList no={subject.id} />;
 
 const OfChange = ({ approval: { subject } }: Props) => {
   const query = useQuery(changeQuery(subject.id));
@@ -83,16 +90,15 @@ const SitesOfUpgrade = ({ run: { no, sites } }: { run: UpgradeDetail }) => {
   return <Passage label={t('register.sites')}>{[...names, ...more].join(', ')}</Passage>;
 };
 
-const OfUpgrade = ({ approval: { no, subject } }: Props) => {
+const OfUpgrade = ({ approval: { subject } }: Props) => {
   const t = useT();
   const d = useMessages(deliveryMessages);
   const query = useQuery(upgradeQuery(subject.id));
   const run = query.data;
   if (!run) return <Pending query={query} />;
-  const { risk, release, approvals, planHash } = run;
+  const { risk, release } = run;
   return (
     <>
-      {approvals.some((one) => one.no === no && one.planHash !== planHash) ? <Superseded /> : null}
       <SimpleGrid cols={2} spacing="sm">
         <Passage label={d('change.risk')}>
           <RiskBadge risk={risk} />
@@ -109,7 +115,7 @@ const OfUpgrade = ({ approval: { no, subject } }: Props) => {
   );
 };
 
-const OfMigration = ({ approval: { no, subject, gate } }: Props) => {
+const OfMigration = ({ approval: { subject, gate } }: Props) => {
   const t = useT();
   const d = useMessages(deliveryMessages);
   const [nameOf, digits] = [useNameOf(), useNumber()];
@@ -118,12 +124,11 @@ const OfMigration = ({ approval: { no, subject, gate } }: Props) => {
   const query = useQuery(runQuery(subject.id));
   const run = query.data;
   if (!run) return <Pending query={query} />;
-  const { site, tables, rehearsals, approvals, planHash, rollback, blockers } = run;
+  const { site, tables, rehearsals, rollback, blockers } = run;
   const sum = (count: 'written' | 'quarantined'): string =>
     digits(tables.reduce((n, table) => n + table[count], 0));
   return (
     <>
-      {approvals.some((one) => one.no === no && one.planHash !== planHash) ? <Superseded /> : null}
       <SimpleGrid cols={2} spacing="sm">
         <Passage label={t('common.site')}>{nameOf('sites', site)}</Passage>
         <Passage label={d('basis.rows')}>
@@ -176,7 +181,7 @@ const OfTicket = ({ approval: { subject, gate, record } }: Props) => {
   });
   if (!query.data) return <Pending query={query} />;
   const { level, description, fix, class: category } = query.data;
-  if (gate === 'fix' && fix?.attempt !== record.version) return <Superseded />;
+  if (gate === 'fix' && fix?.attempt !== record.version) return null;
   const { step, instructions = step } = fix?.rollback ?? {};
   return (
     <>
@@ -212,6 +217,7 @@ type View = [needs: Action, content: ComponentType<Props>];
 /** Any other subject shows the API's `basis`, which is absent if the user may not read the subject. */
 const views: Record<string, View> = {
   revision: ['document.read', OfRevision],
+  checkset: ['check-set.read', OfCheckSet],
   change: ['change.read', OfChange],
   upgrade: ['upgrade.read', OfUpgrade],
   migration: ['migration.read', OfMigration],

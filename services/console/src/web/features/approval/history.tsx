@@ -1,9 +1,10 @@
 /** Earlier approvals of the same subject. */
 
 import { Anchor, Badge, Group, Stack, Text } from '@mantine/core';
+import { titleIn } from '@perennial/compose/summary/read';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
-import { useT } from '../../i18n/hooks.ts';
+import { useLocale, useT } from '../../i18n/hooks.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { type Approval, ofSubjectQuery } from './queries.ts';
@@ -17,7 +18,7 @@ export const approvalColors = {
 } as const satisfies Record<Approval['state'], string>;
 
 export const History = ({ approval: { no, subject } }: { approval: Approval }) => {
-  const t = useT();
+  const [t, locale] = [useT(), useLocale()];
   const { data, error, refetch } = useQuery(ofSubjectQuery(subject));
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!data) return <Loading />;
@@ -40,7 +41,7 @@ export const History = ({ approval: { no, subject } }: { approval: Approval }) =
               {t(`approvalState.${one.state}`)}
             </Badge>
           </Group>
-          <Text size="sm">{one.title}</Text>
+          <Text size="sm">{titleIn(one, locale)}</Text>
           <Text size="xs" c="dimmed">
             <Instant at={one.updatedAt} />
             {one.signatures.map(({ by }) => ` · ${by.name}`)}

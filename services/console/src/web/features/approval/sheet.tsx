@@ -1,10 +1,12 @@
 /** The second step of signing: shows the manifest and its hash, and authenticates the signer. */
 
-import { Alert, Button, Code, Group, Spoiler, Stack, Text } from '@mantine/core';
+import { Alert, Button, Code, Group, Stack, Text } from '@mantine/core';
+import { summaryMessages } from '@perennial/messages/summary';
 import { useMutation } from '@tanstack/react-query';
-import { type Translate, useT } from '../../i18n/hooks.ts';
+import { type Translate, useLocale, useMessages, useT } from '../../i18n/hooks.ts';
 import { useDuration } from '../../parts/duration.ts';
 import { Facts } from '../../parts/facts.tsx';
+import { Fold } from '../../parts/fold.tsx';
 import type { Form } from '../../parts/form/fields.ts';
 import { FieldsForm } from '../../parts/form/form.tsx';
 import { Instant } from '../../parts/instant.tsx';
@@ -12,6 +14,7 @@ import { useNow } from '../../parts/now.ts';
 import { Failed } from '../../parts/state.tsx';
 import { type Approval, type Challenge, type Proof, sign } from './queries.ts';
 import { Statement } from './statement.tsx';
+import { Request, SummaryFacts } from './summary.tsx';
 
 const proofForm = (t: Translate): Form<Exclude<Proof, 'passkey'>> => ({
   fields: [
@@ -51,7 +54,7 @@ const PasskeyButton = ({ no, challenge, onSigned, onBack }: Props) => {
 
 export const SigningSheet = (props: Props) => {
   const { no, challenge, onSigned, onBack } = props;
-  const t = useT();
+  const [t, s, locale] = [useT(), useMessages(summaryMessages), useLocale()];
   const duration = useDuration();
   const { manifest, hash, expiresAt, passkey } = challenge;
   const { signer, onBehalfOf, record, policy, workflow } = manifest;
@@ -63,31 +66,39 @@ export const SigningSheet = (props: Props) => {
           {t('signing.emergency')}
         </Alert>
       ) : null}
-      <Statement statement={manifest.statement} />
+      <Request of={manifest} />
       <Facts
         rows={[
+          [t('approval.subject'), manifest.summary?.[locale].title],
+          [s('money'), manifest.summary?.[locale].money.join(' ')],
           [t('signing.signer'), `${signer.name} (${t(`role.${signer.role}`)})`],
           [t('signing.onBehalfOf'), onBehalfOf?.name],
           [t('signing.meaning'), t(`meaning.${manifest.meaning}`)],
           [t('common.reason'), manifest.reason],
-          [t('common.record'), `${record.type} ${record.id} v${record.version}`],
-          [t('common.recordHash'), <Code key="record">{record.hash}</Code>],
-          [t('common.policy'), `${policy.id} v${policy.version}`],
-          [t('common.time'), <Instant key="at" at={manifest.at} />],
-          [t('signing.workflow'), workflow.id],
-          [t('signing.manifestHash'), <Code key="hash">{hash}</Code>],
         ]}
       />
-      <div>
-        <Text size="sm" fw={500} mb={4}>
-          {t('signing.manifest')}
-        </Text>
-        <Spoiler maxHeight={72} showLabel={t('signing.showAll')} hideLabel={t('signing.showLess')}>
+      <Fold label={s('proof')}>
+        <SummaryFacts of={manifest} />
+        <Statement statement={manifest.statement} />
+        <Facts
+          rows={[
+            [t('common.record'), `${record.type} ${record.id} v${record.version}`],
+            [t('common.recordHash'), <Code key="record">{record.hash}</Code>],
+            [t('common.policy'), `${policy.id} v${policy.version}`],
+            [t('common.time'), <Instant key="at" at={manifest.at} />],
+            [t('signing.workflow'), workflow.id],
+            [t('signing.manifestHash'), <Code key="hash">{hash}</Code>],
+          ]}
+        />
+        <div>
+          <Text size="sm" fw={500} mb={4}>
+            {t('signing.manifest')}
+          </Text>
           <Code block style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
             {JSON.stringify(manifest, null, 2)}
           </Code>
-        </Spoiler>
-      </div>
+        </div>
+      </Fold>
       {leftMs <= 0 ? (
         <Alert color="orange" role="alert">
           <Stack align="flex-start">

@@ -1,1 +1,2 @@
+export { CheckList } from './list.tsx';
 export { CheckSetStatus, checkSetsQuery } from './status.tsx';

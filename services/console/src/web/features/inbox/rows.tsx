@@ -1,4 +1,4 @@
-import { Box, Group } from '@mantine/core';
+import { Box, Group, Text } from '@mantine/core';
 import type { InboxItem } from '@perennial/client/client';
 import { inboxMessages } from '@perennial/features/inbox/messages';
 import { type ReactNode, useId } from 'react';
@@ -57,6 +57,7 @@ const Row = ({ item, withCustomer, withOwner, tools }: Options & { item: InboxIt
             </Box>
           ) : null}
         </Group>
+        {item.summary ? <Text size="sm">{item.summary}</Text> : null}
         <div className={classes.details}>{details.filter(Boolean).join(' · ')}</div>
       </div>
       <div className={classes.end} id={actionId}>

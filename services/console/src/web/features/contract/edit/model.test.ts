@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { clauseText } from '@perennial/compose/contract-diff/clause-text';
 import { checkContract } from '@perennial/domain/contract/check';
 import { diffContracts } from '@perennial/domain/contract/diff';
 import type { ContractDraft } from '@perennial/domain/contract/rules';
@@ -9,7 +10,6 @@ import { contractTermsMessages } from '@perennial/messages/contract-terms';
 import { expect, test } from 'vitest';
 import { changeDraft, openDraft } from '../../../parts/form/document-draft.ts';
 import { initialValues, rowsOf, type Values } from '../../../parts/form/fields.ts';
-import { clauseText } from './clause-text.ts';
 import { contractFields } from './fields.ts';
 import { contractText, toExactModel, toFile } from './model.ts';
 

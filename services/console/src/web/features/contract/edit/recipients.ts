@@ -1,22 +1,15 @@
 /** The recipients of escalation steps, as `lead` or `person:li-wei`. */
+
+import { recipientName } from '@perennial/compose/contract-diff/label';
 import { stepAudiences } from '@perennial/domain/sla/policy/rules';
-import { contractTermsMessages } from '@perennial/messages/contract-terms';
-import { labelOrId } from '@perennial/messages/labels';
 import { useEntries, useNameOf } from '../../../api/directory.ts';
-import { useLocale, useMessages } from '../../../i18n/hooks.ts';
+import { useLocale } from '../../../i18n/hooks.ts';
 import { choicesOf } from '../../../parts/form/choices.ts';
 import type { Choice } from '../../../parts/form/fields.ts';
 
-export const useRecipientName = (): ((recipient: string) => string) => {
-  const [c, nameOf, locale] = [useMessages(contractTermsMessages), useNameOf(), useLocale()];
-  return (recipient) => {
-    const audience = stepAudiences.find((one) => one === recipient);
-    if (audience) return c(`to.${audience}`);
-    const [, kind, id = recipient] = /^(\w+):(.*)$/.exec(recipient) ?? [];
-    if (kind === 'role') return c('to.role', { name: labelOrId(locale, 'role', id) });
-    if (kind === 'rota') return c('to.rota', { name: id });
-    return nameOf(kind === 'group' ? 'groups' : 'people', id) ?? id;
-  };
+const useRecipientName = (): ((recipient: string) => string) => {
+  const names = { nameOf: useNameOf(), locale: useLocale() };
+  return (recipient) => recipientName(names, recipient);
 };
 
 const namedIn = (value: unknown): string[] =>

@@ -1,0 +1,151 @@
+/** Names the clauses and recipients in a contract's diff. */
+import { serviceKeys } from '@perennial/domain/entitlement/rules';
+import { obligationKinds } from '@perennial/domain/obligation/rules';
+import { stepAudiences } from '@perennial/domain/sla/policy/rules';
+import { impacts, urgencies } from '@perennial/domain/ticket/rules';
+import { contractTermsMessages } from '@perennial/messages/contract-terms';
+import { yearMessages } from '@perennial/messages/contract-year';
+import { label, labelOrId } from '@perennial/messages/labels';
+import { setupMessages } from '@perennial/messages/setup';
+import type { Locale } from '@perennial/messages/translate';
+
+export type Names = {
+  locale: Locale;
+  nameOf: (register: 'people' | 'groups' | 'modules', id: string, locale: Locale) => string | undefined;
+  feeTerms?: readonly { id: string; name?: string; nameZh?: string }[];
+};
+
+const clauses = [
+  'title',
+  'titleZh',
+  'from',
+  'to',
+  'timeZone',
+  'periods',
+  'instalments',
+  'annualFee',
+  'availability',
+  'currency',
+  'matrix',
+  'levels',
+  'phases',
+  'target',
+  'hours',
+  'kind',
+  'updateEvery',
+  'autoCloseAfter',
+  'reopenWithin',
+  'approval',
+  'classes',
+  'types',
+  'policy',
+  'services',
+  'included',
+  'entitlement',
+  'atZero',
+  'rate',
+  'credits',
+  'caps',
+  'month',
+  'year',
+  'amount',
+  'counterparts',
+  'vendor',
+  'customer',
+] as const;
+
+const moreClauses = [
+  'obligations',
+  'owner',
+  'escalateTo',
+  'escalateAfterDays',
+  'remindDaysBefore',
+  'every',
+  'dates',
+  'recovery',
+  'rpo',
+  'rto',
+  'changeNotice',
+  'steps',
+  'escalation',
+  'feeAdjustment',
+  'metric',
+  'bands',
+  'atLeast',
+  'atMost',
+  'feature',
+  'regulation',
+  'security',
+  'emergency',
+  'change',
+  'acknowledgeWithin',
+  'modules',
+  'perOverrun',
+  'alternative',
+  'clock',
+  'factors',
+  'evening',
+  'weekend',
+  'holiday',
+  'exempt',
+  'note',
+  'notices',
+  'goal',
+  'pausesOn',
+  'startsOn',
+  'warnAtPct',
+  'name',
+  'email',
+  'phone',
+] as const;
+
+/** Path segments that add nothing to the label. */
+const silent = ['clocks', 'clauses', 'on', 'schedule', 'terms'];
+
+const segmentName = (
+  { locale, nameOf, feeTerms = [] }: Names,
+  key: string,
+  top: string | undefined,
+): string => {
+  const among = <T extends string>(keys: readonly T[], parent = top): T | undefined =>
+    parent === top ? keys.find((one) => one === key) : undefined;
+  const service = among(serviceKeys, 'services');
+  if (service) return label(locale, 'service', service);
+  const impact = among(impacts, 'matrix');
+  if (impact) return label(locale, 'impact', impact);
+  const urgency = among(urgencies, 'matrix');
+  if (urgency) return label(locale, 'urgency', urgency);
+  const kind = among(obligationKinds, 'obligations');
+  if (kind) return yearMessages(locale)(`kind.${kind}`);
+  const more = among(moreClauses);
+  if (more) return contractTermsMessages(locale)(more);
+  const term = top === 'feeAdjustment' && feeTerms.find(({ id }) => id === key);
+  if (term) return (locale === 'en' ? (term.name ?? term.nameZh) : (term.nameZh ?? term.name)) ?? key;
+  const clause = among(clauses);
+  if (clause) return setupMessages(locale)(`clause.${clause}`);
+  if (top === 'counterparts') return nameOf('modules', key, locale) ?? key;
+  return labelOrId(locale, top === 'notices' ? 'ticketEvent' : 'clock', key);
+};
+
+/** `path` is a JSON pointer. */
+export const clauseLabel = (names: Names, path: string): string => {
+  const keys = path
+    .split('/')
+    .slice(1)
+    .map((key) => key.replaceAll('~1', '/').replaceAll('~0', '~'));
+  return keys
+    .filter((key, i) => !silent.includes(key) && (key !== 'levels' || i === 0 || i === keys.length - 1))
+    .map((key) => segmentName(names, key, keys[0]))
+    .join(' › ');
+};
+
+/** Of an escalation step, such as `lead` or `person:li-wei`. */
+export const recipientName = ({ locale, nameOf }: Names, recipient: string): string => {
+  const c = contractTermsMessages(locale);
+  const audience = stepAudiences.find((one) => one === recipient);
+  if (audience) return c(`to.${audience}`);
+  const [, kind, id = recipient] = /^(\w+):(.*)$/.exec(recipient) ?? [];
+  if (kind === 'role') return c('to.role', { name: labelOrId(locale, 'role', id) });
+  if (kind === 'rota') return c('to.rota', { name: id });
+  return nameOf(kind === 'group' ? 'groups' : 'people', id, locale) ?? id;
+};

@@ -1,0 +1,89 @@
+/** What an amendment changes, clause by clause. The vendor's preview and the owner's summary show the same rows. */
+import { periods } from '@perennial/domain/entitlement/rules';
+import { contractTermsMessages } from '@perennial/messages/contract-terms';
+import { type LabelGroup, labelOrId } from '@perennial/messages/labels';
+import { amountText } from '@perennial/messages/money';
+import { setupMessages } from '@perennial/messages/setup';
+import { summaryMessages } from '@perennial/messages/summary';
+import type { Locale } from '@perennial/messages/translate';
+import { formatDuration } from '../duration.ts';
+import { clauseText } from './clause-text.ts';
+import { clauseLabel, type Names, recipientName } from './label.ts';
+
+type FieldChange = { path: string; old?: unknown; new?: unknown };
+export type DiffContext = Names & { currency: string; oldCurrency?: string };
+
+const isMoney =
+  /^\/(annualFee\/amount|services\/[^/]+\/rate|credits\/caps\/\w+|credits\/clauses\/[^/]+\/amount)$/;
+
+/** The members of a new clock that the form does not set, and a new fee's currency, which its amount shows. */
+const isDetail = /\/clocks\/[^/]+\/(goal|pausesOn|startsOn|warnAtPct)$|^\/annualFee\/currency$/;
+
+/** A clause that was added or removed as a whole becomes one line per value. */
+const leavesOf = ({ path, old, new: now }: FieldChange): FieldChange[] => {
+  const whole = old ?? now;
+  if ((old ?? null) !== null && (now ?? null) !== null) return [{ path, old, new: now }];
+  if (typeof whole !== 'object' || whole === null || Array.isArray(whole)) return [{ path, old, new: now }];
+  // An excluded service is stored with default limits, which do not apply.
+  return Object.entries('included' in whole && !whole.included ? { included: false } : whole)
+    .flatMap(([key, value]) => leavesOf({ path: `${path}/${key}`, [old ? 'old' : 'new']: value }))
+    .filter((leaf) => !isDetail.test(leaf.path));
+};
+
+const labelGroups: Record<string, LabelGroup> = { atZero: 'zeroRule', classes: 'category', clock: 'clock' };
+
+/** Translates the notations of `treeOf` for times and allowances. */
+const notationText = (text: string, locale: Locale): string | undefined => {
+  const [c, s] = [contractTermsMessages(locale), setupMessages(locale)];
+  if (text === 'unlimited' || text === 'calendar' || text === 'contract') return c(`diff.${text}`);
+  if (text === '24x7') return c('diff.always');
+  const [, hours] = /^mon-fri (.*?)(?: Asia\/Shanghai)?$/.exec(text) ?? [];
+  if (hours) return c('diff.weekdays', { hours });
+  const [duration, h = 0, m = 0, seconds = 0] = /^(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?$/.exec(text) ?? [];
+  // Not in days: 24 service hours are three of them.
+  const parts = [h && summaryMessages(locale)('units', { unit: 'hours', n: Number(h) })];
+  if (m || seconds) parts.push(formatDuration((Number(m) * 60 + Number(seconds)) * 1_000, locale));
+  if (duration) return parts.filter(Boolean).join(' ');
+  const [, days, endOfDay] = /^(\d+) working days(, end of day)?$/.exec(text) ?? [];
+  if (days) return `${days} · ${s(endOfDay ? 'terms.unit.daysEnd' : 'terms.unit.days')}`;
+  const [, n, unit = '', per] = /^(\d+) (count|days|hours) a (month|quarter|year)$/.exec(text) ?? [];
+  const period = periods.find((one) => one === per);
+  return (
+    period && `${summaryMessages(locale)('units', { unit, n: Number(n) })} · ${s(`terms.period.${period}`)}`
+  );
+};
+
+const valueText = (context: DiffContext, path: string, value: unknown): string => {
+  const { locale, currency, nameOf } = context;
+  const c = contractTermsMessages(locale);
+  if (value === null || value === undefined) return c('diff.none');
+  if (typeof value === 'boolean') return setupMessages(locale)(value ? 'field.yes' : 'field.no');
+  if (typeof value === 'object') {
+    const inner = Object.values(value).map((one) =>
+      valueText(context, Array.isArray(value) ? path : '', one),
+    );
+    return inner.join(', ') || c('diff.none');
+  }
+  if (isMoney.test(path) && Number.isInteger(Number(value)))
+    return amountText(Number(value), currency, locale);
+  const [text, key] = [String(value), path.split('/').at(-1) ?? ''];
+  if (key === 'modules') return nameOf('modules', text, locale) ?? text;
+  const group = labelGroups[key];
+  if (group) return labelOrId(locale, group, text);
+  const words = { c, locale, recipientName: (recipient: string) => recipientName(context, recipient) };
+  return clauseText(words, path, text) ?? notationText(text, locale) ?? text;
+};
+
+export const diffRows = (
+  diff: readonly FieldChange[],
+  context: DiffContext,
+): [clause: string, old: string, next: string][] => {
+  const before = { ...context, currency: context.oldCurrency ?? context.currency };
+  return diff
+    .flatMap(leavesOf)
+    .map(({ path, old, new: next }) => [
+      clauseLabel(context, path),
+      valueText(before, path, old),
+      valueText(context, path, next),
+    ]);
+};

@@ -1,0 +1,50 @@
+/** The summaries of a ticket's fix and of a change. */
+
+import type { ApprovalPolicy } from '@perennial/domain/approval/rules';
+import { summarize } from '@perennial/domain/approval/summary';
+import type { ChangeRecord } from '@perennial/domain/change/rules';
+import type { Summary } from '@perennial/domain/signature/rules';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { label } from '@perennial/messages/labels';
+import { runSummaryMessages } from '@perennial/messages/run-summary';
+import type { Locale } from '@perennial/messages/translate';
+import { sitesText, startWithin } from './words.ts';
+
+export const fixSummary = (
+  { no, title, fix }: Pick<TicketRecord, 'no' | 'title' | 'fix'>,
+  { site, module }: { site: string; module: Record<Locale, string> },
+  policy: ApprovalPolicy,
+): Summary =>
+  summarize(runSummaryMessages, (t, common, locale) => {
+    const { summary, rollback, attempt = 1 } = fix ?? {};
+    const plan =
+      rollback && ('step' in rollback ? t('fix.automatic') : t('rollback', { text: rollback.instructions }));
+    return {
+      title: t('fix.title', { no, title }),
+      request: t('fix.request', { site, module: module[locale] }),
+      changes: [summary],
+      money: [common('noMoney')],
+      time: [startWithin(policy, locale)],
+      risk: [plan ?? t('fix.noRollback'), attempt > 1 && t('fix.again', { attempt })],
+      unchecked: [t('fix.unchecked')],
+      refusal: [t('fix.refusal')],
+    };
+  });
+
+export const changeSummary = (change: ChangeRecord, sites: string[], policy: ApprovalPolicy): Summary => {
+  const { no, title, reason, impact, rollbackPlan, risk, evidence, repeatable, model } = change;
+  return summarize(runSummaryMessages, (t, common, locale) => ({
+    title: t('change.title', { no, title }),
+    request: t('change.request', { sites: sitesText(sites, locale) }),
+    changes: [title, common('reason', { text: reason }), model && t('change.repeat', { model })],
+    money: [common('noMoney')],
+    time: [startWithin(policy, locale), repeatable && t('change.repeatable')],
+    risk: [
+      t('riskClass', { name: label(locale, 'riskClass', risk) }),
+      t('impact', { text: impact }),
+      t('rollback', { text: rollbackPlan }),
+    ],
+    unchecked: [t('change.evidence', { count: evidence.length })],
+    refusal: [t('change.refusal')],
+  }));
+};

@@ -1,0 +1,66 @@
+/** The summaries of work beyond an allowance, a recalculation, and a quarterly report. */
+import { summarize } from '@perennial/domain/approval/summary';
+import type { Contract } from '@perennial/domain/contract/rules';
+import type { Overdraw } from '@perennial/domain/entitlement/overdraw';
+import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
+import { costOf, type RecalculationLine } from '@perennial/domain/recalculation/schema';
+import type { Summary } from '@perennial/domain/signature/rules';
+import { contractSummaryMessages } from '@perennial/messages/contract-summary';
+import { label } from '@perennial/messages/labels';
+import { amountText } from '@perennial/messages/money';
+import { contractName, periodText, unitsText } from './words.ts';
+
+export const overdrawSummary = ({ service, period, unit, units }: Overdraw): Summary =>
+  summarize(contractSummaryMessages, (t, common, locale) => ({
+    title: t('overdraw.title', { service: label(locale, 'service', service) }),
+    request: t('overdraw.request', { period: periodText(period), units: unitsText(unit, units, locale) }),
+    changes: [t('overdraw.changes')],
+    money: [common('noMoney')],
+    time: [t('overdraw.time')],
+    risk: [],
+    unchecked: [t('overdraw.unchecked')],
+    refusal: [t('overdraw.refusal')],
+  }));
+
+export const recalculationSummary = (
+  contract: Contract,
+  lines: RecalculationLine[],
+  currency: string,
+): Summary =>
+  summarize(contractSummaryMessages, (t, common, locale) => {
+    const money = (amount: number): string => amountText(amount, currency, locale);
+    return {
+      title: t('recalculation.title', { contract: contractName(contract, locale) }),
+      request: t('recalculation.request'),
+      changes: lines.map(({ kind, period, before, after }) =>
+        t('recalculation.line', {
+          kind,
+          period: periodText(period),
+          before: money(before),
+          after: money(after),
+        }),
+      ),
+      money: [t('recalculation.money', { amount: money(costOf(lines)) })],
+      time: [common('atOnce')],
+      risk: [],
+      unchecked: [],
+      refusal: [t('recalculation.refusal')],
+    };
+  });
+
+/** It names no amount, because the customer's users may read this approval even if the fee is hidden from them. */
+export const quarterSummary = ({ contract, period, corrects, breaches, credits }: QuarterlyReport): Summary =>
+  summarize(contractSummaryMessages, (t, common, locale) => ({
+    title: t('quarter.title', {
+      kind: corrects ? 'correction' : 'report',
+      contract: contractName(contract, locale),
+      period: periodText(period.name),
+    }),
+    request: t('quarter.request'),
+    changes: [t('quarter.breaches', { count: breaches.length })],
+    money: [t('quarter.credits', { count: credits.length })],
+    time: [common('atOnce')],
+    risk: [corrects && t('quarter.corrects'), t('quarter.risk')],
+    unchecked: [t('quarter.unchecked')],
+    refusal: [t('quarter.refusal')],
+  }));

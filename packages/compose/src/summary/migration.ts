@@ -1,0 +1,153 @@
+/** The summaries of a migration's load, cutover, late rollback and waivers. */
+
+import type { ApprovalPolicy } from '@perennial/domain/approval/rules';
+import { summarize } from '@perennial/domain/approval/summary';
+import { listedBecause } from '@perennial/domain/migration/back/listed';
+import type { Plan } from '@perennial/domain/migration/plan/rules';
+import type { Measured, ReportScope } from '@perennial/domain/migration/report/rules';
+import type { MigrationRecord, RowCounts } from '@perennial/domain/migration/run/rules';
+import type { Summary } from '@perennial/domain/signature/rules';
+import { labelOrId } from '@perennial/messages/labels';
+import type { Text } from '@perennial/messages/message';
+import { runSummaryMessages } from '@perennial/messages/run-summary';
+import { findingIn } from '@perennial/messages/stored/finding';
+import { storedIn } from '@perennial/messages/stored/read';
+import type { Locale } from '@perennial/messages/translate';
+import { formatDuration } from '../duration.ts';
+import { differingTotals } from '../mapping-statement.ts';
+import { type Cost, costLines, listOf, startWithin } from './words.ts';
+
+/** `site` is a name. */
+type Named = { no: string; site: string };
+
+export type MigrationFacts = Named & {
+  run: Pick<MigrationRecord, 'terms' | 'risks'>;
+  plan: Plan;
+  policy: ApprovalPolicy;
+  rows: RowCounts | undefined;
+  scope: ReportScope | undefined;
+  totals: readonly Measured[];
+  cost: Cost;
+};
+
+/** What the load and the cutover both say about the data. */
+const dataLines = ({ run, plan, rows, scope, totals }: MigrationFacts, source: string, locale: Locale) => {
+  const t = runSummaryMessages(locale);
+  const { excluded = [], notCarried = [], coverage } = scope ?? {};
+  const objects = ({ kind, names }: { kind: string; names: string[] }): string => {
+    const name = labelOrId(locale, 'databaseObject', kind);
+    return names.length === 0 ? name : t('migration.objects', { kind: name, count: names.length });
+  };
+  const counted = (code: 'merged' | 'quarantined' | 'existingRows' | 'limited', count = 0): string | false =>
+    count > 0 && t(`migration.${code}`, { count });
+  const differing = differingTotals(totals).map(
+    (id) => plan.verify.totals?.find((one) => one.id === id)?.title[locale === 'en' ? 'en' : 'zh'] ?? id,
+  );
+  return {
+    changes: [
+      rows && t('migration.rows', { ...rows, source, tables: plan.tables.length }),
+      ...excluded.map(({ reason, ...what }) =>
+        t('migration.excluded', {
+          what: objects(what),
+          reason: what.kind === 'features' ? storedIn(locale, reason) : reason,
+        }),
+      ),
+      notCarried.length > 0 && t('migration.notCarried', { list: listOf(notCarried.map(objects), locale) }),
+      counted('merged', rows?.merged),
+      counted('existingRows', plan.existingRows?.length),
+    ],
+    risk: [
+      differing.length > 0 && t('migration.totalsDiffer', { list: listOf(differing, locale) }),
+      counted('quarantined', rows?.quarantined),
+      run.risks.length > 0 && t('accepted', { count: run.risks.length }),
+    ],
+    unchecked: [
+      counted('limited', coverage?.limits?.length),
+      !plan.verify.totals?.length && !plan.verify.invariants?.length && t('migration.noTotals'),
+      t('migration.functions'),
+    ],
+  };
+};
+
+export const loadSummary = (facts: MigrationFacts): Summary =>
+  summarize(runSummaryMessages, (t, _, locale) => {
+    const { no, site, plan, rows, cost } = facts;
+    const data = dataLines(facts, 'rehearsal', locale);
+    return {
+      title: t('load.title', { no, site }),
+      request: t('load.request'),
+      changes: [t(plan.loadOnly ? 'load.only' : 'load.thenCutover'), ...data.changes],
+      money: costLines(cost, locale),
+      time: [t('load.time')],
+      risk: [...data.risk, t('load.risk')],
+      unchecked: [!rows && t('load.unrehearsed'), ...data.unchecked],
+      refusal: [t('load.refusal')],
+    };
+  });
+
+export const cutoverSummary = (facts: MigrationFacts): Summary =>
+  summarize(runSummaryMessages, (t, _, locale) => {
+    const { no, site, plan, run, policy, cost } = facts;
+    const data = dataLines(facts, 'load', locale);
+    const count = plan.tables.filter((table) => listedBecause(plan, table) !== undefined).length;
+    const time = formatDuration(run.terms.reverseWindowMs, locale);
+    const reverse =
+      count === 0 ? t('cutover.reverse', { time }) : t('cutover.partialReverse', { time, count });
+    return {
+      ...data,
+      title: t('cutover.title', { no, site }),
+      request: t('cutover.request'),
+      money: costLines(cost, locale),
+      time: [
+        startWithin(policy, locale),
+        t('cutover.freeze', { time: formatDuration(run.terms.freezeMs, locale) }),
+      ],
+      risk: [...data.risk, count === plan.tables.length ? t('cutover.noReverse') : reverse],
+      refusal: [t('cutover.refusal')],
+    };
+  });
+
+export const lateRollbackSummary = (named: Named, reason: string | undefined): Summary =>
+  summarize(runSummaryMessages, (t, common) => ({
+    title: t('late.title', named),
+    request: t('late.request'),
+    changes: [reason && common('reason', { text: reason })],
+    money: [common('noMoney')],
+    time: [common('atOnce')],
+    risk: [t('late.risk')],
+    unchecked: [t('late.unchecked')],
+    refusal: [t('late.refusal')],
+  }));
+
+export const waivedRowsSummary = (
+  named: Named,
+  rows: readonly { table: string }[],
+  reason: string,
+): Summary =>
+  summarize(runSummaryMessages, (t, common) => ({
+    title: t('waive.title', { ...named, count: rows.length }),
+    request: t('waive.request'),
+    changes: [
+      common('reason', { text: reason }),
+      ...[...Map.groupBy(rows, ({ table }) => table)].map(([table, some]) =>
+        t('waive.rows', { table, count: some.length }),
+      ),
+    ],
+    money: [common('noMoney')],
+    time: [t('waiver.time')],
+    risk: [t('waive.risk')],
+    unchecked: [t('waiver.unchecked')],
+    refusal: [t('waive.refusal')],
+  }));
+
+export const acceptedRiskSummary = (named: Named, table: string | undefined, finding: Text): Summary =>
+  summarize(runSummaryMessages, (t, common, locale) => ({
+    title: t('finding.title', named),
+    request: t('finding.request'),
+    changes: [[table, findingIn(locale, finding, 'console')].filter(Boolean).join(' · ')],
+    money: [common('noMoney')],
+    time: [t('waiver.time')],
+    risk: [t('finding.risk')],
+    unchecked: [t('waiver.unchecked')],
+    refusal: [t('finding.refusal')],
+  }));

@@ -1,0 +1,32 @@
+/** An approval's summary as every page, message and report shows it. */
+import type { ApprovalRecord } from '@perennial/domain/approval/rules';
+import { summarySections } from '@perennial/domain/signature/rules';
+import { oneLine } from '@perennial/domain/text/rules';
+import { summaryMessages } from '@perennial/messages/summary';
+import type { Locale } from '@perennial/messages/translate';
+
+export type Summarized = Pick<ApprovalRecord, 'statement' | 'summary'>;
+export type SummaryFact = { label: string; lines: string[] };
+
+export const titleIn = (
+  { title, summary }: Pick<ApprovalRecord, 'title' | 'summary'>,
+  locale: Locale,
+): string => summary?.[locale].title ?? oneLine(title);
+
+/** What the signer agrees to. Without a summary, it is the whole statement. */
+export const requestIn = ({ statement, summary }: Summarized, locale: Locale): string =>
+  summary?.[locale].request ?? statement[locale];
+
+/** The sections that have something to say. */
+export const summaryFacts = ({ summary }: Summarized, locale: Locale): SummaryFact[] =>
+  (['requester', 'customer', ...summarySections] as const)
+    .map((name) => ({ label: summaryMessages(locale)(name), lines: [summary?.[locale][name] ?? []].flat() }))
+    .filter(({ lines }) => lines.length > 0);
+
+export const summaryText = (approval: Summarized, locale: Locale): string => {
+  const facts = summaryFacts(approval, locale).map(({ label, lines }) => {
+    const text = lines.length === 1 ? lines.join() : lines.map((line) => `\n- ${line}`).join('');
+    return summaryMessages(locale)('labelled', { label, text }).replace(' \n', '\n');
+  });
+  return [requestIn(approval, locale), facts.join('\n')].filter(Boolean).join('\n\n');
+};

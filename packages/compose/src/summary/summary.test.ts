@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest';
+import { diffRows } from '../contract-diff/rows.ts';
+import { checkSetSummary } from './check-set.ts';
+import { costLines } from './words.ts';
+
+const hour = 3_600_000;
+const hours = { unit: 'hours', reserved: 10 * hour, drawn: 0, billed: 6 * hour };
+
+test.each([
+  [
+    { held: [{ ...hours, rate: 50_000, currency: 'CNY' }] },
+    '占用合同额度 10 小时，这部分不另收费。超出合同额度 6 小时，另收 ¥3,000.00。',
+  ],
+  [{ held: [{ ...hours, reserved: 0 }] }, '超出合同额度 6 小时，合同未约定单价。'],
+  [{ held: [], serviceRequest: { no: 'T-1001' } }, '额度和费用随服务请求 T-1001 结算。'],
+  [{ held: [hours, hours] }, '按各客户的合同分别计入额度。'],
+  [{ held: [] }, '本次签署不确认任何费用。'],
+])('the cost of work is free only where the contract says so: %#', (cost, text) => {
+  expect(costLines(cost, 'zh-CN').join('')).toBe(text);
+});
+
+test('an amendment is worded in yuan, hours and names', () => {
+  const diff = [
+    { path: '/annualFee', old: null, new: { currency: 'CNY', amount: 12_000_000 } },
+    { path: '/levels/P3/clocks/resolution/target', old: '24h', new: '36h30m' },
+    { path: '/obligations/owner', old: null, new: 'li-wei' },
+  ];
+  expect(diffRows(diff, { locale: 'zh-CN', currency: 'CNY', nameOf: () => '李伟' })).toEqual([
+    ['年费 › 金额', '无', '¥120,000.00'],
+    ['级别 › P3 › 解决 › 时限', '24 小时', '36 小时 30 分钟'],
+    ['服务计划 › 责任人', '无', '李伟'],
+  ]);
+});
+
+test('a check set gives each script a purpose, and marks the vendor’s own', () => {
+  const script = (id: string, text = 'true') => ({
+    id,
+    name: '磁盘',
+    probe: { how: 'command', script: text },
+  });
+  const post = { id: 'monitor/order', name: '下单', probe: { how: 'http', url: 'site:/', body: '{}' } };
+  const signed = { site: 's', checks: [script('monitor/disk', 'df'), script('monitor/old')] };
+  const checks = [
+    script('drill/clean-up'),
+    script('drill/restore', "export SCRIPT='x'"),
+    script('monitor/disk'),
+    post,
+  ];
+  const { changes, risk } = checkSetSummary({ no: 'CS-1002', site: '一厂' }, { site: 's', checks }, signed)[
+    'zh-CN'
+  ];
+  expect(changes).toEqual([
+    '与已签署的清单相比：新增 3 项，修改 1 项，取消 1 项。',
+    '灾备演练时把备份恢复为临时副本（服务商自编脚本，据其说明）',
+    '监控系统是否正常运行：磁盘（服务商自编脚本，据其说明）',
+    '灾备演练后删除临时副本',
+    '监控系统是否正常运行',
+  ]);
+  expect(risk.join('')).toMatch(/3 项是脚本.*1 项会向系统提交请求/);
+});

@@ -1,0 +1,103 @@
+/** The summaries of an upgrade, its rehearsal on a copy, and a rollback that loses data. */
+import { summarize } from '@perennial/domain/approval/summary';
+import type { Summary } from '@perennial/domain/signature/rules';
+import type { Loss } from '@perennial/domain/upgrade/loss/rules';
+import { lossLines } from '@perennial/domain/upgrade/loss/text';
+import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
+import { label } from '@perennial/messages/labels';
+import { runSummaryMessages } from '@perennial/messages/run-summary';
+import { findingIn } from '@perennial/messages/stored/finding';
+import type { Locale } from '@perennial/messages/translate';
+import { formatDuration } from '../duration.ts';
+import { type Cost, costLines, sitesText, timeText } from './words.ts';
+
+export type UpgradeFacts = {
+  no: string;
+  plan: UpgradePlan;
+  /** Their names. */
+  sites: string[];
+  timeZone: string;
+  releaseTitle: Record<Locale, string> | undefined;
+  rehearsedMs: number | undefined;
+  counts: Record<'warnings' | 'accepted' | 'mayChange', number>;
+  cost: Cost;
+};
+
+export const upgradeSummary = (gate: 'plan' | 'waiver' | 'pass-freeze', facts: UpgradeFacts): Summary =>
+  summarize(runSummaryMessages, (t, common, locale) => {
+    const { no, plan, sites, timeZone, releaseTitle, rehearsedMs, counts, cost } = facts;
+    const { release, reason, impact, risk, startAt, rehearsal, regression, data } = plan;
+    const names = { no, version: release.version, sites: sitesText(sites, locale) };
+    const downtime = rehearsedMs !== undefined && formatDuration(Math.max(rehearsedMs, 1_000), locale);
+    return {
+      title: t(`${gate}.title`, names),
+      request: t(`${gate}.request`, names),
+      changes: [
+        releaseTitle && t('upgrade.release', { text: releaseTitle[locale] }),
+        common('reason', { text: reason }),
+        counts.mayChange > 0 && t('upgrade.mayChange', { count: counts.mayChange }),
+      ],
+      money: costLines(cost, locale),
+      time: [
+        t('upgrade.window'),
+        startAt && t('upgrade.startAt', { time: timeText(Date.parse(startAt), timeZone, locale) }),
+        !rehearsal.waived && downtime && t('upgrade.downtime', { time: downtime }),
+      ],
+      risk: [
+        t('riskClass', { name: label(locale, 'riskClass', risk) }),
+        t('impact', { text: impact }),
+        t('upgrade.protection'),
+        counts.accepted > 0 && t('accepted', { count: counts.accepted }),
+        counts.warnings > 0 && t('upgrade.warnings', { count: counts.warnings }),
+      ],
+      unchecked: [
+        rehearsal.waived && t('upgrade.unrehearsed'),
+        t('upgrade.tests', { count: regression.length }),
+        !data?.engine && t('upgrade.noData'),
+        t('upgrade.scripts'),
+      ],
+      refusal: [t('upgrade.refusal')],
+    };
+  });
+
+/** It says nothing of the plan's other sites, which may belong to other customers. */
+export const scratchSummary = (names: { no: string; sites: string; version: string }): Summary =>
+  summarize(runSummaryMessages, (t, common) => ({
+    title: t('scratch.title', names),
+    request: t('scratch.request', names),
+    changes: [t('scratch.changes')],
+    money: [common('noMoney')],
+    time: [common('atOnce')],
+    risk: [t('scratch.risk')],
+    unchecked: [t('upgrade.scripts')],
+    refusal: [t('scratch.refusal')],
+  }));
+
+type LossFacts = Record<'no' | 'site' | 'from' | 'to' | 'timeZone', string> & {
+  loss: Loss;
+  reasonIn: (locale: Locale) => string;
+};
+
+export const lossSummary = ({ loss, reasonIn, timeZone, ...names }: LossFacts): Summary =>
+  summarize(runSummaryMessages, (t, common, locale) => {
+    const inWords = (part: Loss): string[] =>
+      lossLines(part).map((line) => findingIn(locale, line, 'console'));
+    const counted = inWords({ ...loss, unknown: [], warnings: [] });
+    return {
+      title: t('loss.title', names),
+      request: t('loss.request', {
+        ...names,
+        scope: loss.addedOnly ? 'added' : 'all',
+        since: timeText(loss.since, timeZone, locale),
+      }),
+      changes: [common('reason', { text: reasonIn(locale) }), ...counted],
+      money: [common('noMoney')],
+      time: [t('loss.time')],
+      risk: [t('loss.risk')],
+      unchecked: [
+        t('loss.unchecked', { at: timeText(loss.countedAt, timeZone, locale) }),
+        ...inWords(loss).slice(counted.length),
+      ],
+      refusal: [t('loss.refusal', names)],
+    };
+  });

@@ -1,0 +1,80 @@
+import { coveredText } from '@perennial/compose/coverage';
+import { formatDuration } from '@perennial/compose/duration';
+import { summarize } from '@perennial/domain/approval/summary';
+import { canonicalText } from '@perennial/domain/signature/canonicalize';
+import type { Summary } from '@perennial/domain/signature/rules';
+import { dateAt } from '@perennial/domain/time/dates';
+import { labelOrId } from '@perennial/messages/labels';
+import { amountText } from '@perennial/messages/money';
+import { defineMessages } from '@perennial/messages/translate';
+import { summary as en } from './messages/en.ts';
+import { summary as zhCN } from './messages/zh-CN.ts';
+import { annualWords } from './messages.ts';
+import type { AnnualReport } from './rules.ts';
+
+const messages = defineMessages(en, zhCN);
+
+export const reviewSummary = (no: string, report: AnnualReport): Summary => {
+  const { whole, services, plan, currency, corrects, isFinal, until, contract } = report;
+  const tickets = whole.figures.find(({ metric }) => metric === 'tickets-opened')?.value;
+  const targets = whole.figures.find(({ metric }) => metric === 'sla-attainment')?.of;
+  const obligations = services.flatMap((service) => service.obligations);
+  const overdue = obligations.filter(({ state }) => state === 'overdue' || state === 'missed').length;
+  const done = obligations.filter(({ state }) => state === 'done').length;
+  const availability = { value: whole.availabilityPct, coverage: whole.coverage };
+  return summarize(messages, (t, common, locale) => ({
+    title: t('review.title', { no, year: annualWords(report, locale).year }),
+    request: t('review.request'),
+    changes: [
+      typeof tickets === 'number' && t('review.tickets', { count: tickets }),
+      targets && targets.whole > 0 && t('review.targets', targets),
+      t('review.availability', { text: coveredText(availability, locale) }),
+      obligations.length > 0 && t('review.services', { count: obligations.length, done, overdue }),
+      plan.length > 0 && t('review.plan', { count: plan.length }),
+    ],
+    money: [
+      common('noMoney'),
+      whole.credits !== 0 && t('review.credits', { amount: amountText(whole.credits, currency, locale) }),
+    ],
+    time: [isFinal ? t('review.final') : t('review.interim', { date: dateAt(contract.timeZone, until) })],
+    risk: [corrects && t('review.corrects'), t('review.risk')],
+    unchecked: [t('review.unchecked')],
+    refusal: [t('review.refusal')],
+  }));
+};
+
+/** `option` counts from 1. The first one keeps the SLA. */
+export const renewalSummary = (no: string, report: AnnualReport, option: number): Summary => {
+  const { renewal, contract, currency } = report;
+  const kept = new Set(renewal.options[0]?.targets.map(canonicalText));
+  const { fee, targets: offered = [] } = renewal.options[option - 1] ?? {};
+  const changed = offered.filter((one) => !kept.has(canonicalText(one)));
+  return summarize(messages, (t, _, locale) => {
+    const words = { no, ...annualWords(report, locale, option) };
+    const money = (amount: number): { amount: string } => ({ amount: amountText(amount, currency, locale) });
+    const targets = changed.map(({ level, clock, target, hours, modules }) =>
+      t('renewal.target', {
+        level,
+        clock: labelOrId(locale, 'clock', clock),
+        time:
+          'ms' in target ? formatDuration(target.ms, locale) : t('workingDays', { n: target.workingDays }),
+        hours: hours.kind === '24x7' ? 'always' : 'service',
+        modules: modules ? 'some' : 'all',
+      }),
+    );
+    return {
+      title: t('renewal.title', words),
+      request: t('renewal.request', words),
+      changes: option === 1 ? [t('renewal.same')] : targets,
+      money: [
+        t('renewal.fee', { fee: fee === undefined ? words.fee : money(fee).amount }),
+        contract.annualFee && t('renewal.feeBefore', money(contract.annualFee.amount)),
+        renewal.carriedCredits ? t('renewal.carried', money(renewal.carriedCredits)) : undefined,
+      ],
+      time: [t('renewal.time', words)],
+      risk: [t('renewal.risk')],
+      unchecked: [t('renewal.unchecked')],
+      refusal: [t('renewal.refusal')],
+    };
+  });
+};

@@ -1,0 +1,109 @@
+/** What the owner reads and signs of an amendment. */
+import { type DiffContext, diffRows } from '@perennial/compose/contract-diff/rows';
+import { formatInstant } from '@perennial/compose/format';
+import { contractName, listOf, timeText } from '@perennial/compose/summary/words';
+import { summarize } from '@perennial/domain/approval/summary';
+import type { Change } from '@perennial/domain/audit/rules';
+import type { Clause } from '@perennial/domain/concession/weakened';
+import { currencyOf } from '@perennial/domain/contract/currency';
+import type { Contract } from '@perennial/domain/contract/rules';
+import { concessionMessages } from '@perennial/messages/concession';
+import { contractSummaryMessages } from '@perennial/messages/contract-summary';
+import { labelOrId } from '@perennial/messages/labels';
+import { amountText } from '@perennial/messages/money';
+import { summaryMessages } from '@perennial/messages/summary';
+import type { Locale } from '@perennial/messages/translate';
+import type { ConcessionDraft } from '@perennial/store/concession/port';
+import { textsOf } from './texts.ts';
+
+export type Breach = { ticket: string; clock: string };
+
+type Amendment = Pick<DiffContext, 'nameOf'> & {
+  contract: Contract;
+  replaced: Contract;
+  changes: Change[];
+  /** Those that may be worse for the customer. */
+  clauses: (Clause | 'term')[];
+  /** The first instant that it affects. */
+  from: number;
+  now: number;
+  /** The fee for the days through `date`, before and after. */
+  earned: { date: string; old: number; next: number };
+  /** Those that it withdraws, and their credits. */
+  breaches: Breach[];
+  credits: number;
+  reason: string;
+};
+
+const wordsOf = (amendment: Amendment, locale: Locale) => {
+  const { contract, replaced, changes, clauses, earned, breaches, credits, nameOf } = amendment;
+  const t = concessionMessages(locale);
+  const [oldCurrency, currency] = [currencyOf(replaced), currencyOf(contract)];
+  const feeTerms = [contract, replaced].flatMap(({ feeAdjustment }) => feeAdjustment?.terms ?? []);
+  const withdrawn = breaches.map(({ ticket, clock }) => `${ticket} ${labelOrId(locale, 'clock', clock)}`);
+  return {
+    clauses: new Intl.ListFormat(locale).format(clauses.map((clause) => t(`clause.${clause}`))),
+    changes: diffRows(changes, { locale, currency, oldCurrency, feeTerms, nameOf }).map(
+      ([label, old, next]) => summaryMessages(locale)('labelled', { label, text: `${old} → ${next}` }),
+    ),
+    money: [
+      earned.old !== earned.next &&
+        t('fee', {
+          date: earned.date,
+          old: amountText(earned.old, oldCurrency, locale),
+          next: amountText(earned.next, currency, locale),
+        }),
+      breaches.length > 0 &&
+        t('breaches', { amount: amountText(credits, oldCurrency, locale), list: listOf(withdrawn, locale) }),
+    ],
+  };
+};
+
+const feeLine = ({ contract, replaced }: Amendment, locale: Locale): string => {
+  const t = contractSummaryMessages(locale);
+  const feeOf = (of: Contract): string => amountText(of.annualFee?.amount ?? 0, currencyOf(of), locale);
+  const [old, next] = [feeOf(replaced), feeOf(contract)];
+  if (old === next) return t('amendment.sameFee');
+  return replaced.annualFee ? t('amendment.fee', { old, next }) : t('amendment.newFee', { next });
+};
+
+export const amendmentTexts = (
+  amendment: Amendment,
+): Pick<ConcessionDraft, 'title' | 'statement' | 'summary'> => {
+  const { contract, from, now, reason } = amendment;
+  const { id, version, timeZone } = contract;
+  const texts = textsOf((t, locale) => {
+    const { clauses, changes, money } = wordsOf(amendment, locale);
+    return {
+      title: t('amendmentTitle', { id }),
+      lines: [
+        t('amendment', {
+          name: contractName(contract, locale),
+          version,
+          clauses,
+          time: formatInstant(from, timeZone),
+        }),
+        ...money,
+        amendment.clauses.includes('sla') && t('openTickets'),
+        t('diff'),
+        ...changes,
+      ],
+    };
+  }, reason);
+  const summary = summarize(contractSummaryMessages, (t, common, locale) => {
+    const { clauses, changes, money } = wordsOf(amendment, locale);
+    return {
+      title: t('amendment.title', { contract: contractName(contract, locale) }),
+      request: t('amendment.request'),
+      changes: [reason && common('reason', { text: reason }), ...changes],
+      money: [feeLine(amendment, locale), ...money],
+      time: [
+        t('amendment.time', { when: from < now ? 'past' : 'future', time: timeText(from, timeZone, locale) }),
+      ],
+      risk: [t('amendment.risk', { clauses })],
+      unchecked: [t('amendment.unchecked')],
+      refusal: [t('amendment.refusal')],
+    };
+  });
+  return { ...texts, summary };
+};

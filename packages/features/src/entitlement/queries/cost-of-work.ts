@@ -1,0 +1,11 @@
+import type { Cost } from '@perennial/compose/summary/words';
+import type { Metering } from '@perennial/domain/entitlement/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { PlatformStore } from '@perennial/store/ports';
+
+/** What a piece of work holds of the contract, for the summary of its approval. */
+export const costOfWork = async (
+  { entitlements }: Pick<PlatformStore, 'entitlements'>,
+  scope: Scope,
+  { no, serviceRequest }: Metering & { no: string },
+): Promise<Cost> => ({ held: await entitlements.ofRun(scope, no), serviceRequest });

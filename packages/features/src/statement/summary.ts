@@ -1,0 +1,38 @@
+import { contractName } from '@perennial/compose/summary/words';
+import { summarize } from '@perennial/domain/approval/summary';
+import type { Contract } from '@perennial/domain/contract/rules';
+import type { Summary } from '@perennial/domain/signature/rules';
+import { amountText } from '@perennial/messages/money';
+import { defineMessages } from '@perennial/messages/translate';
+import { summary as en } from './messages/en.ts';
+import { summary as zhCN } from './messages/zh-CN.ts';
+import { lineKinds, type Statement } from './model.ts';
+
+const messages = defineMessages(en, zhCN);
+
+export const statementSummary = (no: string, contract: Contract, statement: Statement): Summary => {
+  const { period, currency, opening, totals, closing, lines } = statement;
+  const unsettled = lines.filter(({ state }) => state === 'proposed' || state === 'disputed').length;
+  return summarize(messages, (t, common, locale) => {
+    const money = (amount: number): string => amountText(amount, currency, locale);
+    const balance = { to: period.to, amount: money(Math.abs(closing)) };
+    return {
+      title: t('title', { no, ...period }),
+      request: t('request', { contract: contractName(contract, locale) }),
+      changes: [
+        common('labelled', { label: t('opening'), text: money(opening) }),
+        ...lineKinds.map(
+          (kind) => totals[kind] !== 0 && common('labelled', { label: t(kind), text: money(totals[kind]) }),
+        ),
+      ],
+      money: [
+        closing === 0 ? t('settled', balance) : t(closing > 0 ? 'owed' : 'overpaid', balance),
+        t('noInvoice'),
+      ],
+      time: [t('time', period)],
+      risk: [t('risk'), unsettled > 0 && t('unsettled', { count: unsettled })],
+      unchecked: [t('unchecked')],
+      refusal: [t('refusal')],
+    };
+  });
+};

@@ -1,0 +1,36 @@
+export const checkSummary = {
+  'title': 'Allow checks at {site} ({no})',
+  'request':
+    'You allow the vendor to run {count, plural, one {this check} other {these # checks}} on the server of {site}, without asking each time.',
+  'times': '{purpose} ({count} checks)',
+  'difference': 'Compared with the signed list: {added} added, {changed} changed, {removed} removed.',
+  'addresses': 'The addresses or credentials that the checks use have changed.',
+  'time': 'Valid from the signature until a newer list is signed.',
+  'scheduled': '{count} of them run on a schedule; the others on request.',
+  'results': 'The results, which can contain business data, go to the vendor.',
+  'scripts':
+    '{count, plural, one {# is a script} other {# are scripts}}, which can do whatever the account that runs them can.',
+  'writes': '{count, plural, one {# request sends} other {# requests send}} data, and may change something.',
+  'ownScripts':
+    'The vendor wrote {count, plural, one {# script} other {# scripts}}. Nobody else has verified the stated purpose.',
+  'load': 'Their load on the server was not measured.',
+  'refusal':
+    '{earlier, select, yes {The list that you signed before stays in force; new and changed checks do not run.} other {These checks do not run, so the services that need them get no results.}}',
+  'byVendor': '{purpose} (the vendor’s script, as the vendor describes it)',
+  'named': '{purpose}: {name}',
+  'for.monitor': 'Monitors whether the system works',
+  'for.health': 'Reads the system’s condition for health checks',
+  'for.capacity': 'Measures how much storage and other resources are used',
+  'for.security': 'Reads accounts and rights for security reviews',
+  'for.ticket': 'Verifies the fix of a ticket',
+  'for.bi': 'Reads business figures and their rows for dashboards',
+  'for.version': 'Reads the installed version of the ERP',
+  'for.prerequisites': 'Checks that the server has the tools, rights and space for a backup',
+  'for.upgradeCheck': 'Tests whether the system works, as after an upgrade',
+  'for.invariant': 'Reads figures that an upgrade must not change',
+  'for.drillPrepare': 'Prepares a temporary folder for a recovery drill',
+  'for.drillRestore': 'Restores a backup into the drill’s temporary copy',
+  'for.drillCheck': 'Checks the data of the drill’s temporary copy',
+  'for.drillCleanUp': 'Deletes the drill’s temporary copy',
+  'for.other': 'Another check',
+} as const;

@@ -1,0 +1,36 @@
+import type { checkSummary as en } from '../../en/report/check-summary.ts';
+import type { Translation } from '../../translate.ts';
+
+export const checkSummary = {
+  'title': '{site}：允许执行的检查（{no}）',
+  'request': '同意服务商在{site}的服务器上执行以下 {count} 项检查，无须每次另行申请。',
+  'times': '{purpose}（{count} 项）',
+  'difference': '与已签署的清单相比：新增 {added} 项，修改 {changed} 项，取消 {removed} 项。',
+  'addresses': '检查所用的地址或凭据有变动。',
+  'time': '签署后生效，直至被新签署的清单取代。',
+  'scheduled': '其中 {count} 项定时执行，其余按需执行。',
+  'results': '检查结果会传给服务商，其中可能含有业务数据。',
+  'scripts': '其中 {count} 项是脚本，拥有执行账号在服务器上的全部权限。',
+  'writes': '有 {count} 项会向系统提交请求，可能改动数据。',
+  'ownScripts': '有 {count} 个脚本由服务商自行编写，用途出自服务商的说明，未经独立核实。',
+  'load': '未测量这些检查对服务器性能的影响。',
+  'refusal':
+    '{earlier, select, yes {此前签署的清单继续有效，新增和修改的检查不会执行。} other {这些检查不会执行，依赖它们的监控、巡检等服务将得不到结果。}}',
+  'byVendor': '{purpose}（服务商自编脚本，据其说明）',
+  'named': '{purpose}：{name}',
+  'for.monitor': '监控系统是否正常运行',
+  'for.health': '巡检时读取系统的运行状况',
+  'for.capacity': '统计存储等资源的用量',
+  'for.security': '安全审查时读取账号和权限',
+  'for.ticket': '验证工单的修复效果',
+  'for.bi': '为经营看板读取业务指标及其明细',
+  'for.version': '读取 ERP 的当前版本',
+  'for.prerequisites': '检查服务器是否具备备份所需的工具、权限和空间',
+  'for.upgradeCheck': '按升级后的检查方法，测试系统是否正常',
+  'for.invariant': '读取升级前后应保持一致的数据',
+  'for.drillPrepare': '灾备演练时准备临时目录',
+  'for.drillRestore': '灾备演练时把备份恢复为临时副本',
+  'for.drillCheck': '灾备演练时核对临时副本的数据',
+  'for.drillCleanUp': '灾备演练后删除临时副本',
+  'for.other': '其他检查',
+} satisfies Translation<typeof en>;

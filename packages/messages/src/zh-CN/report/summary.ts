@@ -1,0 +1,30 @@
+import type { summary as en } from '../../en/report/summary.ts';
+import type { Translation } from '../../translate.ts';
+
+export const summary = {
+  'requester': '申请方',
+  'customer': '客户',
+  'changes': '签署内容',
+  'money': '费用',
+  'time': '时间',
+  'risk': '风险',
+  'unchecked': '未核实事项',
+  'refusal': '如果不同意',
+  'labelled': '{label}：{text}',
+  'more': '另有 {count, number} 项，见“完整内容与凭据”。',
+  'cut': '{text}（全文见“完整内容与凭据”）',
+  'proof': '完整内容与凭据',
+  'expires': '{days} 天内未完成签署，视为不同意。',
+  'smallTeam': '服务商适用小团队审批：申请人不得签署，但可执行；空缺角色由同事代签。',
+  'noMoney': '本次签署不确认任何费用。',
+  'atOnce': '签署完成后立即生效。',
+  'reason': '原因：{text}',
+  'units': '{unit, select, hours {{n} 小时} days {{n} 天} other {{n} 次}}',
+  'cost.included': '包含在合同内，不另收费。',
+  'cost.within': '占用合同额度 {units}，这部分不另收费。',
+  'cost.billed': '超出合同额度 {units}，另收 {amount}。',
+  'cost.unpriced': '超出合同额度 {units}，合同未约定单价。',
+  'cost.byTicket': '额度和费用随服务请求 {no} 结算。',
+  'cost.perCustomer': '按各客户的合同分别计入额度。',
+  'contract': '年度服务合同',
+} satisfies Translation<typeof en>;

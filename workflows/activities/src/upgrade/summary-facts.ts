@@ -1,0 +1,43 @@
+import type { UpgradeFacts } from '@perennial/compose/summary/upgrade';
+import type { UpgradeGateToApprove } from '@perennial/definitions/upgrade/activities';
+import type { PlanWarnings } from '@perennial/domain/upgrade/check/warnings';
+import { allNames } from '@perennial/domain/upgrade/data/names';
+import { costOfWork } from '@perennial/features/entitlement/queries/cost-of-work';
+import { everyItem } from '@perennial/store/every-item';
+import { ApplicationFailure } from '@temporalio/activity';
+import { storedRun } from '../flow/stored-run.ts';
+import type { UpgradeDeps } from './deps.ts';
+import { scopeOf } from './open-upgrade.ts';
+
+/** Reads what the summary of an upgrade's approval states. */
+export const upgradeFacts = async (
+  store: UpgradeDeps['store'],
+  asked: UpgradeGateToApprove,
+  warnings: PlanWarnings | undefined,
+): Promise<UpgradeFacts> => {
+  const { tenant, no, planHash } = asked;
+  const scope = scopeOf(asked);
+  const run = await storedRun(asked.approval, () => store.upgrades.get(scope, no));
+  const stored = await store.upgrades.plan(tenant, planHash);
+  if (!stored) throw ApplicationFailure.nonRetryable(`The plan of ${no} was not found`, 'notFound');
+  const { plan } = stored;
+  const all = await everyItem((page) => store.siteUpgrades.list(scope, no, page));
+  const ids = all.filter(({ wave }) => wave > 0).map(({ site }) => site);
+  const sites = await store.registers.getMany(scope, 'sites', ids);
+  const title = (await store.releases.get(scope, plan.release))?.title;
+  const acceptedAtSites = all.flatMap(({ steps }) => steps.filter(({ accepted }) => accepted));
+  return {
+    no,
+    plan,
+    sites: ids.map((id) => sites.get(id)?.name ?? id),
+    timeZone: sites.get(ids[0] ?? '')?.timeZone ?? 'Asia/Shanghai',
+    releaseTitle: title && { 'zh-CN': title.zh, 'en': title.en },
+    rehearsedMs: run.rehearsedMs,
+    counts: {
+      warnings: warnings?.total ?? 0,
+      accepted: (await store.upgrades.accepted(run)).length + acceptedAtSites.length,
+      mayChange: warnings?.mayChange ? allNames(warnings.mayChange).length : 0,
+    },
+    cost: await costOfWork(store, scope, run),
+  };
+};
