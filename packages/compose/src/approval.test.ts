@@ -32,7 +32,7 @@ test('a request has the summary, who is missing, and the link last', () => {
   expect(approvalText(event('requested'), summarized, reader('zh-CN'))).toEqual({
     subject: '请签署：一厂割接',
     text: `请您审阅并签署以下事项。
-待签署：质量负责人、组长、客户负责人。
+待签署：质量负责人(QA)、组长、客户负责人。
 
 同意改用新系统。
 

@@ -114,7 +114,7 @@ export const setupJourneys = (its: Its): void => {
     await page.getByText('This file is for contract acme-service, not kangda-care.').waitFor();
     await fillIn(page.getByRole('group', { name: 'P3 1' }), { Within: '30' });
     await page.getByRole('button', { name: 'Review' }).click();
-    await dialog.getByRole('row', { name: 'Levels › P3 › Resolution › Within 24h 30h' }).waitFor();
+    await dialog.getByRole('row', { name: 'Levels › P3 › Resolution › Within 24 hours 30 hours' }).waitFor();
     await dialog.getByRole('link', { name: no }).waitFor();
     expect(await aside.store.contracts.get(scope, 'kangda-care')).toEqual(first);
     await fillIn(dialog, { Reason: 'agreed in the review' });

@@ -165,7 +165,8 @@ test('reminders go to whose signature is missing; the deadline rejects, all by i
     2 * day,
     2 * day + hour,
   ]);
-  expect((await a.letters()).map((d) => d.recipient)).toEqual(['qiu', 'qiu']);
+  // The request, and two reminders.
+  expect((await a.letters()).map((d) => d.recipient)).toEqual(['qiu', 'qiu', 'qiu']);
 });
 
 test('an emergency: one signature opens it, the review falls due after 24 h and ends it', async () => {

@@ -11,7 +11,7 @@ import { clauseText } from './clause-text.ts';
 import { clauseLabel, type Names, recipientName } from './label.ts';
 
 type FieldChange = { path: string; old?: unknown; new?: unknown };
-export type DiffContext = Names & { currency: string; oldCurrency?: string };
+export type DiffContext = Names & { currency: string; oldCurrency?: string; withDetails?: boolean };
 
 const isMoney =
   /^\/(annualFee\/amount|services\/[^/]+\/rate|credits\/caps\/\w+|credits\/clauses\/[^/]+\/amount)$/;
@@ -25,9 +25,9 @@ const leavesOf = ({ path, old, new: now }: FieldChange): FieldChange[] => {
   if ((old ?? null) !== null && (now ?? null) !== null) return [{ path, old, new: now }];
   if (typeof whole !== 'object' || whole === null || Array.isArray(whole)) return [{ path, old, new: now }];
   // An excluded service is stored with default limits, which do not apply.
-  return Object.entries('included' in whole && !whole.included ? { included: false } : whole)
-    .flatMap(([key, value]) => leavesOf({ path: `${path}/${key}`, [old ? 'old' : 'new']: value }))
-    .filter((leaf) => !isDetail.test(leaf.path));
+  return Object.entries('included' in whole && !whole.included ? { included: false } : whole).flatMap(
+    ([key, value]) => leavesOf({ path: `${path}/${key}`, [old ? 'old' : 'new']: value }),
+  );
 };
 
 const labelGroups: Record<string, LabelGroup> = { atZero: 'zeroRule', classes: 'category', clock: 'clock' };
@@ -80,7 +80,11 @@ export const diffRows = (
 ): [clause: string, old: string, next: string][] => {
   const before = { ...context, currency: context.oldCurrency ?? context.currency };
   return diff
-    .flatMap(leavesOf)
+    .flatMap((change) =>
+      leavesOf(change).filter(
+        ({ path }) => context.withDetails || path === change.path || !isDetail.test(path),
+      ),
+    )
     .map(({ path, old, new: next }) => [
       clauseLabel(context, path),
       valueText(before, path, old),

@@ -35,7 +35,7 @@ type Amendment = Pick<DiffContext, 'nameOf'> & {
   reason: string;
 };
 
-const wordsOf = (amendment: Amendment, locale: Locale) => {
+const wordsOf = (amendment: Amendment, locale: Locale, { withDetails = false } = {}) => {
   const { contract, replaced, changes, clauses, earned, breaches, credits, nameOf } = amendment;
   const t = concessionMessages(locale);
   const [oldCurrency, currency] = [currencyOf(replaced), currencyOf(contract)];
@@ -43,7 +43,7 @@ const wordsOf = (amendment: Amendment, locale: Locale) => {
   const withdrawn = breaches.map(({ ticket, clock }) => `${ticket} ${labelOrId(locale, 'clock', clock)}`);
   return {
     clauses: new Intl.ListFormat(locale).format(clauses.map((clause) => t(`clause.${clause}`))),
-    changes: diffRows(changes, { locale, currency, oldCurrency, feeTerms, nameOf }).map(
+    changes: diffRows(changes, { locale, currency, oldCurrency, feeTerms, nameOf, withDetails }).map(
       ([label, old, next]) => summaryMessages(locale)('labelled', { label, text: `${old} → ${next}` }),
     ),
     money: [
@@ -73,7 +73,7 @@ export const amendmentTexts = (
   const { contract, from, now, reason } = amendment;
   const { id, version, timeZone } = contract;
   const texts = textsOf((t, locale) => {
-    const { clauses, changes, money } = wordsOf(amendment, locale);
+    const { clauses, changes, money } = wordsOf(amendment, locale, { withDetails: true });
     return {
       title: t('amendmentTitle', { id }),
       lines: [

@@ -101,7 +101,7 @@ test('an amendment from now keeps an earlier breach and its credit, and moves a 
 test('a back-dated weaker SLA waits for the owner, and withdraws only the breaches that it lists', async () => {
   const listed = await breached();
   const preview = await amend(withResponse('8h'), `${backdated}&dryRun=true`);
-  expect(preview.text).toMatch(new RegExp(`withdrawn, with credits of CNY.200.00: ${listed}.*40s → 8h`));
+  expect(preview.text).toMatch(new RegExp(`withdrawn, with credits of ¥200.00: ${listed}.*40 s → 8 hours`));
   expect(await concessions()).toEqual([]);
   const {
     status,
