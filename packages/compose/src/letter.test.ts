@@ -28,3 +28,13 @@ test.each(
   for (const part of [name, 'old laptop', '2026-01-05 09:00:00 (UTC+08:00)']) expect(text).toContain(part);
   expect(subject + text).not.toMatch(/undefined|null/);
 });
+
+test.each(locales)('in %s an account link names the vendor and its hotline', (locale) => {
+  const vendor = { name: '远航软件', hotline: '400-820-1234' };
+  for (const kind of ['invitation', 'reset', 'recovery'] as const) {
+    const { subject, text } = letterText(locale, { ...facts, kind, vendor });
+    expect(subject).toContain(vendor.name);
+    expect(text).toContain(vendor.hotline);
+    expect(subject + text).not.toMatch(/Perennial|常年/);
+  }
+});

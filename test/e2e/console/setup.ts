@@ -35,6 +35,7 @@ export const setupJourneys = (its: Its): void => {
     await page.getByRole('option', { name: 'Engineer' }).click();
     await fillIn(dialog, { 'Signing course': '2020-01-06' });
     await dialog.getByRole('button', { name: 'Add colleague' }).click();
+    await dialog.getByRole('button', { name: 'Show link' }).click();
     const link = await dialog.getByLabel('Invitation link').inputValue();
     expect(await aside.store.identity.links.find(link.split('#')[1] ?? '')).toMatchObject({
       person: 'liang-shuang',

@@ -44,6 +44,7 @@ test('a ticket goes from the portal to closure, becomes an article, and both are
   };
   const invite = async (name: string, values: Record<string, string>): Promise<string> => {
     await fillIn(name, values);
+    await dialog.getByRole('button', { name: '显示链接' }).click();
     const link = await dialog.getByLabel('邀请链接').inputValue();
     await click('完成');
     return link;

@@ -51,6 +51,7 @@ test('settings reach the portal, and a missing signer is shown before and after 
   };
   const invite = async (): Promise<string> => {
     await dialog.locator('button[type=submit]').click();
+    await dialog.getByRole('button', { name: '显示链接' }).click();
     const link = await dialog.getByLabel('邀请链接').inputValue();
     await press('完成');
     await dialog.waitFor({ state: 'detached' });

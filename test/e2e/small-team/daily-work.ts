@@ -29,6 +29,7 @@ export const addCustomer = async (world: World): Promise<void> => {
   await pick(form, '角色', '客户负责人');
   await fillIn(form, { 电子签名培训: '2020-01-06' });
   await form.locator('button[type=submit]').click();
+  await button(form, '显示链接').click();
   await accept('customer-owner', email, await form.getByLabel('邀请链接').inputValue());
   await button(form, '完成').click();
   await page.getByRole('region', { name: '联系人' }).getByText('客户负责人').waitFor();

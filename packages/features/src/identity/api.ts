@@ -1,6 +1,7 @@
 import type { Routes } from '../api-deps.ts';
 import { acceptLinkRoute } from './api/routes/accept-link.ts';
 import type { AuthRoutes } from './api/routes/auth-routes.ts';
+import { forgotPasswordRoute } from './api/routes/forgot-password.ts';
 import { meRoute } from './api/routes/me.ts';
 import { oidcRoutes } from './api/routes/oidc.ts';
 import { oidcExchangeRoute } from './api/routes/oidc-exchange.ts';
@@ -13,6 +14,7 @@ import { identityProviderRoutes } from './api/routes/providers.ts';
 import { sentCodeRoutes } from './api/routes/sent-code.ts';
 import { sessionRoutes } from './api/routes/sessions.ts';
 import { signInRoute } from './api/routes/sign-in.ts';
+import { signInOptionsRoute } from './api/routes/sign-in-options.ts';
 import { signOutRoute } from './api/routes/sign-out.ts';
 import { twoFactorRoutes } from './api/routes/two-factor.ts';
 
@@ -22,6 +24,8 @@ export const signInRoutes: AuthRoutes[] = [
   twoFactorRoutes,
   sentCodeRoutes,
   passwordRoute,
+  forgotPasswordRoute,
+  signInOptionsRoute,
   signOutRoute,
   oidcRoutes,
   oidcExchangeRoute,

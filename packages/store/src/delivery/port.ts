@@ -4,10 +4,11 @@ import type { Audience, EventKind, NoticeChannel } from '@perennial/domain/notic
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { MessageAttachment } from '@perennial/domain/ticket/message/rules';
 import type { Traced } from '@perennial/domain/trace/context';
+import type { VendorContact } from '@perennial/domain/vendor/rules';
 import type { Page } from '../core/page.ts';
 
 /** A one-time link to a person. */
-export type LetterKind = 'invitation' | 'reset';
+export type LetterKind = 'invitation' | 'reset' | 'recovery';
 export type Letter =
   | {
       kind: LetterKind | 'survey' | 'surveyReminder';
@@ -15,6 +16,7 @@ export type Letter =
       url: string;
       expiresAt: number;
       timeZone: string;
+      vendor?: VendorContact;
     }
   | { kind: 'signInCode'; name: string; code: string; minutes: number }
   | { kind: 'passkeyAdded' | 'passkeyRemoved'; name: string; passkey: string; at: number; timeZone: string };

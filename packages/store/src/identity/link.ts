@@ -2,10 +2,11 @@ export type Link = {
   id: string;
   tenant: string;
   person: string;
-  purpose: 'invitation' | 'reset';
+  /** An administrator requests a `reset`. Anybody can request a `recovery`, so using one needs the second factor. */
+  purpose: 'invitation' | 'reset' | 'recovery';
   email: string;
   customer?: string;
-  /** Of a reset: the account whose secrets are set anew. */
+  /** Of a reset or recovery: the account whose secrets are set anew. */
   account?: string;
   createdBy: string;
   createdAt: number;

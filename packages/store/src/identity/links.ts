@@ -1,10 +1,12 @@
 import { randomBytes, randomUUID } from 'node:crypto';
+import type { VendorContact } from '@perennial/domain/vendor/rules';
 import type { StoreContext } from '../core/context.ts';
 import { sha256 } from '../core/hash.ts';
 import { notify } from '../delivery/notify.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
 import { refuseErased } from '../erasure/refuse-erased.ts';
 import type { Delivery } from '../ports.ts';
+import { readContact } from '../vendor/contact.ts';
 import { noteAccountChange, storedPerson } from './account-changes.ts';
 import type { Link } from './link.ts';
 import { note } from './note.ts';
@@ -17,7 +19,12 @@ const viewOf = ({ _id: _hash, usedBy: _call, ...link }: LinkRow): Link => link;
 export const unusedAt = (at: number) => ({ usedAt: { $exists: false }, expiresAt: { $gt: at } });
 
 /** The link goes to the address that it was issued for, whatever else the person can be reached on. */
-const notifyOfLink = (link: Link, secret: string, { locale, name, page, timeZone }: LinkMail): Delivery[] => {
+const notifyOfLink = (
+  link: Link,
+  secret: string,
+  { locale, name, page, timeZone }: LinkMail,
+  vendor: VendorContact,
+): Delivery[] => {
   const { tenant, customer, id, purpose, person, email, expiresAt, createdAt } = link;
   return notify({
     id: `link/${tenant}/${id}/1`,
@@ -27,7 +34,7 @@ const notifyOfLink = (link: Link, secret: string, { locale, name, page, timeZone
     about: id,
     now: createdAt,
     to: [{ id: person, locale, contacts: { email } }],
-    letter: { kind: purpose, name, url: `${page}#${secret}`, expiresAt, timeZone },
+    letter: { kind: purpose, name, url: `${page}#${secret}`, expiresAt, timeZone, vendor },
   });
 };
 
@@ -56,13 +63,17 @@ export const linkRepository = ({ rows, transact, now }: StoreContext): LinkRepos
       await rows.links.insertOne({ _id: sha256(secret), ...link }, { session });
       const known = (await storedPerson(rows, session, tenant, person))?.contacts.email?.toLowerCase();
       const hasAccount = (await rows.logins.findOne({ tenant, person }, { session })) !== null;
-      if (scope.actor.id !== person && (isShown || hasAccount || (known ?? link.email) !== link.email))
+      const isByVendor = purpose !== 'recovery' && scope.actor.id !== person;
+      if (isByVendor && (isShown || hasAccount || (known ?? link.email) !== link.email))
         await noteAccountChange(rows, session, scope, {
           person,
           kind: purpose === 'reset' ? 'password' : 'invitation',
           at,
         });
-      if (mail) await queueDeliveries(rows, session, notifyOfLink(link, secret, mail));
+      if (mail) {
+        const vendor = await readContact(rows, tenant, session);
+        await queueDeliveries(rows, session, notifyOfLink(link, secret, mail, vendor));
+      }
       await note(rows, session, scope, {
         type: 'link',
         id: link.id,

@@ -16,6 +16,7 @@ const watched: Readonly<Record<string, SecurityKind>> = {
   'role.revoked': 'grant',
   'invitation.createdAndShown': 'grant',
   'reset.created': 'reset',
+  'recovery.used': 'reset',
   'login.signingSuspended': 'reset',
   'identity-provider.created': 'identity-provider',
   'identity-provider.changed': 'identity-provider',

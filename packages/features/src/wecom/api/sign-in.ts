@@ -14,7 +14,7 @@ import { route } from '@perennial/service-kit/route';
 import type { Context } from 'hono';
 import { deleteCookie, getCookie, setCookie } from 'hono/cookie';
 import { z } from 'zod';
-import { type AuthRoutes, isLocked, openFor } from '../../identity/api/index.ts';
+import { type AuthRoutes, isLocked, openFor, ownPage } from '../../identity/api/index.ts';
 import { memberOf } from './member.ts';
 
 const permission = { public: 'the user is not known yet' };
@@ -39,11 +39,7 @@ export const wecomSignInRoutes: AuthRoutes = (app, deps) => {
     return channel;
   };
 
-  /** Never leads out of the console. */
-  const pageOf = (next = '/'): string => {
-    const url = URL.parse(next, home);
-    return url?.origin === new URL(home).origin ? url.href : home;
-  };
+  const pageOf = (next: string | undefined): string => ownPage(identity, next) ?? home;
 
   const isSignedIn = async (c: Context<AppEnv>, tenant: string): Promise<boolean> => {
     const token = credentialOf(c)?.text;

@@ -160,5 +160,6 @@ export const admin = {
   'delivery.invitation': 'Invitation',
   'delivery.signInCode': 'Sign-in code',
   'delivery.passwordChanged': 'Password changed',
+  'delivery.recovery': 'Forgotten password',
   'delivery.reset': 'Password reset',
 } as const;

@@ -24,11 +24,31 @@ export const signIn = {
   'accept': 'Set your password',
   'acceptIntro': 'Choose a password for your account. This link works once.',
   'noLink':
-    'The link is incomplete. Open the full link from the email, or ask an administrator for a new one.',
+    'The link is incomplete. Open the full link from the email, or ask an administrator for a new one. If you have set your password, sign in to continue.',
   'passwordSet': 'Your password is set. Sign in now.',
   'enrol': 'Set up your authenticator app',
   'enrolIntro':
-    'Scan the QR code with your authenticator app or enter the key manually. Then enter the code that the app shows.',
+    'You can also add the account by entering this key in the app. Then come back and enter the code that the app shows.',
+  'enrolApps':
+    'Signing in and signing need a code from an authenticator app, such as Microsoft Authenticator, Google Authenticator or the iPhone’s Passwords app.',
+  'openApp': 'Add to the app on this phone',
+  'scanQr': 'Scan with another device',
+  'copyKey': 'Copy the key',
+  'keyCopied': 'Copied.',
+  'keySelected': 'The key is selected. Copy it with the browser’s menu.',
+  'hotline': 'Service hotline',
+  'singleSignOn': 'Single sign-on',
+  'forgot': 'Forgot password',
+  'forgotIntro': 'We will email you a link. To use it, you need your authenticator app or a passkey.',
+  'forgotNoFactor':
+    'If you sign in with codes sent by email or WeCom, or have lost your phone, call the service hotline or ask your administrator.',
+  'forgotSent':
+    'If this address has an account, an email is on its way. If none arrives, check your spam folder or try again in ten minutes.',
+  'sendLink': 'Send the link',
+  'backToSignIn': 'Back to sign-in',
+  'confirmWithPasskey': 'Use a passkey',
+  'linkUsed':
+    'This link has expired or was already used. If you have set your password, sign in to continue. Otherwise ask for a new link.',
   'secret': 'Key',
   'qr': 'QR code for the authenticator app',
   'confirm': 'Confirm',

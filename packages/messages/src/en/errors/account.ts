@@ -8,6 +8,8 @@ export const account = {
     'The passkey was not made for this site, or the device did not verify the user (PIN, fingerprint or face). Start again.',
   'account.relyingParty': 'PASSKEY_RP_ID must be {hostname} or one of its parent domains, not {id}.',
   'account.lockedUntil': 'Locked after too many failed attempts. Try again after {time}.',
+  'account.factorRequired': 'This link needs a code from your authenticator app, or a passkey.',
+  'account.foreignPage': 'The page to open after sign-in must belong to this installation.',
   'account.linkExpired': 'This link was used or has expired. Ask an administrator for a new one.',
   'account.emailTakenSignIn': '{email} already has an account. Sign in with it.',
   'account.passwordFirst': 'Sign in with your email and password first: POST /auth/sign-in/email',

@@ -1,10 +1,19 @@
 export const account = {
-  'invitation.subject': 'You are invited to Perennial',
+  'invitation.subject': 'You are invited to {portal}',
   'invitation.text':
-    'Hello {name},\n\nYou have been invited to Perennial. Use this link to set your password. It works once and expires at {until}:\n{url}\n\nDo not forward this link. You will be asked to set up an authenticator app when you first sign in.',
-  'reset.subject': 'Reset your Perennial password',
+    'Hello {name},\n\nYou have been invited to {portal}. Use this link to set your password. It works once and expires at {until}:\n{url}\n\nDo not forward this link. You will be asked to set up an authenticator app when you first sign in.',
+  'reset.subject': 'Reset your password for {portal}',
   'reset.text':
-    'Hello {name},\n\nAn administrator has requested a password reset for your account. Use this link to set a new password. It works once and expires at {until}:\n{url}\n\nIf you did not expect this, contact your security administrator.',
+    'Hello {name},\n\nAn administrator has requested a password reset for your account on {portal}. Use this link to set a new password. It works once and expires at {until}:\n{url}\n\nIf you did not expect this, contact your security administrator.',
+  'recovery.subject': 'Choose a new password for {portal}',
+  'recovery.text':
+    'Hello {name},\n\nUse this link to choose a new password for {portal}. You will need your authenticator app or a passkey. The link works once and expires at {until}:\n{url}\n\nIf you did not ask for this, ignore this email. Your password has not changed.',
+  'recoveryRefused.subject': 'Contact us to reset your password',
+  'recoveryRefused.text':
+    'Hello {name},\n\nYour account has no authenticator app or passkey, so we must confirm your identity before resetting its password. Please contact our service desk.\n\nIf you did not ask for this, ignore this email. Your password has not changed.',
+  'account.portal': 'Perennial',
+  'account.vendorPortal': 'the {vendor} service portal',
+  'account.hotline': 'Service hotline: {hotline}',
   'survey.subject': 'How satisfied are you with our service?',
   'survey.text':
     'Hello {name},\n\nPlease take a minute to rate our service. You need not sign in, and can answer until {until}:\n{url}\n\nThe link is personal. Do not forward it.',

@@ -153,8 +153,11 @@ export const setup = {
   'invite.now': 'Send an invitation now',
   'invite.send': 'Invite',
   'invite.again': 'Invite again',
-  'invite.sent':
-    'An invitation to {email} is queued. If you have no mail server yet, pass this link on yourself.',
+  'invite.sent': 'An invitation to {email} is queued.',
+  'invite.show': 'Show link',
+  'invite.showHint':
+    'If the email cannot arrive, show a new link and pass it on yourself. This is recorded as a security event. For a customer’s user, they and the customer’s owners are notified.',
+  'invite.showReason': 'Passing the invitation on directly',
   'invite.link': 'Invitation link',
   'invite.linkHint':
     'Shown only now. It works once, until {time}. Anyone who opens it can set the password, so give it to nobody else.',

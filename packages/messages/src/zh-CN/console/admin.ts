@@ -161,5 +161,6 @@ export const admin = {
   'delivery.invitation': '邀请',
   'delivery.signInCode': '登录验证码',
   'delivery.passwordChanged': '密码已修改',
+  'delivery.recovery': '找回密码',
   'delivery.reset': '重置密码',
 } satisfies Translation<typeof en>;

@@ -10,6 +10,8 @@ export const account = {
     '该通行密钥不是为本站创建的，或设备未验证使用者（PIN、指纹或面容），请重新开始。',
   'account.relyingParty': 'PASSKEY_RP_ID 须为 {hostname} 或其上级域名，不能是 {id}。',
   'account.lockedUntil': '失败次数过多，账号已锁定，请在 {time} 之后重试。',
+  'account.factorRequired': '请输入身份验证器的验证码，或使用通行密钥。',
+  'account.foreignPage': '登录后只能跳转到本系统的页面。',
   'account.linkExpired': '链接已使用或已过期，请联系管理员重新获取。',
   'account.emailTakenSignIn': '{email} 已有账号，请直接登录。',
   'account.passwordFirst': '请先使用邮箱和密码登录：POST /auth/sign-in/email',

@@ -2,12 +2,21 @@ import type { account as en } from '../../en/mail/account.ts';
 import type { Translation } from '../../translate.ts';
 
 export const account = {
-  'invitation.subject': '常年平台访问邀请',
+  'invitation.subject': '{portal}访问邀请',
   'invitation.text':
-    '{name}，您好：\n\n您已被邀请使用常年平台。请通过以下链接设置密码，链接仅可使用一次，有效期至 {until}：\n{url}\n\n请勿转发此链接。首次登录时需绑定身份验证器应用。',
-  'reset.subject': '请重新设置常年平台密码',
+    '{name}，您好：\n\n您已被邀请使用{portal}。请通过以下链接设置密码，链接仅可使用一次，有效期至 {until}：\n{url}\n\n请勿转发此链接。首次登录时需绑定身份验证器应用。',
+  'reset.subject': '请重新设置{portal}密码',
   'reset.text':
-    '{name}，您好：\n\n管理员已为您的账号发起密码重置。请通过以下链接设置新密码，链接仅可使用一次，有效期至 {until}：\n{url}\n\n如非您本人要求，请立即联系安全管理员。',
+    '{name}，您好：\n\n管理员已为您的{portal}账号发起密码重置。请通过以下链接设置新密码，链接仅可使用一次，有效期至 {until}：\n{url}\n\n如非您本人要求，请立即联系安全管理员。',
+  'recovery.subject': '找回{portal}密码',
+  'recovery.text':
+    '{name}，您好：\n\n请通过以下链接重新设置{portal}的密码，届时需使用身份验证器或通行密钥验证身份。链接仅可使用一次，有效期至 {until}：\n{url}\n\n如非您本人操作，请忽略本邮件，原密码不受影响。',
+  'recoveryRefused.subject': '请联系我们重置密码',
+  'recoveryRefused.text':
+    '{name}，您好：\n\n您的账号未绑定身份验证器或通行密钥，无法自助找回密码。请联系服务台，我们核实身份后为您重置。\n\n如非您本人操作，请忽略本邮件，原密码不受影响。',
+  'account.portal': '常年平台',
+  'account.vendorPortal': '{vendor}服务平台',
+  'account.hotline': '服务热线：{hotline}',
   'survey.subject': '诚邀您参加服务满意度调查',
   'survey.text':
     '{name}，您好：\n\n请花一分钟评价我们的服务。无需登录，{until} 前均可填写：\n{url}\n\n此链接仅供您本人使用，请勿转发。',

@@ -153,7 +153,11 @@ export const setup = {
   'invite.now': '立即发送邀请',
   'invite.send': '邀请',
   'invite.again': '重新邀请',
-  'invite.sent': '邀请邮件将发送至 {email}。如果尚未配置邮件服务器，请将下方链接转交本人。',
+  'invite.sent': '邀请邮件将发送至 {email}。',
+  'invite.show': '显示链接',
+  'invite.showHint':
+    '如对方收不到邮件，可生成新链接并转交本人。此操作会记为安全事件；如对方是客户用户，还会通知其本人和客户负责人。',
+  'invite.showReason': '直接向本人转交邀请',
   'invite.link': '邀请链接',
   'invite.linkHint': '链接仅显示这一次，{time} 前有效，只能使用一次。打开链接即可设置密码，请勿转交他人。',
   'invite.copy': '复制',

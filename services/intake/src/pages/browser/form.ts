@@ -82,6 +82,13 @@ export const action = (label: string, run: () => Promise<void>, kind = ''): HTML
   return el('p', {}, button, fault);
 };
 
+export const emailField = (): Field => ({
+  name: 'email',
+  label: t('email'),
+  type: 'email',
+  autocomplete: 'username',
+});
+
 export const passwordField = (): Field => ({
   name: 'password',
   label: t('password'),

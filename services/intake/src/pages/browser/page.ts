@@ -1,8 +1,10 @@
 /** The frame around every view: language, headings, and where the keyboard goes. */
+
 import { el } from './dom.ts';
 import { explain } from './faults.ts';
 import { Problem } from './http.ts';
 import { type Code, type Lang, messages } from './messages.ts';
+import { vendor } from './vendor.ts';
 
 /** Draws itself anew whenever the language changes. `toRead`: the keyboard begins at the heading, not at the first field. */
 export type View = () => { title: string; body: readonly (Node | undefined)[]; toRead?: boolean };
@@ -29,7 +31,8 @@ const switchLanguage = (): void => {
 export const show = (view: View): void => {
   current = view;
   const { title, body, toRead = false } = view();
-  document.title = `${title} · ${t('product')}`;
+  const { name = t('product'), hotline } = vendor();
+  document.title = `${title} · ${name}`;
   const button = el(
     'button',
     { type: 'button', class: 'plain', title: t('switchLanguage') },
@@ -38,7 +41,11 @@ export const show = (view: View): void => {
   button.addEventListener('click', switchLanguage);
   const heading = el('h1', { tabindex: '-1' }, title);
   const main = el('main', {}, heading, ...body);
-  document.body.replaceChildren(el('header', {}, el('span', {}, t('product')), button), main);
+  document.body.replaceChildren(el('header', {}, el('span', {}, name), button), main);
+  if (hotline) {
+    const number = el('a', { href: `tel:${hotline.replaceAll(/[^+\d]/g, '')}` }, hotline);
+    document.body.append(el('footer', {}, t('hotline'), ' ', number));
+  }
   const first = main.querySelector<HTMLElement>('input:not([type=radio])');
   (toRead ? heading : (first ?? heading)).focus();
 };
@@ -48,13 +55,15 @@ export const errorText = (e: unknown): string => {
   return t('failed');
 };
 
-/** Only to pages of this site. */
+const consoleUrl = (): string =>
+  document.querySelector<HTMLMetaElement>('meta[name=console-url]')?.content ?? '/';
+
+/** Only to pages of this site or of the console. */
 export const goTo = (wanted: string | null): void => {
   const url = new URL(wanted ?? '/sign-in', location.origin);
-  location.assign(url.origin === location.origin ? url.href : '/sign-in');
+  const origins = [location.origin, new URL(consoleUrl(), location.origin).origin];
+  location.assign(origins.includes(url.origin) ? url.href : '/sign-in');
 };
 
-export const consoleLink = (): HTMLElement => {
-  const href = document.querySelector<HTMLMetaElement>('meta[name=console-url]')?.content ?? '/';
-  return el('p', {}, el('a', { href }, t('toConsole')));
-};
+export const consoleLink = (): HTMLElement =>
+  el('p', {}, el('a', { href: consoleUrl(), class: 'button' }, t('toConsole')));

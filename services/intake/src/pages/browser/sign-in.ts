@@ -1,10 +1,13 @@
 /** Signing in: password and code, or a passkey; then back to where somebody came from. */
+
 import { el } from './dom.ts';
 import { enrolTotp, offerPasskey } from './enrol.ts';
-import { action, codeField, form, passwordField } from './form.ts';
+import { forgotForm } from './forgot.ts';
+import { action, codeField, emailField, form, passwordField } from './form.ts';
 import { ask, Problem } from './http.ts';
 import { consoleLink, goTo, show, t } from './page.ts';
 import { chooseSecondFactor, methods } from './sent-code.ts';
+import { loadVendor, vendor } from './vendor.ts';
 import { askPasskey, hasPasskeys, type RequestOptions } from './webauthn.ts';
 
 const next = new URL(location.href).searchParams.get('next');
@@ -51,6 +54,8 @@ const enrolForm = (): void =>
   }));
 
 const home = async (): Promise<void> => {
+  // With a session, this also makes the browser remember its vendor.
+  await loadVendor();
   if (next !== null) return goTo(next);
   const [found, { channels }] = await Promise.all([waiting(), methods()]);
   show(() => ({
@@ -86,15 +91,17 @@ const withPasskey = async (): Promise<void> => {
   await home();
 };
 
+const providerLink = ({ name, url }: { name: string; url: string }): HTMLElement => {
+  const href = next === null ? url : `${url}?${new URLSearchParams({ next })}`;
+  return el('p', {}, el('a', { href, class: 'button plain' }, `${t('singleSignOn')} · ${name}`));
+};
+
 const signInForm = (): void =>
   show(() => ({
     title: t('signIn'),
     body: [
       form({
-        fields: [
-          { name: 'email', label: t('email'), type: 'email', autocomplete: 'username' },
-          passwordField(),
-        ],
+        fields: [emailField(), passwordField()],
         button: t('next'),
         submit: async ({ email, password = '' }) => {
           const opened = await ask<{ token?: string }>('POST', '/auth/sign-in/email', { email, password });
@@ -105,9 +112,12 @@ const signInForm = (): void =>
       ...(hasPasskeys()
         ? [el('p', { class: 'or' }, t('or')), action(t('usePasskey'), withPasskey, 'plain')]
         : []),
+      ...vendor().providers.map(providerLink),
+      action(t('forgot'), async () => forgotForm(next, signInForm), 'link'),
     ],
   }));
 
+await loadVendor();
 // Who is signed in already need not do it again; `next` may be what sent them here, so it is not followed at once.
 const isSignedIn = await ask('GET', '/auth/passkeys').then(
   () => true,

@@ -18,12 +18,15 @@ export type Begun = {
   /** Of PKCE. */
   verifier: string;
   loopback?: Loopback;
+  /** The page to open afterwards. */
+  next?: string | undefined;
 };
 
 const stored = z.strictObject({
   provider: z.string(),
   rev: z.int(),
   secret: z.string(),
+  next: z.string().optional(),
   loopback: z.strictObject({ port: z.int(), challenge: z.string() }).optional(),
 });
 
@@ -34,7 +37,9 @@ const derive = (secret: string) => {
 };
 
 export type BegunCookies = {
-  begin: (given: Pick<Begun, 'provider' | 'rev' | 'loopback'>) => Promise<{ begun: Begun; cookie: string }>;
+  begin: (
+    given: Pick<Begun, 'provider' | 'rev' | 'loopback' | 'next'>,
+  ) => Promise<{ begun: Begun; cookie: string }>;
   read: (cookie: string) => Promise<{ begun: Begun; expiresAt: number } | 'expired' | 'invalid'>;
 };
 

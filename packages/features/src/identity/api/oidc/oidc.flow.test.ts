@@ -389,3 +389,24 @@ test.each(['?loopback=49152', '?loopback=80&challenge=x', '?loopback=a&challenge
     expect((await begin('vendor', query)).status).toBe(422);
   },
 );
+
+test('sign-in returns to the requested page', async () => {
+  const landing = async (name: Name, next: string) => {
+    const { location, cookies } = await begin(name, `?${new URLSearchParams({ next })}`);
+    return new URL((await back(await idp.visit(location), cookies)).headers.get('location'));
+  };
+  await world.enrol((await aPerson({ amr: ['pwd', 'mfa'] })).email);
+  const page = `${consoleOrigin}/approvals/M-1.load.1?lang=en`;
+  expect((await landing('trusted', page)).href).toBe(page);
+  const asksForCode = await landing('vendor', page);
+  expect([asksForCode.searchParams.get('next'), asksForCode.hash]).toEqual([page, '#second-factor']);
+});
+
+test('the sign-in page offers a customer’s provider only to a browser that has used it', async () => {
+  const offered = async (cookies?: string) =>
+    (await world.ask('GET', '/auth/sign-in/options', { cookies })).json.providers.map(({ name }) => name);
+  expect(await offered()).toContain('vendor');
+  expect(await offered()).not.toContain('acme');
+  await aPerson({}, 'acme');
+  expect(await offered((await throughProvider('acme')).cookies)).toContain('acme');
+});

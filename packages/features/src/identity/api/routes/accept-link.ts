@@ -1,4 +1,5 @@
 /** What the person behind a mailed link does with it: choose the password of a new account, or a new one. */
+
 import { DomainError } from '@perennial/domain/errors';
 import { rule } from '@perennial/domain/input/rule';
 import { msg } from '@perennial/messages/message';
@@ -7,7 +8,12 @@ import type { Link } from '@perennial/store/identity/link';
 import type { Cause } from '@perennial/store/identity/port';
 import { z } from 'zod';
 import { refuseCommonPassword } from '../common-password.ts';
+import { assertionShape } from '../passkeys/assertion.ts';
+import { factorsOf, requireFactor } from '../recovery/factors.ts';
+import { codeBody } from './attempt.ts';
 import type { AuthDeps, AuthRoutes } from './auth-routes.ts';
+import { notifyOfChange } from './password-notice.ts';
+import { remember } from './sign-in-options.ts';
 
 export const newPassword = z
   .string()
@@ -17,6 +23,8 @@ export const newPassword = z
 const body = z.strictObject({
   token: z.string().min(20).max(200),
   password: newPassword,
+  code: codeBody.shape.code.optional().describe('For a forgotten password: the authenticator’s code'),
+  assertion: assertionShape.optional().describe('In place of `code`; see /auth/sign-in/passkey/options'),
 });
 
 const over = (): DomainError => new DomainError('auth.expired', msg('account.linkExpired'));
@@ -78,6 +86,31 @@ const choosePassword = async (
 
 export const acceptLinkRoute: AuthRoutes = (app, deps) => {
   const { store, now, identity } = deps;
+  const requireLink = async (token: string): Promise<Link> => {
+    const link = await store.identity.links.find(token);
+    if (!link || link.usedAt !== undefined || link.expiresAt <= now()) throw over();
+    return link;
+  };
+  route(app, {
+    method: 'post',
+    path: '/auth/links/inspect',
+    permission: { public: 'whoever holds the mailed link' },
+    summary: 'Check an emailed link without using it',
+    tag: 'Sign-in',
+    body: body.pick({ token: true }),
+    response: z.object({
+      factors: z
+        .object({ totp: z.boolean(), passkey: z.boolean() })
+        .optional()
+        .describe('Present if the link needs a second factor: those that the account has'),
+    }),
+    handle: async (c, { readBody }) => {
+      const { tenant, purpose, account = '' } = await requireLink((await readBody()).token);
+      remember(c, 'vendor', tenant);
+      const login = purpose === 'recovery' ? await store.identity.logins.get(account) : undefined;
+      return c.json({ factors: login && (await factorsOf(deps, login)) });
+    },
+  });
   route(app, {
     method: 'post',
     path: '/auth/links/accept',
@@ -89,8 +122,7 @@ export const acceptLinkRoute: AuthRoutes = (app, deps) => {
     response: z.object({ person: z.string(), account: z.string(), email: z.string() }),
     handle: async (c, { readBody }) => {
       const given = await readBody();
-      const link = await store.identity.links.find(given.token);
-      if (!link || link.usedAt !== undefined || link.expiresAt <= now()) throw over();
+      const link = await requireLink(given.token);
       await refuseCommonPassword('/password', given.password, link);
       const { tenant, person, customer } = link;
       const cause: Cause = {
@@ -99,11 +131,12 @@ export const acceptLinkRoute: AuthRoutes = (app, deps) => {
         requestId: c.get('requestId'),
       };
       // Twice at once, the second finds the link used.
-      const account = await identity.serially(`${tenant}/${person}`, () =>
-        link.account === undefined
-          ? acceptInvitation(deps, link, cause, given)
-          : choosePassword(deps, link.account, cause, given),
-      );
+      const account = await identity.serially(`${tenant}/${person}`, async () => {
+        if (link.account === undefined) return acceptInvitation(deps, link, cause, given);
+        if (link.purpose === 'recovery') await requireFactor(deps, link.account, given, cause.requestId);
+        return choosePassword(deps, link.account, cause, given);
+      });
+      if (link.purpose === 'recovery') await notifyOfChange(deps, { session: { ...link, account }, cause });
       return c.json({ person, account, email: link.email });
     },
   });

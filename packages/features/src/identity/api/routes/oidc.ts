@@ -1,5 +1,6 @@
 /** Sign-in by an identity provider: off to it, and back with its answer. A first factor; both, where it is trusted so far. */
-import { DomainError, notFound } from '@perennial/domain/errors';
+
+import { DomainError, invalidField, notFound } from '@perennial/domain/errors';
 import { rule } from '@perennial/domain/input/rule';
 import type { IdentityProvider } from '@perennial/domain/people/provider';
 import { msg } from '@perennial/messages/message';
@@ -12,11 +13,14 @@ import { z } from 'zod';
 import { type Begun, begunMs, type Loopback } from '../oidc/begun.ts';
 import { findAccount } from '../oidc/find-account.ts';
 import { SignInRefused } from '../oidc/refusal.ts';
+import { ownPage, withNext } from '../own-page.ts';
 import type { AuthDeps, AuthRoutes } from './auth-routes.ts';
 import { exchangeMs, noteRefused, openFor } from './oidc-session.ts';
+import { remember } from './sign-in-options.ts';
 
 const startQuery = z
   .strictObject({
+    next: z.string().max(2_000).optional().describe('The page to open afterwards'),
     loopback: z.coerce.number().int().min(1_024).max(65_535).optional(),
     challenge: z
       .string()
@@ -69,11 +73,19 @@ export const oidcRoutes: AuthRoutes = (app, deps) => {
     statuses: { 302: 'Redirect to the provider' },
     response: null,
     handle: async (c, { readQuery }) => {
-      const { loopback: port, challenge } = readQuery();
+      const { loopback: port, challenge, next } = readQuery();
+      const page = ownPage(identity, next);
+      if (next !== undefined && page === undefined)
+        throw invalidField('/next', 'foreign', msg('account.foreignPage'));
       const loopback = port === undefined || challenge === undefined ? undefined : { port, challenge };
       const provider = await requireProvider(c, deps);
       const { id, rev } = provider;
-      const { begun, cookie } = await cookies.begin({ provider: id, rev, ...(loopback ? { loopback } : {}) });
+      const { begun, cookie } = await cookies.begin({
+        provider: id,
+        rev,
+        next: page,
+        ...(loopback ? { loopback } : {}),
+      });
       try {
         const address = await ask.address(provider, begun, callbackOf(urls.self, provider));
         setCookie(c, cookieName, cookie, { ...cookieOptions, maxAge: begunMs / 1_000 });
@@ -107,7 +119,14 @@ export const oidcRoutes: AuthRoutes = (app, deps) => {
     const proved = await ask.redeem(provider, begun, answer);
     const { account } = await findAccount({ store, now }, provider, proved, c.get('requestId'));
     const given = { account, mfa: provider.trustsMfa && proved.mfa };
-    if (!begun.loopback) return openFor(c, deps, given);
+    if (!begun.loopback) {
+      remember(c, 'provider', provider.id);
+      const { home, secondFactorPage } = identity.pages;
+      return openFor(c, deps, given, {
+        home: begun.next ?? home,
+        secondFactorPage: withNext(secondFactorPage, begun.next),
+      });
+    }
     const { challenge } = begun.loopback;
     const code = await exchange.seal(
       { ...given, challenge, provider: provider.id, state: begun.state },

@@ -9,6 +9,10 @@ import { askingSession } from './asker.ts';
 import type { AuthDeps } from './auth-routes.ts';
 
 export type Owner = { session: KnownSession; cause: Cause };
+export type AccountHolder = {
+  session: Pick<KnownSession, 'tenant' | 'customer' | 'person' | 'account'>;
+  cause: Cause;
+};
 
 export const ownerOf = (c: Context<AppEnv>, session: KnownSession): Owner => {
   const { tenant, person, customer } = session;
@@ -26,7 +30,7 @@ export const passkeyOwner = async (c: Context<AppEnv>, deps: AuthDeps): Promise<
 /** The register says how to speak to the person; the address is the login's own, which the register does not change. */
 export const mailOf = async (
   { store }: AuthDeps,
-  { session: { person, account, tenant }, cause }: Owner,
+  { session: { person, account, tenant }, cause }: AccountHolder,
 ): Promise<PasskeyMail> => {
   const login = await store.identity.logins.get(account);
   if (!login) throw new DomainError('auth.invalid', msg('account.noLogin'));

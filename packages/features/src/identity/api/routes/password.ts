@@ -1,32 +1,14 @@
 import { invalidField } from '@perennial/domain/errors';
-import { mailMessages } from '@perennial/messages/mail';
 import { msg } from '@perennial/messages/message';
 import { route } from '@perennial/service-kit/route';
-import { notify } from '@perennial/store/delivery/notify';
 import { z } from 'zod';
 import { refuseCommonPassword } from '../common-password.ts';
 import { refuseLocked } from '../refuse-locked.ts';
 import { newPassword } from './accept-link.ts';
 import { attempt } from './attempt.ts';
-import type { AuthDeps, AuthRoutes } from './auth-routes.ts';
-import { mailOf, type Owner, passkeyOwner } from './passkey-owner.ts';
-
-const notifyOfChange = async (deps: AuthDeps, owner: Owner): Promise<void> => {
-  const { tenant, customer, person, account } = owner.session;
-  const { email, name, locale } = await mailOf(deps, owner);
-  const t = mailMessages(locale);
-  const deliveries = notify({
-    id: `password/${tenant}/${account}/${deps.now()}`,
-    tenant,
-    customer,
-    event: 'passwordChanged',
-    about: account,
-    now: deps.now(),
-    to: [{ id: person, locale, contacts: { email } }],
-    text: () => ({ subject: t('passwordChanged.subject'), text: t('passwordChanged.text', { name }) }),
-  });
-  await deps.store.deliveries.queue(deliveries);
-};
+import type { AuthRoutes } from './auth-routes.ts';
+import { passkeyOwner } from './passkey-owner.ts';
+import { notifyOfChange } from './password-notice.ts';
 
 export const passwordRoute: AuthRoutes = (app, deps) => {
   const { logins, sessions } = deps.store.identity;

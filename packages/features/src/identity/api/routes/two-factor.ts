@@ -40,13 +40,15 @@ export const twoFactorRoutes: AuthRoutes = (app, deps) => {
       const given = await readBody();
       const { session } = await askingSession(c, deps);
       requireCodeFirst(session);
-      return attempt(deps, session.account, async ({ account }) => {
+      return attempt(deps, session.account, async ({ account, tenant }) => {
         if (!(await accounts.passwordFits(account, given.password))) {
           const failed = await logins.failed(account, 'wrong-password', c.get('requestId'));
           if (failed) refuseLocked(failed, now());
           throw new DomainError('auth.invalid', msg('account.wrongPassword'));
         }
-        const response = await forward(c, auth, 'as-asked', given);
+        // The authenticator app lists the account under this name.
+        const { name: issuer } = await store.identity.vendors.contact(tenant);
+        const response = await forward(c, auth, 'as-asked', { ...given, issuer });
         if (response.ok) {
           const offered = offeredShape.parse(await response.json());
           return answerWith(response, { ...offered, qr: qrOf(offered.totpURI) });

@@ -137,6 +137,7 @@ export const Deliveries = () => {
             ({ ticket, event }) =>
               event === 'invitation' ||
               event === 'reset' ||
+              event === 'recovery' ||
               event === 'signInCode' ||
               event === 'passwordChanged'
                 ? t(`delivery.${event}`)

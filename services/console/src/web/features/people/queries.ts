@@ -41,8 +41,11 @@ export const revokeRole = ({ id }: PersonOverview, grant: RoleGrant, reason?: st
     body: { reason },
   });
 
-export const invite = (id: string, body: { email?: string; reason?: string }): Promise<Invitation> =>
+export const invite = (
+  id: string,
+  body: { email?: string; reason?: string; showLink?: boolean },
+): Promise<Invitation> =>
   postForm('/v1/people/{id}/invite', {
     params: { id },
-    body: { ...body, showLink: true, cancelEarlier: true },
+    body: { ...body, cancelEarlier: true },
   });
