@@ -1,5 +1,7 @@
 import type { Invitation } from '@perennial/domain/calendar/icalendar';
 import type { MessageAttachment } from '@perennial/domain/ticket/message/rules';
+import { CodedError } from '@perennial/messages/coded-error';
+import type { Text } from '@perennial/messages/message';
 
 /** Interface of outbound notification channels. */
 export type Message = {
@@ -49,14 +51,14 @@ type FailureOptions = {
   cause?: unknown;
 };
 
-export class DeliveryFailed extends Error {
+export class DeliveryFailed extends CodedError {
   /** Whether trying later may help. */
   readonly retryable: boolean;
   readonly retryAfterMs: number | undefined;
   /** Set if other messages are affected too: the mail server or endpoint needs a pause, or wants no more messages. */
   readonly destination: 'busy' | 'gone' | undefined;
 
-  constructor(reason: string, options: FailureOptions) {
+  constructor(reason: Text | string, options: FailureOptions) {
     super(reason, { cause: options.cause });
     this.name = 'DeliveryFailed';
     this.retryable = options.retryable;
@@ -67,7 +69,7 @@ export class DeliveryFailed extends Error {
 
 /** The recipient has had as many messages as the provider allows. */
 export class RateLimited extends DeliveryFailed {
-  constructor(reason: string, retryAfterMs: number) {
+  constructor(reason: Text | string, retryAfterMs: number) {
     super(reason, { retryable: true, retryAfterMs });
   }
 }

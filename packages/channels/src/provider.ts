@@ -2,7 +2,7 @@
 
 import type { ChannelConfig, ChannelKind, OpenChannel } from '@perennial/domain/channel/schema';
 import type { KfSlot, SendSlot } from '@perennial/domain/notice/limits';
-import { english } from '@perennial/messages/message';
+import { msg, type Text } from '@perennial/messages/message';
 import type { Asking, GuardedFetch } from './guarded-fetch.ts';
 import { DeliveryFailed, RateLimited } from './port.ts';
 
@@ -13,14 +13,14 @@ export type ProviderStore = {
   channels: {
     enabled<K extends ChannelKind>(kind: K, tenant: string): Promise<ChannelConfig<K>[]>;
     open<K extends ChannelKind>(ref: Ref, kind: K): Promise<OpenChannel<K> | undefined>;
-    report(ref: Ref, error?: string): Promise<void>;
+    report(ref: Ref, error?: Text): Promise<void>;
   };
   sendSlots: { take(slot: SendSlot): Promise<number>; release(slot: SendSlot): Promise<void> };
   kfChats: { takeSlot(tenant: string, user: string, delivery: string): Promise<KfSlot> };
 };
 
 /** A failure of the account or the provider, as opposed to one message. It shows in the channel's health. */
-export const accountFailure = (reason: string, retryable: boolean): DeliveryFailed =>
+export const accountFailure = (reason: Text, retryable: boolean): DeliveryFailed =>
   new DeliveryFailed(reason, { retryable, destination: 'busy' });
 
 /** Runs `use` with the named channel, or else the vendor's first enabled one of that kind, and records its health. */
@@ -31,12 +31,12 @@ export const withChannel = async <K extends ChannelKind>(
 ): Promise<void> => {
   const id = named ?? (await channels.enabled(kind, tenant))[0]?.id;
   const channel = id === undefined ? undefined : await channels.open({ tenant, id }, kind);
-  if (!channel?.enabled) throw new DeliveryFailed(english('sender.notSetUp', { kind }), { retryable: false });
+  if (!channel?.enabled) throw new DeliveryFailed(msg('sender.notSetUp', { kind }), { retryable: false });
   const ref = { tenant, id: channel.id };
   try {
     await use(channel);
   } catch (e) {
-    if (e instanceof DeliveryFailed && e.destination) await channels.report(ref, e.message);
+    if (e instanceof DeliveryFailed && e.destination) await channels.report(ref, e.text);
     throw e;
   }
   await channels.report(ref);
@@ -49,8 +49,7 @@ export const withinLimit = async <T>(
   send: () => Promise<T>,
 ): Promise<T> => {
   const waitMs = await sendSlots.take(slot);
-  if (waitMs > 0)
-    throw new RateLimited(english('sender.limit', { seconds: Math.ceil(waitMs / 1000) }), waitMs);
+  if (waitMs > 0) throw new RateLimited(msg('sender.limit', { seconds: Math.ceil(waitMs / 1000) }), waitMs);
   try {
     return await send();
   } catch (e) {
@@ -76,7 +75,7 @@ export const request = async (fetch: GuardedFetch, url: URL, asking?: Asking): P
   } catch (e) {
     const cause = rootCause(e);
     const reason = (cause instanceof Error ? cause.message : String(cause)).replaceAll(url.search || '?', '');
-    throw accountFailure(english('sender.request', { host: url.host, reason }), true);
+    throw accountFailure(msg('sender.request', { host: url.host, reason }), true);
   }
 };
 

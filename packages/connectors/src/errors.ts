@@ -1,3 +1,6 @@
+import { errorText } from '@perennial/messages/coded-error';
+import type { Text } from '@perennial/messages/message';
+
 /** The check could not be carried out, so it says nothing about the site: neither a pass nor a fail. */
 export class CheckInconclusive extends Error {
   constructor(why: string, cause?: unknown) {
@@ -15,10 +18,11 @@ export class RollbackFailed extends Error {
 }
 
 /** The innermost message: fetch hides the reason ("connect ECONNREFUSED") in its cause. */
-export const reasonOf = (error: unknown): string => {
-  if (!(error instanceof Error)) return String(error);
-  if (error.cause !== undefined) return reasonOf(error.cause);
+export const causeOf = (error: unknown): Text => {
+  if (error instanceof Error && error.cause !== undefined) return causeOf(error.cause);
   // A refused connection to a name with several addresses comes as an AggregateError without a message.
   const first = error instanceof AggregateError ? error.errors[0] : undefined;
-  return first === undefined ? error.message : reasonOf(first);
+  return first === undefined ? errorText(error) : causeOf(first);
 };
+
+export const reasonOf = (error: unknown): string => causeOf(error).message;

@@ -1,6 +1,6 @@
 /** Translates the findings in a response. Text that users typed, and their data, stay as they are. */
 import type { Surface } from './localize.ts';
-import type { Text } from './plain.ts';
+import { type Text, textsOf } from './plain.ts';
 import { findingIn } from './stored/finding.ts';
 import { storedIn, withConsoleVariants } from './stored/read.ts';
 import type { Locale } from './translate.ts';
@@ -9,19 +9,7 @@ type Fields = Record<string, unknown>;
 type Reader = { locale: Locale; surface: Surface };
 
 /** Fields whose content users define. */
-const userData = new Set([
-  'plan',
-  'row',
-  'values',
-  'data',
-  'messageParams',
-  'remedyParams',
-  'evidenceParams',
-  'reasonParams',
-  'summaryParams',
-  'text',
-  'zh',
-]);
+const userData = new Set(['plan', 'row', 'values', 'data', 'text', 'zh']);
 
 /** Elsewhere `reason`, `message` and `what` hold what a user typed. */
 const storedFields: Readonly<Record<string, readonly string[]>> = {
@@ -36,8 +24,6 @@ const storedFields: Readonly<Record<string, readonly string[]>> = {
   results: ['summary'],
   checks: ['summary'],
   findings: ['message', 'remedy'],
-  /** The top level of a migration's proof. */
-  '': ['why'],
 };
 
 /** These hold a finding or what a user typed, and nothing says which. Only a known remedy in them is reworded. */
@@ -48,6 +34,9 @@ const storedLists = new Set(['discards', 'caveats']);
 
 const isFields = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;
+
+const isLines = (value: unknown): value is string[] =>
+  Array.isArray(value) && value.every((line) => typeof line === 'string');
 
 const textIn = (
   { locale, surface }: Reader,
@@ -82,12 +71,14 @@ const textIn = (
 
 const translate = (value: unknown, reader: Reader, parent: string): unknown => {
   if (Array.isArray(value)) return value.map((item) => translate(item, reader, parent));
-  if (typeof value === 'string' && storedLists.has(parent))
-    return storedIn(reader.locale, value, reader.surface);
   if (!isFields(value)) return value;
   return Object.fromEntries(
     Object.entries(value).map(([field, inner]) => {
-      if (userData.has(field)) return [field, inner];
+      if (userData.has(field) || field.endsWith('Params')) return [field, inner];
+      if (storedLists.has(field) && isLines(inner)) {
+        const texts = textsOf(inner, value.messages as Text[] | undefined);
+        return [field, texts.map((text) => findingIn(reader.locale, text, reader.surface))];
+      }
       return [
         field,
         typeof inner === 'string'

@@ -15,14 +15,19 @@ import { format } from './translate.ts';
 
 export {
   asEvidence,
+  asText,
   type Coded,
   evidenceIn,
   fromField,
+  labelled,
   type Message,
   type MessageParams,
   messageOf,
+  messagesFor,
   type Text,
+  textsOf,
   toField,
+  withoutCode,
 } from './plain.ts';
 
 type English = typeof errors & typeof findings & typeof rules;
@@ -61,12 +66,6 @@ export const trusted = (text: Text): Text => {
 
 /** One message of several sentences. */
 export const sentences = (...texts: Text[]): Message => msg('list.sentences', { sentences: texts });
-
-/** `name: cause`. Unlike `msg`, it does not trim the cause. */
-export const labelled = (name: string, cause: Text): Message => ({
-  ...msg('list.labelled', { name, cause: messageOf(cause) }),
-  message: `${name}: ${cause.message}`,
-});
 
 /** Parameters repeat their text, so a longer one is stored without them. */
 const maxCodedLength = 10_000;

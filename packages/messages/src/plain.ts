@@ -34,9 +34,10 @@ export type Msg<English extends Catalogue> = <Code extends keyof English & strin
   ...params: ArgsOf<English[Code]>
 ) => Message;
 
-/** Sentences follow each other, and names and phrases are separated by commas, except in the parameter `{onePerLine}`. */
+/** Sentences follow each other, and names and phrases are separated by commas, except in `{onePerLine}` and `{clauses}`. */
 export const joined = (name: string, parts: readonly string[], locale: Locale = 'en'): string => {
   if (name === 'onePerLine') return parts.join('\n');
+  if (name === 'clauses') return parts.join(locale === 'en' ? '; ' : '；');
   const separator = (part: string): string => {
     if (/[。？]$/.test(part)) return '';
     if (/[.?]$/.test(part)) return ' ';
@@ -104,6 +105,46 @@ export const fromField = <Field extends string>(field: Field, owner: Coded<NoInf
   } = owner as Record<string, unknown>;
   return messageOf({ message, messageCode, messageParams } as Text);
 };
+
+/** A copy that has only the English of `field`. */
+export const withoutCode = <Field extends string, Owner extends Partial<Coded<Field>>>(
+  field: Field,
+  owner: Owner,
+): Owner =>
+  Object.fromEntries(
+    Object.entries(owner).filter(([name]) => name !== `${field}Code` && name !== `${field}Params`),
+  ) as Owner;
+
+/** A string is text from outside the catalogue, such as another system's output. */
+export const asText = (text: Text | string): Text => (typeof text === 'string' ? { message: text } : text);
+
+/** `name: cause`. Unlike `msg`, it does not trim the cause. */
+export const labelled = (name: string, cause: Text): Message => ({
+  ...msg('list.labelled', { name, cause: messageOf(cause) }),
+  message: `${name}: ${cause.message}`,
+});
+
+/** Joins texts with semicolons, without trimming them. */
+export const clauses = (texts: readonly Text[]): Text =>
+  texts.length === 1 && texts[0]
+    ? texts[0]
+    : {
+        ...msg('list.clauses', { clauses: texts }),
+        message: joined(
+          'clauses',
+          texts.map(({ message }) => message),
+        ),
+      };
+
+/** A record with lists of English sentences keeps their codes in `messages`. */
+export const messagesFor = (texts: readonly Text[]): { messages?: Text[] } => {
+  const messages = texts.filter(({ messageCode }) => messageCode !== undefined);
+  return messages.length > 0 ? { messages } : {};
+};
+
+/** Each sentence of such a list, with its code if it has one. */
+export const textsOf = (lines: readonly string[], messages: readonly Text[] = []): Text[] =>
+  lines.map((line) => messages.find(({ message }) => message === line) ?? { message: line });
 
 export const asEvidence = (text: Text): Coded<'evidence'> => toField('evidence', text);
 

@@ -17,16 +17,29 @@ export const model = <Shape extends z.ZodRawShape>(id: string, shape: Shape): z.
 /** Identify a text in any language: its code in the message catalogue, and its parameters. */
 export const messageFields = { messageCode: z.string().optional(), messageParams: jsonObject.optional() };
 
+/** The same for the text in another field. */
+export const codeFields = <Field extends string>(field: Field) =>
+  ({
+    [`${field}Code`]: messageFields.messageCode,
+    [`${field}Params`]: messageFields.messageParams,
+  }) as Record<`${Field}Code`, typeof messageFields.messageCode> &
+    Record<`${Field}Params`, typeof messageFields.messageParams>;
+
+export const messagesField = {
+  messages: z
+    .array(z.object({ message: z.string(), ...messageFields }))
+    .optional()
+    .describe('The codes of the listed sentences that have one'),
+};
+
 /** A finding's `evidence` and a blocker's `reason`, with the code and parameters that newer records store beside them. */
 export const evidenceFields = {
   evidence: z.string(),
-  evidenceCode: z.string().optional(),
-  evidenceParams: jsonObject.optional(),
+  ...codeFields('evidence'),
 };
 export const reasonFields = {
   reason: z.string(),
-  reasonCode: z.string().optional(),
-  reasonParams: jsonObject.optional(),
+  ...codeFields('reason'),
 };
 
 /** The same for a finding's `remedy`. */

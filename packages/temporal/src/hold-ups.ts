@@ -1,7 +1,9 @@
 /** What holds up the copies of a run and the profile before them, as their workers say it in heartbeats. */
+
 import { memberOf } from '@perennial/domain/input/salvage';
 import { copyTableId, loadOf } from '@perennial/domain/migration/run/load/rules';
 import type { HoldUp, MigrationRecord } from '@perennial/domain/migration/run/rules';
+import { type Coded, fromField, type Text, toField } from '@perennial/messages/message';
 import type { Client, WorkflowExecutionDescription } from '@temporalio/client';
 import { isGone, isTransient } from './failures.ts';
 
@@ -18,7 +20,7 @@ const heldUpBy = async (
   { options: { loadedDataConverter, namespace } }: Client,
   workflowId: string,
   { heartbeatDetails }: PendingActivity,
-): Promise<string | null | undefined> => {
+): Promise<Text | null | undefined> => {
   const context = { type: 'activity', namespace, workflowId, isLocal: false } as const;
   let payloads = heartbeatDetails?.payloads ?? [];
   if (payloads.length === 0) return undefined;
@@ -26,11 +28,11 @@ const heldUpBy = async (
     payloads = await codec.decode(payloads, context);
   const [told] = payloads.map((one) => loadedDataConverter.payloadConverter.fromPayload<unknown>(one));
   const waits = memberOf(told, 'waits');
-  return typeof waits === 'string' ? waits : null;
+  return typeof waits === 'string' ? fromField('waits', told as Coded<'waits'>) : null;
 };
 
 /** Work of a workflow is held up where none of it goes on. */
-const look = async (client: Client, workflowId: string): Promise<string | null | undefined> => {
+const look = async (client: Client, workflowId: string): Promise<Text | null | undefined> => {
   try {
     const { raw } = await client.withDeadline(Date.now() + patienceMs, () =>
       client.workflow.getHandle(workflowId).describe(),
@@ -47,13 +49,13 @@ const look = async (client: Client, workflowId: string): Promise<string | null |
   }
 };
 
-type Heard = { at: number; told: string | null };
+type Heard = { at: number; told: Text | null };
 type Seen = { at: number; heard: Promise<Heard | undefined> };
 
 /** Answers nothing for a run that neither copies nor profiles. */
 export const watchHoldUps = (client: Client, now = Date.now) => {
   const seen = new Map<string, Seen>();
-  const reasonOf = async (workflowId: string): Promise<string | undefined> => {
+  const reasonOf = async (workflowId: string): Promise<Text | undefined> => {
     const last = seen.get(workflowId);
     if (last !== undefined && now() < last.at + newForMs) return (await last.heard)?.told ?? undefined;
     const heard = look(client, workflowId).then(async (told) => {
@@ -77,6 +79,8 @@ export const watchHoldUps = (client: Client, now = Date.now) => {
     const told = await Promise.all(
       asked.map(async ({ id, ...of }) => ({ ...of, reason: await reasonOf(id) })),
     );
-    return told.flatMap(({ reason, ...of }) => (reason === undefined ? [] : [{ ...of, reason }]));
+    return told.flatMap(({ reason, ...of }) =>
+      reason === undefined ? [] : [{ ...of, ...toField('reason', reason) }],
+    );
   };
 };

@@ -169,7 +169,11 @@ test.concurrent('the agent of the site is silent: told before it is given up', a
   const upgrade = await plannedAt(site);
   await upgrade.start();
   await waitFor('the reason', async () => (await upgrade.read()).heldUp !== undefined);
-  expect((await upgrade.read()).heldUp).toMatchObject({ by: 'site', what: expect.stringContaining('agent') });
+  expect((await upgrade.read()).heldUp).toMatchObject({
+    by: 'site',
+    what: expect.stringContaining('agent'),
+    whatCode: 'site.agentSilent',
+  });
   const tasks = await store.agentTasks.take(agent, []);
   expect(tasks).toHaveLength(1);
   await goesOn(upgrade);

@@ -1,4 +1,7 @@
 /** What people do to a migration, on the real server: pause, retry, accept, edit, abort, cancel, roll back. */
+
+import { permanentFailure } from '@perennial/activities/flow/failure';
+import { msg } from '@perennial/messages/message';
 import { temporalAddress } from '@perennial/testkit/stack/fresh';
 import { Context } from '@temporalio/activity';
 import { ApplicationFailure } from '@temporalio/common';
@@ -232,14 +235,14 @@ test.concurrent('cancelled in Temporal: an abort, with everything undone, and a 
   const m = await world.open();
   let broken = true;
   world.script.on(m.no, 'discardLoad', () => {
-    if (broken) throw ApplicationFailure.nonRetryable('a session holds a lock', 'migration.step');
+    if (broken) throw permanentFailure(msg('run.planLacksTable', { name: 'lots' }), 'migration.step');
     return undefined;
   });
   await m.toGo();
   await m.handle.cancel();
   await m.blocked();
   expect(m.record()).toMatchObject({
-    blockers: [{ step: 'discardLoad' }],
+    blockers: [{ step: 'discardLoad', reasonCode: 'run.planLacksTable' }],
     abort: { by: { kind: 'system' } },
   });
   await expect(m.cutover()).rejects.toMatchObject(refusal('state.aborting'));
@@ -262,7 +265,11 @@ test.concurrent('the freeze ends while a step hangs: the source is back by itsel
   expect(m.record()).toMatchObject({
     phase: 'go-no-go',
     blockers: [{ step: 'cut-over' }],
-    cutover: { undo: [], done: [], backOut: { reason: 'The freeze has reached its deadline.' } },
+    cutover: {
+      undo: [],
+      done: [],
+      backOut: { reason: 'The freeze has reached its deadline.', reasonCode: 'run.freezeDeadline' },
+    },
   });
   expect(m.asked()).toContain('unfreeze');
   held.open();

@@ -1,5 +1,7 @@
 /** What all workers share. */
+
 import type { PagingOptions } from '@perennial/activities/background/create';
+import { withCode } from '@perennial/activities/flow/failure';
 import type { StepDeps } from '@perennial/activities/migration/deps';
 import { type ConnectorHost, isSecretName } from '@perennial/connectors/ports';
 import type { Store } from '@perennial/features/store';
@@ -26,6 +28,12 @@ export type WorkerDeps = {
   activityInterceptors?: ActivityInterceptorsFactory[];
 };
 
+const keepErrorCodes: ActivityInterceptorsFactory = () => ({
+  inbound: {
+    execute: (input, next) => next(input).catch((error: unknown) => Promise.reject(withCode(error))),
+  },
+});
+
 export const baseOf = ({
   connection,
   namespace,
@@ -36,7 +44,7 @@ export const baseOf = ({
   connection,
   namespace,
   ...versionedAs(buildId),
-  interceptors: { activity: [traceActivities, ...activityInterceptors] },
+  interceptors: { activity: [keepErrorCodes, traceActivities, ...activityInterceptors] },
   ...(dataConverter ? { dataConverter } : {}),
   shutdownGraceTime: '5s' as const,
   // An activity learns of its cancellation from a heartbeat's response, so this bounds the delay of an abort.

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
 import type { GuardedFetch } from '../guarded-fetch.ts';
 import { DeliveryFailed, RateLimited } from '../port.ts';
@@ -21,7 +21,7 @@ const result = z.looseObject({
 const failureOf = (code: string, message: string): DeliveryFailed => {
   // A signature error quotes the whole request after its first sentence.
   const [first = ''] = message.split(/\. |\n/);
-  const reason = english('sender.aliyun', { code, reason: first.slice(0, 200) });
+  const reason = msg('sender.aliyun', { code, reason: first.slice(0, 200) });
   // The only limit for one recipient. The daily and monthly limits are quotas of the whole account.
   if (code === 'isv.BUSINESS_LIMIT_CONTROL')
     return new RateLimited(reason, /小时|天级/.test(message) ? 3_600_000 : 60_000);
@@ -43,7 +43,7 @@ export const aliyunApi =
     });
     const response = await request(fetch, url, { method: 'POST', headers });
     const { data } = result.safeParse(await jsonOf(response));
-    if (!data) throw accountFailure(english('sender.response', { status: response.status }), true);
+    if (!data) throw accountFailure(msg('sender.response', { status: response.status }), true);
     if (data.Code !== 'OK') throw failureOf(data.Code, data.Message);
     return data;
   };

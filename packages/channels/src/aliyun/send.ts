@@ -1,7 +1,7 @@
 /** SMS and voice calls. They carry an approved template and the number of what they are about, never free text. */
 
 import type { OpenChannel } from '@perennial/domain/channel/schema';
-import { english } from '@perennial/messages/message';
+import { msg, type Text } from '@perennial/messages/message';
 import { parsePhoneNumberFromString } from 'libphonenumber-js';
 import { type Channel, DeliveryFailed, type Message } from '../port.ts';
 import { type ProviderStore, withChannel, withinLimit } from '../provider.ts';
@@ -9,14 +9,14 @@ import type { AliyunApi } from './api.ts';
 
 type Templated = Pick<Message, 'tenant' | 'key' | 'to' | 'about' | 'page'>;
 
-const refuse = (reason: string): never => {
+const refuse = (reason: Text): never => {
   throw new DeliveryFailed(reason, { retryable: false });
 };
 
 /** As Aliyun takes it: a mainland number as it is dialled there, any other with its country code. */
 export const dialled = (phone: string): string => {
   const number = parsePhoneNumberFromString(phone, 'CN');
-  if (!number?.isValid()) return refuse(english('sender.phone', { phone: JSON.stringify(phone) }));
+  if (!number?.isValid()) return refuse(msg('sender.phone', { phone: JSON.stringify(phone) }));
   if (number.countryCallingCode !== '86') return number.number.slice(1);
   return /^1[3-9]/.test(number.nationalNumber) ? number.nationalNumber : `0${number.nationalNumber}`;
 };
@@ -36,7 +36,7 @@ export const sendSms = (
   const parameters = {
     PhoneNumbers: address,
     SignName: signName,
-    TemplateCode: (page ? pageTemplate : noticeTemplate) ?? refuse(english('sender.noTemplate')),
+    TemplateCode: (page ? pageTemplate : noticeTemplate) ?? refuse(msg('sender.noTemplate')),
     TemplateParam: variablesOf(message),
   };
   return withinLimit(store, { tenant, budget: page ? 'sms-page' : 'sms-notice', address, key }, () =>
@@ -56,7 +56,7 @@ export const placeCall = (
   const parameters = {
     CalledNumber: address,
     ...(callerNumber && { CalledShowNumber: callerNumber }),
-    TtsCode: page ? pageTemplate : refuse(english('sender.noTemplate')),
+    TtsCode: page ? pageTemplate : refuse(msg('sender.noTemplate')),
     TtsParam: variablesOf(message),
     PlayTimes: '3',
   };

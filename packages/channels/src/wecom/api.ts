@@ -1,5 +1,5 @@
 /** WeCom's server API. Every function throws DeliveryFailed, whose message holds no secret. */
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
 import { guardedFetch } from '../guarded-fetch.ts';
 import { accountFailure, jsonOf, request, urlAt } from '../provider.ts';
@@ -26,7 +26,7 @@ const read = async <T>(response: Response, schema: z.ZodType<T>): Promise<T> => 
   if (head.success && head.data.errcode !== 0) throw new WecomFailed(head.data.errcode, head.data.errmsg);
   const body = schema.safeParse(head.data);
   if (response.ok && head.success && body.success) return body.data;
-  throw accountFailure(english('sender.response', { status: response.status }), true);
+  throw accountFailure(msg('sender.response', { status: response.status }), true);
 };
 
 /** Keeps one access token for each app. `allow` is as for webhooks. */

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import type { OpenChannel } from '@perennial/domain/channel/schema';
 import { oneLine } from '@perennial/domain/text/rules';
 import { mailMessages } from '@perennial/messages/mail';
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
 import { type Channel, DeliveryFailed, type Message } from '../port.ts';
 import { type ProviderStore, withChannel, withinLimit } from '../provider.ts';
@@ -56,7 +56,7 @@ export const sendByApp = async (
 ): Promise<void> => {
   const { tenant, to, key, page } = message;
   if (!userId.test(to))
-    throw new DeliveryFailed(english('sender.wecom.userId', { id: JSON.stringify(to) }), {
+    throw new DeliveryFailed(msg('sender.wecom.userId', { id: JSON.stringify(to) }), {
       retryable: false,
     });
   const body = {
@@ -69,7 +69,7 @@ export const sendByApp = async (
   await withinLimit(store, { tenant, budget, address: to.toLowerCase(), key }, async () => {
     const result = await api.call(app, 'message/send', { body }, sent).catch(unlessErrcode(taskIdInUse));
     if (result?.invaliduser || result?.unlicenseduser)
-      throw new DeliveryFailed(english('sender.wecom.81013'), { retryable: false });
+      throw new DeliveryFailed(msg('sender.wecom.81013'), { retryable: false });
   });
 };
 

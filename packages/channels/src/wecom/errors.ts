@@ -1,4 +1,4 @@
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import { DeliveryFailed } from '../port.ts';
 
 /** Only an administrator can correct these. */
@@ -14,8 +14,8 @@ export class WecomFailed extends DeliveryFailed {
   constructor(errcode: number, errmsg: string) {
     const retryable = transient.has(errcode);
     const known = [...accountFaults, ...messageFaults].find((code) => code === errcode);
-    const reason = known ? english(`sender.wecom.${known}`) : errmsg.slice(0, 200);
-    super(english('sender.wecom', { code: String(errcode), reason }), {
+    const reason = known ? msg(`sender.wecom.${known}`) : errmsg.slice(0, 200);
+    super(msg('sender.wecom', { code: String(errcode), reason }), {
       retryable,
       ...((retryable || accountFaults.some((code) => code === errcode)) && { destination: 'busy' }),
     });

@@ -2,7 +2,7 @@
 
 import { unescape as percentDecode } from 'node:querystring';
 import type { OpenChannel } from '@perennial/domain/channel/schema';
-import { english, type Message, msg } from '@perennial/messages/message';
+import { type Message, msg, type Text } from '@perennial/messages/message';
 import { z } from 'zod';
 import type { WecomApi } from './api.ts';
 import { WecomFailed } from './errors.ts';
@@ -22,7 +22,7 @@ export type KfMessage = KfContent & {
 export type KfRecall = { id: string; user: string; recalled: string };
 
 /** A message that `kf/send_msg` had accepted did not arrive. */
-export type KfFailure = { user: string; msgid: string; reason: string };
+export type KfFailure = { user: string; msgid: string; reason: Text };
 
 export type KfPage = {
   messages: KfMessage[];
@@ -81,8 +81,8 @@ const recallOf = ({ msgid: id, event }: Item): KfRecall[] =>
 const failureOf = ({ event }: Item): KfFailure[] => {
   if (event?.event_type !== 'msg_send_fail') return [];
   const { external_userid: user = '', fail_msgid: msgid = '', fail_type: type = 0 } = event;
-  const reason = failReasons[type]?.message ?? `fail_type ${type}`;
-  return [{ user, msgid, reason: english('sender.wechat', { reason }) }];
+  const reason = failReasons[type] ?? `fail_type ${type}`;
+  return [{ user, msgid, reason: msg('sender.wechat', { reason }) }];
 };
 
 /** A page can be empty although `hasMore` is set. `token` comes from a callback, and lifts a tight rate limit. */

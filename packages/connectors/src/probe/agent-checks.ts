@@ -14,6 +14,7 @@ import {
 } from '@perennial/domain/probe/rules';
 import type { AgentConfig } from '@perennial/domain/upgrade/agent/schema';
 import type { AgentWork } from '@perennial/domain/upgrade/agent/task';
+import { msg } from '@perennial/messages/message';
 import { reasonOf } from '../errors.ts';
 import type { UpgradeTarget } from '../upgrade/ports.ts';
 import type { ProbeSite } from './port.ts';
@@ -45,7 +46,7 @@ const batch = 400;
 
 const sendable = (result: ProbeResult): ProbeResult =>
   Buffer.byteLength(JSON.stringify(result)) > probeLimits.agentResultBytes
-    ? refusal('The result exceeds the 900 kB that an agent can send.')
+    ? refusal(msg('probe.tooLarge'))
     : result;
 
 /** The customer has signed these hosts, so they may be internal. */

@@ -4,7 +4,8 @@ import { isInSet, needsSignature } from '@perennial/domain/probe/check-set';
 import type { CheckSetContent, ProbeResult, SiteCheck } from '@perennial/domain/probe/rules';
 import type { Site } from '@perennial/domain/register/schema';
 import type { AgentWork } from '@perennial/domain/upgrade/agent/task';
-import { reasonOf } from '../errors.ts';
+import { msg } from '@perennial/messages/message';
+import { causeOf } from '../errors.ts';
 import type { ConnectorHost } from '../ports.ts';
 import { askAgent } from '../upgrade/agent/target.ts';
 import { openTarget, targetHostOf } from '../upgrade/open-target.ts';
@@ -48,15 +49,14 @@ export const runSiteCheck = async (
   if (!set || !isInSet(set.content, check)) return refusal(notSigned);
   if (site.checkAgent === undefined) return runProbe(check.probe, probeSiteOf(connectors, of), options);
   const box = connectors.agentBox?.({ tenant, site: site.id, agent: site.checkAgent });
-  if (!box) return refusal('This process cannot reach site agents.');
+  if (!box) return refusal(msg('probe.noAgents'));
   const { inputs = [], signal = new AbortController().signal, beat } = options;
   const work: AgentWork = { kind: 'check', setHash: set.hash, id: check.id, inputs: [...inputs] };
   return askAgent(box, work, { signal, ...(beat && { beat }) }).then(
-    ({ probed, refused, unavailable }) =>
-      probed ?? refusal(refused ?? unavailable ?? 'The agent returned no result.'),
+    ({ probed, refused, unavailable }) => probed ?? refusal(refused ?? unavailable ?? msg('probe.noResult')),
     (error: unknown) => {
       signal.throwIfAborted();
-      return refusal(reasonOf(error));
+      return refusal(causeOf(error));
     },
   );
 };

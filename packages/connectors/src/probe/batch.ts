@@ -1,6 +1,8 @@
 /** Runs a dashboard's queries at one site. */
+
 import type { QueryBatch } from '@perennial/domain/probe/batch';
 import type { ProbeResult } from '@perennial/domain/probe/rules';
+import { msg } from '@perennial/messages/message';
 import type { ConnectorHost } from '../ports.ts';
 import { type CheckedSite, runSiteCheck } from './at-site.ts';
 import { refusal } from './run.ts';
@@ -46,7 +48,7 @@ export const runBatch = async (
         async (): Promise<ProbeResult> =>
           Date.now() - began > queueMs
             ? {
-                ...refusal(`No result within ${queueMs} ms: the site is busy with other queries`),
+                ...refusal(msg('probe.busy', { ms: queueMs })),
                 outcome: 'failed',
               }
             : runSiteCheck(connectors, site, check, { inputs, keepSession: true }),

@@ -1,6 +1,7 @@
 import type { Probe } from '@perennial/domain/probe/rules';
-import { reasonOf } from '../errors.ts';
-import { evidenceOf } from '../evidence.ts';
+import { msg } from '@perennial/messages/message';
+import { causeOf, reasonOf } from '../errors.ts';
+import { codedEvidence, evidenceOf } from '../evidence.ts';
 import { shownUrl, targetUrl } from '../http/target.ts';
 import { fetchPage, isRedirect } from './fetch-page.ts';
 import { prepareRequest, secretsOf } from './http-request.ts';
@@ -37,22 +38,30 @@ export const probeHttp = async (probe: Probe & { how: 'http' }, site: ProbeSite)
     });
     if (page.url !== url) request += ` → ${mask(shownUrl(page.url)).slice(0, 300)}`;
     const { status, body, utf8, truncated } = page;
-    const seen = `${request} returned ${status}`;
+    const seen = { method: prepared.method, url: request.slice(prepared.method.length + 1), status };
     const hasText = expectText === undefined || body.includes(expectText) || utf8.includes(expectText);
     if (expected.includes(status) && hasText)
-      return { outcome: 'ok', evidence: evidenceOf(seen), http: { request, status } };
+      return { outcome: 'ok', ...codedEvidence(msg('probe.page', seen)), http: { request, status } };
     const excerpt = evidenceOf(mask(body).slice(0, 4_000));
     const missing = expected.includes(status) ? 'text' : 'status';
     const evidence =
       missing === 'text'
-        ? evidenceOf(`${seen} without the text "${expectText}"${truncated ? ' in its first megabyte' : ''}`)
-        : evidenceOf(`${seen}, expected ${shownStatuses(expected)}`, excerpt.slice(0, 300));
-    return { outcome: 'failed', evidence, http: { request, status, missing, excerpt } };
+        ? codedEvidence(
+            msg(truncated ? 'probe.textMissingInStart' : 'probe.textMissing', {
+              ...seen,
+              text: expectText ?? '',
+            }),
+          )
+        : codedEvidence(
+            msg('probe.otherStatus', { ...seen, expected: shownStatuses(expected) }),
+            excerpt.slice(0, 300),
+          );
+    return { outcome: 'failed', ...evidence, http: { request, status, missing, excerpt } };
   } catch (error) {
     const isReached = isConnected || errorCodeOf(error) === 'ECONNREFUSED';
     return {
       outcome: isOutage(error) ? 'failed' : 'refused',
-      evidence: evidenceOf(mask(reasonOf(error))),
+      ...codedEvidence({ ...causeOf(error), message: mask(reasonOf(error)) }),
       http: isReached ? { request, missing: 'response' } : { request },
     };
   }

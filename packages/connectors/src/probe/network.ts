@@ -1,9 +1,11 @@
 /** Probes of TCP, certificates and Prometheus. */
+
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import { isAddress } from '@perennial/domain/net/address';
 import type { Probe } from '@perennial/domain/probe/rules';
+import { asEvidence, msg } from '@perennial/messages/message';
 import { GuardedSocket } from '../sql/guarded-socket.ts';
 import { type Finding, numberIn, type ProbeSite } from './port.ts';
 import { queryPrometheus } from './prometheus.ts';
@@ -30,7 +32,7 @@ const certificateOf = async (socket: Socket, host: string, signal: AbortSignal):
     return {
       outcome: value < 0 ? 'failed' : 'ok',
       value,
-      evidence: `The certificate of ${host} is valid until ${until.toISOString()}`,
+      ...asEvidence(msg('probe.certificate', { host, until: until.toISOString() })),
     };
   } finally {
     tls.destroy();
@@ -47,7 +49,7 @@ export const probeSocket = async (
   try {
     await once(socket.connect(port, host), 'connect', { signal });
     return how === 'tcp'
-      ? { outcome: 'ok', evidence: `${host}:${port} accepts connections` }
+      ? { outcome: 'ok', ...asEvidence(msg('probe.portOpen', { address: `${host}:${port}` })) }
       : await certificateOf(socket, host, signal);
   } finally {
     socket.destroy();
@@ -59,8 +61,8 @@ export const probePrometheus = async (
   { query, timeoutMs }: Of<'promql'>,
   site: ProbeSite,
 ): Promise<Finding> => {
-  const { value, evidence } = await queryPrometheus(query, site, timeoutMs);
+  const { value, ...evidence } = await queryPrometheus(query, site, timeoutMs);
   return value === undefined
-    ? { outcome: 'refused', evidence }
-    : { outcome: 'ok', ...numberIn(value), evidence };
+    ? { outcome: 'refused', ...evidence }
+    : { outcome: 'ok', ...numberIn(value), ...evidence };
 };

@@ -1,6 +1,7 @@
 import type { Probe, ProbeResult } from '@perennial/domain/probe/rules';
-import { reasonOf } from '../errors.ts';
-import { evidenceOf } from '../evidence.ts';
+import { asText, msg, type Text } from '@perennial/messages/message';
+import { causeOf } from '../errors.ts';
+import { codedEvidence } from '../evidence.ts';
 import type { Waiting } from '../upgrade/ports.ts';
 import { probeHttp } from './http.ts';
 import { probePrometheus, probeSocket } from './network.ts';
@@ -22,12 +23,12 @@ const runScript = async (
     { script, env, timeoutMs, planHash: '' },
     { signal, ...(beat && { beat }) },
   );
-  const evidence = evidenceOf(`The script exited with ${exitCode}`, output.slice(-1_500));
+  const evidence = codedEvidence(msg('probe.script', { code: exitCode }), output.slice(-1_500));
   return {
     outcome: exitCode === 0 ? 'ok' : 'failed',
     ...numberIn(output.trimEnd().split('\n').at(-1)),
     output,
-    evidence,
+    ...evidence,
   };
 };
 
@@ -47,11 +48,11 @@ const find = (probe: Probe, site: ProbeSite, options: ProbeOptions): Promise<Fin
   }
 };
 
-export const refusal = (evidence: string): ProbeResult => ({
+export const refusal = (why: Text | string): ProbeResult => ({
   at: Date.now(),
   tookMs: 0,
   outcome: 'refused',
-  evidence: evidenceOf(evidence),
+  ...codedEvidence(asText(why)),
 });
 
 /** Runs a probe from this process. Rejects only if `signal` aborts. */
@@ -67,7 +68,7 @@ export const runProbe = async (
     const isDirect = probe.how !== 'promql' && probe.how !== 'command';
     return {
       outcome: isDirect && isOutage(error) ? 'failed' : 'refused',
-      evidence: evidenceOf(reasonOf(error)),
+      ...codedEvidence(causeOf(error)),
     };
   });
   return { at, tookMs: Math.round(performance.now() - began), ...finding };

@@ -1,5 +1,6 @@
 import type { Site } from '@perennial/domain/register/schema';
-import { english } from '@perennial/messages/message';
+import { CodedError } from '@perennial/messages/coded-error';
+import { english, msg } from '@perennial/messages/message';
 import { type ConnectorDeps, isSecretName, type SiteTarget } from '../ports.ts';
 import type { ProbeSite } from './port.ts';
 
@@ -20,7 +21,7 @@ export const directSite = (
   { mayFallBack = false } = {},
 ): ProbeSite => {
   const database = (name: string | undefined) => async () => {
-    if (name === undefined) throw new Error(noConnection);
+    if (name === undefined) throw new CodedError(msg('siteTest.noConnection'));
     if (!isSecretName(name)) throw new Error('A connection is named as secret:NAME or env:NAME');
     return { url: await resolveSecret(name), trusted: name.startsWith('env:') };
   };

@@ -2,8 +2,10 @@
 
 import { hash } from 'node:crypto';
 import { type Probe, probeLimits } from '@perennial/domain/probe/rules';
+import { CodedError } from '@perennial/messages/coded-error';
+import { msg } from '@perennial/messages/message';
 import { isMysqlAddress } from '../database/mysql/address.ts';
-import { evidenceOf } from '../evidence.ts';
+import { codedEvidence } from '../evidence.ts';
 import { GuardedSocket } from '../sql/guarded-socket.ts';
 import { rowDigest } from './digest.ts';
 import { keepSession, takeSession } from './idle-sessions.ts';
@@ -21,7 +23,7 @@ const requireReadOnly = async (url: string, reader: Reader): Promise<void> => {
   const key = hash('sha256', url);
   if (Date.now() - (checkedAt.get(key) ?? 0) < recheckMs) return;
   const privilege = await reader.writePrivilege();
-  if (privilege) throw new Error(`The database role ${privilege}. Use a role that can only read.`);
+  if (privilege) throw new CodedError(msg('probe.mayWrite', { privilege }));
   checkedAt.set(key, Date.now());
 };
 
@@ -44,7 +46,7 @@ const maxRowBytes = 64_000_000;
 export const readerFor = (url: string): typeof postgresReader => {
   if (isMysqlAddress(url)) return mysqlReader;
   if (/^postgres(ql)?:\/\//.test(url)) return postgresReader;
-  throw new Error('The connection must be a postgres:// or mysql:// URL');
+  throw new CodedError(msg('probe.notDatabaseUrl'));
 };
 
 const runQuery = async (
@@ -71,7 +73,9 @@ const runQuery = async (
     if (signal?.aborted) cutOff.reject(signal.reason);
     else if (tooLarge()) cutOff.reject(tooLarge());
     else if (Date.now() - began > timeoutMs)
-      cutOff.reject(new DOMException(`No result within ${timeoutMs} ms`, 'TimeoutError'));
+      cutOff.reject(
+        Object.assign(new CodedError(msg('probe.timeout', { ms: timeoutMs })), { name: 'TimeoutError' }),
+      );
   }, 20);
   const scan = async (reader: Reader): Promise<Pick<Finding, 'digest'> & { rows: Row[] }> => {
     const digest = rowDigest();
@@ -98,7 +102,7 @@ const runQuery = async (
       ...rest,
       rows: rows.slice(0, maxRows),
       ...(rows.length > maxRows && { truncated: true }),
-      evidence: evidenceOf(`The query returned ${shownValue(first)}`),
+      ...codedEvidence(msg('probe.query', { value: shownValue(first) })),
     };
   };
   try {

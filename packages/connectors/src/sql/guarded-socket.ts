@@ -2,7 +2,8 @@ import { lookup } from 'node:dns';
 import { Socket } from 'node:net';
 import { isAddress, mayReach, type Reach } from '@perennial/domain/net/address';
 import { guardedLookup } from '@perennial/domain/net/guarded-lookup';
-import { english } from '@perennial/messages/message';
+import { CodedError } from '@perennial/messages/coded-error';
+import { msg } from '@perennial/messages/message';
 
 /**
  * What a database client connects through, to nowhere the operator has not opened. `allow`: `host`, `host:port` and
@@ -25,7 +26,7 @@ export class GuardedSocket extends Socket {
     const open = this.#trusted || [host, `${host}:${port}`].some((one) => this.#allow.includes(one));
     const reach: Reach = { open, allow: this.#allow };
     if (isAddress(host) && !mayReach(host, reach))
-      return this.destroy(new Error(english('url.forbiddenAddress', { host })));
+      return this.destroy(new CodedError(msg('url.forbiddenAddress', { host })));
     return super.connect({
       port,
       host,

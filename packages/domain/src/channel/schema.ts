@@ -1,4 +1,5 @@
 /** A channel that an administrator has set up: a mailbox, a WeCom app, a phone system. */
+import type { Coded } from '@perennial/messages/message';
 import { z } from 'zod';
 import { reasonIfChanged } from '../reason/schema.ts';
 import { aliyunSmsKind, aliyunVoiceKind } from './kinds/aliyun.ts';
@@ -40,10 +41,9 @@ export const channelBody = z.strictObject({
 export type SettingsOf<K extends ChannelKind> = z.infer<(typeof channelKinds)[K]['settings']>;
 export type CredentialsOf<K extends ChannelKind> = z.infer<(typeof channelKinds)[K]['credentials']>;
 
-export type ChannelHealth = {
+export type ChannelHealth = Partial<Coded<'error'>> & {
   okAt?: number;
   failedAt?: number;
-  error?: string;
   /** The first failure since it last worked. */
   failingSince?: number;
 };

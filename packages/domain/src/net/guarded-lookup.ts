@@ -1,4 +1,5 @@
-import { english } from '@perennial/messages/message';
+import { CodedError } from '@perennial/messages/coded-error';
+import { msg } from '@perennial/messages/message';
 import { mayReach, type Reach } from './address.ts';
 
 export type Found = { address: string; family: number };
@@ -20,7 +21,7 @@ export const guardedLookup =
       const closed = addresses.find(({ address }) => !mayReach(address, reach));
       const [first] = addresses;
       if (closed)
-        return done(new Error(english('url.forbiddenHost', { host, address: closed.address })), '', 0);
-      if (!first) return done(new Error(english('url.noAddress', { host })), '', 0);
+        return done(new CodedError(msg('url.forbiddenHost', { host, address: closed.address })), '', 0);
+      if (!first) return done(new CodedError(msg('url.noAddress', { host })), '', 0);
       return options.all ? done(null, addresses) : done(null, first.address, first.family);
     });

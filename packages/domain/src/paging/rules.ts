@@ -1,4 +1,5 @@
 /** Paging: calling one person after another, on one channel after another, until somebody acknowledges. */
+import type { Coded } from '@perennial/messages/plain';
 import type { NoticeChannel } from '../notice/rules.ts';
 import type { Actor } from '../scope/rules.ts';
 
@@ -14,13 +15,12 @@ export type PageSubject = { kind: 'ticket' | 'triage'; id: string };
 /** `sent` says that the provider took it, not that anybody saw or heard it. */
 export const attemptResults = ['sent', 'limited', 'failed'] as const;
 
-export type PageAttempt = {
+export type PageAttempt = Partial<Coded<'error'>> & {
   at: number;
   round: number;
   person: string;
   channel: PageChannel;
   result: (typeof attemptResults)[number];
-  error?: string;
 };
 
 /** `closed`: the ticket was resolved or cancelled. `nobody`: no member of staff can be reached. */

@@ -1,5 +1,7 @@
 /** One question to a customer's site. Tickets, upgrades, monitors, health checks, reviews, drills and BI all ask this way. */
 
+import type { Coded } from '@perennial/messages/plain';
+
 export const httpMethods = ['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS'] as const;
 
 /** A header's value may be `secret:NAME`, or contain `${secret:NAME}`. */
@@ -90,7 +92,7 @@ export type ResultDigest = {
   text?: string | undefined;
 };
 
-export type ProbeResult = {
+export type ProbeResult = Coded<'evidence'> & {
   /** When it began, in epoch milliseconds. */
   at: number;
   tookMs: number;

@@ -1,3 +1,4 @@
+import type { MessageParams } from '@perennial/messages/plain';
 import { z } from 'zod';
 import { closed } from '../input/closed.ts';
 import { millisecondsIn } from '../input/milliseconds.ts';
@@ -73,8 +74,17 @@ const measured = {
   evidence: z.string().max(2_000),
 };
 
+/** Only the size is checked here. The worker drops a code that does not render to the evidence. */
+export const evidenceCode = {
+  evidenceCode: z.string().max(100).optional(),
+  evidenceParams: (z.record(z.string(), z.unknown()) as z.ZodType<MessageParams>)
+    .refine((params) => JSON.stringify(params).length <= 50_000)
+    .optional(),
+};
+
 export const probeResult = z.object({
   ...measured,
+  ...evidenceCode,
   columns: z.array(z.string()).optional(),
   rows: z.array(z.array(z.string().nullable())).max(probeLimits.rows).optional(),
   truncated: z.boolean().optional(),

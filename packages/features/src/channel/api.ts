@@ -10,8 +10,9 @@ import {
 import { invalidField, notFound } from '@perennial/domain/errors';
 import { registerId } from '@perennial/domain/register/id';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { msg } from '@perennial/messages/message';
-import { storedIn } from '@perennial/messages/stored/read';
+import { errorText } from '@perennial/messages/coded-error';
+import { fromField, msg, type Text } from '@perennial/messages/message';
+import { findingIn } from '@perennial/messages/stored/finding';
 import { parseJson } from '@perennial/service-kit/body';
 import { localeOf, surfaceOf } from '@perennial/service-kit/language';
 import { needReason } from '@perennial/service-kit/reason';
@@ -41,14 +42,17 @@ const check = async <K extends ChannelKind>(
   channel: OpenChannel<K>,
   deps: IntakeDeps,
   scope: Scope,
-): Promise<z.input<typeof channelTestSchema>> => {
+): Promise<Pick<z.input<typeof channelTestSchema>, 'result'> & { error?: Text }> => {
   const run = checks[channel.kind];
   const { okAt, error: last } = channel.health;
-  if (!run) return last ? { result: 'failed', error: last } : { result: okAt ? 'passed' : 'inconclusive' };
+  if (!run)
+    return last
+      ? { result: 'failed', error: fromField('error', { ...channel.health, error: last }) }
+      : { result: okAt ? 'passed' : 'inconclusive' };
   try {
     await run(channel, deps, scope);
   } catch (e) {
-    const error = e instanceof Error ? e.message : String(e);
+    const error = errorText(e);
     if (e instanceof Inconclusive) return { result: 'inconclusive', error };
     await deps.store.channels.report(channel, error);
     return { result: 'failed', error };
@@ -115,7 +119,7 @@ export const routes: Routes = (app, deps) => {
       const channel = await channels.open({ tenant: scope.tenant, id });
       if (!channel) throw missing(id);
       const { result, error } = await check(channel, deps, scope);
-      return c.json({ result, ...(error && { error: storedIn(localeOf(c), error, surfaceOf(c)) }) });
+      return c.json({ result, ...(error && { error: findingIn(localeOf(c), error, surfaceOf(c)) }) });
     },
   });
   route(app, {

@@ -3,7 +3,7 @@ import { attemptResults, pageChannels, pageEndings } from '@perennial/domain/pag
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { translateFindings } from '@perennial/service-kit/language';
-import { instant, model } from '@perennial/service-kit/response';
+import { codeFields, instant, model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { toResponse } from '@perennial/service-kit/to-response';
 import { z } from 'zod';
@@ -22,6 +22,7 @@ const pagingSchema = model('Paging', {
       channel: z.enum(pageChannels),
       result: z.enum(attemptResults).describe('`sent`: the provider took it. That is no acknowledgement.'),
       error: z.string().optional(),
+      ...codeFields('error'),
     }),
   ),
   nextAt: instant.optional().describe('When the next step is due; absent once it has ended'),

@@ -7,10 +7,11 @@ import type {
 import { requireReason } from '@perennial/domain/reason/wanted';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { oneLine } from '@perennial/domain/text/rules';
-import { msg } from '@perennial/messages/message';
+import { asText, fromField, msg, toField } from '@perennial/messages/message';
 import { appendAudit } from '../audit/append.ts';
 import { type Entry, entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
+import { textUpdate } from '../core/text-update.ts';
 import { changesOf } from '../register/changes-of.ts';
 import { masterKeyNeeded } from '../secret/key-ring.ts';
 import type { Binding, Wrapper } from '../secret/wrap.ts';
@@ -27,12 +28,13 @@ const configOf = <K extends ChannelKind>({
   failedAt,
   failingSince,
   error,
+  ...row
 }: ChannelRow): ChannelConfig<K> => {
   const health: ChannelHealth = {
     ...(okAt && { okAt }),
     ...(failedAt && { failedAt }),
     ...(failingSince && { failingSince }),
-    ...(error && { error }),
+    ...(error && toField('error', fromField('error', { ...row, error }))),
   };
   return { ...channel, health } as ChannelConfig<K>;
 };
@@ -111,11 +113,11 @@ export const channelRepository = (
     },
     async report(ref, error) {
       const [_id, at] = [rowId(ref), now()];
-      if (error === undefined) {
-        await rows.channels.updateOne({ _id }, { $set: { okAt: at, error: '', failingSince: 0 } });
-        return;
-      }
-      await rows.channels.updateOne({ _id }, { $set: { failedAt: at, error: oneLine(error, 500) } });
+      const text = asText(error ?? '');
+      const { $set, $unset } = textUpdate('error', { ...text, message: oneLine(text.message, 500) });
+      const state = error === undefined ? { okAt: at, failingSince: 0 } : { failedAt: at };
+      await rows.channels.updateOne({ _id }, { $set: { ...$set, ...state }, $unset });
+      if (error === undefined) return;
       await rows.channels.updateOne(
         { _id, error: { $ne: '' }, failingSince: { $not: { $gt: 0 } } },
         { $set: { failingSince: at } },

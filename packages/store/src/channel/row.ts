@@ -1,8 +1,9 @@
 import type { ChannelConfig } from '@perennial/domain/channel/schema';
+import type { Coded } from '@perennial/messages/message';
 
 export type Stored = Omit<ChannelConfig, 'health' | 'settings'> & { settings: object };
 
-export type ChannelRow = {
+export type ChannelRow = Partial<Coded<'error'>> & {
   /** `{tenant}/{id}` */
   _id: string;
   tenant: string;
@@ -12,7 +13,6 @@ export type ChannelRow = {
   okAt?: number;
   failedAt?: number;
   failingSince?: number;
-  error?: string;
   cursor?: string;
   holder?: string;
   heldUntil?: number;

@@ -1,5 +1,7 @@
+import { toField, withoutCode } from '@perennial/messages/message';
 import type { StoreContext } from '../core/context.ts';
 import type { DeliveryRepository } from './port.ts';
+import { storedError } from './stored-error.ts';
 
 export const fallBack =
   ({ rows, transact }: StoreContext): DeliveryRepository['fallBack'] =>
@@ -7,12 +9,23 @@ export const fallBack =
     transact(async (session) => {
       const row = await rows.deliveries.findOne({ _id: id, channel }, { session });
       if (!row) return undefined;
-      const error = fullError.slice(0, 2000);
-      const { fallbacks: [next, ...fallbacks] = [], sentAt: _, failingSince, lastError: __, ...rest } = row;
-      const tried = [...(row.tried ?? []), { channel, error, at }];
+      const error = storedError(fullError);
+      const {
+        fallbacks: [next, ...fallbacks] = [],
+        sentAt: _,
+        failingSince,
+        lastError: __,
+        ...rest
+      } = withoutCode('lastError', row);
+      const tried = [...(row.tried ?? []), { channel, ...toField('error', error), at }];
       const changed = next
         ? { ...rest, ...next, fallbacks, tried, state: 'queued' as const, attempts: 0, dueAt: at }
-        : { ...rest, state: 'parked' as const, lastError: error, failingSince: failingSince ?? at };
+        : {
+            ...rest,
+            state: 'parked' as const,
+            ...toField('lastError', error),
+            failingSince: failingSince ?? at,
+          };
       await rows.deliveries.replaceOne({ _id: id }, changed, { session });
       return changed.state;
     });

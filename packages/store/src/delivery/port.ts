@@ -5,6 +5,7 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import type { MessageAttachment } from '@perennial/domain/ticket/message/rules';
 import type { Traced } from '@perennial/domain/trace/context';
 import type { VendorContact } from '@perennial/domain/vendor/rules';
+import type { Coded, Text } from '@perennial/messages/message';
 import type { Page } from '../core/page.ts';
 
 /** A one-time link to a person. */
@@ -53,7 +54,7 @@ export type Delivery = Traced & {
   /** Tried in order once `channel` has finally failed. The id keeps the name of the first channel. */
   fallbacks?: Route[];
   /** The channels that it has given up on. */
-  tried?: { channel: NoticeChannel; error: string; at: number }[];
+  tried?: (Coded<'error'> & { channel: NoticeChannel; at: number })[];
   locale: 'zh-CN' | 'en';
   /** Rendered when queued, so that a replay sends the same words. */
   payload: {
@@ -71,6 +72,8 @@ export type Delivery = Traced & {
   state: DeliveryState;
   attempts: number;
   lastError?: string;
+  lastErrorCode?: string;
+  lastErrorParams?: Text['messageParams'];
   /** When it first failed since it was queued or replayed; the retry period starts here. */
   failingSince?: number;
   createdAt: number;
@@ -96,7 +99,7 @@ export type ReplayFilter = Pick<DeliveryFilter, 'ticket' | 'webhook'> & {
 
 /** `attempted` is false if it was only postponed because its destination is paused. */
 export type DeliveryFailure = {
-  error: string;
+  error: Text | string;
   at: number;
   retryAt: number;
   park: boolean;
@@ -117,7 +120,7 @@ export interface DeliveryRepository {
    */
   fallBack(
     id: string,
-    failure: { channel: NoticeChannel; error: string; at: number },
+    failure: { channel: NoticeChannel; error: Text | string; at: number },
   ): Promise<DeliveryState | undefined>;
   /** Newest first. */
   list(scope: Scope, filter: DeliveryFilter): Promise<Page<Delivery>>;

@@ -1,12 +1,14 @@
 import { noticeChannels } from '@perennial/domain/notice/rules';
 import type { StoreContext } from '../core/context.ts';
 import { leaseRowsFairly } from '../core/queue.ts';
+import { textUpdate } from '../core/text-update.ts';
 import type { DeliveryRepository } from '../ports.ts';
 import { fallBack } from './fall-back.ts';
 import { listDeliveries } from './list.ts';
 import { queueDeliveries } from './queue.ts';
 import { replays } from './replay.ts';
 import { deliveryOf } from './row.ts';
+import { storedError } from './stored-error.ts';
 
 export const deliveryRepository = (context: StoreContext): DeliveryRepository => {
   const { rows, transact } = context;
@@ -26,11 +28,13 @@ export const deliveryRepository = (context: StoreContext): DeliveryRepository =>
       );
     },
     async failed(id, { error, at, retryAt, park, attempted }) {
+      const { $set, $unset } = textUpdate('lastError', storedError(error));
       await rows.deliveries.updateOne(
         // A late failure of an expired lease must not requeue what another process has sent.
         { _id: id, state: 'queued' },
         {
-          $set: { state: park ? 'parked' : 'queued', dueAt: retryAt, lastError: error.slice(0, 2000) },
+          $set: { state: park ? 'parked' : 'queued', dueAt: retryAt, ...$set },
+          $unset,
           $min: { failingSince: at },
           $inc: { attempts: attempted ? 1 : 0 },
         },

@@ -1,4 +1,5 @@
 /** The ways in which an erasure treats a row. `treatments.ts` assigns one to each collection. */
+
 import { isOneOf, isReference, type Subject, withoutReferences } from '@perennial/domain/erasure/identity';
 import { type Decide, withoutTicked } from '@perennial/domain/erasure/review';
 import { erasedText, type RetainedKind } from '@perennial/domain/erasure/rules';
@@ -7,6 +8,7 @@ import { memberOf } from '@perennial/domain/input/salvage';
 import { isPersonalChannel } from '@perennial/domain/notice/channel';
 import { fieldValue, type RecordType, type StoredRecord } from '@perennial/domain/record/define';
 import { registers } from '@perennial/domain/register/schema';
+import { withoutCode } from '@perennial/messages/message';
 import type { Rows } from '../core/collections.ts';
 import type { RecordRow } from '../record/row.ts';
 import { markFilesOfMessages } from './files.ts';
@@ -95,7 +97,9 @@ export const ofEvent: Sweep<{ event: Event }> = {
 /** Deletes unsent deliveries to the person. A sent one loses its address and text. Those to others are reviewed. */
 export const ofDelivery: Sweep<Rows['deliveries']> = {
   sweep: (row, { person, terms, ownAddresses, pseudonym, decide, isOwn }) => {
-    const { address, payload, letter, lastError, fallbacks = [], tried: _, ...fact } = row;
+    // The error's parameters repeat its text.
+    const uncoded = withoutCode('lastError', row);
+    const { address, payload, letter, lastError, fallbacks = [], tried: _, ...fact } = uncoded;
     const emptied = { ...fact, payload: { subject: '', text: '' } };
     const isAddressee =
       row.recipient === person || [row, ...fallbacks].some((route) => ownAddresses.isOne(route.address));
@@ -109,7 +113,7 @@ export const ofDelivery: Sweep<Rows['deliveries']> = {
     if (!decide({ kind: 'notifications', field: 'payload', value: '', excerpt: payload.subject })) return row;
     if (row.state === 'sent') return { ...emptied, address };
     const scrubbed = scrub(content, terms, pseudonym);
-    return scrubbed === content ? row : { ...row, ...Object(scrubbed) };
+    return scrubbed === content ? row : { ...uncoded, ...Object(scrubbed) };
   },
 };
 

@@ -5,7 +5,8 @@ import type { Channels } from '@perennial/channels/registry';
 import { letterText } from '@perennial/compose/letter';
 import { isPersonalChannel } from '@perennial/domain/notice/channel';
 import type { Store } from '@perennial/features/store';
-import { english } from '@perennial/messages/message';
+import { errorText } from '@perennial/messages/coded-error';
+import { msg, type Text } from '@perennial/messages/message';
 import type { Logger } from '@perennial/service-kit/logger';
 import { type Poller, poll } from '@perennial/service-kit/poll';
 import { inSpan, type Span, workflowIdAttribute } from '@perennial/service-kit/tracing';
@@ -68,7 +69,7 @@ export const expandOnce = async (deps: DispatchDeps): Promise<number> => {
 
 /** Destinations that need a pause, with its end and cause. Per process: each one learns of it from its own failure. */
 export type Pauses = Map<string, Pause>;
-type Pause = { until: number; error: string };
+type Pause = { until: number; error: Text };
 
 /** The longest pause of a whole destination, unless its Retry-After asks for more. */
 const maxPauseMs = 60_000;
@@ -99,10 +100,10 @@ const recordFailure = async (
 ): Promise<void> => {
   const { store, now, logger } = deps;
   const { retryable = true, retryAfterMs = 0, destination } = e instanceof DeliveryFailed ? e : {};
-  const [at, error] = [now(), reasonOf(e)];
+  const [at, error] = [now(), errorText(e)];
   const backOff = backOffMs(delivery.attempts, maxBackOffMs(delivery.channel));
   const park = !retryable || isOverdue(delivery, at);
-  logger[park ? 'error' : 'warn']({ delivery: delivery.id, error, park }, 'delivery failed');
+  logger[park ? 'error' : 'warn']({ delivery: delivery.id, error: error.message, park }, 'delivery failed');
   if (destination === 'gone') await disableWebhook(store, delivery, at);
   // Parallel deliveries fail together, and a later failure must not shorten the pause.
   const pausedUntil = pauses.get(destinationOf(delivery))?.until ?? 0;
@@ -119,7 +120,7 @@ const pauseFor = ({ mailRate, now }: DispatchDeps, pauses: Pauses, delivery: Del
   const pause = pauses.get(destinationOf(delivery));
   if (pause && now() < pause.until) return pause;
   const waitMs = mailRate?.(delivery, now()) ?? 0;
-  return waitMs > 0 ? { until: now() + waitMs, error: english('sender.mailRate') } : undefined;
+  return waitMs > 0 ? { until: now() + waitMs, error: msg('sender.mailRate') } : undefined;
 };
 
 const sendOne = async (deps: DispatchDeps, pauses: Pauses, delivery: Delivery, span: Span): Promise<void> => {
@@ -129,7 +130,7 @@ const sendOne = async (deps: DispatchDeps, pauses: Pauses, delivery: Delivery, s
   const pause = pauseFor(deps, pauses, delivery);
   if (isPersonalChannel(delivery.channel) && (await store.erasures.isErasedAddress(tenant, address))) {
     await reportUnsent(deps, delivery);
-    const [at, error] = [now(), english('sender.erased')];
+    const [at, error] = [now(), msg('sender.erased')];
     return settle(deps, delivery, { error, at, retryAt: at, park: true, attempted: false });
   }
   if (pause) {

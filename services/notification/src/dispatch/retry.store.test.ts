@@ -6,6 +6,7 @@ import { webhookChannel } from '@perennial/channels/webhook';
 import { personRow } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { openStore } from '@perennial/features/open-store';
+import { msg, toField } from '@perennial/messages/message';
 import { createLogger } from '@perennial/service-kit/logger';
 import { notify } from '@perennial/store/delivery/notify';
 import type { Delivery } from '@perennial/store/ports';
@@ -294,4 +295,17 @@ test('nothing is sent to a person whose erasure has begun, but a namesake gets t
       .map(({ address, state }) => `${address} ${state}`)
       .sort(),
   ).toEqual(['gone@acme.example parked', 'lei@vendor.example queued', 'namesake@acme.example sent']);
+});
+
+test('a delivery keeps the code of its last error only', async () => {
+  await queue('event', toHook);
+  const { id } = await only();
+  const failWith = async (error) => {
+    await store.deliveries.failed(id, { error, at: 1, retryAt: 1, park: true, attempted: true });
+    return store.deliveries.replay(scope, id, 'test');
+  };
+  const limited = msg('sender.limit', { seconds: 5 });
+  expect(await failWith(limited)).toMatchObject(toField('lastError', limited));
+  const fields = Object.keys(await failWith('550'));
+  expect(fields.filter((name) => name.startsWith('lastError'))).toEqual(['lastError']);
 });

@@ -37,7 +37,7 @@ const listen = (deps: ListenDeps, channel: OpenChannel<'imap'>, pace: Pace): Pol
     return reading;
   };
   const fail = async (cause: unknown): Promise<void> => {
-    const { message, needsAdministrator } = mailboxError(cause, channel.settings);
+    const { message, text, needsAdministrator } = mailboxError(cause, channel.settings);
     const pause = pace.retryMs * (needsAdministrator ? 300 : Math.min(60, 2 ** attempts++));
     [retryAt, reportedAt] = [performance.now() + pause - 5, 0];
     retry = setTimeout(poller.wake, pause);
@@ -47,7 +47,7 @@ const listen = (deps: ListenDeps, channel: OpenChannel<'imap'>, pace: Pace): Pol
       { tenant: channel.tenant, channel: channel.id, error: message },
       'failed to read the mailbox; will retry',
     );
-    await store.channels.report(channel, message);
+    await store.channels.report(channel, text);
   };
   const poller: Poller = poll({
     intervalMs: pace.checkMs,

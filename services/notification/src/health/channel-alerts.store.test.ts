@@ -3,7 +3,7 @@ import type { ChannelKind } from '@perennial/domain/channel/schema';
 import { personRow } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { openStore } from '@perennial/features/open-store';
-import { english } from '@perennial/messages/message';
+import { msg, type Text } from '@perennial/messages/message';
 import { createLogger } from '@perennial/service-kit/logger';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -39,7 +39,7 @@ const watch = async (kind: ChannelKind) => {
     settings: {},
     credentials: {},
   });
-  return async (minutes: number, error?: string) => {
+  return async (minutes: number, error?: Text | string) => {
     now += minutes * 60_000;
     await store.channels.report(channel, error);
     await alertFailingChannels({ store, now: () => now, logger: createLogger('test', 'silent') });
@@ -49,7 +49,8 @@ const watch = async (kind: ChannelKind) => {
 
 test('a mailbox is reported after five minutes of failure, then daily, and again for a new failure', async () => {
   const after = await watch('imap');
-  const error = english('email.noFolder', { folder: 'X' });
+  // Only the code can translate a name with a full stop.
+  const error = msg('email.noFolder', { folder: 'X. Y' });
   await after(0, error);
   await after(4);
   expect(await after(4, error)).toEqual([]);

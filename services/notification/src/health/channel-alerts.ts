@@ -4,7 +4,8 @@ import { dayMs } from '@perennial/domain/calendar/dates';
 import type { ChannelConfig, ChannelKind } from '@perennial/domain/channel/schema';
 import type { Store } from '@perennial/features/store';
 import { mailMessages } from '@perennial/messages/mail';
-import { storedIn } from '@perennial/messages/stored/read';
+import { fromField } from '@perennial/messages/message';
+import { findingIn } from '@perennial/messages/stored/finding';
 import type { Logger } from '@perennial/service-kit/logger';
 import { type Poller, poll } from '@perennial/service-kit/poll';
 import {
@@ -44,7 +45,7 @@ const alertOne = async ({ store, now }: AlertDeps, channel: ChannelConfig): Prom
     firstChannel: 'wecom',
     text: (locale) => {
       const t = mailMessages(locale);
-      const error = storedIn(locale, health.error ?? '');
+      const error = findingIn(locale, fromField('error', { error: '', ...health }));
       return { subject: t('channelFailing.subject', { name }), text: t(code, { name, error }) };
     },
   });

@@ -3,10 +3,12 @@ import { rule } from '@perennial/domain/input/rule';
 import { audiences, noticeChannels } from '@perennial/domain/notice/rules';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { registerId } from '@perennial/domain/register/schema';
+import { localizeFindings } from '@perennial/messages/findings';
 import { msg } from '@perennial/messages/message';
 import { locales } from '@perennial/messages/translate';
 import type { App } from '@perennial/service-kit/app';
-import { instant, model, page, present } from '@perennial/service-kit/response';
+import { localeOf, surfaceOf } from '@perennial/service-kit/language';
+import { codeFields, instant, model, page, present } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import type { Delivery, DeliveryRepository } from '@perennial/store/ports';
 import { z } from 'zod';
@@ -47,7 +49,11 @@ const deliverySchema = model('Delivery', {
   channel: z.enum(noticeChannels),
   recipient: z.string(),
   address: z.string(),
-  tried: z.array(z.object({ channel: z.enum(noticeChannels), error: z.string(), at: instant })).optional(),
+  tried: z
+    .array(
+      z.object({ channel: z.enum(noticeChannels), error: z.string(), ...codeFields('error'), at: instant }),
+    )
+    .optional(),
   locale: z.enum(locales),
   payload: z.object({
     subject: z.string(),
@@ -57,6 +63,7 @@ const deliverySchema = model('Delivery', {
   }),
   attempts: z.number(),
   lastError: z.string().optional(),
+  ...codeFields('lastError'),
   createdAt: instant,
   sentAt: instant.optional(),
   failingSince: instant.optional(),
@@ -64,8 +71,15 @@ const deliverySchema = model('Delivery', {
 });
 
 /** Leaves out `letter`: it holds a one-time link with which a reader could act as the recipient. */
-const view = ({ nextAttemptAt, ...delivery }: Delivery): z.input<typeof deliverySchema> =>
-  present(deliverySchema, { ...delivery, ...(delivery.state === 'queued' && { nextAttemptAt }) });
+const view = (
+  c: Parameters<typeof localeOf>[0],
+  { nextAttemptAt, payload, ...delivery }: Delivery,
+): z.input<typeof deliverySchema> =>
+  present(deliverySchema, {
+    ...localizeFindings(delivery, localeOf(c), surfaceOf(c)),
+    payload,
+    ...(delivery.state === 'queued' && { nextAttemptAt }),
+  });
 
 const tag = 'Deliveries';
 
@@ -84,7 +98,7 @@ export const deliveryRoutes = (app: App, deliveries: DeliveryRepository): void =
       response: page(deliverySchema),
       handle: async (c, { readQuery }) => {
         const { items, nextCursor } = await deliveries.list(c.var.scope, { ...readQuery(), ...only });
-        return c.json({ items: items.map(view), nextCursor });
+        return c.json({ items: items.map((one) => view(c, one)), nextCursor });
       },
     });
   route(app, {
@@ -115,7 +129,7 @@ export const deliveryRoutes = (app: App, deliveries: DeliveryRepository): void =
       const id = c.req.param('id');
       const { reason } = await readBody();
       const queued = await deliveries.replay(c.var.scope, id, reason);
-      if (queued) return c.json(view(queued), 202);
+      if (queued) return c.json(view(c, queued), 202);
       const known = (await deliveries.list(c.var.scope, { limit: 200, ...ticketIn(id) })).items.some(
         (d) => d.id === id,
       );

@@ -8,6 +8,7 @@ import {
   multiline,
   type Text,
   trusted,
+  withoutCode,
 } from '@perennial/messages/message';
 
 /** Maximum findings returned to a workflow. */
@@ -17,9 +18,11 @@ const maxEvidenceLength = 300;
 export const clip = (text: string): string =>
   text.length <= maxEvidenceLength ? text : `${text.slice(0, maxEvidenceLength - 1).toWellFormed()}…`;
 
-/** A finding's evidence for a workflow or a report. It keeps its code unless it had to be clipped. */
-export const clippedEvidence = (text: Text): Coded<'evidence'> =>
-  asEvidence(trusted({ ...text, message: clip(text.message) }));
+/** The text keeps its code unless it had to be clipped. */
+export const clipText = (text: Text): Text => trusted({ ...text, message: clip(text.message) });
+
+/** A finding's evidence for a workflow or a report. */
+export const clippedEvidence = (text: Text): Coded<'evidence'> => asEvidence(clipText(text));
 
 /** The same for a check's summary, which has no row values, or for its evidence if it needs no summary. */
 export const briefEvidence = ({
@@ -28,16 +31,9 @@ export const briefEvidence = ({
 }: Coded<'evidence'> & Partial<Coded<'summary'>>): Coded<'evidence'> =>
   clippedEvidence(summary === undefined ? evidenceIn(result) : fromField('summary', { ...result, summary }));
 
-const withoutCode = <F extends Coded<'evidence'>>(finding: F): F => {
-  const copy = { ...finding };
-  delete copy.evidenceCode;
-  delete copy.evidenceParams;
-  return copy;
-};
-
 /** Codes are the first to go when a payload is full: the English can still be parsed. */
 const codesIfRoom = <F extends Coded<'evidence'>>(findings: readonly F[], room: number): readonly F[] =>
-  bytesOf(findings) <= room ? findings : findings.map(withoutCode);
+  bytesOf(findings) <= room ? findings : findings.map((one) => withoutCode('evidence', one));
 
 /** Cuts between lines where it can, because only whole sentences are translated. */
 export const clipLines = (text: Text, max = maxEvidenceLength): Text => {
@@ -52,9 +48,12 @@ export const clipLines = (text: Text, max = maxEvidenceLength): Text => {
 
 /** Keeps every result but truncates evidence to fit one payload together with `beside`. The store has the full text. */
 export const shortened = <R extends Coded<'evidence'>>(all: readonly R[], beside: unknown = {}): R[] => {
-  const clipped = all.map((one) => ({ ...withoutCode(one), ...clippedEvidence(evidenceIn(one)) }));
+  const clipped = all.map((one) => ({
+    ...withoutCode('evidence', one),
+    ...clippedEvidence(evidenceIn(one)),
+  }));
   if (bytesOf(clipped) + bytesOf(beside) <= maxPayloadBytes) return clipped;
-  const results = clipped.map(withoutCode);
+  const results = clipped.map((one) => withoutCode('evidence', one));
   const bare = results.map((one) => ({ ...one, evidence: '' }));
   const room = maxPayloadBytes - bytesOf(bare) - bytesOf(beside);
   const each = Math.max(0, Math.floor(room / Math.max(1, results.length)));
@@ -83,7 +82,7 @@ export const capped = <F extends Coded<'evidence'>>(findings: readonly F[], besi
   const more = findings.length - kept.length;
   if (more > 0 && last !== undefined)
     kept[kept.length - 1] = {
-      ...withoutCode(last),
+      ...withoutCode('evidence', last),
       ...clippedEvidence(msg('run.moreFindings', { more, evidence: last.evidence })),
     };
   return kept;

@@ -1,22 +1,37 @@
 /** Each kind of finding, from its producer to Chinese without the parser. */
-import { collision } from '@perennial/connectors/database/load/refusal';
+
+import { collision, refusal } from '@perennial/connectors/database/load/refusal';
 import { DdlRefused } from '@perennial/connectors/database/target/run-ddl';
 import { verifyInvariant } from '@perennial/connectors/database/verify/verify-invariant';
 import { summaryOf } from '@perennial/connectors/database/verify/verify-table';
+import { codedEvidence } from '@perennial/connectors/evidence';
+import { SiteUnavailable } from '@perennial/connectors/upgrade/errors';
+import { failureOf } from '@perennial/definitions/flow/reason';
 import { caveatsOf } from '@perennial/domain/migration/coverage/summary';
 import { evidenceOf, explained, planFinding } from '@perennial/domain/migration/message';
 import { thresholdFindings } from '@perennial/domain/migration/quarantine/thresholds';
 import { compareTotal } from '@perennial/domain/migration/report/totals';
+import { probeResult } from '@perennial/domain/probe/schema';
 import { evaluateData } from '@perennial/domain/upgrade/data/evaluate';
 import { changesBetween, type DataReading } from '@perennial/domain/upgrade/data/reading';
+import { lossLines, withLines } from '@perennial/domain/upgrade/loss/text';
 import { localizeFindings } from '@perennial/messages/findings';
 import { localize } from '@perennial/messages/localize';
-import { asEvidence, type Coded, evidenceIn, msg, multiline, trusted } from '@perennial/messages/message';
+import {
+  asEvidence,
+  type Coded,
+  evidenceIn,
+  msg,
+  multiline,
+  toField,
+  trusted,
+} from '@perennial/messages/message';
 import { expect, test } from 'vitest';
 import { unlessDdlRefused } from '../migration/complete-target.ts';
 import { stepResultOf } from '../migration/step-result.ts';
 import { observationOf } from '../site-upgrade/run-step.ts';
 import { briefEvidence, clipLines } from './capped.ts';
+import { withCode } from './failure.ts';
 
 /** `localize` has no parser to fall back on. */
 const byCode = (finding: Coded<'evidence'>): string => localize(trusted(evidenceIn(finding)), 'zh-CN');
@@ -93,4 +108,51 @@ test('a notice to the signers', () => {
 test('a rejected row, in a table whose name the parser cannot read', () => {
   const { reason } = collision({ row: 0, line: 0, table: 'A. B' });
   expect(localizeFindings({ reasons: [reason] }, 'zh-CN').reasons[0]?.message).toMatch(onlyChinese);
+});
+
+test('a missing parent has a code, and the database server’s own message has none', () => {
+  const of = { row: 0, table: 'A. B', code: '23503' };
+  const { reason } = refusal({ ...of, ...msg('row.orphan', { columns: 'C', value: '1', parent: 'P' }) });
+  expect(byCode(asEvidence(reason))).toMatch(onlyChinese);
+  expect(refusal({ ...of, message: 'no' }).reason).toEqual({ rule: 'target.23503', message: 'A. B: no' });
+});
+
+test('a thrown error reaches the workflow with its code, and is retried as before', () => {
+  const text = msg('site.noShell', { detail: 'ENOENT' });
+  const cause = withCode(new SiteUnavailable(text));
+  expect(cause).toMatchObject({ type: 'SiteUnavailable', nonRetryable: false });
+  expect(failureOf(new Error('Activity failed', { cause }))).toEqual(toField('reason', text));
+});
+
+test('an error or a check’s result that is cut or masked has no code, which would hold the rest', () => {
+  const long = msg('site.noShell', { detail: `${'x'.repeat(2_000)}HIDDEN` });
+  const masked = Object.assign(new SiteUnavailable(msg('site.noShell', { detail: 'HIDDEN' })), {
+    message: '***',
+  });
+  for (const error of [new SiteUnavailable(long), masked]) expect(withCode(error)).toBe(error);
+  for (const text of [long, { ...masked.text, message: '***' }])
+    expect(Object.keys(codedEvidence(text))).toEqual(['evidence']);
+});
+
+test('a check’s result from an agent, whose parameters are limited in size', () => {
+  const result = {
+    at: 1,
+    tookMs: 1,
+    outcome: 'failed',
+    ...codedEvidence(msg('probe.script', { code: 1 }), 'X'),
+  };
+  expect(byCode(probeResult.parse(result))).toMatch(onlyChinese);
+  expect(probeResult.safeParse({ ...result, evidenceParams: { code: 'x'.repeat(50_000) } }).success).toBe(
+    false,
+  );
+});
+
+test('what a rollback discards, in a table whose name the parser cannot read', () => {
+  const text = msg('data.unreadable', { table: 'A. B', detail: '42501' });
+  const loss = withLines({ since: 1, countedAt: 2, tables: [], unknown: ['older'] }, 'unknown', [text]);
+  expect(lossLines(loss)).toEqual([text, { message: 'older' }]);
+  expect(localizeFindings({ ...loss, discards: loss.unknown }, 'zh-CN').discards).toEqual([
+    expect.stringMatching(onlyChinese),
+    'older',
+  ]);
 });

@@ -6,7 +6,8 @@ import { StoppedByRule } from '@perennial/connectors/database/load/map-chunk';
 import { runLane } from '@perennial/connectors/database/load/run-lane';
 import type { CopyActivities, LaneResult } from '@perennial/definitions/migration/activities';
 import { noRows } from '@perennial/domain/migration/accounts/rules';
-import { ApplicationFailure } from '@temporalio/activity';
+import { errorText } from '@perennial/messages/coded-error';
+import { permanentFailure } from '../flow/failure.ts';
 import { countsOf } from './counts-of.ts';
 import type { StepDeps } from './deps.ts';
 import { failOnPermanentError } from './fail-on-permanent-error.ts';
@@ -94,8 +95,7 @@ export const copyLane =
           const open = await openTable(run, of.table);
           return await copyChunks(run, open, of, beats, { seat, since, writer: await run.connect() });
         } catch (error) {
-          if (error instanceof StoppedByRule)
-            throw ApplicationFailure.nonRetryable(error.message, 'migration.stopped');
+          if (error instanceof StoppedByRule) throw permanentFailure(errorText(error), 'migration.stopped');
           throw error;
         }
       });

@@ -1,5 +1,6 @@
 import { isPermanentError } from '@perennial/connectors/database/is-permanent-error';
-import { ApplicationFailure } from '@temporalio/activity';
+import { errorText } from '@perennial/messages/coded-error';
+import { permanentFailure } from '../flow/failure.ts';
 
 /**
  * Copies are retried indefinitely, so permanent database errors must be non-retryable. The table is then
@@ -10,6 +11,6 @@ export const failOnPermanentError = async <T>(work: Promise<T>): Promise<T> => {
     return await work;
   } catch (error) {
     if (!(error instanceof Error) || !isPermanentError(error)) throw error;
-    throw ApplicationFailure.nonRetryable(error.message, 'migration.refused');
+    throw permanentFailure(errorText(error), 'migration.refused');
   }
 };

@@ -1,3 +1,4 @@
+import { type Text, toField } from '@perennial/messages/message';
 import { Context } from '@temporalio/activity';
 
 /** Heartbeat interval. The shortest heartbeat timeout is 5 s, in fault tests. */
@@ -7,7 +8,7 @@ export type Heartbeat = {
   signal: AbortSignal;
   beat: (progress: unknown) => void;
   /** Immediately reports why the work is waiting. Call it without a reason to clear. */
-  waits: (why?: string) => void;
+  waits: (why?: Text) => void;
   /** The heartbeat timeout. */
   silenceMs: number;
   /** When this attempt was scheduled, by Temporal's clock. */
@@ -24,9 +25,9 @@ const defaultHeartbeatTimeoutMs = 45_000;
 export const withHeartbeat = async <T>(work: (heartbeat: Heartbeat) => Promise<T>): Promise<T> => {
   const context = Context.current();
   let progress: unknown;
-  let why: string | undefined;
+  let why: Text | undefined;
   const tell = (): void =>
-    context.heartbeat(why === undefined ? progress : { ...Object(progress), waits: why });
+    context.heartbeat(why === undefined ? progress : { ...Object(progress), ...toField('waits', why) });
   const timer = setInterval(tell, everyMs);
   try {
     return await work({
@@ -37,7 +38,7 @@ export const withHeartbeat = async <T>(work: (heartbeat: Heartbeat) => Promise<T
         progress = told;
       },
       waits: (now) => {
-        if (now === why) return;
+        if (now?.message === why?.message) return;
         why = now;
         tell();
       },

@@ -1,8 +1,8 @@
 import type { SourcePort } from '@perennial/connectors/database/ports';
 import { addLookupEntry, type Lookup, lookupKey } from '@perennial/domain/migration/expression/lookup';
 import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
-import { english } from '@perennial/messages/message';
-import { ApplicationFailure } from '@temporalio/activity';
+import { msg } from '@perennial/messages/message';
+import { permanentFailure } from '../flow/failure.ts';
 
 /** Small tables of codes, read whole; a larger one belongs into the target, as a table of the plan. */
 export const maxLookupRows = 200_000;
@@ -18,8 +18,7 @@ export const loadLookups = async (
   const maps = new Map<string, Map<string, string | null>>();
   for (const { id, table, by, value } of lookups) {
     const key = by ?? tables.find((one) => one.name === table)?.primaryKey ?? [];
-    if (key.length === 0)
-      throw ApplicationFailure.nonRetryable(english('run.lookupKey', { table, value }), 'migration.plan');
+    if (key.length === 0) throw permanentFailure(msg('run.lookupKey', { table, value }), 'migration.plan');
     const map = new Map<string, string | null>();
     const spec = { table, columns: [...key, value], key: [] };
     for await (const batch of source.read(spec, {}, never)) {
@@ -31,10 +30,7 @@ export const loadLookups = async (
           addLookupEntry(map, lookupKey(parts), found);
       });
       if (map.size > maxLookupRows)
-        throw ApplicationFailure.nonRetryable(
-          english('run.lookupTooLarge', { table, max: maxLookupRows }),
-          'migration.plan',
-        );
+        throw permanentFailure(msg('run.lookupTooLarge', { table, max: maxLookupRows }), 'migration.plan');
     }
     maps.set(id, map);
   }

@@ -22,8 +22,8 @@ import { methodOf } from '@perennial/domain/migration/plan/delta-method';
 import type { TablePlan } from '@perennial/domain/migration/plan/rules';
 import { isFileSource } from '@perennial/domain/migration/plan/source-kind';
 import { tableNamed } from '@perennial/domain/migration/schema-info/table-named';
-import { english } from '@perennial/messages/message';
-import { ApplicationFailure } from '@temporalio/activity';
+import { msg } from '@perennial/messages/message';
+import { permanentFailure } from '../flow/failure.ts';
 import { canRegroup, canRepair, deltaTable, sourcesOf } from './delta-table.ts';
 import { openTable } from './open-table.ts';
 import { resealCascaded } from './reseal-cascaded.ts';
@@ -49,7 +49,7 @@ const logOf = async (
   usesSlot: boolean,
 ): Promise<ChangeSource> => {
   const { source } = run.plan;
-  if (isFileSource(source)) throw ApplicationFailure.nonRetryable(english('delta.files'), 'migration.plan');
+  if (isFileSource(source)) throw permanentFailure(msg('delta.files'), 'migration.plan');
   const options = {
     connectionString: await run.resolve(source.connection),
     tables,

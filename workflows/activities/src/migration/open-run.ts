@@ -6,7 +6,7 @@ import { openSession } from '@perennial/connectors/database/postgres/session';
 import { openNamed } from '@perennial/connectors/database/resolve-connection';
 import { tablesRead, tablesWritten } from '@perennial/domain/migration/check/reads';
 import type { ConnectionName, Plan } from '@perennial/domain/migration/plan/rules';
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import { ApplicationFailure } from '@temporalio/activity';
 import type { StepDeps } from './deps.ts';
 import { expandRun } from './expand-run.ts';
@@ -93,7 +93,7 @@ export const stepOfTarget = <T>(
             reached();
           }),
         ),
-      { away: () => beats.waits(english('run.outage')), releaseSlot: deps.releaseSlot },
+      { away: () => beats.waits(msg('run.outage')), releaseSlot: deps.releaseSlot },
     ),
   );
 

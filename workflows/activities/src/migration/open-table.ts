@@ -7,8 +7,8 @@ import type { Plan, TablePlan } from '@perennial/domain/migration/plan/rules';
 import { mapperOf, type TableMapper, type Writes } from '@perennial/domain/migration/row/mapper';
 import type { TableInfo } from '@perennial/domain/migration/schema-info/rules';
 import { tableNamed } from '@perennial/domain/migration/schema-info/table-named';
-import { english } from '@perennial/messages/message';
-import { ApplicationFailure } from '@temporalio/activity';
+import { msg } from '@perennial/messages/message';
+import { permanentFailure } from '../flow/failure.ts';
 import { loadLookups } from './load-lookups.ts';
 import { openNewIds } from './mapping/new-ids.ts';
 import { shareOf } from './mapping/shared-tables.ts';
@@ -30,18 +30,14 @@ const plansNamed = indexedBy<TablePlan>(({ name }) => [name]);
 
 export const tablePlanOf = (plan: Plan, name: string): TablePlan => {
   const [table] = plansNamed(plan.tables, name);
-  if (table === undefined)
-    throw ApplicationFailure.nonRetryable(english('run.planLacksTable', { name }), 'notFound');
+  if (table === undefined) throw permanentFailure(msg('run.planLacksTable', { name }), 'notFound');
   return table;
 };
 
 export const infoOf = (tables: readonly TableInfo[], name: string, side: string): TableInfo => {
   const info = tableNamed(tables, name);
   if (info === undefined)
-    throw ApplicationFailure.nonRetryable(
-      english('run.tableGone', { name, side }),
-      'migration.schemaChanged',
-    );
+    throw permanentFailure(msg('run.tableGone', { name, side }), 'migration.schemaChanged');
   return info;
 };
 
@@ -51,10 +47,7 @@ const fitting = (shared: Parameters<typeof mapperOf>[0]): TableMapper => {
     return mapperOf(shared);
   } catch (error) {
     if (!(error instanceof UnusablePlan)) throw error;
-    throw ApplicationFailure.nonRetryable(
-      english('run.planOutdated', { why: error.message }),
-      'migration.schemaChanged',
-    );
+    throw permanentFailure(msg('run.planOutdated', { why: error.text }), 'migration.schemaChanged');
   }
 };
 

@@ -2,7 +2,8 @@
 
 import { redirect } from '@perennial/connectors/database/rehearsal/redirect';
 import { type QueryRows, queryPostgres } from '@perennial/connectors/database/verify/verify-invariant';
-import { english } from '@perennial/messages/message';
+import { CodedError } from '@perennial/messages/coded-error';
+import { msg } from '@perennial/messages/message';
 import type { OpenRun } from './run-context.ts';
 import { writtenTables } from './written-tables.ts';
 
@@ -12,7 +13,7 @@ const timeoutMs = 30 * 60_000;
 export const querySource =
   ({ source: { ask } }: OpenRun): QueryRows =>
   (sql, limit) =>
-    ask ? ask(sql, limit, timeoutMs) : Promise.reject(new Error(english('mapping.noSql')));
+    ask ? ask(sql, limit, timeoutMs) : Promise.reject(new CodedError(msg('mapping.noSql')));
 
 /** In a rehearsal, a query reads the copies of the written tables and the live version of all others. */
 export const queryTarget = ({ plan, target, schema, liveSchema }: OpenRun): QueryRows => {

@@ -27,8 +27,8 @@ import type { Plan, TablePlan } from '@perennial/domain/migration/plan/rules';
 import { defaultWriterOf } from '@perennial/domain/migration/plan/shared-tables';
 import { isFileSource } from '@perennial/domain/migration/plan/source-kind';
 import type { TableInfo } from '@perennial/domain/migration/schema-info/rules';
-import { english } from '@perennial/messages/message';
-import { ApplicationFailure } from '@temporalio/activity';
+import { msg } from '@perennial/messages/message';
+import { permanentFailure } from '../flow/failure.ts';
 import { loadLookups } from './load-lookups.ts';
 import { shareOf } from './mapping/shared-tables.ts';
 import { slotName } from './open-changes.ts';
@@ -202,7 +202,7 @@ export const waitingWrites = async (run: OpenRun, limit: number): Promise<readon
 const writerOf = async (run: OpenRun): Promise<WriteSession> => {
   const { source } = run.plan;
   const connectionString = await run.resolve(source.connection);
-  if (isFileSource(source)) throw ApplicationFailure.nonRetryable(english('reverse.files'), 'migration.plan');
+  if (isFileSource(source)) throw permanentFailure(msg('reverse.files'), 'migration.plan');
   const written = new Map<string, string[]>();
   for (const table of run.plan.tables)
     written.set(table.from, [...(written.get(table.from) ?? []), ...columnsRead(table)]);

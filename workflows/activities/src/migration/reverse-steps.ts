@@ -18,8 +18,8 @@ import {
 import type { MigrationStepActivities, StepResult } from '@perennial/definitions/migration/activities';
 import type { LaterWriteState } from '@perennial/domain/migration/back/rules';
 import { isFileSource } from '@perennial/domain/migration/plan/source-kind';
-import { asEvidence } from '@perennial/messages/message';
-import { ApplicationFailure } from '@temporalio/activity';
+import { asEvidence, evidenceIn } from '@perennial/messages/message';
+import { permanentFailure } from '../flow/failure.ts';
 import type { StepDeps } from './deps.ts';
 import type { Heartbeat } from './heartbeat.ts';
 import { dialectOf } from './open-changes.ts';
@@ -98,7 +98,7 @@ const reverseRound = async (
 export const lastReverseRound = async (run: OpenRun, beats: Heartbeat): Promise<StepResult> => {
   const answer = await reverseRound(run, false, beats);
   const [stalled] = await stalledChecks(run);
-  if (stalled) throw ApplicationFailure.nonRetryable(stalled.evidence, 'migration.stalled');
+  if (stalled) throw permanentFailure(evidenceIn(stalled), 'migration.stalled');
   return answer;
 };
 

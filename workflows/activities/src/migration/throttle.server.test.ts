@@ -4,6 +4,7 @@ import { postgresSource } from '@perennial/connectors/database/postgres/source';
 import { startPostgres, type TestPostgres } from '@perennial/connectors/testing/postgres';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
 import { aBarePlan } from '@perennial/domain/migration/testing/a-bare-plan';
+import type { Text } from '@perennial/messages/message';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { isWithinHours } from './hours.ts';
 import { laneSlotsFor, paceOfLane, paceOfReader, rateFor } from './throttle.ts';
@@ -48,7 +49,7 @@ test('while more sessions are at work on the source than the plan allows no chun
   const source = await postgresSource({ connectionString: server.url });
   await createLedger(target);
   const told: unknown[] = [];
-  const waits = (why?: string) => void told.push(why);
+  const waits = (why?: Text) => void told.push(why?.message);
   /** The active session count at each poll. */
   const seen: number[] = [];
   const watched = {
@@ -94,7 +95,7 @@ test('whoever profiles the source keeps to the plan, too: small chunks, and a re
   const told: (string | undefined)[] = [];
   /** Counts the waits that release the worker's slot. */
   let aside = 0;
-  const job = { signal: new AbortController().signal, waits: (why?: string) => void told.push(why) };
+  const job = { signal: new AbortController().signal, waits: (why?: Text) => void told.push(why?.message) };
   const of = (throttle: Plan['throttle']) => ({ plan: aBarePlan({ throttle }), target, source });
   expect(paceOfReader(of({ maxSourceSessions: 4 }), job)).toBeUndefined();
   const pace = paceOfReader(of({ rowsPerSecond: 400 }), {

@@ -5,7 +5,7 @@ import { lagOf } from '@perennial/connectors/database/probe/lag';
 import type { ReadPace } from '@perennial/connectors/database/profile/read-paced';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
 import type { Limits } from '@perennial/domain/migration/run/rules';
-import { english } from '@perennial/messages/message';
+import { msg, type Text } from '@perennial/messages/message';
 import type { StepDeps } from './deps.ts';
 import type { Heartbeat } from './heartbeat.ts';
 import { isWithinHours } from './hours.ts';
@@ -48,10 +48,10 @@ export const rateFor = (
 };
 
 /** Explains the current rate limit to the user. */
-const rateLimitText = ({ hours }: NonNullable<Throttle>, byHand: Limits, rate: number): string => {
-  if (byHand.rowsPerSecond !== undefined) return english('throttle.manual', { rate });
-  const allows = english('throttle.plan', { rate });
-  return hours ? english('throttle.hours', { from: hours.from, to: hours.to, limit: allows }) : allows;
+const rateLimitText = ({ hours }: NonNullable<Throttle>, byHand: Limits, rate: number): Text => {
+  if (byHand.rowsPerSecond !== undefined) return msg('throttle.manual', { rate });
+  const allows = msg('throttle.plan', { rate });
+  return hours ? msg('throttle.hours', { from: hours.from, to: hours.to, limit: allows }) : allows;
 };
 
 type Databases = Pick<OpenRun, 'plan' | 'target' | 'source'>;
@@ -59,12 +59,12 @@ type Databases = Pick<OpenRun, 'plan' | 'target' | 'source'>;
 /**
  * Why the copy must pause for database load, if it must. Omits live numbers so that the text stays stable.
  */
-const overloadReason = async ({ plan, target, source }: Databases): Promise<string | undefined> => {
+const overloadReason = async ({ plan, target, source }: Databases): Promise<Text | undefined> => {
   const { maxActiveSessions, maxLagMs } = plan.throttle ?? {};
   if (maxActiveSessions !== undefined && ((await source.server?.busy()) ?? 0) > maxActiveSessions)
-    return english('throttle.sessions', { max: maxActiveSessions });
+    return msg('throttle.sessions', { max: maxActiveSessions });
   if (maxLagMs !== undefined && (await lagOf(target, source)) > maxLagMs)
-    return english('throttle.lag', { max: maxLagMs });
+    return msg('throttle.lag', { max: maxLagMs });
   return undefined;
 };
 

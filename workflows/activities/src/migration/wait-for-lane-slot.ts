@@ -1,6 +1,6 @@
 import { acquireLaneSlot } from '@perennial/connectors/database/ledger/lane-slot';
 import { paceOf } from '@perennial/connectors/database/ledger/pace';
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import type { Heartbeat } from './heartbeat.ts';
 import type { OpenTarget } from './run-context.ts';
 import { sleep } from './sleep.ts';
@@ -22,7 +22,7 @@ export const waitForLaneSlot = async (
     const seat = await acquireLaneSlot(target, run, seats);
     if (seat !== undefined && said) waits();
     if (seat !== undefined || !(await isWorthIt())) return seat;
-    waits(english('throttle.lanes', { max: seats }));
+    waits(msg('throttle.lanes', { max: seats }));
     said = true;
     await sleep(pollMs, signal);
   }

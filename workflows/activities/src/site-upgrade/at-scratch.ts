@@ -1,4 +1,5 @@
 /** Redirects an activity's scripts, probes and comparisons from a site to its scratch copy. */
+
 import type { AgentBox } from '@perennial/connectors/upgrade/agent/port';
 import { agentTarget } from '@perennial/connectors/upgrade/agent/target';
 import type { ProbedSite } from '@perennial/connectors/upgrade/health/site';
@@ -6,8 +7,8 @@ import type { UpgradeTarget } from '@perennial/connectors/upgrade/ports';
 import { copyUrl, openScratchCopy } from '@perennial/connectors/upgrade/scratch/open';
 import { withShellOf } from '@perennial/connectors/upgrade/strict';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
-import { english } from '@perennial/messages/message';
-import { ApplicationFailure } from '@temporalio/activity';
+import { msg } from '@perennial/messages/message';
+import { permanentFailure } from '../flow/failure.ts';
 
 type Access = { target: UpgradeTarget; probed: ProbedSite };
 
@@ -23,8 +24,7 @@ export const atScratch = async (
   if (agent) {
     // Its protocol is known once it has answered.
     if (!(await agent.runsProbes())) await live.facts({ signal });
-    if (!(await agent.runsProbes()))
-      throw ApplicationFailure.nonRetryable(english('siteTest.agentOld'), 'agent');
+    if (!(await agent.runsProbes())) throw permanentFailure(msg('siteTest.agentOld'), 'agent');
     const box: AgentBox = { ...agent.box, give: (task) => agent.box.give({ ...task, scratch: upgrade }) };
     const target = agentTarget(box);
     return { target, probed: { ...detached, target, agent: { box, runsProbes: async () => true } } };

@@ -11,9 +11,10 @@ import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import { copiedSite } from '@perennial/domain/upgrade/rehearsal/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { withDatabaseUrl } from '@perennial/features/product/rules/site';
-import { english } from '@perennial/messages/message';
+import { CodedError } from '@perennial/messages/coded-error';
+import { asText, msg, type Text } from '@perennial/messages/message';
 import type { InvariantRows } from '@perennial/store/site-upgrade/port';
-import { ApplicationFailure } from '@temporalio/activity';
+import { permanentFailure } from '../flow/failure.ts';
 import { withHeartbeat } from '../migration/heartbeat.ts';
 import { atScratch } from './at-scratch.ts';
 import type { SiteDeps } from './deps.ts';
@@ -33,7 +34,7 @@ export type OpenSite = {
   leftMs: () => number;
 };
 
-const missing = (what: string): ApplicationFailure => ApplicationFailure.nonRetryable(what, 'notFound');
+const missing = (what: Text | string): Error => permanentFailure(asText(what), 'notFound');
 
 /** Tests reachability. Any response counts, even an error. */
 const checkReachable = (target: UpgradeTarget, signal: AbortSignal): Promise<unknown> =>
@@ -73,9 +74,9 @@ export const atSite = <T>(
     ]);
     if (!stored) throw missing(`the plan ${planHash} of ${upgrade} is not in the store`);
     if (!record) throw missing(`${upgrade} has no site ${id}`);
-    if (!registered) throw missing(english('site.removed', { site: id }));
+    if (!registered) throw missing(msg('site.removed', { site: id }));
     const site = stored.plan.version === 2 ? withDatabaseUrl(registered) : registered;
-    if (!site.target) throw missing(english('rollout.noTarget', { id }));
+    if (!site.target) throw missing(msg('rollout.noTarget', { id }));
     const stalls = stallReporter(key, record.heldUp);
     const { agentBox } = connectors;
     const host = targetHostOf(
@@ -86,7 +87,7 @@ export const atSite = <T>(
     try {
       // Retried, because the store may learn of the signature a moment after the workflow.
       if (copied && !(await store.upgrades.mayFollow(tenant, planHash, copied)))
-        throw new Error(english('scratch.notAllowed'));
+        throw new CodedError(msg('scratch.notAllowed'));
       await mayBegin?.();
       target = await openTarget(site.target, host);
       // An agent chooses the shell itself, from the signed plan.

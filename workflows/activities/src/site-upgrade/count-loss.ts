@@ -4,9 +4,18 @@ import type { LossQuery, SiteStepActivities } from '@perennial/definitions/site-
 import { inAddedParts } from '@perennial/domain/upgrade/data/differences';
 import { changesBetween } from '@perennial/domain/upgrade/data/reading';
 import { type Loss, losesData } from '@perennial/domain/upgrade/loss/rules';
-import { lossLines } from '@perennial/domain/upgrade/loss/text';
-import { asEvidence, msg, multiline, type Text, toField } from '@perennial/messages/message';
-import { clip, clipLines } from '../flow/capped.ts';
+import { lossLines, withLines } from '@perennial/domain/upgrade/loss/text';
+import {
+  asEvidence,
+  evidenceIn,
+  messagesFor,
+  msg,
+  multiline,
+  type Text,
+  textsOf,
+  toField,
+} from '@perennial/messages/message';
+import { clip, clipLines, clipText } from '../flow/capped.ts';
 import { atSite, type OpenSite } from './at-site.ts';
 import type { SiteDeps } from './deps.ts';
 import { connectionsAgree } from './identity.ts';
@@ -17,9 +26,6 @@ import { withCopyOutlook } from './save-copy.ts';
 
 const maxTables = 50;
 const maxUnknown = 10;
-
-/** Signatures cover the whole loss, which has only the English. */
-const inEnglish = (texts: readonly Text[]): string[] => texts.map(({ message }) => message);
 
 const lossAt = async ({ store }: SiteDeps, site: OpenSite, { since, restores }: LossQuery): Promise<Loss> => {
   const { readings } = store.siteUpgrades;
@@ -41,35 +47,38 @@ const lossAt = async ({ store }: SiteDeps, site: OpenSite, { since, restores }: 
   const lost = (original ? inAddedParts(tables, original) : tables).map(({ kind, columns, ...table }) =>
     original && kind === 'columns' ? { ...table, columns } : table,
   );
-  const counted = { since, countedAt: now.at, tables: lost };
+  const counted = { since, countedAt: now.at, tables: lost, unknown: [] };
   if (original)
-    return {
-      ...counted,
-      addedOnly: true,
-      unknown: inEnglish(now.tables ? failures : [...failures, ...gaps]),
-    };
+    return withLines(
+      { ...counted, addedOnly: true },
+      'unknown',
+      now.tables ? failures : [...failures, ...gaps],
+    );
   const { drain, stop } = site.plan.recipe;
-  return {
-    ...counted,
-    ...(files && { files }),
-    unknown: inEnglish([...failures, ...gaps, ...(drain || stop ? [] : [msg('data.neverOffline')])]),
-  };
+  return withLines({ ...counted, ...(files && { files }) }, 'unknown', [
+    ...failures,
+    ...gaps,
+    ...(drain || stop ? [] : [msg('data.neverOffline')]),
+  ]);
 };
 
-const forWorkflow = ({ tables, unknown, ...loss }: Loss): Loss => ({
+const forWorkflow = ({ tables, unknown, messages, ...loss }: Loss): Loss => ({
   ...loss,
   tables: tables.slice(0, maxTables),
   ...(tables.length > maxTables && { moreTables: tables.length - maxTables }),
   unknown: [...unknown.slice(0, maxUnknown).map(clip), ...(unknown.length > maxUnknown ? ['…'] : [])],
+  ...messagesFor(
+    textsOf([...unknown.slice(0, maxUnknown), ...(loss.warnings ?? [])], messages).map(clipText),
+  ),
 });
 
 export const countLoss =
   (deps: SiteDeps): SiteStepActivities['countLoss'] =>
   (of) =>
     atSite(deps, of, async (site) => {
-      const counted = await lossAt(deps, site, of);
-      for (const { verdict, evidence } of await connectionsAgree(deps, site))
-        if (verdict === 'failed') counted.unknown.unshift(evidence);
+      let counted = await lossAt(deps, site, of);
+      for (const result of await connectionsAgree(deps, site))
+        if (result.verdict === 'failed') counted = withLines(counted, 'unknown', [evidenceIn(result)]);
       const loss = of.checksCopy ? await withCopyOutlook(deps, site, counted) : counted;
       const lines: Text[] = losesData(loss) ? lossLines(loss) : [msg('data.noLoss')];
       let verdict: Observation['verdict'] = 'passed';
@@ -79,7 +88,7 @@ export const countLoss =
       } catch (error) {
         if (!(error instanceof OrderRefused)) throw error;
         verdict = 'failed';
-        lines.unshift(msg('data.notKept', { detail: error.message }));
+        lines.unshift(msg('data.notKept', { detail: error.text }));
       }
       const evidence = multiline(lines);
       const seen: Observation = {

@@ -304,7 +304,11 @@ describe('with a vendor’s own steps', () => {
     const { record, data, call } = await upgradeWith('cp upload/data backup-1; echo backup=backup-1');
     expect([record.outcome, data]).toEqual(['rolled-back', 'good']);
     expect(record.safetyCopies).toEqual([
-      { at: expect.any(Number), caveats: [expect.stringContaining('No safety copy was possible')] },
+      {
+        at: expect.any(Number),
+        caveats: [expect.stringContaining('No safety copy was possible')],
+        messages: [expect.objectContaining({ messageCode: 'copy.impossible' })],
+      },
     ]);
     expect((await call('saveCopy', { holdsSignedLoss: true })).results).toMatchObject([
       { verdict: 'failed' },

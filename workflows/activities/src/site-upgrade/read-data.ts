@@ -2,7 +2,8 @@ import { reasonOf } from '@perennial/connectors/errors';
 import { callTool } from '@perennial/connectors/upgrade/tools/call';
 import type { DataReading, ReadingName } from '@perennial/domain/upgrade/data/reading';
 import type { TableChecksums } from '@perennial/domain/upgrade/data/schema';
-import { english, type Message, msg } from '@perennial/messages/message';
+import { CodedError } from '@perennial/messages/coded-error';
+import { type Message, msg } from '@perennial/messages/message';
 import type { OpenSite } from './at-site.ts';
 
 type Options = {
@@ -77,7 +78,7 @@ export const readData = async (site: OpenSite, options: Options): Promise<DataRe
       declared,
       timeoutMs: leftMs(),
     });
-    if (!files) throw new Error(english('site.agentUnexpected'));
+    if (!files) throw new CodedError(msg('site.agentUnexpected'));
     reading.files = files;
   } catch (error) {
     fail('data.filesFailed', error);

@@ -14,9 +14,9 @@ import { renewalOf } from '@perennial/domain/upgrade/site/renewal/renew';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { siteTermsOf, termsOf } from '@perennial/domain/upgrade/site/terms/rules';
 import { outcomeOf, storedApprovals } from '@perennial/features/recovery/stored-approvals';
-import { english } from '@perennial/messages/message';
+import { asText, msg, type Text } from '@perennial/messages/message';
 import { siteSchedule } from '@perennial/store/site/schedule';
-import { ApplicationFailure } from '@temporalio/activity';
+import { permanentFailure } from '../flow/failure.ts';
 import { runNotifications } from '../flow/notifications.ts';
 import type { SiteDeps } from './deps.ts';
 import { draftLossApproval } from './loss-approval.ts';
@@ -26,7 +26,7 @@ export type SiteRecordDeps = Pick<SiteDeps, 'store'> & {
   now: () => number;
 };
 
-const missing = (what: string): ApplicationFailure => ApplicationFailure.nonRetryable(what, 'notFound');
+const missing = (what: Text | string): Error => permanentFailure(asText(what), 'notFound');
 
 const readSite =
   ({ store }: SiteRecordDeps) =>
@@ -82,7 +82,7 @@ const windowOf =
     const anyTime = { window: { from: at, to: at + always, endsWith: 'window' } } as const;
     if (copiedSite(site)) return anyTime;
     const schedule = await siteSchedule(store, scope, site);
-    if (!schedule) throw missing(english('site.removed', { site }));
+    if (!schedule) throw missing(msg('site.removed', { site }));
     const { windows } = schedule;
     if (rehearsal && windows.weekly.length + windows.extra.length === 0) return anyTime;
     const agreed = { ...schedule, windows: { ...windows, extra: [...windows.extra, ...extra] } };

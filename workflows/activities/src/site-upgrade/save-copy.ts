@@ -1,7 +1,9 @@
 /** Makes the safety copy before a rollback, with commands of the signed plan only. */
+
 import { measureCommand } from '@perennial/connectors/upgrade/health/command';
 import type { SiteAnswer, SiteStepActivities } from '@perennial/definitions/site-upgrade/activities';
 import type { Loss } from '@perennial/domain/upgrade/loss/rules';
+import { withLines } from '@perennial/domain/upgrade/loss/text';
 import type { Step } from '@perennial/domain/upgrade/plan/rules';
 import {
   type CopyMethod,
@@ -12,8 +14,17 @@ import {
   readsCopyEnv,
 } from '@perennial/domain/upgrade/safety-copy/method';
 import { copyCheck } from '@perennial/domain/upgrade/safety-copy/rules';
-import { asEvidence, english, msg, type Text } from '@perennial/messages/message';
-import { clip } from '../flow/capped.ts';
+import {
+  asEvidence,
+  asText,
+  english,
+  evidenceIn,
+  messagesFor,
+  msg,
+  type Text,
+  trusted,
+} from '@perennial/messages/message';
+import { briefEvidence, clip } from '../flow/capped.ts';
 import { atSite, type OpenSite } from './at-site.ts';
 import type { SiteDeps } from './deps.ts';
 import { failOnErrorOutput } from './loss-backup.ts';
@@ -47,7 +58,7 @@ const withoutCopy = ({ id: step }: Step, { holdsSignedLoss }: CopyRequest): Resu
   const evidence = msg('copy.impossible', { step });
   return {
     seen: { id: copyCheck, verdict: 'passed', warning: true, ...asEvidence(evidence), tookMs: 0 },
-    copy: { caveats: [evidence.message] },
+    copy: { caveats: [evidence.message], messages: [evidence] },
   };
 };
 
@@ -77,15 +88,18 @@ const copyAt = async (deps: SiteDeps, site: OpenSite, of: CopyRequest): Promise<
   const location = printedLocation(seen.evidence) ?? english('data.backupUnnamed', { step: backup.id });
   if (earlier.some((one) => one.location === location))
     return failure(msg('copy.samePlace', { location: { message: location } }));
-  const caveats = warningsIn(seen.evidence);
+  const caveats = warningsIn(seen.evidence).map(asText);
   if (of.holdsSignedLoss && method.step === backup) {
     const test = await runForCopy(deps, site, of, { ...method, step: restoreCheck });
     // A built-in copy is complete even if a damaged schema does not load. For any other, the test is the only evidence.
     if (test.verdict !== 'passed' && !method.isBuiltIn) return { seen: test };
     if (test.verdict !== 'passed')
-      caveats.push(english('copy.notLoaded', { detail: test.summary ?? test.evidence }));
+      caveats.push(trusted(msg('copy.notLoaded', { detail: evidenceIn(briefEvidence(test)) })));
   }
-  return { seen: { ...seen, ...(caveats.length > 0 && { warning: true }) }, copy: { location, caveats } };
+  return {
+    seen: { ...seen, ...(caveats.length > 0 && { warning: true }) },
+    copy: { location, caveats: caveats.map(({ message }) => message), ...messagesFor(caveats) },
+  };
 };
 
 export const saveCopy =
@@ -101,14 +115,14 @@ export const withCopyOutlook = async (deps: SiteDeps, site: OpenSite, loss: Loss
   const { plan, record, probed, signal } = site;
   const { backup, prerequisites } = plan.recipe;
   if (!copyMethodOf(plan, record.upgrade, await earlierBackups(deps, site)))
-    return { ...loss, warnings: [english('copy.willPause', { step: backup.id })] };
+    return withLines(loss, 'warnings', [msg('copy.willPause', { step: backup.id })]);
   if (!prerequisites || !readsCopyEnv(prerequisites)) return loss;
-  const { value, evidence } = await measureCommand(
+  const { value, ...measured } = await measureCommand(
     { kind: 'command', run: prerequisites.run, timeoutMs: prerequisites.timeoutMs },
     { ...probed, env: { ...probed.env, ...copyEnv } },
     { signal },
   );
   return value === undefined
-    ? { ...loss, unknown: [english('copy.notReady', { detail: evidence }), ...loss.unknown] }
+    ? withLines(loss, 'unknown', [msg('copy.notReady', { detail: evidenceIn(measured) })])
     : { ...loss, warnings: warningsIn(value) };
 };

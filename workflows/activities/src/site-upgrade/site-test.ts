@@ -8,13 +8,12 @@ import { scriptsIn } from '@perennial/domain/upgrade/plan/scripts';
 import { trySyntax } from '@perennial/features/site-test/worker/syntax';
 import { tryTables } from '@perennial/features/site-test/worker/tables';
 import { failed, passed, runTrials, warned } from '@perennial/features/site-test/worker/trial';
-import { asEvidence, english, evidenceIn, msg } from '@perennial/messages/message';
+import { asEvidence, evidenceIn, msg } from '@perennial/messages/message';
 import type { OpenSite } from './at-site.ts';
 import type { Observation } from './observations.ts';
 
 /** The shell's exit codes for a command that cannot be executed, or does not exist. */
-const cannotRun = (evidence: string): boolean =>
-  [126, 127].some((code) => evidence.startsWith(english('health.exitCode', { code })));
+const cannotRun = (exitCode?: number): boolean => exitCode === 126 || exitCode === 127;
 
 const observationOf = ({ id, outcome, ...evidence }: TestItem, tookMs: number): Observation => ({
   id: `site.${id.replace('/', '.')}`,
@@ -43,7 +42,7 @@ export const testBeforeDowntime = async ({
     });
     const evidence = evidenceIn(measured);
     if (measured.value !== undefined) return passed(evidence);
-    return isLenient && probe.kind === 'command' && !cannotRun(evidence.message)
+    return isLenient && probe.kind === 'command' && !cannotRun(measured.exitCode)
       ? warned(evidence)
       : failed(evidence);
   };

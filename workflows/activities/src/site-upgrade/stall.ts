@@ -5,19 +5,20 @@ import { agentSilent } from '@perennial/connectors/upgrade/agent/target';
 import { SiteUnavailable } from '@perennial/connectors/upgrade/errors';
 import type { heldUpSignal, StallReport } from '@perennial/definitions/site-upgrade/contract';
 import type { Stall } from '@perennial/domain/upgrade/site/rules';
-import { english } from '@perennial/messages/message';
+import { CodedError, errorText } from '@perennial/messages/coded-error';
+import { msg, toField } from '@perennial/messages/message';
 import { ApplicationFailure, Context } from '@temporalio/activity';
-import { clip } from '../flow/capped.ts';
+import { clipText } from '../flow/capped.ts';
 
 type StallCause = Omit<Stall, 'since'>;
 
 const heldUp: typeof heldUpSignal = 'held-up';
 
 /** Another upgrade has to end at the site first. */
-export class SiteTaken extends Error {
+export class SiteTaken extends CodedError {
   readonly upgrade: string;
   constructor(upgrade: string, site: string) {
-    super(english('site.busy', { upgrade, site }));
+    super(msg('site.busy', { upgrade, site }));
     this.name = 'SiteTaken';
     this.upgrade = upgrade;
   }
@@ -25,8 +26,9 @@ export class SiteTaken extends Error {
 
 const stallCauseOf = (error: unknown): StallCause => {
   if (error instanceof SiteTaken) return { by: 'upgrade', what: error.upgrade };
-  const what = clip((error instanceof Error ? error.message : String(error)).replace(/\s+/g, ' '));
-  return { by: error instanceof SiteUnavailable ? 'site' : 'worker', what };
+  const text = errorText(error);
+  const what = clipText({ ...text, message: text.message.replace(/\s+/g, ' ') });
+  return { by: error instanceof SiteUnavailable ? 'site' : 'worker', ...toField('what', what) };
 };
 
 /** `shown`: the stall currently in the store. */
@@ -44,7 +46,7 @@ export const stallReporter = (key: string, shown: Stall | undefined) => {
     if (isReported) return;
     const signal: StallReport = {
       key,
-      ...(next === 'nothing' ? {} : { heldUp: { by: next.by, what: next.what } }),
+      ...(next === 'nothing' ? {} : { heldUp: next }),
     };
     try {
       const { workflowId = '' } = info.workflowExecution ?? {};

@@ -13,11 +13,8 @@ import { mustHaveEnded, openUpgrade } from './open-upgrade.ts';
 const faultOf = (site: SiteUpgrade | undefined): UpgradeFinding | undefined => {
   const { outcome, rollback, blockers = [] } = site ?? {};
   if (outcome === 'rolled-back' && rollback?.cause === 'rehearsed') return undefined;
-  const why = rollback?.cause === 'rehearsed' ? undefined : rollback?.reason;
-  const [blocker] = blockers;
-  const reason =
-    why ??
-    (blocker ? trusted(fromField('reason', blocker)) : msg('site.endedAs', { siteState: outcome ?? '-' }));
+  const why = rollback?.cause === 'rehearsed' ? blockers[0] : (rollback ?? blockers[0]);
+  const reason = why ? trusted(fromField('reason', why)) : msg('site.endedAs', { siteState: outcome ?? '-' });
   return {
     id: 'rehearsal',
     verdict: 'failed',

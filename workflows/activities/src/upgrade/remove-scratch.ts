@@ -4,7 +4,8 @@ import { openTarget, targetHostOf } from '@perennial/connectors/upgrade/open-tar
 import type { Order } from '@perennial/connectors/upgrade/ports';
 import { withShellOf } from '@perennial/connectors/upgrade/strict';
 import type { UpgradeStepActivities } from '@perennial/definitions/upgrade/activities';
-import { english, msg } from '@perennial/messages/message';
+import { CodedError } from '@perennial/messages/coded-error';
+import { msg } from '@perennial/messages/message';
 import { clippedEvidence } from '../flow/capped.ts';
 import { withHeartbeat } from '../migration/heartbeat.ts';
 import type { UpgradeDeps } from './deps.ts';
@@ -23,7 +24,7 @@ const remove = async (
   const { site } = plan.rehearsal;
   const [step] = plan.recipe.scratch ?? [];
   const { target: ref } = (await store.registers.get(scope, 'sites', site)) ?? {};
-  if (!ref || !step) throw new Error(english('rollout.noTarget', { id: site }));
+  if (!ref || !step) throw new CodedError(msg('rollout.noTarget', { id: site }));
   const opened = await openTarget(ref, targetHostOf(connectors, { tenant: scope.tenant, site }));
   const target = ref.kind === 'agent' ? opened : withShellOf(plan, opened);
   const givenAt = now();

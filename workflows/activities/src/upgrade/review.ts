@@ -8,7 +8,7 @@ import { mustHaveEnded, openUpgrade } from './open-upgrade.ts';
 /** Why the site needs manual recovery. A verified rollback needs none. */
 const whyOpen = ({ outcome, rollback, blockers: [blocker] }: SiteUpgrade): Text | undefined => {
   if (outcome !== 'failed') return undefined;
-  if (rollback) return { message: rollback.reason };
+  if (rollback) return fromField('reason', rollback);
   return blocker ? fromField('reason', blocker) : msg('site.handedOver');
 };
 

@@ -5,6 +5,7 @@
 
 import type { RowCounts, TableState } from '@perennial/domain/migration/run/rules';
 import { summaryLine } from '@perennial/domain/text/rules';
+import type { Coded } from '@perennial/messages/plain';
 import {
   ActivityCancellationType,
   CancellationScope,
@@ -18,7 +19,7 @@ import {
   setHandler,
   workflowInfo,
 } from '@temporalio/workflow';
-import { reasonOf } from '../flow/reason.ts';
+import { failureOf } from '../flow/reason.ts';
 import type { CopyActivities, LaneResult } from '../migration/activities.ts';
 import { defaultHeartbeatMs, progressSignal } from '../migration/contract.ts';
 import type { TableProgress } from '../migration/table-progress.ts';
@@ -74,16 +75,16 @@ export const copyTable = async (input: CopyTableInput): Promise<RowCounts> => {
     priority: { priorityKey: 4, fairnessKey: tenant.slice(0, 64) },
   });
 
-  const tell = async (state: TableProgress['state'], reason?: string): Promise<void> => {
+  const tell = async (state: TableProgress['state'], why?: Coded<'reason'>): Promise<void> => {
     toldAt = Date.now();
-    showDetails(state, reason);
+    showDetails(state, why?.reason);
     const progress: TableProgress = {
       load,
       table,
       attempt,
       state,
       ...counts,
-      ...(reason === undefined ? {} : { reason }),
+      ...why,
     };
     await getExternalWorkflowHandle(parent.workflowId)
       .signal(progressSignal, progress)
@@ -136,14 +137,14 @@ export const copyTable = async (input: CopyTableInput): Promise<RowCounts> => {
   };
 
   let state: Extract<TableState, 'copied' | 'parked'> = 'copied';
-  let reason: string | undefined;
+  let reason: Coded<'reason'> | undefined;
   let cancelled: unknown;
   let isComplete = true;
   try {
     isComplete = await copy();
   } catch (e) {
     state = 'parked';
-    reason = isCancellation(e) ? 'stopped' : reasonOf(e);
+    reason = isCancellation(e) ? { reason: 'stopped' } : failureOf(e);
     if (isCancellation(e)) cancelled = e;
   }
   if (!isComplete) return continueAsNew<typeof copyTable>({ ...input, paused, carried: { counts, toldAt } });

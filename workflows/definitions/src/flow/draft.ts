@@ -1,6 +1,8 @@
 /** A mutable copy of a state. Reducers change the copy and leave the original as it is. */
+
 import type { Blocker, FlowEvent } from '@perennial/domain/flow/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { type Coded, withoutCode } from '@perennial/messages/plain';
 
 export type FlowState<K extends string> = {
   record: { seq: number; updatedAt: number };
@@ -33,6 +35,12 @@ export const draftOf = <C extends FlowState<K>, K extends string>(before: C, now
 /** Reasons are stored in the record, so they are truncated. The log has the full text. */
 export const maxReasonLength = 300;
 
+/** A truncated reason loses its code, because the parameters would hold what was cut. */
+export const shortReason = <Owner extends Coded<'reason'>>(owner: Owner): Owner =>
+  owner.reason.length <= maxReasonLength
+    ? owner
+    : { ...withoutCode('reason', owner), reason: owner.reason.slice(0, maxReasonLength) };
+
 /** Adds a blocker unless it exists. Returns whether it was added. */
 export const addBlocker = <B extends Blocker>(
   blockers: B[],
@@ -40,12 +48,6 @@ export const addBlocker = <B extends Blocker>(
   same: (b: B) => boolean = () => true,
 ): boolean => {
   if (blockers.some((b) => b.step === blocker.step && b.finding === blocker.finding && same(b))) return false;
-  const stored = { ...blocker, reason: blocker.reason.slice(0, maxReasonLength) };
-  // The parameters would hold what was cut.
-  if (stored.reason !== blocker.reason) {
-    delete stored.reasonCode;
-    delete stored.reasonParams;
-  }
-  blockers.push(stored);
+  blockers.push(shortReason(blocker));
   return true;
 };

@@ -1,5 +1,16 @@
-/** A failure's message in one line. The log has the full text. */
-export const reasonOf = (e: unknown): string => {
+import { type Coded, type Text, toField } from '@perennial/messages/plain';
+import { ApplicationFailure } from '@temporalio/workflow';
+import { maxReasonLength } from './draft.ts';
+
+/** A failure's message in one line, with the code that its activity sent. The log has the full text. */
+export const failureOf = (e: unknown): Coded<'reason'> => {
   const cause = e instanceof Error && e.cause instanceof Error ? e.cause : e;
-  return (cause instanceof Error ? cause.message : String(cause)).replace(/\s+/g, ' ').slice(0, 300);
+  const reason = (cause instanceof Error ? cause.message : String(cause))
+    .replace(/\s+/g, ' ')
+    .slice(0, maxReasonLength);
+  const sent = cause instanceof ApplicationFailure ? (cause.details?.[0] as Text | undefined) : undefined;
+  return sent?.message === reason ? toField('reason', sent) : { reason };
 };
+
+/** The English alone. */
+export const reasonOf = (e: unknown): string => failureOf(e).reason;

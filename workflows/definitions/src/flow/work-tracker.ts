@@ -1,11 +1,13 @@
 /** Keeps running work in step with the state: starts what is missing and cancels what is no longer wanted. */
+
+import type { Coded } from '@perennial/messages/plain';
 import { CancellationScope, isCancellation } from '@temporalio/workflow';
-import { reasonOf } from './reason.ts';
+import { failureOf } from './reason.ts';
 import { awaitRestoreConfirmation, heldRunOf } from './restore-hold.ts';
 
 export type Answered<A> =
   | { type: 'answered'; key: string; answer: A }
-  | { type: 'failed'; key: string; reason: string };
+  | ({ type: 'failed'; key: string } & Coded<'reason'>);
 
 export const workTracker = <W extends { key: string }, A>(
   run: (work: W) => Promise<A>,
@@ -34,7 +36,7 @@ export const workTracker = <W extends { key: string }, A>(
           if (answer) over({ type: 'answered', key, answer });
           // The step was not attempted, so it has not failed.
           else if (held) attempt(() => awaitRestoreConfirmation(held).then(() => run(work)));
-          else if (!isCancellation(e) || running.has(key)) over({ type: 'failed', key, reason: reasonOf(e) });
+          else if (!isCancellation(e) || running.has(key)) over({ type: 'failed', key, ...failureOf(e) });
         },
       );
     attempt(() => run(work));

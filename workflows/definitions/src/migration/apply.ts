@@ -1,4 +1,5 @@
 /** Pure reducer: (state, event, now) -> next state. */
+import { fromField } from '@perennial/messages/plain';
 import { draftOf } from '../flow/draft.ts';
 import { type FlushEvent, handleFlush, isFlush } from '../flow/flush.ts';
 import { handleSignalSent } from '../flow/gates.ts';
@@ -43,13 +44,13 @@ const handleEvent = (draft: Draft, what: Exclude<ReducerEvent, FlushEvent>): voi
       handleResult(draft, what.key, what.answer);
       return;
     case 'failed':
-      handleFailure(draft, what.key, what.reason);
+      handleFailure(draft, what.key, fromField('reason', what));
       return;
     case 'progress':
       handleProgress(draft, what.progress);
       return;
     case 'lost':
-      park(draft, what, what.reason);
+      park(draft, what, fromField('reason', what));
       return;
     case 'approval':
       handleOutcome(draft, what.outcome);

@@ -3,7 +3,7 @@
 import { interruptionOf } from '@perennial/domain/flow/interruption/rules';
 import { blockedCleanUp } from '@perennial/domain/migration/run/abort/rules';
 import type { MigrationCommand } from '@perennial/domain/migration/run/commands/rules';
-import { english } from '@perennial/messages/plain';
+import { asEvidence, english, fromField, msg } from '@perennial/messages/plain';
 import { remember } from '../flow/command-ids.ts';
 import { system } from '../flow/draft.ts';
 import { beginExecution, gateOf, withdrawAll } from '../flow/gates.ts';
@@ -14,6 +14,7 @@ import { backOut } from './cutover.ts';
 import type { About, Draft } from './draft.ts';
 import { editPlan } from './edit-plan.ts';
 import { requestApproval } from './gates.ts';
+import { ownReason } from './own-text.ts';
 import { retriedBy } from './retried.ts';
 import { beginRollback } from './rollback.ts';
 import type { RiskRequest } from './state.ts';
@@ -40,7 +41,7 @@ const beginAbort = (draft: Draft, about: About, reason: string): void => {
   withdrawAll(draft, `the run is aborted: ${reason}`);
   if (record.phases.length === 0) end(draft, 'aborted');
   else if (record.phase === 'cut-over' || record.phase === 'smoke')
-    backOut(draft, english('run.aborted', { reason }));
+    backOut(draft, msg('run.aborted', { reason }));
 };
 
 /** Lets an abort end although one of its steps cannot succeed, as when the source is gone. */
@@ -169,7 +170,7 @@ const verdictOn = (draft: Draft, asked: RiskRequest, verdict: { by: string } | {
   record.risks.push({
     ...(table === undefined ? {} : { table }),
     finding,
-    evidence: blocker.reason,
+    ...asEvidence(ownReason(record, fromField('reason', blocker))),
     signedBy: approval,
     by: verdict.by,
     at: now,

@@ -2,16 +2,17 @@
  * The cutover is a saga. Each compensation is registered before its step, whose outcome may stay unknown.
  * Compensations run in reverse order; a failed one blocks the rest until a person intervenes.
  */
+
 import type {
   Compensation,
   Cutover,
   CutoverStep,
   MigrationRecord,
 } from '@perennial/domain/migration/run/rules';
-import { english, msg } from '@perennial/messages/plain';
+import { msg, type Text, toField } from '@perennial/messages/plain';
 import { gateOf } from '../flow/gates.ts';
 import { block, type Draft } from './draft.ts';
-import { ownText } from './own-text.ts';
+import { ownReason, ownText, reasonParam } from './own-text.ts';
 import { nextCutoverStep } from './work.ts';
 
 const compensationsOf: Partial<Record<CutoverStep, Compensation[]>> = {
@@ -36,7 +37,7 @@ export const beginFreeze = (draft: Draft): void => {
   if (record.phase !== 'cut-over' || !cutover || cutover.backOut || cutover.frozenAt !== undefined) return;
   const go = gateOf(record, 'go-no-go')?.state;
   if (go !== 'executing' && go !== 'approved')
-    backOut(draft, english('run.approvalLapsed', { approvalState: go ?? 'missing' }));
+    backOut(draft, msg('run.approvalLapsed', { approvalState: go ?? 'missing' }));
   if (now < cutover.freezeAt || go !== 'executing') return;
   cutover.frozenAt = now;
   cutover.deadlineAt = now + record.terms.freezeMs;
@@ -81,11 +82,15 @@ export const completeCutoverStep = ({ state: { record }, now, emit }: Draft, ste
   }
 };
 
-export const backOut = ({ state: { record }, now, emit }: Draft, reason: string): void => {
+export const backOut = ({ state: { record }, now, emit }: Draft, why: Text): void => {
   const { cutover } = record;
   if (!cutover || cutover.backOut) return;
-  cutover.backOut = { reason, at: now };
-  emit({ kind: 'back-out', reason, data: { attempt: cutover.attempt, undo: [...cutover.undo].reverse() } });
+  cutover.backOut = { ...toField('reason', ownReason(record, why)), at: now };
+  emit({
+    kind: 'back-out',
+    reason: why.message,
+    data: { attempt: cutover.attempt, undo: [...cutover.undo].reverse() },
+  });
 };
 
 /** Completes a back-out once all compensations have run and the source is back in service. */
@@ -106,7 +111,7 @@ export const endBackOut = (draft: Draft): boolean => {
   if (!record.abort)
     block(draft, {
       step: 'cut-over',
-      ...ownText(record, 'reason', msg('run.cutoverCancelled', { why: reason })),
+      ...ownText(record, 'reason', msg('run.cutoverCancelled', { why: reasonParam(cutover.backOut) })),
       waivable: false,
     });
   return true;

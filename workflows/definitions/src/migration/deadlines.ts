@@ -2,7 +2,7 @@
 
 import { interruptionOf } from '@perennial/domain/flow/interruption/rules';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
-import { english } from '@perennial/messages/plain';
+import { msg } from '@perennial/messages/plain';
 import { gateOf } from '../flow/gates.ts';
 import {
   earliest,
@@ -110,7 +110,7 @@ const fire = (draft: Draft, due: Deadline): void => {
   }
   switch (due.kind) {
     case 'freeze-deadline':
-      (record.rollback ? cancelRollback : backOut)(draft, english('run.freezeDeadline'));
+      (record.rollback ? cancelRollback : backOut)(draft, msg('run.freezeDeadline'));
       return;
     case 'silence':
       for (const table of record.tables) {

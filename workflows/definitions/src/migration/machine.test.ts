@@ -263,3 +263,18 @@ test.each([
   );
   expect(game.record().cutover?.backOut?.reason).toContain('lastDelta: The step lastDelta did not finish.');
 });
+
+test.each([
+  [true, 'list.labelled', 'object'],
+  [undefined, undefined, 'string'],
+])(
+  'a back-out has a code only in a newer run (%s), so older records keep their size',
+  (stores, code, why) => {
+    const game = play();
+    game.state().record.terms.storesReasonCodes = stores;
+    game.through('hypercare', ({ step }) => (step === 'freeze' ? new Error('no') : undefined));
+    const { cutover, blockers } = game.record();
+    expect([cutover.backOut.reason, cutover.backOut.reasonCode]).toEqual(['freeze: no', code]);
+    expect(blockers[0].reasonParams.why).toBeTypeOf(why);
+  },
+);

@@ -1,7 +1,7 @@
 /** Rebuilds the state of a migration whose workflow was lost. The stored record may lack its last few steps. */
 import { interruptedStep } from '@perennial/domain/flow/interruption/rules';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
-import { english, msg, type Text } from '@perennial/messages/plain';
+import { msg, type Text } from '@perennial/messages/plain';
 import type { Outcome } from '../approval/contract.ts';
 import { draftOf } from '../flow/draft.ts';
 import { resumeGates } from '../flow/gates.ts';
@@ -68,7 +68,7 @@ const inCutover = (draft: Draft): void => {
       ? ['unfreeze', 'stop-reverse', 'return-writes', 'unflip']
       : ['unfreeze'];
   }
-  backOut(draft, english('run.workflowLost'));
+  backOut(draft, msg('run.workflowLost'));
 };
 
 const inHypercare = (draft: Draft): void => {

@@ -2,13 +2,15 @@
  * Rollback after switchover. Until users are switched back, any failure cancels it and they stay on the new
  * system.
  */
+
 import type { MigrationRecord, Rollback } from '@perennial/domain/migration/run/rules';
 import { rollbackSteps } from '@perennial/domain/migration/run/rules';
-import { english, msg } from '@perennial/messages/plain';
+import { msg, type Text, toField } from '@perennial/messages/plain';
+import { shortReason } from '../flow/draft.ts';
 import { block, type Draft } from './draft.ts';
 import { requestApproval } from './gates.ts';
 import { nextRollbackStep } from './hypercare.ts';
-import { ownText } from './own-text.ts';
+import { ownReason, ownText, reasonParam } from './own-text.ts';
 import { addReverse } from './rounds.ts';
 
 export const beginRollback = (
@@ -30,11 +32,11 @@ export const mayCancelRollback = ({ rollback }: MigrationRecord): boolean =>
   !rollback.done.includes('verify-reverse');
 
 /** Cancels the rollback. The caller adds blockers for any findings. */
-export const cancelRollback = (draft: Draft, reason: string): void => {
+export const cancelRollback = (draft: Draft, why: Text): void => {
   const { state, now } = draft;
   const { rollback } = state.record;
   if (!rollback || rollback.off) return;
-  rollback.off = { reason: reason.slice(0, 300), at: now };
+  rollback.off = { ...shortReason(toField('reason', ownReason(state.record, why))), at: now };
   if (rollback.frozenAt === undefined) endRollbackCancellation(draft);
 };
 
@@ -52,7 +54,7 @@ export const endRollbackCancellation = (draft: Draft): void => {
   });
   block(draft, {
     step: 'rollback',
-    ...ownText(state.record, 'reason', msg('run.rollbackCancelled', { why: off.reason })),
+    ...ownText(state.record, 'reason', msg('run.rollbackCancelled', { why: reasonParam(off) })),
     waivable: false,
   });
 };
@@ -64,7 +66,7 @@ export const resolveInterruptedRollback = (draft: Draft, isSwitchedBack: boolean
   delete rollback.interrupted;
   // The freeze may have begun without the store's knowledge.
   rollback.frozenAt ??= rollback.calledAt;
-  if (!isSwitchedBack) cancelRollback(draft, english('run.workflowLost'));
+  if (!isSwitchedBack) cancelRollback(draft, msg('run.workflowLost'));
   else if (!rollback.done.includes('unflip'))
     rollback.done = rollbackSteps.slice(0, rollbackSteps.indexOf('unfreeze'));
 };

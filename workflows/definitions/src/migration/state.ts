@@ -1,6 +1,8 @@
 /** State and reducer events of the migration workflow. Everything is JSON-serialisable. */
+
 import type { MigrationCommand } from '@perennial/domain/migration/run/commands/rules';
 import type { MigrationEvent, MigrationRecord } from '@perennial/domain/migration/run/rules';
+import type { Coded } from '@perennial/messages/plain';
 import type { Outcome } from '../approval/contract.ts';
 import type { FlushEvent } from '../flow/flush.ts';
 import type { OutgoingSignal } from '../flow/gates.ts';
@@ -43,7 +45,7 @@ export type WorkflowState = {
 export type ReducerEvent =
   | { type: 'command'; command: MigrationCommand }
   | { type: 'answered'; key: string; answer: StepResult }
-  | { type: 'failed'; key: string; reason: string }
+  | ({ type: 'failed'; key: string } & Coded<'reason'>)
   | { type: 'progress'; progress: TableProgress }
   | { type: 'lost'; table: string; attempt: number; load: string; reason: string }
   | { type: 'approval'; outcome: Outcome }

@@ -1,7 +1,18 @@
 /** Handles step results. Anything but a full pass blocks the run or backs out the cutover. */
+
 import type { AcceptedRisk, Finding, MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { Verdict } from '@perennial/domain/migration/verdict/rules';
-import { asReason, msg } from '@perennial/messages/plain';
+import {
+  asReason,
+  clauses,
+  evidenceIn,
+  fromField,
+  labelled,
+  msg,
+  type Text,
+  toField,
+} from '@perennial/messages/plain';
+import { shortReason } from '../flow/draft.ts';
 import type { StepResult } from './activities.ts';
 import { handleBatch } from './batches.ts';
 import { backOut } from './cutover.ts';
@@ -130,7 +141,7 @@ export const handleResult = (draft: Draft, key: string, answer: StepResult): voi
   if (table && work.step === 'verifyTable') table.verdict = answer.verdict;
   if (open.length > 0) {
     if (scheduleRecheck(draft, work)) return;
-    const reason = `${work.step}: ${open.map((f) => f.evidence).join('; ')}`.slice(0, 300);
+    const reason = stepReason(work, clauses(open.map(evidenceIn)));
     if (isCancellableRollback(record) || (answer.freezeExpired && rollbackStepNow(record) === 'unflip')) {
       cancelRollback(draft, reason);
       // Keep waivable findings, so that they can be accepted before the next attempt.
@@ -144,7 +155,10 @@ export const handleResult = (draft: Draft, key: string, answer: StepResult): voi
   else passStep(draft, work, answer.counts);
 };
 
-export const handleFailure = (draft: Draft, key: string, reason: string): void => {
+const stepReason = ({ step }: Work, why: Text): Text =>
+  fromField('reason', shortReason(toField('reason', labelled(step, why))));
+
+export const handleFailure = (draft: Draft, key: string, reason: Text): void => {
   const work = current(draft, key);
   if (!work) return;
   if (work.tables) {
@@ -152,18 +166,18 @@ export const handleFailure = (draft: Draft, key: string, reason: string): void =
     return;
   }
   if (isForward(draft.state.record)) {
-    backOut(draft, `${work.step}: ${reason}`.slice(0, 300));
+    backOut(draft, stepReason(work, reason));
     return;
   }
   if (isCancellableRollback(draft.state.record)) {
-    cancelRollback(draft, `${work.step}: ${reason}`);
+    cancelRollback(draft, stepReason(work, reason));
     return;
   }
   const { step, table } = work;
   block(draft, {
     step,
     ...(table === undefined ? {} : { table }),
-    reason,
+    ...toField('reason', reason),
     // The old system may be gone permanently; losing the rollback option can then be accepted as a risk.
     ...(step === 'closeReverse' ? { finding: 'way-back', waivable: true } : { waivable: false }),
   });

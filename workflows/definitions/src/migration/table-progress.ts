@@ -1,6 +1,7 @@
 import type { TableState } from '@perennial/domain/migration/run/rules';
+import type { Coded } from '@perennial/messages/plain';
 
-export type TableProgress = {
+export type TableProgress = Partial<Coded<'reason'>> & {
   /** `load`, or `rehearsal-1`. */
   load: string;
   table: string;

@@ -2,7 +2,7 @@
 import { maxPlanTables } from '@perennial/domain/migration/plan/rules';
 import { loadOf } from '@perennial/domain/migration/run/load/rules';
 import type { MigrationRecord, TableRun } from '@perennial/domain/migration/run/rules';
-import { english, msg, type Text } from '@perennial/messages/plain';
+import { english, fromField, msg, type Text, toField } from '@perennial/messages/plain';
 import type { StepResult } from './activities.ts';
 import { inBatches, isBatched, nextBatch } from './batches.ts';
 import { block, type Draft } from './draft.ts';
@@ -108,14 +108,15 @@ const copyingTable = (
 export const park = (
   draft: Draft,
   of: Pick<TableProgress, 'load' | 'table' | 'attempt'>,
-  reason: string,
+  reason: Text,
 ): void => {
   const table = copyingTable(draft.state.record, of);
   if (!table) return;
   table.state = 'parked';
   table.endedAt = draft.now;
   // During an abort, a stopped copy is expected.
-  if (!draft.state.record.abort) block(draft, { step: 'copy', table: table.name, reason, waivable: false });
+  if (!draft.state.record.abort)
+    block(draft, { step: 'copy', table: table.name, ...toField('reason', reason), waivable: false });
 };
 
 export const handleProgress = (draft: Draft, progress: TableProgress): void => {
@@ -133,7 +134,9 @@ export const handleProgress = (draft: Draft, progress: TableProgress): void => {
     table.endedAt = now;
     delete table.silences;
   }
-  if (progress.state === 'parked') park(draft, progress, progress.reason ?? english('run.workflowSilent'));
+  if (progress.state !== 'parked') return;
+  const { reason = english('run.workflowSilent') } = progress;
+  park(draft, progress, fromField('reason', { ...progress, reason }));
 };
 
 /** Queues a table to resume its copy from the ledger and be verified again. */

@@ -1,7 +1,7 @@
 /** Automatic transitions after each event: start the next action, wait or finish. */
 
 import { isRollingBack, type SiteState } from '@perennial/domain/upgrade/site/rules';
-import { english, msg, toField } from '@perennial/messages/plain';
+import { msg, toField } from '@perennial/messages/plain';
 import { leaveOut } from '../flow/phase-clock.ts';
 import { type Action, isDown, letsUsersIn, nextAction, upgradeActions } from './actions.ts';
 import { block, type Draft } from './draft.ts';
@@ -127,7 +127,10 @@ const mayBegin = (draft: Draft, action: Action): 'now' | 'later' | 'again' => {
     requestWindow(state, action);
     return 'later';
   }
-  requestRollback(draft, { cause: 'window', reason: english('site.wouldOverrun', { step: action.name }) });
+  requestRollback(draft, {
+    cause: 'window',
+    ...toField('reason', msg('site.wouldOverrun', { step: action.name })),
+  });
   return 'again';
 };
 

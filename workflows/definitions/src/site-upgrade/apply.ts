@@ -2,7 +2,7 @@
 
 import { interruptedStep } from '@perennial/domain/flow/interruption/rules';
 import { isRollingBack } from '@perennial/domain/upgrade/site/rules';
-import { msg, toField } from '@perennial/messages/plain';
+import { fromField, msg, toField } from '@perennial/messages/plain';
 import { draftOf } from '../flow/draft.ts';
 import { type FlushEvent, handleFlush, isFlush } from '../flow/flush.ts';
 import { handleSignalSent, resumeGates } from '../flow/gates.ts';
@@ -88,7 +88,7 @@ const handleEvent = (draft: Draft, what: Exclude<ReducerEvent, FlushEvent>): voi
       handleWindow(draft, what.key, what.answer);
       return;
     case 'failed':
-      handleFailure(draft, what.key, what.reason);
+      handleFailure(draft, what.key, fromField('reason', what));
       return;
     case 'counted':
       handleCount(draft, what.result);

@@ -1,7 +1,7 @@
 /** Applies validated commands and the wave's orders. */
 import type { SiteCommand } from '@perennial/domain/upgrade/site/commands/rules';
 import { isRollingBack, type SiteEvent } from '@perennial/domain/upgrade/site/rules';
-import { english } from '@perennial/messages/plain';
+import { msg } from '@perennial/messages/plain';
 import { remember } from '../flow/command-ids.ts';
 import { system } from '../flow/draft.ts';
 import { nextAction } from './actions.ts';
@@ -80,7 +80,7 @@ const accept = (draft: Draft, about: EventMeta, finding: string, reason: string)
   if (run) run.accepted = { by: about.actor.id, at: now, reason };
   emit({ ...about, kind: 'accepted', reason, data: { finding, evidence: blocker.reason } });
   if (action.does === 'copy') {
-    skipCopy(draft, english('site.copyWaived', { by: about.actor.id, reason }));
+    skipCopy(draft, msg('site.copyWaived', { by: about.actor.id, reason }));
     return;
   }
   // A rollback with an accepted finding is not verified.

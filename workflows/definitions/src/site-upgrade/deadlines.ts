@@ -2,7 +2,7 @@
 
 import { interruptionOf } from '@perennial/domain/flow/interruption/rules';
 import { isRollingBack } from '@perennial/domain/upgrade/site/rules';
-import { english } from '@perennial/messages/plain';
+import { type Coded, english, fromField, msg, type Text, toField } from '@perennial/messages/plain';
 import {
   earliest,
   isPhaseDeadline,
@@ -16,6 +16,13 @@ import { requestRollback } from './hold.ts';
 import { copyDeadlines, fireCopyDeadline } from './safety-copy.ts';
 import type { WorkflowState } from './state.ts';
 import { requestWindow, rollbackMs, windowNeededMs } from './time.ts';
+
+/** A list parameter joins unpunctuated texts with commas, which would change the English of a replayed event. */
+const undecided = (blockers: readonly Coded<'reason'>[]): Text => {
+  const coded = msg('site.undecided', { why: blockers.map((one) => fromField('reason', one)) });
+  const message = english('site.undecided', { why: blockers.map(({ reason }) => reason).join(' ') });
+  return coded.message === message ? coded : { message };
+};
 
 type Kind =
   | PhaseDeadline['kind']
@@ -108,7 +115,7 @@ const fire = (draft: Draft, due: Deadline): void => {
     case 'last-moment':
       requestRollback(draft, {
         cause: 'gate',
-        reason: english('site.undecided', { why: record.blockers.map((b) => b.reason).join(' ') }),
+        ...toField('reason', undecided(record.blockers)),
       });
       return;
     case 'copy':

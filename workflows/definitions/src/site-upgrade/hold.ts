@@ -16,10 +16,10 @@ import {
   type SiteUpgrade,
   writtenSince,
 } from '@perennial/domain/upgrade/site/rules';
-import { english, msg, type Text, toField } from '@perennial/messages/plain';
+import { english, fromField, msg, type Text, toField } from '@perennial/messages/plain';
 import type { Outcome } from '../approval/contract.ts';
 import type { ApprovalOpened } from '../flow/approvals.ts';
-import { maxReasonLength } from '../flow/draft.ts';
+import { shortReason } from '../flow/draft.ts';
 import * as gates from '../flow/gates.ts';
 import type { Answered } from '../flow/work-tracker.ts';
 import { restoresData, upgradeActions } from './actions.ts';
@@ -70,17 +70,15 @@ const blockFor = (draft: Draft, reason: Text): void => {
   block(draft, { step: heldStep, ...toField('reason', reason), waivable: false });
 };
 
-const hold = (
-  draft: Draft,
-  { cause, causedBy, reason, by, now: atOnce = false, requestId }: RollbackRequest,
-): void => {
+const hold = (draft: Draft, request: RollbackRequest): void => {
+  const { cause, causedBy, reason, by, now: atOnce = false, requestId } = request;
   const { state, now, emit } = draft;
   const { record } = state;
   const after = record.outcome ?? record.heldRollback?.after;
   record.heldRollback = {
     cause,
     ...(causedBy && { causedBy }),
-    reason: reason.slice(0, maxReasonLength),
+    ...shortReason(toField('reason', fromField('reason', request))),
     calledAt: now,
     ...(by && { by }),
     now: atOnce || record.downSince !== undefined,

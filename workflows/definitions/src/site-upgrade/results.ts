@@ -3,7 +3,16 @@
 import { verdictOf } from '@perennial/domain/migration/verdict/rules';
 import { losesData } from '@perennial/domain/upgrade/loss/rules';
 import { isRollingBack, type StepRun } from '@perennial/domain/upgrade/site/rules';
-import { asEvidence, asReason, english, evidenceIn, msg, toField } from '@perennial/messages/plain';
+import {
+  asEvidence,
+  asReason,
+  clauses,
+  evidenceIn,
+  labelled,
+  msg,
+  type Text,
+  toField,
+} from '@perennial/messages/plain';
 import { type Action, isDown, nextAction } from './actions.ts';
 import type { Measurement, SiteAnswer, SiteResult, WindowResult } from './activities.ts';
 import { leaveWindow, nextSoakCheck } from './advance.ts';
@@ -67,16 +76,16 @@ export const completeAction = (draft: Draft, action: Action): void => {
   const run = record.stages.at(-1);
   if (run && run.endedAt === undefined && nextAction(state)?.stage !== run.stage) run.endedAt = now;
   if (record.wave === 0 && action.stage === 'verify' && action.does === 'verify')
-    startRollback(draft, { cause: 'rehearsed', reason: english('site.rollbackRehearsed') });
+    startRollback(draft, { cause: 'rehearsed', ...toField('reason', msg('site.rollbackRehearsed')) });
 };
 
 /** Handles a window overrun: rolls back if users are offline, then retries in another window. */
-const handleOverrun = (draft: Draft, action: Action, why: string): void => {
+const handleOverrun = (draft: Draft, action: Action, why: Text): void => {
   const { state } = draft;
   const { record } = state;
   // The action was cut short, so raise its estimate.
   record.took[action.name] = Math.ceil(1.5 * (record.took[action.name] ?? 0));
-  if (isDown(action)) requestRollback(draft, { cause: 'window', reason: why });
+  if (isDown(action)) requestRollback(draft, { cause: 'window', ...toField('reason', why) });
   else {
     record.attempt += 1;
     leaveWindow(draft, action);
@@ -102,11 +111,11 @@ const stop = (
   { bound, endsBy }: Current,
 ): void => {
   const { state, now } = draft;
-  const why = open.map(({ id, evidence }) => `${id}: ${evidence}`).join('; ');
+  const why = clauses(open.map((result) => labelled(result.id, evidenceIn(result))));
   const isGate = isDown(action) || mayAutoRollBack(state, action, now);
   if (bound === 'window' && now >= endsBy) handleOverrun(draft, action, why);
   else if (!isRollingBack(state.record) && isGate && verdictOf(open) === 'failed')
-    requestRollback(draft, { cause: 'gate', reason: why });
+    requestRollback(draft, { cause: 'gate', ...toField('reason', why) });
   else if (mayRestore(state, action) && verdictOf(open) === 'failed') restore(draft);
   else blockOn(draft, action, open);
   if (action.does === 'copy') notePaged(draft);
@@ -148,11 +157,11 @@ export const handleResult = (draft: Draft, key: string, answer: SiteAnswer & Par
 };
 
 /** A failed activity's effect is unknown, so it counts as inconclusive. */
-export const handleFailure = (draft: Draft, key: string, reason: string): void => {
+export const handleFailure = (draft: Draft, key: string, reason: Text): void => {
   const { state } = draft;
   if (state.asking?.key === key) {
     delete state.asking;
-    block(draft, { step: 'window', reason, waivable: false });
+    block(draft, { step: 'window', ...toField('reason', reason), waivable: false });
     return;
   }
   const action = nextAction(state);
@@ -161,7 +170,7 @@ export const handleFailure = (draft: Draft, key: string, reason: string): void =
   const result = {
     id,
     verdict: 'inconclusive',
-    evidence: failureReason(state.record, reason),
+    ...asEvidence(failureReason(state.record, reason)),
     tookMs: draft.now - state.current.since,
   } as const;
   handleResult(draft, key, { results: [result] });

@@ -1,6 +1,8 @@
 /** Rollbacks, caused by a failed check, a person or a window overrun. */
+
 import type { SiteOutcome, SiteRollback } from '@perennial/domain/upgrade/site/rules';
-import { maxReasonLength } from '../flow/draft.ts';
+import { type Coded, fromField, toField } from '@perennial/messages/plain';
+import { shortReason } from '../flow/draft.ts';
 import { type Action, isDown, needsSnapshot, upgradeActions } from './actions.ts';
 import type { Draft } from './draft.ts';
 import { scheduleAnotherCopy } from './safety-copy.ts';
@@ -8,7 +10,7 @@ import type { WorkflowState } from './state.ts';
 
 export type RollbackRequest = Pick<
   SiteRollback,
-  'cause' | 'causedBy' | 'reason' | 'by' | 'guard' | 'approval'
+  'cause' | 'causedBy' | keyof Coded<'reason'> | 'by' | 'guard' | 'approval'
 > & {
   now?: boolean;
   requestId?: string;
@@ -17,12 +19,12 @@ export type RollbackRequest = Pick<
 /** Archives the current rollback, so that it still counts as attempted. */
 export const archiveRollback = ({ state: { record } }: Draft): void => {
   if (!record.rollback) return;
-  const { cause, reason, calledAt, endedAt, verdict, loss, approval } = record.rollback;
+  const { cause, calledAt, endedAt, verdict, loss, approval } = record.rollback;
   record.rollbacks = [
     ...(record.rollbacks ?? []),
     {
       cause,
-      reason,
+      ...toField('reason', fromField('reason', record.rollback)),
       calledAt,
       ...(loss && { loss }),
       ...(approval && { approval }),
@@ -46,10 +48,8 @@ export const hasReopened = ({ record, terms }: WorkflowState): boolean =>
   terms.guarded === true && (record.reopenedAt !== undefined || record.stage === 'restore-service');
 
 /** Starts a rollback at once. Use `requestRollback` unless it is known to lose nothing, or its loss is signed. */
-export const startRollback = (
-  draft: Draft,
-  { cause, causedBy, reason, by, now: atOnce = false, requestId, guard, approval }: RollbackRequest,
-): void => {
+export const startRollback = (draft: Draft, request: RollbackRequest): void => {
+  const { cause, causedBy, reason, by, now: atOnce = false, requestId, guard, approval } = request;
   const { state, now, emit } = draft;
   const { record } = state;
   archiveRollback(draft);
@@ -58,7 +58,7 @@ export const startRollback = (
   record.rollback = {
     cause,
     ...(causedBy && { causedBy }),
-    reason: reason.slice(0, maxReasonLength),
+    ...shortReason(toField('reason', fromField('reason', request))),
     calledAt: now,
     ...(by ? { by } : {}),
     begun: record.begun,

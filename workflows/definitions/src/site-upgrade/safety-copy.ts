@@ -2,7 +2,7 @@
 import { copyCheck, type SafetyCopy } from '@perennial/domain/upgrade/safety-copy/rules';
 import { isRollingBack, type SiteRollback } from '@perennial/domain/upgrade/site/rules';
 import type { SiteTerms } from '@perennial/domain/upgrade/site/terms/rules';
-import { english } from '@perennial/messages/plain';
+import { evidenceIn, messagesFor, msg, type Text } from '@perennial/messages/plain';
 import { type Action, actionsOf, nextAction, savesCopies } from './actions.ts';
 import type { Draft } from './draft.ts';
 import type { WorkflowState } from './state.ts';
@@ -69,9 +69,10 @@ export const endCopy = ({ state: { record }, emit }: Draft, copy: SafetyCopy): v
 };
 
 /** Lets the rollback go on after its copy has failed. */
-export const skipCopy = (draft: Draft, why: string): void => {
-  const failure = draft.state.record.steps.find(({ id }) => id === copyCheck)?.evidence;
-  endCopy(draft, { at: draft.now, caveats: failure ? [why, failure] : [why] });
+export const skipCopy = (draft: Draft, why: Text): void => {
+  const failure = draft.state.record.steps.find(({ id }) => id === copyCheck);
+  const texts = failure?.evidence ? [why, evidenceIn(failure)] : [why];
+  endCopy(draft, { at: draft.now, caveats: texts.map(({ message }) => message), ...messagesFor(texts) });
 };
 
 /** Starts the plan's waiting time, unless an overrun has. */
@@ -106,7 +107,7 @@ export const fireCopyDeadline = (draft: Draft): void => {
   if (copy.pagedAt === undefined) {
     notePaged(draft);
     emit({ kind: 'copy-late' });
-  } else if (copy.restoresAt !== undefined) skipCopy(draft, english('site.copyWaitOver'));
+  } else if (copy.restoresAt !== undefined) skipCopy(draft, msg('site.copyWaitOver'));
   else {
     copy.isEscalated = true;
     emit({ kind: 'copy-escalated' });

@@ -51,7 +51,12 @@ test.each(there.slice(3))(
     expect(game.record()).toMatchObject({
       outcome: 'rolled-back',
       begun: [],
-      rollback: { cause: 'gate', verdict: 'passed', reason: expect.stringContaining('said so') },
+      rollback: {
+        cause: 'gate',
+        verdict: 'passed',
+        reason: expect.stringContaining('said so'),
+        reasonCode: 'list.labelled',
+      },
     });
     expect(game.record().downSince).toBeUndefined();
     // Started steps are undone in reverse order, and then service is restored.

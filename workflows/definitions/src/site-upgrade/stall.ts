@@ -1,6 +1,6 @@
 /** Records activities' stall reports, so that users see them immediately. */
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
-import { english } from '@perennial/messages/plain';
+import { fromField, msg, type Text } from '@perennial/messages/plain';
 import type { StallReport } from './contract.ts';
 import type { Draft } from './draft.ts';
 
@@ -27,7 +27,9 @@ export const handleStall = (draft: Draft, { key, heldUp }: StallReport): void =>
 };
 
 /** Prefers the stall's cause, which is more useful than a timeout message. */
-export const failureReason = ({ site, heldUp }: SiteUpgrade, reason: string): string => {
+export const failureReason = ({ site, heldUp }: SiteUpgrade, reason: Text): Text => {
   if (!heldUp) return reason;
-  return heldUp.by === 'upgrade' ? english('site.busy', { upgrade: heldUp.what, site }) : heldUp.what;
+  return heldUp.by === 'upgrade'
+    ? msg('site.busy', { upgrade: heldUp.what, site })
+    : fromField('what', heldUp);
 };

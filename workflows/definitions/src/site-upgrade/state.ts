@@ -5,6 +5,7 @@ import type { SiteCommand } from '@perennial/domain/upgrade/site/commands/rules'
 import type { Renewal } from '@perennial/domain/upgrade/site/renewal/rules';
 import type { SiteCheckpoint, SiteEvent, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import type { SiteTerms } from '@perennial/domain/upgrade/site/terms/rules';
+import type { Coded } from '@perennial/messages/plain';
 import type { Outcome } from '../approval/contract.ts';
 import type { ApprovalOpened, SignalSent } from '../flow/approvals.ts';
 import type { FlushEvent } from '../flow/flush.ts';
@@ -73,7 +74,7 @@ export type ReducerEvent =
   | { type: 'answered'; key: string; answer: SiteAnswer & Partial<Measurement> }
   | ({ type: 'held-up' } & StallReport)
   | { type: 'window'; key: string; answer: WindowResult }
-  | { type: 'failed'; key: string; reason: string }
+  | ({ type: 'failed'; key: string } & Coded<'reason'>)
   | { type: 'counted'; result: Answered<{ loss: Loss }> }
   | { type: 'approval'; outcome: Outcome }
   | ApprovalOpened

@@ -1,4 +1,5 @@
 /** The reducer: (state, what happened, now) -> the next state. The old state is left as it was. */
+import { fromField } from '@perennial/messages/plain';
 import { draftOf } from '../flow/draft.ts';
 import { type FlushEvent, handleFlush, isFlush } from '../flow/flush.ts';
 import { handleSignalSent } from '../flow/gates.ts';
@@ -46,7 +47,7 @@ const handleEvent = (draft: Draft, what: Exclude<ReducerEvent, FlushEvent>): voi
       handleResult(draft, what.key, what.answer);
       return;
     case 'failed':
-      handleFailure(draft, what.key, what.reason);
+      handleFailure(draft, what.key, fromField('reason', what));
       return;
     case 'wave':
       handleWaveReport(draft, what.told);
@@ -58,7 +59,7 @@ const handleEvent = (draft: Draft, what: Exclude<ReducerEvent, FlushEvent>): voi
       handleSiteReport(draft, what.told);
       return;
     case 'lost':
-      handleLostChild(draft, what.wave, what.reason);
+      handleLostChild(draft, what.wave, fromField('reason', what));
       return;
     case 'sent':
       draft.state.sending = draft.state.sending.filter(({ id }) => id !== what.id);

@@ -71,9 +71,9 @@ export const handleResult = (draft: Draft, key: string, answer: StepAnswer): voi
   if (open.length === 0) passStep(draft, step, { findings, ...found });
 };
 
-export const handleFailure = (draft: Draft, key: string, reason: string): void => {
+export const handleFailure = (draft: Draft, key: string, reason: Text): void => {
   const step = current(draft.state, key);
-  if (step) block(draft, { step, reason, waivable: false });
+  if (step) block(draft, { step, ...toField('reason', reason), waivable: false });
 };
 
 /** Only notes the rehearsal's end. `judgeRehearsal` evaluates the stored result. */
@@ -84,12 +84,12 @@ export const handleSiteReport = (draft: Draft, { status, blocked }: SiteStatusRe
   if (state.rehearsal === 'running' && ends.includes(status)) state.rehearsal = 'ended';
 };
 
-export const handleLostChild = (draft: Draft, wave: number, reason: string): void => {
+export const handleLostChild = (draft: Draft, wave: number, reason: Text): void => {
   const { state } = draft;
-  if (wave !== 0) block(draft, { step: `wave ${wave}`, reason, waivable: false });
+  if (wave !== 0) block(draft, { step: `wave ${wave}`, ...toField('reason', reason), waivable: false });
   else if (state.rehearsal === 'running') {
     state.rehearsal = 'ended';
-    block(draft, { step: 'judgeRehearsal', reason, waivable: false });
+    block(draft, { step: 'judgeRehearsal', ...toField('reason', reason), waivable: false });
   }
 };
 

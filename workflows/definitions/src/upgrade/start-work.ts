@@ -3,7 +3,7 @@
 import { waveName } from '@perennial/domain/flow/display/rules';
 import { summaryLine } from '@perennial/domain/text/rules';
 import type { UpgradeRecord, WaveRun } from '@perennial/domain/upgrade/run/rules';
-import { english } from '@perennial/messages/plain';
+import { msg, toField } from '@perennial/messages/plain';
 import {
   type ActivityOptions,
   getExternalWorkflowHandle,
@@ -16,7 +16,7 @@ import { isAlreadyStarted, openApproval, signalApproval } from '../flow/approval
 import { backgroundTasks } from '../flow/background-tasks.ts';
 import { describedChild, workflowDisplay } from '../flow/describe.ts';
 import { isTerminated } from '../flow/is-terminated.ts';
-import { reasonOf } from '../flow/reason.ts';
+import { failureOf } from '../flow/reason.ts';
 import { workTracker } from '../flow/work-tracker.ts';
 import { orderSignal, siteUpgradeWorkflow } from '../site-upgrade/contract.ts';
 import type { SiteUpgradeInput } from '../site-upgrade/state.ts';
@@ -107,11 +107,11 @@ export const startWork = ({ state, feed, wake, records }: Deps) => {
       });
       // Its final signal arrives first, so `lost` applies only if it sent none.
       void handle.result().then(
-        () => feed({ type: 'lost', wave: 0, reason: english('upgrade.rehearsalSilent') }),
+        () => feed({ type: 'lost', wave: 0, ...toField('reason', msg('upgrade.rehearsalSilent')) }),
         async (e: unknown) => {
           // The new workflow finds the site under way, and blocks it for a person.
           if (isTerminated(e) && patched('restart-lost-sites')) await open(0, () => rehearse('begin'));
-          else feed({ type: 'lost', wave: 0, reason: reasonOf(e) });
+          else feed({ type: 'lost', wave: 0, ...failureOf(e) });
         },
       );
     } catch (e) {
@@ -163,7 +163,7 @@ export const startWork = ({ state, feed, wake, records }: Deps) => {
         feed({
           type: 'lost',
           wave: number,
-          reason: isTerminated(e) ? english('upgrade.waveLost') : reasonOf(e),
+          ...(isTerminated(e) ? toField('reason', msg('upgrade.waveLost')) : failureOf(e)),
         }),
       );
     } catch (e) {

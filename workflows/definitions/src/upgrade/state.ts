@@ -1,7 +1,9 @@
 /** State and reducer events of an upgrade. All JSON-serialisable. */
+
 import type { UpgradeCommand } from '@perennial/domain/upgrade/run/commands/rules';
 import type { UpgradeEvent, UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import type { WaveTerms } from '@perennial/domain/upgrade/run/terms/rules';
+import type { Coded } from '@perennial/messages/plain';
 import type { Outcome } from '../approval/contract.ts';
 import type { ApprovalOpened, SignalSent } from '../flow/approvals.ts';
 import type { FlushEvent } from '../flow/flush.ts';
@@ -60,7 +62,7 @@ export type ReducerEvent =
   | { type: 'wave-timed'; wave: number; endsAt: number }
   | { type: 'site'; told: SiteStatusReport }
   /** A child workflow ended without reporting. */
-  | { type: 'lost'; wave: number; reason: string }
+  | ({ type: 'lost'; wave: number } & Coded<'reason'>)
   | { type: 'sent'; id: number }
   | { type: 'approval'; outcome: Outcome }
   | ApprovalOpened

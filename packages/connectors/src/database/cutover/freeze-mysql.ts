@@ -3,8 +3,10 @@
  * needs rights that an ERP's own user seldom has. Creating a trigger waits for the table's writers, so the freeze holds once
  * the last one exists. TRUNCATE and DDL are not stopped.
  */
+
 import { createHash } from 'node:crypto';
 import { explained } from '@perennial/domain/migration/message';
+import { CodedError } from '@perennial/messages/coded-error';
 import { changeLogTable, triggerName } from '../delta/source/trigger-log.ts';
 import { alterMysql, isMysqlLockTimeout } from '../delta/source/when-unlocked.ts';
 import { literal, qualified } from '../mysql/identifier.ts';
@@ -106,7 +108,7 @@ const freeze = async (client: MysqlSession, database: string, limitMs?: number):
       await textRows(client, createSql(database, table, event, until)).catch(async (error: unknown) => {
         if (!isMysqlLockTimeout(error)) throw error;
         const sessions = (await openTransactions(client)).slice(0, 5).join(', ') || '?';
-        throw new Error(explained('freeze.tableBusy', { table, sessions }).message);
+        throw new CodedError(explained('freeze.tableBusy', { table, sessions }));
       });
 };
 
@@ -136,7 +138,7 @@ const limit = async (client: MysqlSession, database: string, limitMs: number): P
 const exclusively = async <T>(client: MysqlSession, database: string, work: () => Promise<T>): Promise<T> => {
   const lock = literal(`${prefix}${digestOf(database)}`);
   const [taken] = await textRows(client, `SELECT GET_LOCK(${lock}, 180)`);
-  if (taken?.[0] !== '1') throw new Error(explained('capture.tableBusy', { table: `${database}.*` }).message);
+  if (taken?.[0] !== '1') throw new CodedError(explained('capture.tableBusy', { table: `${database}.*` }));
   try {
     return await work();
   } finally {
@@ -177,8 +179,7 @@ const unfreeze = (client: MysqlSession, database: string): Promise<void> =>
         },
       );
     }
-    if (busy.size > 0)
-      throw new Error(explained('capture.tableBusy', { table: [...busy].join(', ') }).message);
+    if (busy.size > 0) throw new CodedError(explained('capture.tableBusy', { table: [...busy].join(', ') }));
   });
 
 export const mysqlFreezing = (connectionString: string, database: string): Freezing => {

@@ -5,6 +5,7 @@
  */
 
 import { explained } from '@perennial/domain/migration/message';
+import { CodedError } from '@perennial/messages/coded-error';
 import type pg from 'pg';
 import { alterTables, type TableDdl, tryDdl } from '../postgres/alter-tables.ts';
 import { literal } from '../postgres/identifier.ts';
@@ -132,7 +133,7 @@ const freezeBusy = async (client: pg.Client, { table, sql }: TableDdl, until: nu
     const lockers = await lockersOf(client, table);
     if (Date.now() > until) {
       const sessions = lockers.slice(0, 5).map((locker) => locker.join(' '));
-      throw new Error(explained('freeze.tableBusy', { table, sessions: sessions.join(', ') }).message);
+      throw new CodedError(explained('freeze.tableBusy', { table, sessions: sessions.join(', ') }));
     }
     await endSessions(client, lockers);
   }
@@ -154,7 +155,7 @@ export const freezeDatabase = async (
     .filter(([, owned, needed]) => owned !== 't' && needed === 't')
     .map(([table]) => table);
   if (foreign.length > 0)
-    throw new Error(explained('freeze.notOwner', { tables: foreign.slice(0, 5).join(', ') }).message);
+    throw new CodedError(explained('freeze.notOwner', { tables: foreign.slice(0, 5).join(', ') }));
   await define(client, limitMs === undefined ? rejectWrites : await rejectWritesFor(client, limitMs));
   const ddl = found.flatMap(([table, owned, , there]): TableDdl[] => {
     if (!table || owned !== 't') return [];

@@ -70,7 +70,7 @@ export const mapChanges = (
     keys.set(source, key);
     const outcome = mapper.map(row);
     if (outcome.kind === 'stopped')
-      throw new StoppedByRule(spec.table, outcome.rejection.rule, outcome.rejection.message);
+      throw new StoppedByRule(spec.table, outcome.rejection.rule, outcome.rejection);
     if (outcome.kind === 'rejected') held.push({ key: source, row, raw, reasons: outcome.rejections });
     else
       wanted.push({

@@ -60,7 +60,7 @@ const rowsLacking = async (work: Work, there: HashBag, { asWritten }: SettledRow
       if (written === undefined) return;
       const outcome = mapper.map(written);
       if (outcome.kind === 'stopped')
-        throw new StoppedByRule(spec.table, outcome.rejection.rule, outcome.rejection.message);
+        throw new StoppedByRule(spec.table, outcome.rejection.rule, outcome.rejection);
       if (outcome.kind === 'written' && there.take(hash.h64(encodeLine(outcome.row).slice(0, -1)))) return;
       lacking.push({ raw: Buffer.from(batch.raw(index)), row: batch.row(index), outcome });
     });

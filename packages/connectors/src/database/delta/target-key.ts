@@ -1,5 +1,6 @@
 import type { Field, RowMapper } from '@perennial/domain/migration/row/rules';
-import { english } from '@perennial/messages/message';
+import { CodedError } from '@perennial/messages/coded-error';
+import { msg } from '@perennial/messages/message';
 import type { ReadSpec } from '../ports.ts';
 
 /**
@@ -38,9 +39,9 @@ export const keyByMapping =
   };
 
 /** A change lacks the before-image needed to locate its row in the target. */
-export class NeedsOldRow extends Error {
+export class NeedsOldRow extends CodedError {
   constructor(table: string) {
-    super(english('capture.needsOldRow', { table }));
+    super(msg('capture.needsOldRow', { table }));
     this.name = 'NeedsOldRow';
   }
 }

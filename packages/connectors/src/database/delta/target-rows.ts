@@ -1,6 +1,7 @@
 /** Reads and deletes target rows by key. */
 
-import { english } from '@perennial/messages/message';
+import { CodedError } from '@perennial/messages/coded-error';
+import { msg } from '@perennial/messages/message';
 import type pg from 'pg';
 import type { XXHashAPI } from 'xxhash-wasm';
 import { hashRow, type RowHash } from '../checksum/bucket-sums.ts';
@@ -75,7 +76,7 @@ export const shapesOf = async (
 
 export const shapeIn = (shapes: ReadonlyMap<string, Shape>, table: string): Shape => {
   const shape = shapes.get(table);
-  if (shape === undefined) throw new Error(english('capture.noTable', { table }));
+  if (shape === undefined) throw new CodedError(msg('capture.noTable', { table }));
   return shape;
 };
 

@@ -42,6 +42,7 @@ test.each(['copy', 'upsert'] as const)(
     expect(JSON.parse(first?.reasons ?? '')).toMatchObject([
       {
         rule: 'target.23503',
+        messageParams: { cause: { messageCode: 'row.orphan' } },
         message: expect.stringContaining('Foreign key violation: parent = 10 does not exist in'),
       },
     ]);

@@ -3,7 +3,7 @@
  * thousands.
  */
 
-import { english } from '@perennial/messages/message';
+import { msg, type Text } from '@perennial/messages/message';
 import type pg from 'pg';
 import { ident, identList, placeSql } from '../postgres/identifier.ts';
 import { textRows } from '../postgres/session.ts';
@@ -63,7 +63,7 @@ const orphansSql = ({ columns, parent, references, own }: ForeignKey): string =>
     SELECT perennial_n, concat_ws(', ', ${columns.map((column) => ident(column)).join(', ')}) FROM lost ORDER BY perennial_n`;
 };
 
-export type Orphan = { line: number; message: string };
+export type Orphan = { line: number; text: Text };
 
 /** `lines`: the COPY lines, each prefixed with its number. Returns none if the error has another cause. */
 export const findOrphans = async (
@@ -85,6 +85,6 @@ export const findOrphans = async (
   await client.query(`DROP TABLE ${stage}`);
   return rows.map(([line, value]) => ({
     line: Number(line),
-    message: english('row.orphan', { columns: key.columns, value: String(value), parent: key.parent }),
+    text: msg('row.orphan', { columns: key.columns, value: String(value), parent: key.parent }),
   }));
 };

@@ -1,6 +1,8 @@
 /** Reads and maps one source range into target lines, quarantined rows and rule counts. */
+
 import type { Rejection, RowMapper, SourceRow } from '@perennial/domain/migration/row/rules';
-import { english } from '@perennial/messages/message';
+import { CodedError } from '@perennial/messages/coded-error';
+import { messageOf, msg, type Text } from '@perennial/messages/message';
 import { loadHash } from '../checksum/bucket-sums.ts';
 import type { ChunkRange, ReadSpec, RowBatch, SourcePort, WriteSpec } from '../ports.ts';
 import { batchMapper } from './batch-mapper.ts';
@@ -26,9 +28,9 @@ export type MappedChunk = MappedRange & {
 };
 
 /** A rule that ends the table's load; nothing of the chunk is written. */
-export class StoppedByRule extends Error {
-  constructor(table: string, rule: string, message: string) {
-    super(english('row.stopsLoad', { rule, table, why: message }));
+export class StoppedByRule extends CodedError {
+  constructor(table: string, rule: string, why: Text) {
+    super(msg('row.stopsLoad', { rule, table, why: messageOf(why) }));
     this.name = 'StoppedByRule';
   }
 }
@@ -65,7 +67,7 @@ export const mapRange = async (
       if (!('kind' in outcome)) return hold(batch, index, [outcome]);
       if (outcome.kind === 'written') return rules.noticed(outcome.notices);
       if (outcome.kind === 'rejected') return hold(batch, index, [...outcome.rejections]);
-      throw new StoppedByRule(spec.table, outcome.rejection.rule, outcome.rejection.message);
+      throw new StoppedByRule(spec.table, outcome.rejection.rule, outcome.rejection);
     },
   });
   for await (const batch of source.read(spec, range, signal)) {

@@ -2,6 +2,7 @@
  * Writes a chunk's lines. A type or constraint error is narrowed down to single rows, by the reported line
  * number or by bisection, so that a bad row never blocks the others.
  */
+import type { Text } from '@perennial/messages/message';
 import type pg from 'pg';
 import { isDataError } from '../is-permanent-error.ts';
 import { textRows } from '../postgres/session.ts';
@@ -12,7 +13,7 @@ import type { TableWriter } from './table-writer.ts';
 export type TableLines = { table: string; writer: TableWriter; store: LineStore };
 
 /** The target's error for a rejected row. */
-export type Refused = { row: number; table: string; code: string; column?: string; message: string };
+export type Refused = Text & { row: number; table: string; code: string; column?: string };
 export type Collided = { row: number; table: string; line: number };
 export type Written = { refused: Refused[]; collided: Collided[] };
 
@@ -141,8 +142,8 @@ const orphansOf = async (
   };
   const found = await findOrphans(client, broken, writer.columns, lines());
   // Deduplicate: one row may be split into several orphaned lines.
-  const rows = new Map(found.map(({ line, message }) => [store.rowOf(line), message]));
-  return [...rows].map(([row, message]) => ({ row, table, code: parentMissing, message }));
+  const rows = new Map(found.map(({ line, text }) => [store.rowOf(line), text]));
+  return [...rows].map(([row, text]) => ({ row, table, code: parentMissing, ...text }));
 };
 
 const write = async (

@@ -1,11 +1,13 @@
 /** Scratch schemas beside the real ones, in which a load is rehearsed: the same tables and constraints, and the rows that the plan keeps. */
+
 import {
   createdSchema,
   createdTables,
   redirected,
   statementsOf,
 } from '@perennial/domain/migration/target/statements';
-import { english } from '@perennial/messages/message';
+import { CodedError } from '@perennial/messages/coded-error';
+import { msg } from '@perennial/messages/message';
 import type pg from 'pg';
 import { forgetLoad } from '../cutover/discard-load.ts';
 import { inTransaction } from '../ledger/transaction.ts';
@@ -23,9 +25,9 @@ import { textRows } from '../postgres/session.ts';
 import { createDdlLedger } from '../target/ledger.ts';
 import { inBatches, runScript } from '../target/run-ddl.ts';
 
-export class NotOurs extends Error {
+export class NotOurs extends CodedError {
   constructor(schema: string) {
-    super(english('source.foreignSchema', { schema }));
+    super(msg('source.foreignSchema', { schema }));
     this.name = 'NotOurs';
   }
 }

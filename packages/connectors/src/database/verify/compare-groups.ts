@@ -72,7 +72,7 @@ export const compareGroups = async (job: CompareGroups): Promise<GroupDifference
       const sent = () => ({ row: batch.row(index), raw: Buffer.from(batch.raw(index)) });
       const outcome = mapper.map(row);
       if (outcome.kind === 'stopped')
-        throw new StoppedByRule(spec.table, outcome.rejection.rule, outcome.rejection.message);
+        throw new StoppedByRule(spec.table, outcome.rejection.rule, outcome.rejection);
       if (outcome.kind === 'rejected') return void rejected.push({ ...sent(), reasons: outcome.rejections });
       const line = encodeLine(outcome.row).slice(0, -1);
       const key = keyIn(line, job);

@@ -37,7 +37,7 @@ export const exchange = async (
   { config, fetch, now }: ExchangeOptions,
   content: MessageBody,
   signal: AbortSignal,
-): Promise<AgentReply> => {
+): Promise<AgentReply & { protocol: number }> => {
   const { url, tenant, id: agent, key, vendorKey } = config;
   const id = randomUUID();
   const body = JSON.stringify({ id, at: now(), ...content } satisfies AgentMessage);
@@ -58,5 +58,5 @@ export const exchange = async (
   const reply = agentReply.parse(JSON.parse(text));
   // A replayed reply may contain obsolete tasks.
   if (reply.to !== id) throw new ReplyRefused('replayed');
-  return reply;
+  return { ...reply, protocol: Number(response.headers.get(protocolHeader)) || 1 };
 };

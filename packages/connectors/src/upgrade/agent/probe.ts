@@ -4,7 +4,7 @@ import type { AgentConfig } from '@perennial/domain/upgrade/agent/schema';
 import type { AgentAnswer, ProbeWork } from '@perennial/domain/upgrade/agent/task';
 import type { Measurement } from '@perennial/domain/upgrade/health/rules';
 import type { Probe } from '@perennial/domain/upgrade/plan/rules';
-import { english } from '@perennial/messages/message';
+import { asEvidence, msg } from '@perennial/messages/message';
 import { secretsOf } from '../../probe/http-request.ts';
 import { agentSecrets } from '../../probe/site.ts';
 import { measure } from '../health/measure.ts';
@@ -23,8 +23,8 @@ const loopback = ['localhost', '127.0.0.1', '[::1]'];
 const sendsData = (probe: Probe): boolean =>
   probe.kind === 'http' && (!['GET', 'HEAD'].includes(methodOf(probe)) || secretsOf(probe).length > 0);
 
-/** Without its rows, a digest still covers the whole result. The agents' protocol has no field for a code. */
-const sendable = ({ evidenceCode: _code, evidenceParams: _params, ...measured }: Measurement): Measurement =>
+/** Without its rows, a digest still covers the whole result. */
+const sendable = (measured: Measurement): Measurement =>
   measured.digest && Buffer.byteLength(JSON.stringify(measured)) > probeLimits.agentResultBytes
     ? { ...measured, digest: { count: measured.digest.count, hash: measured.digest.hash } }
     : measured;
@@ -42,7 +42,7 @@ export const answerProbe = async (
   const host = URL.parse(url ?? '')?.hostname ?? '';
   // The plan's signatures do not cover the URL in the register.
   if (siteUrl === undefined && !loopback.includes(host) && sendsData(probe))
-    return { measured: { evidence: english('health.agentNoSiteUrl') } };
+    return { measured: asEvidence(msg('health.agentNoSiteUrl')) };
   const site: ProbedSite = {
     url,
     isScratch,

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { AgentAnswer, AgentWork } from '@perennial/domain/upgrade/agent/task';
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import { OrderRefused, SiteUnavailable } from '../errors.ts';
 import type { UpgradeTarget, Waiting } from '../ports.ts';
 import type { AgentBox } from './port.ts';
@@ -10,7 +10,7 @@ import type { AgentBox } from './port.ts';
 /** Longer than an agent's poll interval. */
 const silentMs = 45_000;
 
-export const agentSilent = english('site.agentSilent');
+export const agentSilent = msg('site.agentSilent');
 
 /** Gives the agent a task and polls for its answer every `pollMs`. */
 export const askAgent = async (
@@ -40,7 +40,7 @@ export const agentTarget = (box: AgentBox, pollMs?: number): UpgradeTarget => {
     const answer = await askAgent(box, work, waiting, pollMs);
     if (answer.refused !== undefined) throw new OrderRefused(answer.refused);
     const value = read(answer);
-    if (value === undefined) throw new SiteUnavailable(answer.unavailable ?? english('site.agentUnexpected'));
+    if (value === undefined) throw new SiteUnavailable(answer.unavailable ?? msg('site.agentUnexpected'));
     return value;
   };
   return {

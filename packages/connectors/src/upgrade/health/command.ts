@@ -3,8 +3,8 @@ import { quote } from '@perennial/domain/site-data/scripts/bash';
 import { wholeValue } from '@perennial/domain/upgrade/health/invariant';
 import type { Measurement } from '@perennial/domain/upgrade/health/rules';
 import type { Probe } from '@perennial/domain/upgrade/plan/rules';
-import { asEvidence, type Coded, msg, multiline } from '@perennial/messages/message';
-import { evidenceOf } from '../../evidence.ts';
+import { asEvidence, type Coded, msg } from '@perennial/messages/message';
+import { codedEvidence } from '../../evidence.ts';
 import type { QuestionAnswer } from '../ports.ts';
 import type { Measuring, ProbedSite } from './site.ts';
 
@@ -20,11 +20,8 @@ status=$?
 [ $status = 0 ] || exit $status
 wc -l <"$output" && sha256sum <"$output"`;
 
-export const commandFailure = ({ exitCode, output }: QuestionAnswer): Coded<'evidence'> => {
-  const head = msg('health.exitCode', { code: exitCode });
-  const shown = evidenceOf(head.message, output).slice(head.message.length + 1);
-  return asEvidence(shown === '' ? head : multiline([head, { message: shown }]));
-};
+export const commandFailure = ({ exitCode, output }: QuestionAnswer): Coded<'evidence'> =>
+  codedEvidence(msg('health.exitCode', { code: exitCode }), output);
 
 const hashedOutput = (answer: QuestionAnswer): Measurement => {
   const [, count, sum] = /^\s*(\d+)\s+([0-9a-f]{64})\b/.exec(answer.output) ?? [];
@@ -40,7 +37,7 @@ export const measureCommand = async (
 ): Promise<Measurement> => {
   const ask = (script: string) => target.ask({ script, planHash, env, timeoutMs }, waiting);
   const answer = await ask(run);
-  if (answer.exitCode !== 0) return commandFailure(answer);
+  if (answer.exitCode !== 0) return { ...commandFailure(answer), exitCode: answer.exitCode };
   const text = answer.output.trim();
   const evidence = msg('health.printed', { value: text });
   if (!whole) return { value: text, ...asEvidence(evidence) };

@@ -1,6 +1,7 @@
 import type { Measurement } from '@perennial/domain/upgrade/health/rules';
 import type { Probe } from '@perennial/domain/upgrade/plan/rules';
-import { asEvidence, msg } from '@perennial/messages/message';
+import { CodedError } from '@perennial/messages/coded-error';
+import { asEvidence, evidenceIn, msg } from '@perennial/messages/message';
 import { shownStatuses } from '../../probe/http.ts';
 import { runProbe } from '../../probe/run.ts';
 import { type ProbedSite, probeSiteOf } from './site.ts';
@@ -14,8 +15,9 @@ export const measureHttp = async (
   site: ProbedSite,
 ): Promise<Measurement> => {
   const probe = { ...rest, how, url: `site:${path}`, expectStatus, timeoutMs };
-  const { http, tookMs: ms, evidence: detail } = await runProbe(probe, probeSiteOf(site));
-  if (!http) throw new Error(detail);
+  const { http, tookMs: ms, ...result } = await runProbe(probe, probeSiteOf(site));
+  const detail = evidenceIn(result);
+  if (!http) throw new CodedError(detail);
   const { request: name, status, missing } = http;
   if (status === undefined)
     return { ...(missing && { pass: false }), ...asEvidence(msg('health.noResponse', { name, detail })) };

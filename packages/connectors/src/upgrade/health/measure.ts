@@ -1,10 +1,11 @@
 /** Takes one measurement with a plan's probe. An error gives a measurement without a value, with the reason as evidence. */
+
 import { measuredValue } from '@perennial/domain/upgrade/health/invariant';
 import type { Measurement } from '@perennial/domain/upgrade/health/rules';
 import type { Probe } from '@perennial/domain/upgrade/plan/rules';
-import { asEvidence, msg } from '@perennial/messages/message';
-import { reasonOf } from '../../errors.ts';
-import { evidenceOf } from '../../evidence.ts';
+import { evidenceIn, msg, withoutCode } from '@perennial/messages/message';
+import { causeOf } from '../../errors.ts';
+import { codedEvidence } from '../../evidence.ts';
 import { queryPrometheus } from '../../probe/prometheus.ts';
 import { measureCommand } from './command.ts';
 import { measureHttp } from './http.ts';
@@ -32,16 +33,15 @@ const byKind = (probe: Probe, site: ProbedSite, options: Measuring): Promise<Mea
 export const measure = async (probe: Probe, site: ProbedSite, options: Measuring): Promise<Measurement> => {
   options.signal.throwIfAborted();
   try {
-    const { value, evidence, ...rest } =
+    const { value, ...rest } =
       (await measureThroughAgent(probe, site, options)) ?? (await byKind(probe, site, options));
     return {
-      ...rest,
+      ...withoutCode('evidence', rest),
       ...(value !== undefined && { value: measuredValue(value) }),
-      evidence: evidenceOf(evidence),
+      ...codedEvidence(evidenceIn(rest)),
     };
   } catch (error) {
     options.signal.throwIfAborted();
-    const failure = msg('health.failed', { detail: reasonOf(error) });
-    return asEvidence({ ...failure, message: evidenceOf(failure.message) });
+    return codedEvidence(msg('health.failed', { detail: causeOf(error) }));
   }
 };

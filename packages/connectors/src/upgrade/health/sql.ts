@@ -1,7 +1,8 @@
 import { wholeValue } from '@perennial/domain/upgrade/health/invariant';
 import type { Measurement } from '@perennial/domain/upgrade/health/rules';
 import type { Probe } from '@perennial/domain/upgrade/plan/rules';
-import { asEvidence, msg } from '@perennial/messages/message';
+import { CodedError } from '@perennial/messages/coded-error';
+import { asEvidence, evidenceIn, msg } from '@perennial/messages/message';
 import { shownValue } from '../../probe/port.ts';
 import { runProbe } from '../../probe/run.ts';
 import { type Measuring, type ProbedSite, probeSiteOf } from './site.ts';
@@ -16,7 +17,7 @@ export const measureSql = async (
     anyRole: true,
   });
   const { rows, digest } = result;
-  if (!rows) throw new Error(result.evidence);
+  if (!rows) throw new CodedError(evidenceIn(result));
   const [first, ...others] = rows[0] ?? [];
   const evidence = asEvidence(msg('health.query', { value: shownValue(first) }));
   if (!digest) return typeof first === 'string' ? { value: first, ...evidence } : evidence;

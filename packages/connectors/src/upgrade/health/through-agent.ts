@@ -1,8 +1,10 @@
 /** The worker's side of a probe that a site's agent runs. */
+
 import { destinationOf } from '@perennial/domain/net/destination';
 import type { Measurement } from '@perennial/domain/upgrade/health/rules';
 import type { Probe } from '@perennial/domain/upgrade/plan/rules';
-import { asEvidence, english, msg } from '@perennial/messages/message';
+import { CodedError } from '@perennial/messages/coded-error';
+import { asEvidence, msg } from '@perennial/messages/message';
 import { askAgent } from '../agent/target.ts';
 import type { Measuring, ProbedSite } from './site.ts';
 
@@ -19,6 +21,12 @@ const needsAgent = ({ kind }: Probe, site: ProbedSite, whole: boolean): boolean 
   return kind === 'command' && whole;
 };
 
+/** Before protocol 4, an agent reports an exit code only in this sentence, whatever the catalogue says today. */
+const withExitCode = (measured: Measurement): Measurement => {
+  const [, code] = /^The command exited with code (\d+)\./.exec(measured.evidence) ?? [];
+  return code === undefined ? measured : { exitCode: Number(code), ...measured };
+};
+
 /** Returns undefined if the worker is to run the probe itself. */
 export const measureThroughAgent = async (
   probe: Probe,
@@ -28,8 +36,8 @@ export const measureThroughAgent = async (
   const { agent, planHash, env, url } = site;
   if (!agent || !needsAgent(probe, site, whole) || !(await agent.runsProbes())) return undefined;
   const answer = await askAgent(agent.box, { kind: 'probe', planHash, probe, whole, env, url }, waiting);
-  if (answer.measured) return answer.measured;
+  if (answer.measured) return withExitCode(answer.measured);
   if (answer.noDatabase)
     return hasConnection(site) ? undefined : { ...asEvidence(msg('health.agentNoDatabase')) };
-  throw new Error(answer.refused ?? answer.unavailable ?? english('site.agentUnexpected'));
+  throw new CodedError(answer.refused ?? answer.unavailable ?? msg('site.agentUnexpected'));
 };

@@ -1,6 +1,6 @@
 /** A target that runs steps through the site's journal, over any `Shell`. */
 import { createHash } from 'node:crypto';
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import { OrderRefused, SiteUnavailable } from '../errors.ts';
 import type { JournalOptions, Order, OrderOutcome, UpgradeTarget } from '../ports.ts';
 import { endOf, stepOutput } from '../redact.ts';
@@ -74,7 +74,7 @@ export const journalTarget = (
       const script = `df -Pk . | awk 'NR == 2 { printf "free=%.0f\\n", $4 * 1024 }'\n${facts ?? ''}`;
       const question = { script, planHash: '', env: {}, timeoutMs: 60_000 };
       const { exitCode, output } = await ask(question, waiting);
-      if (exitCode === timedOut) throw new SiteUnavailable(english('site.versionTimeout'));
+      if (exitCode === timedOut) throw new SiteUnavailable(msg('site.versionTimeout'));
       return parseFacts(output);
     },
     close: shell.close,

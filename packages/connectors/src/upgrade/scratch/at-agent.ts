@@ -1,6 +1,6 @@
 import type { AgentTask } from '@perennial/domain/upgrade/agent/task';
 import type { SitePart } from '@perennial/domain/upgrade/plan/hash';
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import type { AgentSite } from '../agent/probe.ts';
 import { OrderRefused } from '../errors.ts';
 import type { UpgradeTarget } from '../ports.ts';
@@ -17,7 +17,7 @@ export const placeOfTask = async (
 ): Promise<Place> => {
   if (scratch === undefined) return live;
   const copy = await openScratchCopy(live.target, { upgrade: scratch, recipe }, signal);
-  if (!copy.url && work.kind !== 'execute') throw new OrderRefused(english('scratch.gone'));
+  if (!copy.url && work.kind !== 'execute') throw new OrderRefused(msg('scratch.gone'));
   const { DATABASE_URL: _, ...secrets } = live.site?.secrets ?? {};
   const siteUrl = copyUrl(copy, live.site?.siteUrl ?? (work.kind === 'probe' ? work.url : undefined));
   return {

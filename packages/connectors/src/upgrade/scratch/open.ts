@@ -4,7 +4,7 @@ import { quote } from '@perennial/domain/site-data/scripts/bash';
 import { escapeRegExp } from '@perennial/domain/text/escape-regexp';
 import type { Recipe } from '@perennial/domain/upgrade/plan/rules';
 import { readyFile } from '@perennial/domain/upgrade/rehearsal/schema';
-import { english } from '@perennial/messages/message';
+import { msg, type Text } from '@perennial/messages/message';
 import { OrderRefused } from '../errors.ts';
 import { journalTarget } from '../journal/open.ts';
 import type { UpgradeTarget } from '../ports.ts';
@@ -19,13 +19,13 @@ const reach = async (shell: Shell, address: string): Promise<string> => {
   return url.href;
 };
 
-const refuse = (reason: string): Promise<never> => Promise.reject(new OrderRefused(reason));
+const refuse = (reason: Text | string): Promise<never> => Promise.reject(new OrderRefused(reason));
 
 const namesFolder = (script: string, folder: string): boolean =>
   !script.includes('PERENNIAL_SCRATCH') &&
   new RegExp(`(?<![\\w.})-])${escapeRegExp(folder)}(?![\\w.-])`).test(script);
 
-const gone = (): Promise<never> => refuse(english('scratch.gone'));
+const gone = (): Promise<never> => refuse(msg('scratch.gone'));
 
 /** `live` must run scripts itself; an agent opens the copy on its own side. */
 export const openScratchCopy = async (
@@ -43,7 +43,7 @@ export const openScratchCopy = async (
     [...stdout.matchAll(/^(\w+)=(.*)$/gm)].map(([, name = '', value = '']) => [name, value]),
   );
   const ready = readyFile.safeParse(variables).data;
-  const namesLive = english('scratch.namesLiveFolder', { folder });
+  const namesLive = msg('scratch.namesLiveFolder', { folder });
   const routed = (copy: Omit<UpgradeTarget, 'close'>): UpgradeTarget => ({
     execute: (order, waiting) => {
       const { id, run, check, undo } = order.step;

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { homedir } from 'node:os';
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import { SiteUnavailable } from '../errors.ts';
 import type { Shell } from './port.ts';
 import { textTail } from './tail.ts';
@@ -33,12 +33,11 @@ export const localShell = (): Shell => ({
       child.stdin.on('error', () => undefined);
       child.stdin.end(program);
       child.once('error', (error) =>
-        reject(new SiteUnavailable(english('site.noShell', { detail: error.message }), error)),
+        reject(new SiteUnavailable(msg('site.noShell', { detail: error.message }), error)),
       );
       child.once('close', (exitCode, by) => {
         signal.removeEventListener('abort', onAbort);
-        if (exitCode === null)
-          reject(new SiteUnavailable(english('site.shellKilled', { signal: String(by) })));
+        if (exitCode === null) reject(new SiteUnavailable(msg('site.shellKilled', { signal: String(by) })));
         else resolve({ exitCode, stdout: stdout.read(), stderr: stderr.read() });
       });
     }),

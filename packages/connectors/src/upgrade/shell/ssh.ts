@@ -1,6 +1,6 @@
 import type { Duplex } from 'node:stream';
 import type { SshLogin } from '@perennial/domain/upgrade/target/rules';
-import { english } from '@perennial/messages/message';
+import { msg, type Text } from '@perennial/messages/message';
 import type { Client, ClientChannel, ServerHostKeyAlgorithm } from 'ssh2';
 import { GuardedSocket } from '../../sql/guarded-socket.ts';
 import { SiteUnavailable } from '../errors.ts';
@@ -30,7 +30,7 @@ const connect = async ({ host, port = 22, user, key, hostKey, allow }: SshOption
   return new Promise((resolve, reject) => {
     const [kind = '', pinned] = hostKey.split(' ');
     const client = new ssh2.Client();
-    let fault: string | undefined;
+    let fault: Text | string | undefined;
     const fail = (error: Error): void =>
       reject(new SiteUnavailable(`${user}@${host}:${port}: ${fault ?? error.message}`, error));
     // Stays attached after connecting. Later errors reach callers through their channels.
@@ -46,7 +46,7 @@ const connect = async ({ host, port = 22, user, key, hostKey, allow }: SshOption
         algorithms: { serverHostKey: algorithms.get(kind) ?? [] },
         hostVerifier: (shown: Buffer) => {
           if (shown.toString('base64') === pinned) return true;
-          fault = english('site.hostKeyChanged', { kind });
+          fault = msg('site.hostKeyChanged', { kind });
           return false;
         },
         readyTimeout: 20_000,
@@ -92,7 +92,7 @@ const runOnChannel = (
     });
     channel.on('close', () => {
       signal.removeEventListener('abort', onAbort);
-      if (exitCode === undefined) reject(new SiteUnavailable(english('site.connectionLost')));
+      if (exitCode === undefined) reject(new SiteUnavailable(msg('site.connectionLost')));
       else resolve({ exitCode, stdout: stdout.read(), stderr: stderr.read() });
     });
     channel.end(program);
@@ -119,7 +119,7 @@ export const sshShell = (
       const connected = await client();
       const channel = await channelOf(connected).catch((error: unknown) => {
         connected.end();
-        throw new SiteUnavailable(english('site.shellRefused', { host: options.host }), error);
+        throw new SiteUnavailable(msg('site.shellRefused', { host: options.host }), error);
       });
       return runOnChannel(channel, program, waiting);
     },

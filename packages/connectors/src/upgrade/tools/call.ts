@@ -1,6 +1,6 @@
 /** Sends a tool call to the site's agent, or carries it out from the worker. */
 import type { ToolCall, ToolResults } from '@perennial/domain/upgrade/agent/tool-call';
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import { directSite } from '../../probe/site.ts';
 import { askAgent } from '../agent/target.ts';
 import { OrderRefused, SiteUnavailable } from '../errors.ts';
@@ -26,13 +26,13 @@ export const callTool = async (
   const directly = () => runTool({ plan, planHash, target, databases: databasesOf(probed) }, call, signal);
   // An agent reads its database only for a plan that says so.
   if (!agent || (call.tool === 'tables' && !plan.data)) return directly();
-  if (!(await agent.runsProbes())) throw new OrderRefused(english('data.oldAgent'));
+  if (!(await agent.runsProbes())) throw new OrderRefused(msg('data.oldAgent'));
   const { results, refused, unavailable } = await askAgent(
     agent.box,
     { kind: 'tool', planHash, call },
     { signal },
   );
   if (refused !== undefined) throw new OrderRefused(refused);
-  if (!results) throw new SiteUnavailable(unavailable ?? english('site.agentUnexpected'));
+  if (!results) throw new SiteUnavailable(unavailable ?? msg('site.agentUnexpected'));
   return call.tool === 'tables' && !results.tables ? directly() : results;
 };

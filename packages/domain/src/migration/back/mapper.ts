@@ -1,6 +1,6 @@
 /** One table's reverse mapping, derived from its forward mapping. */
 
-import { english, msg } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import { isComputed } from '../check/find.ts';
 import { UnusablePlan } from '../expression/cell.ts';
 import { clockOf } from '../expression/date.ts';
@@ -35,7 +35,7 @@ export type ReverseMapper = {
 
 const tableOf = (targets: readonly TableInfo[], name: string): TableInfo => {
   const found = tableNamed(targets, name);
-  if (found === undefined) throw new UnusablePlan(english('plan.targetLacksTable', { name }));
+  if (found === undefined) throw new UnusablePlan(msg('plan.targetLacksTable', { name }));
   return found;
 };
 
@@ -64,7 +64,7 @@ export const reverseMapperOf = ({ irreversible, ...spec }: ReverseSpec): Reverse
   const ways = reverseColumns(table.columns, target, context);
   const key = reverseKeyOf(table, source, target, forward.writes[0].upsertKey, ways);
   if (key === undefined)
-    throw new UnusablePlan(english('reverse.noSourceKey', { to: table.to, from: table.from }));
+    throw new UnusablePlan(msg('reverse.noSourceKey', { to: table.to, from: table.from }));
   const columns = ways
     .flatMap(({ to, put }) => (put === undefined ? [] : [{ to, at: written.indexOf(to), put }]))
     .toSorted((a, b) => a.put.rank - b.put.rank);

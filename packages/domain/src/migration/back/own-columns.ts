@@ -1,6 +1,6 @@
 /** Reverse mappings that the plan defines explicitly in `back`. */
 
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import { UnusablePlan } from '../expression/cell.ts';
 import { compileExpression } from '../expression/compile.ts';
 import { allExpressions } from '../expression/lookup.ts';
@@ -14,13 +14,13 @@ export type OwnColumn = { to: string; reads: ReadonlySet<string>; make: (now: Ce
 export const ownColumns = ({ to: target, back }: TablePlan, written: readonly string[]): OwnColumn[] => {
   if (!Array.isArray(back)) return [];
   const reader = new CellReader((table) => {
-    throw new UnusablePlan(english('reverse.lookup', { table }));
+    throw new UnusablePlan(msg('reverse.lookup', { table }));
   });
   return back.map(({ to, value }) => {
     const reads = new Set(allExpressions([value]).flatMap((one) => ('from' in one ? [one.from] : [])));
     const unknown = [...reads].find((name) => !written.includes(name));
     if (unknown !== undefined)
-      throw new UnusablePlan(english('reverse.notWritten', { table: target, column: unknown }));
+      throw new UnusablePlan(msg('reverse.notWritten', { table: target, column: unknown }));
     const evaluate = compileExpression(value, reader.scope);
     return { to, reads, make: (now) => reader.text(evaluate, now) };
   });

@@ -1,3 +1,5 @@
+import { CodedError } from '@perennial/messages/coded-error';
+import type { Text } from '@perennial/messages/message';
 import type { SourceRow } from '../row/rules.ts';
 import { Trace } from '../value/trace.ts';
 
@@ -21,8 +23,8 @@ export type Evaluate = (row: SourceRow, cell: Cell) => string | null;
 export type Holds = (row: SourceRow, cell: Cell) => boolean;
 
 /** A plan that cannot be carried out: `checkPlan` finds such faults beforehand, with their line. */
-export class UnusablePlan extends Error {
-  constructor(message: string) {
+export class UnusablePlan extends CodedError {
+  constructor(message: Text | string) {
     super(message);
     this.name = 'UnusablePlan';
   }

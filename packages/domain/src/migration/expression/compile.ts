@@ -1,6 +1,6 @@
 /** Expressions of a plan as functions of a row: built once for a table, called for every row. */
 
-import { english, msg } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import type { Expression } from '../plan/rules.ts';
 import { readNumber } from '../value/number-text.ts';
 import { type Evaluate, type Scope, UnusablePlan } from './cell.ts';
@@ -43,7 +43,7 @@ const part = ({ part: { separator, index } }: Of<'part'>, of: Evaluate): Evaluat
 const replace = ({ replace: { pattern: source, with: by } }: Of<'replace'>, of: Evaluate): Evaluate => {
   const pattern = compilePattern(source);
   if ('fault' in pattern)
-    throw new UnusablePlan(english('plan.unusablePattern', { pattern: source, detail: pattern.fault }));
+    throw new UnusablePlan(msg('plan.unusablePattern', { pattern: source, detail: pattern.fault }));
   return (row, cell) => {
     const text = of(row, cell);
     return text === null ? null : pattern.replace(text, by);
@@ -55,7 +55,7 @@ const lookup = (
   key: readonly Evaluate[],
   mapOf: Scope['targetLookup'],
 ): Evaluate => {
-  if (mapOf === undefined) throw new UnusablePlan(english('mapping.forwardOnly'));
+  if (mapOf === undefined) throw new UnusablePlan(msg('mapping.forwardOnly'));
   const map = mapOf(table, by, value);
   return (row, cell) => {
     const parts: string[] = [];
@@ -78,7 +78,7 @@ const lookup = (
 };
 
 const newId = (table: string | undefined, key: readonly Evaluate[], { id }: Scope): Evaluate => {
-  if (id === undefined) throw new UnusablePlan(english('mapping.forwardOnly'));
+  if (id === undefined) throw new UnusablePlan(msg('mapping.forwardOnly'));
   return (row, cell) => {
     const parts = key.map((one) => one(row, cell));
     if (!parts.every((text) => text !== null)) return null;
@@ -106,7 +106,7 @@ const codes = ({ codes: { map, else: otherwise = 'reject' } }: Of<'codes'>, of: 
 
 const convert = ({ convert: { factor, scale } }: Of<'convert'>, of: Evaluate): Evaluate => {
   const by = readNumber(factor);
-  if (by === undefined) throw new UnusablePlan(english('plan.badFactor', { factor }));
+  if (by === undefined) throw new UnusablePlan(msg('plan.badFactor', { factor }));
   const times = converter(by, scale);
   return (row, cell) => {
     const text = of(row, cell);

@@ -1,4 +1,4 @@
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import type { Condition, Expression } from '../plan/rules.ts';
 import { checkers } from '../rule/check/checkers.ts';
 import { type Evaluate, type Holds, UnusablePlan } from './cell.ts';
@@ -18,7 +18,7 @@ export const compileCondition = (condition: Condition, operand: (e: Expression) 
     conditions.map((one) => compileCondition(one, operand));
   if ('equals' in condition) {
     const [left, right] = condition.equals.map(operand);
-    if (left === undefined || right === undefined) throw new UnusablePlan(english('plan.equalsArity'));
+    if (left === undefined || right === undefined) throw new UnusablePlan(msg('plan.equalsArity'));
     return (row, cell) => {
       const text = left(row, cell);
       return text !== null && text === right(row, cell);
@@ -32,7 +32,7 @@ export const compileCondition = (condition: Condition, operand: (e: Expression) 
     const pattern = compilePattern(condition.matches.pattern);
     if ('fault' in pattern)
       throw new UnusablePlan(
-        english('plan.unusablePattern', { pattern: condition.matches.pattern, detail: pattern.fault }),
+        msg('plan.unusablePattern', { pattern: condition.matches.pattern, detail: pattern.fault }),
       );
     return ofValue(operand(condition.matches.value), pattern.test);
   }

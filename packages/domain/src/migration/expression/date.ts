@@ -1,4 +1,4 @@
-import { english, msg } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import { isTimeZone } from '../../calendar/zone.ts';
 import type { Expression } from '../plan/rules.ts';
 import { dateText, eraText, Moment, offsetText, timeText } from '../value/moment.ts';
@@ -11,7 +11,7 @@ type DateExpression = Extract<Expression, { date: unknown }>['date'];
 
 export const clockOf = (zone: string | undefined): ZoneClock | undefined => {
   if (zone === undefined) return undefined;
-  if (!isTimeZone(zone)) throw new UnusablePlan(english('calendar.unknownZone', { tz: zone }));
+  if (!isTimeZone(zone)) throw new UnusablePlan(msg('calendar.unknownZone', { tz: zone }));
   return zoneClock(zone);
 };
 
@@ -19,7 +19,7 @@ export const clockOf = (zone: string | undefined): ZoneClock | undefined => {
 export const compileDate = ({ format, zone, zero }: DateExpression, of: Evaluate): Evaluate => {
   const compiled = compileDateFormat(format);
   if ('fault' in compiled)
-    throw new UnusablePlan(english('plan.unusableFormat', { format, why: compiled.fault }));
+    throw new UnusablePlan(msg('plan.unusableFormat', { format, why: compiled.fault }));
   const clock = clockOf(zone);
   const moment = new Moment();
   return (row, cell) => {

@@ -1,6 +1,6 @@
 /** The mapping of one table, built from plan and schemas: source rows in, rows as the target prints them out. */
 
-import { english, labelled } from '@perennial/messages/message';
+import { labelled, msg } from '@perennial/messages/message';
 import { isComputed } from '../check/find.ts';
 import { Cell, type Evaluate, type Scope, UnusablePlan } from '../expression/cell.ts';
 import { compileExpression } from '../expression/compile.ts';
@@ -55,7 +55,7 @@ type Target = Writes & { made: readonly Made[] };
 
 const tableOf = (targets: readonly TableInfo[], name: string): TableInfo => {
   const found = tableNamed(targets, name);
-  if (found === undefined) throw new UnusablePlan(english('plan.targetLacksTable', { name }));
+  if (found === undefined) throw new UnusablePlan(msg('plan.targetLacksTable', { name }));
   return found;
 };
 
@@ -68,7 +68,7 @@ const targetOf = (
 ): Target => {
   const missing = key.find((column) => !plans.some((plan) => plan.to === column));
   if (missing !== undefined)
-    throw new UnusablePlan(english('plan.keyUnmapped', { table: info.name, column: missing }));
+    throw new UnusablePlan(msg('plan.keyUnmapped', { table: info.name, column: missing }));
   const rest = plans.filter((plan) => !key.includes(plan.to));
   const ordered = [...key.flatMap((column) => plans.filter((plan) => plan.to === column)), ...rest];
   const mapped = info.columns.filter(
@@ -126,7 +126,7 @@ export const mapperOf = ({
     (maps: MapperSpec['lookups']): Scope['lookup'] =>
     (name, by, value) => {
       const map = maps?.get(lookupId(name, by, value));
-      if (map === undefined) throw new UnusablePlan(english('plan.lookupNotLoaded', { value, name }));
+      if (map === undefined) throw new UnusablePlan(msg('plan.lookupNotLoaded', { value, name }));
       return map;
     };
   const scope: Scope = {
@@ -144,7 +144,7 @@ export const mapperOf = ({
   const compile = (within: Scope) => (plan: ColumnPlan, info: TableInfo) => {
     const column = info.columns.find((one) => one.name === plan.to);
     if (column === undefined)
-      throw new UnusablePlan(english('plan.noColumn', { table: info.name, column: plan.to }));
+      throw new UnusablePlan(msg('plan.noColumn', { table: info.name, column: plan.to }));
     const { from, printed, untouched } = passingOf(plan, column, known) ?? {};
     const origin = 'from' in plan.value ? columns.infoOf(plan.value.from) : undefined;
     const convert = origin && conversionOf(origin, column)?.forward;

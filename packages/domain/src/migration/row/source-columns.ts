@@ -1,4 +1,4 @@
-import { english, type Message, msg } from '@perennial/messages/message';
+import { type Message, msg } from '@perennial/messages/message';
 import { type Evaluate, UnusablePlan } from '../expression/cell.ts';
 import type { ApplyFixes } from '../rule/compile.ts';
 import type { ColumnInfo, TableInfo } from '../schema-info/rules.ts';
@@ -44,7 +44,7 @@ export class SourceColumns {
     const there = this.names.indexOf(name);
     if (there !== -1) return there;
     if (!this.infoOf(name))
-      throw new UnusablePlan(english('plan.noColumn', { table: this.#source.name, column: name }));
+      throw new UnusablePlan(msg('plan.noColumn', { table: this.#source.name, column: name }));
     return this.names.push(name) - 1;
   }
 

@@ -1,6 +1,6 @@
 /** Compiles cleansing rules. Fixes change a value and record that; conditions only test it. */
 
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import { type Cell, type Evaluate, type Holds, UnusablePlan } from '../expression/cell.ts';
 import { compileCondition } from '../expression/condition.ts';
 import type { Expression, Rule, RuleAction } from '../plan/rules.ts';
@@ -39,7 +39,7 @@ export const compileFixes = (rules: readonly Rule[], kind: ValueKind): ApplyFixe
 /** Fixes of a whole table, for every text read from the source. */
 export const compileTableFixes = (rules: readonly Rule[]): ApplyFixes | undefined => {
   const misplaced = rules.find((rule) => 'default' in rule);
-  if (misplaced !== undefined) throw new UnusablePlan(english('plan.defaultOnTable', { id: misplaced.id }));
+  if (misplaced !== undefined) throw new UnusablePlan(msg('plan.defaultOnTable', { id: misplaced.id }));
   return compileFixes(rules, 'text');
 };
 

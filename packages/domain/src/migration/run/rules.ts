@@ -71,10 +71,9 @@ export type Finding = Coded<'evidence'> & {
 
 export type Blocker = FlowBlocker & { table?: string };
 
-export type AcceptedRisk = {
+export type AcceptedRisk = Coded<'evidence'> & {
   table?: string;
   finding: string;
-  evidence: string;
   /** The approval or the signature that accepts it. */
   signedBy: string;
   by: string;
@@ -135,7 +134,7 @@ export const isLimited = ({ lanes, rowsPerSecond }: Limits): boolean =>
 export type Throttle = Limits & { seq: number; at: number; by: Pick<Actor, 'id' | 'kind'> };
 
 /** A worker's reason why a copy, or the profile (no `table`), is waiting or throttled. */
-export type HoldUp = { table?: string; reason: string };
+export type HoldUp = Coded<'reason'> & { table?: string };
 
 export const cutoverSteps = [
   'freeze',
@@ -174,7 +173,7 @@ export type Cutover = {
   /** Its workflow was lost, so `undo` may list compensations that are not needed. */
   interrupted?: true;
   /** Why it is being, or was, undone. */
-  backOut?: { reason: string; at: number; endedAt?: number };
+  backOut?: Coded<'reason'> & { at: number; endedAt?: number };
 };
 
 export const rollbackSteps = [
@@ -213,7 +212,7 @@ export type Rollback = {
   /** Its workflow was lost, and it is not known yet whether users have been switched back. */
   interrupted?: true;
   /** Set while a cancelled rollback unfreezes the new system. */
-  off?: { reason: string; at: number };
+  off?: Coded<'reason'> & { at: number };
   /** From the freeze until the old system was in service. */
   downtimeMs?: number;
   endedAt?: number;

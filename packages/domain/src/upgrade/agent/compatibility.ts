@@ -1,4 +1,6 @@
+import { withoutCode } from '@perennial/messages/message';
 import type { Probe, UpgradePlan } from '../plan/rules.ts';
+import type { AgentAnswer } from './task.ts';
 
 const firstSteps = ['backup', 'restoreCheck', 'snapshot', 'drain', 'apply', 'migrate'];
 const firstProbeFields = ['kind', 'path', 'expectStatus', 'expectText', 'query', 'url'];
@@ -20,3 +22,10 @@ export const needsCurrentAgent = ({
   data !== undefined ||
   Object.keys(recipe).some((name) => !firstSteps.includes(name)) ||
   [...checks, ...regression, ...invariants].some(({ probe }) => isNewProbe(probe));
+
+/** Before protocol 4, the vendor rejects a measurement with codes. It ignores those of a check's result. */
+export const answerFor = (vendorProtocol: number, answer: AgentAnswer): AgentAnswer => {
+  if (vendorProtocol >= 4 || !answer.measured) return answer;
+  const { exitCode: _, ...measured } = withoutCode('evidence', answer.measured);
+  return { ...answer, measured };
+};

@@ -5,7 +5,7 @@ import { closed } from '../../input/closed.ts';
 import { notWindowsPath } from '../../input/not-windows.ts';
 import { rule } from '../../input/rule.ts';
 import { webUrl } from '../../input/web-url.ts';
-import { probeInputs, probeResult, scheduledResult } from '../../probe/schema.ts';
+import { evidenceCode, probeInputs, probeResult, scheduledResult } from '../../probe/schema.ts';
 import { reasonText } from '../../reason/schema.ts';
 import { registerId } from '../../register/schema.ts';
 import { reachedDatabase } from '../../site-data/identity.ts';
@@ -45,6 +45,8 @@ const answer: z.ZodType<AgentAnswer> = z.strictObject({
       value: z.string().optional(),
       pass: z.boolean().optional(),
       evidence: output,
+      ...evidenceCode,
+      exitCode: z.int().optional(),
       digest: z.strictObject({ count: z.int().min(0), hash: sha256, text: z.string().optional() }).optional(),
     })
     .optional(),

@@ -1,4 +1,4 @@
-import { type Message, msg, type Text } from '@perennial/messages/message';
+import { type Message, msg, type Text, textsOf } from '@perennial/messages/message';
 import type { DataNames } from '../../site-data/rules.ts';
 import { type TableDifference, tableDifferences } from './differences.ts';
 import type { FileListing, TableChecksums } from './schema.ts';
@@ -28,10 +28,10 @@ export type DataChanges = Pick<DataReading, 'files'> & Unread & { tables: TableD
 
 /** The distinct failures and gaps of the readings, with their codes. */
 export const unreadIn = (...readings: DataReading[]): Unread => {
-  const known = new Map(readings.flatMap(({ messages = [] }) => messages).map((one) => [one.message, one]));
-  const textsOf = (kind: keyof Unread): Text[] =>
-    [...new Set(readings.flatMap((one) => one[kind]))].map((message) => known.get(message) ?? { message });
-  return { failures: textsOf('failures'), gaps: textsOf('gaps') };
+  const known = readings.flatMap(({ messages = [] }) => messages);
+  const distinct = (kind: keyof Unread): Text[] =>
+    textsOf([...new Set(readings.flatMap((one) => one[kind]))], known);
+  return { failures: distinct('failures'), gaps: distinct('gaps') };
 };
 
 export const changesBetween = (earlier: DataReading | undefined, now: DataReading): DataChanges => {

@@ -9,7 +9,13 @@ import type { HealthCheck, Invariant } from '../plan/rules.ts';
  * One probe result. `pass` is the probe's own verdict, e.g. from an HTTP status. Without `pass` or `value` the
  * measurement failed, and `evidence` says why.
  */
-export type Measurement = Coded<'evidence'> & { value?: string; pass?: boolean; digest?: ResultDigest };
+export type Measurement = Coded<'evidence'> & {
+  value?: string;
+  pass?: boolean;
+  digest?: ResultDigest;
+  /** Of a command that failed. */
+  exitCode?: number;
+};
 
 /** `value`: the median of numbers, else the last text. A later check, or the same invariant, is compared with it. */
 export type HealthResult = Coded<'evidence'> & { id: string; verdict: Verdict; value?: string };

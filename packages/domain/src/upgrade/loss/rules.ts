@@ -1,5 +1,7 @@
 /** The users' writes that a rollback discards. Instants are epoch ms. */
 
+import type { Text } from '@perennial/messages/plain';
+
 export type TableLoss = {
   name: string;
   /** Its rows when users came back, and when the loss was counted. */
@@ -32,6 +34,8 @@ export type Loss = {
   unknown: string[];
   /** What the safety copy will lack, as found while users were online. */
   warnings?: string[];
+  /** The codes of `unknown` and `warnings`. Never add them to a stored loss: its signatures cover every field. */
+  messages?: Text[];
   /** Where the discarded data was saved. */
   backup?: string;
 };

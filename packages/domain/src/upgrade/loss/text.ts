@@ -1,4 +1,4 @@
-import { msg, type Text } from '@perennial/messages/message';
+import { messagesFor, msg, type Text, textsOf } from '@perennial/messages/message';
 import { type FileChanges, fileCount, type Loss, type TableLoss } from './rules.ts';
 
 const tableLine = ({ name, before, now, written, columns }: TableLoss): Text => {
@@ -21,9 +21,17 @@ export const lossLines = ({
   files,
   unknown,
   warnings = [],
+  messages,
 }: Omit<Loss, 'since' | 'countedAt'>): Text[] => [
   ...tables.map(tableLine),
   ...(moreTables ? [msg('data.moreTables', { count: moreTables })] : []),
   ...(files && fileCount(files) > 0 ? [filesLine(files)] : []),
-  ...[...unknown, ...warnings].map((message) => ({ message })),
+  ...textsOf([...unknown, ...warnings], messages),
 ];
+
+/** Puts `texts` at the start of one of the loss's lists. */
+export const withLines = (loss: Loss, list: 'unknown' | 'warnings', texts: readonly Text[]): Loss => ({
+  ...loss,
+  [list]: [...texts.map(({ message }) => message), ...(loss[list] ?? [])],
+  ...messagesFor([...texts, ...(loss.messages ?? [])]),
+});

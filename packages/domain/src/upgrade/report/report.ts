@@ -1,6 +1,14 @@
 /** The upgrade report: approvals and each site's outcome. Instants are epoch ms, durations ms. */
 
-import { asEvidence, type Coded, english, evidenceIn } from '@perennial/messages/message';
+import {
+  asEvidence,
+  type Coded,
+  english,
+  evidenceIn,
+  fromField,
+  msg,
+  toField,
+} from '@perennial/messages/message';
 import type { ApprovalRecord, Preset, Signed } from '../../approval/rules.ts';
 import { dueOf } from '../../flow/phase-clock/rules.ts';
 import type { GateApproval, PhaseClock } from '../../flow/rules.ts';
@@ -30,7 +38,7 @@ export type ReportedSite = Pick<SiteUpgrade, 'site' | 'customer' | 'wave' | 'fro
   verdicts: Record<Verdict, number>;
   /** Findings accepted as risks. */
   accepted: { id: string; by: string; reason: string }[];
-  rollback?: { cause: RollbackCause; reason: string; verdict?: Verdict; comparison?: Comparison };
+  rollback?: Coded<'reason'> & { cause: RollbackCause; verdict?: Verdict; comparison?: Comparison };
   /** The comparison of its data after the upgrade, with what it covered. */
   comparison?: Coded<'evidence'> & { warning?: true };
 };
@@ -111,7 +119,7 @@ const reportSite = (record: SiteUpgrade): ReportedSite => {
       ? {
           rollback: {
             cause: rollback.cause,
-            reason: rollback.reason,
+            ...toField('reason', fromField('reason', rollback)),
             ...(rollback.verdict === undefined ? {} : { verdict: rollback.verdict }),
             ...(rollback.comparison && { comparison: rollback.comparison }),
           },
@@ -153,6 +161,7 @@ const uncountedLossOf = (record: SiteUpgrade): ReportedLoss[] => {
       countedAt: restoredAt,
       tables: [],
       unknown: [english('data.uncounted')],
+      messages: [msg('data.uncounted')],
     },
   ];
 };

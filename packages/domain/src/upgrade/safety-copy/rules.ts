@@ -1,5 +1,7 @@
 /** The safety copy: a site's data as it was just before a rollback replaced it. Instants are epoch ms, durations ms. */
 
+import type { Text } from '@perennial/messages/plain';
+
 /** The name of the action, and the id of its result among a site's steps. */
 export const copyCheck = 'site.copy';
 
@@ -23,6 +25,8 @@ export type SafetyCopy = {
   location?: string;
   /** What the copy lacks, or why there is none. */
   caveats: string[];
+  /** Their codes. */
+  messages?: Text[];
 };
 
 export type CopyProgress = {

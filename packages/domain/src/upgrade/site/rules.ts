@@ -62,7 +62,7 @@ export type StepRun = Coded<'evidence'> & {
 export const stallCauses = ['upgrade', 'site', 'worker'] as const;
 
 /** Why the current step is stalled and being retried. */
-export type Stall = {
+export type Stall = Coded<'what'> & {
   by: (typeof stallCauses)[number];
   /** The other upgrade's number, or the error message (at most 300 characters). */
   what: string;
@@ -82,11 +82,10 @@ export const dataCheck = 'site.data';
 /** The data after a rollback, compared with the data before. `evidence` says what was covered. */
 export type Comparison = Coded<'evidence'> & { verdict: Verdict };
 
-export type SiteRollback = {
+export type SiteRollback = Coded<'reason'> & {
   cause: RollbackCause;
   /** Default: the vendor. */
   causedBy?: RollbackParty;
-  reason: string;
   calledAt: number;
   by?: Pick<Actor, 'id' | 'kind'>;
   /** Steps to undo, in start order. */
@@ -114,13 +113,13 @@ export type SiteRollback = {
 
 export type PastRollback = Pick<
   SiteRollback,
-  'cause' | 'reason' | 'calledAt' | 'endedAt' | 'verdict' | 'loss' | 'approval'
+  'cause' | keyof Coded<'reason'> | 'calledAt' | 'endedAt' | 'verdict' | 'loss' | 'approval'
 >;
 
 /** A rollback that may discard users' writes. It waits while they are counted, and then for signatures. */
 export type HeldRollback = Pick<
   SiteRollback,
-  'cause' | 'causedBy' | 'reason' | 'calledAt' | 'by' | 'now' | 'loss' | 'approval'
+  'cause' | 'causedBy' | keyof Coded<'reason'> | 'calledAt' | 'by' | 'now' | 'loss' | 'approval'
 > & {
   /** The outcome that the site returns to if the rollback is withdrawn. */
   after?: SiteOutcome;

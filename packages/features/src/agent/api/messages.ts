@@ -5,7 +5,12 @@ import { DomainError } from '@perennial/domain/errors';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { bindingOf, isPlanned } from '@perennial/domain/upgrade/agent/authorize';
 import { isSignedBy } from '@perennial/domain/upgrade/agent/keys';
-import { type AgentRefusal, protocolHeader, signatureHeader } from '@perennial/domain/upgrade/agent/rules';
+import {
+  type AgentRefusal,
+  agentProtocol,
+  protocolHeader,
+  signatureHeader,
+} from '@perennial/domain/upgrade/agent/rules';
 import {
   type AgentMessage,
   type AgentReply,
@@ -150,7 +155,11 @@ export const agentMessageRoute = (app: App, deps: MessageDeps): void => {
         ...(await checkSetFor(store, agent, message)),
       };
       const body = JSON.stringify(reply);
-      return c.body(body, 200, { 'content-type': 'application/json', [signatureHeader]: sign(body) });
+      return c.body(body, 200, {
+        'content-type': 'application/json',
+        [signatureHeader]: sign(body),
+        [protocolHeader]: String(agentProtocol),
+      });
     },
   });
 };

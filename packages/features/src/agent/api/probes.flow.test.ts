@@ -5,6 +5,7 @@ import { measure } from '@perennial/connectors/upgrade/health/measure';
 import { protocolHeader } from '@perennial/domain/upgrade/agent/rules';
 import { planHash } from '@perennial/domain/upgrade/plan/hash';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
+import { asEvidence, msg } from '@perennial/messages/message';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { approve, aSiteAgent } from '../../testing/site-agents.ts';
 import { openWorld, type World } from '../../testing/world.ts';
@@ -14,9 +15,10 @@ const database = { kind: 'sql', query: 'select current_database()' };
 const few = { kind: 'sql', query: 'select generate_series(1, 2)' };
 const many = { kind: 'sql', query: "select generate_series(1, 3000), repeat('x', 500)" };
 const long = { kind: 'command', run: 'seq 9000' };
+const absent = { kind: 'command', run: 'exit 127' };
 const plan = aPlan({
   checks: [login, database].map((probe, i) => ({ id: `check-${i}`, probe })),
-  invariants: [few, many, long].map((probe, i) => ({ id: `invariant-${i}`, probe })),
+  invariants: [few, many, long, absent].map((probe, i) => ({ id: `invariant-${i}`, probe })),
 });
 
 let world: World;
@@ -92,4 +94,21 @@ test('an agent of an earlier release is given no probe', async () => {
     world.app.request(url, { ...init, headers });
   const run = await start({ fetch, site: { env: { DATABASE_URL: server.url } } });
   expect((await run(database, direct)).value).toBe('template1');
+});
+
+test('a measurement has its codes, and still arrives after the vendor goes back to an earlier release', async () => {
+  let isEarlier = false;
+  const fetch = async (url, init) => {
+    const fields = JSON.parse(init.body).answers.flatMap(({ measured = {} }) => Object.keys(measured));
+    if (isEarlier && fields.some((name) => !['value', 'pass', 'evidence', 'digest'].includes(name)))
+      return new Response('unknown field', { status: 422 });
+    const response = await world.app.request(url, init);
+    if (isEarlier) response.headers.delete(protocolHeader);
+    return response;
+  };
+  const run = await start({ fetch, retryMs: 10 });
+  const text = msg('health.exitCode', { code: 127 });
+  expect(await run(absent, { whole: true })).toEqual({ ...asEvidence(text), exitCode: 127 });
+  isEarlier = true;
+  expect(await run(absent, { whole: true })).toEqual({ evidence: text.message, exitCode: 127 });
 });

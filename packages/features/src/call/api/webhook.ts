@@ -45,7 +45,7 @@ export const callWebhook: Routes = (app, deps) => {
       const event = await jsonOf(c)
         .then((json) => parseJson(callEvent, json))
         .catch(async (e: unknown) => {
-          if (e instanceof DomainError) await store.channels.report(channel, e.message);
+          if (e instanceof DomainError) await store.channels.report(channel, e.text);
           throw e;
         });
       const call = await store.calls.record(channel, event, c.var.receivedAt);

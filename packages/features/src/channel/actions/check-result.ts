@@ -1,9 +1,11 @@
 /** What the tests of all kinds of channel share. */
+
 import { setTimeout as wait } from 'node:timers/promises';
+import { CodedError } from '@perennial/messages/coded-error';
 import type { IntakeDeps } from '../../api-deps.ts';
 
 /** Nothing failed, but the test could not show that the channel works. The channel's health is left as it is. */
-export class Inconclusive extends Error {}
+export class Inconclusive extends CodedError {}
 
 /** Repeats `check` while it is inconclusive, until the time for a test is up. */
 export const untilConclusive = async (

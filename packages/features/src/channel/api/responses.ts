@@ -1,5 +1,5 @@
 import { channelKindNames } from '@perennial/domain/channel/schema';
-import { instant, jsonObject, model } from '@perennial/service-kit/response';
+import { codeFields, instant, jsonObject, model } from '@perennial/service-kit/response';
 import { z } from 'zod';
 
 export const channelSchema = model('Channel', {
@@ -14,6 +14,7 @@ export const channelSchema = model('Channel', {
     okAt: instant.optional(),
     failedAt: instant.optional(),
     error: z.string().optional().describe('Present while the last attempt has failed'),
+    ...codeFields('error'),
   }),
 });
 

@@ -1,11 +1,13 @@
 /** The test buttons of the mail channels. */
+
 import { randomBytes } from 'node:crypto';
 import { openMailbox } from '@perennial/channels/email/imap';
 import { withPreset } from '@perennial/domain/channel/kinds/email';
 import type { OpenChannel } from '@perennial/domain/channel/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { CodedError } from '@perennial/messages/coded-error';
 import { mailMessages } from '@perennial/messages/mail';
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import { notify } from '@perennial/store/delivery/notify';
 import type { Delivery } from '@perennial/store/ports';
 import type { IntakeDeps } from '../../api-deps.ts';
@@ -13,11 +15,11 @@ import { Inconclusive, untilConclusive } from '../../channel/actions/check-resul
 import type { MailChannel } from '../actions/mailboxes.ts';
 
 const whyMissing = ({ state, attempts, lastError: detail, address }: Delivery, code: string): Error => {
-  if (state === 'sent') return new Inconclusive(english('email.test.notBack', { code, address }));
-  if (detail === undefined) return new Inconclusive(english('email.test.queued'));
+  if (state === 'sent') return new Inconclusive(msg('email.test.notBack', { code, address }));
+  if (detail === undefined) return new Inconclusive(msg('email.test.queued'));
   return state === 'parked' || attempts > 0
-    ? new Error(english('email.test.failed', { detail }))
-    : new Inconclusive(english('email.test.paused', { detail }));
+    ? new CodedError(msg('email.test.failed', { detail }))
+    : new Inconclusive(msg('email.test.paused', { detail }));
 };
 
 /**
@@ -27,7 +29,7 @@ const whyMissing = ({ state, attempts, lastError: detail, address }: Delivery, c
 export const checkRoundTrip = async (channel: MailChannel, deps: IntakeDeps, scope: Scope): Promise<void> => {
   const { store, now } = deps;
   const { tenant, id, kind, name, settings } = channel;
-  if (!channel.enabled) throw new Inconclusive(english('email.test.disabled'));
+  if (!channel.enabled) throw new Inconclusive(msg('email.test.disabled'));
   const locale = (await store.registers.get(scope, 'people', scope.actor.id))?.locale ?? 'zh-CN';
   const t = mailMessages(locale);
   const code = randomBytes(6).toString('hex');
@@ -44,11 +46,11 @@ export const checkRoundTrip = async (channel: MailChannel, deps: IntakeDeps, sco
   await untilConclusive(deps, async () => {
     // The listener skips mail that arrives before its first connection.
     if (kind === 'imap' && !(await store.channels.open(channel))?.health.okAt)
-      throw new Inconclusive(english('email.test.notListening'));
+      throw new Inconclusive(msg('email.test.notListening'));
     const [delivery] = (await store.deliveries.list(scope, { ticket: about, limit: 1 })).items;
     if (!delivery) {
       await store.deliveries.queue(mail);
-      throw new Inconclusive(english('email.test.queued'));
+      throw new Inconclusive(msg('email.test.queued'));
     }
     const { items } = await store.inbound.list(scope, { channel: 'email', limit: 50 });
     if (!items.some(({ source, subject, bounce }) => source === id && !bounce && subject?.includes(code)))

@@ -4,7 +4,7 @@ import type { MigrationReport } from '@perennial/domain/migration/report/rules';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { type Verdict, verdictOf } from '@perennial/domain/migration/verdict/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { english, msg } from '@perennial/messages/message';
+import { english, msg, type Text, toField } from '@perennial/messages/message';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
@@ -18,10 +18,10 @@ const body = z.strictObject({
 });
 
 /** Why the databases say nothing any more, and what is left to do. */
-const gone = ({ no, outcome }: MigrationRecord): string | undefined => {
+const gone = ({ no, outcome }: MigrationRecord): Text | undefined => {
   const rest = msg('proof.trailOnly', { no });
-  if (outcome === 'rolled-back') return english('proof.rolledBack', { remedy: rest });
-  return outcome === 'aborted' ? english('proof.aborted', { remedy: rest }) : undefined;
+  if (outcome === 'rolled-back') return msg('proof.rolledBack', { remedy: rest });
+  return outcome === 'aborted' ? msg('proof.aborted', { remedy: rest }) : undefined;
 };
 
 const inServiceSince = ({ cutover, outcome }: MigrationRecord): { inService?: { ended: boolean } } =>
@@ -112,7 +112,7 @@ export const proveRoute: Routes = (app, deps) => {
       const verdict = differences.length + faults.length > 0 ? 'failed' : databases;
       const { no, planHash } = record;
       const told = { no, planHash, report: hash, verdict, differences, faults };
-      return c.json({ ...proof, ...told, ...(why === undefined ? {} : { why }) });
+      return c.json({ ...proof, ...told, ...(why && toField('why', why)) });
     },
   });
 };

@@ -1,10 +1,13 @@
 /** One attempt to page one person on one channel. */
+
 import { type Channel, RateLimited } from '@perennial/channels/port';
 import { pageText } from '@perennial/compose/paging';
 import { addressOn } from '@perennial/domain/notice/channel';
 import type { PageAttempt, PageChannel, Paging } from '@perennial/domain/paging/rules';
 import type { Person } from '@perennial/domain/register/schema';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { errorText } from '@perennial/messages/coded-error';
+import { type Coded, toField } from '@perennial/messages/message';
 import { notify } from '@perennial/store/delivery/notify';
 import type { Delivery } from '@perennial/store/ports';
 import type { UseCaseDeps } from '../../deps.ts';
@@ -17,7 +20,7 @@ export type PagingDeps = Omit<UseCaseDeps, 'wake'> & {
 type Step = { paging: Paging; ticket: TicketRecord | undefined; person: Person; channel: PageChannel };
 
 /** `waits`: the person gets time to acknowledge before the next step. */
-type Sent = Pick<PageAttempt, 'result' | 'error'> & { waits: boolean; deliveries?: Delivery[] };
+type Sent = Pick<PageAttempt, 'result' | keyof Coded<'error'>> & { waits: boolean; deliveries?: Delivery[] };
 
 /** A limit that ends this soon is one per minute: the person has just been paged about something else. */
 const justPagedMs = 90_000;
@@ -61,9 +64,9 @@ export const sendPage = async (
     return { result: 'sent', waits: true };
   } catch (e) {
     // Whatever is wrong with one channel, even credentials that cannot be read, must not stop the others.
-    const error = e instanceof Error ? e.message : String(e);
-    deps.logger.warn({ tenant, paging: id, channel, error }, 'failed to send the page');
-    if (!(e instanceof RateLimited)) return { result: 'failed', error, waits: false };
+    const error = errorText(e);
+    deps.logger.warn({ tenant, paging: id, channel, error: error.message }, 'failed to send the page');
+    if (!(e instanceof RateLimited)) return { result: 'failed', ...toField('error', error), waits: false };
     // Otherwise the second P1 of a flood would run through the whole chain at once.
     return { result: 'limited', waits: (e.retryAfterMs ?? 0) <= justPagedMs };
   }

@@ -5,7 +5,8 @@ import { placeCall, sendSms } from '@perennial/channels/aliyun/send';
 import { guardedFetch } from '@perennial/channels/guarded-fetch';
 import type { OpenChannel } from '@perennial/domain/channel/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { english } from '@perennial/messages/message';
+import { CodedError } from '@perennial/messages/coded-error';
+import { msg } from '@perennial/messages/message';
 import type { IntakeDeps } from '../../api-deps.ts';
 import { Inconclusive, untilConclusive } from '../../channel/actions/check-result.ts';
 
@@ -19,7 +20,7 @@ export const checkAliyun = async (
   const to =
     channel.settings.testPhone ??
     (await store.registers.get(scope, 'people', scope.actor.id))?.contacts.phone;
-  if (!to) throw new Error(english('sender.noTestPhone'));
+  if (!to) throw new CodedError(msg('sender.noTestPhone'));
   const api = aliyunApi(guardedFetch({ allow }), now);
   const message = { tenant: scope.tenant, key: randomUUID(), to, about: 'T-0000', page: true } as const;
   if (channel.kind === 'aliyun-voice') {
@@ -28,14 +29,14 @@ export const checkAliyun = async (
   }
   const at = now();
   const { BizId: bizId } = await sendSms(store, api, channel, message);
-  if (!bizId) throw new Inconclusive(english('sender.sms.pending', { id: '-' }));
+  if (!bizId) throw new Inconclusive(msg('sender.sms.pending', { id: '-' }));
   await untilConclusive(deps, async () => {
     const { state, code } = await smsReceipt(api, channel, { to, bizId, at }).catch((e: unknown) => {
       throw new Inconclusive(
-        english('sender.sms.noReceipt', { reason: e instanceof Error ? e.message : String(e) }),
+        msg('sender.sms.noReceipt', { reason: e instanceof Error ? e.message : String(e) }),
       );
     });
-    if (state === 'pending') throw new Inconclusive(english('sender.sms.pending', { id: bizId }));
-    if (state === 'failed') throw new Error(english('sender.sms.dropped', { id: bizId, code }));
+    if (state === 'pending') throw new Inconclusive(msg('sender.sms.pending', { id: bizId }));
+    if (state === 'failed') throw new CodedError(msg('sender.sms.dropped', { id: bizId, code }));
   });
 };

@@ -3,7 +3,7 @@ import { notSigned } from '@perennial/connectors/probe/at-site';
 import type { ProbeResult } from '@perennial/domain/probe/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import type { TestResult } from '@perennial/domain/site-test/rules';
-import { msg } from '@perennial/messages/message';
+import { evidenceIn, msg } from '@perennial/messages/message';
 import { mappingsOf } from '../../bi/actions/query.ts';
 import { tryMapping } from '../../bi/actions/try-mapping.ts';
 import { boundMetrics, mappingAt } from '../../bi/rules/mapping.ts';
@@ -13,11 +13,11 @@ import { defaultChecklist, probeOf } from '../../health-check/rules/checklist.ts
 import { checkIdOf, hoursOf } from '../../monitor/actions/results.ts';
 import { judge } from '../../monitor/rules/judge.ts';
 import { checksAt as securityChecks } from '../../security-review/checks.ts';
-import { failed, passed, type Tested, type Trial, tryCheck, unsigned, warned } from './trial.ts';
+import { byOutcome, failed, passed, type Tested, type Trial, tryCheck, unsigned, warned } from './trial.ts';
 
 /** A query's rows may name people, so only its success is reported. */
-const ran = ({ outcome, rows, evidence }: ProbeResult): TestResult =>
-  outcome === 'ok' ? passed(rows ? msg('siteTest.queryRan') : evidence) : failed(evidence);
+const ran = (result: ProbeResult): TestResult =>
+  result.outcome === 'ok' && result.rows ? passed(msg('siteTest.queryRan')) : byOutcome(result);
 
 const monitorTrials = async (tested: Tested): Promise<Trial[]> => {
   const { store, scope, site } = tested;
@@ -28,7 +28,8 @@ const monitorTrials = async (tested: Tested): Promise<Trial[]> => {
     const run = async (): Promise<TestResult> => {
       const hours = await hoursOf(store, monitor);
       return tryCheck(tested, { id, probe }, (result) => {
-        const { verdict, evidence } = judge(monitor.settings, result, hours);
+        const { verdict, evidence: message } = judge(monitor.settings, result, hours);
+        const evidence = { ...evidenceIn(result), message };
         if (result.outcome !== 'ok' || verdict === 'unknown') return failed(evidence);
         return verdict === 'up' ? passed(evidence) : warned(evidence);
       });
@@ -44,7 +45,7 @@ const healthTrials = async (tested: Tested): Promise<Trial[]> => {
   return (await healthChecksOf(store, scope, site)).map((check) => {
     const isOptional = builtIn.includes(canonicalText(check.probe));
     const judgeItem = (result: ProbeResult) =>
-      isOptional && result.outcome !== 'ok' ? warned(result.evidence) : ran(result);
+      isOptional && result.outcome !== 'ok' ? warned(evidenceIn(result)) : ran(result);
     return { id: check.id, run: () => tryCheck(tested, check, judgeItem) };
   });
 };

@@ -1,4 +1,5 @@
 /** Checks which database a site really reaches, by every route: from the worker, from its scripts and from its agents. */
+
 import { directSite } from '@perennial/connectors/probe/site';
 import { askAgent } from '@perennial/connectors/upgrade/agent/target';
 import {
@@ -16,6 +17,7 @@ import {
 } from '@perennial/domain/site-data/identity';
 import { agentSilentMs, type TestResult } from '@perennial/domain/site-test/rules';
 import { shorten } from '@perennial/domain/text/rules';
+import { CodedError } from '@perennial/messages/coded-error';
 import { english, msg } from '@perennial/messages/message';
 import { inParallel } from '@perennial/service-kit/in-parallel';
 import { everyItem } from '@perennial/store/every-item';
@@ -34,7 +36,7 @@ const throughAgent = async (
   id: string,
 ): Promise<ReachedDatabase[]> => {
   const { seenAt = 0, protocol = 1 } = (await store.agents.find(scope.tenant, id))?.agent ?? {};
-  if (!agentBox || now() - seenAt > agentSilentMs) throw new Error(english('siteTest.agentSilent', { id }));
+  if (!agentBox || now() - seenAt > agentSilentMs) throw new CodedError(msg('siteTest.agentSilent', { id }));
   if (protocol < 3) return [oldAgent];
   const { databases, refused, unavailable } = await askAgent(agentBox(id), { kind: 'identity' }, { signal });
   if (!databases) throw new Error(refused ?? unavailable);

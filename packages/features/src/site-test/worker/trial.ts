@@ -1,4 +1,4 @@
-import { reasonOf } from '@perennial/connectors/errors';
+import { causeOf } from '@perennial/connectors/errors';
 import type { ConnectorHost } from '@perennial/connectors/ports';
 import { notSigned, runSiteCheck } from '@perennial/connectors/probe/at-site';
 import type { ProbeResult, SiteCheck } from '@perennial/domain/probe/rules';
@@ -6,7 +6,7 @@ import type { Site } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TestItem, TestResult } from '@perennial/domain/site-test/rules';
 import { shorten } from '@perennial/domain/text/rules';
-import { asEvidence, evidenceIn, msg, type Text, trusted } from '@perennial/messages/message';
+import { asEvidence, asText, evidenceIn, msg, type Text, trusted } from '@perennial/messages/message';
 import { inParallel } from '@perennial/service-kit/in-parallel';
 import type { Store } from '../../store.ts';
 
@@ -23,15 +23,15 @@ type Builder = (evidence: Text | string) => TestResult;
 
 const resultOf =
   (outcome: TestResult['outcome']): Builder =>
-  (evidence) => ({ outcome, ...asEvidence(typeof evidence === 'string' ? { message: evidence } : evidence) });
+  (evidence) => ({ outcome, ...asEvidence(asText(evidence)) });
 
 export const passed: Builder = resultOf('passed');
 export const warned: Builder = resultOf('warning');
 export const failed: Builder = resultOf('failed');
 export const notTried: Builder = resultOf('notTried');
 
-export const byOutcome = ({ outcome, evidence }: ProbeResult): TestResult =>
-  outcome === 'ok' ? passed(evidence) : failed(evidence);
+export const byOutcome = (result: ProbeResult): TestResult =>
+  (result.outcome === 'ok' ? passed : failed)(evidenceIn(result));
 
 export const unsigned = ({ id }: Site): TestResult => notTried(msg('siteTest.unsigned', { site: id }));
 
@@ -47,6 +47,8 @@ export const tryCheck = async (
   return result.evidence === notSigned ? unsigned(site) : judge(result);
 };
 
+const short = (text: Text): Text => trusted({ ...text, message: shorten(text.message, 1_000) });
+
 /** Few enough for a production database. */
 const trialsAtOnce = 4;
 
@@ -59,10 +61,10 @@ export const runTrials = async (trials: readonly Trial[], signal: AbortSignal): 
     try {
       const result = signal.aborted ? late : await Promise.race([timeUp, run()]);
       if (!result) return undefined;
-      const text = trusted({ ...evidenceIn(result), message: shorten(result.evidence, 1_000) });
+      const text = short(evidenceIn(result));
       return { id, outcome: result.outcome, ...asEvidence(text) };
     } catch (error) {
-      return { id, ...(signal.aborted ? late : failed(shorten(reasonOf(error), 1_000))) };
+      return { id, ...(signal.aborted ? late : failed(short(causeOf(error)))) };
     }
   });
   return items.filter((item) => item !== undefined);

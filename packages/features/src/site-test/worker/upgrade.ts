@@ -15,7 +15,7 @@ import { siteTestMs, type TestResult } from '@perennial/domain/site-test/rules';
 import { evaluateHealth, type Measurement, withoutBaseline } from '@perennial/domain/upgrade/health/rules';
 import { evaluateVersion, printedVersion } from '@perennial/domain/upgrade/health/version';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
-import { evidenceIn, msg } from '@perennial/messages/message';
+import { asEvidence, evidenceIn, msg } from '@perennial/messages/message';
 import { hostOf } from './connections.ts';
 import { tryTables } from './tables.ts';
 import { failed, notTried, passed, type Tested, type Trial, tryCheck } from './trial.ts';
@@ -23,16 +23,18 @@ import { failed, notTried, passed, type Tested, type Trial, tryCheck } from './t
 type Subject = UpgradeParts & Pick<UpgradePlan, 'version'> & { product: string };
 
 const measurementOf = ({ probe, part }: ReadingCheck, result: ProbeResult): Measurement => {
-  const { outcome, evidence, tookMs, output, rows } = result;
-  if (outcome !== 'ok') return { evidence };
-  if (probe.kind === 'http') return { evidence, value: String(tookMs), pass: true };
+  const { outcome, tookMs, output, rows } = result;
+  const evidence = asEvidence(evidenceIn(result));
+  if (outcome !== 'ok') return evidence;
+  if (probe.kind === 'http') return { ...evidence, value: String(tookMs), pass: true };
   const value = output?.trim() ?? rows?.[0]?.[0] ?? result.value?.toString();
   // An invariant may have no rows.
-  return value === undefined && part === 'check' ? { evidence } : { evidence, value: value ?? '' };
+  return value === undefined && part === 'check' ? evidence : { ...evidence, value: value ?? '' };
 };
 
 const judge = (check: ReadingCheck, measured: Measurement, installed: string): TestResult => {
-  const { value, evidence } = measured;
+  const { value } = measured;
+  const evidence = evidenceIn(measured);
   if (check.part !== 'check' && value === undefined) return failed(evidence);
   if (check.part === 'invariant' || check.part === 'prerequisites') return passed(evidence);
   const result =

@@ -1,10 +1,12 @@
 /** The loss of a rollback in responses. */
+
 import { verdicts } from '@perennial/domain/migration/verdict/rules';
 import type { Loss } from '@perennial/domain/upgrade/loss/rules';
 import { lossLines } from '@perennial/domain/upgrade/loss/text';
 import { rollbackCauses } from '@perennial/domain/upgrade/site/rules';
 import { actorSchema } from '@perennial/feature-kit/http/schemas';
-import { evidenceFields, instant, model } from '@perennial/service-kit/response';
+import { messagesFor } from '@perennial/messages/message';
+import { evidenceFields, instant, messagesField, model, reasonFields } from '@perennial/service-kit/response';
 import { z } from 'zod';
 
 export const lossSchema = model('RollbackLoss', {
@@ -30,17 +32,19 @@ export const lossSchema = model('RollbackLoss', {
   unknown: z.array(z.string()).describe('What could not be counted'),
   backup: z.string().optional(),
   discards: z.array(z.string()).optional().describe('The same in sentences'),
+  ...messagesField,
 });
 
 export const safetyCopySchema = model('SafetyCopy', {
   at: instant,
   location: z.string().optional().describe('Absent if the rollback went on without a copy'),
   caveats: z.array(z.string()).describe('What the copy lacks, or why there is none'),
+  ...messagesField,
 });
 
 export const heldRollbackSchema = model('HeldRollback', {
   cause: z.enum(rollbackCauses),
-  reason: z.string(),
+  ...reasonFields,
   calledAt: instant,
   by: actorSchema.optional(),
   now: z.boolean(),
@@ -53,6 +57,7 @@ export const comparisonSchema = z.object({ verdict: z.enum(verdicts), ...evidenc
 export const lossView = <L extends Loss>(loss: L): L => ({
   ...loss,
   discards: lossLines(loss).map(({ message }) => message),
+  ...messagesFor(lossLines(loss)),
 });
 
 export const withLossView = <R extends { loss?: Loss }>(rollback: R | undefined): R | undefined =>

@@ -28,7 +28,14 @@ import {
   productVersionSchema,
   signatureSummarySchema,
 } from '@perennial/feature-kit/http/schemas';
-import { adviceFields, evidenceFields, instant, model, reasonFields } from '@perennial/service-kit/response';
+import {
+  adviceFields,
+  codeFields,
+  evidenceFields,
+  instant,
+  model,
+  reasonFields,
+} from '@perennial/service-kit/response';
 import { z } from 'zod';
 import { comparisonSchema, heldRollbackSchema, lossSchema, safetyCopySchema } from './loss.ts';
 
@@ -105,6 +112,7 @@ export const waveProgressSchema = model('WaveProgress', {
 export const siteStallSchema = model('SiteStall', {
   by: z.enum(stallCauses),
   what: z.string(),
+  ...codeFields('what'),
   since: instant,
 });
 
@@ -161,7 +169,7 @@ export const siteStageSchema = model('SiteStage', {
 export const siteRollbackSchema = model('SiteRollback', {
   cause: z.enum(rollbackCauses),
   causedBy: z.enum(rollbackParties).optional(),
-  reason: z.string(),
+  ...reasonFields,
   calledAt: instant,
   by: actorSchema.optional(),
   begun: z.array(z.string()),
@@ -212,7 +220,7 @@ export const siteUpgradeSchema = model('SiteUpgrade', {
   rollbacks: z
     .array(
       z.object({
-        reason: z.string(),
+        ...reasonFields,
         cause: z.enum(rollbackCauses),
         endedAt: instant.optional(),
         calledAt: instant,
@@ -260,7 +268,7 @@ export const siteOutcomeSchema = model('SiteOutcome', {
   rollback: z
     .object({
       cause: z.enum(rollbackCauses),
-      reason: z.string(),
+      ...reasonFields,
       verdict: z.enum(verdicts).optional(),
       comparison: comparisonSchema.optional(),
     })

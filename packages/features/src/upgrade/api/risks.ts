@@ -1,6 +1,7 @@
 import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
-import { instant, list, model } from '@perennial/service-kit/response';
+import { asEvidence, evidenceIn } from '@perennial/messages/message';
+import { evidenceFields, instant, list, model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { everyItem } from '@perennial/store/every-item';
 import { z } from 'zod';
@@ -11,7 +12,7 @@ import { findUpgrade, tag } from './find.ts';
 const riskSchema = model('UpgradeRisk', {
   site: z.string().optional().describe('Absent for a finding of the whole upgrade'),
   finding: z.string(),
-  evidence: z.string(),
+  ...evidenceFields,
   by: z.string(),
   at: instant,
   reason: z.string(),
@@ -25,8 +26,16 @@ export const acceptedRisks = async (
 ): Promise<z.input<typeof riskSchema>[]> => {
   const own = await store.upgrades.accepted(record);
   const atSites = sites.flatMap(({ site, steps }) =>
-    steps.flatMap(({ id: finding, evidence, accepted }) =>
-      accepted ? { site, finding, evidence, ...accepted, at: new Date(accepted.at).toISOString() } : [],
+    steps.flatMap(({ id: finding, accepted, ...step }) =>
+      accepted
+        ? {
+            site,
+            finding,
+            ...asEvidence(evidenceIn(step)),
+            ...accepted,
+            at: new Date(accepted.at).toISOString(),
+          }
+        : [],
     ),
   );
   return [...own, ...atSites].sort((a, b) => Date.parse(a.at) - Date.parse(b.at));

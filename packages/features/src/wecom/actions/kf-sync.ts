@@ -1,7 +1,9 @@
 /** Fetches the messages of WeChat customer service. The cursor moves only together with the messages that it covers. */
+
 import { type KfFailure, kfNicknames, readKfPage } from '@perennial/channels/wecom/kf-messages';
 import type { OpenChannel } from '@perennial/domain/channel/schema';
 import type { InboundDraft } from '@perennial/domain/inbound/rules';
+import { errorText } from '@perennial/messages/coded-error';
 import type { KfSync } from '@perennial/store/wecom/row';
 import { contentOf, type KfDeps, recallDraft } from './kf-drafts.ts';
 
@@ -35,9 +37,9 @@ const handleFailure = async (
       externalId: `failed/${msgid}`,
       receivedAt: now(),
       from: { address: user, verified: true },
-      text: reason,
+      text: reason.message,
       attachments: [],
-      bounce: { delivery, reason, final: true },
+      bounce: { delivery, reason: reason.message, final: true },
     },
   ];
 };
@@ -108,7 +110,7 @@ const syncAccount = async (deps: KfSyncDeps, sync: KfSync): Promise<boolean> => 
       { tenant: sync.tenant, channel: sync.id, error },
       'failed to fetch WeChat messages; will retry',
     );
-    await store.channels.report(account, error);
+    await store.channels.report(account, errorText(e));
     const dueAt = now() + Math.min(maxBackOffMs, 1_000 * 2 ** sync.failures);
     await store.wecomCallbacks.reschedule(sync, { dueAt, failures: sync.failures + 1 });
     return false;

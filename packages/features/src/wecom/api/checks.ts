@@ -6,8 +6,9 @@ import { sendByApp } from '@perennial/channels/wecom/app';
 import { sendByRobot } from '@perennial/channels/wecom/robot';
 import type { OpenChannel } from '@perennial/domain/channel/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { CodedError } from '@perennial/messages/coded-error';
 import { mailMessages } from '@perennial/messages/mail';
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
 import type { IntakeDeps } from '../../api-deps.ts';
 
@@ -26,7 +27,7 @@ export const checkWecomApp = async (
     { query },
     z.object({ close: z.number().default(0) }),
   );
-  if (close !== 0) throw new Error(english('sender.wecom.disabled'));
+  if (close !== 0) throw new CodedError(msg('sender.wecom.disabled'));
   const tester = await deps.store.registers.get(scope, 'people', scope.actor.id);
   if (!tester?.contacts.wecom) return;
   const t = mailMessages(tester.locale);
@@ -56,7 +57,7 @@ export const checkWecomKf = async (account: OpenChannel<'wecom-kf'>, deps: Intak
   if (account_list.some(({ open_kfid }) => open_kfid === openKfId))
     return deps.store.wecomCallbacks.requestSync(account);
   const known = account_list.map(({ open_kfid, name }) => `${open_kfid} (${name})`).join(', ');
-  throw new Error(english('sender.wecom.noAccount', { id: openKfId, detail: known || '-' }));
+  throw new CodedError(msg('sender.wecom.noAccount', { id: openKfId, detail: known || '-' }));
 };
 
 export const checkWecomRobot = (robot: OpenChannel<'wecom-robot'>, deps: IntakeDeps): Promise<void> => {

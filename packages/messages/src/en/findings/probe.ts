@@ -1,12 +1,18 @@
 /** What probes and signed scripts report, also from agents. The English must match their output to be translated. */
 export const probe = {
-  'probe.page': 'GET {url} returned {status}',
-  'probe.otherStatus': 'GET {url} returned {status}, expected {expected}',
-  'probe.textMissing': 'GET {url} returned {status} without the text "{text}"',
+  'probe.page': '{method} {url} returned {status}',
+  'probe.otherStatus': '{method} {url} returned {status}, expected {expected}',
+  'probe.textMissing': '{method} {url} returned {status} without the text "{text}"',
+  'probe.textMissingInStart':
+    '{method} {url} returned {status} without the text "{text}" in its first megabyte',
   'probe.portOpen': '{address} accepts connections',
   'probe.query': 'The query returned {value}',
   'probe.script': 'The script exited with {code}',
   'probe.timeout': 'No result within {ms} ms',
+  'probe.tooLarge': 'The result exceeds the 900 kB that an agent can send.',
+  'probe.noAgents': 'This process cannot reach site agents.',
+  'probe.noResult': 'The agent returned no result.',
+  'probe.busy': 'No result within {ms} ms: the site is busy with other queries',
   'probe.certificate': 'The certificate of {host} is valid until {until}',
   'probe.notDatabaseUrl': 'The connection must be a postgres:// or mysql:// URL',
   'probe.mayWrite': 'The database role {privilege}. Use a role that can only read.',

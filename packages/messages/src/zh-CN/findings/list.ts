@@ -2,7 +2,6 @@ import type { list as en } from '../../en/findings/list.ts';
 import type { Translation } from '../../translate.ts';
 
 export const list = {
-  'list.labelled': '{name}：{cause}',
   'list.lines': '{onePerLine}',
   'list.withRemedy': '{summary}。{remedy}',
 } satisfies Translation<typeof en>;

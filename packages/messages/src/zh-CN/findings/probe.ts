@@ -2,13 +2,18 @@ import type { probe as en } from '../../en/findings/probe.ts';
 import type { Translation } from '../../translate.ts';
 
 export const probe = {
-  'probe.page': '访问 {url}，返回状态码 {status}',
-  'probe.otherStatus': '访问 {url}，返回状态码 {status}，应为 {expected}',
-  'probe.textMissing': '访问 {url}，返回状态码 {status}，但页面中没有“{text}”',
+  'probe.page': '以 {method} 访问 {url}，返回状态码 {status}',
+  'probe.otherStatus': '以 {method} 访问 {url}，返回状态码 {status}，应为 {expected}',
+  'probe.textMissing': '以 {method} 访问 {url}，返回状态码 {status}，但页面中没有“{text}”',
+  'probe.textMissingInStart': '以 {method} 访问 {url}，返回状态码 {status}，但页面的前 1 MB 中没有“{text}”',
   'probe.portOpen': '{address} 可以连接',
   'probe.query': '查询结果为 {value}',
   'probe.script': '脚本退出码为 {code}',
   'probe.timeout': '{ms} 毫秒内没有返回结果',
+  'probe.tooLarge': '结果超过站点代理 900 kB 的发送上限。',
+  'probe.noAgents': '当前进程无法连接站点代理。',
+  'probe.noResult': '站点代理未返回结果。',
+  'probe.busy': '站点正在执行其他查询，{ms} 毫秒内未返回结果',
   'probe.certificate': '{host} 的证书有效期至 {until}',
   'probe.notDatabaseUrl': '连接串须以 postgres:// 或 mysql:// 开头',
   'probe.mayWrite': '该数据库账号有写权限（{privilege}），请改用只读账号。',

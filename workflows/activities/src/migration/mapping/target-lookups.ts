@@ -12,8 +12,8 @@ import {
   targetLookupsOf,
 } from '@perennial/domain/migration/expression/lookup';
 import type { TablePlan } from '@perennial/domain/migration/plan/rules';
-import { english } from '@perennial/messages/message';
-import { ApplicationFailure } from '@temporalio/activity';
+import { msg } from '@perennial/messages/message';
+import { permanentFailure } from '../../flow/failure.ts';
 import { maxLookupRows } from '../load-lookups.ts';
 import type { OpenTarget } from '../run-context.ts';
 
@@ -29,10 +29,7 @@ const readEntries = async (run: OpenTarget, { table, by, value }: TargetLookup):
      WHERE ${shared ? `NOT ${loadedRows(shared)}` : 'true'} LIMIT ${maxLookupRows + 1}`,
   );
   if (rows.length > maxLookupRows)
-    throw ApplicationFailure.nonRetryable(
-      english('run.lookupTooLarge', { table, max: maxLookupRows }),
-      'migration.plan',
-    );
+    throw permanentFailure(msg('run.lookupTooLarge', { table, max: maxLookupRows }), 'migration.plan');
   return rows;
 };
 

@@ -3,7 +3,7 @@
  * superseded writers.
  */
 
-import { english } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import type { Reference } from '../target-rows.ts';
 import { applyTogether } from './apply-together.ts';
 import type { OldKey, Operation, Refusal } from './operation.ts';
@@ -115,14 +115,14 @@ export const openOldSystem = async (session: WriteSession, run: string): Promise
       !key.unique &&
       (await session.run(`SELECT 1 FROM ${qualified(to)} WHERE ${where} LIMIT 2`)).length > 1
     )
-      return { code: 'ambiguous', message: english('row.ambiguousKey') };
+      return { code: 'ambiguous', ...msg('row.ambiguousKey') };
     if (operation.kind === 'update') {
       await session.run(sqlOf(operation));
       return undefined;
     }
     const referring = await referredBy(to, key);
     if (referring !== undefined)
-      return { code: 'referenced', message: english('row.referenced', { table: referring }) };
+      return { code: 'referenced', ...msg('row.referenced', { table: referring }) };
     await session.run(sqlOf(operation));
     return undefined;
   };

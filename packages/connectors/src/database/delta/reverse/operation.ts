@@ -1,5 +1,7 @@
 /** One write to the old system, and why it was refused. */
 
+import type { Text } from '@perennial/messages/message';
+
 /** `of` is a caller's tag, returned with any refusal. */
 export type Operation<Of> = { of: Of; table: string } & (
   | { kind: 'insert'; values: Values }
@@ -7,7 +9,7 @@ export type Operation<Of> = { of: Of; table: string } & (
   | { kind: 'drop'; key: OldKey }
 );
 
-export type Refusal<Of> = { of: Of; code: string; message: string };
+export type Refusal<Of> = Text & { of: Of; code: string };
 
 export type Values = ReadonlyMap<string, string | null>;
 

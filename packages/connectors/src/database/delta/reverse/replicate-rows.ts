@@ -1,7 +1,9 @@
 /** Replicates rows from the new system to the old one in a single transaction. */
+
 import type { NewRow, ReverseOutcome } from '@perennial/domain/migration/back/rules';
 import type { Rejection } from '@perennial/domain/migration/row/rules';
 import { msg } from '@perennial/messages/message';
+import { inTable } from '../../load/refusal.ts';
 import { settleEntries } from '../quarantine.ts';
 import { type Noted, recordWrites } from './later-writes.ts';
 import { newRowsOf } from './new-rows.ts';
@@ -149,9 +151,9 @@ export const replicateRows = async (job: ReplicateRows, touched: readonly Touche
     ...operations.toReversed().flatMap(({ drops }) => drops),
     ...operations.flatMap(({ puts }) => puts),
   ]);
-  for (const { of, code, message } of refused)
+  for (const { of, code, ...text } of refused)
     verdicts.get(of.work)?.set(json(of.key), {
-      reasons: [{ rule: `source.${code}`, message: `${of.work.table.spec.table}: ${message}` }],
+      reasons: [{ rule: `source.${code}`, ...inTable(of.work.table.spec.table, text) }],
       held: true,
     });
   for (const [i, work] of works.entries()) {

@@ -22,6 +22,8 @@ export type RunTerms = {
   followsFirst?: true;
   /** The workflow's own blockers have message codes. Absent in older runs. */
   storesCodes?: true;
+  /** The same for accepted risks, and for why a cutover or a rollback was cancelled. */
+  storesReasonCodes?: true;
   /**
    * A rehearsal includes thresholds and smoke checks, and a full comparison precedes each request for a go. Runs of earlier
    * releases get it on upgrade.
@@ -74,6 +76,7 @@ export const termsOf = (plan: Plan): RunTerms => {
     reverseWindowMs: cutover?.reverseWindowMs ?? 3 * day,
     followsFirst: true,
     storesCodes: true,
+    storesReasonCodes: true,
     fullChecks: true,
     ...(plan.loadOnly ? { loadOnly: true } : {}),
   };

@@ -25,7 +25,7 @@ import {
   statementSchema,
   summarySchema,
 } from '@perennial/feature-kit/http/schemas';
-import { evidenceFields, instant, jsonObject, model } from '@perennial/service-kit/response';
+import { codeFields, evidenceFields, instant, jsonObject, model } from '@perennial/service-kit/response';
 import { z } from 'zod';
 import {
   approvalPolicySchema,
@@ -62,6 +62,7 @@ export const proofSchema = model('Proof', {
   no: z.string(),
   id: z.string().optional(),
   why: z.string().optional(),
+  ...codeFields('why'),
   planHash: z.string(),
   report: z.string(),
   verdict: z.enum(verdicts),

@@ -22,7 +22,7 @@ import {
   phaseClockSchema,
   phaseHoursSchema,
 } from '@perennial/feature-kit/http/schemas';
-import { instant, model, reasonFields } from '@perennial/service-kit/response';
+import { evidenceFields, instant, model, reasonFields } from '@perennial/service-kit/response';
 import { z } from 'zod';
 import { migrationFindingSchema } from './plan.ts';
 
@@ -106,7 +106,7 @@ export const cutoverSchema = model('Cutover', {
   undo: z.array(z.enum(compensations)),
   flippedAt: instant.optional(),
   downtimeMs: z.number().optional(),
-  backOut: z.object({ reason: z.string(), at: instant, endedAt: instant.optional() }).optional(),
+  backOut: z.object({ ...reasonFields, at: instant, endedAt: instant.optional() }).optional(),
 });
 
 export const copyProgressSchema = model('CopyProgress', {
@@ -154,7 +154,7 @@ export const migrationProgressSchema = model('MigrationProgress', {
   ),
   verdict: z.enum(verdicts).nullable(),
   waitingFor: z.array(z.string()),
-  heldUp: z.array(z.object({ table: z.string().optional(), reason: z.string() })),
+  heldUp: z.array(z.object({ table: z.string().optional(), ...reasonFields })),
   rev: z.number(),
 });
 
@@ -169,7 +169,7 @@ export const migrationRollbackSchema = model('MigrationRollback', {
   done: z.array(z.enum(rollbackSteps)),
   frozenAt: instant.optional(),
   deadlineAt: instant.optional(),
-  off: z.object({ reason: z.string(), at: instant }).optional(),
+  off: z.object({ ...reasonFields, at: instant }).optional(),
   downtimeMs: z.number().optional(),
   endedAt: instant.optional(),
 });
@@ -215,6 +215,7 @@ export const migrationTermsSchema = model('MigrationTerms', {
   reverseWindowMs: z.number(),
   followsFirst: z.literal(true).optional(),
   storesCodes: z.literal(true).optional(),
+  storesReasonCodes: z.literal(true).optional(),
   fullChecks: z.literal(true).optional(),
   loadOnly: z.literal(true).optional(),
 });
@@ -266,7 +267,7 @@ export const migrationSchema = model('Migration', {
     z.object({
       table: z.string().optional(),
       finding: z.string(),
-      evidence: z.string(),
+      ...evidenceFields,
       signedBy: z.string(),
       by: z.string(),
       at: instant,
@@ -299,6 +300,6 @@ export const migrationDetailSchema = model('MigrationDetail', {
   ...migrationSchema.shape,
   ruleCounts: z.object({ load: z.string(), items: z.array(ruleCountSchema) }).optional(),
   tickets: z.array(migrationTicketSchema),
-  heldUp: z.array(z.object({ table: z.string().optional(), reason: z.string() })),
+  heldUp: z.array(z.object({ table: z.string().optional(), ...reasonFields })),
   entitlements: z.array(customerDrawSchema).optional(),
 });
