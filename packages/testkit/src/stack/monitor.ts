@@ -85,7 +85,17 @@ export const exemptFields: { readonly [name in Collection]?: { fields: readonly 
     why: 'leases and attempts; what becomes of a notice is audited with it',
   },
   channels: {
-    fields: ['okAt', 'failedAt', 'failingSince', 'error', 'cursor', 'holder', 'heldUntil'],
+    fields: [
+      'okAt',
+      'failedAt',
+      'failingSince',
+      'error',
+      'errorCode',
+      'errorParams',
+      'cursor',
+      'holder',
+      'heldUntil',
+    ],
     why: 'the health, position and lease of a listener',
   },
   monitors: {

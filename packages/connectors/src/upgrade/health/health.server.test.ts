@@ -153,6 +153,7 @@ describe('Prometheus', () => {
 test('a command prints its measurement; one that fails, or cannot be asked, has none', async () => {
   expect(await look({ kind: 'command', run: '42' })).toMatchObject({ value: '42' });
   expect(await look({ kind: 'command', run: 'fails' })).toEqual({
+    exitCode: 3,
     evidence: 'The command exited with code 3.\nno',
     evidenceCode: 'list.lines',
     evidenceParams: {

@@ -1,4 +1,4 @@
-/** What probes and signed scripts report, also from agents. The English must match their output to be translated. */
+/** What probes and signed scripts report. Scripts and older agents send only the English, which must match to be translated. */
 export const probe = {
   'probe.page': '{method} {url} returned {status}',
   'probe.otherStatus': '{method} {url} returned {status}, expected {expected}',
