@@ -15,6 +15,7 @@ import { format } from './translate.ts';
 
 export {
   asEvidence,
+  asParam,
   asText,
   type Coded,
   evidenceIn,

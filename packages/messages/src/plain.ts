@@ -118,6 +118,9 @@ export const withoutCode = <Field extends string, Owner extends Partial<Coded<Fi
 /** A string is text from outside the catalogue, such as another system's output. */
 export const asText = (text: Text | string): Text => (typeof text === 'string' ? { message: text } : text);
 
+/** The reverse, for a parameter that older records have as a string. */
+export const asParam = (text: Text): Text | string => (text.messageCode === undefined ? text.message : text);
+
 /** `name: cause`. Unlike `msg`, it does not trim the cause. */
 export const labelled = (name: string, cause: Text): Message => ({
   ...msg('list.labelled', { name, cause: messageOf(cause) }),

@@ -166,7 +166,7 @@ test('all lanes together keep to the rate that is set by hand, until it is lifte
   expect((await handle.describe()).status.name).toBe('RUNNING');
   const reason = 'Throttled manually to 100 rows per second.';
   await waitFor('its lanes to say so', async () => (await heldUp())[0]?.reason === reason);
-  expect(await heldUp()).toMatchObject([{ reasonCode: 'throttle.plan' }]);
+  expect(await heldUp()).toMatchObject([{ reasonCode: 'throttle.manual' }]);
   for (const [read] of await chunksOf(run, 'done')) expect(Number(read)).toBeLessThanOrEqual(100);
   await setPace(target, run, { rowsPerSecond: 10_000_000 });
   expect(await handle.result()).toMatchObject({ read: 30_000, written: 30_000 });

@@ -4,6 +4,7 @@ import { hourMs } from '@perennial/domain/calendar/dates';
 import { type InboundDraft, type InboundMessage, inboundLimits } from '@perennial/domain/inbound/rules';
 import type { StoreContext } from '../core/context.ts';
 import { leaseRows } from '../core/queue.ts';
+import { textUpdate } from '../core/text-update.ts';
 import type { Session } from '../core/transaction.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
 import { deliveryOf } from '../delivery/row.ts';
@@ -141,9 +142,10 @@ export const inboundRepository = (context: StoreContext): InboundRepository => {
         return true;
       }),
     async bounced(tenant, _id, error) {
+      const { $set, $unset } = textUpdate('lastError', { message: error });
       const row = await rows.deliveries.findOneAndUpdate(
         { _id, tenant },
-        { $set: { state: 'parked', lastError: error } },
+        { $set: { state: 'parked', ...$set }, $unset },
         { returnDocument: 'after' },
       );
       return row ? deliveryOf(row) : undefined;

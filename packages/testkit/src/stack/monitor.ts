@@ -143,9 +143,13 @@ const isQuiet = (name: string, command: Started['command']): boolean => {
   return command.updates.every(
     ({ u }: { u: unknown }) =>
       isObject(u) &&
-      Object.keys(u).join() === '$set' &&
-      isObject(u.$set) &&
-      Object.keys(u.$set).every((field) => quiet.fields.includes(field)),
+      '$set' in u &&
+      Object.entries(u).every(
+        ([operator, fields]) =>
+          ['$set', '$unset'].includes(operator) &&
+          isObject(fields) &&
+          Object.keys(fields).every((field) => quiet.fields.includes(field)),
+      ),
   );
 };
 

@@ -7,6 +7,7 @@ import { type Loss, losesData } from '@perennial/domain/upgrade/loss/rules';
 import { lossLines, withLines } from '@perennial/domain/upgrade/loss/text';
 import {
   asEvidence,
+  asParam,
   evidenceIn,
   messagesFor,
   msg,
@@ -88,7 +89,7 @@ export const countLoss =
       } catch (error) {
         if (!(error instanceof OrderRefused)) throw error;
         verdict = 'failed';
-        lines.unshift(msg('data.notKept', { detail: error.text }));
+        lines.unshift(msg('data.notKept', { detail: asParam(error.text) }));
       }
       const evidence = multiline(lines);
       const seen: Observation = {

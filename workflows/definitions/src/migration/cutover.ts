@@ -9,10 +9,10 @@ import type {
   CutoverStep,
   MigrationRecord,
 } from '@perennial/domain/migration/run/rules';
-import { msg, type Text, toField } from '@perennial/messages/plain';
+import { asParam, fromField, msg, type Text, toField } from '@perennial/messages/plain';
 import { gateOf } from '../flow/gates.ts';
 import { block, type Draft } from './draft.ts';
-import { ownReason, ownText, reasonParam } from './own-text.ts';
+import { ownReason, ownText } from './own-text.ts';
 import { nextCutoverStep } from './work.ts';
 
 const compensationsOf: Partial<Record<CutoverStep, Compensation[]>> = {
@@ -111,7 +111,11 @@ export const endBackOut = (draft: Draft): boolean => {
   if (!record.abort)
     block(draft, {
       step: 'cut-over',
-      ...ownText(record, 'reason', msg('run.cutoverCancelled', { why: reasonParam(cutover.backOut) })),
+      ...ownText(
+        record,
+        'reason',
+        msg('run.cutoverCancelled', { why: asParam(fromField('reason', cutover.backOut)) }),
+      ),
       waivable: false,
     });
   return true;

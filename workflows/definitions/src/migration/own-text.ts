@@ -1,5 +1,5 @@
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
-import { type Coded, fromField, type Text, toField } from '@perennial/messages/plain';
+import { type Coded, type Text, toField } from '@perennial/messages/plain';
 
 /**
  * A text that the workflow itself words. An older run stores no code: a larger record may be written in more parts,
@@ -14,7 +14,3 @@ export const ownText = <Field extends string>(
 /** The same for accepted risks and the reasons of cancellations, which got their codes in a later release. */
 export const ownReason = ({ terms }: MigrationRecord, text: Text): Text =>
   terms.storesReasonCodes ? text : { message: text.message };
-
-/** A stored reason as a parameter. One without a code stays a string, as older runs have it. */
-export const reasonParam = (owner: Coded<'reason'>): Text | string =>
-  owner.reasonCode === undefined ? owner.reason : fromField('reason', owner);

@@ -5,12 +5,12 @@
 
 import type { MigrationRecord, Rollback } from '@perennial/domain/migration/run/rules';
 import { rollbackSteps } from '@perennial/domain/migration/run/rules';
-import { msg, type Text, toField } from '@perennial/messages/plain';
+import { asParam, fromField, msg, type Text, toField } from '@perennial/messages/plain';
 import { shortReason } from '../flow/draft.ts';
 import { block, type Draft } from './draft.ts';
 import { requestApproval } from './gates.ts';
 import { nextRollbackStep } from './hypercare.ts';
-import { ownReason, ownText, reasonParam } from './own-text.ts';
+import { ownReason, ownText } from './own-text.ts';
 import { addReverse } from './rounds.ts';
 
 export const beginRollback = (
@@ -54,7 +54,11 @@ export const endRollbackCancellation = (draft: Draft): void => {
   });
   block(draft, {
     step: 'rollback',
-    ...ownText(state.record, 'reason', msg('run.rollbackCancelled', { why: reasonParam(off) })),
+    ...ownText(
+      state.record,
+      'reason',
+      msg('run.rollbackCancelled', { why: asParam(fromField('reason', off)) }),
+    ),
     waivable: false,
   });
 };

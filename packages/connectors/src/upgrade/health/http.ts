@@ -1,7 +1,7 @@
 import type { Measurement } from '@perennial/domain/upgrade/health/rules';
 import type { Probe } from '@perennial/domain/upgrade/plan/rules';
 import { CodedError } from '@perennial/messages/coded-error';
-import { asEvidence, evidenceIn, msg } from '@perennial/messages/message';
+import { asEvidence, asParam, evidenceIn, msg } from '@perennial/messages/message';
 import { shownStatuses } from '../../probe/http.ts';
 import { runProbe } from '../../probe/run.ts';
 import { type ProbedSite, probeSiteOf } from './site.ts';
@@ -16,7 +16,7 @@ export const measureHttp = async (
 ): Promise<Measurement> => {
   const probe = { ...rest, how, url: `site:${path}`, expectStatus, timeoutMs };
   const { http, tookMs: ms, ...result } = await runProbe(probe, probeSiteOf(site));
-  const detail = evidenceIn(result);
+  const detail = asParam(evidenceIn(result));
   if (!http) throw new CodedError(detail);
   const { request: name, status, missing } = http;
   if (status === undefined)

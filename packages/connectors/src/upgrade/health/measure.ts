@@ -3,7 +3,7 @@
 import { measuredValue } from '@perennial/domain/upgrade/health/invariant';
 import type { Measurement } from '@perennial/domain/upgrade/health/rules';
 import type { Probe } from '@perennial/domain/upgrade/plan/rules';
-import { evidenceIn, msg, withoutCode } from '@perennial/messages/message';
+import { asParam, evidenceIn, msg, withoutCode } from '@perennial/messages/message';
 import { causeOf } from '../../errors.ts';
 import { codedEvidence } from '../../evidence.ts';
 import { queryPrometheus } from '../../probe/prometheus.ts';
@@ -42,6 +42,6 @@ export const measure = async (probe: Probe, site: ProbedSite, options: Measuring
     };
   } catch (error) {
     options.signal.throwIfAborted();
-    return codedEvidence(msg('health.failed', { detail: causeOf(error) }));
+    return codedEvidence(msg('health.failed', { detail: asParam(causeOf(error)) }));
   }
 };

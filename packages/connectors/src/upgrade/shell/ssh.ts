@@ -1,6 +1,7 @@
 import type { Duplex } from 'node:stream';
 import type { SshLogin } from '@perennial/domain/upgrade/target/rules';
-import { msg, type Text } from '@perennial/messages/message';
+import { errorText } from '@perennial/messages/coded-error';
+import { labelled, msg, type Text } from '@perennial/messages/message';
 import type { Client, ClientChannel, ServerHostKeyAlgorithm } from 'ssh2';
 import { GuardedSocket } from '../../sql/guarded-socket.ts';
 import { SiteUnavailable } from '../errors.ts';
@@ -30,9 +31,9 @@ const connect = async ({ host, port = 22, user, key, hostKey, allow }: SshOption
   return new Promise((resolve, reject) => {
     const [kind = '', pinned] = hostKey.split(' ');
     const client = new ssh2.Client();
-    let fault: Text | string | undefined;
+    let fault: Text | undefined;
     const fail = (error: Error): void =>
-      reject(new SiteUnavailable(`${user}@${host}:${port}: ${fault ?? error.message}`, error));
+      reject(new SiteUnavailable(labelled(`${user}@${host}:${port}`, fault ?? errorText(error)), error));
     // Stays attached after connecting. Later errors reach callers through their channels.
     client.on('error', fail);
     client.once('close', () => fail(new Error('the connection was closed')));
