@@ -68,6 +68,7 @@ test('a field that is exempt is so alone', () => {
   for (const u of [
     { $set: { ...set, state: 'closed' } },
     { $set: set, $inc: { rev: 1 } },
+    { $set: set, $unset: { state: '' } },
     { state: 'closed' },
   ])
     expect(faultsOf({ update: name, updates: [{ u }] })).toHaveLength(1);
