@@ -33,7 +33,7 @@ export const signStatement = async (world: World): Promise<void> => {
   });
   const period = lastEndedPeriod(contract, 'quarter', Date.now())?.name;
   await world.call('POST', `${path}/statement`, { period });
-  await signFromMail(world, /^ST-/, '客户尚应支付 ¥');
+  await signFromMail(world, /^ST-/, '客户尚应支付 ¥100,000.00');
 };
 
 export const signAnnualReview = async (world: World): Promise<void> => {

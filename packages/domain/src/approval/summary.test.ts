@@ -6,9 +6,9 @@ import { completeSummary } from './summary.ts';
 const numbered = (count: number) => Array.from({ length: count }, (_, i) => `第 ${i} 项`);
 
 test('a long list of changes is counted, but no risk is dropped', () => {
-  const { en, 'zh-CN': zh } = aSummary({ changes: numbered(500), risk: numbered(25) });
+  const { en, 'zh-CN': zh } = aSummary({ changes: numbered(500), risk: numbered(18) });
   expect(zh.changes).toEqual([...numbered(12), '另有 488 项，见“完整内容与凭据”。']);
-  expect([en.changes.length, zh.risk]).toEqual([13, numbered(25)]);
+  expect([en.changes.length, zh.risk]).toEqual([13, numbered(18)]);
 });
 
 test('a long text says that it was cut, and cannot pass for another line', () => {

@@ -14,7 +14,7 @@ export type SummaryParts = Pick<SummaryText, 'title' | 'request'> & Record<Summa
 /** A phone shows about this many Latin characters in a row, and half as many Chinese ones. */
 const rowWidth = 48;
 /** The rows that two screens have left beside the headings and the signing form. */
-const maxRows = 44;
+const maxRows = 36;
 
 type Limit = { lines: number; width: number };
 const tightest: Limit = { lines: 3, width: 180 };

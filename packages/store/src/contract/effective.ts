@@ -30,6 +30,14 @@ export const effectiveAt = <V extends Version>(versions: readonly V[], at: numbe
       undefined,
     );
 
+/** The version that was made last, of those that have taken effect. It differs from `effectiveAt` after back-dating. */
+export const newestAt = <V extends Version>(versions: readonly V[], at: number): V | undefined =>
+  versions.filter((v) => v.effectiveFrom <= at).toSorted((a, b) => b.version - a.version)[0];
+
+/** A contract has one start. A back-dated amendment that moves it also sets the term of the versions that follow it. */
+export const withTermOf = <C extends { from: string; to: string }>(newest: C | undefined, contract: C): C =>
+  newest && newest.from !== contract.from ? { ...contract, from: newest.from, to: newest.to } : contract;
+
 /** What is booked after the term has ended, such as a ticket that closes late, belongs to the period of its last day. */
 export const bookingSpan = (
   term: { to: string; timeZone: string },

@@ -3,7 +3,7 @@ import type { Contract } from '@perennial/domain/contract/rules';
 import type { FeeStep } from '@perennial/domain/fee/earned';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { dateAt } from '@perennial/domain/time/dates';
-import { effectiveAt } from './effective.ts';
+import { effectiveAt, newestAt, withTermOf } from './effective.ts';
 import type { ContractRepository } from './port.ts';
 
 /** A version, and the instant from which it is in force. It ends where the next one starts. */
@@ -22,7 +22,8 @@ export const historyOf = async (
   const history: VersionInForce[] = [];
   for (const { version, effectiveFrom } of effective) {
     const contract = await contracts.get(scope, id, version);
-    if (contract) history.push({ since: effectiveFrom, contract });
+    const newest = history.find((one) => one.contract.version === newestAt(versions, effectiveFrom)?.version);
+    if (contract) history.push({ since: effectiveFrom, contract: withTermOf(newest?.contract, contract) });
   }
   return history;
 };

@@ -9,7 +9,7 @@ import type { StoreContext } from '../core/context.ts';
 import { cachedById } from '../core/lru-cache.ts';
 import { reach } from '../core/reach.ts';
 import type { ContractRepository } from '../ports.ts';
-import { effectiveAt, endOf, startOf } from './effective.ts';
+import { effectiveAt, endOf, newestAt, startOf, withTermOf } from './effective.ts';
 import { contractKey, newestContract, sameContract, writeContract } from './write.ts';
 
 type ContractRow = Rows['contracts'];
@@ -50,16 +50,23 @@ export const contractRepository = ({ rows, transact, now }: StoreContext): Contr
   const kept = cachedById<Contract>(200, async (ids) =>
     (await rows.contracts.find({ _id: { $in: ids } }).toArray()).map((r) => [r._id, r.contract]),
   );
-  const contractOf = async (_id: string): Promise<Contract | undefined> => (await kept([_id])).get(_id);
+  const contractAt = async (versions: Head[], at: number): Promise<Contract | undefined> => {
+    const [effective, latest] = [effectiveAt(versions, at), newestAt(versions, at)];
+    if (!effective || !latest) return undefined;
+    const contracts = await kept([...new Set([effective._id, latest._id])]);
+    const contract = contracts.get(effective._id);
+    return contract && withTermOf(contracts.get(latest._id), contract);
+  };
   const allInForce: ContractRepository['allInForce'] = async (scope, customer, at) => {
     if (!isOwn(scope, { customer })) return [];
     const heads = await headsOf({ tenant: scope.tenant, customer });
-    const effective = [...Map.groupBy(heads, ({ id }) => id).values()]
+    const byContract = Map.groupBy(heads, ({ id }) => id);
+    const effective = [...byContract.values()]
       .flatMap((versions) => effectiveAt(versions, at) ?? [])
       .sort(lastFirst);
-    const contracts = await kept(effective.map(({ _id }) => _id));
-    return effective
-      .flatMap(({ _id }) => contracts.get(_id) ?? [])
+    const contracts = await Promise.all(effective.map(({ id }) => contractAt(byContract.get(id) ?? [], at)));
+    return contracts
+      .filter((contract) => contract !== undefined)
       .filter((contract) => includes(contract, localDate(contract.timeZone, at)));
   };
   return {
@@ -107,8 +114,7 @@ export const contractRepository = ({ rows, transact, now }: StoreContext): Contr
     allInForce,
     inForce: async (scope, customer, at) => (await allInForce(scope, customer, at))[0],
     async versionAt(scope, id, at) {
-      const head = effectiveAt(await headsOf({ tenant: scope.tenant, id }), at);
-      const contract = head && (await contractOf(head._id));
+      const contract = await contractAt(await headsOf({ tenant: scope.tenant, id }), at);
       return contract && isReadable(scope, contract) ? contract : undefined;
     },
   };

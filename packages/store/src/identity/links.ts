@@ -18,6 +18,12 @@ const viewOf = ({ _id: _hash, usedBy: _call, ...link }: LinkRow): Link => link;
 
 export const unusedAt = (at: number) => ({ usedAt: { $exists: false }, expiresAt: { $gt: at } });
 
+/** An older release on the same store must not find a recovery link: it would accept it without the second factor. */
+const keyOf = (secret: string, purpose?: Link['purpose']): string =>
+  purpose === 'recovery' ? `recovery/${sha256(secret)}` : sha256(secret);
+
+const bySecret = (secret: string) => ({ _id: { $in: [keyOf(secret), keyOf(secret, 'recovery')] } });
+
 /** The link goes to the address that it was issued for, whatever else the person can be reached on. */
 const notifyOfLink = (
   link: Link,
@@ -60,7 +66,7 @@ export const linkRepository = ({ rows, transact, now }: StoreContext): LinkRepos
       const cancelled = cancelEarlier
         ? (await rows.links.updateMany(earlier, { $set: { expiresAt: at } }, { session })).modifiedCount
         : 0;
-      await rows.links.insertOne({ _id: sha256(secret), ...link }, { session });
+      await rows.links.insertOne({ _id: keyOf(secret, purpose), ...link }, { session });
       const known = (await storedPerson(rows, session, tenant, person))?.contacts.email?.toLowerCase();
       const hasAccount = (await rows.logins.findOne({ tenant, person }, { session })) !== null;
       const isByVendor = purpose !== 'recovery' && scope.actor.id !== person;
@@ -94,19 +100,18 @@ export const linkRepository = ({ rows, transact, now }: StoreContext): LinkRepos
     return (await found.toArray()).map(viewOf).sort((a, b) => a.createdAt - b.createdAt);
   },
   async find(secret) {
-    const row = await rows.links.findOne({ _id: sha256(secret) });
+    const row = await rows.links.findOne(bySecret(secret));
     return row ? viewOf(row) : undefined;
   },
   use: (secret, requestId) => {
     const usedBy = randomUUID();
     return transact(async (session) => {
-      const _id = sha256(secret);
-      const row = await rows.links.findOne({ _id }, { session });
+      const row = await rows.links.findOne(bySecret(secret), { session });
       // Written already, and the answer was lost on the way: nobody else has had it.
       if (row?.usedBy === usedBy) return viewOf(row);
       const usedAt = now();
       if (!row || row.usedAt !== undefined || row.expiresAt <= usedAt) return undefined;
-      await rows.links.updateOne({ _id }, { $set: { usedAt, usedBy } }, { session });
+      await rows.links.updateOne({ _id: row._id }, { $set: { usedAt, usedBy } }, { session });
       const used = { ...viewOf(row), usedAt };
       const cause = { tenant: row.tenant, actor: { id: row.person, kind: 'person' as const }, requestId };
       await note(rows, session, cause, {

@@ -1,4 +1,5 @@
 /** What the owner reads and signs of an amendment. */
+
 import { type DiffContext, diffRows } from '@perennial/compose/contract-diff/rows';
 import { formatInstant } from '@perennial/compose/format';
 import { contractName, listOf, timeText } from '@perennial/compose/summary/words';
@@ -14,6 +15,7 @@ import { amountText } from '@perennial/messages/money';
 import { summaryMessages } from '@perennial/messages/summary';
 import type { Locale } from '@perennial/messages/translate';
 import type { ConcessionDraft } from '@perennial/store/concession/port';
+import type { VersionInForce } from '@perennial/store/contract/history';
 import { textsOf } from './texts.ts';
 
 export type Breach = { ticket: string; clock: string };
@@ -26,6 +28,10 @@ type Amendment = Pick<DiffContext, 'nameOf'> & {
   clauses: (Clause | 'term')[];
   /** The first instant that it affects. */
   from: number;
+  /** When its clauses begin to apply. A changed term can reach further back. */
+  effectiveFrom: number;
+  /** An existing version that takes over later. */
+  successor: VersionInForce | undefined;
   now: number;
   /** The fee for the days through `date`, before and after. */
   earned: { date: string; old: number; next: number };
@@ -67,10 +73,29 @@ const feeLine = ({ contract, replaced }: Amendment, locale: Locale): string => {
   return replaced.annualFee ? t('amendment.fee', { old, next }) : t('amendment.newFee', { next });
 };
 
+const timeLines = (
+  { contract, from, effectiveFrom, successor, now }: Amendment,
+  locale: Locale,
+): string[] => {
+  const t = contractSummaryMessages(locale);
+  const time = (at: number): string => timeText(at, contract.timeZone, locale);
+  const lines = [
+    effectiveFrom === now
+      ? summaryMessages(locale)('atOnce')
+      : t('amendment.time', { when: effectiveFrom < now ? 'past' : 'future', time: time(effectiveFrom) }),
+  ];
+  if (from < effectiveFrom) lines.push(t('amendment.term', { time: time(from) }));
+  if (successor) {
+    const fee = amountText(successor.contract.annualFee?.amount ?? 0, currencyOf(successor.contract), locale);
+    lines.push(t('amendment.until', { time: time(successor.since), fee }));
+  }
+  return lines;
+};
+
 export const amendmentTexts = (
   amendment: Amendment,
 ): Pick<ConcessionDraft, 'title' | 'statement' | 'summary'> => {
-  const { contract, from, now, reason } = amendment;
+  const { contract, from, reason } = amendment;
   const { id, version, timeZone } = contract;
   const texts = textsOf((t, locale) => {
     const { clauses, changes, money } = wordsOf(amendment, locale, { withDetails: true });
@@ -97,9 +122,7 @@ export const amendmentTexts = (
       request: t('amendment.request'),
       changes: [reason && common('reason', { text: reason }), ...changes],
       money: [feeLine(amendment, locale), ...money],
-      time: [
-        t('amendment.time', { when: from < now ? 'past' : 'future', time: timeText(from, timeZone, locale) }),
-      ],
+      time: timeLines(amendment, locale),
       risk: [t('amendment.risk', { clauses })],
       unchecked: [t('amendment.unchecked')],
       refusal: [t('amendment.refusal')],

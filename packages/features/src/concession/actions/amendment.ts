@@ -161,6 +161,8 @@ export const amendmentConcession = async (
     affects: { from, to: Math.max(from, now) },
     reason,
     ...amendmentTexts({
+      successor: amended.find(({ since }) => since > effectiveFrom),
+      effectiveFrom,
       contract,
       replaced,
       changes,

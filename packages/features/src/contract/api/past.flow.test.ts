@@ -159,6 +159,24 @@ test('moving the term over past days needs the signature without an effective da
   expect(await get(`contracts/${id}`)).toMatchObject({ from: '2026-01-04' });
 });
 
+test('an earlier start holds behind a later version too, and the owner reads when that one takes over', async () => {
+  await open();
+  const term = { from: '2025-10-01', to: '2026-09-30' };
+  const { approval } = (await amend({ ...term, ...fee(12_000_000) }, '&effectiveFrom=2025-10-01')).json;
+  expect((await get(`approvals/${approval}`)).summary['zh-CN'].time).toEqual([
+    '追溯至 2025-10-01 00:00 起生效。',
+    '2026-01-01 00:00 起仍执行已有版本的条款，年服务费为 ¥372,000.00。',
+  ]);
+  await sign(approval);
+  const scope = { tenant: 'north' };
+  expect(await world.store.contracts.inForce(scope, 'acme', world.clock.now)).toMatchObject({
+    ...term,
+    ...fee(37_200_000),
+  });
+  // Three months at ¥10,000 and nine at ¥31,000.
+  expect(await get(`contracts/${id}/statement`)).toMatchObject({ closing: 30_900_000 });
+});
+
 test('a monitor makes a lower availability target for the past need the signature', async () => {
   const target = (percent: number) => amend({ availability: { target: percent, per: 'month' } }, backdated);
   await target(99.9);

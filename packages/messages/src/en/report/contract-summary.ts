@@ -41,4 +41,7 @@ export const contractSummary = {
   'quarter.risk': 'A signed report cannot be edited, only corrected by another.',
   'quarter.unchecked': 'It covers only what was recorded in this system.',
   'quarter.refusal': 'The report is not sent, and goes back to the vendor.',
+  'amendment.term': 'The changed term reaches back to {time}.',
+  'amendment.until':
+    'From {time}, the clauses of an existing version apply instead, with an annual fee of {fee}.',
 } as const;

@@ -37,4 +37,6 @@ export const contractSummary = {
   'quarter.risk': '签署后不能修改，只能另出更正报告。',
   'quarter.unchecked': '只统计本系统中有记录的事项。',
   'quarter.refusal': '报告不发送，退回服务商。',
+  'amendment.term': '合同期限的变动追溯至 {time}。',
+  'amendment.until': '{time} 起仍执行已有版本的条款，年服务费为 {fee}。',
 } satisfies Translation<typeof en>;
