@@ -1,7 +1,7 @@
 import { type Difference, figureUnits } from '@perennial/domain/correction/rules';
 import { correctionMessages } from '@perennial/messages/correction';
 import { label } from '@perennial/messages/labels';
-import { moneyText } from '@perennial/messages/money';
+import { amountText } from '@perennial/messages/money';
 import type { Locale } from '@perennial/messages/translate';
 
 export const differenceLines = (
@@ -13,7 +13,7 @@ export const differenceLines = (
   return differences.map(({ figure, service, signed, now }) => {
     const text = (value: number | null): string => {
       if (value === null) return t('none');
-      if (figureUnits[figure] === 'money') return moneyText(value, currency, locale);
+      if (figureUnits[figure] === 'money') return amountText(value, currency, locale);
       return figureUnits[figure] === 'percent' ? `${value} %` : `${value}`;
     };
     const name = service ? `${label(locale, 'service', service)} · ${t(figure)}` : t(figure);

@@ -1,12 +1,14 @@
 /** A report that leaves as a file: what was hashed, or a document made of it. */
+
 import { createHash } from 'node:crypto';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { type Locale, locales } from '@perennial/messages/translate';
-import type { PrintedDocument } from '@perennial/report-layout/page/model';
+import type { Letterhead, PrintedDocument } from '@perennial/report-layout/page/model';
 import { documentPage } from '@perennial/report-layout/page/page';
 import type { Export, PlatformStore } from '@perennial/store/ports';
 import type { Context } from 'hono';
 import { z } from 'zod';
+import { type LetterheadStore, loadLetterhead } from './letterhead.ts';
 
 export const reportFormats = ['pdf', 'html', 'json'] as const;
 export type ReportFormat = (typeof reportFormats)[number];
@@ -20,13 +22,13 @@ const types: Record<ReportFormat, string> = {
 /** Renders a page of HTML as PDF. */
 export type Print = (page: string) => Promise<Uint8Array<ArrayBuffer>>;
 
-export type FileDeps = { store: Pick<PlatformStore, 'exports'>; print: Print };
+export type FileDeps = { store: Pick<PlatformStore, 'exports'> & LetterheadStore; print: Print };
 
 export type ReportFile = {
   /** Canonical JSON, and its SHA-256. */
   text: string;
   hash: string;
-  document: () => PrintedDocument;
+  document: (letterhead: Letterhead) => PrintedDocument;
   /** What the export log says of it; the file's own hash is added. */
   noted: Pick<Export, 'what' | 'rows' | 'customer'> & { of: string };
   format: ReportFormat;
@@ -34,13 +36,15 @@ export type ReportFile = {
 };
 
 const bytesOf = async (
-  { text, document, format }: ReportFile,
-  print: Print,
+  scope: Scope,
+  { text, document, format, lang, noted }: ReportFile,
+  { store, print }: FileDeps,
 ): Promise<Uint8Array<ArrayBuffer>> => {
   const encode = (content: string) => new TextEncoder().encode(content);
   // Exactly what was hashed: `sha256sum` of the file is the hash of the report.
   if (format === 'json') return encode(text);
-  const page = await documentPage(document());
+  const letterhead = await loadLetterhead(store, scope, { customer: noted.customer, lang });
+  const page = await documentPage(document(letterhead), { issuer: letterhead.issuer });
   return format === 'html' ? encode(page) : print(page);
 };
 
@@ -68,6 +72,7 @@ export const sendReport = async (
   c: Reader,
   file: ReportFile,
   { store, print }: FileDeps,
-): Promise<Response> => sendBytes(c, await bytesOf(file, print), file, types[file.format], store);
+): Promise<Response> =>
+  sendBytes(c, await bytesOf(c.var.scope, file, { store, print }), file, types[file.format], store);
 
 export const numberedQuery = z.object({ no: z.string().max(40), lang: z.enum(locales).default('zh-CN') });

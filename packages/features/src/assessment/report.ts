@@ -36,7 +36,14 @@ const assessmentExport =
     } as const;
     return sendReport(
       c,
-      { text, hash, format, lang, noted, document: () => assessmentDocument(found, hash, lang) },
+      {
+        text,
+        hash,
+        format,
+        lang,
+        noted,
+        document: (letterhead) => assessmentDocument(found, hash, lang, letterhead),
+      },
       deps,
     );
   };

@@ -8,6 +8,7 @@ import {
 } from '@perennial/feature-kit/report/report-file';
 import { msg } from '@perennial/messages/message';
 import { locales } from '@perennial/messages/translate';
+import type { Letterhead } from '@perennial/report-layout/page/model';
 import { readQuery } from '@perennial/service-kit/body';
 import { approvalFor } from '@perennial/store/approval/find';
 import type { Handler } from 'hono';
@@ -36,12 +37,13 @@ const drillReport =
     const approvals = await Promise.all(
       [planApproval(drill), reportApproval(drill, hash)].map((one) => approvalFor(deps.store, one)),
     );
-    const document = () =>
+    const document = (letterhead: Letterhead) =>
       drillDocument(
         report,
         hash,
         approvals.filter((one) => one !== undefined),
         lang,
+        letterhead,
       );
     const noted = {
       what: 'drill-report',

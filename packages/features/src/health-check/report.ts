@@ -41,7 +41,14 @@ const healthCheckReport =
     } as const;
     return sendReport(
       c,
-      { text, hash, format, lang, noted, document: () => healthCheckDocument(check, hash, lang) },
+      {
+        text,
+        hash,
+        format,
+        lang,
+        noted,
+        document: (letterhead) => healthCheckDocument(check, hash, lang, letterhead),
+      },
       deps,
     );
   };

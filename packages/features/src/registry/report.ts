@@ -6,6 +6,7 @@ import { reports as drillReports } from '../drill/report.ts';
 import { reports as healthCheckReports } from '../health-check/report.ts';
 import { reports as statementReports } from '../statement/report.ts';
 import { reports as trainingReports } from '../training/report.ts';
+import { reports as upgradeReports } from '../upgrade/report.ts';
 
 export const reports = [
   annualReviewReports,
@@ -15,4 +16,5 @@ export const reports = [
   healthCheckReports,
   statementReports,
   trainingReports,
+  upgradeReports,
 ].flat();

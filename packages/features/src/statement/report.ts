@@ -70,7 +70,13 @@ const statementExport =
       );
     return sendReport(
       c,
-      { ...loaded, format, lang, noted, document: () => statementDocument(loaded, lang) },
+      {
+        ...loaded,
+        format,
+        lang,
+        noted,
+        document: (letterhead) => statementDocument(loaded, lang, letterhead),
+      },
       deps,
     );
   };

@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { requireCovered } from '@perennial/domain/access/covered';
 import { DomainError, notFound } from '@perennial/domain/errors';
+import { loadLetterhead } from '@perennial/feature-kit/report/letterhead';
 import { msg } from '@perennial/messages/message';
 import { locales } from '@perennial/messages/translate';
 import { route } from '@perennial/service-kit/route';
@@ -68,7 +69,14 @@ export const routes: Routes = (app, deps) => {
       requireCovered(scope, name, from, year.until);
       if (!master) throw new DomainError('store.unavailable', msg('audit.noMasterKey'));
 
-      const of = { ...year, store, lang, evidence: delivery.services.flatMap(({ evidence }) => evidence) };
+      const letterhead = await loadLetterhead(store, scope, { customer: year.contract.customer, lang });
+      const of = {
+        ...year,
+        store,
+        lang,
+        letterhead,
+        evidence: delivery.services.flatMap(({ evidence }) => evidence),
+      };
       const { entries, files, stored, manifestHash } = await contentsOf(of);
       const [{ tenant }, { customer }, stream] = [scope, year.contract, `year-bundle/${id}`];
       const rows = files.length + stored.length;

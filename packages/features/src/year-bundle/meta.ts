@@ -9,6 +9,8 @@ export const meta = defineFeature({
     'drill',
     'health-check',
     'monitor',
+    'protection',
+    'security-review',
     'statement',
     'training',
   ],

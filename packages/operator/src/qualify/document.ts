@@ -56,6 +56,7 @@ const summary = (t: Translate, checks: readonly CheckResult[]): Section => ({
 
 const checkSection = (t: Translate, { no, name, steps, error }: CheckResult): Section => ({
   title: `${t(name)} (${no})`,
+  appendix: true,
   lead: error === undefined ? undefined : t('stopped', { reason: error }),
   together: true,
   blocks: [

@@ -1,6 +1,8 @@
 /** How it went: cut-over, tickets, phases, and what people did. */
+
 import type { MigrationReport, ReportCutover } from '@perennial/domain/migration/report/rules';
 import type { Block, Cell, Section } from '../page/model.ts';
+import { emptyText } from '../page/sections.ts';
 import type { Formatter } from './format.ts';
 
 const outcomeOf = ({ backedOut, endedAt }: ReportCutover, fmt: Formatter): Cell => {
@@ -15,7 +17,7 @@ export const cutoverSection = ({ cutovers }: MigrationReport, fmt: Formatter): S
   lead: fmt.t('cutoverLead'),
   blocks: [
     cutovers.length === 0
-      ? { kind: 'text', text: fmt.t('noCutover') }
+      ? emptyText(fmt.t('noCutover'))
       : {
           kind: 'table',
           columns: [
@@ -28,7 +30,7 @@ export const cutoverSection = ({ cutovers }: MigrationReport, fmt: Formatter): S
           ],
           rows: cutovers.map((one) => [
             `${one.attempt}`,
-            { text: fmt.at(one.calledAt), note: one.by },
+            { text: fmt.at(one.calledAt), note: fmt.person(one.by) },
             fmt.at(one.frozenAt),
             fmt.at(one.endedAt),
             fmt.span(one.downtimeMs),
@@ -43,7 +45,7 @@ export const laterWritesSection = ({ laterWrites }: MigrationReport, fmt: Format
   lead: fmt.t('postCutoverWritesLead'),
   blocks: [
     laterWrites === undefined || laterWrites.length === 0
-      ? { kind: 'text', text: fmt.t(laterWrites ? 'noPostCutoverWrites' : 'neverLive') }
+      ? emptyText(fmt.t(laterWrites ? 'noPostCutoverWrites' : 'neverLive'))
       : {
           kind: 'table',
           columns: [
@@ -64,7 +66,7 @@ export const issuesSection = ({ issues }: MigrationReport, fmt: Formatter): Sect
   title: fmt.t('issues'),
   blocks: [
     issues.length === 0
-      ? { kind: 'text', text: fmt.t('noIssues') }
+      ? emptyText(fmt.t('noIssues'))
       : {
           kind: 'table',
           columns: [
@@ -123,7 +125,7 @@ export const timelineSection = ({ phases, deeds, asOf }: MigrationReport, fmt: F
     ],
     rows: deeds.map(({ at, by, kind, about, reason }) => [
       fmt.at(at),
-      by,
+      fmt.person(by),
       { text: fmt.name('migrationEvent', kind), ...(about === undefined ? {} : { note: about }) },
       reason ?? '–',
     ]),

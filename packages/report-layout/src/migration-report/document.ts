@@ -1,41 +1,56 @@
 import type { MigrationReport } from '@perennial/domain/migration/report/rules';
 import { cleanUpText } from '@perennial/messages/abort';
 import type { Locale } from '@perennial/messages/translate';
-import type { PrintedDocument, Section } from '../page/model.ts';
+import { zoneName } from '@perennial/messages/zone';
+import type { Cell, Letterhead, PrintedDocument, Section } from '../page/model.ts';
+import { inAppendix } from '../page/sections.ts';
 import { cutoverSection, issuesSection, laterWritesSection, timelineSection } from './course-sections.ts';
 import { coverageFacts, coverageSections } from './coverage-section.ts';
 import { type Formatter, formatter, timeZone } from './format.ts';
-import { ledgerSection, quarantineSection, risksSection, verificationSection } from './measured-sections.ts';
+import {
+  ledgerFigure,
+  ledgerSection,
+  quarantineSection,
+  risksSection,
+  verificationSection,
+} from './measured-sections.ts';
 import { mappingSection, rehearsalsSection, requirementsSection } from './planned-sections.ts';
 import { profileSections } from './profile-section.ts';
 import { ruleSections } from './rules-section.ts';
 import { scopeSections } from './scope-section.ts';
 import { approvalsSection } from './signed-sections.ts';
+import { migrationSummary } from './summary.ts';
 import { totalsSections } from './totals-section.ts';
 
-const sections: readonly ((report: MigrationReport, fmt: Formatter) => Section | Section[])[] = [
+type SectionOf = (report: MigrationReport, fmt: Formatter) => Section | Section[];
+
+const sections: readonly SectionOf[] = [
   requirementsSection,
-  mappingSection,
-  coverageSections,
-  scopeSections,
-  profileSections,
-  rehearsalsSection,
-  approvalsSection,
-  ledgerSection,
   totalsSections,
-  verificationSection,
-  quarantineSection,
-  ruleSections,
-  risksSection,
   cutoverSection,
+  quarantineSection,
+  risksSection,
   laterWritesSection,
   issuesSection,
+  approvalsSection,
+];
+
+const evidence: readonly SectionOf[] = [
+  coverageSections,
+  scopeSections,
+  ledgerSection,
+  verificationSection,
+  mappingSection,
+  profileSections,
+  rehearsalsSection,
+  ruleSections,
   timelineSection,
 ];
 
 const signOff = (fmt: Formatter): Section => ({
   title: fmt.t('signOff'),
   lead: fmt.t('signOffLead'),
+  together: true,
   blocks: [
     {
       kind: 'form',
@@ -57,8 +72,9 @@ export const migrationDocument = (
   report: MigrationReport,
   { hash, sealedAt }: Printing,
   lang: Locale,
+  { nameOf }: Letterhead,
 ): PrintedDocument => {
-  const fmt = formatter(lang);
+  const fmt = formatter(lang, nameOf);
   const { ledger, verification, cutovers, state } = report;
   const note = [report.reason, cleanUpText(lang, report.cleanUp)].filter(Boolean).join(' · ');
   const passed = verification.tables.filter(({ verdict }) => verdict === 'passed').length;
@@ -72,10 +88,13 @@ export const migrationDocument = (
       ...(state === 'interim' ? { note: fmt.t('interim') } : note ? { note } : {}),
     },
     facts: [
-      [fmt.t('customer'), report.customer],
-      [fmt.t('site'), report.site],
+      [fmt.t('customer'), nameOf('customer', report.customer)],
+      [fmt.t('site'), nameOf('site', report.site)],
       [fmt.t('author'), report.author.name],
-      [fmt.t('period'), { text: `${fmt.at(report.plans[0]?.at)} – ${fmt.at(report.asOf)}`, note: timeZone }],
+      [
+        fmt.t('period'),
+        { text: `${fmt.at(report.plans[0]?.at)} – ${fmt.at(report.asOf)}`, note: zoneName(timeZone, lang) },
+      ],
       ...coverageFacts(report, fmt),
     ],
     figures: [
@@ -85,7 +104,13 @@ export const migrationDocument = (
       { value: `${passed} / ${verification.tables.length}`, label: fmt.t('tablesPassed') },
       { value: fmt.span(cutovers.at(-1)?.downtimeMs), label: fmt.t('downtime') },
     ],
-    sections: [...sections.flatMap((section) => section(report, fmt)), signOff(fmt)],
+    summary: migrationSummary(report, fmt),
+    chart: ledger.tables.length > 1 ? ledgerFigure(report, fmt) : undefined,
+    sections: [
+      ...sections.flatMap((section) => section(report, fmt)),
+      signOff(fmt),
+      ...evidence.flatMap((section) => section(report, fmt)).map(inAppendix),
+    ],
     proof: {
       title: fmt.t('proof'),
       lead: fmt.t('proofLead'),
@@ -93,6 +118,7 @@ export const migrationDocument = (
       facts: [
         [fmt.t('hash'), { text: hash, code: true }],
         [fmt.t('sealedAt'), sealedAt === undefined ? fmt.t('unsealed') : fmt.at(sealedAt)],
+        ...report.approvals.map(({ no, record }): [string, Cell] => [no, { text: record, code: true }]),
         [fmt.t('verifyCopy'), { text: `perennial migrate report ${report.no} --verify FILE`, code: true }],
       ],
     },

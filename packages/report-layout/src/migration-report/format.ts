@@ -5,7 +5,7 @@ import { localAt } from '@perennial/domain/calendar/zone';
 import { type LabelGroup, label, labelOrId } from '@perennial/messages/labels';
 import { migrationReportMessages } from '@perennial/messages/migration-report';
 import type { Locale } from '@perennial/messages/translate';
-import type { Rich, Tone } from '../page/model.ts';
+import type { NameOf, Rich, Tone } from '../page/model.ts';
 
 export const timeZone = 'Asia/Shanghai';
 
@@ -21,8 +21,9 @@ const tones: Record<string, Tone> = {
   'rolled-back': 'open',
 };
 
-export const formatter = (lang: Locale) => ({
+export const formatter = (lang: Locale, nameOf?: NameOf) => ({
   lang,
+  person: (id: string): string => nameOf?.('person', id) ?? id,
   t: migrationReportMessages(lang),
   name: (group: LabelGroup, id: string): string => labelOrId(lang, group, id),
   /** A label with its colour. */

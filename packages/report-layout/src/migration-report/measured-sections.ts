@@ -4,13 +4,14 @@ import type { MigrationReport, ReportCheck } from '@perennial/domain/migration/r
 import { evidenceIn } from '@perennial/messages/message';
 import { findingIn } from '@perennial/messages/stored/finding';
 import { storedIn } from '@perennial/messages/stored/read';
-import type { Block, Cell, Section } from '../page/model.ts';
+import type { BarsFigure, Block, Cell, Section } from '../page/model.ts';
+import { emptyText } from '../page/sections.ts';
 import type { Formatter } from './format.ts';
 
 /** Below it all tables look alike. */
-const mostBars = 12;
+const mostBars = 8;
 
-const ledgerFigure = ({ ledger: { tables } }: MigrationReport, fmt: Formatter): Block => ({
+export const ledgerFigure = ({ ledger: { tables } }: MigrationReport, fmt: Formatter): BarsFigure => ({
   kind: 'bars',
   caption: fmt.t('largest'),
   legend: [fmt.t('written'), fmt.t('quarantined'), fmt.t('merged')],
@@ -39,9 +40,8 @@ export const ledgerSection = (report: MigrationReport, fmt: Formatter): Section 
     lead: fmt.t('ledgerLead'),
     blocks:
       tables.length === 0
-        ? [{ kind: 'text', text: fmt.t('noLedger') }]
+        ? [emptyText(fmt.t('noLedger'))]
         : [
-            ledgerFigure(report, fmt),
             {
               kind: 'table',
               columns: [{ title: fmt.t('table'), share: 28 }, ...figures],
@@ -97,7 +97,7 @@ export const verificationSection = ({ verification }: MigrationReport, fmt: Form
   return {
     title: fmt.t('verification'),
     lead: fmt.t('verificationLead'),
-    blocks: all.length === 0 ? [{ kind: 'text', text: fmt.t('noVerification') }] : all,
+    blocks: all.length === 0 ? [emptyText(fmt.t('noVerification'))] : all,
   };
 };
 
@@ -106,7 +106,7 @@ export const quarantineSection = ({ quarantine }: MigrationReport, fmt: Formatte
   lead: fmt.t('quarantineLead'),
   blocks: [
     quarantine.length === 0
-      ? { kind: 'text', text: fmt.t('noQuarantine') }
+      ? emptyText(fmt.t('noQuarantine'))
       : {
           kind: 'table',
           columns: [
@@ -121,7 +121,9 @@ export const quarantineSection = ({ quarantine }: MigrationReport, fmt: Formatte
             { text: rule, code: true },
             fmt.count(rows),
             fmt.name('quarantineState', state),
-            why === undefined ? '–' : { text: why, note: [by, approval].filter(Boolean).join(' · ') },
+            why === undefined
+              ? '–'
+              : { text: why, note: [by && fmt.person(by), approval].filter(Boolean).join(' · ') },
           ]),
         },
   ],
@@ -131,7 +133,7 @@ export const risksSection = ({ risks }: MigrationReport, fmt: Formatter): Sectio
   title: fmt.t('risks'),
   blocks: [
     risks.length === 0
-      ? { kind: 'text', text: fmt.t('noRisks') }
+      ? emptyText(fmt.t('noRisks'))
       : {
           kind: 'table',
           columns: [

@@ -1,6 +1,8 @@
 /** What was wanted, by which mapping, and what trying it out has shown. */
+
 import type { MigrationReport, ReportRequirement } from '@perennial/domain/migration/report/rules';
 import type { Cell, Section } from '../page/model.ts';
+import { emptyText } from '../page/sections.ts';
 import type { Formatter } from './format.ts';
 
 const resultOf = ({ verdict, accepted }: ReportRequirement, fmt: Formatter): Cell => {
@@ -14,7 +16,7 @@ export const requirementsSection = ({ requirements }: MigrationReport, fmt: Form
   lead: fmt.t('requirementsLead'),
   blocks: [
     requirements.length === 0
-      ? { kind: 'text', text: fmt.t('noRequirements') }
+      ? emptyText(fmt.t('noRequirements'))
       : {
           kind: 'table',
           columns: [
@@ -48,7 +50,7 @@ export const mappingSection = ({ plans, mapping }: MigrationReport, fmt: Formatt
         `${version}`,
         { text: hash, code: true },
         fmt.at(at),
-        by,
+        fmt.person(by),
         reason ?? '–',
       ]),
     },
@@ -78,7 +80,7 @@ export const rehearsalsSection = ({ rehearsals }: MigrationReport, fmt: Formatte
   title: fmt.t('rehearsals'),
   blocks: [
     rehearsals.length === 0
-      ? { kind: 'text', text: fmt.t('noRehearsals') }
+      ? emptyText(fmt.t('noRehearsals'))
       : {
           kind: 'table',
           columns: [

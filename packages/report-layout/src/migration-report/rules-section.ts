@@ -1,6 +1,8 @@
 /** How many values were changed on their way, and how many only remarked on: what nobody sees in the rows themselves. */
+
 import type { MigrationReport } from '@perennial/domain/migration/report/rules';
 import type { Section } from '../page/model.ts';
+import { emptyText } from '../page/sections.ts';
 import type { Formatter } from './format.ts';
 
 /** None for a report that was sealed without these figures: it has to stay the same document. */
@@ -15,7 +17,7 @@ export const ruleSections = ({ rules }: MigrationReport, fmt: Formatter): Sectio
       lead: fmt.t('ruleCountsLead'),
       blocks: [
         rules.length === 0
-          ? { kind: 'text', text: fmt.t('noRuleCounts') }
+          ? emptyText(fmt.t('noRuleCounts'))
           : {
               kind: 'table',
               columns: [

@@ -52,6 +52,9 @@ const form = (columns: readonly string[], lines: number): Markup => html`<table 
 <tbody>${Array.from({ length: lines }, () => html`<tr>${columns.map(() => html`<td></td>`)}</tr>`)}</tbody>
 </table>`;
 
+const seals = ({ parties, lines }: Extract<Block, { kind: 'seals' }>): Markup =>
+  html`<div class="seals">${parties.map(({ role, name }) => html`<div><small>${role}</small><b>${name}</b>${lines.map((line) => html`<p>${line}</p>`)}</div>`)}</div>`;
+
 export const blockMarkup = (block: Block): Markup => {
   switch (block.kind) {
     case 'text':
@@ -67,6 +70,8 @@ export const blockMarkup = (block: Block): Markup => {
       return factsList(block.facts);
     case 'form':
       return form(block.columns, block.lines);
+    case 'seals':
+      return seals(block);
     case 'table':
       return table(block);
     case 'bars':

@@ -20,7 +20,13 @@ export type Rich = {
 export type Cell = string | Rich;
 
 /** `share`: of the width, in percent; what is left over is divided by content. */
-export type Column = { title: string; align?: 'end'; share?: number };
+export type Column = {
+  title: string;
+  align?: 'end';
+  share?: number;
+  /** A phone shows the table as a list, with this column first. */
+  primary?: true;
+};
 
 export type TableBlock = {
   kind: 'table';
@@ -58,18 +64,33 @@ export type ParetoFigure = {
 export type Figure = BarsFigure | SpansFigure | ParetoFigure;
 
 export type Block =
-  | { kind: 'text'; text: string }
+  /** `empty`: it says that there is nothing to list. A section with only this block collapses to a line. */
+  | { kind: 'text'; text: string; empty?: true }
   | { kind: 'heading'; text: string }
   /** HTML in it stays text, and no image is loaded. */
   | { kind: 'markdown'; text: string }
   | { kind: 'facts'; facts: [string, Cell][] }
   /** Empty lines to be filled in by hand. */
   | { kind: 'form'; columns: string[]; lines: number }
+  /** A box for each party's company seal. */
+  | { kind: 'seals'; parties: { role: string; name: string }[]; lines: string[] }
   | TableBlock
   | Figure;
 
-/** `together`: on one page where it fits. */
-export type Section = { title: string; lead?: string; together?: true; blocks: Block[] };
+/** `together`: on one page where it fits. `appendix`: evidence, which follows all other sections. */
+export type Section = { title: string; lead?: string; together?: true; appendix?: true; blocks: Block[] };
+
+/** The first page's answer to one of the reader's questions. */
+export type Answer = { title: string; lines: Cell[] };
+
+/** The vendor. `logo` is a data URL. */
+export type Issuer = { name?: string | undefined; hotline?: string | undefined; logo?: string | undefined };
+
+/** Returns the current name of a record, or its id if it has none. */
+export type NameOf = (kind: 'customer' | 'site' | 'contract' | 'module' | 'person', id: string) => string;
+
+/** What a document prints besides its signed data. */
+export type Letterhead = { issuer: Issuer; nameOf: NameOf };
 
 export type PrintedDocument = {
   lang: Locale;
@@ -77,6 +98,11 @@ export type PrintedDocument = {
   kind: string;
   /** As it is filed: `M-1001`. */
   no: string;
+  /** `no` is an id, which is not printed. */
+  isUnnumbered?: boolean;
+  /** Default: `kind`. */
+  headline?: string;
+  /** Printed below the headline. */
   title: string;
   status: Rich;
   /** Printed across every page of a copy that must not be used. */
@@ -84,6 +110,9 @@ export type PrintedDocument = {
   facts: [string, Cell][];
   /** The few figures everybody asks for first. */
   figures: { value: string; label: string }[];
+  summary?: Answer[];
+  /** Printed with the summary. */
+  chart?: Figure | undefined;
   sections: Section[];
   /** The canonical JSON it is made of. */
   proof: { title: string; lead: string; hash: string; facts: [string, Cell][] };

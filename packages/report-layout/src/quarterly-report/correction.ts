@@ -10,13 +10,13 @@ type Report = Pick<QuarterlyReport, 'contract'> & { corrects?: Corrects | undefi
 
 export const correctionSection = (
   { corrects, contract }: Report,
-  { lang }: Formatter,
+  { lang, period }: Formatter,
 ): Section | undefined => {
   if (!corrects) return undefined;
   const t = correctionMessages(lang);
   const { report, reason, hash, differences } = corrects;
   return {
-    title: t('title', { report }),
+    title: t('title', { report: period(report) }),
     lead: reason,
     blocks: [
       ...differenceLines(differences, currencyOf(contract), lang).map(

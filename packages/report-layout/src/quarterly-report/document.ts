@@ -5,7 +5,7 @@ import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import { signerMessages } from '@perennial/messages/signers';
 import type { Locale } from '@perennial/messages/translate';
 import type { PrintedDocument, Section } from '../page/model.ts';
-import { concessionsSection } from './concessions.ts';
+import { concessionSections } from './concessions.ts';
 import { correctionSection } from './correction.ts';
 import type { EarlierPeriod } from './earlier.ts';
 import { channelsSection, faultsSection } from './faults.ts';
@@ -15,6 +15,7 @@ import { type Formatter, formatter } from './format.ts';
 import { dictionarySection, measuresSection, textOf } from './measures.ts';
 import { attainmentSection, breachesSection } from './promises.ts';
 import { creditsSection, useSection, worthSection } from './services.ts';
+import { attainmentChart, quarterlySummary } from './summary.ts';
 
 const signOff = ({ smallTeamApprovals: count }: QuarterlyReport, fmt: Formatter): Section => ({
   title: fmt.t('signOff'),
@@ -36,7 +37,11 @@ const preventionSection = ({ prevention }: QuarterlyReport, { t, lang }: Formatt
     blocks: [{ kind: 'facts', facts: preventionFacts(prevention, lang) }],
   };
 
-type SectionOf = (report: QuarterlyReport, fmt: Formatter, previous?: EarlierPeriod) => Section | undefined;
+type SectionOf = (
+  report: QuarterlyReport,
+  fmt: Formatter,
+  previous?: EarlierPeriod,
+) => Section | Section[] | undefined;
 
 const sections: readonly SectionOf[] = [
   correctionSection,
@@ -47,7 +52,7 @@ const sections: readonly SectionOf[] = [
   channelsSection,
   preventionSection,
   creditsSection,
-  concessionsSection,
+  concessionSections,
   useSection,
   worthSection,
   feeSection,
@@ -93,17 +98,18 @@ export const quarterlyDocument = (
 ): PrintedDocument => {
   const { contract, period } = report;
   const fmt = formatter(lang, contract.timeZone, report.names);
-  const title = (lang === 'zh-CN' ? contract.titleZh : contract.title) ?? contract.titleZh ?? contract.title;
+
   return {
     lang,
     kind: fmt.t('title'),
     no: period.name,
-    title: title ?? contract.id,
+    isUnnumbered: true,
+    title: `${fmt.name('customer', contract.customer)} · ${fmt.period(period.name)}`,
     status: statusOf(report, sealedAt, fmt),
     facts: [
       [fmt.t('customer'), fmt.name('customer', contract.customer)],
-      [fmt.t('contract'), `${contract.id}, ${fmt.t('version')} ${contract.version}`],
-      [fmt.t('period'), { text: `${fmt.at(period.from)} – ${fmt.at(period.to)}`, note: contract.timeZone }],
+      [fmt.t('contract'), fmt.contract(contract)],
+      [fmt.t('period'), { text: `${fmt.at(period.from)} – ${fmt.at(period.to)}`, note: fmt.zone }],
       ...(contract.annualFee
         ? ([
             [fmt.t('fee'), fmt.money(contract.annualFee.amount, contract.annualFee.currency)],
@@ -121,12 +127,18 @@ export const quarterlyDocument = (
           .filter(Boolean)
           .join(' · '),
       })),
+    summary: quarterlySummary(report, fmt),
+    chart: attainmentChart(
+      (report.kept?.level ?? []).map(({ key, met, due }) => ({ label: key, met, due })),
+      fmt,
+    ),
     sections: sections.flatMap((section) => section(report, fmt, previous) ?? []),
     proof: {
       title: fmt.t('proof'),
       lead: fmt.t('proofLead'),
       hash,
       facts: [
+        [fmt.t('contract'), { text: contract.id, code: true }],
         [fmt.t('hash'), { text: hash, code: true }],
         [fmt.t('sealedAt'), sealedAt === undefined ? fmt.t('unsealed') : fmt.at(sealedAt)],
       ],

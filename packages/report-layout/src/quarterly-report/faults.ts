@@ -1,7 +1,9 @@
 /** Where faults and tickets come from, the most frequent first. */
+
 import type { Share } from '@perennial/domain/metrics/rules';
 import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import type { Block, Section } from '../page/model.ts';
+import { emptyText } from '../page/sections.ts';
 import type { Formatter } from './format.ts';
 
 const pareto = <K extends string>(
@@ -31,7 +33,7 @@ export const faultsSection = ({ faults }: QuarterlyReport, fmt: Formatter): Sect
   title: fmt.t('faults'),
   blocks:
     faults.byModule.length === 0
-      ? [{ kind: 'text', text: fmt.t('noFaults') }]
+      ? [emptyText(fmt.t('noFaults'))]
       : [
           pareto(fmt.t('byClass'), faults.byClass, (key) => fmt.t(`category.${key}`), fmt),
           pareto(fmt.t('byModule'), faults.byModule, (key) => fmt.name('module', key), fmt),

@@ -4,6 +4,7 @@ import { feeLines, feeSteps } from '@perennial/compose/quarterly-report/fee';
 import type { FeeAdjustment } from '@perennial/domain/fee/rules';
 import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import type { Section } from '../page/model.ts';
+import { emptyText } from '../page/sections.ts';
 import type { Formatter } from './format.ts';
 
 type Basis = Pick<QuarterlyReport, 'contract'> & {
@@ -13,8 +14,8 @@ type Basis = Pick<QuarterlyReport, 'contract'> & {
 
 export const feeSection = ({ feeAdjustment, contract, period }: Basis, fmt: Formatter): Section => {
   const title = fmt.t('feeAdjustment');
-  const source = `${contract.id}, ${fmt.t('version')} ${contract.version}`;
-  if (!feeAdjustment) return { title, blocks: [{ kind: 'text', text: `${fmt.t('noFormula')} (${source})` }] };
+  const source = fmt.contract(contract);
+  if (!feeAdjustment) return { title, blocks: [emptyText(fmt.t('noFormula'))] };
   const lines = feeLines(feeAdjustment, fmt);
   return {
     title,
@@ -37,7 +38,7 @@ export const feeSection = ({ feeAdjustment, contract, period }: Basis, fmt: Form
         columns: [
           { title: fmt.t('feeStep'), share: 24 },
           { title: fmt.t('feeHow') },
-          { title: fmt.t('feeResult'), align: 'end', share: 22 },
+          { title: fmt.t('feeResult'), align: 'end', share: 22, primary: true },
         ],
         rows: lines.slice(0, -1),
         total: lines.at(-1) ?? [],

@@ -1,8 +1,9 @@
 /** What is done about the figures, and who has looked at how they came about. */
+
 import { markKinds } from '@perennial/domain/oversight/rules';
 import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import type { Cell, Section } from '../page/model.ts';
-import { tableOr } from './blocks.ts';
+import { emptyText, tableOr } from '../page/sections.ts';
 import type { Formatter } from './format.ts';
 
 type Action = NonNullable<QuarterlyReport['actions']>[number];
@@ -43,9 +44,12 @@ export const oversightSection = ({ oversight }: QuarterlyReport, fmt: Formatter)
     const findings = reviews.filter(({ verdict }) => verdict === 'finding').length;
     return [fmt.t(`reviewTrigger.${kind}`), ...[marked, drawn, reviews.length, findings].map(fmt.count)];
   });
+  if (oversight && kinds.every(({ marked }) => marked === 0))
+    return { title: fmt.t('oversight'), appendix: true, blocks: [emptyText(fmt.t('noOversight'))] };
   const reviewed = tickets.filter(({ review }) => review !== undefined).length;
   return {
     title: fmt.t('oversight'),
+    appendix: true,
     lead: fmt.t('oversightLead'),
     together: true,
     blocks: [

@@ -1,23 +1,38 @@
 /** Formats the values of a quarterly report in one language and in the contract's time zone. */
 
 import { formatDuration } from '@perennial/compose/duration';
+import { periodText } from '@perennial/compose/period';
 import { localAt } from '@perennial/domain/calendar/zone';
 import { percentText } from '@perennial/domain/metrics/percent';
 import type { MetricUnit, Words } from '@perennial/domain/metrics/rules';
 import type { QuarterNames } from '@perennial/domain/quarterly-report/rules';
 import { labelOrId } from '@perennial/messages/labels';
-import { moneyText } from '@perennial/messages/money';
+import { amountText } from '@perennial/messages/money';
 import { quarterlyMessages } from '@perennial/messages/quarterly-report';
+import { layoutMessages } from '@perennial/messages/report-layout';
 import type { Locale } from '@perennial/messages/translate';
+import { zoneName } from '@perennial/messages/zone';
+
+type Titled = { title?: string | undefined; titleZh?: string | undefined };
+
+export const contractTitle = ({ title, titleZh }: Titled, lang: Locale): string | undefined =>
+  lang === 'en' ? (title ?? titleZh) : (titleZh ?? title);
 
 /** `names`: as the registers had them when the report was made. */
 export const formatter = (lang: Locale, timeZone: string, names: QuarterNames = {}) => {
   const count = (n: number): string => n.toLocaleString('en');
-  const money = (amount: number, currency: string): string => moneyText(amount, currency, lang);
+  const money = (amount: number, currency: string): string => amountText(amount, currency, lang);
   const span = (ms: number): string => formatDuration(Math.floor(ms / 60_000) * 60_000, lang);
   const localized = ({ zh, en }: Words): string => (lang === 'zh-CN' ? zh : en);
+  const l = layoutMessages(lang);
   return {
     lang,
+    l,
+    period: (name: string): string => periodText(name, lang),
+    contract: (of: Titled & { version: number }): string =>
+      l('contractVersion', { title: contractTitle(of, lang) ?? l('untitledContract'), version: of.version }),
+    list: (items: readonly string[]): string => items.join(lang === 'en' ? ', ' : '、'),
+    zone: zoneName(timeZone, lang),
     t: quarterlyMessages(lang),
     localized,
     /** An unknown id is returned unchanged. */

@@ -45,7 +45,7 @@ export const measuresSection = (
 ): Section => ({
   title: fmt.t('metrics'),
   lead: previous
-    ? fmt.t('metricsLeadCompared', { lead: fmt.t('metricsLead'), period: previous.period })
+    ? fmt.t('metricsLeadCompared', { lead: fmt.t('metricsLead'), period: fmt.period(previous.period) })
     : fmt.t('metricsLead'),
   blocks: [
     {
@@ -53,7 +53,9 @@ export const measuresSection = (
       columns: [
         { title: fmt.t('metric'), share: 26 },
         { title: fmt.t('value'), align: 'end' },
-        ...(previous ? [{ title: previous.period, align: 'end' } as const, { title: fmt.t('trend') }] : []),
+        ...(previous
+          ? [{ title: fmt.period(previous.period), align: 'end' } as const, { title: fmt.t('trend') }]
+          : []),
         { title: fmt.t('basis'), align: 'end' },
       ],
       rows: figures.map((figure) => [
@@ -68,6 +70,7 @@ export const measuresSection = (
 
 export const dictionarySection = (_: QuarterlyReport, fmt: Formatter): Section => ({
   title: fmt.t('dictionary'),
+  appendix: true,
   blocks: [
     {
       kind: 'table',

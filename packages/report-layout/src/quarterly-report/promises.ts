@@ -2,7 +2,7 @@
 import { levelsWithNothingDue } from '@perennial/domain/attainment/idle-levels';
 import { keptBy, type QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import type { Block, Section } from '../page/model.ts';
-import { tableOr } from './blocks.ts';
+import { tableOr } from '../page/sections.ts';
 import type { Formatter } from './format.ts';
 
 /** Promises by month, module and group; the table above has the levels. */
@@ -40,22 +40,25 @@ export const attainmentSection = (
           (code) => ({ title: fmt.t(code), align: 'end' }) as const,
         ),
       ],
-      rows: [
-        ...report.attainment.map(({ level, clock, due, met, breached, pct }) => [
-          level,
-          fmt.clock(clock),
-          ...[due, met, breached].map(fmt.count),
-          pct === null ? fmt.t('nothingDue') : fmt.percent(pct),
-        ]),
-        ...levelsWithNothingDue(report.attainment).map((level) => [
-          level,
-          fmt.t('nothingDue'),
-          '0',
-          '0',
-          '0',
-          '–',
-        ]),
-      ],
+      rows:
+        report.attainment.length === 0
+          ? []
+          : [
+              ...report.attainment.map(({ level, clock, due, met, breached, pct }) => [
+                level,
+                fmt.clock(clock),
+                ...[due, met, breached].map(fmt.count),
+                pct === null ? fmt.t('nothingDue') : fmt.percent(pct),
+              ]),
+              ...levelsWithNothingDue(report.attainment).map((level) => [
+                level,
+                fmt.t('nothingDue'),
+                '0',
+                '0',
+                '0',
+                '–',
+              ]),
+            ],
     }),
     ...cuts(report, fmt),
   ],
@@ -63,6 +66,7 @@ export const attainmentSection = (
 
 export const breachesSection = ({ breaches }: QuarterlyReport, fmt: Formatter): Section => ({
   title: fmt.t('breaches'),
+  appendix: true,
   blocks: [
     tableOr(fmt.t('noBreaches'), {
       columns: (['ticket', 'level', 'module', 'slaTarget', 'dueAt', 'overrun'] as const).map((code) => ({

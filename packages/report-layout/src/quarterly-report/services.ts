@@ -5,7 +5,7 @@ import { currencyOf } from '@perennial/domain/contract/currency';
 import { percentOf } from '@perennial/domain/metrics/percent';
 import type { DrawFact, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import type { Cell, Section } from '../page/model.ts';
-import { tableOr } from './blocks.ts';
+import { tableOr } from '../page/sections.ts';
 import type { Formatter } from './format.ts';
 
 export const creditsSection = ({ credits }: QuarterlyReport, fmt: Formatter): Section => ({
@@ -28,7 +28,9 @@ export const creditsSection = ({ credits }: QuarterlyReport, fmt: Formatter): Se
 
 /** Hours are kept in milliseconds, everything else in whole units. */
 const units = ({ unit }: Pick<DrawFact, 'unit'>, value: number, fmt: Formatter): string =>
-  unit === 'hours' ? `${fmt.count(Math.floor((value * 10) / hourMs) / 10)} h` : fmt.count(value);
+  unit === 'hours'
+    ? `${fmt.count(Math.floor((value * 10) / hourMs) / 10)} ${fmt.t('timeUnit.hour')}`
+    : fmt.count(value);
 
 export const useSection = ({ use }: QuarterlyReport, fmt: Formatter): Section => ({
   title: fmt.t('use'),
@@ -44,7 +46,7 @@ export const useSection = ({ use }: QuarterlyReport, fmt: Formatter): Section =>
       ],
       rows: use.map((one) => [
         fmt.t(`service.${one.service}`),
-        one.period,
+        fmt.period(one.period),
         units(one, one.drawn, fmt),
         one.limit === null ? fmt.t('unlimited') : units(one, one.limit, fmt),
         units(one, one.billed, fmt),
@@ -81,7 +83,7 @@ export const worthSection = ({ worth, contract }: QuarterlyReport, fmt: Formatte
           money(line.amount),
         ]),
       }),
-      { kind: 'facts', facts },
+      ...(lines.length === 0 ? [] : [{ kind: 'facts', facts } as const]),
     ],
   };
 };

@@ -10,6 +10,7 @@ export type Export = {
     | 'drill-report'
     | 'sla-report'
     | 'migration-report'
+    | 'upgrade-report'
     | 'quarterly-report'
     | 'health-check'
     | 'erp-metrics'

@@ -36,7 +36,7 @@ export const migrationReport =
         hash,
         format,
         lang,
-        document: () => migrationDocument(report, { hash, ...sealed }, lang),
+        document: (letterhead) => migrationDocument(report, { hash, ...sealed }, lang, letterhead),
         noted: { what: 'migration-report', of: run, rows: ledger.tables.length, customer },
       },
       deps,

@@ -180,8 +180,6 @@ export const texts = {
 
   'proofLead':
     'The signatures cover the SHA-256 of this report’s JSON file. Both languages are made from that file.',
-  'signedBy': 'Signed by',
-  'acceptedBy': 'Renewal accepted by',
   'statement.report':
     'I have reviewed annual review {no} of {customer} for {year} ({hash}), and agree with it. This does not accept its renewal proposal.',
   'statement.renewal':
@@ -196,6 +194,21 @@ export const texts = {
   'obligationsUntracked': '{done} of {all} done, {untracked} not tracked',
   'evidence.applied': 'Renewal {no} was signed, and is contract {contract}',
   'carriedCredits': 'Credits of {amount} are deducted from the next fee.',
+  'headline': 'Annual service review {year}',
+  'unknown': 'Unknown',
+  'knownTotal': 'Total of the known items',
+  'noBalance': 'Some amounts are unknown, so no net figure is given.',
+  'partYear': 'The fee is for the whole year; the benefits are only those so far.',
+  'withoutEvidence': 'No evidence yet: {names}.',
+  'summary.services': 'Services with a record of delivery: {count} of {all}.',
+  'summary.obligations': 'Scheduled obligations done: {done} of {all}.',
+  'summary.actions': 'Improvement actions completed: {count}.',
+  'summary.missed': 'Obligations that are overdue or were missed: {count}.',
+  'summary.untracked': 'Obligations that were not tracked, and whose result is unknown: {count}.',
+  'summary.problems': 'Problems recorded: {count}. Recurred after their fix: {recurred}.',
+  'summary.renewal': 'Proposed for {term}: “{option}”. Annual fee: {fee}.',
+  'summary.accepted': 'Renewed for {term}: “{option}”. Annual fee: {fee}.',
+  'summary.options': 'Other options to choose from: {count}.',
 } as const;
 
 export const pages = {

@@ -173,8 +173,6 @@ export const texts = {
   'chosen': '已选定',
 
   'proofLead': '签名针对本报告 JSON 文件的 SHA-256，中英文版本均由该文件生成。',
-  'signedBy': '签署人',
-  'acceptedBy': '续约签署人',
   'statement.report':
     '本人已审阅并认可 {customer} {year} 的年度评估报告 {no}（{hash}）。本签名不代表接受其中的续约方案。',
   'statement.renewal':
@@ -189,6 +187,21 @@ export const texts = {
   'obligationsUntracked': '已完成 {done}/{all}，{untracked} 项未跟踪',
   'evidence.applied': '续约 {no} 已签署，对应合同 {contract}',
   'carriedCredits': '另有 {amount} 抵扣额将从下一期服务费中扣除。',
+  'headline': '{year} 年度服务评估报告',
+  'unknown': '未知',
+  'knownTotal': '已知项目合计',
+  'noBalance': '部分金额未知，因此不计算净收益。',
+  'partYear': '服务费按全年计，收益只计到目前为止。',
+  'withoutEvidence': '暂无证据的服务：{names}。',
+  'summary.services': '{all} 项服务中，{count} 项有交付记录。',
+  'summary.obligations': '计划内履约事项共 {all} 项，已完成 {done} 项。',
+  'summary.actions': '完成改进措施 {count} 项。',
+  'summary.missed': '有 {count} 项履约事项逾期或未履行。',
+  'summary.untracked': '有 {count} 项履约事项未跟踪，完成情况未知。',
+  'summary.problems': '登记问题 {count} 个，其中 {recurred} 个在整改后复发。',
+  'summary.renewal': '建议续约（{term}）：{option}，年服务费 {fee}。',
+  'summary.accepted': '已同意续约（{term}）：{option}，年服务费 {fee}。',
+  'summary.options': '另有 {count} 个方案可选。',
 } satisfies Translation<typeof en.texts>;
 
 export const pages = {

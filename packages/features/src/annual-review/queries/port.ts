@@ -1,14 +1,21 @@
 import type { Decided } from '@perennial/domain/attainment/attainment';
 import type { Scope } from '@perennial/domain/scope/rules';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { AnnualReport, Replay, ReviewInput, Scenario, WhatIf } from '../rules.ts';
 
-export type YearTarget = Decided & { ticket: string; dueAt: number | null; stoppedAt: number | null };
+type YearTarget = Decided & { ticket: string; dueAt: number | null; stoppedAt: number | null };
+
+type YearTicket = Pick<TicketRecord, 'no' | 'title' | 'level' | 'site' | 'module' | 'openedAt'> & {
+  endedAt?: number | undefined;
+};
+
+export type YearTickets = { tickets: YearTicket[]; targets: YearTarget[] };
 
 /** Each returns undefined if the scope has no such year. @throws DomainError `request.invalid` for a faulty scenario */
 export type AnnualReports = {
   compose(scope: Scope, year: string, input?: ReviewInput, asOf?: number): Promise<AnnualReport | undefined>;
-  /** Every SLA target that counts in the year. */
-  targets(scope: Scope, year: string, asOf: number): Promise<YearTarget[] | undefined>;
+  /** Every SLA target that counts in the year, and the year's tickets. */
+  targets(scope: Scope, year: string, asOf: number): Promise<YearTickets | undefined>;
   whatIf(
     scope: Scope,
     year: string,

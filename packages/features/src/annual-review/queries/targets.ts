@@ -2,17 +2,28 @@ import { promisesOf } from '@perennial/domain/attainment/promises-of';
 import { bookingSpan } from '@perennial/store/contract/effective';
 import type { StoreContext } from '@perennial/store/core/context';
 import { ticketBatches } from '@perennial/store/quarterly-report/facts';
-import type { YearTarget } from './port.ts';
+import type { YearTickets } from './port.ts';
 import type { ReviewedYear } from './year.ts';
 
-export const yearTargets = async (context: StoreContext, of: ReviewedYear): Promise<YearTarget[]> => {
-  const targets: YearTarget[] = [];
+export const yearTargets = async (context: StoreContext, of: ReviewedYear): Promise<YearTickets> => {
+  const { tickets, targets }: YearTickets = { tickets: [], targets: [] };
   const span = bookingSpan(of.contract, of.period);
-  for await (const batch of ticketBatches(context, of))
+  for await (const batch of ticketBatches(context, of)) {
+    for (const { no, title, level, site, module, openedAt, milestones } of batch)
+      tickets.push({
+        no,
+        title,
+        level,
+        site,
+        module,
+        openedAt,
+        endedAt: milestones.cancelledAt ?? milestones.closedAt,
+      });
     for (const { record, clock, outcome, dueAt } of promisesOf(batch, span, of.until)) {
       const { level, kind, name, stoppedAt = null } = clock;
       if (kind === 'sla')
         targets.push({ ticket: record.no, level, kind, clock: name, dueAt, stoppedAt, outcome });
     }
-  return targets;
+  }
+  return { tickets, targets };
 };

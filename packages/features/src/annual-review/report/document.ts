@@ -1,10 +1,11 @@
-import { labelOrId } from '@perennial/messages/labels';
-import { presetFacts } from '@perennial/messages/signers';
 import type { Locale } from '@perennial/messages/translate';
-import type { Cell, PrintedDocument, Section } from '@perennial/report-layout/page/model';
-import { concessionsSection } from '@perennial/report-layout/quarterly-report/concessions';
+import type { PrintedDocument, Section } from '@perennial/report-layout/page/model';
+import { type SignedItem, signaturesSection } from '@perennial/report-layout/page/signatures';
+import { concessionSections } from '@perennial/report-layout/quarterly-report/concessions';
 import { correctionSection } from '@perennial/report-layout/quarterly-report/correction';
 import { feeSection } from '@perennial/report-layout/quarterly-report/fee';
+import { contractTitle } from '@perennial/report-layout/quarterly-report/format';
+import { attainmentChart, targetsIn } from '@perennial/report-layout/quarterly-report/summary';
 import type { AnnualReport, AnnualReview, Signer } from '../rules.ts';
 import { annualFormatter, type SectionOf } from './context.ts';
 import { counterpartsSection, planSection, renewalSection, valueSection } from './outlook.ts';
@@ -16,6 +17,7 @@ import {
   satisfactionSection,
 } from './quality.ts';
 import { evidenceSection, servicesSection } from './services.ts';
+import { annualSummary } from './summary.ts';
 
 /** `review` is absent for a draft. */
 export type LoadedReport = { report: AnnualReport; text: string; hash: string; review?: AnnualReview };
@@ -36,7 +38,7 @@ export const annualDocument = ({ report, hash, review }: LoadedReport, lang: Loc
     satisfactionSection,
     causesSection,
     valueSection,
-    concessionsSection,
+    concessionSections,
     counterpartsSection,
     planSection,
     evidenceSection,
@@ -46,9 +48,20 @@ export const annualDocument = ({ report, hash, review }: LoadedReport, lang: Loc
   const opening: Section[] = summary
     ? [{ title: a('summary'), blocks: summary.split(/\n+/).map((text) => ({ kind: 'text', text })) }]
     : [];
-  const signed = (title: string, { name, role, at }: Signer): [string, Cell] => [
-    `${title} · ${labelOrId(lang, 'role', role)}`,
-    { text: name, note: fmt.at(at) },
+  const signed = (title: string, no: string | undefined, all: Signer[]): SignedItem[] =>
+    all.length === 0
+      ? []
+      : [
+          {
+            title,
+            no,
+            preset: all[0]?.preset,
+            signatures: all.map(({ name, role, at }) => ({ by: { name }, role, at })),
+          },
+        ];
+  const approvals = [
+    ...signed(a('title'), review?.approval, signers),
+    ...signed(a('renewal'), choice?.approval, choice?.signer ? [choice.signer] : []),
   ];
   const availability = availabilityCell(whole, fmt);
   const notes = [
@@ -59,11 +72,9 @@ export const annualDocument = ({ report, hash, review }: LoadedReport, lang: Loc
     lang,
     kind: a('title'),
     no: review?.no ?? year.id,
-    title:
-      (lang === 'zh-CN' ? contract.titleZh : contract.title) ??
-      contract.titleZh ??
-      contract.title ??
-      contract.id,
+    isUnnumbered: !review,
+    headline: a('headline', { year: year.from.slice(0, 4) }),
+    title: contractTitle(contract, lang) ?? fmt.name('customer', contract.customer),
     status: {
       text: a(`state.${state}`),
       tone: state === 'returned' ? 'bad' : signers.length > 0 ? 'good' : 'open',
@@ -71,8 +82,8 @@ export const annualDocument = ({ report, hash, review }: LoadedReport, lang: Loc
     },
     facts: [
       [t('customer'), fmt.name('customer', contract.customer)],
-      [t('contract'), `${contract.id}, ${t('version')} ${contract.version}`],
-      [a('year'), { text: a('dates', year), note: contract.timeZone }],
+      [t('contract'), fmt.contract(contract)],
+      [a('year'), { text: a('dates', year), note: fmt.zone }],
       [t('fee'), fmt.amount(contract.annualFee?.amount)],
     ],
     figures: [
@@ -87,16 +98,23 @@ export const annualDocument = ({ report, hash, review }: LoadedReport, lang: Loc
         label: `${a('satisfaction')} (1–5) · ${a('answers', { answered: report.satisfaction.answered, invited: report.satisfaction.invited })}`,
       },
     ],
-    sections: [...opening, ...sections.flatMap((section) => section(report, fmt) ?? [])],
+    summary: annualSummary(report, review, fmt),
+    chart: attainmentChart(
+      report.quarters.map(({ name, figures }) => ({ label: fmt.period(name), ...targetsIn(figures) })),
+      fmt,
+    ),
+    sections: [
+      ...opening,
+      ...sections.flatMap((section) => section(report, fmt) ?? []),
+      signaturesSection(approvals, fmt),
+    ],
     proof: {
       title: t('proof'),
       lead: a('proofLead'),
       hash,
       facts: [
         [t('hash'), { text: hash, code: true }],
-        ...signers.map((signer) => signed(a('signedBy'), signer)),
-        ...presetFacts(lang, signers[0]?.preset),
-        ...(choice?.signer ? [signed(a('acceptedBy'), choice.signer)] : []),
+        [t('contract'), { text: contract.id, code: true }],
       ],
     },
     pages: t('pageNumber', { page: '#', pages: '#' }).split('#'),

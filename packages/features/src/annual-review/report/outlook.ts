@@ -2,7 +2,7 @@
 
 import { label } from '@perennial/messages/labels';
 import type { Block, Cell } from '@perennial/report-layout/page/model';
-import { tableOr } from '@perennial/report-layout/quarterly-report/blocks';
+import { tableOr } from '@perennial/report-layout/page/sections';
 import type { Benefit, CostBenefit, ValueLine } from '../rules.ts';
 import { type AnnualFormatter, numeric, type SectionOf } from './context.ts';
 import { targetText } from './what-if.ts';
@@ -21,22 +21,30 @@ const basisOf = (
   });
 };
 
-export const valueSection: SectionOf = ({ value, services }, fmt) => {
+/** No overage and no accepted recommendation are known to be nothing. */
+const isUnknown = (line: ValueLine | Benefit): boolean =>
+  line.amount === undefined && 'kind' in line && line.kind !== 'billed' && line.kind !== 'recommendations';
+
+export const valueSection: SectionOf = ({ value, services, isFinal }, fmt) => {
   const { a, amount } = fmt;
+  const totalOf = (lines: (ValueLine | Benefit)[], sum: number): Cell[] => {
+    if (!lines.some(isUnknown)) return [fmt.t('total'), '', amount(sum)];
+    return sum === 0 ? [fmt.t('total'), '', a('unknown')] : [a('knownTotal'), '', amount(sum)];
+  };
   const table = (title: string, lines: (ValueLine | Benefit)[], sum: number): Block => ({
     kind: 'table',
     columns: [
       { title, share: 26 },
       { title: a('assumption') },
-      { title: fmt.t('amount'), align: 'end', share: 22 },
+      { title: fmt.t('amount'), align: 'end', share: 22, primary: true },
     ],
     rows: lines.map((line) => [
       ...('kind' in line
         ? [a(`value.${line.kind}`), basisOf(line, value, fmt)]
         : [line.what, line.assumption]),
-      amount(line.amount),
+      isUnknown(line) ? a('unknown') : amount(line.amount),
     ]),
-    total: [fmt.t('total'), '', amount(sum)],
+    total: totalOf(lines, sum),
   });
   const unpriced = services.filter(
     ({ rate, used, evidenceCount }) => rate === undefined && used + evidenceCount > 0,
@@ -45,11 +53,11 @@ export const valueSection: SectionOf = ({ value, services }, fmt) => {
     unpriced.map(({ service }) => label(fmt.lang, 'service', service)),
   );
   // While a delivered service has no price, the difference would understate what the customer got.
-  const isComplete = unpriced.length === 0 && value.costs[0]?.amount !== undefined;
-  const text = isComplete
-    ? a('balance', { amount: amount(value.benefit - value.cost) })
-    : a('unpriced', { names });
-  const balance: Block[] = isComplete || names ? [{ kind: 'text', text }] : [];
+  const isComplete = unpriced.length === 0 && ![...value.costs, ...value.benefits].some(isUnknown);
+  const texts = isComplete
+    ? [a('balance', { amount: amount(value.benefit - value.cost) }), !isFinal && a('partYear')]
+    : [names && a('unpriced', { names }), a('noBalance')];
+  const balance = texts.flatMap((text): Block[] => (text ? [{ kind: 'text', text }] : []));
   return {
     title: a('value'),
     lead: a('valueLead'),
@@ -126,7 +134,11 @@ export const renewalSection =
       blocks: [
         {
           kind: 'table',
-          columns: [{ title: a('option') }, ...numeric(a('attainment'), a('ticketCredits'), a('nextFee'))],
+          columns: [
+            { title: a('option') },
+            ...numeric(a('attainment'), a('ticketCredits')),
+            { title: a('nextFee'), align: 'end', primary: true },
+          ],
           rows: [
             [a('actual'), ...cells(actual), amount(contract.annualFee?.amount)],
             ...options.map((option, i): Cell[] => [

@@ -3,8 +3,8 @@
 import { coveredCell } from '@perennial/compose/coverage';
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import type { MetricId } from '@perennial/domain/metrics/rules';
-import type { Cell } from '@perennial/report-layout/page/model';
-import { tableOr } from '@perennial/report-layout/quarterly-report/blocks';
+import type { Block, Cell } from '@perennial/report-layout/page/model';
+import { tableOr } from '@perennial/report-layout/page/sections';
 import { attainmentSection } from '@perennial/report-layout/quarterly-report/promises';
 import { problemMessages } from '../../problem/messages.ts';
 import { type Measure, type PeriodFigures, periodMetrics } from '../rules.ts';
@@ -58,7 +58,7 @@ export const quartersSection: SectionOf = (report, fmt) => {
         kind: 'table',
         columns: [
           { title: t('metric') },
-          ...numeric(...quarters.map(({ name }) => name.replace('..', ' – ')), a('wholeYear')),
+          ...numeric(...quarters.map(({ name }) => fmt.period(name)), a('wholeYear')),
         ],
         rows,
       },
@@ -79,6 +79,10 @@ export const satisfactionSection: SectionOf = ({ satisfaction, whole }, fmt) => 
     `${fmt.share(responsePct)} (${answered}/${invited})`,
     mean?.toFixed(2) ?? fmt.t('noData'),
   ];
+  const isRated = whole.figures.some(({ metric, value }) => metric === 'satisfaction' && value !== null);
+  const ratings: Block[] = isRated
+    ? [{ kind: 'text', text: a('ticketRatings', { value: figureText(whole.figures, 'satisfaction', fmt) }) }]
+    : [];
   return {
     title: a('satisfaction'),
     together: true,
@@ -92,7 +96,7 @@ export const satisfactionSection: SectionOf = ({ satisfaction, whole }, fmt) => 
         rows: satisfaction.surveys.map((one) => [one.no, fmt.date(one.openedAt), ...cells(one)]),
         total: [a('wholeYear'), '', ...cells(satisfaction)],
       }),
-      { kind: 'text', text: a('ticketRatings', { value: figureText(whole.figures, 'satisfaction', fmt) }) },
+      ...ratings,
     ],
   };
 };

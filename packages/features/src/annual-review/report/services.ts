@@ -3,6 +3,7 @@
 import { yearMessages } from '@perennial/messages/contract-year';
 import { label } from '@perennial/messages/labels';
 import type { Block, Cell } from '@perennial/report-layout/page/model';
+import { emptyText } from '@perennial/report-layout/page/sections';
 import type { ServiceLine } from '../rules.ts';
 import type { AnnualFormatter, SectionOf } from './context.ts';
 
@@ -63,7 +64,7 @@ export const evidenceSection: SectionOf = ({ services }, fmt) => {
   const blocks = services.flatMap((line, i): Block[] => {
     const { evidence, evidenceCount } = line;
     const heading: Block = { kind: 'heading', text: titleOf(line, i, fmt) };
-    if (evidence.length === 0) return [heading, { kind: 'text', text: a('noEvidence') }];
+    if (evidence.length === 0) return [];
     const count = evidenceCount - evidence.length;
     return [
       heading,
@@ -79,5 +80,10 @@ export const evidenceSection: SectionOf = ({ services }, fmt) => {
       },
     ];
   });
-  return { title: a('evidenceTitle'), blocks };
+  const without = services
+    .filter(({ evidence }) => evidence.length === 0)
+    .map(({ service }) => label(fmt.lang, 'service', service));
+  if (blocks.length === 0) blocks.push(emptyText(a('noEvidence')));
+  else if (without.length > 0) blocks.push(emptyText(a('withoutEvidence', { names: fmt.list(without) })));
+  return { title: a('evidenceTitle'), appendix: true, blocks };
 };

@@ -3,7 +3,7 @@
 import { formatDuration } from '@perennial/compose/duration';
 import { percentText } from '@perennial/domain/metrics/percent';
 import { labelOrId } from '@perennial/messages/labels';
-import { moneyText } from '@perennial/messages/money';
+import { amountText } from '@perennial/messages/money';
 import type { Locale } from '@perennial/messages/translate';
 import { annualMessages } from '../messages.ts';
 
@@ -56,8 +56,8 @@ export const whatIfRows = (
     [
       t('ticketCredits'),
       '',
-      moneyText(actual.credits, currency, locale),
-      moneyText(whatIf.credits, currency, locale),
+      amountText(actual.credits, currency, locale),
+      amountText(whatIf.credits, currency, locale),
     ],
   ];
 };

@@ -153,6 +153,10 @@ export const texts = {
   'mail.link': 'Read the report, and accept or decline each recommendation: {url}',
   'mail.decided': '{no}: recommendation {finding}: {verdict}',
   'evidence': '{kind} of {site}',
+  'headline': '{kind} report',
+  'summary.rated': 'Topics rated: {rated} of {all}. Recommendations: {count}.',
+  'summary.cost':
+    'All recommendations together would cost about {cost}, and yield about {benefit} a year. These are estimates, not a bill.',
 } as const;
 
 export const pages = {

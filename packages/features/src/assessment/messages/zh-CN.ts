@@ -151,6 +151,9 @@ export const texts = {
   'mail.link': '请查看报告，并逐项确认是否采纳建议：{url}',
   'mail.decided': '{no} 第 {finding} 项建议：{verdict}',
   'evidence': '{site}{kind}',
+  'headline': '{kind}报告',
+  'summary.rated': '{all} 个评估项中已评 {rated} 项，提出 {count} 条建议。',
+  'summary.cost': '全部建议预计投入 {cost}，每年收益约 {benefit}。以上为估算，不是应付款项。',
 } satisfies Translation<typeof en.texts>;
 
 export const pages = {

@@ -1,18 +1,26 @@
 import { localDate } from '@perennial/domain/contract/local-date';
-import { presetFacts } from '@perennial/messages/signers';
+import { oneLine } from '@perennial/domain/text/rules';
 import type { Locale } from '@perennial/messages/translate';
-import type { Block, Cell, PrintedDocument, Rich } from '@perennial/report-layout/page/model';
+import type { Block, Cell, Letterhead, PrintedDocument, Rich } from '@perennial/report-layout/page/model';
+import { emptyText, linesOr, summaryOf } from '@perennial/report-layout/page/sections';
+import { type SignedItem, signaturesSection } from '@perennial/report-layout/page/signatures';
 import { assessmentMessages, figureText } from '../messages.ts';
 import { type Assessment, type Finding, figuresOf, paybackMonths, siteFigures, totalsOf } from '../rules.ts';
 
 const tones = { good: 'good', fair: 'open', poor: 'bad', low: 'good', medium: 'open', high: 'bad' } as const;
 
-export const assessmentDocument = (of: Assessment, hash: string, lang: Locale): PrintedDocument => {
+export const assessmentDocument = (
+  of: Assessment,
+  hash: string,
+  lang: Locale,
+  { nameOf }: Letterhead,
+): PrintedDocument => {
   const t = assessmentMessages(lang);
   const { no, kind, state, topics, findings, signature } = of;
   const currency = new Intl.NumberFormat(lang, {
     style: 'currency',
     currency: of.currency,
+    currencyDisplay: of.currency === 'CNY' ? 'narrowSymbol' : 'symbol',
     trailingZeroDisplay: 'stripIfInteger',
   });
   const money = (minor: number): string =>
@@ -71,15 +79,27 @@ export const assessmentDocument = (of: Assessment, hash: string, lang: Locale): 
       ],
     },
   ]);
+  const byRisk = ['high', 'medium', 'low'].flatMap((level) => findings.filter((one) => one.risk === level));
+  const approvals: SignedItem[] = signature
+    ? [
+        {
+          title: t(`kind.${kind}`),
+          no: of.approval,
+          preset: signature.preset,
+          signatures: [{ by: signature, at: signature.at }],
+        },
+      ]
+    : [];
   return {
     lang,
     no,
     kind: t(`kind.${kind}`),
+    headline: t('headline', { kind: t(`kind.${kind}`) }),
     title: of.siteName,
     status: { text: t(`state.${state}`), tone: state === 'delivered' ? 'good' : 'open' },
     facts: [
       [t('customer'), of.customerName],
-      [t('contract'), of.contract],
+      [t('contract'), nameOf('contract', of.contract)],
       [t('period'), `${day(of.from)} – ${day(of.to)}`],
       [t('effort'), t('unit.hours', { value: of.hours })],
     ],
@@ -87,24 +107,36 @@ export const assessmentDocument = (of: Assessment, hash: string, lang: Locale): 
       { value: `${findings.length}`, label: t('findings') },
       ...totals.map((value, i) => ({ value, label: amountTitles[i] ?? '' })),
     ],
+    summary: summaryOf(lang, {
+      delivered: [
+        t('summary.rated', {
+          rated: topics.filter(({ rating }) => rating).length,
+          all: topics.length,
+          count: findings.length,
+        }),
+      ],
+      problems: linesOr(
+        t('noFindings'),
+        byRisk.map((one) => ({ ...risk(one), text: `${risk(one).text} · ${one.title}` })),
+      ),
+      owed: [findings.length > 0 && t('summary.cost', { cost: totals[0], benefit: totals[1] })],
+      next: byRisk.map(({ recommendation }) => oneLine(recommendation, 120)),
+    }),
     sections: [
-      { title: t('summary'), blocks: paragraphs(of.summary) },
-      { title: t('topics'), blocks: [topicTable] },
+      { title: t('summary'), blocks: of.summary ? paragraphs(of.summary) : [emptyText('–')] },
+      { title: t('topics'), appendix: true, blocks: [topicTable] },
       {
         title: t('findings'),
-        blocks: findings.length === 0 ? paragraphs(t('noFindings')) : [findingTable, ...details],
+        blocks: findings.length === 0 ? [emptyText(t('noFindings'))] : [findingTable, ...details],
       },
+      signaturesSection(approvals, { lang, at: day }),
     ],
     proof: {
       title: t('proof'),
       lead: t('proof.lead'),
       hash,
       facts: [
-        [
-          t('signedBy'),
-          signature ? { text: `${signature.name} · ${day(signature.at)}`, note: signature.id } : '–',
-        ],
-        ...presetFacts(lang, signature?.preset),
+        [t('signedBy'), signature ? { text: signature.name, note: signature.id } : '–'],
         [t('hash'), { text: hash, code: true }],
       ],
     },

@@ -3,6 +3,7 @@
 import { localAt } from '@perennial/domain/calendar/zone';
 import type { Locale } from '@perennial/messages/translate';
 import type { Block, Cell, PrintedDocument, Section } from '@perennial/report-layout/page/model';
+import { caveat, failure, summaryOf } from '@perennial/report-layout/page/sections';
 import {
   type BiText,
   biMessages,
@@ -95,6 +96,15 @@ export const factsOf = (
   ];
 };
 
+/** A figure that misses its target, or has no value to judge. */
+const shortfallOf = (t: BiText, chart: Chart, figure: Figure): Cell | undefined => {
+  const { metric, value, target } = figure;
+  const text = `${chartTitle(t, chart)} · ${valueText(t, metricOf(metric).unit, value)}`;
+  if (value === null) return { ...caveat(text), note: notesOf(t, figure).join(' · ') };
+  if (meetsTarget(metric, value, target) !== false) return undefined;
+  return { ...failure(text), note: `${t('target')} ${targetText(t, metricOf(metric), target)}` };
+};
+
 export const dashboardDocument = (report: DashboardReport, hash: string, lang: Locale): PrintedDocument => {
   const t = biMessages(lang);
   const charts = chartsOf(report);
@@ -136,6 +146,9 @@ export const dashboardDocument = (report: DashboardReport, hash: string, lang: L
     kind: t('report'),
     no: report.no,
     title: report.name,
+    summary: summaryOf(lang, {
+      problems: charts.map(({ chart, figure }) => shortfallOf(t, chart, figure)),
+    }),
     status: { text: report.siteName },
     facts: factsOf(t, report),
     figures: numbers.slice(0, 4).map(({ chart, figure }) => ({
@@ -147,6 +160,7 @@ export const dashboardDocument = (report: DashboardReport, hash: string, lang: L
       ...details,
       {
         title: t('definitions'),
+        appendix: true,
         blocks: [
           {
             kind: 'table',

@@ -2,10 +2,11 @@ import { formatDuration } from '@perennial/compose/duration';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { isoIn } from '@perennial/domain/calendar/iso';
 import { msOf } from '@perennial/domain/contract/duration/parse';
-import { labelOrId } from '@perennial/messages/labels';
-import { withPresetName } from '@perennial/messages/signers';
+import { layoutMessages } from '@perennial/messages/report-layout';
 import type { Locale } from '@perennial/messages/translate';
-import type { Cell, PrintedDocument, Rich, Tone } from '@perennial/report-layout/page/model';
+import type { Cell, Letterhead, PrintedDocument, Rich, Tone } from '@perennial/report-layout/page/model';
+import { caveat, failure, linesOr, summaryOf } from '@perennial/report-layout/page/sections';
+import { signaturesSection, signedItemOf } from '@perennial/report-layout/page/signatures';
 import { recoveryTexts } from '../../protection/messages.ts';
 import type { DrillReport } from '../records.ts';
 import type { Outcome } from '../rules.ts';
@@ -17,6 +18,7 @@ export const drillDocument = (
   hash: string,
   approvals: ApprovalRecord[],
   lang: Locale,
+  { nameOf }: Letterhead,
 ): PrintedDocument => {
   const { no, siteName, plan, targets, steps, result } = report;
   const t = recoveryTexts(lang);
@@ -35,21 +37,9 @@ export const drillDocument = (
     ms: result[`${name}Ms`],
     target: targets[name],
   }));
-  const signers = ({ no: id, state, signatures, policy }: ApprovalRecord): Cell[][] => {
-    const head = {
-      text: id,
-      note: withPresetName(labelOrId(lang, 'approvalState', state), lang, policy.preset),
-    };
-    const valid = signatures.filter((one) => !one.void);
-    if (valid.length === 0) return [[head, t('report.unsigned'), '–', '–', '–']];
-    return valid.map(({ by, onBehalfOf, role, meaning, at }) => [
-      head,
-      onBehalfOf ? t('report.onBehalf', { name: by.name, other: onBehalfOf.name }) : by.name,
-      labelOrId(lang, 'role', role),
-      labelOrId(lang, 'meaning', meaning),
-      time(at),
-    ]);
-  };
+  const signed = approvals.map((one) =>
+    signedItemOf(t(one.gate === 'report' ? 'report.kind' : 'report.plan'), one),
+  );
   const method = (): string => {
     if (plan.manual) return t('manual.notice');
     return plan.heartbeat
@@ -63,8 +53,7 @@ export const drillDocument = (
   const passed = marked(
     t(plan.manual || plan.checks.length > 0 ? 'report.passed' : 'report.passedUnchecked'),
   );
-  const conclusion =
-    result.outcome === 'passed' ? [passed] : result.findings.map((one) => t(`finding.${one}`));
+  const isPassed = result.outcome === 'passed';
   return {
     lang,
     no,
@@ -72,17 +61,31 @@ export const drillDocument = (
     title: siteName,
     status: stateOf(result.outcome),
     facts: [
+      [t('report.customer'), nameOf('customer', report.customer)],
       [t('backup'), { text: result.backup ?? '–', code: true }],
-      [t('drill.requestedBy'), approvals[0]?.author.name ?? report.openedBy],
+      [t('drill.requestedBy'), approvals[0]?.author.name ?? nameOf('person', report.openedBy)],
       [t('drill.ended'), time(report.endedAt)],
       [t('drill.repository'), t(result.readOnlyVerified ? 'drill.readOnly' : 'drill.notVerified')],
     ],
-    figures: measures.map(({ label, ms }) => ({ label, value: duration(ms) })),
+    figures: measures.map(({ label, ms, target }) => ({
+      label: `${label} · ${t(`target.${target.source}`, { target: duration(target.ms) })}`,
+      value: duration(ms),
+    })),
+    summary: summaryOf(lang, {
+      delivered: [
+        isPassed ? passed : t('report.attempted', { site: siteName }),
+        isPassed && !plan.manual && t('drill.filesRestored', { n: result.files ?? 0 }),
+      ],
+      problems: linesOr(isPassed ? t('report.noFindings') : stateOf(result.outcome), [
+        ...result.findings.map((one) => failure(t(`finding.${one}`))),
+        plan.manual && caveat(t('manual.notice')),
+      ]),
+      next: [isPassed ? layoutMessages(lang)('nothingNext') : t('report.repeat')],
+    }),
     sections: [
       {
         title: t('report.result'),
         blocks: [
-          ...conclusion.map((text) => ({ kind: 'text', text }) as const),
           {
             kind: 'facts',
             facts: [
@@ -104,6 +107,7 @@ export const drillDocument = (
       },
       {
         title: t(plan.manual ? 'manual.evidence' : 'steps'),
+        appendix: true,
         blocks: [
           plan.manual
             ? { kind: 'text', text: plan.manual.evidence }
@@ -127,21 +131,17 @@ export const drillDocument = (
               },
         ],
       },
-      {
-        title: t('report.approvals'),
-        together: true,
-        blocks: [
-          {
-            kind: 'table',
-            columns: (['approval', 'signer', 'role', 'meaning', 'at'] as const).map((name) => ({
-              title: t(`report.${name}`),
-            })),
-            rows: approvals.flatMap(signers),
-          },
-        ],
-      },
+      signaturesSection(signed, { lang, at: time }),
     ],
-    proof: { title: t('report.proof'), lead: t('report.proofLead'), hash, facts: [] },
+    proof: {
+      title: t('report.proof'),
+      lead: t('report.proofLead'),
+      hash,
+      facts: [
+        ['SHA-256', { text: hash, code: true }],
+        ...signed.map(({ title, no = '' }): [string, Cell] => [title, no]),
+      ],
+    },
     pages: [`${t('report.pageBefore')} `, ` ${t('report.pageBetween')} `, ` ${t('report.pageAfter')}`],
   };
 };

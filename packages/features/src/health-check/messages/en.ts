@@ -156,6 +156,9 @@ export const texts = {
   'note.nearlyFull': 'Nearly at its limit',
   'note.sinceReset': 'Mean since the database last reset its statistics',
   'note.sinceCheck': 'Mean since the check of {date}',
+  'summary.checked': 'Sites checked: {sites}. Items that passed: {passed} of {all}.',
+  'summary.inconclusive': 'Items that could not be judged, and do not count as passed: {count}.',
+  'summary.unplanned': 'Findings without a ticket or an action yet: {count}.',
 } as const;
 
 export const pages = {

@@ -154,6 +154,9 @@ export const texts = {
   'note.nearlyFull': '接近上限',
   'note.sinceReset': '数据库上次重置统计以来的平均值',
   'note.sinceCheck': '{date} 巡检以来的平均值',
+  'summary.checked': '巡检 {sites} 个站点，共 {all} 个检查项，其中 {passed} 项正常。',
+  'summary.inconclusive': '有 {count} 项无法判定，不能视为正常。',
+  'summary.unplanned': '有 {count} 项异常尚未转为工单或措施。',
 } satisfies Translation<typeof en.texts>;
 
 export const pages = {

@@ -1,8 +1,8 @@
-import { label } from '@perennial/messages/labels';
-import { presetFacts } from '@perennial/messages/signers';
+import { layoutMessages } from '@perennial/messages/report-layout';
 import type { Locale } from '@perennial/messages/translate';
-import type { Cell, PrintedDocument, Section } from '@perennial/report-layout/page/model';
-import { tableOr } from '@perennial/report-layout/quarterly-report/blocks';
+import type { Answer, Cell, Letterhead, PrintedDocument, Section } from '@perennial/report-layout/page/model';
+import { caveat, failure, linesOr, summaryOf, tableOr } from '@perennial/report-layout/page/sections';
+import { type SignedItem, signaturesSection } from '@perennial/report-layout/page/signatures';
 import { formatter } from '@perennial/report-layout/quarterly-report/format';
 import { healthCheckMessages, itemName, resultText } from '../messages.ts';
 import { countOutcomes, type HealthCheck, type ItemResult, outcomes } from '../rules.ts';
@@ -17,9 +17,44 @@ const tones = {
   awaitingSignature: 'open',
 } as const;
 
-export const healthCheckDocument = (check: HealthCheck, hash: string, lang: Locale): PrintedDocument => {
+const summary = ({ results, actions, checklist }: HealthCheck, lang: Locale): Answer[] => {
+  const [t, l] = [healthCheckMessages(lang), layoutMessages(lang)];
+  const { passed, failed, inconclusive } = countOutcomes(results);
+  const findings = results.flatMap(({ site, name, items }) =>
+    items.filter(({ outcome }) => outcome === 'failed').map((item) => ({ site, name, item })),
+  );
+  const unplanned = findings.filter(
+    ({ site, item }) => !actions.some((one) => one.site === site && one.item === item.id),
+  );
+  return summaryOf(lang, {
+    delivered: [t('summary.checked', { sites: results.length, passed, all: passed + failed + inconclusive })],
+    problems: [
+      inconclusive > 0 && caveat(t('summary.inconclusive', { count: inconclusive })),
+      ...findings.map(({ name, item }) =>
+        failure(l('labelled', { label: name, text: itemName(item, lang) })),
+      ),
+      passed > 0 && failed + inconclusive === 0 && t('noFindings'),
+    ],
+    next: linesOr(l('nothingNext'), [
+      unplanned.length > 0 && caveat(t('summary.unplanned', { count: unplanned.length })),
+      ...actions.map(({ kind, no, item }) =>
+        l('labelled', {
+          label: `${t(`action.${kind}`)} ${no}`,
+          text: itemName(checklist.find(({ id }) => id === item) ?? { id: item }, lang),
+        }),
+      ),
+    ]),
+  });
+};
+
+export const healthCheckDocument = (
+  check: HealthCheck,
+  hash: string,
+  lang: Locale,
+  { nameOf }: Letterhead,
+): PrintedDocument => {
   const { no, state, results, actions, signature, timeZone } = check;
-  const [t, { at }] = [healthCheckMessages(lang), formatter(lang, timeZone)];
+  const [t, { at, zone }] = [healthCheckMessages(lang), formatter(lang, timeZone)];
   const observed = (item: ItemResult): Cell => ({
     text: resultText(item, lang),
     ...(item.evidence.length > 0 && { note: item.evidence.join('; ') }),
@@ -42,6 +77,7 @@ export const healthCheckDocument = (check: HealthCheck, hash: string, lang: Loca
   const sites = results.map(
     ({ name, checkedAt, items }): Section => ({
       title: name,
+      appendix: true,
       lead: t('checkedAt', { time: at(checkedAt) }),
       blocks: [
         {
@@ -75,17 +111,16 @@ export const healthCheckDocument = (check: HealthCheck, hash: string, lang: Loca
     ],
   };
   const counts = countOutcomes(results);
-  const signed: PrintedDocument['facts'] =
-    state === 'sent' && signature
-      ? [
-          [
-            label(lang, 'role', signature.role ?? 'engineer'),
-            { text: signature.name, note: at(signature.at) },
-          ],
-          ...presetFacts(lang, signature.preset),
-          [t('signatureId'), { text: signature.id, code: true }],
-        ]
-      : [[t('engineer'), t(`state.${state}`)]];
+  const valid = state === 'sent' && signature ? [signature] : [];
+  const approvals = valid.map(
+    ({ name, role = 'engineer', at, preset }): SignedItem => ({
+      title: t('title'),
+      no: check.approval,
+      preset,
+      signatures: [{ by: { name }, role, at }],
+    }),
+  );
+  const signed = valid.map(({ id }): [string, Cell] => [t('signatureId'), { text: id, code: true }]);
   return {
     lang,
     kind: t('title'),
@@ -93,14 +128,20 @@ export const healthCheckDocument = (check: HealthCheck, hash: string, lang: Loca
     title: check.customerName,
     status: { text: t(`state.${state}`), tone: tones[state] },
     facts: [
-      [t('contract'), check.contract],
-      [t('period'), { text: `${at(check.from)} – ${at(check.openedAt)}`, note: timeZone }],
+      [t('contract'), nameOf('contract', check.contract)],
+      [t('period'), { text: `${at(check.from)} – ${at(check.openedAt)}`, note: zone }],
     ],
     figures: [
       { value: String(results.length), label: t('sites') },
       ...outcomes.map((outcome) => ({ value: String(counts[outcome]), label: t(`outcome.${outcome}`) })),
     ],
-    sections: [findings, ...sites, ...(actions.length > 0 ? [followUp] : [])],
+    summary: summary(check, lang),
+    sections: [
+      findings,
+      ...(actions.length > 0 ? [followUp] : []),
+      signaturesSection(approvals, { lang, at }),
+      ...sites,
+    ],
     proof: {
       title: t('proof'),
       lead: t('proofLead'),

@@ -141,19 +141,17 @@ export const recovery = {
     'RPO is the age of the backup at the assumed failure. RTO is the time from the assumed failure to the end of the last check.',
   'report.passedUnchecked':
     'The backup was restored and both targets were met. No data checks are configured, so the content was not checked.',
-  'report.approvals': 'Approvals and signatures',
-  'report.approval': 'Approval',
-  'report.signer': 'Signed by',
-  'report.onBehalf': '{name}, on behalf of {other}',
-  'report.role': 'Role',
-  'report.meaning': 'Meaning',
-  'report.at': 'Time',
-  'report.unsigned': 'Not signed',
   'report.proof': 'Integrity',
   'report.proofLead': 'The signatures are for this SHA-256 hash of the report’s JSON file.',
   'report.pageBefore': 'Page',
   'report.pageBetween': 'of',
   'report.pageAfter': '',
+  'report.customer': 'Customer',
+  'report.plan': 'Drill plan',
+  'report.attempted': 'A restore of the backup of {site} was attempted.',
+  'report.noFindings': 'The steps that ran found no problem.',
+  'report.repeat':
+    'Remove the cause and repeat the drill. Until then, recovery within the targets is not proven.',
 } as const;
 
 export const security = {

@@ -1,25 +1,55 @@
 import type { Locale } from '@perennial/messages/translate';
-import type { Cell, Column, PrintedDocument } from '@perennial/report-layout/page/model';
+import type {
+  Answer,
+  Block,
+  Cell,
+  Column,
+  Letterhead,
+  PrintedDocument,
+} from '@perennial/report-layout/page/model';
+import { caveat, summaryOf } from '@perennial/report-layout/page/sections';
+import { signaturesSection } from '@perennial/report-layout/page/signatures';
 import { formatter } from '@perennial/report-layout/quarterly-report/format';
 import { accountMessages } from '../messages.ts';
-import { type LoadedStatement, lineKinds } from '../model.ts';
+import { type LoadedStatement, lineKinds, type Statement } from '../model.ts';
 import { accountHeadings, accountRows } from './lines.ts';
 
 const tones = { draft: 'open', pending: 'open', returned: 'bad', confirmed: 'good' } as const;
 
-export const statementDocument = (
-  { statement, hash, no, state, signer }: LoadedStatement,
+const summary = (
+  { closing, through, currency, timeZone, lines }: Statement,
+  state: LoadedStatement['state'],
   lang: Locale,
+): Answer[] => {
+  const a = accountMessages(lang);
+  const balance = { date: through, amount: formatter(lang, timeZone).money(Math.abs(closing), currency) };
+  const disputed = lines.filter((line) => line.state === 'disputed').length;
+  return summaryOf(lang, {
+    problems: [disputed > 0 && caveat(a('summary.disputed', { count: disputed }))],
+    owed: [
+      closing > 0 && a('summary.due', balance),
+      closing < 0 && a('summary.overpaid', balance),
+      closing === 0 && a('summary.settled', balance),
+    ],
+    next: [a(`next.${state}`)],
+  });
+};
+
+export const statementDocument = (
+  { statement, hash, no, state, signer, approval }: LoadedStatement,
+  lang: Locale,
+  { issuer, nameOf }: Letterhead,
 ): PrintedDocument => {
   const { contract, customerName, currency, timeZone, period, through, totals } = statement;
-  const [a, { t, at, money }] = [accountMessages(lang), formatter(lang, timeZone)];
+  const [a, fmt] = [accountMessages(lang), formatter(lang, timeZone)];
+  const { t, money } = fmt;
   const amountOf = (amount: number | undefined): string =>
     amount === undefined ? '' : money(amount, currency);
   const rows = accountRows(statement, lang).map(
     ({ date, item, about = '', link, amount, balance }): Cell[] => [
       date,
       item,
-      link ? { text: about, link } : '',
+      link ? { text: fmt.period(nameOf('contract', about)), link } : '',
       amountOf(amount),
       amountOf(balance),
     ],
@@ -28,16 +58,38 @@ export const statementDocument = (
     (title, i): Column => ({
       title,
       ...(i === 0 && { share: 13 }),
-      ...(i > 2 && { align: 'end', share: 20 }),
+      ...(i > 2 && { align: 'end', share: 17 }),
+      ...(i === 3 && { primary: true }),
     }),
   );
-  const signed: PrintedDocument['facts'] = signer
-    ? [[a('state.confirmed'), { text: signer.name, note: at(signer.at) }]]
+  const signatures = signer
+    ? [
+        signaturesSection(
+          [
+            {
+              title: a('title'),
+              no: approval,
+              signatures: [{ by: signer, role: 'customer-owner', at: signer.at }],
+            },
+          ],
+          fmt,
+        ),
+      ]
     : [];
+  const parties: [string, string][] = [
+    [a('payee'), issuer.name ?? ''],
+    [a('payer'), customerName],
+  ];
+  const seals: Block = {
+    kind: 'seals',
+    parties: parties.map(([party, name]) => ({ role: a('sealOf', { party }), name })),
+    lines: [a('sealName'), a('sealDate')],
+  };
   return {
     lang,
     kind: a('title'),
     no: no ?? period.name,
+    isUnnumbered: no === undefined,
     title: customerName,
     status: {
       text: a(`state.${state}`),
@@ -45,13 +97,15 @@ export const statementDocument = (
       ...(through < period.to && { note: a('through', { date: through }) }),
     },
     facts: [
-      [t('contract'), contract],
-      [t('period'), { text: `${period.from} – ${period.to}`, note: timeZone }],
+      ...parties,
+      [t('contract'), nameOf('contract', contract)],
+      [t('period'), fmt.l('period.range', period)],
     ],
     figures: (['opening', 'closing'] as const).map((name) => ({
       value: amountOf(statement[name]),
       label: a(name),
     })),
+    summary: summary(statement, state, lang),
     sections: [
       {
         title: a('entries'),
@@ -66,12 +120,14 @@ export const statementDocument = (
           },
         ],
       },
+      ...signatures,
+      { title: a('seals'), together: true, blocks: [seals] },
     ],
     proof: {
       title: t('proof'),
       lead: a('proofLead'),
       hash,
-      facts: [[t('hash'), { text: hash, code: true }], ...signed],
+      facts: [[t('hash'), { text: hash, code: true }]],
     },
     pages: t('pageNumber', { page: '#', pages: '#' }).split('#'),
   };

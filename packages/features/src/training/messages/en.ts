@@ -244,11 +244,7 @@ export const texts = {
   'print.uncontrolled': 'A printed copy is not controlled. Check the revision before use.',
   'print.coverSheet':
     'This is the cover sheet of the file “{name}”. Download the file from the document’s page.',
-  'print.signatures': 'Signatures',
-  'print.meaning': 'Step',
-  'print.signedAt': 'Signed at',
   'print.approval': 'Approval',
-  'print.unsigned': 'Not signed',
   'print.proof': 'Verification',
   'print.documentProof': 'The signatures cover this SHA-256 hash of the revision’s text or file.',
   'print.certificateProof': 'This is the SHA-256 hash of the training record, as exported in JSON.',

@@ -5,6 +5,7 @@ import type { TrainingRecord } from '@perennial/domain/people/roles';
 import { dayAt } from '@perennial/domain/time/china';
 import type { Locale } from '@perennial/messages/translate';
 import type { Block, Cell, PrintedDocument, Tone } from '@perennial/report-layout/page/model';
+import { type SignedItem, signaturesSection } from '@perennial/report-layout/page/signatures';
 import {
   type ControlledDocument,
   type DocumentRevision,
@@ -41,8 +42,15 @@ export const revisionDocument = (
     revision;
   const state = stateOf(revision);
   const tone: Tone = state === 'effective' ? 'good' : retiredAt === undefined ? 'open' : 'bad';
-  const signed = (meaning: string, one: Signoff | undefined): Cell[] =>
-    one ? [meaning, one.name, time(one.at), one.approval] : [meaning, t('print.unsigned'), '–', '–'];
+  const signed = (title: string, one: Signoff | undefined): SignedItem => ({
+    title,
+    no: one?.approval,
+    signatures: one ? [{ by: one, at: one.at }] : [],
+  });
+  const approvals = [
+    signed(t('field.reviewer'), submission?.review),
+    signed(t('field.approver'), submission?.approval),
+  ];
   const body: Block = destruction
     ? { kind: 'text', text: t('destroyed', { date: dayAt(destruction.at) }) }
     : content.file
@@ -52,7 +60,8 @@ export const revisionDocument = (
     lang,
     no,
     kind: t(`type.${type}`),
-    title: content.title,
+    headline: content.title,
+    title: t(`type.${type}`),
     figures: [],
     pages: pagesOf(t),
     status: { text: `${t('revision', { number })} · ${t(`state.${state}`)}`, tone },
@@ -70,21 +79,10 @@ export const revisionDocument = (
     ),
     sections: [
       { title: t('field.text'), blocks: [body] },
-      {
-        title: t('print.signatures'),
-        together: true,
-        blocks: [
-          table(
-            [t('print.meaning'), t('field.person'), t('print.signedAt'), t('print.approval')],
-            [
-              signed(t('field.reviewer'), submission?.review),
-              signed(t('field.approver'), submission?.approval),
-            ],
-          ),
-        ],
-      },
+      signaturesSection(approvals, { lang, at: time }),
       {
         title: t('history'),
+        appendix: true,
         blocks: [
           table(
             [t('field.revision'), t('field.state'), t('field.effectiveOn'), t('field.summary')],
@@ -104,7 +102,10 @@ export const revisionDocument = (
       title: t('print.proof'),
       lead: t('print.documentProof'),
       hash: content.sha256,
-      facts: [['SHA-256', { text: content.sha256, code: true }]],
+      facts: factsOf(
+        ['SHA-256', { text: content.sha256, code: true }],
+        [t('print.approval'), approvals.flatMap((one) => one.no ?? []).join(', ')],
+      ),
     },
   };
 };
@@ -146,14 +147,15 @@ export const certificateDocument = (
   return {
     lang,
     kind: t('certificate'),
-    no: name,
-    title,
+    no: id,
+    isUnnumbered: true,
+    title: `${name} · ${title}`,
     pages: pagesOf(t),
     status: lapsed ? { text: t(`reason.${lapsed}`), tone: 'bad' } : { text: t('print.valid'), tone: 'good' },
     ...(lapsed && { watermark: t('mark.lapsed') }),
     facts: factsOf(
       [t('print.issuer'), vendor],
-      [t('field.course'), `${course} · ${t('version', { number: version })}`],
+      [t('field.course'), `${title} · ${t('version', { number: version })}`],
       [t('field.session'), session],
       [t('field.trainer'), trainer],
       [t('field.method'), method && t(`method.${method}`)],
@@ -187,6 +189,7 @@ export const certificateDocument = (
       hash,
       facts: [
         [t('field.record'), id],
+        [t('field.course'), course],
         ['SHA-256', { text: hash, code: true }],
       ],
     },

@@ -1,8 +1,7 @@
-import { approvalsOf, upgradeReport } from '@perennial/domain/upgrade/report/report';
 import { route } from '@perennial/service-kit/route';
-import { everyItem } from '@perennial/store/every-item';
 import type { Routes } from '../../api-deps.ts';
-import { findUpgrade, tag } from './find.ts';
+import { loadUpgradeReport } from '../queries/report.ts';
+import { tag } from './find.ts';
 import { lossView } from './loss.ts';
 import { upgradeReportSchema } from './responses.ts';
 
@@ -17,19 +16,7 @@ export const reportRoute: Routes = (app, { store }) => {
     tag,
     response: upgradeReportSchema,
     handle: async (c, { respond }) => {
-      const { scope } = c.var;
-      const record = await findUpgrade(store, scope, c.req.param('no'));
-      const sites = await everyItem((page) => store.siteUpgrades.list(scope, record.no, page));
-      const [signed, warnings] = await Promise.all([
-        Promise.all(approvalsOf(record, sites).map(({ no }) => store.approvals.get(scope, no))),
-        store.upgrades.warnings(record),
-      ]);
-      const report = upgradeReport(
-        record,
-        sites,
-        signed.flatMap((one) => one ?? []),
-        warnings,
-      );
+      const report = await loadUpgradeReport(store, c.var.scope, c.req.param('no'));
       return respond({ ...report, losses: report.losses.map(lossView) });
     },
   });

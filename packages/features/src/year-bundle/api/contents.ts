@@ -19,6 +19,9 @@ export const fileOf = (path: string, text: string): BundleFile => ({ path, bytes
 /** Any other type, such as HTML or a program, must not open on a click. */
 const openable = /^\.(pdf|png|jpe?g|gif|webp|txt|md|log|csv|json|docx|xlsx|pptx|zip)$/i;
 
+/** These may have thousands of pages, which go without their own copy of the logo. */
+const numerous: readonly Item['folder'][] = ['changes', 'documents', 'certificates'];
+
 const listed = async (of: ExportedYear, item: Item): Promise<Listed> => {
   const base = `${item.folder}/${item.name}`;
   return {
@@ -46,8 +49,9 @@ export const contentsOf = async (of: ExportedYear): Promise<Contents> => {
 
   const totalsFile = fileOf('totals.json', JSON.stringify(totals, null, 2));
   const index = indexDocument(of, entries, totals, hash('sha256', totalsFile.bytes));
+  const { issuer } = of.letterhead;
   const files = [
-    fileOf('index.html', await documentPage(index, { embedFonts: false })),
+    fileOf('index.html', await documentPage(index, { embedFonts: false, issuer })),
     totalsFile,
     {
       path: 'verify_year.py',
@@ -56,7 +60,11 @@ export const contentsOf = async (of: ExportedYear): Promise<Contents> => {
   ];
   for (const { item, path, page } of entries) {
     files.push(fileOf(path, item.text));
-    if (item.document) files.push(fileOf(page, await documentPage(item.document, { embedFonts: false })));
+    if (!item.document) continue;
+    const logo = numerous.includes(item.folder) ? undefined : issuer.logo;
+    files.push(
+      fileOf(page, await documentPage(item.document, { embedFonts: false, issuer: { ...issuer, logo } })),
+    );
   }
   const attached = new Map(
     entries.flatMap(({ attachments }) => attachments.map(({ path, sha256 }) => [path, sha256] as const)),

@@ -1,5 +1,7 @@
 import { coveredText } from '@perennial/compose/coverage';
+import { periodText } from '@perennial/compose/period';
 import type { Cell, PrintedDocument, Section } from '@perennial/report-layout/page/model';
+import { tableOr } from '@perennial/report-layout/page/sections';
 import { formatter } from '@perennial/report-layout/quarterly-report/format';
 import { yearBundleMessages } from '../messages.ts';
 import { type ExportedYear, folders, type Item } from './item.ts';
@@ -22,15 +24,16 @@ export const indexDocument = (
   hash: string,
 ): PrintedDocument => {
   const { contract, year, period, now, lang } = of;
-  const [y, { t, at, money }] = [yearBundleMessages(lang), formatter(lang, contract.timeZone)];
+  const [y, { t, at, money, zone }] = [yearBundleMessages(lang), formatter(lang, contract.timeZone)];
+  const { nameOf } = of.letterhead;
   const rowsOf = ({ item, path, page, signatures, attachments }: Listed): Cell[][] => {
-    const { document, title = `${document?.kind} ${item.name}` } = item;
+    const { document, title = `${document?.kind} ${periodText(item.name, lang)}` } = item;
     const signers = new Map(signatures.map((one) => [one.name, `${one.name} (${at(one.at)})`]));
     return [
       [
         document ? { text: title, file: page } : title,
         [...signers.values()].join(', '),
-        { text: path, file: path },
+        { text: y('data'), file: path },
       ],
       ...attachments.map((one): Cell[] => ['', '', { text: one.name, file: one.path }]),
     ];
@@ -44,7 +47,7 @@ export const indexDocument = (
     ];
     return {
       title: y(`folder.${folder}`),
-      blocks: [rows.length > 0 ? { kind: 'table', columns, rows } : { kind: 'text', text: y('none') }],
+      blocks: [tableOr(y('none'), { columns, rows })],
     };
   };
   const sum = (field: 'due' | 'met'): number =>
@@ -54,10 +57,13 @@ export const indexDocument = (
     lang,
     kind: y('title'),
     no: year.id,
-    title: (lang === 'en' ? contract.title : (contract.titleZh ?? contract.title)) ?? contract.customer,
+    isUnnumbered: true,
+    headline: y('headline', { year: year.from.slice(0, 4) }),
+    title: nameOf('customer', contract.customer),
     status: { text: y(now < period.to ? 'running' : 'ended', { at: at(now) }) },
     facts: [
-      [t('period'), { text: `${year.from} – ${year.to}`, note: contract.timeZone }],
+      [t('contract'), nameOf('contract', contract.id)],
+      [t('period'), { text: `${year.from} – ${year.to}`, note: zone }],
       [y('total.availability'), coveredText({ value: percent, coverage }, lang)],
     ],
     figures: [

@@ -1,6 +1,6 @@
 import type { Evidence } from '@perennial/domain/obligation/rules';
 import type { Locale } from '@perennial/messages/translate';
-import type { PrintedDocument } from '@perennial/report-layout/page/model';
+import type { Letterhead, PrintedDocument } from '@perennial/report-layout/page/model';
 import type { ReviewedYear } from '../../annual-review/queries/year.ts';
 import type { Store } from '../../store.ts';
 
@@ -33,7 +33,12 @@ export type Item = {
 };
 
 /** `scope` is limited to the contract's customer, so everybody exports the same bundle. */
-export type ExportedYear = ReviewedYear & { store: Store; lang: Locale; evidence: Evidence[] };
+export type ExportedYear = ReviewedYear & {
+  store: Store;
+  lang: Locale;
+  evidence: Evidence[];
+  letterhead: Letterhead;
+};
 
 /** Loads the year's evidence of one type, such as `drill`. */
 export const fromEvidence = async (

@@ -1,9 +1,11 @@
 /** The contract, statements, changes, documents and certificates of a year, as the customer's owner may see them. */
 
 import { isWithin } from '@perennial/domain/attainment/in-period';
+import { notFound } from '@perennial/domain/errors';
 import { textHash } from '@perennial/domain/hash/text';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { canonicalize } from '@perennial/domain/signature/canonicalize';
+import { msg } from '@perennial/messages/message';
 import { everyItem } from '@perennial/store/every-item';
 import { changeView } from '../../change/api/index.ts';
 import { textOf } from '../../document/queries/content.ts';
@@ -15,26 +17,39 @@ import { loadCertificate } from '../../training/queries/certificate.ts';
 import { trainingFacts } from '../../training/queries/facts.ts';
 import { visibilityOf } from '../../training/queries/visible.ts';
 import { certificateDocument, revisionDocument } from '../../training/report/printed.ts';
-import { yearBundleMessages } from '../messages.ts';
 import type { ExportedYear, Item } from './item.ts';
+import { changePage } from './pages/change.ts';
+import { contractPage } from './pages/contract.ts';
+import { withPage } from './pages/page.ts';
 
 const asOwner = (scope: Scope): Scope => ({ ...scope, actor: { ...scope.actor, role: 'customer-owner' } });
 
-const versions = async ({ store, scope, contract: { id }, lang }: ExportedYear): Promise<Item[]> =>
-  Promise.all(
-    (await store.contracts.versions(scope, id)).map(
-      async ({ version }): Promise<Item> => ({
-        folder: 'contract',
-        name: `v${version}`,
-        title: yearBundleMessages(lang)('version', { id, version }),
-        text: canonicalize(await store.contracts.get(scope, id, version)),
-        stream: `contract/${id}`,
-        version,
-      }),
-    ),
-  );
+const versions = async (of: ExportedYear): Promise<Item[]> => {
+  const [{ store, scope }, { id }] = [of, of.contract];
+  const items: Item[] = [];
+  for (const { version } of await store.contracts.versions(scope, id)) {
+    const contract = await store.contracts.get(scope, id, version);
+    if (!contract) throw notFound(msg('contract.notFound', { contract: id }));
+    const item: Item = {
+      folder: 'contract',
+      name: `v${version}`,
+      text: canonicalize(contract),
+      stream: `contract/${id}`,
+      version,
+    };
+    items.push(withPage(of, item, (fmt) => contractPage(contract, fmt)));
+  }
+  return items;
+};
 
-const statements = async ({ store, scope, contract, year, lang }: ExportedYear): Promise<Item[]> => {
+const statements = async ({
+  store,
+  scope,
+  contract,
+  year,
+  lang,
+  letterhead,
+}: ExportedYear): Promise<Item[]> => {
   const { items } = await store.statements.list(scope, { contract: contract.id });
   const loaded = await Promise.all(
     items
@@ -48,13 +63,14 @@ const statements = async ({ store, scope, contract, year, lang }: ExportedYear):
           name: one.no,
           subject: `${statementSubject}/${one.no}`,
           text: one.text,
-          document: statementDocument(one, lang),
+          document: statementDocument(one, lang, letterhead),
         }
       : [],
   );
 };
 
-const changes = async ({ store, scope, period }: ExportedYear): Promise<Item[]> => {
+const changes = async (of: ExportedYear): Promise<Item[]> => {
+  const { store, scope, period } = of;
   const all = await everyItem((page) => store.changes.list(scope, page));
   return Promise.all(
     all
@@ -63,13 +79,16 @@ const changes = async ({ store, scope, period }: ExportedYear): Promise<Item[]> 
       .map(async (change): Promise<Item> => {
         const hashes = [...new Set(change.evidence.flatMap(({ attachments }) => attachments))];
         const known = await store.attachments.describe(vendorOf(scope), hashes);
-        return {
+        const approval =
+          change.approval === undefined ? undefined : await store.approvals.get(scope, change.approval);
+        const item: Item = {
           folder: 'changes',
           name: change.no,
           title: `${change.no} ${change.title}`,
           text: JSON.stringify(changeView(change), null, 2),
           attachments: hashes.map((sha256) => known.find((one) => one.sha256 === sha256) ?? { sha256 }),
         };
+        return withPage(of, item, (fmt) => changePage(change, approval, fmt));
       }),
   );
 };

@@ -8,6 +8,8 @@ import { draftStatement } from '../../statement/queries/read.ts';
 import { statementDocument } from '../../statement/report/document.ts';
 import { yearBundleMessages } from '../messages.ts';
 import type { ExportedYear, Item } from './item.ts';
+import { creditsPage, deliveredPage, targetsPage, ticketsPage } from './pages/lists.ts';
+import { withPage } from './pages/page.ts';
 
 export type Totals = {
   attainment: ReturnType<typeof attainmentOf>;
@@ -20,7 +22,8 @@ export type Totals = {
 export const yearRecords = async (of: ExportedYear): Promise<{ items: Item[]; totals: Totals }> => {
   const { store, scope, contract, year, period, until, now, lang } = of;
   const t = yearBundleMessages(lang);
-  const targets = (await store.annualReports.targets(scope, year.id, now)) ?? [];
+  const found = (await store.annualReports.targets(scope, year.id, now)) ?? { tickets: [], targets: [] };
+  const { tickets, targets } = found;
   const {
     percent = null,
     coverage,
@@ -37,7 +40,10 @@ export const yearRecords = async (of: ExportedYear): Promise<{ items: Item[]; to
     ),
     creditsIn(store.credits, scope, contract, period),
   ]);
-  const item = (name: 'targets' | 'availability' | 'credits' | 'delivered', value: unknown): Item => ({
+  const item = (
+    name: 'tickets' | 'targets' | 'availability' | 'credits' | 'delivered',
+    value: unknown,
+  ): Item => ({
     folder: 'records',
     name,
     title: t(name),
@@ -46,29 +52,34 @@ export const yearRecords = async (of: ExportedYear): Promise<{ items: Item[]; to
   const { currency, totals, closing } = account.statement;
   return {
     items: [
-      item('targets', targets),
+      withPage(of, item('tickets', tickets), (fmt) => ticketsPage(found, fmt)),
+      withPage(of, item('targets', targets), (fmt) => targetsPage(found, fmt)),
       item('availability', {
         over,
         sites: sites.map(({ site, intervals }) => ({ site: site.id, intervals })),
       }),
-      item(
-        'credits',
-        credits.map(({ id, credit: { state, amount, minimum, guarantee, evidence } }) => ({
-          id,
-          state,
-          amount,
-          minimum,
-          guarantee,
-          evidence,
-        })),
+      withPage(
+        of,
+        item(
+          'credits',
+          credits.map(({ id, credit: { state, amount, minimum, guarantee, evidence } }) => ({
+            id,
+            state,
+            amount,
+            minimum,
+            guarantee,
+            evidence,
+          })),
+        ),
+        (fmt) => creditsPage(credits, fmt),
       ),
-      item('delivered', of.evidence),
+      withPage(of, item('delivered', of.evidence), (fmt) => deliveredPage(of.evidence, fmt)),
       {
         folder: 'records',
         name: 'account',
         title: t('account'),
         text: account.text,
-        document: statementDocument(account, lang),
+        document: statementDocument(account, lang, of.letterhead),
       },
     ],
     totals: {

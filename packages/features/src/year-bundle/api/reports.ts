@@ -15,7 +15,10 @@ import { planApproval, reportApproval } from '../../drill/rules/approvals.ts';
 import { healthCheckDocument } from '../../health-check/report/document.ts';
 import { reportText } from '../../health-check/rules/report.ts';
 import { healthCheckSubject } from '../../health-check/rules.ts';
+import { securityTexts } from '../../protection/messages.ts';
 import { type ExportedYear, fromEvidence, type Item } from './item.ts';
+import { withPage } from './pages/page.ts';
+import { securityReviewPage } from './pages/security-review.ts';
 
 const folder = 'reports';
 
@@ -68,7 +71,7 @@ const healthChecks = (of: ExportedYear): Promise<Item[]> =>
       name: no,
       subject: `${healthCheckSubject}/${no}`,
       text,
-      document: healthCheckDocument(check, textHash(text), of.lang),
+      document: healthCheckDocument(check, textHash(text), of.lang, of.letterhead),
     };
   });
 
@@ -82,7 +85,7 @@ const assessments = (of: ExportedYear): Promise<Item[]> =>
       name: no,
       subject: `${assessmentSubject}/${no}`,
       text,
-      document: assessmentDocument(found, textHash(text), of.lang),
+      document: assessmentDocument(found, textHash(text), of.lang, of.letterhead),
     };
   });
 
@@ -99,6 +102,7 @@ const drills = (of: ExportedYear): Promise<Item[]> =>
       hash,
       approvals.filter((one) => one !== undefined),
       of.lang,
+      of.letterhead,
     );
     return { folder, name: no, subject: `drill/${no}`, text, document };
   });
@@ -108,7 +112,12 @@ const migrations = (of: ExportedYear): Promise<Item[]> =>
     const found = await of.store.migrationReports.read(of.scope, no);
     if (found?.sealedAt === undefined) return undefined;
     const { text, hash, report, sealedAt } = found;
-    const document = migrationDocument(report, { hash, sealedAt: new Date(sealedAt).toISOString() }, of.lang);
+    const document = migrationDocument(
+      report,
+      { hash, sealedAt: new Date(sealedAt).toISOString() },
+      of.lang,
+      of.letterhead,
+    );
     return { folder, name: no, stream: `migration-report/${no}`, text, document };
   });
 
@@ -117,7 +126,12 @@ const securityReviews = (of: ExportedYear): Promise<Item[]> =>
     const review = await of.store.securityReviews.get(of.scope, no);
     if (!review) return undefined;
     const { site, openedAt, signedAt, checks } = review;
-    return { folder, name: no, text: JSON.stringify({ no, site, openedAt, signedAt, checks }, null, 2) };
+    const text = JSON.stringify({ no, site, openedAt, signedAt, checks }, null, 2);
+    return withPage(
+      of,
+      { folder, name: no, text, title: securityTexts(of.lang)('review.title', { no }) },
+      (fmt) => securityReviewPage(review, fmt),
+    );
   });
 
 export const reportSources = [

@@ -80,4 +80,5 @@ export const upgrade = {
   'upgradeForm.replanHint': 'It applies to the waves that have not started, and must be signed again.',
   'siteCommand.keep': 'Keep new version',
   'siteCommand.fixForward': 'Fix forward',
+  'upgrade.reportPdf': 'Report (PDF)',
 } as const;

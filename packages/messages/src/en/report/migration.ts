@@ -60,18 +60,11 @@ export const migration = {
   'endedAt': 'Ended',
   'noRehearsals': 'No rehearsal was run.',
 
-  'approvals': 'Approvals',
   'approvalsLead':
     'Each signature was made with a password and authenticator code, or with a passkey, and is bound to the hash of the signed content.',
   'approval': 'Approval',
   'signedBy': 'Signed by',
   'role': 'Role',
-  'meaning': 'Meaning',
-  'signedAt': 'Signed at',
-  'noApprovals': 'No approvals were requested yet.',
-  'unsigned': 'Not signed yet',
-  'onBehalfOf': 'on behalf of',
-  'void': 'Void',
 
   'ledger': 'Row reconciliation',
   'ledgerLead':
@@ -243,4 +236,19 @@ export const migration = {
   'field.rule.stop': 'Stops the load unless {test}',
   'field.no': 'No',
   'field.reverse': 'Reverse replication',
+  'summary.rows': '{written, number} of {read, number} rows were written to the new system.',
+  'summary.tables': 'Tables that passed verification: {passed, number} of {all, number}.',
+  'summary.live': 'The new system went live on {time}, after {downtime} of downtime.',
+  'summary.stopped':
+    '{state, select, aborted {The migration was aborted.} other {The migration was rolled back.}}',
+  'summary.failed': 'Failed checks: {count, number}.',
+  'summary.unchecked': 'Checks that were skipped or inconclusive: {count, number}.',
+  'summary.unbalanced': 'The row counts do not add up.',
+  'summary.quarantined': 'Rows that were quarantined and not written: {count, number}.',
+  'summary.backedOut': 'Cutovers that were backed out: {count, number}.',
+  'summary.risks': 'Risks that the signers accepted: {count, number}.',
+  'summary.excluded': 'The plan excludes some data. The appendix lists it.',
+  'summary.noProblems': 'The checks that ran found no problem.',
+  'summary.pending': 'Approvals that await signatures: {count, number}.',
+  'summary.phase': 'The migration continues. Current phase: {phase}.',
 } as const;

@@ -170,7 +170,7 @@ export const quarterly = {
   'date': 'Date',
   'signature': 'Signature',
 
-  'dictionary': 'Appendix: metric definitions',
+  'dictionary': 'Definitions of the metrics',
   'definition': 'Definition',
   'formula': 'Formula',
   'source': 'Source',
@@ -185,4 +185,5 @@ export const quarterly = {
   'prevention.itemsChecked': 'Health-check items with a result',
   'prevention.itemsInconclusive': 'Inconclusive health-check items',
   'nothingDue': 'Nothing was due',
+  'noOversight': 'No ticket needed a review.',
 } as const;

@@ -82,4 +82,5 @@ export const upgrade = {
   'upgradeForm.replanHint': '仅适用于尚未开始的批次，且须重新签署。',
   'siteCommand.keep': '保留新版本',
   'siteCommand.fixForward': '修复后继续',
+  'upgrade.reportPdf': '升级报告（PDF）',
 } satisfies Translation<typeof en>;

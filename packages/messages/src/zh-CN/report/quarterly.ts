@@ -167,7 +167,7 @@ export const quarterly = {
   'date': '日期',
   'signature': '签名',
 
-  'dictionary': '附录：指标字典',
+  'dictionary': '指标字典',
   'definition': '定义',
   'formula': '公式',
   'source': '来源',
@@ -182,4 +182,5 @@ export const quarterly = {
   'prevention.itemsChecked': '巡检有结论的项目',
   'prevention.itemsInconclusive': '巡检无法判定的项目',
   'nothingDue': '本期无应达指标',
+  'noOversight': '本期没有需要抽查的工单。',
 } satisfies Translation<typeof en>;

@@ -1,5 +1,5 @@
 /** Shows the sections of the printed report, so that the screen and the PDF cannot differ. */
-import { Anchor, Stack, Table, Text, Title } from '@mantine/core';
+import { Anchor, Paper, SimpleGrid, Stack, Table, Text, Title, useMatches } from '@mantine/core';
 import { Link } from '@tanstack/react-router';
 import type { Answers } from '../api/reporting.ts';
 import { Facts } from './facts.tsx';
@@ -45,7 +45,33 @@ const FactsView = ({ facts }: { facts: Printed['facts'] }) => (
 /** A document's parts never move, so their position is their key. */
 const keyed = <T,>(items: readonly T[]): [string, T][] => Object.entries(items);
 
-const TableView = ({ columns, rows, total, caption }: Extract<Block, { kind: 'table' }>) => {
+type TableBlock = Extract<Block, { kind: 'table' }>;
+
+/** Each row as a list that starts with its primary column, so that a phone shows it without scrolling sideways. */
+const StackedRows = ({ columns, rows, total }: TableBlock) => {
+  const ordered = [...columns.entries()].toSorted(
+    ([, a], [, b]) => Number(b.primary ?? false) - Number(a.primary ?? false),
+  );
+  return (
+    <Stack gap="xs">
+      {keyed(total ? [...rows, total] : rows).map(([key, cells]) => (
+        <Paper key={key} withBorder px="sm" py={4}>
+          <FactsView
+            facts={ordered.flatMap(([i, { title }]): Printed['facts'] => {
+              const cell = cells[i];
+              return cell ? [[title, cell]] : [];
+            })}
+          />
+        </Paper>
+      ))}
+    </Stack>
+  );
+};
+
+const TableView = (table: TableBlock) => {
+  const { columns, rows, total, caption } = table;
+  const isNarrow = useMatches({ base: true, sm: false }, { getInitialValueInEffect: false });
+  if (isNarrow && columns.some(({ primary }) => primary)) return <StackedRows {...table} />;
   const row = (cells: Cell[]) =>
     keyed(cells).map(([i, cell]) => (
       <Table.Td key={i} ta={columns[Number(i)]?.align} style={{ verticalAlign: 'top' }}>
@@ -91,10 +117,33 @@ const BlockView = ({ block }: { block: Block }) => {
   return block.kind === 'text' ? <Text size="sm">{block.text}</Text> : null;
 };
 
+export const Summary = ({ summary = [] }: Pick<Printed, 'summary'>) => (
+  <SimpleGrid cols={{ base: 1, sm: 2 }} spacing="sm" translate="no">
+    {summary.map(({ title, lines }) => (
+      <Paper key={title} withBorder px="md" py="xs" fz="sm" style={{ overflowWrap: 'anywhere' }}>
+        <Title order={2} size="h6" mb={4}>
+          {title}
+        </Title>
+        {keyed(lines).map(([i, line]) => (
+          <div key={i}>
+            <CellView cell={line} />
+          </div>
+        ))}
+      </Paper>
+    ))}
+  </SimpleGrid>
+);
+
+/** The evidence comes last, and the boxes for seals are only for paper. */
+const onScreen = (sections: Printed['sections']): Printed['sections'] =>
+  sections
+    .filter(({ blocks }) => !blocks.some(({ kind }) => kind === 'seals'))
+    .toSorted((a, b) => Number(a.appendix ?? false) - Number(b.appendix ?? false));
+
 /** The server has translated it. */
 export const Sections = ({ sections }: Pick<Printed, 'sections'>) => (
   <Stack translate="no" style={{ overflowWrap: 'anywhere' }}>
-    {sections.map(({ title, lead, blocks }) => (
+    {onScreen(sections).map(({ title, lead, blocks }) => (
       <Section key={title} title={title}>
         {lead ? (
           <Text size="sm" c="dimmed" mt={-8}>

@@ -1,3 +1,4 @@
+import { loadLetterhead } from '@perennial/feature-kit/report/letterhead';
 import { statementDocument } from '@perennial/features/statement/report/document';
 import { loadStatement, statementInput } from '@perennial/features/statement/report/load';
 import { procedureFor } from '../trpc.ts';
@@ -7,12 +8,13 @@ export const statement = procedureFor('fee.read')
   .input(statementInput)
   .query(async ({ ctx, input }) => {
     const loaded = await loadStatement(ctx.store, ctx.scope, input);
-    const { contract, period } = loaded.statement;
+    const { contract, customer, period } = loaded.statement;
+    const letterhead = await loadLetterhead(ctx.store, ctx.scope, { customer, lang: input.lang });
     return {
       contract,
       period,
       state: loaded.state,
       approval: loaded.approval,
-      document: statementDocument(loaded, input.lang),
+      document: statementDocument(loaded, input.lang, letterhead),
     };
   });

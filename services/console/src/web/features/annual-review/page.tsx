@@ -14,7 +14,7 @@ import { BackLink } from '../../parts/back-link.tsx';
 import { Figures } from '../../parts/figures.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
-import { Sections } from '../../parts/printed.tsx';
+import { Sections, Summary } from '../../parts/printed.tsx';
 import { ReportStanding } from '../../parts/report-standing.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { contractQuery } from '../contract/index.ts';
@@ -112,10 +112,11 @@ const Report = ({ no, year, review }: { no: string; year: string; review?: Annua
         <Tabs.Panel value="report">
           <Stack translate="no">
             <Figures figures={figures.map(({ label, value }) => [label, value])} />
+            <Summary summary={printed.data.summary} />
             <Sections
               sections={[
                 ...sections,
-                { ...proof, blocks: [{ kind: 'facts', facts: [...facts, ...proof.facts] }] },
+                { ...proof, appendix: true, blocks: [{ kind: 'facts', facts: [...facts, ...proof.facts] }] },
               ]}
             />
           </Stack>

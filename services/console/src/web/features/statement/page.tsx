@@ -1,4 +1,5 @@
 /** A contract's statement of account for a period, or a submitted statement by its number. */
+
 import { Badge, Button, Group, Select, Stack, Text } from '@mantine/core';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import { later } from '@perennial/domain/time/dates';
@@ -14,7 +15,7 @@ import { BackLink } from '../../parts/back-link.tsx';
 import { Figures } from '../../parts/figures.tsx';
 import { ButtonLink } from '../../parts/links.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
-import { Sections } from '../../parts/printed.tsx';
+import { Sections, Summary } from '../../parts/printed.tsx';
 import { reportPeriods } from '../../parts/report-periods.ts';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { todayIn } from '../../parts/today.ts';
@@ -96,8 +97,12 @@ const Statement = ({ loaded, query }: { loaded: Answers['reports']['statement'];
         </Text>
       </Group>
       <Figures figures={figures.map(({ label, value }) => [label, value])} />
+      <Summary summary={document.summary} />
       <Sections
-        sections={[...sections, { ...proof, blocks: [{ kind: 'facts', facts: [...facts, ...proof.facts] }] }]}
+        sections={[
+          ...sections,
+          { ...proof, appendix: true, blocks: [{ kind: 'facts', facts: [...facts, ...proof.facts] }] },
+        ]}
       />
       <Payments id={id} currency={currencyOf(contract)} />
     </Stack>

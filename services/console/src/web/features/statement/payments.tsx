@@ -55,9 +55,10 @@ export const Payments = ({ id, currency }: { id: string; currency: string }) => 
           keyOf={({ no }) => no}
           none={a('noPayments')}
           columns={[
+            [a('amount'), ({ amount }) => money(amount, currency)],
             [a('kind.payment'), ({ no }) => no],
             [a('date'), ({ paidOn }) => paidOn],
-            [a('amount'), ({ amount }) => money(amount, currency)],
+
             [a('reference'), ({ reference }) => reference],
             [
               t('common.state'),

@@ -6,7 +6,7 @@ import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useLocale, useT } from '../../i18n/hooks.ts';
 import { BackLink } from '../../parts/back-link.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { Instant } from '../../parts/instant.tsx';
@@ -78,6 +78,7 @@ export const UpgradePage = () => {
   const { no } = useParams();
   const t = useT();
   const { can, customer } = useMe();
+  const lang = useLocale();
   const { data: run, error, refetch } = useQuery(upgradeQuery(no));
   const { data: progress } = useUpgradeProgress(no);
   const give = useUpgradeCommand(no);
@@ -91,11 +92,23 @@ export const UpgradePage = () => {
         own
         title={`${run.no} · ${run.title}`}
         actions={
-          run.links.temporal && customer === undefined ? (
-            <Button component="a" href={run.links.temporal} size="xs" variant="default">
-              {t('common.viewInTemporalUi')}
-            </Button>
-          ) : null
+          <>
+            {can('report.export') ? (
+              <Button
+                component="a"
+                href={`/exports/upgrade.pdf?${new URLSearchParams({ no, lang })}`}
+                size="xs"
+                variant="default"
+              >
+                {t('upgrade.reportPdf')}
+              </Button>
+            ) : null}
+            {run.links.temporal && customer === undefined ? (
+              <Button component="a" href={run.links.temporal} size="xs" variant="default">
+                {t('common.viewInTemporalUi')}
+              </Button>
+            ) : null}
+          </>
         }
       >
         <Badge variant="light" color={flowColors[run.state]} tt="none">

@@ -1,0 +1,59 @@
+import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { layoutMessages } from '@perennial/messages/report-layout';
+import type { Locale } from '@perennial/messages/translate';
+import type { Issuer, Letterhead } from '@perennial/report-layout/page/model';
+import { contractTitle } from '@perennial/report-layout/quarterly-report/format';
+import { everyItem } from '@perennial/store/every-item';
+import type { PlatformStore } from '@perennial/store/ports';
+
+export type LetterheadStore = Pick<PlatformStore, 'identity' | 'registers' | 'contracts'>;
+
+const issuerOf = async ({ identity: { vendors } }: LetterheadStore, tenant: string): Promise<Issuer> => {
+  const [vendor, { hotline }, logo] = await Promise.all([
+    vendors.get(tenant),
+    vendors.settings(tenant),
+    vendors.logo(tenant),
+  ]);
+  return {
+    name: vendor?.name,
+    hotline,
+    logo: logo && `data:${logo.type};base64,${Buffer.from(logo.bytes).toString('base64')}`,
+  };
+};
+
+type Named = { id: string; name: string; nameZh?: string | undefined };
+
+/** The vendor and the names as they are now. With a customer, it reads only what that customer may see. */
+export const loadLetterhead = async (
+  store: LetterheadStore,
+  { tenant, requestId, customer: own }: Scope,
+  { customer, lang }: { customer: string | undefined; lang: Locale },
+): Promise<Letterhead> => {
+  const scope: Scope = { tenant, requestId, actor: systemActor, customer: own ?? customer };
+  const listed = (register: 'customers' | 'sites' | 'modules'): Promise<Named[]> =>
+    everyItem((page) => store.registers.list(scope, register, page));
+  const [issuer, customers, sites, modules, people, contracts] = await Promise.all([
+    issuerOf(store, tenant),
+    listed('customers'),
+    listed('sites'),
+    listed('modules'),
+    store.registers.names(scope),
+    scope.customer === undefined ? [] : store.contracts.list(scope),
+  ]);
+  const byId = (rows: readonly Named[]): Map<string, string> =>
+    new Map(rows.map(({ id, name, nameZh = name }) => [id, lang === 'en' ? name : nameZh]));
+  const l = layoutMessages(lang);
+  const names = {
+    customer: byId(customers),
+    site: byId(sites),
+    module: byId(modules),
+    person: byId(people),
+    contract: new Map(
+      contracts.map((one) => [
+        one.id,
+        contractTitle(one, lang) ?? l('serviceContract', { from: one.from, to: one.to }),
+      ]),
+    ),
+  };
+  return { issuer, nameOf: (kind, id) => names[kind].get(id) ?? id };
+};

@@ -1,0 +1,81 @@
+import { coveredText } from '@perennial/compose/coverage';
+import { isConclusive } from '@perennial/domain/coverage/rules';
+import type { Answer } from '@perennial/report-layout/page/model';
+import { caveat, failure, type Lines, summaryOf } from '@perennial/report-layout/page/sections';
+import { breachLine, targetsIn, ticketLines } from '@perennial/report-layout/quarterly-report/summary';
+import type { AnnualReport, AnnualReview } from '../rules.ts';
+import type { AnnualFormatter } from './context.ts';
+
+/** Only if the target was missed, or cannot be judged. */
+const availabilityLines = (
+  { whole, availabilityTarget: target }: AnnualReport,
+  { a, l, lang }: AnnualFormatter,
+): Lines => {
+  if (target === undefined) return [];
+  const { availabilityPct: value, coverage } = whole;
+  const text = l('labelled', { label: a('availability'), text: coveredText({ value, coverage }, lang) });
+  if (value === null || (coverage && !isConclusive(coverage))) return [caveat(text)];
+  return [value < target && { ...failure(text), note: a('availabilityTarget', { target: String(target) }) }];
+};
+
+const renewalLines = (
+  { renewal }: AnnualReport,
+  review: AnnualReview | undefined,
+  { a, amount }: AnnualFormatter,
+): Lines => {
+  const termsOf = (option = 1) => {
+    const { name = a('option.keep'), fee } = renewal.options[option - 1] ?? {};
+    return { term: a('dates', renewal), option: name, fee: fee === undefined ? a('noFee') : amount(fee) };
+  };
+  if (review?.state === 'declined') return [a('state.declined')];
+  if (review?.state === 'accepted') return [a('summary.accepted', termsOf(review.choice?.option))];
+  const count = renewal.options.length - 1;
+  return [a('summary.renewal', termsOf()), count > 0 && a('summary.options', { count })];
+};
+
+export const annualSummary = (
+  report: AnnualReport,
+  review: AnnualReview | undefined,
+  fmt: AnnualFormatter,
+): Answer[] => {
+  const { whole, services, problems, value, actions, plan } = report;
+  const { a, l } = fmt;
+  const obligations = services.flatMap((service) => service.obligations);
+  const {
+    done = [],
+    overdue = [],
+    missed = [],
+    untracked = [],
+  } = Object.groupBy(obligations, ({ state }) => state);
+  const unmet = overdue.length + missed.length;
+  const { done: completed = [], open = [] } = Object.groupBy(actions, ({ state }) => state);
+  const evidenced = services.filter(({ evidenceCount }) => evidenceCount > 0).length;
+  const recurred = problems.filter(({ effect }) => effect === 'recurred').length;
+  return summaryOf(fmt.lang, {
+    delivered: [
+      ...ticketLines(whole.figures, fmt),
+      a('summary.services', { count: evidenced, all: services.length }),
+      obligations.length > 0 && a('summary.obligations', { done: done.length, all: obligations.length }),
+      completed.length > 0 && a('summary.actions', { count: completed.length }),
+    ],
+    problems: [
+      breachLine(targetsIn(whole.figures), fmt),
+      ...availabilityLines(report, fmt),
+      unmet > 0 && failure(a('summary.missed', { count: unmet })),
+      untracked.length > 0 && caveat(a('summary.untracked', { count: untracked.length })),
+      problems.length > 0 && a('summary.problems', { count: problems.length, recurred }),
+    ],
+    owed: [
+      ...value.costs
+        .filter(({ kind, amount }) => kind !== 'credits' && amount)
+        .map(({ kind, amount }) => l('labelled', { label: a(`value.${kind}`), text: fmt.amount(amount) })),
+      l('credits', { amount: fmt.amount(whole.credits) }),
+      l('seeStatement'),
+    ],
+    next: [
+      ...renewalLines(report, review, fmt),
+      ...open.map(({ what, owner, dueOn }) => l('actionDue', { what, owner: owner.name, date: dueOn })),
+      ...plan.map(({ what, ownerName, dueOn }) => l('actionDue', { what, owner: ownerName, date: dueOn })),
+    ],
+  });
+};

@@ -1,0 +1,71 @@
+import type { ApprovalRecord } from '@perennial/domain/approval/rules';
+import type { ChangeRecord } from '@perennial/domain/change/rules';
+import { storedIn } from '@perennial/messages/stored/read';
+import type { Cell, Section } from '@perennial/report-layout/page/model';
+import { emptyText, tableOr } from '@perennial/report-layout/page/sections';
+import { signaturesSection, signedItemOf } from '@perennial/report-layout/page/signatures';
+import { columnsOf, type Page, type PageFormatter } from './page.ts';
+
+/** `approval` is absent if there is none, or if it also concerns other customers. */
+export const changePage = (
+  change: ChangeRecord,
+  approval: ApprovalRecord | undefined,
+  fmt: PageFormatter,
+): Page => {
+  const { no, title, kind, risk, state, author, executor, rollback, effectiveness } = change;
+  const { t, y, lang, time, list, nameOf } = fmt;
+  const prose = (heading: string, ...texts: (string | undefined)[]): Section => {
+    const lines = texts.flatMap((text) => (text ? storedIn(lang, text).split(/\n+/) : []));
+    return {
+      title: heading,
+      blocks:
+        lines.length === 0 ? [emptyText(y('notRecorded'))] : lines.map((text) => ({ kind: 'text', text })),
+    };
+  };
+  const results = (heading: string, rows: Cell[][]): Section => ({
+    title: heading,
+    blocks: [tableOr(y('notRecorded'), { columns: columnsOf(y('item'), y('result')), rows })],
+  });
+  const checks = change.checks.map((check): Cell[] => [
+    t(`checkKind.${check.kind}`),
+    { text: t(check.result === 'pass' ? 'verdict.passed' : 'verdict.failed'), note: check.note },
+  ]);
+  return {
+    no,
+    title,
+    kind: y('change.kind'),
+    status: { text: t(`changeState.${state}`) },
+    facts: [
+      [y('change.type'), `${t(`changeKind.${kind}`)} · ${t(`riskClass.${risk}`)}`],
+      [y('site'), list(change.sites.map((id) => nameOf('site', id)))],
+      [
+        y('change.items'),
+        list([...change.modules.map((id) => nameOf('module', id)), ...change.items]) || '–',
+      ],
+      [y('change.author'), { text: author.name, note: time(change.openedAt) }],
+      [y('change.executor'), executor ? { text: executor.name, note: time(change.executedAt) } : '–'],
+      [y('endedAt'), time(change.endedAt)],
+    ],
+    sections: [
+      prose(y('change.reason'), change.reason),
+      prose(y('change.impact'), change.impact),
+      prose(y('change.rollbackPlan'), change.rollbackPlan),
+      results(
+        y('change.trials'),
+        change.evidence.map(({ what, result }) => [what, result]),
+      ),
+      ...(approval ? [signaturesSection([signedItemOf(title, approval)], fmt)] : []),
+      results(y('change.checks'), checks),
+      prose(
+        y('change.rollback'),
+        rollback && `${time(rollback.at)} · ${t(`rollbackResult.${rollback.result}`)}`,
+        rollback?.reason,
+      ),
+      prose(
+        y('change.effectiveness'),
+        effectiveness?.result && t(`effectiveness.${effectiveness.result}`),
+        effectiveness?.note,
+      ),
+    ],
+  };
+};

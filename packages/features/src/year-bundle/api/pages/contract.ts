@@ -1,0 +1,180 @@
+/** The terms of one contract version that concern the customer. */
+import { formatDuration } from '@perennial/compose/duration';
+import { currencyOf } from '@perennial/domain/contract/currency';
+import { msOf } from '@perennial/domain/contract/duration/parse';
+import type { Contract, LevelTerms } from '@perennial/domain/contract/rules';
+import type { CreditAmount } from '@perennial/domain/credit/rules';
+import { type ServiceClause, serviceKeys } from '@perennial/domain/entitlement/rules';
+import type { FeeShare } from '@perennial/domain/fee/rules';
+import { metrics } from '@perennial/domain/metrics/dictionary';
+import { levels } from '@perennial/domain/ticket/rules';
+import { contractTermsMessages } from '@perennial/messages/contract-terms';
+import { yearMessages } from '@perennial/messages/contract-year';
+import type { Block, Cell, Section } from '@perennial/report-layout/page/model';
+import { tableOr } from '@perennial/report-layout/page/sections';
+import { annualMessages } from '../../../annual-review/messages.ts';
+import { columnsOf, type Page, type PageFormatter } from './page.ts';
+
+type SectionOf = (contract: Contract, fmt: PageFormatter) => Section;
+type Policy = LevelTerms['clocks'][number];
+
+const targetText = ({ target }: Policy, { y, lang }: PageFormatter): string => {
+  if ('ms' in target) return formatDuration(target.ms, lang);
+  const days = y('contract.workingDays', { count: target.workingDays });
+  return target.endOfDay ? y('contract.endOfDay', { days }) : days;
+};
+
+const hoursText = ({ hours }: Policy, { y }: PageFormatter): string => {
+  if (hours.kind === 'weekdays') return y('contract.weekdays', hours);
+  return y(hours.kind === '24x7' ? 'contract.always' : 'contract.calendar');
+};
+
+const slaSection: SectionOf = (contract, fmt) => {
+  const { t, y, l, nameOf } = fmt;
+  const table = (terms: Partial<Contract['levels']>): Block =>
+    tableOr(y('contract.notAgreed'), {
+      columns: columnsOf(t('level'), t('slaTarget'), y('contract.target'), y('contract.hours')),
+      rows: levels.flatMap((level) =>
+        (terms[level]?.clocks ?? [])
+          .filter(({ kind }) => kind === 'sla')
+          .map((policy) => [level, fmt.clock(policy.name), targetText(policy, fmt), hoursText(policy, fmt)]),
+      ),
+    });
+  const phases = (contract.phases ?? []).flatMap((phase): Block[] => {
+    const { name, nameZh = name, from, to, modules, tiers = [] } = phase;
+    const covered =
+      modules === 'all' ? y('contract.all') : fmt.list(modules.map((id) => nameOf('module', id)));
+    const scope = [
+      l('period.range', { from, to }),
+      l('labelled', { label: t('module'), text: covered }),
+      ...tiers.map((tier) => y('contract.tier', { tier })),
+    ];
+    return [
+      { kind: 'heading', text: fmt.localized({ zh: nameZh, en: name }) },
+      { kind: 'text', text: scope.join(' · ') },
+      table(phase.levels),
+    ];
+  });
+  return { title: t('slaTarget'), blocks: [table(contract.levels), ...phases] };
+};
+
+const servicesSection: SectionOf = (contract, { t, y, lang, money }) => {
+  const year = yearMessages(lang);
+  const limitOf = ({ included, entitlement }: ServiceClause): string => {
+    if (!included) return year('excluded');
+    if (entitlement.unit === 'unlimited') return t('unlimited');
+    const { amount: value, unit, per } = entitlement;
+    return `${year('amount', { value, unit })} · ${y('contract.per', { per })}`;
+  };
+  const rows = serviceKeys.flatMap((service): Cell[][] => {
+    const clause = contract.services?.[service];
+    if (!clause) return [];
+    const { included, entitlement, atZero, rate, note } = clause;
+    return [
+      [
+        { text: t(`service.${service}`), note },
+        limitOf(clause),
+        included && entitlement.unit === 'unlimited' ? '–' : t(`zeroRule.${atZero}`),
+        rate === undefined ? '–' : money(rate, currencyOf(contract)),
+      ],
+    ];
+  });
+  const columns = columnsOf(t('service'), t('limit'), y('contract.beyond'), t('unitPrice'));
+  return { title: t('service'), blocks: [tableOr(t('noUse'), { columns, rows })] };
+};
+
+const creditsSection: SectionOf = (contract, fmt) => {
+  const { t, y, lang, nameOf } = fmt;
+  const amountOf = (amount: CreditAmount): string =>
+    'fixed' in amount
+      ? fmt.money(amount.fixed, currencyOf(contract))
+      : contractTermsMessages(lang)('diff.share', { percent: amount.milliPct / 1_000, per: amount.period });
+  const rows = (contract.credits?.clauses ?? []).map(({ on, amount, perOverrun, alternative }): Cell[] => {
+    const { levels: covered = [], clocks = [], modules = [] } = on;
+    return [
+      fmt.list([...covered, ...clocks.map(fmt.clock), ...modules.map((id) => nameOf('module', id))]) ||
+        y('contract.all'),
+      {
+        text: amountOf(amount),
+        note:
+          perOverrun &&
+          y('contract.perOverrun', {
+            amount: amountOf(perOverrun.amount),
+            time: formatDuration(perOverrun.everyMs, lang),
+          }),
+      },
+      alternative?.note ?? '–',
+    ];
+  });
+  const caps = Object.entries(contract.credits?.caps ?? {}).map(
+    ([per, fixed]): Block => ({
+      kind: 'text',
+      text: y('contract.cap', { amount: amountOf({ fixed }), per: y('contract.per', { per }) }),
+    }),
+  );
+  const columns = columnsOf(y('contract.appliesTo'), t('amount'), y('contract.alternative'));
+  return { title: t('credits'), blocks: [tableOr(y('contract.notAgreed'), { columns, rows }), ...caps] };
+};
+
+const feeSection: SectionOf = ({ feeAdjustment }, { t, y, lang, localized, value }) => {
+  const c = contractTermsMessages(lang);
+  const { terms = [], atLeast, atMost } = feeAdjustment ?? {};
+  const shareOf = ({ milliPct }: FeeShare): string => `${milliPct > 0 ? '+' : ''}${milliPct / 1_000} %`;
+  const rows = terms.map((term): Cell[] => {
+    if (!('metric' in term)) return [t('feeAgreed'), shareOf(term)];
+    const { name, unit } = metrics[term.metric];
+    const bands = term.bands.map((band) => {
+      const [from, share] = [band.fromMs ?? band.from, shareOf(band)];
+      if (from === undefined) return c('diff.lowestBand', { share });
+      return c('diff.band', { from: unit === 'percent' ? `${from} %` : value(unit, from), share });
+    });
+    return [localized(name), bands.join(' · ')];
+  });
+  if (atLeast) rows.push([t('feeLimits'), `${t('feeAtLeast')} ${shareOf(atLeast)}`]);
+  if (atMost) rows.push([t('feeLimits'), `${t('feeAtMost')} ${shareOf(atMost)}`]);
+  return {
+    title: c('feeAdjustment'),
+    blocks: [tableOr(y('contract.notAgreed'), { columns: columnsOf(t('feeTerm'), t('feeEffect')), rows })],
+  };
+};
+
+const counterpartsSection: SectionOf = ({ counterparts = [] }, { t, lang, nameOf }) => {
+  const a = annualMessages(lang);
+  const rows = counterparts.map(({ module, vendor, customer }) => [
+    module === '*' ? a('allModules') : nameOf('module', module),
+    nameOf('person', vendor.person),
+    customer.name,
+  ]);
+  return {
+    title: a('counterparts'),
+    blocks: [
+      tableOr(a('noCounterparts'), { columns: columnsOf(t('module'), a('vendor'), t('customer')), rows }),
+    ],
+  };
+};
+
+export const contractPage = (contract: Contract, fmt: PageFormatter): Page => {
+  const { from, to, annualFee, instalments: per = 'year', availability, recovery } = contract;
+  const { t, y, l, lang } = fmt;
+  const c = contractTermsMessages(lang);
+  const facts: [string, Cell][] = [
+    [y('contract.term'), l('period.range', { from, to })],
+    [t('fee'), annualFee ? fmt.money(annualFee.amount, annualFee.currency) : t('noFee')],
+    [y('contract.instalments'), y('contract.per', { per })],
+  ];
+  if (availability)
+    facts.push([
+      y('total.availability'),
+      c('diff.availability', { target: availability.target, per: availability.per }),
+    ]);
+  if (recovery)
+    for (const name of ['rpo', 'rto'] as const)
+      facts.push([c(name), formatDuration(msOf(recovery[name]), lang)]);
+  const sections = [slaSection, servicesSection, creditsSection, feeSection, counterpartsSection];
+  return {
+    kind: y('contract.kind'),
+    title: fmt.contract(contract),
+    facts,
+    sections: sections.map((section) => section(contract, fmt)),
+  };
+};

@@ -1,0 +1,77 @@
+import type { UpgradeReport } from '@perennial/domain/upgrade/report/report';
+import type { Locale } from '@perennial/messages/translate';
+import { zoneName } from '@perennial/messages/zone';
+import { timeZone } from '../migration-report/format.ts';
+import type { Letterhead, PrintedDocument } from '../page/model.ts';
+import { upgradeFormatter } from './format.ts';
+import { upgradeSections } from './sections.ts';
+import { upgradeSummary } from './summary.ts';
+
+const maxBars = 8;
+
+export const upgradeDocument = (
+  report: UpgradeReport,
+  hash: string,
+  lang: Locale,
+  { nameOf }: Letterhead,
+): PrintedDocument => {
+  const { no, title, state, release, risk, author, openedAt, endedAt, reported, rollbacks } = report;
+  const fmt = upgradeFormatter(lang, nameOf);
+  const { u, t, at } = fmt;
+  const longest = reported
+    .filter(({ downtimeMs }) => downtimeMs > 0)
+    .toSorted((a, b) => b.downtimeMs - a.downtimeMs)
+    .slice(0, maxBars);
+  const bars = longest.map(({ site, downtimeMs }) => ({
+    label: fmt.site(site),
+    parts: [downtimeMs],
+    value: fmt.span(downtimeMs),
+  }));
+  const isDown = reported.some(({ downSince }) => downSince !== undefined);
+  return {
+    lang,
+    no,
+    title,
+    kind: u('title'),
+    status: fmt.state('runState', state),
+    facts: [
+      [u('release'), release.version],
+      [u('risk'), fmt.name('riskClass', risk)],
+      [t('author'), author.name],
+      [
+        t('period'),
+        {
+          text: `${at(openedAt)} – ${endedAt === undefined ? '' : at(endedAt)}`,
+          note: zoneName(timeZone, lang),
+        },
+      ],
+    ],
+    figures: [
+      {
+        label: u('upgraded'),
+        value: `${reported.filter((one) => one.state === 'done').length} / ${report.sites.total}`,
+      },
+      { label: u('longestDowntime'), value: isDown ? u('unknown') : fmt.span(longest[0]?.downtimeMs) },
+      {
+        label: u('rollbacks'),
+        value: rollbacks.attempted === 0 ? '–' : `${rollbacks.verified} / ${rollbacks.attempted}`,
+      },
+    ],
+    summary: upgradeSummary(report, fmt),
+    chart:
+      bars.length > 1 && !isDown
+        ? { kind: 'bars', caption: u('longestDowntime'), legend: [], bars }
+        : undefined,
+    sections: upgradeSections(report, fmt),
+    proof: {
+      title: t('proof'),
+      lead: u('proofLead'),
+      hash,
+      facts: [
+        [t('hash'), { text: hash, code: true }],
+        [u('planHash'), { text: report.planHash, code: true }],
+      ],
+    },
+    pages: t('pageNumber', { page: '#', pages: '#' }).split('#'),
+  };
+};

@@ -1,0 +1,95 @@
+import { lossGatePrefix } from '@perennial/domain/upgrade/loss/rules';
+import { lossLines } from '@perennial/domain/upgrade/loss/text';
+import type { ReportedSite, UpgradeReport } from '@perennial/domain/upgrade/report/report';
+import { evidenceIn } from '@perennial/messages/message';
+import { findingIn } from '@perennial/messages/stored/finding';
+import { storedIn } from '@perennial/messages/stored/read';
+import type { Block, Cell, Section } from '../page/model.ts';
+import { emptyText, inAppendix, tableOr } from '../page/sections.ts';
+import { signaturesSection } from '../page/signatures.ts';
+import type { UpgradeFormatter } from './format.ts';
+
+const sitesTable = (sites: readonly ReportedSite[], empty: string, fmt: UpgradeFormatter): Block => {
+  const { u, t, lang } = fmt;
+  return tableOr(empty, {
+    columns: [
+      { title: u('site'), share: 22 },
+      { title: t('outcome'), share: 28 },
+      { title: u('version') },
+      { title: u('checks') },
+      { title: u('downtime'), align: 'end' },
+    ],
+    rows: sites.map(({ site, state, version, verdicts, downtimeMs, downSince, rollback }) => [
+      fmt.site(site),
+      { ...fmt.state('siteState', state), note: rollback && storedIn(lang, rollback.reason) },
+      version ?? u('unknown'),
+      Object.entries(verdicts)
+        .flatMap(([verdict, count]) => (count > 0 ? `${fmt.name('verdict', verdict)} ${count}` : []))
+        .join(' · '),
+      downSince === undefined ? fmt.span(downtimeMs) : u('stillDown', { time: fmt.at(downSince) }),
+    ]),
+  });
+};
+
+const warningsSection = ({ warnings, planHash }: UpgradeReport, { u, lang }: UpgradeFormatter): Section => {
+  const { items = [], total = 0 } = warnings.find((one) => one.planHash === planHash) ?? {};
+  const texts = items.map((warning) => findingIn(lang, warning));
+  if (total > items.length) texts.push(u('moreWarnings', { count: total - items.length }));
+  return {
+    title: u('warnings'),
+    blocks: texts.length === 0 ? [emptyText(u('none'))] : texts.map((text) => ({ kind: 'text', text })),
+  };
+};
+
+export const upgradeSections = (report: UpgradeReport, fmt: UpgradeFormatter): Section[] => {
+  const { reported, rehearsal, losses, safetyCopies, approvals } = report;
+  const { u, l, t, lang } = fmt;
+  const bySite = (title: string, lines: [site: string, Cell][], empty = u('none')): Section => ({
+    title,
+    blocks: [
+      tableOr(empty, {
+        columns: [{ title: u('site'), share: 22 }, { title: u('details') }],
+        rows: lines.map(([site, cell]) => [fmt.site(site), cell]),
+      }),
+    ],
+  });
+  const gateName = (gate: string): string => {
+    if (gate.startsWith(lossGatePrefix)) return u('lossApproval');
+    return gate === 'scratch' || gate === 'waiver' ? fmt.name('gate', gate) : u('plan');
+  };
+  const discarded = losses.flatMap((loss) =>
+    lossLines(loss).map((line): [string, Cell] => [loss.site, findingIn(lang, line)]),
+  );
+  const risks = reported.flatMap(({ site, accepted }) =>
+    accepted.map(({ by, reason }): [string, Cell] => [site, { text: reason, note: fmt.person(by) }]),
+  );
+  const comparisons = reported.map(({ site, comparison, rollback }): [string, Cell] => [
+    site,
+    {
+      text: comparison ? findingIn(lang, evidenceIn(comparison)) : u('notCompared'),
+      note:
+        rollback?.comparison &&
+        l('labelled', {
+          label: fmt.name('siteStage', 'rollback'),
+          text: findingIn(lang, evidenceIn(rollback.comparison)),
+        }),
+    },
+  ]);
+  const copies = safetyCopies.map(({ site, location = u('noCopy'), caveats }): [string, Cell] => [
+    site,
+    { text: location, note: caveats.map((text) => storedIn(lang, text)).join(' ') },
+  ]);
+  return [
+    { title: u('sites'), blocks: [sitesTable(reported, u('noSites'), fmt)] },
+    { title: t('rehearsal'), blocks: [sitesTable(rehearsal ? [rehearsal] : [], u('noRehearsal'), fmt)] },
+    bySite(u('losses'), discarded, u('noLosses')),
+    bySite(t('risks'), risks),
+    signaturesSection(
+      approvals.map((one) => ({ ...one, title: gateName(one.gate) })),
+      fmt,
+    ),
+    ...[warningsSection(report, fmt), bySite(u('comparisons'), comparisons), bySite(u('copies'), copies)].map(
+      inAppendix,
+    ),
+  ];
+};
