@@ -1,6 +1,6 @@
 import type { EscalationStep, Hours } from '../sla/policy/rules.ts';
 import type { Level } from '../ticket/rules.ts';
-import { localDate } from './local-date.ts';
+import { dateAt } from '../time/dates.ts';
 import type { Contract, ContractTerms, Counterpart, LevelTerms, PhaseOf, Tier } from './rules.ts';
 
 type Phase = PhaseOf<Hours>;
@@ -34,7 +34,7 @@ export const baseTerms = (contract: Contract): ContractTerms => assemble(contrac
 
 /** The stage of a staged SLA in force for a module and tier, by the date in the contract's time zone; at most one is. */
 export const phaseAt = (contract: Contract, place: Place): Phase | undefined => {
-  const date = localDate(contract.timeZone, place.at);
+  const date = dateAt(contract.timeZone, place.at);
   return contract.phases?.find((phase) => covers(phase, place, date));
 };
 

@@ -1,4 +1,6 @@
-import { amountIn, type PeriodTerms, periodAt } from '../contract/periods.ts';
+import { memo } from '../calendar/memo.ts';
+import { amountIn, type PeriodTerms, periodOn } from '../contract/periods.ts';
+import { dateAt } from '../time/dates.ts';
 import type { Credit, CreditState, CreditTerms, Evidence } from './rules.ts';
 
 /** What was taken back is no credit of its month; everything else that was once decided keeps its share of the caps. */
@@ -17,13 +19,15 @@ export type Caps = {
 export const openCaps = ({ caps }: Pick<CreditTerms, 'caps'>, terms: PeriodTerms): Caps => {
   const used = new Map<string, number>();
   const usedIn = (period: string): number => used.get(period) ?? 0;
-  const rows = (dueAt: number) =>
+  const capsOn = memo(400, (date) =>
     (['month', 'year'] as const).flatMap((per) => {
       const cap = caps[per];
       if (cap === undefined) return [];
-      const period = periodAt(terms, per, dueAt);
+      const period = periodOn(terms, per, date);
       return { per, period: period.name, cap: amountIn(terms, cap, period) };
-    });
+    }),
+  );
+  const rows = (dueAt: number) => capsOn(dateAt(terms.timeZone, dueAt));
   const count = (dueAt: number, amount: number): void => {
     for (const { period } of rows(dueAt)) used.set(period, usedIn(period) + amount);
   };

@@ -103,12 +103,17 @@ const ticketsOf = async (
   { scope: { tenant }, period, until }: Of,
   records: TicketStory[],
 ): Promise<TicketFact[]> => {
-  const held = await rows.holdings.find({ _id: { $in: records.map(holdingId) } }).toArray();
+  const [held, found] = await Promise.all([
+    rows.holdings.find({ _id: { $in: records.map(holdingId) } }).toArray(),
+    rows.events
+      .find(
+        { tenant, 'no': { $in: records.map(({ no }) => no) }, 'event.kind': { $in: factKinds } },
+        { batchSize: 10_000 },
+      )
+      .project<Told>(told)
+      .toArray(),
+  ]);
   const drawn = new Map(held.map((row) => [row.ticket, drawnOf(stateBefore(row, period.to))]));
-  const found = await rows.events
-    .find({ tenant, 'no': { $in: records.map(({ no }) => no) }, 'event.kind': { $in: factKinds } })
-    .project<Told>(told)
-    .toArray();
   const streams = Map.groupBy(
     found.toSorted((a, b) => a.seq - b.seq),
     ({ no }) => no,

@@ -39,6 +39,14 @@ const together = 200;
 /** A customer sees only these. The server leaves the others out, because decoding clocks is most of a report's work. */
 const slaClocks = { $filter: { input: '$record.clocks', cond: { $eq: ['$$this.kind', 'sla'] } } };
 
+/** No report reads a clock's reminders and revisions, which are half of its size. */
+const withoutReminders = {
+  $map: {
+    input: slaClocks,
+    in: { $mergeObjects: ['$$this', { warnings: [], steps: [], revisions: [], told: {} }] },
+  },
+};
+
 const numbersOf = async (
   { tickets, archiveIndex }: StoreContext['rows'],
   scope: Scope,
@@ -75,7 +83,7 @@ export async function* storyBatches<More extends keyof TicketRecord = never>(
   if (scope.customer !== undefined && scope.customer !== customer) return;
   const projection = {
     ...told,
-    ...(scope.customer !== undefined && { 'record.clocks': slaClocks }),
+    ...(scope.customer !== undefined && { 'record.clocks': withoutReminders }),
     ...Object.fromEntries(more.map((field) => [`record.${field}`, 1])),
   };
   const numbers = await numbersOf(rows, scope, range);

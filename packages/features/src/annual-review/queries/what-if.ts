@@ -1,5 +1,6 @@
 /** Replays a year's tickets under several scenarios in one pass, a batch at a time. */
 
+import { isDeepStrictEqual } from 'node:util';
 import type { Contract } from '@perennial/domain/contract/rules';
 import type { BreachFact } from '@perennial/domain/credit/rules';
 import { type PausingEvent, pausesInTimeline } from '@perennial/domain/sla/course/rules';
@@ -95,26 +96,36 @@ export const openReplay = async (
       const baseline =
         scenario.wholeSystem === undefined ? carriedOver(contract, termsOn, contract) : undefined;
       return {
-        terms: { contract: changed, baseline, tier, period, until },
+        terms: {
+          contract: baseline && isDeepStrictEqual(changed, baseline) ? baseline : changed,
+          baseline,
+          tier,
+          period,
+          until,
+        },
         tally: await yearTally(context, of),
       };
     }),
   );
+  // Under an unchanged SLA every clock keeps its result, so the tickets' events need not be read.
+  const needsPauses = replays.some(({ terms }) => terms.contract !== terms.baseline);
   async function* batches() {
     for await (const batch of readAhead(ticketBatches(context, of))) {
       // History that was imported closed never had an SLA.
       const tickets = batch.filter(({ imported, clocks }) => !(imported && clocks.length === 0));
-      const timelines = await timelinesOf(
-        context,
-        scope.tenant,
-        tickets.map(({ no }) => no),
-      );
+      const timelines = needsPauses
+        ? await timelinesOf(
+            context,
+            scope.tenant,
+            tickets.map(({ no }) => no),
+          )
+        : undefined;
       const calendars = await store.calendars.lookup(scope.tenant, [
         ...hoursOf(contract),
         ...tickets.flatMap(({ clocks }) => allRounds(clocks).map(({ hours }) => hours)),
       ]);
       for (const ticket of tickets) {
-        const pauses = pausesInTimeline(timelines.get(ticket.no)?.map(({ event }) => event) ?? []);
+        const pauses = pausesInTimeline(timelines?.get(ticket.no)?.map(({ event }) => event) ?? []);
         for (const { terms, tally } of replays)
           tally.add(replayTicket(ticket, pauses, { ...terms, calendars }));
       }

@@ -83,6 +83,10 @@ const keyOf = (policy: ClockPolicy | undefined): string => JSON.stringify([polic
  */
 export const replayTicket = (ticket: PastTicket, allPauses: Pause[], replay: ReplayTerms): PromiseFact[] => {
   const { contract, baseline, tier, calendars } = replay;
+  if (baseline === contract) {
+    const clocks = ticket.clocks.filter(({ pinned, state }) => !(pinned && state === 'cancelled'));
+    return promiseFacts([{ ...ticket, clocks }], replay, calendars);
+  }
   const place = { module: ticket.module, tier, at: ticket.openedAt };
   const terms = termsFor(contract, place);
   const base = baseline && termsFor(baseline, place);
