@@ -39,6 +39,10 @@ export const yearJourneys = (its: Its): void => {
     expect((await run('python3', [join(dir, 'verify.py')])).stdout).toContain('files match the audit log');
     await press(page, page.getByRole('link', { name: 'Statement of account' }));
     await page.getByRole('row', { name: /^[\d-]+ Fee.*1,200,000\.00/ }).waitFor();
+
+    await page.setViewportSize({ width: 390, height: 844 });
+    const amount = page.getByRole('row', { name: 'Amount ¥1,200,000.00', exact: true }).first();
+    await expect.poll(() => amount.evaluate((row) => row.getBoundingClientRect().right)).toBeLessThan(390);
   });
 
   test('an engineer opens a problem, and records its root cause', async () => {

@@ -70,7 +70,7 @@ export const completeTraining = async (world: World): Promise<void> => {
   await pick(form, '学员', '马丽');
   // This minute in the browser's time zone, because results can be recorded only once a session has begun.
   await fillIn(form, {
-    开始时间: await page.evaluate(() => new Date().toLocaleString('sv').slice(0, 16).replace(' ', 'T')),
+    开始时间: new Date().toLocaleString('sv', { timeZone: 'Asia/Shanghai' }).slice(0, 16).replace(' ', 'T'),
   });
   await inspect('plan-session');
   await submit(form);

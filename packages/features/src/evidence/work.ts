@@ -43,16 +43,23 @@ const tickets: EvidenceSource = async (query) => {
   return [...desk, ...requests];
 };
 
-const upgrades: EvidenceSource = async ({ store, scope }) =>
-  (await store.yearReads.upgradedSites(scope)).map(({ upgrade: no, site, to: version, updatedAt }) => ({
+const upgrades: EvidenceSource = async ({ store, scope }) => {
+  const upgraded = await store.yearReads.upgradedSites(scope);
+  const sites = await store.registers.getMany(
+    scope,
+    'sites',
+    upgraded.map(({ site }) => site),
+  );
+  return upgraded.map(({ upgrade: no, site, to: version, updatedAt }) => ({
     id: `upgrade/${no}/${site}`,
     service: 'maintenance',
     basis: 'measured',
     at: updatedAt,
     site,
-    title: inBoth((t) => t('evidence.upgrade', { no, site, version })),
+    title: inBoth((t) => t('evidence.upgrade', { no, site: sites.get(site)?.name ?? site, version })),
     link: `/upgrades/${no}`,
   }));
+};
 
 const migrations: EvidenceSource = async ({ store, scope }) =>
   (await store.yearReads.closedMigrations(scope)).map(({ no, title, site, finish, updatedAt }) => ({

@@ -45,6 +45,23 @@ test('a ticket is listed for those who must act on it next', async () => {
   expect(await whoMust(no)).toEqual({});
 });
 
+test('a ticket waits for its own requester, and for colleagues only once the requester has left', async () => {
+  const { no, write } = await storedTicket(t, 'P3', {
+    state: 'resolved',
+    requester: { name: '欧文', email: 'Owen@acme.example' },
+  });
+  expect(await whoMust(no)).toEqual({ owen: 'confirm' });
+  await write({ state: 'waiting', hold: { on: 'customer' }, clocks: [] });
+  expect(await whoMust(no)).toEqual({ owen: 'reply' });
+
+  await t.person('left', 'customer', 'acme');
+  await write({ requester: { name: 'Left', email: 'left@acme.example' } });
+  expect(await whoMust(no)).toEqual({});
+  await t.store.identity.activation.deactivate(t.system, 'left', 'left');
+  expect(await whoMust(no)).toEqual({ owen: 'reply', ada: 'reply' });
+  await write({ state: 'closed' });
+});
+
 test('the ticket of somebody who has left returns to everybody who may handle it', async () => {
   await t.person('gone', 'agent');
   const { no, write } = await storedTicket(t, 'P3', { assignee: 'gone' });

@@ -56,3 +56,17 @@ export const firstPage = <T extends Ranked & { snoozedUntil: number | undefined 
 /** A snooze must not hide a deadline: the item returns shortly before it, and again when it passes. */
 export const snoozeEnd = (since: number, until: number, dueAt = Infinity): number =>
   Math.min(until, ...[dueAt - warningMs, dueAt].filter((at) => at > since));
+
+export type Contact = { id: string; name: string; email?: string; phone?: string };
+
+/** The id of the one person who matches the requester's email address, or else phone number, or else name. */
+export const requesterAmong = (
+  people: readonly Contact[],
+  requester: Omit<Contact, 'id'>,
+): string | undefined => {
+  const field = (['email', 'phone'] as const).find((name) => requester[name]) ?? 'name';
+  const [one, another] = people.filter(
+    (person) => person[field]?.toLowerCase() === requester[field]?.toLowerCase(),
+  );
+  return another ? undefined : one?.id;
+};

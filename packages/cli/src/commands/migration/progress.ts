@@ -42,6 +42,7 @@ const notesOf = (run: MigrationProgress): string[] => {
   const cutover = pendingCutover(run);
   const note = (name: Heading, text: string): string => text && labelled(heading(name), text);
   return [
+    run.rehearsal && t('migration.rehearsalOnly'),
     ...run.blockers.map((one) => `! ${note('blocked', blockerText(one))}`),
     awaitingApproval(run.waitingFor),
     note('throttle', throttleText(run.throttle)),

@@ -2,6 +2,7 @@
 
 import { hourMs } from '../../calendar/dates.ts';
 import type { ConnectionName, Encoding, Exclusion, Plan, TablePlan } from '../plan/rules.ts';
+import { defaultPlanName } from '../plan/rules.ts';
 import { isFileKind } from '../plan/source-kind.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';
 import { splitTableName } from '../schema-info/table-name.ts';
@@ -36,7 +37,7 @@ export const frameOf = (
   zone: string,
 ): Pick<Plan, 'version' | 'name' | 'site' | 'source' | 'target'> => ({
   version: 2,
-  name: options.name ?? 'migration',
+  name: options.name ?? defaultPlanName,
   site: options.site ?? 'site',
   source: {
     kind: source.engine,

@@ -359,3 +359,6 @@ export type Plan = {
   /** DDL with which the run creates the target's schema. */
   createTarget?: CreateTarget;
 };
+
+/** The name of a drafted plan that nobody has named. */
+export const defaultPlanName = 'migration';

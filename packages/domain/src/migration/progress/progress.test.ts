@@ -124,3 +124,15 @@ test('whatever a run holds, parts lie between 0 and 1, and 1 means that all is c
     { seed: 6, numRuns: 300 },
   );
 });
+
+test.each([
+  ['rehearsal', 1, true],
+  ['approval', 1, true],
+  ['approval', 0, undefined],
+  ['load', 1, undefined],
+])('in phase %s after %i rehearsals, the mark of a rehearsal is %s', (phase, count, mark) => {
+  const rehearsals = [{ number: 1, startedAt: 0, rows: 250 }].slice(0, count);
+  expect(progressOf(run({ phase, rehearsals, tables: [table({ state: 'verified' })] }), 0).rehearsal).toBe(
+    mark,
+  );
+});

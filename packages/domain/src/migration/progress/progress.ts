@@ -1,11 +1,13 @@
 /**
  * A run's progress for the console and `watch`. Row counts are exact; rates and remaining time are estimates.
  */
+
 import type { CalendarLookup } from '../../calendar/hours.ts';
 import { type PhaseProgressOf, phaseProgress } from '../../flow/phase-progress.ts';
 import type { Phase } from '../plan/rules.ts';
 import type { HoldUp, MigrationRecord, RowCounts, TableRun } from '../run/rules.ts';
 import { type Verdict, verdictOf } from '../verdict/rules.ts';
+import { showsRehearsal } from './rehearsal.ts';
 
 export type Share = RowCounts & {
   /** Estimate of the source; null: not known. */
@@ -35,6 +37,8 @@ export type Progress = Pick<
   | 'rev'
   | 'seq'
 > & {
+  /** The counts and verdicts are those of a rehearsal, not of the target. */
+  rehearsal?: true;
   total: Share;
   tables: TableProgress[];
   phases: PhaseProgressOf<Phase>[];
@@ -119,6 +123,7 @@ export const progressOf = (
     ...(cutover === undefined ? {} : { cutover }),
     ...(delta === undefined ? {} : { delta }),
     ...(reverse === undefined ? {} : { reverse }),
+    ...(showsRehearsal(record) && { rehearsal: true }),
     total: totalOf(tables),
     tables,
     phases: record.phases.map((run) => phaseProgress(run, record.pausedAt, now, calendars)),

@@ -13,6 +13,8 @@ export type Opening = Metering & {
   customer: string;
   no: string;
   plan: Plan;
+  /** Default: the plan's name. */
+  title?: string | undefined;
   planHash: string;
   author: Person;
   workflowId: string;
@@ -22,13 +24,13 @@ export type Opening = Metering & {
 };
 
 export const openRun = (
-  { plan, author, workflowId, requestId, hours, ...ids }: Opening,
+  { plan, title = plan.name, author, workflowId, requestId, hours, ...ids }: Opening,
   now: number,
 ): { record: MigrationRecord; event: MigrationEvent } => {
   const record: MigrationRecord = {
     ...ids,
     site: plan.site,
-    title: plan.name,
+    title,
     planVersion: 1,
     terms: hours ? runTermsOf(plan, hours) : termsOf(plan),
     author,

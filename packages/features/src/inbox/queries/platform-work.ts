@@ -13,7 +13,7 @@ import type { WorkQuery } from '../../hooks.ts';
 import { lookupMessages } from '../../lookup/messages.ts';
 import { platformEntry } from '../../lookup/queries/platform-entry.ts';
 import { stallText } from '../../recovery/stall-text.ts';
-import { mentionDays } from '../rules.ts';
+import { mentionDays, requesterAmong } from '../rules.ts';
 import type { RunHead, TicketHead } from './reads.ts';
 
 type Source = (query: WorkQuery) => Promise<Work[]>;
@@ -37,11 +37,18 @@ const customerAction = ({ state, heldOn, acceptedAt }: TicketHead): TaskAction |
   return state === 'waiting' && heldOn === 'customer' ? 'reply' : undefined;
 };
 
-const tickets: Source = async (query) =>
-  (await query.store.inboxReads.tickets(query)).flatMap((ticket): Work[] => {
+const tickets: Source = async (query) => {
+  const { store, scope, customer } = query;
+  const [found, people] = await Promise.all([
+    store.inboxReads.tickets(query),
+    customer === undefined ? [] : store.inboxReads.people(scope.tenant, customer),
+  ]);
+  return found.flatMap((ticket): Work[] => {
     const entry = platformEntry('ticket', ticket, query.locale);
     const action = customerAction(ticket);
-    const theirs: Work[] = action ? [{ ...entry, action, permission: 'self-service.use' }] : [];
+    // If the requester is not known, all of the customer's users are asked.
+    const owner = ticket.requester && requesterAmong(people, ticket.requester);
+    const theirs: Work[] = action ? [{ ...entry, action, owner, permission: 'self-service.use' }] : [];
     const task = staffTask(ticket);
     // The deadlines include internal ones.
     if (query.scope.customer !== undefined || (task.action === 'wait' && action)) return theirs;
@@ -54,6 +61,7 @@ const tickets: Source = async (query) =>
       ),
     ];
   });
+};
 
 const mentions: Source = async (query) => {
   const { store, person: owner, now, locale } = query;

@@ -10,12 +10,15 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { openStates } from '@perennial/domain/ticket/rules';
 import type { StoreContext } from '@perennial/store/core/context';
 import type { Head } from '../../lookup/queries/platform-entry.ts';
+import type { Contact } from '../rules.ts';
 
 type Query = { scope: Scope; person: string | undefined; customer: string | undefined };
 
 export type TicketHead = Head &
   Pick<TicketRecord, 'state' | 'level' | 'assignee' | 'pendingApproval' | 'unreadSince'> & {
     heldOn?: string;
+    /** Only while it may wait for the customer. */
+    requester?: TicketRecord['requester'];
     acceptedAt?: number;
     /** The first deadline of the clocks that still run. */
     dueAt: number | null;
@@ -64,11 +67,30 @@ export const inboxReads = ({ rows }: StoreContext) => ({
       .project<TicketHead>({
         ...fields('state', 'level', 'assignee', 'pendingApproval', 'unreadSince'),
         heldOn: '$record.hold.on',
+        requester: { $cond: [{ $in: ['$state', ['waiting', 'resolved']] }, '$record.requester', '$$REMOVE'] },
         acceptedAt: '$record.milestones.acceptedAt',
         dueAt: firstDue,
       })
       .toArray();
   },
+
+  /** The active people of one customer. */
+  people: (tenant: string, customer: string): Promise<Contact[]> =>
+    rows.registers
+      .find({
+        tenant,
+        'register': 'people',
+        'row.customer': customer,
+        'row.deactivatedAt': { $exists: false },
+      })
+      .project<Contact>({
+        _id: 0,
+        id: 1,
+        name: '$row.name',
+        email: '$row.contacts.email',
+        phone: '$row.contacts.phone',
+      })
+      .toArray(),
 
   /** Leaves out a mention once the person has written on its ticket. */
   async mentions(query: Query, since: number): Promise<(Head & { seq: number })[]> {

@@ -46,6 +46,14 @@ test('a plan becomes a run that waits for its start; plan, run and author are on
   });
 });
 
+test('a plan that nobody has named gives a run that is named after its site', async () => {
+  const { json } = await open({ plan: aPlan({ name: 'migration' }) });
+  const { name } = await m.world.store.registers.get(m.world.scopeOf('lead'), 'sites', 'acme-shanghai');
+  expect((await m.say('lei', 'GET', `/v1/migrations/${json.no}`)).json.title).toBe(
+    `Data migration of ${name}`,
+  );
+});
+
 test('YAML as the body, its text in JSON and the plan itself are one plan', async () => {
   const plan = aPlan({ name: freshName('plan') });
   const text = `# agreed on Monday\n${stringify(plan)}`;

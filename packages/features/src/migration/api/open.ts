@@ -1,8 +1,11 @@
 import { serviceRequestNo } from '@perennial/domain/entitlement/schema';
 import { DomainError } from '@perennial/domain/errors';
+import { defaultPlanName } from '@perennial/domain/migration/plan/rules';
 import { openRun } from '@perennial/domain/migration/run/open';
 import { msg } from '@perennial/messages/message';
+import { migrationReportMessages } from '@perennial/messages/migration-report';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import { localeOf } from '@perennial/service-kit/language';
 import { invalid } from '@perennial/service-kit/problem';
 import { route } from '@perennial/service-kit/route';
 import { knownHours } from '@perennial/store/contract/known-hours';
@@ -54,6 +57,8 @@ export const openRoute: Routes = (app, deps) => {
         : await meteringOf(deps, scope, { ticket, kind: 'migration', customers: [customer] });
       const { tenant, requestId } = scope;
       const no = known?.no ?? (await store.migrations.nextNumber(tenant));
+      const site =
+        plan.name === defaultPlanName ? await store.registers.get(scope, 'sites', plan.site) : undefined;
       const opening = openRun(
         {
           tenant,
@@ -62,6 +67,7 @@ export const openRoute: Routes = (app, deps) => {
           plan,
           planHash: hash,
           author,
+          title: site && migrationReportMessages(localeOf(c))('unnamed', { site: site.name }),
           workflowId: migrationWorkflowId(tenant, no),
           requestId,
           ...metering,

@@ -1,4 +1,5 @@
 /** What customers see too: availability and current status. Probes and their evidence are left out. */
+
 import { coversPeriod, narrowedTo } from '@perennial/domain/access/period';
 import type { Monitor, MonitorState, Outage } from '@perennial/domain/availability/rules';
 import { dayMs } from '@perennial/domain/calendar/dates';
@@ -12,6 +13,7 @@ import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { availabilityAt, sitesOf } from '../queries/availability.ts';
+import { withIncidents } from '../rules/incidents.ts';
 import { availabilityOf, clip, overlay } from '../rules/intervals.ts';
 import { currentState, maintenanceIn, rangeOf, rangeQuery, siteOf, tag } from './read.ts';
 import { availabilityList, siteAvailabilitySchema, statusSchema } from './responses.ts';
@@ -130,6 +132,7 @@ export const availabilityRoutes: Routes = (app, deps) => {
     path: '/v1/status',
     permission: 'availability.read',
     summary: 'List the current status of the monitored sites',
+    description: 'Also lists a site without monitors while it has a P1 incident.',
     tag,
     query: z.object({ site: registerId.optional() }),
     response: list(statusSchema),
@@ -139,11 +142,12 @@ export const availabilityRoutes: Routes = (app, deps) => {
       if (!coversPeriod(scope, now - 30 * dayMs, now)) return c.json({ items: [] });
       const sites = (await sitesOf(store, scope)).filter(({ id }) => id === (only ?? id));
       const ids = sites.map(({ id }) => id);
-      const [all, history, maintenance, outages] = await Promise.all([
+      const [all, history, maintenance, outages, reported] = await Promise.all([
         store.monitors.list(scope.tenant, ids),
         availabilityAt(store, scope, sites, { from: now - 31 * dayMs, to: now }, { now }),
         maintenanceIn(deps, scope, sites, { from: now - dayMs, to: now + 14 * dayMs }),
         store.outages.within(scope.tenant, ids, { from: Infinity, to: Infinity }),
+        store.monitors.incidents(scope.tenant, ids),
       ]);
       const bySite = Map.groupBy(
         all.filter(({ settings }) => settings.enabled),
@@ -153,8 +157,9 @@ export const availabilityRoutes: Routes = (app, deps) => {
         [...new Set(sites.map(({ timeZone }) => timeZone))].map((zone) => [zone, lastDays(zone, now)]),
       );
       const items = sites.flatMap((site) => {
-        const [own, spans] = [bySite.get(site.id), maintenance.get(site.id)];
-        if (!own) return [];
+        const [own = [], spans] = [bySite.get(site.id), maintenance.get(site.id)];
+        const incidents = reported.filter((one) => one.site === site.id);
+        if (own.length === 0 && incidents.length === 0) return [];
         const monitors = own.map((one) => ({
           id: one.id,
           ...one.settings,
@@ -172,7 +177,8 @@ export const availabilityRoutes: Routes = (app, deps) => {
           monitors,
           target,
           days,
-          state: siteState(monitors),
+          state: withIncidents(siteState(monitors), incidents),
+          incidents,
           percent,
           coverage,
           outages: outages.filter((one) => one.site === site.id).map(outageView(own)),

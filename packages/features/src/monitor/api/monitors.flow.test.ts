@@ -6,6 +6,7 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { monitoringOf } from '../../health-check/actions/evidence.ts';
 import { judgeAvailability, judgeResponseTime } from '../../health-check/rules/judge.ts';
+import { storedTicket } from '../../testing/stored-ticket.ts';
 import { aContract } from '../../testing/tenant.ts';
 import { morning, openWorld, type World } from '../../testing/world.ts';
 import { recordAgentResults } from '../actions/results.ts';
@@ -475,4 +476,25 @@ test('a paused monitor makes its site unknown, and the target is then not report
     coverage: { measured: 4 * minute, whole: 20 * minute },
   });
   expect(json.met).toBeUndefined();
+});
+
+test('a reported P1 incident shows in the status until it is resolved, whatever the monitors say', async () => {
+  const { site, play } = await aSite({ web });
+  await play({ web: '....' });
+  const statusOf = async (id, as = 'acme') => (await world.as(as, 'GET', `/v1/status?site=${id}`)).json.items;
+  const incident = { site, type: 'incident', channel: 'portal', impact: 'site' };
+  await storedTicket(world, 'P2', incident);
+  expect(await statusOf(site)).toMatchObject([{ state: 'up', incidents: [] }]);
+
+  const { no, write } = await storedTicket(world, 'P1', incident);
+  expect(await statusOf(site)).toMatchObject([{ state: 'down', percent: 100, incidents: [{ ticket: no }] }]);
+  expect(await statusOf(site, 'bohai')).toEqual([]);
+  await write({ milestones: { workaroundAt: world.clock.now } });
+  expect(await statusOf(site)).toMatchObject([{ state: 'degraded' }]);
+  await write({ state: 'resolved' });
+  expect(await statusOf(site)).toMatchObject([{ state: 'up', incidents: [] }]);
+
+  const { site: unmonitored } = await aSite({});
+  await storedTicket(world, 'P1', { ...incident, site: unmonitored, impact: 'module' });
+  expect(await statusOf(unmonitored)).toMatchObject([{ state: 'degraded', monitors: [] }]);
 });

@@ -133,5 +133,8 @@ export const statusSchema = model('SiteStatus', {
   days: z.array(z.object({ ...range, ...figures })).describe('The last 30 days in the site’s time zone'),
   monitors: z.array(z.object({ id: z.string(), name: z.string(), state })),
   outages: z.array(outageSchema).describe('Those that are open'),
+  incidents: z
+    .array(z.object({ ticket: z.string(), from: instant }))
+    .describe('Unresolved P1 incidents that people reported. They count in `state`, not in `percent`.'),
   nextMaintenance: z.object(range).optional().describe('The current or next one within 14 days'),
 });

@@ -90,11 +90,11 @@ export const intervalsSheet = (found: MonitorHistory | SiteAvailability): string
 
 export const statusTable = (sites: SiteStatus[]): string =>
   table(
-    sites.map(({ site, name, state, percent, coverage, outages }) => ({
+    sites.map(({ site, name, state, percent, coverage, outages, incidents = [] }) => ({
       site,
       name,
       state: stateText(state),
       availability: availabilityText({ percent, coverage }, locale()),
-      ticket: outages.flatMap(({ ticket }) => ticket ?? []).join(', '),
+      ticket: [...outages, ...incidents].flatMap(({ ticket }) => ticket ?? []).join(', '),
     })),
   );

@@ -170,6 +170,7 @@ export const pages = {
     'Adds, updates and removes this template’s monitors at each site. Monitors that were edited by hand stay as they are.',
   'applied': '{site}: {n, plural, one {# monitor} other {# monitors}} changed',
   'removeTemplateIntro': 'The monitors that were made from it stay.',
+  'incidentSince': 'An incident was reported on {at}, and is not resolved yet:',
 } as const;
 
 export const texts = {

@@ -163,6 +163,7 @@ export const pages = {
   'applyIntro': '在所选站点新增、更新或删除该模板的监控项。手工修改过的监控项保持不变。',
   'applied': '{site}：{n} 个监控项已变更',
   'removeTemplateIntro': '由该模板生成的监控项将保留。',
+  'incidentSince': '{at} 上报的故障尚未解决：',
 } satisfies Translation<typeof en.pages>;
 
 export const texts = {

@@ -1,9 +1,11 @@
 import type { Monitor, MonitorRef, Sample } from '@perennial/domain/availability/rules';
 import type { Span } from '@perennial/domain/freeze/rules';
+import { unresolvedStates } from '@perennial/domain/ticket/rules';
 import { monitorOf, partsFrom, type RollUp } from '@perennial/store/availability/row';
 import { siteHistory } from '@perennial/store/availability/site-history';
 import type { StoreContext } from '@perennial/store/core/context';
 import type { KnownContracts } from '@perennial/store/ticket/known-contracts';
+import type { Incident } from '../rules/incidents.ts';
 import { countedSpans, type History } from '../rules/intervals.ts';
 import { monitorKey } from '../rules/schedule.ts';
 import { noteAvailability, settledSpans } from './credits.ts';
@@ -49,6 +51,25 @@ export const monitorRepository = (context: StoreContext, contractOf: KnownContra
     noteAvailability: noteAvailability(context, contractOf),
     withChanges,
     tenants: (): Promise<string[]> => rows.monitoredSites.distinct('tenant'),
+    incidents: (tenant: string, sites: readonly string[]): Promise<Incident[]> =>
+      rows.tickets
+        .find({
+          tenant,
+          'state': { $in: [...unresolvedStates] },
+          'level': 'P1',
+          'record.type': 'incident',
+          'record.channel': { $ne: 'alert' },
+          'record.site': { $in: sites },
+        })
+        .project<Incident>({
+          _id: 0,
+          ticket: '$record.no',
+          site: '$record.site',
+          from: '$record.openedAt',
+          impact: '$record.impact',
+          workaroundAt: '$record.milestones.workaroundAt',
+        })
+        .toArray(),
     async list(tenant: string, sites: readonly string[]): Promise<Monitor[]> {
       const filter = { tenant, site: { $in: sites }, removed: { $exists: false } };
       return (await rows.monitors.find(filter).sort({ _id: 1 }).toArray()).map(monitorOf);

@@ -76,4 +76,5 @@ export const migration = {
   'migration.uploadTwice': 'two files are named {name}',
   'migration.uploaded':
     'Next: `perennial migrate init --kind {kind} --source upload:{upload} --target secret:NEW`',
+  'migration.rehearsalOnly': 'These figures are from the rehearsal. The real load has not begun.',
 } as const;

@@ -157,9 +157,4 @@ export const admin = {
   'page.releases': 'Releases',
   'form.clear': 'Clear {field}',
   'form.example': 'e.g. {text}',
-  'delivery.invitation': 'Invitation',
-  'delivery.signInCode': 'Sign-in code',
-  'delivery.passwordChanged': 'Password changed',
-  'delivery.recovery': 'Forgotten password',
-  'delivery.reset': 'Password reset',
 } as const;

@@ -91,4 +91,6 @@ export const migration = {
     '{listed} of {groups} groups are listed, differing ones first. The total covers all of them.',
   'migration.totalSum': 'Total',
   'migration.fieldMapping': 'Field mapping (Excel)',
+  'migration.rehearsalOnly': 'These figures are from the rehearsal. The real load has not begun.',
+  'migration.inRehearsal': 'Rehearsal: {text}',
 } as const;

@@ -251,4 +251,5 @@ export const migration = {
   'summary.noProblems': 'The checks that ran found no problem.',
   'summary.pending': 'Approvals that await signatures: {count, number}.',
   'summary.phase': 'The migration continues. Current phase: {phase}.',
+  'unnamed': 'Data migration of {site}',
 } as const;

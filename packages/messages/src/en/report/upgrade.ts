@@ -38,4 +38,6 @@ export const upgrade = {
   'summary.pending': 'Approvals that await signatures: {count}.',
   'summary.left': 'Sites that are not upgraded: {count}.',
   'summary.phase': 'The upgrade continues. Current phase: {phase}.',
+  'pass-freeze': 'Upgrade during a freeze',
+  'subtitle': 'Upgrade to version {version}',
 } as const;

@@ -78,4 +78,5 @@ export const migration = {
   'migration.uploadTwice': '有两个文件同名：{name}',
   'migration.uploaded':
     '下一步：`perennial migrate init --kind {kind} --source upload:{upload} --target secret:NEW`',
+  'migration.rehearsalOnly': '当前显示的是演练结果，正式载入尚未开始。',
 } satisfies Translation<typeof en>;

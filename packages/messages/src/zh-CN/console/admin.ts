@@ -158,9 +158,4 @@ export const admin = {
   'page.releases': '版本发布',
   'form.clear': '清除{field}',
   'form.example': '例如 {text}',
-  'delivery.invitation': '邀请',
-  'delivery.signInCode': '登录验证码',
-  'delivery.passwordChanged': '密码已修改',
-  'delivery.recovery': '找回密码',
-  'delivery.reset': '重置密码',
 } satisfies Translation<typeof en>;

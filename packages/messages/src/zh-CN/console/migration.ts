@@ -92,4 +92,6 @@ export const migration = {
   'migration.totalShortened': '共 {groups} 组，此处列出 {listed} 组，有差异的排在前面；合计包含全部分组。',
   'migration.totalSum': '合计',
   'migration.fieldMapping': '字段映射（Excel）',
+  'migration.rehearsalOnly': '当前显示的是演练结果，正式载入尚未开始。',
+  'migration.inRehearsal': '演练：{text}',
 } satisfies Translation<typeof en>;

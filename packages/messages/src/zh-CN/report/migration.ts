@@ -240,4 +240,5 @@ export const migration = {
   'summary.noProblems': '已执行的检查未发现问题。',
   'summary.pending': '有 {count, number} 项审批待签署。',
   'summary.phase': '迁移尚未结束，当前阶段：{phase}。',
+  'unnamed': '{site}数据迁移',
 } satisfies Translation<typeof en>;

@@ -15,7 +15,7 @@ export const quarterly = {
 
   'metrics': '服务指标',
   'metricsLead': '定义和公式见附录。百分比向下取一位小数；本期无数据的指标不给出数值。',
-  'metricsLeadCompared': '{lead}{period} 的数据仅供对比，不在本报告哈希的校验范围内。',
+  'metricsLeadCompared': '{lead}上期（{period}）的数据仅供对比，不在本报告哈希的校验范围内。',
   'previous': '上期',
   'trend': '趋势',
   'trend.better': '改善',

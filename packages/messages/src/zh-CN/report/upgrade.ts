@@ -40,4 +40,6 @@ export const upgrade = {
   'summary.pending': '有 {count} 项审批待签署。',
   'summary.left': '还有 {count} 个站点未升级。',
   'summary.phase': '升级尚未结束，当前阶段：{phase}。',
+  'pass-freeze': '冻结期内升级',
+  'subtitle': '升级至 {version} 版',
 } satisfies Translation<typeof en>;

@@ -5,6 +5,7 @@ import type { Action } from '@perennial/domain/access/matrix';
 import { queryOptions, useSuspenseQuery } from '@tanstack/react-query';
 import { api } from './client.ts';
 import { toSignIn } from './sign-in.ts';
+import { setUserZone } from './user-time.ts';
 
 export type { Me };
 
@@ -12,7 +13,9 @@ export const meQuery = queryOptions({
   queryKey: ['me'],
   queryFn: async ({ signal }) => {
     try {
-      return await api.get('/v1/me', { signal });
+      const me = await api.get('/v1/me', { signal });
+      setUserZone(me.timeZone);
+      return me;
     } catch (error) {
       if (error instanceof ApiError && error.status === 401) {
         toSignIn();

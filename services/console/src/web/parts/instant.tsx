@@ -1,15 +1,29 @@
 /** Shows an instant in the user's time zone, with the exact value as its tooltip. */
 
 import { useMe } from '../api/me.ts';
+import { browserZone } from '../api/user-time.ts';
 import { useLocale } from '../i18n/hooks.ts';
 
 const formats = new Map<string, Intl.DateTimeFormat>();
+
+/** Names the zone for a reader whose device is set to another one. */
+export const zoneOptions = (timeZone: string): Intl.DateTimeFormatOptions => ({
+  timeZone,
+  ...(timeZone !== browserZone && { timeZoneName: 'shortOffset' }),
+});
 
 const formatOf = (locale: string, timeZone: string): Intl.DateTimeFormat => {
   const key = `${locale} ${timeZone}`;
   const known = formats.get(key);
   if (known) return known;
-  const made = new Intl.DateTimeFormat(locale, { timeZone, dateStyle: 'medium', timeStyle: 'short' });
+  const made = new Intl.DateTimeFormat(locale, {
+    ...zoneOptions(timeZone),
+    year: 'numeric',
+    month: 'short',
+    day: 'numeric',
+    hour: '2-digit',
+    minute: '2-digit',
+  });
   formats.set(key, made);
   return made;
 };

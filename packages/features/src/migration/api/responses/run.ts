@@ -140,6 +140,10 @@ export const migrationProgressSchema = model('MigrationProgress', {
   delta: changeCaptureSchema.optional(),
   throttle: throttleSchema.optional(),
   cutover: cutoverSchema.optional(),
+  rehearsal: z
+    .literal(true)
+    .optional()
+    .describe('The counts and verdicts are those of a rehearsal, not of the target'),
   total: copyProgressSchema,
   tables: z.array(tableProgressSchema),
   phases: z.array(

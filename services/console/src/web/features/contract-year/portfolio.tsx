@@ -93,9 +93,9 @@ export const PortfolioPage = () => {
   const columns: Column<ContractYearSummary>[] = [
     [
       s('year'),
-      ({ id }) => (
+      ({ id, contract }) => (
         <TextLink to="/contract-years/$id" params={{ id }} size="sm" fw={550} translate="no" data-row>
-          {id}
+          {nameOf('contracts', contract)}
         </TextLink>
       ),
     ],

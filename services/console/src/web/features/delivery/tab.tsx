@@ -2,7 +2,7 @@
 
 import { Badge, Group, Select, Stack, Text, TextInput } from '@mantine/core';
 import type { Delivery, Query } from '@perennial/client/client';
-import { labelOrId } from '@perennial/messages/labels';
+import { deliveryEventName, recipientKindName } from '@perennial/messages/notifications';
 import { pagingMessages } from '@perennial/messages/paging';
 import { queryOptions, useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
@@ -52,8 +52,7 @@ const Replay = ({ delivery: { id } }: { delivery: Delivery }) => {
 export const Deliveries = () => {
   const locale = useLocale();
   const names = useMessages(pagingMessages);
-  const eventName = (event: string): string =>
-    event === 'page' ? names('paging.title') : labelOrId(locale, 'ticketEvent', event);
+
   const nameOf = useNameOf();
   const t = useT();
   const { can } = useMe();
@@ -133,15 +132,14 @@ export const Deliveries = () => {
             ),
           ],
           [
-            t('delivery.event'), // An invitation or reset is about a link, whose UUID tells the reader nothing.
-            ({ ticket, event }) =>
-              event === 'invitation' ||
-              event === 'reset' ||
-              event === 'recovery' ||
-              event === 'signInCode' ||
-              event === 'passwordChanged'
-                ? t(`delivery.${event}`)
-                : `${ticket} · ${eventName(event)}`,
+            t('delivery.event'), // Only a record's number tells the reader something; the rest are internal ids.
+            ({ ticket, event, payload }) => (
+              <span title={payload.subject}>
+                {[/^[A-Z]+-\d+/.exec(ticket)?.[0], deliveryEventName(locale, event)]
+                  .filter(Boolean)
+                  .join(' · ')}
+              </span>
+            ),
           ],
           [
             t('delivery.recipient'),
@@ -150,7 +148,7 @@ export const Deliveries = () => {
                 address
               ) : (
                 <>
-                  {nameOf('people', recipient)}
+                  {recipientKindName(locale, recipient) ?? nameOf('people', recipient)}
                   <Text size="xs" c="dimmed">
                     {address}
                   </Text>

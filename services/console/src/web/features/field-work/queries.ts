@@ -2,7 +2,8 @@ import type { Query } from '@perennial/client/client';
 import type { sessionBodies, visitBodies } from '@perennial/features/field-work/model';
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query';
 import { api, background, postForm } from '../../api/client.ts';
-import { type Field, type Form, given, instantOf } from '../../parts/form/fields.ts';
+import { instantOf } from '../../api/user-time.ts';
+import { type Field, type Form, given } from '../../parts/form/fields.ts';
 
 /** Everything here is cached under `ticket`, so that a ticket's live changes refresh its panel. */
 export const changes = ['ticket'];

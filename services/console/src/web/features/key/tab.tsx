@@ -6,10 +6,11 @@ import { isCustomerRole, roles } from '@perennial/domain/scope/rules';
 import { queryOptions, useQuery } from '@tanstack/react-query';
 import { api, postForm, reasonHeader } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
+import { instantOf } from '../../api/user-time.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { DataTable } from '../../parts/data-table.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
-import { given, instantOf } from '../../parts/form/fields.ts';
+import { given } from '../../parts/form/fields.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { Secret } from '../../parts/secret.tsx';
 

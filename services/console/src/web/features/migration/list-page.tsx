@@ -1,6 +1,7 @@
 /** The list of migrations. */
 
 import { Anchor, Badge, Group, Select, Stack, Table, Text } from '@mantine/core';
+import { showsRehearsal } from '@perennial/domain/migration/progress/rehearsal';
 import { runStates } from '@perennial/domain/migration/run/rules';
 import { IconPlus } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
@@ -43,7 +44,9 @@ const Row = ({ run }: { run: Migration }) => {
         </Badge>
       </Table.Td>
       <Table.Td>{run.outcome === undefined ? t(`migrationPhase.${run.phase}`) : '–'}</Table.Td>
-      <Table.Td ta="end">{verified(run)}</Table.Td>
+      <Table.Td ta="end">
+        {showsRehearsal(run) ? t('migration.inRehearsal', { text: verified(run) }) : verified(run)}
+      </Table.Td>
       <Table.Td>{nameOf('customers', run.customer)}</Table.Td>
       <Table.Td>{nameOf('sites', run.site)}</Table.Td>
       <Table.Td>

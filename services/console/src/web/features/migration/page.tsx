@@ -104,11 +104,18 @@ export const MigrationPage = () => {
       <Grid gap="xl">
         <Grid.Col span={{ base: 12, lg: 8 }}>
           <Stack>
+            {progress.rehearsal ? (
+              <Alert color="blue" role="note">
+                {t('migration.rehearsalOnly')}
+              </Alert>
+            ) : null}
             {progress.tables.length > 0 ? (
               <Paper withBorder p="sm">
                 <Group justify="space-between" mb={4}>
                   <Text size="sm" fw={600}>
-                    {t('common.allTables')}
+                    {progress.rehearsal
+                      ? t('migration.inRehearsal', { text: t('common.allTables') })
+                      : t('common.allTables')}
                   </Text>
                   <Text size="sm" c="dimmed">
                     {[

@@ -7,21 +7,23 @@ import { useT } from '../../i18n/hooks.ts';
 
 const stages: readonly TableState[] = ['copied', 'verified', 'sealed'];
 
-type Props = { state: TableState; verdict: Verdict | null };
+type Props = { state: TableState; verdict: Verdict | null; isRehearsal: boolean };
 
-export const Stages = ({ state, verdict }: Props) => {
+export const Stages = ({ state, verdict, isRehearsal }: Props) => {
   const t = useT();
+  const nameOf = (one: TableState): string =>
+    isRehearsal ? t('migration.inRehearsal', { text: t(`tableState.${one}`) }) : t(`tableState.${one}`);
   if (state === 'planned' || state === 'copying' || state === 'parked')
     return (
       <Badge size="sm" variant="light" color={state === 'parked' ? 'red' : 'gray'} tt="none">
-        {t(`tableState.${state}`)}
+        {nameOf(state)}
       </Badge>
     );
   return (
     <Group gap={4} wrap="nowrap">
-      {stages.slice(0, stages.indexOf(state) + 1).map((stage) => (
-        <Badge key={stage} size="sm" variant="light" color="teal" tt="none">
-          {t(`tableState.${stage}`)}
+      {(isRehearsal ? [state] : stages.slice(0, stages.indexOf(state) + 1)).map((stage) => (
+        <Badge key={stage} size="sm" variant="light" color={isRehearsal ? 'gray' : 'teal'} tt="none">
+          {nameOf(stage)}
         </Badge>
       ))}
       {verdict === null || verdict === 'passed' ? null : (

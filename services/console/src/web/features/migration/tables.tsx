@@ -90,7 +90,11 @@ export const Tables = ({ progress }: { progress: MigrationProgress }) => {
               <Table.Td ta="end">{table.leftMs ? duration(table.leftMs) : '–'}</Table.Td>
               <Table.Td ta="end">{table.quarantined === 0 ? '–' : digits(table.quarantined)}</Table.Td>
               <Table.Td>
-                <Stages state={table.state} verdict={table.verdict} />
+                <Stages
+                  state={table.state}
+                  verdict={table.verdict}
+                  isRehearsal={progress.rehearsal === true}
+                />
               </Table.Td>
             </Table.Tr>
           ))}

@@ -1,4 +1,4 @@
 export { AvailabilityTab } from './availability.tsx';
 export { InterfacesTab, MonitorsTab } from './list.tsx';
 export { StateBadge } from './parts.tsx';
-export { SiteCard, StatusTab, useStatus } from './status.tsx';
+export { Incidents, SiteCard, StatusTab, useStatus } from './status.tsx';

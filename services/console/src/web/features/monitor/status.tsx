@@ -37,6 +37,16 @@ const stateOfDay = ({
 export const useStatus = (site?: string) =>
   useLive(['status', site], (options) => api.get('/v1/status', { ...options, query: { site } }));
 
+export const Incidents = ({ incidents }: Pick<SiteStatus, 'incidents'>) => {
+  const s = useMessages(monitorPages);
+  const instant = useInstant();
+  return incidents.map(({ ticket, from }) => (
+    <Text key={ticket} size="sm">
+      {s('incidentSince', { at: instant(from) })} <TicketLink no={ticket} />
+    </Text>
+  ));
+};
+
 export const SiteCard = ({ status }: { status: SiteStatus }) => {
   const s = useMessages(monitorPages);
   const instant = useInstant();
@@ -44,6 +54,7 @@ export const SiteCard = ({ status }: { status: SiteStatus }) => {
   const { site, name, state, days, monitors, outages, nextMaintenance: next } = status;
   return (
     <Section title={name} isName actions={<StateBadge state={state} />}>
+      <Incidents incidents={status.incidents} />
       {outages.map(({ from, monitors, ticket }) => (
         <Text key={`${from} ${monitors}`} size="sm">
           {s('outageSince', { at: instant(from), monitors: monitors.join(', ') })} <TicketLink no={ticket} />

@@ -1,8 +1,9 @@
 /** Queries and commands of people, their roles and invitations. */
+
 import type { Invitation, PersonOverview, RoleGrant } from '@perennial/client/client';
 import { queryOptions } from '@tanstack/react-query';
 import { api, postForm } from '../../api/client.ts';
-import { instantOf } from '../../parts/form/fields.ts';
+import { instantOf } from '../../api/user-time.ts';
 
 export const peopleQuery = queryOptions({
   queryKey: ['admin', 'people'],

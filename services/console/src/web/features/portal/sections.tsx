@@ -10,7 +10,7 @@ import { Section } from '../../parts/section.tsx';
 import { Failed } from '../../parts/state.tsx';
 import { useFieldRequests } from '../field-work/index.ts';
 import { Rows, useInbox } from '../inbox/index.ts';
-import { StateBadge, useStatus } from '../monitor/index.ts';
+import { Incidents, StateBadge, useStatus } from '../monitor/index.ts';
 import { StateBadge as TicketState, useLiveTickets, When } from '../ticket/index.ts';
 
 export const SystemStatus = () => {
@@ -20,13 +20,16 @@ export const SystemStatus = () => {
     <Section title={s('portal.status')}>
       {error ? <Failed error={error} /> : null}
       {data?.items.length === 0 ? <Note>{s('portal.notMonitored')}</Note> : null}
-      {data?.items.map(({ site, name, state }) => (
-        <Group key={site} justify="space-between" wrap="nowrap">
-          <TextLink to="/prevention" search={{ tab: 'status' }} size="sm" c="inherit" translate="no">
-            {name}
-          </TextLink>
-          <StateBadge state={state} />
-        </Group>
+      {data?.items.map(({ site, name, state, incidents }) => (
+        <div key={site}>
+          <Group justify="space-between" wrap="nowrap">
+            <TextLink to="/prevention" search={{ tab: 'status' }} size="sm" c="inherit" translate="no">
+              {name}
+            </TextLink>
+            <StateBadge state={state} />
+          </Group>
+          <Incidents incidents={incidents} />
+        </div>
       ))}
     </Section>
   );

@@ -1,6 +1,6 @@
 import { api } from '../../api/client.ts';
+import { instantOf } from '../../api/user-time.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
-import { instantOf } from '../../parts/form/fields.ts';
 import { route, useRecoveryT } from './parts.tsx';
 
 export const RecordDrill = ({ site }: { site: string | undefined }) => {

@@ -1,6 +1,7 @@
 /** The page of a contract's quarterly report. */
 
 import { Alert, Badge, Button, Code, Grid, Group, Select, Stack, Text } from '@mantine/core';
+import { periodText } from '@perennial/compose/period';
 import { preventionFacts } from '@perennial/compose/quarterly-report/prevention';
 import { isPeriod } from '@perennial/domain/attainment/period';
 import { signerMessages } from '@perennial/messages/signers';
@@ -186,11 +187,11 @@ const Chosen = ({ contracts, first }: { contracts: readonly Contract[]; first: C
         />
         <Select
           size="xs"
-          w={200}
+          w={220}
           allowDeselect={false}
           aria-label={tReport('period')}
           value={of.period}
-          data={periods}
+          data={periods.map((value) => ({ value, label: periodText(value, locale) }))}
           onChange={(next) => void navigate({ search: { ...of, ...(next ? { period: next } : {}) } })}
         />
       </Group>

@@ -1,6 +1,7 @@
 /** A contract's statement of account for a period, or a submitted statement by its number. */
 
 import { Badge, Button, Group, Select, Stack, Text } from '@mantine/core';
+import { periodText } from '@perennial/compose/period';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import { later } from '@perennial/domain/time/dates';
 import { accountMessages } from '@perennial/features/statement/messages';
@@ -27,7 +28,7 @@ const colors = { good: 'teal', bad: 'red', open: 'gray' };
 const formats = { pdf: 'PDF', xlsx: 'Excel' };
 
 const Statement = ({ loaded, query }: { loaded: Answers['reports']['statement']; query: string }) => {
-  const nameOf = useNameOf();
+  const [nameOf, locale] = [useNameOf(), useLocale()];
   const [a, { can }, navigate] = [useMessages(accountMessages), useMe(), useNavigate()];
   const { contract: id, period, state, approval, document } = loaded;
   const { status, title, figures, sections, proof, facts } = document;
@@ -83,11 +84,14 @@ const Statement = ({ loaded, query }: { loaded: Answers['reports']['statement'];
       <Group gap="xs">
         <Select
           size="xs"
-          w={200}
+          w={220}
           allowDeselect={false}
           aria-label={a('period')}
           value={period.name}
-          data={[...new Set([...periods, period.name])]}
+          data={[...new Set([...periods, period.name])].map((value) => ({
+            value,
+            label: periodText(value, locale),
+          }))}
           onChange={(next) =>
             void navigate({ to: '/statements/$id', params: { id }, search: { period: next ?? period.name } })
           }

@@ -1,6 +1,6 @@
 import { useMe } from '../../api/me.ts';
 import { useLocale } from '../../i18n/hooks.ts';
-import { useInstant } from '../../parts/instant.tsx';
+import { useInstant, zoneOptions } from '../../parts/instant.tsx';
 
 const formats = new Map<string, Intl.DateTimeFormat>();
 
@@ -13,7 +13,7 @@ export const When = ({ at }: { at: string }) => {
   const short =
     formats.get(key) ??
     new Intl.DateTimeFormat(locale, {
-      timeZone,
+      ...zoneOptions(timeZone),
       month: 'short',
       day: 'numeric',
       hour: '2-digit',

@@ -1,7 +1,8 @@
 /** The forms of commands on an upgrade and its sites. */
+import { instantOf } from '../../api/user-time.ts';
 import type { Translate } from '../../i18n/hooks.ts';
 import { causedByField, causedByOf } from '../../parts/form/caused-by.ts';
-import { type Form, given, instantOf } from '../../parts/form/fields.ts';
+import { type Form, given } from '../../parts/form/fields.ts';
 import type { RunCommand, SiteAction } from './offered.ts';
 
 const bare: Form = { fields: [], bodyOf: () => ({}) };

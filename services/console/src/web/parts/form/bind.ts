@@ -2,11 +2,11 @@
  * Binds a form to a record. A field's name is its dotted path in the record. Only fields that the user changed are
  * written back, so whatever the form does not show, or cannot show exactly, stays as it is.
  */
+import { instantOf, localTimeOf } from '../../api/user-time.ts';
 import {
   type Codec,
   type Field,
   type Form,
-  instantOf,
   linesOf,
   rowKey,
   rowsOf,
@@ -38,11 +38,6 @@ export const listAt = (record: unknown, name: string): Json[] =>
 
 export const setAt = (record: Json, name: string, value: unknown): Json =>
   Object(withValue(record, name.split('.'), value));
-
-const localTimeOf = (iso: string): string => {
-  const at = new Date(iso);
-  return new Date(at.getTime() - at.getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
-};
 
 const codecOf = (field: Field, stored: unknown): Codec => {
   if (field.codec) return field.codec;

@@ -102,12 +102,3 @@ export const given = (values: Values, ...names: string[]): Record<string, string
       return value === '' ? [] : [[name, value]];
     }),
   );
-
-/** Converts the browser's local time to ISO-8601 with an offset. */
-export const instantOf = (local: string | undefined): string => {
-  const at = new Date(local ?? '');
-  if (Number.isNaN(at.getTime())) return local ?? '';
-  const minutes = -at.getTimezoneOffset();
-  const two = (n: number): string => `${Math.floor(Math.abs(n))}`.padStart(2, '0');
-  return `${local?.slice(0, 16)}:00${minutes < 0 ? '-' : '+'}${two(minutes / 60)}:${two(minutes % 60)}`;
-};

@@ -17,10 +17,12 @@ import {
   TextInput,
   Title,
 } from '@mantine/core';
+import { zoneName } from '@perennial/messages/zone';
 import { useMutation } from '@tanstack/react-query';
 import { type KeyboardEvent, useId, useState } from 'react';
 import { type Kind, useEntries } from '../../api/directory.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { userZone } from '../../api/user-time.ts';
+import { useLocale, useT } from '../../i18n/hooks.ts';
 import { usePinyin } from '../pinyin.ts';
 import { type Choice, linesOf, type InputProps as Props } from './fields.ts';
 import { RowsInput } from './rows-input.tsx';
@@ -119,7 +121,7 @@ const leaveTabToBrowser = (event: KeyboardEvent): void => {
 };
 
 export const FieldInput = (props: Props) => {
-  const [t, id] = [useT(), useId()];
+  const [t, id, locale] = [useT(), useId(), useLocale()];
   const { field, required, value, fault, onChange } = props;
   if (field.kind === 'entry' || field.kind === 'entries') return <EntryInput {...props} of={field.of} />;
   if (field.kind === 'rows') return <RowsInput {...props} field={field} Cell={FieldInput} />;
@@ -251,11 +253,13 @@ export const FieldInput = (props: Props) => {
   if (field.kind === 'secret') return <PasswordInput autoComplete="new-password" {...common} />;
   if (field.kind === 'email') return <TextInput type="email" autoComplete="off" {...common} />;
   if (field.kind === 'number') return <TextInput type="number" step="any" {...common} />;
+  const zone = field.kind === 'instant' && zoneName(userZone(), locale);
   return (
     <TextInput
       type={field.kind === 'instant' ? 'datetime-local' : field.kind}
       onKeyDown={leaveTabToBrowser}
       {...common}
+      description={[zone, field.hint].filter(Boolean).join(' · ') || undefined}
     />
   );
 };

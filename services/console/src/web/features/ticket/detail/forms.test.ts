@@ -4,7 +4,8 @@ import type { Clock } from '@perennial/client/client';
 import { commandBodies } from '@perennial/domain/ticket/schema';
 import { loadConsoleMessages } from '@perennial/messages/console';
 import { expect, test } from 'vitest';
-import { type Field, type Form, instantOf, type Values } from '../../../parts/form/fields.ts';
+import { instantOf } from '../../../api/user-time.ts';
+import type { Field, Form, Values } from '../../../parts/form/fields.ts';
 import { type FormCommand, formsFor } from './forms.ts';
 
 const t = await loadConsoleMessages('en');

@@ -11,15 +11,9 @@ import {
   requestKinds,
   selectableTypes,
 } from '@perennial/domain/ticket/rules';
+import { instantOf, localTimeOf } from '../../../api/user-time.ts';
 import type { Translate } from '../../../i18n/hooks.ts';
-import {
-  type Choice,
-  type Field,
-  type Form,
-  given,
-  instantOf,
-  type Values,
-} from '../../../parts/form/fields.ts';
+import { type Choice, type Field, type Form, given, type Values } from '../../../parts/form/fields.ts';
 import type { TicketDetail } from '../queries.ts';
 
 export type FormContext = {
@@ -80,9 +74,7 @@ const nextDue = ({ clocks }: FormContext['ticket']): string | undefined => {
       (goal === 'workaround' || goal === 'resolution') && dueAt ? [Date.parse(dueAt)] : [],
     )
     .filter((at) => at > Date.now());
-  return due.length === 0
-    ? undefined
-    : new Date(Math.min(...due)).toLocaleString('sv').slice(0, 16).replace(' ', 'T');
+  return due.length === 0 ? undefined : localTimeOf(Math.min(...due));
 };
 
 const respond = (t: Translate, ticket: FormContext['ticket'], me: string): Form => ({
