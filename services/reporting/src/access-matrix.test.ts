@@ -34,6 +34,7 @@ const files = [
   ...reportFormats.flatMap((format) => [
     [`/exports/health-check.${format}`, '?no=HC-1001'] as const,
     [`/exports/annual-review.${format}`, '?no=acme-2026.2026'] as const,
+    [`/exports/upgrade.${format}`, '?no=U-1001'] as const,
     [`/exports/drill.${format}`, '?no=DR-1001'] as const,
     [`/exports/migration.${format}`, '?run=M-1001'] as const,
     [`/exports/quarterly.${format}`, ofQuarter] as const,

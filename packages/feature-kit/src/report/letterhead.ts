@@ -1,4 +1,4 @@
-import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
 import { layoutMessages } from '@perennial/messages/report-layout';
 import type { Locale } from '@perennial/messages/translate';
 import type { Issuer, Letterhead } from '@perennial/report-layout/page/model';
@@ -23,22 +23,21 @@ const issuerOf = async ({ identity: { vendors } }: LetterheadStore, tenant: stri
 
 type Named = { id: string; name: string; nameZh?: string | undefined };
 
-/** The vendor and the names as they are now. With a customer, it reads only what that customer may see. */
+/** The vendor and the names within the scope, as they are now. */
 export const loadLetterhead = async (
   store: LetterheadStore,
-  { tenant, requestId, customer: own }: Scope,
-  { customer, lang }: { customer: string | undefined; lang: Locale },
+  scope: Scope,
+  lang: Locale,
 ): Promise<Letterhead> => {
-  const scope: Scope = { tenant, requestId, actor: systemActor, customer: own ?? customer };
   const listed = (register: 'customers' | 'sites' | 'modules'): Promise<Named[]> =>
     everyItem((page) => store.registers.list(scope, register, page));
   const [issuer, customers, sites, modules, people, contracts] = await Promise.all([
-    issuerOf(store, tenant),
+    issuerOf(store, scope.tenant),
     listed('customers'),
     listed('sites'),
     listed('modules'),
     store.registers.names(scope),
-    scope.customer === undefined ? [] : store.contracts.list(scope),
+    store.contracts.list(scope),
   ]);
   const byId = (rows: readonly Named[]): Map<string, string> =>
     new Map(rows.map(({ id, name, nameZh = name }) => [id, lang === 'en' ? name : nameZh]));

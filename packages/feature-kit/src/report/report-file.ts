@@ -43,7 +43,11 @@ const bytesOf = async (
   const encode = (content: string) => new TextEncoder().encode(content);
   // Exactly what was hashed: `sha256sum` of the file is the hash of the report.
   if (format === 'json') return encode(text);
-  const letterhead = await loadLetterhead(store, scope, { customer: noted.customer, lang });
+  const letterhead = await loadLetterhead(
+    store,
+    { ...scope, customer: scope.customer ?? noted.customer },
+    lang,
+  );
   const page = await documentPage(document(letterhead), { issuer: letterhead.issuer });
   return format === 'html' ? encode(page) : print(page);
 };

@@ -69,7 +69,7 @@ export const routes: Routes = (app, deps) => {
       requireCovered(scope, name, from, year.until);
       if (!master) throw new DomainError('store.unavailable', msg('audit.noMasterKey'));
 
-      const letterhead = await loadLetterhead(store, scope, { customer: year.contract.customer, lang });
+      const letterhead = await loadLetterhead(store, year.scope, lang);
       const of = {
         ...year,
         store,

@@ -82,7 +82,7 @@ export const migrationDocument = (
     lang,
     kind: fmt.t('title'),
     no: report.no,
-    title: report.title,
+    title: nameOf('site', report.site),
     status: {
       ...fmt.state('runState', state),
       ...(state === 'interim' ? { note: fmt.t('interim') } : note ? { note } : {}),
@@ -101,7 +101,7 @@ export const migrationDocument = (
       { value: fmt.count(ledger.total.read), label: fmt.t('rowsRead') },
       { value: fmt.count(ledger.total.written), label: fmt.t('rowsWritten') },
       { value: fmt.count(ledger.total.quarantined), label: fmt.t('rowsQuarantined') },
-      { value: `${passed} / ${verification.tables.length}`, label: fmt.t('tablesPassed') },
+      { value: `${passed} / ${report.mapping.length}`, label: fmt.t('tablesPassed') },
       { value: fmt.span(cutovers.at(-1)?.downtimeMs), label: fmt.t('downtime') },
     ],
     summary: migrationSummary(report, fmt),
@@ -117,6 +117,7 @@ export const migrationDocument = (
       hash,
       facts: [
         [fmt.t('hash'), { text: hash, code: true }],
+        [fmt.t('mapping'), report.title],
         [fmt.t('sealedAt'), sealedAt === undefined ? fmt.t('unsealed') : fmt.at(sealedAt)],
         ...report.approvals.map(({ no, record }): [string, Cell] => [no, { text: record, code: true }]),
         [fmt.t('verifyCopy'), { text: `perennial migrate report ${report.no} --verify FILE`, code: true }],

@@ -10,6 +10,7 @@ import type { Formatter } from './format.ts';
 
 export const creditsSection = ({ credits }: QuarterlyReport, fmt: Formatter): Section => ({
   title: fmt.t('credits'),
+  appendix: true,
   blocks: [
     tableOr(fmt.t('noCredits'), {
       columns: [

@@ -31,7 +31,7 @@ export const upgradeDocument = (
   return {
     lang,
     no,
-    title,
+    title: u('subtitle', { version: release.version }),
     kind: u('title'),
     status: fmt.state('runState', state),
     facts: [
@@ -69,6 +69,7 @@ export const upgradeDocument = (
       hash,
       facts: [
         [t('hash'), { text: hash, code: true }],
+        [u('plan'), title],
         [u('planHash'), { text: report.planHash, code: true }],
       ],
     },

@@ -33,7 +33,7 @@ const sitesTable = (sites: readonly ReportedSite[], empty: string, fmt: UpgradeF
 
 const warningsSection = ({ warnings, planHash }: UpgradeReport, { u, lang }: UpgradeFormatter): Section => {
   const { items = [], total = 0 } = warnings.find((one) => one.planHash === planHash) ?? {};
-  const texts = items.map((warning) => findingIn(lang, warning));
+  const texts = items.map((warning) => (lang === 'en' ? warning : warning.zh).message);
   if (total > items.length) texts.push(u('moreWarnings', { count: total - items.length }));
   return {
     title: u('warnings'),
@@ -55,7 +55,7 @@ export const upgradeSections = (report: UpgradeReport, fmt: UpgradeFormatter): S
   });
   const gateName = (gate: string): string => {
     if (gate.startsWith(lossGatePrefix)) return u('lossApproval');
-    return gate === 'scratch' || gate === 'waiver' ? fmt.name('gate', gate) : u('plan');
+    return gate === 'plan' || gate === 'pass-freeze' ? u(gate) : fmt.name('gate', gate);
   };
   const discarded = losses.flatMap((loss) =>
     lossLines(loss).map((line): [string, Cell] => [loss.site, findingIn(lang, line)]),

@@ -6,6 +6,7 @@ import { documentPage } from '@perennial/report-layout/page/page';
 import { awkwardTexts, controlsIn, squeezed } from '@perennial/testkit/awkward-text';
 import { html } from 'hono/html';
 import { expect, test } from 'vitest';
+import { noLetterhead } from '../testing/letterhead.ts';
 
 const evil = `</style><script>alert(1)</script>"};@import url(//x)'<img src=x onerror=y>`;
 
@@ -24,8 +25,8 @@ const aDocument = (over: Partial<PrintedDocument> = {}): PrintedDocument => ({
 });
 
 /** Without the bytes of its fonts, which may spell anything. */
-const pageOf = async (of: PrintedDocument): Promise<string> =>
-  (await documentPage(of)).replaceAll(/base64,[^)]*/g, 'base64,');
+const pageOf = async (of: PrintedDocument, issuer = {}): Promise<string> =>
+  (await documentPage(of, { issuer })).replaceAll(/base64,[^)]*/g, 'base64,');
 
 test('whatever a document holds is text: no element, no attribute and no style comes of it', async () => {
   const cell = { text: evil, note: evil, tone: 'bad' } as const;
@@ -35,6 +36,8 @@ test('whatever a document holds is text: no element, no attribute and no style c
       no: evil,
       title: evil,
       status: cell,
+      headline: evil,
+      summary: [{ title: evil, lines: [cell] }],
       facts: [[evil, cell]],
       figures: [{ value: evil, label: evil }],
       sections: [
@@ -44,6 +47,7 @@ test('whatever a document holds is text: no element, no attribute and no style c
           blocks: [
             { kind: 'text', text: evil },
             { kind: 'heading', text: evil },
+            { kind: 'seals', parties: [{ role: evil, name: evil }], lines: [evil] },
             { kind: 'facts', facts: [[evil, evil]] },
             { kind: 'form', columns: [evil], lines: 1 },
             { kind: 'table', columns: [{ title: evil }], rows: [[cell]], total: [cell], caption: evil },
@@ -53,6 +57,7 @@ test('whatever a document holds is text: no element, no attribute and no style c
         },
       ],
     }),
+    { name: evil, hotline: evil },
   );
   expect(page).not.toMatch(/<script|<img/i);
   expect(page.slice(page.indexOf('<style>'), page.indexOf('</style>'))).not.toMatch(/@import|url\(\//);
@@ -63,7 +68,7 @@ test('whatever a document holds is text: no element, no attribute and no style c
 test.each(locales)(
   'in %s the report of a run holds all it needs: no script, no other address',
   async (lang) => {
-    const page = await pageOf(migrationDocument(aReport(), { hash: 'a'.repeat(64) }, lang));
+    const page = await pageOf(migrationDocument(aReport(), { hash: 'a'.repeat(64) }, lang, noLetterhead));
     expect(page).toContain(`<html lang="${lang}">`);
     expect(page).toContain("default-src 'none'");
     expect(page).not.toMatch(/<script|https?:|undefined|\[object|NaN/);
@@ -72,7 +77,8 @@ test.each(locales)(
 );
 
 test('the same report is the same page, byte by byte', async () => {
-  const print = () => documentPage(migrationDocument(aReport(), { hash: 'b'.repeat(64) }, 'zh-CN'));
+  const print = () =>
+    documentPage(migrationDocument(aReport(), { hash: 'b'.repeat(64) }, 'zh-CN', noLetterhead));
   expect(await print()).toBe(await print());
 });
 

@@ -3,6 +3,7 @@ import { migrationDocument } from '@perennial/report-layout/migration-report/doc
 import { documentPage } from '@perennial/report-layout/page/page';
 import { awkwardTexts } from '@perennial/testkit/awkward-text';
 import { afterAll, expect, test } from 'vitest';
+import { noLetterhead } from '../testing/letterhead.ts';
 import { openPrinter } from './pdf.ts';
 
 const printer = openPrinter();
@@ -11,7 +12,9 @@ afterAll(() => printer.close());
 const textOf = (pdf: Uint8Array): string => Buffer.from(pdf).toString('latin1');
 
 test('a report becomes A4 pages with its Chinese font embedded by name', async () => {
-  const page = await documentPage(migrationDocument(aReport(), { hash: 'a'.repeat(64) }, 'zh-CN'));
+  const page = await documentPage(
+    migrationDocument(aReport(), { hash: 'a'.repeat(64) }, 'zh-CN', noLetterhead),
+  );
   const pdf = textOf(await printer.print(page));
   expect(pdf).toMatch(/^%PDF-1/);
   expect(pdf).toMatch(/\/FontName \/[A-Z]{6}\+NotoSansSC-Regular/);
@@ -39,7 +42,7 @@ test('a page of a document runs no script and reaches nothing', async () => {
 
 test("users' text becomes neither a link nor an image in a PDF", async () => {
   const active = /\/Subtype ?\/(Link|Image)|\/JavaScript/;
-  const report = migrationDocument(aReport(), { hash: 'a'.repeat(64) }, 'en');
+  const report = migrationDocument(aReport(), { hash: 'a'.repeat(64) }, 'en', noLetterhead);
   // A colour emoji may be printed as an image.
   const texts = awkwardTexts.map(({ text }) => text.replace(/\p{Extended_Pictographic}/gu, ''));
   const sections = [{ title: 'Texts', blocks: texts.map((text) => ({ kind: 'text', text }) as const) }];

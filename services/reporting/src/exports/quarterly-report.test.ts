@@ -77,8 +77,12 @@ test('it lists a signed change to the past with its signer', () => {
   });
   const { sections } = quarterlyDocument(report, { hash: '' }, 'zh-CN');
   expect(sections.find(({ title }) => title === '追溯调整')?.blocks).toMatchObject([
-    { rows: [[{ text: '放弃 200 元' }, { text: 'Owen' }]] },
+    { rows: [['1. 放弃服务抵扣', { text: 'Owen' }, '未折算金额']] },
   ]);
+  expect(sections.filter(({ appendix }) => appendix).flatMap(({ blocks }) => blocks)).toContainEqual({
+    kind: 'text',
+    text: '放弃 200 元',
+  });
 });
 
 test('it is printed', async () => {

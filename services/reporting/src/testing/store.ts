@@ -20,6 +20,7 @@ import { biRecords } from './bi.ts';
 import { aDrill } from './drill.ts';
 import { registersOf } from './registers.ts';
 import { aStatement } from './statement.ts';
+import { upgradeRecords } from './upgrade.ts';
 
 type Row = { record: TicketRecord; position: number };
 
@@ -111,6 +112,14 @@ export const memoryStore = () => {
       get: async ({ tenant, customer = 'acme' }, no) =>
         tenant === aDrill.tenant && customer === aDrill.customer && no === aDrill.no ? aDrill : undefined,
     },
+    identity: {
+      vendors: {
+        get: async () => ({ name: '北辰软件' }),
+        settings: async () => ({ hotline: '400-820-1234' }),
+        logo: async () => ({ type: 'image/png', bytes: new Uint8Array([1, 2, 3]) }),
+      },
+    },
+    ...upgradeRecords,
     approvals: { list: async () => ({ items: [] }) },
     migrations: { plan: async () => ({ plan: requiringPlan() }) },
     migrationReports: {

@@ -77,7 +77,7 @@ export const withTraining = (store) => {
     },
     identity: {
       grants: { list: none, ofPerson: none },
-      vendors: { get: async () => ({ name: 'Vendor' }) },
+      ...store.identity,
       training: { get: repository([record]).get, find: async (scope) => own(scope, [record]) },
     },
     registers: {

@@ -22,8 +22,11 @@ import { annualSummary } from './summary.ts';
 /** `review` is absent for a draft. */
 export type LoadedReport = { report: AnnualReport; text: string; hash: string; review?: AnnualReview };
 
-const nextFeeSection: SectionOf = ({ contract, whole, renewal }, fmt) =>
-  feeSection({ contract, period: whole, feeAdjustment: renewal.feeAdjustment }, fmt);
+const nextFeeSection: SectionOf = ({ contract, year, renewal }, fmt) =>
+  feeSection(
+    { contract, period: { name: year.from.slice(0, 4) }, feeAdjustment: renewal.feeAdjustment },
+    fmt,
+  );
 
 /** The same input gives the same document, byte for byte. */
 export const annualDocument = ({ report, hash, review }: LoadedReport, lang: Locale): PrintedDocument => {

@@ -58,7 +58,12 @@ export const quartersSection: SectionOf = (report, fmt) => {
         kind: 'table',
         columns: [
           { title: t('metric') },
-          ...numeric(...quarters.map(({ name }) => fmt.period(name)), a('wholeYear')),
+          ...numeric(
+            ...quarters.map(({ name }) =>
+              name.includes('..') ? fmt.period(name).replace(' ', '\n') : fmt.period(name),
+            ),
+            a('wholeYear'),
+          ),
         ],
         rows,
       },

@@ -136,7 +136,10 @@ export const assessmentDocument = (
       lead: t('proof.lead'),
       hash,
       facts: [
-        [t('signedBy'), signature ? { text: signature.name, note: signature.id } : '–'],
+        [
+          t('signedBy'),
+          signature ? { text: `${signature.name} · ${day(signature.at)}`, note: signature.id } : '–',
+        ],
         [t('hash'), { text: hash, code: true }],
       ],
     },

@@ -1,3 +1,4 @@
+import { noLetterhead } from '@perennial/reporting/testing/letterhead';
 import { expect, test } from 'vitest';
 import { manualResult } from '../rules/manual.ts';
 import { drillDocument } from './document.ts';
@@ -21,7 +22,9 @@ const report = {
   endedAt: 3,
 };
 const textOf = (plan, lang) =>
-  JSON.stringify(drillDocument({ ...report, plan: { ...plan, timeZone: 'UTC' } }, '', [], lang));
+  JSON.stringify(
+    drillDocument({ ...report, plan: { ...plan, timeZone: 'UTC' } }, '', [], lang, noLetterhead),
+  );
 
 test('the report of a manual drill says that nothing was measured', () => {
   expect(textOf({ manual }, 'en')).toMatch(/report \(manual\).*measured nothing.*Counted the lots/);

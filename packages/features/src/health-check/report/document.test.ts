@@ -1,9 +1,10 @@
 import { documentPage } from '@perennial/report-layout/page/page';
 import { aHealthCheck } from '@perennial/reporting/testing/a-health-check';
+import { noLetterhead } from '@perennial/reporting/testing/letterhead';
 import { expect, test } from 'vitest';
 import { healthCheckDocument } from './document.ts';
 
-const pageOf = (check, lang) => documentPage(healthCheckDocument(check, 'a'.repeat(64), lang));
+const pageOf = (check, lang) => documentPage(healthCheckDocument(check, 'a'.repeat(64), lang, noLetterhead));
 
 test('the report shows findings, what is inconclusive, tuning results and its signer, and a site’s text stays text', async () => {
   const page = await pageOf(aHealthCheck, 'en');

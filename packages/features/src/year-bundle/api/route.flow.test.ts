@@ -68,6 +68,8 @@ beforeAll(async () => {
     evidence: [{ what: 'trial', result: 'fine', attachments: [sha256] }],
   });
   await t.post('contracts/feb/payments', { amount: 2_000_000, paidOn: '2026-02-28', reference: 'bank 1' });
+  const site = await store.registers.get(scope, 'sites', 'acme-shanghai');
+  await store.registers.put(scope, 'sites', [{ ...site, name: 'Shanghai plant' }], 'renamed');
   // After the year, so that the log entries of these lie outside its range.
   t.goTo('2027-02-20');
   await store.quarterlyReports.seal(scope, { contract: 'feb', period: quarter });
@@ -104,6 +106,19 @@ test('the index links to each file, and users’ text stays text', () => {
   expect(index).toMatch(/Printed pam.*Printed owen/);
   expect(JSON.parse(read(bundle, 'proofs.json'))['reports/AR-1001.json']).toHaveLength(2);
   expect(index).toContain('&lt;i&gt;FEFO');
+});
+
+test('the contract, the changes and the tickets are pages that name things', async () => {
+  const { name } = await t.store.registers.get(t.scope, 'customers', 'acme');
+  const { title } = (await t.store.tickets.get(t.scope, 'T-1002')).record;
+  expect(read(bundle, 'index.html')).toContain(`<h1>Evidence of the contract year 2026<span>${name}<`);
+  expect(read(bundle, 'contract/v1.html')).toMatch(
+    /¥120,000.00.*each quarter.*P1.*¥200.00.*At most ¥500.00/s,
+  );
+  expect(read(bundle, 'changes/C-1001.html')).toMatch(/&lt;i&gt;FEFO.*expiry.*picking.*set it back.*trial/s);
+  expect(read(bundle, 'changes/C-1001.html')).toContain('<dd>Shanghai plant</dd>');
+  expect(read(bundle, 'records/tickets.html')).toContain(title);
+  expect(read(bundle, 'records/targets.html').match(/tone bad/g)).toHaveLength(3);
 });
 
 test('a lead’s export has nothing of another customer, and no internal note', async () => {
@@ -177,7 +192,9 @@ test('a contract whose text was scrubbed still verifies, with a note', async () 
   const dir = await exported('owen');
   expect(verify(dir)).toEqual({ status: 0, said: expect.stringContaining('note: contract/v1.json') });
   // Signed reports are kept as they were signed.
-  expect(spawnSync('grep', ['-r', '--exclude-dir=reports', 'Quirina', dir]).status).toBe(1);
+  expect(
+    spawnSync('grep', ['-rl', '--exclude-dir=reports', 'Quirina', dir], { encoding: 'utf8' }),
+  ).toMatchObject({ status: 1, stdout: '' });
 });
 
 test('records that were edited in the database do not verify, though the vendor’s key signed the bundle', async () => {

@@ -8,8 +8,8 @@ export const statement = procedureFor('fee.read')
   .input(statementInput)
   .query(async ({ ctx, input }) => {
     const loaded = await loadStatement(ctx.store, ctx.scope, input);
-    const { contract, customer, period } = loaded.statement;
-    const letterhead = await loadLetterhead(ctx.store, ctx.scope, { customer, lang: input.lang });
+    const { contract, period } = loaded.statement;
+    const letterhead = await loadLetterhead(ctx.store, ctx.scope, input.lang);
     return {
       contract,
       period,
