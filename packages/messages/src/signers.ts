@@ -4,12 +4,6 @@ import { signer as zh } from './zh-CN/pages/signers.ts';
 
 export const signerMessages = defineMessages(en, zh);
 
-/** A report's row that names the preset of an approval. There is none under the standard policies. */
-export const presetFacts = (locale: Locale, preset: 'small-team' | undefined): [string, string][] => {
-  const s = signerMessages(locale);
-  return preset ? [[s('policy'), s(`preset.${preset}`)]] : [];
-};
-
 /** Appends the name of an approval's preset, if it has one. */
 export const withPresetName = (text: string, locale: Locale, preset: 'small-team' | undefined): string =>
   preset ? `${text} · ${signerMessages(locale)(`preset.${preset}`)}` : text;
