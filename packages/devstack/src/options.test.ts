@@ -35,7 +35,7 @@ test('PORT and PERENNIAL_DATA apply unless a flag is given', () => {
 });
 
 test('a detached start passes every other option to the background process', () => {
-  const options = { dir: '/x', portBase: 5000, fresh: true, demo: true, stories: false };
+  const options = { dir: '/x', portBase: 5000, fresh: true, demo: true, stories: false, runs: false };
   expect(readOptions(argumentsOf({ ...options, detach: true }), {})).toEqual(options);
 });
 

@@ -12,6 +12,8 @@ export type StartOptions = {
   detach?: boolean;
   /** Tickets with a past in the demo; it takes most of the time of a start. Default true. */
   stories: boolean;
+  /** Real migrations and upgrades in the demo, made after the start. Default: as `stories`. */
+  runs?: boolean;
   /** Data folder. Default PERENNIAL_DATA, else `.devstack`. */
   dir?: string;
 };
@@ -19,7 +21,7 @@ export type StartOptions = {
 export class OptionError extends Error {}
 
 export const usage =
-  'npm start -- [--data DIR] [--port-base N] [--fresh] [--demo | --no-demo] [--no-stories] [--detach]';
+  'npm start -- [--data DIR] [--port-base N] [--fresh] [--demo | --no-demo] [--no-stories] [--no-runs] [--detach]';
 
 const asPort = (text: string, name: string): number => {
   const port = Number(text);
@@ -45,6 +47,7 @@ const parse = (argv: string[]) => {
         'fresh': { type: 'boolean' },
         'demo': { type: 'boolean' },
         'stories': { type: 'boolean' },
+        'runs': { type: 'boolean' },
         'detach': { type: 'boolean' },
         'data': { type: 'string' },
         'dir': { type: 'string' },
@@ -73,16 +76,18 @@ export const readOptions = (argv: string[], env: Environment): StartOptions => {
     ...(dir ? { dir } : {}),
     ...(demo === undefined ? {} : { demo }),
     ...(values.detach ? { detach: true } : {}),
+    ...(values.runs === false ? { runs: false } : {}),
     fresh: values.fresh ?? npm.fresh === 'true',
     stories: values.stories ?? true,
   };
 };
 
 /** The arguments that start the same stack in the foreground. */
-export const argumentsOf = ({ dir, portBase, fresh, demo, stories }: StartOptions): string[] => [
+export const argumentsOf = ({ dir, portBase, fresh, demo, stories, runs }: StartOptions): string[] => [
   ...(dir === undefined ? [] : ['--data', dir]),
   ...(portBase === undefined ? [] : ['--port-base', `${portBase}`]),
   ...(demo === undefined ? [] : [demo ? '--demo' : '--no-demo']),
+  ...(runs === false ? ['--no-runs'] : []),
   fresh ? '--fresh' : '--no-fresh',
   stories ? '--stories' : '--no-stories',
 ];

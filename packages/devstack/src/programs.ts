@@ -1,12 +1,14 @@
-/** The programs that are downloaded when first needed. */
+/** The programs that are downloaded or built when first needed. */
+
 import { environment } from './env.ts';
-import { toolsRoot } from './here.ts';
+import { installed, rootOf, toolsRoot } from './here.ts';
 import type { Place } from './place.ts';
 import { StartFailure } from './process/await-ready.ts';
 import { type DaemonKey, daemonBinary } from './setup/daemons.mjs';
 import { SetupFailure } from './setup/failure.mjs';
 import { installProgram } from './setup/install.mjs';
 import { findMongod, type Mongod } from './setup/mongod.mjs';
+import { prebuild } from './setup/prebuild.mjs';
 
 const asStartFailure = (error: unknown): never => {
   throw error instanceof SetupFailure ? new StartFailure(error.message, error.remedy, error.detail) : error;
@@ -22,3 +24,8 @@ export const ensureMongod = (place: Place, writtenBy?: string): Promise<Mongod> 
 
 /** Where a program's binary is once it has been downloaded. */
 export const programPath = (key: DaemonKey): string => daemonBinary(toolsRoot(environment), key);
+
+/** The console and the workflow bundle, which the installed package ships built. @throws StartFailure */
+export const ensureBuilds = async (signal: AbortSignal): Promise<void> => {
+  if (!installed) await prebuild(rootOf(), process.execPath, signal).catch(asStartFailure);
+};

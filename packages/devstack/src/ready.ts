@@ -18,7 +18,12 @@ export type DemoPerson = { email: string; password: string; totpSecret: string }
 export type DemoPeople = Record<Role, DemoPerson>;
 
 /** What the demo seed answers. Keys are secrets of the local demo only. */
-export type Demo = { keys: Record<DemoKeyName, string>; sites: string[]; people?: DemoPeople };
+export type Demo = {
+  keys: Record<DemoKeyName, string>;
+  sites: string[];
+  people?: DemoPeople;
+  demoLink?: string | undefined;
+};
 
 export type Addresses = {
   intake: string;

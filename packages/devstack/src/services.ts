@@ -10,7 +10,12 @@ import type { PortName, Ports } from './ports.ts';
 import type { ChildSpec } from './process/supervised.ts';
 import type { Addresses } from './ready.ts';
 
-export type NodeProcess = { name: PortName; main: string; nodeArgs?: readonly string[] };
+export type NodeProcess = {
+  name: PortName;
+  main: string;
+  nodeArgs?: readonly string[];
+  args?: readonly string[];
+};
 
 /** Rows go through a copy as bytes outside the heap: only a collection frees them. A parallel one would wait for a free core. */
 export const copyArgs: readonly string[] = [
@@ -101,7 +106,7 @@ export const serviceSpec = (
 ): ChildSpec => ({
   name: process_.name,
   command: process.execPath,
-  args: [...(process_.nodeArgs ?? []), entryPoint(process_.main)],
+  args: [...(process_.nodeArgs ?? []), entryPoint(process_.main), ...(process_.args ?? [])],
   env: {
     LOG_LEVEL: 'info',
     ...nodeEnv(place.root),

@@ -1,8 +1,11 @@
 /** What `--fresh` does with a folder's data. */
+
 import { copyFileSync, existsSync, mkdtempSync, readdirSync, renameSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { tourFile } from '@perennial/domain/demo/rules';
 import { anchorsFolder } from './anchors.ts';
 import { storeFolders } from './daemons/store.ts';
+import { runsFolder } from './demo/tour.ts';
 import { movedOutFile } from './moved-out.ts';
 
 const data = [
@@ -14,6 +17,8 @@ const data = [
   'mail',
   'log',
   'demo.json',
+  runsFolder,
+  tourFile,
   movedOutFile,
   'mail-gateway.json',
 ];

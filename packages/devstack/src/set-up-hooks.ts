@@ -1,12 +1,16 @@
 /** What `up` does while its stack starts: set up the store and Temporal, and add the demo. */
+
 import { fork } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { demoErp } from './demo/erp.ts';
+import { demoLinkOf } from './demo/link.ts';
 import { type Environment, remoteStore, remoteTemporal } from './env.ts';
+import type { StackDetails } from './given.ts';
 import { entryPoint, toolsRoot } from './here.ts';
 import { masterKeyOf } from './master-key.ts';
 import type { StartOptions } from './options.ts';
 import { exchangeCalls } from './process/calls.ts';
+import { ensureBuilds } from './programs.ts';
 import type { Addresses, Demo } from './ready.ts';
 import { nodeEnv } from './services.ts';
 import type { SetUpSteps, SupervisorCalls } from './set-up-process.ts';
@@ -39,7 +43,7 @@ export const openSetUp = (
   const call = exchangeCalls<SetUpSteps>(child, erpCalls);
   let erpConnected: Promise<void> = Promise.resolve();
 
-  const seed = async (addresses: Addresses): Promise<Demo | undefined> => {
+  const seed = async (addresses: Addresses & StackDetails): Promise<Demo | undefined> => {
     if (demo === false) return undefined;
     const { mongodb } = addresses;
     const why = demo ? undefined : await call('whyNoDemo', mongodb, dir, remoteStore(env) !== undefined);
@@ -57,11 +61,12 @@ export const openSetUp = (
     if (stories) erpConnected = call('connectDemoErp', mongodb, master).catch(sayErpFailed);
     const isLate = await Promise.race([erpConnected.then(() => false), sleep(5_000, true, { ref: false })]);
     if (isLate) say("The demo ERP is still starting. Acme's dashboards show data as soon as it runs.");
-    return seeded;
+    return { ...seeded, demoLink: demoLinkOf(addresses, seeded) };
   };
 
   return {
     hooks: {
+      build: ensureBuilds,
       becomePrimary: (...args) => call('becomePrimary', ...args),
       pingStore: (uri) => call('pingStore', uri),
       prepare: async ({ mongodb }, temporal) => {

@@ -2,6 +2,7 @@
  * The steps of `up` that need the store, Temporal's client or the demo. They run in this short-lived process, because the
  * supervisor would keep their 130 MB of modules for as long as the stack runs.
  */
+import { flushCompileCache } from 'node:module';
 import { becomePrimary } from '@perennial/store/local/replica-set';
 import type { DemoErp } from './demo/erp.ts';
 import { seedMailGateway } from './demo/mail.ts';
@@ -40,3 +41,5 @@ export type SetUpSteps = typeof steps;
 
 const supervisor = exchangeCalls<SupervisorCalls>(process, steps);
 process.once('disconnect', () => process.exit());
+// Node writes the cache at exit, but this process is killed.
+flushCompileCache();

@@ -35,12 +35,14 @@ import { consoleProxyEnv, type NodeProcess, serviceEnv, serviceSpec } from './se
 import { setDataAside } from './set-aside.ts';
 
 export type StackHooks = Pick<MongodOptions, 'becomePrimary'> & {
+  /** Runs while the databases start. */
+  build?: (signal: AbortSignal) => Promise<void>;
   /** Throws when a remote store does not answer. */
   pingStore?: (uri: string) => Promise<void>;
   /** Creates search attributes and indexes, before the services start. */
   prepare?: (addresses: Addresses, temporal: RemoteTemporal) => Promise<void>;
   /** Runs once the services are ready. */
-  seed?: (addresses: Addresses) => Promise<Demo | undefined>;
+  seed?: (addresses: Addresses & StackDetails) => Promise<Demo | undefined>;
 };
 
 export type StackOptions = {
@@ -185,8 +187,11 @@ export const runStack = async (options: StackOptions): Promise<Stack> => {
       ...(localStore ? [localStore] : []),
       ...(options.compact ? [] : viewers),
     ].map(family.add);
-    await Promise.all(started.map((child) => awaitReady(child, signal)));
-    await hooks.prepare?.(addresses, temporal ?? temporalOf(addresses));
+    const prepare = async (): Promise<void> => {
+      await Promise.all(started.map((child) => awaitReady(child, signal)));
+      await hooks.prepare?.(addresses, temporal ?? temporalOf(addresses));
+    };
+    await Promise.all([prepare(), hooks.build?.(signal)]);
     signal.throwIfAborted();
     // With the folder's key file beside a given key, the services would encrypt with the folder's.
     const givenKey = options.serviceEnv?.PERENNIAL_MASTER_KEY || env.PERENNIAL_MASTER_KEY;

@@ -2,7 +2,7 @@
 import type { StackDetails } from './given.ts';
 import type { PublicUrls } from './given-settings.ts';
 import { defaultDataDir, installed } from './here.ts';
-import type { Ready } from './ready.ts';
+import { type Ready, readyFile } from './ready.ts';
 import { redact } from './redact.ts';
 
 export const say = (line: string): void => {
@@ -40,17 +40,11 @@ const rows = (r: Ready & StackDetails, dir: string): [string, string][] => {
 /** Chinese characters take two columns. */
 const width = (text: string) => [...text].reduce((n, c) => n + ((c.codePointAt(0) ?? 0) > 0x2e80 ? 2 : 1), 0);
 
-const addressTable = (r: Ready, dir: string): string => {
-  const wide = Math.max(...rows(r, dir).map(([label]) => width(label)));
-  return rows(r, dir)
+const table = (lines: [string, string][]): string => {
+  const wide = Math.max(...lines.map(([label]) => width(label)));
+  return lines
     .map(([label, value]) => `  ${label}${' '.repeat(wide - width(label))}   ${redact(value)}`)
     .join('\n');
-};
-
-/** Passwords are in the file alone: the terminal's lines are kept and shown around. */
-const signIn = ({ people = {} }: { people?: Partial<Ready['people']> }): string => {
-  const known = Object.entries(people).map(([role, one]) => `    ${role.padEnd(24)}${one.email}`);
-  return `  登录 Sign in (password and TOTP secret: \`people\` of ready.json):\n${known.join('\n')}\n`;
 };
 
 /** Only the vendor's staff can read there. */
@@ -60,12 +54,8 @@ const inTemporalUi = (r: Ready): string =>
     : `  查看工作流数据 Read payloads in Temporal UI: sign in at ${r.intake}/sign-in as agent, lead, engineer or project manager, in the same browser
 `;
 
-const demoSteps = (r: Ready, key: string): string => `
-  创建工单 Open a ticket:
-    curl -s ${r.intake}/v1/tickets -H 'Authorization: Bearer ${key}' -H 'Content-Type: application/json' \\
-      -d '{"title":"拣货单为空","description":"WMS 拣货单没有数据","module":"inventory","site":"acme-shanghai","impact":"site","urgency":"critical","requester":{"name":"Li Wei"}}'
-    npx perennial ticket open --help
-${r.people ? signIn(r) : ''}`;
+/** Passwords are in the file alone: the terminal's lines are kept and shown around. */
+const demoLogins = '\n  演示账号 Demo logins: `people` and `keys` of ready.json in the data folder\n';
 
 const firstSteps = (data: string): string => `
   创建服务商和首位管理员 Create your vendor and its first administrator, once:
@@ -75,10 +65,21 @@ const firstSteps = (data: string): string => `
 /** Addresses and next steps. Shows no secret of the user's settings. */
 export const summary = (ready: Ready & StackDetails, dir: string): string => {
   const data = dir === defaultDataDir(process.cwd()) ? '' : ` --data ${dir}`;
+  const stop = `Ctrl-C, or ${installed || data ? `perennial down${data}` : 'npm stop'}`;
+  if (ready.demoLink) {
+    const others = table([
+      ['接口文档 API docs', `${ready.intake}/docs`],
+      ['Temporal UI', ready.public?.temporalUi ?? (ready.temporalUi || '-')],
+      ['邮件 Mail', ready.mailUi || ready.smtp],
+      ['其他 More', readyFile(dir)],
+      ['停止 Stop', stop],
+    ]);
+    return `${others}\n\n  打开演示 Open the demo:\n  ${ready.demoLink}\n`;
+  }
   return [
-    `${addressTable(ready, dir)}\n`,
-    ready.keys ? demoSteps(ready, ready.keys.customer) : firstSteps(data),
+    `${table(rows(ready, dir))}\n`,
+    ready.keys ? demoLogins : firstSteps(data),
     inTemporalUi({ ...ready, ...ready.public }),
-    `  停止 Stop:  Ctrl-C, or ${installed || data ? `perennial down${data}` : 'npm stop'}\n`,
+    `  停止 Stop:  ${stop}\n`,
   ].join('');
 };

@@ -5,16 +5,18 @@ import { closeSync, mkdirSync, openSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { stopDemoErp } from './demo/erp.ts';
+import { startTour } from './demo/tour.ts';
 import { type Environment, inherited, remoteTemporal } from './env.ts';
 import { givenIn } from './given.ts';
 import { entryPoint, toolsRoot } from './here.ts';
+import { localServices } from './local-services.ts';
 import { argumentsOf, OptionError, type StartOptions } from './options.ts';
 import { StartFailure } from './process/await-ready.ts';
 import { holder } from './process/claim.ts';
 import { compactEnv } from './process/shared.ts';
 import { logTail } from './process/supervised.ts';
 import { readReady } from './ready.ts';
-import { nodeEnv, services } from './services.ts';
+import { nodeEnv } from './services.ts';
 import { openSetUp } from './set-up-hooks.ts';
 import { AlreadyRunning, runStack } from './stack.ts';
 import { failWith, say, summary } from './talk.ts';
@@ -45,19 +47,21 @@ const runInForeground = async (options: UpOptions, env: Environment, signal: Abo
     ...(options.portBase === undefined ? {} : { portBase: options.portBase }),
     fresh: options.fresh,
     mail: true,
-    services,
+    ...localServices(options, env),
     compact: true,
     detached: true,
     log: say,
     signal,
     hooks,
   }).finally(close);
+  const stopTour = stack.ready.people && startTour(options, stack.ready, say);
   say(`\n${summary(stack.ready, dir)}\nPerennial is up`);
   // The timer keeps the process alive even while no child happens to run.
   while (!signal.aborted) await sleep(1 << 30, undefined, { signal }).catch(() => undefined);
   say('stopping');
   await stopDemoErp();
   await stack.stop();
+  await stopTour?.();
   say('stopped');
 };
 

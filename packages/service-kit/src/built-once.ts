@@ -1,6 +1,6 @@
 /** Caches slow build results under `node_modules`, keyed by a hash of their sources. */
 import { createHash, randomUUID } from 'node:crypto';
-import { globSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
@@ -9,7 +9,8 @@ export const hashOfSources = async (root: string, patterns: readonly string[]): 
   const hash = createHash('sha256');
   for (const file of [...new Set(globSync([...patterns, 'package-lock.json'], { cwd: root }))].sort()) {
     hash.update(`${file}\0`);
-    hash.update(await readFile(join(root, file)));
+    // Thousands of small files: asynchronous reads would take several times as long.
+    hash.update(readFileSync(join(root, file)));
     hash.update('\0');
   }
   return hash.digest('hex');

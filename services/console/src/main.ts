@@ -18,7 +18,7 @@ import { observed } from './observed.ts';
 
 const { port, host, links, upstream, proxies, tracing } = readEnv(environment);
 if (tracing) await startTracing('console', tracing, createLogger('console', 'warn'));
-await ensureBuilt();
+if (!process.argv.includes('--prebuilt')) await ensureBuilt();
 const app = await createConsole({ links, upstream, folder: built, proxySecret: proxies?.secret });
 // The console shows the secret to the services; it does not accept it from its own clients.
 const fetch = withClientAddress(observed(app).fetch, { networks: proxies?.networks ?? [] });

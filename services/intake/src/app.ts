@@ -6,6 +6,7 @@ import { addSealMetrics } from '@perennial/features/audit/api/seal-metrics';
 import { fromTemporalUi, temporalUiOrigins } from '@perennial/features/codec/api/cors';
 import { inboundEmailPath } from '@perennial/features/email/api';
 import { signInRoutes } from '@perennial/features/identity/api';
+import { demoRoutes } from '@perennial/features/identity/api/demo/routes';
 import type { AuthRoutes } from '@perennial/features/identity/api/routes/auth-routes';
 import { noticingBadKeys } from '@perennial/features/key/api/refused-key';
 import { accountRoutes } from '@perennial/features/people/api';
@@ -20,7 +21,7 @@ import { guard } from '@perennial/service-kit/may-guard';
 import { limitAddresses, limitCallers, limitRefused } from '@perennial/service-kit/rate-limit';
 import { refusalNotes } from '@perennial/service-kit/refusals';
 import { provideVersions } from '@perennial/service-kit/versions';
-import { pageRoutes } from './pages/routes.ts';
+import { demoPageRoute, pageRoutes } from './pages/routes.ts';
 import { widgetRoutes } from './pages/widget.ts';
 import { addOutboxMetrics } from './relay/metrics.ts';
 
@@ -31,12 +32,14 @@ const routes: Routes[] = [widgetRoutes, ...featureRoutes];
 export type IntakeOptions = IntakeDeps & {
   /** Dependencies that `/readyz` reports, but that are not needed to open tickets. */
   softChecks?: Record<string, Check>;
+  /** The data folder of a local stack that may have the demo. */
+  demoDir?: string | undefined;
 };
 
 /** A plan that spells out 2,000 tables has megabytes. */
 const planPaths = ['/v1/migrations', '/v1/migrations/check', '/edit-plan'];
 
-export const createIntake = ({ softChecks = {}, ...deps }: IntakeOptions): App => {
+export const createIntake = ({ softChecks = {}, demoDir, ...deps }: IntakeOptions): App => {
   const { store, logger, now, urls } = deps;
   const onRefused = refusalNotes({ record: store.securityEvents.record, now, logger });
   const { app, metrics } = createApp({
@@ -97,7 +100,9 @@ export const createIntake = ({ softChecks = {}, ...deps }: IntakeOptions): App =
   app.use('/auth/*', limitAddresses());
   app.use('/agents/*', limitRefused());
   agentMessageRoute(app, { ...deps, noteRefusal: onRefused });
-  if (identity) for (const add of authRoutes) add(app, { ...deps, identity, noteRefusal: onRefused });
+  const demo = demoDir === undefined ? [] : [demoRoutes(demoDir), demoPageRoute];
+  if (identity)
+    for (const add of [...authRoutes, ...demo]) add(app, { ...deps, identity, noteRefusal: onRefused });
   for (const add of routes) add(app, deps);
   requireDeclared(app);
   return app;

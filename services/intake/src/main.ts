@@ -49,6 +49,8 @@ import { startRow } from './relay/start-row.ts';
 import { temporalCheck } from './temporal-check.ts';
 
 const env = readSettings();
+// Only `perennial up` passes it.
+const demoDir = process.argv[2] === '--demo' ? process.argv[3] : undefined;
 setOutboundProxy(env);
 setPollPause(env);
 const logger = createLogger('intake', env.LOG_LEVEL);
@@ -166,7 +168,7 @@ const deps: IntakeOptions = {
   workers: () => listWorkers({ connection, namespace }),
   softChecks: { temporal: temporalCheck({ connection, namespace }) },
 };
-const app = createIntake(deps);
+const app = createIntake({ ...deps, demoDir });
 const moduleLoops = intakeWork.flatMap((work) => work.startLoop?.(deps) ?? []);
 const inbound = poll({
   work: () => drainInbound(deps),

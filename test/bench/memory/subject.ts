@@ -29,7 +29,7 @@ const measure =
     const env = { ...environment, XDG_CACHE_HOME: dir };
     const cli = (...args: string[]) => node([join(rootOf(), program), ...args, '--data', dir], env);
     try {
-      await cli('up', flag, '--detach', '--port-base', `${await randomBase()}`);
+      await cli('up', flag, '--no-runs', '--detach', '--port-base', `${await randomBase()}`);
       const pids = readReady(dir)?.pids;
       if (!pids?.supervisor) throw new Error('the stack did not start');
       await wait(settleMs);

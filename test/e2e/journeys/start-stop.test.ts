@@ -38,7 +38,7 @@ const npm = (script: string, ...args: string[]): Npm => {
 };
 
 const start = async (): Promise<Npm & { ready: Ready }> => {
-  const run = npm('start', '--port-base', `${base}`, ...sized(['--no-stories'], []));
+  const run = npm('start', '--port-base', `${base}`, ...sized(['--no-stories'], ['--no-runs']));
   starts.push(run.child);
   await vi.waitFor(
     () => {
@@ -92,6 +92,16 @@ test('start, look, start again, stop; then once more with the same data, ended b
   const { intake, notification, reporting, worker } = first.ready;
   for (const service of [intake, notification, reporting, worker])
     expect((await fetch(`${service}/readyz`)).status, service).toBe(200);
+  expect(first.output()).toContain(`${first.ready.demoLink}\n\nPerennial is up`);
+  expect(first.output()).toContain('migrations and upgrades are not running: it was started with --no-');
+  const signedIn = await fetch(`${first.ready.console}/auth/demo/sign-in/agent`, {
+    method: 'POST',
+    headers: {
+      'Origin': first.ready.console,
+      'Cookie': `perennial_demo=${first.ready.demoLink?.split('#')[1]}`,
+    },
+  });
+  expect(signedIn.status).toBe(200);
   const { pids } = first.ready;
   // The server knows of a worker once that has asked for work.
   await vi.waitFor(async () => {

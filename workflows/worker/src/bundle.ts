@@ -1,12 +1,13 @@
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { builtOnce } from '@perennial/service-kit/built-once';
-import { failureConverterPath } from '@perennial/temporal/codec/data-converter';
-import { bundleWorkflowCode, DefaultLogger } from '@temporalio/worker';
 
 const root = fileURLToPath(new URL('../../../', import.meta.url));
 
-const bundle = (): Promise<{ code: string }> => {
+const bundle = async (): Promise<{ code: string }> => {
+  // On demand, so that `prebuild.ts` ends quickly when the bundle is current.
+  const { failureConverterPath } = await import('@perennial/temporal/codec/data-converter');
+  const { bundleWorkflowCode, DefaultLogger } = await import('@temporalio/worker');
   // Resolved here, because the installed package loads this module and does not have these sources.
   const workflowsPath = fileURLToPath(import.meta.resolve('@perennial/definitions/workflows'));
   const interceptorsPath = fileURLToPath(

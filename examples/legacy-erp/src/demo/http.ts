@@ -30,7 +30,7 @@ export type Call = <T extends z.ZodType>(
 const tries = 40;
 const pauseMs = 500;
 
-const callAs =
+export const callAs =
   (base: string, token: string): Call =>
   async (method, path, shape, body) => {
     const yaml = typeof body === 'string';
@@ -122,7 +122,7 @@ export const sign = async (
 };
 
 /** The run tells of an approval as soon as it asks for it; its own workflow writes it down a moment later. */
-export const isThere = async ({ call }: Session, approval: string): Promise<boolean> => {
+export const isThere = async ({ call }: Pick<Session, 'call'>, approval: string): Promise<boolean> => {
   try {
     await call('GET', `/v1/approvals/${approval}`, z.unknown());
     return true;

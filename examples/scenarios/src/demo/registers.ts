@@ -3,7 +3,7 @@ import type { Session } from '@perennial/legacy-erp/demo/http';
 import { z } from 'zod';
 import { type DemoPlace, settingOf, stagingId } from './sites.ts';
 
-const customers = ['demo-north', 'demo-south'] as const;
+export const customers = ['demo-north', 'demo-south'] as const;
 const days = ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'];
 
 const levels = (['P1', 'P2', 'P3'] as const).map((level, i) => [
@@ -25,30 +25,33 @@ export const contractOf = (customer: string, year: number) => ({
   changeNotice: { feature: '1s', emergency: '1s' },
 });
 
-const targetOf = ({ id, site, hasAgent }: DemoPlace) =>
+/** Where the worker finds a site's connection string. */
+type Source = 'env' | 'secret';
+
+const targetOf = ({ id, site, hasAgent }: DemoPlace, from: Source) =>
   hasAgent
     ? { kind: 'agent', id }
     : {
         kind: 'script',
         folder: site.place.at(),
-        env: { ERP_DATABASE_URL: `env:${settingOf(id)}`, ERP_PORT: String(site.port) },
+        env: { ERP_DATABASE_URL: `${from}:${settingOf(id)}`, ERP_PORT: String(site.port) },
         facts: './erp facts',
       };
 
-const rowOf = (place: DemoPlace, i: number) => ({
+export const rowOf = (place: DemoPlace, i: number, from: Source) => ({
   id: place.id,
   name: place.id,
   customer: customers[i % customers.length],
   url: `http://127.0.0.1:${place.site.port}`,
-  connection: `env:${settingOf(place.id)}`,
+  connection: `${from}:${settingOf(place.id)}`,
   ring: 'general',
   staging: place.id === stagingId,
   installed: [{ product: 'demo-erp', version: '1.0.0' }],
   maintenance: { weekly: [{ days, from: '00:00', to: '24:00' }] },
-  target: targetOf(place),
+  target: targetOf(place, from),
 });
 
-const release = {
+export const release = {
   product: 'demo-erp',
   version: '1.3.0',
   kind: 'feature',
@@ -72,6 +75,9 @@ export const enterAll = async ({ call }: Session, places: readonly DemoPlace[]):
   );
   for (const id of customers)
     await call('POST', '/v1/contracts', anything, contractOf(id, new Date().getUTCFullYear()));
-  await put('sites', places.map(rowOf));
+  await put(
+    'sites',
+    places.map((place, i) => rowOf(place, i, 'env')),
+  );
   await call('POST', '/v1/releases', anything, release);
 };

@@ -1,6 +1,6 @@
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { globSync } from 'node:fs';
+import { existsSync, globSync } from 'node:fs';
 import { chown, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
@@ -26,7 +26,6 @@ const account = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : undefi
 const runIn = (home: string) => ({ ...account, cwd: home, env: { LC_ALL: 'C.UTF-8' } });
 
 const initialise = async (postgres: string, home: string): Promise<void> => {
-  if (account) await chown(home, account.uid, account.gid);
   await writeFile(join(home, 'password'), password);
   const login = ['--username=site', '--auth=password', '--pwfile=password'];
   const args = ['--pgdata=data', '--encoding=UTF8', '--no-sync', ...login];
@@ -58,14 +57,27 @@ const end = async (server: ChildProcess, signal: NodeJS.Signals): Promise<void> 
   if (server.kill(signal)) await once(server, 'exit');
 };
 
-const startOn = async (port: number, flags: readonly string[], program?: string): Promise<TestPostgres> => {
+/** Unlike `rename`, it crosses file systems and keeps the owner. */
+const move = (from: string, to: string) => promisify(execFile)('mv', [from, to]);
+
+const startOn = async (
+  port: number,
+  flags: readonly string[],
+  program?: string,
+  kept?: string,
+): Promise<TestPostgres> => {
   const postgres = program ?? (await ensureProgram('postgres'));
   const home = await mkdtemp(join(tmpdir(), 'perennial-pg-'));
-  const remove = () => rm(home, { recursive: true, force: true });
+  if (account) await chown(home, account.uid, account.gid);
+  const data = join(home, 'data');
+  const remove = async (): Promise<void> => {
+    if (kept && existsSync(data)) await move(data, kept);
+    await rm(home, { recursive: true, force: true });
+  };
   const settings = ['listen_addresses=127.0.0.1', 'unix_socket_directories=', 'fsync=off'];
   const args = ['-D', 'data', '-p', `${port}`, ...settings.flatMap((one) => ['-c', one]), ...flags];
   const start = () => launch(postgres, home, args);
-  let server = await initialise(postgres, home)
+  let server = await (kept && existsSync(kept) ? move(kept, data) : initialise(postgres, home))
     .then(start)
     .catch(async (error: unknown) => {
       await remove();
@@ -96,6 +108,16 @@ const startOn = async (port: number, flags: readonly string[], program?: string)
  */
 export const startPostgres = (flags: readonly string[] = [], program?: string): Promise<TestPostgres> =>
   onFreePort((port) => startOn(port, flags, program));
+
+/**
+ * A server whose files wait in the folder `kept` while it is stopped. It runs in a temporary folder all the same, because
+ * `nobody` may be unable to enter that one.
+ */
+export const startKeptPostgres = (
+  kept: string,
+  port: number,
+  flags: readonly string[],
+): Promise<TestPostgres> => startOn(port, flags, undefined, kept);
 
 /** The folder of the newest PostgreSQL that the system has installed. */
 export const systemPostgres: string | undefined = globSync('/usr/lib/postgresql/*/bin/postgres')

@@ -27,7 +27,11 @@ const shareProcess = (host: ChildSpec, guests: ChildSpec[]): ChildSpec => {
       ...all.map((spec) => JSON.stringify(programOf(spec))),
     ],
     readyWithinMs: all.reduce((sum, spec) => sum + spec.readyWithinMs, 0),
-    ready: async () => (await Promise.all(all.map((spec) => spec.ready()))).every(Boolean),
+    // They start in order, so asking the last one first leaves the others undisturbed until then.
+    ready: async () => {
+      for (const spec of all.toReversed()) if (!(await spec.ready())) return false;
+      return true;
+    },
   };
 };
 

@@ -81,6 +81,7 @@ export type PeopleWorld = {
 export const openPeople = async (
   allow: readonly string[] = [],
   masterKey: Uint8Array = randomBytes(32),
+  demoDir?: string,
 ): Promise<PeopleWorld> => {
   const clock = { now: Date.now() };
   const now = () => clock.now;
@@ -110,6 +111,7 @@ export const openPeople = async (
       urls: { self, namespace: 'default', temporalUi },
       wake: () => {},
       webhookAllow: allow,
+      demoDir,
     }),
   );
   const ask: PeopleWorld['ask'] = async (method, path, { body, token, cookies, origin, namespace } = {}) => {

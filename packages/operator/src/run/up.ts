@@ -11,6 +11,7 @@ export type UpFlags = {
   portBase?: string;
   demo?: boolean;
   stories: boolean;
+  runs?: boolean;
   fresh?: boolean;
   detach?: boolean;
 };
@@ -38,7 +39,7 @@ export const upCommand = async (
   for (const fault of faults) say(fault);
   if (faults.length > 0) return 2;
   const dir = resolve(cwd, flags.data || environment.PERENNIAL_DATA || defaultDataDir(cwd));
-  const { demo, stories, detach, fresh = false } = flags;
-  await up({ dir, portBase, demo, stories, detach, fresh }, environment);
+  const { demo, stories, runs, detach, fresh = false } = flags;
+  await up({ dir, portBase, demo, stories, runs, detach, fresh }, environment);
   return Number(process.exitCode ?? 0);
 };

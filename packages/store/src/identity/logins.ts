@@ -150,6 +150,7 @@ export const loginRepository = ({ rows, transact, now }: StoreContext): LoginRep
           : { cause, action: 'login.unlocked', set: { failures: 0 }, unset: ['lockedUntil'], reason },
       );
     },
+    lastTotpStep: async (account) => (await rows.logins.findOne({ _id: account }))?.totpStep ?? 0,
     async claimTotp(account, step, requestId) {
       // Set anew at every run: the transaction may be repeated.
       let claimed = false;

@@ -51,6 +51,8 @@ export interface LoginRepository {
   succeeded(account: string): Promise<void>;
   /** Ends a lockout early and clears the count of failures. */
   unlock(cause: Cause, account: string, reason: string): Promise<void>;
+  /** The step of the newest code that was used, or 0. */
+  lastTotpStep(account: string): Promise<number>;
   /** False where a code of this step or of a later one was used before. `step`: Unix time / 30 s. */
   claimTotp(account: string, step: number, requestId: string): Promise<boolean>;
   /** Puts on record what was changed behind this port, at once afterwards: secrets live with the sign-in library. */

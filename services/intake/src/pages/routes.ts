@@ -13,8 +13,9 @@ const pages = { '/sign-in': 'sign-in', '/accept': 'accept', '/auth/step-up/:no':
 /** Nothing but our own files, and requests to ourselves. */
 export const pagePolicy = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'";
 
-export const pageRoutes: AuthRoutes = (app, { identity }) => {
-  for (const [path, name] of Object.entries(pages)) {
+const pageRoute =
+  (path: string, name: string): AuthRoutes =>
+  (app, { identity }) => {
     declareRoute(app, 'get', path, {
       public: 'a page without data; what it asks for is judged where it asks',
     });
@@ -25,7 +26,12 @@ export const pageRoutes: AuthRoutes = (app, { identity }) => {
         'Vary': 'Accept-Language, Cookie',
       });
     });
-  }
+  };
+
+export const demoPageRoute: AuthRoutes = pageRoute('/sign-in/demo', 'demo');
+
+export const pageRoutes: AuthRoutes = (app, deps) => {
+  for (const [path, name] of Object.entries(pages)) pageRoute(path, name)(app, deps);
   for (const { name, type, text } of readAssets()) {
     const path = `/assets/${name}`;
     declareRoute(app, 'get', path, { public: 'the same files for everybody' });

@@ -23,6 +23,7 @@ export const addStack: AddCommands = (program, cli) => {
     .option('--demo')
     .option('--no-demo')
     .option('--no-stories')
+    .option('--no-runs')
     .option('--fresh')
     .option('--detach')
     .action(async (options) => {

@@ -2,11 +2,13 @@
  * Writes the dated history of a demo's contract year straight to the store. No route and no workflow can do this: they
  * take the time from the server.
  */
+
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { pendingApproval } from '@perennial/domain/approval/pending';
 import type { ApprovalRecord, Signed } from '@perennial/domain/approval/rules';
 import { dayMs } from '@perennial/domain/calendar/dates';
 import type { Contract } from '@perennial/domain/contract/rules';
+import { demoTenant } from '@perennial/domain/demo/rules';
 import { type Role, type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { Person } from '@perennial/domain/signature/rules';
 import { openStore } from '@perennial/features/open-store';
@@ -15,7 +17,7 @@ import { startOf } from '@perennial/store/contract/effective';
 import type { ApprovalDraft } from '@perennial/store/ports';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 
-export const demoTenant = 'demo-vendor';
+export { demoTenant };
 
 export type Past = {
   /** Its clock is `now`. */

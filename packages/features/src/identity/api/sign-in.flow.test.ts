@@ -54,6 +54,14 @@ test('before a second factor is enrolled the session does nothing else', async (
   expect(reply.json.detail).toContain('/auth/two-factor/enable');
 });
 
+test('enrolment needs the password', async () => {
+  await world.addLogin('unenrolled');
+  const body = { email: 'unenrolled@vendor.example', password };
+  const { token } = (await world.ask('POST', '/auth/sign-in/email', { body })).json;
+  const reply = await world.ask('POST', '/auth/two-factor/enable', { token, body: { password: 'not it' } });
+  expect(reply).toMatchObject({ status: 401, json: { code: 'auth.invalid' } });
+});
+
 test('a second enrolment on top of the first is refused', async () => {
   const { token } = await enrolled();
   const again = await world.ask('POST', '/auth/two-factor/enable', { token, body: { password } });

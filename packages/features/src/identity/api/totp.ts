@@ -1,7 +1,7 @@
 /** RFC 6238 with SHA-1, 6 digits and 30 s, as authenticator apps use it. */
 import { Secret, TOTP } from 'otpauth';
 
-const stepMs = 30_000;
+export const stepMs = 30_000;
 
 export const totpCode = (secret: string, timestamp: number): string =>
   TOTP.generate({ secret: Secret.fromUTF8(secret), timestamp });

@@ -10,6 +10,8 @@ export const account = {
   'account.lockedUntil': 'Locked after too many failed attempts. Try again after {time}.',
   'account.factorRequired': 'This link needs a code from your authenticator app, or a passkey.',
   'account.foreignPage': 'The page to open after sign-in must belong to this installation.',
+  'account.noDemo':
+    'Open the demo with the link that was printed at its start, on the same machine. It works only for the demo’s own people.',
   'account.linkExpired': 'This link was used or has expired. Ask an administrator for a new one.',
   'account.emailTakenSignIn': '{email} already has an account. Sign in with it.',
   'account.passwordFirst': 'Sign in with your email and password first: POST /auth/sign-in/email',

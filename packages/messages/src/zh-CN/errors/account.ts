@@ -12,6 +12,7 @@ export const account = {
   'account.lockedUntil': '失败次数过多，账号已锁定，请在 {time} 之后重试。',
   'account.factorRequired': '请输入身份验证器的验证码，或使用通行密钥。',
   'account.foreignPage': '登录后只能跳转到本系统的页面。',
+  'account.noDemo': '请在运行演示的电脑上打开启动时打印的链接。此功能仅适用于演示账号。',
   'account.linkExpired': '链接已使用或已过期，请联系管理员重新获取。',
   'account.emailTakenSignIn': '{email} 已有账号，请直接登录。',
   'account.passwordFirst': '请先使用邮箱和密码登录：POST /auth/sign-in/email',

@@ -32,6 +32,7 @@ import { Phone } from '../features/inbound/phone.tsx';
 import { useLocale, useT } from '../i18n/hooks.ts';
 import { chooseLang } from '../i18n/lang.ts';
 import logo from '../icon.svg';
+import { DemoTour } from '../parts/demo/slots.tsx';
 import { signOut } from './access-error.tsx';
 import { HolidayWarning } from './holiday-warning.tsx';
 import { useKeys } from './keys.ts';
@@ -217,6 +218,7 @@ export const Shell = () => {
       </AppShell.Navbar>
       {wall ? null : <div className={classes.sheet} />}
       <AppShell.Main id="content" tabIndex={-1}>
+        {wall ? null : <DemoTour />}
         {wall ? null : <AreaTabs />}
         {me.can('calendar.write') && !wall ? <HolidayWarning /> : null}
         <Outlet />

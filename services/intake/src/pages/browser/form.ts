@@ -1,4 +1,5 @@
 /** A form whose fault is read out, and that cannot be sent twice at once. */
+import { fillCredentials, isDemoVisitor } from './demo-help.ts';
 import { el } from './dom.ts';
 import { errorText, t } from './page.ts';
 
@@ -46,6 +47,9 @@ export const form = ({ fields, more = [], button, submit }: Options): HTMLFormEl
   const fault = el('p', { role: 'alert', class: 'fault' });
   const send = el('button', { type: 'submit' }, button);
   const made = el('form', {}, fault, ...fields.map(input), ...more, send);
+  const asksForBoth = ['password', 'code'].every((type) => fields.some((field) => field.type === type));
+  if (asksForBoth && isDemoVisitor())
+    send.before(action(t('demo.fill'), () => fillCredentials(made), 'plain'));
   made.addEventListener('submit', async (event) => {
     event.preventDefault();
     fault.textContent = '';

@@ -55,7 +55,7 @@ export const errorText = (e: unknown): string => {
   return t('failed');
 };
 
-const consoleUrl = (): string =>
+export const consoleUrl = (): string =>
   document.querySelector<HTMLMetaElement>('meta[name=console-url]')?.content ?? '/';
 
 /** Only to pages of this site or of the console. */

@@ -1,5 +1,6 @@
 /** Signing in: password and code, or a passkey; then back to where somebody came from. */
 
+import { isDemoVisitor } from './demo-help.ts';
 import { el } from './dom.ts';
 import { enrolTotp, offerPasskey } from './enrol.ts';
 import { forgotForm } from './forgot.ts';
@@ -112,6 +113,13 @@ const signInForm = (): void =>
       ...(hasPasskeys()
         ? [el('p', { class: 'or' }, t('or')), action(t('usePasskey'), withPasskey, 'plain')]
         : []),
+      isDemoVisitor()
+        ? el(
+            'p',
+            {},
+            el('a', { href: `/sign-in/demo${location.search}`, class: 'button plain' }, t('demo.choose')),
+          )
+        : undefined,
       ...vendor().providers.map(providerLink),
       action(t('forgot'), async () => forgotForm(next, signInForm), 'link'),
     ],

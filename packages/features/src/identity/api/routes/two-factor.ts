@@ -41,17 +41,18 @@ export const twoFactorRoutes: AuthRoutes = (app, deps) => {
       const { session } = await askingSession(c, deps);
       requireCodeFirst(session);
       return attempt(deps, session.account, async ({ account, tenant }) => {
-        if (!(await accounts.passwordFits(account, given.password))) {
-          const failed = await logins.failed(account, 'wrong-password', c.get('requestId'));
-          if (failed) refuseLocked(failed, now());
-          throw new DomainError('auth.invalid', msg('account.wrongPassword'));
-        }
         // The authenticator app lists the account under this name.
         const { name: issuer } = await store.identity.vendors.contact(tenant);
         const response = await forward(c, auth, 'as-asked', { ...given, issuer });
         if (response.ok) {
           const offered = offeredShape.parse(await response.json());
           return answerWith(response, { ...offered, qr: qrOf(offered.totpURI) });
+        }
+        // The library has checked the password, which is slow, so it is checked again only to explain a refusal.
+        if (!(await accounts.passwordFits(account, given.password))) {
+          const failed = await logins.failed(account, 'wrong-password', c.get('requestId'));
+          if (failed) refuseLocked(failed, now());
+          throw new DomainError('auth.invalid', msg('account.wrongPassword'));
         }
         throw new DomainError('identity.conflict', msg('account.alreadyEnrolled'));
       });

@@ -4,6 +4,7 @@ export const operate = {
   'up --port-base': 'port of the console; the other ports follow it (PORT; default: 4000)',
   'up --demo': 'add the demo data even to an external store or next to a real vendor',
   'up --no-demo': 'add no demo data',
+  'up --no-runs': 'add the demo data without its migrations and upgrades',
   'up --no-stories': 'add the demo data without its tickets',
   'up --fresh': 'start empty, and move the local data to a subfolder',
   'up --detach': 'keep running in the background',

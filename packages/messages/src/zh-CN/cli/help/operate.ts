@@ -7,6 +7,7 @@ export const operate = {
   'up --port-base': '控制台端口，其他端口依次排列（PORT；默认为 4000）',
   'up --demo': '即使使用外部数据库或已有真实服务商，也添加演示数据',
   'up --no-demo': '不添加演示数据',
+  'up --no-runs': '添加演示数据，但不运行迁移和升级',
   'up --no-stories': '添加演示数据，但不含工单',
   'up --fresh': '以空数据启动，原有本地数据移入子目录',
   'up --detach': '在后台运行',

@@ -21,6 +21,7 @@ import { useMutation } from '@tanstack/react-query';
 import { type KeyboardEvent, useId, useState } from 'react';
 import { type Kind, useEntries } from '../../api/directory.ts';
 import { useT } from '../../i18n/hooks.ts';
+import { DemoCredentials } from '../demo/slots.tsx';
 import { usePinyin } from '../pinyin.ts';
 import { type Choice, linesOf, type InputProps as Props } from './fields.ts';
 import { RowsInput } from './rows-input.tsx';
@@ -239,13 +240,16 @@ export const FieldInput = (props: Props) => {
   if (field.kind === 'password') return <PasswordInput autoComplete="current-password" {...common} />;
   if (field.kind === 'code')
     return (
-      <TextInput
-        inputMode="numeric"
-        autoComplete="one-time-code"
-        pattern="[0-9]{6}"
-        maxLength={6}
-        {...common}
-      />
+      <>
+        <TextInput
+          inputMode="numeric"
+          autoComplete="one-time-code"
+          pattern="[0-9]{6}"
+          maxLength={6}
+          {...common}
+        />
+        <DemoCredentials />
+      </>
     );
   if (field.kind === 'line') return <TextInput type="text" {...common} />;
   if (field.kind === 'secret') return <PasswordInput autoComplete="new-password" {...common} />;

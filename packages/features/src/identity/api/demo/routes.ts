@@ -1,0 +1,59 @@
+/** The local demo's shortcuts. Only `perennial up` adds them, so they are no part of the API. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { demoTenant, tourFile } from '@perennial/domain/demo/rules';
+import { roles } from '@perennial/domain/scope/rules';
+import type { AppEnv } from '@perennial/service-kit/app-env';
+import { declareRoute } from '@perennial/service-kit/may-declare';
+import type { Login } from '@perennial/store/identity/port';
+import type { Context } from 'hono';
+import { answerWith, openedToken } from '../forward.ts';
+import { refuseDeactivated } from '../refuse-deactivated.ts';
+import { askingSession } from '../routes/asker.ts';
+import type { AuthRoutes } from '../routes/auth-routes.ts';
+import { openSession } from '../routes/oidc-session.ts';
+import { stepMs, totpCode } from '../totp.ts';
+import { admitVisitor, type DemoPeople, noDemo, readDemoFile } from './admit.ts';
+
+type Handler = (c: Context<AppEnv>, people: DemoPeople) => Promise<Response>;
+
+/** `dir` is the local stack's data folder. */
+export const demoRoutes =
+  (dir: string): AuthRoutes =>
+  (app, deps) => {
+    const { store, identity, now } = deps;
+    const { logins } = store.identity;
+    const add = (method: 'get' | 'post', name: string, handle: Handler): void => {
+      const path = `/auth/demo/${name}`;
+      declareRoute(app, method, path, { public: 'needs the secret of the demo’s link, on loopback' });
+      app.on(method, path, (c) => handle(c, admitVisitor(c, dir, identity.origins)));
+    };
+    const requireDemoLogin = async (person: { email: string } | undefined): Promise<Login> => {
+      const login = person && (await logins.byEmail(person.email));
+      if (login?.tenant !== demoTenant) throw noDemo();
+      await refuseDeactivated(store, login);
+      return login;
+    };
+
+    add('get', 'tour', async (c) => c.json({ tour: readDemoFile(dir, tourFile) }));
+
+    add('post', 'sign-in/:role', async (c, people) => {
+      const role = roles.find((one) => one === c.req.param('role'));
+      const { account } = await requireDemoLogin(role && people[role]);
+      const response = await openSession(c, deps, { account, mfa: true });
+      return answerWith(response, { token: openedToken(response) });
+    });
+
+    // Stands in for the signer's memory and phone. The signature itself is checked as always.
+    add('post', 'credentials', async (c, people) => {
+      const { session } = await askingSession(c, deps);
+      const own = await logins.get(session.account);
+      const person = Object.values(people).find(({ email }) => email === own?.email);
+      const { account } = await requireDemoLogin(person);
+      const secret = await identity.accounts.totpSecret(account);
+      if (!person || secret === undefined) throw noDemo();
+      // Each code works once, and no earlier than one step before its time.
+      const step = Math.max(Math.floor(now() / stepMs), (await logins.lastTotpStep(account)) + 1);
+      await sleep(Math.max(0, (step - 1) * stepMs - now()));
+      return c.json({ password: person.password, totp: totpCode(secret, step * stepMs) });
+    });
+  };

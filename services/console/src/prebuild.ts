@@ -1,0 +1,4 @@
+/** Run by `npm start`. */
+import { ensureBuilt } from './build.ts';
+
+await ensureBuilt({ withBrotli: false });

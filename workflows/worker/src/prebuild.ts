@@ -1,0 +1,4 @@
+/** Run by `npm start`. */
+import { bundleWorkflows } from './bundle.ts';
+
+await bundleWorkflows();
