@@ -2,6 +2,7 @@
 
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
+import { nextCode } from '@perennial/devstack/demo/login';
 import { cliPath } from '@perennial/testkit/programs';
 import { startStack, type TestStack } from '@perennial/testkit/stack/start';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
@@ -143,7 +144,7 @@ test('a ticket goes from the portal to closure, becomes an article, and both are
   expect(faults).toEqual([]);
 }, 300_000);
 
-test('at an ordinary vendor, a customer’s owner accepts her invitation and answers a survey on her phone', async () => {
+test('at an ordinary vendor, a customer’s owner accepts her invitation, answers a survey and replaces her password on her phone', async () => {
   const browser = await openBrowser();
   onTestFinished(() => browser.close());
   const { call, customer, owner } = await openOrdinaryVendor(stack, browser);
@@ -164,5 +165,21 @@ test('at an ordinary vendor, a customer’s owner accepts her invitation and ans
   expect(invitations.filter(({ answer }: { answer?: object }) => answer)).toMatchObject([
     { person: 'ma-li', answer: { via: 'link', scores: { overall: 4 }, comment: '月底高峰时高峰处理得很快' } },
   ]);
+
+  await phone.goto('about:blank');
+  await phone.context().clearCookies({ name: /session/ });
+  await phone.goto(`${stack.ready.console}/tickets/new`);
+  await phone.getByRole('button', { name: '忘记密码' }).tap();
+  await phone.getByRole('banner').getByText('远航软件').waitFor();
+  await phone.getByLabel('邮箱').fill(owner.login.email);
+  await phone.getByRole('button', { name: '发送重置链接' }).tap();
+  await owner.follow('/accept?next=');
+  for (const name of ['password', 'again'])
+    await phone.locator(`[name=${name}]`).fill('seven quiet lanterns');
+  await phone.getByRole('button', { name: '继续' }).tap();
+  await phone.getByLabel('六位验证码').fill(await nextCode(owner.login));
+  await phone.getByRole('button', { name: '确认' }).tap();
+  await phone.getByRole('link', { name: '登录' }).tap();
+  await phone.waitForURL(/sign-in\?next=.*tickets%2Fnew/);
   expect(owner.faults).toEqual([]);
 }, 300_000);

@@ -37,21 +37,14 @@ export const demoApi = ({ intake, keys, demoLink }: Ready) => {
     await call('POST', '/auth/sign-out', z.unknown(), {});
   };
 
-  const signMissing = async (no: string, roles: readonly Role[]): Promise<void> => {
+  /** Safe to repeat. */
+  const sign = async (no: string, roles: readonly Role[]): Promise<void> => {
     while (!(await isThere({ call: lead }, no))) await sleep(500);
     const path = `/v1/approvals/${no}`;
     for (const role of roles) {
       const { state, signatures } = await lead('GET', path, approvalShape);
       if (state === 'pending' && !signatures.some((one) => one.role === role)) await signAs(role, path);
     }
-  };
-
-  let previous: Promise<void> = Promise.resolve();
-  /** Safe to repeat. One at a time, because two signatures of one person would get the same code. */
-  const sign = (no: string, roles: readonly Role[]): Promise<void> => {
-    const work = () => signMissing(no, roles);
-    previous = previous.then(work, work);
-    return previous;
   };
 
   return { engineer, lead, sign };

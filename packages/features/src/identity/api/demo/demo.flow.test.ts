@@ -59,9 +59,10 @@ test('one request signs in, and each set of credentials signs once', async () =>
     });
   const credentials = async () => (await visit('POST credentials', { token })).json();
   const first = await credentials();
+  const ofOtherSession = visit('POST credentials');
   expect(await stepUp(first)).toMatchObject({ ok: true });
   expect(await stepUp(first)).toMatchObject({ reason: 'replayed-totp' });
-  expect(await stepUp(await credentials())).toMatchObject({ ok: true });
+  expect(await stepUp(await (await ofOtherSession).json())).toMatchObject({ ok: true });
 });
 
 test.each([

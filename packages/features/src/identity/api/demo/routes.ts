@@ -1,5 +1,4 @@
 /** The local demo's shortcuts. Only `perennial up` adds them, so they are no part of the API. */
-import { setTimeout as sleep } from 'node:timers/promises';
 import { demoTenant, tourFile } from '@perennial/domain/demo/rules';
 import { roles } from '@perennial/domain/scope/rules';
 import type { AppEnv } from '@perennial/service-kit/app-env';
@@ -11,8 +10,8 @@ import { refuseDeactivated } from '../refuse-deactivated.ts';
 import { askingSession } from '../routes/asker.ts';
 import type { AuthRoutes } from '../routes/auth-routes.ts';
 import { openSession } from '../routes/oidc-session.ts';
-import { stepMs, totpCode } from '../totp.ts';
 import { admitVisitor, type DemoPeople, noDemo, readDemoFile } from './admit.ts';
+import { codeDispenser } from './codes.ts';
 
 type Handler = (c: Context<AppEnv>, people: DemoPeople) => Promise<Response>;
 
@@ -20,7 +19,8 @@ type Handler = (c: Context<AppEnv>, people: DemoPeople) => Promise<Response>;
 export const demoRoutes =
   (dir: string): AuthRoutes =>
   (app, deps) => {
-    const { store, identity, now } = deps;
+    const { store, identity } = deps;
+    const nextCode = codeDispenser(deps);
     const { logins } = store.identity;
     const add = (method: 'get' | 'post', name: string, handle: Handler): void => {
       const path = `/auth/demo/${name}`;
@@ -51,9 +51,6 @@ export const demoRoutes =
       const { account } = await requireDemoLogin(person);
       const secret = await identity.accounts.totpSecret(account);
       if (!person || secret === undefined) throw noDemo();
-      // Each code works once, and no earlier than one step before its time.
-      const step = Math.max(Math.floor(now() / stepMs), (await logins.lastTotpStep(account)) + 1);
-      await sleep(Math.max(0, (step - 1) * stepMs - now()));
-      return c.json({ password: person.password, totp: totpCode(secret, step * stepMs) });
+      return c.json({ password: person.password, totp: await nextCode(session, secret) });
     });
   };

@@ -13,15 +13,15 @@ export const Tour = () => {
   const { roles } = useMe();
   const tour = useTour();
   const [isHidden, setHidden] = useLocalStorage({ key: 'perennial-tour-hidden', defaultValue: false });
-  const [current, setCurrent] = useSessionStorage<TourStop | null>({
+  const [visited, setVisited] = useSessionStorage<TourStop | null>({
     key: 'perennial-tour-stop',
     defaultValue: null,
   });
   const visit = useMutation({
     mutationFn: async (stop: TourStop) => {
-      setCurrent(stop);
       const target = tour?.[stop];
       if (!target || 'problem' in target) return;
+      setVisited(stop);
       const role = tourRoles[stop];
       if (!roles.includes(role)) await callDemo('POST', `sign-in/${role}`);
       // A full load, because the cached data is the previous role's.
@@ -32,10 +32,12 @@ export const Tour = () => {
   });
   if (!tour) return null;
 
-  const hintOf = (stop: TourStop): string => {
-    const target = tour[stop];
-    if (!target) return d('preparing');
-    return 'problem' in target ? d('unavailable', target) : d(`${stop}.hint`);
+  const current = visited && roles.includes(tourRoles[visited]) ? visited : undefined;
+  const hint = (): string => {
+    const chosen = visit.variables && tour[visit.variables];
+    if (visit.variables && !chosen) return d('preparing');
+    if (chosen && 'problem' in chosen) return d('unavailable', chosen);
+    return d(current ? `${current}.hint` : 'intro');
   };
   const switchRole = (
     <Anchor href="/sign-in/demo" size="sm">
@@ -77,7 +79,7 @@ export const Tour = () => {
         </Group>
       </Group>
       <Text size="sm" mt={6} c={visit.error ? 'red' : 'dimmed'} role="status">
-        {visit.error?.message ?? (current ? hintOf(current) : d('intro'))}
+        {visit.error?.message ?? hint()}
       </Text>
     </Paper>
   );
