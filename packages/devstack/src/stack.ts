@@ -222,13 +222,14 @@ export const runStack = async (options: StackOptions): Promise<Stack> => {
     const deferred = specs.find(({ name }) => canDefer && name === 'copyWorker');
     const permanent = specs.filter((spec) => spec !== deferred);
     const running = (options.compact ? compacted(permanent, viewers) : permanent).map(family.add);
+    await Promise.all(running.map((child) => awaitReady(child, signal)));
+    const demo = (await unlessAborted(signal, hooks.seed?.(addresses))) ?? {};
+    // Last, so that an open migration does not slow down the start.
     if (deferred)
       stopOnDemand = runOnDemand(family, deferred, {
         isNeeded: () => hasOpenMigration(ports, addresses.namespace),
         log: options.log,
       });
-    await Promise.all(running.map((child) => awaitReady(child, signal)));
-    const demo = (await unlessAborted(signal, hooks.seed?.(addresses))) ?? {};
     const ready = (): Ready => ({ ...addresses, ...demo, pids: family.pids() });
     family.onChange(() => writeReady(place.dir, ready()));
     return { ready: ready(), pids: family.pids, stop };

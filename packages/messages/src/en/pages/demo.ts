@@ -14,7 +14,7 @@ export const demo = {
     'You are the customer’s owner. The data is loaded and verified, and QA has signed. Once you sign, the demo’s lead cuts over.',
   'rollback': 'Watch a site roll back',
   'rollback.hint':
-    'You are the lead. Sign this upgrade’s approval and return here: the second site fails its checks and rolls back by itself.',
+    'You are the lead. Sign this upgrade’s approval and choose this step again: the second site fails its checks and rolls back by itself.',
   'temporal': 'Follow it in Temporal UI',
   'temporal.hint':
     'The same upgrade as a workflow, in a new tab. Each wave and each site is a child workflow.',
