@@ -1,4 +1,5 @@
 /** The summaries of work beyond an allowance, a recalculation, and a quarterly report. */
+
 import { summarize } from '@perennial/domain/approval/summary';
 import type { Contract } from '@perennial/domain/contract/rules';
 import type { Overdraw } from '@perennial/domain/entitlement/overdraw';
@@ -8,12 +9,16 @@ import type { Summary } from '@perennial/domain/signature/rules';
 import { contractSummaryMessages } from '@perennial/messages/contract-summary';
 import { label } from '@perennial/messages/labels';
 import { amountText } from '@perennial/messages/money';
-import { contractName, periodText, unitsText } from './words.ts';
+import { periodText } from '../period.ts';
+import { contractName, unitsText } from './words.ts';
 
 export const overdrawSummary = ({ service, period, unit, units }: Overdraw): Summary =>
   summarize(contractSummaryMessages, (t, common, locale) => ({
     title: t('overdraw.title', { service: label(locale, 'service', service) }),
-    request: t('overdraw.request', { period: periodText(period), units: unitsText(unit, units, locale) }),
+    request: t('overdraw.request', {
+      period: periodText(period, locale),
+      units: unitsText(unit, units, locale),
+    }),
     changes: [t('overdraw.changes')],
     money: [common('noMoney')],
     time: [t('overdraw.time')],
@@ -35,7 +40,7 @@ export const recalculationSummary = (
       changes: lines.map(({ kind, period, before, after }) =>
         t('recalculation.line', {
           kind,
-          period: periodText(period),
+          period: periodText(period, locale),
           before: money(before),
           after: money(after),
         }),
@@ -54,7 +59,7 @@ export const quarterSummary = ({ contract, period, corrects, breaches, credits }
     title: t('quarter.title', {
       kind: corrects ? 'correction' : 'report',
       contract: contractName(contract, locale),
-      period: periodText(period.name),
+      period: periodText(period.name, locale),
     }),
     request: t('quarter.request'),
     changes: [t('quarter.breaches', { count: breaches.length })],

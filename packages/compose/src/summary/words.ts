@@ -1,4 +1,5 @@
 /** Names, times and costs as summaries word them. */
+
 import type { ApprovalPolicy } from '@perennial/domain/approval/rules';
 import { dayMs, hourMs } from '@perennial/domain/calendar/dates';
 import { type Entitlement, type Metering, priceOf } from '@perennial/domain/entitlement/rules';
@@ -6,6 +7,7 @@ import { amountText } from '@perennial/messages/money';
 import { runSummaryMessages } from '@perennial/messages/run-summary';
 import { summaryMessages } from '@perennial/messages/summary';
 import type { Locale } from '@perennial/messages/translate';
+import { contractTitle, type Titled } from '../contract-title.ts';
 import { formatInstant } from '../format.ts';
 
 export const listOf = (items: readonly string[], locale: Locale): string =>
@@ -22,13 +24,8 @@ export const timeText = (at: number, timeZone: string, locale: Locale): string =
   return locale === 'en' ? text : text.replace(' (UTC+08:00)', '');
 };
 
-export const periodText = (name: string): string => name.replace('..', ' – ');
-
-export const contractName = (
-  { title, titleZh }: { title?: string | undefined; titleZh?: string | undefined },
-  locale: Locale,
-): string =>
-  (locale === 'en' ? (title ?? titleZh) : (titleZh ?? title)) ?? summaryMessages(locale)('contract');
+export const contractName = (contract: Titled, locale: Locale): string =>
+  contractTitle(contract, locale) ?? summaryMessages(locale)('contract');
 
 export const startWithin = ({ validForMs }: ApprovalPolicy, locale: Locale): string =>
   validForMs === undefined

@@ -98,6 +98,8 @@ export const seedDemo = async (target: DemoTarget): Promise<Demo> => {
     const now = (known ? before.since : undefined) ?? Date.now();
     const sites = await seedRegisters(store, target.intake, now);
     await seedMonitors(store, scope, reason);
+    // The history's reports need an issuer.
+    if (target.history) await store.identity.vendors.giveName(scope, '青禾软件 Qinghe Software', reason);
     let begun: Begun = known
       ? { ...before, sites, since: now }
       : { keys: await createDemoKeys(store, now), sites, since: now };

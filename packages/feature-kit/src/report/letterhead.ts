@@ -1,8 +1,8 @@
+import { contractTitle } from '@perennial/compose/contract-title';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { layoutMessages } from '@perennial/messages/report-layout';
 import type { Locale } from '@perennial/messages/translate';
 import type { Issuer, Letterhead } from '@perennial/report-layout/page/model';
-import { contractTitle } from '@perennial/report-layout/quarterly-report/format';
 import { everyItem } from '@perennial/store/every-item';
 import type { PlatformStore } from '@perennial/store/ports';
 

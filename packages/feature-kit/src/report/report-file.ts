@@ -5,6 +5,7 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { type Locale, locales } from '@perennial/messages/translate';
 import type { Letterhead, PrintedDocument } from '@perennial/report-layout/page/model';
 import { documentPage } from '@perennial/report-layout/page/page';
+import { withSummaries } from '@perennial/report-layout/page/summaries';
 import type { Export, PlatformStore } from '@perennial/store/ports';
 import type { Context } from 'hono';
 import { z } from 'zod';
@@ -22,7 +23,10 @@ const types: Record<ReportFormat, string> = {
 /** Renders a page of HTML as PDF. */
 export type Print = (page: string) => Promise<Uint8Array<ArrayBuffer>>;
 
-export type FileDeps = { store: Pick<PlatformStore, 'exports'> & LetterheadStore; print: Print };
+export type FileDeps = {
+  store: Pick<PlatformStore, 'exports' | 'approvals'> & LetterheadStore;
+  print: Print;
+};
 
 export type ReportFile = {
   /** Canonical JSON, and its SHA-256. */
@@ -48,7 +52,8 @@ const bytesOf = async (
     { ...scope, customer: scope.customer ?? noted.customer },
     lang,
   );
-  const page = await documentPage(document(letterhead), { issuer: letterhead.issuer });
+  const printed = await withSummaries(document(letterhead), (no) => store.approvals.get(scope, no));
+  const page = await documentPage(printed, { issuer: letterhead.issuer });
   return format === 'html' ? encode(page) : print(page);
 };
 

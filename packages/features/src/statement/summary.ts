@@ -1,4 +1,3 @@
-import { contractName } from '@perennial/compose/summary/words';
 import { summarize } from '@perennial/domain/approval/summary';
 import type { Contract } from '@perennial/domain/contract/rules';
 import type { Summary } from '@perennial/domain/signature/rules';
@@ -18,7 +17,7 @@ export const statementSummary = (no: string, contract: Contract, statement: Stat
     const balance = { to: period.to, amount: money(Math.abs(closing)) };
     return {
       title: t('title', { no, ...period }),
-      request: t('request', { contract: contractName(contract, locale) }),
+      request: t('request', { from: contract.from }),
       changes: [
         common('labelled', { label: t('opening'), text: money(opening) }),
         ...lineKinds.map(

@@ -78,7 +78,15 @@ export type Block =
   | Figure;
 
 /** `together`: on one page where it fits. `appendix`: evidence, which follows all other sections. */
-export type Section = { title: string; lead?: string; together?: true; appendix?: true; blocks: Block[] };
+export type Section = {
+  title: string;
+  lead?: string;
+  together?: true;
+  appendix?: true;
+  blocks: Block[];
+  /** The numbers of the approvals that it shows. Their summaries are printed in the appendix. */
+  approvals?: string[];
+};
 
 /** The first page's answer to one of the reader's questions. */
 export type Answer = { title: string; lines: Cell[] };

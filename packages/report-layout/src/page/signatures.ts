@@ -84,6 +84,7 @@ export const signaturesSection = <Time>(
   const titles = [l('signedItem'), l('signedBy'), l('role'), ...ifMeanings(l('meaning')), l('signedAt')];
   return {
     title: l('signatures'),
+    approvals: items.flatMap(({ no, signatures }) => (no && signatures.length > 0 ? no : [])),
     blocks: [tableOr(l('noSignatures'), { columns: titles.map((title) => ({ title })), rows })],
   };
 };

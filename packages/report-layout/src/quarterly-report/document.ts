@@ -1,10 +1,12 @@
 import { preventionFacts } from '@perennial/compose/quarterly-report/prevention';
+import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import type { MetricId } from '@perennial/domain/metrics/rules';
 import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import { signerMessages } from '@perennial/messages/signers';
 import type { Locale } from '@perennial/messages/translate';
 import type { PrintedDocument, Section } from '../page/model.ts';
+import { signaturesSection, signedItemOf } from '../page/signatures.ts';
 import { concessionSections } from './concessions.ts';
 import { correctionSection } from './correction.ts';
 import type { EarlierPeriod } from './earlier.ts';
@@ -77,6 +79,8 @@ export type Printing = {
   /** Epoch ms; absent for an interim report. */
   sealedAt?: number;
   previous?: EarlierPeriod | undefined;
+  /** Its review, once that is requested. */
+  approval?: ApprovalRecord | undefined;
 };
 
 const statusOf = (
@@ -93,7 +97,7 @@ const statusOf = (
 /** The same input gives the same document, byte for byte. */
 export const quarterlyDocument = (
   report: QuarterlyReport,
-  { hash, sealedAt, previous }: Printing,
+  { hash, sealedAt, previous, approval }: Printing,
   lang: Locale,
 ): PrintedDocument => {
   const { contract, period } = report;
@@ -132,7 +136,12 @@ export const quarterlyDocument = (
       (report.kept?.level ?? []).map(({ key, met, due }) => ({ label: key, met, due })),
       fmt,
     ),
-    sections: sections.flatMap((section) => section(report, fmt, previous) ?? []),
+    sections: [
+      ...sections.flatMap((section) => section(report, fmt, previous) ?? []),
+      ...(approval?.state === 'approved'
+        ? [signaturesSection([signedItemOf(fmt.t('title'), approval)], fmt)]
+        : []),
+    ],
     proof: {
       title: fmt.t('proof'),
       lead: fmt.t('proofLead'),

@@ -1,5 +1,6 @@
 /** Formats the values of a quarterly report in one language and in the contract's time zone. */
 
+import { contractTitle, type Titled } from '@perennial/compose/contract-title';
 import { formatDuration } from '@perennial/compose/duration';
 import { periodText } from '@perennial/compose/period';
 import { localAt } from '@perennial/domain/calendar/zone';
@@ -12,11 +13,6 @@ import { quarterlyMessages } from '@perennial/messages/quarterly-report';
 import { layoutMessages } from '@perennial/messages/report-layout';
 import type { Locale } from '@perennial/messages/translate';
 import { zoneName } from '@perennial/messages/zone';
-
-type Titled = { title?: string | undefined; titleZh?: string | undefined };
-
-export const contractTitle = ({ title, titleZh }: Titled, lang: Locale): string | undefined =>
-  lang === 'en' ? (title ?? titleZh) : (titleZh ?? title);
 
 /** `names`: as the registers had them when the report was made. */
 export const formatter = (lang: Locale, timeZone: string, names: QuarterNames = {}) => {

@@ -4,6 +4,7 @@ import mongoose from 'mongoose';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { collectionsOf } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
+import { sha256 } from '../core/hash.ts';
 import { type Transact, transactor } from '../core/transaction.ts';
 import { linkRepository } from './links.ts';
 
@@ -15,10 +16,10 @@ beforeAll(async () => {
 });
 afterAll(() => client.close());
 
-const aLink = () =>
+const aLink = (purpose = 'invitation') =>
   linkRepository(context).create(
     { tenant: freshName('north'), actor: systemActor, requestId: 'test' },
-    { person: 'li-wei', purpose: 'invitation', email: 'li@vendor.example', expiresAt: Date.now() + 60_000 },
+    { person: 'li-wei', purpose, email: 'li@vendor.example', expiresAt: Date.now() + 60_000 },
     { reason: 'joins the desk' },
   );
 
@@ -39,4 +40,10 @@ test('a commit that went unanswered and is tried again has used the link, and no
   expect(await links.use(secret, 'first')).toMatchObject({ person: 'li-wei' });
   const noted = await context.rows.audit.countDocuments({ stream: `link/${link.id}` });
   expect(noted).toBe(2);
+});
+
+test('an older release, which asks for no second factor, cannot find a recovery link', async () => {
+  const { secret } = await aLink('recovery');
+  expect(await context.rows.links.findOne({ _id: sha256(secret) })).toBeNull();
+  expect(await linkRepository(context).use(secret, 'first')).toMatchObject({ purpose: 'recovery' });
 });

@@ -25,7 +25,8 @@ export const quarterlyReport =
     if (!asked.success) throw invalid(faultsOf(asked.error));
     const { contract, period, lang } = asked.data;
     const found = await loadQuarterly(deps.store, c.var.scope, { contract, period });
-    const { text, hash, report, sealedAt } = found;
+    const { text, hash, report, sealedAt, review } = found;
+    const approval = review && (await deps.store.approvals.get(c.var.scope, review.approval));
     const [previous] =
       format === 'json' ? [] : await loadEarlier(deps.store, c.var.scope, { contract, period }, 1);
     const sealed = sealedAt === undefined ? {} : { sealedAt };
@@ -36,7 +37,7 @@ export const quarterlyReport =
         hash,
         format,
         lang,
-        document: () => quarterlyDocument(report, { hash, previous, ...sealed }, lang),
+        document: () => quarterlyDocument(report, { hash, previous, approval, ...sealed }, lang),
         noted: {
           what: 'quarterly-report',
           of: `${contract}.${period}`,

@@ -1,10 +1,10 @@
+import { contractTitle } from '@perennial/compose/contract-title';
 import type { Locale } from '@perennial/messages/translate';
 import type { PrintedDocument, Section } from '@perennial/report-layout/page/model';
 import { type SignedItem, signaturesSection } from '@perennial/report-layout/page/signatures';
 import { concessionSections } from '@perennial/report-layout/quarterly-report/concessions';
 import { correctionSection } from '@perennial/report-layout/quarterly-report/correction';
 import { feeSection } from '@perennial/report-layout/quarterly-report/fee';
-import { contractTitle } from '@perennial/report-layout/quarterly-report/format';
 import { attainmentChart, targetsIn } from '@perennial/report-layout/quarterly-report/summary';
 import type { AnnualReport, AnnualReview, Signer } from '../rules.ts';
 import { annualFormatter, type SectionOf } from './context.ts';

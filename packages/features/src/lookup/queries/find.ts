@@ -1,3 +1,4 @@
+import { contractTitle as titleOf } from '@perennial/compose/contract-title';
 import { may } from '@perennial/domain/access/policy';
 import type { Contract } from '@perennial/domain/contract/rules';
 import type { StoredRecord } from '@perennial/domain/record/define';
@@ -66,11 +67,8 @@ const findContracts = async ({ store, scope, locale }: Reading, query: LookupQue
   );
 };
 
-export const contractTitle = (
-  { title, titleZh }: Pick<Contract, 'title' | 'titleZh'>,
-  locale: Locale,
-): string =>
-  (locale === 'en' ? (title ?? titleZh) : (titleZh ?? title)) ?? lookupMessages(locale)('contract');
+export const contractTitle = (contract: Pick<Contract, 'title' | 'titleZh'>, locale: Locale): string =>
+  titleOf(contract, locale) ?? lookupMessages(locale)('contract');
 
 const findReleases = async ({ store, scope, locale }: Reading): Promise<Entry[]> =>
   (may(scope, 'release.read') ? await store.releases.list(scope) : []).map(({ product, version, title }) =>

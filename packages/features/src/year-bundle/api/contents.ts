@@ -1,9 +1,11 @@
 /** Lays a year out as files. `year.json` lists them all with their hashes. */
+
 import { hash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { extname } from 'node:path';
 import { vendorOf } from '@perennial/domain/scope/rules';
 import { documentPage } from '@perennial/report-layout/page/page';
+import { withSummaries } from '@perennial/report-layout/page/summaries';
 import { isDamaged } from '@perennial/store/attachment/content';
 import type { BundleFile } from '../../audit/bundle/tiles.ts';
 import type { StoredFile } from '../../audit/bundle/write.ts';
@@ -61,10 +63,9 @@ export const contentsOf = async (of: ExportedYear): Promise<Contents> => {
   for (const { item, path, page } of entries) {
     files.push(fileOf(path, item.text));
     if (!item.document) continue;
+    const printed = await withSummaries(item.document, (no) => store.approvals.get(scope, no));
     const logo = numerous.includes(item.folder) ? undefined : issuer.logo;
-    files.push(
-      fileOf(page, await documentPage(item.document, { embedFonts: false, issuer: { ...issuer, logo } })),
-    );
+    files.push(fileOf(page, await documentPage(printed, { embedFonts: false, issuer: { ...issuer, logo } })));
   }
   const attached = new Map(
     entries.flatMap(({ attachments }) => attachments.map(({ path, sha256 }) => [path, sha256] as const)),

@@ -31,8 +31,9 @@ const quarterly = async ({ store, scope, contract: { id }, year, lang }: Exporte
       year.from <= to &&
       (await store.quarterlyReports.read(scope, { contract: id, period }));
     if (!found || found.sealedAt === undefined) continue;
-    const { text, hash, report, sealedAt } = found;
-    const document = quarterlyDocument(report, { hash, sealedAt }, lang);
+    const { text, hash, report, sealedAt, review } = found;
+    const approval = review && (await store.approvals.get(scope, review.approval));
+    const document = quarterlyDocument(report, { hash, sealedAt, approval }, lang);
     items.push({
       folder,
       name: period,

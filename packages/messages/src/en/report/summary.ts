@@ -26,4 +26,7 @@ export const summary = {
   'cost.byTicket': 'Counted and charged under service request {no}.',
   'cost.perCustomer': 'Counted under each customer’s own contract.',
   'contract': 'the service contract',
+  'printed': 'What the signers read · {title}',
+  'item': 'Item',
+  'content': 'Content',
 } as const;

@@ -29,7 +29,7 @@ export const contractSummary = {
   'overdraw.time': '签署完成后，即可重新发起该项工作。',
   'overdraw.unchecked': '本批准不指定具体是哪一项工作。',
   'overdraw.refusal': '在有新的额度之前，该项工作不能开展。',
-  'quarter.title': '《{contract}》{period} 季度报告{kind, select, correction {（更正）} other {}}',
+  'quarter.title': '《{contract}》季度报告：{period}{kind, select, correction {（更正）} other {}}',
   'quarter.request': '确认已审阅此报告，同意发送给客户。',
   'quarter.breaches': '{count, plural, =0 {报告中没有 SLA 超时记录。} other {报告记录了 # 次 SLA 超时。}}',
   'quarter.corrects': '本报告取代此前已签署的版本，更正后的数字可能对客户不利。',

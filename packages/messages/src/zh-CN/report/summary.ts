@@ -27,4 +27,7 @@ export const summary = {
   'cost.byTicket': '额度和费用随服务请求 {no} 结算。',
   'cost.perCustomer': '按各客户的合同分别计入额度。',
   'contract': '年度服务合同',
+  'printed': '签署摘要 · {title}',
+  'item': '项目',
+  'content': '内容',
 } satisfies Translation<typeof en>;

@@ -23,6 +23,7 @@ import { type KeyboardEvent, useId, useState } from 'react';
 import { type Kind, useEntries } from '../../api/directory.ts';
 import { userZone } from '../../api/user-time.ts';
 import { useLocale, useT } from '../../i18n/hooks.ts';
+import { DemoCredentials } from '../demo/slots.tsx';
 import { usePinyin } from '../pinyin.ts';
 import { type Choice, linesOf, type InputProps as Props } from './fields.ts';
 import { RowsInput } from './rows-input.tsx';
@@ -241,13 +242,16 @@ export const FieldInput = (props: Props) => {
   if (field.kind === 'password') return <PasswordInput autoComplete="current-password" {...common} />;
   if (field.kind === 'code')
     return (
-      <TextInput
-        inputMode="numeric"
-        autoComplete="one-time-code"
-        pattern="[0-9]{6}"
-        maxLength={6}
-        {...common}
-      />
+      <>
+        <TextInput
+          inputMode="numeric"
+          autoComplete="one-time-code"
+          pattern="[0-9]{6}"
+          maxLength={6}
+          {...common}
+        />
+        <DemoCredentials />
+      </>
     );
   if (field.kind === 'line') return <TextInput type="text" {...common} />;
   if (field.kind === 'secret') return <PasswordInput autoComplete="new-password" {...common} />;
