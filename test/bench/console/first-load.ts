@@ -2,9 +2,12 @@ import { type Result, resultOf } from '@perennial/testkit/bench/statistics';
 import type { Part } from '../part.ts';
 import type { World } from './world.ts';
 
-/** Bytes of script, as they travel, until somebody who was never here sees the board. */
-export const firstLoad: Part<World> = async ({ desk, visits }, _reps, say): Promise<Result[]> => {
-  await visits.become('lead');
+/** Kilobytes of script, as they travel, until a first-time visitor sees the home page. */
+const scriptKb = async ({ desk, visits }: World, role: 'lead' | 'customer'): Promise<number> => {
+  await visits.become(role);
+  const session = await desk.page.context().newCDPSession(desk.page);
+  await session.send('Network.clearBrowserCache');
+  await session.detach();
   const sizes: Promise<number>[] = [];
   const note = (response: Awaited<ReturnType<typeof desk.page.waitForResponse>>): void => {
     if (new URL(response.url()).pathname.endsWith('.js'))
@@ -17,9 +20,17 @@ export const firstLoad: Part<World> = async ({ desk, visits }, _reps, say): Prom
   };
   desk.page.on('response', note);
   await visits.open('/');
-  await desk.page.getByRole('article').first().waitFor();
+  await (role === 'lead' ? desk.page.getByRole('article') : desk.page.getByText('Waiting for you'))
+    .first()
+    .waitFor();
   desk.page.off('response', note);
   const bytes = (await Promise.all(sizes)).reduce((sum, size) => sum + size, 0);
-  say(`first load: ${sizes.length} scripts`);
-  return [resultOf('first_load_script_kb', [bytes / 1_000], 'kB', { op: '<=', target: 250 })];
+  return bytes / 1_000;
 };
+
+const budget = { op: '<=', target: 250 } as const;
+
+export const firstLoad: Part<World> = async (world): Promise<Result[]> => [
+  resultOf('portal_first_load_script_kb', [await scriptKb(world, 'customer')], 'kB', budget),
+  resultOf('first_load_script_kb', [await scriptKb(world, 'lead')], 'kB', budget),
+];
