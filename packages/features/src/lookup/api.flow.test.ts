@@ -26,6 +26,27 @@ test('staff find customers, sites and people by a part of the name; customers do
   expect([await find('bo', 'acm'), await find('owen', 'Printed')]).toEqual([[], []]);
 });
 
+test('staff find a contact by name, email or phone in any format; customers do not', async () => {
+  const contacts = [
+    { name: '赵强', email: 'zhao@kangda.example', phone: '138-0013-0042' },
+    { name: '钱丽', phone: '021 5555 4201' },
+  ];
+  const customer = { id: 'kangda', name: '康达', locale: 'zh-CN', contacts };
+  await t.store.registers.put(t.world.scopeOf('lead'), 'customers', [customer], 'test');
+  for (const q of ['赵强', 'ZHAO@kangda', '13800130042', '+86 138 0013 0042', '0042']) {
+    expect(await hits('ann', q), q).toMatchObject([{ title: '赵强', link: '/customers/kangda' }]);
+    expect(await hits('owen', q), q).toEqual([]);
+  }
+});
+
+test('a check list is found by its number, but not by another customer', async () => {
+  const site = { id: 'acme-shanghai', customer: 'acme' };
+  const { no } = await t.store.checkSets.propose(t.world.scopeOf('lead'), site, '{"checks":[]}');
+  for (const as of ['lei', 'owen'])
+    expect(await hits(as, no.toLowerCase())).toMatchObject([{ link: `/check-sets/${no}` }]);
+  expect([await find('bo', no), await find('bea', no)]).toEqual([[], []]);
+});
+
 test('the query is text, and a number may be typed in any case or width', async () => {
   const { no } = await t.create('ada', 'customizations', {
     site: 'acme-shanghai',

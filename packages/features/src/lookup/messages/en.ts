@@ -2,6 +2,8 @@ export const texts = {
   'customer': 'Customer',
   'site': 'Site',
   'person': 'Person',
+  'contact': 'Contact',
+  'check-set': 'Check list',
   'contract': 'Contract',
   'ticket': 'Ticket',
   'approval': 'Signature',

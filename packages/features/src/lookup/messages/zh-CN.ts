@@ -5,6 +5,8 @@ export const texts = {
   'customer': '客户',
   'site': '站点',
   'person': '人员',
+  'contact': '联系人',
+  'check-set': '检查清单',
   'contract': '合同',
   'ticket': '工单',
   'approval': '签署',

@@ -37,10 +37,11 @@ export const findRecords = async (
 const findNamed = async ({ store, scope, locale }: Reading, query: LookupQuery): Promise<Entry[]> => {
   const named = async (kind: PlatformKind, register: 'customers' | 'sites' | 'people') =>
     (await store.lookupReads.named(scope, register, query)).map((one) => platformEntry(kind, one, locale));
-  const [customers, sites, people] = await Promise.all([
+  const [customers, sites, people, contacts] = await Promise.all([
     named('customer', 'customers'),
     named('site', 'sites'),
     named('person', 'people'),
+    store.lookupReads.contacts(scope, query),
   ]);
   const withoutAccount = (person: Entry): Entry => ({
     ...person,
@@ -49,8 +50,18 @@ const findNamed = async ({ store, scope, locale }: Reading, query: LookupQuery):
   return [
     ...(may(scope, 'customer.read') ? [...customers, ...sites] : []),
     ...(may(scope, 'person.read') ? people : people.map(withoutAccount)),
+    ...contacts
+      .filter(
+        ({ title, customer }) => !people.some((one) => one.title === title && one.customer === customer),
+      )
+      .map((one) => ({ ...platformEntry('contact', { ...one, no: one.customer }, locale), no: one.no })),
   ];
 };
+
+const findCheckSets = async ({ store, scope, locale }: Reading, query: LookupQuery): Promise<Entry[]> =>
+  (await store.lookupReads.checkSets(scope, query)).map((one) =>
+    platformEntry('check-set', { ...one, title: lookupMessages(locale)('check-set') }, locale),
+  );
 
 const findContracts = async ({ store, scope, locale }: Reading, query: LookupQuery): Promise<Entry[]> => {
   const ids = await store.lookupReads.contracts(scope, query);
@@ -93,10 +104,11 @@ export const lookUp = async (reading: Reading, typed: string, limit: number): Pr
   // A Chinese input method may give a number in full-width characters. Titles keep their full-width punctuation.
   const text = /^[!-~]+$/.test(typed.normalize('NFKC')) ? typed.normalize('NFKC') : typed;
   const query = { text, limit: candidatesPerType };
-  const found = await Promise.all([
+  const [named, ...found] = await Promise.all([
     findNamed(reading, query),
     findContracts(reading, query),
     findRecords(reading, query).then((all) => all.sort(newestFirst)),
+    findCheckSets(reading, query),
     findReleases(reading),
     findNotice(reading, text),
     ...(reading.scope.customer === undefined
@@ -106,14 +118,11 @@ export const lookUp = async (reading: Reading, typed: string, limit: number): Pr
   const wanted = text.toLowerCase();
   const isExact = ({ no, title }: Entry): number =>
     Number([no, title].some((one) => one.toLowerCase() === wanted));
-  return (
-    found
-      .flat()
-      // A match in a title that the reader is not shown would reveal that title.
-      .filter(({ no, title }) => [no, title].some((one) => one.toLowerCase().includes(wanted)))
-      .sort((a, b) => isExact(b) - isExact(a))
-      .slice(0, limit)
-  );
+  // A match in a title that the reader is not shown would reveal that title.
+  const records = found
+    .flat()
+    .filter(({ no, title }) => [no, title].some((one) => one.toLowerCase().includes(wanted)));
+  return [...named, ...records].sort((a, b) => isExact(b) - isExact(a)).slice(0, limit);
 };
 
 export const newestFirst = (a: Entry, b: Entry): number => (b.openedAt ?? 0) - (a.openedAt ?? 0);

@@ -10,6 +10,8 @@ const pages: Record<PlatformKind, string> = {
   customer: '/customers/*',
   site: '/sites/*',
   person: '/admin?tab=people&person=*',
+  contact: '/customers/*',
+  'check-set': '/check-sets/*',
   contract: '/contracts/*',
   ticket: '/tickets/*',
   approval: '/approvals/*',

@@ -5,6 +5,7 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import type { StoreContext } from '@perennial/store/core/context';
 import { containing, type LookupQuery } from '@perennial/store/core/lookup';
 import { asIs, inPeriod, reach } from '@perennial/store/core/reach';
+import { contactFilter } from './contact-filter.ts';
 import type { Head } from './platform-entry.ts';
 
 export const numberedKinds = ['migration', 'upgrade', 'change', 'approval'] as const;
@@ -67,10 +68,47 @@ export const lookupReads = ({ rows }: StoreContext) => {
       { text, limit }: LookupQuery,
     ): Promise<Head[]> {
       if (!may(scope, 'register.read')) return [];
+      const matches = [containing(text, 'row', ['id', 'name'])];
+      if (register === 'people' && text && may(scope, 'customer.read')) matches.push(contactFilter(text));
       return rows.registers
-        .find({ tenant: scope.tenant, register, ...containing(text, 'row', ['id', 'name']) })
+        .find({ tenant: scope.tenant, register, $or: matches })
         .limit(limit)
         .project<Head>({ no: '$id', title: '$row.name', customer: '$row.customer' })
+        .toArray();
+    },
+
+    /** Contacts of customers and sites have no id, so `no` is their position in the row. */
+    async contacts(scope: Scope, { text, limit }: LookupQuery): Promise<(Head & { customer: string })[]> {
+      if (!text || !may(scope, 'register.read') || !may(scope, 'customer.read')) return [];
+      const filter = contactFilter(text);
+      return rows.registers
+        .aggregate<Head & { customer: string }>([
+          { $match: { tenant: scope.tenant, register: { $in: ['customers', 'sites'] }, ...filter } },
+          { $unwind: { path: '$row.contacts', includeArrayIndex: 'index' } },
+          { $match: filter },
+          { $limit: limit },
+          {
+            $project: {
+              no: { $concat: ['$register', '/', '$id', '/', { $toString: '$index' }] },
+              title: '$row.contacts.name',
+              customer: { $ifNull: ['$row.customer', '$id'] },
+            },
+          },
+        ])
+        .toArray();
+    },
+
+    async checkSets(scope: Scope, { text, limit }: LookupQuery): Promise<Omit<Head, 'title'>[]> {
+      if (!may(scope, 'check-set.read') || scope.period) return [];
+      const { tenant, customer } = scope;
+      return rows.checkSets
+        .find({
+          tenant,
+          ...(customer !== undefined && { 'set.customer': customer }),
+          ...containing(text, 'set', ['no']),
+        })
+        .limit(limit)
+        .project<Omit<Head, 'title'>>({ no: '$set.no', customer: '$set.customer', site: '$set.site' })
         .toArray();
     },
 
