@@ -21,6 +21,9 @@ export const upgradeJourneys = (its: Its): void => {
     };
     const start = page.getByRole('button', { name: 'Start upgrade' });
     await upload({ ...site.plan, risk: 'daring' });
+    await page.getByRole('button', { name: /^Risk/ }).click();
+    await page.locator('[data-field=risk] :focus').waitFor();
+    await page.getByText('YAML (advanced)').click();
     await page.getByRole('button', { name: /^Line \d+$/ }).waitFor();
     await expect.poll(() => start.isDisabled()).toBe(true);
     await upload(site.plan);

@@ -250,6 +250,7 @@ export const delivery = {
   'plan.level.error': 'Error',
   'plan.level.warning': 'Warning',
   'plan.level.info': 'Note',
+  'plan.showInYaml': 'Show in YAML',
   'plan.line': 'Line {line}',
   'plan.earliest': 'Earliest start: {time}',
   'plan.rows': 'Rows (estimated)',

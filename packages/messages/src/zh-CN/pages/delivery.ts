@@ -240,6 +240,7 @@ export const delivery = {
   'plan.level.error': '错误',
   'plan.level.warning': '警告',
   'plan.level.info': '提示',
+  'plan.showInYaml': '在 YAML 中查看',
   'plan.line': '第 {line} 行',
   'plan.earliest': '最早开始时间：{time}',
   'plan.rows': '预计行数',

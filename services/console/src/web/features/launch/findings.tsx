@@ -8,8 +8,11 @@ import { useExplain } from '../../i18n/explain.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { useDuration } from '../../parts/duration.ts';
 import { Facts } from '../../parts/facts.tsx';
+import type { EditorHandle } from '../../parts/form/document-editor.tsx';
+import { placeAt } from '../../parts/form/places.ts';
 import { useInstant } from '../../parts/instant.tsx';
 import { useNumber } from '../../parts/number.ts';
+import { FieldLink, FindingText } from './finding-text.tsx';
 
 const colors = { error: 'red', warning: 'orange', info: 'gray' };
 
@@ -25,13 +28,31 @@ export type Finding = {
 
 const maxShown = 100;
 
-export const Findings = ({
-  findings,
-  onLine,
-}: {
-  findings: readonly Finding[];
-  onLine: (line: number) => void;
-}) => {
+/** Links to the finding's field, or to its line if the form does not show it. */
+const Location = ({ finding, editor }: { finding: Finding; editor: EditorHandle }) => {
+  const d = useMessages(deliveryMessages);
+  const { path, line, isSchemaError } = finding;
+  const place = placeAt(editor.places ?? [], path);
+  // The label of a list does not say which of its rows is invalid.
+  const needsPath = place ? isSchemaError && /\/\d+\//.test(path) : isSchemaError || line === undefined;
+  return (
+    <>
+      {place ? <FieldLink place={place} editor={editor} /> : null}
+      {place || line === undefined ? null : (
+        <Anchor component="button" type="button" size="xs" py={4} onClick={() => editor.showLine(line)}>
+          {editor.places ? d('plan.showInYaml') : d('plan.line', { line })}
+        </Anchor>
+      )}
+      {needsPath ? (
+        <Text size="xs" c="dimmed" translate="no">
+          {path}
+        </Text>
+      ) : null}
+    </>
+  );
+};
+
+export const Findings = ({ findings, editor }: { findings: readonly Finding[]; editor: EditorHandle }) => {
   const t = useT();
   const d = useMessages(deliveryMessages);
   const explain = useExplain();
@@ -41,27 +62,20 @@ export const Findings = ({
       {findings
         .toSorted((a, b) => rank(a) - rank(b))
         .slice(0, maxShown)
-        .map(({ level, path, message, remedy, line, isSchemaError }) => (
-          <Stack key={`${path} ${message}`} gap={2}>
+        .map((finding) => (
+          <Stack key={`${finding.path} ${finding.message}`} gap={2}>
             <Group gap="xs">
-              <Badge size="sm" variant="light" color={colors[level]}>
-                {d(`plan.level.${level}`)}
+              <Badge size="sm" variant="light" color={colors[finding.level]}>
+                {d(`plan.level.${finding.level}`)}
               </Badge>
-              {line === undefined ? null : (
-                <Anchor component="button" type="button" size="xs" py={4} onClick={() => onLine(line)}>
-                  {d('plan.line', { line })}
-                </Anchor>
-              )}
-              {line === undefined || isSchemaError ? (
-                <Text size="xs" c="dimmed" translate="no">
-                  {path}
-                </Text>
-              ) : null}
+              <Location finding={finding} editor={editor} />
             </Group>
-            <Text size="sm">{explain(message)}</Text>
-            {remedy ? (
+            <Text size="sm">
+              <FindingText text={explain(finding.message)} editor={editor} />
+            </Text>
+            {finding.remedy ? (
               <Text size="sm" c="dimmed">
-                {explain(remedy)}
+                <FindingText text={explain(finding.remedy)} editor={editor} />
               </Text>
             ) : null}
           </Stack>

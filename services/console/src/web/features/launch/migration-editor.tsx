@@ -122,7 +122,12 @@ export const MigrationEditor = ({
     ...(file.loadOnly ? [] : cutoverFields(t, p)),
   ];
   return (
-    <DocumentEditor {...props} label={p('plan.migration')} form={{ fieldsOf, toFile }}>
+    <DocumentEditor
+      {...props}
+      label={p('plan.migration')}
+      form={{ fieldsOf, toFile }}
+      childrenPlace={{ name: 'tables', label: p('mapping') }}
+    >
       {/* The tables of typed YAML can have any shape. */}
       <CatchBoundary getResetKey={() => props.value} errorComponent={Unreadable}>
         <TableList text={props.value} onChange={onMapped ?? props.onChange} />

@@ -7,7 +7,7 @@ import { planFormMessages } from '@perennial/messages/plan-form';
 import { IconDownload, IconUpload, IconWand } from '@tabler/icons-react';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
-import { useRef } from 'react';
+import { useState } from 'react';
 import { postForm, problemOf } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
@@ -59,7 +59,7 @@ const Launch = ({ kind }: { kind: Kind }) => {
     defaultValue: '',
     getInitialValueInEffect: false,
   });
-  const editor = useRef<EditorHandle>(null);
+  const [editor, setEditor] = useState<EditorHandle | null>(null);
   const checking = useMutation({ mutationFn: (text: string) => checkPlan(kind, text) });
   const adopt = (text: string): void => {
     setPlan(text);
@@ -88,7 +88,7 @@ const Launch = ({ kind }: { kind: Kind }) => {
       {p(`empty.${kind}`)}
     </Empty>
   );
-  const editing = { ref: editor, value: plan, onChange: setPlan, empty };
+  const editing = { ref: setEditor, value: plan, onChange: setPlan, empty };
   const start = async (body: object, idempotencyKey: string): Promise<string> => {
     // With the same key, a retry after a failed start finds the run that was already created.
     const { no } = await postForm(`/v1/${kind}s`, { body: { ...body, plan }, idempotencyKey });
@@ -177,8 +177,8 @@ const Launch = ({ kind }: { kind: Kind }) => {
                   {d(`plan.checkHint.${kind}`)}
                 </Text>
               )}
-              {result?.findings.length ? (
-                <Findings findings={result.findings} onLine={(line) => editor.current?.showLine(line)} />
+              {editor && result?.findings.length ? (
+                <Findings findings={result.findings} editor={editor} />
               ) : null}
             </Section>
             <Section title={d('plan.step3')}>

@@ -8,6 +8,7 @@ import { useMessages, useT } from '../../i18n/hooks.ts';
 import { changeDraft, type DocumentForm, openDraft } from './document-draft.ts';
 import { FieldGrid, unplacedFaults } from './field-grid.tsx';
 import { type Field, shownOf } from './fields.ts';
+import type { Place } from './places.ts';
 
 const lineHeight = 20;
 const sourceStyle = {
@@ -16,7 +17,12 @@ const sourceStyle = {
   lineHeight: `${lineHeight}px`,
 };
 
-export type EditorHandle = { showLine: (line: number) => void };
+export type EditorHandle = {
+  /** The form's visible fields. Undefined while no form is shown. */
+  places: readonly Place[] | undefined;
+  showField: (name: string) => void;
+  showLine: (line: number) => void;
+};
 
 export type EditorProps = {
   label: string;
@@ -62,27 +68,51 @@ const SectionLinks = ({ headings }: { headings: readonly Field[] }) => {
   );
 };
 
-/** `children` are shown above the fields. */
-export const DocumentEditor = (props: EditorProps & { form: DocumentForm; children?: ReactNode }) => {
-  const { label, value, onChange, faults = [], empty, ref, form, children } = props;
+/** `children` are shown above the fields, and `childrenPlace` says which part of the file they edit. */
+export const DocumentEditor = (
+  props: EditorProps & { form: DocumentForm; children?: ReactNode; childrenPlace?: Place },
+) => {
+  const { label, value, onChange, faults = [], empty, ref, form, children, childrenPlace } = props;
   const [t, s] = [useT(), useMessages(documentEditorMessages)];
   const [view, setView] = useState('form');
   const [draft, setDraft] = useState(() => openDraft(form, value));
   // The text was typed, uploaded or drafted since the form last wrote it.
   if (view === 'form' && draft.text !== value) setDraft(openDraft(form, value));
   const source = useRef<HTMLTextAreaElement>(null);
-  useImperativeHandle(ref, () => ({
-    showLine: (line) => {
-      flushSync(() => setView('yaml'));
-      const lines = source.current?.value.split('\n') ?? [];
-      const start = lines.slice(0, line - 1).reduce((sum, text) => sum + text.length + 1, 0);
-      source.current?.focus();
-      source.current?.setSelectionRange(start, start + (lines[line - 1]?.length ?? 0));
-      source.current?.scrollTo({ top: (line - 6) * lineHeight, left: 0 });
-    },
-  }));
+  const root = useRef<HTMLDivElement>(null);
   const shown = view === 'form' && 'values' in draft ? draft : undefined;
   const fields = shown ? form.fieldsOf(shown.file) : [];
+  const places = shown && [
+    ...(childrenPlace ? [childrenPlace] : []),
+    ...shownOf(fields, shown.values).filter(({ kind }) => !['heading', 'note'].includes(kind)),
+  ];
+  const placesKey = places?.map((place) => `${place.name} ${place.label}`).join();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the parent keeps the handle in state, so it must change only with the places
+  useImperativeHandle(
+    ref,
+    () => ({
+      places,
+      showField: (name) => {
+        // A column of a list may have the same name.
+        const field = root.current?.querySelector(`[data-field="${name}"]:not([data-field] *)`);
+        field?.scrollIntoView({ block: 'center' });
+        field
+          ?.querySelector<HTMLElement>(
+            'input:not([type=hidden]), textarea, select, button:not([tabindex="-1"])',
+          )
+          ?.focus();
+      },
+      showLine: (line) => {
+        flushSync(() => setView('yaml'));
+        const lines = source.current?.value.split('\n') ?? [];
+        const start = lines.slice(0, line - 1).reduce((sum, text) => sum + text.length + 1, 0);
+        source.current?.focus();
+        source.current?.setSelectionRange(start, start + (lines[line - 1]?.length ?? 0));
+        source.current?.scrollTo({ top: (line - 6) * lineHeight, left: 0 });
+      },
+    }),
+    [placesKey],
+  );
   const elsewhere = unplacedFaults(fields, shown?.values ?? {}, faults);
 
   const content = (): ReactNode => {
@@ -114,14 +144,18 @@ export const DocumentEditor = (props: EditorProps & { form: DocumentForm; childr
     return (
       <>
         <SectionLinks headings={shownOf(fields, shown.values).filter(({ kind }) => kind === 'heading')} />
-        {children}
+        {children ? (
+          <Stack gap="sm" data-field={childrenPlace?.name}>
+            {children}
+          </Stack>
+        ) : null}
         <FieldGrid fields={fields} values={shown.values} faults={faults} onChange={change} />
       </>
     );
   };
 
   return (
-    <Stack gap="sm">
+    <Stack ref={root} gap="sm">
       <SegmentedControl
         size="xs"
         w="fit-content"

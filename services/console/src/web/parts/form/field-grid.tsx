@@ -37,6 +37,7 @@ export const FieldGrid = ({ fields, values, faults, onChange }: Props) => {
       {shown.map((field) => (
         <Box
           key={field.name}
+          data-field={field.name}
           className={classes.cell}
           style={{ gridColumn: field.quarter ? undefined : field.half ? 'span 2' : '1 / -1' }}
         >
