@@ -37,6 +37,8 @@ export const connectByAgent = async (world: World): Promise<void> => {
   const request = page.waitForRequest((one) => one.url().endsWith('/v1/agents') && one.method() === 'POST');
   await button(form, '登记站点代理').click();
   expect((await request).postData()).not.toContain('password');
+  await form.getByText('node perennial-site-agent.mjs agent.json').waitFor();
+  await form.getByRole('link', { name: '将代理设为开机自启的服务' }).waitFor();
   const [download] = await Promise.all([page.waitForEvent('download'), button(form, '下载配置文件').click()]);
   const file = join(erp.home, 'agent.json');
   await download.saveAs(file);
@@ -69,6 +71,7 @@ export const connectDirectly = async (world: World): Promise<void> => {
   await page.getByRole('link', { name: '接入 ERP' }).first().click();
   const form = await openForm(page, '直接连接');
   await pick(form, '执行方式', '脚本');
+  await form.getByText('留空则在本系统的服务器上执行').waitFor();
   await fillIn(form, {
     'ERP 访问地址': erp.url,
     工作目录: erp.folderOf('staging'),

@@ -1,3 +1,5 @@
+import { errorText } from '@perennial/messages/coded-error';
+import { localize } from '@perennial/messages/localize';
 import { expect, test } from 'vitest';
 import { noDeps } from '../testing/deps.ts';
 import { openTarget, targetHostOf } from './open-target.ts';
@@ -21,6 +23,7 @@ test.each(['/srv/erp', '/srv/erp/1', '/srv/staging'])(
 test.each(['/srv', '/srv/erp2', '/etc'])('%s is not', async (folder) => {
   const opened = openTarget({ kind: 'compose', project: 'erp', folder }, host);
   await expect(opened).rejects.toThrow('PERENNIAL_SITE_FOLDERS');
+  expect(localize(await opened.catch(errorText), 'zh-CN')).toContain('请填写 SSH 主机');
 });
 
 test('a missing secret is reported before anything runs', async () => {

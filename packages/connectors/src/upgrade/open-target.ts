@@ -2,6 +2,8 @@
 import type { SecretName } from '@perennial/domain/migration/plan/rules';
 import { allowedAt } from '@perennial/domain/net/allow';
 import type { ScriptHost, TargetRef } from '@perennial/domain/upgrade/target/rules';
+import { CodedError } from '@perennial/messages/coded-error';
+import { msg } from '@perennial/messages/message';
 import type { ConnectorDeps, ConnectorHost } from '../ports.ts';
 import type { AgentBox } from './agent/port.ts';
 import { agentTarget } from './agent/target.ts';
@@ -34,9 +36,7 @@ const isSecretName = (value: string): value is SecretName => /^(secret|env):/.te
 export const shellOf = async ({ ssh, folder }: ScriptHost, host: TargetHost): Promise<Shell> => {
   if (ssh) return sshShell({ ...ssh, key: await host.resolveSecret(ssh.key), allow: host.allow });
   if (host.folders.some((open) => folder === open || folder.startsWith(`${open}/`))) return localShell();
-  throw new Error(
-    `${folder} of this machine is not open to the site; name it in PERENNIAL_SITE_FOLDERS, or say by ssh where it lies`,
-  );
+  throw new CodedError(msg('site.folderNotAllowed', { folder }));
 };
 
 const openJournal = async (ref: ScriptHost, host: TargetHost, more: Record<string, string> = {}) => {
@@ -60,7 +60,7 @@ export const openTarget = async (ref: TargetRef, host: TargetHost): Promise<Upgr
         ...(ref.file === undefined ? {} : { COMPOSE_FILE: ref.file }),
       });
     case 'agent':
-      if (!host.agentBox) throw new Error(`this process does not speak to agents such as ${ref.id}`);
+      if (!host.agentBox) throw new CodedError(msg('site.agentUnreachable', { id: ref.id }));
       return agentTarget(host.agentBox(ref.id));
   }
 };

@@ -5,6 +5,9 @@ export const site = {
   'site.noShell': 'Cannot start a shell: {detail}',
   'site.shellKilled': 'The shell was ended by {signal}.',
   'site.hostKeyChanged': 'The {kind} key of the host differs from the pinned key.',
+  'site.folderNotAllowed':
+    'The site has no SSH host, and may not use {folder} on Perennial’s own server. Enter its SSH host, or ask the operator to add the folder to PERENNIAL_SITE_FOLDERS.',
+  'site.agentUnreachable': 'This process cannot reach site agent {id}.',
   'site.connectionLost': 'The connection was lost, or the shell ended.',
   'site.shellRefused': 'Cannot open a shell on {host}.',
   'site.versionUnknown':

@@ -276,6 +276,8 @@ export const setup = {
   'sites.agentId': 'Site agent ID',
   'sites.project': 'Compose project',
   'sites.folder': 'Working folder',
+  'sites.sshHostHint':
+    'If empty, scripts run on Perennial’s own server. Its operator must first allow the folder in PERENNIAL_SITE_FOLDERS.',
   'sites.sshHost': 'SSH host',
   'sites.sshPort': 'SSH port',
   'sites.sshUser': 'SSH user',

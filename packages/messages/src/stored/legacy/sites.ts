@@ -4,6 +4,10 @@ export const sites: readonly (readonly [english: string, chinese: string])[] = [
   ['the connection was lost, or the shell ended', '连接中断，或 shell 已退出'],
   ['the connection was closed', '连接已关闭'],
   ['{}: the connection was closed', '{}：连接已关闭'],
+  [
+    '{} of this machine is not open to the site; name it in PERENNIAL_SITE_FOLDERS, or say by ssh where it lies',
+    '站点无权使用本系统服务器上的目录 {}。请填写 SSH 主机，或请运维人员将该目录加入 PERENNIAL_SITE_FOLDERS',
+  ],
   ['{} opens no shell', '{} 无法打开 shell'],
   ['{}: the host shows another {} key than the one that is pinned', '{}：主机出示的 {} 公钥与登记的公钥不同'],
   ['{} is at work at {}: it has to end there first', '{} 正在 {} 进行升级：须先在该站点结束'],

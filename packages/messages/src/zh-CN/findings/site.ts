@@ -8,6 +8,9 @@ export const site = {
   'site.noShell': '无法启动 shell：{detail}',
   'site.shellKilled': 'shell 被 {signal} 终止。',
   'site.hostKeyChanged': '主机的 {kind} 公钥与登记的不一致。',
+  'site.folderNotAllowed':
+    '站点未填写 SSH 主机，也无权使用本系统服务器上的目录 {folder}。请填写 SSH 主机，或请运维人员将该目录加入 PERENNIAL_SITE_FOLDERS。',
+  'site.agentUnreachable': '当前进程无法连接站点代理 {id}。',
   'site.connectionLost': '连接中断，或 shell 已退出。',
   'site.shellRefused': '无法在 {host} 上打开 shell。',
   'site.versionUnknown':

@@ -270,6 +270,7 @@ export const setup = {
   'sites.agentId': '站点代理编号',
   'sites.project': 'Compose 项目',
   'sites.folder': '工作目录',
+  'sites.sshHostHint': '留空则在本系统的服务器上执行，须先请运维人员将该目录加入 PERENNIAL_SITE_FOLDERS。',
   'sites.sshHost': 'SSH 主机',
   'sites.sshPort': 'SSH 端口',
   'sites.sshUser': 'SSH 用户',

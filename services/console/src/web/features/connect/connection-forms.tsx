@@ -1,9 +1,10 @@
 /** The two ways to reach a site: through its agent, or directly. */
-import { Button, type ButtonProps, Code, Group, Stack, Text } from '@mantine/core';
+import { Anchor, Button, type ButtonProps, Code, Group, List, Stack, Text } from '@mantine/core';
 import { absentEtag } from '@perennial/domain/version/rules';
 import type { ConnectTranslate } from '@perennial/messages/connect';
 import { useState } from 'react';
 import { api, fetchEtag, postForm } from '../../api/client.ts';
+import { useLocale } from '../../i18n/hooks.ts';
 import { download } from '../../parts/download.ts';
 import { bind, type Json, setAt, valueAt } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
@@ -14,6 +15,8 @@ import { freeId, useRegisterContext } from '../register/index.ts';
 import { type SiteProps, useConnectT, useSiteEditor } from './step.tsx';
 
 const configFile = 'agent.json';
+const programFile = 'perennial-site-agent.mjs';
+const installAnchors = { 'en': 'the-site-agent', 'zh-CN': '站点代理' };
 
 const databaseField = (c: ConnectTranslate, role: 'owner' | 'reader', optional: boolean): Field => ({
   kind: 'secret',
@@ -36,6 +39,7 @@ const variablesField = (c: ConnectTranslate, name: string): Field => ({
 
 const AgentFile = ({ config, onDone }: { config: Json; onDone: () => void }) => {
   const [c, { s }] = [useConnectT(), useRegisterContext()];
+  const locale = useLocale();
   const [isSaved, setSaved] = useState(false);
   const save = (): void => {
     download(configFile, JSON.stringify(config, null, 2), 'application/json');
@@ -46,7 +50,16 @@ const AgentFile = ({ config, onDone }: { config: Json; onDone: () => void }) => 
       <Text size="sm" role="status">
         {c('configOnce')}
       </Text>
-      <Code block>{`perennial-site-agent ${configFile}`}</Code>
+      <List type="ordered" size="sm" spacing="xs">
+        <List.Item>{c('install.get', { program: programFile })}</List.Item>
+        <List.Item>{c('install.copy')}</List.Item>
+        <List.Item>{c('install.start')}</List.Item>
+      </List>
+      <Code block>{`chmod 600 ${configFile}\nnode ${programFile} ${configFile}`}</Code>
+      {/* In a new tab, because leaving this page would lose the key. */}
+      <Anchor href={`/manual/operate/deployment-systemd#${installAnchors[locale]}`} target="_blank" size="sm">
+        {c('install.service')}
+      </Anchor>
       {config.databases ? (
         <Text size="sm">{c('configMigration', { suffix: `?agent=${config.id}` })}</Text>
       ) : null}

@@ -44,7 +44,15 @@ const upgradeFields = ({ t, s, locale }: Context): Field[] => [
     half,
     when: runsScripts,
   },
-  { kind: 'line', name: 'target.ssh.host', label: s('sites.sshHost'), optional, half, when: runsScripts },
+  {
+    kind: 'line',
+    name: 'target.ssh.host',
+    label: s('sites.sshHost'),
+    hint: s('sites.sshHostHint'),
+    optional,
+    half,
+    when: runsScripts,
+  },
   {
     kind: 'number',
     name: 'target.ssh.port',
