@@ -18,6 +18,7 @@ const sources = [
   'packages/{client,domain,feature-kit,compose,features,messages}/src/**/*.ts',
   'services/console/src/web/**/*.{ts,tsx,css,html,svg}',
   'services/console/src/build.ts',
+  'docs/**/*.{md,png}',
 ];
 
 /** The highest quality, 11, is much slower for little gain. */
@@ -26,11 +27,12 @@ const brotli = { params: { [constants.BROTLI_PARAM_QUALITY]: 10 } };
 /** Compresses at build time. Browsers accept Brotli only over HTTPS and on localhost, so gzip stays. */
 const compress = async (folder: string): Promise<void> => {
   for (const name of await readdir(folder))
-    if (/\.(js|css|svg)$/.test(name)) {
+    if (/\.(js|css|svg|md)$/.test(name)) {
       const file = join(folder, name);
       const bytes = await readFile(file);
       await writeFile(`${file}.gz`, gzipSync(bytes, { level: 9 }));
-      await writeFile(`${file}.br`, brotliCompressSync(bytes, brotli));
+      // Brotli would add seconds to the build for the manual's pages.
+      if (!name.endsWith('.md')) await writeFile(`${file}.br`, brotliCompressSync(bytes, brotli));
     }
 };
 

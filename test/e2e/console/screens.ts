@@ -106,6 +106,7 @@ export const screensOf = ({
       ...pages('/dashboards', ...['reports', 'metrics', 'mappings'].map((tab) => `/dashboards?tab=${tab}`)),
       adding('/dashboards?tab=mappings'),
       adding('/prevention?tab=assessments'),
+      ...pages('/manual/start/signing'),
       ...adminScreens,
       ...pages('/contract-years', `/contract-years/${year}`, '/problems', `/problems/${problem}`),
       above(`/contract-years/${year}`, '#content td button'),

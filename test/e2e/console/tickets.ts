@@ -4,6 +4,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { settleMs } from '@perennial/store/ticket/position';
 import { expect, test } from 'vitest';
 import { choose, closeDialog, hasFocus, openDialog, press, typeInto } from '../browser/keyboard.ts';
+import { readManual } from './manual.ts';
 import { createTicket, toResponded } from './records.ts';
 import { eventually, type Its } from './world.ts';
 
@@ -202,6 +203,12 @@ export const ticketJourneys = (its: Its): void => {
     await page.waitForURL(/\/search\?q=/);
     await press(page, page.getByRole('link', { name: /冷库记录中断.*探头 <b>/ }));
     await page.getByRole('heading', { name: '冷库记录中断', level: 1 }).waitFor();
+  });
+
+  test('a screen links to the manual, which has pictures and search; Ctrl+K opens from a field', async () => {
+    const { visits } = its();
+    await visits.become('lead');
+    await readManual(visits);
   });
 
   test('a lead finds the fix that waits for a decision, and decides', async () => {

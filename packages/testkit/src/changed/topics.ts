@@ -23,7 +23,11 @@ export const platformTopics: readonly string[] = ['backup', 'search', 'quarterly
 
 /** Tests that cover a whole layer: the pattern of a changed file, and those of its tests. */
 export const layerTests: Record<string, string[]> = {
-  '{docs/**,*.md}': ['packages/testkit/src/docs/*', 'packages/operator/src/settings/*'],
+  '{docs/**,*.md}': [
+    'packages/testkit/src/docs/*',
+    'packages/operator/src/settings/*',
+    'services/console/src/web/features/manual/*',
+  ],
   'deploy/**': ['packages/operator/src/deploy/*'],
   '**/env.ts': ['packages/operator/src/settings/*'],
   '**/messages/**': ['packages/messages/src/**'],

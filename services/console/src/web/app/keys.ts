@@ -46,5 +46,7 @@ export const useKeys = ({ onPalette, onHelp }: { onPalette: () => void; onHelp: 
       : []),
     ...pageKeys,
   ];
-  useHotkeys([['mod+K', onPalette], ...(on ? single : [])], ['INPUT', 'TEXTAREA', 'SELECT']);
+  // Ctrl+K types nothing, so it also works inside fields.
+  useHotkeys([['mod+K', onPalette]], [], true);
+  useHotkeys(on ? single : [], ['INPUT', 'TEXTAREA', 'SELECT']);
 };

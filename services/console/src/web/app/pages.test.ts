@@ -1,6 +1,8 @@
 import { accessMatrix } from '@perennial/domain/access/matrix';
+import { loadConsoleMessages } from '@perennial/messages/console';
 import { expect, test } from 'vitest';
 import { menuFor, pagesFor } from './pages.ts';
+import { subpagesFor } from './subpages.ts';
 
 const may = accessMatrix.map(({ action }) => action);
 
@@ -15,4 +17,13 @@ test.each([
 
 test('an entry opens the first page that the user may read, and is hidden if there is none', () => {
   expect(menuFor({ may: ['recovery.read'] })).toMatchObject([{ to: '/prevention?tab=backups' }]);
+});
+
+test('the palette finds the tabs and sections that the user may open', async () => {
+  const t = await loadConsoleMessages('zh-CN');
+  const find = (user, text) => subpagesFor(user, t, 'zh-CN').filter(({ label }) => label.includes(text));
+  expect(find({ may }, '自动规则')).toMatchObject([{ to: '/saved-replies?tab=rules' }]);
+  expect(find({ may }, '对账单')).toMatchObject([{ to: '/contracts' }]);
+  expect(find({ may, customer: 'acme' }, '自动规则')).toEqual([]);
+  expect(find({ may: ['contract.read'] }, '对账单')).toEqual([]);
 });

@@ -5,10 +5,10 @@ import { useDebouncedValue } from '@mantine/hooks';
 import { createSpotlight, Spotlight } from '@mantine/spotlight';
 import {
   IconArrowRight,
+  IconHelp,
   IconListSearch,
   IconPlus,
   IconSearch,
-  IconSettings,
   type TablerIcon,
 } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
@@ -16,14 +16,14 @@ import { useNavigate } from '@tanstack/react-router';
 import { useEffect, useRef, useState } from 'react';
 import { api } from '../api/client.ts';
 import { useMe } from '../api/me.ts';
-import { adminTabs } from '../features/admin/search.ts';
 import { EntryHit, Hit } from '../features/search/hit.tsx';
 import { pathOfHit, searchQuery } from '../features/search/query.ts';
 import classes from '../features/search/search.module.css';
-import { useT } from '../i18n/hooks.ts';
+import { useLocale, useT } from '../i18n/hooks.ts';
 import { maxTextLength } from '../parts/search.ts';
 import { errorText } from '../parts/state.tsx';
 import { pagesFor } from './pages.ts';
+import { subpagesFor } from './subpages.ts';
 
 /** These open before the search has answered. */
 const numbered = [
@@ -46,6 +46,7 @@ const Command = ({ icon: Icon, label, run }: { icon: TablerIcon; label: string; 
 /** `asked` counts the requests to open the palette; each increment opens it. */
 export const Palette = ({ asked }: { asked: number }) => {
   const t = useT();
+  const locale = useLocale();
   const me = useMe();
   const navigate = useNavigate();
   const [query, setQuery] = useState('');
@@ -74,12 +75,9 @@ export const Palette = ({ asked }: { asked: number }) => {
   const opensNumber = target !== undefined && (!isCurrent || hits.length === 0);
   const pages = [
     ...pagesFor(me).map(({ name, to, icon }) => ({ label: t(`page.${name}`), to, icon })),
-    ...(typed && me.can('person.read') ? adminTabs : []).map((tab) => ({
-      label: `${t('page.admin')} › ${t(`adminTab.${tab}`)}`,
-      to: `/admin?tab=${tab}`,
-      icon: IconSettings,
-    })),
+    ...(typed ? subpagesFor(me, t, locale) : []),
     ...(me.can('ticket.open') ? [{ label: t('page.newTicket'), to: '/tickets/new', icon: IconPlus }] : []),
+    { label: t('page.manual'), to: '/manual', icon: IconHelp },
   ].filter(({ label }) => label.toLowerCase().includes(typed.toLowerCase()));
 
   // Spotlight selects the first action when the query changes, but the results arrive later. Until then, Enter must not
@@ -121,7 +119,7 @@ export const Palette = ({ asked }: { asked: number }) => {
         {pages.length === 0 ? null : (
           <Spotlight.ActionsGroup label={t('palette.pages')}>
             {pages.map(({ label, to, icon }) => (
-              <Command key={to} icon={icon} label={label} run={go(to)} />
+              <Command key={label} icon={icon} label={label} run={go(to)} />
             ))}
           </Spotlight.ActionsGroup>
         )}

@@ -17,6 +17,7 @@ import { customerRoutes } from '../features/customer/routes.ts';
 import { documentRoutes } from '../features/document/routes.ts';
 import { upgradesSearch } from '../features/fleet/search.ts';
 import { inboxRoutes } from '../features/inbox/routes.ts';
+import { manualRoute } from '../features/manual/routes.ts';
 import { migrationsSearch } from '../features/migration/list-search.ts';
 import { migrationSearch } from '../features/migration/search.ts';
 import { reportsSearch } from '../features/report/search.ts';
@@ -245,6 +246,7 @@ export const router = createRouter({
     ...documentRoutes(root),
     ...trainingRoutes(root),
     surveyRoute(root),
+    manualRoute(root),
     ...adminRoutes(root),
     ...supportRoutes(root),
     ...biRoutes(root),

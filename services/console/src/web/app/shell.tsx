@@ -17,6 +17,7 @@ import { useDisclosure } from '@mantine/hooks';
 import {
   IconBell,
   IconContrast,
+  IconHelp,
   IconKey,
   IconKeyboard,
   IconLock,
@@ -25,13 +26,15 @@ import {
   IconUserCircle,
   IconUserShield,
 } from '@tabler/icons-react';
-import { Link, Outlet, useRouterState } from '@tanstack/react-router';
+import { Link, Outlet, useLocation, useRouterState } from '@tanstack/react-router';
 import { lazy, Suspense, useState } from 'react';
 import { useMe } from '../api/me.ts';
 import { Phone } from '../features/inbound/phone.tsx';
+import { manualPageFor } from '../features/manual/screens.ts';
 import { useLocale, useT } from '../i18n/hooks.ts';
 import { chooseLang } from '../i18n/lang.ts';
 import logo from '../icon.svg';
+import { PathLink } from '../parts/links.tsx';
 import { signOut } from './access-error.tsx';
 import { HolidayWarning } from './holiday-warning.tsx';
 import { useKeys } from './keys.ts';
@@ -53,9 +56,18 @@ const AccountSecurity = lazy(async () => ({
 
 const icon = { 'size': 17, 'stroke': 1.75, 'aria-hidden': true };
 
+const useManualPath = (): string => {
+  const isCustomer = useMe().customer !== undefined;
+  return useLocation({
+    select: ({ pathname, search }) =>
+      `/manual/${manualPageFor({ pathname, tab: search.tab, isCustomer }) ?? ''}`,
+  });
+};
+
 const AccountMenu = ({ onHelp }: { onHelp: () => void }) => {
   const t = useT();
   const me = useMe();
+  const manualPath = useManualPath();
   const [choosing, choice] = useDisclosure();
   const [isAccessOpen, access] = useDisclosure();
   const [isSecurityOpen, security] = useDisclosure();
@@ -91,6 +103,9 @@ const AccountMenu = ({ onHelp }: { onHelp: () => void }) => {
             {t('common.customerAccess')}
           </Menu.Item>
         ) : null}
+        <Menu.Item component={PathLink} path={manualPath} leftSection={<IconHelp {...icon} />}>
+          {t('shell.manual')}
+        </Menu.Item>
         <Menu.Item onClick={onHelp} leftSection={<IconKeyboard {...icon} />}>
           {t('common.keyboardShortcuts')}
         </Menu.Item>
@@ -150,6 +165,7 @@ export const Shell = () => {
   const { toggleColorScheme } = useMantineColorScheme();
   const [opened, { toggle, close }] = useDisclosure();
   const me = useMe();
+  const manualPath = useManualPath();
   const [asked, setAsked] = useState(0);
   const [helping, help] = useDisclosure();
   const openPalette = (): void => setAsked((before) => before + 1);
@@ -203,6 +219,16 @@ export const Shell = () => {
             aria-label={t('shell.toggleTheme')}
           >
             <IconContrast {...icon} />
+          </ActionIcon>
+          <ActionIcon
+            component={PathLink}
+            path={manualPath}
+            variant="subtle"
+            color="gray"
+            visibleFrom="xs"
+            title={t('shell.manual')}
+          >
+            <IconHelp {...icon} />
           </ActionIcon>
           <AccountMenu onHelp={help.open} />
         </Group>

@@ -19,8 +19,16 @@ const components: Components = {
   input: ({ checked }) => (checked ? '☑' : '☐'),
 };
 
-/** `images` is the URL under which an image's hash is found. Without it, no image is shown. */
-export const Markdown = ({ text, lang, images }: { text: string; lang: string; images?: string }) => {
+type Props = {
+  text: string;
+  lang: string;
+  /** The URL under which an image's hash is found. Without it, no image is shown. */
+  images?: string;
+  /** Only for text that ships with Perennial: components that resolve its links and images themselves. */
+  trusted?: Components;
+};
+
+export const Markdown = ({ text, lang, images, trusted }: Props) => {
   const urlOf = (url: string, attribute: string): string | undefined => {
     const sha256 = /^attachment:([0-9a-f]{64})$/.exec(url)?.[1];
     if (sha256 !== undefined) return images && `${images}/${sha256}`;
@@ -31,8 +39,8 @@ export const Markdown = ({ text, lang, images }: { text: string; lang: string; i
       {/* A single tilde marks a range in Chinese text, as in 3~5. */}
       <ReactMarkdown
         remarkPlugins={[[remarkGfm, { singleTilde: false }]]}
-        components={components}
-        urlTransform={urlOf}
+        components={{ ...components, ...trusted }}
+        urlTransform={trusted ? defaultUrlTransform : urlOf}
       >
         {text}
       </ReactMarkdown>

@@ -1,0 +1,76 @@
+/** The manual's page for each screen, by the first part of its path. A tab may have a page of its own. */
+export const screenPages: Record<string, string> = {
+  '/': 'start/daily-work',
+  '/inbox': 'start/daily-work',
+  '/work': 'start/daily-work',
+  '/customers': 'start/daily-work',
+  '/sites': 'start/set-up-services',
+  '/approvals': 'start/signing',
+  '/manual': 'README',
+  '/tickets': 'service-desk/tickets',
+  '/major-incidents': 'service-desk/tickets',
+  '/triage': 'service-desk/channels',
+  '/saved-replies': 'service-desk/automation',
+  '/on-call': 'service-desk/rotas',
+  '/search': 'service-desk/search',
+  '/knowledge': 'service-desk/knowledge-base',
+  '/chat': 'service-desk/chat',
+  '/diagnosis': 'service-desk/chat',
+  '/visits': 'service-desk/field-support',
+  '/migrations': 'delivery/migrations',
+  '/upgrades': 'delivery/upgrades',
+  '/changes': 'delivery/upgrades',
+  '/regulations': 'delivery/upgrades',
+  '/releases': 'delivery/upgrades',
+  '/customizations': 'delivery/customizations',
+  '/dashboards': 'delivery/bi',
+  '/problems': 'prevention/problems',
+  '/health-checks': 'prevention/health-checks',
+  '/assessments': 'prevention/assessments',
+  '/check-sets': 'prevention/monitoring',
+  '/prevention': 'prevention/monitoring',
+  '/prevention?tab=capacity': 'prevention/health-checks',
+  '/prevention?tab=healthChecks': 'prevention/health-checks',
+  '/prevention?tab=assessments': 'prevention/assessments',
+  '/prevention?tab=backups': 'prevention/disaster-recovery',
+  '/prevention?tab=drills': 'prevention/disaster-recovery',
+  '/prevention?tab=reviews': 'prevention/security-reviews',
+  '/prevention?tab=advisories': 'prevention/security-reviews',
+  '/prevention?tab=customizations': 'delivery/customizations',
+  '/contracts': 'contract/contracts-and-slas',
+  '/reports': 'contract/contracts-and-slas',
+  '/records': 'contract/service-catalogue',
+  '/contract-years': 'contract/contract-year',
+  '/annual-reviews': 'contract/annual-review',
+  '/statements': 'contract/statements',
+  '/documents': 'contract/documents',
+  '/surveys': 'contract/surveys',
+  '/training': 'contract/training',
+  '/training?tab=documents': 'contract/documents',
+  '/training?tab=surveys': 'contract/surveys',
+  '/admin': 'start/administration',
+  '/admin?tab=people': 'start/users-and-roles',
+  '/admin?tab=keys': 'start/users-and-roles',
+  '/admin?tab=vendor': 'start/vendor-settings',
+  '/admin?tab=import': 'start/import',
+  '/admin?tab=rotas': 'service-desk/rotas',
+  '/admin?tab=channels': 'service-desk/channels',
+  '/admin?tab=deliveries': 'service-desk/notifications',
+  '/admin?tab=synonyms': 'service-desk/search',
+  '/admin?tab=calendars': 'contract/contracts-and-slas',
+  '/admin?tab=audit': 'contract/approvals-and-audit',
+  '/admin?tab=webhooks': 'reference/api-and-cli',
+  '/admin?tab=retention': 'operate/retention',
+  '/admin?tab=system': 'operate/watchdog',
+};
+
+type Screen = { pathname: string; tab?: string | undefined; isCustomer: boolean };
+
+/** The other pages are written for the vendor's staff. */
+const sharedWithCustomers = ['/approvals', '/manual'];
+
+export const manualPageFor = ({ pathname, tab, isCustomer }: Screen): string | undefined => {
+  const area = `/${pathname.split('/')[1]}`;
+  if (isCustomer && !sharedWithCustomers.includes(area)) return 'start/portal';
+  return screenPages[`${area}?tab=${tab}`] ?? screenPages[area];
+};
