@@ -100,7 +100,7 @@ export const planForm = {
   'keepRows': 'Keep the rows that the target table already has',
   'listed': 'On a rollback, only list this table’s new writes',
   'listedHint': 'Needed if the mapping cannot be reversed, as with new IDs.',
-  'siteField.target': 'way to run steps',
+  'siteField.target': 'script connection',
   'siteField.maintenance': 'maintenance windows',
   'siteField.installed': 'installed products',
   'exclusions': 'Excluded objects',
