@@ -119,6 +119,7 @@ export const common = {
   'page.manual': 'Manual',
   'manual.contents': 'Contents',
   'manual.search': 'Search the manual',
+  'manual.submit': 'Search',
   'manual.noResults': 'Nothing found. Try fewer words.',
   'manual.otherLanguage': 'This page is in Chinese.',
   'palette.statements': 'Statements',

@@ -122,6 +122,7 @@ export const common = {
   'page.manual': '使用手册',
   'manual.contents': '手册目录',
   'manual.search': '搜索手册',
+  'manual.submit': '搜索',
   'manual.noResults': '未找到相关内容，请减少或更换关键词',
   'manual.otherLanguage': '本页为英文版。',
   'palette.statements': '对账单',

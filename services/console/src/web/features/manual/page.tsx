@@ -42,7 +42,7 @@ export const ManualPage = () => {
             placeholder={t('manual.search')}
           />
           <Button type="submit" variant="default">
-            {t('common.search')}
+            {t('manual.submit')}
           </Button>
         </Group>
       </form>
