@@ -18,6 +18,7 @@ const sources = [
   'packages/{client,domain,feature-kit,compose,features,messages}/src/**/*.ts',
   'services/console/src/web/**/*.{ts,tsx,css,html,svg}',
   'services/console/src/build.ts',
+  'docs/**/*.{md,png}',
 ];
 
 /** The highest quality, 11, is much slower for little gain. */
@@ -29,11 +30,14 @@ const encoders = {
   br: (bytes: Buffer) => brotliCompressSync(bytes, brotli),
 };
 
+/** Brotli would add seconds to the build for the manual's pages. */
+const compressed = { gz: /\.(js|css|svg|md)$/, br: /\.(js|css|svg)$/ };
+
 /** Adds the compressed files that are missing. Each appears whole, because a server may be reading the folder. */
 const compress = async (folder: string, extension: keyof typeof encoders): Promise<void> => {
   const names = new Set(await readdir(folder));
   for (const name of names)
-    if (/\.(js|css|svg)$/.test(name) && !names.has(`${name}.${extension}`)) {
+    if (compressed[extension].test(name) && !names.has(`${name}.${extension}`)) {
       const file = join(folder, name);
       const partial = `${file}.${process.pid}`;
       await writeFile(partial, encoders[extension](await readFile(file)));

@@ -17,6 +17,7 @@ import { useDisclosure } from '@mantine/hooks';
 import {
   IconBell,
   IconContrast,
+  IconHelp,
   IconKey,
   IconKeyboard,
   IconLock,
@@ -25,14 +26,16 @@ import {
   IconUserCircle,
   IconUserShield,
 } from '@tabler/icons-react';
-import { Link, Outlet, useRouterState } from '@tanstack/react-router';
+import { Link, Outlet, useLocation, useRouterState } from '@tanstack/react-router';
 import { lazy, Suspense, useState } from 'react';
 import { useMe } from '../api/me.ts';
 import { Phone } from '../features/inbound/phone.tsx';
+import { manualPageFor } from '../features/manual/screens.ts';
 import { useLocale, useT } from '../i18n/hooks.ts';
 import { chooseLang } from '../i18n/lang.ts';
 import logo from '../icon.svg';
 import { DemoTour } from '../parts/demo/slots.tsx';
+import { PathLink } from '../parts/links.tsx';
 import { signOut } from './access-error.tsx';
 import { HolidayWarning } from './holiday-warning.tsx';
 import { useKeys } from './keys.ts';
@@ -54,9 +57,18 @@ const AccountSecurity = lazy(async () => ({
 
 const icon = { 'size': 17, 'stroke': 1.75, 'aria-hidden': true };
 
+const useManualPath = (): string => {
+  const isCustomer = useMe().customer !== undefined;
+  return useLocation({
+    select: ({ pathname, search }) =>
+      `/manual/${manualPageFor({ pathname, tab: search.tab, isCustomer }) ?? ''}`,
+  });
+};
+
 const AccountMenu = ({ onHelp }: { onHelp: () => void }) => {
   const t = useT();
   const me = useMe();
+  const manualPath = useManualPath();
   const [choosing, choice] = useDisclosure();
   const [isAccessOpen, access] = useDisclosure();
   const [isSecurityOpen, security] = useDisclosure();
@@ -92,6 +104,9 @@ const AccountMenu = ({ onHelp }: { onHelp: () => void }) => {
             {t('common.customerAccess')}
           </Menu.Item>
         ) : null}
+        <Menu.Item component={PathLink} path={manualPath} leftSection={<IconHelp {...icon} />}>
+          {t('shell.manual')}
+        </Menu.Item>
         <Menu.Item onClick={onHelp} leftSection={<IconKeyboard {...icon} />}>
           {t('common.keyboardShortcuts')}
         </Menu.Item>
@@ -151,6 +166,7 @@ export const Shell = () => {
   const { toggleColorScheme } = useMantineColorScheme();
   const [opened, { toggle, close }] = useDisclosure();
   const me = useMe();
+  const manualPath = useManualPath();
   const [asked, setAsked] = useState(0);
   const [helping, help] = useDisclosure();
   const openPalette = (): void => setAsked((before) => before + 1);
@@ -204,6 +220,16 @@ export const Shell = () => {
             aria-label={t('shell.toggleTheme')}
           >
             <IconContrast {...icon} />
+          </ActionIcon>
+          <ActionIcon
+            component={PathLink}
+            path={manualPath}
+            variant="subtle"
+            color="gray"
+            visibleFrom="xs"
+            title={t('shell.manual')}
+          >
+            <IconHelp {...icon} />
           </ActionIcon>
           <AccountMenu onHelp={help.open} />
         </Group>
