@@ -24,24 +24,15 @@ const sources = [
 /** The highest quality, 11, is much slower for little gain. */
 const brotli = { params: { [constants.BROTLI_PARAM_QUALITY]: 10 } };
 
-/** Browsers accept Brotli only over HTTPS and on localhost, so gzip stays. */
-const encoders = {
-  gz: (bytes: Buffer) => gzipSync(bytes, { level: 9 }),
-  br: (bytes: Buffer) => brotliCompressSync(bytes, brotli),
-};
-
-/** Brotli would add seconds to the build for the manual's pages. */
-const compressed = { gz: /\.(js|css|svg|md)$/, br: /\.(js|css|svg)$/ };
-
-/** Adds the compressed files that are missing. Each appears whole, because a server may be reading the folder. */
-const compress = async (folder: string, extension: keyof typeof encoders): Promise<void> => {
-  const names = new Set(await readdir(folder));
-  for (const name of names)
-    if (compressed[extension].test(name) && !names.has(`${name}.${extension}`)) {
+/** Compresses at build time. Browsers accept Brotli only over HTTPS and on localhost, so gzip stays. */
+const compress = async (folder: string): Promise<void> => {
+  for (const name of await readdir(folder))
+    if (/\.(js|css|svg|md)$/.test(name)) {
       const file = join(folder, name);
-      const partial = `${file}.${process.pid}`;
-      await writeFile(partial, encoders[extension](await readFile(file)));
-      await rename(partial, `${file}.${extension}`);
+      const bytes = await readFile(file);
+      await writeFile(`${file}.gz`, gzipSync(bytes, { level: 9 }));
+      // Brotli would add seconds to the build for the manual's pages.
+      if (!name.endsWith('.md')) await writeFile(`${file}.br`, brotliCompressSync(bytes, brotli));
     }
 };
 
@@ -72,7 +63,7 @@ const build = async (hash: string): Promise<void> => {
       },
     });
     // The server may run as a different user.
-    await compress(join(aside, 'static'), 'gz');
+    await compress(join(aside, 'static'));
     await chmod(aside, 0o755);
     await writeFile(join(aside, stamp), hash);
     const old = `${aside}-old`;
@@ -92,22 +83,14 @@ const builtFrom = (): Promise<string | undefined> =>
 
 const currentHash = (): Promise<string> => hashOfSources(join(workspace, '../..'), sources);
 
-const buildIfChanged = async (): Promise<void> => {
+/** Builds the pages if their sources have changed. The installed package, which is JavaScript, ships them built. */
+export const ensureBuilt = async (): Promise<void> => {
+  if (installed) return;
   const hash = await currentHash();
   if ((await builtFrom()) === hash) return;
   // In another process, because Vite's memory is never given back.
   const { stderr } = await promisify(execFile)(process.execPath, [import.meta.filename, hash]);
   process.stderr.write(stderr);
-};
-
-/**
- * Builds the pages if their sources have changed. The installed package, which is JavaScript, ships them built.
- * Brotli takes as long as the build itself, and gains nothing on a local stack.
- */
-export const ensureBuilt = async ({ withBrotli = true } = {}): Promise<void> => {
-  if (installed) return;
-  await buildIfChanged();
-  if (withBrotli) await compress(join(built, 'static'), 'br');
 };
 
 if (process.argv[1] === import.meta.filename && !installed)

@@ -1,4 +1,4 @@
 /** Run by `npm start`. */
 import { ensureBuilt } from './build.ts';
 
-await ensureBuilt({ withBrotli: false });
+await ensureBuilt();
