@@ -46,7 +46,7 @@ const headline = (event: ApprovalEvent, record: ApprovalRecord, locale: Locale):
   const due = review ? formatInstant(review.reviewDueAt, timeZone) : '';
   return lines(
     kind && t(`approval.${kind}`, { actor: nameOf(record, event.actor.id), due }),
-    event.reason && t('detail.reason', { value: event.reason }),
+    event.reason && event.actor.kind !== 'system' && t('detail.reason', { value: event.reason }),
     record.state === 'pending' && t('approval.awaiting', { missing: missingSigners(record.missing, locale) }),
   );
 };

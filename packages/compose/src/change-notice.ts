@@ -21,9 +21,9 @@ const paramsOf = ({ notice, timeZone }: Facts, locale: Locale) => ({
 
 const toCustomer =
   (name: 'changeNotice' | 'changeCancelled') =>
-  (facts: Facts, first: Locale): NoticeText =>
+  (facts: Facts & { url: string }, first: Locale): NoticeText =>
     inBoth((locale) => {
-      const [t, params] = [mailMessages(locale), paramsOf(facts, locale)];
+      const [t, params] = [mailMessages(locale), { ...paramsOf(facts, locale), url: facts.url }];
       return { subject: t(`${name}.subject`, params), text: t(`${name}.text`, params) };
     }, first);
 

@@ -23,6 +23,8 @@ export type Gate = {
   only?: (gate: string) => boolean;
   /** What a signer who has the permission is shown beside the statement. */
   facts?: { permission: Procedure; describe: Describe };
+  /** Returns why the approval can only be rejected, if its subject has changed since the request. */
+  whyStale?: (...args: Parameters<Describe>) => Promise<Message | false>;
   afterSignature?: (deps: IntakeDeps, scope: Scope, approval: ApprovalRecord) => Promise<void>;
 };
 

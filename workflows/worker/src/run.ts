@@ -51,11 +51,8 @@ export const createWorkers = async (deps: FlowDeps): Promise<Worker[]> => {
     checkSets: store.checkSets,
     connectors,
   });
-  const approvals = approvalActivities({
-    ...store,
-    now: Date.now,
-    consoleUrl: deps.paging?.consoleUrl ?? '',
-  });
+  const notifying = { ...store, now: Date.now, consoleUrl: deps.paging?.consoleUrl ?? '' };
+  const approvals = approvalActivities(notifying);
   const { planClocks, wakeUpDelay, callStep, draftApproval, projectTicket, ...io } = activities;
   const steps = stepDepsOf(deps);
   const records = recordActivities({ ...store, ...steps, origin, now: Date.now });
@@ -64,7 +61,7 @@ export const createWorkers = async (deps: FlowDeps): Promise<Worker[]> => {
   const testSite: TestForPlan = async (...args) =>
     (await Promise.all(siteTests.map((test) => test(...args)))).flat();
   const upgrading = { store, connectors, origin, now: Date.now, testSite };
-  const reports = reportActivities({ ...store, now: Date.now });
+  const reports = reportActivities(notifying);
   const sites = siteRecords(upgrading);
   const upgrades = upgradeRecords(upgrading);
   const answerJob = answerMigrationJob({ jobs: store.migrationJobs, handlers: jobHandlers(steps) });

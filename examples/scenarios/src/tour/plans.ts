@@ -24,4 +24,9 @@ export const migrationPlan = async (variant: Variant): Promise<string> => {
   return stringify({ ...parse(withSecrets), site });
 };
 
-export const upgradePlan = (variant: Variant): Promise<string> => planFor(upgradeSites[variant]);
+export const upgradePlan = async (variant: Variant): Promise<string> =>
+  stringify({
+    ...parse(await planFor(upgradeSites[variant])),
+    reason: '启用批次效期和货位管理 Lot expiry and shelf locations',
+    impact: '每个站点约一分钟不能记账 No bookings for about a minute per site',
+  });

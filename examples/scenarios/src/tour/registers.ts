@@ -31,7 +31,7 @@ export const enterSystems = async (call: Call, { places, secrets }: Systems): Pr
     await call('POST', '/v1/secrets', z.unknown(), { name, value, reason });
   await put(
     'customers',
-    customers.map((id) => ({ id })),
+    customers.map((id) => ({ id, contacts: [{ name: '信息科 IT', email: `it@${id}.example` }] })),
   );
   for (const id of customers) await addOnce('/v1/contracts', contractOf(id, new Date().getUTCFullYear()));
   await put(

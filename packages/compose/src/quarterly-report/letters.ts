@@ -15,9 +15,9 @@ const paramsOf = ({ hash, report: { contract, period } }: Facts, locale: Locale)
   return { title: locale === 'en' ? title : titleZh, period: period.name, hash, command };
 };
 
-export const reportSentText = (facts: Facts, first: Locale): NoticeText =>
+export const reportSentText = (facts: Facts, url: string, first: Locale): NoticeText =>
   inBoth((locale) => {
-    const [t, params] = [mailMessages(locale), paramsOf(facts, locale)];
+    const [t, params] = [mailMessages(locale), { ...paramsOf(facts, locale), url }];
     return { subject: t('reportSent.subject', params), text: t('reportSent.text', params) };
   }, first);
 

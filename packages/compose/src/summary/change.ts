@@ -36,7 +36,12 @@ export const changeSummary = (change: ChangeRecord, sites: string[], policy: App
   return summarize(runSummaryMessages, (t, common, locale) => ({
     title: t('change.title', { no, title }),
     request: t('change.request', { sites: sitesText(sites, locale) }),
-    changes: [title, common('reason', { text: reason }), model && t('change.repeat', { model })],
+    changes: [
+      title,
+      common('reason', { text: reason }),
+      ...evidence.map(({ what, result }) => t('change.tested', { what, result })),
+      model && t('change.repeat', { model }),
+    ],
     money: [common('noMoney')],
     time: [startWithin(policy, locale), repeatable && t('change.repeatable')],
     risk: [

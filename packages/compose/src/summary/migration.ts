@@ -95,6 +95,7 @@ export const cutoverSummary = (facts: MigrationFacts): Summary =>
       count === 0 ? t('cutover.reverse', { time }) : t('cutover.partialReverse', { time, count });
     return {
       ...data,
+      changes: [t('cutover.compared'), ...data.changes],
       title: t('cutover.title', { no, site }),
       request: t('cutover.request'),
       money: costLines(cost, locale),

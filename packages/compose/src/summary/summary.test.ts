@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { diffRows } from '../contract-diff/rows.ts';
 import { checkSetSummary } from './check-set.ts';
+import { upgradeSummary } from './upgrade.ts';
 import { costLines } from './words.ts';
 
 const hour = 3_600_000;
@@ -9,7 +10,7 @@ const hours = { unit: 'hours', reserved: 10 * hour, drawn: 0, billed: 6 * hour }
 test.each([
   [
     { held: [{ ...hours, rate: 50_000, currency: 'CNY' }] },
-    '占用合同额度 10 小时，这部分不另收费。超出合同额度 6 小时，另收 ¥3,000.00。',
+    '整项工作占用合同额度 10 小时，这部分不另收费。超出合同额度 6 小时，整项工作共另收 ¥3,000.00，不重复计费。',
   ],
   [{ held: [{ ...hours, reserved: 0 }] }, '超出合同额度 6 小时，合同未约定单价。'],
   [{ held: [], serviceRequest: { no: 'T-1001' } }, '额度和费用随服务请求 T-1001 结算。'],
@@ -57,4 +58,26 @@ test('a check set gives each script a purpose, and marks the vendor’s own', ()
     '监控系统是否正常运行',
   ]);
   expect(risk.join('')).toMatch(/3 项是脚本.*1 项会向系统提交请求/);
+});
+
+test.each([
+  [1, true],
+  [2, false],
+])('an upgrade of plan version %i says whether changed data only warns', (version, warns) => {
+  const plan = {
+    version,
+    release: { version: '9' },
+    reason: '',
+    impact: '',
+    risk: 'normal',
+    rehearsal: { waived: true },
+    regression: [],
+  };
+  const facts = { no: 'U-1001', plan, sites: ['一厂'], rehearsedMs: 60_000, counts: {}, cost: { held: [] } };
+  const { unchecked, time } = upgradeSummary('plan', facts)['zh-CN'];
+  expect(unchecked.join('').includes('只记录警告')).toBe(warns);
+  expect([unchecked[0], time.join('')]).toEqual([
+    expect.stringContaining('未经演练'),
+    expect.not.stringContaining('演练中停机'),
+  ]);
 });

@@ -26,7 +26,7 @@ export type UpgradeFacts = {
 export const upgradeSummary = (gate: 'plan' | 'waiver' | 'pass-freeze', facts: UpgradeFacts): Summary =>
   summarize(runSummaryMessages, (t, common, locale) => {
     const { no, plan, sites, timeZone, releaseTitle, rehearsedMs, counts, cost } = facts;
-    const { release, reason, impact, risk, startAt, rehearsal, regression, data } = plan;
+    const { release, reason, impact, risk, startAt, rehearsal, regression } = plan;
     const names = { no, version: release.version, sites: sitesText(sites, locale) };
     const downtime = rehearsedMs !== undefined && formatDuration(Math.max(rehearsedMs, 1_000), locale);
     return {
@@ -53,7 +53,7 @@ export const upgradeSummary = (gate: 'plan' | 'waiver' | 'pass-freeze', facts: U
       unchecked: [
         rehearsal.waived && t('upgrade.unrehearsed'),
         t('upgrade.tests', { count: regression.length }),
-        !data?.engine && t('upgrade.noData'),
+        plan.version === 1 && t('upgrade.noData'),
         t('upgrade.scripts'),
       ],
       refusal: [t('upgrade.refusal')],

@@ -21,6 +21,7 @@ export const reviewSummary = (no: string, report: AnnualReport): Summary => {
   const obligations = services.flatMap((service) => service.obligations);
   const overdue = obligations.filter(({ state }) => state === 'overdue' || state === 'missed').length;
   const done = obligations.filter(({ state }) => state === 'done').length;
+  const untracked = obligations.filter(({ state }) => state === 'untracked').length;
   const availability = { value: whole.availabilityPct, coverage: whole.coverage };
   return summarize(messages, (t, common, locale) => ({
     title: t('review.title', { no, year: annualWords(report, locale).year }),
@@ -38,7 +39,7 @@ export const reviewSummary = (no: string, report: AnnualReport): Summary => {
     ],
     time: [isFinal ? t('review.final') : t('review.interim', { date: dateAt(contract.timeZone, until) })],
     risk: [corrects && t('review.corrects'), t('review.risk')],
-    unchecked: [t('review.unchecked')],
+    unchecked: [untracked > 0 && t('review.untracked', { count: untracked }), t('review.unchecked')],
     refusal: [t('review.refusal')],
   }));
 };

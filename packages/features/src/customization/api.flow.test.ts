@@ -15,24 +15,24 @@ beforeAll(async () => {
 });
 afterAll(() => t.close());
 
-const request = async (title) => {
+const request = async (title, world = t) => {
   const { no } = (
-    await t.post('owen', '/v1/customizations', {
+    await world.post('owen', '/v1/customizations', {
       site: 'acme-shanghai',
       title,
       description: 'UDI on the label',
     })
   ).json;
-  const step = (name, body) => t.post('ann', `/v1/customizations/${no}/${name}`, body);
+  const step = (name, body) => world.post('ann', `/v1/customizations/${no}/${name}`, body);
   return {
     no,
     step,
     estimate: (hours) =>
       step('estimate', { hours, product: 'erp', dueOn: '2026-02-01', note: 'one template' }),
     decide: async ({ json: { estimate, delivery } }, decision?) => {
-      await t.sign('owen', (delivery ?? estimate).approval, decision);
-      for (const _ of [1, 2]) await followCustomization(t.deps, { tenant: 'north', id: no });
-      return (await t.say('owen', 'GET', `/v1/customizations/${no}`)).json;
+      await world.sign('owen', (delivery ?? estimate).approval, decision);
+      for (const _ of [1, 2]) await followCustomization(world.deps, { tenant: 'north', id: no });
+      return (await world.say('owen', 'GET', `/v1/customizations/${no}`)).json;
     },
   };
 };
@@ -68,6 +68,24 @@ test('an accepted customization draws its hours once, and upgrade pre-checks see
   expect(inventoryOf(await t.store.registers.get(t.scope, 'sites', 'acme-shanghai')).customizations).toEqual([
     { id: no.toLowerCase(), name: 'Label', product: 'erp', worksWith: '<2.0.0' },
   ]);
+});
+
+test('an acceptance states the price of the actual hours, not of the estimate', async ({
+  onTestFinished,
+}) => {
+  const entitlement = { unit: 'hours', amount: 10, per: 'year' };
+  const billing = await openPreventive({
+    customization: { included: true, entitlement, atZero: 'bill', rate: 80_000 },
+  });
+  onTestFinished(() => billing.close());
+  const { estimate, decide, step } = await request('Label', billing);
+  const moneyOf = async ({ approval }) =>
+    (await billing.store.approvals.get(billing.scope, approval)).summary['zh-CN'].money.join('');
+  const estimated = await estimate(16);
+  expect(await moneyOf(estimated.json.estimate)).toMatch(/额度 10 小时.*额度 6 小时.*¥4,800.00/);
+  await decide(estimated);
+  const { json } = await step('deliver', { note: 'done', hours: 12 });
+  expect(await moneyOf(json.delivery)).toMatch(/额度 10 小时.*额度 2 小时.*¥1,600.00/);
 });
 
 test('a protocol change opens one change for each customer, with the affected sites', async () => {

@@ -8,18 +8,18 @@ import type { Customization } from './rules.ts';
 
 const messages = defineMessages(en, zhCN);
 
-type Facts = Pick<Customization, 'no' | 'title'> & {
+type Facts = Pick<Customization, 'no' | 'title' | 'description'> & {
   /** Its name. */
   site: string;
   estimate: NonNullable<Customization['estimate']>;
   cost: Cost;
 };
 
-export const estimateSummary = ({ no, title, site, estimate, cost }: Facts): Summary =>
+export const estimateSummary = ({ no, title, description, site, estimate, cost }: Facts): Summary =>
   summarize(messages, (t, _, locale) => ({
     title: t('estimate.title', { no, title }),
     request: t('estimate.request', { site, hours: estimate.hours }),
-    changes: [t('estimate.scope', { note: estimate.note })],
+    changes: [t('estimate.asked', { description }), t('estimate.scope', { note: estimate.note })],
     money: costLines(cost, locale),
     time: [t('estimate.time', { dueOn: estimate.dueOn })],
     risk: [t('estimate.risk')],
@@ -34,11 +34,8 @@ export const acceptanceSummary = (
   summarize(messages, (t, common, locale) => ({
     title: t('acceptance.title', { no, title }),
     request: t('acceptance.request', { site, hours }),
-    changes: [t('acceptance.delivered', { note })],
-    money: [
-      hours < estimate.hours && t('acceptance.fewer', { hours, estimated: estimate.hours }),
-      ...costLines(cost, locale),
-    ],
+    changes: [t('estimate.scope', { note: estimate.note }), t('acceptance.delivered', { note })],
+    money: costLines(cost, locale),
     time: [common('atOnce')],
     risk: [t('acceptance.risk')],
     unchecked: [t('acceptance.unchecked')],

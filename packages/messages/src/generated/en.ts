@@ -198,6 +198,7 @@ export const moduleErrors = {
   "review.unknownAccount": "Review {no} has no account {account}.",
   "review.unknownClock": "The contract has no regulatory clock {clock} for this level.",
   "statement.periodOpen": "Period {period} has not ended, so its statement cannot be confirmed yet.",
+  "statement.outdated": "The period’s balance has changed since this statement was submitted. Reject it, so that the vendor submits the current one.",
   "statement.future": "A payment cannot be dated in the future.",
   "statement.zero": "Enter an amount other than 0. A refund is negative.",
   "statement.which": "Give a contract, or the number of a statement.",

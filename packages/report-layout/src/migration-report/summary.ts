@@ -1,4 +1,5 @@
 import type { MigrationReport } from '@perennial/domain/migration/report/rules';
+import { isEnded } from '@perennial/domain/ticket/rules';
 import { evidenceIn } from '@perennial/messages/message';
 import { layoutMessages } from '@perennial/messages/report-layout';
 import { findingIn } from '@perennial/messages/stored/finding';
@@ -34,6 +35,7 @@ export const migrationSummary = (report: MigrationReport, fmt: Formatter): Answe
   const [cutover, phase] = [cutovers.at(-1), phases.at(-1)?.phase];
   const isLive = cutover?.endedAt !== undefined && cutover.backedOut === undefined;
   const pending = approvals.filter((one) => one.state === 'pending').length;
+  const unassessed = report.requirements.filter(({ verdict }) => verdict === null).length;
   const delivered: Lines = [
     ledger.tables.length === 0 ? t('noLedger') : t('summary.rows', { read, written }),
     t('summary.tables', { passed, all: mapping.length }),
@@ -47,8 +49,10 @@ export const migrationSummary = (report: MigrationReport, fmt: Formatter): Answe
     next: linesOr(layoutMessages(lang)('nothingNext'), [
       state === 'interim' && phase && t('summary.phase', { phase: fmt.name('migrationPhase', phase) }),
       pending > 0 && t('summary.pending', { count: pending }),
+      unassessed > 0 && caveat(t('summary.unassessed', { count: unassessed })),
       ...issues
-        .filter(({ open }) => open)
+        // A ticket can outlast its run.
+        .filter((one) => one.open || (one.ticket && one.state !== 'resolved' && !isEnded(one.state)))
         .map(({ ticket, title }) => [ticket, title].filter(Boolean).join(' ')),
     ]),
   });

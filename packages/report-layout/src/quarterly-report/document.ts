@@ -144,7 +144,7 @@ export const quarterlyDocument = (
     ],
     proof: {
       title: fmt.t('proof'),
-      lead: fmt.t('proofLead'),
+      lead: fmt.t(sealedAt === undefined ? 'draftProofLead' : 'proofLead'),
       hash,
       facts: [
         [fmt.t('contract'), { text: contract.id, code: true }],

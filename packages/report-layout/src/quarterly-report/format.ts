@@ -18,7 +18,8 @@ import { zoneName } from '@perennial/messages/zone';
 export const formatter = (lang: Locale, timeZone: string, names: QuarterNames = {}) => {
   const count = (n: number): string => n.toLocaleString('en');
   const money = (amount: number, currency: string): string => amountText(amount, currency, lang);
-  const span = (ms: number): string => formatDuration(Math.floor(ms / 60_000) * 60_000, lang);
+  const span = (ms: number): string =>
+    formatDuration(ms < 60_000 ? ms : Math.floor(ms / 60_000) * 60_000, lang);
   const localized = ({ zh, en }: Words): string => (lang === 'zh-CN' ? zh : en);
   const l = layoutMessages(lang);
   return {

@@ -27,13 +27,17 @@ export const upgradeDocument = (
     parts: [downtimeMs],
     value: fmt.span(downtimeMs),
   }));
+  const upgraded = reported.filter((one) => one.state === 'done').length;
   const isDown = reported.some(({ downSince }) => downSince !== undefined);
   return {
     lang,
     no,
     title: u('subtitle', { version: release.version }),
     kind: u('title'),
-    status: fmt.state('runState', state),
+    status:
+      state === 'closed' && upgraded < report.sites.total
+        ? { text: u('partly'), tone: 'open' }
+        : fmt.state('runState', state),
     facts: [
       [u('release'), release.version],
       [u('risk'), fmt.name('riskClass', risk)],
@@ -49,7 +53,7 @@ export const upgradeDocument = (
     figures: [
       {
         label: u('upgraded'),
-        value: `${reported.filter((one) => one.state === 'done').length} / ${report.sites.total}`,
+        value: `${upgraded} / ${report.sites.total}`,
       },
       { label: u('longestDowntime'), value: isDown ? u('unknown') : fmt.span(longest[0]?.downtimeMs) },
       {

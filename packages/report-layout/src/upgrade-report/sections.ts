@@ -1,7 +1,10 @@
 import { lossGatePrefix } from '@perennial/domain/upgrade/loss/rules';
 import { lossLines } from '@perennial/domain/upgrade/loss/text';
 import type { ReportedSite, UpgradeReport } from '@perennial/domain/upgrade/report/report';
+import { deliveryMessages } from '@perennial/messages/delivery';
+import { explain } from '@perennial/messages/explain';
 import { evidenceIn } from '@perennial/messages/message';
+import { fromField } from '@perennial/messages/plain';
 import { findingIn } from '@perennial/messages/stored/finding';
 import { storedIn } from '@perennial/messages/stored/read';
 import type { Block, Cell, Section } from '../page/model.ts';
@@ -21,7 +24,12 @@ const sitesTable = (sites: readonly ReportedSite[], empty: string, fmt: UpgradeF
     ],
     rows: sites.map(({ site, state, version, verdicts, downtimeMs, downSince, rollback }) => [
       fmt.site(site),
-      { ...fmt.state('siteState', state), note: rollback && storedIn(lang, rollback.reason) },
+      {
+        ...fmt.state('siteState', state),
+        note:
+          rollback &&
+          explain(deliveryMessages(lang), findingIn(lang, fromField('reason', rollback), 'console')),
+      },
       version ?? u('unknown'),
       Object.entries(verdicts)
         .flatMap(([verdict, count]) => (count > 0 ? `${fmt.name('verdict', verdict)} ${count}` : []))

@@ -1,4 +1,4 @@
-/** Finds the vendor's staff who receive a notification. */
+/** Finds the people who receive a notification. */
 import { isReachable } from '@perennial/domain/notice/channel';
 import { rolesAt } from '@perennial/domain/people/roles';
 import type { Person } from '@perennial/domain/register/schema';
@@ -42,3 +42,10 @@ export const administrators = async (
     .map(({ person }) => person);
   return staffOrLeads(store, scope, ids);
 };
+
+/** The customer's owners who can be reached. They stand in for a customer that has no contact to write to. */
+export const ownersOf = async ({ registers }: Registers, scope: Scope, customer: string): Promise<Person[]> =>
+  (await everyItem((page) => registers.list(scope, 'people', page))).filter(
+    (person) =>
+      person.customer === customer && person.roles.includes('customer-owner') && isReachable(person),
+  );

@@ -81,6 +81,6 @@ export interface EntitlementRepository {
   contractsOf(scope: Scope, customer: string, nos: string[]): Promise<Map<string, string>>;
   /** Undefined where its contract counted nothing when it was opened, or the ticket is outside the scope. */
   ofTicket(scope: Scope, no: string): Promise<TicketEntitlement | undefined>;
-  /** What a migration, an upgrade or a regulation update (`regulation/{id}`) holds, by customer. */
-  ofRun(scope: Scope, no: string): Promise<(TicketEntitlement & { customer: string })[]>;
+  /** What a migration, an upgrade or a regulation update (`regulation/{id}`) holds, by customer. With `hours`: what it would hold if it took that long. */
+  ofRun(scope: Scope, no: string, hours?: number): Promise<(TicketEntitlement & { customer: string })[]>;
 }

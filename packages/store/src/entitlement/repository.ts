@@ -11,6 +11,7 @@ import { holdingsOfRun } from './meter.ts';
 import type { Delivered, UseTotal } from './port.ts';
 import { type Use, useAt } from './use-of.ts';
 import { entitlementOf } from './view.ts';
+import { withHours } from './with-hours.ts';
 
 const shown = ({ service, unit, period, clause }: Use, counter: Counter): EntitlementUse => {
   const { limit, reserved, drawn, billed } = counter;
@@ -127,12 +128,14 @@ export const entitlementRepository = ({ rows }: StoreContext): EntitlementReposi
       const row = await rows.holdings.findOne({ _id: `${tenant}/${no}` });
       return row && (customer === undefined || row.customer === customer) ? entitlementOf(row) : undefined;
     },
-    async ofRun({ tenant, customer }, no) {
+    async ofRun({ tenant, customer }, no, hours) {
       const found = await rows.holdings
         .find({ ...holdingsOfRun({ tenant, no }), ...(customer === undefined ? {} : { customer }) })
         .sort({ _id: 1 })
         .toArray();
-      return found.map((row) => ({ customer: row.customer, ...entitlementOf(row) }));
+      const held =
+        hours === undefined ? found : await Promise.all(found.map((row) => withHours(rows, row, hours)));
+      return held.map((row) => ({ customer: row.customer, ...entitlementOf(row) }));
     },
   };
 };

@@ -60,7 +60,7 @@ afterEach(() => store.close());
 const turn = async (): Promise<Message[]> => {
   const sent: Message[] = [];
   const channel = { deliver: async (message: Message) => void sent.push(message) };
-  const deps = { store, now: () => now, logger };
+  const deps = { store, now: () => now, logger, consoleUrl: 'http://console' };
   await stepJobs('change-notice', deps, (job) => sendChangeNotice(deps, job));
   await remindOfAssessments(deps);
   const channels = { email: channel, webhook: channel };
@@ -81,7 +81,13 @@ test('the customer is told in both languages; its silence is told to the account
   const [letter, ...others] = await turn();
   expect(others).toEqual([]);
   expect(letter?.to).toBe('chen@acme.example');
-  for (const words of ['变更预告', 'Change notice', 'acme-shanghai', '2026-01-19 09:00:00'])
+  for (const words of [
+    '变更预告',
+    'Change notice',
+    '站点：Shanghai',
+    'http://console/changes?tab=notices',
+    '2026-01-19 09:00:00',
+  ])
     expect(`${letter?.subject}\n${letter?.text}`).toContain(words);
   now = acknowledgeBy - 1;
   expect(await turn()).toEqual([]);
@@ -103,6 +109,18 @@ test('whoever was told of a change that is called off is told of that, and not a
   expect(letter).toMatchObject({ to: 'chen@acme.example', subject: expect.stringContaining('变更取消') });
   now = given.acknowledgeBy;
   expect(await turn()).toEqual([]);
+});
+
+test('the owner gets the notice of a customer without contacts', async () => {
+  const owners = ['bohai', 'acme'].map((customer) =>
+    person(customer, { customer, roles: ['customer-owner'] }),
+  );
+  await store.registers.put(scope, 'people', owners, undefined);
+  await store.changeNotices.give(
+    scope,
+    aNotice({ sentAt: now, customer: 'bohai', sites: ['bohai-tianjin'] }),
+  );
+  expect(await receivers()).toEqual(['bohai@vendor.example']);
 });
 
 test('contacts of the sites are told, too, and nobody twice', async () => {

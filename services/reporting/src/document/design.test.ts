@@ -19,12 +19,12 @@ const names = {
 };
 
 /** The page's body, up to its proof. */
-const bodyOf = async (path: string): Promise<string> => {
+const bodyOf = async (path: string, report = aReport()): Promise<string> => {
   const { app, store, putContract, putQuarter, putReport } = routesFor(scopeOf('customer-owner', 'acme'));
   store.registers.list = async (_, register) => ({ items: names[register] ?? [] });
   putContract(aContract());
   putQuarter(aQuarter());
-  putReport(aReport());
+  putReport(report);
   const page = await (await app.request(`/exports/${path}`)).text();
   return page.slice(page.indexOf('<body>'), page.indexOf('<section class="proof">'));
 };
@@ -58,6 +58,22 @@ test.each([
   expect(body).toMatch(/<img src="data:image\/png;base64,AQID" alt=""><b>北辰软件.*400-820-1234/s);
   expect(body).toMatch(content);
   expect(body).not.toMatch(/acme-|CNY|\d\.\.\d|Asia\/|undefined|NaN/);
+});
+
+test('a ticket that outlasts its migration is among the next steps', async () => {
+  const issue = (ticket, state) => ({
+    ticket,
+    state,
+    kind: 'requirement',
+    about: 'a',
+    open: false,
+    title: '核对库存',
+  });
+  const body = await bodyOf('migration.html?run=M-1001', {
+    ...aReport(),
+    issues: [issue('T-7', 'new'), issue('T-8', 'closed')],
+  });
+  expect(/后续安排.*?<\/ul>/s.exec(body)[0].match(/T-\d+/g)).toEqual(['T-7']);
 });
 
 const priced = { worth: 15_000_000, billed: 0 };

@@ -120,7 +120,7 @@ export const memoryStore = () => {
       },
     },
     ...upgradeRecords,
-    approvals: { list: async () => ({ items: [] }) },
+    approvals: { get: async () => undefined, list: async () => ({ items: [] }) },
     migrations: { plan: async () => ({ plan: requiringPlan() }) },
     migrationReports: {
       measured: async () => [],

@@ -29,8 +29,9 @@ const wantedBy = ({ kind, data }: ApprovalEvent, record: ApprovalRecord): Wanted
       return { persons: typeof data.to === 'string' ? [data.to] : [] };
     case 'approved':
     case 'rejected':
-    case 'expired':
       return { persons: [author.id] };
+    case 'expired':
+      return { persons: [author.id, ...signatures.map((s) => s.by.id)] };
     case 'revoked':
       return { signers: true, persons: [author.id] };
     case 'escalated':
@@ -60,8 +61,7 @@ export const addresseesOf = async (
   // A refusal must reach somebody, also if Perennial or an API key asked, or the author has left.
   const hasNoAuthor = !people.some((one) => one.id === record.author.id && isReachable(one));
   const isRefusal = event.kind === 'rejected' || event.kind === 'expired';
-  const wanted: Wanted = isRefusal && hasNoAuthor ? { roles: ['lead'] } : wantedBy(event, record);
-  const { signers, roles = [], persons = [] } = wanted;
+  const { signers, roles = isRefusal && hasNoAuthor ? ['lead'] : [], persons = [] } = wantedBy(event, record);
   return people
     .filter(({ id, customer }) => isOf(customer, record) && id !== event.actor.id)
     .flatMap((person) => {

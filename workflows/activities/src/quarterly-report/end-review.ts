@@ -1,8 +1,10 @@
 import { reportReturnedText, reportSentText } from '@perennial/compose/quarterly-report/letters';
 import type { QuarterlyReportActivities } from '@perennial/definitions/quarterly-report/contract';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
+import { isReachable } from '@perennial/domain/notice/channel';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { notify, type Recipient } from '@perennial/store/delivery/notify';
+import { ownersOf } from '@perennial/store/delivery/recipients';
 import { everyItem } from '@perennial/store/every-item';
 import type { Delivery, StoredQuarterlyReport } from '@perennial/store/ports';
 import { type ReportDeps, scopeOf } from './deps.ts';
@@ -30,8 +32,11 @@ const notifyCustomer = async (writing: Writing): Promise<Delivery[]> => {
   const customer = await deps.registers.get(scope, 'customers', stored.report.contract.customer);
   if (!customer) return [];
   const { locale } = customer;
-  const to = customer.contacts.map((contacts, i) => ({ id: `contact-${i + 1}`, contacts, locale }));
-  return notifyOfReport(writing, to, () => reportSentText(stored, locale));
+  const listed = customer.contacts.map((contacts, i) => ({ id: `contact-${i + 1}`, contacts, locale }));
+  const to = listed.some(isReachable) ? listed : await ownersOf(deps, scope, customer.id);
+  const { contract, period } = stored.report;
+  const url = `${deps.consoleUrl}/reports?${new URLSearchParams({ contract: contract.id, period: period.name })}`;
+  return notifyOfReport(writing, to, () => reportSentText(stored, url, locale));
 };
 
 const notifyProjectManagers = async (writing: Writing, signed: boolean): Promise<Delivery[]> => {

@@ -107,9 +107,10 @@ const projectSite =
     const scope = { tenant, actor: systemActor, requestId: upgrade };
     const run = notified.length + alerts.length === 0 ? undefined : await store.upgrades.get(scope, upgrade);
     const about = { tenant, customer, no: upgrade, workflowId: workflow.id, author: run?.author.id ?? '' };
+    const site = (run && (await store.registers.get(scope, 'sites', record.site)))?.name ?? record.site;
     const deliveriesOf = (some: typeof events, isUrgent: boolean) =>
       runNotifications({ registers: store.registers, now }, { ...about, isUrgent }, some, (event, locale) =>
-        siteText(event, record, locale),
+        siteText(event, { ...record, site }, locale),
       );
     const deliveries = [...(await deliveriesOf(notified, false)), ...(await deliveriesOf(alerts, true))];
     await store.siteUpgrades.flush({ ...origin(), record, events, deliveries });

@@ -33,7 +33,10 @@ const foundIn = (record: MigrationRecord): RunIssue[] => {
     return {
       kind: 'finding',
       about,
-      title: `${no} ${about}: ${mine[0]?.reason ?? ''}`,
+      title:
+        about === 'approval'
+          ? bothOf(`${no} 未获批准，迁移暂停`, 'not approved, so the migration waits')
+          : `${no} ${about}: ${mine[0]?.reason ?? ''}`,
       description: [
         bothOf(`迁移 ${no} 等待处理`, `The migration ${no} waits for somebody`),
         ...reasons,

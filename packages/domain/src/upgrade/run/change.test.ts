@@ -137,3 +137,12 @@ test('a site left for manual recovery has no verified rollback', () => {
     result: 'unknown',
   });
 });
+
+test('passed checks say so if they cover only some of the sites', () => {
+  const noteFor = (done) =>
+    stepAfterUpgrade(
+      { state: 'executing' },
+      { ...run, outcome: 'closed', sites: { ...noSites, total: 2, done } },
+    ).checks[0].note;
+  expect([noteFor(1), noteFor(2)]).toEqual([expect.stringContaining('Only at 1 of 2 sites'), undefined]);
+});

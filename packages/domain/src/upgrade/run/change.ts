@@ -1,5 +1,7 @@
 /** Maps an upgrade to its vendor-level change record. Each site also has a change record under its customer. */
 
+import { inBothLanguages } from '@perennial/messages/translate';
+import { upgradeReportMessages } from '@perennial/messages/upgrade-report';
 import type { ChangeContent, ChangeRecord, ChangeStep } from '../../change/rules.ts';
 import { checkKinds } from '../../ticket/rules.ts';
 import type { UpgradePlan } from '../plan/rules.ts';
@@ -61,8 +63,15 @@ const whileApproving = (planApproval: PlanApproval): ChangeStep | undefined => {
 
 const lastStep = ({ outcome, sites, rollback, abort }: Run): ChangeStep | undefined => {
   if (outcome === undefined) return undefined;
-  if (outcome !== 'rolled-back' && sites.done > 0)
-    return { name: 'verify', checks: checkKinds.map((kind) => ({ kind, result: 'pass' })) };
+  if (outcome !== 'rolled-back' && sites.done > 0) {
+    const { done, total } = sites;
+    const note =
+      done < total && inBothLanguages(upgradeReportMessages, ' ', (t) => t('onlyUpgraded', { done, total }));
+    return {
+      name: 'verify',
+      checks: checkKinds.map((kind) => ({ kind, result: 'pass', ...(note && { note }) })),
+    };
+  }
   return {
     name: 'rollback',
     result: sites.failed === 0 ? 'equal' : 'unknown',

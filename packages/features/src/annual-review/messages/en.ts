@@ -17,6 +17,8 @@ export const summary = {
   'review.interim': 'The year has not ended. The data is as of {date}.',
   'review.corrects': 'It replaces a report that was already signed.',
   'review.risk': 'The renewal offer and next year’s fee are based on this report.',
+  'review.untracked':
+    '{count} of the scheduled services were not tracked, so it is unknown whether they were delivered.',
   'review.unchecked':
     'It covers only what was recorded in this system. Any benefits are the vendor’s estimates.',
   'review.refusal': 'The report goes back to the vendor. The contract is not affected.',
@@ -27,7 +29,8 @@ export const summary = {
     '{level} {clock}{modules, select, some { for some modules} other {}}: {time}, {hours, select, always {around the clock} other {in service hours}}',
   'workingDays': '{n, plural, one {# working day} other {# working days}}',
   'renewal.fee': 'New annual fee: {fee}.',
-  'renewal.feeBefore': 'Present annual fee: {amount}.',
+  'renewal.feeBefore':
+    'Annual fee when the report was made: {amount}. Later amendments are not part of this offer.',
   'renewal.carried': 'Credits of {amount} are deducted from the new fee.',
   'renewal.time': 'It applies to {term}.',
   'renewal.risk': 'The vendor can put these terms into force without another signature.',

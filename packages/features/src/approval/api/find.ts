@@ -1,11 +1,11 @@
 import { type ApprovalRecord, type Refusal, refusals } from '@perennial/domain/approval/rules';
-import { concessionSubject } from '@perennial/domain/concession/schema';
 import { DomainError, notFound, refusedBy } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Verdict } from '@perennial/domain/signature/rules';
 import { msg } from '@perennial/messages/message';
 import type { ApprovalDeps, IntakeDeps } from '../../api-deps.ts';
 import type { Store } from '../../store.ts';
+import { gateOf } from './gates.ts';
 import { ownCommand } from './own-gate.ts';
 
 export const tag = 'Approvals';
@@ -36,17 +36,13 @@ export const approvalDeps = ({ approvals }: IntakeDeps): ApprovalDeps => {
   return approvals;
 };
 
-/** A stale concession can only be rejected. */
+/** A stale approval can only be rejected. */
 export const requireCurrent = async (
   store: Store,
   scope: Scope,
-  { no, subject }: ApprovalRecord,
+  approval: ApprovalRecord,
   verdict: Verdict,
 ): Promise<void> => {
-  if (
-    subject.type === concessionSubject &&
-    verdict === 'approve' &&
-    (await store.concessions.isStale(scope, no))
-  )
-    throw refusedBy('approval.refused', 'signature.stale', msg('concession.stale', { no }));
+  const why = verdict === 'approve' && (await gateOf(approval.subject).whyStale?.(store, scope, approval));
+  if (why) throw refusedBy('approval.refused', 'signature.stale', why);
 };

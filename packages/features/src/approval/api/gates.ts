@@ -39,7 +39,11 @@ const platformGates: Record<PlatformSubject, Gate> = {
     only: oneOf([changeGate]),
     facts: { permission: 'change.read', describe: describeChange },
   },
-  concession: { reserved: msg('concession.ownGate') },
+  concession: {
+    reserved: msg('concession.ownGate'),
+    whyStale: async (store, scope, { no }) =>
+      (await store.concessions.isStale(scope, no)) && msg('concession.stale', { no }),
+  },
   checkset: {},
   document: {},
 };

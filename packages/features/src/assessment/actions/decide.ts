@@ -24,17 +24,22 @@ export const openActions = async (
   for (const { finding: n, verdict, action, at, by } of decisions) {
     const finding = findings[n - 1];
     if (!finding || verdict !== 'accepted' || action !== undefined) continue;
-    const created = await store.improvements.create(scope, {
-      contract,
-      customer,
-      owner: assessor,
-      state: 'open',
-      openedAt: at,
-      openedBy: by,
-      what: `${finding.recommendation} (${no}/${n})`,
-      because: `${finding.title}: ${finding.observation}`.slice(0, 500).toWellFormed(),
-      dueOn: localDate(timeZone, at + finding.withinDays * dayMs),
-    });
+    const what = `${finding.recommendation} (${no}/${n})`;
+    // A concurrent call may have opened it, and it may even be done by now.
+    const { items } = await store.improvements.list(scope, { contract });
+    const created =
+      items.find((one) => one.what === what) ??
+      (await store.improvements.create(scope, {
+        contract,
+        customer,
+        owner: assessor,
+        state: 'open',
+        openedAt: at,
+        openedBy: by,
+        what,
+        because: `${finding.title}: ${finding.observation}`.slice(0, 500).toWellFormed(),
+        dueOn: localDate(timeZone, at + finding.withinDays * dayMs),
+      }));
     const linked = await store.assessments.update(scope, no, (old) => {
       const decision = decisionOn(old.decisions, n);
       if (decision?.action !== undefined) return undefined;

@@ -195,7 +195,8 @@ export const pages = {
   'sign': 'Review and sign',
   'rejected': 'Returned without a signature: {reason}',
   'accept': 'Accept',
-  'accept.about': '“{recommendation}” becomes an improvement action that is due in {days} days.',
+  'accept.about':
+    '“{recommendation}” becomes an improvement action that is due in {days} days. Its cost is an estimate; accepting charges nothing.',
   'decline': 'Decline',
   'action': 'Improvement action',
 } as const;

@@ -190,7 +190,8 @@ export const pages = {
   'sign': '审核并签署',
   'rejected': '签署被驳回：{reason}',
   'accept': '采纳',
-  'accept.about': '“{recommendation}”将转为改进措施，计划 {days} 天内完成。',
+  'accept.about':
+    '“{recommendation}”将转为改进措施，计划 {days} 天内完成。所列成本为估算，采纳本身不产生费用。',
   'decline': '不采纳',
   'action': '改进措施',
 } satisfies Translation<typeof en.pages>;

@@ -108,7 +108,7 @@ const followPart = async (
   const textIn = (locale: Locale): string => customizationMessages(locale)(`statement.${part}`, words);
   const summary = async (): Promise<Summary> => {
     const cost = await costOfWork(deps.store, scope, drawOf(record));
-    const facts = { no, title, estimate, cost, site: await siteName(deps.store, scope, site) };
+    const facts = { no, title, description, estimate, cost, site: await siteName(deps.store, scope, site) };
     return part === 'estimate' ? estimateSummary(facts) : acceptanceSummary(facts, submitted);
   };
   const draft = async (): Promise<ApprovalDraft> => ({

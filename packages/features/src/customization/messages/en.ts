@@ -6,6 +6,7 @@ export const labels = {
 export const summary = {
   'estimate.title': 'Estimate for “{title}” ({no})',
   'estimate.request': 'You order this customization for {site}, for at most {hours} hours of work.',
+  'estimate.asked': 'Requested: {description}',
   'estimate.scope': 'Scope: {note}',
   'estimate.time': 'It is delivered by {dueOn}. You then sign its acceptance.',
   'estimate.risk':
@@ -16,8 +17,6 @@ export const summary = {
   'acceptance.request':
     'You accept this customization for {site} as delivered, and confirm {hours} hours of work.',
   'acceptance.delivered': 'Delivered: {note}',
-  'acceptance.fewer':
-    'Only the actual {hours} of the estimated {estimated} hours count, so the following is an upper limit.',
   'acceptance.risk': 'The hours are final once you accept.',
   'acceptance.unchecked': 'The result and the hours are as the vendor reports them. Try it before you sign.',
   'acceptance.refusal': 'It goes back to the vendor to be delivered again. The hours are not settled yet.',

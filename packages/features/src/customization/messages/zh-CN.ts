@@ -9,6 +9,7 @@ export const labels = {
 export const summary = {
   'estimate.title': '定制开发工时评估：{title}（{no}）',
   'estimate.request': '同意服务商为{site}开展此项定制开发，工时不超过 {hours} 小时。',
+  'estimate.asked': '需求：{description}',
   'estimate.scope': '范围：{note}',
   'estimate.time': '{dueOn} 前交付，届时再请您验收。',
   'estimate.risk': '如需增加工时，须重新签署。今后升级时，定制内容可能需要重新适配。',
@@ -17,7 +18,6 @@ export const summary = {
   'acceptance.title': '定制开发验收：{title}（{no}）',
   'acceptance.request': '确认{site}的此项定制开发验收合格，实际工时 {hours} 小时。',
   'acceptance.delivered': '交付内容：{note}',
-  'acceptance.fewer': '原评估 {estimated} 小时，按实际 {hours} 小时结算，不会超过以下数额。',
   'acceptance.risk': '验收后工时即结算，不能撤回。',
   'acceptance.unchecked': '交付内容和工时由服务商填报，请试用后再签署。',
   'acceptance.refusal': '退回服务商重新交付，工时暂不结算。',

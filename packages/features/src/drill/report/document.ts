@@ -38,7 +38,7 @@ export const drillDocument = (
     target: targets[name],
   }));
   const signed = approvals.map((one) =>
-    signedItemOf(t(one.gate === 'report' ? 'report.kind' : 'report.plan'), one),
+    signedItemOf(one.summary?.[lang].title ?? t(one.gate === 'report' ? 'report.kind' : 'report.plan'), one),
   );
   const method = (): string => {
     if (plan.manual) return t('manual.notice');

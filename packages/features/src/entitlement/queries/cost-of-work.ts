@@ -7,5 +7,5 @@ import type { PlatformStore } from '@perennial/store/ports';
 export const costOfWork = async (
   { entitlements }: Pick<PlatformStore, 'entitlements'>,
   scope: Scope,
-  { no, serviceRequest }: Metering & { no: string },
-): Promise<Cost> => ({ held: await entitlements.ofRun(scope, no), serviceRequest });
+  { no, serviceRequest, hours }: Metering & { no: string; hours?: number | undefined },
+): Promise<Cost> => ({ held: await entitlements.ofRun(scope, no, hours), serviceRequest });

@@ -121,7 +121,7 @@ export const texts = {
   'observed': 'Observed',
   'checkedAt': 'Checked at {time}',
   'findings': 'Findings',
-  'noFindings': 'No findings.',
+  'noFindings': 'No item failed. An inconclusive item has not passed.',
   'inconclusiveLead': 'An item without evidence is inconclusive, and does not count as passed.',
   'actions': 'Follow-up',
   'actionsLead': 'Added after the check, and not covered by the signature.',

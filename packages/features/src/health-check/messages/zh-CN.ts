@@ -122,7 +122,7 @@ export const texts = {
   'observed': '检查情况',
   'checkedAt': '检查时间：{time}',
   'findings': '异常项',
-  'noFindings': '未发现异常。',
+  'noFindings': '没有判定为异常的项目；无法判定的项目不代表正常。',
   'inconclusiveLead': '缺少依据的检查项记为“无法判定”，不计为正常。',
   'actions': '后续处理',
   'actionsLead': '以下内容在巡检后补充，不在签名范围内。',

@@ -4,12 +4,13 @@ import { calledOffText, changeNoticeText, silenceText } from '@perennial/compose
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
 import type { ChangeNotice } from '@perennial/domain/change-notice/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import { notify } from '@perennial/store/delivery/notify';
-import { accountManagers, staffOrLeads } from '@perennial/store/delivery/recipients';
+import { notify, type Recipient } from '@perennial/store/delivery/notify';
+import { accountManagers, ownersOf, staffOrLeads } from '@perennial/store/delivery/recipients';
 import type { Delivery } from '@perennial/store/ports';
 import type { ReminderDeps } from './deps.ts';
 
-type Writing = { deps: ReminderDeps; scope: Scope; notice: ChangeNotice; now: number };
+type Deps = ReminderDeps & { consoleUrl: string };
+type Writing = { deps: Deps; scope: Scope; notice: ChangeNotice; now: number };
 
 const toContacts = async (
   { deps, scope, notice, now }: Writing,
@@ -26,20 +27,20 @@ const toContacts = async (
   const timeZone = sites[0]?.timeZone ?? 'Asia/Shanghai';
   const contacts = [row, ...sites].flatMap((one) => one?.contacts ?? []);
   const addresses = new Set(contacts.flatMap(({ email }) => email ?? []));
-  return notify({
+  const listed = [...addresses].map(
+    (email, i): Recipient => ({ id: `contact-${i + 1}`, key: `${i}`, locale, contacts: { email } }),
+  );
+  const named = { ...notice, sites: notice.sites.map((id, i) => sites[i]?.name ?? id) };
+  const facts = { notice: named, timeZone, url: `${deps.consoleUrl}/changes?tab=notices` };
+  return notify<Recipient>({
     id: `notice/${tenant}/${no}/${what}`,
     tenant,
     customer,
     event: 'change-notice',
     about: no,
     now,
-    to: [...addresses].map((email, i) => ({
-      id: `contact-${i + 1}`,
-      key: `${i}`,
-      locale,
-      contacts: { email },
-    })),
-    text: () => (what === 'told' ? changeNoticeText : calledOffText)({ notice, timeZone }, locale),
+    to: listed.length > 0 ? listed : await ownersOf(deps.store, scope, customer),
+    text: () => (what === 'told' ? changeNoticeText : calledOffText)(facts, locale),
   });
 };
 
@@ -57,7 +58,7 @@ const toManager = async ({ deps, scope, notice, now }: Writing): Promise<Deliver
   });
 };
 
-const writeNotice = async (deps: ReminderDeps, notice: ChangeNotice): Promise<void> => {
+const writeNotice = async (deps: Deps, notice: ChangeNotice): Promise<void> => {
   const scope: Scope = { tenant: notice.tenant, actor: systemActor, requestId: notice.no };
   const writing = { deps, scope, notice, now: deps.now() };
   if (notice.calledOff)
@@ -69,7 +70,7 @@ const writeNotice = async (deps: ReminderDeps, notice: ChangeNotice): Promise<vo
 const retryMs = 60_000;
 
 /** Ends when nothing is due. The relay starts the job again when the acknowledgement is overdue. */
-export const sendChangeNotice = async (deps: ReminderDeps, { tenant, id: no }: Job): Promise<JobProgress> => {
+export const sendChangeNotice = async (deps: Deps, { tenant, id: no }: Job): Promise<JobProgress> => {
   const { store, now, logger } = deps;
   const notice = await store.changeNotices.due(tenant, no, now());
   if (!notice) return jobDone;

@@ -131,3 +131,12 @@ test('a contract that replaces a first version with an earlier start applies fro
   for (const date of ['2026-03-01', '2027-01-01'])
     expect(await t.store.contracts.inForce(t.scope, 'gamma', Date.parse(date))).toMatchObject({ version: 2 });
 });
+
+test('a statement cannot be confirmed once a late payment has changed its balance', async () => {
+  const submit = async () => (await t.post('contracts/feb/statement', { period: second })).approval;
+  const outdated = await submit();
+  await t.post('contracts/feb/payments', { ...payment, paidOn: '2026-06-01', reference: 'bank 2' });
+  await expect(t.sign(outdated)).rejects.toThrow(/balance has changed/);
+  await t.sign(await submit());
+  expect(await statement(second)).toMatchObject({ state: 'confirmed', closing: 3_960_000 });
+});

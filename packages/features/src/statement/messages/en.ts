@@ -1,5 +1,7 @@
 export const errors = {
   'statement.periodOpen': 'Period {period} has not ended, so its statement cannot be confirmed yet.',
+  'statement.outdated':
+    'The period’s balance has changed since this statement was submitted. Reject it, so that the vendor submits the current one.',
   'statement.future': 'A payment cannot be dated in the future.',
   'statement.zero': 'Enter an amount other than 0. A refund is negative.',
   'statement.which': 'Give a contract, or the number of a statement.',

@@ -74,4 +74,7 @@ export const approval = {
   'policy.data-loss': 'Data loss: lead and customer owner',
   'approval.number': 'Approval number',
   'approval.openSubject': 'Open the record that this is about',
+  'signing.rejecting': 'You are rejecting this request',
+  'signing.signRejection': 'Sign the rejection',
+  'signature.optional': 'Not needed if the others sign',
 } as const;

@@ -24,7 +24,8 @@ export const approval = {
   'approval.windowOver': 'The window has already ended.',
   'approval.inProgress': 'Approval {no} is in progress. Wait until it ends, or change its record.',
   'approval.challengeMismatch': 'The challenge was issued for something else. Start signing again.',
-  'approval.signerNotVerified': 'Your identity could not be verified. Nothing was signed.',
+  'approval.signerNotVerified':
+    'Your identity could not be verified. Nothing was signed. Check the password and the code, which works only once, or retry the passkey.',
   'approval.seat': '{count} {role}',
   'approval.requestMismatch': 'The approval request conflicts with an earlier one.',
   'approval.decideFirst': 'Approval {no} is in progress. Send this again once it is decided.',

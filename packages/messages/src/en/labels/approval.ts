@@ -15,7 +15,7 @@ export const approval = {
   'approvalState.approved': 'Approved',
   'approvalState.executing': 'Approved and executed',
   'approvalState.rejected': 'Rejected',
-  'approvalState.expired': 'Expired',
+  'approvalState.expired': 'Withdrawn or expired',
   'approvalState.withdrawn': 'Withdrawn',
 
   'meaning.prepared': 'Prepared',

@@ -24,7 +24,6 @@ export const approval = {
   'approval.approved': 'This has been approved.',
   'approval.rejected': '{actor} has rejected this.',
   'approval.unsigned': 'This was not signed in time, and counts as rejected.',
-  'approval.expired': 'This approval has expired.',
   'approval.revoked': '{actor} revoked a signature.',
   'approval.escalated': 'This approval is overdue.',
   'approval.glass-broken': 'Emergency approval: {actor} approved alone. It must be reviewed by {due}.',
@@ -38,4 +37,6 @@ export const approval = {
   'approval.signAt': 'A reply to this message is no signature. Sign or reject here:',
   'approval.readAt': 'Details:',
   'approval.inGroup': 'An approval has been updated',
+  'approval.expired':
+    'This request was withdrawn or has expired. It needs no signature, and earlier ones allow nothing.',
 } as const;

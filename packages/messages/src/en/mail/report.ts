@@ -18,7 +18,7 @@ export const report = {
 
   'reportSent.subject': '{title}: service report for {period}',
   'reportSent.text':
-    'The {period} report on {title} has been reviewed and signed.\nIt covers incidents, response and resolution times, SLA attainment, service credits and service usage. Every figure can be traced to its tickets.\nRead it under Quarterly reports in the console, or download it: {command}\nSHA-256: {hash}',
+    'The {period} report on {title} has been reviewed and signed.\nIt covers incidents, response and resolution times, SLA attainment, service credits and service usage. Every figure can be traced to its tickets.\nRead it here: {url}\nSHA-256: {hash}',
   'reportNoContact.subject': 'Signed but not sent: {period} report on {title}',
   'reportNoContact.text':
     'The customer has no contact with an email address. Add one to the customer register, and deliver this report yourself: {command}\n',

@@ -252,4 +252,5 @@ export const migration = {
   'summary.pending': 'Approvals that await signatures: {count, number}.',
   'summary.phase': 'The migration continues. Current phase: {phase}.',
   'unnamed': 'Data migration of {site}',
+  'summary.unassessed': 'Requirements that a person must still assess: {count}.',
 } as const;

@@ -186,4 +186,6 @@ export const quarterly = {
   'prevention.itemsInconclusive': 'Inconclusive health-check items',
   'nothingDue': 'Nothing was due',
   'noOversight': 'No ticket needed a review.',
+  'draftProofLead':
+    'The data is not sealed yet. This hash identifies this draft only; a later export can have another.',
 } as const;

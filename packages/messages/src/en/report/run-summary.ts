@@ -47,9 +47,6 @@ export const runSummary = {
   'cutover.request':
     'You agree to stop using the old system, and to work in the new one from the cutover on.',
   'cutover.freeze': 'Nobody can enter data during the cutover, for at most {time}.',
-  'cutover.reverse': 'You can return to the old system for {time}, and new entries are copied back.',
-  'cutover.partialReverse':
-    'You can return to the old system for {time}, but new entries in {count, plural, one {# table} other {# tables}} are not copied back.',
   'cutover.noReverse': 'If you return to the old system, nothing entered in the new one is copied back.',
   'cutover.refusal': 'There is no cutover. You keep working in the old system.',
   'late.title': 'Return {site} to the old system ({no})',
@@ -79,7 +76,6 @@ export const runSummary = {
   'upgrade.release': 'New in this version: {text}',
   'upgrade.mayChange':
     'The upgrade may change the {count} tables, columns and files that changed in the rehearsal.',
-  'upgrade.window': 'It runs in a maintenance window, after the notice period.',
   'upgrade.startAt': 'It starts at {time} at the earliest.',
   'upgrade.downtime': 'The system was unavailable for {time} in the rehearsal. Production may take longer.',
   'upgrade.protection': 'A backup is made first. If a check fails, the upgrade is rolled back automatically.',
@@ -88,7 +84,6 @@ export const runSummary = {
   'upgrade.unrehearsed': 'There was no rehearsal: the steps, the downtime and the rollback are untested.',
   'upgrade.tests':
     '{count, plural, =0 {No business function is tested.} one {Only # business function is tested.} other {Only # business functions are tested.}}',
-  'upgrade.noData': 'The tables are not compared before and after the upgrade.',
   'upgrade.scripts':
     'The installation scripts are the vendor’s own, and their purpose is as the vendor describes it.',
   'upgrade.refusal': 'The upgrade does not start, and the current version stays.',
@@ -105,4 +100,13 @@ export const runSummary = {
   'loss.risk': 'A backup is made and tested first, but the discarded data does not return by itself.',
   'loss.unchecked': 'The counts are from {at}. Later entries are discarded too, also those after you sign.',
   'loss.refusal': 'There is no rollback. Version {to} and the data stay.',
+  'upgrade.noData': 'An unexpected change to the data only causes a warning, not a rollback.',
+  'cutover.reverse':
+    'You can return to the old system for up to {time}, unless the vendor ends hypercare sooner. New entries are copied back.',
+  'cutover.partialReverse':
+    'You can return to the old system for up to {time}, unless the vendor ends hypercare sooner. New entries in {count, plural, one {# table} other {# tables}} are not copied back.',
+  'upgrade.window':
+    'It runs in a maintenance window, after the notice period. A separate notice gives the earliest date.',
+  'change.tested': 'Test “{what}”: {result}',
+  'cutover.compared': 'The data of both systems has been compared, within the limits below.',
 } as const;

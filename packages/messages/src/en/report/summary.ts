@@ -20,8 +20,7 @@ export const summary = {
   'units':
     '{unit, select, hours {{n, plural, one {# hour} other {# hours}}} days {{n, plural, one {# day} other {# days}}} other {{n, plural, one {# use} other {# uses}}}}',
   'cost.included': 'Included in the contract, at no extra charge.',
-  'cost.within': 'Takes {units} of the contract’s allowance, at no extra charge.',
-  'cost.billed': 'Beyond the allowance: {units}, charged at {amount}.',
+  'cost.within': 'The whole job takes {units} of the contract’s allowance, at no extra charge.',
   'cost.unpriced': 'Beyond the allowance: {units}. The contract names no price.',
   'cost.byTicket': 'Counted and charged under service request {no}.',
   'cost.perCustomer': 'Counted under each customer’s own contract.',
@@ -29,4 +28,5 @@ export const summary = {
   'printed': 'What the signers read · {title}',
   'item': 'Item',
   'content': 'Content',
+  'cost.billed': 'Beyond the allowance: {units}, charged once for the whole job at {amount}.',
 } as const;

@@ -40,4 +40,6 @@ export const upgrade = {
   'summary.phase': 'The upgrade continues. Current phase: {phase}.',
   'pass-freeze': 'Upgrade during a freeze',
   'subtitle': 'Upgrade to version {version}',
+  'partly': 'Ended, not all sites upgraded',
+  'onlyUpgraded': 'Only at {done} of {total} sites. The others were rolled back, failed or were skipped.',
 } as const;

@@ -75,4 +75,7 @@ export const approval = {
   'policy.data-loss': '数据损失确认：组长、客户负责人',
   'approval.number': '审批编号',
   'approval.openSubject': '打开相关记录或报告',
+  'signing.rejecting': '您将驳回此项申请',
+  'signing.signRejection': '签署驳回意见',
+  'signature.optional': '其他人签署后即无须签署',
 } satisfies Translation<typeof en>;

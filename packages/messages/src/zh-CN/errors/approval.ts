@@ -25,7 +25,8 @@ export const approval = {
   'approval.windowOver': '该时间窗口已结束。',
   'approval.inProgress': '审批 {no} 正在进行，请等待其结束，或修改被审批的记录。',
   'approval.challengeMismatch': '签署内容与签署请求不符，请重新签署。',
-  'approval.signerNotVerified': '身份验证失败，未完成签署。',
+  'approval.signerNotVerified':
+    '身份验证失败，未完成签署。请核对密码和验证码（每个验证码只能用一次），或重试通行密钥。',
   'approval.seat': '{role} {count} 人',
   'approval.requestMismatch': '本次审批申请与此前的申请冲突。',
   'approval.decideFirst': '审批 {no} 正在进行，请在审批结束后重新提交。',

@@ -18,7 +18,7 @@ export const approval = {
   'approvalState.approved': '已批准',
   'approvalState.executing': '已批准并执行',
   'approvalState.rejected': '已驳回',
-  'approvalState.expired': '已过期',
+  'approvalState.expired': '已撤销或过期',
   'approvalState.withdrawn': '已撤回',
 
   'meaning.prepared': '编制',

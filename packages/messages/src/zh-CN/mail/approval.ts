@@ -24,7 +24,6 @@ export const approval = {
   'approval.approved': '以下事项已批准。',
   'approval.rejected': '{actor} 已驳回以下事项。',
   'approval.unsigned': '以下事项逾期未签署，视为驳回。',
-  'approval.expired': '以下事项的审批已过期。',
   'approval.revoked': '{actor} 撤回了签名。',
   'approval.escalated': '以下事项的审批已逾期。',
   'approval.glass-broken': '紧急批准：{actor} 已单独批准，须于 {due} 前复核。',
@@ -37,4 +36,5 @@ export const approval = {
   'approval.signAt': '回复本消息不构成签署。请打开以下链接签署或驳回：',
   'approval.readAt': '查看详情：',
   'approval.inGroup': '有一项审批更新',
+  'approval.expired': '以下申请已撤销或过期，无须再签署，已有的签名也不再作为执行依据。',
 } satisfies Translation<typeof en>;

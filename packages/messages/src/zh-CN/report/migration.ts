@@ -241,4 +241,5 @@ export const migration = {
   'summary.pending': '有 {count, number} 项审批待签署。',
   'summary.phase': '迁移尚未结束，当前阶段：{phase}。',
   'unnamed': '{site}数据迁移',
+  'summary.unassessed': '有 {count} 项需求仍须人工确认。',
 } satisfies Translation<typeof en>;

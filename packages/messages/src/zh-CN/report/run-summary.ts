@@ -45,9 +45,6 @@ export const runSummary = {
   'cutover.title': '{site}：割接到新系统（{no}）',
   'cutover.request': '同意停用旧系统，割接后改在新系统办理业务。',
   'cutover.freeze': '割接期间不能录入数据，最长 {time}。',
-  'cutover.reverse': '割接后 {time}内可退回旧系统，新录入的数据会同步回去。',
-  'cutover.partialReverse':
-    '割接后 {time}内可退回旧系统，但其中 {count} 张表新录入的数据不会同步回去，须人工补录。',
   'cutover.noReverse': '如果退回旧系统，在新系统录入的数据不会同步回去，须人工补录。',
   'cutover.refusal': '不割接，继续使用旧系统。',
   'late.title': '{site}：退回旧系统（{no}）',
@@ -74,7 +71,6 @@ export const runSummary = {
   'pass-freeze.request': '同意在变更冻结期内，将{sites}紧急升级到 {version} 版。',
   'upgrade.release': '版本内容：{text}',
   'upgrade.mayChange': '允许升级改动演练中发生变化的 {count} 项表、列和文件。',
-  'upgrade.window': '预告期满后，在维护窗口内实施。',
   'upgrade.startAt': '最早于 {time} 开始。',
   'upgrade.downtime': '演练中停机 {time}，正式环境可能更久。',
   'upgrade.protection': '升级前先备份，升级后检查不通过则自动回退。',
@@ -82,7 +78,6 @@ export const runSummary = {
   'upgrade.unrehearsed': '未经演练：升级步骤、停机时长和回退均未验证。',
   'upgrade.tests':
     '{count, plural, =0 {方案不含业务功能测试。} other {只测试 # 项业务功能，其余功能不在测试范围内。}}',
-  'upgrade.noData': '不逐表比对升级前后的数据。',
   'upgrade.scripts': '安装脚本由服务商编写，用途以服务商的说明为准。',
   'upgrade.refusal': '不升级，继续使用当前版本。',
   'scratch.title': '{sites}：在临时副本上演练 {version}（{no}）',
@@ -97,4 +92,12 @@ export const runSummary = {
   'loss.risk': '回退前会先备份并验证，但丢弃的数据不会自动恢复。',
   'loss.unchecked': '以上统计截至 {at}，此后（含签署之后）录入的数据同样会被丢弃。',
   'loss.refusal': '不回退，保留 {to} 版和现有数据。',
+  'upgrade.noData': '数据出现预期之外的变化时只记录警告，不会因此回退。',
+  'cutover.reverse':
+    '割接后最长 {time}内可退回旧系统（服务商提前结束护航期则随之终止），新录入的数据会同步回去。',
+  'cutover.partialReverse':
+    '割接后最长 {time}内可退回旧系统（服务商提前结束护航期则随之终止），但有 {count} 张表新录入的数据不会同步回去，须人工补录。',
+  'upgrade.window': '预告期满后，在维护窗口内实施；最早日期见另行发出的变更预告。',
+  'change.tested': '测试“{what}”：{result}',
+  'cutover.compared': '已核对新旧系统的数据，未核实的部分见下文。',
 } satisfies Translation<typeof en>;

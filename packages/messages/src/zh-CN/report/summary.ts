@@ -21,8 +21,7 @@ export const summary = {
   'reason': '原因：{text}',
   'units': '{unit, select, hours {{n} 小时} days {{n} 天} other {{n} 次}}',
   'cost.included': '包含在合同内，不另收费。',
-  'cost.within': '占用合同额度 {units}，这部分不另收费。',
-  'cost.billed': '超出合同额度 {units}，另收 {amount}。',
+  'cost.within': '整项工作占用合同额度 {units}，这部分不另收费。',
   'cost.unpriced': '超出合同额度 {units}，合同未约定单价。',
   'cost.byTicket': '额度和费用随服务请求 {no} 结算。',
   'cost.perCustomer': '按各客户的合同分别计入额度。',
@@ -30,4 +29,5 @@ export const summary = {
   'printed': '签署摘要 · {title}',
   'item': '项目',
   'content': '内容',
+  'cost.billed': '超出合同额度 {units}，整项工作共另收 {amount}，不重复计费。',
 } satisfies Translation<typeof en>;

@@ -42,4 +42,6 @@ export const upgrade = {
   'summary.phase': '升级尚未结束，当前阶段：{phase}。',
   'pass-freeze': '冻结期内升级',
   'subtitle': '升级至 {version} 版',
+  'partly': '已结束，有站点未升级',
+  'onlyUpgraded': '仅指 {total} 个站点中已升级的 {done} 个，其余已回退、失败或被跳过。',
 } satisfies Translation<typeof en>;

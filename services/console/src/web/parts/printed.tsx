@@ -71,7 +71,7 @@ const StackedRows = ({ columns, rows, total }: TableBlock) => {
 const TableView = (table: TableBlock) => {
   const { columns, rows, total, caption } = table;
   const isNarrow = useMatches({ base: true, sm: false }, { getInitialValueInEffect: false });
-  if (isNarrow && columns.some(({ primary }) => primary)) return <StackedRows {...table} />;
+  if (isNarrow) return <StackedRows {...table} />;
   const row = (cells: Cell[]) =>
     keyed(cells).map(([i, cell]) => (
       <Table.Td key={i} ta={columns[Number(i)]?.align} style={{ verticalAlign: 'top' }}>

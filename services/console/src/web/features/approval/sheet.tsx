@@ -58,6 +58,8 @@ export const SigningSheet = (props: Props) => {
   const duration = useDuration();
   const { manifest, hash, expiresAt, passkey } = challenge;
   const { signer, onBehalfOf, record, policy, workflow } = manifest;
+  const [summary, isRejection] = [manifest.summary?.[locale], manifest.meaning === 'rejected'];
+  const button = isRejection ? 'signing.signRejection' : 'signing.sign';
   const leftMs = Date.parse(expiresAt) - useNow(1_000);
   return (
     <Stack>
@@ -66,11 +68,17 @@ export const SigningSheet = (props: Props) => {
           {t('signing.emergency')}
         </Alert>
       ) : null}
-      <Request of={manifest} />
+      {isRejection ? (
+        <Alert color="red" role="note" title={t('signing.rejecting')}>
+          {summary?.refusal[0] ?? manifest.statement[locale]}
+        </Alert>
+      ) : (
+        <Request of={manifest} />
+      )}
       <Facts
         rows={[
-          [t('approval.subject'), manifest.summary?.[locale].title],
-          [s('money'), manifest.summary?.[locale].money.join(' ')],
+          [t('approval.subject'), summary?.title],
+          [s('money'), !isRejection && summary?.money.join(' ')],
           [t('signing.signer'), `${signer.name} (${t(`role.${signer.role}`)})`],
           [t('signing.onBehalfOf'), onBehalfOf?.name],
           [t('signing.meaning'), t(`meaning.${manifest.meaning}`)],
@@ -118,7 +126,7 @@ export const SigningSheet = (props: Props) => {
           ) : (
             <FieldsForm
               form={proofForm(t)}
-              button={t(manifest.purpose === 'break-glass' ? 'signing.signEmergency' : 'signing.sign')}
+              button={t(manifest.purpose === 'break-glass' ? 'signing.signEmergency' : button)}
               send={(body) => sign(no, challenge, body)}
               onDone={(after) => after && onSigned(after)}
               onBack={onBack}

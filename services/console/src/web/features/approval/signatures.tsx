@@ -1,6 +1,7 @@
 /** The signatures of an approval: given, void and missing. */
 
 import { Badge, Button, Group, Stack, Text, Timeline } from '@mantine/core';
+import { spareOf } from '@perennial/domain/approval/signers';
 import { accountChangeMessages } from '@perennial/messages/account-change';
 import { useState } from 'react';
 import { useMe } from '../../api/me.ts';
@@ -51,6 +52,8 @@ export const Seats = ({ approval }: { approval: Approval }) => {
   const { give } = useApprovalCommand(approval.no);
   const [open, setOpen] = useState(false);
   const { signatures, missing, state } = approval;
+  const isLeftToRequired =
+    missing.reduce((sum, { count, required }) => sum + (required ? 0 : count), 0) <= spareOf(approval.policy);
   const mine = signatures.find(({ by, void: gone }) => by.id === me.id && gone === undefined);
   const revocable = mine !== undefined && (state === 'pending' || state === 'approved') && !approval.closed;
   return (
@@ -66,10 +69,10 @@ export const Seats = ({ approval }: { approval: Approval }) => {
           </Timeline.Item>
         ))}
         {state === 'pending'
-          ? missing.map(({ role, count }) => (
+          ? missing.map(({ role, count, required }) => (
               <Timeline.Item key={role} title={t(`role.${role}`)}>
                 <Text size="xs" c="dimmed">
-                  {t('signature.pending')}
+                  {t(isLeftToRequired && !required ? 'signature.optional' : 'signature.pending')}
                   {count > 1 ? ` × ${count}` : ''}
                 </Text>
               </Timeline.Item>

@@ -76,6 +76,7 @@ test.each([
   ['zh-CN', '忘记密码', 'zh-CN/start/users-and-roles.md'],
   ['zh-CN', '轮换密钥', 'zh-CN/operate/key-rotation.md'],
   ['zh-CN', 'ＤＥＡＤ_mans_switch_url', 'zh-CN/operate/observability.md'],
+  ['zh-CN', '怎么回滚', 'zh-CN/delivery/rollbacks.md'],
   ['en', 'Rotation key', 'operate/key-rotation.md'],
 ])('in %s, %s finds %s among the first five', (locale, query, file) => {
   expect(

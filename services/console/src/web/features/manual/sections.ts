@@ -27,11 +27,16 @@ export const sectionsOf = (page: string, markdown: string): Section[] => {
   });
 };
 
-const fold = (text: string): string => text.normalize('NFKC').toLowerCase();
+/** 回滚 and 回退 both mean rollback. */
+const fold = (text: string): string => text.normalize('NFKC').toLowerCase().replaceAll('回滚', '回退');
+
+/** People type questions, whose question words the answer does not have. */
+const questionWords =
+  /怎么办|怎么样|怎么|怎样|如何|为什么|什么是|是什么|在哪里?|[吗呢]|\bhow (do i|can i|to)\b|\bwhat is\b/g;
 
 /** Chinese has no spaces, so a query such as 恢复备份 is split by the browser's dictionary. */
 const wordsOf = (query: string): string[] =>
-  [...new Intl.Segmenter('zh', { granularity: 'word' }).segment(fold(query))]
+  [...new Intl.Segmenter('zh', { granularity: 'word' }).segment(fold(query).replace(questionWords, ' '))]
     .filter(({ isWordLike }) => isWordLike)
     .map(({ segment }) => segment);
 
