@@ -105,7 +105,10 @@ test('an assessment is signed, delivered and decided, and accepted recommendatio
   t.clock.now += 1_000;
   const dying = {
     ...t.deps,
-    store: { ...t.store, improvements: { create: () => Promise.reject(new Error('killed')) } },
+    store: {
+      ...t.store,
+      improvements: { ...t.store.improvements, create: () => Promise.reject(new Error('killed')) },
+    },
   };
   await expect(
     decide(dying, t.scope, await t.store.assessments.get(t.scope, no), { finding: 2, verdict: 'accepted' }),

@@ -18,6 +18,8 @@ export type Asks = Pick<
   'type' | 'requestKind' | 'openedAt' | 'run' | 'fingerprint' | 'uncovered'
 >;
 
+export const useKey = (counter: string, unit: Entitlement['unit']): string => `${counter}/${unit}`;
+
 export type Use = {
   /** Of the counter's row, without the tenant. Another unit counts for itself. */
   key: string;
@@ -38,7 +40,7 @@ export const useAt = (contract: Contract, service: ServiceKey, clause: ServiceCl
   const { entitlement, rate } = clause;
   const counter = openCounter({ contract, service, clause, period });
   return {
-    key: `${counter.key}/${entitlement.unit}`,
+    key: useKey(counter.key, entitlement.unit),
     service,
     unit: entitlement.unit,
     period: period.name,
