@@ -44,8 +44,13 @@ export const reviewSummary = (no: string, report: AnnualReport): Summary => {
   }));
 };
 
-/** `option` counts from 1. The first one keeps the SLA. */
-export const renewalSummary = (no: string, report: AnnualReport, option: number): Summary => {
+/** `option` counts from 1. The first one keeps the SLA. `isAmended`: the contract has changed since the report. */
+export const renewalSummary = (
+  no: string,
+  report: AnnualReport,
+  option: number,
+  isAmended: boolean,
+): Summary => {
   const { renewal, contract, currency } = report;
   const kept = new Set(renewal.options[0]?.targets.map(canonicalText));
   const { fee, targets: offered = [] } = renewal.options[option - 1] ?? {};
@@ -66,7 +71,7 @@ export const renewalSummary = (no: string, report: AnnualReport, option: number)
     return {
       title: t('renewal.title', words),
       request: t('renewal.request', words),
-      changes: option === 1 ? [t('renewal.same')] : targets,
+      changes: [isAmended && t('renewal.amended'), ...(option === 1 ? [t('renewal.same')] : targets)],
       money: [
         t('renewal.fee', { fee: fee === undefined ? words.fee : money(fee).amount }),
         contract.annualFee && t('renewal.feeBefore', money(contract.annualFee.amount)),

@@ -35,7 +35,7 @@ export const migrationSummary = (report: MigrationReport, fmt: Formatter): Answe
   const [cutover, phase] = [cutovers.at(-1), phases.at(-1)?.phase];
   const isLive = cutover?.endedAt !== undefined && cutover.backedOut === undefined;
   const pending = approvals.filter((one) => one.state === 'pending').length;
-  const unassessed = report.requirements.filter(({ verdict }) => verdict === null).length;
+  const unassessed = report.requirements.filter(({ verdict }) => verdict === null);
   const delivered: Lines = [
     ledger.tables.length === 0 ? t('noLedger') : t('summary.rows', { read, written }),
     t('summary.tables', { passed, all: mapping.length }),
@@ -46,14 +46,15 @@ export const migrationSummary = (report: MigrationReport, fmt: Formatter): Answe
     // What an aborted or rolled-back run wrote is not in service.
     delivered: state === 'closed' || state === 'interim' ? delivered : [],
     problems: problemsOf(report, fmt),
+    owed: [layoutMessages(lang)('chargesOnStatement')],
     next: linesOr(layoutMessages(lang)('nothingNext'), [
       state === 'interim' && phase && t('summary.phase', { phase: fmt.name('migrationPhase', phase) }),
       pending > 0 && t('summary.pending', { count: pending }),
-      unassessed > 0 && caveat(t('summary.unassessed', { count: unassessed })),
+      ...unassessed.map((one) => caveat(t('summary.unassessed', { title: lang === 'en' ? one.en : one.zh }))),
       ...issues
         // A ticket can outlast its run.
         .filter((one) => one.open || (one.ticket && one.state !== 'resolved' && !isEnded(one.state)))
-        .map(({ ticket, title }) => [ticket, title].filter(Boolean).join(' ')),
+        .map(({ ticket, title }) => (ticket ? t('summary.openTicket', { ticket, title }) : title)),
     ]),
   });
 };

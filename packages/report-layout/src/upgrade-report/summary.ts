@@ -1,4 +1,5 @@
 import type { UpgradeReport } from '@perennial/domain/upgrade/report/report';
+import { layoutMessages } from '@perennial/messages/report-layout';
 import type { Answer } from '../page/model.ts';
 import { caveat, failure, linesOr, summaryOf } from '../page/sections.ts';
 import type { UpgradeFormatter } from './format.ts';
@@ -34,6 +35,7 @@ export const upgradeSummary = (
         .flatMap((trouble) => reported.filter((one) => one.state === trouble))
         .map((one) => failure(l('labelled', { label: site(one.site), text: name('siteState', one.state) }))),
     ]),
+    owed: [layoutMessages(lang)('chargesOnStatement')],
     next: linesOr(l('nothingNext'), [
       state === 'interim' && phase && u('summary.phase', { phase: name('upgradePhase', phase) }),
       pending > 0 && u('summary.pending', { count: pending }),

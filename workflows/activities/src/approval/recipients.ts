@@ -31,7 +31,10 @@ const wantedBy = ({ kind, data }: ApprovalEvent, record: ApprovalRecord): Wanted
     case 'rejected':
       return { persons: [author.id] };
     case 'expired':
-      return { persons: [author.id, ...signatures.map((s) => s.by.id)] };
+      return {
+        roles: record.missing.map(({ role }) => role),
+        persons: [author.id, ...signatures.map((s) => s.by.id)],
+      };
     case 'revoked':
       return { signers: true, persons: [author.id] };
     case 'escalated':
@@ -61,7 +64,8 @@ export const addresseesOf = async (
   // A refusal must reach somebody, also if Perennial or an API key asked, or the author has left.
   const hasNoAuthor = !people.some((one) => one.id === record.author.id && isReachable(one));
   const isRefusal = event.kind === 'rejected' || event.kind === 'expired';
-  const { signers, roles = isRefusal && hasNoAuthor ? ['lead'] : [], persons = [] } = wantedBy(event, record);
+  const { signers, roles: named = [], persons = [] } = wantedBy(event, record);
+  const roles = isRefusal && hasNoAuthor ? [...named, 'lead'] : named;
   return people
     .filter(({ id, customer }) => isOf(customer, record) && id !== event.actor.id)
     .flatMap((person) => {

@@ -12,6 +12,7 @@ import { everyItem } from '@perennial/store/every-item';
 import type { ApprovalDraft, Delivery } from '@perennial/store/ports';
 import type { UseCaseDeps } from '../../deps.ts';
 import { annualMessages, annualWords } from '../messages.ts';
+import { isAmendedSince } from '../queries/amended.ts';
 import { draftContract } from '../rules/renewal.ts';
 import { type AnnualReview, annualReviewSubject, reportOf, type Signer } from '../rules.ts';
 import { renewalSummary, reviewSummary } from '../summary.ts';
@@ -20,7 +21,7 @@ import { sourceOf } from './submit.ts';
 type Deps = Pick<UseCaseDeps, 'store' | 'now' | 'wake'> & { consoleUrl: string };
 
 /** The approval that the review waits for. A renewal's hash covers the report and the option. */
-export const approvalOf = (review: AnnualReview): Omit<ApprovalDraft, 'openedAt'> => {
+export const approvalOf = (review: AnnualReview, isAmended = false): Omit<ApprovalDraft, 'openedAt'> => {
   const { tenant, customer, no, hash } = review;
   const [report, choice] = [reportOf(review), review.state === 'accepting' ? review.choice : undefined];
   const gate = choice ? 'renewal' : 'report';
@@ -37,7 +38,7 @@ export const approvalOf = (review: AnnualReview): Omit<ApprovalDraft, 'openedAt'
     subject: { type: annualReviewSubject, id: no },
     title: `${annualWords(report, 'zh-CN').customer} · ${no}`.slice(-200),
     statement: { 'zh-CN': textIn('zh-CN'), 'en': textIn('en') },
-    summary: choice ? renewalSummary(no, report, choice.option) : reviewSummary(no, report),
+    summary: choice ? renewalSummary(no, report, choice.option, isAmended) : reviewSummary(no, report),
     record: {
       type: 'annual-review',
       id: no,
@@ -158,7 +159,10 @@ export const followAnnualReview = async (deps: Deps, job: Job): Promise<JobProgr
   const choice = review.state === 'accepting' ? review.choice : undefined;
   await followGate(deps, scope, {
     approvalNo: (choice ?? review).approval,
-    draft: () => ({ ...approvalOf(review), openedAt: now() }),
+    draft: async () => ({
+      ...approvalOf(review, await isAmendedSince(store, scope, review)),
+      openedAt: now(),
+    }),
     onRequested: ({ no: approval }) => {
       const changed = choice ? { choice: { ...choice, approval } } : { approval };
       return store.annualReviews.update(scope, job.id, (old) =>

@@ -24,13 +24,14 @@ export const summary = {
   'review.refusal': 'The report goes back to the vendor. The contract is not affected.',
   'renewal.title': 'Renewal for {term} ({no})',
   'renewal.request': 'You accept the offer “{option}” for the next contract year.',
-  'renewal.same': 'The SLA targets stay as agreed.',
+  'renewal.same': 'The SLA targets are those of the contract when the report was made.',
+  'renewal.amended':
+    'The contract was amended after this offer was made. Accepting it returns to the earlier terms and prices; to keep the amendment, reject it and ask for a new review.',
   'renewal.target':
     '{level} {clock}{modules, select, some { for some modules} other {}}: {time}, {hours, select, always {around the clock} other {in service hours}}',
   'workingDays': '{n, plural, one {# working day} other {# working days}}',
   'renewal.fee': 'New annual fee: {fee}.',
-  'renewal.feeBefore':
-    'Annual fee when the report was made: {amount}. Later amendments are not part of this offer.',
+  'renewal.feeBefore': 'Annual fee when the report was made: {amount}.',
   'renewal.carried': 'Credits of {amount} are deducted from the new fee.',
   'renewal.time': 'It applies to {term}.',
   'renewal.risk': 'The vendor can put these terms into force without another signature.',

@@ -24,12 +24,14 @@ export const summary = {
   'review.refusal': '报告退回服务商修改，现行合同不受影响。',
   'renewal.title': '续约：{term}（{no}）',
   'renewal.request': '同意下一合同年度按“{option}”方案续约。',
-  'renewal.same': '服务时限沿用合同的约定。',
+  'renewal.same': '服务时限沿用出具报告时合同的约定。',
+  'renewal.amended':
+    '注意：此方案拟定后合同又有修订。接受此方案将回到修订前的条款和单价；如需保留修订，请驳回并让服务商重新出具报告。',
   'renewal.target':
     '{modules, select, some {部分模块的 } other {}}{level} {clock}：{time}，{hours, select, always {全天候计时} other {按服务时间计时}}',
   'workingDays': '{n} 个工作日',
   'renewal.fee': '新的年服务费：{fee}。',
-  'renewal.feeBefore': '出具报告时的年服务费：{amount}。此后对合同的修订不包含在本方案中。',
+  'renewal.feeBefore': '出具报告时的年服务费：{amount}。',
   'renewal.carried': '结转的服务抵扣 {amount} 将从中扣除。',
   'renewal.time': '适用期：{term}。',
   'renewal.risk': '服务商可据此启用新的合同条款，无须您再次签署。',

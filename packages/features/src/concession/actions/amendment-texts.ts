@@ -35,6 +35,8 @@ type Amendment = Pick<DiffContext, 'nameOf'> & {
   now: number;
   /** The fee for the days through `date`, before and after. */
   earned: { date: string; old: number; next: number };
+  /** The same through the end of the contract year. Instalments are due in advance, so this is what the statements add up to. */
+  byYearEnd: Amendment['earned'];
   /** Those that it withdraws, and their credits. */
   breaches: Breach[];
   credits: number;
@@ -95,7 +97,7 @@ const timeLines = (
 export const amendmentTexts = (
   amendment: Amendment,
 ): Pick<ConcessionDraft, 'title' | 'statement' | 'summary'> => {
-  const { contract, from, reason } = amendment;
+  const { contract, replaced, byYearEnd, from, reason } = amendment;
   const { id, version, timeZone } = contract;
   const texts = textsOf((t, locale) => {
     const { clauses, changes, money } = wordsOf(amendment, locale, { withDetails: true });
@@ -121,7 +123,16 @@ export const amendmentTexts = (
       title: t('amendment.title', { contract: contractName(contract, locale) }),
       request: t('amendment.request'),
       changes: [reason && common('reason', { text: reason }), ...changes],
-      money: [feeLine(amendment, locale), ...money],
+      money: [
+        feeLine(amendment, locale),
+        byYearEnd.old !== byYearEnd.next &&
+          t('amendment.byYearEnd', {
+            date: byYearEnd.date,
+            old: amountText(byYearEnd.old, currencyOf(replaced), locale),
+            next: amountText(byYearEnd.next, currencyOf(contract), locale),
+          }),
+        ...money,
+      ],
       time: timeLines(amendment, locale),
       risk: [t('amendment.risk', { clauses })],
       unchecked: [t('amendment.unchecked')],

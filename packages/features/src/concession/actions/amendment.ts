@@ -5,6 +5,7 @@ import type { Change } from '@perennial/domain/audit/rules';
 import { type Clause, movesPastDays, weakenedClauses } from '@perennial/domain/concession/weakened';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import { diffContracts } from '@perennial/domain/contract/diff';
+import { periodOn } from '@perennial/domain/contract/periods';
 import type { Contract, ContractDraft } from '@perennial/domain/contract/rules';
 import { invalidField } from '@perennial/domain/errors';
 import { feeOver } from '@perennial/domain/fee/earned';
@@ -144,6 +145,12 @@ export const amendmentConcession = async (
   const edgeOf = changes.some(({ path }) => path !== '/to' && termPaths.includes(path)) ? startOf : endOf;
   const from = movesTerm ? Math.min(effectiveFrom, edgeOf(newest), edgeOf(contract)) : effectiveFrom;
   const earned = { date: today, old: oldFee, next: nextFee };
+  const yearEnd = periodOn(contract, 'year', today).to;
+  const byYearEnd = {
+    date: yearEnd,
+    old: feeThrough(newest, history, yearEnd),
+    next: feeThrough(contract, amended, yearEnd),
+  };
   const nameOf = await namesOf(store, scope);
   return {
     kind: 'amendment',
@@ -170,6 +177,7 @@ export const amendmentConcession = async (
       from,
       now,
       earned,
+      byYearEnd,
       breaches,
       credits,
       reason,

@@ -163,7 +163,9 @@ test('an earlier start holds behind a later version too, and the owner reads whe
   await open();
   const term = { from: '2025-10-01', to: '2026-09-30' };
   const { approval } = (await amend({ ...term, ...fee(12_000_000) }, '&effectiveFrom=2025-10-01')).json;
-  expect((await get(`approvals/${approval}`)).summary['zh-CN'].time).toEqual([
+  const { time, money } = (await get(`approvals/${approval}`)).summary['zh-CN'];
+  expect(money[1]).toContain('由 ¥279,000.00 变为 ¥309,000.00');
+  expect(time).toEqual([
     '追溯至 2025-10-01 00:00 起生效。',
     '2026-01-01 00:00 起仍执行已有版本的条款，年服务费为 ¥372,000.00。',
   ]);

@@ -80,6 +80,7 @@ export const drillDocument = (
         ...result.findings.map((one) => failure(t(`finding.${one}`))),
         plan.manual && caveat(t('manual.notice')),
       ]),
+      owed: [layoutMessages(lang)('chargesOnStatement')],
       next: [isPassed ? layoutMessages(lang)('nothingNext') : t('report.repeat')],
     }),
     sections: [

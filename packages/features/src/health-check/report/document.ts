@@ -35,6 +35,7 @@ const summary = ({ results, actions, checklist }: HealthCheck, lang: Locale): An
       ),
       passed > 0 && failed + inconclusive === 0 && t('noFindings'),
     ],
+    owed: [layoutMessages(lang)('chargesOnStatement')],
     next: linesOr(l('nothingNext'), [
       unplanned.length > 0 && caveat(t('summary.unplanned', { count: unplanned.length })),
       ...actions.map(({ kind, no, item }) =>

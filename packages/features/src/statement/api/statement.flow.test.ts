@@ -2,7 +2,9 @@
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { answerProposal } from '../../annual-review/actions/decide.ts';
+import { approvalOf } from '../../annual-review/actions/follow.ts';
 import { submitReview } from '../../annual-review/actions/submit.ts';
+import { isAmendedSince } from '../../annual-review/queries/amended.ts';
 import { february, openFebruary } from '../../testing/february.ts';
 
 const [first, second] = ['2026-02-15..2026-05-14', '2026-05-15..2026-08-14'];
@@ -96,7 +98,14 @@ test('a signed renewal applies at its price alone, and carries the agreed credit
     options: [{ name: 'Faster', targetPercent: 50, feeChangePct: 10 }],
   };
   const review = await signed(await submitReview(deps, scope, 'feb.2026', input), ['pam', 'owen']);
-  const { draft } = await signed(await answerProposal(deps, scope, review, { option: 2 }), ['owen']);
+  const since = (openedAt) => isAmendedSince(t.store, scope, { ...review, openedAt });
+  expect([await since(review.openedAt), await since(0)]).toEqual([false, true]);
+  const chosen = await answerProposal(deps, scope, review, { option: 2 });
+  expect(approvalOf(chosen, true).summary['zh-CN']).toMatchObject({
+    changes: expect.arrayContaining([expect.stringContaining('合同又有修订')]),
+    money: expect.arrayContaining(['新的年服务费：¥132,000.00。']),
+  });
+  const { draft } = await signed(chosen, ['owen']);
   const renewal = async () =>
     (await t.get('contract-years/feb.2026')).services
       .flatMap(({ obligations }) => obligations)

@@ -28,7 +28,7 @@ export const signIn = {
   'passwordSet': 'Your password is set. Sign in now.',
   'enrol': 'Set up your authenticator app',
   'enrolIntro':
-    'You can also add the account by entering this key in the app. Then come back and enter the code that the app shows.',
+    'You can also add the account by entering this key in the app. Then come back and enter the code that the app shows. If an earlier attempt was interrupted, delete its entry in the app and use this key.',
   'enrolApps':
     'Signing in and signing need a code from an authenticator app, such as Microsoft Authenticator, Google Authenticator or the iPhone’s Passwords app.',
   'openApp': 'Add to the app on this phone',

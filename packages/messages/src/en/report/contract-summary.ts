@@ -44,4 +44,6 @@ export const contractSummary = {
   'amendment.term': 'The changed term reaches back to {time}.',
   'amendment.until':
     'From {time}, the clauses of an existing version apply instead, with an annual fee of {fee}.',
+  'amendment.byYearEnd':
+    'By the end of the contract year ({date}), the fees add up to {next} instead of {old}.',
 } as const;

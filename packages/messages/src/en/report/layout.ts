@@ -43,4 +43,5 @@ export const layout = {
   'concessionCost': 'Cost to the customer',
   'concessionTexts': 'Changes to the past, as signed',
   'notPriced': 'Not calculated',
+  'chargesOnStatement': 'Any charge for this work is on the statement of account.',
 } as const;

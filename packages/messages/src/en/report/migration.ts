@@ -252,5 +252,6 @@ export const migration = {
   'summary.pending': 'Approvals that await signatures: {count, number}.',
   'summary.phase': 'The migration continues. Current phase: {phase}.',
   'unnamed': 'Data migration of {site}',
-  'summary.unassessed': 'Requirements that a person must still assess: {count}.',
+  'summary.unassessed': 'A person must still assess: {title}',
+  'summary.openTicket': 'Ticket {ticket} is not closed yet: {title}',
 } as const;

@@ -23,16 +23,16 @@ export const account = {
   'surveyReminder.subject': '提醒：服务满意度调查即将截止',
   'surveyReminder.text':
     '{name}，您好：\n\n本次满意度调查将于 {until} 截止，填写约需一分钟。我们只提醒这一次：\n{url}\n\n此链接仅供您本人使用，请勿转发。',
-  'passkeyAdded.subject': '您的常年平台账号新增了通行密钥',
+  'passkeyAdded.subject': '您的服务平台账号新增了通行密钥',
   'passkeyAdded.text':
     '{name}，您好：\n\n您的账号已于 {at} 新增通行密钥“{passkey}”，可用于登录和签署审批。\n\n如非您本人操作，请立即联系安全管理员。',
-  'passkeyRemoved.subject': '您的常年平台账号移除了通行密钥',
+  'passkeyRemoved.subject': '您的服务平台账号移除了通行密钥',
   'passkeyRemoved.text':
     '{name}，您好：\n\n通行密钥“{passkey}”已于 {at} 从您的账号中移除，不能再使用。\n\n如非您本人操作，请立即联系安全管理员。',
-  'signInCode.subject': '常年平台登录验证码',
+  'signInCode.subject': '服务平台登录验证码',
   'signInCode.text':
     '{name}，您好：\n\n您的登录验证码为 {code}，{minutes} 分钟内有效，仅可使用一次，请勿告知他人。\n\n如非您本人操作，说明密码已泄露，请立即修改。',
-  'passwordChanged.subject': '您的常年平台密码已修改',
+  'passwordChanged.subject': '您的服务平台密码已修改',
   'passwordChanged.text':
     '{name}，您好：\n\n您的密码已修改，其他设备已退出登录。\n\n如非您本人操作，请立即联系管理员。',
 } satisfies Translation<typeof en>;

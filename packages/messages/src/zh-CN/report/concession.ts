@@ -25,7 +25,7 @@ export const concession = {
   'clause.fee': '服务费',
   'clause.services': '服务额度与单价',
   'clause.obligations': '履约事项',
-  'fee': '截至 {date} 的服务费由 {old} 变为 {next}。',
+  'fee': '按天折算，截至 {date} 的服务费由 {old} 变为 {next}。',
   'breaches': '以下超时记录将撤销，涉及服务抵扣 {amount}：{list}。',
   'openTickets': '未在此列出的工单，其超时记录保持不变。',
   'reason': '原因：{reason}',

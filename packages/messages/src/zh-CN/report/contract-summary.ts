@@ -39,4 +39,5 @@ export const contractSummary = {
   'quarter.refusal': '报告不发送，退回服务商。',
   'amendment.term': '合同期限的变动追溯至 {time}。',
   'amendment.until': '{time} 起仍执行已有版本的条款，年服务费为 {fee}。',
+  'amendment.byYearEnd': '到本合同年度末（{date}），累计应付服务费由 {old} 变为 {next}。',
 } satisfies Translation<typeof en>;

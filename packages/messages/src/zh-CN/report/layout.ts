@@ -45,4 +45,5 @@ export const layout = {
   'concessionCost': '客户多承担',
   'concessionTexts': '追溯调整的签署原文',
   'notPriced': '未折算金额',
+  'chargesOnStatement': '本项工作如产生费用，列入对账单。',
 } satisfies Translation<typeof en>;

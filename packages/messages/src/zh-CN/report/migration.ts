@@ -241,5 +241,6 @@ export const migration = {
   'summary.pending': '有 {count, number} 项审批待签署。',
   'summary.phase': '迁移尚未结束，当前阶段：{phase}。',
   'unnamed': '{site}数据迁移',
-  'summary.unassessed': '有 {count} 项需求仍须人工确认。',
+  'summary.unassessed': '仍须人工确认：{title}',
+  'summary.openTicket': '工单 {ticket} 尚未关闭：{title}',
 } satisfies Translation<typeof en>;

@@ -1,19 +1,20 @@
 /** Signing in: password and code, or a passkey; then back to where somebody came from. */
 
+import type { Approval } from './approval-types.ts';
 import { isDemoVisitor } from './demo-help.ts';
 import { el } from './dom.ts';
 import { enrolTotp, offerPasskey } from './enrol.ts';
 import { forgotForm } from './forgot.ts';
 import { action, codeField, emailField, form, passwordField } from './form.ts';
 import { ask, Problem } from './http.ts';
-import { consoleLink, goTo, show, t } from './page.ts';
+import { consoleLink, goTo, lang, show, t } from './page.ts';
 import { chooseSecondFactor, methods } from './sent-code.ts';
 import { loadVendor, vendor } from './vendor.ts';
 import { askPasskey, hasPasskeys, type RequestOptions } from './webauthn.ts';
 
 const next = new URL(location.href).searchParams.get('next');
 
-type Waiting = { items: readonly { no: string; title: string }[] };
+type Waiting = { items: readonly Pick<Approval, 'no' | 'title' | 'summary'>[] };
 
 /** Undefined without a role: such a person sees no approvals yet. */
 const waiting = (): Promise<Waiting | undefined> =>
@@ -36,8 +37,16 @@ const listOf = ({ items }: Waiting): HTMLElement =>
     : el(
         'ul',
         {},
-        ...items.map(({ no, title }) =>
-          el('li', {}, el('a', { href: `/auth/step-up/${encodeURIComponent(no)}` }, `${no} · ${title}`)),
+        ...items.map(({ no, title, summary }) =>
+          el(
+            'li',
+            {},
+            el(
+              'a',
+              { href: `/auth/step-up/${encodeURIComponent(no)}` },
+              summary?.[lang()].title ?? `${no} · ${title}`,
+            ),
+          ),
         ),
       );
 
