@@ -31,9 +31,9 @@ const requested = ({ openedAt, policy }: ApprovalRecord, { actor, requestId }: S
 });
 
 export const requestApproval =
-  (store: Guarded<StoreContext>): ApprovalRepository['request'] =>
+  ({ numbers = numberGuard(), ...store }: Guarded<StoreContext>): ApprovalRepository['request'] =>
   async (scope, given, { workflowIdOf, request, onCreated }) => {
-    const { rows, transact, now, numbers = numberGuard() } = store;
+    const { rows, transact, now } = store;
     const draft = await completeDraft(store)(given);
     const series = attemptSeries(draft.tenant, draft.subject.id, draft.gate);
     const issued = await highestAttempt(numbers, series);

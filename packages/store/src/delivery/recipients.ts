@@ -43,7 +43,7 @@ export const administrators = async (
   return staffOrLeads(store, scope, ids);
 };
 
-/** The customer's owners who can be reached. They stand in for a customer that has no contact to write to. */
+/** The customer's owners who can be reached. */
 export const ownersOf = async ({ registers }: Registers, scope: Scope, customer: string): Promise<Person[]> =>
   (await everyItem((page) => registers.list(scope, 'people', page))).filter(
     (person) =>

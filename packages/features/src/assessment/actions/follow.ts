@@ -8,7 +8,7 @@ import { type Decision, followGate } from '@perennial/feature-kit/gate/follow';
 import type { ApprovalDraft } from '@perennial/store/approval/port';
 import { notify } from '@perennial/store/delivery/notify';
 import type { Delivery } from '@perennial/store/delivery/port';
-import { everyItem } from '@perennial/store/every-item';
+import { ownersOf } from '@perennial/store/delivery/recipients';
 import type { UseCaseDeps } from '../../deps.ts';
 import { assessmentMessages } from '../messages.ts';
 import { assessmentText } from '../rules/report.ts';
@@ -47,7 +47,6 @@ const deliveriesOf = async (
   of: Assessment,
 ): Promise<Delivery[]> => {
   const { tenant, customer, no, kind, siteName: site, summary, findings } = of;
-  const people = await everyItem((page) => store.registers.list(scope, 'people', page));
   return notify({
     id: `assessment/${tenant}/${no}`,
     tenant,
@@ -55,7 +54,7 @@ const deliveriesOf = async (
     event: 'assessment',
     about: no,
     now: now(),
-    to: people.filter((one) => one.customer === customer && one.roles.includes('customer-owner')),
+    to: await ownersOf(store, scope, customer),
     text: ({ locale }) => {
       const t = assessmentMessages(locale);
       const list = findings

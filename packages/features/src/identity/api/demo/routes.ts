@@ -43,7 +43,7 @@ export const demoRoutes =
       return answerWith(response, { token: openedToken(response) });
     });
 
-    // Stands in for the signer's memory and phone. The signature itself is checked as always.
+    // Returns the demo signer's password and authenticator code. The signature itself is checked as always.
     add('post', 'credentials', async (c, people) => {
       const { session } = await askingSession(c, deps);
       const own = await logins.get(session.account);

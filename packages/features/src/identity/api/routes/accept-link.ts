@@ -94,7 +94,7 @@ export const acceptLinkRoute: AuthRoutes = (app, deps) => {
   route(app, {
     method: 'post',
     path: '/auth/links/inspect',
-    permission: { public: 'whoever holds the mailed link' },
+    permission: { public: 'needs the token of an emailed link' },
     summary: 'Check an emailed link without using it',
     tag: 'Sign-in',
     body: body.pick({ token: true }),
@@ -114,7 +114,7 @@ export const acceptLinkRoute: AuthRoutes = (app, deps) => {
   route(app, {
     method: 'post',
     path: '/auth/links/accept',
-    permission: { public: 'whoever holds the mailed link' },
+    permission: { public: 'needs the token of an emailed link' },
     summary: 'Set a password with an emailed link',
     description: 'Then sign in and set up a second factor.',
     tag: 'Sign-in',
