@@ -17,7 +17,8 @@ const feeSubjects: readonly ApprovalSubject[] = ['annualreview', 'concession', '
 
 export const visibleContract = ({ isFeeHidden }: Scope, contract: Contract): Contract => {
   if (!isFeeHidden) return contract;
-  const { annualFee, instalments, feeAdjustment, credits, ...visible } = contract;
+  const { annualFee, instalments, paymentSchedule, tax, paymentDays, feeAdjustment, credits, ...visible } =
+    contract;
   return visible;
 };
 

@@ -2,7 +2,7 @@ import { msg } from '@perennial/messages/message';
 import { availabilityClock } from '../availability/rules.ts';
 import type { FieldFault } from '../errors.ts';
 import { faultsOf } from '../input/faults.ts';
-import { pairFaults } from '../input/pairs.ts';
+import { duplicateFaults, pairFaults } from '../input/pairs.ts';
 import { itemsOf, memberOf, salvage } from '../input/salvage.ts';
 import { obligationFaults } from '../obligation/clause.ts';
 import { counterpartFaults } from './counterpart/check.ts';
@@ -11,6 +11,7 @@ import { feeAdjustmentFaults } from './fee-adjustment/check.ts';
 import { contractFile } from './file/schema.ts';
 import { clockNamesIn, levelFaults } from './level/check.ts';
 import { contractOf } from './normalize.ts';
+import { paymentScheduleFaults } from './payment/check.ts';
 import { phaseFaults } from './phase/check.ts';
 import type { ContractDraft } from './rules.ts';
 import { serviceFaults } from './service/check.ts';
@@ -22,7 +23,8 @@ const fields = contractFile.partial();
 const faultsAcross = (value: unknown): FieldFault[] => {
   const top = salvage(fields, value);
   if (!top) return [];
-  const { from, to } = top.fields;
+  const { from, to, paymentSchedule, otherClauses = [] } = top.fields;
+  const term = from && to && from <= to ? { from, to } : undefined;
   const [levels, phases] = [memberOf(value, 'levels'), memberOf(value, 'phases')];
   const clocks = [levels, ...itemsOf(phases).map((phase) => memberOf(phase, 'levels'))].flatMap(clockNamesIn);
   return [
@@ -40,7 +42,13 @@ const faultsAcross = (value: unknown): FieldFault[] => {
     }),
     ...feeAdjustmentFaults(memberOf(value, 'feeAdjustment'), top.given.has('annualFee')),
     ...counterpartFaults(memberOf(value, 'counterparts')),
-    ...obligationFaults(value, from && to && from <= to ? { from, to } : undefined),
+    ...obligationFaults(value, term),
+    ...paymentScheduleFaults(paymentSchedule, term, top.given.has('annualFee')),
+    ...duplicateFaults(
+      otherClauses.map(({ title }) => title),
+      (i) => `/otherClauses/${i}/title`,
+      (title) => msg('contract.duplicateTitle', { title }),
+    ),
   ];
 };
 

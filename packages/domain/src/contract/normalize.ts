@@ -5,6 +5,7 @@ import { either } from './duration/either.ts';
 import { feeFormulaOf } from './fee-adjustment/normalize.ts';
 import type { ContractFile } from './file/schema.ts';
 import { levelOf } from './level/normalize.ts';
+import { milliPctOf, paymentScheduleOf } from './payment/normalize.ts';
 import { phaseOf } from './phase/normalize.ts';
 import type { ContractDraft } from './rules.ts';
 import { servicesOf } from './service/normalize.ts';
@@ -12,6 +13,9 @@ import { servicesOf } from './service/normalize.ts';
 /** The stored form of a file that has passed all checks; what was not written stays absent. */
 export const contractOf = (file: ContractFile): ContractDraft => {
   const {
+    sites,
+    paymentSchedule,
+    tax,
     levels,
     phases,
     services,
@@ -30,6 +34,9 @@ export const contractOf = (file: ContractFile): ContractDraft => {
   if (closeMs === undefined || reopenMs === undefined) throw new TypeError('the contract was not checked');
   return {
     ...rest,
+    ...(sites ? { sites: [...new Set(sites)].sort() } : {}),
+    ...(paymentSchedule ? { paymentSchedule: paymentScheduleOf(paymentSchedule) } : {}),
+    ...(tax ? { tax: { milliPct: milliPctOf(tax) } } : {}),
     levels: { P1: levelOf(levels.P1), P2: levelOf(levels.P2), P3: levelOf(levels.P3) },
     ...(phases ? { phases: phases.map(phaseOf) } : {}),
     autoCloseAfterMs: closeMs,

@@ -3,7 +3,7 @@
 import type { Per } from '../entitlement/rules.ts';
 import { addDays, addMonths, dateAt, daysIn, earlier, later, spanOf } from '../time/dates.ts';
 import type { DateRange } from '../time/rules.ts';
-import type { Contract } from './rules.ts';
+import type { Contract, InstalmentPeriod } from './rules.ts';
 
 export type PeriodTerms = Pick<Contract, 'from' | 'to' | 'timeZone' | 'periods'>;
 
@@ -19,7 +19,7 @@ export type ContractPeriod = DateRange & {
   endsAt: number;
 };
 
-export const monthsPer: Record<Per, number> = { year: 12, quarter: 3, month: 1 };
+export const monthsPer: Record<InstalmentPeriod, number> = { year: 12, 'half-year': 6, quarter: 3, month: 1 };
 
 const monthNumber = (date: string): number => Number(date.slice(0, 4)) * 12 + Number(date.slice(5, 7)) - 1;
 

@@ -7,7 +7,7 @@ import type { PolicyId } from '../approval/rules.ts';
 import type { AvailabilityTerms } from '../availability/rules.ts';
 import type { NoticePromiseOf } from '../change-notice/rules.ts';
 import type { CreditTerms } from '../credit/rules.ts';
-import type { Per, ServiceClause, ServiceKey } from '../entitlement/rules.ts';
+import type { ServiceClause, ServiceKey } from '../entitlement/rules.ts';
 import type { FeeFormula } from '../fee/rules.ts';
 import type { Money } from '../money/rules.ts';
 import type { Audience, NoticeChannel, NoticeTable } from '../notice/rules.ts';
@@ -53,9 +53,27 @@ export type Counterpart = {
   escalation: { to: { person: string } | { role: string }; afterMs: number }[];
 };
 
+export const instalmentPeriods = ['year', 'half-year', 'quarter', 'month'] as const;
+export type InstalmentPeriod = (typeof instalmentPeriods)[number];
+
+/** A dated share of one contract year's fee, in thousandths of a percent. */
+export type PaymentShare = { on: string; milliPct: number };
+
+export const reminderIntervals = ['week', 'month', 'quarter', 'half-year', 'year'] as const;
+
+/** A clause that is kept as text. Nothing checks whether it is fulfilled. */
+export type OtherClause = {
+  title: string;
+  text: string;
+  /** First due `on` that day, and then at each interval until the term ends. */
+  reminder?: { on: string; every?: (typeof reminderIntervals)[number] };
+};
+
 export type ContractOf<H> = {
   id: string;
   customer: string;
+  /** Absent means every site of the customer that no other contract in force names. */
+  sites?: string[];
   title?: string;
   titleZh?: string;
   from: string;
@@ -66,7 +84,13 @@ export type ContractOf<H> = {
   /** Of one year. */
   annualFee?: Money;
   /** The fee is due on the first day of each such period. Default: `year`. */
-  instalments?: Per;
+  instalments?: InstalmentPeriod;
+  /** Replaces `instalments` in each contract year that has shares. See `sharesOfYear`. */
+  paymentSchedule?: PaymentShare[];
+  /** Added to fees and overage. */
+  tax?: { milliPct: number };
+  /** Days from a charge to its due date. */
+  paymentDays?: number;
   /** Impact x urgency -> level. */
   matrix: Record<Impact, Record<Urgency, Level>>;
   /** What holds wherever no phase does. */
@@ -95,6 +119,7 @@ export type ContractOf<H> = {
   /** The targets of drills, as durations such as `15m`. */
   recovery?: { rpo: string; rto: string };
   obligations?: ObligationsClause;
+  otherClauses?: OtherClause[];
 };
 
 /** Checked, its calendars not yet pinned to a version. */

@@ -17,12 +17,14 @@ export const percent = z
     ...rule('contract.threeDecimals'),
   });
 
+/** A percentage as it is stored. */
+export const milliPct = z.int().positive().max(100_000);
+
 const amount = z.union(
   [
     z.strictObject({ fixed: minor }),
     z.strictObject({ percentOfPeriodFee: percent, period: z.enum(periods) }),
-    /** As it is stored: thousandths of a percent. */
-    z.strictObject({ milliPct: z.int().positive().max(100_000), period: z.enum(periods) }),
+    z.strictObject({ milliPct, period: z.enum(periods) }),
   ],
   rule('contract.creditAmount'),
 );

@@ -14,7 +14,10 @@ import { isCurrency } from '../currency.ts';
 import { duration, positiveMs } from '../duration/schema.ts';
 import { feeAdjustmentFile } from '../fee-adjustment/schema.ts';
 import { levelFile } from '../level/schema.ts';
+import { otherClauseFile } from '../other-clause/schema.ts';
+import { paymentScheduleFile, taxFile } from '../payment/schema.ts';
 import { phaseFile } from '../phase/schema.ts';
+import { instalmentPeriods } from '../rules.ts';
 import { servicesFile } from '../service/schema.ts';
 
 const title = z.string().trim().min(1).max(200);
@@ -35,6 +38,7 @@ const money = z.strictObject({
 export const contractFile = z.strictObject({
   id: registerId,
   customer: registerId,
+  sites: z.array(registerId).min(1).max(500).optional(),
   title: title.optional(),
   titleZh: title.optional(),
   from: z.iso.date(),
@@ -42,7 +46,10 @@ export const contractFile = z.strictObject({
   timeZone: timeZone.default('Asia/Shanghai'),
   periods: z.enum(['contract', 'calendar']).optional(),
   annualFee: money.optional(),
-  instalments: z.enum(periods).optional(),
+  instalments: z.enum(instalmentPeriods).optional(),
+  paymentSchedule: paymentScheduleFile.optional(),
+  tax: taxFile.optional(),
+  paymentDays: z.int().min(0).max(365).optional(),
   matrix: z.record(z.enum(impacts), z.record(z.enum(urgencies), z.enum(levels))),
   /** What holds wherever no phase does. */
   levels: z.record(z.enum(levels), levelFile),
@@ -76,5 +83,6 @@ export const contractFile = z.strictObject({
   changeNotice: changeNoticeFile.optional(),
   recovery: z.strictObject({ rpo: duration, rto: duration }).optional(),
   obligations: obligationsFile.optional(),
+  otherClauses: z.array(otherClauseFile).max(50).optional(),
 });
 export type ContractFile = z.infer<typeof contractFile>;

@@ -8,6 +8,10 @@ import { serviceFile } from './schema.ts';
 const fields = serviceFile.partial();
 type ReadService = Salvaged<ReturnType<typeof fields.parse>>;
 
+/** Factors of 100 are the stored default. They weigh nothing, so they need no business hours. */
+const isWeighted = (factors: Record<string, number> = {}): boolean =>
+  Object.values(factors).some((factor) => factor !== 100);
+
 const ofService = ({ fields: service, given }: ReadService, key: ServiceKey, path: string): FieldFault[] => {
   const { entitlement, exempt = [] } = service;
   const kinds = kindsDrawingOn(key);
@@ -41,7 +45,7 @@ const ofService = ({ fields: service, given }: ReadService, key: ServiceKey, pat
           },
         ]
       : []),
-    ...(entitlement?.unit === 'hours' && entitlement.factors && !entitlement.hours
+    ...(entitlement?.unit === 'hours' && isWeighted(entitlement.factors) && !entitlement.hours
       ? [
           {
             path: `${path}/entitlement/hours`,

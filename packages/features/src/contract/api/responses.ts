@@ -1,6 +1,8 @@
 import { policyIds } from '@perennial/domain/approval/rules';
 import { concessionSchema } from '@perennial/domain/concession/schema';
+import { otherClauseFile } from '@perennial/domain/contract/other-clause/schema';
 import { tiers } from '@perennial/domain/contract/phase/schema';
+import { instalmentPeriods } from '@perennial/domain/contract/rules';
 import { periods, serviceKeys, zeroRules } from '@perennial/domain/entitlement/rules';
 import { arguedFrom } from '@perennial/domain/fee/rules';
 import { audiences, eventKinds, noticeChannels } from '@perennial/domain/notice/rules';
@@ -128,7 +130,11 @@ export const contractSchema = model('Contract', {
   to: z.string(),
   timeZone: z.string(),
   periods: z.enum(['contract', 'calendar']).optional(),
-  instalments: z.enum(periods).optional(),
+  sites: z.array(z.string()).optional(),
+  instalments: z.enum(instalmentPeriods).optional(),
+  paymentSchedule: z.array(z.object({ on: z.string(), milliPct: z.number() })).optional(),
+  tax: z.object({ milliPct: z.number() }).optional(),
+  paymentDays: z.number().optional(),
   annualFee: z.object({ currency: z.string(), amount: z.number() }).optional(),
   matrix: z.record(z.enum(impacts), z.record(z.enum(urgencies), z.enum(levels))),
   levels: z.record(z.enum(levels), levelTermsSchema),
@@ -206,6 +212,7 @@ export const contractSchema = model('Contract', {
   counterparts: z.array(counterpartSchema).optional(),
   recovery: z.object({ rpo: z.string(), rto: z.string() }).optional(),
   obligations: obligationsFile.optional(),
+  otherClauses: z.array(otherClauseFile).optional(),
   changeNotice: z
     .object({
       emergency: slaTargetSchema.optional(),

@@ -2,6 +2,14 @@ export const contract = {
   'contract.noneInForce':
     'Customer {customer} has no contract in force today. Add one with `perennial contract apply` or PUT /v1/contracts.',
   'contract.notFound': 'Contract {contract} does not exist.',
+  'contract.tax': 'Give the tax rate as `percent`, such as 6.',
+  'contract.share': 'Give each share a date in `on` and a `percent` of the annual fee.',
+  'contract.sharesTotal':
+    'The shares of the contract year from {from} to {to} total {total}%. They must total 100%.',
+  'contract.sharesNeedFee':
+    'A payment schedule divides the annual fee. Enter the fee, or remove the schedule.',
+  'contract.duplicateShare': 'Two shares are dated {date}. Combine them.',
+  'contract.duplicateTitle': 'Two clauses have the title {title}. Rename one.',
   'contract.regulatoryHours': 'A regulatory clock also runs at night and on holidays. Use `hours: 24x7`.',
   'contract.regulatoryPause': 'A regulatory clock cannot be paused. Use `pausesOn: []`, or omit the field.',
   'contract.regulatoryDays': 'A regulatory clock counts hours, not working days. Use a target such as 24h.',

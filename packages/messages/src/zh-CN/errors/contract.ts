@@ -5,6 +5,12 @@ export const contract = {
   'contract.noneInForce':
     '客户 {customer} 当前没有生效的合同，请先通过 `perennial contract apply` 或 PUT /v1/contracts 录入。',
   'contract.notFound': '合同 {contract} 不存在。',
+  'contract.tax': '请用 `percent` 填写税率，例如 6。',
+  'contract.share': '请为每期付款填写日期 `on` 和占年服务费的比例 `percent`。',
+  'contract.sharesTotal': '{from} 至 {to} 合同年度的付款比例合计为 {total}%，应为 100%。',
+  'contract.sharesNeedFee': '付款计划按年服务费的比例计算，请填写年服务费或删除付款计划。',
+  'contract.duplicateShare': '{date} 有两期付款，请合并为一期。',
+  'contract.duplicateTitle': '条款名称“{title}”重复，请修改其中一个。',
   'contract.regulatoryHours': '法规时限在夜间和节假日同样计时，请使用 `hours: 24x7`。',
   'contract.regulatoryPause': '法规时限不能暂停，请使用 `pausesOn: []` 或删除此项。',
   'contract.regulatoryDays': '法规时限按小时而非工作日计算，请使用 24h 这样的目标。',
