@@ -15,6 +15,7 @@ import { recordTypes } from './record-types.ts';
 import { drawForRegulation } from './regulation/queries/draw.ts';
 import { retentionRepository } from './retention/queries/repository.ts';
 import { reviewRuns } from './security-review/queries/runs.ts';
+import { ledgerRepository } from './statement/queries/ledgers.ts';
 import { accounts } from './statement/queries/read.ts';
 import type { Store } from './store.ts';
 
@@ -32,6 +33,7 @@ export const openStore = (options: StoreOptions): Store => {
     inboxMarks: guarded(inboxMarks(context)),
     lookupReads: guarded(lookupReads(context)),
     accounts: guarded(accounts(() => store, context.now)),
+    ledgers: guarded(ledgerRepository(context)),
     annualReports: guarded(annualReports(context, () => store)),
     problemReads: guarded(problemReads(context)),
     ...guarded({ drawForRegulation: drawForRegulation(context, meter) }),

@@ -14,6 +14,7 @@ import type { RecordTypes } from './record-types.ts';
 import type { DrawForRegulation } from './regulation/queries/port.ts';
 import type { RetentionRepository } from './retention/queries/repository.ts';
 import type { ReviewRuns } from './security-review/queries/runs.ts';
+import type { LedgerRepository } from './statement/queries/ledgers.ts';
 import type { Accounts } from './statement/queries/port.ts';
 
 export type RecordRepositories = RepositoriesOf<RecordTypes>;
@@ -25,6 +26,7 @@ export interface Store extends PlatformStore, RecordRepositories {
   inboxMarks: InboxMarks;
   lookupReads: LookupReads;
   accounts: Accounts;
+  ledgers: LedgerRepository;
   annualReports: AnnualReports;
   problemReads: ProblemReads;
   drawForRegulation: DrawForRegulation;

@@ -102,6 +102,7 @@ test('every procedure and route of the service declares who may call it', () => 
   expect(routes.map(({ name }) => name).sort()).toEqual(
     [
       '/v1/live',
+      '/exports/receivables.xlsx',
       '/exports/sla.xlsx',
       ...files.map(([path]) => path),
       ...['xlsx', 'csv', 'json'].map((format) => `/exports/training.${format}`),

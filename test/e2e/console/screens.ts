@@ -114,7 +114,7 @@ export const screensOf = ({
       adding(`/annual-reviews/${year}`),
       above(`/problems/${problem}`, '#content section:nth-of-type(2) button'),
       ...trainingScreens,
-      ...pages(...detailPaths, '/statements/acme-service', '/knowledge/new'),
+      ...pages(...detailPaths, '/statements/acme-service', '/ledgers/acme', '/receivables', '/knowledge/new'),
       ...pages('/search?q=inventory', '/records', `/records/improvements/${improvement}`),
     ],
   ],

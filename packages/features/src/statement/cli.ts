@@ -2,48 +2,12 @@ import { InvalidArgumentError } from '@commander-js/extra-typings';
 import type { AddCommands } from '@perennial/cli-kit/cli';
 import { formatOf, reportFormats, reportSaved } from '@perennial/cli-kit/files/write';
 import { download } from '@perennial/cli-kit/http/reporting';
-import { locale, t } from '@perennial/cli-kit/language';
+import { t } from '@perennial/cli-kit/language';
 import { choice } from '@perennial/cli-kit/options/common';
 import { requireReason } from '@perennial/cli-kit/options/reason';
-import { formatMoney, paragraphs } from '@perennial/cli-kit/output/format';
-import { facts, grid } from '@perennial/cli-kit/output/table';
-import type { AccountStatement, Payment } from '@perennial/client/client';
-import { accountMessages } from './messages.ts';
-import { accountHeadings, accountRows } from './report/lines.ts';
+import { accountText, enteredText, entriesText, receivablesText, recordedText, sheet } from './cli/render.ts';
 
 const formats = [...reportFormats, 'xlsx'] as const;
-
-const sheet = (statement: AccountStatement): string => {
-  const { no, contract, period, state, approval, currency } = statement;
-  const rows = accountRows(statement, locale()).map(({ date, item, about = '', amount, balance }) => [
-    date,
-    item,
-    about,
-    formatMoney(amount, currency),
-    formatMoney(balance, currency),
-  ]);
-  return paragraphs(
-    facts({
-      no,
-      contract,
-      period: period.name,
-      state: accountMessages(locale())(`state.${state}`),
-      approval,
-    }),
-    grid(accountHeadings(locale()), rows),
-  );
-};
-
-const paymentText = ({ no, paidOn, amount, currency, reference, reversedOn }: Payment): string =>
-  [
-    no,
-    paidOn,
-    formatMoney(amount, currency),
-    reference,
-    reversedOn && accountMessages(locale())('reversed', { date: reversedOn }),
-  ]
-    .filter(Boolean)
-    .join('  ');
 
 const minorUnits = (text: string): number => {
   if (/^-?\d+$/.test(text)) return Number(text);
@@ -56,35 +20,85 @@ export const commands: AddCommands = (program, cli) => {
   const command = (name: string) => parent.command(name).argument('<contract>');
   command('show')
     .option('--period <period>')
+    .option('--currency <code>')
     .action((id, query) => cli.print(intake.get('/v1/contracts/{id}/statement', { id, query }), sheet));
   command('export')
     .option('--period <period>')
+    .option('--currency <code>')
     .addOption(choice('--format <format>', formats))
     .option('--out <file>')
-    .action(async (contract, { period, ...options }) => {
+    .action(async (contract, { period, currency, ...options }) => {
       const format = formatOf(options, formats);
       const file = options.out ?? `${[contract, 'statement', period].filter(Boolean).join('-')}.${format}`;
-      await download(cli, `statement.${format}`, { contract, ...(period && { period }) }, file);
+      await download(
+        cli,
+        `statement.${format}`,
+        { contract, ...(period && { period }), ...(currency && { currency }) },
+        file,
+      );
       cli.printResult({ contract, period, format, file }, reportSaved);
     });
   command('submit')
     .requiredOption('--period <period>')
+    .option('--currency <code>')
     .action((id, body) => cli.print(intake.post('/v1/contracts/{id}/statement', { id, body }), sheet));
   command('payments').action((id) =>
     cli.printPage(intake.get('/v1/contracts/{id}/payments', { id }), (items) =>
-      items.map(paymentText).join('\n'),
+      items.map(enteredText).join('\n'),
     ),
   );
   command('record-payment')
     .requiredOption('--amount <minor-units>', '', minorUnits)
     .requiredOption('--paid-on <date>')
     .requiredOption('--reference <text>')
-    .action((id, body) => cli.print(intake.post('/v1/contracts/{id}/payments', { id, body }), paymentText));
+    .option('--currency <code>')
+    .option('--separate')
+    .action((id, body) => cli.print(intake.post('/v1/contracts/{id}/payments', { id, body }), recordedText));
   command('reverse-payment')
     .argument('<payment>')
     .option('--reason <text>')
     .action(async (id, no, { reason }) => {
       const body = { no, reason: await requireReason(cli, reason) };
-      await cli.print(intake.post('/v1/contracts/{id}/payments/reverse', { id, body }), paymentText);
+      await cli.print(intake.post('/v1/contracts/{id}/payments/reverse', { id, body }), enteredText);
+    });
+  command('items').action((id) =>
+    cli.printPage(intake.get('/v1/contracts/{id}/account-items', { id }), (items) =>
+      items.map(enteredText).join('\n'),
+    ),
+  );
+  command('record-item')
+    .addOption(choice('--kind <kind>', ['charge', 'discount', 'invoice'] as const).makeOptionMandatory())
+    .requiredOption('--amount <minor-units>', '', minorUnits)
+    .requiredOption('--date <date>')
+    .option('--due-on <date>')
+    .requiredOption('--reference <text>')
+    .option('--separate')
+    .action((id, body) =>
+      cli.print(intake.post('/v1/contracts/{id}/account-items', { id, body }), recordedText),
+    );
+  command('reverse-item')
+    .argument('<item>')
+    .option('--reason <text>')
+    .action(async (id, no, { reason }) => {
+      const body = { no, reason: await requireReason(cli, reason) };
+      await cli.print(intake.post('/v1/contracts/{id}/account-items/reverse', { id, body }), enteredText);
+    });
+  command('confirm-debt').action((id) =>
+    cli.print(intake.post('/v1/contracts/{id}/confirm-debt', { id }), accountText),
+  );
+  parent
+    .command('balance')
+    .argument('<customer>')
+    .action((id) => cli.print(intake.get('/v1/customers/{id}/account', { id }), accountText));
+  parent
+    .command('ledger')
+    .argument('<customer>')
+    .action((id) => cli.printPage(intake.get('/v1/customers/{id}/ledger', { id }), entriesText));
+  parent
+    .command('receivables')
+    .option('--out <file>')
+    .action(async ({ out }) => {
+      if (out) await download(cli, 'receivables.xlsx', {}, out);
+      await cli.print(intake.get('/v1/receivables'), receivablesText);
     });
 };

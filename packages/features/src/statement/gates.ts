@@ -14,9 +14,15 @@ const isOutdated = async (
   const record = state === 'pending' && (await store.statements.get(scope, subject.id));
   const contract = record && (await store.contracts.get(scope, record.contract));
   if (!record || !contract) return false;
-  const { period, closing }: Statement = JSON.parse(record.text);
-  const { statement } = await draftStatement(store, scope, contract, period.name, openedAt);
-  return statement.closing !== closing;
+  const { period, currency, closing }: Statement = JSON.parse(record.text);
+  const { statement } = await draftStatement(
+    store,
+    scope,
+    contract,
+    { period: period.name, currency },
+    openedAt,
+  );
+  return statement.closing !== closing || statement.unknownBefore !== undefined;
 };
 
 export const gates: GatesOf<typeof meta> = {

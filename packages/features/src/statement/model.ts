@@ -1,29 +1,30 @@
 /** A statement of account (对账单). Amounts are in minor units, and positive where the customer owes them. */
 
 import { periodName } from '@perennial/domain/attainment/schema';
+import { isCurrency } from '@perennial/domain/contract/currency';
 import { creditStates } from '@perennial/domain/credit/rules';
-import { serviceKeys } from '@perennial/domain/entitlement/rules';
 import { rule } from '@perennial/domain/input/rule';
+import { entryKinds } from '@perennial/domain/ledger/rules';
+import { postingSchema } from '@perennial/domain/ledger/schema';
 import { registerId } from '@perennial/domain/register/id';
 import { z } from 'zod';
+import { byAge } from './rules/ageing.ts';
 
 export const statementSubject = 'statement';
 
-export const lineKinds = ['fee', 'overage', 'credit', 'carried', 'payment', 'adjustment'] as const;
+export const lineKinds = [...entryKinds, 'adjustment'] as const;
 
-export const statementLine = z.object({
-  id: z.string(),
+const currency = z.string().refine(isCurrency, rule('contract.currency'));
+
+export const statementLine = postingSchema.omit({ contract: true, currency: true }).extend({
   kind: z.enum(lineKinds),
-  date: z.string().describe('In the contract’s time zone'),
-  amount: z.int(),
-  about: z.string().describe('The period, ticket, run, contract or payment'),
-  link: z.string().describe('The console page with its evidence'),
-  service: z.enum(serviceKeys).optional(),
+  adjusts: postingSchema.pick({ kind: true, date: true }).optional().describe('What an adjustment is for'),
   state: z
     .enum([...creditStates, 'nextFee'])
     .optional()
     .describe('Of a credit'),
-  reference: z.string().optional().describe('Of a payment'),
+  reference: z.string().optional().describe('Of a payment, one-off charge or discount'),
+  reversedOn: z.string().optional(),
 });
 export type StatementLine = z.infer<typeof statementLine>;
 
@@ -31,14 +32,24 @@ export const statementSchema = z.object({
   contract: z.string(),
   customer: z.string(),
   customerName: z.string(),
+  vendorName: z.string().optional(),
   currency: z.string(),
   timeZone: z.string(),
   period: z.object({ name: z.string(), from: z.string(), to: z.string() }),
   through: z.string().describe('The last day that it covers: today, in a running period'),
   opening: z.int(),
   lines: z.array(statementLine),
-  totals: z.record(z.enum(lineKinds), z.int()),
+  totals: z.partialRecord(z.enum(lineKinds), z.int()),
   closing: z.int(),
+  invoiced: z
+    .int()
+    .optional()
+    .describe('The invoices that the vendor has noted for the contract, up to `through`'),
+  otherCurrencies: z.array(z.object({ currency: z.string(), closing: z.int() })).optional(),
+  unknownBefore: z
+    .string()
+    .optional()
+    .describe('Payments up to this day are known only as a sum, which the balances do not include'),
 });
 export type Statement = z.infer<typeof statementSchema>;
 
@@ -46,9 +57,12 @@ export type Statement = z.infer<typeof statementSchema>;
 export const statementKey = z.object({
   contract: registerId.optional(),
   period: periodName.optional(),
+  currency: currency.optional().describe('Default: the contract’s on the first day of the period'),
   no: z.string().max(40).optional(),
 });
 export type StatementKey = z.infer<typeof statementKey>;
+
+const separate = z.boolean().optional().describe('Record it even if an identical one exists');
 
 export const paymentBody = z.strictObject({
   amount: z
@@ -59,9 +73,60 @@ export const paymentBody = z.strictObject({
     .describe('Minor units. A refund is negative'),
   paidOn: z.iso.date(),
   reference: z.string().trim().min(1).max(100).describe('Such as the bank’s transaction number'),
+  currency: currency.optional().describe('Default: the contract’s on that day'),
+  separate,
 });
 
-export const confirmationStates = ['draft', 'pending', 'returned', 'confirmed'] as const;
+export const itemBody = z.strictObject({
+  kind: z.enum(['charge', 'discount', 'invoice']).describe('An invoice is only noted, and moves no balance'),
+  amount: z
+    .int()
+    .positive()
+    .max(1e13)
+    .describe('Minor units. The contract’s tax is added to a charge or discount'),
+  currency: currency.optional().describe('Must be the contract’s on that day'),
+  date: z.iso.date(),
+  dueOn: z.iso.date().optional().describe('Of a charge. Default: by the contract’s `paymentDays`'),
+  reference: z.string().trim().min(1).max(100).describe('What it is for, or the invoice’s number'),
+  separate,
+});
+
+const ageing = z.object(byAge(() => z.int())).describe('By days overdue. `inCredit` is negative');
+
+const balanceSchema = z.object({
+  currency: z.string(),
+  balance: z.int(),
+  unconfirmed: z.int().describe('Debts of ended contracts, which count once the vendor has confirmed them'),
+  ageing,
+});
+export type Balance = z.infer<typeof balanceSchema>;
+
+const upgradeDifferences = z
+  .array(postingSchema)
+  .describe('Where the ledger differs from what the release before it showed');
+
+export const accountSchema = z.object({
+  customer: z.string(),
+  balances: z.array(balanceSchema),
+  contracts: z.array(
+    balanceSchema.omit({ unconfirmed: true }).extend({
+      contract: z.string(),
+      hasEnded: z.boolean(),
+      isCounted: z.boolean().describe('Whether it is part of the customer’s balance'),
+    }),
+  ),
+  upgradeDifferences,
+});
+export type CustomerAccount = z.infer<typeof accountSchema>;
+
+export const receivablesSchema = z.object({
+  items: z.array(balanceSchema.extend({ customer: z.string(), customerName: z.string() })),
+  totals: z.array(balanceSchema),
+  upgradeDifferences,
+});
+export type Receivables = z.infer<typeof receivablesSchema>;
+
+export const confirmationStates = ['draft', 'pending', 'returned', 'withdrawn', 'confirmed'] as const;
 
 /** `text` is the statement as canonical JSON, and `hash` its SHA-256. */
 export type LoadedStatement = {

@@ -1,13 +1,21 @@
+import type { Posting } from '@perennial/domain/ledger/schema';
 import { pageAt, type RecordType, type StoredRecord } from '@perennial/domain/record/define';
 import type { z } from 'zod';
 import { texts as en } from './messages/en.ts';
 import { texts as zhCN } from './messages/zh-CN.ts';
-import type { paymentBody, StatementLine } from './model.ts';
+import type { itemBody, paymentBody, StatementLine } from './model.ts';
 
 type OfContract = StoredRecord & { no: string; customer: string; contract: string };
 
-/** A wrong payment is reversed, never deleted. */
-export type Payment = OfContract & z.infer<typeof paymentBody> & { reversedOn?: string };
+/** Entered by a person. A wrong one is reversed, never deleted. `copy` tells separate, identical ones apart. */
+export type Entered = OfContract & { reversedOn?: string; copy?: string };
+
+export type Payment = Entered & Omit<z.infer<typeof paymentBody>, 'separate'>;
+
+export type AccountItem = Entered & Omit<z.infer<typeof itemBody>, 'separate' | 'currency'>;
+
+/** The vendor's word that an ended contract's balance is really owed. `id` is the contract's. */
+type ConfirmedDebt = StoredRecord & { id: string; customer: string; balances: Record<string, number> };
 
 /** A statement as it was submitted. Its approval says whether the customer has confirmed it. */
 export type SubmittedStatement = OfContract & {
@@ -15,8 +23,10 @@ export type SubmittedStatement = OfContract & {
   to: string;
   text: string;
   hash: string;
-  /** Every entry up to `to`, so that a later change can be named as an adjustment. */
-  ledger: StatementLine[];
+  /** The ledger's last entry at the time. Later ones cannot change it. */
+  lastEntry?: number;
+  /** In place of `lastEntry`, from releases without a ledger: every line up to `to`. */
+  ledger?: (StatementLine & Pick<Posting, 'kind'>)[];
 };
 
 const labelsOf = (singular: keyof typeof en, plural: keyof typeof en): RecordType['labels'] => ({
@@ -34,10 +44,38 @@ export const payment: RecordType<Payment> = {
   title: 'reference',
   permissions: { read: 'credit.read', write: 'credit.write' },
   indexes: ['contract'],
-  unique: ['contract', 'reference', 'paidOn', 'amount'],
+  unique: ['contract', 'reference', 'paidOn', 'amount', 'currency', 'copy'],
   labels: labelsOf('kind.payment', 'payments'),
   isOpen: ({ reversedOn }) => reversedOn === undefined,
   spanOf: ({ paidOn }) => ({ from: Date.parse(paidOn), to: Date.parse(paidOn) + 1 }),
+};
+
+const accountItem: RecordType<AccountItem> = {
+  name: 'account-item',
+  path: 'account-items',
+  idField: 'no',
+  prefix: 'IT-',
+  page: { link: ({ contract }) => `/statements/${contract}` },
+  fields: {},
+  title: 'reference',
+  permissions: payment.permissions,
+  indexes: ['contract'],
+  unique: ['contract', 'kind', 'reference', 'date', 'amount', 'copy'],
+  labels: labelsOf('accountItem', 'accountItems'),
+  isOpen: ({ reversedOn }) => reversedOn === undefined,
+  spanOf: ({ date }) => ({ from: Date.parse(date), to: Date.parse(date) + 1 }),
+};
+
+const confirmedDebt: RecordType<ConfirmedDebt> = {
+  name: 'confirmed-debt',
+  path: 'confirmed-debts',
+  idField: 'id',
+  fields: {},
+  title: 'id',
+  permissions: payment.permissions,
+  labels: labelsOf('confirmedDebt', 'confirmedDebts'),
+  isOpen: () => false,
+  erasure: { none: 'a contract’s id and amounts' },
 };
 
 export const submittedStatement: RecordType<SubmittedStatement> = {
@@ -56,4 +94,9 @@ export const submittedStatement: RecordType<SubmittedStatement> = {
   erasure: { none: 'amounts, record numbers and payment references, which must keep their signed hash' },
 };
 
-export const records = { payments: payment, statements: submittedStatement };
+export const records = {
+  payments: payment,
+  accountItems: accountItem,
+  confirmedDebts: confirmedDebt,
+  statements: submittedStatement,
+};

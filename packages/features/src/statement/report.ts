@@ -1,4 +1,6 @@
+import { textHash } from '@perennial/domain/hash/text';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { heading, money, text } from '@perennial/feature-kit/report/cells';
 import {
   type FileDeps,
@@ -10,12 +12,14 @@ import { xlsxOf } from '@perennial/feature-kit/report/tables';
 import type { Locale } from '@perennial/messages/translate';
 import { readQuery } from '@perennial/service-kit/body';
 import type { Handler } from 'hono';
-import { defineReport } from '../report.ts';
+import { defineReport, type ReportDeps } from '../report.ts';
 import type { Store } from '../store.ts';
 import { accountMessages } from './messages.ts';
 import type { LoadedStatement } from './model.ts';
+import { receivablesOf } from './queries/balances.ts';
+import { ageingHeadings, ageingRows } from './report/ageing.ts';
 import { statementDocument } from './report/document.ts';
-import { accountHeadings, accountRows } from './report/lines.ts';
+import { accountHeadings, accountNotes, accountRows } from './report/lines.ts';
 import { loadStatement, statementInput } from './report/load.ts';
 
 const statementFormats = [...reportFormats, 'xlsx'] as const;
@@ -23,7 +27,7 @@ const statementFormats = [...reportFormats, 'xlsx'] as const;
 const xlsxType = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
 
 const sheetOf = ({ statement, state, hash }: LoadedStatement, lang: Locale) => {
-  const { customerName, contract, period, currency } = statement;
+  const { vendorName = '', customerName, contract, period, currency } = statement;
   const t = accountMessages(lang);
   return {
     sheet: t('title'),
@@ -38,7 +42,9 @@ const sheetOf = ({ statement, state, hash }: LoadedStatement, lang: Locale) => {
         amount === undefined ? null : money(amount, currency),
         money(balance, currency),
       ]),
-      [text(t('lead'))],
+      [text(t('payee')), text(vendorName)],
+      [text(t('payer')), text(customerName)],
+      ...[...accountNotes(statement, lang), t('lead')].map((note) => [text(note)]),
       [text('SHA-256'), text(hash)],
     ],
   };
@@ -81,4 +87,29 @@ const statementExport =
     );
   };
 
-export const reports = defineReport('statement', statementFormats, statementExport, 'fee.export');
+/** GET /exports/receivables.xlsx[?lang=en] */
+const receivablesExport =
+  (format: 'xlsx', { store, now }: ReportDeps): Handler<{ Variables: { scope: Scope } }> =>
+  async (c) => {
+    const { lang } = readQuery(c, statementInput.pick({ lang: true }));
+    const receivables = await receivablesOf(store, c.var.scope, now());
+    const headings = ageingHeadings(lang);
+    const rows = ageingRows(receivables, lang).map(({ name, currency, amounts }) => [
+      text(name),
+      text(currency),
+      ...amounts.map((amount) => money(amount, currency)),
+    ]);
+    const sheet = {
+      sheet: accountMessages(lang)('receivables'),
+      columns: headings.map((_, i) => ({ width: i === 0 ? 36 : 16 })),
+      data: [headings.map(heading), ...rows],
+    };
+    const noted = { what: 'receivables', of: 'receivables', rows: rows.length } as const;
+    const hash = textHash(canonicalText(receivables));
+    return sendBytes(c, await xlsxOf([sheet]), { noted, format, lang, hash }, xlsxType, store);
+  };
+
+export const reports = [
+  ...defineReport('statement', statementFormats, statementExport, 'fee.export'),
+  ...defineReport('receivables', ['xlsx'], receivablesExport, 'receivable.read'),
+];

@@ -10,7 +10,7 @@ import { lineKinds, type Statement } from './model.ts';
 const messages = defineMessages(en, zhCN);
 
 export const statementSummary = (no: string, contract: Contract, statement: Statement): Summary => {
-  const { period, currency, opening, totals, closing, lines } = statement;
+  const { period, currency, opening, totals, closing, lines, otherCurrencies = [] } = statement;
   const unsettled = lines.filter(({ state }) => state === 'proposed' || state === 'disputed').length;
   return summarize(messages, (t, common, locale) => {
     const money = (amount: number): string => amountText(amount, currency, locale);
@@ -20,12 +20,20 @@ export const statementSummary = (no: string, contract: Contract, statement: Stat
       request: t('request', { from: contract.from }),
       changes: [
         common('labelled', { label: t('opening'), text: money(opening) }),
-        ...lineKinds.map(
-          (kind) => totals[kind] !== 0 && common('labelled', { label: t(kind), text: money(totals[kind]) }),
+        ...lineKinds.flatMap((kind) =>
+          totals[kind]
+            ? common('labelled', {
+                label: t(kind === 'opening' ? 'entered' : kind),
+                text: money(totals[kind]),
+              })
+            : [],
         ),
       ],
       money: [
         closing === 0 ? t('settled', balance) : t(closing > 0 ? 'owed' : 'overpaid', balance),
+        ...otherCurrencies.map((one) =>
+          t('otherCurrency', { amount: amountText(one.closing, one.currency, locale) }),
+        ),
         t('noInvoice'),
       ],
       time: [t('time', period)],

@@ -5,6 +5,7 @@ import type { Calendar, HolidaySetYear } from '@perennial/domain/calendar/rules'
 import type { CalendarFile } from '@perennial/domain/calendar/schema';
 import type { Contract, ContractDraft } from '@perennial/domain/contract/schema';
 import type { Counter } from '@perennial/domain/entitlement/rules';
+import type { LedgerEntry } from '@perennial/domain/ledger/schema';
 import type { UploadedFile } from '@perennial/domain/migration/upload/parts';
 import type { AccountChange } from '@perennial/domain/people/account-change';
 import type { Recalculation } from '@perennial/domain/recalculation/schema';
@@ -99,6 +100,8 @@ export type Rows = Record<RecordCollection, RecordRow> &
       /** The id of an unfinished rotation of the audit signing keys. */
       signingRotation?: string;
       jobBackfills?: string[];
+      /** When a store without ledgers was upgraded. */
+      ledgerSince?: number;
     };
     keyHolders: KeyHolderRow;
     counters: { _id: string; value: number; holder?: string };
@@ -135,6 +138,8 @@ export type Rows = Record<RecordCollection, RecordRow> &
       state: DeliveryState;
       dueAt: number;
     };
+    /** `{tenant}/{customer}/{seq}`. Only ever appended to. */
+    ledgerEntries: { _id: string; tenant: string; customer: string; entry: LedgerEntry };
     /** `{tenant}/{person}/{key}`: a snoozed or dismissed item of the inbox. */
     inboxMarks: {
       _id: string;
@@ -386,6 +391,7 @@ export const collectionsOf = (db: mongo.Db): Collections => ({
   articles: db.collection('articles'),
   revisions: db.collection('revisions'),
   articleVotes: db.collection('articleVotes'),
+  ledgerEntries: db.collection('ledgerEntries'),
   inboxMarks: db.collection('inboxMarks'),
   searchMisses: db.collection('searchMisses'),
   sourceUploads: db.collection('sourceUploads'),

@@ -103,6 +103,7 @@ const indexes: Record<keyof Rows, Index[]> = {
     [{ expiresAt: 1 }, { expireAfterSeconds: 0 }],
   ],
   articleVotes: [[{ tenant: 1, no: 1 }]],
+  ledgerEntries: [[{ tenant: 1, customer: 1, 'entry.seq': 1 }]],
   inboxMarks: [[{ tenant: 1, person: 1 }], [{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
   searchMisses: [[{ tenant: 1, by: 1, at: -1 }], [{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
   artefacts: [],

@@ -76,6 +76,7 @@ export const treatmentsOf = (recordTypes: Record<RecordCollection, RecordType>):
   articleVotes: ids,
   chatTurns: ofChatTurn,
   diagnoses: texts,
+  ledgerEntries: ids,
   inboxMarks: ids,
   searchMisses: ofSearchMiss,
   artefacts: ids,

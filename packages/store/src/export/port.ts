@@ -18,6 +18,7 @@ export type Export = {
     | 'assessment'
     | 'annual-review'
     | 'statement'
+    | 'receivables'
     | 'year-bundle'
     | 'tickets';
   /** `tar.gz`, `xlsx`, `csv`, `pdf`, `html`, `json`. */

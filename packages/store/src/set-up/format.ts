@@ -15,9 +15,9 @@ import { StoreNotUsable } from './not-usable.ts';
  * 4: has channels, inbound messages, field support and prevention. 5: has the records of the contract year.
  * 6: has the indexes by which tenants share the queues. 7: has product files and the data that upgrades compare,
  * queues all jobs in one outbox, and counts allowances and caps by each contract's own periods.
- * 8: has the watchdog's findings and the ids of applied commands.
+ * 8: has the watchdog's findings and the ids of applied commands. 9: has ledgers, opening positions and service plans.
  */
-export const storeFormat = 8;
+export const storeFormat = 9;
 
 /**
  * The format of the oldest build that may still use a store of `storeFormat`. Leave it when a format only adds
@@ -57,6 +57,8 @@ export const setUp = async (uri: string, context: StoreContext): Promise<void> =
     { _id: 'store' },
     {
       $max: { format: storeFormat, oldestCompatible: oldestCompatibleFormat },
+      // Each customer's first posting takes over the accounts of the contracts that are older than this.
+      ...(format > 0 && format < 9 && { $min: { ledgerSince: context.now() } }),
       $addToSet: { jobBackfills: { $each: backfilled } },
     },
     { upsert: true },

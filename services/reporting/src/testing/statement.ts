@@ -1,13 +1,17 @@
-import { balancesOf, paymentLines } from '@perennial/features/statement/rules/ledger';
+import { balancesOf } from '@perennial/features/statement/rules/view';
 
 const period = { name: '2026', from: '2026-01-01', to: '2026-12-31' };
-const ledger = paymentLines({
-  no: 'PY-1001',
-  contract: 'acme-2026',
-  paidOn: '2026-01-02',
-  amount: 123_456,
-  reference: '=1+1<b>',
-});
+const ledger = [
+  {
+    id: 'PY-1001',
+    about: 'PY-1001',
+    kind: 'payment',
+    date: '2026-01-02',
+    amount: -123_456,
+    link: '/statements/acme-2026#payments',
+    reference: '=1+1<b>',
+  },
+];
 
 export const aStatement = ({ id, customer }) => ({
   state: 'draft',
@@ -21,6 +25,6 @@ export const aStatement = ({ id, customer }) => ({
     timeZone: 'Asia/Shanghai',
     period,
     through: period.to,
-    ...balancesOf(ledger, period),
+    ...balancesOf(ledger, period, []),
   },
 });

@@ -134,6 +134,7 @@ export const memoryStore = () => {
         )?.stored;
       },
     },
+    ledgers: { customers: async () => [] },
     accounts: {
       read: async (scope, { contract }) =>
         contractOf(scope, contract) && aStatement(contractOf(scope, contract)),

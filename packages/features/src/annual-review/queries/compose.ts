@@ -15,7 +15,7 @@ import { quarterFacts } from '@perennial/store/quarterly-report/facts';
 import { summarizeAssessments } from '../../assessment/queries/summary.ts';
 import { type ServiceDelivery, yearDelivery } from '../../contract-year/queries/delivered.ts';
 import { problemSummary } from '../../problem/queries/summary.ts';
-import { isCarried } from '../../statement/rules/ledger.ts';
+import { isCarried } from '../../statement/rules/carried.ts';
 import type { Store } from '../../store.ts';
 import { satisfactionSummary } from '../../survey/queries/satisfaction.ts';
 import { feeWith, nextYearOf } from '../rules/renewal.ts';

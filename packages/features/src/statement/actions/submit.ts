@@ -9,27 +9,43 @@ import type { Locale } from '@perennial/messages/translate';
 import type { UseCaseDeps } from '../../deps.ts';
 import { accountMessages } from '../messages.ts';
 import type { LoadedStatement } from '../model.ts';
-import { confirmationOf, loadSubmitted, statementOf } from '../queries/read.ts';
+import { type Asked, draftStatement, submissionOf } from '../queries/read.ts';
+import { confirmationOf, loadSubmitted } from '../queries/submitted.ts';
 import { statementSummary } from '../summary.ts';
 
-/** Freezes the statement of an ended period, and asks the customer's owner to sign it. Safe to repeat. */
+type Deps = Pick<UseCaseDeps, 'store' | 'now' | 'wake'> & {
+  withdraw: (approval: string, replacedBy: string) => Promise<void>;
+};
+
+/**
+ * Freezes the statement of an ended period, withdraws the pending ones that overlap it, and asks the customer's owner
+ * to sign it. Safe to repeat.
+ */
 export const submitStatement = async (
-  { store, now, wake }: Pick<UseCaseDeps, 'store' | 'now' | 'wake'>,
+  { store, now, wake, withdraw }: Deps,
   scope: Scope,
   contract: Contract,
-  period: string,
+  asked: Asked,
 ): Promise<LoadedStatement> => {
-  const found = await statementOf(store, scope, contract, period, now());
-  const { statement, text, hash, ledger, state } = found;
-  if (state === 'confirmed' || state === 'pending') return found;
-  const { from, to } = statement.period;
+  const draft = await draftStatement(store, scope, contract, asked, now());
+  const known = submissionOf(draft);
+  if (known?.state === 'confirmed' || known?.state === 'pending') return known;
+  const { statement, text, hash, lastEntry, submitted } = draft;
+  const { name: period, from, to } = statement.period;
   if (to >= dateAt(contract.timeZone, now()))
     throw new DomainError('report.early', msg('statement.periodOpen', { period }));
+  if (statement.unknownBefore)
+    throw new DomainError('report.early', msg('statement.beforeOpening', { date: statement.unknownBefore }));
   const record = await store.statements.create(
     scope,
-    { customer: contract.customer, contract: contract.id, from, to, text, hash, ledger, openedAt: now() },
+    { customer: contract.customer, contract: contract.id, from, to, text, hash, lastEntry, openedAt: now() },
     'submitted',
   );
+  for (const { state, approval, statement: other } of submitted) {
+    const overlaps =
+      other.currency === statement.currency && other.period.from <= to && from <= other.period.to;
+    if (state === 'pending' && approval && overlaps) await withdraw(approval, record.no);
+  }
   const textIn = (locale: Locale): string =>
     accountMessages(locale)('consent', {
       no: record.no,

@@ -1,18 +1,22 @@
 import { periodName } from '@perennial/domain/attainment/schema';
 import { notFound } from '@perennial/domain/errors';
+import { vendorOf } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
+import { locales } from '@perennial/messages/translate';
 import { instant, model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { toResponse } from '@perennial/service-kit/to-response';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
+import { giveApproval } from '../../approval/api/index.ts';
 import { findContract } from '../../contract/api/index.ts';
 import { submitStatement } from '../actions/submit.ts';
+import { accountMessages } from '../messages.ts';
 import { confirmationStates, type LoadedStatement, statementKey, statementSchema } from '../model.ts';
+import { tag } from './entered.ts';
 
-const tag = 'Statements of account';
 const query = statementKey.omit({ contract: true }).strict();
-const body = z.strictObject({ period: periodName });
+const body = z.strictObject({ period: periodName, currency: statementKey.shape.currency });
 
 const response = model('AccountStatement', {
   ...statementSchema.shape,
@@ -48,14 +52,27 @@ export const statementRoutes: Routes = (app, deps) => {
     path: '/v1/contracts/:id/statement',
     permission: 'statement.submit',
     summary: 'Submit a statement for the customer’s owner to confirm',
+    description: 'It withdraws a pending statement that covers any of the same days.',
     tag,
     body,
-    statuses: { 200: 'The statement with its approval', 409: 'The period has not ended' },
+    statuses: {
+      200: 'The statement with its approval',
+      409: 'The period has not ended, or ends before the opening position',
+    },
     response,
     handle: async (c, { readBody }) => {
       const { scope } = c.var;
       const contract = await findContract(store, scope, c.req.param('id'));
-      return c.json(shown(await submitStatement(deps, scope, contract, (await readBody()).period)));
+      const withdraw = async (approval: string, no: string): Promise<void> => {
+        // The system is the author of a statement's approval.
+        const author = vendorOf(scope);
+        const record = await store.approvals.get(author, approval);
+        const reason = locales.map((locale) => accountMessages(locale)('replacedBy', { no })).join(' ');
+        const command = { key: no, receivedAt: c.var.receivedAt };
+        if (record?.state === 'pending')
+          await giveApproval(deps, author, record, { name: 'withdraw', body: { reason } }, command);
+      };
+      return c.json(shown(await submitStatement({ ...deps, withdraw }, scope, contract, await readBody())));
     },
   });
 };

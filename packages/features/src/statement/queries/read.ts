@@ -1,117 +1,115 @@
 import { requireCovered } from '@perennial/domain/access/covered';
-import { policies } from '@perennial/domain/approval/policies';
-import { counted } from '@perennial/domain/approval/quorum/rules';
 import { periodDates } from '@perennial/domain/attainment/period';
-import { currencyOf } from '@perennial/domain/contract/currency';
 import { periodAt } from '@perennial/domain/contract/periods';
 import type { Contract } from '@perennial/domain/contract/rules';
+import { notFound } from '@perennial/domain/errors';
 import { textHash } from '@perennial/domain/hash/text';
-import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { totalOf } from '@perennial/domain/ledger/rules';
+import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
-import { addDays, dateAt, earlier, spanOf } from '@perennial/domain/time/dates';
-import { approvalFor, type Wanted } from '@perennial/store/approval/find';
+import { earlier, spanOf } from '@perennial/domain/time/dates';
+import { msg } from '@perennial/messages/message';
 import type { Store } from '../../store.ts';
-import { type LoadedStatement, type Statement, type StatementLine, statementSubject } from '../model.ts';
-import type { SubmittedStatement } from '../records.ts';
-import { balancesOf } from '../rules/ledger.ts';
-import { ledgerOf } from './ledger.ts';
+import type { LoadedStatement, Statement } from '../model.ts';
+import { currencyOn } from '../rules/postings.ts';
+import { balancesOf } from '../rules/view.ts';
 import type { Accounts } from './port.ts';
+import { postedLedger } from './posted.ts';
+import { confirmedIn, loadSubmitted, type Submitted, submittedOf } from './submitted.ts';
 
-type WithLedger = LoadedStatement & { ledger: StatementLine[] };
+/** `restated`: late entries stay on their own dates, even if a part of this period is confirmed. */
+export type Asked = { period: string; currency?: string | undefined; restated?: true };
 
-export const confirmationOf = ({ tenant, customer, no, hash }: SubmittedStatement): Wanted => ({
-  tenant,
-  customer,
-  subject: { type: statementSubject, id: no },
-  gate: 'confirm',
-  record: { type: statementSubject, id: no, version: 1, hash },
-  policy: policies.customer,
-});
+type Draft = LoadedStatement & { lastEntry: number; submitted: Submitted[] };
 
-export const loadSubmitted = async (store: Store, record: SubmittedStatement): Promise<WithLedger> => {
-  const { no, text, hash, ledger } = record;
-  const approval = await approvalFor(store, confirmationOf(record));
-  const [signature] =
-    approval && (approval.state === 'approved' || approval.state === 'executing') ? counted(approval) : [];
-  const unsigned = approval?.state === 'pending' ? 'pending' : 'returned';
-  return {
-    statement: JSON.parse(text),
-    no,
-    text,
-    hash,
-    ledger,
-    approval: approval?.no,
-    state: signature ? 'confirmed' : unsigned,
-    signer: signature && { name: signature.by.name, at: signature.at },
-  };
-};
-
-/** Oldest first. */
-const submittedOf = async (
-  store: Store,
-  scope: Scope,
-  filter: { contract: string; to: string; from?: string },
-): Promise<WithLedger[]> =>
-  Promise.all(
-    (await store.statements.list(scope, filter)).items.map((record) => loadSubmitted(store, record)),
-  );
-
-/** From today's records, even if the period has a confirmed statement. */
+/** From the ledger as it is now. */
 export const draftStatement = async (
   store: Store,
-  { tenant, requestId }: Scope,
-  contract: Contract,
-  name: string,
+  asker: Scope,
+  { id, customer, timeZone }: Contract,
+  asked: Asked,
   now: number,
-): Promise<WithLedger> => {
-  const { id, customer, timeZone } = contract;
-  const scope = { tenant, requestId, customer, actor: systemActor };
-  const period = { name, ...periodDates(name) };
-  const through = earlier(period.to, dateAt(timeZone, now));
-  const [ledger, before, { name: customerName = customer } = {}] = await Promise.all([
-    ledgerOf(store, scope, contract, through),
-    submittedOf(store, scope, { contract: id, to: addDays(period.from, -1) }),
-    store.registers.get(scope, 'customers', customer),
+): Promise<Draft> => {
+  const [ledger, submitted, { name: customerName = customer } = {}, vendor] = await Promise.all([
+    postedLedger(store, asker, customer, now),
+    submittedOf(store, vendorOf(asker), id),
+    store.registers.get(vendorOf(asker), 'customers', customer),
+    store.identity.vendors.get(asker.tenant),
   ]);
-  const balances = balancesOf(ledger, period, before.findLast(({ state }) => state === 'confirmed')?.ledger);
+  const sources = ledger.sources.find(({ contract }) => contract.id === id);
+  if (!sources) throw notFound(msg('contract.notFound', { contract: id }));
+  const { today, versions, details, items, opening } = sources;
+  const period = { name: asked.period, ...periodDates(asked.period) };
+  const through = earlier(period.to, today);
+  const { currency = currencyOn(versions, period.from) } = asked;
+  const own = ledger.entries.filter(({ contract }) => contract === id);
+  const balancesIn = (code: string) =>
+    balancesOf(
+      own.filter((entry) => entry.currency === code && entry.date <= through),
+      { from: period.from, to: through },
+      confirmedIn(submitted, code).filter(({ to }) => !asked.restated || to < period.from),
+    );
+  const balances = balancesIn(currency);
+  const otherCurrencies = [...new Set(own.map((entry) => entry.currency))].flatMap((code) => {
+    const { closing, lines } = balancesIn(code);
+    return code !== currency && (closing !== 0 || lines.length > 0) ? { currency: code, closing } : [];
+  });
+  const invoices = items.filter(
+    ({ kind, date, reversedOn }) =>
+      kind === 'invoice' && !reversedOn && date <= through && currencyOn(versions, date) === currency,
+  );
+  const undated = totalOf(own.filter(({ kind, date }) => kind === 'opening' && date > through));
   const statement: Statement = {
     contract: id,
     customer,
     customerName,
-    currency: currencyOf(contract),
+    vendorName: vendor?.name,
+    currency,
     timeZone,
     period,
     through,
     ...balances,
+    lines: balances.lines.map((line) => ({ ...line, ...details.get(line.id.replace(/^adjustment\//, '')) })),
+    ...(otherCurrencies.length > 0 && { otherCurrencies }),
+    ...(invoices.length > 0 && { invoiced: totalOf(invoices) }),
+    ...(undated !== 0 && { unknownBefore: opening?.moneyOn }),
   };
   const text = canonicalText(statement);
-  return { statement, text, hash: textHash(text), state: 'draft', ledger };
+  return {
+    statement,
+    text,
+    hash: textHash(text),
+    state: 'draft',
+    lastEntry: ledger.entries.length,
+    submitted,
+  };
 };
 
-export const statementOf = async (
-  store: Store,
-  scope: Scope,
-  contract: Contract,
-  name: string,
-  now: number,
-): Promise<WithLedger> => {
-  const submitted = await submittedOf(store, scope, { contract: contract.id, ...periodDates(name) });
-  const confirmed = submitted.findLast(({ state }) => state === 'confirmed');
-  if (confirmed) return confirmed;
-  const draft = await draftStatement(store, scope, contract, name, now);
-  return submitted.findLast(({ hash }) => hash === draft.hash) ?? draft;
+/** The confirmed statement of the draft's period, or else the draft as it was submitted. */
+export const submissionOf = ({
+  statement: { period, currency },
+  hash,
+  submitted,
+}: Draft): Submitted | undefined => {
+  const same = submitted.filter(
+    ({ record, statement }) =>
+      record.from === period.from && record.to === period.to && statement.currency === currency,
+  );
+  return same.findLast(({ state }) => state === 'confirmed') ?? same.findLast((one) => one.hash === hash);
 };
 
 export const accounts = (storeOf: () => Store, now: () => number): Accounts => ({
-  async read(scope, { contract: id, period, no }) {
+  async read(scope, { contract: id, period, currency, no }) {
     const store = storeOf();
     const record = no === undefined ? undefined : await store.statements.get(scope, no);
     const contract = await store.contracts.get(scope, id ?? record?.contract ?? '');
     if (!contract || (no !== undefined && record?.contract !== contract.id)) return undefined;
-    const name = period ?? periodAt({ ...contract, periods: 'contract' }, 'year', now()).name;
-    const found = record
-      ? await loadSubmitted(store, record)
-      : await statementOf(store, scope, contract, name, now());
+    const ofPeriod = async (): Promise<LoadedStatement> => {
+      const name = period ?? periodAt({ ...contract, periods: 'contract' }, 'year', now()).name;
+      const draft = await draftStatement(store, scope, contract, { period: name, currency }, now());
+      return submissionOf(draft) ?? draft;
+    };
+    const found = record ? await loadSubmitted(store, record) : await ofPeriod();
     const { startsAt, endsAt } = spanOf(contract.timeZone, found.statement.period);
     requireCovered(scope, found.statement.period.name, startsAt, Math.min(endsAt, now()));
     return found;

@@ -12,24 +12,27 @@ import { signaturesSection } from '@perennial/report-layout/page/signatures';
 import { formatter } from '@perennial/report-layout/quarterly-report/format';
 import { accountMessages } from '../messages.ts';
 import { type LoadedStatement, lineKinds, type Statement } from '../model.ts';
-import { accountHeadings, accountRows } from './lines.ts';
+import { accountHeadings, accountNotes, accountRows } from './lines.ts';
 
-const tones = { draft: 'open', pending: 'open', returned: 'bad', confirmed: 'good' } as const;
+const tones = {
+  draft: 'open',
+  pending: 'open',
+  returned: 'bad',
+  withdrawn: 'bad',
+  confirmed: 'good',
+} as const;
 
-const summary = (
-  { closing, through, currency, timeZone, lines }: Statement,
-  state: LoadedStatement['state'],
-  lang: Locale,
-): Answer[] => {
+const summary = (statement: Statement, state: LoadedStatement['state'], lang: Locale): Answer[] => {
+  const { closing, through, currency, timeZone, lines, unknownBefore } = statement;
   const a = accountMessages(lang);
+  const standing = closing > 0 ? 'due' : 'overpaid';
   const balance = { date: through, amount: formatter(lang, timeZone).money(Math.abs(closing), currency) };
   const disputed = lines.filter((line) => line.state === 'disputed').length;
   return summaryOf(lang, {
     problems: [disputed > 0 && caveat(a('summary.disputed', { count: disputed }))],
     owed: [
-      closing > 0 && a('summary.due', balance),
-      closing < 0 && a('summary.overpaid', balance),
-      closing === 0 && a('summary.settled', balance),
+      !unknownBefore && a(`summary.${closing === 0 ? 'settled' : standing}`, balance),
+      ...accountNotes(statement, lang),
     ],
     next: [a(`next.${state}`)],
   });
@@ -77,7 +80,7 @@ export const statementDocument = (
       ]
     : [];
   const parties: [string, string][] = [
-    [a('payee'), issuer.name ?? ''],
+    [a('payee'), statement.vendorName ?? issuer.name ?? ''],
     [a('payer'), customerName],
   ];
   const seals: Block = {
@@ -102,7 +105,7 @@ export const statementDocument = (
       [t('period'), fmt.l('period.range', period)],
     ],
     figures: (['opening', 'closing'] as const).map((name) => ({
-      value: amountOf(statement[name]),
+      value: statement.unknownBefore ? a('unknown') : amountOf(statement[name]),
       label: a(name),
     })),
     summary: summary(statement, state, lang),
@@ -115,7 +118,7 @@ export const statementDocument = (
           {
             kind: 'facts',
             facts: lineKinds
-              .filter((kind) => totals[kind] !== 0)
+              .filter((kind) => totals[kind])
               .map((kind) => [a(`kind.${kind}`), amountOf(totals[kind])]),
           },
         ],

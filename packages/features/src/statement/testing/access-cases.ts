@@ -16,6 +16,17 @@ export const tenancyRows = [
   ofContract('GET', 'payments', 404),
   ofContract('POST', 'payments', 403),
   ofContract('POST', 'payments/reverse', 403),
+  ofContract('GET', 'account-items', 404),
+  ofContract('POST', 'account-items', 403),
+  ofContract('POST', 'account-items/reverse', 403),
+  ofContract('POST', 'confirm-debt', 403),
+  ...['account', 'ledger'].map((rest) => ({
+    route: `GET /v1/customers/:id/${rest}`,
+    path: () => `/v1/customers/acme/${rest}`,
+    bohai: [404],
+    other: [200, 404],
+  })),
+  { route: 'GET /v1/receivables', path: () => '/v1/receivables', bohai: [403], other: [200] },
   {
     route: 'GET /v1/contract-years/:id/export',
     path: ({ records }) => `/v1/contract-years/${records['/v1/contract-years/:id']}/export`,
@@ -24,27 +35,35 @@ export const tenancyRows = [
   },
 ];
 
+const reversal = (collection, type, fields) => ({
+  change: async ({ world, lead }) => {
+    const { no } = await world.store[collection].create(lead, {
+      ...fields,
+      customer: 'acme',
+      contract: 'acme-2026',
+      amount: 1,
+      reference: crypto.randomUUID(),
+      openedAt: 0,
+    });
+    return {
+      path: `/v1/contracts/acme-2026/${type}s/reverse`,
+      by: 'lead',
+      fields: { no },
+      stream: `${type}/${no}`,
+    };
+  },
+});
+
 export const reasons = {
   'POST /v1/contracts/:id/statement': { none: 'a signature follows' },
   'POST /v1/contracts/:id/payments': { none: 'it only creates a record' },
-  'POST /v1/contracts/:id/payments/reverse': {
-    change: async ({ world, lead }) => {
-      const { no } = await world.store.payments.create(lead, {
-        customer: 'acme',
-        contract: 'acme-2026',
-        amount: 1,
-        paidOn: '2026-01-02',
-        reference: crypto.randomUUID(),
-        openedAt: 0,
-      });
-      return {
-        path: '/v1/contracts/acme-2026/payments/reverse',
-        by: 'lead',
-        fields: { no },
-        stream: `payment/${no}`,
-      };
-    },
-  },
+  'POST /v1/contracts/:id/payments/reverse': reversal('payments', 'payment', { paidOn: '2026-01-02' }),
+  'POST /v1/contracts/:id/account-items': { none: 'it only creates a record' },
+  'POST /v1/contracts/:id/account-items/reverse': reversal('accountItems', 'account-item', {
+    kind: 'charge',
+    date: '2026-01-02',
+  }),
+  'POST /v1/contracts/:id/confirm-debt': { none: 'it only creates a record' },
   'POST /v1/contracts/:id/recalculations/request': { none: 'a signature follows' },
   'POST /v1/contracts/:id/corrections': { none: 'it only creates a report, which states its reason' },
 };

@@ -11,7 +11,7 @@ import { changeView } from '../../change/api/index.ts';
 import { textOf } from '../../document/queries/content.ts';
 import { asOf } from '../../document/rules/steps.ts';
 import { statementSubject } from '../../statement/model.ts';
-import { loadSubmitted } from '../../statement/queries/read.ts';
+import { loadSubmitted } from '../../statement/queries/submitted.ts';
 import { statementDocument } from '../../statement/report/document.ts';
 import { loadCertificate } from '../../training/queries/certificate.ts';
 import { trainingFacts } from '../../training/queries/facts.ts';

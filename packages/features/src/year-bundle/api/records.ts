@@ -35,7 +35,7 @@ export const yearRecords = async (of: ExportedYear): Promise<{ items: Item[]; to
       store,
       scope,
       (await store.contracts.get(scope, contract.id)) ?? contract,
-      period.name,
+      { period: period.name, restated: true },
       now,
     ),
     creditsIn(store.credits, scope, contract, period),
@@ -86,7 +86,7 @@ export const yearRecords = async (of: ExportedYear): Promise<{ items: Item[]; to
       attainment: attainmentOf(targets),
       availability: { percent, coverage },
       currency,
-      credits: Math.abs(totals.credit),
+      credits: Math.abs(totals.credit ?? 0),
       balance: closing,
     },
   };

@@ -227,6 +227,7 @@ export const ticket = {
   'bulk.removeTags': 'Tags to remove',
   'bulk.tagsHint': 'Separate tags with commas.',
   'bulk.messageHint': 'Each ticket gets its own copy. Do not name a customer or another ticket in a reply.',
+  'page.receivables': 'Receivables',
   'page.contractYears': 'Contract year',
   'page.prevention': 'Prevention',
   'page.onCall': 'On-call',

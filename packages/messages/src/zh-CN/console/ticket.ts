@@ -228,6 +228,7 @@ export const ticket = {
   'bulk.removeTags': '移除标签',
   'bulk.tagsHint': '多个标签用逗号分隔。',
   'bulk.messageHint': '每张工单各收到一份。回复客户时请勿提及客户名称或其他工单。',
+  'page.receivables': '应收账龄',
   'page.contractYears': '合同年度',
   'page.prevention': '预防性维护',
   'page.onCall': '值班',

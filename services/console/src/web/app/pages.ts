@@ -38,7 +38,8 @@ const pages = {
   diagnosis: { to: '/diagnosis', needs: 'self-service.use', key: 'd' },
   customers: { to: '/customers', needs: 'customer.read', key: 'h', owns: ['/sites'] },
   contractYears: { to: '/contract-years', needs: 'contract-year.read', key: 'z', owns: ['/annual-reviews'] },
-  contracts: { to: '/contracts', needs: 'contract.read', key: 's', owns: ['/statements'] },
+  contracts: { to: '/contracts', needs: 'contract.read', key: 's', owns: ['/statements', '/ledgers'] },
+  receivables: { to: '/receivables', needs: 'receivable.read' },
   reports: { to: '/reports', needs: 'fee.read', key: 'q' },
   dashboards: { to: '/dashboards', needs: 'dashboard.read', key: 'l' },
   records: { to: '/records', needs: 'report.read', key: 'r' },
@@ -77,7 +78,7 @@ const staffMenu = [
   [
     'customers',
     IconBuilding,
-    ['customers', 'contractYears', 'contracts', 'reports', 'dashboards', 'records'],
+    ['customers', 'contractYears', 'contracts', 'receivables', 'reports', 'dashboards', 'records'],
   ],
   ['monitoring', IconActivity, ['status', 'monitors', 'availability', 'interfaces', 'capacity', 'onCall']],
   [

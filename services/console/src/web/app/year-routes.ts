@@ -21,8 +21,21 @@ export const yearRoutes = <Root extends AnyRoute>(root: Root) => {
     createRoute({
       getParentRoute,
       path: '/statements/$id',
-      validateSearch: ({ period }: Record<string, unknown>) => textIn({ period }),
+      validateSearch: ({ period, currency }: Record<string, unknown>) => textIn({ period, currency }),
       component: lazyRouteComponent(() => import('../features/statement/page.tsx'), 'StatementPage'),
+    }),
+    createRoute({
+      getParentRoute,
+      path: '/ledgers/$id',
+      component: lazyRouteComponent(() => import('../features/statement/ledger-page.tsx'), 'LedgerPage'),
+    }),
+    createRoute({
+      getParentRoute,
+      path: '/receivables',
+      component: lazyRouteComponent(
+        () => import('../features/statement/receivables-page.tsx'),
+        'ReceivablesPage',
+      ),
     }),
     createRoute({
       getParentRoute,

@@ -3,38 +3,14 @@ import type { CustomerOverview } from '@perennial/client/client';
 import { startOfWork } from '@perennial/features/contract-year/rules/start-link';
 import { customerMessages } from '@perennial/features/customer/messages';
 import { IconPlus } from '@tabler/icons-react';
-import { useQuery } from '@tanstack/react-query';
-import { api } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { PathLink, TextLink } from '../../parts/links.tsx';
-import { useMoney } from '../../parts/money.ts';
 import { Note } from '../../parts/note.tsx';
 import { Section } from '../../parts/section.tsx';
-import { Failed } from '../../parts/state.tsx';
+import { ContractBalance, CustomerBalance } from '../statement/index.ts';
 
 type Contract = CustomerOverview['contracts'][number];
-
-const Balance = ({ id }: { id: string }) => {
-  const s = useMessages(customerMessages);
-  const money = useMoney();
-  const { data, error } = useQuery({
-    queryKey: ['customers', 'balance', id],
-    queryFn: ({ signal }) => api.get('/v1/contracts/{id}/statement', { params: { id }, signal }),
-    staleTime: 0,
-  });
-  if (error) return <Failed error={error} />;
-  return (
-    <Group justify="space-between">
-      <TextLink to="/statements/$id" params={{ id }} size="sm">
-        {s('balance')}
-      </TextLink>
-      <Text size="sm" fw={600} translate="no">
-        {data && money(data.closing, data.currency)}
-      </Text>
-    </Group>
-  );
-};
 
 const Year = ({ id, from, done, open, overdue }: Contract['years'][number]) => {
   const s = useMessages(customerMessages);
@@ -89,9 +65,10 @@ export const Contracts = ({ id: customer, contracts }: CustomerOverview) => {
           {years.map((year) => (
             <Year key={year.id} {...year} />
           ))}
-          {isInForce ? <Balance id={id} /> : null}
+          <ContractBalance customer={customer} id={id} label={s('balance')} />
         </Stack>
       ))}
+      <CustomerBalance id={customer} />
     </Section>
   );
 };

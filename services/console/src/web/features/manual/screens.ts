@@ -42,6 +42,8 @@ export const screenPages: Record<string, string> = {
   '/records': 'contract/service-catalogue',
   '/contract-years': 'contract/contract-year',
   '/annual-reviews': 'contract/annual-review',
+  '/ledgers': 'contract/statements',
+  '/receivables': 'contract/statements',
   '/statements': 'contract/statements',
   '/documents': 'contract/documents',
   '/surveys': 'contract/surveys',

@@ -2,7 +2,6 @@
 
 import { Badge, Button, Group, Select, Stack, Text } from '@mantine/core';
 import { periodText } from '@perennial/compose/period';
-import { currencyOf } from '@perennial/domain/contract/currency';
 import { later } from '@perennial/domain/time/dates';
 import { accountMessages } from '@perennial/features/statement/messages';
 import { useMutation, useQuery } from '@tanstack/react-query';
@@ -21,6 +20,7 @@ import { reportPeriods } from '../../parts/report-periods.ts';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { todayIn } from '../../parts/today.ts';
 import { contractQuery } from '../contract/index.ts';
+import { Items } from './items.tsx';
 import { Payments } from './payments.tsx';
 
 const route = getRouteApi('/statements/$id');
@@ -30,12 +30,12 @@ const formats = { pdf: 'PDF', xlsx: 'Excel' };
 const Statement = ({ loaded, query }: { loaded: Answers['reports']['statement']; query: string }) => {
   const [nameOf, locale] = [useNameOf(), useLocale()];
   const [a, { can }, navigate] = [useMessages(accountMessages), useMe(), useNavigate()];
-  const { contract: id, period, state, approval, document } = loaded;
+  const { contract: id, period, currency, otherCurrencies, state, approval, document } = loaded;
   const { status, title, figures, sections, proof, facts } = document;
   const { data: contract, error } = useQuery(contractQuery(id));
   const submit = useMutation({
     mutationFn: () =>
-      api.post('/v1/contracts/{id}/statement', { params: { id }, body: { period: period.name } }),
+      api.post('/v1/contracts/{id}/statement', { params: { id }, body: { period: period.name, currency } }),
     onSuccess: ({ approval: no = '' }) => navigate({ to: '/approvals/$no', params: { no } }),
   });
   if (!contract) return error ? <Failed error={error} /> : <Loading />;
@@ -43,7 +43,7 @@ const Statement = ({ loaded, query }: { loaded: Answers['reports']['statement'];
   // Payments go on after the term has ended.
   const periods = reportPeriods({ ...contract, to: later(contract.to, today) }, today);
   const maySubmit =
-    can('statement.submit') && period.to < today && (state === 'draft' || state === 'returned');
+    can('statement.submit') && period.to < today && state !== 'pending' && state !== 'confirmed';
   const actions = (
     <>
       {Object.entries(formats).map(([format, name]) => (
@@ -58,6 +58,9 @@ const Statement = ({ loaded, query }: { loaded: Answers['reports']['statement'];
           {name}
         </Button>
       ))}
+      <ButtonLink to="/ledgers/$id" params={{ id: contract.customer }} size="xs" variant="default">
+        {a('ledger')}
+      </ButtonLink>
       {approval ? (
         <ButtonLink to="/approvals/$no" params={{ no: approval }} size="xs" variant="default">
           {a('openApproval')}
@@ -96,6 +99,18 @@ const Statement = ({ loaded, query }: { loaded: Answers['reports']['statement'];
             void navigate({ to: '/statements/$id', params: { id }, search: { period: next ?? period.name } })
           }
         />
+        {otherCurrencies.map((other) => (
+          <ButtonLink
+            key={other.currency}
+            to="/statements/$id"
+            params={{ id }}
+            search={{ period: period.name, currency: other.currency }}
+            size="xs"
+            variant="default"
+          >
+            {other.currency}
+          </ButtonLink>
+        ))}
         <Text size="sm" c="dimmed" translate="no">
           {[title, status.note].filter(Boolean).join(' · ')}
         </Text>
@@ -108,16 +123,17 @@ const Statement = ({ loaded, query }: { loaded: Answers['reports']['statement'];
           { ...proof, appendix: true, blocks: [{ kind: 'facts', facts: [...facts, ...proof.facts] }] },
         ]}
       />
-      <Payments id={id} currency={currencyOf(contract)} />
+      <Payments id={id} currency={currency} />
+      <Items id={id} currency={currency} taxMilliPct={contract.tax?.milliPct} />
     </Stack>
   );
 };
 
 export const StatementPage = () => {
-  const [{ id }, { period }, lang] = [route.useParams(), route.useSearch(), useLocale()];
+  const [{ id }, { period, currency }, lang] = [route.useParams(), route.useSearch(), useLocale()];
   const key: Record<string, string> = /^ST-\d+$/.test(id)
     ? { no: id }
-    : { contract: id, ...(period && { period }) };
+    : { contract: id, ...(period && { period }), ...(currency && { currency }) };
   const { data, error } = useQuery(
     queries.reports.statement.queryOptions({ ...key, lang }, { staleTime: 0 }),
   );

@@ -39,7 +39,9 @@ const approval = {
   workflow: { id: 'approval/north/A-1001' },
 };
 /** Retention was added after the groups lost their own workflow types. */
-const groupWorkflows = Object.keys(periodicGroups).filter((group) => group !== 'retention');
+const groupWorkflows = Object.keys(periodicGroups).filter(
+  (group) => !['retention', 'ledgers'].includes(group),
+);
 const inputs: Record<string, unknown[]> = {
   ...Object.fromEntries([...groupWorkflows, periodicWorkflow].map((type) => [type, []])),
   'diagnosis': [{ ...site, module: 'inventory' }],

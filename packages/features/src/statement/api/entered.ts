@@ -1,0 +1,44 @@
+/** What the routes of payments and of account items share. */
+import { reasonText } from '@perennial/domain/reason/schema';
+import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
+import { z } from 'zod';
+import { findContract } from '../../contract/api/index.ts';
+import type { Store } from '../../store.ts';
+import { versionsOf } from '../queries/sources.ts';
+import { currencyOn, type Sources } from '../rules/postings.ts';
+
+export const tag = 'Statements of account';
+
+export const reversal = z.strictObject({ no: z.string().max(40), reason: reasonText });
+
+export const enteredShape = {
+  no: z.string(),
+  amount: z.int(),
+  currency: z.string(),
+  reference: z.string(),
+  reversedOn: z.string().optional(),
+  repeated: z.boolean().optional().describe('An identical one existed, so nothing was added'),
+  isInOpening: z
+    .boolean()
+    .optional()
+    .describe('The opening balance covers its day, so today’s balance stays'),
+};
+
+export type Account = Pick<Sources, 'contract' | 'versions' | 'opening'>;
+
+export const findAccount = async (store: Store, scope: Scope, id: string): Promise<Account> => {
+  const contract = await findContract(store, scope, id);
+  const [versions, opening] = await Promise.all([
+    versionsOf(store, vendorOf(scope), contract),
+    store.openings.get(vendorOf(scope), contract.id),
+  ]);
+  return { contract, versions, opening };
+};
+
+export const factsOn = (
+  { versions, opening }: Account,
+  date: string,
+): { currency: string; isInOpening?: true } => ({
+  currency: currencyOn(versions, date),
+  ...(opening?.balance !== undefined && date <= (opening.moneyOn ?? '') && { isInOpening: true }),
+});

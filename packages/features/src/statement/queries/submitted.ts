@@ -1,0 +1,50 @@
+import { policies } from '@perennial/domain/approval/policies';
+import { counted } from '@perennial/domain/approval/quorum/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { approvalFor, type Wanted } from '@perennial/store/approval/find';
+import type { Store } from '../../store.ts';
+import { type LoadedStatement, statementSubject } from '../model.ts';
+import type { SubmittedStatement } from '../records.ts';
+
+export type Submitted = LoadedStatement & { record: SubmittedStatement };
+
+export const confirmationOf = ({ tenant, customer, no, hash }: SubmittedStatement): Wanted => ({
+  tenant,
+  customer,
+  subject: { type: statementSubject, id: no },
+  gate: 'confirm',
+  record: { type: statementSubject, id: no, version: 1, hash },
+  policy: policies.customer,
+});
+
+export const loadSubmitted = async (store: Store, record: SubmittedStatement): Promise<Submitted> => {
+  const { no, text, hash } = record;
+  const approval = await approvalFor(store, confirmationOf(record));
+  const [signature] =
+    approval && (approval.state === 'approved' || approval.state === 'executing') ? counted(approval) : [];
+  const unsigned =
+    approval?.state === 'pending' || approval?.state === 'withdrawn' ? approval.state : 'returned';
+  return {
+    statement: JSON.parse(text),
+    no,
+    text,
+    hash,
+    record,
+    approval: approval?.no,
+    state: signature ? 'confirmed' : unsigned,
+    signer: signature && { name: signature.by.name, at: signature.at },
+  };
+};
+
+/** Oldest first. */
+export const submittedOf = async (store: Store, scope: Scope, contract: string): Promise<Submitted[]> =>
+  Promise.all(
+    (await store.statements.list(scope, { contract })).items.map((one) => loadSubmitted(store, one)),
+  );
+
+/** Releases without a ledger let the owner confirm two balances for one day. The later one holds. */
+export const confirmedIn = (submitted: readonly Submitted[], currency: string): SubmittedStatement[] =>
+  submitted
+    .filter(({ state, statement }) => state === 'confirmed' && statement.currency === currency)
+    .map(({ record }) => record)
+    .filter((one, i, all) => !all.slice(i + 1).some(({ to, ledger }) => ledger && to === one.to));

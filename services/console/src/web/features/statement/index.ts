@@ -1,0 +1,1 @@
+export { ContractBalance, CustomerBalance } from './balances.tsx';
