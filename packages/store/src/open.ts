@@ -56,6 +56,7 @@ import { migrationJobRepository } from './migration-job/repository.ts';
 import { migrationReportRepository } from './migration-report/repository.ts';
 import { noticeRepository } from './notice/repository.ts';
 import { numberGuard } from './number/guard.ts';
+import { openingRepository } from './opening/repository.ts';
 import { oversightRepository } from './oversight/repository.ts';
 import { pagingRepository } from './paging/repository.ts';
 import { periodicRepository } from './periodic/repository.ts';
@@ -176,6 +177,7 @@ export const openPlatformStore = <Types extends AnyRecordTypes>(
     recalculations: guarded(recalculationRepository(context)),
     credits: guarded(credits),
     approvals: guarded(approvals),
+    openings: guarded(openingRepository(context)),
     concessions: guarded(concessionRepository(context)),
     migrations: guarded(migrations),
     upgrades: guarded(upgradeRepository(context, meter)),

@@ -49,6 +49,7 @@ import type { MigrationJobRepository } from './migration-job/port.ts';
 import type { MigrationReportRepository } from './migration-report/port.ts';
 import type { NoticeRepository } from './notice/port.ts';
 import type { NumberGuardOptions } from './number/guard.ts';
+import type { OpeningRepository } from './opening/port.ts';
 import type { OversightRepository } from './oversight/port.ts';
 import type { PagingRepository } from './paging/repository.ts';
 import type { PeriodicRepository } from './periodic/repository.ts';
@@ -182,6 +183,7 @@ export interface PlatformStore {
   recalculations: RecalculationRepository;
   credits: CreditRepository;
   approvals: ApprovalRepository;
+  openings: OpeningRepository;
   concessions: ConcessionRepository;
   migrations: MigrationRepository;
   upgrades: UpgradeRepository;

@@ -1,5 +1,6 @@
 import { contractKey } from '../contract/write.ts';
 import type { StoreContext } from '../core/context.ts';
+import { notOpeningUse } from '../entitlement/holding-row.ts';
 import type { ConcessionRepository } from './port.ts';
 
 const idOnly = { projection: { _id: 1 } };
@@ -19,7 +20,7 @@ export const hasPast =
     const first = await rows.contracts.findOne({ _id: contractKey(tenant, id, 1) });
     const tickets = { tenant, 'record.contract.id': id };
     const found =
-      (await rows.holdings.findOne({ tenant, contract: id }, idOnly)) ??
+      (await rows.holdings.findOne({ tenant, contract: id, ...notOpeningUse }, idOnly)) ??
       (await rows.breaches.findOne({ tenant, contract: id }, idOnly)) ??
       (await rows.tickets.findOne(tickets, idOnly)) ??
       // Every report that is finalised has an approval.

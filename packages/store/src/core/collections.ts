@@ -56,6 +56,7 @@ import type { MigrationRow } from '../migration/row.ts';
 import type { IssueRow } from '../migration-issue/row.ts';
 import type { JobRow } from '../migration-job/row.ts';
 import type { MeasuredRow, ReportRow } from '../migration-report/row.ts';
+import type { OpeningRow } from '../opening/port.ts';
 import type { OversightRow } from '../oversight/row.ts';
 import type { PagingRow } from '../paging/row.ts';
 import type { QuarterlyRow } from '../quarterly-report/row.ts';
@@ -203,6 +204,7 @@ export type Rows = Record<RecordCollection, RecordRow> &
     /** `{tenant}/{id}`. */
     recalculations: { _id: string; tenant: string; customer: string; record: Recalculation };
     concessions: ConcessionRow;
+    openings: OpeningRow;
     /** `{workflowId}/{seq}` of the event. */
     breaches: BreachRow;
     /** `{tenant}/{id}`. */
@@ -365,6 +367,7 @@ export const collectionsOf = (db: mongo.Db): Collections => ({
   accountChanges: db.collection('accountChanges'),
   recalculations: db.collection('recalculations'),
   concessions: db.collection('concessions'),
+  openings: db.collection('openings'),
   breaches: db.collection('breaches'),
   credits: db.collection('credits'),
   approvals: db.collection('approvals'),

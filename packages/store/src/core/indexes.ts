@@ -68,6 +68,7 @@ const indexes: Record<keyof Rows, Index[]> = {
   holdings: [[{ tenant: 1, contract: 1, service: 1, period: 1 }], [{ tenant: 1, 'past.contract': 1 }]],
   recalculations: [[{ tenant: 1, 'record.contract': 1 }]],
   concessions: [[{ tenant: 1, 'record.contract': 1 }]],
+  openings: [],
   accountChanges: [[{ tenant: 1, 'change.person': 1 }]],
   breaches: [[{ tenant: 1, contract: 1, year: 1 }], [{ tenant: 1, ticket: 1 }]],
   credits: [[{ tenant: 1, contract: 1, year: 1 }], [{ tenant: 1, customer: 1 }]],

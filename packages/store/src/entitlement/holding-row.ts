@@ -25,3 +25,8 @@ export type HoldingRow = HoldingState & {
   /** The earlier states, oldest first. */
   past: HoldingState[];
 };
+
+/** Starts the `ticket` of the use in an opening position. That use is never billed. */
+export const openingPrefix = 'opening/';
+
+export const notOpeningUse = { ticket: { $not: new RegExp(`^${openingPrefix}`) } };

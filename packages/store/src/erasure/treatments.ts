@@ -46,6 +46,7 @@ export const treatmentsOf = (recordTypes: Record<RecordCollection, RecordType>):
   runItems: texts,
   entitlements: ids,
   holdings: ids,
+  openings: ids,
   recalculations: ids,
   breaches: ids,
   credits: texts,

@@ -3,7 +3,7 @@ import type { Contract } from '@perennial/domain/contract/rules';
 import { dateAt, includes } from '@perennial/domain/time/dates';
 import { inForceAt, type VersionInForce } from '../contract/history.ts';
 import { isCounted } from '../entitlement/book.ts';
-import type { HoldingRow } from '../entitlement/holding-row.ts';
+import { type HoldingRow, openingPrefix } from '../entitlement/holding-row.ts';
 import { heldUse } from '../entitlement/use-of.ts';
 import type { Placed } from './redeal.ts';
 
@@ -17,6 +17,7 @@ export const place = (row: HoldingRow, own: Contract, histories: readonly Versio
     .flatMap((history) => inForceAt(history, row.at) ?? [])
     .filter((one) => includes(one, dateAt(one.timeZone, row.at)));
   const contract = contractForService(inForce, row.service, row.contract);
+  if (row.ticket.startsWith(openingPrefix) && contract?.id !== row.contract) return stays;
   if (contract?.services?.[row.service].entitlement.unit !== row.unit) return stays;
   const use = heldUse(row, contract);
   return use.key === stays.use.key || isCounted(use) !== isCounted(stays.use)

@@ -5,7 +5,7 @@ import { reserve } from '@perennial/domain/entitlement/reserve';
 import { type Counter, type Grant, priceOf } from '@perennial/domain/entitlement/rules';
 import { settle } from '@perennial/domain/entitlement/settle';
 import { asFarAs } from '../entitlement/as-far-as.ts';
-import type { HoldingRow } from '../entitlement/holding-row.ts';
+import { type HoldingRow, openingPrefix } from '../entitlement/holding-row.ts';
 import { unitsOf } from '../entitlement/ledger.ts';
 import type { Use } from '../entitlement/use-of.ts';
 
@@ -21,7 +21,8 @@ export const amountOf = ({ unit, holding, rate }: HoldingRow): number => priceOf
 /** Work that was billed keeps its rate. */
 export const moved = ({ row, contract, use }: Placed): HoldingRow => {
   const place = { contract: contract.id, version: contract.version, period: use.period };
-  const { rate, currency } = use;
+  const { currency } = use;
+  const rate = row.ticket.startsWith(openingPrefix) ? undefined : use.rate;
   return {
     ...row,
     ...place,
@@ -48,8 +49,9 @@ export const redeal = (
   const dealt = inOrder.map((placed): Dealt => {
     const { row, use } = placed;
     const act = row.holding.settled ? settle : reserve;
+    const atZero = row.ticket.startsWith(openingPrefix) ? 'refuse' : use.clause.atZero;
     const counted = asFarAs(
-      (units) => act(counter, openHolding(counter, row.ticket), units, use.clause.atZero),
+      (units) => act(counter, openHolding(counter, row.ticket), units, atZero),
       unitsOf(row),
     );
     counter = counted.counter;

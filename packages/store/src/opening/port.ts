@@ -1,0 +1,24 @@
+import type { Period } from '@perennial/domain/attainment/in-period';
+import type { Contract } from '@perennial/domain/contract/rules';
+import type { Unmeasured } from '@perennial/domain/opening/rules';
+import type { Opening, OpeningInput } from '@perennial/domain/opening/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { Session } from '../core/transaction.ts';
+
+/** `_id` is `{tenant}/{contract}`. */
+export type OpeningRow = { _id: string; tenant: string; customer: string; record: Opening };
+
+export interface OpeningRepository {
+  /** What was entered, if anything. */
+  get(scope: Scope, contract: string): Promise<Opening | undefined>;
+  /**
+   * Changes the given fields; a repeat writes nothing. With `session` it joins that transaction, which may have created
+   * the contract.
+   * @throws DomainError `notFound`, or `request.invalid` at the field that is refused
+   */
+  put(scope: Scope, contract: string, input: OpeningInput, session?: Session): Promise<Opening>;
+  /** The effective day. It is after the term of a contract that had ended when it was entered. */
+  recordsFrom(scope: Scope, contract: Contract): Promise<string>;
+  /** Undefined if everything in the period was measured. */
+  unmeasured(scope: Scope, contract: Contract, period: Period): Promise<Unmeasured | undefined>;
+}

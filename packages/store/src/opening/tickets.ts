@@ -1,0 +1,87 @@
+/** The tickets that show when a contract's records begin, and those that were imported from before. */
+import type { Period } from '@perennial/domain/attainment/in-period';
+import type { Contract } from '@perennial/domain/contract/rules';
+import type { ImportedIncident } from '@perennial/domain/opening/rules';
+import { equal, placesOf, type Test } from '../archive-index/find.ts';
+import { type ArchiveIndexRow, pageSize, withoutReported } from '../archive-index/row.ts';
+import type { Collections } from '../core/collections.ts';
+import { ticketNo } from '../ticket/number.ts';
+import { ticketKey } from '../ticket/row.ts';
+
+export type OfContract = { rows: Collections; tenant: string; contract: Contract };
+
+/** The archive has no index by customer, but its column index says which tickets to read. */
+const archived = async ({ rows, tenant, contract }: OfContract, opened: Period, tests: Test[] = []) => {
+  const $in: string[] = [];
+  for await (const page of rows.archiveIndex.find({ tenant }).project<ArchiveIndexRow>(withoutReported))
+    for (const place of placesOf(page, [...equal('customer', contract.customer), ...tests], opened))
+      $in.push(ticketKey(tenant, ticketNo(page.page * pageSize + place)));
+  return { _id: { $in } };
+};
+
+/** The character after `/` is `0`. */
+const hasImports = async ({ rows, tenant }: OfContract): Promise<boolean> =>
+  (await rows.importedTickets.findOne({ _id: { $gt: `${tenant}/`, $lt: `${tenant}0` } })) !== null;
+
+/** History belongs to no contract, only to a site. */
+const historyOf = (_: Contract) => ({ 'record.contract.id': '', 'record.imported': { $exists: true } });
+
+/** Infinity if no ticket was opened under the contract in the period. */
+export const firstTicketAt = async (of: OfContract, period: Period): Promise<number> => {
+  const { rows, tenant, contract } = of;
+  const own = { 'record.contract.id': contract.id, 'record.uncovered': { $exists: false } };
+  const first = { sort: { openedAt: 1 }, projection: { openedAt: 1 } } as const;
+  const open = await rows.tickets.findOne(
+    { tenant, ...own, openedAt: { $gte: period.from, $lt: period.to } },
+    first,
+  );
+  // Read last, so that a ticket that is archived between the two reads is found.
+  const closed = await rows.archive.findOne({ ...(await archived(of, period)), ...own }, first);
+  return Math.min(open?.openedAt ?? Infinity, closed?.openedAt ?? Infinity);
+};
+
+export const lastHistoryAt = async (of: OfContract, period: Period): Promise<number | undefined> => {
+  if (!(await hasImports(of))) return undefined;
+  const last = await of.rows.archive.findOne(
+    { ...(await archived(of, period, equal('promises', '[]'))), ...historyOf(of.contract) },
+    { sort: { openedAt: -1 }, projection: { openedAt: 1 } },
+  );
+  return last?.openedAt;
+};
+
+/** Those that were reported in the period, the most severe first. */
+export const importedIncidents = async (
+  of: OfContract,
+  { from, to }: Period,
+): Promise<ImportedIncident[]> => {
+  if (!(await hasImports(of))) return [];
+  const { rows, tenant, contract } = of;
+  const filter = {
+    'customer': contract.customer,
+    'state': { $ne: 'cancelled' },
+    'record.type': { $in: ['incident', 'alert'] },
+    'record.imported.openedAt': { $gte: from, $lt: to },
+    '$or': [historyOf(contract), { 'record.contract.id': contract.id }],
+  };
+  const fields = {
+    _id: 0,
+    no: '$record.no',
+    level: 1,
+    module: 1,
+    openedAt: '$record.imported.openedAt',
+    closedAt: '$record.milestones.closedAt',
+  };
+  const open = await rows.tickets
+    .find({ tenant, ...filter })
+    .project<ImportedIncident>(fields)
+    .toArray();
+  // A ticket that was imported open is indexed under the time of its import.
+  const ids = await archived(of, { from, to: Infinity });
+  const closed = await rows.archive
+    .find({ ...ids, ...filter })
+    .project<ImportedIncident>(fields)
+    .toArray();
+  return [...new Map([...open, ...closed].map((one) => [one.no, one])).values()].sort(
+    (a, b) => a.level.localeCompare(b.level) || a.openedAt - b.openedAt || a.no.localeCompare(b.no),
+  );
+};

@@ -1,0 +1,75 @@
+import type { Change } from '@perennial/domain/audit/rules';
+import { invalidField, notFound } from '@perennial/domain/errors';
+import { nextOpening } from '@perennial/domain/opening/next';
+import type { Opening, OpeningInput } from '@perennial/domain/opening/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { dateAt } from '@perennial/domain/time/dates';
+import { msg } from '@perennial/messages/message';
+import { appendAudit } from '../audit/append.ts';
+import { entryOf } from '../audit/entry.ts';
+import { newestContract } from '../contract/write.ts';
+import { canonicalize } from '../core/canonicalize.ts';
+import type { StoreContext } from '../core/context.ts';
+import type { Session } from '../core/transaction.ts';
+import { countUsed } from './count-used.ts';
+import { recordDays } from './days.ts';
+
+const fields = ['recordsFrom', 'paid', 'balance', 'moneyOn', 'used', 'delivered'] as const;
+
+const changesOf = (old: Partial<Opening>, next: Opening): Change[] =>
+  fields.flatMap((field) => {
+    const [was, is] = [canonicalize(old[field] ?? null), canonicalize(next[field] ?? null)];
+    return was === is ? [] : { path: `/${field}`, old: JSON.parse(was), new: JSON.parse(is) };
+  });
+
+/** `OpeningRepository.put`, in the caller's transaction. */
+export const writeOpening = async (
+  { rows, now }: StoreContext,
+  session: Session,
+  scope: Scope,
+  id: string,
+  input: OpeningInput,
+): Promise<Opening> => {
+  const { tenant } = scope;
+  const { contract } = (await newestContract(rows, session, tenant, id)) ?? {};
+  if (!contract || (scope.customer ?? contract.customer) !== contract.customer)
+    throw notFound(msg('contract.notFound', { contract: id }));
+  const { customer, timeZone } = contract;
+  for (const [i, { site }] of (input.delivered ?? []).entries())
+    if (
+      site &&
+      !(await rows.registers.findOne({ tenant, register: 'sites', id: site, customer }, { session }))
+    )
+      throw invalidField(`/delivered/${i}/site`, 'unknown', msg('opening.unknownSite', { site }));
+
+  const _id = `${tenant}/${id}`;
+  const old = (await rows.openings.findOne({ _id }, { session }))?.record;
+  const of = { rows, tenant, contract };
+  // An import enters only the money of hundreds of contracts, which needs no search of their tickets.
+  const days =
+    input.recordsFrom || input.used || input.delivered
+      ? await recordDays(of, input.recordsFrom ?? old?.recordsFrom, session)
+      : { start: contract.from, tracked: contract.from };
+  const record = nextOpening(old, input, { contract, days, today: dateAt(timeZone, now()) });
+  const changes = changesOf(old ?? { used: [], delivered: [] }, record);
+  if (changes.length === 0) return old ?? record;
+
+  await rows.openings.replaceOne({ _id }, { tenant, customer, record }, { session, upsert: true });
+  const action = old ? 'opening.corrected' : 'opening.entered';
+  const entry = entryOf(scope, {
+    type: 'opening',
+    id,
+    customer,
+    action,
+    at: now(),
+    rev: record.rev,
+    record,
+    changes,
+    reason: input.reason,
+  });
+  const counted = changes.some(({ path }) => path === '/used')
+    ? await countUsed(of, session, record.used, { at: entry.at, actor: entry.actor, cause: entry.cause })
+    : [];
+  await appendAudit(rows, session, [entry, ...counted]);
+  return record;
+};
