@@ -18,6 +18,7 @@ export const modulePeriodicGroups = {
   "problems": {"everyMs":60000,"offsetMs":45000},
   "protection": {"everyMs":60000,"offsetMs":30000},
   "retention": {"everyMs":86400000,"offsetMs":72000000},
+  "ledgers": {"everyMs":86400000,"offsetMs":61200000,"atStart":true},
 } as const;
 
 export const modulePeriodicTasks = {
@@ -33,6 +34,7 @@ export const modulePeriodicTasks = {
   "remindOfRegulations": "reminders",
   "purgeExpiredData": "retention",
   "sweepSecurityReviews": "protection",
+  "postLedgers": "ledgers",
   "sweepSurveys": "reminders",
   "sweepTraining": "reminders",
 } as const;
@@ -87,6 +89,7 @@ export const permissions = {
   "retention.hold": ["administrator","security-administrator"],
   "site.test": ["engineer","lead","administrator"],
   "statement.submit": ["customer-owner","lead","project-manager","administrator"],
+  "receivable.read": ["lead","project-manager","administrator"],
   "survey.read": ["agent","lead","engineer","customer","qa","project-manager","customer-owner","administrator","auditor"],
   "survey.results": ["agent","lead","engineer","qa","project-manager","administrator","customer-owner","auditor"],
   "survey.write": ["lead","qa","project-manager","administrator"],
@@ -149,6 +152,8 @@ export const recordLayouts = {
   "securityPolicies": {"name":"security-policy","sortBy":"id"},
   "securityReviews": {"name":"security-review","prefix":"SR-","indexes":["site","state"]},
   "payments": {"name":"payment","prefix":"PY-","indexes":["contract"]},
+  "accountItems": {"name":"account-item","prefix":"IT-","indexes":["contract"]},
+  "confirmedDebts": {"name":"confirmed-debt"},
   "statements": {"name":"statement","prefix":"ST-","indexes":["contract"]},
   "surveys": {"name":"survey","prefix":"SV-","indexes":["contract"]},
   "surveyPlans": {"name":"survey-plan"},

@@ -16,6 +16,7 @@ import { jobs as regulationJobs } from '../regulation/jobs.ts';
 import { jobs as retentionJobs } from '../retention/jobs.ts';
 import { jobs as securityReviewJobs } from '../security-review/jobs.ts';
 import { jobs as siteTestJobs } from '../site-test/jobs.ts';
+import { jobs as statementJobs } from '../statement/jobs.ts';
 import { jobs as surveyJobs } from '../survey/jobs.ts';
 import { jobs as trainingJobs } from '../training/jobs.ts';
 
@@ -37,6 +38,7 @@ export const jobs = [
   retentionJobs,
   securityReviewJobs,
   siteTestJobs,
+  statementJobs,
   surveyJobs,
   trainingJobs,
 ];
