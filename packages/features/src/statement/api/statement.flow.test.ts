@@ -6,6 +6,7 @@ import { approvalOf } from '../../annual-review/actions/follow.ts';
 import { submitReview } from '../../annual-review/actions/submit.ts';
 import { isAmendedSince } from '../../annual-review/queries/amended.ts';
 import { february, openFebruary } from '../../testing/february.ts';
+import { itemText } from '../report/lines.ts';
 
 const [first, second] = ['2026-02-15..2026-05-14', '2026-05-15..2026-08-14'];
 const payment = { amount: 2_000_000, paidOn: '2026-02-28', reference: 'bank 1' };
@@ -67,9 +68,10 @@ test('a later change leaves the confirmed statement alone, and shows in the next
   const next = await statement(second);
   expect(entries(next)).toEqual([
     '2026-05-15 adjustment 10000',
+    '2026-05-15 adjustment 2000000',
     '2026-05-15 fee 3000000',
-    '2026-05-20 payment 2000000',
   ]);
+  expect(itemText(next.lines[1], 'zh-CN')).toBe('已确认期间的调整 · 冲销 2026-02-28 的收款 · bank 1');
   expect(next).toMatchObject({ opening: 950_000, closing: 5_960_000 });
 });
 
@@ -141,11 +143,14 @@ test('a contract that replaces a first version with an earlier start applies fro
     expect(await t.store.contracts.inForce(t.scope, 'gamma', Date.parse(date))).toMatchObject({ version: 2 });
 });
 
-test('a statement cannot be confirmed once a late payment has changed its balance', async () => {
+test('a statement cannot be confirmed once a late payment has changed its balance, and the next one withdraws it', async () => {
   const submit = async () => (await t.post('contracts/feb/statement', { period: second })).approval;
   const outdated = await submit();
   await t.post('contracts/feb/payments', { ...payment, paidOn: '2026-06-01', reference: 'bank 2' });
   await expect(t.sign(outdated)).rejects.toThrow(/balance has changed/);
-  await t.sign(await submit());
+  const current = await submit();
+  expect(await t.get(`approvals/${outdated}`)).toMatchObject({ state: 'expired' });
+  expect(await t.get('contracts/feb/statement?no=ST-1002')).toMatchObject({ state: 'withdrawn' });
+  await t.sign(current);
   expect(await statement(second)).toMatchObject({ state: 'confirmed', closing: 3_960_000 });
 });

@@ -1,5 +1,6 @@
 import { policies } from '@perennial/domain/approval/policies';
 import { counted } from '@perennial/domain/approval/quorum/rules';
+import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { approvalFor, type Wanted } from '@perennial/store/approval/find';
 import type { Store } from '../../store.ts';
@@ -17,13 +18,17 @@ export const confirmationOf = ({ tenant, customer, no, hash }: SubmittedStatemen
   policy: policies.customer,
 });
 
+const unsignedState = (approval: ApprovalRecord | undefined): LoadedStatement['state'] => {
+  if (approval?.state === 'pending') return 'pending';
+  // This approval has no window, so it expires only by being withdrawn.
+  return approval?.state === 'expired' ? 'withdrawn' : 'returned';
+};
+
 export const loadSubmitted = async (store: Store, record: SubmittedStatement): Promise<Submitted> => {
   const { no, text, hash } = record;
   const approval = await approvalFor(store, confirmationOf(record));
   const [signature] =
     approval && (approval.state === 'approved' || approval.state === 'executing') ? counted(approval) : [];
-  const unsigned =
-    approval?.state === 'pending' || approval?.state === 'withdrawn' ? approval.state : 'returned';
   return {
     statement: JSON.parse(text),
     no,
@@ -31,7 +36,7 @@ export const loadSubmitted = async (store: Store, record: SubmittedStatement): P
     hash,
     record,
     approval: approval?.no,
-    state: signature ? 'confirmed' : unsigned,
+    state: signature ? 'confirmed' : unsignedState(approval),
     signer: signature && { name: signature.by.name, at: signature.at },
   };
 };
