@@ -1,3 +1,4 @@
+import { customerLog } from '@perennial/store/audit/customer-log';
 import { guarded } from '@perennial/store/core/outage';
 import { openPlatformStore } from '@perennial/store/open';
 import type { StoreOptions } from '@perennial/store/ports';
@@ -34,6 +35,7 @@ export const openStore = (options: StoreOptions): Store => {
     lookupReads: guarded(lookupReads(context)),
     accounts: guarded(accounts(() => store, context.now)),
     ledgers: guarded(ledgerRepository(context)),
+    customerLog: guarded(customerLog(context)),
     annualReports: guarded(annualReports(context, () => store)),
     problemReads: guarded(problemReads(context)),
     ...guarded({ drawForRegulation: drawForRegulation(context, meter) }),

@@ -1,4 +1,5 @@
 import type { StandardRecord } from '@perennial/domain/record/define';
+import type { CustomerLog } from '@perennial/store/audit/customer-log';
 import type { PlatformStore } from '@perennial/store/ports';
 import type { RecordRepository, RepositoriesOf } from '@perennial/store/record/repository';
 import type { AnnualReports } from './annual-review/queries/port.ts';
@@ -26,6 +27,7 @@ export interface Store extends PlatformStore, RecordRepositories {
   inboxMarks: InboxMarks;
   lookupReads: LookupReads;
   accounts: Accounts;
+  customerLog: CustomerLog;
   ledgers: LedgerRepository;
   annualReports: AnnualReports;
   problemReads: ProblemReads;

@@ -99,6 +99,9 @@ export type AgreedWindows = MaintenanceWindows & { since: number };
 /** Whose site it was from `since` on, and whether it was in production. */
 export type SiteUse = { since: number; customer: string; staging: boolean };
 
+/** `to` is null while the site is still down. */
+export type Downtime = { from: number; to: number | null };
+
 /** Monitors of one site that failed for one cause. */
 export type Outage = {
   tenant: string;

@@ -15,9 +15,11 @@ import { sendBundle } from '../audit/bundle/send.ts';
 import { storedSource } from '../audit/bundle/stored-source.ts';
 import { type BundleSource, bundleFiles } from '../audit/bundle/write.ts';
 import { yearDelivery } from '../contract-year/queries/delivered.ts';
+import { postedLedger } from '../statement/queries/posted.ts';
 import { contentsOf, fileOf } from './api/contents.ts';
 import type { ExportedYear } from './api/item.ts';
 import { type Proof, proofsIn, proofsOf } from './api/proofs.ts';
+import { relatedOf } from './api/related.ts';
 
 const query = z.strictObject({ lang: z.enum(locales).default('zh-CN') });
 const sealing = { attempts: 40, pauseMs: 250 };
@@ -77,8 +79,11 @@ export const routes: Routes = (app, deps) => {
         letterhead,
         evidence: delivery.services.flatMap(({ evidence }) => evidence),
       };
-      const { entries, files, stored, manifestHash } = await contentsOf(of);
       const [{ tenant }, { customer }, stream] = [scope, year.contract, `year-bundle/${id}`];
+      // Posting comes first, so that it does not count as a change during the export.
+      await postedLedger(store, scope, customer, year.now);
+      const changedSince = await store.customerLog.watch({ tenant, customer });
+      const { entries, files, stored, manifestHash, streams } = await contentsOf(of);
       const rows = files.length + stored.length;
       await store.exports.note(
         scope,
@@ -94,8 +99,15 @@ export const routes: Routes = (app, deps) => {
       const period = { name, from: new Date(from).toISOString(), to: new Date(to).toISOString() };
       const range = await store.seals.rangeOf(tenant, period);
       const leaves = { from: Math.min(range.from, source.size), to: Math.min(range.to, source.size) };
+      const related = await relatedOf(of, {
+        recorded: streams,
+        changing: await changedSince(),
+        leaves,
+        size: source.size,
+      });
       const readable = [
         ...files,
+        fileOf('related.json', JSON.stringify(related)),
         fileOf('proofs.json', JSON.stringify(proofs)),
         ...(await readableFiles({ tenant, customer, period })),
       ];

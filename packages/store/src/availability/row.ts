@@ -1,5 +1,6 @@
 import type {
   AgreedWindows,
+  Downtime,
   Monitor,
   MonitorTemplate,
   Outage,
@@ -62,6 +63,8 @@ export type MonitoredSiteRow = {
   /** Both are absent until the site's settings are first changed. */
   windows?: AgreedWindows[];
   uses?: SiteUse[];
+  /** The recent downtime that the audit log has. */
+  logged?: Downtime[];
   review?: { from: number; dueAt: number; rev: number; leasedUntil?: number };
 };
 

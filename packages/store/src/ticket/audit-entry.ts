@@ -1,9 +1,21 @@
-import type { TicketEvent } from '@perennial/domain/audit/rules';
+import type { Change, TicketEvent } from '@perennial/domain/audit/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Entry } from '../audit/entry.ts';
 import { hashOf } from '../core/hash.ts';
 
 export type Cause = { workflowId?: string; runId?: string };
+
+/** Later events log only what changes. A year's verifier replays them from here. */
+const firstTerms = ({ contract, clocks }: TicketRecord): Change[] => [
+  { path: '/contract', old: null, new: contract },
+  ...clocks
+    .filter(({ kind }) => kind === 'sla')
+    .map(({ name, kind, level, dueAt }) => ({
+      path: `/clocks/${name}`,
+      old: null,
+      new: { kind, level, dueAt },
+    })),
+];
 
 /** Converts ticket events to audit entries. Their free text becomes commitments when appended. */
 export const entriesOf = (record: TicketRecord, events: TicketEvent[], cause: Cause): Entry[] => {
@@ -24,6 +36,7 @@ export const entriesOf = (record: TicketRecord, events: TicketEvent[], cause: Ca
       ...(Object.keys(event.data).length === 0
         ? []
         : [{ path: `/events/${event.seq}`, old: null, new: event.data }]),
+      ...(event.kind === 'opened' ? firstTerms(record) : []),
     ],
     cause: { ...cause, ...(event.requestId === undefined ? {} : { requestId: event.requestId }) },
   }));

@@ -1,8 +1,9 @@
-"""Checks the files of a contract year against the audit log, and recomputes its totals. verify.py calls it.
+"""Checks the files of a contract year against the audit log, and derives its totals from it. verify.py calls it.
 
 Money is in minor units, and times are milliseconds since 1970.
 """
 import collections
+import datetime
 import functools
 import hashlib
 import json
@@ -10,7 +11,14 @@ import os
 
 PERIODS_IN_YEAR = {"month": 12, "quarter": 4, "year": 1}
 NOT_OWED = ("void", "reversed", "waived")
+PART = 4096
 MINIMUM_COVERAGE = 0.9
+CANNOT_PROVE = (
+    "what was never logged, such as a call that nobody entered or an outage that no monitor saw",
+    "that payments reached the bank, or that the opening position is right",
+    "that due times, instalments, overage, maintenance, the choice of credits and their caps follow the contract",
+    "that no event from before or after the year was left out",
+)
 
 
 def digest(text):
@@ -19,6 +27,19 @@ def digest(text):
 
 def length(spans):
     return sum(span["to"] - span["from"] for span in spans)
+
+
+def clip(spans, to):
+    cut = [{**span, "from": max(span["from"], to["from"]), "to": min(span["to"], to["to"])} for span in spans]
+    return [span for span in cut if span["from"] < span["to"]]
+
+
+def in_state(spans, *states):
+    return [span for span in spans if span["state"] in states]
+
+
+def amount_of(credit):
+    return 0 if credit["state"] in NOT_OWED else credit["amount"]
 
 
 def attainment(targets):
@@ -67,6 +88,186 @@ def same_terms(logged, found):
     return logged == found
 
 
+def time_text(at):
+    return datetime.datetime.fromtimestamp(at / 1000, datetime.timezone.utc).strftime("%Y-%m-%d %H:%M UTC")
+
+
+class Ticket:
+    """A ticket's contract and clocks, replayed from its events."""
+
+    def __init__(self, events):
+        self.contract, self.stops = None, set()
+        self.clocks = collections.defaultdict(lambda: {"breaches": []})
+        self.is_whole = events[0]["action"] == "ticket.opened"
+        self.has_ended = any(event["action"] == "ticket.archived" for event in events)
+        for event in events:
+            for change in event["changes"]:
+                self.apply(event["action"], change["path"].split("/")[1:], change["old"], change["new"])
+
+    def apply(self, action, path, old, new):
+        if path == ["contract"]:
+            self.contract = new["id"]
+        elif path[:1] == ["clocks"] and len(path) == 2:
+            self.clocks[path[1]].update(new)
+        elif path[:1] == ["clocks"]:
+            self.change_clock(path[1], path[2], old, new)
+        elif path[:1] == ["events"] and action == "ticket.clock-breached" and new["kind"] == "sla":
+            self.clocks[new["clock"]]["breaches"].append(dict(new))
+        elif path[:1] == ["events"] and action == "ticket.breach-withdrawn":
+            del self.clocks[new["clock"]]["breaches"][-1:]
+
+    def change_clock(self, name, field, old, new):
+        clock = self.clocks[name]
+        clock[field] = new
+        if field == "stoppedAt":
+            self.stops.add((name, new))
+        elif field == "breachedAt" and old and new and clock["breaches"]:
+            clock["breaches"][-1]["dueAt"] = new
+        elif field == "state" and (old, new) == ("breached", "cancelled"):
+            del clock["breaches"][-1:]
+
+
+class Replay:
+    """Completes a year's records from its logged events, and names each difference."""
+
+    def __init__(self, year):
+        self.year, self.findings, self.doubts, self.as_recorded = year, [], [], []
+        self.account, self.span = year.load("records/account.json"), year.load("year.json")
+        self.related = year.related()
+        self.streams = year.streams()
+        for stream in self.related["changing"]:
+            self.as_recorded.append("%s, which changed during the export" % stream)
+        self.targets = self.replay_targets()
+        self.availability = self.replay_outages()
+        self.omitted_credits = self.replay_credits()
+        self.balance = self.replay_ledger()
+
+    def of_type(self, name):
+        return {stream[len(name) + 1:]: events for stream, events in self.streams.items()
+                if stream.startswith(name + "/") and stream not in self.related["changing"]}
+
+    def is_due(self, at):
+        end = self.span.get("dueBefore", self.span["until"])
+        return at is not None and self.span["from"] <= at and (end is None or at < end)
+
+    def report(self, text, is_final=False):
+        """The log of an older bundle ends with the year, so a later event may explain a difference."""
+        is_certain = not self.year.is_older() or is_final or self.account["through"] < self.account["period"]["to"]
+        (self.findings if is_certain else self.doubts).append(text)
+        return is_certain
+
+    def replay_targets(self):
+        by_ticket = collections.defaultdict(list)
+        for target in self.year.load("records/targets.json"):
+            by_ticket[target["ticket"]].append(dict(target))
+        listed = set(by_ticket)
+        if self.year.hash_of("records/tickets.json"):
+            listed.update(one["no"] for one in self.year.load("records/tickets.json"))
+        for no in sorted(by_ticket):
+            if "ticket/" + no not in self.streams and not self.year.is_older():
+                self.report("attainment: %s is in the records, but not in the log" % no)
+        for no, events in self.of_type("ticket").items():
+            ticket = Ticket(events)
+            if ticket.contract not in (None, self.account["contract"]):
+                if by_ticket[no]:
+                    self.report("attainment: the log has %s under contract %s" % (no, ticket.contract))
+            elif ticket.contract or no in listed or not (self.year.is_older() or no in self.related["elsewhere"]):
+                self.check_ticket(no, ticket, by_ticket[no])
+            elif any(self.is_due(one["dueAt"]) for clock in ticket.clocks.values() for one in clock["breaches"]):
+                self.doubts.append("%s has a logged breach that the records omit; it may be under another contract" % no)
+        return [target for targets in by_ticket.values() for target in targets]
+
+    def check_ticket(self, no, ticket, targets):
+        for target in targets:
+            if target["outcome"] != "met" or (target["clock"], target["stoppedAt"]) in ticket.stops:
+                continue
+            if ticket.is_whole and not self.year.is_older():
+                self.report("attainment: the records say that %s met its %s target, but the log does not" % (no, target["clock"]))
+            else:
+                self.as_recorded.append("that %s met its %s target" % (no, target["clock"]))
+        for name, clock in ticket.clocks.items():
+            own = [target for target in targets if target["clock"] == name]
+            breached = [target["dueAt"] for target in own if target["outcome"] == "breached"]
+            logged = sorted((one for one in clock["breaches"] if self.is_due(one["dueAt"])),
+                            key=lambda one: one["dueAt"] not in breached)
+            omitted = [(one, "breached") for one in logged[len(breached):]]
+            if not own and (clock.get("kind"), clock.get("state")) == ("sla", "met") and self.is_due(clock.get("dueAt")):
+                omitted.append((clock, "met"))
+            for one, outcome in omitted:
+                due = one["dueAt"]
+                text = "attainment: the records omit that %s %s its %s target, due %s" % (no, outcome, name, time_text(due))
+                if self.report(text, ticket.has_ended):
+                    targets[:] = [target for target in targets if (target["clock"], target["dueAt"]) != (name, due)]
+                    targets.append({"level": one["level"], "clock": name, "dueAt": due, "stoppedAt": None, "outcome": outcome})
+
+    def logged_downtime(self, events):
+        spans = {}
+        for change in (event["changes"][0] for event in events):
+            spans[(change["new"] or change["old"])["from"]] = change["new"]
+        # Of an outage that has no logged end, only the first instant is certain.
+        year = {"from": self.span["from"], "to": self.span["until"]}
+        return clip([{"from": one["from"], "to": one["to"] or one["from"] + 1} for one in spans.values() if one], year)
+
+    def replay_outages(self):
+        records = self.year.load("records/availability.json")
+        sites = {one["site"]: one["intervals"] for one in records["sites"]}
+        versions = [self.year.load(path) for path in self.year.listed("contract/")]
+        unlogged = sum(length(in_state(spans, "down")) for spans in sites.values())
+        for site, events in self.of_type("outage").items():
+            is_covered = all(site in version.get("sites", [site]) for version in versions)
+            for outage in self.logged_downtime(events):
+                spans = sites.get(site, [])
+                found = clip(spans, outage)
+                unlogged -= length(in_state(found, "down"))
+                if length(in_state(found, "down", "maintenance")) < length([outage] if is_covered else found):
+                    self.report("availability: the records omit the outage of %s from %s" % (site, time_text(outage["from"])))
+                    sites[site] = [*clip(spans, {"from": 0, "to": outage["from"]}), {**outage, "state": "down"},
+                                   *clip(spans, {"from": outage["to"], "to": self.span["until"]})]
+        if unlogged > 0:
+            self.as_recorded.append("%d s of downtime from before outages were logged, or still going on" % (unlogged // 1000))
+        return {**records, "sites": [{"intervals": spans} for spans in sites.values()]}
+
+    def replay_credits(self):
+        recorded, omitted = {one["id"]: one for one in self.year.load("records/credits.json")}, 0
+        for name in sorted(recorded):
+            if "credit/" + name not in self.streams and not self.year.is_older():
+                self.report("credits: %s is in the records, but not in the log" % name)
+        for name, events in self.of_type("credit").items():
+            credit = {change["path"][1:]: change["new"] for event in events for change in event["changes"]}
+            facts = {fact["kind"]: fact for fact in credit.get("evidence", [])}
+            if events[0]["seq"] > 1 or facts["clause"]["contract"] != self.account["contract"]:
+                continue
+            if name in recorded:
+                if amount_of(recorded[name]) != amount_of(credit):
+                    self.report("credits: the records have %d for %s, the log has %d" % (amount_of(recorded[name]), name, amount_of(credit)))
+            elif amount_of(credit) and self.is_due(facts["breach"]["dueAt"]):
+                if self.report("credits: the records omit %s, for %d" % (name, amount_of(credit))):
+                    omitted += amount_of(credit)
+        return omitted
+
+    def replay_ledger(self):
+        """None if the log cannot tell."""
+        account = self.account
+        if self.year.is_older() or "ledger/" + account["customer"] in self.related["changing"]:
+            self.as_recorded.append("the account's opening balance and lines")
+            return None
+        entries = [event["changes"][0]["new"] for event in self.of_type("ledger").get(account["customer"], [])]
+        entries = [one for one in entries if one["date"] <= account["through"]
+                   and (one["contract"], one["currency"]) == (account["contract"], account["currency"])]
+        missing = collections.Counter()
+        for sign, lines in ((1, entries), (-1, account["lines"])):
+            for line in lines:
+                if line["date"] >= account["period"]["from"] and line["kind"] != "adjustment":
+                    missing[line["date"], line["kind"]] += sign * line["amount"]
+        for (date, kind), amount in sorted(missing.items()):
+            if amount:
+                self.report("balance: the records omit %d of the logged %s entries of %s" % (amount, kind, date))
+        older = sum(one.get("origin") == "earlier-release" for one in entries)
+        if older:
+            self.as_recorded.append("%d ledger entries from before the ledger was logged" % older)
+        return sum(one["amount"] for one in entries)
+
+
 def reports_faults(check):
     """A damaged file is a finding, not a crash."""
     @functools.wraps(check)
@@ -101,6 +302,32 @@ class Year:
         except FileNotFoundError:
             return None
 
+    def is_older(self):
+        """Whether it is from a release that logged neither outages nor a ledger."""
+        return "dueBefore" not in self.load("year.json")
+
+    def related(self):
+        return {"events": [], "elsewhere": [], "changing": []} if self.is_older() else self.load("related.json")
+
+    def event_texts(self):
+        """verify.py has checked the parts of the log that the bundle's note names, and no others."""
+        with self.open("bundle.note") as file:
+            leaves = json.loads(file.read().split(b"\n")[1])["leaves"]
+        for part in range(leaves["from"] // PART, -(-leaves["to"] // PART)) if leaves["from"] < leaves["to"] else []:
+            with self.open("events/%06d.jsonl" % part) as file:
+                yield from file
+        yield from (proof["event"] for proof in self.related()["events"])
+
+    def streams(self):
+        found = collections.defaultdict(dict)
+        for event in map(json.loads, self.event_texts()):
+            found[event["stream"]][event["seq"]] = {name: event[name] for name in ("seq", "action", "changes")}
+        return {stream: [events[seq] for seq in sorted(events)] for stream, events in found.items()}
+
+    @functools.lru_cache(maxsize=None)
+    def replay(self):
+        return Replay(self)
+
     @reports_faults
     def changed_files(self):
         listed = self.load("year.json")["files"]
@@ -118,17 +345,22 @@ class Year:
     @reports_faults
     def unlogged_files(self, claim, leaves):
         """The log holds year.json, which lists every file. It also holds each report from when that was finalised."""
-        def proves(proof, path):
-            file_hash = self.hash_of(path)
+        def is_sealed(proof):
             tag = claim["customer"]["tag"] if "customer" in json.loads(proof["event"]) else ""
             leaf = '\0{"event":"%s","tag":"%s"}' % (digest(proof["event"]), tag)
+            return leaves[proof["leaf"]].hex() == digest(leaf)
+
+        def proves(proof, path):
+            file_hash = self.hash_of(path)
             signed = proof.get("manifest")
             logged = file_hash in signed and digest(signed) in proof["event"] if signed else file_hash in proof["event"]
             if not logged and path.startswith("contract/"):
                 logged = same_terms(json.loads(proof["event"])["changes"][0]["new"], self.load(path))
                 self.reworded.append(path)
-            return logged and leaves[proof["leaf"]].hex() == digest(leaf)
+            return logged and is_sealed(proof)
 
+        if not all(map(is_sealed, self.related()["events"])):
+            yield "related.json: it is not what the audit log recorded"
         for path in ["year.json"] + self.load("year.json")["finalised"]:
             proofs = self.load("proofs.json").get(path)
             if not proofs or not all(proves(proof, path) for proof in proofs):
@@ -152,13 +384,15 @@ class Year:
 
     def recomputed(self):
         year, account = self.load("year.json"), self.load("records/account.json")
-        credits = sum(map(self.credit, self.load("records/credits.json")))
+        log, currency = self.replay(), account["currency"]
+        credits = log.omitted_credits + sum(
+            self.credit(one) for one in self.load("records/credits.json") if one.get("currency", currency) == currency)
         others = sum(line["amount"] for line in account["lines"] if line["kind"] != "credit")
         return {
-            **attainment(self.load("records/targets.json")),
-            **availability(self.load("records/availability.json"), year["until"] - year["from"]),
+            **attainment(log.targets),
+            **availability(log.availability, year["until"] - year["from"]),
             "credits": credits,
-            "balance": account["opening"] + others - credits,
+            "balance": account["opening"] + others - credits if log.balance is None else log.balance,
         }
 
     def stated(self):
@@ -179,6 +413,7 @@ class Year:
     @reports_faults
     def wrong_totals(self):
         stated, found = self.stated(), self.recomputed()
+        yield from self.replay().findings
         for name in sorted({*stated, *found}):
             if stated.get(name, 0) != found.get(name, 0):
                 yield "%s: totals.json says %s, the records give %s" % (name, stated.get(name, 0), found.get(name, 0))
@@ -198,6 +433,9 @@ class Year:
             "%s %%" % found["availability"] if share >= MINIMUM_COVERAGE else "inconclusive", int(share * 1000) / 10)
         for name in ("credits", "balance"):
             yield "%s: %d minor units of %s" % (name, found[name], self.load("totals.json")["currency"])
+        yield from ("taken as recorded: " + text for text in self.replay().as_recorded)
+        yield from ("a bundle cannot prove " + text for text in CANNOT_PROVE)
+        yield from ("note: " + text for text in self.replay().doubts)
         for path in self.reworded:
             yield "note: %s has its logged figures, but a name or text in it has changed, as after an erasure" % path
         # A signed review is never rewritten, so a later waiver or correction makes it differ.

@@ -5,6 +5,7 @@ import type { UseCaseDeps } from '../../deps.ts';
 import type { Review } from '../queries/reviews.ts';
 import { planOutages } from '../rules/outages.ts';
 import { contractIn } from '../rules/target.ts';
+import { logOutages } from './log-outages.ts';
 import { noteOnTicket, openOutageTicket, reopenWithinMs } from './outage-ticket.ts';
 import { monitorScope } from './results.ts';
 
@@ -41,6 +42,7 @@ export const reviewSite = async (
   const context = { deps, scope, site, monitors, outages: outages.toSorted((a, b) => a.from - b.from) };
   // Opening comes first because it needs no Temporal, unlike a note.
   for (const outage of context.outages) await openOutageTicket(context, outage);
+  await logOutages(store, scope, site, now);
   for (const outage of context.outages) await noteOnTicket(context, outage);
   return againInMs ?? (outages.some(({ refused, to }) => refused && to === undefined) ? 60_000 : undefined);
 };

@@ -3,6 +3,7 @@
 import type { Outage } from '@perennial/domain/availability/rules';
 import type { Span } from '@perennial/domain/freeze/rules';
 import type { StoreContext } from '@perennial/store/core/context';
+import { outageLog } from './outage-log.ts';
 
 type SiteRef = { tenant: string; site: string };
 
@@ -23,7 +24,8 @@ export const askReview = ({ tenant, site }: SiteRef, from: number, dueAt: number
   },
 });
 
-export const outageRepository = ({ rows, now }: StoreContext) => ({
+export const outageRepository = ({ rows, transact, now }: StoreContext) => ({
+  ...outageLog({ rows, transact, now }),
   /** Leases the next site that is due. */
   async claimReview(): Promise<Review | undefined> {
     const row = await rows.monitoredSites.findOneAndUpdate(

@@ -40,11 +40,17 @@ const listed = async (of: ExportedYear, item: Item): Promise<Listed> => {
   };
 };
 
-export type Contents = { entries: Listed[]; files: BundleFile[]; stored: StoredFile[]; manifestHash: string };
+export type Contents = {
+  entries: Listed[];
+  files: BundleFile[];
+  stored: StoredFile[];
+  manifestHash: string;
+  streams: string[];
+};
 
 export const contentsOf = async (of: ExportedYear): Promise<Contents> => {
   const { store, scope, year, period, until } = of;
-  const { items, totals } = await yearRecords(of);
+  const { items, totals, streams } = await yearRecords(of);
   for (const source of [...paperSources, ...reportSources]) items.push(...(await source(of)));
   const entries: Listed[] = [];
   for (const item of items) entries.push(await listed(of, item));
@@ -74,6 +80,8 @@ export const contentsOf = async (of: ExportedYear): Promise<Contents> => {
     year: year.id,
     from: period.from,
     until,
+    /** What falls due before this counts in the year. Null in the last one, which takes what is due after the term. */
+    dueBefore: year.to < of.contract.to ? period.to : null,
     files: Object.fromEntries([
       ...files.map(({ path, bytes }) => [path, hash('sha256', bytes)]),
       ...attached,
@@ -86,6 +94,7 @@ export const contentsOf = async (of: ExportedYear): Promise<Contents> => {
   const manifestFile = fileOf('year.json', JSON.stringify(manifest, null, 2));
   return {
     entries,
+    streams,
     files: [manifestFile, ...files],
     stored: [...attached].map(([path, sha256]) => ({
       path,

@@ -19,7 +19,10 @@ export type Totals = {
   balance: number;
 };
 
-export const yearRecords = async (of: ExportedYear): Promise<{ items: Item[]; totals: Totals }> => {
+/** `streams`: those of the records in the audit log. */
+export const yearRecords = async (
+  of: ExportedYear,
+): Promise<{ items: Item[]; totals: Totals; streams: string[] }> => {
   const { store, scope, contract, year, period, until, now, lang } = of;
   const t = yearBundleMessages(lang);
   const found = (await store.annualReports.targets(scope, year.id, now)) ?? { tickets: [], targets: [] };
@@ -62,8 +65,9 @@ export const yearRecords = async (of: ExportedYear): Promise<{ items: Item[]; to
         of,
         item(
           'credits',
-          credits.map(({ id, credit: { state, amount, minimum, guarantee, evidence } }) => ({
+          credits.map(({ id, currency: own, credit: { state, amount, minimum, guarantee, evidence } }) => ({
             id,
+            currency: own,
             state,
             amount,
             minimum,
@@ -81,6 +85,12 @@ export const yearRecords = async (of: ExportedYear): Promise<{ items: Item[]; to
         text: account.text,
         document: statementDocument(account, lang, of.letterhead),
       },
+    ],
+    streams: [
+      ...tickets.map(({ no }) => `ticket/${no}`),
+      ...credits.map(({ id }) => `credit/${id}`),
+      ...sites.map(({ site }) => `outage/${site.id}`),
+      `ledger/${contract.customer}`,
     ],
     totals: {
       attainment: attainmentOf(targets),

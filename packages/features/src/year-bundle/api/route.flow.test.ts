@@ -8,6 +8,7 @@ import { withClient } from '@perennial/store/core/bulk-client';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { submitReview } from '../../annual-review/actions/submit.ts';
 import { sealOnce } from '../../audit/actions/sealer.ts';
+import { reviewSite } from '../../monitor/actions/review.ts';
 import { openFebruary } from '../../testing/february.ts';
 import { auditGrant } from '../../testing/world.ts';
 
@@ -40,7 +41,10 @@ const copy = () => {
 };
 
 beforeAll(async () => {
-  t = await openFebruary(() => ({ master }));
+  t = await openFebruary(() => ({
+    master,
+    tryCheck: async () => ({ at: 0, tookMs: 1, outcome: 'ok', evidence: '' }),
+  }));
   const { store, scope } = t;
   // The sealer runs in another process; here it takes a turn after each export.
   const { note } = store.exports;
@@ -68,6 +72,17 @@ beforeAll(async () => {
     evidence: [{ what: 'trial', result: 'fine', attachments: [sha256] }],
   });
   await t.post('contracts/feb/payments', { amount: 2_000_000, paidOn: '2026-02-28', reference: 'bank 1' });
+  const web = { name: 'Web', probe: { how: 'http', url: 'site:/' }, level: 'none' };
+  expect(await t.say('lei', 'PUT', '/v1/sites/acme-shanghai/monitors/web?reason=new', web)).toMatchObject({
+    status: 200,
+  });
+  const since = t.world.clock.now;
+  for (const [minute, verdict] of ['up', 'up', 'down', 'down', 'down', 'down', 'up', 'up', 'up'].entries()) {
+    const [at, of] = [since + minute * 60_000, { tenant: 'north', site: 'acme-shanghai' }];
+    t.world.clock.now = at + 100;
+    await store.monitors.record([{ ...of, id: 'web', results: [{ at, verdict, tookMs: 1, evidence: '' }] }]);
+    await reviewSite(t.deps, { ...of, from: since });
+  }
   const site = await store.registers.get(scope, 'sites', 'acme-shanghai');
   await store.registers.put(scope, 'sites', [{ ...site, name: 'Shanghai plant' }], 'renamed');
   // After the year, so that the log entries of these lie outside its range.
@@ -133,7 +148,7 @@ test('a lead’s export has nothing of another customer, and no internal note', 
 
 test.each([
   ['totals.json', '9950000', '9950001', 'balance: totals.json says 9950001, the records give 9950000'],
-  ['totals.json', '"percent": null', '"percent": 100', 'availability: totals.json says 100'],
+  ['totals.json', /"percent": [\d.]+/, '"percent": 100', 'availability: totals.json says 100'],
   ['records/targets.json', '"met"', '"breached"', 'response met: totals.json says 1, the records give 0'],
   [
     'contract/v1.json',
@@ -150,6 +165,100 @@ test.each([
   expect(status).toBe(1);
   expect(said).toContain(`${path}: it is not the file that was made`);
   expect(said).toContain(named);
+});
+
+/** As an exporter that writes wrong records would leave it: no hash gives it away. */
+const findingsWith = (edits) => {
+  const dir = copy();
+  for (const [path, edit] of Object.entries(edits))
+    writeFileSync(join(dir, path), JSON.stringify(edit(JSON.parse(read(dir, path)))));
+  const script =
+    'from verify_year import Year; y = Year("."); print(*(y.wrong_totals() or y.summary()), sep="\\n")';
+  return execFileSync('python3', ['-c', script], { cwd: dir, encoding: 'utf8' });
+};
+const onlyMet = {
+  'records/targets.json': (all) => all.filter(({ outcome }) => outcome === 'met'),
+  'totals.json': (totals) => ({
+    ...totals,
+    attainment: totals.attainment.map((row) => ({ ...row, due: row.met })),
+  }),
+};
+
+test.each([
+  [
+    /omit that T-1002 breached its response target.*T-1004.*due: totals.json says 1, the records give 4/s,
+    onlyMet,
+  ],
+  [
+    /omit that T-1001 met.*T-1002 breached/s,
+    { 'records/targets.json': () => [], 'records/tickets.json': () => [] },
+  ],
+  [
+    /T-1002 met its response target, but the log does not/,
+    { 'records/targets.json': (all) => all.map((one) => ({ ...one, outcome: 'met', stoppedAt: 1 })) },
+  ],
+  [
+    /T-9 is in the records, but not in the log/,
+    { 'records/targets.json': (all) => [...all, { ...all[0], ticket: 'T-9' }] },
+  ],
+  [
+    /omit the outage of acme-shanghai/,
+    { 'records/availability.json': (all) => JSON.parse(JSON.stringify(all).replace('down', 'up')) },
+  ],
+  [/omit the outage of acme-shanghai/, { 'records/availability.json': (all) => ({ ...all, sites: [] }) }],
+  [/omit T-1004\S+, for 10000/, { 'records/credits.json': (all) => all.slice(1) }],
+  [
+    /have 0 for T-1002\S+, the log has 20000/,
+    { 'records/credits.json': (all) => all.map((one) => ({ ...one, state: 'waived' })) },
+  ],
+  [
+    /omit -2000000 of the logged payment entries of 2026-02-28/,
+    {
+      'records/account.json': (all) => ({
+        ...all,
+        lines: all.lines.filter(({ kind }) => kind !== 'payment'),
+      }),
+    },
+  ],
+])('the log exposes wrong records: %s', (named, edits) => {
+  expect(findingsWith(edits)).toMatch(named);
+});
+
+test('the log has the start and the end of an outage, and the verifier says what it cannot prove', async () => {
+  const { items } = await t.store.audit.list(t.scope, { stream: 'outage/acme-shanghai', limit: 9 });
+  expect(items.map(({ event }) => event.action)).toEqual(['outage.began', 'outage.ended']);
+  const { said } = verify(bundle);
+  expect(said).toContain('a bundle cannot prove what was never logged');
+  expect(said).not.toContain('taken as recorded');
+});
+
+test('an older bundle verifies, and a breach that a later event may have withdrawn is noted', () => {
+  const older = { 'year.json': ({ dueBefore, ...rest }) => rest };
+  expect(findingsWith(older)).toMatch(/1 of 4 targets met.*taken as recorded: the account/s);
+  expect(findingsWith({ ...older, ...onlyMet })).toContain('note: attainment: the records omit that T-1002');
+});
+
+test('an event from outside the year must be the sealed one', async () => {
+  const { eventsOf } = t.store.customerLog;
+  const spy = vi
+    .spyOn(t.store.customerLog, 'eventsOf')
+    .mockImplementation(async (...args) => (await eventsOf(...args)).map((one) => ({ ...one, leaf: 0 })));
+  expect(verify(await exported('owen')).said).toContain(
+    'related.json: it is not what the audit log recorded',
+  );
+  spy.mockRestore();
+});
+
+test('a payment during the export is named, and fails nothing', async () => {
+  const { rangeOf } = t.store.seals;
+  vi.spyOn(t.store.seals, 'rangeOf').mockImplementationOnce(async (...args) => {
+    await t.post('contracts/feb/payments', { amount: 1, paidOn: '2026-09-01', reference: 'bank 9' });
+    return rangeOf(...args);
+  });
+  expect(verify(await exported('owen'))).toEqual({
+    status: 0,
+    said: expect.stringContaining('ledger/acme, which changed during the export'),
+  });
 });
 
 test('each changed, added or missing file is named', () => {
