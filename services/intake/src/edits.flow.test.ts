@@ -14,7 +14,8 @@ const additions = `
   dashboards decisions diagnoses documents drills health-checks improvements interface-changes keys
   major-incidents manual-drills messages migration-uploads migrations monitors overrides payments problems
   regulations remote-sessions request-types roles samples saved-replies saved-views security-incidents
-  security-reviews surveys swaps ticket-rules tickets training-sessions updates upgrades visits`;
+  security-reviews surveys swaps ticket-rules tickets training-sessions updates upgrades visits
+  account-items papers`;
 
 /** The same for previews, and for commands that the record's state allows or refuses. None writes back a form. */
 const commands = `
@@ -28,7 +29,7 @@ const commands = `
   reopen repeat replay request reset respond restored resume retry return retype reverse review revoke
   rollback rotate rotate-secret sample send sign sign-on-site skip snooze solved start statement stop-clock
   submit tag test throttle ticket token training triage try unlink verify waive watch what-if withdraw
-  workaround`;
+  workaround confirm-debt end-dispute`;
 
 const exempt = [
   // Revocations, of records that cannot be edited.

@@ -56,8 +56,8 @@ const creditRows: Row[] = creditCommands.map((name) => ({
   route: `POST /v1/credits/:id/${name}`,
   path: ({ credit }) => `/v1/credits/${credit}/${name}`,
   call: { body: { reason: 'for us' } },
-  bohai: ['dispute', 'choose'].includes(name) ? [404] : [403],
-  other: [404],
+  bohai: ['dispute', 'choose', 'end-dispute'].includes(name) ? [404] : [403],
+  other: [name === 'end-dispute' ? 403 : 404],
 }));
 
 const approvalBodies: Record<string, unknown> = {

@@ -9,11 +9,12 @@ export const feeActions: readonly Action[] = [
   'fee.export',
   'credit.read',
   'credit.dispute',
+  'credit.end-dispute',
   'credit.choose',
 ];
 
 /** Their statements name amounts. */
-const feeSubjects: readonly ApprovalSubject[] = ['annualreview', 'concession', 'statement'];
+const feeSubjects: readonly ApprovalSubject[] = ['amendment', 'annualreview', 'concession', 'statement'];
 
 export const visibleContract = ({ isFeeHidden }: Scope, contract: Contract): Contract => {
   if (!isFeeHidden) return contract;

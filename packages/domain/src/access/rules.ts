@@ -105,6 +105,7 @@ const platform = {
   'fee.export': [...readers, 'administrator', 'auditor'],
   'credit.read': [...readers, 'administrator', 'auditor'],
   'credit.write': ['lead', 'administrator'],
+  'credit.end-dispute': ['customer', 'customer-owner'],
   'credit.dispute': ['lead', 'administrator', 'customer', 'customer-owner'],
   // The better level in place of the money is the customer's to take.
   'credit.choose': ['lead', 'administrator', 'customer', 'customer-owner'],

@@ -105,11 +105,12 @@ export const creditCommands = [
   'propose-again',
   'choose',
   'reverse',
+  'end-dispute',
 ] as const;
 export type CreditCommandName = (typeof creditCommands)[number];
 
 export type CreditCommand = { reason: string } & (
-  | { name: 'agree' | 'propose-again' | 'waive' | 'dispute' }
+  | { name: 'agree' | 'propose-again' | 'waive' | 'dispute' | 'end-dispute' }
   | { name: 'apply' | 'reverse'; to: Settlement }
   | { name: 'choose'; alternative: UpgradeGuarantee['kind'] }
 );
@@ -121,7 +122,10 @@ export type CreditRefusal = {
 };
 
 /** Where each command may come from, and where it leads. */
-export const creditMoves: Record<CreditCommandName, { from: readonly CreditState[]; to: CreditState }> = {
+export const creditMoves: Record<
+  Exclude<CreditCommandName, 'end-dispute'>,
+  { from: readonly CreditState[]; to: CreditState }
+> = {
   'agree': { from: ['proposed', 'disputed'], to: 'agreed' },
   'apply': { from: ['agreed'], to: 'applied' },
   'waive': { from: ['proposed', 'agreed', 'disputed'], to: 'waived' },

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { creditsFor } from './credits-for.ts';
-import { type Credit, type CreditCommand, creditCommands, creditMoves, creditStates } from './rules.ts';
+import { type Credit, type CreditCommand, creditMoves, creditStates } from './rules.ts';
 import { aBasis, aBreach, aClause } from './testing/breaches.ts';
 import { allowedFor, choose, transition } from './transition.ts';
 
@@ -28,7 +28,7 @@ const commands: Record<CreditCommand['name'], CreditCommand> = {
 
 test('every command from every state does what the table says, or names what is allowed', () => {
   for (const state of creditStates)
-    for (const name of creditCommands) {
+    for (const name of Object.keys(creditMoves)) {
       const credit = aCredit({ state });
       const outcome = transition(credit, commands[name], lead, 7);
       const legal = creditMoves[name].from.includes(state);
@@ -78,7 +78,7 @@ test('a transition leaves the credit it was given untouched', () => {
   expect(credit).toEqual(before);
 });
 
-test.each(creditCommands)('%s needs a reason', (name) => {
+test.each(Object.keys(creditMoves))('%s needs a reason', (name) => {
   const [state] = creditMoves[name].from;
   const credit = aCredit(state === undefined ? {} : { state });
   for (const reason of ['', '  '])

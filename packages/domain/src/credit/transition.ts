@@ -1,4 +1,5 @@
 import type { Actor } from '../scope/rules.ts';
+import { isDisputedByCustomer, stateAfterDispute } from './dispute.ts';
 import {
   type Credit,
   type CreditCommand,
@@ -11,10 +12,11 @@ import {
 
 /** The commands a credit takes now. */
 export const allowedFor = (credit: Credit): CreditCommandName[] =>
-  creditCommands.filter(
-    (name) =>
-      creditMoves[name].from.includes(credit.state) &&
-      (name !== 'choose' || (credit.alternative !== undefined && credit.guarantee === undefined)),
+  creditCommands.filter((name) =>
+    name === 'end-dispute'
+      ? isDisputedByCustomer(credit)
+      : creditMoves[name].from.includes(credit.state) &&
+        (name !== 'choose' || (credit.alternative !== undefined && credit.guarantee === undefined)),
   );
 
 const blank = (text: string): boolean => text.trim() === '';
@@ -31,7 +33,7 @@ const entryOf = (credit: Credit, command: CreditCommand, actor: Actor, at: numbe
   at,
   actor,
   from: credit.state,
-  to: creditMoves[command.name].to,
+  to: command.name === 'end-dispute' ? stateAfterDispute(credit) : creditMoves[command.name].to,
   reason: command.reason.trim(),
   ...('to' in command ? { settlement: command.to } : {}),
 });

@@ -1,5 +1,6 @@
 // Generated from the features by `npm run generate`. Do not edit.
 export const moduleJobs = {
+  "amendment-notice": {},
   "annual-review": {"follows":[{"record":"annual-review","subject":"annualreview"}],"activities":["followAnnualReview"]},
   "assessment": {"follows":[{"record":"assessment","subject":"assessment"}],"activities":["followAssessment"]},
   "ticket-rule": {},
@@ -40,6 +41,7 @@ export const modulePeriodicTasks = {
 } as const;
 
 export const permissions = {
+  "amendment.request": ["customer-owner","lead","administrator"],
   "renewal.decide": ["customer-owner","lead","project-manager"],
   "assessment.read": ["agent","lead","engineer","customer","qa","project-manager","customer-owner","administrator","auditor"],
   "assessment.write": ["engineer","lead","project-manager"],
@@ -110,6 +112,7 @@ export const errorStatuses = {
 } as const;
 
 export const subjectLinks = {
+  "amendment": "/contracts/",
   "annualreview": "/annual-reviews/",
   "assessment": "/assessments/",
   "customization": "/customizations/",
@@ -123,6 +126,7 @@ export const subjectLinks = {
 export const recordLayouts = {
   "advisories": {"name":"advisory","sortBy":"id"},
   "patchStatuses": {"name":"patch-status","sortBy":"id"},
+  "contractPapers": {"name":"contract-paper","prefix":"CP-","indexes":["contract"]},
   "annualReviews": {"name":"annual-review","prefix":"AR-","indexes":["year","contract","state"]},
   "assessments": {"name":"assessment","prefix":"AS-","indexes":["contract","state","key"],"customerPath":"sentTo"},
   "requestTypes": {"name":"request-type","prefix":"RT-"},

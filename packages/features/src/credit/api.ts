@@ -80,7 +80,8 @@ const summaries: Record<CreditCommandName, string> = {
   'apply': 'Apply an agreed credit to an invoice or to the next fee',
   'waive': 'Ask the customer’s owner to waive a credit',
   'dispute': 'Dispute a credit',
-  'propose-again': 'End a dispute and recalculate the credit',
+  'propose-again': 'Recalculate a disputed credit',
+  'end-dispute': 'End the customer’s dispute, as the customer',
   'choose': 'Choose a higher service level instead of money, if the clause offers it',
   'reverse': 'Record the reversal of an agreed credit whose breach was withdrawn',
 };

@@ -2,6 +2,7 @@
 import { routes as advisoryRoutes } from '../advisory/api.ts';
 import { routes as agentRoutes } from '../agent/api.ts';
 import { routes as alertRoutes } from '../alert/api.ts';
+import { routes as amendmentRoutes } from '../amendment/api.ts';
 import { routes as annualReviewRoutes } from '../annual-review/api.ts';
 import { routes as approvalRoutes } from '../approval/api.ts';
 import { routes as articleRoutes } from '../article/api.ts';
@@ -78,6 +79,7 @@ export const routes = [
   advisoryRoutes,
   agentRoutes,
   alertRoutes,
+  amendmentRoutes,
   annualReviewRoutes,
   approvalRoutes,
   articleRoutes,

@@ -1,5 +1,6 @@
 // Generated from the features by `npm run generate`. Do not edit.
 import { commands as advisoryCommands } from '../advisory/cli.ts';
+import { commands as amendmentCommands } from '../amendment/cli.ts';
 import { commands as annualReviewCommands } from '../annual-review/cli.ts';
 import { commands as assessmentCommands } from '../assessment/cli.ts';
 import { commands as automationCommands } from '../automation/cli.ts';
@@ -26,6 +27,7 @@ import { commands as vendorCommands } from '../vendor/cli.ts';
 
 export const commands = [
   advisoryCommands,
+  amendmentCommands,
   annualReviewCommands,
   assessmentCommands,
   automationCommands,

@@ -1,4 +1,5 @@
 // Generated from the features by `npm run generate`. Do not edit.
+import { gates as amendmentGates } from '../amendment/gates.ts';
 import { gates as annualReviewGates } from '../annual-review/gates.ts';
 import { gates as assessmentGates } from '../assessment/gates.ts';
 import { gates as customizationGates } from '../customization/gates.ts';
@@ -9,6 +10,7 @@ import { gates as securityReviewGates } from '../security-review/gates.ts';
 import { gates as statementGates } from '../statement/gates.ts';
 
 export const gates = {
+  ...amendmentGates,
   ...annualReviewGates,
   ...assessmentGates,
   ...customizationGates,

@@ -1,5 +1,6 @@
 // Generated from the features by `npm run generate`. Do not edit.
 import { help as advisoryHelp } from '../advisory/messages/en.ts';
+import { help as amendmentHelp } from '../amendment/messages/en.ts';
 import { help as annualReviewHelp } from '../annual-review/messages/en.ts';
 import { help as assessmentHelp } from '../assessment/messages/en.ts';
 import { help as automationHelp } from '../automation/messages/en.ts';
@@ -26,6 +27,7 @@ import { help as vendorHelp } from '../vendor/messages/en.ts';
 
 export const help = {
   ...advisoryHelp,
+  ...amendmentHelp,
   ...annualReviewHelp,
   ...assessmentHelp,
   ...automationHelp,

@@ -1,5 +1,6 @@
 // Generated from the features by `npm run generate`. Do not edit.
 import { help as advisoryHelp } from '../advisory/messages/zh-CN.ts';
+import { help as amendmentHelp } from '../amendment/messages/zh-CN.ts';
 import { help as annualReviewHelp } from '../annual-review/messages/zh-CN.ts';
 import { help as assessmentHelp } from '../assessment/messages/zh-CN.ts';
 import { help as automationHelp } from '../automation/messages/zh-CN.ts';
@@ -26,6 +27,7 @@ import { help as vendorHelp } from '../vendor/messages/zh-CN.ts';
 
 export const help = {
   ...advisoryHelp,
+  ...amendmentHelp,
   ...annualReviewHelp,
   ...assessmentHelp,
   ...automationHelp,

@@ -1,5 +1,6 @@
 // Generated from the features by `npm run generate`. Do not edit.
 import { jobs as advisoryJobs } from '../advisory/jobs.ts';
+import { jobs as amendmentJobs } from '../amendment/jobs.ts';
 import { jobs as annualReviewJobs } from '../annual-review/jobs.ts';
 import { jobs as assessmentJobs } from '../assessment/jobs.ts';
 import { jobs as automationJobs } from '../automation/jobs.ts';
@@ -22,6 +23,7 @@ import { jobs as trainingJobs } from '../training/jobs.ts';
 
 export const jobs = [
   advisoryJobs,
+  amendmentJobs,
   annualReviewJobs,
   assessmentJobs,
   automationJobs,

@@ -1,5 +1,6 @@
 // Generated from the features by `npm run generate`. Do not edit.
 import { records as advisoryRecords } from '../advisory/records.ts';
+import { records as amendmentRecords } from '../amendment/records.ts';
 import { records as annualReviewRecords } from '../annual-review/records.ts';
 import { records as assessmentRecords } from '../assessment/records.ts';
 import { records as automationRecords } from '../automation/records.ts';
@@ -23,6 +24,7 @@ import { records as trainingRecords } from '../training/records.ts';
 
 export const records = {
   ...advisoryRecords,
+  ...amendmentRecords,
   ...annualReviewRecords,
   ...assessmentRecords,
   ...automationRecords,

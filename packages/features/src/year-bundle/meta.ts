@@ -2,6 +2,7 @@ import { defineFeature } from '@perennial/feature-kit/define';
 
 export const meta = defineFeature({
   uses: [
+    'amendment',
     'annual-review',
     'assessment',
     'contract-year',

@@ -25,7 +25,13 @@ export const hasPast =
       (await rows.tickets.findOne(tickets, idOnly)) ??
       // Every report that is finalised has an approval.
       (await rows.approvals.findOne(
-        { tenant, customer, 'record.openedAt': { $gte: first?.createdAt ?? 0 } },
+        {
+          tenant,
+          customer,
+          'record.openedAt': { $gte: first?.createdAt ?? 0 },
+          // Otherwise one correction of a new contract would make the next need a signature.
+          $nor: [{ 'record.subject.type': 'amendment', 'record.state': 'pending' }],
+        },
         idOnly,
       )) ??
       (availability && (await monitorOf(rows, tenant, customer))) ??

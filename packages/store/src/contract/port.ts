@@ -1,3 +1,4 @@
+import type { Clause } from '@perennial/domain/concession/weakened';
 import type { Contract, ContractDraft } from '@perennial/domain/contract/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 
@@ -10,6 +11,8 @@ export type ContractVersion = {
   /** Id of whoever applied it. */
   actor: string;
   reason?: string;
+  /** The clauses that it may make worse for the customer, whose owner is asked to acknowledge it. */
+  worse?: (Clause | 'term')[];
 };
 
 export type ContractHow = {

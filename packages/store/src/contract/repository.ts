@@ -99,13 +99,14 @@ export const contractRepository = ({ rows, transact, now }: StoreContext): Contr
         .toArray();
       return found
         .filter((row) => isOwn(scope, row))
-        .map(({ version, effectiveFrom, createdAt, actor, reason }) => ({
+        .map(({ version, effectiveFrom, createdAt, actor, reason, worse }) => ({
           id,
           version,
           effectiveFrom,
           createdAt,
           actor,
           ...(reason === undefined ? {} : { reason }),
+          ...(worse && { worse }),
         }));
     },
     async draft(scope, id, version) {

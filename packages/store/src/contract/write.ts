@@ -8,6 +8,8 @@ import { canonicalize } from '../core/canonicalize.ts';
 import type { Collections, Rows } from '../core/collections.ts';
 import { hashOf } from '../core/hash.ts';
 import type { Session } from '../core/transaction.ts';
+import { scheduleJob } from '../job/write.ts';
+import type { ContractVersion } from './port.ts';
 
 type ContractRow = Rows['contracts'];
 
@@ -16,6 +18,8 @@ export type NewContract = {
   draft: ContractDraft;
   effectiveFrom: number;
   reason: string | undefined;
+  /** Set for an amendment that the owner has not signed, and of which they are therefore notified. */
+  worse?: ContractVersion['worse'];
 };
 
 const json = (value: unknown): JsonValue => JSON.parse(JSON.stringify(value ?? null));
@@ -50,7 +54,7 @@ export const writeContract = async (
   rows: Collections,
   session: Session,
   { tenant, actor, requestId }: Scope,
-  { contract, draft, effectiveFrom, reason }: NewContract,
+  { contract, draft, effectiveFrom, reason, worse }: NewContract,
   old: ContractRow | undefined,
   now: number,
 ): Promise<ContractRow> => {
@@ -70,8 +74,10 @@ export const writeContract = async (
     createdAt: now,
     actor: actor.id,
     ...(reason === undefined ? {} : { reason }),
+    ...(worse && { worse }),
   };
   await rows.contracts.insertOne(row, { session });
+  if (worse) await scheduleJob(rows, session, 'amendment-notice', { tenant, id: `${id}/${version}` }, 0);
   await appendAudit(rows, session, [
     {
       tenant,

@@ -29,6 +29,7 @@ import type { ChannelRow } from '../channel/row.ts';
 import type { ChatTurnRow } from '../chat/row.ts';
 import type { CheckSetRow } from '../check-set/row.ts';
 import type { ConcessionRow } from '../concession/port.ts';
+import type { ContractVersion } from '../contract/port.ts';
 import type { BreachRow, CreditRow } from '../credit/stored.ts';
 import type { Delivery, DeliveryState } from '../delivery/port.ts';
 import type { SendSlotRow } from '../delivery/send-slot-row.ts';
@@ -176,6 +177,7 @@ export type Rows = Record<RecordCollection, RecordRow> &
       /** The contract as applied. A calendar reference without a version follows the newest one. */
       draft: ContractDraft;
       effectiveFrom: number;
+      worse?: ContractVersion['worse'];
     } & Stamp;
     /** `{tenant}/{id}/{version}`. `file` is kept so that later holiday imports can rebuild the calendar. */
     calendars: {

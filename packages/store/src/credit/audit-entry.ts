@@ -1,4 +1,5 @@
 import type { JsonValue } from '@perennial/domain/audit/rules';
+import { isDisputedByCustomer } from '@perennial/domain/credit/dispute';
 import type { Credit } from '@perennial/domain/credit/rules';
 import type { Entry } from '../audit/entry.ts';
 import { canonicalize } from '../core/canonicalize.ts';
@@ -12,8 +13,12 @@ const json = (value: unknown): JsonValue => JSON.parse(JSON.stringify(value ?? n
 
 const told = ['state', 'amount', 'uncapped', 'capped', 'guarantee', 'evidence'] as const;
 
-const actionOf = (old: Credit | undefined, credit: Credit): string =>
-  old?.state === credit.state ? 'credit.recomputed' : `credit.${credit.state}`;
+const actionOf = (old: Credit | undefined, credit: Credit): string => {
+  if (old?.state !== credit.state) return `credit.${credit.state}`;
+  return isDisputedByCustomer(old) && !isDisputedByCustomer(credit)
+    ? 'credit.dispute-ended'
+    : 'credit.recomputed';
+};
 
 /** One event per change of a credit; a withdrawn one is a change like any other. */
 export const creditEntry = (old: CreditRow | undefined, row: CreditRow, by: By): Entry => {

@@ -6,6 +6,7 @@ import type { ChangeRecord } from '@perennial/domain/change/rules';
 import { concessionFacts } from '@perennial/domain/concession/in-period';
 import { headOf } from '@perennial/domain/contract/head';
 import type { Contract } from '@perennial/domain/contract/rules';
+import { reportedState } from '@perennial/domain/credit/dispute';
 import { feeOver } from '@perennial/domain/fee/earned';
 import { isTold } from '@perennial/domain/quarterly-report/is-told';
 import type { Prevention } from '@perennial/domain/quarterly-report/prevention/rules';
@@ -280,12 +281,12 @@ export const quarterFacts =
       tickets,
       promises,
       credits: credits
-        .map(({ id, ticket, currency, credit: { clause, state, amount } }) => ({
+        .map(({ id, ticket, currency, credit }) => ({
           id,
           ticket,
-          clause,
-          state,
-          amount,
+          clause: credit.clause,
+          state: reportedState(credit),
+          amount: credit.amount,
           currency,
         }))
         .toReversed(),

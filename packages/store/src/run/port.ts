@@ -2,6 +2,7 @@
  * Runs: a contract was amended or a calendar changed, and the open tickets it concerns go on under the new terms. A run
  * and its items are stored with the change itself; whoever carries them out leases them, so several can.
  */
+
 import type { Calendar, HolidaySetYear } from '@perennial/domain/calendar/rules';
 import type { CalendarFile } from '@perennial/domain/calendar/schema';
 import type { Contract, ContractDraft } from '@perennial/domain/contract/schema';
@@ -10,6 +11,7 @@ import type { ClockKind } from '@perennial/domain/sla/policy/rules';
 import type { CommandBodies } from '@perennial/domain/ticket/commands/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Level } from '@perennial/domain/ticket/rules';
+import type { ContractVersion } from '../contract/port.ts';
 import type { Page } from '../core/page.ts';
 
 export type RunReason = CommandBodies['retarget']['reason'];
@@ -74,7 +76,12 @@ export type NewRun = Pick<
 export type Amendment = {
   holidays?: readonly HolidaySetYear[];
   calendar?: { calendar: Calendar; file: CalendarFile };
-  contracts: { contract: Contract; draft: ContractDraft; effectiveFrom: number }[];
+  contracts: {
+    contract: Contract;
+    draft: ContractDraft;
+    effectiveFrom: number;
+    worse?: ContractVersion['worse'];
+  }[];
   run?: NewRun;
   /** Needed unless every version is a first one and no notice is among them. */
   reason: string | undefined;

@@ -1,3 +1,4 @@
+import { reportedState } from '@perennial/domain/credit/dispute';
 import type { CreditState } from '@perennial/domain/credit/rules';
 import type { CreditRecord } from '@perennial/store/ports';
 import { iso } from '../views/instant.ts';
@@ -20,7 +21,7 @@ export type CreditLine = {
 
 const lineOf = ({ id, ticket, currency, credit }: CreditRecord): CreditLine => ({
   id,
-  state: credit.state,
+  state: reportedState(credit),
   ticket,
   clause: credit.clause,
   dueAt: iso(credit.dueAt),

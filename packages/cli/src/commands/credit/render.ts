@@ -15,11 +15,18 @@ import type { Credit, CreditDetail } from '@perennial/client/client';
 import { concessionMessages } from '@perennial/messages/concession';
 import { creditAmountText, overrunText } from '../contract/sheet.ts';
 
+const stateText = (state: Credit['state'], isDisputed = false): string =>
+  joined(
+    ' · ',
+    named('creditState', state),
+    isDisputed && state !== 'disputed' && named('creditState', 'disputed'),
+  );
+
 export const creditsTable = (credits: Credit[]): string =>
   table(
-    credits.map(({ id, state, level, clock, dueAt, overrunMs, amount, currency }) => ({
+    credits.map(({ id, state, disputedByCustomer, level, clock, dueAt, overrunMs, amount, currency }) => ({
       credit: id,
-      state: named('creditState', state),
+      state: stateText(state, disputedByCustomer),
       level,
       clock: named('clock', clock),
       due: formatTime(dueAt),
@@ -69,7 +76,7 @@ export const creditSheet = (credit: CreditDetail): string => {
     approval && concessionMessages(locale())('requested', { approval }),
     facts({
       credit: credit.id,
-      state: named('creditState', credit.state),
+      state: stateText(credit.state, credit.disputedByCustomer),
       customer: credit.customer,
       contract: versioned(credit.contract),
       clause: credit.clause,

@@ -3,7 +3,7 @@
 import { type DiffContext, diffRows } from '@perennial/compose/contract-diff/rows';
 import { formatInstant } from '@perennial/compose/format';
 import { contractName, listOf, timeText } from '@perennial/compose/summary/words';
-import { summarize } from '@perennial/domain/approval/summary';
+import { type SummaryParts, summarize } from '@perennial/domain/approval/summary';
 import type { Change } from '@perennial/domain/audit/rules';
 import type { Clause } from '@perennial/domain/concession/weakened';
 import { currencyOf } from '@perennial/domain/contract/currency';
@@ -20,7 +20,7 @@ import { textsOf } from './texts.ts';
 
 export type Breach = { ticket: string; clock: string };
 
-type Amendment = Pick<DiffContext, 'nameOf'> & {
+export type Amendment = Pick<DiffContext, 'nameOf'> & {
   contract: Contract;
   replaced: Contract;
   changes: Change[];
@@ -94,10 +94,35 @@ const timeLines = (
   return lines;
 };
 
+export const amendmentParts = (amendment: Amendment, locale: Locale): SummaryParts => {
+  const { contract, replaced, byYearEnd, reason } = amendment;
+  const [t, common] = [contractSummaryMessages(locale), summaryMessages(locale)];
+  const { clauses, changes, money } = wordsOf(amendment, locale);
+  return {
+    title: t('amendment.title', { contract: contractName(contract, locale) }),
+    request: t('amendment.request'),
+    changes: [reason && common('reason', { text: reason }), ...changes],
+    money: [
+      feeLine(amendment, locale),
+      byYearEnd.old !== byYearEnd.next &&
+        t('amendment.byYearEnd', {
+          date: byYearEnd.date,
+          old: amountText(byYearEnd.old, currencyOf(replaced), locale),
+          next: amountText(byYearEnd.next, currencyOf(contract), locale),
+        }),
+      ...money,
+    ],
+    time: timeLines(amendment, locale),
+    risk: [t('amendment.risk', { clauses })],
+    unchecked: [t('amendment.unchecked')],
+    refusal: [t('amendment.refusal')],
+  };
+};
+
 export const amendmentTexts = (
   amendment: Amendment,
 ): Pick<ConcessionDraft, 'title' | 'statement' | 'summary'> => {
-  const { contract, replaced, byYearEnd, from, reason } = amendment;
+  const { contract, from, reason } = amendment;
   const { id, version, timeZone } = contract;
   const texts = textsOf((t, locale) => {
     const { clauses, changes, money } = wordsOf(amendment, locale, { withDetails: true });
@@ -117,27 +142,8 @@ export const amendmentTexts = (
       ],
     };
   }, reason);
-  const summary = summarize(contractSummaryMessages, (t, common, locale) => {
-    const { clauses, changes, money } = wordsOf(amendment, locale);
-    return {
-      title: t('amendment.title', { contract: contractName(contract, locale) }),
-      request: t('amendment.request'),
-      changes: [reason && common('reason', { text: reason }), ...changes],
-      money: [
-        feeLine(amendment, locale),
-        byYearEnd.old !== byYearEnd.next &&
-          t('amendment.byYearEnd', {
-            date: byYearEnd.date,
-            old: amountText(byYearEnd.old, currencyOf(replaced), locale),
-            next: amountText(byYearEnd.next, currencyOf(contract), locale),
-          }),
-        ...money,
-      ],
-      time: timeLines(amendment, locale),
-      risk: [t('amendment.risk', { clauses })],
-      unchecked: [t('amendment.unchecked')],
-      refusal: [t('amendment.refusal')],
-    };
-  });
+  const summary = summarize(contractSummaryMessages, (_t, _common, locale) =>
+    amendmentParts(amendment, locale),
+  );
   return { ...texts, summary };
 };

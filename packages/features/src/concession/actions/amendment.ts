@@ -16,10 +16,11 @@ import type { ConcessionDraft } from '@perennial/store/concession/port';
 import { endOf, startOf } from '@perennial/store/contract/effective';
 import { feeStepsOf, historyOf, inForceAt, type VersionInForce } from '@perennial/store/contract/history';
 import { everyItem } from '@perennial/store/every-item';
+import type { RenewalCheck } from '../../hooks.ts';
 import { hooks } from '../../registry/hooks.ts';
 import { targetsOf } from '../../sla/actions/targets.ts';
 import type { Store } from '../../store.ts';
-import { amendmentTexts, type Breach } from './amendment-texts.ts';
+import { type Amendment, amendmentTexts, type Breach } from './amendment-texts.ts';
 
 export type Proposal = {
   contract: Contract;
@@ -96,6 +97,77 @@ const namesOf = async ({ registers }: Store, scope: Scope): Promise<DiffContext[
   };
 };
 
+/** The contract before an amendment. `replaced` is in force on the day on which that takes effect. */
+type Before = { history: VersionInForce[]; newest: Contract; replaced: Contract };
+
+/** What an amendment changes, and what that costs. */
+export const amendmentFacts = async (
+  store: Store,
+  scope: Scope,
+  proposal: Proposal,
+  { history, newest, replaced }: Before,
+): Promise<Omit<Amendment, 'clauses' | 'breaches' | 'credits'>> => {
+  const { contract, draft, effectiveFrom, reason = '', now } = proposal;
+  const today = dateAt(newest.timeZone, now);
+  const amended = withVersion(history, proposal);
+  const before = (await store.contracts.draft(scope, contract.id, replaced.version)) ?? replaced;
+  const changes = changesOf(newest, before, draft);
+  const edgeOf = changes.some(({ path }) => path !== '/to' && termPaths.includes(path)) ? startOf : endOf;
+  const feeBy = (date: string): Amendment['earned'] => ({
+    date,
+    old: feeThrough(newest, history, date),
+    next: feeThrough(contract, amended, date),
+  });
+  return {
+    contract,
+    replaced,
+    changes,
+    effectiveFrom,
+    from: movesPastDays(newest, draft, today)
+      ? Math.min(effectiveFrom, edgeOf(newest), edgeOf(contract))
+      : effectiveFrom,
+    successor: amended.find(({ since }) => since > effectiveFrom),
+    now,
+    earned: feeBy(today),
+    byYearEnd: feeBy(periodOn(contract, 'year', today).to),
+    reason,
+    nameOf: await namesOf(store, scope),
+  };
+};
+
+const signedRenewal = async (
+  store: Store,
+  scope: Scope,
+  { draft, effectiveFrom }: Proposal,
+): Promise<RenewalCheck | undefined> =>
+  (await Promise.all(hooks.map((one) => one.againstRenewal?.(store, scope, draft, effectiveFrom)))).find(
+    Boolean,
+  );
+
+/**
+ * The clauses that the owner is asked to acknowledge, of an amendment that needs no signature. Back-dating a contract that has no
+ * past only corrects how it was entered.
+ */
+export const clausesToAcknowledge = async (
+  store: Store,
+  scope: Scope,
+  proposal: Proposal,
+  newest: Contract,
+): Promise<Amendment['clauses']> => {
+  const { draft, effectiveFrom, now } = proposal;
+  const isBackdated = dateAt(newest.timeZone, effectiveFrom) < dateAt(newest.timeZone, now);
+  if (isBackdated && !(await store.concessions.hasPast(scope, newest))) return [];
+  if ((await signedRenewal(store, scope, proposal))?.isAsSigned) return [];
+  const replaced = (await store.contracts.versionAt(scope, newest.id, effectiveFrom)) ?? newest;
+  const clauses = weakenedClauses(
+    (await store.contracts.draft(scope, newest.id, replaced.version)) ?? replaced,
+    draft,
+  );
+  // A longer term binds the customer to more fees.
+  const isTermWorse = draft.to < newest.to || (draft.to > newest.to && draft.annualFee !== undefined);
+  return isTermWorse ? ['term', ...clauses] : clauses;
+};
+
 /** Undefined if the amendment needs no signature. @throws DomainError for a new contract that differs from its signed renewal. */
 export const amendmentConcession = async (
   store: Store,
@@ -107,10 +179,7 @@ export const amendmentConcession = async (
   const history = await historyOf(store.contracts, scope, id);
   const newest = await store.contracts.get(scope, id);
   const replaced = inForceAt(history, effectiveFrom);
-  const renewals = await Promise.all(
-    hooks.map((one) => one.againstRenewal?.(store, scope, draft, effectiveFrom)),
-  );
-  const renewal = renewals.find((one) => one !== undefined);
+  const renewal = await signedRenewal(store, scope, proposal);
   if (!newest || !replaced) {
     if (renewal && (renewal.worse.length > 0 || renewal.hasOtherTerm))
       throw invalidField('', 'notAsSigned', msg('annualReview.otherTerms', { no: renewal.no }));
@@ -138,20 +207,10 @@ export const amendmentConcession = async (
     return undefined;
 
   const credits = await creditsOf(store, scope, id, breaches);
-  const [oldFee, nextFee] = [feeThrough(newest, history, today), feeThrough(contract, amended, today)];
+  const facts = await amendmentFacts(store, scope, proposal, { history, newest, replaced });
+  const { earned, from } = facts;
   const currency = currencyOf(contract);
-  const amount = credits + nextFee - oldFee;
-  const changes = changesOf(newest, before, draft);
-  const edgeOf = changes.some(({ path }) => path !== '/to' && termPaths.includes(path)) ? startOf : endOf;
-  const from = movesTerm ? Math.min(effectiveFrom, edgeOf(newest), edgeOf(contract)) : effectiveFrom;
-  const earned = { date: today, old: oldFee, next: nextFee };
-  const yearEnd = periodOn(contract, 'year', today).to;
-  const byYearEnd = {
-    date: yearEnd,
-    old: feeThrough(newest, history, yearEnd),
-    next: feeThrough(contract, amended, yearEnd),
-  };
-  const nameOf = await namesOf(store, scope);
+  const amount = credits + earned.next - earned.old;
   return {
     kind: 'amendment',
     change: {
@@ -167,21 +226,6 @@ export const amendmentConcession = async (
     ...(amount > 0 && currency === currencyOf(replaced) && { cost: { amount, currency } }),
     affects: { from, to: Math.max(from, now) },
     reason,
-    ...amendmentTexts({
-      successor: amended.find(({ since }) => since > effectiveFrom),
-      effectiveFrom,
-      contract,
-      replaced,
-      changes,
-      clauses,
-      from,
-      now,
-      earned,
-      byYearEnd,
-      breaches,
-      credits,
-      reason,
-      nameOf,
-    }),
+    ...amendmentTexts({ ...facts, clauses, breaches, credits }),
   };
 };

@@ -9,9 +9,10 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { bodyHash } from '@perennial/service-kit/idempotency';
 import type { ConcessionDraft } from '@perennial/store/concession/port';
+import type { ContractVersion } from '@perennial/store/contract/port';
 import type { RunTarget } from '@perennial/store/run/port';
 import type { IntakeDeps } from '../../api-deps.ts';
-import { amendmentConcession } from '../../concession/actions/amendment.ts';
+import { amendmentConcession, clausesToAcknowledge } from '../../concession/actions/amendment.ts';
 import { requestConcession } from '../../concession/actions/request.ts';
 import { newRun, untilWritten } from '../../sla/actions/new-run.ts';
 import { targetsOf } from '../../sla/actions/targets.ts';
@@ -29,6 +30,7 @@ export type ContractPlan = {
   items: RunTarget[];
   /** Set if the customer's owner must sign it first. */
   concession?: ConcessionDraft | undefined;
+  worse?: ContractVersion['worse'];
 };
 
 export type How = {
@@ -71,6 +73,7 @@ export const planContract = async (
     );
   const contract: Contract = { ...given, version: (old?.version ?? 0) + 1 };
   const items = await targetsOf(store, scope.tenant, { contracts: [contract], now });
+  const proposal = { contract, draft, effectiveFrom, reason, now };
   return {
     contract,
     effectiveFrom,
@@ -78,7 +81,8 @@ export const planContract = async (
     isFirst,
     diff: old ? diffContracts(old, contract) : [],
     items,
-    concession: await amendmentConcession(store, scope, { contract, draft, effectiveFrom, reason, now }),
+    concession: await amendmentConcession(store, scope, proposal),
+    worse: old && (await clausesToAcknowledge(store, scope, proposal, old)),
   };
 };
 
@@ -112,7 +116,7 @@ export const amendContract = (
           items,
         });
     const written = await store.runs.amend(scope, {
-      contracts: [{ contract, draft: checked.draft, effectiveFrom }],
+      contracts: [{ contract, draft: checked.draft, effectiveFrom, worse: plan.worse }],
       ...(run ? { run } : {}),
       reason: how.reason,
     });

@@ -4,7 +4,7 @@ import { rule } from '@perennial/domain/input/rule';
 import { reasonText as reason } from '@perennial/domain/reason/schema';
 import { z } from 'zod';
 
-const bare = (name: 'agree' | 'propose-again' | 'waive' | 'dispute') =>
+const bare = (name: 'agree' | 'propose-again' | 'waive' | 'dispute' | 'end-dispute') =>
   z.strictObject({ reason }).transform((body): CreditCommand => ({ name, reason: body.reason }));
 
 const settled = (name: 'apply' | 'reverse') =>
@@ -31,6 +31,7 @@ export const creditBodies = {
   'apply': settled('apply'),
   'waive': bare('waive'),
   'dispute': bare('dispute'),
+  'end-dispute': bare('end-dispute'),
   'propose-again': bare('propose-again'),
   'choose': z
     .strictObject({ reason, alternative: z.literal('upgrade-guarantee').default('upgrade-guarantee') })

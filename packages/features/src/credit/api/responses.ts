@@ -9,6 +9,7 @@ import { creditClauseSchema } from '../../contract/api/index.ts';
 export const creditSchema = model('Credit', {
   id: z.string(),
   state: z.enum(creditStates),
+  disputedByCustomer: z.boolean().optional().describe('In any state, until the customer ends the dispute'),
   level: z.enum(levels),
   customer: z.string(),
   contract: versionRefSchema,

@@ -1,7 +1,9 @@
 /** A credit as HTTP shows it: money in minor units, instants with the offset of the contract's time zone. */
+
 import { may } from '@perennial/domain/access/policy';
 import type { Procedure } from '@perennial/domain/access/rules';
 import { isoIn } from '@perennial/domain/calendar/iso';
+import { isDisputedByCustomer } from '@perennial/domain/credit/dispute';
 import type { CreditCommandName, Evidence } from '@perennial/domain/credit/rules';
 import { allowedFor } from '@perennial/domain/credit/transition';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -14,6 +16,7 @@ export const procedureOf: Record<CreditCommandName, Procedure> = {
   'dispute': 'credit.dispute',
   'propose-again': 'credit.write',
   'choose': 'credit.choose',
+  'end-dispute': 'credit.end-dispute',
   'reverse': 'credit.write',
 };
 
@@ -33,6 +36,7 @@ export const creditView = (record: CreditRecord, scope: Scope) => {
   return {
     id,
     state: credit.state,
+    ...(isDisputedByCustomer(credit) && { disputedByCustomer: true }),
     customer,
     contract: { id: contract, version },
     clause: credit.clause,

@@ -3,6 +3,7 @@
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import type { Article } from '@perennial/domain/article/rules';
 import type { ChangeRecord } from '@perennial/domain/change/rules';
+import { reportedState } from '@perennial/domain/credit/dispute';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { oneLine } from '@perennial/domain/text/rules';
@@ -199,15 +200,10 @@ export const inboxReads = ({ rows }: StoreContext) => ({
     );
   },
 
-  disputedCredits: (query: Query) =>
-    rows.credits
-      .find({ ...within(query), state: 'disputed' })
-      .project<Record<'_id' | 'contract' | 'customer' | 'ticket', string>>({
-        contract: 1,
-        customer: 1,
-        ticket: 1,
-      })
-      .toArray(),
+  async disputedCredits(query: Query) {
+    const found = await rows.credits.find({ ...within(query), 'credit.history.to': 'disputed' }).toArray();
+    return found.filter(({ credit }) => reportedState(credit) === 'disputed');
+  },
 });
 
 export type InboxReads = ReturnType<typeof inboxReads>;

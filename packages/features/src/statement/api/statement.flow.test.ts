@@ -37,6 +37,27 @@ test('a statement has the instalment, the capped credits and each payment once',
   expect(found.lines[2].link).toBe('/tickets/T-1002');
 });
 
+test('a credit stays disputed until the customer ends the dispute', async () => {
+  const { id } = (await credits())[1];
+  const shown = async () => [
+    (await statement(first)).lines[3].state,
+    (await t.store.quarterlyReports.read(t.scope, { contract: 'feb', period: first })).text.includes(
+      '"disputed"',
+    ),
+  ];
+  await t.post(`credits/${id}/dispute`, { reason: 'too little' }, 'owen');
+  expect(await t.post(`credits/${id}/agree`, { reason: 'it is right' })).toMatchObject({
+    state: 'agreed',
+    disputedByCustomer: true,
+  });
+  await t.post(`credits/${id}/apply`, { reason: 'offset', invoice: '4711' });
+  expect(await statusOf('lei', `credits/${id}/end-dispute`, { reason: 'enough' })).toBe(403);
+  expect(await shown()).toEqual(['disputed', true]);
+  await t.post(`credits/${id}/end-dispute`, { reason: 'explained' }, 'owen');
+  expect(await shown()).toEqual(['applied', false]);
+  expect(await statusOf('owen', `credits/${id}/end-dispute`, { reason: 'again' })).toBe(409);
+});
+
 test.each([
   { amount: 0 },
   { amount: 1.5 },

@@ -1,7 +1,9 @@
 /** Reads the records that move a customer's balance. */
+
 import { currencyOf } from '@perennial/domain/contract/currency';
 import { periodOn } from '@perennial/domain/contract/periods';
 import type { Contract } from '@perennial/domain/contract/rules';
+import { reportedState } from '@perennial/domain/credit/dispute';
 import { totalOf } from '@perennial/domain/ledger/rules';
 import { isCredited } from '@perennial/domain/quarterly-report/evidence';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -104,8 +106,12 @@ const ofContract = async (
   const details = new Map<string, Detail>();
   for (const { no, reference, reversedOn } of [...payments, ...items])
     details.set(no, { reference, reversedOn });
-  for (const { id: credited, credit } of credits)
-    details.set(`credit/${credited}`, { state: goesToNextFee(credit) ? 'nextFee' : credit.state });
+  for (const { id: credited, credit } of credits) {
+    const state = reportedState(credit);
+    details.set(`credit/${credited}`, {
+      state: state === 'applied' && goesToNextFee(credit) ? 'nextFee' : state,
+    });
+  }
   return {
     contract,
     today: dateAt(timeZone, now),

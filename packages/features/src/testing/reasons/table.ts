@@ -28,6 +28,7 @@ const creditIn: Record<(typeof creditCommands)[number], Parameters<ReasonsWorld[
   'waive': [[]],
   'dispute': [[]],
   'propose-again': [['dispute']],
+  'end-dispute': [[]],
   'choose': [[]],
   'reverse': [['agree'], { withdrawn: true }],
 };
@@ -41,7 +42,10 @@ const credits: [string, Row][] = creditCommands.map((name) => [
       const fields = settles.has(name) ? { nextFee: true } : {};
       const isSigned = name === 'waive' || name === 'choose';
       const stream: Change['stream'] = isSigned ? (_, approval) => `concession/${approval}` : `credit/${id}`;
-      return { path: `/v1/credits/${id}/${name}`, by: 'lead', fields, stream };
+      const by = name === 'end-dispute' ? 'acme' : 'lead';
+      if (by === 'acme')
+        await world.world.as(by, 'POST', `/v1/credits/${id}/dispute`, { body: { reason: 'too low' } });
+      return { path: `/v1/credits/${id}/${name}`, by, fields, stream };
     },
   },
 ]);

@@ -7,6 +7,7 @@ import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { canonicalize } from '@perennial/domain/signature/canonicalize';
 import { msg } from '@perennial/messages/message';
 import { everyItem } from '@perennial/store/every-item';
+import { papersOf } from '../../amendment/queries/papers.ts';
 import { changeView } from '../../change/api/index.ts';
 import { textOf } from '../../document/queries/content.ts';
 import { asOf } from '../../document/rules/steps.ts';
@@ -26,6 +27,7 @@ const asOwner = (scope: Scope): Scope => ({ ...scope, actor: { ...scope.actor, r
 
 const versions = async (of: ExportedYear): Promise<Item[]> => {
   const [{ store, scope }, { id }] = [of, of.contract];
+  const papers = await papersOf(store, scope, id);
   const items: Item[] = [];
   for (const { version } of await store.contracts.versions(scope, id)) {
     const contract = await store.contracts.get(scope, id, version);
@@ -36,6 +38,7 @@ const versions = async (of: ExportedYear): Promise<Item[]> => {
       text: canonicalize(contract),
       stream: `contract/${id}`,
       version,
+      attachments: papers.filter((one) => one.version === version),
     };
     items.push(withPage(of, item, (fmt) => contractPage(contract, fmt)));
   }

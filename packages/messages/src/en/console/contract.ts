@@ -9,6 +9,7 @@ export const contract = {
   'creditCommand.waive': 'Waive',
   'creditCommand.dispute': 'Dispute',
   'creditCommand.propose-again': 'Recalculate',
+  'creditCommand.end-dispute': 'End the dispute',
   'creditCommand.choose': 'Choose a service upgrade instead',
   'creditCommand.reverse': 'Reverse',
 

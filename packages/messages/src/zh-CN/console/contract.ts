@@ -12,6 +12,7 @@ export const contract = {
   'creditCommand.waive': '放弃',
   'creditCommand.dispute': '提出异议',
   'creditCommand.propose-again': '重新计算',
+  'creditCommand.end-dispute': '撤回异议',
   'creditCommand.choose': '改选服务升级',
   'creditCommand.reverse': '冲销',
 

@@ -1,4 +1,5 @@
 /** The pages of the records behind a year's totals. */
+import { reportedState } from '@perennial/domain/credit/dispute';
 import type { Credit } from '@perennial/domain/credit/rules';
 import type { Evidence } from '@perennial/domain/obligation/rules';
 import { yearMessages } from '@perennial/messages/contract-year';
@@ -49,7 +50,7 @@ export const creditsPage = (
   fmt: PageFormatter,
 ): Page => {
   const { t, y, time, nameOf } = fmt;
-  const rows = credits.map(({ currency, credit: { evidence, dueAt, state, amount, guarantee } }): Cell[] => [
+  const rows = credits.map(({ currency, credit, credit: { evidence, dueAt, amount, guarantee } }): Cell[] => [
     fmt.list(
       evidence.flatMap((one) =>
         one.kind === 'breach'
@@ -58,7 +59,7 @@ export const creditsPage = (
       ),
     ),
     time(dueAt),
-    t(`creditState.${state}`),
+    t(`creditState.${reportedState(credit)}`),
     { text: fmt.money(amount, currency), note: guarantee },
   ]);
   return {

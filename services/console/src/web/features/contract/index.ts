@@ -1,1 +1,2 @@
+export { Acknowledgements } from './acknowledgements.tsx';
 export { type Contract, contractQuery, contractsQuery } from './queries.ts';

@@ -14,8 +14,10 @@ import { Failed, Loading } from '../../parts/state.tsx';
 import { todayIn } from '../../parts/today.ts';
 import { Credits } from '../credit/index.ts';
 import { EntitlementTable, Recalculations } from '../entitlement/index.ts';
+import { Acknowledgements } from './acknowledgements.tsx';
 import { ObligationCalendar } from './calendar.tsx';
 import { ContractConcessions } from './concessions.tsx';
+import { Papers } from './papers.tsx';
 import { contractQuery } from './queries.ts';
 import { Stages } from './sla-targets.tsx';
 import { Versions } from './versions.tsx';
@@ -72,6 +74,7 @@ export const ContractPage = () => {
           .filter(Boolean)
           .join(' · ')}
       </Text>
+      {can('fee.read') ? <Acknowledgements id={id} /> : null}
       <Grid gap="xl">
         <Grid.Col span={{ base: 12, lg: 7 }}>
           <Stack>
@@ -105,6 +108,7 @@ export const ContractPage = () => {
               {t('contract.versions')}
             </Title>
             <Versions id={id} />
+            {can('fee.read') ? <Papers id={id} /> : null}
           </Stack>
         </Grid.Col>
       </Grid>

@@ -52,13 +52,15 @@ const CreditCard = ({ credit }: { credit: Credit }) => {
   const c = concessionMessages(useLocale());
   const { customer } = useMe();
   const needsSignature = open === 'waive' || (open === 'choose' && customer === undefined);
+  const states = new Set([credit.state]);
+  if (credit.disputedByCustomer) states.add('disputed');
   const close = (): void => setOpen(undefined);
   return (
     <Card withBorder padding="sm" component="article" aria-label={credit.id}>
       <Group justify="space-between">
         <Text fw={700}>{money(credit.amount, credit.currency)}</Text>
-        <Badge variant="light" color={credit.state === 'disputed' ? 'orange' : 'gray'} tt="none">
-          {t(`creditState.${credit.state}`)}
+        <Badge variant="light" color={states.has('disputed') ? 'orange' : 'gray'} tt="none">
+          {[...states].map((state) => t(`creditState.${state}`)).join(' · ')}
         </Badge>
       </Group>
       <Text size="sm">

@@ -19,7 +19,7 @@ import { Sections, Summary } from '../../parts/printed.tsx';
 import { reportPeriods } from '../../parts/report-periods.ts';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { todayIn } from '../../parts/today.ts';
-import { contractQuery } from '../contract/index.ts';
+import { Acknowledgements, contractQuery } from '../contract/index.ts';
 import { Items } from './items.tsx';
 import { Payments } from './payments.tsx';
 
@@ -115,6 +115,7 @@ const Statement = ({ loaded, query }: { loaded: Answers['reports']['statement'];
           {[title, status.note].filter(Boolean).join(' · ')}
         </Text>
       </Group>
+      <Acknowledgements id={id} />
       <Figures figures={figures.map(({ label, value }) => [label, value])} />
       <Summary summary={document.summary} />
       <Sections

@@ -1,0 +1,5 @@
+import { defineJobs } from '../background.ts';
+import { notifyOwner } from './actions/notify.ts';
+import { meta } from './meta.ts';
+
+export const jobs = defineJobs(meta, { steps: { 'amendment-notice': notifyOwner } });

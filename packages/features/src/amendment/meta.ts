@@ -1,0 +1,7 @@
+import { defineFeature } from '@perennial/feature-kit/define';
+
+export const meta = defineFeature({
+  permissions: { 'amendment.request': ['customer-owner', 'lead', 'administrator'] },
+  subjects: { amendment: '/contracts/' },
+  jobs: { 'amendment-notice': {} },
+});

@@ -1,0 +1,33 @@
+import { notFound } from '@perennial/domain/errors';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
+import { historyOf, inForceAt } from '@perennial/store/contract/history';
+import { amendmentFacts } from '../../concession/actions/amendment.ts';
+import type { Amendment } from '../../concession/actions/amendment-texts.ts';
+import type { Store } from '../../store.ts';
+
+export type Applied = Amendment & { actor: string };
+
+/** A stored version, compared with the contract as it was before. */
+export const appliedAmendment = async (
+  store: Store,
+  scope: Scope,
+  id: string,
+  version: number,
+): Promise<Applied> => {
+  const { contracts } = store;
+  const [versions, contract, draft, newest] = await Promise.all([
+    contracts.versions(scope, id),
+    contracts.get(scope, id, version),
+    contracts.draft(scope, id, version),
+    contracts.get(scope, id, version - 1),
+  ]);
+  const stored = versions.find((one) => one.version === version);
+  if (!stored || !contract || !draft || !newest) throw notFound(msg('contract.notFound', { contract: id }));
+  const { effectiveFrom, reason, createdAt: now, actor, worse: clauses = [] } = stored;
+  const earlier = versions.filter((one) => one.version < version);
+  const history = await historyOf({ get: contracts.get, versions: async () => earlier }, scope, id);
+  const before = { history, newest, replaced: inForceAt(history, effectiveFrom) ?? newest };
+  const facts = await amendmentFacts(store, scope, { contract, draft, effectiveFrom, reason, now }, before);
+  return { ...facts, clauses, actor, breaches: [], credits: 0 };
+};
