@@ -1,46 +1,14 @@
 /** From each earlier release to this build: stop, migrate, start. */
-import { execFile } from 'node:child_process';
-import { existsSync } from 'node:fs';
+
 import { join } from 'node:path';
-import { environment, inherited } from '@perennial/devstack/env';
 import { rootOf } from '@perennial/devstack/here';
 import { randomBase } from '@perennial/devstack/ports';
-import { type Ready, readReady } from '@perennial/devstack/ready';
+import type { Ready } from '@perennial/devstack/ready';
 import { connectTemporal } from '@perennial/temporal/connect';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { buildOf } from './builds.ts';
 import { runScenario } from './scenario.ts';
-
-const layoutOf = (checkout: string): string =>
-  existsSync(join(checkout, 'packages/devstack')) ? 'packages' : 'deploy';
-
-/** As `npm start` in that checkout. */
-const startIn = async (cwd: string, dir: string, portBase: number, settings: Record<string, string>) => {
-  const start = `${layoutOf(cwd)}/devstack/src/start.ts`;
-  const args = [start, '--dir', dir, '--port-base', `${portBase}`, '--no-stories'];
-  const child = execFile(process.execPath, args, {
-    cwd,
-    env: { ...inherited(environment, true), ...settings },
-  });
-  const ended = new Promise((resolve) => child.once('exit', resolve));
-  const stop = async (): Promise<void> => {
-    child.kill();
-    await ended;
-  };
-  onTestFinished(stop, 60_000);
-  let output = '';
-  await new Promise<void>((resolve, reject) => {
-    for (const stream of [child.stdout, child.stderr])
-      stream?.on('data', (chunk) => {
-        output += chunk;
-        if (output.includes('Perennial is up')) resolve();
-      });
-    void ended.then(() => reject(new Error(`failed to start in ${cwd}:\n${output}`)));
-  });
-  const ready = readReady(dir);
-  if (!ready) throw new Error(`${dir} has no ready.json`);
-  return { ready, stop };
-};
+import { layoutOf, startIn } from './start.ts';
 
 const retentionDays = async ({ temporal: address, namespace }: Ready): Promise<number> => {
   const { connection } = await connectTemporal({ address, namespace });
