@@ -1,7 +1,7 @@
 /** A year of tickets, written as their workflows write them. */
 
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import { levels } from '@perennial/domain/ticket/rules';
+import { requiredLevels } from '@perennial/domain/ticket/rules';
 import type { Store } from '@perennial/features/store';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { aPolicy, aTicket, someTerms } from '@perennial/testkit/flow/a-ticket';
@@ -19,7 +19,7 @@ const modules = ['inventory', 'production', 'quality'];
 
 /** Due in a month: what is measured on the board stands above them. */
 const patient = someTerms({ contract: 'bohai-service' });
-for (const level of levels) patient.levels[level] = { clocks: [aPolicy('resolution', 30 * day)] };
+for (const level of requiredLevels) patient.levels[level] = { clocks: [aPolicy('resolution', 30 * day)] };
 
 type Seed = { record: TicketRecord; event: ReturnType<typeof aTicket>['event']; archive: boolean };
 
@@ -44,7 +44,7 @@ const seedOf = (number: number, age: number, now: number, count: number, maxOpen
   const { record, event } = aTicket({
     tenant,
     number,
-    level: levels[age % levels.length] ?? 'P3',
+    level: requiredLevels[age % requiredLevels.length] ?? 'P3',
     openedAt,
     terms: isOpen ? patient : someTerms({ contract: isReported ? 'acme-service' : 'bohai-service' }),
   });

@@ -2,7 +2,7 @@ import { chinaYears } from '@perennial/domain/calendar/china/index';
 import { calendarOf } from '@perennial/domain/calendar/holiday-set/resolve';
 import { termsFor } from '@perennial/domain/contract/terms';
 import { firstClocks } from '@perennial/domain/sla/first-clocks';
-import { levels } from '@perennial/domain/ticket/rules';
+import { requiredLevels } from '@perennial/domain/ticket/rules';
 import { expect, test } from 'vitest';
 import { demoCalendar, demoContracts, demoDrafts, demoStart } from './contracts.ts';
 
@@ -31,7 +31,7 @@ test('a ticket of any level and module gets clocks with a due instant', () => {
   const { spec } = calendarOf(demoCalendar(), 1, chinaYears);
   for (const contract of [acme, bohai])
     for (const module of ['inventory', 'finance'])
-      for (const level of levels) {
+      for (const level of requiredLevels) {
         if (!contract) throw new Error('the demo has no contract');
         const terms = termsFor(contract, { module, tier: 'premium', at: opened });
         const clocks = firstClocks(terms, { level, openedAt: opened }, () => spec);

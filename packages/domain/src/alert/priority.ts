@@ -1,6 +1,6 @@
 /** Maps an alert's `severity` label to the priority of its ticket. */
 import type { AlertSeverity } from '../register/schema.ts';
-import { type Impact, type Level, levels, type Urgency } from '../ticket/rules.ts';
+import { type Impact, type Level, requiredLevels, type Urgency } from '../ticket/rules.ts';
 
 export type AlertPriority = {
   /** Alerts share a ticket only if this is the same. */
@@ -33,10 +33,10 @@ const normalize = (severity: string): string =>
 /** The vendor's rows come first. If two of them name the severity, the higher level wins. */
 export const priorityOf = (severity: string, mapping: readonly AlertSeverity[]): AlertPriority => {
   const wanted = normalize(severity);
-  const [level = levels.find((one) => normalize(one) === wanted)] = mapping
+  const [level = requiredLevels.find((one) => normalize(one) === wanted)] = mapping
     .filter(({ values }) => values.some((value) => normalize(value) === wanted))
     .map((row) => row.level)
     .sort();
-  if (level) return { ...{ P1: critical, P2: error, P3: warning }[level], key: level, level };
+  if (level) return { ...{ P1: critical, P2: error, P3: warning, P4: info }[level], key: level, level };
   return usual.find(([, names]) => names.split(' ').includes(wanted))?.[0] ?? unknownPriority;
 };

@@ -1,7 +1,15 @@
 /** Finds the clauses of an amendment that may be worse for the customer. A change that cannot be ranked counts as worse. */
 
 import { msOf } from '../contract/duration/parse.ts';
-import type { ClockPolicyOf, ContractDraft, HoursRef, LevelTermsOf } from '../contract/rules.ts';
+import { monthsPer } from '../contract/periods.ts';
+import {
+  type ClockPolicyOf,
+  type ContractDraft,
+  type HoursRef,
+  type LevelTermsOf,
+  termsOfLevel,
+} from '../contract/rules.ts';
+import { baseAmount, capFor } from '../credit/amount.ts';
 import type { CreditAmount, CreditClause } from '../credit/rules.ts';
 import { type ServiceClause, serviceKeys } from '../entitlement/rules.ts';
 import { canonicalize } from '../signature/canonicalize.ts';
@@ -35,7 +43,9 @@ const keepsLevel: Keeps<LevelTermsOf<HoursRef>> = (old, next) =>
   old.clocks.every((clock) => clock.kind !== 'sla' || next.clocks.some((one) => keepsClock(clock, one)));
 
 const keepsLevels: Keeps<ContractDraft['levels']> = (old, next) =>
-  levels.every((level) => keepsLevel(old[level], next[level]));
+  levels.every((level) =>
+    keepsLevel(termsOfLevel({ levels: old }, level), termsOfLevel({ levels: next }, level)),
+  );
 
 /** The targets of each phase, by the days, modules and tiers that it covers. */
 const phasesOf = ({ phases = [], levels: base }: ContractDraft): Map<string, ContractDraft['levels']> =>
@@ -61,8 +71,18 @@ const keepsSla: Keeps<ContractDraft> = (old, next) => {
 
 const keepsAmount: Keeps<CreditAmount> = (old, next) =>
   'fixed' in old
-    ? 'fixed' in next && next.fixed >= old.fixed
+    ? old.fixed === 0 || ('fixed' in next && next.fixed >= old.fixed)
     : 'milliPct' in next && next.period === old.period && next.milliPct >= old.milliPct;
+
+/** The amounts change only at the limits of bands, so a breach just beyond each limit stands for all others. */
+const keepsBands: Keeps<CreditClause> = (old, next) => {
+  const bands = [...(old.bands ?? []), ...(next.bands ?? [])];
+  const overruns = [0, ...bands.flatMap((band) => ('overMs' in band ? band.overMs + 1 : []))];
+  const percents = [100, ...bands.flatMap((band) => ('below' in band ? band.below - 0.0005 : []))];
+  return overruns
+    .flatMap((overrunMs) => percents.map((availabilityPct) => ({ overrunMs, availabilityPct })))
+    .every((breach) => keepsAmount(baseAmount(old, breach), baseAmount(next, breach)));
+};
 
 const keepsCredit: Keeps<CreditClause> = (old, next) =>
   old.id === next.id &&
@@ -71,11 +91,11 @@ const keepsCredit: Keeps<CreditClause> = (old, next) =>
   (['levels', 'modules'] as const).every((key) =>
     ifGranted<string[]>(next.on[key], old.on[key], (wide, narrow) => includesAll(narrow, wide)),
   ) &&
-  keepsAmount(old.amount, next.amount) &&
+  keepsBands(old, next) &&
   ifGranted(
     old.perOverrun,
     next.perOverrun,
-    (a, b) => b.everyMs <= a.everyMs && keepsAmount(a.amount, b.amount),
+    (a, b) => b.everyMs <= a.everyMs && ifGranted(a.time, b.time, same) && keepsAmount(a.amount, b.amount),
   ) &&
   ifGranted(old.alternative, next.alternative, same);
 
@@ -109,16 +129,31 @@ const scheduleOf = ({ obligations }: ContractDraft): object =>
     ),
   );
 
+/** Instalments are due in advance, so a longer one is paid sooner. */
+const keepsPayment: Keeps<ContractDraft> = (old, next) =>
+  monthsPer[next.instalments ?? 'year'] <= monthsPer[old.instalments ?? 'year'] &&
+  same(old.paymentSchedule, next.paymentSchedule) &&
+  (next.tax?.milliPct ?? 0) <= (old.tax?.milliPct ?? 0) &&
+  (next.paymentDays ?? 0) >= (old.paymentDays ?? 0);
+
+/** Reminders are the vendor's own affair. */
+const textsOf = ({ otherClauses = [] }: ContractDraft): string[] =>
+  otherClauses.map(({ title, text }) => canonicalize({ title, text })).sort();
+
 const clauses = {
+  sites: (old, next) => ifGranted(next.sites, old.sites, (wide, narrow) => includesAll(narrow, wide)),
   sla: keepsSla,
-  credits: (old, next) =>
-    ifGranted(
+  credits: (old, next) => {
+    // One fee for both, so that a lower fee alone does not count as a lower cap.
+    const fee = (next.annualFee ?? old.annualFee)?.amount;
+    return ifGranted(
       old.credits,
       next.credits,
       (a, b) =>
         a.clauses.every((clause) => b.clauses.some((one) => keepsCredit(clause, one))) &&
-        (['month', 'year'] as const).every((per) => (b.caps[per] ?? Infinity) >= (a.caps[per] ?? Infinity)),
-    ),
+        (['month', 'year'] as const).every((per) => capFor(b.caps, per, fee) >= capFor(a.caps, per, fee)),
+    );
+  },
   availability: (old, next) =>
     ifGranted(
       old.availability,
@@ -130,6 +165,7 @@ const clauses = {
     same(old.feeAdjustment, next.feeAdjustment) &&
     (!next.annualFee ||
       (next.annualFee.currency === old.annualFee?.currency && next.annualFee.amount <= old.annualFee.amount)),
+  payment: keepsPayment,
   services: (old, next) =>
     serviceKeys.every((key) =>
       keepsService(old.services?.[key] ?? unlimited, next.services?.[key] ?? unlimited),
@@ -142,6 +178,7 @@ const clauses = {
       next.recovery,
       (a, b) => msOf(b.rpo) <= msOf(a.rpo) && msOf(b.rto) <= msOf(a.rto),
     ),
+  other: (old, next) => same(textsOf(old), textsOf(next)),
 } satisfies Record<string, Keeps<ContractDraft>>;
 
 export type Clause = keyof typeof clauses;

@@ -9,7 +9,7 @@ import { counterpartFaults } from './counterpart/check.ts';
 import { creditFaults } from './credit/check.ts';
 import { feeAdjustmentFaults } from './fee-adjustment/check.ts';
 import { contractFile } from './file/schema.ts';
-import { clockNamesIn, levelFaults } from './level/check.ts';
+import { clockNamesIn, fourthLevelFaults, levelFaults } from './level/check.ts';
 import { contractOf } from './normalize.ts';
 import { paymentScheduleFaults } from './payment/check.ts';
 import { phaseFaults } from './phase/check.ts';
@@ -34,10 +34,12 @@ const faultsAcross = (value: unknown): FieldFault[] => {
     ...pairFaults(top.given, '', 'autoCloseAfter', '120h', 'exactly one'),
     ...pairFaults(top.given, '', 'reopenWithin', '336h', 'exactly one'),
     ...levelFaults(levels, '/levels'),
+    ...fourthLevelFaults(value),
     ...phaseFaults(phases, { from, to }),
     ...serviceFaults(memberOf(value, 'services')),
     ...creditFaults(memberOf(value, 'credits'), {
       hasFee: top.given.has('annualFee'),
+      target: top.fields.availability?.target,
       clocks: [...new Set([...clocks, ...(top.given.has('availability') ? [availabilityClock] : [])])],
     }),
     ...feeAdjustmentFaults(memberOf(value, 'feeAdjustment'), top.given.has('annualFee')),

@@ -7,7 +7,7 @@ import type { ContractFile } from './file/schema.ts';
 import { levelOf } from './level/normalize.ts';
 import { milliPctOf, paymentScheduleOf } from './payment/normalize.ts';
 import { phaseOf } from './phase/normalize.ts';
-import type { ContractDraft } from './rules.ts';
+import { type ContractDraft, mapLevels } from './rules.ts';
 import { servicesOf } from './service/normalize.ts';
 
 /** The stored form of a file that has passed all checks; what was not written stays absent. */
@@ -37,7 +37,7 @@ export const contractOf = (file: ContractFile): ContractDraft => {
     ...(sites ? { sites: [...new Set(sites)].sort() } : {}),
     ...(paymentSchedule ? { paymentSchedule: paymentScheduleOf(paymentSchedule) } : {}),
     ...(tax ? { tax: { milliPct: milliPctOf(tax) } } : {}),
-    levels: { P1: levelOf(levels.P1), P2: levelOf(levels.P2), P3: levelOf(levels.P3) },
+    levels: mapLevels(levels, levelOf),
     ...(phases ? { phases: phases.map(phaseOf) } : {}),
     autoCloseAfterMs: closeMs,
     reopenWithinMs: reopenMs,

@@ -14,7 +14,7 @@ export const peopleHours = (
   if (contract?.changeNotice?.hours) return contract.changeNotice.hours;
   const all = levels
     .toReversed()
-    .flatMap((level) => contract?.levels[level].clocks ?? [])
+    .flatMap((level) => contract?.levels[level]?.clocks ?? [])
     .map(({ hours }) => hours)
     .filter(({ kind }) => kind !== '24x7');
   return all.find(({ kind }) => kind === 'calendar') ?? all[0] ?? usual;

@@ -5,7 +5,14 @@ import type { ServiceClause } from '../entitlement/rules.ts';
 import type { FieldFault } from '../errors.ts';
 import type { Hours } from '../sla/policy/rules.ts';
 import { type Level, levels as levelNames } from '../ticket/rules.ts';
-import type { ContractDraft, ContractOf, HoursRef, LevelTermsOf, PhaseOf } from './rules.ts';
+import {
+  type ContractDraft,
+  type ContractOf,
+  type HoursRef,
+  type LevelTermsOf,
+  mapLevels,
+  type PhaseOf,
+} from './rules.ts';
 
 /** The version of a calendar to pin: of the one named, or the newest; undefined where there is none. */
 export type VersionOf = (calendar: string, named?: number) => number | undefined;
@@ -59,10 +66,9 @@ const pinning = (versionOf: VersionOf) => {
 export const pinCalendars = (draft: ContractDraft, versionOf: VersionOf): Pinned => {
   const { errors, level, phase, service, changeNotice } = pinning(versionOf);
   const { levels, phases, services, changeNotice: notice, ...rest } = draft;
-  const of = (name: Level) => level(levels[name], `/levels/${name}`);
   const contract: ContractOf<Hours> = {
     ...rest,
-    levels: { P1: of('P1'), P2: of('P2'), P3: of('P3') },
+    levels: mapLevels(levels, (terms, name) => level(terms, `/levels/${name}`)),
     ...(phases ? { phases: phases.map((one, i) => phase(one, `/phases/${i}`)) } : {}),
     ...(services ? { services: eachService((key) => service(services[key], `/services/${key}`)) } : {}),
     ...(notice ? { changeNotice: changeNotice(notice) } : {}),

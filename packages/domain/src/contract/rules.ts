@@ -30,6 +30,25 @@ export type LevelTermsOf<H> = {
 
 export type LevelTerms = { clocks: ClockPolicy[]; updateEveryMs?: number };
 
+export type ByLevel<T> = { P1: T; P2: T; P3: T; P4?: T };
+
+export const mapLevels = <A, B>(
+  { P1, P2, P3, P4 }: ByLevel<A>,
+  map: (terms: A, level: Level) => B,
+): ByLevel<B> => ({
+  P1: map(P1, 'P1'),
+  P2: map(P2, 'P2'),
+  P3: map(P3, 'P3'),
+  ...(P4 !== undefined && { P4: map(P4, 'P4') }),
+});
+
+/** A P4 ticket has the targets of P3 once an amendment has removed its level. */
+export const termsOfLevel = <T>({ levels }: { levels: ByLevel<T> }, level: Level): T =>
+  levels[level] ?? levels.P3;
+
+export const offeredLevel = ({ levels }: { levels: ByLevel<unknown> }, level: Level): Level =>
+  levels[level] ? level : 'P3';
+
 export type Tier = 'standard' | 'premium';
 
 /** A stage of a staged SLA 分阶段. Levels it does not name keep the contract's base promises. */
@@ -94,7 +113,7 @@ export type ContractOf<H> = {
   /** Impact x urgency -> level. */
   matrix: Record<Impact, Record<Urgency, Level>>;
   /** What holds wherever no phase does. */
-  levels: Record<Level, LevelTermsOf<H>>;
+  levels: ByLevel<LevelTermsOf<H>>;
   phases?: PhaseOf<H>[];
   /**
    * Where a fix waits to be approved before it is applied: by signatures under the named policy, or without one by the
@@ -136,7 +155,7 @@ export type ContractTerms = Pick<
   contract: string;
   /** Name of the phase whose promises these are; absent where the base promises hold. */
   phase?: string;
-  levels: Record<Level, LevelTerms>;
+  levels: ByLevel<LevelTerms>;
 };
 
 export type { Audience, NoticeChannel };

@@ -1,7 +1,15 @@
-import type { EscalationStep, Hours } from '../sla/policy/rules.ts';
-import type { Level } from '../ticket/rules.ts';
+import { type EscalationStep, type Hours, isSameDay, sameDay } from '../sla/policy/rules.ts';
 import { dateAt } from '../time/dates.ts';
-import type { Contract, ContractTerms, Counterpart, LevelTerms, PhaseOf, Tier } from './rules.ts';
+import {
+  type ByLevel,
+  type Contract,
+  type ContractTerms,
+  type Counterpart,
+  type LevelTerms,
+  mapLevels,
+  type PhaseOf,
+  type Tier,
+} from './rules.ts';
 
 type Phase = PhaseOf<Hours>;
 
@@ -13,7 +21,17 @@ const covers = ({ from, to, modules, tiers }: Phase, { module, tier }: Place, da
   (modules === 'all' || modules.includes(module)) &&
   (tiers === undefined || tiers.includes(tier));
 
-const assemble = (contract: Contract, levels: Record<Level, LevelTerms>, phase?: Phase): ContractTerms => {
+/** A 24x7 clock has no calendar to say when its day ends. */
+const inZone = (terms: LevelTerms, timeZone: string): LevelTerms => ({
+  ...terms,
+  clocks: terms.clocks.map((clock) =>
+    clock.hours.kind === '24x7' && isSameDay(clock.target)
+      ? { ...clock, target: { ...sameDay, timeZone } }
+      : clock,
+  ),
+});
+
+const assemble = (contract: Contract, levels: ByLevel<LevelTerms>, phase?: Phase): ContractTerms => {
   const { id, version, timeZone, matrix, approval, autoCloseAfterMs, reopenWithinMs, notices } = contract;
   return {
     contract: id,
@@ -21,7 +39,7 @@ const assemble = (contract: Contract, levels: Record<Level, LevelTerms>, phase?:
     timeZone,
     ...(phase ? { phase: phase.name } : {}),
     matrix,
-    levels,
+    levels: mapLevels(levels, (terms) => inZone(terms, timeZone)),
     approval,
     autoCloseAfterMs,
     reopenWithinMs,
@@ -43,7 +61,7 @@ export const counterpartOf = ({ counterparts = [] }: Contract, module: string): 
   counterparts.find((c) => c.module === module) ?? counterparts.find((c) => c.module === '*');
 
 /** A promise to the customer that names no steps of its own is escalated along the module's path, counted from its breach. */
-const alongPath = (levels: Record<Level, LevelTerms>, counterpart: Counterpart | undefined) => {
+const alongPath = (levels: ByLevel<LevelTerms>, counterpart: Counterpart | undefined) => {
   const path: EscalationStep[] = (counterpart?.escalation ?? []).map(({ to, afterMs }) => ({
     at: { afterMs, time: 'wall' },
     to: [to],
@@ -55,7 +73,7 @@ const alongPath = (levels: Record<Level, LevelTerms>, counterpart: Counterpart |
       clock.kind === 'sla' && clock.steps.length === 0 ? { ...clock, steps: path } : clock,
     ),
   });
-  return { P1: of(levels.P1), P2: of(levels.P2), P3: of(levels.P3) };
+  return mapLevels(levels, of);
 };
 
 /** What a ticket of this module and tier, opened at this instant, is promised. */

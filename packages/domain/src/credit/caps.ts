@@ -1,6 +1,8 @@
 import { memo } from '../calendar/memo.ts';
 import { amountIn, type PeriodTerms, periodOn } from '../contract/periods.ts';
+import type { Contract } from '../contract/rules.ts';
 import { dateAt } from '../time/dates.ts';
+import { capFor } from './amount.ts';
 import type { Credit, CreditState, CreditTerms, Evidence } from './rules.ts';
 
 /** What was taken back is no credit of its month; everything else that was once decided keeps its share of the caps. */
@@ -16,13 +18,16 @@ export type Caps = {
 };
 
 /** The room under the caps, by the contract's own periods; it fills up in the order of the calls. */
-export const openCaps = ({ caps }: Pick<CreditTerms, 'caps'>, terms: PeriodTerms): Caps => {
+export const openCaps = (
+  { caps }: Pick<CreditTerms, 'caps'>,
+  terms: PeriodTerms & Pick<Contract, 'annualFee'>,
+): Caps => {
   const used = new Map<string, number>();
   const usedIn = (period: string): number => used.get(period) ?? 0;
   const capsOn = memo(400, (date) =>
     (['month', 'year'] as const).flatMap((per) => {
-      const cap = caps[per];
-      if (cap === undefined) return [];
+      const cap = capFor(caps, per, terms.annualFee?.amount);
+      if (cap === Infinity) return [];
       const period = periodOn(terms, per, date);
       return { per, period: period.name, cap: amountIn(terms, cap, period) };
     }),

@@ -1,7 +1,7 @@
 import { currencyOf } from '../contract/currency.ts';
 import type { PeriodTerms } from '../contract/periods.ts';
 import type { Contract } from '../contract/rules.ts';
-import { amountFor } from './amount.ts';
+import { amountFor, baseAmount, isZero } from './amount.ts';
 import { openCaps } from './caps.ts';
 import { historyOf, revoke } from './revoke.ts';
 import type { BreachFact, Credit, CreditClause, Evidence } from './rules.ts';
@@ -13,6 +13,10 @@ const answers = ({ on }: CreditClause, breach: BreachFact): boolean =>
   (on.clocks?.includes(breach.clock) ?? breach.site === undefined) &&
   (on.levels?.includes(breach.level) ?? true) &&
   (on.modules?.includes(breach.module) ?? true);
+
+/** A breach that reaches none of a clause's bands earns nothing under it. */
+const grants = (clause: CreditClause, breach: BreachFact): boolean =>
+  clause.perOverrun !== undefined || !isZero(baseAmount(clause, breach));
 
 type Claim = { id: string; clause: CreditClause; breach: BreachFact };
 
@@ -29,7 +33,7 @@ const claimsOf = (clauses: readonly CreditClause[], breaches: readonly BreachFac
     .filter((breach) => breach.withdrawnAt === undefined)
     .flatMap((breach) =>
       clauses
-        .filter((clause) => answers(clause, breach))
+        .filter((clause) => answers(clause, breach) && grants(clause, breach))
         .map((clause) => ({ id: `${breach.id}/${clause.id}`, clause, breach })),
     )
     .sort((a, b) =>
@@ -46,9 +50,10 @@ const isOpen = (credit: Credit | undefined): boolean =>
 const evidenceOf = ({ breach, clause }: Claim, basis: CreditBasis): Evidence[] => {
   const fee = basis.annualFee;
   const usesFee =
-    'milliPct' in clause.amount || (clause.perOverrun && 'milliPct' in clause.perOverrun.amount);
+    'milliPct' in baseAmount(clause, breach) || (clause.perOverrun && 'milliPct' in clause.perOverrun.amount);
+  const { lateMs: _, ...inOpenTime } = breach;
   return [
-    { kind: 'breach', ...breach },
+    { kind: 'breach', ...(clause.perOverrun?.time === 'wall' ? breach : inOpenTime) },
     { kind: 'clause', contract: basis.id, version: basis.version, clause },
     ...(fee && usesFee
       ? [{ kind: 'fee', annual: fee.amount, currency: currencyOf(basis) } satisfies Evidence]
@@ -85,7 +90,7 @@ export const creditsFor = (
     .filter(({ id }) => isOpen(known.get(id)))
     .map((claim): Credit => {
       const { id, clause, breach } = claim;
-      const uncapped = amountFor(clause, breach.overrunMs, basis.annualFee?.amount);
+      const uncapped = amountFor(clause, breach, basis.annualFee?.amount);
       const minimum = known.get(id)?.minimum;
       const { evidence, ...cut } = caps.take(breach.dueAt, uncapped, minimum);
       return {

@@ -12,18 +12,27 @@ export type CreditAmount = { fixed: number } | { milliPct: number; period: Per }
 /** The better level a customer may take in place of the money 升级保障, in the contract's words. */
 export type UpgradeGuarantee = { kind: 'upgrade-guarantee'; note: string };
 
+/** Applies when availability is `below` a percentage, or a target is overrun by more than `overMs`. */
+export type CreditBand = ({ below: number } | { overMs: number }) & { amount: CreditAmount };
+
 export type CreditClause = {
   id: string;
   /** Which breaches it answers; what is absent does not narrow. */
   on: { clocks?: string[]; levels?: Level[]; modules?: string[] };
+  /** Zero if the clause has only bands or `perOverrun`. */
   amount: CreditAmount;
-  /** On top, for each started `everyMs` of overrun. */
-  perOverrun?: { everyMs: number; amount: CreditAmount };
+  /** Mildest first. The last one that applies replaces `amount`. */
+  bands?: CreditBand[];
+  /** On top, for each started `everyMs` of overrun: in the clock's hours, or in elapsed (`wall`) time. */
+  perOverrun?: { everyMs: number; time?: 'wall'; amount: CreditAmount };
   alternative?: UpgradeGuarantee;
 };
 
 /** Caps are by the contract's period in which the breach was due, over all clauses together. */
-export type CreditTerms = { clauses: CreditClause[]; caps: { month?: number; year?: number } };
+export type CreditTerms = { clauses: CreditClause[]; caps: CreditCaps };
+
+/** A percentage is of that period's fee. Of a sum and a percentage, the lower applies. */
+export type CreditCaps = { month?: number; year?: number; monthPercent?: number; yearPercent?: number };
 
 /** A breach of a promise to the customer (clock kind `sla`); its id is unique and stays when its figures change. */
 export type BreachFact = {
@@ -38,6 +47,10 @@ export type BreachFact = {
   module: string;
   dueAt: number;
   overrunMs: number;
+  /** The elapsed time from `dueAt` to the clock's stop, where that is more than `overrunMs`. */
+  lateMs?: number;
+  /** The measured availability, rounded down to three decimals, under a contract that has bands. */
+  availabilityPct?: number;
   /** When it was noted. */
   at: number;
   /** Set when a later finding took it back. */

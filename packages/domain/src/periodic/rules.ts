@@ -31,6 +31,7 @@ export const platformTasks = {
   queueDigests: 'digests',
   remindOfAssessments: 'reminders',
   remindOfOverdueRecords: 'reminders',
+  remindOfClauses: 'reminders',
   remindOfTriage: 'reminders',
   remindOfArticles: 'reminders',
   warnOfRotaGaps: 'reminders',

@@ -47,6 +47,7 @@ export const quarterlyReport = (facts: QuarterFacts): QuarterlyReport => {
     ...(actions ? { actions: followed(actions, localDate(contract.timeZone, until - 1)) } : {}),
     oversight: sample({ contract: contract.id, period, until }, facts.tickets, facts.reviews),
     ...(facts.concessions && { concessions: facts.concessions }),
+    ...(facts.untracked && { untracked: facts.untracked }),
     ...(facts.smallTeamApprovals !== undefined && { smallTeamApprovals: facts.smallTeamApprovals }),
     ...(facts.prevention && { prevention: facts.prevention }),
     ...(formula && annualFee ? { feeAdjustment: adjustFee(annualFee, formula, figures) } : {}),

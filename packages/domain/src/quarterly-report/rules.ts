@@ -131,6 +131,8 @@ export type QuarterFacts = {
   prevention?: Prevention | undefined;
   /** The signed changes to the past that concern the period. Absent if there are none. */
   concessions?: ConcessionFact[];
+  /** The clauses that the contract keeps as text. */
+  untracked?: { title: string; text: string }[];
   /** How many of the customer's approvals were requested under the small-team preset. Absent if none. */
   smallTeamApprovals?: number;
 };
@@ -206,6 +208,8 @@ export type QuarterlyReport = Pick<QuarterFacts, 'corrects' | 'smallTeamApproval
   /** Absent where no preventive work was recorded. */
   prevention?: Prevention;
   concessions?: ConcessionFact[];
+  /** The clauses that the contract keeps as text. */
+  untracked?: { title: string; text: string }[];
   /** Absent where the contract has no formula. */
   feeAdjustment?: FeeAdjustment;
 };

@@ -8,7 +8,8 @@ export const isQuiet = (
   level: Level,
   at: number,
 ): boolean => {
-  if (!quietHours?.levels.includes(level)) return false;
+  // Whoever is not woken for a P3 is not woken for a P4 either.
+  if (!quietHours?.levels.some((one) => one === level || (one === 'P3' && level === 'P4'))) return false;
   const { from, to } = quietHours;
   const local = Temporal.Instant.fromEpochMilliseconds(at)
     .toZonedDateTimeISO(timeZone)

@@ -1,5 +1,5 @@
 import type { CalendarLookup } from '../calendar/hours.ts';
-import type { ContractTerms } from '../contract/rules.ts';
+import { type ContractTerms, termsOfLevel } from '../contract/rules.ts';
 import type { Level } from '../ticket/rules.ts';
 import { beginClock, planned, planRequestOf } from './clock/rules.ts';
 import { planClock } from './plan.ts';
@@ -14,8 +14,8 @@ export const firstClocks = (
   { level, openedAt, group }: Opening,
   calendars?: CalendarLookup,
 ): Clock[] =>
-  terms.levels[level].clocks
-    .filter((policy) => startsWith(policy, group))
+  termsOfLevel(terms, level)
+    .clocks.filter((policy) => startsWith(policy, group))
     .map((policy) => {
       const clock = beginClock(policy, level, openedAt, policyRefOf(terms));
       return planned(clock, planClock(planRequestOf(clock, openedAt), calendars), openedAt);

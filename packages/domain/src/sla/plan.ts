@@ -1,6 +1,8 @@
 /** Evaluates one clock: when it is due, what it has counted, and when its warnings and steps fall. */
+
 import { type BusinessHours, businessHours, type CalendarLookup } from '../calendar/hours.ts';
-import type { StepAt } from './policy/rules.ts';
+import { addDays, dateAt, instantOn } from '../time/dates.ts';
+import type { DayTarget, StepAt } from './policy/rules.ts';
 import type { PlanRequest, PlanResult } from './rules.ts';
 import { runningSpans, type Span } from './spans.ts';
 
@@ -25,7 +27,8 @@ type DueTarget = { dueAt: number | null; targetMs: number };
  */
 const lastInstant = (hours: BusinessHours, startedAt: number, days: number, endOfDay: boolean): number => {
   const closing = (): number => hours.addDays(startedAt, days, { endOfDay: true });
-  if (endOfDay) return closing();
+  // A same-day target that starts at closing time would have no time at all.
+  if (endOfDay) return days === 0 ? hours.addDays(startedAt + 1, 0, { endOfDay }) : closing();
   const sameTime = hours.addDays(startedAt, days);
   const startsOnClosedDay = hours.addDays(startedAt, days, { inFull: true }) !== sameTime;
   return startsOnClosedDay || (days > 0 && hours.between(startedAt, sameTime) === 0) ? closing() : sameTime;
@@ -36,9 +39,11 @@ const inWorkingDays = (
   hours: BusinessHours,
   startedAt: number,
   spans: Span[],
-  { workingDays, endOfDay }: { workingDays: number; endOfDay: boolean },
+  { workingDays, endOfDay, timeZone }: DayTarget,
 ): DueTarget => {
-  const planned = lastInstant(hours, startedAt, workingDays, endOfDay);
+  const planned = timeZone
+    ? instantOn(timeZone, addDays(dateAt(timeZone, startedAt), 1))
+    : lastInstant(hours, startedAt, workingDays, endOfDay);
   const targetMs = hours.between(startedAt, planned);
   const last = spans.at(-1);
   const pausedSince = last === undefined ? startedAt : last.to;

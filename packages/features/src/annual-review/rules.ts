@@ -158,6 +158,7 @@ export type AnnualReport = {
   problems: RootCause[];
   value: CostBenefit;
   concessions?: QuarterFacts['concessions'];
+  untracked?: QuarterFacts['untracked'];
   counterparts: { module: string; vendor: string; customer: string }[];
   /** The improvement actions that were open at some time in the year. */
   actions: ActionFact[];

@@ -21,9 +21,12 @@ const customizations: EvidenceSource = async ({ store, scope }) =>
     }),
   );
 
-const figures = async ({ store, scope, from, to }: FiguresQuery): Promise<Prevention> => {
+const figures = async ({ store, scope, contract, from, to }: FiguresQuery): Promise<Prevention> => {
   const { items } = await store.customizations.list(scope, { state: 'accepted' });
-  const accepted = items.filter(({ acceptedAt = Infinity }) => from <= acceptedAt && acceptedAt < to);
+  const cover = await store.contracts.siteCover(scope, contract);
+  const accepted = items.filter(
+    ({ site, acceptedAt = Infinity }) => from <= acceptedAt && acceptedAt < to && cover.has(site, acceptedAt),
+  );
   return {
     customizations: accepted.length,
     customizationMs: accepted.reduce((ms, { delivery }) => ms + (delivery?.hours ?? 0) * 3_600_000, 0),

@@ -73,8 +73,9 @@ const migrations: EvidenceSource = async ({ store, scope }) =>
   }));
 
 const changes: EvidenceSource = async ({ store, scope }) =>
-  (await store.yearReads.closedChanges(scope)).map(({ no, title, endedAt, updatedAt, approval }) => ({
+  (await store.yearReads.closedChanges(scope)).map(({ no, title, endedAt, updatedAt, approval, sites }) => ({
     id: `change/${no}`,
+    sites,
     service: 'change',
     basis: approval ? 'signed' : 'recorded',
     at: endedAt ?? updatedAt,

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { prevailing } from '@perennial/domain/contract/sites';
 import { invalidField, notFound } from '@perennial/domain/errors';
 import { requireReason } from '@perennial/domain/reason/wanted';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -88,8 +89,8 @@ export const routes: Routes = (app, deps) => {
       const { scope } = c.var;
       const body = await readBody();
       const { id, customer } = await contractOf(scope, body.contract);
-      const contract = await store.contracts.inForce(scope, customer, now());
-      if (contract?.id !== id)
+      const contract = prevailing(await store.contracts.allInForce(scope, customer, now()), id);
+      if (!contract)
         throw invalidField('/contract', 'noContract', msg('healthCheck.notInForce', { contract: id }));
       const metering = await meteringOf(deps, scope, {
         ticket: body.ticket,

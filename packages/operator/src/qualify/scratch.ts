@@ -7,7 +7,7 @@ import { dayMs } from '@perennial/domain/calendar/dates';
 import { contractRow } from '@perennial/domain/contract/schema';
 import { customerRow, groupRow, moduleRow, personRow, siteRow } from '@perennial/domain/register/schema';
 import { isCustomerRole, type Role } from '@perennial/domain/scope/rules';
-import { impacts, levels, urgencies } from '@perennial/domain/ticket/rules';
+import { impacts, requiredLevels, urgencies } from '@perennial/domain/ticket/rules';
 import { scratchPrefix } from '@perennial/domain/vendor/scratch';
 import { operatorScope } from '../vendor/with-store.ts';
 import { type Context, clientOf } from './context.ts';
@@ -65,7 +65,7 @@ export const createScratchVendor = async ({ store, tenant }: Context): Promise<v
     from: dateIn(-1),
     to: dateIn(2),
     matrix: each(impacts, each(urgencies, 'P3')),
-    levels: each(levels, { clocks }),
+    levels: each(requiredLevels, { clocks }),
     autoCloseAfterMs: dayMs,
     // A ticket's workflow runs until it can no longer be reopened.
     reopenWithinMs: 1_000,

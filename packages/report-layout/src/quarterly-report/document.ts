@@ -18,6 +18,7 @@ import { dictionarySection, measuresSection, textOf } from './measures.ts';
 import { attainmentSection, breachesSection } from './promises.ts';
 import { creditsSection, useSection, worthSection } from './services.ts';
 import { attainmentChart, quarterlySummary } from './summary.ts';
+import { untrackedSections } from './untracked.ts';
 
 const signOff = ({ smallTeamApprovals: count }: QuarterlyReport, fmt: Formatter): Section => ({
   title: fmt.t('signOff'),
@@ -55,6 +56,7 @@ const sections: readonly SectionOf[] = [
   preventionSection,
   creditsSection,
   concessionSections,
+  untrackedSections,
   useSection,
   worthSection,
   feeSection,

@@ -1,4 +1,5 @@
 /** Tells every customer of a change that is to come, by the terms of the contract each of them has. */
+
 import type { CalendarLookup } from '@perennial/domain/calendar/hours';
 import { acknowledgeBy, earliestStart, noticeTermsOf } from '@perennial/domain/change-notice/periods';
 import type {
@@ -7,20 +8,28 @@ import type {
   NoticeKind,
   NoticeTerms,
 } from '@perennial/domain/change-notice/rules';
+import { contractsAtSites } from '@perennial/domain/contract/sites';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { PlatformStore } from '../ports.ts';
 
 type Contracts = Pick<PlatformStore, 'contracts' | 'calendars'>;
 
-/** The terms in force for a customer, and the calendar by which periods are reckoned. */
+/** Of the contracts of a customer's sites, the terms that give the longest notice, and the calendar that they count by. */
 export const noticeTermsFor = async (
   { contracts, calendars }: Contracts,
   scope: Scope,
-  customer: string,
-  at: number,
+  { customer, sites }: { customer: string; sites: readonly string[] },
+  notice: { kind: NoticeKind; sentAt: number },
 ): Promise<{ terms: NoticeTerms; calendar: CalendarLookup }> => {
-  const terms = noticeTermsOf(await contracts.inForce(scope, customer, at));
-  return { terms, calendar: await calendars.lookup(scope.tenant, [terms.hours]) };
+  const inForce = await contracts.allInForce(scope, customer, notice.sentAt);
+  const own = new Set(sites.flatMap((site) => contractsAtSites(inForce, [site])[0] ?? []));
+  const all = (own.size > 0 ? [...own] : [undefined]).map((contract) => noticeTermsOf(contract));
+  const calendar = await calendars.lookup(
+    scope.tenant,
+    all.map(({ hours }) => hours),
+  );
+  const endOf = (terms: NoticeTerms): number => earliestStart(terms, { ...notice, leastMs: 0 }, calendar);
+  return { terms: all.reduce((a, b) => (endOf(b) > endOf(a) ? b : a)), calendar };
 };
 
 export type Announcement = Pick<NoticeDraft, 'subject' | 'content' | 'title' | 'impact'> & {
@@ -59,8 +68,13 @@ export const giveNotice = async (
   const notices: ChangeNotice[] = [];
   let until = now;
   for (const [customer, own] of Map.groupBy(sites, (site) => site.customer)) {
-    const { terms, calendar } = await noticeTermsFor(store, scope, customer, now);
     const ids = own.map(({ id }) => id);
+    const { terms, calendar } = await noticeTermsFor(
+      store,
+      scope,
+      { customer, sites: ids },
+      { kind: told.kind, sentAt: now },
+    );
     const before = given.find((notice) => notice.customer === customer && says(notice, announcement, ids));
     const sentAt = before?.sentAt ?? now;
     const earliest = earliestStart(terms, { kind: told.kind, sentAt, leastMs }, calendar);

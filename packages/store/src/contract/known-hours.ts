@@ -15,10 +15,11 @@ export const knownHours = async (
   scope: Scope,
   customer: string | undefined,
   at: number,
+  site?: string,
 ): Promise<KnownHours> => {
   const all = await calendars.list(scope);
   const [only, ...others] = all;
-  const contract = customer === undefined ? undefined : await contracts.inForce(scope, customer, at);
+  const contract = customer === undefined ? undefined : await contracts.inForce(scope, customer, at, site);
   return {
     people: peopleHours(
       contract,

@@ -1,6 +1,7 @@
 import type { Clause } from '@perennial/domain/concession/weakened';
 import type { Contract, ContractDraft } from '@perennial/domain/contract/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import type { SiteCover } from './site-cover.ts';
 
 /** One version of a contract, without its text. */
 export type ContractVersion = {
@@ -37,10 +38,13 @@ export interface ContractRepository {
   versions(scope: Scope, id: string): Promise<ContractVersion[]>;
   /** What was applied as this version, its calendars not pinned. */
   draft(scope: Scope, id: string, version: number): Promise<ContractDraft | undefined>;
-  /** The version in force for a customer at an instant, on a date (of the contract's zone) the contract covers. */
-  inForce(scope: Scope, customer: string, at: number): Promise<Contract | undefined>;
-  /** All of a customer's overlapping contracts, starting with the one that `inForce` returns. */
-  allInForce(scope: Scope, customer: string, at: number): Promise<Contract[]>;
+  /** The version in force for a customer, or one of its sites, at an instant, on a date (of the contract's zone) the contract covers. */
+  inForce(scope: Scope, customer: string, at: number, site?: string): Promise<Contract | undefined>;
+  /** All of a customer's overlapping contracts, or those of some sites, starting with the one that `inForce` returns. */
+  allInForce(scope: Scope, customer: string, at: number, sites?: readonly string[]): Promise<Contract[]>;
+  siteCover(scope: Scope, contract: Pick<Contract, 'id' | 'customer'>): Promise<SiteCover>;
+  /** Of all tenants: the contracts of which some version has a clause with a reminder. */
+  withReminders(): Promise<{ tenant: string; id: string }[]>;
   /** The version of one contract that has taken effect last at an instant, whatever its dates. */
   versionAt(scope: Scope, id: string, at: number): Promise<Contract | undefined>;
 }

@@ -1,6 +1,7 @@
 import { overlapsPeriod } from '@perennial/domain/access/period';
 import { localDate } from '@perennial/domain/contract/local-date';
 import type { Contract } from '@perennial/domain/contract/schema';
+import { contractsAtSites } from '@perennial/domain/contract/sites';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { includes } from '@perennial/domain/time/dates';
 import { sharedRead } from '../core/batch.ts';
@@ -10,6 +11,7 @@ import { cachedById } from '../core/lru-cache.ts';
 import { reach } from '../core/reach.ts';
 import type { ContractRepository } from '../ports.ts';
 import { effectiveAt, endOf, newestAt, startOf, withTermOf } from './effective.ts';
+import { siteCoverOf } from './site-cover.ts';
 import { contractKey, newestContract, sameContract, writeContract } from './write.ts';
 
 type ContractRow = Rows['contracts'];
@@ -57,7 +59,7 @@ export const contractRepository = ({ rows, transact, now }: StoreContext): Contr
     const contract = contracts.get(effective._id);
     return contract && withTermOf(contracts.get(latest._id), contract);
   };
-  const allInForce: ContractRepository['allInForce'] = async (scope, customer, at) => {
+  const allInForce: ContractRepository['allInForce'] = async (scope, customer, at, sites) => {
     if (!isOwn(scope, { customer })) return [];
     const heads = await headsOf({ tenant: scope.tenant, customer });
     const byContract = Map.groupBy(heads, ({ id }) => id);
@@ -65,9 +67,10 @@ export const contractRepository = ({ rows, transact, now }: StoreContext): Contr
       .flatMap((versions) => effectiveAt(versions, at) ?? [])
       .sort(lastFirst);
     const contracts = await Promise.all(effective.map(({ id }) => contractAt(byContract.get(id) ?? [], at)));
-    return contracts
+    const running = contracts
       .filter((contract) => contract !== undefined)
       .filter((contract) => includes(contract, localDate(contract.timeZone, at)));
+    return contractsAtSites(running, sites);
   };
   return {
     put: (scope, given, { draft = given, effectiveFrom = startOf(given), reason }) =>
@@ -113,7 +116,25 @@ export const contractRepository = ({ rows, transact, now }: StoreContext): Contr
       return (await read(scope, id, version))?.draft;
     },
     allInForce,
-    inForce: async (scope, customer, at) => (await allInForce(scope, customer, at))[0],
+    inForce: async (scope, customer, at, site) =>
+      (await allInForce(scope, customer, at, site === undefined ? [] : [site]))[0],
+    async siteCover({ tenant }, { id, customer }) {
+      const heads = await headsOf({ tenant, customer });
+      const contracts = await kept(heads.map(({ _id }) => _id));
+      const versions = heads.flatMap((head) => {
+        const contract = contracts.get(head._id);
+        return contract ? { ...head, contract } : [];
+      });
+      return siteCoverOf(versions.some(({ contract }) => contract.sites) ? versions : [], id);
+    },
+    withReminders: () =>
+      rows.contracts
+        .aggregate<{ tenant: string; id: string }>([
+          { $match: { 'contract.otherClauses.reminder': { $exists: true } } },
+          { $group: { _id: { tenant: '$tenant', id: '$id' } } },
+          { $replaceWith: '$_id' },
+        ])
+        .toArray(),
     async versionAt(scope, id, at) {
       const contract = await contractAt(await headsOf({ tenant: scope.tenant, id }), at);
       return contract && isReadable(scope, contract) ? contract : undefined;

@@ -9,7 +9,7 @@ export type BreachChange =
   /** The last breach of this clock does not count any more. */
   | { kind: 'withdrawn'; clock: string; at: number }
   /** The clock has stopped: how late it was is final. */
-  | { kind: 'stopped'; clock: string; dueAt: number; overrunMs: number };
+  | { kind: 'stopped'; clock: string; dueAt: number; overrunMs: number; lateMs?: number };
 
 const stopped = /^\/clocks\/(.+)\/stoppedAt$/;
 
@@ -23,11 +23,13 @@ const stoppedIn = (events: TicketEvent[]): Set<string> =>
 const lateStops = (record: TicketRecord, events: TicketEvent[]): BreachChange[] => {
   const names = stoppedIn(events);
   if (names.size === 0) return [];
-  return record.clocks.flatMap(({ name, kind, breachedAt, stoppedAt, overrunMs }): BreachChange[] =>
-    kind === 'sla' && names.has(name) && stoppedAt !== undefined && breachedAt !== undefined && overrunMs
-      ? [{ kind: 'stopped', clock: name, dueAt: breachedAt, overrunMs }]
-      : [],
-  );
+  return record.clocks.flatMap(({ name, kind, breachedAt, stoppedAt, overrunMs = 0 }): BreachChange[] => {
+    if (kind !== 'sla' || !names.has(name) || stoppedAt === undefined || breachedAt === undefined) return [];
+    const stop = { kind: 'stopped', clock: name, dueAt: breachedAt, overrunMs } as const;
+    const lateMs = stoppedAt - breachedAt;
+    if (lateMs > overrunMs) return [{ ...stop, lateMs }];
+    return overrunMs > 0 ? [stop] : [];
+  });
 };
 
 /** Most flushes have nothing to do with breaches; those are told without asking the store. */
@@ -97,11 +99,15 @@ export const afterChange = <R extends Row>(
     return rows.some((r) => r.fact.id === change.fact.id) ? rows : [...rows, rowOf(change.fact, change.seq)];
   const row = standing(rows, change.clock, change.kind === 'stopped' ? change.dueAt : undefined);
   if (!row) return rows;
-  const { overrunMs } = row.fact;
-  if (change.kind === 'stopped' && change.overrunMs === overrunMs) return rows;
+  const { overrunMs, lateMs, ...rest } = row.fact;
+  if (change.kind === 'stopped' && change.overrunMs === overrunMs && change.lateMs === lateMs) return rows;
   const fact: BreachFact =
     change.kind === 'withdrawn'
       ? { ...row.fact, withdrawnAt: change.at }
-      : { ...row.fact, overrunMs: change.overrunMs };
+      : {
+          ...rest,
+          overrunMs: change.overrunMs,
+          ...(change.lateMs !== undefined && { lateMs: change.lateMs }),
+        };
   return rows.map((r) => (r === row ? { ...r, fact } : r));
 };

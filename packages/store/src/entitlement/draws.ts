@@ -12,6 +12,9 @@ export type MeteredRun = Metering & {
   deliveredAt?: number | undefined;
   /** Chooses among overlapping contracts. */
   underContract?: string | undefined;
+  /** Where the work is done: only a contract that covers the site, or one of the sites, is drawn on. */
+  site?: string | undefined;
+  atSites?: readonly string[] | undefined;
   hours?: number | undefined;
   days?: number | undefined;
 };

@@ -61,6 +61,9 @@ const subjectOf = ({ tenant, no }: MeteredRun, { id, version, customer }: Contra
 const oneUnit = ({ unit }: Use, { hours = 0, days = 1 }: MeteredRun): number =>
   unit === 'hours' ? unitsToApprove(unit, hours * 3_600_000) : unit === 'days' ? days : 1;
 
+const sitesOf = ({ site, atSites = [] }: MeteredRun): readonly string[] =>
+  site === undefined ? atSites : [site];
+
 const payersOf = ({ metered, serviceRequest }: Metering, customers: string[]): string[] =>
   metered ? [...new Set(customers)].filter((customer) => customer !== serviceRequest?.customer) : [];
 
@@ -75,7 +78,11 @@ export const meterOf = (store: StoreContext, { contracts, contractOf }: Deps): M
   });
   const countsAt = (run: MeteredRun): number => run.deliveredAt ?? run.openedAt;
   const inForce = async (run: MeteredRun, { service }: Work, customer: string, named = run.underContract) =>
-    contractForService(await contracts.allInForce(systemScope(run), customer, countsAt(run)), service, named);
+    contractForService(
+      await contracts.allInForce(systemScope(run), customer, countsAt(run), sitesOf(run)),
+      service,
+      named,
+    );
   const heldBy = (session: Session, run: MeteredRun, customers: string[]): Promise<HoldingRow[]> =>
     rows.holdings.find({ ...holdingsOfRun(run), customer: { $in: customers } }, { session }).toArray();
 

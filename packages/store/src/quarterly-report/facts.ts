@@ -264,6 +264,7 @@ export const quarterFacts =
       await concessionRepository(context).list(scope, { contract: contract.id }),
       bookingSpan(contract, period),
     );
+    const untracked = (contract.otherClauses ?? []).map(({ title, text }) => ({ title, text }));
     const credits = await creditsIn(deps.credits, scope, contract, period);
     const smallTeamApprovals = await context.rows.approvals.countDocuments({
       'tenant': scope.tenant,
@@ -295,6 +296,7 @@ export const quarterFacts =
       changes: await changesOf(context, deps, of),
       actions: await actionsOf(deps, of),
       ...(concessions.length > 0 && { concessions }),
+      ...(untracked.length > 0 && { untracked }),
       ...(smallTeamApprovals > 0 && { smallTeamApprovals }),
       reviews: await deps.oversight.reviews(scope, { contract: contract.id, period: period.name }),
       prevention: await deps.prevention(scope, contract, { from: period.from, to: until }),

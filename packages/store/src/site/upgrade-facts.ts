@@ -66,8 +66,10 @@ export const upgradeFacts = async (
   const kind = noticeKindOf(plan.risk, releaseOf(plan, { releases }));
   const told = { kind, sentAt: now, leastMs: plan.noticeMs ?? 0 };
   const noticeUntil: Record<string, number> = {};
-  for (const customer of new Set(sites.map((site) => site.customer))) {
-    const { terms, calendar } = await noticeTermsFor(store, scope, customer, now);
+  const planned = new Set(plan.waves.flatMap((wave) => wave.sites));
+  for (const [customer, own] of Map.groupBy(sites, (site) => site.customer)) {
+    const ids = own.map(({ id }) => id).filter((id) => planned.has(id));
+    const { terms, calendar } = await noticeTermsFor(store, scope, { customer, sites: ids }, told);
     noticeUntil[customer] = earliestStart(terms, told, calendar);
   }
   return {

@@ -37,7 +37,8 @@ export const upgradeRepository = (store: StoreContext, meter: Meter): UpgradeRep
         collection: rows.upgrades,
         keyOf: upgradeKey,
         also: async (session) => {
-          await meter.reserve(session, scope, record, await workOf(rows, session, record), customers);
+          const run = { ...record, atSites: plan.plan.waves.flatMap((wave) => wave.sites) };
+          await meter.reserve(session, scope, run, await workOf(rows, session, record), customers);
           if (entry) await insertEntry(rows, session, scope, record, { ...entry, plan: plan.plan });
         },
       }),

@@ -50,7 +50,9 @@ export const settleUpgrade = async (
   const deliveredAt = await upgradedAt(rows, session, run, only);
   const served = [...deliveredAt.keys()];
   const holders = await rows.holdings.distinct('customer', { ...holdingsOfRun(run), ...own }, { session });
-  await meter.settle(session, run, await workOf(rows, session, run), {
+  const inWaves = { tenant: run.tenant, upgrade: run.no, wave: { $gt: 0 }, ...own };
+  const atSites: string[] = await rows.siteUpgrades.distinct('record.site', inWaves, { session });
+  await meter.settle(session, { ...run, atSites }, await workOf(rows, session, run), {
     customers: [...served, ...holders],
     served,
     deliveredAt,

@@ -4,6 +4,7 @@ import { isPeriod, periodBefore, periodRange } from '@perennial/domain/attainmen
 import type { ReportInput } from '@perennial/domain/attainment/schema';
 import { localDate } from '@perennial/domain/contract/local-date';
 import type { Contract } from '@perennial/domain/contract/schema';
+import { canFollow } from '@perennial/domain/contract/sites';
 import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/features/store';
@@ -27,9 +28,8 @@ export const loadEarlier = async (
 ): Promise<EarlierPeriod[]> => {
   const own = await contracts.get(scope, key.contract);
   if (!own) throw notFound(msg('contract.notFound', { contract: key.contract }));
-  const renewed = (await contracts.list(scope)).filter(
-    ({ customer, to }) => customer === own.customer && to < own.from,
-  );
+  const all = await contracts.list(scope);
+  const renewed = all.filter((one) => canFollow(one, own, all));
   const candidates = [own, ...renewed.toSorted((a, b) => b.to.localeCompare(a.to))];
   const found: EarlierPeriod[] = [];
   for (

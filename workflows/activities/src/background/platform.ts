@@ -1,4 +1,5 @@
 /** The handlers of the platform's own jobs and periodic tasks. */
+
 import { providerChannels } from '@perennial/channels/providers';
 import type { JobActivities } from '@perennial/definitions/background/contract';
 import { platformJobs } from '@perennial/domain/background/rules';
@@ -20,6 +21,7 @@ import { trackMigrationIssue } from '@perennial/features/migration/actions/track
 import { pageNext } from '@perennial/features/paging/actions/step';
 import { sendChangeNotice } from '@perennial/features/reminder/actions/change-notice';
 import { warnOfHolidayData } from '@perennial/features/reminder/actions/holiday-data';
+import { remindOfClauses } from '@perennial/features/reminder/actions/other-clauses';
 import { remindOfOverdueRecords } from '@perennial/features/reminder/actions/overdue-records';
 import { remindOfAssessments } from '@perennial/features/reminder/actions/queue-reminders';
 import { warnOfRotaGaps } from '@perennial/features/rota/actions/warn-of-gaps';
@@ -56,6 +58,7 @@ export const platformWork = (store: Store, allow: readonly string[]): Background
       addShippedHolidays,
       remindOfAssessments,
       remindOfOverdueRecords,
+      remindOfClauses,
       remindOfTriage,
       remindOfArticles,
       warnOfRotaGaps,

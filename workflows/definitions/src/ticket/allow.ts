@@ -2,6 +2,7 @@
  * Decides whether a command is allowed now, and gives the remedy if not. Synchronous, so that update validators can
  * reject.
  */
+import { termsOfLevel } from '@perennial/domain/contract/rules';
 import type { ErrorCode, ErrorDetails } from '@perennial/domain/errors';
 import { type Actor, isRule } from '@perennial/domain/scope/rules';
 import type { AnyEnvelope, ListChange } from '@perennial/domain/ticket/commands/rules';
@@ -46,7 +47,9 @@ const missing = ({ record }: TicketState, what: string[], message: Message): Ref
 const maxWorkEntries = 200;
 
 const attachable = ({ terms, record }: TicketState): string[] =>
-  terms.levels[record.level].clocks.filter((p) => p.startsOn === 'attached').map((p) => p.name);
+  termsOfLevel(terms, record.level)
+    .clocks.filter((p) => p.startsOn === 'attached')
+    .map((p) => p.name);
 
 /** Closing a ticket does not stop a regulatory clock. It must be stopped explicitly, once the report is filed. */
 const overDuties = (state: TicketState): Refusal | undefined => {
@@ -100,6 +103,11 @@ const ofRule = (state: TicketState, { name, body }: AnyEnvelope): Refusal | unde
     : { code: 'auth.forbidden', ...msg('ticket.ruleEndsClock', { clock }), details: {} };
 };
 
+const ofLevel = ({ terms, record }: TicketState, level = record.level): Refusal | undefined =>
+  level === record.level || terms.levels[level]
+    ? undefined
+    : invalid('/level', 'unknown', msg('ticket.noFourthLevel'));
+
 /** Preconditions of individual commands, besides the ticket's state. */
 const ofCommand = (state: TicketState, command: AnyEnvelope): Refusal | undefined => {
   const { record } = state;
@@ -124,12 +132,12 @@ const ofCommand = (state: TicketState, command: AnyEnvelope): Refusal | undefine
             'required',
             msg('ticket.levelReasonRequired', { from: record.level, to: level }),
           )
-        : undefined;
+        : ofLevel(state, level);
     }
     case 'priority':
       return command.body.level === record.level
         ? invalid('/level', 'unchanged', msg('ticket.levelUnchanged', { level: record.level }))
-        : undefined;
+        : ofLevel(state, command.body.level);
     case 'propose-fix': {
       if (signedUnder(state) !== undefined && !isPerson(command.actor)) return personRequired;
       const { rollback } = command.body;

@@ -6,7 +6,7 @@ import { someFacts } from '@perennial/domain/quarterly-report/testing/facts';
 import { plainly } from '@perennial/domain/quarterly-report/testing/plainly';
 import { ticketFact } from '@perennial/domain/quarterly-report/ticket-fact';
 import { pausesInTimeline } from '@perennial/domain/sla/course/rules';
-import { type Level, levels } from '@perennial/domain/ticket/rules';
+import { type Level, requiredLevels } from '@perennial/domain/ticket/rules';
 import { replayTicket } from '@perennial/features/annual-review/rules/replay';
 import { sized } from '@perennial/testkit/env';
 import { aPolicy } from '@perennial/testkit/flow/a-ticket';
@@ -47,7 +47,7 @@ const acts = {
 const names = ['answer', 'ask', 'hold', 'resume', 'solve', 'solve', 'accept', 'reopen'] as const;
 
 const aGame = fc.record({
-  level: fc.constantFrom(...levels),
+  level: fc.constantFrom(...requiredLevels),
   after: fc.integer({ min: 0, max: 40 * 24 }),
   steps: fc.array(fc.tuple(fc.constantFrom(...names), fc.integer({ min: 1, max: 90 })), { maxLength: 9 }),
 });

@@ -1,4 +1,5 @@
 /** Recurring clocks: the next public update, and the reply to the next customer message. */
+import { termsOfLevel } from '@perennial/domain/contract/rules';
 import { beginClock, type Cause, restartClock } from '@perennial/domain/sla/clock/rules';
 import type { ClockPolicy } from '@perennial/domain/sla/policy/rules';
 import { policyRefOf } from '@perennial/domain/sla/policy/start/rules';
@@ -28,7 +29,7 @@ const restart = (draft: Draft, policy: ClockPolicy, since: number, cause: Cause)
 /** Starts or restarts the clock for the next public update, or removes it if the level has none. */
 export const syncUpdateClock = (draft: Draft, since: number | undefined, cause: Cause): void => {
   const { state } = draft;
-  const everyMs = state.terms.levels[state.record.level].updateEveryMs;
+  const everyMs = termsOfLevel(state.terms, state.record.level).updateEveryMs;
   const old = clockNamed(state, 'update');
   if (everyMs === undefined || since === undefined) {
     if (old && everyMs === undefined) putClock(state, { ...old, state: 'cancelled' });
@@ -44,7 +45,7 @@ export const updatedPublicly = (draft: Draft, at: number): void => {
 };
 
 const updatePolicy = ({ state }: Draft): ClockPolicy | undefined =>
-  state.terms.levels[state.record.level].clocks.find((p) => p.goal === 'next-response');
+  termsOfLevel(state.terms, state.record.level).clocks.find((p) => p.goal === 'next-response');
 
 /** Several messages share one clock, which starts at the first unanswered one. */
 export const handleMessage = (draft: Draft, at: number): void => {

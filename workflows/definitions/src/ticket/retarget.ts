@@ -1,5 +1,6 @@
 /** Changes a ticket's SLA targets after a change of level, contract terms or group. */
 
+import { termsOfLevel } from '@perennial/domain/contract/rules';
 import { beginClock, type Cause, restartClock, retargetClock } from '@perennial/domain/sla/clock/rules';
 import type { ClockPolicy } from '@perennial/domain/sla/policy/rules';
 import { policyRefOf, startsWith } from '@perennial/domain/sla/policy/start/rules';
@@ -18,7 +19,8 @@ import type { Draft } from './draft.ts';
 import { syncUpdateClock } from './recurring-clocks.ts';
 import type { TicketState } from './state.ts';
 
-const policiesOf = ({ terms, record }: TicketState): ClockPolicy[] => terms.levels[record.level].clocks;
+const policiesOf = ({ terms, record }: TicketState): ClockPolicy[] =>
+  termsOfLevel(terms, record.level).clocks;
 
 /** SLA clocks count from the opening. Other clocks count from when they were attached. */
 const startOf = (policy: ClockPolicy, { record }: TicketState, at: number): number =>

@@ -6,6 +6,7 @@ import { pastOf } from '@perennial/definitions/ticket/past';
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import { hourMs, minuteMs } from '@perennial/domain/calendar/dates';
 import type { CalendarLookup } from '@perennial/domain/calendar/hours';
+import { termsOfLevel } from '@perennial/domain/contract/rules';
 import type { Actor } from '@perennial/domain/scope/rules';
 import { planClock } from '@perennial/domain/sla/plan';
 import type { CommandBodies } from '@perennial/domain/ticket/commands/rules';
@@ -161,7 +162,7 @@ export const played = (
   // It has no workflow that could take it up again.
   const input = { record: first, terms: { ...terms, reopenWithinMs: 0 } };
   const past = pastOf(input, (requests) => requests.map((request) => planClock(request, calendars)));
-  const steps = stepsOf(of, first, terms.levels[first.level].updateEveryMs);
+  const steps = stepsOf(of, first, termsOfLevel(terms, first.level).updateEveryMs);
   const end = steps.at(-1)?.[0] ?? first.openedAt;
   if (end >= now) return undefined;
   for (const [at, said, actor = agent] of steps) {

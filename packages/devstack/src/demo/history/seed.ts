@@ -49,7 +49,7 @@ export const writeCase = async (
   number: number,
 ): Promise<TicketRecord | undefined> => {
   const { tenant } = scope;
-  const contract = await store.contracts.inForce(scope, placeOf(registers, of).owner.id, openedAt);
+  const contract = await store.contracts.inForce(scope, placeOf(registers, of).owner.id, openedAt, of.site);
   if (!contract) throw new Error(`the demo has no contract for ${of.site}`);
   const levels = [contract, ...(contract.phases ?? [])].map((one) => Object.values(one.levels));
   const hours = levels.flat().flatMap(({ clocks }) => clocks.map((clock) => clock.hours));

@@ -15,7 +15,7 @@ const runsRoundTheClock = (hours: ReadClock['fields']['hours']): boolean =>
   hours === '24x7' || (typeof hours === 'object' && 'kind' in hours && hours.kind === '24x7');
 
 const isInDays = (target: ReadClock['fields']['target']): boolean =>
-  typeof target === 'object' && 'workingDays' in target;
+  typeof target === 'object' && 'workingDays' in target && target.workingDays > 0;
 
 const regulatory = ({ hours, pausesOn = [], target }: ReadClock['fields'], path: string): FieldFault[] => [
   ...(hours !== undefined && !runsRoundTheClock(hours)

@@ -63,7 +63,7 @@ test.each([
   [{ perOverrun: { amount: { fixed: 1 } } }, `${at}/perOverrun/every missing`],
   [{ perOverrun: { every: '1h', everyMs: 5, amount: { fixed: 1 } } }, `${at}/perOverrun/everyMs either`],
   [{ amount: 200 }, `${at}/amount invalid_union`],
-  [{ on: { levels: ['P4'] } }, `${at}/on/levels/0 invalid_value`],
+  [{ on: { levels: ['P5'] } }, `${at}/on/levels/0 invalid_value`],
   [{ on: { clocks: [] } }, `${at}/on/clocks too_small`],
   [{ alternative: { kind: 'flowers', note: 'x' } }, `${at}/alternative/kind invalid_value`],
   [{ alternative: { kind: 'upgrade-guarantee' } }, `${at}/alternative/note missing`],

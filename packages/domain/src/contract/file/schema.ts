@@ -52,7 +52,7 @@ export const contractFile = z.strictObject({
   paymentDays: z.int().min(0).max(365).optional(),
   matrix: z.record(z.enum(impacts), z.record(z.enum(urgencies), z.enum(levels))),
   /** What holds wherever no phase does. */
-  levels: z.record(z.enum(levels), levelFile),
+  levels: z.strictObject({ P1: levelFile, P2: levelFile, P3: levelFile, P4: levelFile.exactOptional() }),
   phases: z.array(phaseFile).max(50).optional(),
   approval: z
     .strictObject({

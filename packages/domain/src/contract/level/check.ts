@@ -30,3 +30,24 @@ export const clockNamesIn = (value: unknown): string[] =>
   membersOf(value).flatMap(([, terms]) =>
     itemsOf(memberOf(terms, 'clocks')).flatMap((clock) => readClock(clock)?.fields.name ?? []),
   );
+
+/** The places that use P4 in a file that does not define it. */
+export const fourthLevelFaults = (file: unknown): FieldFault[] => {
+  if (memberOf(memberOf(file, 'levels'), 'P4') !== undefined) return [];
+  const inMatrix = membersOf(memberOf(file, 'matrix')).flatMap(([impact, row]) =>
+    membersOf(row).flatMap(([urgency, level]) => (level === 'P4' ? `/matrix/${impact}/${urgency}` : [])),
+  );
+  const inPhases = itemsOf(memberOf(file, 'phases')).flatMap((phase, i) =>
+    memberOf(memberOf(phase, 'levels'), 'P4') === undefined ? [] : `/phases/${i}/levels/P4`,
+  );
+  const inCredits = itemsOf(memberOf(memberOf(file, 'credits'), 'clauses')).flatMap((clause, i) =>
+    itemsOf(memberOf(memberOf(clause, 'on'), 'levels')).includes('P4')
+      ? `/credits/clauses/${i}/on/levels`
+      : [],
+  );
+  return [...inMatrix, ...inPhases, ...inCredits].map((path) => ({
+    path,
+    code: 'unknown',
+    ...msg('contract.noFourthLevel'),
+  }));
+};

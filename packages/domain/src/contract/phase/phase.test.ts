@@ -52,7 +52,7 @@ test.each([
   [{ modules: undefined }, '/phases/0/modules missing'],
   [{ tiers: ['gold'] }, '/phases/0/tiers/0 invalid_value'],
   [{ name: ' ' }, '/phases/0/name too_small'],
-  [{ levels: { P4: { clocks: [] } } }, '/phases/0/levels/P4 unknown'],
+  [{ levels: { P5: { clocks: [] } } }, '/phases/0/levels/P5 unknown'],
   [
     { levels: { P1: { clocks: [aClock({ target: '0h' })] } } },
     '/phases/0/levels/P1/clocks/0/target duration',

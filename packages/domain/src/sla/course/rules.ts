@@ -24,8 +24,8 @@ export const stopOf = (
     case 'workaround':
       return earliest(m.workaroundAt, m.resolvedAt);
     case 'resolution':
-      // P3 needs both the solution and its change record. An answer has no change record.
-      if (clock.level !== 'P3' || m.answeredAt !== undefined) return m.resolvedAt;
+      // P3 and P4 need both the solution and its change record. An answer has no change record.
+      if (clock.level === 'P1' || clock.level === 'P2' || m.answeredAt !== undefined) return m.resolvedAt;
       return m.resolvedAt === undefined || m.recordedAt === undefined
         ? undefined
         : Math.max(m.resolvedAt, m.recordedAt);

@@ -17,7 +17,14 @@ export const clockGoals = [
 export type ClockGoal = (typeof clockGoals)[number];
 
 /** `ms` of open time, or a number of working days: at the same wall time, or at the end of that day. */
-export type Target = { ms: number } | { workingDays: number; endOfDay: boolean };
+export type Target = { ms: number } | DayTarget;
+
+/** `timeZone` is set for a same-day target that runs around the clock, and so ends at midnight. */
+export type DayTarget = { workingDays: number; endOfDay: boolean; timeZone?: string };
+
+export const sameDay: DayTarget = { workingDays: 0, endOfDay: true };
+
+export const isSameDay = (target: object): boolean => 'workingDays' in target && target.workingDays === 0;
 
 /** The clock starts on opening, on `attach-clock`, or on assignment to the group. */
 export type ClockStart = 'opened' | 'attached' | { group: string };

@@ -2,9 +2,9 @@ import type { Clock } from '../../sla/rules.ts';
 import type { Level } from '../rules.ts';
 
 /** Temporal's priority key for a ticket's tasks; 1 is served first. */
-export const taskPriority: Record<Level, number> = { P1: 1, P2: 2, P3: 3 };
+export const taskPriority: Record<Level, number> = { P1: 1, P2: 2, P3: 3, P4: 4 };
 
-/** The longest that a P2 or P3 ticket waits for its turn when many share a deadline. */
+/** The longest that a ticket below P1 waits for its turn when many share a deadline. */
 export const maxSpreadMs = 10 * 60_000;
 
 export type TicketDeadline = { tenant: string; no: string; level: Level; at: number };

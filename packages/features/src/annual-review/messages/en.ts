@@ -29,7 +29,7 @@ export const summary = {
     'The contract was amended after this offer was made. Accepting it returns to the earlier terms and prices; to keep the amendment, reject it and ask for a new review.',
   'renewal.target':
     '{level} {clock}{modules, select, some { for some modules} other {}}: {time}, {hours, select, always {around the clock} other {in service hours}}',
-  'workingDays': '{n, plural, one {# working day} other {# working days}}',
+  'workingDays': '{n, plural, =0 {Same day} one {# working day} other {# working days}}',
   'renewal.fee': 'New annual fee: {fee}.',
   'renewal.feeBefore': 'Annual fee when the report was made: {amount}.',
   'renewal.carried': 'Credits of {amount} are deducted from the new fee.',
@@ -176,7 +176,7 @@ export const texts = {
   'nextFee': 'Annual fee',
   'noFee': 'no stated fee',
   'targets': 'SLA targets of each option',
-  'workingDays': '{count, plural, one {# working day} other {# working days}}',
+  'workingDays': '{count, plural, =0 {Same day} one {# working day} other {# working days}}',
   'businessHours': '{target}, business hours',
   'scenario': 'What-if',
   'cli.target': 'Write it like P1.response=30m.',

@@ -29,7 +29,7 @@ export const summary = {
     '注意：此方案拟定后合同又有修订。接受此方案将回到修订前的条款和单价；如需保留修订，请驳回并让服务商重新出具报告。',
   'renewal.target':
     '{modules, select, some {部分模块的 } other {}}{level} {clock}：{time}，{hours, select, always {全天候计时} other {按服务时间计时}}',
-  'workingDays': '{n} 个工作日',
+  'workingDays': '{n, plural, =0 {当日内} other {# 个工作日}}',
   'renewal.fee': '新的年服务费：{fee}。',
   'renewal.feeBefore': '出具报告时的年服务费：{amount}。',
   'renewal.carried': '结转的服务抵扣 {amount} 将从中扣除。',
@@ -169,7 +169,7 @@ export const texts = {
   'nextFee': '年服务费',
   'noFee': '未约定',
   'targets': '各方案的 SLA 指标',
-  'workingDays': '{count} 个工作日',
+  'workingDays': '{count, plural, =0 {当日内} other {# 个工作日}}',
   'businessHours': '{target}（工作时间）',
   'scenario': '测算结果',
   'cli.target': '格式示例：P1.response=30m。',

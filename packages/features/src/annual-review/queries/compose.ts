@@ -64,6 +64,7 @@ const measured = async (context: StoreContext, store: Store, of: ReviewedYear, {
     actual: tally.result(),
     ...(await yearFigures(store, of, facts)),
     ...(facts.concessions && { concessions: facts.concessions }),
+    ...(facts.untracked && { untracked: facts.untracked }),
     options: offered.flatMap((option, i) => (results[i] ? { ...option, ...results[i] } : [])),
   };
 };

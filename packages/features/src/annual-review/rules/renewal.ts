@@ -1,10 +1,13 @@
 /** Next year's term, fee and contract. */
+
 import { checkContract } from '@perennial/domain/contract/check';
-import type { ContractDraft } from '@perennial/domain/contract/rules';
+import { nextReminder } from '@perennial/domain/contract/other-clause/reminder';
+import { sharesOfYear } from '@perennial/domain/contract/payment/shares';
+import type { ContractDraft, OtherClause, PaymentShare } from '@perennial/domain/contract/rules';
 import { writableFile } from '@perennial/domain/contract/writable';
 import type { FieldFault } from '@perennial/domain/errors';
 import type { ObligationsClause } from '@perennial/domain/obligation/rules';
-import { addDays, addMonths, earlier, includes } from '@perennial/domain/time/dates';
+import { addDays, addMonths, daysIn, earlier, includes } from '@perennial/domain/time/dates';
 import type { DateRange } from '@perennial/domain/time/rules';
 import type { AnnualReport, RenewalOption } from '../rules.ts';
 import { carriedOver, underScenario } from './scenario.ts';
@@ -36,8 +39,23 @@ const everyYear = ({ schedule = {}, ...rest }: ObligationsClause, year: DateRang
   return { ...rest, schedule: Object.fromEntries(repeated) };
 };
 
+/** The shares of the last year repeat, as long after the start as they were. */
+const movedShares = (current: ContractDraft, year: DateRange, from: string): PaymentShare[] => {
+  const isWholeYear = addMonths(year.from, 12) === from;
+  return sharesOfYear(current, year).map(({ on, milliPct }) => ({
+    on: isWholeYear ? addMonths(on, 12) : addDays(on, daysIn(year)),
+    milliPct,
+  }));
+};
+
+/** A repeating reminder keeps its rhythm. A single one comes a year later, unless that is before the new term. */
+const movedClause = ({ reminder, ...clause }: OtherClause, from: string): OtherClause => {
+  const on = reminder && nextReminder(reminder.every ? reminder : { on: addMonths(reminder.on, 12) }, from);
+  return on ? { ...clause, reminder: { ...reminder, on } } : clause;
+};
+
 const renewed = (current: ContractDraft, year: DateRange, { from, to }: DateRange): ContractDraft => {
-  const { id, title, titleZh, obligations } = current;
+  const { id, title, titleZh, obligations, otherClauses } = current;
   const [was, next] = [current.from.slice(0, 4), from.slice(0, 4)];
   // The successor of a short term, or of one named after its last year, would otherwise get the same id.
   const suffix = was === next || id.endsWith(next) ? from : next;
@@ -49,6 +67,8 @@ const renewed = (current: ContractDraft, year: DateRange, { from, to }: DateRang
     ...(title !== undefined && { title: title.replace(was, next) }),
     ...(titleZh !== undefined && { titleZh: titleZh.replace(was, next) }),
     ...(obligations && { obligations: everyYear(obligations, year) }),
+    paymentSchedule: movedShares(current, year, from),
+    ...(otherClauses && { otherClauses: otherClauses.map((clause) => movedClause(clause, from)) }),
   };
 };
 
@@ -59,10 +79,16 @@ export const draftContract = (
   { scenario, fee }: Pick<RenewalOption, 'scenario' | 'fee'>,
 ): { file: Record<string, unknown>; errors: FieldFault[] } => {
   const changed = underScenario(current, scenario);
-  const { phases = [], annualFee, ...next } = renewal.isAmendment ? changed : renewed(changed, year, renewal);
+  const {
+    phases = [],
+    paymentSchedule = [],
+    annualFee,
+    ...next
+  } = renewal.isAmendment ? changed : renewed(changed, year, renewal);
   const file = writableFile({
     ...next,
     ...(phases.length > 0 && { phases }),
+    ...(paymentSchedule.length > 0 && { paymentSchedule }),
     ...(annualFee && { annualFee: { ...annualFee, amount: fee ?? annualFee.amount } }),
   });
   const checked = checkContract(file);

@@ -3,7 +3,7 @@
 import { attainmentOf, type Decided } from '@perennial/domain/attainment/attainment';
 import { isWithin, type Period } from '@perennial/domain/attainment/in-period';
 import type { CalendarLookup } from '@perennial/domain/calendar/hours';
-import type { Contract, ContractTerms, Tier } from '@perennial/domain/contract/rules';
+import { type Contract, type ContractTerms, type Tier, termsOfLevel } from '@perennial/domain/contract/rules';
 import { termsFor } from '@perennial/domain/contract/terms';
 import type { BreachFact, Credit } from '@perennial/domain/credit/rules';
 import { percentOf } from '@perennial/domain/metrics/percent';
@@ -73,7 +73,7 @@ const rejudge = (
 };
 
 const policyIn = (terms: ContractTerms, level: Level, name: string): ClockPolicy | undefined =>
-  terms.levels[level].clocks.find((policy) => policy.name === name && policy.kind === 'sla');
+  termsOfLevel(terms, level).clocks.find((policy) => policy.name === name && policy.kind === 'sla');
 
 const keyOf = (policy: ClockPolicy | undefined): string => JSON.stringify([policy?.target, policy?.hours]);
 
@@ -90,7 +90,9 @@ export const replayTicket = (ticket: PastTicket, allPauses: Pause[], replay: Rep
   const place = { module: ticket.module, tier, at: ticket.openedAt };
   const terms = termsFor(contract, place);
   const base = baseline && termsFor(baseline, place);
-  const names = new Set([...terms.levels[ticket.level].clocks, ...ticket.clocks].map(({ name }) => name));
+  const names = new Set(
+    [...termsOfLevel(terms, ticket.level).clocks, ...ticket.clocks].map(({ name }) => name),
+  );
   return [...names].flatMap((name) => {
     const ran = ticket.clocks.find((clock) => clock.name === name);
     if (ran?.pinned && ran.state === 'cancelled') return [];

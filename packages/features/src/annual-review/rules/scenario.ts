@@ -9,7 +9,7 @@ import type {
   LevelTermsOf,
 } from '@perennial/domain/contract/rules';
 import { invalidField } from '@perennial/domain/errors';
-import type { Target } from '@perennial/domain/sla/policy/rules';
+import { isSameDay, type Target } from '@perennial/domain/sla/policy/rules';
 import { type Level, levels } from '@perennial/domain/ticket/rules';
 import { includes } from '@perennial/domain/time/dates';
 import type { DateRange } from '@perennial/domain/time/rules';
@@ -23,6 +23,7 @@ type Terms<H> = Partial<Record<Level, LevelTermsOf<H | Always>>>;
 const addable = ['acknowledge', 'triage', 'response', 'workaround', 'resolution'] as const;
 
 const scaled = (target: Target, { targetPercent = 100, roundTheClock }: Scenario): Target => {
+  if (isSameDay(target)) return target;
   if ('workingDays' in target && !roundTheClock)
     return { ...target, workingDays: Math.max(1, Math.round((target.workingDays * targetPercent) / 100)) };
   const ms = 'ms' in target ? target.ms : target.workingDays * dayMs;
@@ -83,6 +84,8 @@ export const checkScenario = (
       msg('whatIf.unknownPhase', { phase: wholeSystem, phases: names.join(', ') || '–' }),
     );
   for (const [i, { level, clock }] of targets.entries()) {
+    if (!base[level])
+      throw invalidField(`${path}/targets/${i}/level`, 'unknown', msg('ticket.noFourthLevel'));
     const own = [base, ...phases.map((phase) => phase.levels)].flatMap((terms) => terms[level]?.clocks ?? []);
     const clocks = [
       ...new Set([...addable, ...own.filter(({ kind }) => kind === 'sla').map(({ name }) => name)]),

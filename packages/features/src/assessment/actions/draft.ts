@@ -51,7 +51,7 @@ export const openAssessment = async (
   const site = await store.registers.get(scope, 'sites', order.site);
   if (!site) throw invalidField('/site', 'unknown', msg('site.notFound', { site: order.site }));
   const { customer } = site;
-  const contract = await store.contracts.inForce(scope, customer, now());
+  const contract = await store.contracts.inForce(scope, customer, now(), site.id);
   if (!contract) throw invalidField('/site', 'noContract', msg('assessment.noContract', { customer }));
   const person = await findPerson(store, scope, assessor);
   if (!person || person.customer !== undefined || person.deactivatedAt !== undefined)

@@ -63,7 +63,7 @@ export const collectCapacity = async (deps: ProbingDeps): Promise<void> => {
     const scope: Scope = { tenant, actor: systemActor, requestId: 'capacity' };
     const sites = (await everyItem((page) => store.registers.list(scope, 'sites', page))).values();
     const collect = async (site: Site): Promise<void> => {
-      const contract = await store.contracts.inForce(scope, site.customer, now());
+      const contract = await store.contracts.inForce(scope, site.customer, now(), site.id);
       if (!contract) return;
       await collectAt(
         deps,

@@ -11,14 +11,15 @@ import type { Store } from '../../store.ts';
 export const requireNoticeOf = async (
   { changeNotices, contracts }: Pick<Store, 'changeNotices' | 'contracts'>,
   scope: Scope,
-  { no, customer, risk }: ChangeRecord,
+  { no, customer, risk, sites }: ChangeRecord,
   now: number,
 ): Promise<void> => {
   if (customer === undefined) return;
-  const [given, contract] = await Promise.all([
+  const [given, ...inForce] = await Promise.all([
     changeNotices.ofSubject(scope, { type: 'change', id: no }),
-    contracts.inForce(scope, customer, now),
+    ...(sites.length > 0 ? sites : [undefined]).map((site) => contracts.inForce(scope, customer, now, site)),
   ]);
-  const isPromised = risk !== 'emergency' && contract?.changeNotice?.change !== undefined;
+  const isPromised =
+    risk !== 'emergency' && inForce.some((contract) => contract?.changeNotice?.change !== undefined);
   if (given.length > 0 || isPromised) requireNotice({ no, customer }, given, now, chinaTime);
 };

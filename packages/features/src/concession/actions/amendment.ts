@@ -203,8 +203,8 @@ export const amendmentConcession = async (
   const breaches = retargets ? await withdrawnBreaches(store, scope, proposal) : [];
   // "From today" is an ordinary amendment, unless it could excuse a breach or an outage of earlier today.
   const isFromToday = !breaksRenewal && dateAt(newest.timeZone, effectiveFrom) === today;
-  if (isFromToday && !movesTerm && breaches.length === 0 && !clauses.includes('availability'))
-    return undefined;
+  const excusesOutages = clauses.includes('availability') || clauses.includes('sites');
+  if (isFromToday && !movesTerm && breaches.length === 0 && !excusesOutages) return undefined;
 
   const credits = await creditsOf(store, scope, id, breaches);
   const facts = await amendmentFacts(store, scope, proposal, { history, newest, replaced });

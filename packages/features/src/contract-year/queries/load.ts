@@ -33,12 +33,14 @@ export type LoadedYear = {
 };
 
 const obligationsOf = async (store: Store, scope: Scope, contract: Contract, year: DateRange) => {
-  const [healthCheckPlan, backups, security, sites] = await Promise.all([
+  const [healthCheckPlan, backups, security, sites, cover] = await Promise.all([
     store.healthCheckPlans.get(scope, contract.id),
     store.backupPolicies.list(scope),
     store.securityPolicies.list(scope),
     sitesOf(store, scope, contract.customer),
+    store.contracts.siteCover(scope, contract),
   ]);
+  const { endsAt } = spanOf(contract.timeZone, year);
   const planned = planYear({
     contract,
     year,
@@ -51,16 +53,15 @@ const obligationsOf = async (store: Store, scope: Scope, contract: Contract, yea
       since,
       everyDays,
     })),
-    accountManager: sites.find((site) => site.accountManager)?.accountManager,
+    accountManager: sites.find((site) => site.accountManager && cover.has(site.id, endsAt - 1))
+      ?.accountManager,
   });
   // A site's policy is not a contract's. Of overlapping contracts, only the one that gets the evidence owes the work.
   const isOwed = async ({ site, kind, to }: PlannedObligation): Promise<boolean> => {
     if (site === undefined) return true;
-    const inForce = await store.contracts.allInForce(
-      scope,
-      contract.customer,
-      instantOn(contract.timeZone, to),
-    );
+    const at = instantOn(contract.timeZone, to);
+    if (!cover.has(site, at)) return false;
+    const inForce = await store.contracts.allInForce(scope, contract.customer, at, [site]);
     return (contractForService(inForce, serviceOfKind[kind]) ?? contract).id === contract.id;
   };
   const owed = await Promise.all(planned.map(isOwed));

@@ -172,11 +172,12 @@ export const yearReads = ({ rows, now }: StoreContext) => {
 
     closedChanges: (
       scope: Scope,
-    ): Promise<Pick<ChangeRecord, 'no' | 'title' | 'approval' | 'endedAt' | 'updatedAt'>[]> =>
+    ): Promise<Pick<ChangeRecord, 'no' | 'title' | 'approval' | 'sites' | 'endedAt' | 'updatedAt'>[]> =>
       recordsOf(rows.changeRecords, { ...ownedBy(scope), state: 'closed' }, [
         'no',
         'title',
         'approval',
+        'sites',
         'endedAt',
         'updatedAt',
       ]),

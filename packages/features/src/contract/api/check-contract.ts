@@ -3,6 +3,7 @@
 import { checkContract } from '@perennial/domain/contract/check';
 import { pinCalendars, type VersionOf } from '@perennial/domain/contract/pin';
 import type { ContractDraft, ContractOf } from '@perennial/domain/contract/rules';
+import { contractFile } from '@perennial/domain/contract/schema';
 import type { FieldFault } from '@perennial/domain/errors';
 import { itemsOf, memberOf, membersOf } from '@perennial/domain/input/salvage';
 import { withLines } from '@perennial/domain/input/yaml/with-lines';
@@ -32,6 +33,26 @@ const customerFaults = async (
   if (typeof customer !== 'string' || (await registers.get(scope, 'customers', customer))) return [];
   const message = msg('customer.addFirst', { customer });
   return [{ path: '/customer', code: 'unknown', ...message }];
+};
+
+/** A site that the contract already names may since have been removed or sold, which must not block an amendment. */
+const siteFaults = async (
+  { registers, contracts }: Pick<Store, 'registers' | 'contracts'>,
+  scope: Scope,
+  value: unknown,
+): Promise<FieldFault[]> => {
+  const sites = contractFile.shape.sites.safeParse(memberOf(value, 'sites')).data;
+  const [id, customer] = [memberOf(value, 'id'), memberOf(value, 'customer')];
+  if (!sites || typeof id !== 'string' || typeof customer !== 'string') return [];
+  const [old, known] = await Promise.all([
+    contracts.get(scope, id),
+    registers.getMany(scope, 'sites', sites),
+  ]);
+  return sites.flatMap((site, i) =>
+    known.get(site)?.customer === customer || old?.sites?.includes(site)
+      ? []
+      : { path: `/sites/${i}`, code: 'unknown', ...msg('contract.unknownSite', { site, customer }) },
+  );
 };
 
 /** Nobody would get the reminders of an owner who is not on the staff. */
@@ -75,6 +96,7 @@ export const checkContractFile = async (
     calendarVersions(store, scope),
     customerFaults(store, scope, value),
     ownerFaults(store, scope, value),
+    siteFaults(store, scope, value),
   ]);
   const strangers = unknown.flat();
   if ('errors' in checked) {

@@ -105,7 +105,14 @@ export const creditClauseSchema = model('CreditClause', {
     modules: z.array(z.string()).optional(),
   }),
   amount: creditAmountSchema,
-  perOverrun: z.object({ everyMs: z.number(), amount: creditAmountSchema }).optional(),
+  bands: z
+    .array(
+      z.object({ below: z.number().optional(), overMs: z.number().optional(), amount: creditAmountSchema }),
+    )
+    .optional(),
+  perOverrun: z
+    .object({ everyMs: z.number(), time: z.literal('wall').optional(), amount: creditAmountSchema })
+    .optional(),
   alternative: z.object({ kind: z.literal('upgrade-guarantee'), note: z.string() }).optional(),
 });
 
@@ -137,7 +144,12 @@ export const contractSchema = model('Contract', {
   paymentDays: z.number().optional(),
   annualFee: z.object({ currency: z.string(), amount: z.number() }).optional(),
   matrix: z.record(z.enum(impacts), z.record(z.enum(urgencies), z.enum(levels))),
-  levels: z.record(z.enum(levels), levelTermsSchema),
+  levels: z.object({
+    P1: levelTermsSchema,
+    P2: levelTermsSchema,
+    P3: levelTermsSchema,
+    P4: levelTermsSchema.optional(),
+  }),
   phases: z
     .array(
       z.object({
@@ -186,7 +198,12 @@ export const contractSchema = model('Contract', {
   credits: z
     .object({
       clauses: z.array(creditClauseSchema),
-      caps: z.object({ month: z.number().optional(), year: z.number().optional() }),
+      caps: z.object({
+        month: z.number().optional(),
+        year: z.number().optional(),
+        monthPercent: z.number().optional(),
+        yearPercent: z.number().optional(),
+      }),
     })
     .optional(),
   feeAdjustment: z

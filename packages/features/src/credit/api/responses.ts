@@ -42,6 +42,8 @@ export const creditEvidenceSchema = z
       module: z.string(),
       dueAt: instant,
       overrunMs: z.number(),
+      lateMs: z.number().optional().describe('The overrun in elapsed time, if the clause counts that'),
+      availabilityPct: z.number().optional().describe('As measured, if the contract has bands'),
       notedAt: instant,
       withdrawnAt: instant.optional(),
     }),

@@ -2,7 +2,8 @@ import { dayMs } from '@perennial/domain/calendar/dates';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { isConclusive } from '@perennial/domain/coverage/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { addDays, dateAt, daysIn } from '@perennial/domain/time/dates';
+import { dateAt, daysIn } from '@perennial/domain/time/dates';
+import { successorOf } from '@perennial/store/contract/successor';
 import { everyItem } from '@perennial/store/every-item';
 import { availabilityAt, sitesOf } from '../../monitor/queries/availability.ts';
 import type { Store } from '../../store.ts';
@@ -31,9 +32,8 @@ const sum = (values: number[]): number => values.reduce((total, value) => total 
 
 /** Until the first contract ends that no later one continues; for a former customer, since the last one ended. */
 const daysToRenewal = (contracts: Contract[], now: number): number | undefined => {
-  const isContinued = ({ to }: Contract): boolean => contracts.some(({ from }) => from === addDays(to, 1));
   const days = contracts
-    .filter((one) => !isContinued(one))
+    .filter((one) => !successorOf(one, contracts))
     .map(({ to, timeZone }) => daysIn({ from: dateAt(timeZone, now), to }) - 1)
     .sort((a, b) => a - b);
   return days.find((one) => one >= 0) ?? days.at(-1);

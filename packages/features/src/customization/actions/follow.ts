@@ -23,6 +23,7 @@ type Deps = Pick<UseCaseDeps, 'store' | 'now' | 'wake'>;
 export const drawOf = ({
   tenant,
   customer,
+  site,
   no,
   ticket,
   estimate,
@@ -31,6 +32,7 @@ export const drawOf = ({
 }: Customization): Draw => ({
   tenant,
   customer,
+  site,
   no: estimate?.draw ?? no,
   openedAt: estimate?.at ?? openedAt,
   metered: true,

@@ -27,7 +27,7 @@ export const estimateStep = ({ store, now }: Deps): Step<typeof estimateBody> =>
     const products = installed.map(({ product }) => product);
     if (products.length > 0 && !products.includes(body.product))
       throw invalidField('/product', 'unknown', msg('customization.product', { site, products }));
-    if (!(await store.contracts.inForce(scope, customer, now())))
+    if (!(await store.contracts.inForce(scope, customer, now(), site)))
       throw invalidField('', 'noContract', msg('contract.noneInForce', { customer }));
     requireStep('estimate', old);
     const estimate = { ...body, by: await authorOf(store, scope), at: now(), draw: `${no}.${old.rev}` };

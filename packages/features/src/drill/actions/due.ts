@@ -23,7 +23,7 @@ export const trackDrills = async (deps: UseCaseDeps, policy: BackupPolicy): Prom
   const fingerprint = `drill-overdue/${id}`;
   if (now() < dueAt) return endFindingTicket(deps, scope, fingerprint, (t) => t('drill.notDue'));
   const site = await store.registers.get(scope, 'sites', id);
-  if (!site || !(await store.contracts.inForce(scope, customer, now()))) return;
+  if (!site || !(await store.contracts.inForce(scope, customer, now(), id))) return;
 
   const lines: string[] = [];
   // One request for each due date: a drill that the customer rejected is not requested again.

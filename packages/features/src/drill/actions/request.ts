@@ -22,10 +22,10 @@ type Deps = Pick<UseCaseDeps, 'store' | 'now'>;
 export const targetsOf = async (
   { store, now }: Deps,
   scope: Scope,
-  customer: string,
+  { id, customer }: Pick<Site, 'id' | 'customer'>,
   policy: PolicySettings,
 ): Promise<Targets> => {
-  const contract = await store.contracts.inForce(scope, customer, now());
+  const contract = await store.contracts.inForce(scope, customer, now(), id);
   const target = (name: keyof Targets): Target => {
     const [agreed, own] = [contract?.recovery?.[name], msOf(policy[name])];
     return agreed !== undefined && msOf(agreed) <= own
@@ -45,7 +45,7 @@ const openDrill = async (
   const { store, now } = deps;
   const policy = await store.backupPolicies.get(scope, id);
   if (!policy) throw invalidField('/site', 'noPolicy', msg('recovery.noPolicy', { site: id }));
-  if (!(await store.contracts.inForce(scope, customer, now())))
+  if (!(await store.contracts.inForce(scope, customer, now(), id)))
     throw invalidField('/site', 'noContract', msg('contract.noneInForce', { customer }));
   return store.drillRuns.open(scope, {
     ...metering,
@@ -57,7 +57,7 @@ const openDrill = async (
     state: 'awaitingApproval',
     openedAt: now(),
     openedBy: scope.actor.id,
-    targets: await targetsOf(deps, scope, customer, policy.settings),
+    targets: await targetsOf(deps, scope, { id, customer }, policy.settings),
   });
 };
 

@@ -1,8 +1,10 @@
 /** Opens the check that a plan's Schedule asks for, and escalates the missed ones. */
+
 import type { Job } from '@perennial/domain/background/rules';
 import { dayMs } from '@perennial/domain/calendar/dates';
 import { localDate } from '@perennial/domain/contract/local-date';
 import type { Contract } from '@perennial/domain/contract/rules';
+import { prevailing } from '@perennial/domain/contract/sites';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { notify } from '@perennial/store/delivery/notify';
 import { staffOrLeads } from '@perennial/store/delivery/recipients';
@@ -20,10 +22,8 @@ const contractAt = async (
   { store }: Deps,
   { tenant, id, customer }: HealthCheckPlan,
   at: number,
-): Promise<Contract | undefined> => {
-  const contract = await store.contracts.inForce(scopeOf(tenant), customer, at);
-  return contract?.id === id ? contract : undefined;
-};
+): Promise<Contract | undefined> =>
+  prevailing(await store.contracts.allInForce(scopeOf(tenant), customer, at), id);
 
 export const openDueHealthCheck = async (deps: Deps, { tenant, id }: Job): Promise<void> => {
   const plan = await deps.store.healthCheckPlans.get(scopeOf(tenant), id);

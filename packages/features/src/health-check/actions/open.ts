@@ -36,7 +36,10 @@ export const openHealthCheck = async (
 ): Promise<HealthCheck> => {
   const [known] = (await store.healthChecks.list(scope, { contract, key })).items;
   if (known) return known;
-  const all = (await sitesOf(store, scope, customer)).map(({ id }) => id);
+  const cover = await store.contracts.siteCover(scope, { id: contract, customer });
+  const all = (await sitesOf(store, scope, customer))
+    .map(({ id }) => id)
+    .filter((id) => cover.has(id, now()));
   const unknown = asked?.find((site) => !all.includes(site));
   if (unknown !== undefined) throw invalidField('/sites', 'unknown', msg('site.notFound', { site: unknown }));
   if (all.length === 0) throw invalidField('/contract', 'noSites', msg('healthCheck.noSites', { customer }));

@@ -76,7 +76,10 @@ export const editPlanRoute: Routes = (app, deps) => {
       const after = await keyed(store, scope, record, { name, key, body: { hash, reason } }, async (id) => {
         // There before the run may follow it.
         await store.migrations.putPlan(scope, { hash, plan, text }, { no, reason });
-        const terms = runTermsOf(plan, await knownHours(store, scope, record.customer, receivedAt));
+        const terms = runTermsOf(
+          plan,
+          await knownHours(store, scope, record.customer, receivedAt, record.site),
+        );
         const edit = {
           planHash: hash,
           planVersion: planVersion + 1,

@@ -71,7 +71,7 @@ export const openRoute: Routes = (app, deps) => {
           workflowId: migrationWorkflowId(tenant, no),
           requestId,
           ...metering,
-          hours: await knownHours(store, scope, customer, receivedAt),
+          hours: await knownHours(store, scope, customer, receivedAt, plan.site),
         },
         receivedAt,
       );

@@ -34,7 +34,7 @@ export const reviewSite = async (
     store.monitors.maintenance(tenant, [site], range),
     store.contracts.list({ ...scope, customer: site.customer }),
   ]);
-  const terms = contractIn(contracts, site.customer, { from: now, to: now + 1 })?.availability;
+  const terms = contractIn(contracts, site, { from: now, to: now + 1 })?.availability;
   const maintenance = maintenanceAt(site, terms?.weeklyWindows ?? true);
   const { outages, againInMs } = planOutages({ monitors, outages: known, maintenance, from, now });
   for (const [i, outage] of outages.entries())

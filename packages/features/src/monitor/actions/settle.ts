@@ -24,7 +24,12 @@ const settleTenant = async (
         .sites) {
         const judged = { tenant, contract, site: site.id, period };
         const figures = availabilityOf(without(intervals, await store.monitors.settledSpans(judged)));
-        await store.monitors.noteAvailability({ ...judged, overrunMs: overrunOf(figures, target) });
+        const hasBands = contract.credits.clauses.some(({ bands }) => bands);
+        await store.monitors.noteAvailability({
+          ...judged,
+          overrunMs: overrunOf(figures, target),
+          availabilityPct: hasBands ? figures.percent : undefined,
+        });
       }
     }
   }

@@ -72,7 +72,7 @@ export const maintenanceIn = async (
   return new Map(
     sites.map((site) => [
       site.id,
-      spansAt(site, contractIn(contracts, site.customer, range)?.availability?.weeklyWindows ?? true),
+      spansAt(site, contractIn(contracts, site, range)?.availability?.weeklyWindows ?? true),
     ]),
   );
 };

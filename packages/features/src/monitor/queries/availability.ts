@@ -7,6 +7,7 @@ import type { Span } from '@perennial/domain/freeze/rules';
 import type { Site } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { ContractRepository } from '@perennial/store/contract/port';
+import type { SiteCover } from '@perennial/store/contract/site-cover';
 import { everyItem } from '@perennial/store/every-item';
 import type { RegisterRepository } from '@perennial/store/register/port';
 import {
@@ -69,14 +70,14 @@ const verdictOf = (figures: Availability, target: number): { met?: boolean } => 
 
 /**
  * Leaves out the sites that no monitor watched in the range. A site that was in production for a part of the range is
- * judged on that part. `under`: the contract to judge by.
+ * judged on that part. `under`: the contract to judge by, and `cover`: when it had each site.
  */
 export const availabilityAt = async (
   { monitors, contracts }: Omit<Sources, 'registers'>,
   scope: Scope,
   sites: readonly Site[],
   asked: Span,
-  { now, under }: { now: number; under?: Contract },
+  { now, under, cover }: { now: number; under?: Contract; cover?: SiteCover },
 ): Promise<SiteAvailability[]> => {
   const range = { from: asked.from, to: Math.min(asked.to, now) };
   if (range.to <= range.from) return [];
@@ -94,14 +95,17 @@ export const availabilityAt = async (
   return sites.flatMap((site) => {
     const own = bySite.get(site.id);
     if (!own) return [];
-    const contract = under ?? contractIn(all, site.customer, range);
+    const contract = under ?? contractIn(all, site, range);
     const seen = siteIntervals(
       own,
       maintenanceAt(site, contract?.availability?.weeklyWindows ?? true),
       range,
       now,
     );
-    const production = clip(productionOf(site, under?.customer ?? site.customer), range);
+    const covered = clip(cover?.spansOf(site.id) ?? [range], range);
+    const production = covered.flatMap((span) =>
+      clip(productionOf(site, under?.customer ?? site.customer), span),
+    );
     const over = production.length > 0 || under ? production : [range];
     const intervals = over.flatMap((span) => clip(seen, span));
     const figures = availabilityOf(intervals, over);
@@ -131,12 +135,13 @@ export const contractAvailability = async (
     'sites',
     await monitors.changedSitesOf(tenant, contract.customer),
   );
+  const cover = await store.contracts.siteCover(scope, contract);
   const all = [
     ...byId.values(),
     ...(await sitesOf(store, scope, contract.customer)).filter(({ id }) => !byId.has(id)),
-  ];
+  ].filter(({ id }) => cover.has(id, range));
   const [found, productionOf, registeredAt] = await Promise.all([
-    availabilityAt(store, scope, all, range, { now, under: contract }),
+    availabilityAt(store, scope, all, range, { now, under: contract, cover }),
     monitors.production(tenant, all),
     monitors.registeredAt(tenant, all),
   ]);
@@ -144,7 +149,8 @@ export const contractAvailability = async (
   const owed = all.flatMap((site) => {
     const firstSeen = sites.find((one) => one.site === site)?.intervals[0]?.from ?? Infinity;
     const since = Math.min(registeredAt.get(site.id) ?? 0, firstSeen);
-    return clip(productionOf(site, contract.customer), { from: Math.max(range.from, since), to: range.to });
+    const covered = clip(cover.spansOf(site.id), { from: Math.max(range.from, since), to: range.to });
+    return covered.flatMap((span) => clip(productionOf(site, contract.customer), span));
   });
   // The contract promised availability before its first site was registered, too.
   const over = [...owed, ...without([range], owed)];

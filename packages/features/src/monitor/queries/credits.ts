@@ -20,19 +20,36 @@ export type JudgedPeriod = {
   site: string;
   period: Span;
   overrunMs: number;
+  availabilityPct?: number | undefined;
+};
+
+/** A site that moved to another contract within a period can miss the target of each. */
+const hasMoved = async (
+  first: BreachRow,
+  contract: Contract,
+  contractOf: KnownContracts,
+): Promise<boolean> => {
+  if (first.contract === contract.id) return false;
+  const ref = { tenant: first.tenant, contract: { id: first.contract, version: first.version } };
+  return (contract.sites ?? (await contractOf([ref]))(ref)?.sites) !== undefined;
 };
 
 /** A repeat changes nothing. If late results show that the target was met after all, the breach is withdrawn. */
 export const noteAvailability =
   (store: StoreContext, contractOf: KnownContracts) =>
-  async ({ tenant, contract, site, period, overrunMs }: JudgedPeriod): Promise<void> => {
+  async ({ tenant, contract, site, period, overrunMs, availabilityPct }: JudgedPeriod): Promise<void> => {
     const { rows, transact, now } = store;
     const [dueAt, ticket] = [period.to - 1, `${availabilityClock}.${site}`];
     const lastDay = localDate(contract.timeZone, dueAt);
-    const _id = `${availabilityClock}/${tenant}/${site}/${lastDay}`;
+    const key = `${availabilityClock}/${tenant}/${site}/${lastDay}`;
+    const first = await rows.breaches.findOne({ _id: key });
+    const isSecond = first !== null && (await hasMoved(first, contract, contractOf));
+    const _id = isSecond ? `${key}/2` : key;
     const isCurrent = (old: BreachRow | null): boolean =>
-      old && old.fact.withdrawnAt === undefined ? old.fact.overrunMs === overrunMs : overrunMs <= 0;
-    if (isCurrent(await rows.breaches.findOne({ _id }))) return;
+      old && old.fact.withdrawnAt === undefined
+        ? old.fact.overrunMs === overrunMs && old.fact.availabilityPct === availabilityPct
+        : overrunMs <= 0;
+    if (!isSecond && isCurrent(first)) return;
     await transact(async (session) => {
       const old = await rows.breaches.findOne({ _id }, { session });
       if (isCurrent(old)) return;
@@ -46,7 +63,7 @@ export const noteAvailability =
               contract: contract.id,
               version: contract.version,
               ticket,
-              seq: Number(lastDay.replaceAll('-', '')),
+              seq: Number(`${lastDay.replaceAll('-', '')}${isSecond ? 2 : ''}`),
               year: periodAt(contract, 'year', dueAt).name,
               ...old,
               fact: {
@@ -59,6 +76,7 @@ export const noteAvailability =
                 module: '',
                 dueAt,
                 overrunMs,
+                ...(availabilityPct !== undefined && { availabilityPct }),
                 at: now(),
               },
             };

@@ -51,11 +51,13 @@ export const monitoringFigures = async (
     period,
     now,
   );
-  const all = await store.outages.within(
+  const cover = await store.contracts.siteCover(scope, contract);
+  const ofCustomer = await store.outages.within(
     scope.tenant,
     (await sitesOf(store, scope, contract.customer)).map(({ id }) => id),
     period,
   );
+  const all = ofCustomer.filter(({ site, from, to = period.to }) => cover.has(site, { from, to }));
   const interfaceFailures = all.filter((one) => one.interface !== undefined).length;
   // A monitor that opens no ticket has no record of its outages, only intervals.
   const unrecorded = sites.flatMap(({ site, intervals }) =>

@@ -1,6 +1,8 @@
 /** The contract's availability target and the periods in which it is judged. */
+
 import { instantOf } from '@perennial/domain/calendar/zone';
 import type { Contract } from '@perennial/domain/contract/rules';
+import { contractsAtSites } from '@perennial/domain/contract/sites';
 import type { Span } from '@perennial/domain/freeze/rules';
 
 export const contractSpan = ({ from, to, timeZone }: Pick<Contract, 'from' | 'to' | 'timeZone'>): Span => ({
@@ -8,15 +10,17 @@ export const contractSpan = ({ from, to, timeZone }: Pick<Contract, 'from' | 'to
   to: instantOf(timeZone, Date.parse(to) + 86_400_000),
 });
 
-/** The customer's contract that covers the latest part of the range, preferably one with a target. */
+/** The site's contract that covers the latest part of the range, preferably one with a target. */
 export const contractIn = (
   contracts: readonly Contract[],
-  customer: string,
+  { id, customer }: { id: string; customer: string },
   range: Span,
-): Contract | undefined =>
-  contracts
-    .filter(
-      (one) =>
-        one.customer === customer && contractSpan(one).from < range.to && range.from < contractSpan(one).to,
-    )
-    .toSorted((a, b) => Number(!a.availability) - Number(!b.availability) || b.from.localeCompare(a.from))[0];
+): Contract | undefined => {
+  const running = contracts.filter(
+    (one) =>
+      one.customer === customer && contractSpan(one).from < range.to && range.from < contractSpan(one).to,
+  );
+  return contractsAtSites(running, [id]).sort(
+    (a, b) => Number(!a.availability) - Number(!b.availability) || b.from.localeCompare(a.from),
+  )[0];
+};

@@ -23,7 +23,7 @@ const exposureOf = async (
   const exposure = { underContract: true, active: true };
   for (const [id, customer] of new Map(linked.map(({ site, customer }) => [site, customer]))) {
     for (const at of [span.from, span.to - 1])
-      if (!(await store.contracts.inForce(scope, customer, at))) exposure.underContract = false;
+      if (!(await store.contracts.inForce(scope, customer, at, id))) exposure.underContract = false;
     if (await store.problemReads.hasTickets(scope.tenant, id, span)) continue;
     const site = await store.registers.get(scope, 'sites', id);
     const [watched] = await availabilityAt(store, scope, site ? [site] : [], span, { now: span.to });

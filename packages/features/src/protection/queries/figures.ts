@@ -2,7 +2,10 @@ import { msOf } from '@perennial/domain/contract/duration/parse';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { RecordRepositories } from '../../store.ts';
 
-type Records = Pick<RecordRepositories, 'backupPolicies' | 'drills' | 'securityReviews' | 'patchStatuses'>;
+type Records = Pick<
+  RecordRepositories,
+  'backupPolicies' | 'contracts' | 'drills' | 'securityReviews' | 'patchStatuses'
+>;
 
 /** Both are undefined for a site without a backup policy. */
 export const backupHealth = async (
@@ -35,20 +38,24 @@ export type RecoveryFigures = {
 export const recoveryFigures = async (
   store: Records,
   { tenant, requestId }: Scope,
-  { customer }: { customer: string },
+  { id: contract, customer }: { id: string; customer: string },
   { from, to }: { from: number; to: number },
 ): Promise<RecoveryFigures> => {
   const scope = { tenant, customer, requestId, actor: systemActor };
-  const within = (at: number | undefined): boolean => at !== undefined && at >= from && at < to;
-  const backups = (await store.backupPolicies.list(scope)).items
-    .flatMap(({ evidence }) => evidence?.backups ?? [])
-    .filter(({ finishedAt }) => within(finishedAt));
+  const cover = await store.contracts.siteCover(scope, { id: contract, customer });
+  const within = (site: string, at: number | undefined): boolean =>
+    at !== undefined && at >= from && at < to && cover.has(site, at);
+  const backups = (await store.backupPolicies.list(scope)).items.flatMap(({ id, evidence }) =>
+    (evidence?.backups ?? []).filter(({ finishedAt }) => within(id, finishedAt)),
+  );
   const drills = (await store.drills.list(scope)).items.filter(
-    ({ endedAt, result }) => result && within(endedAt),
+    ({ site, endedAt, result }) => result && within(site, endedAt),
   );
   const results = drills.flatMap(({ result }) => result ?? []);
   const drillsManual = drills.filter(({ plan }) => plan.manual).length;
-  const exposures = (await store.patchStatuses.list(scope)).items.flatMap((site) => site.exposures);
+  const exposures = (await store.patchStatuses.list(scope)).items
+    .filter(({ id }) => cover.has(id, to - 1))
+    .flatMap((site) => site.exposures);
   const [rpos, rtos] = [
     results.flatMap(({ rpoMs }) => rpoMs ?? []),
     results.flatMap(({ rtoMs }) => rtoMs ?? []),
@@ -63,7 +70,7 @@ export const recoveryFigures = async (
     ...(rpos.length > 0 && { worstRpoMs: Math.max(...rpos) }),
     ...(rtos.length > 0 && { worstRtoMs: Math.max(...rtos) }),
     reviews: (await store.securityReviews.list(scope)).items.filter(
-      ({ openedAt, checks }) => within(openedAt) && checks.length > 0,
+      ({ site, openedAt, checks }) => within(site, openedAt) && checks.length > 0,
     ).length,
     advisoriesOpen: exposures.filter(({ since, closedAt = to }) => since < to && closedAt >= to).length,
   };

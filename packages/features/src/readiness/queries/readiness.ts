@@ -20,7 +20,7 @@ export const readinessOf = async (
   site?: Site,
 ): Promise<{ contract?: string; services: Service[]; gaps: Gap[] }> => {
   const [contract, check, allSites, products, mappings, releases] = await Promise.all([
-    store.contracts.inForce(scope, customer, now()),
+    store.contracts.inForce(scope, customer, now(), site?.id),
     store.approvals.signerCheck(scope.tenant, customer),
     everyItem<Site>((page) => store.registers.list(scope, 'sites', page)),
     productsOf(store, scope),

@@ -95,7 +95,7 @@ export const patrolOf = (
       return watchdog.clearSuspect(workflowId);
     });
     await visitAll(await watchdog.sampleStalls(maxSuspects));
-    for (const level of ['P2', 'P3'] as const)
+    for (const level of ['P2', 'P3', 'P4'] as const)
       await visitAll(await watchdog.overdue(level, now() - overdueAfterMs, maxOverdue));
     for (const kind of watchedKinds) await sweep(kind);
   };

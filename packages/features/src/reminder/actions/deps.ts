@@ -5,7 +5,14 @@ import type { Store } from '../../store.ts';
 export type ReminderDeps = {
   store: Pick<
     Store,
-    'calendars' | 'changeNotices' | 'changes' | 'deliveries' | 'identity' | 'registers' | RecordCollection
+    | 'calendars'
+    | 'changeNotices'
+    | 'changes'
+    | 'contracts'
+    | 'deliveries'
+    | 'identity'
+    | 'registers'
+    | RecordCollection
   >;
   now: () => number;
   logger: Logger;

@@ -1,3 +1,4 @@
+import { termsOfLevel } from '@perennial/domain/contract/rules';
 import { invalidField } from '@perennial/domain/errors';
 import type { Site } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -24,11 +25,11 @@ export const reportIncident = async (
   const { title, description, detectedAt, level } = incident;
   const [now, { customer }] = [deps.now(), site];
   if (detectedAt > now + clockSkewMs) throw invalidField('/detectedAt', 'future', msg('recovery.future'));
-  const contract = await store.contracts.inForce(scope, customer, now);
+  const contract = await store.contracts.inForce(scope, customer, now, site.id);
   if (!contract) throw invalidField('/site', 'noContract', msg('contract.noneInForce', { customer }));
   const module = await moduleOf(store, scope, site.id);
-  const offered = (await termsAt(deps, scope, contract, module, now)).levels[level].clocks
-    .filter(({ kind, startsOn }) => kind === 'regulatory' && startsOn === 'attached')
+  const offered = termsOfLevel(await termsAt(deps, scope, contract, module, now), level)
+    .clocks.filter(({ kind, startsOn }) => kind === 'regulatory' && startsOn === 'attached')
     .map(({ name }) => name);
   const clocks = [...new Set(incident.clocks ?? offered)];
   for (const clock of clocks)

@@ -43,5 +43,6 @@ export const openDueReview = async (deps: UseCaseDeps, policy: SecurityPolicy): 
   const [last] = (await store.securityReviews.list(scope, { site: policy.id, limit: 1 })).items;
   if (last?.state === 'running' || last?.state === 'awaitingSignature' || reviewDueAt(policy, last) > now())
     return;
-  if (await store.contracts.inForce(scope, policy.customer, now())) await openReview(deps, scope, policy);
+  if (await store.contracts.inForce(scope, policy.customer, now(), policy.id))
+    await openReview(deps, scope, policy);
 };

@@ -1,6 +1,6 @@
 /** Finds the clocks of an open ticket whose due times would change under new terms. Pure. */
 import type { CalendarLookup } from '@perennial/domain/calendar/hours';
-import type { ContractTerms } from '@perennial/domain/contract/rules';
+import { type ContractTerms, termsOfLevel } from '@perennial/domain/contract/rules';
 import {
   beginClock,
   planRequestOf,
@@ -71,7 +71,7 @@ const moveOf = (
 
 /** The reminder for the next public update keeps its start, and moves if its interval changes. */
 const updateMove = (ticket: OpenTicket, terms: ContractTerms, outlook: Outlook): ClockMove | undefined => {
-  const everyMs = terms.levels[ticket.level].updateEveryMs;
+  const everyMs = termsOfLevel(terms, ticket.level).updateEveryMs;
   const old = ticket.clocks.find((clock) => clock.goal === 'update' && isLive(clock));
   if (!old) return undefined;
   return moveOf(old, everyMs === undefined ? undefined : { ...old, target: { ms: everyMs } }, outlook);
@@ -82,7 +82,7 @@ const begun = (policy: ClockPolicy, ticket: OpenTicket, terms: ContractTerms, no
   beginClock(policy, ticket.level, policy.kind === 'sla' ? ticket.openedAt : now, policyRefOf(terms));
 
 export const impactOf = (ticket: OpenTicket, terms: ContractTerms, outlook: Outlook): ClockMove[] => {
-  const policies = terms.levels[ticket.level].clocks;
+  const policies = termsOfLevel(terms, ticket.level).clocks;
   const pauses = pausesIn(ticket);
   const stays = (clock: Clock): boolean =>
     clock.pinned ?? wasBreachedBy(clock, outlook.keepsUntil ?? outlook.now);
@@ -124,7 +124,7 @@ export const gainsHolidayYears = (
 ): boolean => {
   const yearsOf = (hours: Hours): readonly number[] =>
     (hours.kind === 'calendar' ? calendars(hours.id, hours.version)?.holidayYears : undefined) ?? [];
-  return terms.levels[ticket.level].clocks.some((policy) => {
+  return termsOfLevel(terms, ticket.level).clocks.some((policy) => {
     const old = ticket.clocks.find((clock) => clock.name === policy.name && isLive(clock));
     return old !== undefined && yearsOf(policy.hours).some((year) => !yearsOf(old.hours).includes(year));
   });

@@ -2,7 +2,7 @@
 import { storedSpec } from '@perennial/domain/calendar/coverage';
 import type { CalendarLookup } from '@perennial/domain/calendar/hours';
 import type { Calendar } from '@perennial/domain/calendar/rules';
-import type { Contract, ContractTerms, Tier } from '@perennial/domain/contract/rules';
+import { type Contract, type ContractTerms, type Tier, termsOfLevel } from '@perennial/domain/contract/rules';
 import { termsFor } from '@perennial/domain/contract/terms';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { ClockMove, OpenTicket, RunTarget } from '@perennial/store/run/port';
@@ -73,7 +73,7 @@ export const targetsOf = async (
   });
   const hours = work.flatMap(({ ticket, terms }) => [
     ...ticket.clocks.map((clock) => clock.hours),
-    ...terms.levels[ticket.level].clocks.map((policy) => policy.hours),
+    ...termsOfLevel(terms, ticket.level).clocks.map((policy) => policy.hours),
   ]);
   const stored = await store.calendars.lookup(tenant, hours);
   const comingSpec = coming && storedSpec(coming);

@@ -20,7 +20,7 @@ export const servicesAt = (store: Store, scope: Scope, now: number): ((place: Pl
   const load = async ({ site, module }: Place): Promise<Service> => {
     const place = await placeOf(store, scope, { site: site.id, module: module.id });
     const { customer } = site;
-    const contract = await store.contracts.inForce(scope, customer, now);
+    const contract = await store.contracts.inForce(scope, customer, now, site.id);
     if (!contract) throw invalidField('/site', 'noContract', msg('ticketImport.noContract', { customer }));
     const tier = (await store.registers.get(scope, 'customers', customer))?.tier ?? 'standard';
     const terms = termsFor(contract, { module: module.id, tier, at: now });

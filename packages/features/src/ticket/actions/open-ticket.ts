@@ -1,7 +1,12 @@
 /** Opens one ticket: context, level, first clocks, and everything stored in one transaction. */
 
 import type { TicketInput } from '@perennial/definitions/ticket/contract';
-import type { ContractTerms } from '@perennial/domain/contract/rules';
+import {
+  type ContractTerms,
+  type LevelTerms,
+  mapLevels,
+  offeredLevel,
+} from '@perennial/domain/contract/rules';
 import type { Contract } from '@perennial/domain/contract/schema';
 import { counterpartOf, termsFor } from '@perennial/domain/contract/terms';
 import { DomainError, invalidField } from '@perennial/domain/errors';
@@ -22,7 +27,7 @@ import { askOverdraw } from '../../entitlement/actions/ask-overdraw.ts';
 import { exhausted } from '../../entitlement/actions/exhausted.ts';
 import { withRequestType } from './custom-fields.ts';
 import { gatherContext, placeOf } from './gather-context.ts';
-import { lapsedContract, uncoveredNotices } from './uncovered.ts';
+import { nearestContract, uncoveredNotices } from './uncovered.ts';
 
 /** The contract's terms for this module and the customer's tier at this time. */
 export const termsAt = async (
@@ -43,11 +48,10 @@ export const hoursIn = ({ levels }: ContractTerms) =>
 
 /** Removes the SLA clocks, for uncovered tickets and those that a migration opens. */
 export const withoutSlaClocks = (terms: ContractTerms): ContractTerms => {
-  const own = ({ clocks }: ContractTerms['levels'][Level]) => ({
+  const own = ({ clocks }: LevelTerms) => ({
     clocks: clocks.filter(({ kind }) => kind !== 'sla'),
   });
-  const { P1, P2, P3 } = terms.levels;
-  return { ...terms, levels: { P1: own(P1), P2: own(P2), P3: own(P3) } };
+  return { ...terms, levels: mapLevels(terms.levels, own) };
 };
 
 /** @throws DomainError `request.invalid` for a file that the caller has not uploaded or may not use. */
@@ -94,11 +98,11 @@ export const openTicket = async (
 
   const place = await placeOf(store, scope, request);
   const { customer } = place.site;
-  const inForce = await store.contracts.inForce(scope, customer, receivedAt);
+  const inForce = await store.contracts.inForce(scope, customer, receivedAt, place.site.id);
   // Perennial opens no tickets of its own for a former customer.
   const isRequest = request.run === undefined && request.fingerprint === undefined;
   const contract =
-    inForce ?? (isRequest ? await lapsedContract(store, scope, customer, receivedAt) : undefined);
+    inForce ?? (isRequest ? await nearestContract(store, scope, place.site, receivedAt) : undefined);
   if (!contract) {
     const message = msg('contract.noneInForce', { customer });
     throw invalidField('/site', 'noContract', message);
@@ -108,9 +112,12 @@ export const openTicket = async (
   const promised = await termsAt(deps, scope, contract, place.module.id, receivedAt);
   const terms = inForce && request.run === undefined ? promised : withoutSlaClocks(promised);
   const byMatrix = terms.matrix[request.impact][request.urgency];
+  // A monitor or an alert rule serves many contracts, so its P4 becomes P3 where there is none.
+  const chosen = request.level && offeredLevel(terms, request.level);
+  if (isRequest && chosen !== request.level)
+    throw invalidField('/level', 'unknown', msg('ticket.noFourthLevel'));
   // Anybody can forge a sender's address, so an unverified message never makes a P1.
-  const level =
-    request.level ?? (request.unverified && !request.confirmed && byMatrix === 'P1' ? 'P2' : byMatrix);
+  const level = chosen ?? (request.unverified && !request.confirmed && byMatrix === 'P1' ? 'P2' : byMatrix);
   const typed = await withRequestType(store, scope, request);
   const number = await store.tickets.nextNumber(scope.tenant);
   const no = ticketNo(number);

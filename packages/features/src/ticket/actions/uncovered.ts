@@ -1,4 +1,4 @@
-/** A request that arrives after the customer's contract has ended. */
+/** A request that arrives after the site's contract has ended, or from a site that no contract names. */
 import type { Contract } from '@perennial/domain/contract/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
@@ -9,20 +9,22 @@ import { accountManagers, staffOrLeads } from '@perennial/store/delivery/recipie
 import type { Delivery } from '@perennial/store/ports';
 import type { Store } from '../../store.ts';
 
-/** The one that ended last. Its matrix and contacts still route the ticket. */
-export const lapsedContract = async (
+/** The site's contract that ended last, or else one for the customer's other sites. Its matrix and contacts still route the ticket. */
+export const nearestContract = async (
   store: Store,
   { tenant, requestId }: Scope,
-  customer: string,
+  { id: site, customer }: { id: string; customer: string },
   at: number,
 ): Promise<Contract | undefined> => {
   const scope = { tenant, customer, requestId, actor: systemActor };
   const all = await Promise.all(
     (await store.contracts.list(scope)).map(({ id }) => store.contracts.versionAt(scope, id, at)),
   );
-  return all
+  const ended = all
     .flatMap((contract) => (contract && endOf(contract) <= at ? contract : []))
-    .sort((a, b) => endOf(b) - endOf(a))[0];
+    .sort((a, b) => endOf(b) - endOf(a));
+  const own = ended.find(({ sites }) => sites?.includes(site) ?? true);
+  return own ?? (await store.contracts.inForce(scope, customer, at)) ?? ended[0];
 };
 
 /** To the site's account manager, or else the leads. */
@@ -34,6 +36,7 @@ export const uncoveredNotices = async (
   const { tenant, customer, no, site, level, title, openedAt, context } = record;
   const scope = { tenant, requestId: no, actor: systemActor };
   const words = { no, level, title, site: context.siteName, contract: contract.id, to: contract.to };
+  const why = contract.sites?.includes(site) === false ? 'unnamedSite' : 'uncovered';
   return notify({
     id: `uncovered/${tenant}/${no}`,
     tenant,
@@ -43,8 +46,8 @@ export const uncoveredNotices = async (
     now: openedAt,
     to: await staffOrLeads(store, scope, await accountManagers(store, scope, [site])),
     text: ({ locale }) => ({
-      subject: yearMessages(locale)('uncovered.subject', words),
-      text: yearMessages(locale)('uncovered.text', words),
+      subject: yearMessages(locale)(`${why}.subject`, words),
+      text: yearMessages(locale)(`${why}.text`, words),
     }),
   });
 };

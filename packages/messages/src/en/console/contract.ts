@@ -23,7 +23,7 @@ export const contract = {
   'contract.defaultTargets': 'Default targets',
   'contract.currentPhase': 'Current phase',
   'contract.allModules': 'all modules',
-  'contract.workingDays': '{n, plural, one {# working day} other {# working days}}',
+  'contract.workingDays': '{n, plural, =0 {Same day} one {# working day} other {# working days}}',
   'contract.emptyHint': 'A customer needs a contract in force to open tickets.',
 
   'creditBasis.breach': '{clock} breached by {over}. Due:',

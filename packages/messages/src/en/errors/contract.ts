@@ -10,6 +10,19 @@ export const contract = {
     'A payment schedule divides the annual fee. Enter the fee, or remove the schedule.',
   'contract.duplicateShare': 'Two shares are dated {date}. Combine them.',
   'contract.duplicateTitle': 'Two clauses have the title {title}. Rename one.',
+  'contract.unknownSite':
+    'Customer {customer} has no site {site}. Add the site first, or remove it from the contract.',
+  'contract.noFourthLevel': 'The contract does not define P4. Give P4 a target, or use another level here.',
+  'contract.zeroDays': 'Give at least 1 working day, or use the target same-day.',
+  'contract.everyDay': 'Write day for each calendar day, or hours of service time, such as 8h.',
+  'contract.bandLimit':
+    'Give each band one limit, of the same kind in all bands: `below` for availability, or `over` for a delay.',
+  'contract.bandClock': 'Bands of availability need a clause that applies to availability alone.',
+  'contract.bandAboveTarget': 'A band cannot start above the availability target of {target}%.',
+  'contract.duplicateBand': 'Two bands have the same limit. Remove one.',
+  'contract.creditEmpty':
+    'The clause grants nothing. Give an amount above zero, bands, or an amount for each delay.',
+  'contract.capNeedsFee': 'A cap in percent needs the annual fee. Enter the fee, or give the cap as a sum.',
   'contract.regulatoryHours': 'A regulatory clock also runs at night and on holidays. Use `hours: 24x7`.',
   'contract.regulatoryPause': 'A regulatory clock cannot be paused. Use `pausesOn: []`, or omit the field.',
   'contract.regulatoryDays': 'A regulatory clock counts hours, not working days. Use a target such as 24h.',

@@ -9,6 +9,7 @@ export const ticket = {
     'A ticket of type {ticketType} needs a class: configuration, data, interface or code.',
   'ticket.requestKindRequired': 'A service request needs a kind: {category}.',
   'ticket.levelReasonRequired': 'Give a reason for changing the level from {from} to {to}.',
+  'ticket.noFourthLevel': 'The contract has no level P4. Choose P1, P2 or P3.',
   'ticket.levelUnchanged': 'The ticket is already at level {level}.',
   'ticket.unknownRollbackStep': 'The module has no rollback step {step}. Use one of: {steps}.',
   'ticket.noRollbackSteps':

@@ -26,7 +26,7 @@ export const contract = {
   'contract.defaultTargets': '默认指标',
   'contract.currentPhase': '当前阶段',
   'contract.allModules': '全部模块',
-  'contract.workingDays': '{n} 个工作日',
+  'contract.workingDays': '{n, plural, =0 {当日内} other {# 个工作日}}',
   'contract.emptyHint': '客户须有生效中的合同才能提交工单。',
 
   'creditBasis.breach': '{clock}超时 {over}，截止时间：',

@@ -9,6 +9,7 @@ export const ticket = {
   'ticket.classRequired': '{ticketType}类工单须选择故障分类：配置、数据、接口或程序缺陷。',
   'ticket.requestKindRequired': '服务请求须选择类别：{category}。',
   'ticket.levelReasonRequired': '请填写将级别从 {from} 调整为 {to} 的原因。',
+  'ticket.noFourthLevel': '该合同没有 P4 级别，请选择 P1、P2 或 P3。',
   'ticket.levelUnchanged': '工单级别已是 {level}。',
   'ticket.unknownRollbackStep': '该模块没有回退步骤 {step}。可用的步骤：{steps}。',
   'ticket.noRollbackSteps': '该模块没有自动回退步骤，无法使用 {step}，请改为填写回退说明。',

@@ -1,5 +1,6 @@
 /** Gives a ticket a stricter level with clocks that started at another time: a duplicate's, or a confirmed outage's. */
 
+import { termsOfLevel } from '@perennial/domain/contract/rules';
 import { beginClock, type Cause, resumed } from '@perennial/domain/sla/clock/rules';
 import { stopOf } from '@perennial/domain/sla/course/rules';
 import { policyRefOf, startsWith } from '@perennial/domain/sla/policy/start/rules';
@@ -34,7 +35,7 @@ const inherit = (draft: Draft, clock: Clock, cause: Cause): void => {
 /** Counting the stricter targets from this ticket's opening would create breaches that neither ticket had. */
 const pinClocks = ({ state }: Draft, { level, openedAt }: Sla): void => {
   const { terms, record } = state;
-  for (const policy of terms.levels[level].clocks)
+  for (const policy of termsOfLevel(terms, level).clocks)
     if (policy.kind === 'sla' && startsWith(policy, record.group) && !clockNamed(state, policy.name))
       putClock(state, { ...beginClock(policy, level, openedAt, policyRefOf(terms)), state: 'cancelled' });
   for (const clock of record.clocks) if (clock.kind === 'sla') clock.pinned = true;

@@ -1,3 +1,4 @@
+import { termsOfLevel } from '@perennial/domain/contract/rules';
 import { startsWith } from '@perennial/domain/sla/policy/start/rules';
 import { causeOf, syncClocks } from '../clocks.ts';
 import { catchUp } from '../retarget.ts';
@@ -6,7 +7,7 @@ import type { Handler } from './handler.ts';
 
 /** The answer that cancelled the triage clock did not help, so triage or another answer is owed again. */
 const resumeTriage = ({ record, terms }: TicketState): void => {
-  const owed = terms.levels[record.level].clocks.filter(
+  const owed = termsOfLevel(terms, record.level).clocks.filter(
     (policy) => policy.goal === 'triage' && startsWith(policy, record.group),
   );
   for (const clock of record.clocks)

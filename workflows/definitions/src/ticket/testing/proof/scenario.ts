@@ -1,7 +1,13 @@
 /** Random ticket scenarios: any legal command may occur at any time and be delivered late. */
 import type { Actor } from '@perennial/domain/scope/rules';
 import type { CommandBodies } from '@perennial/domain/ticket/commands/rules';
-import { type CommandName, holdTargets, type Level, legalFrom, levels } from '@perennial/domain/ticket/rules';
+import {
+  type CommandName,
+  holdTargets,
+  type Level,
+  legalFrom,
+  requiredLevels,
+} from '@perennial/domain/ticket/rules';
 import { aCommand, aPlan, aRecord, customer, lead } from '@perennial/testkit/flow/command';
 import fc from 'fast-check';
 import { refusal } from '../../allow.ts';
@@ -23,7 +29,7 @@ const anytime = fc.oneof(
 
 export const someScenario = (most: number): fc.Arbitrary<Scenario> =>
   fc.record({
-    level: fc.constantFrom(...levels),
+    level: fc.constantFrom(...requiredLevels),
     /** Around the nights on which clocks change, the Spring Festival, National Day, and any day of the year. */
     openedAt: fc
       .oneof(
@@ -81,7 +87,9 @@ const auxiliary: Command[] = [
   ...holdTargets.map((on): Command => ({ name: 'hold', body: { on, reason: 'waiting' } })),
   { name: 'resume', body: {} },
   { name: 'resume', body: {} },
-  ...levels.map((level): Command => ({ name: 'priority', body: { level, reason: 'as it turned out' } })),
+  ...requiredLevels.map(
+    (level): Command => ({ name: 'priority', body: { level, reason: 'as it turned out' } }),
+  ),
   { name: 'approve', body: { verdict: 'reject', reason: 'not tested' }, actor: lead },
   { name: 'verify', body: checks('fail') },
   { name: 'rollback', body: { note: 'old rule enabled' } },

@@ -1,3 +1,4 @@
+import { levels } from '@perennial/domain/ticket/rules';
 import { providersMessages } from '@perennial/messages/providers';
 import { useMe } from '../../../api/me.ts';
 import { useMessages } from '../../../i18n/hooks.ts';
@@ -77,7 +78,7 @@ export const useWecomKinds = (): Record<'wecom-app' | 'wecom-kf' | 'wecom-robot'
           kind: 'choice',
           name: 'settings.level',
           label: s('robot.level'),
-          choices: ['P1', 'P2', 'P3'].map((value, i) => ({ value, label: i === 0 ? value : `P1–${value}` })),
+          choices: levels.map((value, i) => ({ value, label: i === 0 ? value : `P1–${value}` })),
           initially: 'P1',
         },
         { kind: 'entry', of: 'groups', name: 'settings.group', label: s('robot.group'), optional, half },
