@@ -35,8 +35,9 @@ export const clauseText = (context: Context, path: string, text: string): string
       const [, from, share] = /^(?:below|from (\S+)): (.*)$/.exec(text) ?? [];
       return share && (from ? c('diff.band', { from, share }) : c('diff.lowestBand', { share }));
     }
+    case 'instalments':
     case 'every': {
-      const every = frequencies.find((one) => one === text);
+      const every = [...frequencies, 'week' as const].find((one) => one === text);
       return every && c(`every.${every}`);
     }
     case 'metric': {

@@ -11,7 +11,11 @@ import type { Locale } from '@perennial/messages/translate';
 
 export type Names = {
   locale: Locale;
-  nameOf: (register: 'people' | 'groups' | 'modules', id: string, locale: Locale) => string | undefined;
+  nameOf: (
+    register: 'people' | 'groups' | 'modules' | 'sites',
+    id: string,
+    locale: Locale,
+  ) => string | undefined;
   feeTerms?: readonly { id: string; name?: string; nameZh?: string }[];
 };
 
@@ -22,7 +26,6 @@ const clauses = [
   'to',
   'timeZone',
   'periods',
-  'instalments',
   'annualFee',
   'availability',
   'currency',
@@ -97,6 +100,16 @@ const moreClauses = [
   'name',
   'email',
   'phone',
+  'sites',
+  'instalments',
+  'paymentSchedule',
+  'tax',
+  'paymentDays',
+  'monthPercent',
+  'yearPercent',
+  'otherClauses',
+  'text',
+  'reminder',
 ] as const;
 
 /** Path segments that add nothing to the label. */

@@ -1,4 +1,5 @@
 /** What an amendment changes, clause by clause. The vendor's preview and the owner's summary show the same rows. */
+
 import { periods } from '@perennial/domain/entitlement/rules';
 import { contractTermsMessages } from '@perennial/messages/contract-terms';
 import { type LabelGroup, labelOrId } from '@perennial/messages/labels';
@@ -8,13 +9,14 @@ import { summaryMessages } from '@perennial/messages/summary';
 import type { Locale } from '@perennial/messages/translate';
 import { formatDuration } from '../duration.ts';
 import { clauseText } from './clause-text.ts';
+import { creditNotationText } from './credit-text.ts';
 import { clauseLabel, type Names, recipientName } from './label.ts';
 
 type FieldChange = { path: string; old?: unknown; new?: unknown };
 export type DiffContext = Names & { currency: string; oldCurrency?: string; withDetails?: boolean };
 
 const isMoney =
-  /^\/(annualFee\/amount|services\/[^/]+\/rate|credits\/caps\/\w+|credits\/clauses\/[^/]+\/amount)$/;
+  /^\/(annualFee\/amount|services\/[^/]+\/rate|credits\/caps\/(month|year)|credits\/clauses\/[^/]+\/amount)$/;
 
 /** The members of a new clock that the form does not set, and a new fee's currency, which its amount shows. */
 const isDetail = /\/clocks\/[^/]+\/(goal|pausesOn|startsOn|warnAtPct)$|^\/annualFee\/currency$/;
@@ -26,7 +28,11 @@ const leavesOf = ({ path, old, new: now }: FieldChange): FieldChange[] => {
   if (typeof whole !== 'object' || whole === null || Array.isArray(whole)) return [{ path, old, new: now }];
   // An excluded service is stored with default limits, which do not apply.
   return Object.entries('included' in whole && !whole.included ? { included: false } : whole).flatMap(
-    ([key, value]) => leavesOf({ path: `${path}/${key}`, [old ? 'old' : 'new']: value }),
+    ([key, value]) =>
+      leavesOf({
+        path: `${path}/${key.replaceAll('~', '~0').replaceAll('/', '~1')}`,
+        [old ? 'old' : 'new']: value,
+      }),
   );
 };
 
@@ -36,6 +42,7 @@ const labelGroups: Record<string, LabelGroup> = { atZero: 'zeroRule', classes: '
 const notationText = (text: string, locale: Locale): string | undefined => {
   const [c, s] = [contractTermsMessages(locale), setupMessages(locale)];
   if (text === 'unlimited' || text === 'calendar' || text === 'contract') return c(`diff.${text}`);
+  if (text === 'same-day') return c('sameDay');
   if (text === '24x7') return c('diff.always');
   const [, hours] = /^mon-fri (.*?)(?: Asia\/Shanghai)?$/.exec(text) ?? [];
   if (hours) return c('diff.weekdays', { hours });
@@ -67,11 +74,17 @@ const valueText = (context: DiffContext, path: string, value: unknown): string =
   if (isMoney.test(path) && Number.isInteger(Number(value)))
     return amountText(Number(value), currency, locale);
   const [text, key] = [String(value), path.split('/').at(-1) ?? ''];
-  if (key === 'modules') return nameOf('modules', text, locale) ?? text;
+  if (key === 'text') return text;
+  if (key === 'modules' || key === 'sites') return nameOf(key, text, locale) ?? text;
   const group = labelGroups[key];
   if (group) return labelOrId(locale, group, text);
   const words = { c, locale, recipientName: (recipient: string) => recipientName(context, recipient) };
-  return clauseText(words, path, text) ?? notationText(text, locale) ?? text;
+  return (
+    creditNotationText(path, text, context) ??
+    clauseText(words, path, text) ??
+    notationText(text, locale) ??
+    text
+  );
 };
 
 export const diffRows = (

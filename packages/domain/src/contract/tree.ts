@@ -1,11 +1,21 @@
 /** A contract as a tree of named things and short texts, for comparing and showing. */
+
 import type { NoticePromiseOf } from '../change-notice/rules.ts';
-import type { CreditAmount, CreditTerms } from '../credit/rules.ts';
+import { isZero } from '../credit/amount.ts';
+import type { CreditAmount, CreditBand, CreditClause, CreditTerms } from '../credit/rules.ts';
 import type { Entitlement, ServiceClause } from '../entitlement/rules.ts';
 import type { FeeFormula, FeeShare, FeeTerm } from '../fee/rules.ts';
-import type { EscalationStep, StepAt, Target } from '../sla/policy/rules.ts';
+import { type EscalationStep, isSameDay, type StepAt, type Target } from '../sla/policy/rules.ts';
 import { formatDuration } from './duration/format.ts';
-import type { ClockPolicyOf, ContractDraft, Counterpart, HoursRef, LevelTermsOf, PhaseOf } from './rules.ts';
+import type {
+  ClockPolicyOf,
+  ContractDraft,
+  Counterpart,
+  HoursRef,
+  LevelTermsOf,
+  OtherClause,
+  PhaseOf,
+} from './rules.ts';
 
 export type Tree = string | number | boolean | Tree[] | ContractTree;
 export type ContractTree = { [key: string]: Tree };
@@ -23,10 +33,11 @@ const keyed = <T>(
   treeOfItem: (item: T) => Tree,
 ): ContractTree => Object.fromEntries(items.map((item) => [keyOf(item), treeOfItem(item)]));
 
-const targetText = (target: Target): string =>
-  'ms' in target
-    ? formatDuration(target.ms)
-    : `${target.workingDays} working days${target.endOfDay ? ', end of day' : ''}`;
+const targetText = (target: Target): string => {
+  if ('ms' in target) return formatDuration(target.ms);
+  if (isSameDay(target)) return 'same-day';
+  return `${target.workingDays} working days${target.endOfDay ? ', end of day' : ''}`;
+};
 
 const hoursText = (hours: HoursRef): string => {
   if (hours.kind === '24x7') return '24x7';
@@ -81,16 +92,22 @@ const serviceTree = ({ entitlement, ...rest }: ServiceClause<HoursRef>): Tree =>
 const amountText = (amount: CreditAmount): string =>
   'fixed' in amount ? `${amount.fixed}` : `${amount.milliPct / 1_000} % of a ${amount.period}'s fee`;
 
+const bandText = (band: CreditBand): string =>
+  `${'below' in band ? `below ${band.below}%` : `over ${formatDuration(band.overMs)}`}: ${amountText(band.amount)}`;
+
+const overrunText = ({ amount, everyMs, time }: NonNullable<CreditClause['perOverrun']>): string =>
+  `${amountText(amount)} per ${formatDuration(everyMs)}${time === 'wall' ? ' (wall time)' : ''}`;
+
 const creditTree = ({ clauses, caps }: CreditTerms): Tree => ({
   clauses: keyed(
     clauses,
     (clause) => clause.id,
-    ({ on, amount, perOverrun, alternative }) =>
+    ({ on, amount, bands, perOverrun, alternative }) =>
       present({
         on: present(on),
-        amount: amountText(amount),
-        perOverrun:
-          perOverrun && `${amountText(perOverrun.amount)} per ${formatDuration(perOverrun.everyMs)}`,
+        amount: isZero(amount) ? undefined : amountText(amount),
+        bands: bands?.map(bandText),
+        perOverrun: perOverrun && overrunText(perOverrun),
         alternative: alternative?.note,
       }),
   ),
@@ -131,6 +148,14 @@ const noticeTree = ({ hours, ...targets }: NoticePromiseOf<HoursRef>): Tree =>
     ...Object.fromEntries(Object.entries(targets).map(([name, target]) => [name, targetText(target)])),
   });
 
+/** The quotes keep a title from being read as the name of a field. */
+const otherClausesTree = (clauses: OtherClause[]): Tree =>
+  keyed(
+    clauses,
+    ({ title }) => `“${title}”`,
+    ({ text, reminder }) => present({ text, reminder: reminder && present(reminder) }),
+  );
+
 export const treeOf = (contract: ContractDraft): ContractTree => {
   const { id, customer, title, titleZh, from, to, timeZone, annualFee, matrix, levels, approval } = contract;
   const { phases, services, credits, feeAdjustment, counterparts, changeNotice, notices } = contract;
@@ -138,6 +163,7 @@ export const treeOf = (contract: ContractDraft): ContractTree => {
   return present({
     id,
     customer,
+    sites: contract.sites,
     title,
     titleZh,
     from,
@@ -145,6 +171,10 @@ export const treeOf = (contract: ContractDraft): ContractTree => {
     timeZone,
     periods: contract.periods,
     annualFee,
+    instalments: contract.instalments,
+    paymentSchedule: contract.paymentSchedule && keyed(contract.paymentSchedule, ({ on }) => on, shareText),
+    tax: contract.tax && shareText(contract.tax),
+    paymentDays: contract.paymentDays,
     availability:
       availability &&
       `${availability.target}% per ${availability.per}${availability.weeklyWindows === false ? ', weekly windows not excused' : ''}`,
@@ -163,6 +193,7 @@ export const treeOf = (contract: ContractDraft): ContractTree => {
     changeNotice: changeNotice && noticeTree(changeNotice),
     recovery: contract.recovery,
     obligations: obligations && JSON.parse(JSON.stringify(obligations)),
+    otherClauses: contract.otherClauses && otherClausesTree(contract.otherClauses),
   });
 };
 

@@ -59,7 +59,7 @@ export type FactDeps = {
   changes: Pick<ChangeRepository, 'list'>;
   credits: Pick<CreditRepository, 'list'>;
   entitlements: Pick<EntitlementRepository, 'use' | 'charges'>;
-  contracts: Pick<ContractRepository, 'get' | 'versions'>;
+  contracts: Pick<ContractRepository, 'get' | 'versions' | 'siteCover'>;
   registers: Pick<RegisterRepository, 'list'>;
   improvements: Pick<RepositoriesOf<AnyRecordTypes>['improvements'], 'list'>;
   oversight: Pick<OversightRepository, 'reviews'>;
@@ -197,9 +197,16 @@ const signedAt = async (
   );
 };
 
-const changesOf = async (context: StoreContext, { changes }: FactDeps, of: Of): Promise<ChangeFact[]> => {
+const changesOf = async (
+  context: StoreContext,
+  { changes, contracts }: FactDeps,
+  of: Of,
+): Promise<ChangeFact[]> => {
   const all = await everyItem((page) => changes.list(of.scope, page));
-  const found = all.filter(({ endedAt, rollback }) => isTold(of, endedAt) || isTold(of, rollback?.at));
+  const cover = await contracts.siteCover(of.scope, of.contract);
+  const found = all
+    .filter(({ sites, openedAt }) => sites.length === 0 || sites.some((site) => cover.has(site, openedAt)))
+    .filter(({ endedAt, rollback }) => isTold(of, endedAt) || isTold(of, rollback?.at));
   const signed = await signedAt(context, of.scope.tenant, found);
   return found
     .map(({ no, state, risk, openedAt, endedAt, rollback }) => ({

@@ -21,6 +21,8 @@ export type UpgradeOpeningRow = {
   entry?: { no: string; sites: string[] };
   /** Those whose sites the plan selects; each reserves one unit of maintenance. */
   customers?: string[];
+  /** The selected sites, which decide among a customer's contracts. */
+  sites?: string[];
 };
 
 export type UpgradeFlush = {

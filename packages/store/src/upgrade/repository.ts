@@ -26,7 +26,7 @@ export const upgradeRepository = (store: StoreContext, meter: Meter): UpgradeRep
   return {
     ...restoreHolds(store, 'upgrade'),
     nextNumber: async (tenant) => `U-${await allocate(tenant)}`,
-    open: (scope, { plan, record, event, request, entry, customers = [] }) =>
+    open: (scope, { plan, record, event, request, entry, customers = [], sites }) =>
       openFlow(store, scope, {
         plan,
         record,
@@ -37,7 +37,7 @@ export const upgradeRepository = (store: StoreContext, meter: Meter): UpgradeRep
         collection: rows.upgrades,
         keyOf: upgradeKey,
         also: async (session) => {
-          const run = { ...record, atSites: plan.plan.waves.flatMap((wave) => wave.sites) };
+          const run = { ...record, atSites: sites };
           await meter.reserve(session, scope, run, await workOf(rows, session, record), customers);
           if (entry) await insertEntry(rows, session, scope, record, { ...entry, plan: plan.plan });
         },

@@ -4,10 +4,12 @@ import { locale, named, t } from '@perennial/cli-kit/language';
 import { formatMoney, joined, labelled, paragraphs } from '@perennial/cli-kit/output/format';
 import { facts, heading, type Row, table } from '@perennial/cli-kit/output/table';
 import type { CreditClause, ServiceHours, SlaTarget } from '@perennial/client/client';
+import { bandText, paymentFacts, reminderText } from '@perennial/compose/contract-terms';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import { formatDuration as formatTerm } from '@perennial/domain/contract/duration/format';
 import { serviceKeys } from '@perennial/domain/entitlement/rules';
 import { levels } from '@perennial/domain/ticket/rules';
+import { contractTermsMessages } from '@perennial/messages/contract-terms';
 import { label } from '@perennial/messages/labels';
 import { feeBasis, feeShare } from '../report/metrics.ts';
 import { feeOf, identityOf, type Terms } from './render.ts';
@@ -16,6 +18,7 @@ type Service = NonNullable<NonNullable<Terms['services']>['maintenance']>;
 
 const targetText = ({ ms, workingDays = 0, endOfDay }: SlaTarget): string => {
   if (ms !== undefined) return formatTerm(ms);
+  if (workingDays === 0) return contractTermsMessages(locale())('sameDay');
   return endOfDay
     ? t('contract.endOfWorkingDay', { workingDays })
     : t('contract.workingDays', { workingDays });
@@ -96,7 +99,7 @@ const servicesTable = (services: NonNullable<Terms['services']>, currency: strin
     }),
   );
 
-export const creditAmountText = (
+const creditAmountText = (
   { fixed, milliPct = 0, period = 'year' }: CreditClause['amount'],
   currency: string,
 ): string =>
@@ -104,8 +107,18 @@ export const creditAmountText = (
     ? t('contract.shareOfFee', { percent: milliPct / 1000, period })
     : formatMoney(fixed, currency);
 
-export const overrunText = ({ perOverrun }: CreditClause, currency: string): string =>
-  perOverrun ? `${creditAmountText(perOverrun.amount, currency)} / ${formatTerm(perOverrun.everyMs)}` : '';
+export const baseText = ({ amount, bands = [] }: CreditClause, currency: string): string =>
+  joined(
+    '; ',
+    amount.fixed !== 0 && creditAmountText(amount, currency),
+    ...bands.map((band) => bandText(band, { currency, locale: locale() })),
+  );
+
+export const overrunText = ({ perOverrun }: CreditClause, currency: string): string => {
+  if (!perOverrun) return '';
+  const text = `${creditAmountText(perOverrun.amount, currency)} / ${formatTerm(perOverrun.everyMs)}`;
+  return perOverrun.time ? `${text} (${contractTermsMessages(locale())('time.wall')})` : text;
+};
 
 const clausesTable = (clauses: CreditClause[], currency: string): string =>
   table(
@@ -117,7 +130,7 @@ const clausesTable = (clauses: CreditClause[], currency: string): string =>
         clause.on.clocks?.map((one) => named('clock', one)).join(' '),
         clause.on.modules?.join(' '),
       ),
-      amount: creditAmountText(clause.amount, currency),
+      amount: baseText(clause, currency),
       perOverrun: overrunText(clause, currency),
       alternative: clause.alternative?.note,
     })),
@@ -125,7 +138,7 @@ const clausesTable = (clauses: CreditClause[], currency: string): string =>
 
 const feeTable = ({ terms, atLeast, atMost }: NonNullable<Terms['feeAdjustment']>): string => {
   const row = (feeTerm: string, metric: string, adjustment: string): Row => ({ feeTerm, metric, adjustment });
-  const bandText = ({
+  const feeBandText = ({
     from,
     fromMs,
     milliPct,
@@ -139,7 +152,7 @@ const feeTable = ({ terms, atLeast, atMost }: NonNullable<Terms['feeAdjustment']
   };
   return table([
     ...terms.map(({ id, metric, bands, milliPct }) =>
-      row(id, feeBasis(metric), bands?.map(bandText).join(', ') || feeShare(milliPct)),
+      row(id, feeBasis(metric), bands?.map(feeBandText).join(', ') || feeShare(milliPct)),
     ),
     ...(atLeast ? [row(t('contract.atLeast'), '', feeShare(atLeast.milliPct))] : []),
     ...(atMost ? [row(t('contract.atMost'), '', feeShare(atMost.milliPct))] : []),
@@ -158,14 +171,28 @@ const contactsTable = ({ counterparts = [] }: Terms): string =>
     })),
   );
 
+const untrackedTable = ({ otherClauses = [] }: Terms): string =>
+  table(
+    otherClauses.map(({ title, text, reminder }) => ({
+      untrackedClause: title,
+      reminder: reminder && reminderText(reminder, locale()),
+      wording: text,
+    })),
+  );
+
 export const contractSheet = (contract: Terms): string => {
   const { approval, credits, services, feeAdjustment, phases = [] } = contract;
   const currency = currencyOf(contract);
   const cap = (period: 'month' | 'year') =>
     credits?.caps[period] !== undefined && perPeriod(formatMoney(credits.caps[period], currency), period);
+  const percentCap = (period: 'month' | 'year') => {
+    const percent = credits?.caps[`${period}Percent`];
+    return percent !== undefined && perPeriod(t('contract.shareOfFee', { percent, period }), period);
+  };
   return paragraphs(
     facts({
       ...identityOf(contract),
+      sites: contract.sites?.join(', '),
       from: contract.from,
       to: contract.to,
       timeZone: contract.timeZone,
@@ -178,9 +205,12 @@ export const contractSheet = (contract: Terms): string => {
         ...approval.classes.map((one) => named('category', one)),
         ...approval.types.map((one) => named('ticketType', one)),
       ),
-      creditCaps: joined(', ', cap('month'), cap('year')),
+      creditCaps: joined(', ', cap('month'), percentCap('month'), cap('year'), percentCap('year')),
       calendars: calendarsIn(contract).join(', '),
     }),
+    paymentFacts(contract, locale())
+      .map(([name, value]) => labelled(name, value))
+      .join('\n'),
     table([
       ...targetRows(contract.levels, t('contract.basePhase')),
       ...phases.flatMap((phase) => targetRows(phase.levels, phase.name)),
@@ -190,5 +220,6 @@ export const contractSheet = (contract: Terms): string => {
     credits && clausesTable(credits.clauses, currency),
     feeAdjustment && feeTable(feeAdjustment),
     contactsTable(contract),
+    untrackedTable(contract),
   );
 };

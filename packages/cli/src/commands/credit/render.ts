@@ -13,7 +13,7 @@ import { dueText } from '@perennial/cli-kit/output/live';
 import { facts, heading, table } from '@perennial/cli-kit/output/table';
 import type { Credit, CreditDetail } from '@perennial/client/client';
 import { concessionMessages } from '@perennial/messages/concession';
-import { creditAmountText, overrunText } from '../contract/sheet.ts';
+import { baseText, overrunText } from '../contract/sheet.ts';
 
 const stateText = (state: Credit['state'], isDisputed = false): string =>
   joined(
@@ -47,15 +47,12 @@ const evidenceText = (one: CreditDetail['evidence'][number], currency: string): 
         one.module,
         dueText(one.dueAt),
         overrun,
+        one.availabilityPct !== undefined && `${one.availabilityPct} %`,
         one.event,
       );
     }
     case 'clause': {
-      const amount = joined(
-        ' + ',
-        creditAmountText(one.clause.amount, currency),
-        overrunText(one.clause, currency),
-      );
+      const amount = joined(' + ', baseText(one.clause, currency), overrunText(one.clause, currency));
       return labelled(`${one.contract} v${one.version} ${one.clause.id}`, amount);
     }
     case 'fee':

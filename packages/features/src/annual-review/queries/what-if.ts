@@ -60,19 +60,22 @@ export const yearTally = async (
   { scope: { tenant }, history, contract }: ReviewedYear,
 ): Promise<ReturnType<typeof openTally>> => {
   const recorded = new Map<string, number>();
-  const projection = { 'ticket': 1, 'version': 1, 'fact.clock': 1 };
+  const lateness = new Map<string, { lateMs: number }>();
+  const projection = { 'ticket': 1, 'version': 1, 'fact.clock': 1, 'fact.dueAt': 1, 'fact.lateMs': 1 };
   for await (const { ticket, fact, version } of rows.breaches.find(
     { tenant, contract: contract.id },
     { projection },
-  ))
+  )) {
     recorded.set(`${ticket}/${fact.clock}`, version);
+    if (fact.lateMs) lateness.set(`${ticket}/${fact.clock}/${fact.dueAt}`, { lateMs: fact.lateMs });
+  }
   const versions = await rows.contracts.find({ tenant, id: contract.id }).toArray();
   const versionOf = ({ ticket, clock, dueAt }: BreachFact): number =>
     recorded.get(`${ticket}/${clock}`) ?? (inForceAt(history, dueAt) ?? contract).version;
   return openTally((breaches) =>
     spreadCredits(
       (version) => versions.find((row) => row.version === version)?.contract ?? contract,
-      breaches.map((fact) => ({ fact, version: versionOf(fact) })),
+      breaches.map((fact) => ({ fact: { ...lateness.get(fact.id), ...fact }, version: versionOf(fact) })),
       [],
     ),
   );

@@ -20,6 +20,8 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Level } from '@perennial/domain/ticket/rules';
 import type { Replay } from '../rules.ts';
 
+type Replayed = PromiseFact & Pick<BreachFact, 'lateMs'>;
+
 export type PastTicket = Pick<
   TicketRecord,
   'no' | 'customer' | 'module' | 'level' | 'openedAt' | 'milestones' | 'clocks'
@@ -40,7 +42,7 @@ const rejudge = (
   begun: Clock,
   allPauses: Pause[],
   { period, until, calendars }: ReplayTerms,
-): PromiseFact[] => {
+): Replayed[] => {
   const { no, module, milestones } = ticket;
   const { name, level, startedAt } = begun;
   const end = Math.min(milestones.cancelledAt ?? milestones.closedAt ?? until, until);
@@ -55,6 +57,7 @@ const rejudge = (
   };
   const { dueAt, overrunMs } = planClock(planRequestOf(clock, Math.max(end, startedAt)), calendars);
   const isLate = dueAt !== null && (stoppedAt === undefined ? end >= dueAt : stoppedAt > dueAt);
+  const lateMs = isLate ? (stoppedAt ?? end) - dueAt : 0;
   const countsAt = dueAt ?? stoppedAt;
   if ((!isLate && stoppedAt === undefined) || countsAt === undefined || !isWithin(countsAt, period))
     return [];
@@ -67,6 +70,7 @@ const rejudge = (
       clock: name,
       dueAt,
       overrunMs,
+      ...(lateMs > overrunMs && { lateMs }),
       outcome: isLate ? 'breached' : 'met',
     },
   ];
@@ -81,7 +85,7 @@ const keyOf = (policy: ClockPolicy | undefined): string => JSON.stringify([polic
  * A clock that ran keeps its own level and start, as after a downgrade or a merge. An added one has the ticket's last
  * level. A clock that starts later than the ticket is replayed only where it really ran.
  */
-export const replayTicket = (ticket: PastTicket, allPauses: Pause[], replay: ReplayTerms): PromiseFact[] => {
+export const replayTicket = (ticket: PastTicket, allPauses: Pause[], replay: ReplayTerms): Replayed[] => {
   const { contract, baseline, tier, calendars } = replay;
   if (baseline === contract) {
     const clocks = ticket.clocks.filter(({ pinned, state }) => !(pinned && state === 'cancelled'));
@@ -114,8 +118,8 @@ export const openTally = (creditsOf: (breaches: BreachFact[]) => Credit[]) => {
   const counts = new Map<string, Required<Decided>>();
   const breaches: BreachFact[] = [];
   return {
-    add(promises: readonly PromiseFact[]): void {
-      for (const { ticket, module, level, kind, clock, outcome, dueAt, overrunMs } of promises) {
+    add(promises: readonly Replayed[]): void {
+      for (const { ticket, module, level, kind, clock, outcome, dueAt, overrunMs, lateMs } of promises) {
         if (outcome === 'running') continue;
         const key = `${level}/${clock}/${outcome}`;
         counts.set(key, { level, kind, clock, outcome, count: (counts.get(key)?.count ?? 0) + 1 });
@@ -128,6 +132,7 @@ export const openTally = (creditsOf: (breaches: BreachFact[]) => Credit[]) => {
             module,
             dueAt,
             overrunMs,
+            ...(lateMs !== undefined && { lateMs }),
             at: dueAt,
           });
       }

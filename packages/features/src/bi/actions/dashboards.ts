@@ -72,12 +72,13 @@ const isHandedOver = ({ side, sharing }: Audience): boolean => side === 'vendor'
 /** Handing a dashboard over to the customer draws one unit of the reports service, once. */
 const drawing =
   (store: Store, scope: Scope) =>
-  async (session: Session, { tenant, no, customer, publishedAt }: Dashboard): Promise<void> => {
+  async (session: Session, { tenant, no, customer, site, publishedAt }: Dashboard): Promise<void> => {
     if (publishedAt === undefined) return;
     const draw = {
       tenant,
       no,
       customer,
+      site,
       openedAt: publishedAt,
       metered: true,
       work: { service: 'reports', kind: 'report' },

@@ -84,11 +84,12 @@ const changesOf = (newest: Contract, replaced: ContractDraft, draft: ContractDra
 ];
 
 const namesOf = async ({ registers }: Store, scope: Scope): Promise<DiffContext['nameOf']> => {
-  const rowsOf = (register: 'people' | 'groups' | 'modules') =>
+  const rowsOf = (register: 'people' | 'groups' | 'modules' | 'sites') =>
     everyItem((page) => registers.list(scope, register, page));
   const rows = {
     people: await rowsOf('people'),
     groups: await rowsOf('groups'),
+    sites: await rowsOf('sites'),
     modules: await rowsOf('modules'),
   };
   return (register, id, locale) => {

@@ -53,6 +53,7 @@ export const slaTargetSchema = model('SlaTarget', {
   ms: z.number().optional(),
   workingDays: z.number().optional(),
   endOfDay: z.boolean().optional(),
+  timeZone: z.string().optional().describe('Of a ticket’s same-day target that ends at midnight'),
 });
 
 export const escalationTimeSchema = model('EscalationTime', {

@@ -348,7 +348,12 @@ test('an upgrade closes a patch deadline, but not one to a release without an SB
   await install('1.1.0');
   expect(await atAcme()).toMatchObject({ verdict: 'unknown', dueAt, ticket, matches: [{ cause: 'noSbom' }] });
   expect(
-    await recoveryFigures(store, scope, { customer: 'acme' }, { from: 0, to: world.clock.now + 1 }),
+    await recoveryFigures(
+      store,
+      scope,
+      { id: 'acme-2026', customer: 'acme' },
+      { from: 0, to: world.clock.now + 1 },
+    ),
   ).toMatchObject({ advisoriesOpen: 1, backups: 3, backupsFailed: 1, reviews: 2 });
   await install('1.2.0', '2.0.0');
   expect([await atAcme(), commandsOf(ticket)]).toMatchObject([

@@ -1,5 +1,6 @@
 /** The record of an imported ticket. */
 
+import { offeredLevel } from '@perennial/domain/contract/rules';
 import { nextInstant } from '@perennial/domain/sla/clock/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { nextCommands } from '@perennial/domain/ticket/rules';
@@ -20,7 +21,7 @@ export type Checked = {
   service: Service | undefined;
 };
 
-const urgencyOf = { P1: 'critical', P2: 'high', P3: 'normal' } as const;
+const urgencyOf = { P1: 'critical', P2: 'high', P3: 'normal', P4: 'low' } as const;
 const levelOf = { critical: 'P1', high: 'P2', normal: 'P3', low: 'P3' } as const;
 
 /** A title that is too long, or has several lines, is repeated in full at the start of the description. */
@@ -39,7 +40,8 @@ export const recordOf = (
 ): TicketRecord => {
   const { source, id, aliases, type, channel, tags, rating, requester, impact = 'user' } = ticket;
   const urgency = ticket.urgency ?? urgencyOf[ticket.level ?? 'P3'];
-  const level = ticket.level ?? service?.terms.matrix[impact][urgency] ?? levelOf[urgency];
+  const given = ticket.level ?? service?.terms.matrix[impact][urgency] ?? levelOf[urgency];
+  const level = service ? offeredLevel(service.terms, given) : given;
   const shared = {
     tenant,
     no: ticketNo(number),

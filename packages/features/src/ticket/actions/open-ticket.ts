@@ -14,7 +14,7 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { firstClocks } from '@perennial/domain/sla/first-clocks';
 import { openRecord } from '@perennial/domain/ticket/open';
 import type { TicketOrigin, TicketRecord, TicketSnapshot } from '@perennial/domain/ticket/record/rules';
-import type { FaultClass, Level } from '@perennial/domain/ticket/rules';
+import type { FaultClass } from '@perennial/domain/ticket/rules';
 import type { OpenTicket } from '@perennial/domain/ticket/schema';
 import { msg } from '@perennial/messages/message';
 import { bodyHash } from '@perennial/service-kit/idempotency';

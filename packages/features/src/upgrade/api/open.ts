@@ -87,6 +87,7 @@ export const openRoute: Routes = (app, deps) => {
         store.upgrades.open(scope, {
           ...opening,
           customers,
+          sites: sites.map(({ id }) => id),
           plan: { hash, plan, text },
           ...(change === undefined ? { entry: { no: entry, sites: sites.map(({ id }) => id) } } : {}),
           ...(key === undefined

@@ -29,9 +29,6 @@ export const contract = {
   'creditBasis.breach': '{clock} breached by {over}. Due:',
   'creditBasis.withdrawn': 'Breach withdrawn:',
   'creditBasis.clause': 'Clause {id} of contract {contract}: {amount}.',
-  'creditBasis.perOverrun': 'Plus {amount} for each started {every} of delay.',
-  'creditBasis.share':
-    '{percent}% of the {per, select, year {annual} quarter {quarterly} other {monthly}} fee',
   'creditBasis.fee': 'Annual fee: {amount}',
   'creditBasis.cap': 'Cap for {period}: {cap}, of which {used} was already used',
 

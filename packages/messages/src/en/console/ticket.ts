@@ -268,7 +268,7 @@ export const ticket = {
   'savedReply.search': 'Search saved replies',
   'ticketList.moreFilters': 'More filters',
   'ticketPending.uncovered':
-    'The contract had ended when this ticket was opened, so it has no SLA. The account manager has been notified.',
+    'No contract covered the site when this ticket was opened, so it has no SLA. The account manager has been notified.',
   'ticketCommand.retype': 'Change type',
   'ticketForm.retypeHint': 'The customer is notified. Unless it is a question now, QA reviews the change.',
   'newTicket.requestType': 'What is it about?',

@@ -19,7 +19,6 @@ export const contract = {
     'Give each band one limit, of the same kind in all bands: `below` for availability, or `over` for a delay.',
   'contract.bandClock': 'Bands of availability need a clause that applies to availability alone.',
   'contract.bandAboveTarget': 'A band cannot start above the availability target of {target}%.',
-  'contract.duplicateBand': 'Two bands have the same limit. Remove one.',
   'contract.creditEmpty':
     'The clause grants nothing. Give an amount above zero, bands, or an amount for each delay.',
   'contract.capNeedsFee': 'A cap in percent needs the annual fee. Enter the fee, or give the cap as a sum.',

@@ -441,6 +441,6 @@ export const setup = {
   'duties.site.accountManager': 'Account manager of {name}',
   'duties.handOver': 'Hand over everything',
   'duties.successor': 'Successor',
-  'clause.instalments': 'Fee instalments',
   'terms.instalments': '{per, select, month {Monthly} quarter {Quarterly} other {Yearly}}',
+  'terms.halfYearly': 'Half-yearly',
 } as const;

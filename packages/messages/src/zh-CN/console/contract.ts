@@ -32,8 +32,6 @@ export const contract = {
   'creditBasis.breach': '{clock}超时 {over}，截止时间：',
   'creditBasis.withdrawn': '超时记录撤销时间：',
   'creditBasis.clause': '合同 {contract} 条款 {id}：{amount}。',
-  'creditBasis.perOverrun': '每超时 {every}（不足按整计）另加 {amount}。',
-  'creditBasis.share': '{per, select, year {年度} quarter {季度} other {月度}}服务费的 {percent}%',
   'creditBasis.fee': '年服务费 {amount}',
   'creditBasis.cap': '{period} 抵扣上限 {cap}，此前已用 {used}',
 

@@ -266,7 +266,7 @@ export const ticket = {
   'timeline.mentioned': '提到了 {names}',
   'savedReply.search': '搜索快捷回复',
   'ticketList.moreFilters': '更多筛选',
-  'ticketPending.uncovered': '提交时合同已到期，本工单不计 SLA。已通知客户经理。',
+  'ticketPending.uncovered': '提交时该站点没有生效的合同，本工单不计 SLA。已通知客户经理。',
   'ticketCommand.retype': '更改类型',
   'ticketForm.retypeHint': '客户会收到通知。原类型不是咨询的，还将列入质量复核。',
   'newTicket.requestType': '请求类型',

@@ -18,7 +18,6 @@ export const contract = {
   'contract.bandLimit': '每档须填写一个界限，且各档类型相同：可用率用 `below`，超时时长用 `over`。',
   'contract.bandClock': '按可用率分档时，该条款的适用指标只能是可用率。',
   'contract.bandAboveTarget': '分档界限不能高于可用率目标 {target}%。',
-  'contract.duplicateBand': '有两档的界限相同，请删除其中一档。',
   'contract.creditEmpty': '该条款没有抵扣金额，请填写大于零的金额、分档或按延误时长计的金额。',
   'contract.capNeedsFee': '按比例封顶须先填写年服务费，也可以改用固定金额。',
   'contract.regulatoryHours': '法规时限在夜间和节假日同样计时，请使用 `hours: 24x7`。',

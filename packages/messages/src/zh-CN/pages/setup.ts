@@ -433,6 +433,6 @@ export const setup = {
   'duties.site.accountManager': '{name} 的客户经理',
   'duties.handOver': '全部移交',
   'duties.successor': '接手人',
-  'clause.instalments': '付款周期',
   'terms.instalments': '{per, select, month {按月} quarter {按季度} other {按年}}',
+  'terms.halfYearly': '按半年',
 } satisfies Translation<typeof en>;

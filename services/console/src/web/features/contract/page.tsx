@@ -12,6 +12,7 @@ import { useMoney } from '../../parts/money.ts';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { todayIn } from '../../parts/today.ts';
+import { UntrackedClauses } from '../../parts/untracked-clauses.tsx';
 import { Credits } from '../credit/index.ts';
 import { EntitlementTable, Recalculations } from '../entitlement/index.ts';
 import { Acknowledgements } from './acknowledgements.tsx';
@@ -20,6 +21,7 @@ import { ContractConcessions } from './concessions.tsx';
 import { Papers } from './papers.tsx';
 import { contractQuery } from './queries.ts';
 import { Stages } from './sla-targets.tsx';
+import { Terms } from './terms.tsx';
 import { Versions } from './versions.tsx';
 
 const { useParams } = getRouteApi('/contracts/$id');
@@ -104,6 +106,8 @@ export const ContractPage = () => {
               {t('contract.slaTargets')}
             </Title>
             <Stages contract={contract} today={today} />
+            <Terms contract={contract} />
+            {contract.otherClauses?.length ? <UntrackedClauses clauses={contract.otherClauses} /> : null}
             <Title order={2} size="h5">
               {t('contract.versions')}
             </Title>

@@ -2,8 +2,10 @@
 
 import { List, Text } from '@mantine/core';
 import type { CreditAmount } from '@perennial/client/client';
+import { creditText } from '@perennial/compose/contract-terms';
+import { contractTermsMessages } from '@perennial/messages/contract-terms';
 import type { ReactNode } from 'react';
-import { useClockName, useT } from '../../i18n/hooks.ts';
+import { useClockName, useLocale, useMessages, useT } from '../../i18n/hooks.ts';
 import { useDuration } from '../../parts/duration.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { useMoney } from '../../parts/money.ts';
@@ -16,10 +18,8 @@ export const CreditEvidence = ({ credit: { evidence, currency } }: { credit: Cre
   const duration = useDuration();
   const clockName = useClockName();
   const money = useMoney();
-  const amountOf = ({ fixed, milliPct = 0, period = 'year' }: CreditAmount): string =>
-    fixed !== undefined
-      ? money(fixed, currency)
-      : t('creditBasis.share', { percent: `${milliPct / 1_000}`, per: period });
+  const locale = useLocale();
+  const c = useMessages(contractTermsMessages);
   const describe = (piece: Piece): ReactNode => {
     switch (piece.kind) {
       case 'breach':
@@ -27,6 +27,10 @@ export const CreditEvidence = ({ credit: { evidence, currency } }: { credit: Cre
           <>
             {t('creditBasis.breach', { clock: clockName(piece.clock), over: duration(piece.overrunMs) })}{' '}
             <Instant at={piece.dueAt} />
+            {piece.availabilityPct === undefined
+              ? null
+              : ` · ${c('credit.measured', { percent: `${piece.availabilityPct}` })}`}
+            {piece.lateMs === undefined ? null : ` · ${c('credit.late', { time: duration(piece.lateMs) })}`}
             {piece.withdrawnAt ? (
               <>
                 {' · '}
@@ -35,16 +39,12 @@ export const CreditEvidence = ({ credit: { evidence, currency } }: { credit: Cre
             ) : null}
           </>
         );
-      case 'clause': {
-        const { id, amount, perOverrun } = piece.clause;
-        const more = perOverrun
-          ? t('creditBasis.perOverrun', {
-              amount: amountOf(perOverrun.amount),
-              every: duration(perOverrun.everyMs),
-            })
-          : '';
-        return `${t('creditBasis.clause', { id, contract: `${piece.contract} v${piece.version}`, amount: amountOf(amount) })} ${more}`;
-      }
+      case 'clause':
+        return t('creditBasis.clause', {
+          id: piece.clause.id,
+          contract: `${piece.contract} v${piece.version}`,
+          amount: creditText(piece.clause, { currency, locale }),
+        });
       case 'fee':
         return t('creditBasis.fee', { amount: money(piece.annual, piece.currency) });
       case 'cap':

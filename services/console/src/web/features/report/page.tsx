@@ -19,6 +19,7 @@ import { ReportStanding } from '../../parts/report-standing.tsx';
 import { Section } from '../../parts/report-table.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { todayIn } from '../../parts/today.ts';
+import { UntrackedClauses } from '../../parts/untracked-clauses.tsx';
 import { type Contract, contractsQuery } from '../contract/index.ts';
 import { OversightQueue } from '../oversight/index.ts';
 import { Kept, KeptByAll } from './attainment.tsx';
@@ -109,6 +110,11 @@ const Report = ({ of }: { of: Of }) => {
         {report.concessions ? (
           <Grid.Col span={12}>
             <Concessions items={report.concessions} />
+          </Grid.Col>
+        ) : null}
+        {report.untracked ? (
+          <Grid.Col span={12}>
+            <UntrackedClauses clauses={report.untracked} />
           </Grid.Col>
         ) : null}
         {report.prevention ? (

@@ -1,4 +1,5 @@
-/** The contract form's escalation steps, service schedule, notice periods and fee formula. */
+/** The contract form's escalation steps, service schedule, notice periods, fee formula, payment terms and text clauses. */
+import { reminderIntervals } from '@perennial/domain/contract/rules';
 import { arguedFrom } from '@perennial/domain/fee/rules';
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import {
@@ -194,3 +195,40 @@ export const feeFields = ({ c, s, locale }: ClauseContext): Field[] => {
     ),
   ];
 };
+
+export const paymentFields = ({ c }: ClauseContext): Field[] => [
+  { kind: 'number', name: 'tax.milliPct', label: c('taxPercent'), codec: scaled(1_000), optional, quarter },
+  { kind: 'number', name: 'paymentDays', label: c('paymentDays'), optional, quarter },
+  {
+    kind: 'rows',
+    name: 'paymentSchedule',
+    label: c('paymentSchedule'),
+    hint: c('paymentScheduleHint'),
+    add: c('addShare'),
+    columns: [
+      { kind: 'date', name: 'on', label: c('shareOn') },
+      { kind: 'number', name: 'milliPct', label: c('sharePercent'), codec: scaled(1_000) },
+    ],
+  },
+];
+
+export const otherClausesField = ({ c }: ClauseContext): Field => ({
+  kind: 'rows',
+  name: 'otherClauses',
+  label: c('otherClauses'),
+  hint: c('otherClausesHint'),
+  add: c('addOtherClause'),
+  columns: [
+    { kind: 'line', name: 'title', label: c('clauseTitle') },
+    { kind: 'date', name: 'reminder.on', label: c('remindOn'), optional },
+    {
+      kind: 'pick',
+      name: 'reminder.every',
+      label: c('repeat'),
+      choices: choicesOf(reminderIntervals, (every) => c(`every.${every}`)),
+      optional,
+      when: (row) => Boolean(row['reminder.on']),
+    },
+    { kind: 'text', name: 'text', label: c('text') },
+  ],
+});

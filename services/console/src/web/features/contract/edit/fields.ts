@@ -1,7 +1,7 @@
 /** The fields of the contract form, named by their path in the model. */
 
 import { policyIds } from '@perennial/domain/approval/rules';
-import { availabilityClock } from '@perennial/domain/availability/rules';
+import { instalmentPeriods } from '@perennial/domain/contract/rules';
 import { periods, serviceKeys, zeroRules } from '@perennial/domain/entitlement/rules';
 import { clockKinds } from '@perennial/domain/sla/policy/rules';
 import { faultClasses, impacts, levels, ticketTypes, urgencies } from '@perennial/domain/ticket/rules';
@@ -13,14 +13,18 @@ import {
   escalationField,
   feeFields,
   noticeFields,
+  otherClausesField,
+  paymentFields,
   scheduleFields,
   stepsField,
 } from './clause-fields.ts';
+import { creditFields } from './credit-fields.ts';
 import { type ContractFile, units } from './model.ts';
 
 type Context = ClauseContext & {
   hours: readonly Choice[];
   modules: readonly Choice[];
+  sites: readonly { id: string; name: string; customer: string }[];
   clocks: readonly Choice[];
 };
 
@@ -28,11 +32,12 @@ const optional = true;
 const half = true;
 
 const clocksField = (context: Context, name: string, label: string): Field => {
-  const { t, s, hours, clocks } = context;
+  const { t, s, c, hours, clocks } = context;
   return {
     kind: 'rows',
     name,
     label,
+    hint: name === 'levels.P4.clocks' ? c('fourthLevelHint') : undefined,
     add: s('terms.addTarget'),
     columns: [
       {
@@ -41,12 +46,20 @@ const clocksField = (context: Context, name: string, label: string): Field => {
         label: s('terms.target'),
         choices: clocks,
       },
-      { kind: 'number', name: 'target.amount', label: s('terms.within') },
+      {
+        kind: 'number',
+        name: 'target.amount',
+        label: s('terms.within'),
+        when: (row) => row['target.unit'] !== 'sameDay',
+      },
       {
         kind: 'pick',
         name: 'target.unit',
         label: s('terms.unit'),
-        choices: choicesOf(units, (unit) => s(`terms.unit.${unit}`)),
+        choices: [
+          ...choicesOf(units, (unit) => s(`terms.unit.${unit}`)),
+          { value: 'sameDay', label: c('sameDay') },
+        ],
         initially: 'hours',
       },
       { kind: 'pick', name: 'hours', label: s('terms.hours'), choices: hours, initially: hours[0]?.value },
@@ -109,9 +122,8 @@ const slaFields = (context: Context, { phases = [] }: ContractFile): Field[] => 
   ];
 };
 
-const moneyFields = ({ t, s, clocks }: Context): Field[] => {
+const serviceFields = ({ t, s }: Context): Field[] => {
   const isLimited = (row: Values): boolean => row['entitlement.unit'] !== 'unlimited';
-  const isShare = ({ basis }: Values): boolean => basis === 'share';
   const periodChoices = choicesOf(periods, (period) => s(`terms.period.${period}`));
   return [
     { kind: 'heading', name: 'entitlements', label: t('contract.entitlements') },
@@ -160,68 +172,27 @@ const moneyFields = ({ t, s, clocks }: Context): Field[] => {
         },
       ],
     },
-    { kind: 'heading', name: 'breaches', label: t('contract.credits') },
-    {
-      kind: 'rows',
-      name: 'credits.clauses',
-      label: s('terms.clauses'),
-      hint: s('terms.clausesHint'),
-      add: s('terms.addClause'),
-      columns: [
-        { kind: 'line', name: 'id', label: t('common.id'), placeholder: 'p1-response' },
-        { kind: 'many', name: 'on.levels', label: t('common.level'), choices: choicesOf(levels), optional },
-        {
-          kind: 'many',
-          name: 'on.clocks',
-          label: s('terms.target'),
-          choices: [...clocks, { value: availabilityClock, label: t('clock.availability') }],
-          optional,
-        },
-        {
-          kind: 'pick',
-          name: 'basis',
-          label: s('terms.basis'),
-          choices: choicesOf(['fixed', 'share'], (basis) => s(`terms.basis.${basis}`)),
-          initially: 'fixed',
-        },
-        { kind: 'number', name: 'amount.fixed', label: s('terms.amount'), when: (row) => !isShare(row) },
-        {
-          kind: 'number',
-          name: 'amount.milliPct',
-          label: s('terms.percent'),
-          codec: scaled(1_000),
-          when: isShare,
-        },
-        {
-          kind: 'pick',
-          name: 'amount.period',
-          label: t('entitlement.period'),
-          choices: periodChoices,
-          when: isShare,
-        },
-      ],
-    },
-    ...(['month', 'year'] as const).map(
-      (period): Field => ({
-        kind: 'number',
-        name: `credits.caps.${period}`,
-        label: s(`terms.cap.${period}`),
-        optional,
-        half,
-        when: (values) => values['credits.clauses'] !== '',
-      }),
-    ),
   ];
 };
 
 export const contractFields = (context: Context, file: ContractFile, isNew: boolean): Field[] => {
-  const { t, s, modules } = context;
+  const { t, s, c, modules, sites } = context;
   const when = () => isNew;
   return [
     { kind: 'entry', of: 'customers', name: 'customer', label: t('common.customer'), half, when },
     { kind: 'line', name: 'id', label: s('field.id'), hint: s('field.idHint'), optional, half, when },
     { kind: 'line', name: 'title', label: s('field.nameEn'), optional, half },
     { kind: 'line', name: 'titleZh', label: s('field.nameZh'), optional, half },
+    {
+      kind: 'many',
+      name: 'sites',
+      label: c('sites'),
+      hint: c('sitesHint'),
+      choices: sites
+        .filter(({ customer }) => customer === file.customer)
+        .map(({ id, name }) => ({ value: id, label: name })),
+      optional,
+    },
     { kind: 'date', name: 'from', label: s('terms.from'), quarter: true },
     { kind: 'date', name: 'to', label: s('terms.to'), quarter: true },
     { kind: 'pick', name: 'timeZone', label: t('calendar.timeZone'), choices: timeZones(), half },
@@ -237,8 +208,10 @@ export const contractFields = (context: Context, file: ContractFile, isNew: bool
     {
       kind: 'pick',
       name: 'instalments',
-      label: s('clause.instalments'),
-      choices: choicesOf(['year', 'quarter', 'month'] as const, (per) => s('terms.instalments', { per })),
+      label: c('instalments'),
+      choices: choicesOf(instalmentPeriods, (per) =>
+        per === 'half-year' ? s('terms.halfYearly') : s('terms.instalments', { per }),
+      ),
       optional,
       half,
     },
@@ -251,6 +224,7 @@ export const contractFields = (context: Context, file: ContractFile, isNew: bool
       initially: 'CNY',
       quarter: true,
     },
+    ...paymentFields(context),
     ...slaFields(context, file),
     { kind: 'heading', name: 'uptime', label: t('clock.availability') },
     {
@@ -324,7 +298,9 @@ export const contractFields = (context: Context, file: ContractFile, isNew: bool
     },
     ...scheduleFields(context),
     ...noticeFields(context),
-    ...moneyFields(context),
+    ...serviceFields(context),
+    ...creditFields(context),
     ...feeFields(context),
+    otherClausesField(context),
   ];
 };

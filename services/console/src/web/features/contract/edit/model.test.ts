@@ -24,6 +24,7 @@ const context = {
   timeZone: 'UTC',
   hours: [{ value: '{"kind":"24x7"}', label: '24×7' }],
   modules: [],
+  sites: [],
   clocks: [],
 } as const;
 const exampleFile = new URL(

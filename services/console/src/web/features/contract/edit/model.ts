@@ -8,10 +8,11 @@ import { serviceKeys } from '@perennial/domain/entitlement/rules';
 import { arguedFrom } from '@perennial/domain/fee/rules';
 import { isSameValue, yamlOf } from '@perennial/domain/input/yaml/edit';
 import { metrics } from '@perennial/domain/metrics/dictionary';
-import type { StepAt } from '@perennial/domain/sla/policy/rules';
+import { type StepAt, sameDay } from '@perennial/domain/sla/policy/rules';
 import { type Json, valueAt } from '../../../parts/form/bind.ts';
 import { withIds } from '../../../parts/form/with-ids.ts';
 import { minorUnits } from '../../../parts/money.ts';
+import { clauseIn, clauseOut, creditsWithMoney } from './credit-model.ts';
 
 type Terms = LevelTerms;
 type Clock = Terms['clocks'][number];
@@ -38,6 +39,7 @@ const targetIn = ({ ms, workingDays, endOfDay }: Clock['target']) => {
 };
 
 const targetOut = ({ amount = 0, unit = 'hours' }: { amount?: number; unit?: string } = {}) => {
+  if (unit === 'sameDay') return { ...sameDay };
   const ms = valueAt(unitMs, unit);
   return typeof ms === 'number'
     ? { ms: Math.round(amount * ms) }
@@ -96,7 +98,7 @@ const termsIn = ({ clocks, ...terms }: Terms) => ({
     steps: steps.map(({ at, to }) => ({ at: triggerIn(at as StepAt), to })),
     // The default, so that it follows a change of the name.
     ...(goal === clock.name ? {} : { goal }),
-    target: targetIn(target),
+    target: target.workingDays === 0 ? { unit: 'sameDay' } : targetIn(target),
     hours: hoursKey(hours),
   })),
 });
@@ -117,8 +119,6 @@ const withMoney = <T extends Partial<Pick<ContractFile, 'annualFee' | 'credits' 
   convert: (amount: number) => number,
 ): T => {
   const { annualFee, credits, services } = file;
-  const fixed = <A extends { fixed?: number }>(amount: A): A =>
-    amount.fixed === undefined ? amount : { ...amount, fixed: convert(amount.fixed) };
   return {
     ...file,
     ...(annualFee && { annualFee: { ...annualFee, amount: convert(annualFee.amount) } }),
@@ -127,12 +127,7 @@ const withMoney = <T extends Partial<Pick<ContractFile, 'annualFee' | 'credits' 
         one.rate === undefined ? one : { ...one, rate: convert(one.rate) },
       ),
     }),
-    ...(credits && {
-      credits: {
-        caps: mapValues(credits.caps, convert),
-        clauses: credits.clauses.map((clause) => ({ ...clause, amount: fixed(clause.amount) })),
-      },
-    }),
+    ...(credits && { credits: creditsWithMoney(credits, convert) }),
   };
 };
 
@@ -155,10 +150,7 @@ const toModel = (given: ContractFile) => {
       services && Object.fromEntries(Object.entries(services).filter(([, { included }]) => !included)),
     credits: credits && {
       ...credits,
-      clauses: credits.clauses.map((clause) => ({
-        ...clause,
-        basis: clause.amount.fixed === undefined ? 'share' : 'fixed',
-      })),
+      clauses: credits.clauses.map(clauseIn),
     },
   };
 };
@@ -182,6 +174,9 @@ export const toFile = (edited: Json): Json => {
     annualFee,
     ...rest
   } = edited as Partial<Model>;
+  const hasP4 =
+    levels.P4 !== undefined ||
+    Object.values(rest.matrix ?? {}).some((row) => Object.values(row).includes('P4'));
   const file = {
     ...rest,
     changeNotice: noticeOut(rest.changeNotice),
@@ -190,7 +185,12 @@ export const toFile = (edited: Json): Json => {
       terms: withIds(rest.feeAdjustment.terms.map(feeTermOut), 'term'),
     },
     annualFee: annualFee?.amount === undefined ? undefined : annualFee,
-    levels: { P1: termsOut(levels.P1), P2: termsOut(levels.P2), P3: termsOut(levels.P3) },
+    levels: {
+      P1: termsOut(levels.P1),
+      P2: termsOut(levels.P2),
+      P3: termsOut(levels.P3),
+      ...(hasP4 && { P4: termsOut(levels.P4) }),
+    },
     phases: phases?.map((phase) => ({ ...phase, levels: mapValues(phase.levels ?? {}, termsOut) })),
     approval: { classes: [], types: [], ...approval },
     services:
@@ -204,11 +204,7 @@ export const toFile = (edited: Json): Json => {
         : undefined,
     credits: credits?.clauses && {
       caps: credits.caps ?? {},
-      clauses: credits.clauses.map(({ basis: _, on = {}, amount = {}, ...clause }) => ({
-        ...clause,
-        on,
-        amount,
-      })),
+      clauses: credits.clauses.map(clauseOut),
     },
   };
   const scale = minorUnits(file.annualFee?.currency);
@@ -222,6 +218,14 @@ export const toExactModel = (file: Json): Json => {
   for (const name of ['levels', 'phases', 'changeNotice'])
     if (!isSameValue(file[name], written[name]))
       throw new TypeError(`The form cannot show the notation of ${name}.`);
+  const { tax, paymentSchedule = [], credits } = file as ContractFile;
+  const parts = [
+    tax,
+    ...paymentSchedule,
+    ...(credits?.clauses ?? []).flatMap(({ bands = [], perOverrun }) => [...bands, perOverrun]),
+  ];
+  const shorthand = ['percent', 'over', 'every'].find((name) => parts.some((part) => part && name in part));
+  if (shorthand) throw new TypeError(`The form cannot show the notation ${shorthand}.`);
   return model;
 };
 

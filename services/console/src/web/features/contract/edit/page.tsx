@@ -12,7 +12,7 @@ import { useMutation, useQuery } from '@tanstack/react-query';
 import { useParams, useSearch } from '@tanstack/react-router';
 import { useMemo, useState } from 'react';
 import { api } from '../../../api/client.ts';
-import { useEntries } from '../../../api/directory.ts';
+import { useDirectory, useEntries } from '../../../api/directory.ts';
 import { useClockName, useMessages } from '../../../i18n/hooks.ts';
 import { Dialog } from '../../../parts/dialog.tsx';
 import { download } from '../../../parts/download.ts';
@@ -73,6 +73,7 @@ const Editor = ({ source, others }: { source: ContractSource; others: readonly C
     kindName,
     modules,
     clocks,
+    sites: useDirectory().sites,
     hours: useHours(file),
     recipients: useRecipients(file),
   };

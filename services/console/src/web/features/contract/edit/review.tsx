@@ -2,6 +2,7 @@
 
 import { Alert, Stack, Text, Title } from '@mantine/core';
 import type { ContractResult } from '@perennial/client/client';
+import { shareSites } from '@perennial/domain/contract/sites';
 import { concessionMessages } from '@perennial/messages/concession';
 import { useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
@@ -54,7 +55,12 @@ export const Review = ({ application, preview, others, onBack }: Props) => {
       </Text>
     );
   const overlapping = others.filter(
-    (one) => one.id !== id && one.customer === customer && one.from <= to && from <= one.to,
+    (one) =>
+      one.id !== id &&
+      one.customer === customer &&
+      one.from <= to &&
+      from <= one.to &&
+      shareSites(one, contract),
   );
   const today = todayIn(timeZone);
   const isInForce = ({ from: first, to: last }: Pick<Contract, 'from' | 'to'>): boolean =>

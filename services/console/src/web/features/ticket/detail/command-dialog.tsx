@@ -1,4 +1,5 @@
 /** The form of a command that has fields. */
+
 import { Text } from '@mantine/core';
 import { unresolvedStates } from '@perennial/domain/ticket/rules';
 import { useQuery } from '@tanstack/react-query';
@@ -9,6 +10,7 @@ import { queries } from '../../../api/reporting.ts';
 import { useClockName, useT } from '../../../i18n/hooks.ts';
 import { Dialog } from '../../../parts/dialog.tsx';
 import { FieldsForm } from '../../../parts/form/form.tsx';
+import { contractQuery } from '../../contract/index.ts';
 import { useIncidentForm } from '../incident-form.ts';
 import { type TicketDetail, useTicketCommand } from '../queries.ts';
 import { type FormCommand, formsFor } from './forms.ts';
@@ -37,9 +39,14 @@ const CommandForm = ({ ticket, command, onClose }: Props) => {
     }),
     enabled: command === 'merge',
   });
+  const { data: contract } = useQuery({
+    ...contractQuery(ticket.contract.id),
+    enabled: command === 'triage' || command === 'priority',
+  });
   const [seenSeq, setSeenSeq] = useState<number | undefined>(ticket.seq);
   const forms = formsFor(t, {
     ticket,
+    hasP4: contract?.levels.P4 !== undefined,
     me: me.name,
     clockName,
     siblings: (siblings?.items ?? []).filter(({ no }) => no !== ticket.no),

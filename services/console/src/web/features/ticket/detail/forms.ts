@@ -9,6 +9,7 @@ import {
   messageChannels,
   type PostedCommand,
   requestKinds,
+  requiredLevels,
   selectableTypes,
 } from '@perennial/domain/ticket/rules';
 import { instantOf, localTimeOf } from '../../../api/user-time.ts';
@@ -21,6 +22,8 @@ export type FormContext = {
     TicketDetail,
     'type' | 'site' | 'module' | 'clocks' | 'changeRecord' | 'milestones' | 'assignee' | 'group' | 'level'
   >;
+  /** Whether the ticket's contract has a fourth level. */
+  hasP4?: boolean;
   /** The user's name. */
   me: string;
   clockName: (name: string) => string;
@@ -30,7 +33,7 @@ export type FormContext = {
 
 const choicesOf = <V extends string>(values: readonly V[], labelOf: (value: V) => string): Choice[] =>
   values.map((value) => ({ value, label: labelOf(value) }));
-const levelChoices = levels.map((value): Choice => ({ value, label: value }));
+const levelChoices = (hasP4 = false): Choice[] => choicesOf(hasP4 ? levels : requiredLevels, String);
 
 /** The change record. `later` postpones it until closing. */
 const changeFields = (t: Translate, later: boolean): Field[] => {
@@ -131,7 +134,7 @@ const verify = (t: Translate): Form => {
 };
 
 /** Service requests are classified by request type, other tickets by defect category. */
-const triage = (t: Translate, { type, site, module }: FormContext['ticket']): Form => {
+const triage = (t: Translate, { type, site, module }: FormContext['ticket'], hasP4?: boolean): Form => {
   const isRequest = type === 'request';
   const kind = isRequest ? 'requestKind' : 'class';
   return {
@@ -142,7 +145,13 @@ const triage = (t: Translate, { type, site, module }: FormContext['ticket']): Fo
         label: t('ticketForm.category'),
         choices: choicesOf(isRequest ? requestKinds : faultClasses, (one) => t(`category.${one}`)),
       },
-      { kind: 'choice', name: 'level', label: t('common.level'), choices: levelChoices, optional: true },
+      {
+        kind: 'choice',
+        name: 'level',
+        label: t('common.level'),
+        choices: levelChoices(hasP4),
+        optional: true,
+      },
       {
         kind: 'line',
         name: 'levelReason',
@@ -165,9 +174,9 @@ const triage = (t: Translate, { type, site, module }: FormContext['ticket']): Fo
 };
 
 /** The others have no fields, or are given in the composer or the side panel. */
-export const formsFor = (t: Translate, { ticket, me, clockName, siblings }: FormContext) =>
+export const formsFor = (t: Translate, { ticket, me, clockName, siblings, hasP4 }: FormContext) =>
   ({
-    'triage': triage(t, ticket),
+    'triage': triage(t, ticket, hasP4),
     'assign': {
       fields: [
         {
@@ -222,7 +231,7 @@ export const formsFor = (t: Translate, { ticket, me, clockName, siblings }: Form
           kind: 'choice',
           name: 'level',
           label: t('common.level'),
-          choices: levelChoices.filter(({ value }) => value !== ticket.level),
+          choices: levelChoices(hasP4).filter(({ value }) => value !== ticket.level),
         },
         { kind: 'line', name: 'reason', label: t('common.reason') },
       ],
