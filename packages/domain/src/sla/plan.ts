@@ -34,6 +34,10 @@ const lastInstant = (hours: BusinessHours, startedAt: number, days: number, endO
   return startsOnClosedDay || (days > 0 && hours.between(startedAt, sameTime) === 0) ? closing() : sameTime;
 };
 
+/** The next 23:59:59. Midnight itself would count in the next day, and so perhaps in the next quarter. */
+const lastSecond = (timeZone: string, startedAt: number): number =>
+  instantOn(timeZone, addDays(dateAt(timeZone, startedAt + 1_000), 1)) - 1_000;
+
 /** Open time lost to pauses is added at the end. */
 const inWorkingDays = (
   hours: BusinessHours,
@@ -42,7 +46,7 @@ const inWorkingDays = (
   { workingDays, endOfDay, timeZone }: DayTarget,
 ): DueTarget => {
   const planned = timeZone
-    ? instantOn(timeZone, addDays(dateAt(timeZone, startedAt), 1))
+    ? lastSecond(timeZone, startedAt)
     : lastInstant(hours, startedAt, workingDays, endOfDay);
   const targetMs = hours.between(startedAt, planned);
   const last = spans.at(-1);

@@ -6,9 +6,9 @@ import { sized } from '@perennial/testkit/env';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { loadSlaReport } from '../sla/load-report.ts';
-import { modelOf, shift, sum } from './testing/model.ts';
+import { midnightOf, modelOf, shift, sum } from './testing/model.ts';
 import { registers, stepsOf } from './testing/play.ts';
-import { midnightOf, scenarioOf } from './testing/scenario.ts';
+import { scenarioOf } from './testing/scenario.ts';
 
 let now = 0;
 let store: ReturnType<typeof openStore>;

@@ -93,3 +93,30 @@ test('cost and benefit count excess downtime against the year, and invent no amo
     costBenefit({ ...facts, priced: undefined }, { benefits: [] }).benefits.map(({ amount }) => amount),
   ).toEqual([undefined, undefined, undefined]);
 });
+
+test('a renewal moves the last year’s shares and the reminders', () => {
+  const reminders = [{ on: '2028-02-01' }, { on: '2026-04-06', every: 'week' }, { on: '2026-05-01' }];
+  const { file, errors } = draftOf(
+    {
+      to: '2028-03-31',
+      paymentSchedule: [
+        { on: '2026-04-01', percent: 100 },
+        { on: '2027-04-15', percent: 90 },
+        { on: '2028-04-30', percent: 10 },
+      ],
+      otherClauses: reminders.map((reminder, i) => ({ title: `${i}`, text: 'As agreed', reminder })),
+    },
+    {},
+    { from: '2027-04-01', to: '2028-03-31' },
+  );
+  expect(errors).toEqual([]);
+  expect(file.paymentSchedule).toEqual([
+    { on: '2028-04-15', milliPct: 90_000 },
+    { on: '2029-04-30', milliPct: 10_000 },
+  ]);
+  expect(file.otherClauses.map(({ reminder }) => reminder)).toEqual([
+    { on: '2029-02-01' },
+    { on: '2028-04-03', every: 'week' },
+    undefined,
+  ]);
+});

@@ -408,6 +408,45 @@ test("a health check counts the time before a site's first monitor as not measur
   expect(await judged(morning)).toEqual(['passed', 'passed']);
 });
 
+test('each contract judges a site by its own bands, for the time in which it had the site', async () => {
+  const { store, scopeOf, clock } = world;
+  const lead = scopeOf('lead');
+  await store.registers.put(
+    lead,
+    'customers',
+    [{ ...(await store.registers.get(lead, 'customers', 'acme')), id: 'echo' }],
+    'test',
+  );
+  const bands = [99, 70, 60].map((below, i) => ({ below, amount: { fixed: 100 * (i + 1) } }));
+  const terms = {
+    availability: { target: 99 },
+    credits: { clauses: [{ id: 'up', on: { clocks: ['availability'] }, bands }] },
+  };
+  const at = Date.parse('2026-01-31T23:40:00+08:00');
+  const { play, site } = await aSite({ web: { ...web, level: 'none' } }, { at, customer: 'echo' });
+  await store.contracts.put(lead, aContract('echo', { ...terms, id: 'all' }), { reason: 'test' });
+  await store.contracts.put(lead, aContract('echo', { ...terms, id: 'other', sites: ['x'] }), {
+    reason: 'test',
+  });
+  await store.contracts.put(lead, aContract('echo', { ...terms, id: 'own', sites: ['y'] }), {
+    reason: 'test',
+  });
+  await store.contracts.put(lead, aContract('echo', { ...terms, id: 'own', sites: [site] }), {
+    reason: 'test',
+    effectiveFrom: at + 10 * minute,
+  });
+  // Exactly 70 % before the move, and 50 % after it.
+  await play({ web: '..xxx.......xxxxx....'.padEnd(30) });
+  await settleAvailability(deps);
+  await settleAvailability(deps);
+  const { items } = await store.credits.list({ ...lead, customer: 'echo' }, { limit: 10 });
+  expect(items.map(({ contract, credit }) => `${contract} ${credit.amount}`).sort()).toEqual([
+    'all 100',
+    'own 300',
+  ]);
+  clock.now = morning;
+});
+
 test('no later edit removes an outage, its target or its credit', async () => {
   const { store, scopeOf, clock } = world;
   const lead = scopeOf('lead');

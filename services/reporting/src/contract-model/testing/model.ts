@@ -29,14 +29,33 @@ const share = (amount, whole, part) => {
 
 const versionAt = (contract, at) => contract.versions.findLast(({ since }) => since <= at);
 
-/** Of overlapping contracts, the one whose version took effect last. */
-export const contractAt = ({ contracts, timeZone }, at) =>
-  contracts
+/**
+ * A site belongs to the contract that names it, and work without a site preferably to one that names none. Of several, the one
+ * whose version took effect last.
+ */
+export const contractAt = ({ contracts, timeZone }, { at, site }) => {
+  const running = contracts
     .filter(
       (one) =>
         versionAt(one, at) && within({ from: one.from, to: versionAt(one, at).to }, dateOf(at, timeZone)),
     )
-    .toSorted((a, b) => versionAt(b, at).since - versionAt(a, at).since)[0];
+    .toSorted((a, b) => versionAt(b, at).since - versionAt(a, at).since);
+  const general = running.find(({ sites }) => !sites);
+  return site ? (running.find(({ sites }) => sites?.includes(site)) ?? general) : (general ?? running[0]);
+};
+
+export const midnightOf = (date, timeZone) => {
+  let at = Date.parse(date) - 15 * 3_600_000;
+  while (dateOf(at, timeZone) < date) at += 15 * 60_000;
+  return at;
+};
+
+/** Before caps. A late P4 costs a penalty for each started day; any other the worst band, or 1 % without bands. */
+const creditOf = ({ bands, perDay }, { fee }, isP4, lateMs) => {
+  if (isP4) return perDay * Math.ceil(lateMs / dayMs);
+  const reached = bands?.filter(({ minutes }) => lateMs > minutes * 60_000).map(({ percent }) => percent);
+  return Math.floor((fee * Math.max(0, ...(reached ?? [1]))) / 1_200);
+};
 
 export const modelOf = (scenario, contract) => {
   const term = { from: contract.from, to: contract.versions.at(-1).to };
@@ -62,7 +81,8 @@ export const modelOf = (scenario, contract) => {
   };
 
   const entries = [];
-  for (const event of scenario.events.filter(({ at }) => contractAt(scenario, at) === contract)) {
+  const targets = [];
+  for (const event of scenario.events.filter((one) => contractAt(scenario, one) === contract)) {
     const version = versionAt(contract, event.at);
     if (event.kind !== 'incident') {
       const { left, use } = room(event.kind, contract[event.kind], event.at, version);
@@ -75,10 +95,21 @@ export const modelOf = (scenario, contract) => {
       });
     }
     if (event.kind === 'training') continue;
-    const dueAt = event.at + version.targetMinutes * 60_000;
-    const isMet = event.answeredMinutes <= version.targetMinutes;
-    const caps = contract.caps.map((cap) => room(`cap ${cap.months}`, cap, dueAt, version));
-    const credits = isMet ? 0 : Math.min(Math.floor(version.fee / 1_200), ...caps.map(({ left }) => left));
+    const isP4 = event.isMinor && contract.perDay !== undefined;
+    const dueAt = isP4
+      ? midnightOf(shift(dateOf(event.at, scenario.timeZone), 1), scenario.timeZone) - 1_000
+      : event.at + version.targetMinutes * 60_000;
+    targets.push({ version, isP4, dueAt, lateMs: event.at + event.answeredMinutes * 60_000 - dueAt });
+  }
+  for (const { version, isP4, dueAt, lateMs } of targets.sort((a, b) => a.dueAt - b.dueAt)) {
+    const isMet = lateMs <= 0;
+    const caps = contract.caps.map(({ months, amount, percent = Infinity }) => {
+      const lower = Math.min(amount, Math.floor((version.fee * months * percent) / 1_200));
+      return room(`cap ${months}`, { months, amount: lower }, dueAt, version);
+    });
+    const credits = isMet
+      ? 0
+      : Math.min(creditOf(contract, version, isP4, lateMs), ...caps.map(({ left }) => left));
     for (const { use } of caps) use(credits);
     entries.push({ on: bookedOn(dueAt), due: 1, met: Number(isMet), credits });
   }

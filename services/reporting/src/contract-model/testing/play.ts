@@ -7,8 +7,28 @@ import { drawsOf } from '@perennial/features/training/actions/schedule';
 export const registers = demoRegisters('http://intake');
 const per = { 1: 'month', 3: 'quarter', 12: 'year' };
 
+const creditsOf = ({ bands, perDay, caps }) => {
+  const share = (percentOfPeriodFee) => ({ percentOfPeriodFee, period: 'month' });
+  const clauses = bands
+    ? [
+        {
+          id: 'late',
+          on: { levels: ['P3'] },
+          bands: bands.map(({ minutes, percent }) => ({ over: `${minutes}m`, amount: share(percent) })),
+        },
+        { id: 'daily', on: { levels: ['P4'] }, perOverrun: { every: 'day', amount: { fixed: perDay } } },
+      ]
+    : [{ id: 'late', on: {}, amount: share(1) }];
+  const limits = caps.map(({ months, amount, percent }) => ({
+    [per[months]]: amount,
+    ...(percent && { [`${per[months]}Percent`]: percent }),
+  }));
+  return { clauses, caps: Object.assign({}, ...limits) };
+};
+
 const fileOf = ({ timeZone }, contract, { to, fee, rate, targetMinutes }) => {
   const level = { clocks: [aClock({ target: `${targetMinutes}m` })] };
+  const row = { critical: 'P1', high: 'P2', normal: 'P3', low: contract.perDay ? 'P4' : 'P3' };
   const clause = (unit, { amount, months }) => ({
     included: true,
     entitlement: { unit, amount, per: per[months] },
@@ -22,16 +42,20 @@ const fileOf = ({ timeZone }, contract, { to, fee, rate, targetMinutes }) => {
     timeZone,
     ...(contract.byCalendar && { periods: 'calendar' }),
     annualFee: { currency: 'CNY', amount: fee },
-    levels: { P1: level, P2: level, P3: level },
+    ...(contract.sites && { sites: contract.sites }),
+    matrix: { site: row, module: row, department: row, user: row },
+    levels: {
+      P1: level,
+      P2: level,
+      P3: level,
+      ...(contract.perDay && { P4: { clocks: [aClock({ target: 'same-day' })] } }),
+    },
     availability: { target: 99.9 },
     services: allServices({
       training: clause('days', contract.training),
       migration: clause('count', contract.migration),
     }),
-    credits: {
-      clauses: [{ id: 'late', on: {}, amount: { percentOfPeriodFee: 1, period: 'month' } }],
-      caps: Object.fromEntries(contract.caps.map(({ months, amount }) => [per[months], amount])),
-    },
+    credits: creditsOf(contract),
   });
 };
 
@@ -53,14 +77,14 @@ const holdSession = (store, scope, { at }) => {
   });
 };
 
-const handleTicket = (store, scope, { kind, at, answeredMinutes }, number) => {
+const handleTicket = (store, scope, { kind, at, site, isMinor, answeredMinutes }, number) => {
   const of = {
-    site: 'acme-shanghai',
+    site,
     module: 'inventory',
-    urgent: ['user', 'low'],
+    urgent: ['user', isMinor ? 'low' : 'normal'],
     title: kind,
     answered: answeredMinutes,
-    solved: 5,
+    solved: isMinor ? 60 : 5,
     ...(kind === 'incident' ? { kind: 'configuration' } : { type: 'request', kind }),
   };
   return writeCase({ store, scope, registers, now: Infinity }, { of, openedAt: at }, number);

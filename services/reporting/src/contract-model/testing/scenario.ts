@@ -1,6 +1,6 @@
 /** Generates contracts and their events from the calendar, and favours the days on which periods change. */
 import fc from 'fast-check';
-import { contractAt, dateOf, modelOf, shift } from './model.ts';
+import { contractAt, dateOf, midnightOf, modelOf, shift } from './model.ts';
 
 const [minute, hour, day] = [60_000, 3_600_000, 86_400_000];
 const awkwardStarts = ['2024-02-29', '2026-02-15', '2023-01-31', '2024-01-01', '2023-11-30', '2025-12-31'];
@@ -11,12 +11,6 @@ const zones = [
   'Asia/Kathmandu',
   'America/Santiago',
 ];
-
-export const midnightOf = (date, timeZone) => {
-  let at = Date.parse(date) - 15 * hour;
-  while (dateOf(at, timeZone) < date) at += 15 * minute;
-  return at;
-};
 
 export const scenarioOf = (index) => {
   const seed = (fc.readConfigureGlobal().seed ?? 0) + index;
@@ -56,6 +50,21 @@ export const scenarioOf = (index) => {
     });
   const contracts = [main, ...(index % 2 === 0 ? [contractOf('next', shift(to, 1 - below(90)), 365)] : [])];
 
+  // The other contracts have none of the optional clauses.
+  if (index % 3 !== 0)
+    Object.assign(main, {
+      perDay: 10_000 + below(20_000),
+      bands: [
+        { minutes: 60, percent: 2 },
+        { minutes: 15, percent: 1 },
+      ],
+      caps: [
+        { months: 1, amount: 200_000 + below(200_000), percent: 3 },
+        { months: 12, amount: 1_500_000, percent: 1 },
+      ],
+    });
+  if (index % 4 === 2) contracts[1].sites = ['acme-suzhou'];
+
   const scenario = { timeZone, contracts, events: [] };
   const boundaries = contracts.flatMap((contract) => {
     const { quarters, calendarQuarters, term } = modelOf(scenario, contract);
@@ -63,20 +72,23 @@ export const scenarioOf = (index) => {
       midnightOf(shift(period.to, 1), timeZone),
     );
   });
-  // Events are hours apart, so that their targets fall due in the order in which they were opened.
+  // Events are hours apart, so that they draw on allowances in the order in which they were opened.
   const offsets = [-50 * hour, -20 * hour, -10 * minute, 3 * hour, 9 * day, 40 * day];
   const times = [...new Set(Array.from({ length: 40 }, () => pick(boundaries) + pick(offsets)))];
   const events = times
-    .filter((at) => contractAt(scenario, at))
     .toSorted((a, b) => a - b)
     .map((at) => {
       const kind = pick(['incident', 'migration', 'training']);
+      const isMinor = kind === 'incident' && below(3) > 0;
       return {
         kind,
+        isMinor,
+        site: kind === 'training' ? undefined : pick(['acme-shanghai', 'acme-suzhou']),
         at,
-        answeredMinutes: pick([15, 45, 90, 150]),
+        answeredMinutes: pick(isMinor ? [15, 150, 1_500, 3_100] : [15, 45, 90, 150]),
         doneAt: kind === 'training' ? at : at + 35 * hour,
       };
-    });
+    })
+    .filter((event) => contractAt(scenario, event));
   return { ...scenario, events };
 };

@@ -1,7 +1,6 @@
 /** How a credit was calculated: the breach, the clause, the fee and the caps. */
 
 import { List, Text } from '@mantine/core';
-import type { CreditAmount } from '@perennial/client/client';
 import { creditText } from '@perennial/compose/contract-terms';
 import { contractTermsMessages } from '@perennial/messages/contract-terms';
 import type { ReactNode } from 'react';

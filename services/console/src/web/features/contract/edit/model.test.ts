@@ -1,12 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { clauseText } from '@perennial/compose/contract-diff/clause-text';
+import { diffRows } from '@perennial/compose/contract-diff/rows';
 import { checkContract } from '@perennial/domain/contract/check';
 import { diffContracts } from '@perennial/domain/contract/diff';
 import type { ContractDraft } from '@perennial/domain/contract/rules';
+import { anyFile } from '@perennial/domain/contract/testing/any-file';
+import { accepted } from '@perennial/domain/contract/testing/files';
 import { writableFile } from '@perennial/domain/contract/writable';
 import { readYaml } from '@perennial/domain/input/yaml/edit';
 import { parseFile } from '@perennial/domain/input/yaml/parse';
 import { contractTermsMessages } from '@perennial/messages/contract-terms';
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { changeDraft, openDraft } from '../../../parts/form/document-draft.ts';
 import { initialValues, rowsOf, type Values } from '../../../parts/form/fields.ts';
@@ -119,4 +123,46 @@ test('a row that has only just been added can be written', () => {
 
 test('the form does not open on a notation that it would misread', () => {
   expect(openDraft(form, readFileSync(exampleFile, 'utf8'))).toHaveProperty('error');
+});
+
+test('the form keeps any contract as it is', () => {
+  for (const contract of fc.sample(anyFile, 20).map(accepted)) expect(amend(contract)).toEqual({ contract });
+});
+
+test('the form does not open on a tax rate that it would show as blank', () => {
+  expect(() =>
+    toExactModel({ ...readYaml(contractText(writableFile(stored))), tax: { percent: 6 } }),
+  ).toThrow('percent');
+});
+
+test('sites, payment terms, P4, bands, penalties and text clauses are entered, and read in Chinese', () => {
+  const { credits: _, ...old } = { ...stored, availability: { target: 99.5, per: 'month' } };
+  const outcome = amend(old, () => ({
+    'sites': 'river-1',
+    'instalments': 'half-year',
+    'tax.milliPct': '6',
+    'paymentSchedule': rows({ on: '2026-03-01', milliPct: '100' }),
+    'levels.P4.clocks': rows({ 'name': 'response', 'target.unit': 'sameDay', 'hours': '{"kind":"24x7"}' }),
+    'credits.clauses': rows(
+      {
+        'id': 'up',
+        'on.clocks': 'availability',
+        'basis': 'none',
+        'bands': rows({ 'below': '99', 'basis': 'share', 'amount.milliPct': '10', 'amount.period': 'month' }),
+      },
+      { 'id': 'late', 'basis': 'none', 'perOverrun.unit': 'day', 'perOverrun.amount.fixed': '500' },
+    ),
+    'credits.caps.yearPercent': '5',
+    'otherClauses': rows({
+      'title': '巡检/name',
+      'text': '24h',
+      'reminder.on': '2026-01-05',
+      'reminder.every': 'week',
+    }),
+  }));
+  if ('errors' in outcome) throw new Error(JSON.stringify(outcome.errors));
+  const names = { locale: 'zh-CN', currency: 'CNY', nameOf: () => '一厂' };
+  expect(
+    diffRows(diffContracts(old, outcome.contract), names).map(([clause, , next]) => `${clause}: ${next}`),
+  ).toMatchInlineSnapshot();
 });
