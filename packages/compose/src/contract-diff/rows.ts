@@ -36,7 +36,12 @@ const leavesOf = ({ path, old, new: now }: FieldChange): FieldChange[] => {
   );
 };
 
-const labelGroups: Record<string, LabelGroup> = { atZero: 'zeroRule', classes: 'category', clock: 'clock' };
+const labelGroups: Record<string, LabelGroup> = {
+  atZero: 'zeroRule',
+  classes: 'category',
+  clock: 'clock',
+  clocks: 'clock',
+};
 
 /** Translates the notations of `treeOf` for times and allowances. */
 const notationText = (text: string, locale: Locale): string | undefined => {

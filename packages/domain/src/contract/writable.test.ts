@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { weakenedClauses } from '../concession/weakened.ts';
 import { diffContracts } from './diff.ts';
 import { contractFile } from './schema.ts';
-import { anyFile } from './testing/any-file.ts';
+import { anyFile, someFiles } from './testing/any-file.ts';
 import { accepted, aFile } from './testing/files.ts';
 import { writableFile } from './writable.ts';
 
@@ -20,8 +20,7 @@ test('the source of any contract is accepted again, as the same contract', () =>
 
 test('every section of the file is generated, and appears in a diff', () => {
   const plain = aFile();
-  const changed = fc
-    .sample(anyFile, 30)
+  const changed = someFiles(30)
     .flatMap((file) => diffContracts(accepted(plain), accepted(file)))
     .map(({ path }) => path.split('/')[1]);
   const optional = Object.keys(contractFile.shape).filter((key) => !(key.replace(/Ms$/, '') in plain));

@@ -20,7 +20,7 @@ export const siteOf = async ({ registers }: PlatformStore, scope: Scope, id: str
 
 /** Customers may not list the register, but see their own sites here. */
 export const sitesOf = async (
-  { registers }: PlatformStore,
+  { registers }: Pick<PlatformStore, 'registers'>,
   { tenant, customer, requestId }: Scope,
 ): Promise<Site[]> => {
   const scope = { tenant, requestId, actor: systemActor };

@@ -23,7 +23,7 @@ export const noticeTermsFor = async (
 ): Promise<{ terms: NoticeTerms; calendar: CalendarLookup }> => {
   const inForce = await contracts.allInForce(scope, customer, notice.sentAt);
   const own = new Set(sites.flatMap((site) => contractsAtSites(inForce, [site])[0] ?? []));
-  const all = (own.size > 0 ? [...own] : [undefined]).map((contract) => noticeTermsOf(contract));
+  const all = (own.size > 0 ? [...own] : [inForce[0]]).map((contract) => noticeTermsOf(contract));
   const calendar = await calendars.lookup(
     scope.tenant,
     all.map(({ hours }) => hours),

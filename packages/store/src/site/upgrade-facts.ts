@@ -68,7 +68,8 @@ export const upgradeFacts = async (
   const kind = noticeKindOf(plan.risk, releaseOf(plan, { releases }));
   const told = { kind, sentAt: now, leastMs: plan.noticeMs ?? 0 };
   const noticeUntil: Record<string, number> = {};
-  const planned = new Set(selectSites(plan.select, plan.release, sites).map(({ id }) => id));
+  const selected = plan.select && plan.release ? selectSites(plan.select, plan.release, sites) : sites;
+  const planned = new Set(selected.map(({ id }) => id));
   for (const [customer, own] of Map.groupBy(sites, (site) => site.customer)) {
     const ids = own.map(({ id }) => id).filter((id) => planned.has(id));
     const { terms, calendar } = await noticeTermsFor(store, scope, { customer, sites: ids }, told);

@@ -29,7 +29,7 @@ export const target = z.union(
     durationText(msg('duration.daysAmbiguous'), 'same-day'),
     z
       .strictObject({
-        workingDays: z.int().min(0).max(3650),
+        workingDays: z.int().min(0, rule('contract.zeroDays')).max(3650),
         endOfDay: z.boolean().default(false),
       })
       .refine(({ workingDays, endOfDay }) => workingDays !== 0 || endOfDay, {

@@ -94,7 +94,11 @@ export const anyFile = some(
     phases: fc.tuple(some({ levels: some({}, { P1: level }) }, { tiers: one(['premium']) }).map(aPhase)),
     approval: one({ classes: ['code'], types: ['change'] }),
     notices: one({ opened: { lead: 'email' } }),
-    services: some(Object.fromEntries(serviceKeys.map((key) => [key, service]))),
+    services: some({
+      ...Object.fromEntries(serviceKeys.map((key) => [key, service])),
+      // The obligations schedule drills.
+      security: one({ included: true }),
+    }),
     credits: some(
       { clauses: numbered('id', credit) },
       { alternative, caps: some({}, { month: sum, year: sum, monthPercent: percent, yearPercent: percent }) },
@@ -124,3 +128,5 @@ export const anyFile = some(
     ),
   },
 ).map(aFile);
+
+export const someFiles = (count: number) => fc.sample(anyFile, count);

@@ -1,8 +1,10 @@
 /** A customer with a contract for each of two sites, and a third site that neither names. */
+
 import { allServices } from '@perennial/domain/contract/testing/files';
 import { quarterlyDocument } from '@perennial/report-layout/quarterly-report/document';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { annualDocument } from '../../annual-review/report/document.ts';
+import { drawOf } from '../../customization/actions/follow.ts';
 import { remindOfClauses } from '../../reminder/actions/other-clauses.ts';
 import { february, openFebruary } from '../../testing/february.ts';
 import { aBody } from '../../testing/tenant.ts';
@@ -38,7 +40,7 @@ beforeAll(async () => {
   await store.registers.put(
     scope,
     'sites',
-    ['depot', 'shop'].map((id) => ({ ...site, id, name: id })),
+    ['depot', 'shop'].map((id) => ({ ...site, id, name: id, accountManager: 'li.wei' })),
     'test',
   );
   await post('contracts?reason=split', { ...february, services, sites: ['acme-shanghai'] });
@@ -70,13 +72,19 @@ test('a ticket gets the contract of its site, and no SLA at a site without one',
 
 test('work draws on the contract of its site', async () => {
   const { store, scope, deps } = desk;
-  const work = { service: 'customization', kind: 'customization' };
-  for (const site of ['acme-shanghai', 'depot'])
-    await store.draws.settle(
-      undefined,
-      { tenant: 'north', customer: 'acme', no: site, site, work, metered: true, openedAt: deps.now() },
-      true,
+  for (const site of ['acme-shanghai', 'depot']) {
+    const record = {
+      customer: 'acme',
+      site,
+      title: 'Labels',
+      state: 'requested',
+      key: site,
+      openedAt: deps.now(),
+    };
+    await store.customizations.create(scope, record, 'requested', (session, stored) =>
+      store.draws.settle(session, drawOf({ ...stored, no: site }), true),
     );
+  }
   expect(
     Object.fromEntries(await store.entitlements.contractsOf(scope, 'acme', ['acme-shanghai', 'depot'])),
   ).toEqual({ 'acme-shanghai': 'feb', 'depot': 'depot' });

@@ -1,11 +1,8 @@
 import { msOf } from '@perennial/domain/contract/duration/parse';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import type { RecordRepositories } from '../../store.ts';
+import type { Store } from '../../store.ts';
 
-type Records = Pick<
-  RecordRepositories,
-  'backupPolicies' | 'contracts' | 'drills' | 'securityReviews' | 'patchStatuses'
->;
+type Records = Pick<Store, 'backupPolicies' | 'contracts' | 'drills' | 'securityReviews' | 'patchStatuses'>;
 
 /** Both are undefined for a site without a backup policy. */
 export const backupHealth = async (

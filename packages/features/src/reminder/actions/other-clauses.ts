@@ -21,7 +21,9 @@ const ownersOf = async (
 ): Promise<string[]> => {
   if (contract.obligations?.owner) return [contract.obligations.owner];
   const cover = await store.contracts.siteCover(scope, contract);
-  const sites = (await sitesOf(store, scope, contract.customer)).filter(({ id }) => cover.has(id, now()));
+  const sites = (await sitesOf(store, { ...scope, customer: contract.customer })).filter(({ id }) =>
+    cover.has(id, now()),
+  );
   return [...new Set(sites.flatMap(({ accountManager }) => accountManager ?? []))];
 };
 

@@ -23,8 +23,13 @@ export const nearestContract = async (
   const ended = all
     .flatMap((contract) => (contract && endOf(contract) <= at ? contract : []))
     .sort((a, b) => endOf(b) - endOf(a));
-  const own = ended.find(({ sites }) => sites?.includes(site) ?? true);
-  return own ?? (await store.contracts.inForce(scope, customer, at)) ?? ended[0];
+  const naming = ended.find(({ sites }) => sites?.includes(site));
+  return (
+    naming ??
+    (await store.contracts.inForce(scope, customer, at)) ??
+    ended.find(({ sites }) => !sites) ??
+    ended[0]
+  );
 };
 
 /** To the site's account manager, or else the leads. */

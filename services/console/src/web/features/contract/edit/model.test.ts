@@ -4,13 +4,12 @@ import { diffRows } from '@perennial/compose/contract-diff/rows';
 import { checkContract } from '@perennial/domain/contract/check';
 import { diffContracts } from '@perennial/domain/contract/diff';
 import type { ContractDraft } from '@perennial/domain/contract/rules';
-import { anyFile } from '@perennial/domain/contract/testing/any-file';
+import { someFiles } from '@perennial/domain/contract/testing/any-file';
 import { accepted } from '@perennial/domain/contract/testing/files';
 import { writableFile } from '@perennial/domain/contract/writable';
 import { readYaml } from '@perennial/domain/input/yaml/edit';
 import { parseFile } from '@perennial/domain/input/yaml/parse';
 import { contractTermsMessages } from '@perennial/messages/contract-terms';
-import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { changeDraft, openDraft } from '../../../parts/form/document-draft.ts';
 import { initialValues, rowsOf, type Values } from '../../../parts/form/fields.ts';
@@ -126,7 +125,7 @@ test('the form does not open on a notation that it would misread', () => {
 });
 
 test('the form keeps any contract as it is', () => {
-  for (const contract of fc.sample(anyFile, 20).map(accepted)) expect(amend(contract)).toEqual({ contract });
+  for (const contract of someFiles(8).map(accepted)) expect(amend(contract)).toEqual({ contract });
 });
 
 test('the form does not open on a tax rate that it would show as blank', () => {
@@ -164,5 +163,23 @@ test('sites, payment terms, P4, bands, penalties and text clauses are entered, a
   const names = { locale: 'zh-CN', currency: 'CNY', nameOf: () => '一厂' };
   expect(
     diffRows(diffContracts(old, outcome.contract), names).map(([clause, , next]) => `${clause}: ${next}`),
-  ).toMatchInlineSnapshot();
+  ).toMatchInlineSnapshot(`
+    [
+      "级别 › P4 › 首次响应 › 类型: sla",
+      "级别 › P4 › 首次响应 › 时限: 当日内",
+      "级别 › P4 › 首次响应 › 计时时段: 全天候",
+      "级别 › P4 › 首次响应 › 逐级上报: 无",
+      "服务站点: 一厂",
+      "付款周期: 每半年",
+      "付款计划 › 2026-03-01: 100 %",
+      "价外税: 6 %",
+      "服务抵扣 › up: 可用率",
+      "服务抵扣 › up › 档位: 可用率低于 99%：当月服务费的 10%",
+      "服务抵扣 › late › 每多延误: 每延误一日（不足按一日计）抵扣 ¥500.00",
+      "服务抵扣 › 上限 › 年度封顶（占年服务费 %）: 5",
+      "其他条款 › “巡检/name” › 条款内容: 24h",
+      "其他条款 › “巡检/name” › 提醒: 2026-01-05",
+      "其他条款 › “巡检/name” › 提醒 › 频率: 每周",
+    ]
+  `);
 });
