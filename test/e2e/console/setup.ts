@@ -129,5 +129,27 @@ export const setupJourneys = (its: Its): void => {
       version: 2,
       levels: { ...first?.levels, P3 },
     });
+
+    await page.getByRole('link', { name: 'Amend' }).click();
+    await page.getByRole('combobox', { name: 'Covered sites' }).focus();
+    await page.getByRole('option').first().click();
+    await page.keyboard.press('Escape');
+    await page.getByRole('button', { name: 'Add clause' }).click();
+    const credit = page.getByRole('group', { name: 'Credit clauses 1' });
+    await credit.getByRole('combobox', { name: 'Credit', exact: true }).click();
+    await page.getByRole('option', { name: 'Only bands' }).click();
+    await choose(page, credit.getByRole('combobox', { name: 'Penalty for delay' }), 'Calendar day');
+    await fillIn(credit, { ID: 'daily', Amount: '500' });
+    await page.getByRole('button', { name: 'Add text clause' }).click();
+    await fillIn(page, { 'Clause title': 'Weekly inspection', 'Wording': 'Every Monday', 'Tax on top': '6' });
+    await page.getByRole('button', { name: 'Review' }).click();
+    await fillIn(dialog, { Reason: 'as signed' });
+    await submit(dialog);
+    await page.getByRole('heading', { name: 'Clauses that are not tracked' }).waitFor();
+    await page.getByRole('row', { name: /500.* for each started day of delay/ }).waitFor();
+    expect(await aside.store.contracts.get(scope, 'kangda-care')).toMatchObject({
+      sites: ['kangda-site-1'],
+      tax: { milliPct: 6_000 },
+    });
   });
 };
