@@ -301,6 +301,7 @@ export const contractFields = (context: Context, file: ContractFile, isNew: bool
     ...serviceFields(context),
     ...creditFields(context),
     ...feeFields(context),
+    { kind: 'heading', name: 'untracked', label: c('untracked') },
     otherClausesField(context),
   ];
 };
