@@ -3,9 +3,9 @@
 import { earliestStart, noticeKindOf } from '@perennial/domain/change-notice/periods';
 import type { Site } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { chosenSites } from '@perennial/domain/upgrade/check/check';
 import { type KnownSite, siteAddresses, type UpgradeFacts } from '@perennial/domain/upgrade/check/facts';
 import { releaseOf } from '@perennial/domain/upgrade/check/release';
-import { selectSites } from '@perennial/domain/upgrade/plan/select';
 import type { ValidPlanFields } from '@perennial/domain/upgrade/plan/valid-fields';
 import { noticeTermsFor } from '../change-notice/give.ts';
 import { everyItem } from '../every-item.ts';
@@ -68,8 +68,7 @@ export const upgradeFacts = async (
   const kind = noticeKindOf(plan.risk, releaseOf(plan, { releases }));
   const told = { kind, sentAt: now, leastMs: plan.noticeMs ?? 0 };
   const noticeUntil: Record<string, number> = {};
-  const selected = plan.select && plan.release ? selectSites(plan.select, plan.release, sites) : sites;
-  const planned = new Set(selected.map(({ id }) => id));
+  const planned = new Set(chosenSites(plan, { sites }).map(({ id }) => id));
   for (const [customer, own] of Map.groupBy(sites, (site) => site.customer)) {
     const ids = own.map(({ id }) => id).filter((id) => planned.has(id));
     const { terms, calendar } = await noticeTermsFor(store, scope, { customer, sites: ids }, told);
