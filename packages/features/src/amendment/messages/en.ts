@@ -1,6 +1,5 @@
 export const errors = {
-  'amendment.ownGate':
-    'Perennial requests this acknowledgement itself. To ask again, use `perennial amendment request`.',
+  'amendment.ownGate': 'Perennial requests this acknowledgement itself. Ask again on the contract’s page.',
   'amendment.nothingToConfirm': 'Version {version} needs no acknowledgement.',
 } as const;
 

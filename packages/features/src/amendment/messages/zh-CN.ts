@@ -2,7 +2,7 @@ import type { Translation } from '@perennial/messages/translate';
 import type * as en from './en.ts';
 
 export const errors = {
-  'amendment.ownGate': '合同修订的确认由系统发起。如需再次发起，请使用 `perennial amendment request`。',
+  'amendment.ownGate': '合同修订的确认由系统发起。如需再次发起，请前往合同页面。',
   'amendment.nothingToConfirm': '第 {version} 版无需客户确认。',
 } satisfies Translation<typeof en.errors>;
 

@@ -77,6 +77,23 @@ def price(amount, count, contract):
     return contract["annualFee"]["amount"] * amount["milliPct"] * count // (100000 * PERIODS_IN_YEAR[amount["period"]])
 
 
+def reaches(breach, band):
+    if "below" in band:
+        return breach.get("availabilityPct", 100) < band["below"]
+    return breach["overrunMs"] > band["overMs"]
+
+
+def granted(clause, breach, contract):
+    """Before caps. The worst band that the breach reaches replaces the clause's amount."""
+    reached = [clause] + [band for band in clause.get("bands", []) if reaches(breach, band)]
+    amount, extra = price(reached[-1]["amount"], 1, contract), clause.get("perOverrun")
+    if not extra:
+        return amount
+    overrun = breach.get("lateMs", breach["overrunMs"]) if extra.get("time") == "wall" else breach["overrunMs"]
+    started = -(-overrun // extra["everyMs"])
+    return amount + price(extra["amount"], max(1, started) if clause["amount"].get("fixed") == 0 else started, contract)
+
+
 def same_terms(logged, found):
     """Whether a contract is the logged one, apart from names and free text, which an erasure may have replaced."""
     if isinstance(logged, dict) and set(logged) == {"commit"}:
@@ -211,15 +228,16 @@ class Replay:
     def replay_outages(self):
         records = self.year.load("records/availability.json")
         sites = {one["site"]: one["intervals"] for one in records["sites"]}
-        versions = [self.year.load(path) for path in self.year.listed("contract/")]
         unlogged = sum(length(in_state(spans, "down")) for spans in sites.values())
         for site, events in self.of_type("outage").items():
-            is_covered = all(site in version.get("sites", [site]) for version in versions)
             for outage in self.logged_downtime(events):
                 spans = sites.get(site, [])
                 found = clip(spans, outage)
                 unlogged -= length(in_state(found, "down"))
-                if length(in_state(found, "down", "maintenance")) < length([outage] if is_covered else found):
+                excused = length(clip(records.get("notCovered", {}).get(site, []), outage))
+                if excused:
+                    self.as_recorded.append("that the contract did not cover %s at %s" % (site, time_text(outage["from"])))
+                if length(in_state(found, "down", "maintenance")) + excused < length([outage]):
                     self.report("availability: the records omit the outage of %s from %s" % (site, time_text(outage["from"])))
                     sites[site] = [*clip(spans, {"from": 0, "to": outage["from"]}), {**outage, "state": "down"},
                                    *clip(spans, {"from": outage["to"], "to": self.span["until"]})]
@@ -373,10 +391,7 @@ class Year:
         facts = {fact["kind"]: fact for fact in record["evidence"]}
         contract = self.load("contract/v%d.json" % facts["clause"]["version"])
         clause = {one["id"]: one for one in contract["credits"]["clauses"]}[facts["clause"]["clause"]["id"]]
-        amount = price(clause["amount"], 1, contract)
-        if "perOverrun" in clause:
-            started = -(-facts["breach"]["overrunMs"] // clause["perOverrun"]["everyMs"])
-            amount += price(clause["perOverrun"]["amount"], started, contract)
+        amount = granted(clause, facts["breach"], contract)
         for fact in record["evidence"]:
             if fact["kind"] == "cap":
                 amount = min(amount, max(record.get("minimum", 0), fact["cap"] - fact["usedBefore"]))

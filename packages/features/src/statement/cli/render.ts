@@ -52,7 +52,10 @@ export const enteredText = (one: Payment | AccountItem): string => {
 export const recordedText = (one: Payment | AccountItem): string => {
   const a = accountMessages(locale());
   if (one.repeated)
-    return paragraphs(enteredText(one), `${a('repeated', { no: one.no })} ${a('useSeparate')}`);
+    return paragraphs(
+      enteredText(one),
+      `${a('repeated', { no: one.no })} ${a('useSeparate', { option: '--separate' })}`,
+    );
   return one.isInOpening ? paragraphs(enteredText(one), a('isInOpening')) : enteredText(one);
 };
 

@@ -154,7 +154,7 @@ export const texts = {
   'taxHint': 'Enter a charge or discount without tax: the contract’s {percent} % is added.',
   'number': 'Number',
   'repeated': '{no} already has this amount, date and reference, so nothing was added.',
-  'useSeparate': 'If this is another one, repeat the command with --separate.',
+  'useSeparate': 'If this is another one, repeat the command with {option}.',
   'isSame': 'It is the same one',
   'isSeparate': 'It is another one: record it',
   'isInOpening':

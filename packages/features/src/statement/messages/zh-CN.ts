@@ -153,7 +153,7 @@ export const texts = {
   'taxHint': '费用和优惠请填不含税金额，系统按合同另计 {percent}% 的税额。',
   'number': '编号',
   'repeated': '已有金额、日期和凭证号都相同的记录 {no}，本次未重复登记。',
-  'useSeparate': '如确为另一笔，请加上 --separate 重新执行。',
+  'useSeparate': '如确为另一笔，请加上 {option} 重新执行。',
   'isSame': '是同一笔',
   'isSeparate': '是另一笔，继续登记',
   'isInOpening':

@@ -2,8 +2,10 @@
 
 import { attainmentOf } from '@perennial/domain/attainment/attainment';
 import type { Coverage } from '@perennial/domain/coverage/rules';
+import type { Span } from '@perennial/domain/freeze/rules';
 import { creditsIn } from '@perennial/store/credit/in-period';
-import { contractAvailability } from '../../monitor/queries/availability.ts';
+import { contractAvailability, sitesOf } from '../../monitor/queries/availability.ts';
+import { without } from '../../monitor/rules/intervals.ts';
 import { draftStatement } from '../../statement/queries/read.ts';
 import { statementDocument } from '../../statement/report/document.ts';
 import { yearBundleMessages } from '../messages.ts';
@@ -17,6 +19,18 @@ export type Totals = {
   currency: string;
   credits: number;
   balance: number;
+};
+
+/** By site, the time in which it belonged to another of the customer's contracts, or to none. */
+const notCovered = async ({
+  store,
+  scope,
+  contract,
+  period: { from, to },
+}: ExportedYear): Promise<Record<string, Span[]>> => {
+  const cover = await store.contracts.siteCover(scope, contract);
+  const sites = await sitesOf(store, scope, contract.customer);
+  return Object.fromEntries(sites.map(({ id }) => [id, without([{ from, to }], cover.spansOf(id))]));
 };
 
 /** `streams`: those of the records in the audit log. */
@@ -59,6 +73,7 @@ export const yearRecords = async (
       withPage(of, item('targets', targets), (fmt) => targetsPage(found, fmt)),
       item('availability', {
         over,
+        notCovered: await notCovered(of),
         sites: sites.map(({ site, intervals }) => ({ site: site.id, intervals })),
       }),
       withPage(

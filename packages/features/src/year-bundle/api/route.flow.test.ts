@@ -127,9 +127,7 @@ test('the contract, the changes and the tickets are pages that name things', asy
   const { name } = await t.store.registers.get(t.scope, 'customers', 'acme');
   const { title } = (await t.store.tickets.get(t.scope, 'T-1002')).record;
   expect(read(bundle, 'index.html')).toContain(`<h1>Evidence of the contract year 2026<span>${name}<`);
-  expect(read(bundle, 'contract/v1.html')).toMatch(
-    /¥120,000.00.*each quarter.*P1.*¥200.00.*At most ¥500.00/s,
-  );
+  expect(read(bundle, 'contract/v1.html')).toMatch(/¥120,000.00.*Quarterly.*P1.*¥200.00.*At most ¥500.00/s);
   expect(read(bundle, 'changes/C-1001.html')).toMatch(/&lt;i&gt;FEFO.*expiry.*picking.*set it back.*trial/s);
   expect(read(bundle, 'changes/C-1001.html')).toContain('<dd>Shanghai plant</dd>');
   expect(read(bundle, 'records/tickets.html')).toContain(title);
@@ -230,6 +228,14 @@ test('the log has the start and the end of an outage, and the verifier says what
   const { said } = verify(bundle);
   expect(said).toContain('a bundle cannot prove what was never logged');
   expect(said).not.toContain('taken as recorded');
+});
+
+test('an outage of a site that another contract covers is no omission', () => {
+  const notCovered = { 'acme-shanghai': [{ from: 0, to: t.world.clock.now }] };
+  expect(JSON.parse(read(bundle, 'records/availability.json')).notCovered['acme-shanghai']).toEqual([]);
+  expect(
+    findingsWith({ 'records/availability.json': (all) => ({ ...all, sites: [], notCovered }) }),
+  ).not.toContain('omit');
 });
 
 test('an older bundle verifies, and a breach that a later event may have withdrawn is noted', () => {

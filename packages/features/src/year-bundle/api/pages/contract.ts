@@ -1,9 +1,11 @@
 /** The terms of one contract version that concern the customer. */
+
+import { creditText, paymentFacts } from '@perennial/compose/contract-terms';
 import { formatDuration } from '@perennial/compose/duration';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import { msOf } from '@perennial/domain/contract/duration/parse';
 import type { Contract, LevelTerms } from '@perennial/domain/contract/rules';
-import type { CreditAmount } from '@perennial/domain/credit/rules';
+import { capFor } from '@perennial/domain/credit/amount';
 import { type ServiceClause, serviceKeys } from '@perennial/domain/entitlement/rules';
 import type { FeeShare } from '@perennial/domain/fee/rules';
 import { metrics } from '@perennial/domain/metrics/dictionary';
@@ -12,6 +14,7 @@ import { contractTermsMessages } from '@perennial/messages/contract-terms';
 import { yearMessages } from '@perennial/messages/contract-year';
 import type { Block, Cell, Section } from '@perennial/report-layout/page/model';
 import { tableOr } from '@perennial/report-layout/page/sections';
+import { untrackedSections } from '@perennial/report-layout/quarterly-report/untracked';
 import { annualMessages } from '../../../annual-review/messages.ts';
 import { columnsOf, type Page, type PageFormatter } from './page.ts';
 
@@ -20,6 +23,7 @@ type Policy = LevelTerms['clocks'][number];
 
 const targetText = ({ target }: Policy, { y, lang }: PageFormatter): string => {
   if ('ms' in target) return formatDuration(target.ms, lang);
+  if (target.workingDays === 0) return contractTermsMessages(lang)('sameDay');
   const days = y('contract.workingDays', { count: target.workingDays });
   return target.endOfDay ? y('contract.endOfDay', { days }) : days;
 };
@@ -85,33 +89,21 @@ const servicesSection: SectionOf = (contract, { t, y, lang, money }) => {
 
 const creditsSection: SectionOf = (contract, fmt) => {
   const { t, y, lang, nameOf } = fmt;
-  const amountOf = (amount: CreditAmount): string =>
-    'fixed' in amount
-      ? fmt.money(amount.fixed, currencyOf(contract))
-      : contractTermsMessages(lang)('diff.share', { percent: amount.milliPct / 1_000, per: amount.period });
-  const rows = (contract.credits?.clauses ?? []).map(({ on, amount, perOverrun, alternative }): Cell[] => {
+  const rows = (contract.credits?.clauses ?? []).map(({ on, alternative, ...clause }): Cell[] => {
     const { levels: covered = [], clocks = [], modules = [] } = on;
     return [
       fmt.list([...covered, ...clocks.map(fmt.clock), ...modules.map((id) => nameOf('module', id))]) ||
         y('contract.all'),
-      {
-        text: amountOf(amount),
-        note:
-          perOverrun &&
-          y('contract.perOverrun', {
-            amount: amountOf(perOverrun.amount),
-            time: formatDuration(perOverrun.everyMs, lang),
-          }),
-      },
+      creditText(clause, { currency: currencyOf(contract), locale: lang }),
       alternative?.note ?? '–',
     ];
   });
-  const caps = Object.entries(contract.credits?.caps ?? {}).map(
-    ([per, fixed]): Block => ({
-      kind: 'text',
-      text: y('contract.cap', { amount: amountOf({ fixed }), per: y('contract.per', { per }) }),
-    }),
-  );
+  const caps = (['month', 'year'] as const).flatMap((per): Block[] => {
+    const fixed = capFor(contract.credits?.caps ?? {}, per, contract.annualFee?.amount);
+    if (fixed === Infinity) return [];
+    const amount = fmt.money(fixed, currencyOf(contract));
+    return [{ kind: 'text', text: y('contract.cap', { amount, per: y('contract.per', { per }) }) }];
+  });
   const columns = columnsOf(y('contract.appliesTo'), t('amount'), y('contract.alternative'));
   return { title: t('credits'), blocks: [tableOr(y('contract.notAgreed'), { columns, rows }), ...caps] };
 };
@@ -154,14 +146,15 @@ const counterpartsSection: SectionOf = ({ counterparts = [] }, { t, lang, nameOf
 };
 
 export const contractPage = (contract: Contract, fmt: PageFormatter): Page => {
-  const { from, to, annualFee, instalments: per = 'year', availability, recovery } = contract;
+  const { from, to, annualFee, sites, otherClauses, availability, recovery } = contract;
   const { t, y, l, lang } = fmt;
   const c = contractTermsMessages(lang);
   const facts: [string, Cell][] = [
     [y('contract.term'), l('period.range', { from, to })],
     [t('fee'), annualFee ? fmt.money(annualFee.amount, annualFee.currency) : t('noFee')],
-    [y('contract.instalments'), y('contract.per', { per })],
+    ...paymentFacts(contract.paymentSchedule ? contract : { instalments: 'year', ...contract }, lang),
   ];
+  if (sites) facts.push([c('sites'), fmt.list(sites.map((id) => fmt.nameOf('site', id)))]);
   if (availability)
     facts.push([
       y('total.availability'),
@@ -175,6 +168,9 @@ export const contractPage = (contract: Contract, fmt: PageFormatter): Page => {
     kind: y('contract.kind'),
     title: fmt.contract(contract),
     facts,
-    sections: sections.map((section) => section(contract, fmt)),
+    sections: [
+      ...sections.map((section) => section(contract, fmt)),
+      ...untrackedSections({ untracked: otherClauses }, fmt),
+    ],
   };
 };

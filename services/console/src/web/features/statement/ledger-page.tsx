@@ -26,7 +26,12 @@ export const LedgerPage = () => {
       <PageTitle title={`${a('ledger')} · ${nameOf('customers', id)}`} />
       <Section title={a('balance')}>
         {[...contracts].map((contract) => (
-          <ContractBalance key={contract} customer={id} id={contract} label={nameOf('contracts', contract)} />
+          <ContractBalance
+            key={contract}
+            customer={id}
+            id={contract}
+            label={nameOf('contracts', contract) ?? contract}
+          />
         ))}
         <CustomerBalance id={id} />
       </Section>
