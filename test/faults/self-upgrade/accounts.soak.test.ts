@@ -35,7 +35,6 @@ test('its statements and bundles still verify, and its balance stays', { timeout
     execFileSync('tar', ['-xzm', '-C', folder], { input: await response.bytes() });
     const { status, stdout, stderr } = spawnSync('python3', [verifier, folder], { encoding: 'utf8' });
     expect(status, stdout + stderr).toBe(0);
-    console.log(stdout);
     return { stdout, signed: readFileSync(join(folder, `statements/${submitted.no}.json`), 'utf8') };
   };
 
