@@ -2,11 +2,12 @@
 
 import { dayMs } from '@perennial/domain/calendar/dates';
 import { type Coverage, type Covered, isConclusive } from '@perennial/domain/coverage/rules';
+import type { MetricUnit } from '@perennial/domain/metrics/rules';
 import { coverageMessages } from '@perennial/messages/coverage';
 import type { Locale } from '@perennial/messages/translate';
 import { formatDuration } from './duration.ts';
 
-const coverageText = (coverage: Coverage | undefined, locale: Locale): string => {
+export const coverageText = (coverage: Coverage | undefined, locale: Locale): string => {
   const t = coverageMessages(locale);
   if (!coverage) return t('unrecorded');
   const { of, measured, whole } = coverage;
@@ -31,6 +32,24 @@ export const coveredCell = (
     note: value < 100 ? t('both', { value: percent, coverage: note }) : note,
   };
 };
+
+/** A ticket figure's `text`, unless that would claim a perfect result from too few days. */
+export const ticketFigureText = (
+  text: string,
+  { value, coverage }: { value: number | null; coverage?: Coverage | undefined },
+  unit: MetricUnit,
+  locale: Locale,
+): string => {
+  if (!coverage || isConclusive(coverage) || unit !== 'percent') return text;
+  const t = coverageMessages(locale);
+  return value === 100 ? t('inconclusive') : t('both', { value: t('inconclusive'), coverage: text });
+};
+
+/** Appends the coverage of a figure that lacks part of its period. */
+export const withCoverage = (text: string, coverage: Coverage | undefined, locale: Locale): string =>
+  coverage?.measured
+    ? coverageMessages(locale)('both', { value: text, coverage: coverageText(coverage, locale) })
+    : text;
 
 /** Such as `99.95 %, measured on 88 of 92 days`. */
 export const coveredText = (figure: Covered, locale: Locale): string => {

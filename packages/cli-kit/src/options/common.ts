@@ -37,6 +37,20 @@ export const reportPeriod = (cli: Cli) =>
     text === 'last-quarter' ? quarterBefore(cli.now()) : text,
   ).makeOptionMandatory();
 
-/** A subcommand about one contract in one period. */
+const lastQuarterOf = async (cli: Cli, id: string): Promise<string> => {
+  const { lastEndedPeriod } = await import('@perennial/domain/contract/periods');
+  const { body: contract } = await cli.intake.get('/v1/contracts/{id}', { id });
+  // A contract's first quarter has none before it.
+  return lastEndedPeriod(contract, 'quarter', cli.now())?.name ?? quarterBefore(cli.now());
+};
+
+/** A subcommand about one contract in one period. `last-quarter` is that contract's own. */
 export const periodCommand = (parent: Command, name: string, cli: Cli) =>
-  parent.command(name).requiredOption('--contract <id>').addOption(reportPeriod(cli));
+  parent
+    .command(name)
+    .requiredOption('--contract <id>')
+    .requiredOption('--period <period>')
+    .hook('preAction', async (command) => {
+      const { contract, period } = command.opts();
+      if (period === 'last-quarter') command.setOptionValue('period', await lastQuarterOf(cli, contract));
+    });

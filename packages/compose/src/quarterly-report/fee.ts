@@ -15,9 +15,9 @@ const shareText = (milliPct: number): string =>
   `${milliPct > 0 ? '+' : milliPct < 0 ? '−' : ''}${Math.abs(milliPct) / 1_000}\u00a0%`;
 
 /** `95 % ≤ 97.123 % < 99 %`: the figure within the band of the contract. Both keep their precision, as a band may end at 99.95. */
-const bandText = ({ by }: FeeStep, { t, value }: FeeFormatter): string => {
+const bandText = ({ by, inconclusive }: FeeStep, { t, value }: FeeFormatter): string => {
   if (!by) return '–';
-  if (by.value === null) return t('noData');
+  if (by.value === null) return t(inconclusive ? 'feeInconclusive' : 'noData');
   const { unit } = metrics[by.metric];
   const bound = (at: number): string => (unit === 'percent' ? `${at} %` : value(unit, at));
   const from = by.from === undefined ? '' : `${bound(by.from)} ≤ `;

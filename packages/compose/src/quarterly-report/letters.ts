@@ -6,8 +6,9 @@ import type { Locale } from '@perennial/messages/translate';
 import { inBoth } from '../in-both.ts';
 import { lines } from '../lines.ts';
 import type { NoticeText } from '../notice.ts';
+import { unmeasuredSummary } from '../unmeasured.ts';
 
-type Facts = { hash: string; report: Pick<QuarterlyReport, 'contract' | 'period'> };
+type Facts = { hash: string; report: Pick<QuarterlyReport, 'contract' | 'period' | 'unmeasured'> };
 
 const paramsOf = ({ hash, report: { contract, period } }: Facts, locale: Locale) => {
   const { id, title = id, titleZh = title } = contract;
@@ -18,7 +19,10 @@ const paramsOf = ({ hash, report: { contract, period } }: Facts, locale: Locale)
 export const reportSentText = (facts: Facts, url: string, first: Locale): NoticeText =>
   inBoth((locale) => {
     const [t, params] = [mailMessages(locale), { ...paramsOf(facts, locale), url }];
-    return { subject: t('reportSent.subject', params), text: t('reportSent.text', params) };
+    return {
+      subject: t('reportSent.subject', params),
+      text: lines(t('reportSent.text', params), ...unmeasuredSummary(facts.report.unmeasured, locale)),
+    };
   }, first);
 
 export type NotSent =

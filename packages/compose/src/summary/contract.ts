@@ -10,6 +10,7 @@ import { contractSummaryMessages } from '@perennial/messages/contract-summary';
 import { label } from '@perennial/messages/labels';
 import { amountText } from '@perennial/messages/money';
 import { periodText } from '../period.ts';
+import { noneText, unmeasuredSummary } from '../unmeasured.ts';
 import { contractName, unitsText } from './words.ts';
 
 export const overdrawSummary = ({ service, period, unit, units }: Overdraw): Summary =>
@@ -54,7 +55,14 @@ export const recalculationSummary = (
   });
 
 /** It names no amount, because the customer's users may read this approval even if the fee is hidden from them. */
-export const quarterSummary = ({ contract, period, corrects, breaches, credits }: QuarterlyReport): Summary =>
+export const quarterSummary = ({
+  contract,
+  period,
+  corrects,
+  breaches,
+  credits,
+  unmeasured,
+}: QuarterlyReport): Summary =>
   summarize(contractSummaryMessages, (t, common, locale) => ({
     title: t('quarter.title', {
       kind: corrects ? 'correction' : 'report',
@@ -62,7 +70,11 @@ export const quarterSummary = ({ contract, period, corrects, breaches, credits }
       period: periodText(period.name, locale),
     }),
     request: t('quarter.request'),
-    changes: [t('quarter.breaches', { count: breaches.length })],
+    changes: [
+      ...unmeasuredSummary(unmeasured, locale),
+      (breaches.length > 0 || !noneText(unmeasured, locale)) &&
+        t('quarter.breaches', { count: breaches.length }),
+    ],
     money: [t('quarter.credits', { count: credits.length })],
     time: [common('atOnce')],
     risk: [corrects && t('quarter.corrects'), t('quarter.risk')],

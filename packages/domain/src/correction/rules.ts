@@ -15,6 +15,9 @@ export const figureUnits = {
   used: 'count',
   billed: 'count',
   done: 'count',
+  unmeasuredDays: 'count',
+  imported: 'count',
+  nextFee: 'money',
 } as const;
 
 /** Null: not measured, or inconclusive. Hours are in hours. */

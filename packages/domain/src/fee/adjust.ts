@@ -1,8 +1,10 @@
+import { type Coverage, isConclusive } from '../coverage/rules.ts';
 import type { MetricId } from '../metrics/rules.ts';
 import type { Money } from '../money/rules.ts';
+import type { Unmeasured } from '../opening/rules.ts';
 import type { ArguedFrom, FeeAdjustment, FeeBand, FeeFormula, FeeStep, FeeTerm } from './rules.ts';
 
-type Measured = { metric: MetricId; value: number | null };
+type Measured = { metric: MetricId; value: number | null; coverage?: Coverage };
 
 const startOf = ({ from, fromMs }: FeeBand): number | undefined => from ?? fromMs;
 
@@ -22,15 +24,16 @@ const bandStep = (value: number, metric: ArguedFrom, bands: readonly FeeBand[]):
   };
 };
 
-const stepOf = (term: FeeTerm, figures: readonly Measured[]): FeeStep => {
+const stepOf = (term: FeeTerm, figures: readonly Measured[], keepsReductions: boolean): FeeStep => {
   const { id, name, nameZh } = term;
   const named = { id, ...(name === undefined ? {} : { name }), ...(nameZh === undefined ? {} : { nameZh }) };
   if ('milliPct' in term) return { ...named, milliPct: term.milliPct };
   const { metric, bands } = term;
-  const value = figures.find((figure) => figure.metric === metric)?.value ?? null;
-  return value === null
-    ? { ...named, milliPct: 0, by: { metric, value } }
-    : { ...named, ...bandStep(value, metric, bands) };
+  const { value = null, coverage } = figures.find((figure) => figure.metric === metric) ?? {};
+  const unmoved = { ...named, milliPct: 0, by: { metric, value: null } };
+  const step = value === null ? unmoved : { ...named, ...bandStep(value, metric, bands) };
+  const applies = !coverage || isConclusive(coverage) || (keepsReductions && step.milliPct < 0);
+  return applies ? step : { ...unmoved, inconclusive: true };
 };
 
 /** Exact in integers; a part of a minor unit is dropped, whichever way the fee moves. */
@@ -38,8 +41,9 @@ export const adjustFee = (
   annual: Money,
   { terms, atLeast, atMost }: FeeFormula,
   figures: readonly Measured[],
+  unmeasured?: Pick<Unmeasured, 'keepsFeeReductions'>,
 ): FeeAdjustment => {
-  const steps = terms.map((term) => stepOf(term, figures));
+  const steps = terms.map((term) => stepOf(term, figures, unmeasured?.keepsFeeReductions ?? false));
   const sum = steps.reduce((all, { milliPct }) => all + milliPct, 0);
   const milliPct = Math.min(atMost?.milliPct ?? sum, Math.max(atLeast?.milliPct ?? sum, sum));
   const change = Number((BigInt(annual.amount) * BigInt(milliPct)) / 100_000n);

@@ -44,6 +44,8 @@ export type FeeFormula = FeeLimits & { terms: FeeTerm[] };
 /** One term as it came out. */
 export type FeeStep = Pick<FeeTerm, 'id' | 'name' | 'nameZh'> & {
   milliPct: number;
+  /** The records cover too little of the period, so the term moves nothing. */
+  inconclusive?: true;
   /** Absent for an agreed term. `value` is null where there was nothing to measure: the term then moves nothing. */
   by?: { metric: ArguedFrom; value: number | null; from?: number; below?: number };
 };

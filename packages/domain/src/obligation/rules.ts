@@ -34,8 +34,8 @@ export const serviceOfKind: Record<ObligationKind, ServiceKey> = {
   'renewal': 'improvement',
 };
 
-/** `recorded`: a record reached its final state, and the audit log says when. */
-export const evidenceBases = ['signed', 'measured', 'recorded'] as const;
+/** `recorded`: a record reached its final state, and the audit log says when. `entered`: stated in the opening position. */
+export const evidenceBases = ['signed', 'measured', 'recorded', 'entered'] as const;
 
 /** A dated fact that shows that a service was delivered. The customer sees all of it. */
 export type Evidence = {

@@ -29,7 +29,7 @@ export const recordsCoverage = (
 ): Coverage | undefined => {
   const { startsAt, endsAt } = spanOf(term.timeZone, term);
   const from = Math.max(period.from, startsAt);
-  const to = period.to > endsAt ? endsAt : period.to;
+  const to = Math.min(period.to, endsAt);
   const begin = instantOn(term.timeZone, recordsFrom);
   if (begin <= from || to <= from) return undefined;
   return { of: 'time', measured: Math.max(0, to - begin), whole: to - from };

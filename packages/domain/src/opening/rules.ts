@@ -51,7 +51,7 @@ export type ImportedIncident = {
 export type Unmeasured = Pick<Opening, 'used' | 'delivered'> & {
   recordsFrom: string;
   /** Absent if the records cover the whole period. */
-  coverage?: Coverage;
+  coverage?: Coverage | undefined;
   /** The coverage is inconclusive only because of a day or a history that the vendor entered. */
   keepsFeeReductions?: true;
   /** At most `openingLimits.listedIncidents` of `importedCount`, the most severe first. */

@@ -35,6 +35,14 @@ const reckon = (
   }
 };
 
+/** Money is what was booked, whatever was measured. Without any records, not even a count of 0 is known. */
+const coverageOf = ({ unmeasured }: QuarterFacts, metric: MetricId, rows: EvidenceRow[]): Partial<Figure> => {
+  const coverage = unmeasured?.coverage;
+  if (!coverage || metrics[metric].unit === 'money') return {};
+  const isUnknown = rows.length === 0 && (coverage.measured === 0 || metrics[metric].unit !== 'count');
+  return isUnknown ? { coverage, value: null, missing: 'not-measured' } : { coverage };
+};
+
 export const figuresOf = (facts: QuarterFacts, wanted: readonly MetricId[] = metricIds): Figure[] =>
   wanted
     .filter((metric) => !listed.includes(metric))
@@ -46,6 +54,7 @@ export const figuresOf = (facts: QuarterFacts, wanted: readonly MetricId[] = met
         ...figure,
         // Nobody has asked for a rating: that is not a quarter without any.
         ...(metric === 'satisfaction' && rows.length === 0 ? { missing: 'not-measured' as const } : {}),
+        ...coverageOf(facts, metric, rows),
         evidence: [...new Set(rows.map(({ id }) => id))],
       };
     });

@@ -25,6 +25,7 @@ export const quarterlyReport = (facts: QuarterFacts): QuarterlyReport => {
   return {
     v: 1,
     ...(facts.corrects && { corrects: facts.corrects }),
+    ...(facts.unmeasured && { unmeasured: facts.unmeasured }),
     contract,
     period,
     until,
@@ -49,6 +50,8 @@ export const quarterlyReport = (facts: QuarterFacts): QuarterlyReport => {
     ...(facts.concessions && { concessions: facts.concessions }),
     ...(facts.smallTeamApprovals !== undefined && { smallTeamApprovals: facts.smallTeamApprovals }),
     ...(facts.prevention && { prevention: facts.prevention }),
-    ...(formula && annualFee ? { feeAdjustment: adjustFee(annualFee, formula, figures) } : {}),
+    ...(formula && annualFee
+      ? { feeAdjustment: adjustFee(annualFee, formula, figures, facts.unmeasured) }
+      : {}),
   };
 };

@@ -8,11 +8,13 @@ import type { ChangeRecord } from '../change/rules.ts';
 import type { ConcessionFact } from '../concession/rules.ts';
 import type { Contract } from '../contract/rules.ts';
 import type { Corrects } from '../correction/rules.ts';
+import type { Coverage } from '../coverage/rules.ts';
 import type { CreditState } from '../credit/rules.ts';
 import type { Entitlement, ServiceKey } from '../entitlement/rules.ts';
 import type { FeeAdjustment, FeeFormula } from '../fee/rules.ts';
 import type { MetricId, Share, Spread, Words } from '../metrics/rules.ts';
 import type { Money } from '../money/rules.ts';
+import type { Unmeasured } from '../opening/rules.ts';
 import type { Mark, Oversight, Review } from '../oversight/rules.ts';
 import type { ClockKind } from '../sla/policy/rules.ts';
 import type { FaultClass, Level, TicketChannel, TicketType } from '../ticket/rules.ts';
@@ -106,6 +108,7 @@ export type ActionFact = {
 
 export type QuarterFacts = {
   corrects?: Corrects;
+  unmeasured?: Unmeasured | undefined;
   v: 1;
   contract: Pick<Contract, 'id' | 'version' | 'customer' | 'timeZone'> & {
     title?: string;
@@ -145,6 +148,8 @@ export type Figure = {
   metric: MetricId;
   value: number | null;
   missing?: Missing;
+  /** Absent if the records cover the whole period. */
+  coverage?: Coverage;
   /** What a percentage is a share of. */
   of?: { part: number; whole: number };
   /** Of durations: `value` is their mean. */
@@ -180,7 +185,7 @@ export type KeptBy = (typeof keptBy)[number];
 /** What a service was worth by the contract's own rate. */
 export type WorthLine = Omit<DrawFact, 'rate'> & { rate: number; amount: number };
 
-export type QuarterlyReport = Pick<QuarterFacts, 'corrects' | 'smallTeamApprovals'> & {
+export type QuarterlyReport = Pick<QuarterFacts, 'corrects' | 'smallTeamApprovals' | 'unmeasured'> & {
   v: 1;
   contract: QuarterFacts['contract'];
   period: QuarterFacts['period'];

@@ -157,6 +157,7 @@ export type AnnualReport = {
   satisfaction: Satisfaction;
   problems: RootCause[];
   value: CostBenefit;
+  unmeasured?: QuarterFacts['unmeasured'];
   concessions?: QuarterFacts['concessions'];
   counterparts: { module: string; vendor: string; customer: string }[];
   /** The improvement actions that were open at some time in the year. */

@@ -1,5 +1,6 @@
 import { coveredText } from '@perennial/compose/coverage';
 import { formatDuration } from '@perennial/compose/duration';
+import { unmeasuredSummary } from '@perennial/compose/unmeasured';
 import { summarize } from '@perennial/domain/approval/summary';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import type { Summary } from '@perennial/domain/signature/rules';
@@ -27,6 +28,7 @@ export const reviewSummary = (no: string, report: AnnualReport): Summary => {
     title: t('review.title', { no, year: annualWords(report, locale).year }),
     request: t('review.request'),
     changes: [
+      ...unmeasuredSummary(report.unmeasured, locale),
       typeof tickets === 'number' && t('review.tickets', { count: tickets }),
       targets && targets.whole > 0 && t('review.targets', targets),
       t('review.availability', { text: coveredText(availability, locale) }),
@@ -79,7 +81,7 @@ export const renewalSummary = (
       ],
       time: [t('renewal.time', words)],
       risk: [t('renewal.risk')],
-      unchecked: [t('renewal.unchecked')],
+      unchecked: [...unmeasuredSummary(report.unmeasured, locale), t('renewal.unchecked')],
       refusal: [t('renewal.refusal')],
     };
   });

@@ -19,9 +19,11 @@ const gradeBelow = (value: number | undefined, risk: number, watch: number): Gra
   return value < watch ? 'watch' : 'good';
 };
 
-export const slaSignal = (met: number, count: number): Signal => {
+/** If the records cover too few of the days, they can show trouble but not health. */
+export const slaSignal = (met: number, count: number, isCovered = true): Signal => {
   const value = count === 0 ? undefined : Math.floor((met * 1_000) / count) / 10;
-  return { grade: gradeBelow(value, 90, 98), value, count };
+  const grade = gradeBelow(value, 90, 98);
+  return grade === 'good' && !isCovered ? { grade: 'unknown', count } : { grade, value, count };
 };
 
 /** One entry for each production site. `percent` is absent unless enough was measured, and `met` also without a target. */

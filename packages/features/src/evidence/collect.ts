@@ -1,5 +1,6 @@
 import type { Evidence } from '@perennial/domain/obligation/rules';
 import { evidence } from '../registry/evidence.ts';
+import { openingEvidence } from './opening.ts';
 import { quarterlyReportEvidence, versionPlanEvidence } from './reports.ts';
 import type { EvidenceQuery, EvidenceSource } from './source.ts';
 import { workEvidence } from './work.ts';
@@ -7,6 +8,7 @@ import { workEvidence } from './work.ts';
 export const evidenceSources: EvidenceSource[] = [
   quarterlyReportEvidence,
   versionPlanEvidence,
+  openingEvidence,
   ...workEvidence,
   ...evidence.flatMap(({ pieces }) => pieces ?? []),
 ];

@@ -12,7 +12,8 @@ export const routes: Routes = (app, { store }) => {
     path: '/v1/reports/quarterly',
     permission: 'report.seal',
     summary: 'Finalise the report of an ended period',
-    description: 'Repeating the request returns the same report. A returned report goes to review again.',
+    description:
+      'Repeating the request returns the same report. A returned report goes to review again. A quarter that ended before the contract’s records begin goes to review only by this request.',
     tag: 'Reports',
     body: reportInput,
     statuses: {

@@ -1,3 +1,4 @@
+import { coverageText } from '@perennial/compose/coverage';
 import { preventionFacts } from '@perennial/compose/quarterly-report/prevention';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { metrics } from '@perennial/domain/metrics/dictionary';
@@ -18,6 +19,7 @@ import { dictionarySection, measuresSection, textOf } from './measures.ts';
 import { attainmentSection, breachesSection } from './promises.ts';
 import { creditsSection, useSection, worthSection } from './services.ts';
 import { attainmentChart, quarterlySummary } from './summary.ts';
+import { unmeasuredSection } from './unmeasured.ts';
 
 const signOff = ({ smallTeamApprovals: count }: QuarterlyReport, fmt: Formatter): Section => ({
   title: fmt.t('signOff'),
@@ -47,6 +49,7 @@ type SectionOf = (
 
 const sections: readonly SectionOf[] = [
   correctionSection,
+  unmeasuredSection,
   measuresSection,
   attainmentSection,
   breachesSection,
@@ -101,7 +104,7 @@ export const quarterlyDocument = (
   lang: Locale,
 ): PrintedDocument => {
   const { contract, period } = report;
-  const fmt = formatter(lang, contract.timeZone, report.names);
+  const fmt = formatter(lang, contract.timeZone, report.names, report.unmeasured);
 
   return {
     lang,
@@ -127,6 +130,7 @@ export const quarterlyDocument = (
         label: [
           fmt.localized(metrics[figure.metric].name),
           figure.of?.whole && `${figure.of.part}/${figure.of.whole}`,
+          figure.coverage?.measured && coverageText(figure.coverage, lang),
         ]
           .filter(Boolean)
           .join(' · '),

@@ -33,7 +33,7 @@ export const faultsSection = ({ faults }: QuarterlyReport, fmt: Formatter): Sect
   title: fmt.t('faults'),
   blocks:
     faults.byModule.length === 0
-      ? [emptyText(fmt.t('noFaults'))]
+      ? [emptyText(fmt.none(fmt.t('noFaults')))]
       : [
           pareto(fmt.t('byClass'), faults.byClass, (key) => fmt.t(`category.${key}`), fmt),
           pareto(fmt.t('byModule'), faults.byModule, (key) => fmt.name('module', key), fmt),

@@ -3,9 +3,11 @@
 import { contractTitle, type Titled } from '@perennial/compose/contract-title';
 import { formatDuration } from '@perennial/compose/duration';
 import { periodText } from '@perennial/compose/period';
+import { attainmentText, noneText } from '@perennial/compose/unmeasured';
 import { localAt } from '@perennial/domain/calendar/zone';
 import { percentText } from '@perennial/domain/metrics/percent';
 import type { MetricUnit, Words } from '@perennial/domain/metrics/rules';
+import type { Unmeasured } from '@perennial/domain/opening/rules';
 import type { QuarterNames } from '@perennial/domain/quarterly-report/rules';
 import { labelOrId } from '@perennial/messages/labels';
 import { amountText } from '@perennial/messages/money';
@@ -15,7 +17,12 @@ import type { Locale } from '@perennial/messages/translate';
 import { zoneName } from '@perennial/messages/zone';
 
 /** `names`: as the registers had them when the report was made. */
-export const formatter = (lang: Locale, timeZone: string, names: QuarterNames = {}) => {
+export const formatter = (
+  lang: Locale,
+  timeZone: string,
+  names: QuarterNames = {},
+  unmeasured?: Unmeasured,
+) => {
   const count = (n: number): string => n.toLocaleString('en');
   const money = (amount: number, currency: string): string => amountText(amount, currency, lang);
   const span = (ms: number): string =>
@@ -41,6 +48,9 @@ export const formatter = (lang: Locale, timeZone: string, names: QuarterNames = 
     money,
     span,
     percent: percentText,
+    attainment: (pct: number): string => attainmentText(pct, unmeasured, lang),
+    /** A sentence that says that nothing happened, as far as the records can show it. */
+    none: (text: string): string => noneText(unmeasured, lang) ?? text,
     at: (instant: number): string =>
       new Date(localAt(timeZone, instant)).toISOString().slice(0, 16).replace('T', ' '),
     clock: (name: string): string => labelOrId(lang, 'clock', name),

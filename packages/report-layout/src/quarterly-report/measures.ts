@@ -1,4 +1,5 @@
 /** The figures of the dictionary, and the dictionary itself. */
+import { ticketFigureText, withCoverage } from '@perennial/compose/coverage';
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import { metricIds } from '@perennial/domain/metrics/rules';
 import { arrows, trendOf } from '@perennial/domain/metrics/trend';
@@ -8,9 +9,10 @@ import type { EarlierPeriod } from './earlier.ts';
 import type { Formatter } from './format.ts';
 
 /** The number itself, or why there is none. */
-export const textOf = ({ metric, value, missing, currency }: Figure, fmt: Formatter): string => {
+export const textOf = ({ metric, value, missing, currency, coverage }: Figure, fmt: Formatter): string => {
   if (value === null) return fmt.t(missing === 'not-measured' ? 'notMeasured' : 'noData');
-  return fmt.value(metrics[metric].unit, value, currency);
+  const { unit } = metrics[metric];
+  return ticketFigureText(fmt.value(unit, value, currency), { value, coverage }, unit, fmt.lang);
 };
 
 const basisOf = ({ of, spread, evidence }: Figure, fmt: Formatter): Cell => {
@@ -60,7 +62,9 @@ export const measuresSection = (
       ],
       rows: figures.map((figure) => [
         fmt.localized(metrics[figure.metric].name),
-        figure.value === null ? { text: textOf(figure, fmt), tone: 'open' } : textOf(figure, fmt),
+        figure.value === null
+          ? { text: textOf(figure, fmt), tone: 'open' }
+          : withCoverage(textOf(figure, fmt), figure.coverage, fmt.lang),
         ...(previous ? comparison(figure, previous, fmt) : []),
         basisOf(figure, fmt),
       ]),

@@ -20,7 +20,7 @@ const cuts = ({ kept }: Pick<QuarterlyReport, 'kept'>, fmt: Formatter): Block[] 
           bars: rows.map(({ key, due, met, pct }) => ({
             label: key === '' ? fmt.t('noGroup') : fmt.name(by, key),
             parts: [met, due - met],
-            value: `${pct === null ? '–' : fmt.percent(pct)} (${met}/${due})`,
+            value: `${pct === null ? '–' : fmt.attainment(pct)} (${met}/${due})`,
           })),
         },
       ];
@@ -32,7 +32,7 @@ export const attainmentSection = (
 ): Section => ({
   title: fmt.t('attainment'),
   blocks: [
-    tableOr(fmt.t('noTargets'), {
+    tableOr(fmt.none(fmt.t('noTargets')), {
       columns: [
         { title: fmt.t('level'), share: 12 },
         { title: fmt.t('slaTarget'), share: 28 },
@@ -48,11 +48,11 @@ export const attainmentSection = (
                 level,
                 fmt.clock(clock),
                 ...[due, met, breached].map(fmt.count),
-                pct === null ? fmt.t('nothingDue') : fmt.percent(pct),
+                pct === null ? fmt.none(fmt.t('nothingDue')) : fmt.attainment(pct),
               ]),
               ...levelsWithNothingDue(report.attainment).map((level) => [
                 level,
-                fmt.t('nothingDue'),
+                fmt.none(fmt.t('nothingDue')),
                 '0',
                 '0',
                 '0',
@@ -68,7 +68,7 @@ export const breachesSection = ({ breaches }: QuarterlyReport, fmt: Formatter): 
   title: fmt.t('breaches'),
   appendix: true,
   blocks: [
-    tableOr(fmt.t('noBreaches'), {
+    tableOr(fmt.none(fmt.t('noBreaches')), {
       columns: (['ticket', 'level', 'module', 'slaTarget', 'dueAt', 'overrun'] as const).map((code) => ({
         title: fmt.t(code),
       })),

@@ -4,6 +4,7 @@ import { hourMs } from '@perennial/domain/calendar/dates';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import { percentOf } from '@perennial/domain/metrics/percent';
 import type { DrawFact, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
+import { openingMessages } from '@perennial/messages/opening';
 import type { Cell, Section } from '../page/model.ts';
 import { tableOr } from '../page/sections.ts';
 import type { Formatter } from './format.ts';
@@ -33,9 +34,11 @@ const units = ({ unit }: Pick<DrawFact, 'unit'>, value: number, fmt: Formatter):
     ? `${fmt.count(Math.floor((value * 10) / hourMs) / 10)} ${fmt.t('timeUnit.hour')}`
     : fmt.count(value);
 
-export const useSection = ({ use }: QuarterlyReport, fmt: Formatter): Section => ({
+export const useSection = ({ use, unmeasured }: QuarterlyReport, fmt: Formatter): Section => ({
   title: fmt.t('use'),
-  lead: fmt.t('useLead'),
+  lead: unmeasured?.used.length
+    ? `${fmt.t('useLead')} ${openingMessages(fmt.lang)('hasEntries')}`
+    : fmt.t('useLead'),
   blocks: [
     tableOr(fmt.t('noUse'), {
       columns: [
@@ -56,7 +59,7 @@ export const useSection = ({ use }: QuarterlyReport, fmt: Formatter): Section =>
   ],
 });
 
-export const worthSection = ({ worth, contract }: QuarterlyReport, fmt: Formatter): Section => {
+export const worthSection = ({ worth, contract, unmeasured }: QuarterlyReport, fmt: Formatter): Section => {
   const money = (amount: number): string => fmt.money(amount, currencyOf(contract));
   const { lines = [], total = 0, fee } = worth ?? {};
   const share = fee === undefined ? null : percentOf(total, fee);
@@ -70,7 +73,7 @@ export const worthSection = ({ worth, contract }: QuarterlyReport, fmt: Formatte
     together: true,
     lead: fmt.t('worthLead'),
     blocks: [
-      tableOr(fmt.t('noWorth'), {
+      tableOr(unmeasured?.coverage ? fmt.none(fmt.t('noWorth')) : fmt.t('noWorth'), {
         columns: [
           { title: fmt.t('service'), share: 40 },
           ...(['used', 'unitPrice', 'listPrice'] as const).map(

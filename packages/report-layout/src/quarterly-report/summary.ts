@@ -1,9 +1,14 @@
 /** The first page of a quarterly report. The annual review shares its lines about tickets. */
+
+import { coverageText } from '@perennial/compose/coverage';
+import { noneText, unmeasuredSummary } from '@perennial/compose/unmeasured';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import type { MetricId } from '@perennial/domain/metrics/rules';
+import type { Unmeasured } from '@perennial/domain/opening/rules';
 import type { Figure, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
-import type { Answer, BarsFigure, Cell } from '../page/model.ts';
-import { failure, type Lines, linesOr, summaryOf } from '../page/sections.ts';
+import { openingMessages } from '@perennial/messages/opening';
+import type { Answer, BarsFigure } from '../page/model.ts';
+import { caveat, failure, type Lines, linesOr, summaryOf } from '../page/sections.ts';
 import type { Formatter } from './format.ts';
 
 type Figures = readonly Omit<Figure, 'evidence'>[];
@@ -15,24 +20,34 @@ export const targetsIn = (figures: Figures): { met: number; due: number } => {
   return { met: part, due: whole };
 };
 
-export const ticketLines = (figures: Figures, { l }: Formatter): Lines => {
+export const ticketLines = (figures: Figures, { l, lang }: Formatter): Lines => {
   const opened = figureOf(figures, 'tickets-opened')?.value;
   const resolved = figureOf(figures, 'tickets-resolved')?.value;
   const targets = targetsIn(figures);
+  const coverage = figureOf(figures, 'tickets-opened')?.coverage;
   return [
     typeof opened === 'number' && typeof resolved === 'number' && l('tickets', { opened, resolved }),
     targets.due > 0 && l('targetsMet', targets),
+    coverage?.measured
+      ? caveat(openingMessages(lang)('coverage', { coverage: coverageText(coverage, lang) }))
+      : undefined,
   ];
 };
 
-export const breachLine = ({ met, due }: { met: number; due: number }, { l, t }: Formatter): Cell => {
-  if (due === 0) return t('noTargets');
-  return met === due ? t('noBreaches') : failure(l('breaches', { count: due - met }));
+export const breachLines = (
+  figures: Figures,
+  unmeasured: Unmeasured | undefined,
+  { l, t, lang }: Formatter,
+): Lines => {
+  const { met, due } = targetsIn(figures);
+  const caveats = unmeasuredSummary(unmeasured, lang).map(caveat);
+  if (met < due) return [failure(l('breaches', { count: due - met })), ...caveats];
+  return noneText(unmeasured, lang) ? caveats : [t(due === 0 ? 'noTargets' : 'noBreaches'), ...caveats];
 };
 
 /** Undefined if no target was due. */
 export const attainmentChart = (
-  rows: readonly { label: string; met: number; due: number }[],
+  rows: readonly { label: string; met: number; due: number; isCovered?: boolean }[],
   { t }: Formatter,
 ): BarsFigure | undefined => {
   if (rows.every(({ due }) => due === 0)) return undefined;
@@ -40,10 +55,10 @@ export const attainmentChart = (
     kind: 'bars',
     caption: t('attainment'),
     legend: [t('met'), t('breached')],
-    bars: rows.map(({ label, met, due }) => ({
+    bars: rows.map(({ label, met, due, isCovered }) => ({
       label,
       parts: [met, due - met],
-      value: due === 0 ? t('nothingDue') : `${met} / ${due}`,
+      value: due > 0 ? `${met} / ${due}` : t(isCovered === false ? 'notMeasured' : 'nothingDue'),
     })),
   };
 };
@@ -72,7 +87,7 @@ export const quarterlySummary = (report: QuarterlyReport, fmt: Formatter): Answe
   return summaryOf(fmt.lang, {
     delivered: [...ticketLines(figures, fmt), ...counted('healthChecks'), ...counted('drillsPassed')],
     problems: [
-      breachLine(targetsIn(figures), fmt),
+      ...breachLines(figures, report.unmeasured, fmt),
       ...setbacks.flatMap(counted).map(failure),
       overdue > 0 && failure(l('overdueActions', { count: overdue })),
       top && l('topFaults', { module: fmt.name('module', top.key), count: top.count }),

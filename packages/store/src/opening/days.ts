@@ -1,5 +1,8 @@
 /** Reads the days from which the beginning of a contract's records follows. */
+import type { Contract } from '@perennial/domain/contract/rules';
+import { demoTenant } from '@perennial/domain/demo/rules';
 import type { RecordDays } from '@perennial/domain/opening/records-begin';
+import { systemActor } from '@perennial/domain/scope/rules';
 import { addDays, dateAt, instantOn, later } from '@perennial/domain/time/dates';
 import { endOf, startOf } from '../contract/effective.ts';
 import { contractKey } from '../contract/write.ts';
@@ -7,16 +10,25 @@ import type { Session } from '../core/transaction.ts';
 import { notOpeningUse } from '../entitlement/holding-row.ts';
 import { firstTicketAt, lastHistoryAt, type OfContract } from './tickets.ts';
 
+/** The day of entry, but not before the term. The demo's seed generates records for the whole term. */
+export const enteredOn = (
+  first: { tenant: string; actor: string; createdAt: number },
+  { from, timeZone }: Pick<Contract, 'from' | 'timeZone'>,
+): string =>
+  first.tenant === demoTenant && first.actor === systemActor.id
+    ? from
+    : later(from, dateAt(timeZone, first.createdAt));
+
 const trackedFrom = async (of: OfContract, session: Session | undefined): Promise<string> => {
   const { rows, tenant, contract } = of;
-  const { id, customer, from, timeZone } = contract;
+  const { id, customer, from } = contract;
   const first = await rows.contracts.findOne(
     { _id: contractKey(tenant, id, 1) },
-    { projection: { createdAt: 1 }, ...(session && { session }) },
+    { projection: { tenant: 1, actor: 1, createdAt: 1 }, ...(session && { session }) },
   );
   if (!first) throw new Error(`Failed to read contract ${id}: its first version is missing`);
-  const entered = dateAt(timeZone, first.createdAt);
-  if (entered <= from) return from;
+  const entered = enteredOn(first, contract);
+  if (entered === from) return from;
   const renewed = await rows.contracts
     .find({ tenant, customer, latest: true, 'contract.to': addDays(from, -1) })
     .toArray();

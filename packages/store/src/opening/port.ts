@@ -1,5 +1,6 @@
 import type { Period } from '@perennial/domain/attainment/in-period';
 import type { Contract } from '@perennial/domain/contract/rules';
+import type { Coverage } from '@perennial/domain/coverage/rules';
 import type { Unmeasured } from '@perennial/domain/opening/rules';
 import type { Opening, OpeningInput } from '@perennial/domain/opening/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -7,6 +8,9 @@ import type { Session } from '../core/transaction.ts';
 
 /** `_id` is `{tenant}/{contract}`. */
 export type OpeningRow = { _id: string; tenant: string; customer: string; record: Opening };
+
+/** With `needsReason`, a correction without a reason is refused. */
+export type OpeningChange = OpeningInput & { needsReason?: boolean };
 
 export interface OpeningRepository {
   /** What was entered, if anything. */
@@ -16,9 +20,11 @@ export interface OpeningRepository {
    * the contract.
    * @throws DomainError `notFound`, or `request.invalid` at the field that is refused
    */
-  put(scope: Scope, contract: string, input: OpeningInput, session?: Session): Promise<Opening>;
+  put(scope: Scope, contract: string, input: OpeningChange, session?: Session): Promise<Opening>;
   /** The effective day. It is after the term of a contract that had ended when it was entered. */
   recordsFrom(scope: Scope, contract: Contract): Promise<string>;
+  /** The customers whose records do not cover the period. */
+  gaps(scope: Scope, period: Period): Promise<Map<string, Coverage>>;
   /** Undefined if everything in the period was measured. */
   unmeasured(scope: Scope, contract: Contract, period: Period): Promise<Unmeasured | undefined>;
 }

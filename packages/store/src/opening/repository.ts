@@ -8,6 +8,7 @@ import { instantOn } from '@perennial/domain/time/dates';
 import { endOf, startOf } from '../contract/effective.ts';
 import type { StoreContext } from '../core/context.ts';
 import { recordDays } from './days.ts';
+import { customerGaps } from './gaps.ts';
 import type { OpeningRepository } from './port.ts';
 import { importedIncidents } from './tickets.ts';
 import { writeOpening } from './write.ts';
@@ -23,6 +24,7 @@ export const openingRepository = (context: StoreContext): OpeningRepository => {
     )?.record;
   return {
     get,
+    gaps: (scope, period) => customerGaps(rows, scope, period),
     put: (scope, contract, input, session) =>
       session
         ? writeOpening(context, session, scope, contract, input)

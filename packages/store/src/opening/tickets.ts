@@ -24,7 +24,11 @@ const hasImports = async ({ rows, tenant }: OfContract): Promise<boolean> =>
   (await rows.importedTickets.findOne({ _id: { $gt: `${tenant}/`, $lt: `${tenant}0` } })) !== null;
 
 /** History belongs to no contract, only to a site. */
-const historyOf = (_: Contract) => ({ 'record.contract.id': '', 'record.imported': { $exists: true } });
+const historyOf = ({ sites }: Contract) => ({
+  ...(sites && { site: { $in: sites } }),
+  'record.contract.id': '',
+  'record.imported': { $exists: true },
+});
 
 /** Infinity if no ticket was opened under the contract in the period. */
 export const firstTicketAt = async (of: OfContract, period: Period): Promise<number> => {

@@ -1,7 +1,8 @@
 import type { Change } from '@perennial/domain/audit/rules';
 import { invalidField, notFound } from '@perennial/domain/errors';
 import { nextOpening } from '@perennial/domain/opening/next';
-import type { Opening, OpeningInput } from '@perennial/domain/opening/schema';
+import type { Opening } from '@perennial/domain/opening/schema';
+import { requireReason } from '@perennial/domain/reason/wanted';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { dateAt } from '@perennial/domain/time/dates';
 import { msg } from '@perennial/messages/message';
@@ -13,6 +14,7 @@ import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import { countUsed } from './count-used.ts';
 import { recordDays } from './days.ts';
+import type { OpeningChange } from './port.ts';
 
 const fields = ['recordsFrom', 'paid', 'balance', 'moneyOn', 'used', 'delivered'] as const;
 
@@ -28,7 +30,7 @@ export const writeOpening = async (
   session: Session,
   scope: Scope,
   id: string,
-  input: OpeningInput,
+  input: OpeningChange,
 ): Promise<Opening> => {
   const { tenant } = scope;
   const { contract } = (await newestContract(rows, session, tenant, id)) ?? {};
@@ -53,6 +55,7 @@ export const writeOpening = async (
   const record = nextOpening(old, input, { contract, days, today: dateAt(timeZone, now()) });
   const changes = changesOf(old ?? { used: [], delivered: [] }, record);
   if (changes.length === 0) return old ?? record;
+  if (old && input.needsReason) requireReason(input.reason, msg('opening.exists', { contract: id }));
 
   await rows.openings.replaceOne({ _id }, { tenant, customer, record }, { session, upsert: true });
   const action = old ? 'opening.corrected' : 'opening.entered';

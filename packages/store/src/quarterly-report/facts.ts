@@ -40,6 +40,7 @@ import { holdingId } from '../entitlement/book.ts';
 import type { HoldingState } from '../entitlement/holding-row.ts';
 import { stateBefore } from '../entitlement/ledger.ts';
 import { everyItem } from '../every-item.ts';
+import { openingRepository } from '../opening/repository.ts';
 import type {
   CalendarRepository,
   ChangeRepository,
@@ -273,8 +274,13 @@ export const quarterFacts =
       'customer': contract.customer,
       'record.policy.preset': 'small-team',
     });
+    const unmeasured = await openingRepository(context).unmeasured(scope, contract, {
+      from: period.from,
+      to: until,
+    });
     return {
       v: 1,
+      ...(unmeasured && { unmeasured }),
       contract: termsOf(contract),
       period,
       until,
@@ -298,6 +304,9 @@ export const quarterFacts =
       ...(smallTeamApprovals > 0 && { smallTeamApprovals }),
       reviews: await deps.oversight.reviews(scope, { contract: contract.id, period: period.name }),
       prevention: await deps.prevention(scope, contract, { from: period.from, to: until }),
-      names: await namesOf(deps.registers, vendorOf(scope), contract.customer, tickets),
+      names: await namesOf(deps.registers, vendorOf(scope), contract.customer, [
+        ...tickets,
+        ...(unmeasured?.imported ?? []),
+      ]),
     };
   };

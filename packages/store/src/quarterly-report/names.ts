@@ -10,7 +10,7 @@ export const namesOf = async (
   registers: Pick<RegisterRepository, 'list'>,
   scope: Scope,
   customer: string,
-  tickets: readonly TicketFact[],
+  tickets: readonly Pick<TicketFact, 'module' | 'group'>[],
 ): Promise<QuarterNames> => {
   const [customers, modules, groups] = await Promise.all([
     everyItem((page) => registers.list(scope, 'customers', page)),

@@ -1,4 +1,5 @@
-import { isCorrection, originalPeriod, periodRange } from '@perennial/domain/attainment/period';
+import { isCorrection, originalPeriod, periodDates, periodRange } from '@perennial/domain/attainment/period';
+import { periodOn } from '@perennial/domain/contract/periods';
 import type { Corrects } from '@perennial/domain/correction/rules';
 import { DomainError } from '@perennial/domain/errors';
 import { textHash } from '@perennial/domain/hash/text';
@@ -12,8 +13,8 @@ import { entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { ContractRepository } from '../ports.ts';
 import { type FactDeps, quarterFacts } from './facts.ts';
-import type { QuarterlyReportRepository, ReportKey, StoredQuarterlyReport } from './port.ts';
-import { noteReview, reportReview } from './review.ts';
+import type { QuarterlyReportRepository, ReportKey, ReportReview, StoredQuarterlyReport } from './port.ts';
+import { noteReview, predatesRecords, reportReview } from './review.ts';
 import { packed, type QuarterlyRow, reportKey, sealedOf } from './row.ts';
 
 type Deps = FactDeps & { contracts: Pick<ContractRepository, 'get' | 'versionAt'> };
@@ -41,6 +42,18 @@ export const quarterlyReportRepository = (context: StoreContext, deps: Deps): Qu
     return factsOf({ scope: reach, contract, period: { name, from, to }, until });
   };
 
+  /** The schedule skips a quarter from before the records, so sealing it is the request for signatures. */
+  const requestsReview = async (
+    scope: Scope,
+    { contract: id, period }: ReportKey,
+    end: number,
+  ): Promise<boolean> => {
+    const contract = await deps.contracts.get(scope, id);
+    if (!contract || scope.actor.kind === 'system') return false;
+    const isQuarter = periodOn(contract, 'quarter', periodDates(period).from).name === period;
+    return isQuarter && predatesRecords(context, scope.tenant, contract, end);
+  };
+
   const seal = async (
     scope: Scope,
     key: ReportKey,
@@ -56,6 +69,8 @@ export const quarterlyReportRepository = (context: StoreContext, deps: Deps): Qu
         msg('report.periodOpen', { period: key.period, end: new Date(to).toISOString() }),
       );
     const { hash, text } = madeOf(facts);
+    const isRequested = await requestsReview(scope, key, to);
+    const open: ReportReview = { state: 'open', attempt: 0, approval: '', at: now() };
     return transact(async (session) => {
       const _id = reportKey(scope, key);
       const first = await rows.quarterlyReports.findOne({ _id }, { session });
@@ -63,6 +78,8 @@ export const quarterlyReportRepository = (context: StoreContext, deps: Deps): Qu
         return sealedOf(
           await noteReview(context, session, scope, first, { ...first.review, state: 'open', at: now() }),
         );
+      if (first && !first.review && isRequested)
+        return sealedOf(await noteReview(context, session, scope, first, open));
       if (first) return sealedOf(first);
       if (isCorrection(key.period) && !corrects) return undefined;
       const { tenant } = scope;
@@ -74,7 +91,7 @@ export const quarterlyReportRepository = (context: StoreContext, deps: Deps): Qu
         customer,
         hash,
         sealedAt,
-        ...(corrects && { review: { state: 'open', attempt: 0, approval: '', at: sealedAt } }),
+        ...((corrects || isRequested) && { review: open }),
         text: packed(text),
         facts: packed(canonicalize(facts)),
       };

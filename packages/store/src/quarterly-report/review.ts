@@ -1,8 +1,11 @@
 /** A sealed report on its way to the customer: asked signatures for, returned or sent. */
+
 import { lastEndedPeriod } from '@perennial/domain/contract/periods';
+import type { Contract } from '@perennial/domain/contract/rules';
 import { periodOf } from '@perennial/domain/entitlement/period';
 import { reviewGate, reviewNumber } from '@perennial/domain/quarterly-report/review';
-import type { Scope } from '@perennial/domain/scope/rules';
+import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { instantOn } from '@perennial/domain/time/dates';
 import { isScratchTenant } from '@perennial/domain/vendor/scratch';
 import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
@@ -12,6 +15,7 @@ import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
 import { attemptSeries, type Guarded, highestAttempt, numberGuard } from '../number/guard.ts';
+import { openingRepository } from '../opening/repository.ts';
 import type { DueReport, QuarterlyReportRepository, ReportKey, ReportReview } from './port.ts';
 import { type QuarterlyRow, reportKey, sealedOf } from './row.ts';
 
@@ -41,16 +45,26 @@ export const noteReview = async (
   return next;
 };
 
+/** Whether a period ended before its contract was entered or had records. Only a person sends such a report for signature. */
+export const predatesRecords = async (
+  context: StoreContext,
+  tenant: string,
+  contract: Contract,
+  end: number,
+): Promise<boolean> => {
+  const first = await context.rows.contracts.findOne({ _id: contractKey(tenant, contract.id, 1) });
+  if (!first || first.createdAt >= end) return true;
+  const scope = { tenant, actor: systemActor, requestId: 'quarterly-report' };
+  return instantOn(contract.timeZone, await openingRepository(context).recordsFrom(scope, contract)) >= end;
+};
+
 export const reportReview = (
   context: Guarded<StoreContext>,
   seal: QuarterlyReportRepository['seal'],
 ): Review => {
   const { rows, transact, now, numbers = numberGuard() } = context;
 
-  /** Whether the contract was here before the quarter ended: of an older one nothing was measured. */
-  const isDue = async ({ tenant, contract: id, period }: DueReport, to: number): Promise<boolean> => {
-    const first = await rows.contracts.findOne({ _id: contractKey(tenant, id, 1) });
-    if (!first || first.createdAt >= to) return false;
+  const isDue = async ({ tenant, contract: id, period }: DueReport): Promise<boolean> => {
     const report = await rows.quarterlyReports.findOne(
       { _id: reportKey({ tenant }, { contract: id, period }) },
       { projection: { review: 1 } },
@@ -79,7 +93,8 @@ export const reportReview = (
         const lastDay = Math.min(to, endOf(contract)) - 1;
         const byCalendar = { ...due, period: periodOf('quarter', lastDay, contract.timeZone) };
         const isKnown = found.some((one) => JSON.stringify(one) === JSON.stringify(due));
-        if (!isKnown && (await isDue(due, to)) && (await isDue(byCalendar, to))) found.push(due);
+        if (isKnown || !(await isDue(due)) || !(await isDue(byCalendar))) continue;
+        if (!(await predatesRecords({ ...context, numbers }, tenant, contract, to))) found.push(due);
       }
       return found;
     },

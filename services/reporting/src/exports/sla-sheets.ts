@@ -3,6 +3,7 @@
  * checkpoint of the audit log. Pure.
  */
 
+import { coveredShare, unmeasuredLines } from '@perennial/compose/unmeasured';
 import type { Attainment } from '@perennial/domain/attainment/rules';
 import type { PrintedCheckpoint } from '@perennial/domain/audit/printed-checkpoint';
 import { count, heading, hours, money, percent, text, wallTime } from '@perennial/feature-kit/report/cells';
@@ -34,7 +35,7 @@ const tableOf = <T>(lang: Locale, name: SlaReportCode, columns: Column<T>[], row
   stickyRowsCount: 1,
 });
 
-const attainmentColumns: Column<Attainment>[] = [
+const attainmentColumns = ({ unmeasured }: SlaReport, lang: Locale): Column<Attainment>[] => [
   { code: 'level', width: 8, cell: (row) => text(row.level) },
   { code: 'kind', width: 12, cell: (row) => text(row.kind) },
   { code: 'clock', width: 18, cell: (row) => text(row.clock) },
@@ -42,7 +43,14 @@ const attainmentColumns: Column<Attainment>[] = [
   { code: 'met', width: 10, cell: (row) => count(row.met) },
   { code: 'breached', width: 10, cell: (row) => count(row.breached) },
   { code: 'running', width: 10, cell: (row) => count(row.running) },
-  { code: 'pct', width: 12, cell: (row) => percent(row.pct) },
+  {
+    code: 'pct',
+    width: 12,
+    cell: ({ pct }) =>
+      pct !== null && unmeasured?.coverage
+        ? text(coveredShare(pct, unmeasured.coverage, lang))
+        : percent(pct),
+  },
 ];
 
 const breachColumns = (timeZone: string): Column<SlaBreach>[] => [
@@ -92,7 +100,7 @@ const entitlementColumns: Column<EntitlementUse>[] = [
 const titleOf = ({ id, title, titleZh }: SlaReport['contract'], lang: Locale): string =>
   (lang === 'zh-CN' ? (titleZh ?? title) : (title ?? titleZh)) ?? id;
 
-const overview = ({ contract, period, asOf, tickets }: SlaReport, lang: Locale): SheetOf => {
+const overview = ({ contract, period, asOf, tickets, unmeasured }: SlaReport, lang: Locale): SheetOf => {
   const at = (instant: string) => wallTime(instant, contract.timeZone);
   const facts: [SlaReportCode, Cell][] = [
     ['contract', text(contract.id)],
@@ -108,7 +116,10 @@ const overview = ({ contract, period, asOf, tickets }: SlaReport, lang: Locale):
   ];
   return {
     sheet: slaReportMessages(lang)('overview'),
-    data: facts.map(([code, cell]) => [heading(slaReportMessages(lang)(code)), cell]),
+    data: [
+      ...facts.map(([code, cell]) => [heading(slaReportMessages(lang)(code)), cell]),
+      ...unmeasuredLines({ contract, unmeasured }, lang).map((line) => [text(line)]),
+    ],
     columns: [{ width: 30 }, { width: 44 }],
   };
 };
@@ -133,7 +144,7 @@ const checkpointSheet = (checkpoint: PrintedCheckpoint | undefined, lang: Locale
 
 export const slaSheets = (report: SlaReport, lang: Locale, checkpoint?: PrintedCheckpoint): SheetOf[] => [
   overview(report, lang),
-  tableOf(lang, 'attainment', attainmentColumns, report.rows),
+  tableOf(lang, 'attainment', attainmentColumns(report, lang), report.rows),
   tableOf(lang, 'breaches', breachColumns(report.contract.timeZone), report.breaches),
   ...(report.creditsWithheld
     ? []

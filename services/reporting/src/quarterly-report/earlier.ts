@@ -4,6 +4,7 @@ import { isPeriod, periodBefore, periodRange } from '@perennial/domain/attainmen
 import type { ReportInput } from '@perennial/domain/attainment/schema';
 import { localDate } from '@perennial/domain/contract/local-date';
 import type { Contract } from '@perennial/domain/contract/schema';
+import { conclusiveValue, isConclusive } from '@perennial/domain/coverage/rules';
 import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/features/store';
@@ -40,8 +41,14 @@ export const loadEarlier = async (
     const contract = candidates.find((one) => covers(one, period))?.id;
     const stored = contract && (await quarterlyReports.read(scope, { contract, period }));
     if (!stored) break;
-    const figures = stored.report.figures.map(({ metric, value, currency }) => ({ metric, value, currency }));
-    found.push({ contract, period, figures, attainment: stored.report.attainment });
+    const figures = stored.report.figures.map(({ metric, value, currency, coverage }) => ({
+      metric,
+      value: conclusiveValue({ value, coverage }),
+      currency,
+    }));
+    const coverage = stored.report.unmeasured?.coverage;
+    const attainment = coverage && !isConclusive(coverage) ? [] : stored.report.attainment;
+    found.push({ contract, period, figures, attainment });
   }
   return found;
 };

@@ -1,5 +1,8 @@
 /** A quarterly report as the sheets of a workbook: its figures, and for each of them the records it is made of. Pure. */
 
+import { withCoverage } from '@perennial/compose/coverage';
+import { unmeasuredLines } from '@perennial/compose/unmeasured';
+import { isConclusive } from '@perennial/domain/coverage/rules';
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import { type MetricId, metricIds } from '@perennial/domain/metrics/rules';
 import { evidenceOf } from '@perennial/domain/quarterly-report/evidence';
@@ -15,8 +18,9 @@ import { evidenceColumns } from './evidence-cells.ts';
 type Of = { report: QuarterlyReport; facts: QuarterFacts; hash: string };
 
 const cellsOf = (figure: Figure, fmt: Formatter): [value: Cell, unit: string] => {
-  const { metric, value, currency = '' } = figure;
-  if (value === null) return [text(textOf(figure, fmt)), ''];
+  const { metric, value, coverage, currency = '' } = figure;
+  if (value === null || (coverage && !isConclusive(coverage)))
+    return [text(withCoverage(textOf(figure, fmt), coverage, fmt.lang)), ''];
   switch (metrics[metric].unit) {
     case 'count':
     case 'units':
@@ -76,6 +80,7 @@ const figuresSheet = ({ report, facts, hash }: Of, wanted: MetricId[], fmt: Form
       [],
       [...titles, ...more],
       ...wanted.map(row),
+      ...unmeasuredLines(report, fmt.lang, (id) => fmt.name('module', id)).map((line) => [text(line)]),
     ],
     columns: [30, 16, 8, 8, 8, 10, 10, 10, 60, 50, 30].map((width) => ({ width })),
   };

@@ -1,5 +1,6 @@
 /** All rows of evidence as one table of text, the figure each belongs to in front: for whatever reads no workbook. */
 
+import { unmeasuredLines } from '@perennial/compose/unmeasured';
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import { type MetricId, metricIds } from '@perennial/domain/metrics/rules';
 import { evidenceOf } from '@perennial/domain/quarterly-report/evidence';
@@ -38,5 +39,6 @@ export const evidenceTable = (
       // A figure without records is told all the same.
       return rows.length === 0 ? [[...of, ...columns.map(() => '')]] : rows;
     }),
+    ...unmeasuredLines(report, fmt.lang).map((line) => ['unmeasured', line, '', ...columns.map(() => '')]),
   ];
 };

@@ -8,7 +8,10 @@ import { msg } from '@perennial/messages/message';
 import { creditsIn } from '@perennial/store/credit/in-period';
 import { type SlaReport, slaReport } from './report.ts';
 
-type ReportStore = Pick<Store, 'calendars' | 'contracts' | 'reports' | 'credits' | 'entitlements'>;
+type ReportStore = Pick<
+  Store,
+  'calendars' | 'contracts' | 'reports' | 'credits' | 'entitlements' | 'openings'
+>;
 
 /** @throws DomainError `notFound` for a contract that is not there, or not this reader's. */
 export const loadSlaReport = async (
@@ -33,5 +36,10 @@ export const loadSlaReport = async (
     now,
     calendars: await store.calendars.lookup(scope.tenant, hours),
   });
-  return scope.isFeeHidden ? { ...report, creditsWithheld: true } : report;
+  const unmeasured = await store.openings.unmeasured(scope, inForce, { from: range.from, to: until + 1 });
+  return {
+    ...report,
+    ...(unmeasured && { unmeasured }),
+    ...(scope.isFeeHidden && { creditsWithheld: true }),
+  };
 };

@@ -6,6 +6,7 @@ import type { Attainment } from '@perennial/domain/attainment/rules';
 import type { CalendarLookup } from '@perennial/domain/calendar/hours';
 import { type ContractHead, headOf } from '@perennial/domain/contract/head';
 import type { Contract } from '@perennial/domain/contract/rules';
+import type { Unmeasured } from '@perennial/domain/opening/rules';
 import type { ClockKind } from '@perennial/domain/sla/policy/rules';
 import type { Clock } from '@perennial/domain/sla/rules';
 import type { Level } from '@perennial/domain/ticket/rules';
@@ -36,6 +37,8 @@ export type SlaReport = {
   /** Promises due in [from, to). */
   period: { name: string; from: string; to: string };
   asOf: string;
+  /** Absent if everything in the period was measured. */
+  unmeasured?: Unmeasured;
   /** With a promise of the period. */
   tickets: number;
   rows: Attainment[];

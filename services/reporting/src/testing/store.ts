@@ -102,6 +102,7 @@ export const memoryStore = () => {
         };
       },
     },
+    openings: { unmeasured: async () => undefined, gaps: async () => new Map() },
     entitlements: {
       use: async (scope, { id }) => {
         within(scope);

@@ -10,6 +10,7 @@ import { addEntitlements } from '../entitlement/index.ts';
 import { impactSheet } from '../run/render.ts';
 import { awaitRun } from '../run/wait.ts';
 import { addContractDiff } from './diff.ts';
+import { addOpening } from './opening.ts';
 import { appliedSheet, concessionsTable, contractsTable, versionsTable } from './render.ts';
 import { calendarsIn, contractSheet } from './sheet.ts';
 
@@ -64,6 +65,7 @@ export const addContracts: AddCommands = (program, cli) => {
   command('impact').action((id) => cli.print(intake.get('/v1/contracts/{id}/impact', { id }), impactSheet));
 
   addEntitlements(contract, cli);
+  addOpening(contract, cli);
 
   contract.command('example').action(async () => {
     const { inForceAt } = await import('./example.ts');

@@ -1,7 +1,9 @@
 import type { Queried } from '@perennial/cli-kit/http/reporting';
-import { bilingual, named, t } from '@perennial/cli-kit/language';
+import { bilingual, locale, named, t } from '@perennial/cli-kit/language';
 import { formatDuration, formatMoney, formatTime, lines, paragraphs } from '@perennial/cli-kit/output/format';
 import { type Heading, type Row, table } from '@perennial/cli-kit/output/table';
+import { ticketFigureText } from '@perennial/compose/coverage';
+import { unmeasuredLines } from '@perennial/compose/unmeasured';
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import { percentText } from '@perennial/domain/metrics/percent';
 import type { MetricId } from '@perennial/domain/metrics/rules';
@@ -55,15 +57,21 @@ const comparison = (figure: Measured, { figures }: Earlier): Row => {
 
 export const metricsSheet = ({ report }: Queried<'reports.quarterly'>, previous?: Earlier): string =>
   paragraphs(
+    lines(...unmeasuredLines(report, locale())),
     table(
-      report.figures.map(({ metric, value, currency, missing, evidence }) => ({
+      report.figures.map(({ metric, value, currency, missing, evidence, coverage }) => ({
         id: metric,
         metric: bilingual(metrics[metric].name),
         value:
           typeof value === 'number'
-            ? metricValue(metric, value, currency)
+            ? ticketFigureText(
+                metricValue(metric, value, currency),
+                { value, coverage },
+                metrics[metric].unit,
+                locale(),
+              )
             : t(missing === 'not-measured' ? 'report.notMeasured' : 'report.noData'),
-        ...(previous && comparison({ metric, value, currency }, previous)),
+        ...(previous && comparison({ metric, value, currency, coverage }, previous)),
         records: evidence.length,
       })),
     ),

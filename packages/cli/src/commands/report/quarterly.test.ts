@@ -37,14 +37,23 @@ test('it is saved under the names it was asked by', async () => {
 });
 
 test.each([
-  ['2026-12-31T23:59:59+08:00', '2026-Q3'],
-  ['2027-01-01T00:00:00+08:00', '2026-Q4'],
-  ['2028-04-01T00:00:00+08:00', '2028-Q1'],
-])('at %s, last-quarter is %s', async (at, period) => {
-  api.reply({ body: {} });
+  ['2026-12-31T23:59:59+08:00', '2026-Q3', '2026-01-01'],
+  ['2027-01-01T00:00:00+08:00', '2026-Q4', '2026-01-01'],
+  ['2028-04-01T00:00:00+08:00', '2028-Q1', '2026-01-01'],
+  ['2026-12-31T12:00:00+08:00', '2026-08-15..2026-11-14', '2026-02-15'],
+])('at %s, last-quarter is %s', async (at, period, from) => {
+  api.reply({ body: { from, to: '2028-12-31', timeZone: 'Asia/Shanghai' } }, { body: {} });
   const run = terminal({ cwd, now: () => Date.parse(at) });
   const command = 'report quarterly --contract acme --period last-quarter --lang en';
-  const { out } = await run('--reporting', api.url, '--key', 'pk_test', ...command.split(' '));
+  const { out } = await run(
+    '--intake',
+    api.url,
+    '--reporting',
+    api.url,
+    '--key',
+    'pk_test',
+    ...command.split(' '),
+  );
   expect(out).toBe(`Saved the report as acme-${period}-en.pdf\n`);
 });
 

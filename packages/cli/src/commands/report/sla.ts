@@ -1,28 +1,32 @@
 import type { AddCommands } from '@perennial/cli-kit/cli';
 import { reportSaved } from '@perennial/cli-kit/files/write';
 import { download, type Queried, query } from '@perennial/cli-kit/http/reporting';
-import { named, t } from '@perennial/cli-kit/language';
+import { locale, named, t } from '@perennial/cli-kit/language';
 import { choice, periodCommand, reportPeriod } from '@perennial/cli-kit/options/common';
 import {
   formatDuration,
   formatMoney,
   formatTime,
   joined,
+  lines,
   paragraphs,
 } from '@perennial/cli-kit/output/format';
 import { heading, type Row, wideTable } from '@perennial/cli-kit/output/table';
+import { coveredShare, gapsText, noneText, unmeasuredLines } from '@perennial/compose/unmeasured';
 import { levelsWithNothingDue } from '@perennial/domain/attainment/idle-levels';
 import { cuts } from '@perennial/domain/attainment/rules';
-import { percentText } from '@perennial/domain/metrics/percent';
+import type { Coverage } from '@perennial/domain/coverage/rules';
 import { entitlementsTable } from '../entitlement/index.ts';
 
-const attainmentOf = (pct: number | null): string => (pct === null ? '-' : percentText(pct));
+const attainmentOf = (pct: number | null, coverage?: Coverage): string =>
+  pct === null ? '-' : coveredShare(pct, coverage, locale());
 
 const noTargets = (): string => t('report.noTargets');
 
 /** Times are in the contract's time zone. */
 const reportSheet = (report: Queried<'sla.report'>): string => {
   const { id, timeZone } = report.contract;
+  const isWhole = noneText(report.unmeasured, locale()) === undefined;
   const idle = levelsWithNothingDue(report.rows);
   const clockOf = ({ level, kind, clock }: { level: string; kind: string; clock: string }): Row => ({
     level,
@@ -37,13 +41,22 @@ const reportSheet = (report: Queried<'sla.report'>): string => {
       t('report.tickets', { count: report.tickets }),
       t('output.asOf', { time: `${formatTime(report.asOf, timeZone)} ${timeZone}` }),
     ),
+    lines(...unmeasuredLines(report, locale())),
     wideTable(
       report.rows.map((row) => {
         const { due, met, breached, running, pct } = row;
-        return { ...clockOf(row), targetsDue: due, met, breached, running, attainment: attainmentOf(pct) };
+        return {
+          ...clockOf(row),
+          targetsDue: due,
+          met,
+          breached,
+          running,
+          attainment: attainmentOf(pct, report.unmeasured?.coverage),
+        };
       }),
-    ) || noTargets(),
-    idle.length > 0 && t('report.nothingDue', { levels: idle.join(', ') }),
+    ) ||
+      (isWhole && noTargets()),
+    isWhole && idle.length > 0 && t('report.nothingDue', { levels: idle.join(', ') }),
     wideTable(
       report.breaches.map((breach) => ({
         ticket: breach.ticket,
@@ -53,7 +66,8 @@ const reportSheet = (report: Queried<'sla.report'>): string => {
         overrun: formatDuration(breach.overrunMs),
         title: breach.title,
       })),
-    ) || t('report.noBreaches'),
+    ) ||
+      (isWhole && t('report.noBreaches')),
     wideTable(
       report.credits.map(({ id, state, amount, uncapped, currency }) => ({
         credit: id,
@@ -85,15 +99,18 @@ export const addSla: AddCommands = (program, cli) => {
     .addOption(reportPeriod(cli))
     .addOption(choice('--by <what>', cuts).default('customer' as const))
     .action(async ({ period, by }) =>
-      cli.printResult(await query(cli, 'sla.kept', { period, by }), ({ rows, total }) => {
-        const rowOf = (name: string, { due, met, pct }: NonNullable<typeof total>): Row => ({
+      cli.printResult(await query(cli, 'sla.kept', { period, by }), ({ rows, total, gaps }) => {
+        const rowOf = (name: string, { key, due, met, pct }: NonNullable<typeof total>): Row => ({
           [by]: name,
           targetsDue: due,
           met,
-          attainment: attainmentOf(pct),
+          attainment: attainmentOf(pct, by === 'customer' ? gaps?.[key] : undefined),
         });
         const groups = rows.map((row) => rowOf(row.key || t('report.noGroup'), row));
-        return total ? wideTable([...groups, rowOf(heading('total'), total)]) : noTargets();
+        const note = gapsText(gaps, locale());
+        return total
+          ? paragraphs(wideTable([...groups, rowOf(heading('total'), total)]), note)
+          : (note ?? noTargets());
       }),
     );
 };

@@ -4,6 +4,11 @@ import { z } from 'zod';
 import { slaTargetSchema } from '../../contract/api/index.ts';
 import { reviewStates } from '../rules.ts';
 
+const coverage = z
+  .object({ of: z.enum(['time', 'items']), measured: z.number(), whole: z.number() })
+  .optional()
+  .describe('In milliseconds. Absent if the contract’s records cover the whole year');
+
 const counts = {
   due: z.number(),
   met: z.number(),
@@ -18,6 +23,7 @@ const replaySchema = model('Replay', {
 
 export const whatIfSchema = model('WhatIf', {
   currency: z.string(),
+  coverage,
   actual: replaySchema,
   whatIf: z.object({
     ...replaySchema.shape,
@@ -47,6 +53,7 @@ export const reviewSchema = model('AnnualReview', {
   signers: z.array(signer),
   remark: z.string().optional(),
   currency: z.string(),
+  coverage,
   renewal: z.object({
     from: z.string(),
     to: z.string(),

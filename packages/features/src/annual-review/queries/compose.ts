@@ -63,6 +63,7 @@ const measured = async (context: StoreContext, store: Store, of: ReviewedYear, {
     actions,
     actual: tally.result(),
     ...(await yearFigures(store, of, facts)),
+    ...(facts.unmeasured && { unmeasured: facts.unmeasured }),
     ...(facts.concessions && { concessions: facts.concessions }),
     options: offered.flatMap((option, i) => (results[i] ? { ...option, ...results[i] } : [])),
   };
@@ -109,7 +110,8 @@ export const composeReport = async (
     accepted.length === 0
       ? undefined
       : accepted.reduce((sum, one) => sum + one.accepted.annualBenefit - one.accepted.cost, 0);
-  const feeAdjustment = annualFee && formula && adjustFee(annualFee, formula, figures.whole.figures);
+  const feeAdjustment =
+    annualFee && formula && adjustFee(annualFee, formula, figures.whole.figures, figures.unmeasured);
   // An amendment may have agreed the next year's fee already.
   const agreed = inForceAt(of.history, period.to)?.annualFee?.amount;
   const fee = agreed === annualFee?.amount ? (feeAdjustment?.next ?? agreed) : agreed;

@@ -3,6 +3,7 @@
 import { isWithin, type Period } from '@perennial/domain/attainment/in-period';
 import { periodsIn } from '@perennial/domain/contract/periods';
 import { isConclusive } from '@perennial/domain/coverage/rules';
+import { recordsCoverage } from '@perennial/domain/opening/records-begin';
 import { isCredited } from '@perennial/domain/quarterly-report/evidence';
 import { figuresOf } from '@perennial/domain/quarterly-report/figures';
 import type { QuarterFacts } from '@perennial/domain/quarterly-report/rules';
@@ -41,12 +42,16 @@ export const yearFigures = async (store: Store, of: ReviewedYear, facts: Quarter
       span === period
         ? facts.promises
         : facts.promises.filter(({ dueAt }) => isWithin(dueAt ?? until - 1, booked));
+    const unmeasured = facts.unmeasured && {
+      ...facts.unmeasured,
+      coverage: recordsCoverage(contract, facts.unmeasured.recordsFrom, { from: span.from, to: end }),
+    };
     const figures: PeriodFigures = {
       name: span.name,
       availabilityPct: percent,
       coverage,
       unknownMs,
-      figures: figuresOf({ ...facts, promises, period: span, until: end }, metrics)
+      figures: figuresOf({ ...facts, promises, unmeasured, period: span, until: end }, metrics)
         // The credits of `facts` are those of the whole year.
         .filter(({ metric }) => metric !== 'service-credits')
         .map(({ evidence: _, ...figure }) => figure),

@@ -1,4 +1,5 @@
 import type { Decided } from '@perennial/domain/attainment/attainment';
+import type { Coverage } from '@perennial/domain/coverage/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { AnnualReport, Replay, ReviewInput, Scenario, WhatIf } from '../rules.ts';
@@ -20,5 +21,7 @@ export type AnnualReports = {
     scope: Scope,
     year: string,
     scenario: Scenario,
-  ): Promise<{ currency: string; actual: Replay; whatIf: WhatIf } | undefined>;
+  ): Promise<
+    { currency: string; actual: Replay; whatIf: WhatIf; coverage?: Coverage | undefined } | undefined
+  >;
 };

@@ -1,6 +1,7 @@
 /** Calculates annual reports and what-ifs. The signed reviews themselves are records of the record kit. */
 
 import { currencyOf } from '@perennial/domain/contract/currency';
+import { recordsCoverage } from '@perennial/domain/opening/records-begin';
 import type { StoreContext } from '@perennial/store/core/context';
 import type { Store } from '../../store.ts';
 import { checkScenario } from '../rules/scenario.ts';
@@ -37,7 +38,9 @@ export const annualReports = (context: StoreContext, storeOf: () => Store): Annu
         actual,
         results: [whatIf],
       } = await inTurn(() => replayYear(context, storeOf(), of, scenario));
-      return whatIf && { currency: currencyOf(of.contract), actual, whatIf };
+      const recordsFrom = await storeOf().openings.recordsFrom(of.scope, of.contract);
+      const coverage = recordsCoverage(of.contract, recordsFrom, { from: of.period.from, to: of.until });
+      return whatIf && { currency: currencyOf(of.contract), actual, whatIf, coverage };
     },
   };
 };

@@ -5,8 +5,8 @@ import { annualMessages } from '../messages.ts';
 import type { AnnualReport } from '../rules.ts';
 
 /** The quarterly report's formatter, with the annual review's own texts as `a`. */
-export const annualFormatter = ({ contract, names, currency }: AnnualReport, lang: Locale) => {
-  const fmt = formatter(lang, contract.timeZone, names);
+export const annualFormatter = ({ contract, names, currency, unmeasured }: AnnualReport, lang: Locale) => {
+  const fmt = formatter(lang, contract.timeZone, names, unmeasured);
   return {
     ...fmt,
     a: annualMessages(lang),

@@ -6,13 +6,14 @@ import { concessionSections } from '@perennial/report-layout/quarterly-report/co
 import { correctionSection } from '@perennial/report-layout/quarterly-report/correction';
 import { feeSection } from '@perennial/report-layout/quarterly-report/fee';
 import { attainmentChart, targetsIn } from '@perennial/report-layout/quarterly-report/summary';
+import { unmeasuredSection } from '@perennial/report-layout/quarterly-report/unmeasured';
 import type { AnnualReport, AnnualReview, Signer } from '../rules.ts';
 import { annualFormatter, type SectionOf } from './context.ts';
 import { counterpartsSection, planSection, renewalSection, valueSection } from './outlook.ts';
 import {
   availabilityCell,
   causesSection,
-  figureText,
+  figureCell,
   quartersSection,
   satisfactionSection,
 } from './quality.ts';
@@ -36,6 +37,7 @@ export const annualDocument = ({ report, hash, review }: LoadedReport, lang: Loc
   const { state = 'draft' as const, signers = [], choice } = review ?? {};
   const sections = [
     correctionSection,
+    unmeasuredSection,
     servicesSection,
     quartersSection,
     satisfactionSection,
@@ -66,6 +68,7 @@ export const annualDocument = ({ report, hash, review }: LoadedReport, lang: Loc
     ...signed(a('title'), review?.approval, signers),
     ...signed(a('renewal'), choice?.approval, choice?.signer ? [choice.signer] : []),
   ];
+  const attainment = figureCell(whole.figures, 'sla-attainment', fmt);
   const availability = availabilityCell(whole, fmt);
   const notes = [
     !report.isFinal && a('interim', { time: fmt.at(report.until) }),
@@ -94,7 +97,7 @@ export const annualDocument = ({ report, hash, review }: LoadedReport, lang: Loc
         value: `${services.filter(({ evidenceCount }) => evidenceCount > 0).length} / ${services.length}`,
         label: a('servicesWithEvidence'),
       },
-      { value: figureText(whole.figures, 'sla-attainment', fmt), label: a('attainment') },
+      { value: attainment.text, label: [a('attainment'), attainment.note].filter(Boolean).join(' · ') },
       { value: availability.text, label: [a('availability'), availability.note].filter(Boolean).join(' · ') },
       {
         value: report.satisfaction.mean?.toFixed(2) ?? t('noData'),
@@ -103,7 +106,11 @@ export const annualDocument = ({ report, hash, review }: LoadedReport, lang: Loc
     ],
     summary: annualSummary(report, review, fmt),
     chart: attainmentChart(
-      report.quarters.map(({ name, figures }) => ({ label: fmt.period(name), ...targetsIn(figures) })),
+      report.quarters.map(({ name, figures }) => ({
+        label: fmt.period(name),
+        ...targetsIn(figures),
+        isCovered: figures.every(({ coverage }) => !coverage),
+      })),
       fmt,
     ),
     sections: [

@@ -111,7 +111,7 @@ export const renewalSection =
     const [{ a, t, amount, lang }, { actual, options }] = [fmt, renewal];
     const names = options.map(({ name = a('option.keep') }, i) => `${i + 1}. ${name}`);
     const cells = ({ pct, met, due, credits }: typeof actual): Cell[] => [
-      `${fmt.share(pct)} (${met}/${due})`,
+      `${pct === null ? t('noData') : fmt.attainment(pct)} (${met}/${due})`,
       amount(credits),
     ];
     const lines = options.flatMap(({ targets }, option) => targets.map((line) => ({ ...line, option })));

@@ -1,6 +1,6 @@
 /** How good the service was: service levels, satisfaction and root causes. */
 
-import { coveredCell } from '@perennial/compose/coverage';
+import { coverageText, coveredCell, ticketFigureText } from '@perennial/compose/coverage';
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import type { MetricId } from '@perennial/domain/metrics/rules';
 import type { Block, Cell } from '@perennial/report-layout/page/model';
@@ -10,11 +10,17 @@ import { problemMessages } from '../../problem/messages.ts';
 import { type Measure, type PeriodFigures, periodMetrics } from '../rules.ts';
 import { type AnnualFormatter, numeric, type SectionOf } from './context.ts';
 
-export const figureText = (figures: readonly Measure[], metric: MetricId, fmt: AnnualFormatter): string => {
-  const { value = null, currency, of } = figures.find((one) => one.metric === metric) ?? {};
-  if (value === null) return fmt.t('noData');
-  const text = fmt.value(metrics[metric].unit, value, currency);
-  return of ? `${text} (${of.part}/${of.whole})` : text;
+export const figureCell = (
+  figures: readonly Measure[],
+  metric: MetricId,
+  fmt: AnnualFormatter,
+): { text: string; note?: string } => {
+  const { value = null, currency, of, coverage } = figures.find((one) => one.metric === metric) ?? {};
+  const note = coverage?.measured ? { note: coverageText(coverage, fmt.lang) } : {};
+  if (value === null) return { text: fmt.t(coverage?.measured === 0 ? 'notMeasured' : 'noData'), ...note };
+  const { unit } = metrics[metric];
+  const text = ticketFigureText(fmt.value(unit, value, currency), { value, coverage }, unit, fmt.lang);
+  return { text: of ? `${text} (${of.part}/${of.whole})` : text, ...note };
 };
 
 export const availabilityCell = ({ availabilityPct, coverage }: PeriodFigures, { lang }: AnnualFormatter) =>
@@ -40,7 +46,7 @@ export const quartersSection: SectionOf = (report, fmt) => {
   const rows: Cell[][] = [
     ...periodMetrics.map((id) => [
       fmt.localized(metrics[id].name),
-      ...periods.map(({ figures }) => figureText(figures, id, fmt)),
+      ...periods.map(({ figures }) => figureCell(figures, id, fmt)),
     ]),
     [
       {
@@ -72,7 +78,7 @@ export const quartersSection: SectionOf = (report, fmt) => {
       { kind: 'heading', text: a('yearMetrics') },
       {
         kind: 'facts',
-        facts: alsoShown.map((id) => [fmt.localized(metrics[id].name), figureText(whole.figures, id, fmt)]),
+        facts: alsoShown.map((id) => [fmt.localized(metrics[id].name), figureCell(whole.figures, id, fmt)]),
       },
     ],
   };
@@ -86,7 +92,12 @@ export const satisfactionSection: SectionOf = ({ satisfaction, whole }, fmt) => 
   ];
   const isRated = whole.figures.some(({ metric, value }) => metric === 'satisfaction' && value !== null);
   const ratings: Block[] = isRated
-    ? [{ kind: 'text', text: a('ticketRatings', { value: figureText(whole.figures, 'satisfaction', fmt) }) }]
+    ? [
+        {
+          kind: 'text',
+          text: a('ticketRatings', { value: figureCell(whole.figures, 'satisfaction', fmt).text }),
+        },
+      ]
     : [];
   return {
     title: a('satisfaction'),
@@ -108,7 +119,7 @@ export const satisfactionSection: SectionOf = ({ satisfaction, whole }, fmt) => 
 
 const tones = { effective: 'good', recurred: 'bad', inconclusive: 'open' } as const;
 
-export const causesSection: SectionOf = ({ problems }, { a, lang }) => {
+export const causesSection: SectionOf = ({ problems }, { a, lang, none }) => {
   const p = problemMessages(lang);
   const rows = problems.map(({ no, title, incidents, category, statement, actions, effect }): Cell[] => [
     { text: `${no} ${title}`, note: a('incidents', { count: incidents }) },
@@ -122,5 +133,5 @@ export const causesSection: SectionOf = ({ problems }, { a, lang }) => {
     { title: p('actions'), share: 29 },
     { title: p('effect') },
   ];
-  return { title: a('rootCauses'), blocks: [tableOr(a('noProblems'), { columns, rows })] };
+  return { title: a('rootCauses'), blocks: [tableOr(none(a('noProblems')), { columns, rows })] };
 };

@@ -2,6 +2,7 @@
 
 import { yearMessages } from '@perennial/messages/contract-year';
 import { label } from '@perennial/messages/labels';
+import { openingMessages } from '@perennial/messages/opening';
 import type { Block, Cell } from '@perennial/report-layout/page/model';
 import { emptyText } from '@perennial/report-layout/page/sections';
 import type { ServiceLine } from '../rules.ts';
@@ -32,19 +33,26 @@ const obligationsOf = ({ obligations: owed }: ServiceLine, { a, lang }: AnnualFo
   };
 };
 
-export const servicesSection: SectionOf = ({ services }, fmt) => {
+export const servicesSection: SectionOf = ({ services, unmeasured }, fmt) => {
   const [{ a, t }, y] = [fmt, yearMessages(fmt.lang)];
   const rows = services.map((line, i): Cell[] => {
     const { included, unit, promised, used, billed, evidenceCount: count } = line;
     const amount = (n: number): string =>
       y('amount', { value: Math.round(n * 100) / 100, unit: unit ?? 'count' });
     const limit = promised === undefined ? y('unlimited') : amount(promised);
+    const entered = (unmeasured?.used ?? [])
+      .filter((one) => one.service === line.service && one.unit === unit)
+      .reduce((sum, one) => sum + one.amount, 0);
+    const note = [
+      billed > 0 && `${t('billed')} ${amount(billed)}`,
+      entered > 0 && openingMessages(fmt.lang)('includes', { amount: amount(entered) }),
+    ]
+      .filter(Boolean)
+      .join(' · ');
     return [
       titleOf(line, i, fmt),
       included === undefined ? y('notCounted') : included ? limit : y('excluded'),
-      included === undefined
-        ? '–'
-        : { text: amount(used), ...(billed > 0 && { note: `${t('billed')} ${amount(billed)}` }) },
+      included === undefined ? '–' : { text: amount(used), ...(note && { note }) },
       obligationsOf(line, fmt),
       count === 0 ? { text: a('noEvidence'), tone: 'open' } : a('evidenceCount', { count }),
     ];

@@ -2,7 +2,7 @@ import { coveredText } from '@perennial/compose/coverage';
 import { isConclusive } from '@perennial/domain/coverage/rules';
 import type { Answer } from '@perennial/report-layout/page/model';
 import { caveat, failure, type Lines, summaryOf } from '@perennial/report-layout/page/sections';
-import { breachLine, targetsIn, ticketLines } from '@perennial/report-layout/quarterly-report/summary';
+import { breachLines, ticketLines } from '@perennial/report-layout/quarterly-report/summary';
 import type { AnnualReport, AnnualReview } from '../rules.ts';
 import type { AnnualFormatter } from './context.ts';
 
@@ -59,7 +59,7 @@ export const annualSummary = (
       completed.length > 0 && a('summary.actions', { count: completed.length }),
     ],
     problems: [
-      breachLine(targetsIn(whole.figures), fmt),
+      ...breachLines(whole.figures, report.unmeasured, fmt),
       ...availabilityLines(report, fmt),
       unmet > 0 && failure(a('summary.missed', { count: unmet })),
       untracked.length > 0 && caveat(a('summary.untracked', { count: untracked.length })),

@@ -1,6 +1,8 @@
 /** A what-if as table rows, shared by the printed review, the console and the CLI. */
 
+import { ticketFigureText, withCoverage } from '@perennial/compose/coverage';
 import { formatDuration } from '@perennial/compose/duration';
+import type { Coverage } from '@perennial/domain/coverage/rules';
 import { percentText } from '@perennial/domain/metrics/percent';
 import { labelOrId } from '@perennial/messages/labels';
 import { amountText } from '@perennial/messages/money';
@@ -15,6 +17,7 @@ type Counts = { due: number; met: number; pct: number | null };
 type Replay = Counts & { credits: number; attainment: (Counts & { level: string; clock: string })[] };
 type Result = {
   currency: string;
+  coverage?: Coverage | undefined;
   actual: Replay;
   whatIf: Replay & { targets: (Line & { level: string; clock: string })[] };
 };
@@ -27,15 +30,22 @@ export const targetText = (line: Line | undefined, locale: Locale): string => {
   return line.hours.kind === '24x7' ? target : t('businessHours', { target });
 };
 
-const countsText = (counts: Counts | undefined): string =>
-  counts && counts.pct !== null ? `${percentText(counts.pct)} (${counts.met}/${counts.due})` : '–';
-
 /** Each row: what is measured, its target in the scenario, the actual result and the scenario's. */
 export const whatIfRows = (
-  { currency, actual, whatIf }: Result,
+  { currency, actual, whatIf, coverage }: Result,
   locale: Locale,
 ): [string, string, string, string][] => {
   const t = annualMessages(locale);
+  const countsText = (counts: Counts | undefined): string => {
+    if (!counts || counts.pct === null) return '–';
+    const share = ticketFigureText(
+      percentText(counts.pct),
+      { value: counts.pct, coverage },
+      'percent',
+      locale,
+    );
+    return `${share} (${counts.met}/${counts.due})`;
+  };
   const nameOf = ({ level, clock }: { level: string; clock: string }): string =>
     `${level} ${labelOrId(locale, 'clock', clock)}`;
   const names = [...new Set([...whatIf.targets, ...actual.attainment].map(nameOf))];
@@ -52,7 +62,7 @@ export const whatIfRows = (
     });
   return [
     ...rows,
-    [t('attainment'), '', countsText(actual), countsText(whatIf)],
+    [withCoverage(t('attainment'), coverage, locale), '', countsText(actual), countsText(whatIf)],
     [
       t('ticketCredits'),
       '',

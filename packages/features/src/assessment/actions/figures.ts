@@ -1,6 +1,7 @@
 /** A site's monitoring and ticket figures, with which an assessment is prefilled. */
 
 import type { Period } from '@perennial/domain/attainment/in-period';
+import { isConclusive } from '@perennial/domain/coverage/rules';
 import { percentOf } from '@perennial/domain/metrics/percent';
 import type { TicketFact } from '@perennial/domain/quarterly-report/rules';
 import { resolvedAt, ticketFact } from '@perennial/domain/quarterly-report/ticket-fact';
@@ -37,13 +38,19 @@ export const siteFiguresOf = async (
   period: Period,
 ): Promise<Assessment['figures']> => {
   const scope: Scope = { tenant, requestId, actor: systemActor };
-  const [health, outages, { facts, clocks }] = await Promise.all([
+  const [health, outages, { facts, clocks }, gaps] = await Promise.all([
     siteHealth(store, scope, site.id, period, period.to),
     store.outages.within(tenant, [site.id], period),
     ticketsAt(store, scope, site, period),
+    store.openings.gaps({ ...scope, customer: site.customer }, period),
   ]);
   const decided = clocks.filter(({ state }) => state === 'met' || state === 'breached');
-  const count = (test: (ticket: TicketFact) => boolean): number => facts.filter(test).length;
+  const isCovered = [...gaps.values()].every(isConclusive);
+  /** Too few days of records cannot show a flawless period. */
+  const recorded = (value: number | null, flawless: number): number | null =>
+    !isCovered && value === flawless ? null : value;
+  const count = (test: (ticket: TicketFact) => boolean): number | null =>
+    recorded(facts.filter(test).length, 0);
   const solutions = facts.flatMap((one) => one.solutions);
   const durations = facts
     .map((one) => (resolvedAt(one) ?? Number.NaN) - one.openedAt)
@@ -56,16 +63,19 @@ export const siteFiguresOf = async (
     'outages': monitored(outages.length - interfaces),
     'interface-failures': monitored(interfaces),
     'response-time': health.responseMs,
-    'tickets': facts.length,
+    'tickets': recorded(facts.length, 0),
     'urgent-incidents': count(({ level }) => level === 'P1' || level === 'P2'),
-    'sla-attainment': percentOf(decided.filter(({ state }) => state === 'met').length, decided.length),
+    'sla-attainment': recorded(
+      percentOf(decided.filter(({ state }) => state === 'met').length, decided.length),
+      100,
+    ),
     'resolution-time':
       durations.length === 0
         ? null
         : Math.round(durations.reduce((a, b) => a + b) / durations.length / 36_000) / 100,
-    'reopen-rate': percentOf(
-      solutions.filter(({ reopenedAt }) => reopenedAt !== undefined).length,
-      solutions.length,
+    'reopen-rate': recorded(
+      percentOf(solutions.filter(({ reopenedAt }) => reopenedAt !== undefined).length, solutions.length),
+      0,
     ),
     'data-faults': count((one) => one.class === 'data'),
     'configuration-faults': count((one) => one.class === 'configuration'),

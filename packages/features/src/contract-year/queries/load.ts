@@ -121,13 +121,16 @@ export const loadYear = async (
     openedAt: asOf,
     rev: 0,
   };
+  const recordsFrom =
+    (await store.openings.get(scope, name))?.recordsFrom &&
+    (await store.openings.recordsFrom(scope, current));
   const { demoUntil = -Infinity } = year;
   return {
     scope,
     contract,
     history,
     year,
-    plan: { ...terms, range, obligations },
+    plan: { ...terms, range, obligations, recordsFrom },
     evidence: evidence.map((piece) => (piece.at < demoUntil ? { ...piece, demo: true } : piece)),
   };
 };

@@ -1,7 +1,7 @@
 /** The reducer of a contract year: its plan, its evidence and the time in; its next state and what to send out. */
 import { dayMs } from '@perennial/domain/calendar/dates';
 import type { Evidence, PlannedObligation } from '@perennial/domain/obligation/rules';
-import { addDays, dateAt, includes, instantOn, spanOf } from '@perennial/domain/time/dates';
+import { addDays, dateAt, earlier, includes, instantOn, spanOf } from '@perennial/domain/time/dates';
 import type { DateRange } from '@perennial/domain/time/rules';
 import {
   type ContractYear,
@@ -17,6 +17,8 @@ export type YearPlan = Pick<ContractYear, 'version' | 'timeZone' | 'notices'> & 
   /** Undefined if the term no longer has this year. */
   range: DateRange | undefined;
   obligations: readonly PlannedObligation[];
+  /** Only if the vendor has entered the day. Otherwise a year is first planned when its records begin. */
+  recordsFrom?: string | undefined;
 };
 
 export type NoticeKind = 'reminder' | 'overdue' | 'escalation';
@@ -100,6 +102,27 @@ const rechecked = (obligation: Obligation, all: readonly Evidence[]): Obligation
     : obligation;
 };
 
+/**
+ * Follows the opening position. Nothing falls due before the records begin, but what is already overdue stays so.
+ * `trackedOn` is the day on which the year was first planned.
+ */
+const withOpening = (
+  obligation: Obligation,
+  all: readonly Evidence[],
+  {
+    trackedOn,
+    recordsFrom = trackedOn,
+    today,
+  }: { trackedOn: string; recordsFrom: string | undefined; today: string },
+): Obligation => {
+  const { evidence, late: _, ...rest } = obligation;
+  const last = earlier(obligation.to, obligation.dueOn);
+  if (evidence?.basis === 'entered' && !all.some(({ id }) => id === evidence.id))
+    return { ...rest, state: last < trackedOn ? 'untracked' : 'open' };
+  if (last < today || (obligation.state !== 'open' && obligation.state !== 'untracked')) return obligation;
+  return { ...obligation, state: last < recordsFrom ? 'untracked' : 'open' };
+};
+
 export const summaryOf = (obligations: readonly Obligation[]): YearSummary => {
   const counts = Object.fromEntries(
     obligationStates.map((state) => [state, obligations.filter((one) => one.state === state).length]),
@@ -131,7 +154,16 @@ export const advanceYear = (
     plan.obligations,
     { timeZone, now, year: range },
   );
-  const completed = complete(planned, evidence, timeZone);
+  const days = {
+    trackedOn: dateAt(timeZone, old.openedAt),
+    recordsFrom: plan.recordsFrom,
+    today: dateAt(timeZone, now),
+  };
+  const completed = complete(
+    planned.map((one) => withOpening(one, evidence, days)),
+    evidence,
+    timeZone,
+  );
   const isOver = !range || now >= endsAt + closingMs || (now >= endsAt && !completed.some(isPending));
   const notices: Notice[] = [];
   const obligations = completed.map((one): Obligation => {

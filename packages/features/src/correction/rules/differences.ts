@@ -1,6 +1,7 @@
 /** Compares the figures that a customer pays on, between a signed report and the same report made today. */
 
 import type { Attainment } from '@perennial/domain/attainment/rules';
+import { dayMs } from '@perennial/domain/calendar/dates';
 import type { Difference } from '@perennial/domain/correction/rules';
 import { conclusiveValue } from '@perennial/domain/coverage/rules';
 import type { ServiceKey } from '@perennial/domain/entitlement/rules';
@@ -17,16 +18,24 @@ const decided = (rows: readonly Attainment[]): Values => ({
   met: rows.reduce((sum, { met }) => sum + met, 0),
 });
 
+/** A report that names no gap has claimed its whole period. */
+const gapsOf = (unmeasured: QuarterlyReport['unmeasured']): Values => {
+  const { whole = 0, measured = 0 } = unmeasured?.coverage ?? {};
+  return { unmeasuredDays: Math.round((whole - measured) / dayMs), imported: unmeasured?.importedCount ?? 0 };
+};
+
 export const quarterlyFigures = ({
   attainment,
   figures,
   worth,
   use,
   prevention = {},
+  unmeasured,
 }: QuarterlyReport): KeyFigures => {
   const all: KeyFigures = new Map();
   all.set(undefined, {
     ...decided(attainment),
+    ...gapsOf(unmeasured),
     credits: figures.find(({ metric }) => metric === 'service-credits')?.value,
     fee: worth?.fee,
     worth: worth?.total,
@@ -44,11 +53,20 @@ export const quarterlyFigures = ({
   return all;
 };
 
-export const annualFigures = ({ attainment, whole, value, services }: AnnualReport): KeyFigures => {
+export const annualFigures = ({
+  attainment,
+  whole,
+  value,
+  services,
+  unmeasured,
+  renewal,
+}: AnnualReport): KeyFigures => {
   const cost = (kind: string): number | undefined => value.costs.find((line) => line.kind === kind)?.amount;
   const all: KeyFigures = new Map();
   all.set(undefined, {
     ...decided(attainment),
+    ...gapsOf(unmeasured),
+    nextFee: renewal.feeAdjustment?.next,
     credits: whole.credits,
     fee: cost('fee'),
     overage: cost('billed'),

@@ -43,7 +43,7 @@ const daysToRenewal = (contracts: Contract[], now: number): number | undefined =
 export const measureHealth = async (store: Store, scope: Scope, now: number): Promise<Health[]> => {
   const since = (name: keyof typeof windowDays): number => now - windowDays[name] * dayMs;
   const production = (await sitesOf(store, scope)).filter(({ staging }) => !staging);
-  const [customers, measured, targetsOf, yearsOf, surveysOf, contractsOf] = await Promise.all([
+  const [customers, measured, targetsOf, yearsOf, surveysOf, contractsOf, gaps] = await Promise.all([
     everyItem((page) => store.registers.list(scope, 'customers', page)),
     availabilityAt(store, scope, production, { from: since('availability'), to: now }, { now }),
     // A target that was met early counts at once, although it is due later.
@@ -53,6 +53,7 @@ export const measureHealth = async (store: Store, scope: Scope, now: number): Pr
       .list(scope)
       .then(({ items }) => byCustomer(items.filter(({ openedAt }) => openedAt >= since('satisfaction')))),
     store.contracts.list(scope).then(byCustomer),
+    store.openings.gaps(scope, { from: since('sla'), to: now }),
   ]);
   const productionOf = byCustomer(production);
   const availability = new Map(
@@ -62,6 +63,7 @@ export const measureHealth = async (store: Store, scope: Scope, now: number): Pr
     ]),
   );
   const all = customers.map(({ id, name }): Health => {
+    const gap = gaps.get(id);
     const targets = targetsOf(id);
     const overdue = yearsOf(id).map(({ summary }) => summary.overdue);
     const { mean, answered } = figuresOf(surveysOf(id), now);
@@ -69,6 +71,7 @@ export const measureHealth = async (store: Store, scope: Scope, now: number): Pr
       sla: slaSignal(
         sum(targets.map(({ isMet, count }) => (isMet ? count : 0))),
         sum(targets.map(({ count }) => count)),
+        !gap || isConclusive(gap),
       ),
       availability: availabilitySignal(productionOf(id).map((site) => availability.get(site.id) ?? {})),
       obligations: obligationSignal(overdue.length === 0 ? undefined : sum(overdue)),

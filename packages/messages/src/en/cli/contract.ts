@@ -34,4 +34,5 @@ export const contract = {
   'contract.basePhase': 'base',
   'statement.amountFormat': 'Give a whole number of minor units: 120000 is CNY 1,200.00.',
   'year.exported': 'Saved {file}. To check it, unpack it and run: python3 verify.py',
+  'contract.openingFormat': 'Write it like --used training=2 or --delivered drill=2026-06-10.',
 } as const;

@@ -75,4 +75,5 @@ export const contractYear = {
   'uncovered.subject': '{no} is not covered: contract {contract} has ended',
   'uncovered.text':
     '{site} has opened {no} ({level}): {title}\n\nContract {contract} ended on {to}. The ticket was accepted without an SLA. Please agree a renewal or a price with the customer.',
+  'basis.entered': 'Entered by the vendor',
 } as const;

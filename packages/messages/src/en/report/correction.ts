@@ -21,4 +21,7 @@ export const correction = {
   'corrected': 'Corrected by {report}',
   'pending': 'Correction {report} is not signed yet',
   'correct': 'Issue a correction',
+  'unmeasuredDays': 'Days without ticket records',
+  'imported': 'Imported incidents',
+  'nextFee': 'Next year’s fee by the formula',
 } as const;

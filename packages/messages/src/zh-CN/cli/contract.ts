@@ -36,4 +36,5 @@ export const contract = {
   'contract.basePhase': '基本',
   'statement.amountFormat': '请以分为单位填写整数，例如 120000 表示 1,200.00 元。',
   'year.exported': '已保存 {file}。核验方法：解压后运行 python3 verify.py',
+  'contract.openingFormat': '格式示例：--used training=2、--delivered drill=2026-06-10。',
 } satisfies Translation<typeof en>;

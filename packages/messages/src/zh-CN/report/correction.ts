@@ -24,4 +24,7 @@ export const correction = {
   'corrected': '已由 {report} 更正',
   'pending': '更正 {report} 尚未签署',
   'correct': '出具更正',
+  'unmeasuredDays': '无工单记录的天数',
+  'imported': '导入的历史故障',
+  'nextFee': '按公式计算的下年度服务费',
 } satisfies Translation<typeof en>;

@@ -19,12 +19,18 @@ const monthsOf = ({ from, to }: { from: number; to: number }): number[] => {
 export const kept = procedureFor('report.read')
   .input(keptInput)
   .query(async ({ ctx, input: { period, by } }) => {
-    const bounds = monthsOf(periodRange(period, timeZone));
+    const { from, to } = periodRange(period, timeZone);
+    const bounds = monthsOf({ from, to });
+    const gaps = await ctx.store.openings.gaps(ctx.scope, { from, to: Math.min(to, ctx.now()) });
     const counts = await ctx.store.reports.dueCounts(ctx.scope, { bounds, now: ctx.now() });
     const keyed = counts.map(({ isMet, count, span, ...whose }) => ({
       isMet,
       count,
       key: by === 'month' ? periodOf('month', bounds[span] ?? 0, timeZone) : (whose[by] ?? ''),
     }));
-    return { rows: keptOf(keyed), total: keptOf(keyed.map((one) => ({ ...one, key: '' })))[0] ?? null };
+    return {
+      rows: keptOf(keyed),
+      total: keptOf(keyed.map((one) => ({ ...one, key: '' })))[0] ?? null,
+      ...(gaps.size > 0 && { gaps: Object.fromEntries(gaps) }),
+    };
   });

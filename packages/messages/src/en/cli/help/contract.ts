@@ -90,4 +90,13 @@ export const contract = {
   'report check': 'compare the finalised reports of a contract with today’s calculation',
   'report correct': 'issue a correction of a finalised report',
   'report correct <report>': 'its period, or the number of an annual review',
+  'contract opening': 'show or enter what happened before its records begin',
+  'contract opening --records-from': 'the day on which records begin',
+  'contract opening --paid': 'the sum paid so far, in minor units',
+  'contract opening --balance': 'the sum owed, in minor units; instead of --paid',
+  'contract opening --money-on': 'the day as of whose end that sum holds',
+  'contract opening --used': 'such as training=2 or training=2@2026-06-10; repeat for the whole list',
+  'contract opening --delivered':
+    'such as drill=2026-06-10 or drill=2026-06-10@site; repeat for the whole list',
+  'contract opening --replace': 'remove whatever is not given',
 } as const;

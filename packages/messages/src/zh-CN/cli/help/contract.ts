@@ -90,4 +90,13 @@ export const contract = {
   'report check': '将合同已定稿的报告与重新计算的结果比对',
   'report correct': '为已定稿的报告出具更正',
   'report correct <report>': '报告期间，或年度评审编号',
+  'contract opening': '查看或录入期初数据',
+  'contract opening --records-from': '记录起始日',
+  'contract opening --paid': '期初已收款，以分为单位',
+  'contract opening --balance': '期初欠款，以分为单位；与 --paid 二选一',
+  'contract opening --money-on': '金额截止日',
+  'contract opening --used': '已用额度，如 training=2 或 training=2@2026-06-10；可重复，须列出全部',
+  'contract opening --delivered':
+    '已交付服务，如 drill=2026-06-10 或 drill=2026-06-10@站点；可重复，须列出全部',
+  'contract opening --replace': '清除本次未给出的各项',
 } satisfies Translation<typeof en>;

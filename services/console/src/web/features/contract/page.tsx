@@ -17,6 +17,7 @@ import { EntitlementTable, Recalculations } from '../entitlement/index.ts';
 import { Acknowledgements } from './acknowledgements.tsx';
 import { ObligationCalendar } from './calendar.tsx';
 import { ContractConcessions } from './concessions.tsx';
+import { Opening } from './opening.tsx';
 import { Papers } from './papers.tsx';
 import { contractQuery } from './queries.ts';
 import { Stages } from './sla-targets.tsx';
@@ -104,6 +105,7 @@ export const ContractPage = () => {
               {t('contract.slaTargets')}
             </Title>
             <Stages contract={contract} today={today} />
+            <Opening id={id} />
             <Title order={2} size="h5">
               {t('contract.versions')}
             </Title>

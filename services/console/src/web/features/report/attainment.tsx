@@ -1,10 +1,15 @@
 /** SLA attainment by month, module and group. */
-import { Group, Progress, Select, SimpleGrid } from '@mantine/core';
+
+import { Group, Progress, Select, SimpleGrid, Text } from '@mantine/core';
+import { ticketFigureText } from '@perennial/compose/coverage';
+import { gapsText } from '@perennial/compose/unmeasured';
 import { type Cut, cuts, type Kept as KeptRow } from '@perennial/domain/attainment/rules';
+import type { Coverage } from '@perennial/domain/coverage/rules';
 import { keptBy } from '@perennial/domain/quarterly-report/rules';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useNameOf } from '../../api/directory.ts';
+import { useLocale } from '../../i18n/hooks.ts';
 import { Rows, Section } from '../../parts/report-table.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { percent, useReportT } from './format.ts';
@@ -12,7 +17,10 @@ import { keptQuery, type Quarterly } from './queries.ts';
 
 const registerOf = { customer: 'customers', module: 'modules', group: 'groups' } as const;
 
-const Table = ({ by, kept }: { by: Cut; kept: readonly KeptRow[] }) => {
+type TableProps = { by: Cut; kept: readonly KeptRow[]; coverageOf: (key: string) => Coverage | undefined };
+
+const Table = ({ by, kept, coverageOf }: TableProps) => {
+  const locale = useLocale();
   const tReport = useReportT();
   const nameOf = useNameOf();
   const nameIn = (key: string): string => {
@@ -30,20 +38,20 @@ const Table = ({ by, kept }: { by: Cut; kept: readonly KeptRow[] }) => {
           nameIn(key),
           `${met}/${due}`,
           <Progress key="bar" value={pct ?? 0} aria-label={`${nameIn(key)}: ${percent(pct ?? 0)}`} />,
-          percent(pct ?? 0),
+          ticketFigureText(percent(pct ?? 0), { value: pct, coverage: coverageOf(key) }, 'percent', locale),
         ],
       }))}
     />
   );
 };
 
-export const Kept = ({ report: { kept } }: { report: Quarterly['report'] }) =>
+export const Kept = ({ report: { kept, unmeasured } }: { report: Quarterly['report'] }) =>
   kept && kept.month.length > 0 ? (
     <SimpleGrid cols={{ base: 1, md: 2, xl: 3 }} spacing="xl">
       {keptBy
         .filter((by) => by !== 'level')
         .map((by) => (
-          <Table key={by} by={by} kept={kept[by]} />
+          <Table key={by} by={by} kept={kept[by]} coverageOf={() => unmeasured?.coverage} />
         ))}
     </SimpleGrid>
   ) : null;
@@ -57,6 +65,7 @@ export const KeptByAll = ({ period }: { period: string }) => {
   const navigate = useNavigate();
   const by = cuts.find((one) => one === search.by) ?? 'customer';
   const { data, error, refetch } = useQuery(keptQuery({ period, by }));
+  const note = gapsText(data?.gaps, useLocale());
   return (
     <Section title={tReport('allContracts')}>
       <Group>
@@ -71,7 +80,15 @@ export const KeptByAll = ({ period }: { period: string }) => {
         />
       </Group>
       {error ? <Failed error={error} retry={() => void refetch()} /> : null}
-      {data ? <Table by={by} kept={data.rows} /> : error ? null : <Loading />}
+      {note ? <Text size="sm">{note}</Text> : null}
+      {data && (data.total || !note) ? (
+        <Table
+          by={by}
+          kept={data.rows}
+          coverageOf={(key) => (by === 'customer' ? data.gaps?.[key] : undefined)}
+        />
+      ) : null}
+      {data || error ? null : <Loading />}
     </Section>
   );
 };

@@ -1,9 +1,10 @@
 /** A card for each metric, which opens its definition and records. */
 
 import { Group, Paper, SimpleGrid, Stack, Text, UnstyledButton } from '@mantine/core';
+import { coverageText, ticketFigureText } from '@perennial/compose/coverage';
 import type { ReportInput } from '@perennial/domain/attainment/schema';
 import { useQuery } from '@tanstack/react-query';
-import { useLocalized, useT } from '../../i18n/hooks.ts';
+import { useLocale, useLocalized, useT } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { useDuration } from '../../parts/duration.ts';
 import { Facts } from '../../parts/facts.tsx';
@@ -17,10 +18,11 @@ import { Bars, TrendMark } from './trend.tsx';
 const useValue = (): ((figure: Figure, metric: Metric) => string) => {
   const tReport = useReportT();
   const text = useFigureText();
-  return ({ value, missing, currency }, { unit }) =>
+  const locale = useLocale();
+  return ({ value, missing, currency, coverage }, { unit }) =>
     value === null
       ? tReport(missing === 'not-measured' ? 'notMeasured' : 'noData')
-      : text(unit, value, currency);
+      : ticketFigureText(text(unit, value, currency), { value, coverage }, unit, locale);
 };
 
 const useBasis = (): ((figure: Figure) => string) => {
@@ -28,12 +30,17 @@ const useBasis = (): ((figure: Figure) => string) => {
   const t = useT();
   const count = useNumber();
   const duration = useDuration();
-  return ({ of, spread, evidence }) => {
+  const locale = useLocale();
+  const basisOf = ({ of, spread, evidence }: Figure): string => {
     if (of) return `${count(of.part)} / ${count(of.whole)}`;
     if (spread && spread.median !== null && spread.p90 !== null)
       return `${tReport('median')} ${duration(spread.median)} · ${tReport('p90')} ${duration(spread.p90)}`;
     return evidence.length === 0 ? '' : t('common.records', { n: evidence.length });
   };
+  return (figure) =>
+    [basisOf(figure), figure.coverage?.measured && coverageText(figure.coverage, locale)]
+      .filter(Boolean)
+      .join(' · ');
 };
 
 type Shown = { figure: Figure; metric: Metric; of: ReportInput };

@@ -28,6 +28,7 @@ import { useReportT } from './format.ts';
 import { Actions } from './improvements.tsx';
 import { fileFormats, fileOf, metricsQuery, quarterlyQuery, useSeal } from './queries.ts';
 import { Attainment, Breaches, Channels, Faults } from './tables.tsx';
+import { Unmeasured } from './unmeasured.tsx';
 
 const { useSearch, useNavigate } = getRouteApi('/reports');
 
@@ -86,6 +87,7 @@ const Report = ({ of }: { of: Of }) => {
       </Group>
       {report.final && sealedAt === null && can('report.seal') ? <Seal of={of} /> : null}
       {sealedAt === null ? null : <ReportStanding contract={of.contract} report={of.period} />}
+      <Unmeasured report={report} />
       <Figures
         of={of}
         figures={report.figures}

@@ -1,11 +1,13 @@
 /** The report's tables of SLA attainment, breaches, incidents and channels. */
 
 import { Progress } from '@mantine/core';
+import { ticketFigureText } from '@perennial/compose/coverage';
+import { noneText } from '@perennial/compose/unmeasured';
 import { levelsWithNothingDue } from '@perennial/domain/attainment/idle-levels';
 import type { Share } from '@perennial/domain/metrics/rules';
 import { useQuery } from '@tanstack/react-query';
 import { useNameOf } from '../../api/directory.ts';
-import { useClockName, useT } from '../../i18n/hooks.ts';
+import { useClockName, useLocale, useT } from '../../i18n/hooks.ts';
 import { useDuration } from '../../parts/duration.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { LevelBadge } from '../../parts/level-badge.tsx';
@@ -17,7 +19,9 @@ import { earlierQuery, type Quarterly } from './queries.ts';
 import { TrendMark } from './trend.tsx';
 
 type Report = Quarterly['report'];
-export const Attainment = ({ report: { attainment, contract, period } }: { report: Report }) => {
+export const Attainment = ({ report: { attainment, contract, period, unmeasured } }: { report: Report }) => {
+  const locale = useLocale();
+  const none = noneText(unmeasured, locale);
   const [previous] = useQuery(earlierQuery({ contract: contract.id, period: period.name })).data ?? [];
   const compared = (row: Report['attainment'][number]) => {
     const isSame = ({ level, kind, clock }: typeof row): boolean =>
@@ -28,7 +32,11 @@ export const Attainment = ({ report: { attainment, contract, period } }: { repor
       '–'
     ) : (
       <span key="previous" data-whole>
-        {percent(before)} <TrendMark now={{ metric, value: row.pct }} before={{ metric, value: before }} />
+        {percent(before)}{' '}
+        <TrendMark
+          now={{ metric, value: row.pct, coverage: unmeasured?.coverage }}
+          before={{ metric, value: before }}
+        />
       </span>
     );
   };
@@ -41,7 +49,7 @@ export const Attainment = ({ report: { attainment, contract, period } }: { repor
         headings={(['level', 'slaTarget', 'due', 'met', 'breached', 'rate', 'previous'] as const).map(
           (code) => tReport(code),
         )}
-        none={tReport('noTargets')}
+        none={none ?? tReport('noTargets')}
         rows={[
           ...attainment.map((row) => ({
             key: `${row.level} ${row.kind} ${row.clock}`,
@@ -49,13 +57,28 @@ export const Attainment = ({ report: { attainment, contract, period } }: { repor
               <LevelBadge key="level" level={row.level} />,
               clockName(row.clock),
               ...[row.due, row.met, row.breached].map(count),
-              row.pct === null ? tReport('noData') : percent(row.pct),
+              row.pct === null
+                ? tReport('noData')
+                : ticketFigureText(
+                    percent(row.pct),
+                    { value: row.pct, coverage: unmeasured?.coverage },
+                    'percent',
+                    locale,
+                  ),
               compared(row),
             ],
           })),
           ...levelsWithNothingDue(attainment).map((level) => ({
             key: level,
-            cells: [<LevelBadge key="level" level={level} />, tReport('nothingDue'), '0', '0', '0', '–', '–'],
+            cells: [
+              <LevelBadge key="level" level={level} />,
+              none ?? tReport('nothingDue'),
+              '0',
+              '0',
+              '0',
+              '–',
+              '–',
+            ],
           })),
         ]}
       />
@@ -63,7 +86,8 @@ export const Attainment = ({ report: { attainment, contract, period } }: { repor
   );
 };
 
-export const Breaches = ({ report: { breaches } }: { report: Report }) => {
+export const Breaches = ({ report: { breaches, unmeasured } }: { report: Report }) => {
+  const none = noneText(unmeasured, useLocale());
   const tReport = useReportT();
   const clockName = useClockName();
   const duration = useDuration();
@@ -73,7 +97,7 @@ export const Breaches = ({ report: { breaches } }: { report: Report }) => {
         headings={(['ticket', 'level', 'slaTarget', 'dueAt', 'overrun'] as const).map((code) =>
           tReport(code),
         )}
-        none={tReport('noBreaches')}
+        none={none ?? tReport('noBreaches')}
         rows={breaches.map(({ ticket, level, clock, dueAt, overrunMs }) => ({
           key: `${ticket} ${clock} ${dueAt}`,
           cells: [
@@ -89,13 +113,21 @@ export const Breaches = ({ report: { breaches } }: { report: Report }) => {
   );
 };
 
-const Pareto = ({ title, shares }: { title: string; shares: { name: string; share: Share }[] }) => {
+const Pareto = ({
+  title,
+  shares,
+  none,
+}: {
+  title: string;
+  none?: string | undefined;
+  shares: { name: string; share: Share }[];
+}) => {
   const tReport = useReportT();
   const count = useNumber();
   return (
     <Rows
       headings={[title, tReport('count'), tReport('share'), tReport('cumulative')]}
-      none={tReport('noFaults')}
+      none={none ?? tReport('noFaults')}
       rows={shares.map(({ name, share }) => ({
         key: share.key,
         cells: [
@@ -121,7 +153,8 @@ export const Channels = ({ report: { byChannel } }: { report: Report }) => {
   ) : null;
 };
 
-export const Faults = ({ report: { faults } }: { report: Report }) => {
+export const Faults = ({ report: { faults, unmeasured } }: { report: Report }) => {
+  const none = noneText(unmeasured, useLocale());
   const tReport = useReportT();
   const nameOf = useNameOf();
   const t = useT();
@@ -129,6 +162,7 @@ export const Faults = ({ report: { faults } }: { report: Report }) => {
     <Section title={tReport('faults')}>
       <Pareto
         title={tReport('byClass')}
+        none={none}
         shares={faults.byClass.map((share) => ({
           name: t(`category.${share.key}`),
           share,

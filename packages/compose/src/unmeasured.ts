@@ -1,0 +1,75 @@
+/** What every form of a report says about the time before a contract's records begin. */
+import { localAt } from '@perennial/domain/calendar/zone';
+import { type Coverage, isConclusive } from '@perennial/domain/coverage/rules';
+import { percentText } from '@perennial/domain/metrics/percent';
+import type { Unmeasured } from '@perennial/domain/opening/rules';
+import { openingMessages } from '@perennial/messages/opening';
+import type { Locale } from '@perennial/messages/translate';
+import { coverageText, ticketFigureText, withCoverage } from './coverage.ts';
+import { entryFacts } from './opening.ts';
+
+/** Replaces a sentence such as "No incidents were reported". Undefined if that sentence is true. */
+export const noneText = (unmeasured: Unmeasured | undefined, locale: Locale): string | undefined => {
+  if (!unmeasured) return undefined;
+  const t = openingMessages(locale);
+  const { coverage, recordsFrom: date, importedCount } = unmeasured;
+  if (coverage) return t(coverage.measured === 0 ? 'notMeasured' : 'noneSince', { date });
+  return importedCount > 0 ? t('noneMeasured') : undefined;
+};
+
+export const attainmentText = (pct: number, unmeasured: Unmeasured | undefined, locale: Locale): string =>
+  ticketFigureText(percentText(pct), { value: pct, coverage: unmeasured?.coverage }, 'percent', locale);
+
+/** For first pages, signers and mail. */
+export const unmeasuredSummary = (unmeasured: Unmeasured | undefined, locale: Locale): string[] => {
+  if (!unmeasured) return [];
+  const t = openingMessages(locale);
+  const { coverage, recordsFrom: date, importedCount: count, used, delivered } = unmeasured;
+  const gap = coverage && [
+    t('gap', { date }),
+    coverage.measured > 0 && t('coverage', { coverage: coverageText(coverage, locale) }),
+    !isConclusive(coverage) && t('noRise'),
+  ];
+  return [
+    gap?.filter(Boolean).join(locale === 'en' ? ' ' : ''),
+    used.length + delivered.length > 0 && t('hasEntries'),
+    count > 0 && t('imported', { count }),
+  ].flatMap((line) => line || []);
+};
+
+/** The summary, each imported incident, and the vendor's entries. */
+export const unmeasuredLines = (
+  { unmeasured, contract }: { unmeasured?: Unmeasured | undefined; contract: { timeZone: string } },
+  locale: Locale,
+  moduleName: (id: string) => string = String,
+): string[] => {
+  if (!unmeasured) return [];
+  const t = openingMessages(locale);
+  const { imported, importedCount } = unmeasured;
+  const time = (at: number): string =>
+    new Date(localAt(contract.timeZone, at)).toISOString().slice(0, 16).replace('T', ' ');
+  return [
+    ...unmeasuredSummary({ ...unmeasured, used: [], delivered: [] }, locale),
+    ...(imported.length < importedCount ? [t('importedListed', { count: imported.length })] : []),
+    ...imported.map(({ no, level, module, openedAt, closedAt }) => {
+      const words = { no, level, module: moduleName(module), opened: time(openedAt) };
+      return closedAt === undefined
+        ? t('incident', words)
+        : t('incidentClosed', { ...words, closed: time(closedAt) });
+    }),
+    ...entryFacts(unmeasured, locale).map(([label, text]) => t('entered', { label, text })),
+  ];
+};
+
+type Gaps = Record<string, Coverage>;
+
+/** For attainment across all contracts. `gaps` are by customer. */
+export const gapsText = (gaps: Gaps | undefined, locale: Locale): string | undefined =>
+  gaps && openingMessages(locale)('customers', { count: Object.keys(gaps).length });
+
+export const coveredShare = (pct: number, coverage: Coverage | undefined, locale: Locale): string =>
+  withCoverage(
+    ticketFigureText(percentText(pct), { value: pct, coverage }, 'percent', locale),
+    coverage,
+    locale,
+  );

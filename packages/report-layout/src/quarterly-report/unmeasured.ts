@@ -1,0 +1,16 @@
+import { unmeasuredLines } from '@perennial/compose/unmeasured';
+import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
+import { openingMessages } from '@perennial/messages/opening';
+import type { Block, Section } from '../page/model.ts';
+import type { Formatter } from './format.ts';
+
+export const unmeasuredSection = (
+  report: Pick<QuarterlyReport, 'contract' | 'unmeasured'>,
+  { lang, name }: Formatter,
+): Section | undefined =>
+  report.unmeasured && {
+    title: openingMessages(lang)('section'),
+    blocks: unmeasuredLines(report, lang, (id) => name('module', id)).map(
+      (text): Block => ({ kind: 'text', text }),
+    ),
+  };
