@@ -210,7 +210,7 @@ export const eventText = (event: EventFacts, record: TicketFacts, locale: Locale
   const f = factsOf(event, record, locale, nameOf);
   const headline = headlineOf(kind, f);
   return lines(
-    t(`ticket.${headline}`, f),
+    kind === 'held' && event.data.unagreed === true ? t('ticket.heldUnagreed') : t(`ticket.${headline}`, f),
     ...(details[headline] ?? []).map((name) => f[name] && t(`detail.${name}`, { value: f[name] })),
     kind === 'opened' && f.due && t('ticket.firstDeadline', { ...f, due: f.deadline }),
     kind === 'assigned' && isRule(event.actor) && t('ticket.byRule', f),

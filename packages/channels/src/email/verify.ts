@@ -27,7 +27,7 @@ const isAligned = (a: string, b: string): boolean =>
   a.includes('.') && b.includes('.') && (a === b || a.endsWith(`.${b}`) || b.endsWith(`.${a}`));
 
 /** Comments and quoted strings can hold the sender's own text, such as `; dmarc=pass`. */
-const withoutComments = (header: string): string => {
+export const withoutComments = (header: string): string => {
   let [kept, depth] = ['', 0];
   for (const [token] of header.matchAll(/"(?:[^"\\]|\\.)*"|\\.|[()]|[^()"\\]+/g)) {
     if (token === '(' || token === ')') depth = Math.max(0, depth + (token === '(' ? 1 : -1));

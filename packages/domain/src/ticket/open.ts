@@ -24,17 +24,25 @@ export const firstDeadline = (clocks: readonly Clock[]): { clock: string; dueAt:
     .sort((a, b) => a.dueAt - b.dueAt)[0];
 
 export const openedEvent = (
-  { openedAt, title, level, levelReason, site, module, channel, clocks }: TicketRecord,
+  { openedAt, enteredAt, title, level, levelReason, site, module, channel, clocks }: TicketRecord,
   { id, kind, role, name }: Actor,
   requestId: string,
 ): TicketEvent => ({
   seq: 1,
   kind: 'opened',
   at: openedAt,
-  notedAt: openedAt,
+  notedAt: enteredAt ?? openedAt,
   actor: { id, kind, role, ...(name === undefined ? {} : { name }) },
   visibility: 'public',
-  data: { title, level, site, module, channel, ...firstDeadline(clocks) },
+  data: {
+    title,
+    level,
+    site,
+    module,
+    channel,
+    ...firstDeadline(clocks),
+    ...(enteredAt !== undefined && { enteredAt }),
+  },
   changes: [
     { path: '/state', old: null, new: 'new' },
     { path: '/level', old: null, new: level },

@@ -76,6 +76,9 @@ export const requestKinds = [
 ] as const;
 export type RequestKind = (typeof requestKinds)[number];
 
+/** How long before its entry a ticket's clocks may start. */
+export const maxReportAgeDays = 7;
+
 export const holdTargets = ['customer', 'vendor', 'window'] as const;
 export type HoldTarget = (typeof holdTargets)[number];
 

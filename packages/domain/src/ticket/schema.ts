@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { rule } from '../input/rule.ts';
 import { registerId } from '../register/schema.ts';
 import { fieldValues, requestTypeNumber } from '../request-type/schema.ts';
+import { isoInstant } from '../time/schema.ts';
 import type { CommandBodies } from './commands/rules.ts';
 import { maxAttachments } from './message/rules.ts';
 import { planFault } from './plan-statement.ts';
@@ -14,6 +15,7 @@ import {
   impacts,
   levels,
   listLimits,
+  maxReportAgeDays,
   messageChannels,
   nobody,
   type PostedCommand,
@@ -61,6 +63,11 @@ export const openTicket = z
       email: z.email().max(254).optional(),
       phone: line(40).optional(),
     }),
+    reportedAt: isoInstant
+      .optional()
+      .describe(
+        `Staff only: when the customer reported it, at most ${maxReportAgeDays} days ago. The clocks start then`,
+      ),
     dataScope: line(500).optional(),
     requestKind: z.enum(requestKinds).optional(),
     estimate: z.strictObject({ hours: z.int().min(1).max(10_000), note: line(500).optional() }).optional(),

@@ -44,6 +44,7 @@ import { routes as keyRoutes } from '../key/api.ts';
 import { routes as lookupRoutes } from '../lookup/api.ts';
 import { routes as migrationRoutes } from '../migration/api.ts';
 import { routes as monitorRoutes } from '../monitor/api.ts';
+import { routes as openingRoutes } from '../opening/api.ts';
 import { routes as oversightRoutes } from '../oversight/api.ts';
 import { routes as pagingRoutes } from '../paging/api.ts';
 import { routes as peopleRoutes } from '../people/api.ts';
@@ -121,6 +122,7 @@ export const routes = [
   lookupRoutes,
   migrationRoutes,
   monitorRoutes,
+  openingRoutes,
   oversightRoutes,
   pagingRoutes,
   peopleRoutes,

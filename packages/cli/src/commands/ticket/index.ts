@@ -6,7 +6,7 @@ import { open as openRequest } from '@perennial/cli-kit/http/send';
 import { t } from '@perennial/cli-kit/language';
 import { type BodyOptions, bodyOptions, required } from '@perennial/cli-kit/options/body';
 import { choice, pagedCommand, time } from '@perennial/cli-kit/options/common';
-import { wholeNumber } from '@perennial/cli-kit/options/parse';
+import { instant, wholeNumber } from '@perennial/cli-kit/options/parse';
 import { clockStates } from '@perennial/domain/sla/rules';
 import {
   impacts,
@@ -36,6 +36,7 @@ const openOptions: BodyOptions<BodyOf<'/v1/tickets'>> = {
   'level': { flags: '--level <level>', choices: levels },
   'levelReason': '--level-reason <text>',
   'channel': { flags: '--channel <channel>', choices: ticketChannels },
+  'reportedAt': { flags: '--reported-at <instant>', parse: instant },
   'dataScope': '--data-scope <text>',
   'requestKind': { flags: '--request-kind <kind>', choices: requestKinds },
   'estimate.hours': { flags: '--hours <n>', parse: wholeNumber },

@@ -75,13 +75,19 @@ export const ticketSheet = (ticket: Ticket): string =>
       mergedInto: ticket.mergedInto,
       mergedFrom: ticket.mergedFrom?.join(', '),
       opened: formatTime(ticket.openedAt),
+      entered: ticket.enteredAt && formatTime(ticket.enteredAt),
       description: ticket.description,
       requestType: ticket.requestType?.name,
       customFields: Object.entries(ticket.fields ?? {})
         .map(([key, text]) => labelled(ticket.fieldLabels?.[key] ?? key, text))
         .join('; '),
       preliminaryPlan: ticket.plan?.plan,
-      onHold: ticket.hold && labelled(named('holdTarget', ticket.hold.on), ticket.hold.reason),
+      onHold:
+        ticket.hold &&
+        labelled(
+          named('holdTarget', ticket.hold.on),
+          joined(' · ', ticket.hold.reason, ticket.hold.unagreed && t('ticket.holdUnagreed')),
+        ),
       unreadMessage: formatTime(ticket.unreadSince),
       accepted: formatTime(ticket.milestones.acceptedAt),
       nextSteps: ticket.next.join(' '),

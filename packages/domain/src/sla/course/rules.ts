@@ -80,7 +80,8 @@ export const pausesInTimeline = (events: readonly PausingEvent[]): Pause[] => {
     if (!change) continue;
     for (const pause of pauses) pause.to ??= at;
     const on = kind === 'held' ? data.on : change.new;
-    if (isPausing(on)) pauses.push({ from: at, on, reason: kind === 'held' ? reason : on, by: actor.id });
+    if (isPausing(on) && data.unagreed !== true)
+      pauses.push({ from: at, on, reason: kind === 'held' ? reason : on, by: actor.id });
     if (kind === 'reopened' && typeof data.resolvedAt === 'number')
       pauses.push({ from: data.resolvedAt, to: at, on: 'resolved', reason, by: actor.id });
   }

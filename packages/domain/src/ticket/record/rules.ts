@@ -76,6 +76,8 @@ export type TicketOrigin = {
   unverified?: true;
   /** Opened after the customer's last contract had ended. It has no SLA, and counts in no contract's figures. */
   uncovered?: true;
+  /** When staff entered it, if they gave an earlier time of report. That time is `openedAt`. */
+  enteredAt?: number;
   /** Its site, module or priority are the customer's defaults. Removed by triage. */
   needsTriage?: true;
   /** When the customer reported or confirmed that the whole system is down. */
@@ -114,7 +116,14 @@ export type TicketSnapshot = TicketOrigin &
     openedAt: number;
   };
 
-export type Hold = { on: HoldTarget; reason: string; since: number; from: TicketStateName };
+export type Hold = {
+  /** It waits for a window at a site that has none, so it pauses no clock. */
+  unagreed?: true;
+  on: HoldTarget;
+  reason: string;
+  since: number;
+  from: TicketStateName;
+};
 
 export type Milestones = {
   acknowledgedAt?: number;

@@ -25,7 +25,11 @@ const pausing = {
   'event.kind': 1,
   'event.at': 1,
   'event.actor.id': 1,
-  'event.data': { on: '$event.data.on', resolvedAt: '$event.data.resolvedAt' },
+  'event.data': {
+    on: '$event.data.on',
+    unagreed: '$event.data.unagreed',
+    resolvedAt: '$event.data.resolvedAt',
+  },
   'event.changes': { $filter: { input: '$event.changes', cond: { $eq: ['$$this.path', '/state'] } } },
 };
 

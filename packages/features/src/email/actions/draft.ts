@@ -2,6 +2,7 @@
 
 import { forwardedIn } from '@perennial/channels/email/forward';
 import { type Mail, readEnvelope, readMail } from '@perennial/channels/email/read';
+import { receiptTime } from '@perennial/channels/email/received';
 import { release } from '@perennial/channels/email/release';
 import { tokenIn } from '@perennial/channels/email/trace';
 import { isVerified, type ResolveTxt } from '@perennial/channels/email/verify';
@@ -126,9 +127,14 @@ const unwrapForward = async (
 /** Safe to repeat. @throws only if the store fails. */
 export const draftOfMail = async (deps: MailDeps, arrival: Arrival): Promise<InboundDraft> => {
   const { store, master } = deps;
-  const { tenant, channel, own, raw, receivedAt } = arrival;
+  const { tenant, channel, own, raw } = arrival;
   const tracing = { store, master, tenant };
   const received = read(deps, arrival);
+  // A mailbox states the time of arrival itself.
+  const receivedAt =
+    channel?.kind === 'email-gateway'
+      ? receiptTime(received.headers, channel.settings.trustedServers, arrival.receivedAt)
+      : arrival.receivedAt;
   const byStaff = staffReplyOf(tracing, received);
   const mail: Unwrapped =
     byStaff.staffReply || received.bounce ? received : await unwrapForward(deps, arrival, received);

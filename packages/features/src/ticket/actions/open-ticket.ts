@@ -22,6 +22,7 @@ import { askOverdraw } from '../../entitlement/actions/ask-overdraw.ts';
 import { exhausted } from '../../entitlement/actions/exhausted.ts';
 import { withRequestType } from './custom-fields.ts';
 import { gatherContext, placeOf } from './gather-context.ts';
+import { clockStart } from './reported-at.ts';
 import { lapsedContract, uncoveredNotices } from './uncovered.ts';
 
 /** The contract's terms for this module and the customer's tier at this time. */
@@ -92,26 +93,28 @@ export const openTicket = async (
     return { record: known.record, repeated: true, ...(entitlement ? { entitlement } : {}) };
   }
 
+  const { reportedAt, ...content } = request;
+  const openedAt = clockStart(scope, reportedAt, receivedAt);
   const place = await placeOf(store, scope, request);
   const { customer } = place.site;
-  const inForce = await store.contracts.inForce(scope, customer, receivedAt);
+  const inForce = await store.contracts.inForce(scope, customer, openedAt);
   // Perennial opens no tickets of its own for a former customer.
   const isRequest = request.run === undefined && request.fingerprint === undefined;
   const contract =
-    inForce ?? (isRequest ? await lapsedContract(store, scope, customer, receivedAt) : undefined);
+    inForce ?? (isRequest ? await lapsedContract(store, scope, customer, openedAt) : undefined);
   if (!contract) {
     const message = msg('contract.noneInForce', { customer });
     throw invalidField('/site', 'noContract', message);
   }
   // The files of an inbound message were stored for the vendor, before its customer was known.
   if (request.inbound === undefined) await checkAttachments(deps, scope, request.attachments);
-  const promised = await termsAt(deps, scope, contract, place.module.id, receivedAt);
+  const promised = await termsAt(deps, scope, contract, place.module.id, openedAt);
   const terms = inForce && request.run === undefined ? promised : withoutSlaClocks(promised);
   const byMatrix = terms.matrix[request.impact][request.urgency];
   // Anybody can forge a sender's address, so an unverified message never makes a P1.
   const level =
     request.level ?? (request.unverified && !request.confirmed && byMatrix === 'P1' ? 'P2' : byMatrix);
-  const typed = await withRequestType(store, scope, request);
+  const typed = await withRequestType(store, scope, content);
   const number = await store.tickets.nextNumber(scope.tenant);
   const no = ticketNo(number);
   const { dataScope, level: _, confirmed: __, levelReason, requestKind, estimate, ...facts } = typed;
@@ -123,13 +126,14 @@ export const openTicket = async (
   const ticket: TicketSnapshot = {
     ...facts,
     ...(inForce ? {} : { uncovered: true }),
+    ...(openedAt < receivedAt && { enteredAt: receivedAt }),
     tenant: scope.tenant,
     no,
     number,
     customer,
     context: { ...context, ...(counterpart ? { counterpart } : {}) },
     terms,
-    openedAt: receivedAt,
+    openedAt,
   };
   const { record, event } = openRecord({
     ticket,
@@ -137,11 +141,7 @@ export const openTicket = async (
     levelReason,
     requestKind,
     estimate,
-    clocks: firstClocks(
-      terms,
-      { level, openedAt: receivedAt, group: context.routing.default?.id },
-      calendars,
-    ),
+    clocks: firstClocks(terms, { level, openedAt, group: context.routing.default?.id }, calendars),
     actor: scope.actor,
     requestId: scope.requestId,
   });

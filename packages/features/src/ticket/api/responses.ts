@@ -192,6 +192,9 @@ export const ticketSchema = model('Ticket', {
   site: z.string(),
   customer: z.string(),
   contract: versionRefSchema,
+  enteredAt: instant
+    .optional()
+    .describe('When staff entered it, if they gave an earlier time of report as `openedAt`'),
   imported: z
     .object({
       source: z.string(),
@@ -283,7 +286,16 @@ export const ticketSchema = model('Ticket', {
     })
     .optional(),
   hold: z
-    .object({ since: instant, on: z.enum(holdTargets), reason: z.string(), from: z.enum(ticketStates) })
+    .object({
+      since: instant,
+      on: z.enum(holdTargets),
+      reason: z.string(),
+      from: z.enum(ticketStates),
+      unagreed: z
+        .literal(true)
+        .optional()
+        .describe('The site has no agreed maintenance window, so no clock is paused'),
+    })
     .optional(),
   pendingApproval: pendingApprovalSchema.optional(),
   pendingRollback: z.object({ since: instant, instructions: z.string() }).optional(),

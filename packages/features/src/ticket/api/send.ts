@@ -11,6 +11,7 @@ import { envelopeOf } from '../actions/envelope.ts';
 import { giveCommand } from '../actions/give-command.ts';
 import { withPlace } from '../actions/move.ts';
 import { linkTickets, mergeTickets } from '../actions/relate.ts';
+import { withAgreement } from '../actions/window-hold.ts';
 import type { Caller, Posted } from './posted.ts';
 import type { Prepared } from './prepare.ts';
 
@@ -38,6 +39,7 @@ export const sendCommand = async (
     if (envelope.name === 'link' || envelope.name === 'unlink')
       return await linkTickets(deps, scope, record, envelope);
     if (envelope.name === 'triage') envelope.body = await withPlace(deps.store, scope, record, envelope.body);
+    if (envelope.name === 'hold') envelope.body = await withAgreement(deps, scope, record, envelope.body);
     if (envelope.name === 'set-fields')
       envelope.body = await withValidatedFields(deps.store, scope, record, { ...envelope.body, expectedSeq });
     return await giveCommand(deps, record, envelope);

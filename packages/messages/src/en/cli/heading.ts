@@ -249,4 +249,5 @@ export const heading = {
   'heading.authorised': 'Authorised',
   'heading.bytes': 'Bytes',
   'heading.hash': 'Hash',
+  'heading.entered': 'Entered',
 } as const;

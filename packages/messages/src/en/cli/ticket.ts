@@ -47,4 +47,5 @@ export const ticket = {
   'heading.requestType': 'Request type',
   'heading.customFields': 'Fields',
   'ticket.fieldFormat': 'Use key=value, such as lot=A2603.',
+  'ticket.holdUnagreed': 'The site has no agreed maintenance window, so the SLA clocks keep running.',
 } as const;

@@ -273,4 +273,9 @@ export const ticket = {
   'ticketForm.retypeHint': 'The customer is notified. Unless it is a question now, QA reviews the change.',
   'newTicket.requestType': 'What is it about?',
   'newTicket.general': 'General issue',
+  'ticketPending.unagreed': 'The site has no agreed maintenance window, so the SLA clocks keep running.',
+  'newTicket.reportedAt': 'Reported at',
+  'newTicket.reportedAtHint':
+    'If the customer reported it earlier, at most {days} days ago. The SLA clocks start then.',
+  'ticket.entered': 'Entered later, at',
 } as const;

@@ -113,4 +113,6 @@ export const ticket = {
   'ticketColumn.tags': 'Tags',
   'ticketColumn.openedAt': 'Opened',
   'ticketColumn.resolvedAt': 'Resolved',
+  'ticket.heldUnagreed':
+    'The ticket is on hold for maintenance. The site has no agreed maintenance window, so the SLA clocks keep running.',
 } as const;

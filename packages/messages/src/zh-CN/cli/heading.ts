@@ -252,4 +252,5 @@ export const heading = {
   'heading.authorised': '授权时间',
   'heading.bytes': '字节数',
   'heading.hash': '哈希',
+  'heading.entered': '补录时间',
 } satisfies Translation<typeof en>;

@@ -50,4 +50,5 @@ export const ticket = {
   'heading.requestType': '请求类型',
   'heading.customFields': '自定义字段',
   'ticket.fieldFormat': '请使用 key=value 格式，如 lot=A2603。',
+  'ticket.holdUnagreed': '该站点没有约定的维护窗口，SLA 继续计时。',
 } satisfies Translation<typeof en>;

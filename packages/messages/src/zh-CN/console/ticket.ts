@@ -271,4 +271,8 @@ export const ticket = {
   'ticketForm.retypeHint': '客户会收到通知。原类型不是咨询的，还将列入质量复核。',
   'newTicket.requestType': '请求类型',
   'newTicket.general': '一般问题',
+  'ticketPending.unagreed': '该站点没有约定的维护窗口，SLA 继续计时。',
+  'newTicket.reportedAt': '报障时间',
+  'newTicket.reportedAtHint': '事后补录时填写，限最近 {days} 天。SLA 从该时间起算。',
+  'ticket.entered': '补录时间',
 } satisfies Translation<typeof en>;

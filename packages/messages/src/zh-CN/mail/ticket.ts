@@ -112,4 +112,5 @@ export const ticket = {
   'ticketColumn.tags': '标签',
   'ticketColumn.openedAt': '创建时间',
   'ticketColumn.resolvedAt': '解决时间',
+  'ticket.heldUnagreed': '工单已挂起，等待维护。该站点没有约定的维护窗口，SLA 继续计时。',
 } satisfies Translation<typeof en>;

@@ -152,6 +152,7 @@ export const ticketView = (
     mergedInto: record.merged?.into,
     mergedFrom: record.mergedFrom,
     openedBy: record.openedBy,
+    enteredAt: record.enteredAt === undefined ? undefined : iso(record.enteredAt),
     class: record.class,
     requestKind: record.requestKind,
     requestType: record.requestType,

@@ -149,4 +149,5 @@ export const ticket = {
   'ticket export --sla': 'only tickets with a clock in this state',
   'ticket export --tag': 'filter by tag',
   'ticket export --major-incident': 'filter by major incident',
+  'ticket open --reported-at': 'when the customer reported it, at most 7 days ago; the clocks start then',
 } as const;

@@ -149,4 +149,5 @@ export const ticket = {
   'ticket export --sla': '仅导出有时限处于该状态的工单',
   'ticket export --tag': '按标签筛选',
   'ticket export --major-incident': '按重大事件筛选',
+  'ticket open --reported-at': '客户实际报障的时间，限最近 7 天；SLA 从该时间起算',
 } satisfies Translation<typeof en>;

@@ -86,6 +86,7 @@ export const Properties = ({ ticket }: { ticket: TicketDetail }) => {
           ],
           [t('ticket.entitlement'), entitlement && <Drawn key="drawn" entitlement={entitlement} />],
           [t('ticket.opened'), <Instant key="opened" at={imported?.openedAt ?? ticket.openedAt} />],
+          [t('ticket.entered'), ticket.enteredAt && <Instant key="entered" at={ticket.enteredAt} />],
           [
             t('ticket.oldNumber'),
             imported && `${[imported.id, ...(imported.aliases ?? [])].join(', ')} (${imported.source})`,

@@ -55,6 +55,7 @@ export const Waits = ({ ticket }: { ticket: TicketDetail }) => {
         {hold.reason ? ` · ${hold.reason}` : ''}
       </>,
     ]);
+  if (hold?.unagreed) lines.push(['unagreed', t('ticketPending.unagreed')]);
   if (pendingApproval) lines.push(['approval', <ApprovalWait key="approval" approval={pendingApproval} />]);
   if (pendingRollback)
     lines.push(['rollback', `${t('ticketPending.rollback')} ${pendingRollback.instructions}`]);

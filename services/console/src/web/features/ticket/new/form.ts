@@ -1,8 +1,9 @@
 /** The form of a new ticket. The contract derives its level from impact and urgency. */
 
 import type { RequestType } from '@perennial/client/client';
-import { requestKinds } from '@perennial/domain/ticket/rules';
+import { maxReportAgeDays, requestKinds } from '@perennial/domain/ticket/rules';
 import type { ReactNode } from 'react';
+import { instantOf } from '../../../api/user-time.ts';
 import type { Translate } from '../../../i18n/hooks.ts';
 import { customInputs, customValues, typeChoices } from '../../../parts/form/custom-fields.ts';
 import { type Choice, type Field, type Form, given, type Values } from '../../../parts/form/fields.ts';
@@ -131,6 +132,14 @@ export const newTicketForm = (
       initially: requester ? 'portal' : 'phone',
       when: () => !requester,
     },
+    {
+      kind: 'instant',
+      name: 'reportedAt',
+      label: t('newTicket.reportedAt'),
+      hint: t('newTicket.reportedAtHint', { days: maxReportAgeDays }),
+      optional: true,
+      when: () => !requester,
+    },
     { kind: 'line', name: 'name', label: t('common.requester'), initially: requester?.name },
     {
       kind: 'email',
@@ -163,6 +172,7 @@ export const newTicketForm = (
     ),
     ...(customValues(types, values) ??
       given(values, 'type', ...(values.type === 'request' ? ['requestKind'] : []))),
+    ...(values.reportedAt && { reportedAt: instantOf(values.reportedAt) }),
     requester: { name: (values.name ?? '').trim(), ...given(values, 'email', 'phone') },
   }),
 });
