@@ -10,6 +10,7 @@ type Use = {
   unit?: string | undefined;
   promised?: number | undefined;
   used: number;
+  entered?: number | undefined;
 };
 
 export const promisedText = (t: Translate<typeof en>, { included, unit = '', promised }: Use): string => {
@@ -18,8 +19,11 @@ export const promisedText = (t: Translate<typeof en>, { included, unit = '', pro
   return promised === undefined ? t('unlimited') : t('amount', { unit, value: promised });
 };
 
-export const usedText = (t: Translate<typeof en>, { unit, used }: Use): string =>
-  unit === undefined ? '–' : t('amount', { unit, value: used });
+export const usedText = (t: Translate<typeof en>, { unit, used, entered }: Use): string => {
+  if (unit === undefined) return '–';
+  const amount = t('amount', { unit, value: used });
+  return entered ? t('usedWithEntered', { amount, entered }) : amount;
+};
 
 export const inBoth = (textOf: (t: Translate<typeof en>) => string): { zh: string; en: string } => ({
   zh: textOf(yearMessages('zh-CN')),

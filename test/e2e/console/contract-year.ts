@@ -45,6 +45,31 @@ export const yearJourneys = (its: Its): void => {
     await expect.poll(() => amount.evaluate((row) => row.getBoundingClientRect().right)).toBeLessThan(390);
   });
 
+  test('a lead enters an opening position, and removes it again', async () => {
+    const { visits, aside, scope } = its();
+    await visits.become('lead');
+    const page = await visits.open('/contracts/acme-service?lang=zh-CN');
+    const edit = () => openDialog(page, page.getByRole('button', { name: '录入期初数据' }));
+    const form = await edit();
+    await typeInto(page, form.getByLabel('期初已收款'), '864.5');
+    await press(page, form.getByRole('button', { name: '添加已用额度' }));
+    await choose(page, form.getByRole('combobox', { name: '服务' }), '培训');
+    await typeInto(page, form.getByLabel('已用（次、天或小时）'), '1');
+    await press(page, form.getByRole('button', { name: '保存' }));
+    await page.getByRole('row', { name: /期初已收款.*864\.50/ }).waitFor();
+    await page.getByRole('row', { name: /期初已用额度.*培训/ }).waitFor();
+    await form.waitFor({ state: 'detached' });
+
+    await edit();
+    await form.getByLabel('期初已收款').clear();
+    await press(page, form.getByRole('button', { name: /删除|移除/ }));
+    await typeInto(page, form.getByLabel('原因'), '录错合同');
+    await press(page, form.getByRole('button', { name: '保存' }));
+    await form.waitFor({ state: 'detached' });
+    const { paid, used } = await aside.store.openings.get(scope, 'acme-service');
+    expect([paid, used]).toEqual([undefined, []]);
+  });
+
   test('an engineer opens a problem, and records its root cause', async () => {
     const { visits, aside, scope } = its();
     await visits.become('engineer');

@@ -18,8 +18,8 @@ import { type AnnualReview, reportOf, reviewLimits } from './rules.ts';
 const tag = type.labels.en.plural;
 
 const viewOf = (review: AnnualReview) => {
-  const { isFinal, currency, renewal } = reportOf(review);
-  return { ...review, isFinal, currency, renewal };
+  const { isFinal, currency, renewal, unmeasured } = reportOf(review);
+  return { ...review, isFinal, currency, renewal, coverage: unmeasured?.coverage };
 };
 
 const answers = {

@@ -9,7 +9,7 @@ import { requireReason } from '@perennial/cli-kit/options/reason';
 import { formatTime, paragraphs } from '@perennial/cli-kit/output/format';
 import { facts, grid, heading, table } from '@perennial/cli-kit/output/table';
 import type { AnnualReview } from '@perennial/client/client';
-import { percentText } from '@perennial/domain/metrics/percent';
+import { coveredShare } from '@perennial/compose/unmeasured';
 import { levels } from '@perennial/domain/ticket/rules';
 import { moneyText } from '@perennial/messages/money';
 import { annualMessages } from './messages.ts';
@@ -39,7 +39,7 @@ const sheet = (review: AnnualReview): string => {
       [t('option'), t('attainment'), t('ticketCredits'), t('nextFee')],
       renewal.options.map(({ name = t('option.keep'), pct, credits, fee }, i) => [
         `${i + 1}. ${name}${review.state === 'accepted' && chosen?.option === i + 1 ? ` (${t('chosen')})` : ''}`,
-        pct === null ? '–' : percentText(pct),
+        pct === null ? '–' : coveredShare(pct, review.coverage, locale()),
         money(credits),
         money(fee),
       ]),

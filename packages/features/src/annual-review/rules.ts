@@ -102,6 +102,8 @@ export type ServiceLine = {
   promised?: number | undefined;
   used: number;
   billed: number;
+  /** The part of `used` that is from the opening position. */
+  entered?: number;
   rate?: number | undefined;
   obligations: Pick<Obligation, 'kind' | 'site' | 'dueOn' | 'state' | 'late'>[];
   /** The newest `reviewLimits.evidence` of `evidenceCount`. */

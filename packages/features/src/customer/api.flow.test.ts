@@ -38,6 +38,15 @@ test('each reason lowers the health of its own customer only', async () => {
     const clock = clocks.find(({ kind }) => kind === 'sla');
     await write({ state: 'resolved', clocks: [{ ...clock, state, stoppedAt: t.clock.now }] });
   };
+  // Last year's contract was tracked too, so the records cover the 90 days.
+  const { version: _, ...contract } = await t.store.contracts.get(t.system, 'acme-2026');
+  t.clock.now -= 100 * day;
+  await t.store.contracts.put(
+    t.system,
+    { ...contract, id: 'last', from: '2025-01-01', to: '2025-12-31' },
+    {},
+  );
+  t.clock.now += 100 * day;
   await ended('met');
   await ended('met');
   expect(await healthOf('acme')).toMatchObject({ grade: 'good', signals: { sla: { value: 100, count: 2 } } });

@@ -10,6 +10,7 @@ import type { Formatter } from './format.ts';
 
 /** The number itself, or why there is none. */
 export const textOf = ({ metric, value, missing, currency, coverage }: Figure, fmt: Formatter): string => {
+  if (value === null && coverage) return fmt.t('noRecords');
   if (value === null) return fmt.t(missing === 'not-measured' ? 'notMeasured' : 'noData');
   const { unit } = metrics[metric];
   return ticketFigureText(fmt.value(unit, value, currency), { value, coverage }, unit, fmt.lang);

@@ -58,7 +58,7 @@ export const attainmentChart = (
     bars: rows.map(({ label, met, due, isCovered }) => ({
       label,
       parts: [met, due - met],
-      value: due > 0 ? `${met} / ${due}` : t(isCovered === false ? 'notMeasured' : 'nothingDue'),
+      value: due > 0 ? `${met} / ${due}` : t(isCovered === false ? 'noRecords' : 'nothingDue'),
     })),
   };
 };

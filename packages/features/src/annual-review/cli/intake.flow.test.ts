@@ -83,7 +83,7 @@ test('a what-if shows attainment and credits under other targets, to the custome
     whatIf: { due: 2, met: 1, credits: 5_000 },
   });
   expect(await run(`annual-review what-if ${year} --target P3.resolution=1h`)).toMatch(
-    /P3 Resolution\s+1 h.*100.*\(0\/2\)/,
+    /P3 Resolution\s+1 h\s+Inconclusive \(2\/2\).*\(0\/2\)/,
   );
   expect(await refusal(`what-if ${year} --whole-system core`)).toContain('no phase core');
   expect(await refusal(`what-if ${year} --target P1.lunch=1h`)).toContain('no SLA clock lunch');

@@ -17,7 +17,7 @@ export const figureCell = (
 ): { text: string; note?: string } => {
   const { value = null, currency, of, coverage } = figures.find((one) => one.metric === metric) ?? {};
   const note = coverage?.measured ? { note: coverageText(coverage, fmt.lang) } : {};
-  if (value === null) return { text: fmt.t(coverage?.measured === 0 ? 'notMeasured' : 'noData'), ...note };
+  if (value === null) return { text: fmt.t(coverage?.measured === 0 ? 'noRecords' : 'noData'), ...note };
   const { unit } = metrics[metric];
   const text = ticketFigureText(fmt.value(unit, value, currency), { value, coverage }, unit, fmt.lang);
   return { text: of ? `${text} (${of.part}/${of.whole})` : text, ...note };

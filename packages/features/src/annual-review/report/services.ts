@@ -33,16 +33,13 @@ const obligationsOf = ({ obligations: owed }: ServiceLine, { a, lang }: AnnualFo
   };
 };
 
-export const servicesSection: SectionOf = ({ services, unmeasured }, fmt) => {
+export const servicesSection: SectionOf = ({ services }, fmt) => {
   const [{ a, t }, y] = [fmt, yearMessages(fmt.lang)];
   const rows = services.map((line, i): Cell[] => {
-    const { included, unit, promised, used, billed, evidenceCount: count } = line;
+    const { included, unit, promised, used, billed, entered = 0, evidenceCount: count } = line;
     const amount = (n: number): string =>
       y('amount', { value: Math.round(n * 100) / 100, unit: unit ?? 'count' });
     const limit = promised === undefined ? y('unlimited') : amount(promised);
-    const entered = (unmeasured?.used ?? [])
-      .filter((one) => one.service === line.service && one.unit === unit)
-      .reduce((sum, one) => sum + one.amount, 0);
     const note = [
       billed > 0 && `${t('billed')} ${amount(billed)}`,
       entered > 0 && openingMessages(fmt.lang)('includes', { amount: amount(entered) }),

@@ -69,6 +69,10 @@ export const yearSchema = model('ContractYear', {
       promised: z.number().optional().describe('In `unit`. Absent: unlimited'),
       used: z.number().describe('Includes `billed`'),
       billed: z.number(),
+      entered: z
+        .number()
+        .optional()
+        .describe('The part of `used` that the vendor entered in the opening position'),
       obligations: z.array(obligation),
       evidence: z.array(z.object({ ...evidence.shape, month })),
     }),

@@ -1,10 +1,12 @@
 /** A contract year as people read it: for each of the twelve services, what was promised, used and evidenced. */
+
 import { splitRange } from '@perennial/domain/contract/periods';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { type Entitlement, type ServiceKey, serviceKeys } from '@perennial/domain/entitlement/rules';
 import { type Evidence, serviceOfKind } from '@perennial/domain/obligation/rules';
+import type { Opening } from '@perennial/domain/opening/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { dateAt, earlier, spanOf } from '@perennial/domain/time/dates';
+import { dateAt, earlier, includes, spanOf } from '@perennial/domain/time/dates';
 import type { DateRange } from '@perennial/domain/time/rules';
 import { bookingSpan, upTo } from '@perennial/store/contract/effective';
 import type { VersionInForce } from '@perennial/store/contract/history';
@@ -28,6 +30,8 @@ export type ServiceDelivery = {
   /** The work that was finished in this year. Includes `billed`. */
   used: number;
   billed: number;
+  /** The part of `used` that is from the opening position. Absent if none. */
+  entered?: number;
   obligations: Placed<Obligation>[];
   evidence: Placed<Evidence>[];
 };
@@ -41,6 +45,7 @@ const useOf = (
   history: VersionInForce[],
   year: DateRange,
   delivered: Delivered[],
+  opening: Opening | undefined,
 ) => {
   const clause = contract.services?.[service];
   if (!clause) return { used: 0, billed: 0 };
@@ -52,7 +57,17 @@ const useOf = (
     own.reduce((sum, one) => sum + one[field], 0) / perUnit;
   const promised =
     included && unit === 'unlimited' ? undefined : promisedIn(history, service, unit, year) / perUnit;
-  return { included, unit, promised, used: total('used'), billed: total('charged') };
+  const entered = (opening?.used ?? [])
+    .filter((one) => one.service === service && one.unit === unit && includes(year, one.on))
+    .reduce((sum, { amount }) => sum + amount, 0);
+  return {
+    included,
+    unit,
+    promised,
+    used: total('used'),
+    billed: total('charged'),
+    ...(entered > 0 && { entered }),
+  };
 };
 
 /** Undoes what happened to the year after an instant. */
@@ -83,6 +98,7 @@ export const yearDelivery = async (
   const { startsAt, endsAt } = spanOf(year.timeZone, year);
   const span = bookingSpan(contract, { from: startsAt, to: endsAt });
   const delivered = await store.entitlements.delivered(loaded.scope, contract, upTo(span, asOf));
+  const opening = await store.openings.get(loaded.scope, contract.id);
   const months = splitRange({ from: contract.from }, 1, year);
   const monthOf = (date: string): number =>
     Math.max(
@@ -97,7 +113,7 @@ export const yearDelivery = async (
     months,
     services: serviceKeys.map((service) => ({
       service,
-      ...useOf(service, contract, history, year, delivered),
+      ...useOf(service, contract, history, year, delivered, opening),
       obligations: placed.filter(({ kind }) => serviceOfKind[kind] === service),
       evidence: evidence
         .filter((piece) => piece.service === service)

@@ -29,7 +29,7 @@ const piece = (id, kind, date, more = {}) => ({ id, kind, at: on(date), ...more 
 
 /** The first year of a contract, which `at` advances. */
 const aYear = (over, input = {}) => {
-  let year = { ...term, obligations: [], summary: summaryOf([]) };
+  let year = { ...term, obligations: [], openedAt: 0, summary: summaryOf([]) };
   const world = {
     over,
     input,

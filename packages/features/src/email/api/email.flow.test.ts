@@ -60,6 +60,18 @@ const foreignTicket = (
   })
 ).json.no;
 
+test('clocks start when the gateway’s trusted server received the mail', async () => {
+  const at = Math.floor(clock.now / 1_000) * 1_000 - 30 * 3_600_000;
+  const headers = {
+    ...vouched,
+    Received: `from a.example by mx.vendor.example; ${new Date(at).toUTCString()}`,
+  };
+  const openedAt = async (subject, key) =>
+    (await recordOf((await send({ subject, text: subject, headers }, key)).ticket))?.openedAt;
+  expect(await openedAt('Delayed labels', gateway)).toBe(at);
+  expect(await openedAt('Missing totals', {})).toBe(clock.now);
+});
+
 inboundContract('the mail gateway', () => ({
   channel: 'email',
   store,

@@ -26,5 +26,5 @@ export const contractYear = {
   'opening.fraction': 'Give days and items as whole numbers, and hours in steps of 0.25.',
   'opening.duplicate': 'This service is listed twice for {date}. Remove one line.',
   'opening.unknownSite': '{site} is not a site of this contract’s customer.',
-  'opening.exists': 'Contract {contract} already has an opening position',
+  'opening.exists': 'Contract {contract} already has an opening position.',
 } as const;

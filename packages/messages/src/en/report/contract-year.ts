@@ -76,4 +76,5 @@ export const contractYear = {
   'uncovered.text':
     '{site} has opened {no} ({level}): {title}\n\nContract {contract} ended on {to}. The ticket was accepted without an SLA. Please agree a renewal or a price with the customer.',
   'basis.entered': 'Entered by the vendor',
+  'usedWithEntered': '{amount} ({entered} entered by the vendor)',
 } as const;

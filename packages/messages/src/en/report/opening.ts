@@ -36,4 +36,5 @@ export const opening = {
   'customers':
     'The records of {count, plural, one {# customer} other {# customers}} do not cover the whole period. Only measured tickets are counted.',
   'titleEntered': 'Opening position, entered by the vendor',
+  'save': 'Save',
 } as const;

@@ -188,5 +188,6 @@ export const quarterly = {
   'noOversight': 'No ticket needed a review.',
   'draftProofLead':
     'The data is not sealed yet. This hash identifies this draft only; a later export can have another.',
+  'noRecords': 'No records',
   'feeInconclusive': 'Inconclusive: too few days have records',
 } as const;

@@ -25,5 +25,5 @@ export const contractYear = {
   'opening.fraction': '天数和次数须为整数，小时数须为 0.25 的整数倍。',
   'opening.duplicate': '{date} 的这项服务重复填写，请删除一行。',
   'opening.unknownSite': '{site} 不是本合同客户的站点。',
-  'opening.exists': '合同 {contract} 已有期初数据',
+  'opening.exists': '合同 {contract} 已有期初数据。',
 } satisfies Translation<typeof en>;

@@ -76,4 +76,5 @@ export const contractYear = {
   'uncovered.text':
     '{site} 提交了工单 {no}（{level}）：{title}\n\n合同 {contract} 已于 {to} 到期。工单已受理，但不计 SLA。请与客户商定续约或单独计费。',
   'basis.entered': '服务商录入',
+  'usedWithEntered': '{amount}（其中服务商录入 {entered}）',
 } satisfies Translation<typeof en>;

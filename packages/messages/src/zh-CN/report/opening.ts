@@ -36,4 +36,5 @@ export const opening = {
   'includes': '含服务商录入的期初用量 {amount}',
   'customers': '{count} 家客户的记录未覆盖整个期间，仅统计实测的工单。',
   'titleEntered': '期初数据（服务商录入）',
+  'save': '保存',
 } satisfies Translation<typeof en>;

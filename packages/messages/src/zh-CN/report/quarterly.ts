@@ -184,5 +184,6 @@ export const quarterly = {
   'nothingDue': '本期无应达指标',
   'noOversight': '本期没有需要抽查的工单。',
   'draftProofLead': '数据尚未封存。以下哈希只对应本份草稿，再次导出时可能不同。',
+  'noRecords': '无记录',
   'feeInconclusive': '无法判定：有记录的天数不足',
 } satisfies Translation<typeof en>;

@@ -87,7 +87,7 @@ const useFields = ({ currency, recordsFrom, isEntered }: OpeningPosition): Field
 };
 
 const Edit = ({ opening }: { opening: OpeningPosition }) => {
-  const [t, o] = [useT(), useMessages(openingMessages)];
+  const o = useMessages(openingMessages);
   const { contract: id, enteredRecordsFrom: recordsFrom, paid, balance, moneyOn, delivered } = opening;
   const used = opening.used.map(({ unit: _, ...line }) => line);
   // The API keeps an absent field, so one that the user has emptied is sent as empty.
@@ -95,7 +95,7 @@ const Edit = ({ opening }: { opening: OpeningPosition }) => {
   return (
     <DialogButton
       label={o('edit')}
-      submit={t('common.save')}
+      submit={o('save')}
       intro={<Text size="sm">{o('lead')}</Text>}
       form={bind(useFields(opening), { recordsFrom, paid, balance, moneyOn, used, delivered })}
       edits={`opening/${id}`}

@@ -21,7 +21,7 @@ const useValue = (): ((figure: Figure, metric: Metric) => string) => {
   const locale = useLocale();
   return ({ value, missing, currency, coverage }, { unit }) =>
     value === null
-      ? tReport(missing === 'not-measured' ? 'notMeasured' : 'noData')
+      ? tReport(missing === 'not-measured' ? (coverage ? 'noRecords' : 'notMeasured') : 'noData')
       : ticketFigureText(text(unit, value, currency), { value, coverage }, unit, locale);
 };
 
