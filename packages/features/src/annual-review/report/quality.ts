@@ -17,7 +17,7 @@ export const figureCell = (
 ): { text: string; note?: string } => {
   const { value = null, currency, of, coverage } = figures.find((one) => one.metric === metric) ?? {};
   const note = coverage?.measured ? { note: coverageText(coverage, fmt.lang) } : {};
-  if (value === null) return { text: fmt.t(coverage?.measured === 0 ? 'noRecords' : 'noData'), ...note };
+  if (value === null) return { text: fmt.t(coverage ? 'noRecords' : 'noData'), ...note };
   const { unit } = metrics[metric];
   const text = ticketFigureText(fmt.value(unit, value, currency), { value, coverage }, unit, fmt.lang);
   return { text: of ? `${text} (${of.part}/${of.whole})` : text, ...note };
@@ -84,7 +84,7 @@ export const quartersSection: SectionOf = (report, fmt) => {
   };
 };
 
-export const satisfactionSection: SectionOf = ({ satisfaction, whole }, fmt) => {
+export const satisfactionSection: SectionOf = ({ satisfaction, whole, unmeasured }, fmt) => {
   const { a } = fmt;
   const cells = ({ invited, answered, responsePct, mean }: Omit<typeof satisfaction, 'surveys'>): Cell[] => [
     `${fmt.share(responsePct)} (${answered}/${invited})`,
@@ -103,7 +103,7 @@ export const satisfactionSection: SectionOf = ({ satisfaction, whole }, fmt) => 
     title: a('satisfaction'),
     together: true,
     blocks: [
-      tableOr(a('noSurveys'), {
+      tableOr(unmeasured?.coverage ? fmt.none(a('noSurveys')) : a('noSurveys'), {
         columns: [
           { title: a('survey') },
           { title: a('date') },

@@ -277,5 +277,5 @@ export const ticket = {
   'newTicket.reportedAt': 'Reported at',
   'newTicket.reportedAtHint':
     'If the customer reported it earlier, at most {days} days ago. The SLA clocks start then.',
-  'ticket.entered': 'Entered later, at',
+  'ticket.entered': 'Entered at',
 } as const;

@@ -47,7 +47,6 @@ type Shown = { figure: Figure; metric: Metric; of: ReportInput };
 
 /** The metric in the earlier periods, the latest first. */
 const useEarlier = ({ metric: { id, unit }, of }: Shown) => {
-  const tReport = useReportT();
   const text = useFigureText();
   return (useQuery(earlierQuery(of)).data ?? []).map(({ period, figures }) => {
     const { value = null, currency } = figures.find(({ metric }) => metric === id) ?? {};
@@ -56,7 +55,7 @@ const useEarlier = ({ metric: { id, unit }, of }: Shown) => {
       period,
       value,
       currency,
-      text: value === null ? tReport('noData') : text(unit, value, currency),
+      text: value === null ? '–' : text(unit, value, currency),
     };
   });
 };

@@ -85,7 +85,10 @@ export const Properties = ({ ticket }: { ticket: TicketDetail }) => {
             contract.id && <SubjectLink key="contract" type="contract" id={contract.id} />,
           ],
           [t('ticket.entitlement'), entitlement && <Drawn key="drawn" entitlement={entitlement} />],
-          [t('ticket.opened'), <Instant key="opened" at={imported?.openedAt ?? ticket.openedAt} />],
+          [
+            t(ticket.enteredAt ? 'newTicket.reportedAt' : 'ticket.opened'),
+            <Instant key="opened" at={imported?.openedAt ?? ticket.openedAt} />,
+          ],
           [t('ticket.entered'), ticket.enteredAt && <Instant key="entered" at={ticket.enteredAt} />],
           [
             t('ticket.oldNumber'),
