@@ -25,6 +25,7 @@ export const quarterlyReport = (facts: QuarterFacts): QuarterlyReport => {
   return {
     v: 1,
     ...(facts.corrects && { corrects: facts.corrects }),
+    ...(facts.unmeasured && { unmeasured: facts.unmeasured }),
     contract,
     period,
     until,
@@ -50,6 +51,8 @@ export const quarterlyReport = (facts: QuarterFacts): QuarterlyReport => {
     ...(facts.untracked && { untracked: facts.untracked }),
     ...(facts.smallTeamApprovals !== undefined && { smallTeamApprovals: facts.smallTeamApprovals }),
     ...(facts.prevention && { prevention: facts.prevention }),
-    ...(formula && annualFee ? { feeAdjustment: adjustFee(annualFee, formula, figures) } : {}),
+    ...(formula && annualFee
+      ? { feeAdjustment: adjustFee(annualFee, formula, figures, facts.unmeasured) }
+      : {}),
   };
 };

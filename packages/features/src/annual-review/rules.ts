@@ -102,6 +102,8 @@ export type ServiceLine = {
   promised?: number | undefined;
   used: number;
   billed: number;
+  /** The part of `used` that is from the opening position. */
+  entered?: number;
   rate?: number | undefined;
   obligations: Pick<Obligation, 'kind' | 'site' | 'dueOn' | 'state' | 'late'>[];
   /** The newest `reviewLimits.evidence` of `evidenceCount`. */
@@ -157,6 +159,7 @@ export type AnnualReport = {
   satisfaction: Satisfaction;
   problems: RootCause[];
   value: CostBenefit;
+  unmeasured?: QuarterFacts['unmeasured'];
   concessions?: QuarterFacts['concessions'];
   untracked?: QuarterFacts['untracked'];
   counterparts: { module: string; vendor: string; customer: string }[];

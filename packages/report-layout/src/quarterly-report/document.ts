@@ -1,3 +1,4 @@
+import { coverageText } from '@perennial/compose/coverage';
 import { preventionFacts } from '@perennial/compose/quarterly-report/prevention';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { metrics } from '@perennial/domain/metrics/dictionary';
@@ -19,6 +20,7 @@ import { attainmentSection, breachesSection } from './promises.ts';
 import { creditsSection, useSection, worthSection } from './services.ts';
 import { attainmentChart, quarterlySummary } from './summary.ts';
 import { untrackedSections } from './untracked.ts';
+import { unmeasuredSection } from './unmeasured.ts';
 
 const signOff = ({ smallTeamApprovals: count }: QuarterlyReport, fmt: Formatter): Section => ({
   title: fmt.t('signOff'),
@@ -48,6 +50,7 @@ type SectionOf = (
 
 const sections: readonly SectionOf[] = [
   correctionSection,
+  unmeasuredSection,
   measuresSection,
   attainmentSection,
   breachesSection,
@@ -103,7 +106,7 @@ export const quarterlyDocument = (
   lang: Locale,
 ): PrintedDocument => {
   const { contract, period } = report;
-  const fmt = formatter(lang, contract.timeZone, report.names);
+  const fmt = formatter(lang, contract.timeZone, report.names, report.unmeasured);
 
   return {
     lang,
@@ -129,6 +132,7 @@ export const quarterlyDocument = (
         label: [
           fmt.localized(metrics[figure.metric].name),
           figure.of?.whole && `${figure.of.part}/${figure.of.whole}`,
+          figure.coverage?.measured && coverageText(figure.coverage, lang),
         ]
           .filter(Boolean)
           .join(' · '),

@@ -1,5 +1,6 @@
 /** Opens one ticket: context, level, first clocks, and everything stored in one transaction. */
 
+import { clockStart } from './reported-at.ts';
 import type { TicketInput } from '@perennial/definitions/ticket/contract';
 import {
   type ContractTerms,
@@ -96,20 +97,22 @@ export const openTicket = async (
     return { record: known.record, repeated: true, ...(entitlement ? { entitlement } : {}) };
   }
 
+  const { reportedAt, ...content } = request;
+  const openedAt = clockStart(scope, reportedAt, receivedAt);
   const place = await placeOf(store, scope, request);
   const { customer } = place.site;
-  const inForce = await store.contracts.inForce(scope, customer, receivedAt, place.site.id);
+  const inForce = await store.contracts.inForce(scope, customer, openedAt, place.site.id);
   // Perennial opens no tickets of its own for a former customer.
   const isRequest = request.run === undefined && request.fingerprint === undefined;
   const contract =
-    inForce ?? (isRequest ? await nearestContract(store, scope, place.site, receivedAt) : undefined);
+    inForce ?? (isRequest ? await nearestContract(store, scope, place.site, openedAt) : undefined);
   if (!contract) {
     const message = msg('contract.noneInForce', { customer });
     throw invalidField('/site', 'noContract', message);
   }
   // The files of an inbound message were stored for the vendor, before its customer was known.
   if (request.inbound === undefined) await checkAttachments(deps, scope, request.attachments);
-  const promised = await termsAt(deps, scope, contract, place.module.id, receivedAt);
+  const promised = await termsAt(deps, scope, contract, place.module.id, openedAt);
   const terms = inForce && request.run === undefined ? promised : withoutSlaClocks(promised);
   const byMatrix = terms.matrix[request.impact][request.urgency];
   // A monitor or an alert rule serves many contracts, so its P4 becomes P3 where there is none.
@@ -118,7 +121,7 @@ export const openTicket = async (
     throw invalidField('/level', 'unknown', msg('ticket.noFourthLevel'));
   // Anybody can forge a sender's address, so an unverified message never makes a P1.
   const level = chosen ?? (request.unverified && !request.confirmed && byMatrix === 'P1' ? 'P2' : byMatrix);
-  const typed = await withRequestType(store, scope, request);
+  const typed = await withRequestType(store, scope, content);
   const number = await store.tickets.nextNumber(scope.tenant);
   const no = ticketNo(number);
   const { dataScope, level: _, confirmed: __, levelReason, requestKind, estimate, ...facts } = typed;
@@ -130,13 +133,14 @@ export const openTicket = async (
   const ticket: TicketSnapshot = {
     ...facts,
     ...(inForce ? {} : { uncovered: true }),
+    ...(openedAt < receivedAt && { enteredAt: receivedAt }),
     tenant: scope.tenant,
     no,
     number,
     customer,
     context: { ...context, ...(counterpart ? { counterpart } : {}) },
     terms,
-    openedAt: receivedAt,
+    openedAt,
   };
   const { record, event } = openRecord({
     ticket,
@@ -144,11 +148,7 @@ export const openTicket = async (
     levelReason,
     requestKind,
     estimate,
-    clocks: firstClocks(
-      terms,
-      { level, openedAt: receivedAt, group: context.routing.default?.id },
-      calendars,
-    ),
+    clocks: firstClocks(terms, { level, openedAt, group: context.routing.default?.id }, calendars),
     actor: scope.actor,
     requestId: scope.requestId,
   });

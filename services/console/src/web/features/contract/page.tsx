@@ -18,6 +18,7 @@ import { EntitlementTable, Recalculations } from '../entitlement/index.ts';
 import { Acknowledgements } from './acknowledgements.tsx';
 import { ObligationCalendar } from './calendar.tsx';
 import { ContractConcessions } from './concessions.tsx';
+import { Opening } from './opening.tsx';
 import { Papers } from './papers.tsx';
 import { contractQuery } from './queries.ts';
 import { Stages } from './sla-targets.tsx';
@@ -108,6 +109,7 @@ export const ContractPage = () => {
             <Stages contract={contract} today={today} />
             <Terms contract={contract} />
             {contract.otherClauses?.length ? <UntrackedClauses clauses={contract.otherClauses} /> : null}
+            <Opening id={id} />
             <Title order={2} size="h5">
               {t('contract.versions')}
             </Title>
