@@ -46,12 +46,15 @@ export const reviewSummary = (no: string, report: AnnualReport): Summary => {
   }));
 };
 
-/** `option` counts from 1. The first one keeps the SLA. `isAmended`: the contract has changed since the report. */
+/** What has come to light since the report. */
+export type RenewalWarnings = { isAmended?: boolean; isUnearned?: boolean };
+
+/** `option` counts from 1. The first one keeps the SLA. */
 export const renewalSummary = (
   no: string,
   report: AnnualReport,
   option: number,
-  isAmended: boolean,
+  { isAmended, isUnearned }: RenewalWarnings,
 ): Summary => {
   const { renewal, contract, currency } = report;
   const kept = new Set(renewal.options[0]?.targets.map(canonicalText));
@@ -77,6 +80,7 @@ export const renewalSummary = (
       money: [
         t('renewal.fee', { fee: fee === undefined ? words.fee : money(fee).amount }),
         contract.annualFee && t('renewal.feeBefore', money(contract.annualFee.amount)),
+        isUnearned && t('renewal.unearned'),
         renewal.carriedCredits ? t('renewal.carried', money(renewal.carriedCredits)) : undefined,
       ],
       time: [t('renewal.time', words)],

@@ -4,7 +4,7 @@ export const moduleErrors = {
   "advisory.event": "An event has exactly one of introduced, fixed, last_affected and limit.",
   "advisory.introduced": "A range needs an introduced event.",
   "advisory.tooMany": "A vendor can have at most {max} advisories. Import only those of the packages that you ship.",
-  "amendment.ownGate": "Perennial requests this acknowledgement itself. To ask again, use `perennial amendment request`.",
+  "amendment.ownGate": "Perennial requests this acknowledgement itself. Ask again on the contract’s page.",
   "amendment.nothingToConfirm": "Version {version} needs no acknowledgement.",
   "whatIf.unknownPhase": "The contract has no phase {phase}. Its phases: {phases}.",
   "whatIf.unknownClock": "{level} has no SLA clock {clock}. Use one of: {clocks}.",

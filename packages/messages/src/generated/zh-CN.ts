@@ -4,7 +4,7 @@ export const moduleErrors = {
   "advisory.event": "每个事件只能包含 introduced、fixed、last_affected、limit 中的一项。",
   "advisory.introduced": "版本范围必须包含 introduced 事件。",
   "advisory.tooMany": "每个厂商最多保存 {max} 条安全公告，请只导入所用软件包的公告。",
-  "amendment.ownGate": "合同修订的确认由系统发起。如需再次发起，请使用 `perennial amendment request`。",
+  "amendment.ownGate": "合同修订的确认由系统发起。如需再次发起，请前往合同页面。",
   "amendment.nothingToConfirm": "第 {version} 版无需客户确认。",
   "whatIf.unknownPhase": "合同中没有阶段 {phase}。现有阶段：{phases}。",
   "whatIf.unknownClock": "{level} 没有名为 {clock} 的 SLA 指标。可选：{clocks}。",

@@ -19,8 +19,8 @@ import { dictionarySection, measuresSection, textOf } from './measures.ts';
 import { attainmentSection, breachesSection } from './promises.ts';
 import { creditsSection, useSection, worthSection } from './services.ts';
 import { attainmentChart, quarterlySummary } from './summary.ts';
-import { untrackedSections } from './untracked.ts';
 import { unmeasuredSection } from './unmeasured.ts';
+import { untrackedSections } from './untracked.ts';
 
 const signOff = ({ smallTeamApprovals: count }: QuarterlyReport, fmt: Formatter): Section => ({
   title: fmt.t('signOff'),

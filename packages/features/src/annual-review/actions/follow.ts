@@ -13,15 +13,19 @@ import type { ApprovalDraft, Delivery } from '@perennial/store/ports';
 import type { UseCaseDeps } from '../../deps.ts';
 import { annualMessages, annualWords } from '../messages.ts';
 import { isAmendedSince } from '../queries/amended.ts';
+import { hasUnearnedRise } from '../queries/unearned.ts';
 import { draftContract } from '../rules/renewal.ts';
 import { type AnnualReview, annualReviewSubject, reportOf, type Signer } from '../rules.ts';
-import { renewalSummary, reviewSummary } from '../summary.ts';
+import { type RenewalWarnings, renewalSummary, reviewSummary } from '../summary.ts';
 import { sourceOf } from './submit.ts';
 
 type Deps = Pick<UseCaseDeps, 'store' | 'now' | 'wake'> & { consoleUrl: string };
 
 /** The approval that the review waits for. A renewal's hash covers the report and the option. */
-export const approvalOf = (review: AnnualReview, isAmended = false): Omit<ApprovalDraft, 'openedAt'> => {
+export const approvalOf = (
+  review: AnnualReview,
+  warnings: RenewalWarnings = {},
+): Omit<ApprovalDraft, 'openedAt'> => {
   const { tenant, customer, no, hash } = review;
   const [report, choice] = [reportOf(review), review.state === 'accepting' ? review.choice : undefined];
   const gate = choice ? 'renewal' : 'report';
@@ -38,7 +42,7 @@ export const approvalOf = (review: AnnualReview, isAmended = false): Omit<Approv
     subject: { type: annualReviewSubject, id: no },
     title: `${annualWords(report, 'zh-CN').customer} · ${no}`.slice(-200),
     statement: { 'zh-CN': textIn('zh-CN'), 'en': textIn('en') },
-    summary: choice ? renewalSummary(no, report, choice.option, isAmended) : reviewSummary(no, report),
+    summary: choice ? renewalSummary(no, report, choice.option, warnings) : reviewSummary(no, report),
     record: {
       type: 'annual-review',
       id: no,
@@ -160,7 +164,10 @@ export const followAnnualReview = async (deps: Deps, job: Job): Promise<JobProgr
   await followGate(deps, scope, {
     approvalNo: (choice ?? review).approval,
     draft: async () => ({
-      ...approvalOf(review, await isAmendedSince(store, scope, review)),
+      ...approvalOf(review, {
+        isAmended: await isAmendedSince(store, scope, review),
+        isUnearned: await hasUnearnedRise(store, scope, review),
+      }),
       openedAt: now(),
     }),
     onRequested: ({ no: approval }) => {

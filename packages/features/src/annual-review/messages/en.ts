@@ -25,6 +25,8 @@ export const summary = {
   'renewal.title': 'Renewal for {term} ({no})',
   'renewal.request': 'You accept the offer “{option}” for the next contract year.',
   'renewal.same': 'The SLA targets are those of the contract when the report was made.',
+  'renewal.unearned':
+    'This fee includes a rise for figures that were measured over too little of the year. You can reject it and ask for a corrected review.',
   'renewal.amended':
     'The contract was amended after this offer was made. Accepting it returns to the earlier terms and prices; to keep the amendment, reject it and ask for a new review.',
   'renewal.target':

@@ -25,6 +25,8 @@ export const summary = {
   'renewal.title': '续约：{term}（{no}）',
   'renewal.request': '同意下一合同年度按“{option}”方案续约。',
   'renewal.same': '服务时限沿用出具报告时合同的约定。',
+  'renewal.unearned':
+    '注意：此报价含按服务指标上浮的部分，但记录覆盖的时间不足，上浮缺少依据。可驳回并让服务商更正报告。',
   'renewal.amended':
     '注意：此方案拟定后合同又有修订。接受此方案将回到修订前的条款和单价；如需保留修订，请驳回并让服务商重新出具报告。',
   'renewal.target':

@@ -6,8 +6,8 @@ import { concessionSections } from '@perennial/report-layout/quarterly-report/co
 import { correctionSection } from '@perennial/report-layout/quarterly-report/correction';
 import { feeSection } from '@perennial/report-layout/quarterly-report/fee';
 import { attainmentChart, targetsIn } from '@perennial/report-layout/quarterly-report/summary';
-import { untrackedSections } from '@perennial/report-layout/quarterly-report/untracked';
 import { unmeasuredSection } from '@perennial/report-layout/quarterly-report/unmeasured';
+import { untrackedSections } from '@perennial/report-layout/quarterly-report/untracked';
 import type { AnnualReport, AnnualReview, Signer } from '../rules.ts';
 import { annualFormatter, type SectionOf } from './context.ts';
 import { counterpartsSection, planSection, renewalSection, valueSection } from './outlook.ts';

@@ -443,7 +443,9 @@ class Year:
         met, due = (sum(n for name, n in found.items() if name.endswith(end)) for end in (" met", " due"))
         share = found["measured time"] / found["time owed"] if found["time owed"] else 0
         yield "%d files match the audit log" % len(self.load("year.json")["files"])
-        yield "attainment: %d of %d targets met" % (met, due) if due else "attainment: nothing was due"
+        gap = self.load("totals.json").get("unmeasured", {})
+        since = " since %s; earlier time was not measured" % gap["recordsFrom"] if "coverage" in gap else ""
+        yield ("attainment: %d of %d targets met" % (met, due) if due else "attainment: nothing was due") + since
         yield "availability: %s, measured for %.1f %% of the time" % (
             "%s %%" % found["availability"] if share >= MINIMUM_COVERAGE else "inconclusive", int(share * 1000) / 10)
         for name in ("credits", "balance"):

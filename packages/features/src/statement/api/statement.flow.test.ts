@@ -124,9 +124,9 @@ test('a signed renewal applies at its price alone, and carries the agreed credit
   const since = (openedAt) => isAmendedSince(t.store, scope, { ...review, openedAt });
   expect([await since(review.openedAt), await since(0)]).toEqual([false, true]);
   const chosen = await answerProposal(deps, scope, review, { option: 2 });
-  expect(approvalOf(chosen, true).summary['zh-CN']).toMatchObject({
+  expect(approvalOf(chosen, { isAmended: true, isUnearned: true }).summary['zh-CN']).toMatchObject({
     changes: expect.arrayContaining([expect.stringContaining('合同又有修订')]),
-    money: expect.arrayContaining(['新的年服务费：¥132,000.00。']),
+    money: expect.arrayContaining(['新的年服务费：¥132,000.00。', expect.stringContaining('上浮缺少依据')]),
   });
   const { draft } = await signed(chosen, ['owen']);
   const renewal = async () =>

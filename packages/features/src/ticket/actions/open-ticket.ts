@@ -1,6 +1,5 @@
 /** Opens one ticket: context, level, first clocks, and everything stored in one transaction. */
 
-import { clockStart } from './reported-at.ts';
 import type { TicketInput } from '@perennial/definitions/ticket/contract';
 import {
   type ContractTerms,
@@ -28,6 +27,7 @@ import { askOverdraw } from '../../entitlement/actions/ask-overdraw.ts';
 import { exhausted } from '../../entitlement/actions/exhausted.ts';
 import { withRequestType } from './custom-fields.ts';
 import { gatherContext, placeOf } from './gather-context.ts';
+import { clockStart } from './reported-at.ts';
 import { nearestContract, uncoveredNotices } from './uncovered.ts';
 
 /** The contract's terms for this module and the customer's tier at this time. */

@@ -1,6 +1,7 @@
 import { coveredText } from '@perennial/compose/coverage';
 import { periodText } from '@perennial/compose/period';
-import type { Cell, PrintedDocument, Section } from '@perennial/report-layout/page/model';
+import { unmeasuredLines } from '@perennial/compose/unmeasured';
+import type { Block, Cell, PrintedDocument, Section } from '@perennial/report-layout/page/model';
 import { tableOr } from '@perennial/report-layout/page/sections';
 import { formatter } from '@perennial/report-layout/quarterly-report/format';
 import { yearBundleMessages } from '../messages.ts';
@@ -52,6 +53,9 @@ export const indexDocument = (
   };
   const sum = (field: 'due' | 'met'): number =>
     totals.attainment.reduce((total, row) => total + row[field], 0);
+  const gaps = unmeasuredLines({ ...totals, contract }, lang, (id) => nameOf('module', id)).map(
+    (text): Block => ({ kind: 'text', text }),
+  );
   const { percent, coverage } = totals.availability;
   return {
     lang,
@@ -68,13 +72,19 @@ export const indexDocument = (
     ],
     figures: [
       {
-        value: sum('due') > 0 ? `${sum('met')} / ${sum('due')}` : y('nothingDue'),
+        value:
+          sum('due') > 0
+            ? `${sum('met')} / ${sum('due')}`
+            : y(totals.unmeasured?.coverage ? 'notRecorded' : 'nothingDue'),
         label: y('total.attainment'),
       },
       { value: money(totals.credits, totals.currency), label: y('total.credits') },
       { value: money(totals.balance, totals.currency), label: y('total.balance') },
     ],
-    sections: folders.map(sectionOf),
+    sections: [
+      ...(gaps.length > 0 ? [{ title: y('beforeRecords'), blocks: gaps }] : []),
+      ...folders.map(sectionOf),
+    ],
     proof: {
       title: y('verify'),
       lead: y('verifyLead'),

@@ -3,6 +3,7 @@
 import { attainmentOf } from '@perennial/domain/attainment/attainment';
 import type { Coverage } from '@perennial/domain/coverage/rules';
 import type { Span } from '@perennial/domain/freeze/rules';
+import type { Unmeasured } from '@perennial/domain/opening/rules';
 import { creditsIn } from '@perennial/store/credit/in-period';
 import { contractAvailability, sitesOf } from '../../monitor/queries/availability.ts';
 import { without } from '../../monitor/rules/intervals.ts';
@@ -15,6 +16,8 @@ import { withPage } from './pages/page.ts';
 
 export type Totals = {
   attainment: ReturnType<typeof attainmentOf>;
+  /** Set if the records do not cover the year. */
+  unmeasured: Unmeasured | undefined;
   availability: { percent: number | null; coverage: Coverage };
   currency: string;
   credits: number;
@@ -109,6 +112,7 @@ export const yearRecords = async (
     ],
     totals: {
       attainment: attainmentOf(targets),
+      unmeasured: await store.openings.unmeasured(scope, contract, { from: period.from, to: until }),
       availability: { percent, coverage },
       currency,
       credits: Math.abs(totals.credit ?? 0),

@@ -238,6 +238,13 @@ test('an outage of a site that another contract covers is no omission', () => {
   ).not.toContain('omit');
 });
 
+test('attainment names the day on which records begin', () => {
+  const unmeasured = { recordsFrom: '2026-03-01', coverage: {} };
+  expect(findingsWith({ 'totals.json': (all) => ({ ...all, unmeasured }) })).toContain(
+    'met since 2026-03-01; earlier',
+  );
+});
+
 test('an older bundle verifies, and a breach that a later event may have withdrawn is noted', () => {
   const older = { 'year.json': ({ dueBefore, ...rest }) => rest };
   expect(findingsWith(older)).toMatch(/1 of 4 targets met.*taken as recorded: the account/s);

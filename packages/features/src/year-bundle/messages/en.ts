@@ -11,6 +11,7 @@ export const texts = {
   'signedBy': 'Signed by',
   'file': 'File',
   'none': 'None in this year.',
+  'beforeRecords': 'Before the records begin',
   'nothingDue': 'None due',
   'folder.contract': 'Contract versions',
   'folder.reports': 'Reports',

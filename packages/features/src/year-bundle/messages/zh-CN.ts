@@ -13,6 +13,7 @@ export const texts = {
   'signedBy': '签署人',
   'file': '文件',
   'none': '本年度无。',
+  'beforeRecords': '开始记录之前',
   'nothingDue': '无到期项',
   'folder.contract': '合同版本',
   'folder.reports': '报告',
