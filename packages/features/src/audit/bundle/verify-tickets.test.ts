@@ -1,11 +1,11 @@
 /** A year's verifier replays tickets from their audit events. It must agree with the reducer, or honest bundles would fail. */
 import { execFileSync } from 'node:child_process';
+import { runScenario, someScenario } from '@perennial/definitions/ticket/testing/proof/scenario';
 import { promisesOf } from '@perennial/domain/attainment/promises-of';
 import { entriesOf } from '@perennial/store/ticket/audit-entry';
 import { sized } from '@perennial/testkit/env';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { runScenario, someScenario } from './testing/proof/scenario.ts';
 
 const script = `
 import json, sys, types
@@ -36,7 +36,7 @@ const ticketOf = (scenario, i) => {
 
 test('random tickets: true records give no finding, and each omitted breach gives one', () => {
   const tickets = fc.sample(someScenario(24), { numRuns: sized(200, 3_000), seed: 20_261_231 }).map(ticketOf);
-  const cwd = new URL('.', import.meta.resolve('@perennial/features/audit/bundle/write'));
+  const cwd = import.meta.dirname;
   const found = execFileSync('python3', ['-Bc', script], {
     cwd,
     input: JSON.stringify(tickets),
