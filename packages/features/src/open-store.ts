@@ -13,6 +13,7 @@ import { monitorRepository } from './monitor/queries/repository.ts';
 import { outageRepository } from './monitor/queries/reviews.ts';
 import { problemReads } from './problem/queries/reads.ts';
 import { recordTypes } from './record-types.ts';
+import { writeCustomers } from './register/workbook/write.ts';
 import { drawForRegulation } from './regulation/queries/draw.ts';
 import { retentionRepository } from './retention/queries/repository.ts';
 import { reviewRuns } from './security-review/queries/runs.ts';
@@ -39,6 +40,7 @@ export const openStore = (options: StoreOptions): Store => {
     annualReports: guarded(annualReports(context, () => store)),
     problemReads: guarded(problemReads(context)),
     ...guarded({ drawForRegulation: drawForRegulation(context, meter) }),
+    ...guarded({ writeCustomers: writeCustomers(context, records) }),
     drillRuns: guarded(drillRuns(context, records.drills, meter)),
     reviewRuns: guarded(reviewRuns(context, records.securityReviews, meter)),
     monitors: guarded(monitorRepository(context, contractOf)),

@@ -12,6 +12,7 @@ import type { MonitorRepository } from './monitor/queries/repository.ts';
 import type { OutageRepository } from './monitor/queries/reviews.ts';
 import type { ProblemReads } from './problem/queries/reads.ts';
 import type { RecordTypes } from './record-types.ts';
+import type { WriteCustomers } from './register/workbook/changes.ts';
 import type { DrawForRegulation } from './regulation/queries/port.ts';
 import type { RetentionRepository } from './retention/queries/repository.ts';
 import type { ReviewRuns } from './security-review/queries/runs.ts';
@@ -32,6 +33,7 @@ export interface Store extends PlatformStore, RecordRepositories {
   annualReports: AnnualReports;
   problemReads: ProblemReads;
   drawForRegulation: DrawForRegulation;
+  writeCustomers: WriteCustomers;
   drillRuns: DrillRuns;
   reviewRuns: ReviewRuns;
   monitors: MonitorRepository;

@@ -9,6 +9,8 @@ export type GridRow = { line: number; cells: readonly (string | Cell | undefined
 export type Note = BilingualMessage & { code: 'sheet' | 'column' | 'row' };
 
 export type Grid = {
+  /** Absent for a CSV file. */
+  sheet?: string;
   /** Without empty rows. */
   rows: GridRow[];
   hiddenColumns?: ReadonlySet<number>;

@@ -10,9 +10,9 @@ import { csvRows } from './csv.ts';
 import { dateOrders } from './dates.ts';
 import { decodeText } from './decode.ts';
 import { TableError } from './error.ts';
-import { type Grid, type GridRow, headerSearchRows, type Note, someOf } from './grid.ts';
+import { type Grid, type GridRow, type HeaderScore, headerSearchRows, type Note, someOf } from './grid.ts';
 import { isFootnote, isTotalRow } from './summary-rows.ts';
-import { displayedText, roundedDateText } from './workbook/cell.ts';
+import { amountCellText, displayedText, roundedDateText } from './workbook/cell.ts';
 import { isCompoundFile, isZip } from './workbook/open.ts';
 import { columnLetters } from './workbook/sheet.ts';
 import { visibleGrid } from './workbook/visible-grid.ts';
@@ -30,6 +30,10 @@ export type TableOptions<C extends string> = {
   required?: readonly NoInfer<C>[];
   /** Date cells in these columns come as `YYYY-MM-DD HH:MM:SS` (or one half of it) instead of as displayed. */
   dateColumns?: readonly NoInfer<C>[];
+  /** Numbers in these columns are not rounded by their format. */
+  amountColumns?: readonly NoInfer<C>[];
+  /** Reassigns columns whose meaning depends on the others. Undefined leaves one out. */
+  settle?: (columns: (NoInfer<C> | undefined)[]) => (NoInfer<C> | undefined)[];
   maxRows: number;
   encoding?: string | undefined;
   sheet?: string | undefined;
@@ -54,15 +58,26 @@ const textOf = (cell: GridRow['cells'][number], isDate = false): string => {
   return (isDate && cell.kind === 'date' ? roundedDateText(cell) : displayedText(cell)).trim();
 };
 
-const textsOf = ({ cells }: GridRow): string[] => Array.from(cells, (cell) => textOf(cell));
+export const textsOf = ({ cells }: GridRow): string[] => Array.from(cells, (cell) => textOf(cell));
 
-const columnFinder = <C extends string>(headings: TableOptions<C>['headings']) => {
+export const columnFinder = <C extends string>(headings: TableOptions<C>['headings']) => {
   const columns = new Map<string, C>();
   for (const column in headings)
     for (const heading of [column, ...headings[column]]) columns.set(headingKey(heading), column);
   // Templates add hints: 姓名（必填）, "Phone (mobile)".
   return (heading: string): C | undefined =>
     columns.get(headingKey(heading)) ?? columns.get(headingKey(heading).replace(/\([^(]*\)$/, ''));
+};
+
+export const scoreBy =
+  (columnOf: (heading: string) => string | undefined): HeaderScore =>
+  (row) =>
+    new Set([undefined, ...textsOf(row).map(columnOf)]).size - 1;
+
+/** The index of the row with the most known headings. */
+export const headerIndex = ({ rows }: Grid, score: HeaderScore): number => {
+  const scores = rows.slice(0, headerSearchRows).map(score);
+  return scores.indexOf(Math.max(...scores));
 };
 
 const errorValue = /^#(N\/A|REF!|VALUE!|DIV\/0!|NAME\?|NUM!|NULL!|SPILL!|CALC!|#+)$/;
@@ -72,11 +87,12 @@ const mapHeader = <C extends string>(
   header: GridRow,
   { hiddenColumns, notes }: Grid,
   columnOf: (heading: string) => C | undefined,
-  required: readonly C[],
+  { required = [], settle = (columns) => columns }: TableOptions<C>,
 ): (C | undefined)[] => {
   const headings = textsOf(header);
+  const known = settle(headings.map(columnOf));
   const columns = headings.map((heading, i) => {
-    const column = columnOf(heading);
+    const column = known[i];
     const isHidden = hiddenColumns?.has(i) && !required.some((one) => one === column);
     if (heading === '' || (column !== undefined && !isHidden)) return column;
     notes.push({
@@ -151,28 +167,22 @@ export const tooManyRows = (maxRows: number): TableError => {
 };
 
 /** Titles, totals and repeated headers do not count towards `maxRows`, up to this many. */
-const spareRows = 2_000;
+export const spareRows = 2_000;
 
-/** @throws TableError with the cause, and the option that settles it where there is one. */
-export const readTable = async <C extends string>(
-  bytes: Uint8Array,
+/** `positions`: the column at each position of the header. */
+export const tableOf = <C extends string>(
+  grid: Grid,
   options: TableOptions<C>,
-): Promise<Table<C>> => {
-  const { maxRows, required = [], dateColumns = [] } = options;
+): Table<C> & { positions: (C | undefined)[] } => {
+  const { maxRows, dateColumns = [], amountColumns = [] } = options;
   const columnOf = columnFinder(options.headings);
-  const score = (row: GridRow): number => new Set([undefined, ...textsOf(row).map(columnOf)]).size - 1;
-  const limit = maxRows + spareRows;
-  const isWorkbook = isZip(bytes) || isCompoundFile(bytes);
-  const grid: Grid = isWorkbook
-    ? await visibleGrid(bytes, options.sheet, score, limit)
-    : { rows: csvRows(decodeText(bytes, options.encoding), score, limit), notes: [] };
-  if (grid.rows.length >= limit) throw tooManyRows(maxRows);
+  const isWorkbook = grid.sheet !== undefined;
+  if (grid.rows.length >= maxRows + spareRows) throw tooManyRows(maxRows);
 
-  const scores = grid.rows.slice(0, headerSearchRows).map(score);
-  const at = scores.indexOf(Math.max(...scores));
+  const at = headerIndex(grid, scoreBy(columnOf));
   const header = grid.rows[at];
   if (header === undefined) throw new TableError('empty', msg('table.empty'));
-  const columns = mapHeader(header, grid, columnOf, required);
+  const columns = mapHeader(header, grid, columnOf, options);
   checkRequired(header, columns, options);
 
   const headerText = textsOf(header).join('\0');
@@ -195,7 +205,10 @@ export const readTable = async <C extends string>(
       // A CSV record that ends early, as in a truncated file, says nothing about its remaining columns.
       if (column === undefined || (!isWorkbook && i >= cells.length)) return;
       const cell = cells[i];
-      const text = textOf(cell, dateColumns.includes(column));
+      const text =
+        typeof cell === 'object' && amountColumns.includes(column)
+          ? amountCellText(cell).trim()
+          : textOf(cell, dateColumns.includes(column));
       if ((typeof cell === 'object' && cell.kind === 'error') || errorValue.test(text)) {
         const place = `${columnLetters(i)}${line}`;
         const message = msg('table.errorCell', { place, column, text });
@@ -207,6 +220,7 @@ export const readTable = async <C extends string>(
   });
   return {
     header: { line: header.line, columns: columns.filter((column) => column !== undefined) },
+    positions: columns,
     rows,
     notes: [
       ...ignoredLines(grid.rows.slice(0, at), 'table.ignoredTitle'),
@@ -215,4 +229,19 @@ export const readTable = async <C extends string>(
       ...ignoredLines(other, 'table.ignoredComments'),
     ],
   };
+};
+
+/** @throws TableError with the cause, and the option that settles it where there is one. */
+export const readTable = async <C extends string>(
+  bytes: Uint8Array,
+  options: TableOptions<C>,
+): Promise<Table<C>> => {
+  const score = scoreBy(columnFinder(options.headings));
+  const limit = options.maxRows + spareRows;
+  const grid: Grid =
+    isZip(bytes) || isCompoundFile(bytes)
+      ? await visibleGrid(bytes, options.sheet, score, limit)
+      : { rows: csvRows(decodeText(bytes, options.encoding), score, limit), notes: [] };
+  const { header, rows, notes } = tableOf(grid, options);
+  return { header, rows, notes };
 };

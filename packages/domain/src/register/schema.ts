@@ -31,6 +31,8 @@ export const customerRow = closed({
   tier: z.enum(['standard', 'premium']).default('standard'),
   locale: z.enum(['zh-CN', 'en']).default('zh-CN'),
   contacts: contactList.default([]),
+  /** Read-only once the customer exists: set by a workbook import, and cleared by `POST /v1/held-customers/release`. */
+  notificationsHeld: z.literal(true).optional(),
   /** For a ticket from a message that names none of these. */
   ticketDefaults: closed({
     site: registerId.optional(),

@@ -2,8 +2,8 @@
 
 /** Where a file has several of a field's headings, the earlier one wins. */
 export const headings = {
-  id: 'issue key, 问题关键字, 事务关键字, 事务密钥, 问题键, key, ticket number, ticket no, number, no, #, 工单编号, 工单号, 单号, 编号, 问题编号, ticket id, id, ticket',
-  title: 'title, summary, subject, 标题, 工单标题, 主题, 概要, 摘要, 问题标题',
+  id: 'issue key, 问题关键字, 事务关键字, 事务密钥, 问题键, key, ticket number, ticket no, number, no, #, 工单编号, 工单号, 单号, 编号, 问题编号, ticket id, id, ticket, 序号',
+  title: 'title, summary, subject, 标题, 工单标题, 主题, 概要, 摘要, 问题标题, 问题, 问题描述',
   description: 'description, body, content, 描述, 问题描述, 工单描述, 内容, 工单内容, 详细描述',
   state: 'state, status, 状态, 工单状态, 处理状态',
   stateCategory: 'status category, 状态类别',
@@ -13,8 +13,8 @@ export const headings = {
   urgency: 'urgency, 紧急程度',
   channel: 'channel, via, 渠道, 来源渠道',
   customer:
-    'customer, customer id, customer name, organization, organisation, company, custom field (organizations), 客户, 客户名称, 客户编号, 公司',
-  site: 'site, site id, 站点, 站点名称, 厂区',
+    'customer, customer id, customer name, organization, organisation, company, custom field (organizations), 客户, 客户名称, 客户编号, 公司, 公司名称, 单位名称',
+  site: 'site, site id, 站点, 站点名称, 厂区, 工厂, 现场, site name',
   module: 'module, module id, component/s, components, component, 模块, 所属模块, 组件',
   requester:
     'requester, requester name, reporter, contact, 报告人, 提交人, 请求人, 报修人, 提单人, 联系人, creator, 创建人',
@@ -24,9 +24,9 @@ export const headings = {
   tags: 'tags, labels, 标签',
   rating: 'rating, satisfaction rating, 满意度, 评分',
   openedAt:
-    'opened at, opened, created, created at, created date, creation date, opening date, 创建时间, 创建日期, 已创建, 提交时间, 报修时间, 登记时间, 受理时间',
+    'opened at, opened, created, created at, created date, creation date, opening date, 创建时间, 创建日期, 已创建, 提交时间, 报修时间, 登记时间, 受理时间, 报修日期, 提交日期, 登记日期, 日期',
   closedAt:
-    'closed at, close at, closed, closed date, closing date, resolved, resolved at, solved at, resolution date, 关闭时间, 关闭日期, 解决时间, 解决日期, 已解决, 完成时间',
+    'closed at, close at, closed, closed date, closing date, resolved, resolved at, solved at, resolution date, 关闭时间, 关闭日期, 解决时间, 解决日期, 已解决, 完成时间, 完成日期',
   updatedAt: 'updated at, updated, 更新时间, 已更新',
   comments: 'comments, comment, messages, 评论, 注释, 备注, 处理记录, 处理过程, 回复',
   replies: 'replies, public comment, public reply, 公开回复',

@@ -10,7 +10,7 @@ import { needReason, readReason, reasonQuery } from '@perennial/service-kit/reas
 import { page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import type { RemovableRegister } from '@perennial/store/ports';
-import { fileOptions } from '@perennial/tabular/read-table';
+
 import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';
 import { syncMonitors } from '../product/actions/sync-monitors.ts';
@@ -23,6 +23,9 @@ import type { ImportFile } from './api/import-file.ts';
 import { inFile, listFaults, rowsOf } from './api/read-rows.ts';
 import { readSheet } from './api/read-sheet.ts';
 import { registerImportSchema, registerResultSchema, registerRowSchema } from './api/responses.ts';
+import { workbookImporter } from './workbook/import.ts';
+import { workbookQuery } from './workbook/options.ts';
+import { isWorkbook } from './workbook/read.ts';
 
 const names = Object.keys(registers).filter((n): n is RegisterName => Object.hasOwn(registers, n));
 
@@ -57,7 +60,7 @@ const importQuery = z.strictObject({
   dryRun: z.stringbool().default(false),
   replace: z.stringbool().default(false),
   allowUnknown: z.stringbool().default(false),
-  ...fileOptions,
+  ...workbookQuery.shape,
   ...reasonQuery,
 });
 
@@ -68,6 +71,7 @@ export const routes: Routes = (app, deps) => {
   const { store, webhookAllow, siteAllow } = deps;
   const open = { webhookAllow, siteAllow };
   const tag = 'Registers';
+  const importWorkbook = workbookImporter(deps);
   /** Gives written sites their product's monitors, and adds the warnings of that to the earlier ones. */
   const afterWrite = async (scope: Scope, name: RegisterName, earlier: FieldFault[] = []) => {
     const warnings = [...earlier, ...(name === 'sites' ? (await syncMonitors(store, scope)).warnings : [])];
@@ -147,7 +151,7 @@ export const routes: Routes = (app, deps) => {
     permission: 'register.write',
     summary: 'Import master data from a file',
     description:
-      'Up to 50,000 rows of CSV, Excel, YAML or JSON. One invalid row rejects the file. Only the file’s fields change, unless `replace=true`. `dryRun=true` only shows the changes.',
+      'Up to 50,000 rows of CSV, Excel, YAML or JSON. One invalid row rejects the file. Only the file’s fields change, unless `replace=true`. `dryRun=true` only shows the changes. A workbook of up to 1,000 customers also creates their sites, contacts and contracts.',
     tag,
     query: importQuery,
     reason: 'if changed',
@@ -166,10 +170,18 @@ export const routes: Routes = (app, deps) => {
         return { ...result, ...(await afterWrite(scope, name, result.warnings)) };
       };
       const type = c.req.header('Content-Type') ?? '';
-      if (!isFileBody(type))
+      if (!isFileBody(type)) {
+        const bytes = new Uint8Array(await c.req.arrayBuffer());
+        const hasContracts =
+          name === 'customers' && !query.replace && (query.workbook ?? (await isWorkbook(bytes, query)));
+        if (!hasContracts) return c.json(await write(await readSheet(name, bytes, type, query)));
+        requireAction(scope, 'contract.write');
+        requireAction(scope, 'credit.write');
+        const result = await importWorkbook(scope, bytes, options);
         return c.json(
-          await write(await readSheet(name, new Uint8Array(await c.req.arrayBuffer()), type, query)),
+          query.dryRun ? result : { ...result, ...(await afterWrite(scope, 'sites', result.warnings)) },
         );
+      }
       const file = await readFileBody(c, { ...query, check: listFaults });
       return c.json(await inFile(file, () => write(rowsOf(name, file, query.dateOrder))));
     },

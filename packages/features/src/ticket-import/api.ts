@@ -16,8 +16,10 @@ import { localeOf } from '@perennial/service-kit/language';
 import { instant, list, model, page } from '@perennial/service-kit/response';
 import { fieldErrorSchema, route } from '@perennial/service-kit/route';
 import { toResponse } from '@perennial/service-kit/to-response';
+import { fileOptions } from '@perennial/tabular/read-table';
 import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';
+import { importSheet } from './actions/import-sheet.ts';
 import { importTickets } from './actions/import-tickets.ts';
 import { withdrawImport } from './actions/withdraw.ts';
 
@@ -83,6 +85,30 @@ export const routes: Routes = (app, deps) => {
         })),
       });
     },
+  });
+  route(app, {
+    method: 'post',
+    path: '/v1/ticket-sheets/import',
+    permission: 'ticket.import',
+    summary: 'Import tickets from a CSV or Excel file',
+    description: 'Up to 10,000 rows, without attachments. One invalid row rejects the file. Safe to repeat.',
+    tag,
+    query: z.strictObject({
+      dryRun: z.stringbool().default(false),
+      source: z.string().min(1).max(100).optional(),
+      ...fileOptions,
+    }),
+    body: z.string(),
+    bodyType: 'text/csv',
+    response: model('TicketSheetImport', {
+      importId: z.string().optional(),
+      closed: z.int(),
+      open: z.int(),
+      existing: z.int(),
+      warnings: z.array(fieldErrorSchema),
+    }),
+    handle: async (c, { readQuery }) =>
+      c.json(await importSheet(deps, c.var.scope, new Uint8Array(await c.req.arrayBuffer()), readQuery())),
   });
   route(app, {
     method: 'get',

@@ -22,7 +22,7 @@ export type Letter =
   | { kind: 'signInCode'; name: string; code: string; minutes: number }
   | { kind: 'passkeyAdded' | 'passkeyRemoved'; name: string; passkey: string; at: number; timeZone: string };
 
-export type DeliveryState = 'queued' | 'sent' | 'parked';
+export type DeliveryState = 'queued' | 'sent' | 'parked' | 'held';
 
 export type Delivery = Traced & {
   /** `{workflowId}/{seq}/{recipient}/{channel}`: unique, so a repeated dispatch makes no second one. */
@@ -124,7 +124,11 @@ export interface DeliveryRepository {
   ): Promise<DeliveryState | undefined>;
   /** Newest first. */
   list(scope: Scope, filter: DeliveryFilter): Promise<Page<Delivery>>;
-  /** Queues a parked delivery again; undefined when absent or not parked. Writes an audit event. */
+  /** The number of held deliveries of each customer. */
+  countHeld(scope: Scope): Promise<Map<string, number>>;
+  /** Ends a customer's hold. The deliveries that are `kept` stay held, and can be replayed one by one. */
+  release(scope: Scope, customer: string, reason: string): Promise<{ sent: number; kept: number }>;
+  /** Queues a parked or held delivery; undefined for any other. Writes an audit event. */
   replay(scope: Scope, id: string, reason: string): Promise<Delivery | undefined>;
   /** Queues all matching parked deliveries again, each with its audit event, and returns their number. */
   replayAll(scope: Scope, filter: ReplayFilter, reason: string): Promise<number>;

@@ -21,10 +21,10 @@ export const replays = ({
     transact(async (session) => {
       const { tenant, customer } = scope;
       const parked = {
+        state: 'parked' as const,
         ...filter,
         tenant,
         ...(customer === undefined ? {} : { customer }),
-        state: 'parked' as const,
       };
       const found = await rows.deliveries.find(parked, { session }).sort({ _id: 1 }).limit(batch).toArray();
       const at = now();
@@ -45,14 +45,15 @@ export const replays = ({
           reason,
           rev: row.attempts,
           record: queued(row),
-          changes: [{ path: '/state', old: 'parked', new: 'queued' }],
+          changes: [{ path: '/state', old: row.state, new: 'queued' }],
         }),
       );
       await appendAudit(rows, session, entries);
       return found.map(queued);
     });
   return {
-    replay: async (scope, id, reason) => (await requeue(scope, { _id: id }, reason)).map(deliveryOf)[0],
+    replay: async (scope, id, reason) =>
+      (await requeue(scope, { _id: id, state: { $in: ['parked', 'held'] } }, reason)).map(deliveryOf)[0],
     async replayAll(scope, { ticket, webhook, channel, since = 0, until = Number.MAX_SAFE_INTEGER }, reason) {
       const filter: mongo.Filter<Row> = {
         createdAt: { $gte: since, $lt: until },

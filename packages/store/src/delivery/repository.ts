@@ -6,6 +6,7 @@ import type { DeliveryRepository } from '../ports.ts';
 import { fallBack } from './fall-back.ts';
 import { listDeliveries } from './list.ts';
 import { queueDeliveries } from './queue.ts';
+import { releases } from './release.ts';
 import { replays } from './replay.ts';
 import { deliveryOf } from './row.ts';
 import { storedError } from './stored-error.ts';
@@ -43,5 +44,6 @@ export const deliveryRepository = (context: StoreContext): DeliveryRepository =>
     fallBack: fallBack(context),
     list: listDeliveries(context),
     ...replays(context),
+    ...releases(context),
   };
 };

@@ -55,6 +55,8 @@ export interface RecordRepository<R> {
   lookUp(scope: Scope, query: LookupQuery): Promise<R[]>;
   /** The open records of every tenant, for background jobs. */
   allOpen(): Promise<R[]>;
+  /** Its writes as part of the caller's transaction. */
+  within(session: Session): Promise<Pick<RecordRepository<R>, 'create' | 'update'>>;
 }
 
 const recordRepository = <R extends StoredRecord>(
@@ -205,6 +207,8 @@ const recordRepository = <R extends StoredRecord>(
       };
       return newest(scope, filter, limit);
     },
+    within: async (session) =>
+      recordRepository({ ...context, transact: (work) => work(session) }, type, model),
     allOpen: async () => (await (await model()).find({ isOpen: true }).sort({ _id: 1 }).lean()).map(recordOf),
   };
 };

@@ -17,6 +17,7 @@ import { placeSecret } from '../webhook/place.ts';
 import { secretSealer, withoutSecret } from '../webhook/sealed.ts';
 import { fieldChanges } from './changes-of.ts';
 import { keepDeactivated } from './deactivated.ts';
+import { keepHeld } from './held.ts';
 import { keepInstalled, olderThan } from './installed.ts';
 import type { FieldChange, ImportOptions, PutResult } from './port.ts';
 import { checkReferences, registerKey } from './references.ts';
@@ -78,7 +79,8 @@ export const importRows =
     { reason, dryRun = false, basedOn }: ImportOptions,
   ) => {
     const { tenant } = scope;
-    await checkReferences(rows, tenant, register, given);
+    // In the caller's transaction, if it has one, which may have just added the rows that these name.
+    await transact((session) => checkReferences(rows, tenant, register, given, session));
     const secretOf = placeSecret(secretSealer(wrapper), now);
     const customerOfSite = new Map<string, string>();
     if (given.some((row) => 'site' in row && !('customer' in row)))
@@ -100,7 +102,10 @@ export const importRows =
       const row =
         register === 'rotas' && found
           ? editedRota(rotaRow.parse(found.row), rotaRow.parse(one), now())
-          : keepDeactivated(register, keepInstalled(register, withoutSecret(one), found?.row), found?.row);
+          : [keepInstalled, keepDeactivated, keepHeld].reduce<unknown>(
+              (kept, keep) => keep(register, kept, found?.row),
+              withoutSecret(one),
+            );
       const sealing =
         register === 'webhooks'
           ? secretOf({ tenant, id }, found, 'secret' in one ? one.secret : undefined)

@@ -5,6 +5,7 @@ import type { RegisterName } from '@perennial/domain/register/schema';
 import { withZh } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
 import type { Collections } from '../core/collections.ts';
+import type { Session } from '../core/transaction.ts';
 
 type Reference = { field: string; register: RegisterName };
 
@@ -62,6 +63,7 @@ export const referenceFaults = async (
   tenant: string,
   register: RegisterName,
   given: readonly unknown[],
+  session?: Session,
 ): Promise<FieldFault[]> => {
   const errors = register === 'freezes' ? await calendarFaults(rows, tenant, given) : [];
   for (const { field, register: target } of references[register]) {
@@ -69,7 +71,7 @@ export const referenceFaults = async (
     const ids = [...new Set(named.filter((v) => typeof v === 'string'))];
     if (ids.length === 0) continue;
     const found = await rows.registers
-      .find({ _id: { $in: ids.map((id) => registerKey(tenant, target, id)) } })
+      .find({ _id: { $in: ids.map((id) => registerKey(tenant, target, id)) } }, session && { session })
       .toArray();
     const known = new Set(found.map((r) => r.id));
     named.forEach((id, i) => {

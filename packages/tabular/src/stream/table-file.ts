@@ -2,6 +2,7 @@
 import { open, readFile, stat } from 'node:fs/promises';
 import { type Message, msg } from '@perennial/messages/message';
 import { declaredSeparator, separatorCandidates } from '../csv.ts';
+import { decodeText } from '../decode.ts';
 import { TableError } from '../error.ts';
 import { headerSearchRows, someOf } from '../grid.ts';
 import { isFootnote, isTotalRow } from '../summary-rows.ts';
@@ -33,9 +34,24 @@ type Source = { rows: () => AsyncGenerator<FileRow>; notes: Message[]; isCsv: bo
 
 const workbookLimits = { ...uploadLimits, totalBytes: 2_000_000_000 };
 
-const csvSources = async (path: string, encoding: string | undefined): Promise<Source[]> => {
-  const file = await openTextFile(path, encoding);
-  const { size } = await stat(path);
+/** A path, or the bytes of an upload. */
+export type TableSource = string | Uint8Array;
+
+const uploadedText = (bytes: Uint8Array, encoding: string | undefined) => {
+  const text = decodeText(bytes, encoding);
+  return {
+    damaged: false,
+    encoding: '',
+    async *pieces() {
+      yield { text, bytes: bytes.length };
+    },
+  };
+};
+
+const csvSources = async (input: TableSource, encoding: string | undefined): Promise<Source[]> => {
+  const file =
+    typeof input === 'string' ? await openTextFile(input, encoding) : uploadedText(input, encoding);
+  const size = typeof input === 'string' ? (await stat(input)).size : input.length;
   const head = file.pieces();
   const declared = declaredSeparator(/^[^\r\n]*/.exec((await head.next()).value?.text ?? '')?.[0] ?? '');
   await head.return(undefined);
@@ -62,8 +78,11 @@ const csvSources = async (path: string, encoding: string | undefined): Promise<S
 const textOf = (cell: Cell | undefined): string =>
   cell === undefined ? '' : (cell.kind === 'date' ? roundedDateText(cell) : displayedText(cell)).trim();
 
-const sheetSources = async (path: string, wanted: string | undefined): Promise<Source[]> => {
-  const sheets = await openWorkbook(await readFile(path), workbookLimits);
+const sheetSources = async (input: TableSource, wanted: string | undefined): Promise<Source[]> => {
+  const sheets =
+    typeof input === 'string'
+      ? await openWorkbook(await readFile(input), workbookLimits)
+      : await openWorkbook(input);
   const names = someOf(sheets.map(({ name }) => `"${name}"`));
   const chosen = sheets.filter(({ name, hidden }) =>
     wanted === undefined ? !hidden : name.toLowerCase() === wanted.toLowerCase(),
@@ -93,8 +112,9 @@ const sheetSources = async (path: string, wanted: string | undefined): Promise<S
   }));
 };
 
-const isWorkbook = async (path: string): Promise<boolean> => {
-  const handle = await open(path);
+const isWorkbook = async (input: TableSource): Promise<boolean> => {
+  if (typeof input !== 'string') return isZip(input) || isCompoundFile(input);
+  const handle = await open(input);
   const { buffer } = await handle.read(Buffer.alloc(8), 0, 8, 0).finally(() => handle.close());
   return isZip(buffer) || isCompoundFile(buffer);
 };
@@ -109,13 +129,13 @@ const shapeFault = (cells: string[], width: number, isCsv: boolean): Message | u
 
 /** Of several sheets or possible separators, takes the one with the best header. @throws TableError */
 export const openTableFile = async (
-  path: string,
+  input: TableSource,
   { score, encoding, sheet }: TableFileOptions,
 ): Promise<TableFile> => {
   let best: { source: Source; header: FileRow; score: number; above: number[] } | undefined;
-  for (const source of (await isWorkbook(path))
-    ? await sheetSources(path, sheet)
-    : await csvSources(path, encoding)) {
+  for (const source of (await isWorkbook(input))
+    ? await sheetSources(input, sheet)
+    : await csvSources(input, encoding)) {
     const above: number[] = [];
     for await (const header of source.rows()) {
       const found = score(header.cells);

@@ -79,3 +79,14 @@ export const displayedText = (cell: Cell): string => {
   if (cell.kind === 'date') return roundedDateText(cell);
   return Number.isInteger(number) ? numberText(cell.value) : plain(String(Number(number.toPrecision(15))));
 };
+
+/** A sum of money with all of its digits, and the currency or unit that its format shows. */
+export const amountCellText = (cell: Cell): string => {
+  if (cell.kind !== 'number') return displayedText(cell);
+  const shown = displayedText(cell);
+  if (shown.includes('%')) return shown;
+  const digits = `${/[$€£]/.exec(shown)?.[0] ?? ''}${displayedText({ kind: 'number', value: cell.value })}`;
+  if (!shown.includes('万')) return digits;
+  // `0!.0,"万"` shows a stored 120000 as 12.0万, while `0"万"` only labels a stored 12.
+  return `${digits}${/[!\\"]\./.test(cell.format ?? '') ? '元' : '万'}`;
+};

@@ -44,6 +44,38 @@ const skipped = ({ name, hidden }: Sheet): Note => ({
   ...(hidden ? withZh(msg('table.hiddenSheet', { name })) : withZh(msg('table.otherSheet', { name }))),
 });
 
+const gridOf = async (sheet: Sheet, limit: number, notes: Note[]): Promise<Grid> => {
+  const layout: SheetLayout = { hiddenColumns: new Set(), merged: [] };
+  const { visible, hidden } = await firstRows(sheet, limit, layout);
+  fillMerged([...visible, ...hidden], layout);
+  const lines = someOf(hidden.map(({ number }) => number));
+  if (hidden.length > 0)
+    notes.push({
+      code: 'row',
+      ...withZh(msg('table.hiddenRows', { lines })),
+    });
+  return {
+    sheet: sheet.name,
+    rows: visible.map(({ number, cells }) => ({ line: number, cells })),
+    hiddenColumns: layout.hiddenColumns,
+    notes,
+  };
+};
+
+/** Reads every visible sheet that has cells. `notes` names the hidden ones. */
+export const visibleGrids = async (
+  bytes: Uint8Array,
+  limit: number,
+): Promise<{ grids: Grid[]; notes: Note[] }> => {
+  const sheets = await openWorkbook(bytes);
+  const grids: Grid[] = [];
+  for (const sheet of sheets) if (!sheet.hidden) grids.push(await gridOf(sheet, limit, []));
+  return {
+    grids: grids.filter(({ rows }) => rows.length > 0),
+    notes: sheets.filter(({ hidden }) => hidden).map(skipped),
+  };
+};
+
 /** Reads the sheet named `wanted`, or else the first visible one with known headings. Others are named in the notes. */
 export const visibleGrid = async (
   bytes: Uint8Array,
@@ -72,19 +104,9 @@ export const visibleGrid = async (
         : msg('table.noSuchSheet', { wanted, names }),
     );
   }
-  const layout: SheetLayout = { hiddenColumns: new Set(), merged: [] };
-  const { visible, hidden } = await firstRows(chosen.sheet, limit, layout);
-  fillMerged([...visible, ...hidden], layout);
-  const notes = filled.filter((one) => one !== chosen).map(({ sheet }) => skipped(sheet));
-  const lines = someOf(hidden.map(({ number }) => number));
-  if (hidden.length > 0)
-    notes.push({
-      code: 'row',
-      ...withZh(msg('table.hiddenRows', { lines })),
-    });
-  return {
-    rows: visible.map(({ number, cells }) => ({ line: number, cells })),
-    hiddenColumns: layout.hiddenColumns,
-    notes,
-  };
+  return gridOf(
+    chosen.sheet,
+    limit,
+    filled.filter((one) => one !== chosen).map(({ sheet }) => skipped(sheet)),
+  );
 };

@@ -13,7 +13,7 @@ import { route } from '@perennial/service-kit/route';
 import type { Delivery, DeliveryRepository } from '@perennial/store/ports';
 import { z } from 'zod';
 
-const deliveryState = z.enum(['queued', 'sent', 'parked']);
+const deliveryState = z.enum(['queued', 'sent', 'parked', 'held']);
 
 const query = z.strictObject({
   state: deliveryState.optional(),

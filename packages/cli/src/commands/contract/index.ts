@@ -11,7 +11,7 @@ import { impactSheet } from '../run/render.ts';
 import { awaitRun } from '../run/wait.ts';
 import { addContractDiff } from './diff.ts';
 import { addOpening } from './opening.ts';
-import { appliedSheet, concessionsTable, contractsTable, versionsTable } from './render.ts';
+import { appliedSheet, concessionsTable, contractsTable, versionsTable, warningsText } from './render.ts';
 import { calendarsIn, contractSheet } from './sheet.ts';
 
 export const addContracts: AddCommands = (program, cli) => {
@@ -27,8 +27,17 @@ export const addContracts: AddCommands = (program, cli) => {
       const checked = checkFile(await readUpload(cli, file), options);
       if ('errors' in checked) throw invalidFile(cli, file, await localFaults(cli, checked.errors));
       const terms = checked.contract;
-      cli.printResult({ file, valid: true, calendars: calendarsIn(terms), contract: terms }, () =>
-        paragraphs(contractSheet(terms), labelled(file, t('plan.valid'))),
+      const { contractWarnings } = await import('@perennial/domain/contract/warnings');
+      const warnings = await localFaults(cli, contractWarnings(terms));
+      cli.printResult(
+        {
+          file,
+          valid: true,
+          calendars: calendarsIn(terms),
+          contract: terms,
+          ...(warnings.length > 0 && { warnings }),
+        },
+        () => paragraphs(contractSheet(terms), warningsText(warnings), labelled(file, t('plan.valid'))),
       );
     });
 
@@ -42,7 +51,9 @@ export const addContracts: AddCommands = (program, cli) => {
       const reply = await withReason(cli, given, (reason) =>
         intake.post('/v1/contracts', { file, query, reason }),
       );
-      await cli.print(reply, (result) => appliedSheet(result, query.dryRun));
+      await cli.print(reply, (result) =>
+        paragraphs(appliedSheet(result, query.dryRun), warningsText(result.warnings)),
+      );
       const problem = await awaitRun(cli, reply.body.run);
       if (problem) throw problem;
     });

@@ -1,6 +1,6 @@
 import { inLanguage, locale, t } from '@perennial/cli-kit/language';
 import { pageColumns, wrap } from '@perennial/cli-kit/output/fit';
-import { formatMoney, formatTime, lines, paragraphs } from '@perennial/cli-kit/output/format';
+import { formatMoney, formatTime, lines, paragraphs, section } from '@perennial/cli-kit/output/format';
 import { facts, heading, type Row, table } from '@perennial/cli-kit/output/table';
 import type {
   Concession,
@@ -78,3 +78,9 @@ export const appliedSheet = (result: ContractResult, dryRun: boolean | undefined
 
 /** A stored contract, or one read from a file, which has no version yet. */
 export type Terms = Omit<ContractDetail, 'version'> & { version?: number };
+
+export const warningsText = (warnings?: readonly { message: string }[]) =>
+  section(
+    t('register.warnings'),
+    warnings?.map(({ message }) => message),
+  );

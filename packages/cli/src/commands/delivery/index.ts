@@ -26,7 +26,7 @@ export const addDeliveries: AddCommands = (program, cli) => {
   const delivery = program.command('delivery');
 
   pagedCommand(delivery, 'list')
-    .addOption(choice('--state <state>', ['queued', 'sent', 'parked']))
+    .addOption(choice('--state <state>', ['queued', 'sent', 'parked', 'held']))
     .option('--ticket <no>')
     .option('--webhook <id>')
     .action((query) => cli.printPage(notification.get('/v1/deliveries', { query }), deliveriesTable));

@@ -4,8 +4,8 @@ import { readFile, realpath, stat } from 'node:fs/promises';
 import { isAbsolute, relative, resolve, sep } from 'node:path';
 import { causeOf } from '@perennial/cli-kit/failure';
 import { isObject } from '@perennial/domain/input/is-object';
+import { type Entry, objectsIn, type Warn } from '@perennial/features/ticket-import/read/entry';
 import { type Message, msg } from '@perennial/messages/message';
-import { type Entry, objectsIn, type Warn } from './entry.ts';
 
 const maxBytes = 25 * 1024 * 1024;
 

@@ -9,14 +9,14 @@ import { t } from '@perennial/cli-kit/language';
 import { isTimeZone } from '@perennial/domain/calendar/zone';
 import type { ColumnMap } from '@perennial/domain/ticket-import/column-map';
 import { maxTicketBytes, newImportId } from '@perennial/domain/ticket-import/schema';
+import type { Entry, Warn } from '@perennial/features/ticket-import/read/entry';
+import { readTableTickets } from '@perennial/features/ticket-import/read/read-table';
 import { msg } from '@perennial/messages/message';
 import type { DateOrder } from '@perennial/tabular/dates';
 import { TableError } from '@perennial/tabular/error';
 import { hashAttachments } from './attachments.ts';
-import { readColumnMap } from './column-map.ts';
-import type { Entry, Warn } from './entry.ts';
+import { readColumnMap } from './map-file.ts';
 import { readNdjsonTickets } from './read-ndjson.ts';
-import { readTableTickets } from './read-table.ts';
 import { importReport } from './report.ts';
 import { batchSender, type Sendable } from './send-batch.ts';
 

@@ -3,13 +3,13 @@
 import { stat } from 'node:fs/promises';
 import { isObject } from '@perennial/domain/input/is-object';
 import type { ColumnMap } from '@perennial/domain/ticket-import/column-map';
+import { valueMapper } from '@perennial/features/ticket-import/read/column-map';
+import { type Entry, objectsIn } from '@perennial/features/ticket-import/read/entry';
+import { readTime, type TimeOptions } from '@perennial/features/ticket-import/read/times';
+import { known, readRating } from '@perennial/features/ticket-import/read/values';
 import { type Message, msg } from '@perennial/messages/message';
 import { TableError } from '@perennial/tabular/error';
 import { openTextFile, type TextFile } from '@perennial/tabular/stream/text-file';
-import { valueMapper } from './column-map.ts';
-import { type Entry, objectsIn } from './entry.ts';
-import { readTime, type TimeOptions } from './times.ts';
-import { known, readRating } from './values.ts';
 
 /** Room for one attachment of the largest size in base64. */
 const maxLineLength = 40_000_000;

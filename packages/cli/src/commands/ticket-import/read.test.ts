@@ -2,13 +2,13 @@ import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promis
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ColumnMap } from '@perennial/domain/ticket-import/column-map';
+import type { Entry } from '@perennial/features/ticket-import/read/entry';
+import { fromJiraMarkup, fromZentaoMarkup } from '@perennial/features/ticket-import/read/markup';
+import { readTableTickets, type TableOptions } from '@perennial/features/ticket-import/read/read-table';
+import { readTime } from '@perennial/features/ticket-import/read/times';
 import { afterAll, expect, test } from 'vitest';
 import { hashAttachments } from './attachments.ts';
-import type { Entry } from './entry.ts';
-import { fromJiraMarkup, fromZentaoMarkup } from './markup.ts';
 import { readNdjsonTickets } from './read-ndjson.ts';
-import { readTableTickets, type TableOptions } from './read-table.ts';
-import { readTime } from './times.ts';
 
 const dir = await mkdtemp(join(tmpdir(), 'ticket-import-'));
 afterAll(() => rm(dir, { recursive: true }));

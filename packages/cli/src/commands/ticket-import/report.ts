@@ -7,8 +7,8 @@ import { t } from '@perennial/cli-kit/language';
 import { lines } from '@perennial/cli-kit/output/format';
 import type { FieldError, TicketImportResult } from '@perennial/client/client';
 import type { FieldFault } from '@perennial/domain/errors';
+import type { Warn } from '@perennial/features/ticket-import/read/entry';
 import { localized } from '@perennial/messages/localize';
-import type { Warn } from './entry.ts';
 import { progressBar } from './progress.ts';
 
 /** One text, however many rows it applies to. `line` is the first. */

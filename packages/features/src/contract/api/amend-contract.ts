@@ -10,7 +10,7 @@ import { msg } from '@perennial/messages/message';
 import { bodyHash } from '@perennial/service-kit/idempotency';
 import type { ConcessionDraft } from '@perennial/store/concession/port';
 import type { ContractVersion } from '@perennial/store/contract/port';
-import type { RunTarget } from '@perennial/store/run/port';
+import type { NewRun, RunTarget } from '@perennial/store/run/port';
 import type { IntakeDeps } from '../../api-deps.ts';
 import { amendmentConcession, clausesToAcknowledge } from '../../concession/actions/amendment.ts';
 import { requestConcession } from '../../concession/actions/request.ts';
@@ -86,6 +86,19 @@ export const planContract = async (
   };
 };
 
+/** The recalculation of a contract's open tickets. Nothing can be open under a contract that was not there. */
+export const runOf = ({ contract, effectiveFrom, isFirst, items }: ContractPlan): NewRun | undefined =>
+  isFirst
+    ? undefined
+    : newRun({
+        reason: 'contract-changed',
+        source: `contract/${contract.id}`,
+        contracts: [contract],
+        timeZone: contract.timeZone,
+        effectiveFrom,
+        items,
+      });
+
 export type AppliedContract = ContractPlan & { run?: { id: string; total: number }; approval?: string };
 
 /** Stores the version with its run, or asks for the owner's signature; the same file again stores nothing. */
@@ -98,23 +111,13 @@ export const amendContract = (
   untilWritten(async () => {
     const { store } = deps;
     const plan = await planContract(store, scope, checked, how);
-    const { contract, effectiveFrom, isNew, isFirst, items } = plan;
+    const { contract, effectiveFrom, isNew, items } = plan;
     if (!isNew) return plan;
     if (plan.concession) {
       requireReason(how.reason, msg('reason.contractExists', { id: contract.id }));
       return { ...plan, approval: await requestConcession(deps, scope, plan.concession) };
     }
-    // Nothing can be open under a contract that was not there.
-    const run = isFirst
-      ? undefined
-      : newRun({
-          reason: 'contract-changed',
-          source: `contract/${contract.id}`,
-          contracts: [contract],
-          timeZone: contract.timeZone,
-          effectiveFrom,
-          items,
-        });
+    const run = runOf(plan);
     const written = await store.runs.amend(scope, {
       contracts: [{ contract, draft: checked.draft, effectiveFrom, worse: plan.worse }],
       ...(run ? { run } : {}),

@@ -1,11 +1,14 @@
 import { isoIn } from '@perennial/domain/calendar/iso';
 import { contractFaults } from '@perennial/domain/contract/check';
 import { contractFile } from '@perennial/domain/contract/schema';
+import { contractWarnings } from '@perennial/domain/contract/warnings';
 import { DomainError } from '@perennial/domain/errors';
 import { rule } from '@perennial/domain/input/rule';
 import { readFileBody } from '@perennial/feature-kit/http/read-file';
+import { localized } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
+import { localeOf } from '@perennial/service-kit/language';
 import { readReason, reasonQuery } from '@perennial/service-kit/reason';
 import { route } from '@perennial/service-kit/route';
 import { fileOptions } from '@perennial/tabular/read-table';
@@ -65,6 +68,8 @@ export const applyContractRoutes: Routes = (app, deps) => {
       const file = await readFileBody(c, { encoding, dateOrder, check: contractFaults });
       const checked = await checkContractFile(store, scope, file);
       const how = { effectiveFrom, basedOn, reason, now: receivedAt };
+      const warnings = contractWarnings(checked.contract).map((one) => localized(one, localeOf(c)));
+      const warned = warnings.length > 0 && { warnings };
       if (dryRun) {
         const plan = await planContract(store, scope, checked, how);
         const impact = impactView(scope, plan.items, plan.contract.timeZone);
@@ -72,6 +77,7 @@ export const applyContractRoutes: Routes = (app, deps) => {
           contract: contractView(plan),
           diff: plan.diff,
           ...impact,
+          ...warned,
           statement: plan.concession?.statement,
         });
       }
@@ -82,6 +88,7 @@ export const applyContractRoutes: Routes = (app, deps) => {
           {
             contract: contractView(applied),
             created: false,
+            ...warned,
             diff,
             approval,
             statement: concession?.statement,
@@ -89,7 +96,7 @@ export const applyContractRoutes: Routes = (app, deps) => {
           202,
         );
       return c.json(
-        { contract: contractView(applied), created, diff, ...(run ? { run } : {}) },
+        { contract: contractView(applied), created, diff, ...warned, ...(run ? { run } : {}) },
         created ? 201 : 200,
       );
     },

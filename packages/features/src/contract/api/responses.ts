@@ -18,6 +18,7 @@ import {
   versionRefSchema,
 } from '@perennial/feature-kit/http/schemas';
 import { instant, model } from '@perennial/service-kit/response';
+import { fieldErrorSchema } from '@perennial/service-kit/route';
 import { z } from 'zod';
 
 export const contractVersionSchema = model('ContractVersion', {
@@ -256,6 +257,7 @@ export const appliedContractSchema = model('AppliedContract', {
 });
 
 export const contractResultSchema = model('ContractResult', {
+  warnings: z.array(fieldErrorSchema).optional(),
   contract: appliedContractSchema,
   items: z.array(deadlineChangeSchema).optional(),
   totals: impactTotalsSchema.optional(),

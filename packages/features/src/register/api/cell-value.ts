@@ -28,7 +28,7 @@ const synonyms: Record<string, string> = {
 
 const placeholder = /^(-+|\/|无|暂无|n\/a|null)$/i;
 
-const choiceOf = (text: string, choices: readonly string[]): string =>
+export const choiceOf = (text: string, choices: readonly string[]): string =>
   choices.find((choice) =>
     [choice, ...(synonyms[choice]?.split(' ') ?? [])].some((word) => plainName(word) === plainName(text)),
   ) ?? text;
@@ -73,7 +73,7 @@ const jsonOf = (text: string): CellResult => {
 };
 
 /** Exports keep leading zeros by writing `="007"` or `'007`, and write long whole numbers as `13800000001.0`. */
-const unguarded = (code: string): string =>
+export const unguarded = (code: string): string =>
   code
     .replace(/^="(.*)"$/, '$1')
     .replace(/^'/, '')

@@ -24,9 +24,35 @@ export const registerResultSchema = model('RegisterResult', {
   older: z.array(z.string()).optional(),
 });
 
+const importedContract = z.object({
+  id: z.string(),
+  from: z.string(),
+  to: z.string(),
+  plan: z.string().optional(),
+  currency: z.string(),
+  annualFee: z.int().optional().describe('Minor units, as are `paid` and `balance`'),
+  paid: z.int().optional(),
+  balance: z.int().optional(),
+});
+export type ImportedContract = z.infer<typeof importedContract>;
+
+const importedCustomer = model('ImportedCustomer', {
+  id: z.string(),
+  name: z.string(),
+  outcome: z.enum(['created', 'updated', 'unchanged']),
+  held: z.boolean().describe('Whether its notifications wait for a release'),
+  sites: z.array(z.string()),
+  contacts: z.array(z.string()),
+  owners: z.array(z.string()),
+  contracts: z.array(importedContract),
+});
+export type ImportedCustomer = z.infer<typeof importedCustomer>;
+
 export const registerImportSchema = model('RegisterImport', {
   ...registerResultSchema.shape,
   dryRun: z.literal(true).optional(),
+  customers: z.array(importedCustomer).optional().describe('Of a workbook of customers'),
+  approvals: z.array(z.string()).optional().describe('Corrections that wait for a signature'),
   ignored: z
     .array(
       z.object({

@@ -69,6 +69,7 @@ export const admin = {
 
   'delivery.queued': 'Queued',
   'delivery.sent': 'Sent',
+  'delivery.held': 'Held',
   'delivery.parked': 'Failed',
   'delivery.allRecipients': 'All recipients',
   'delivery.webhook': 'Webhook',

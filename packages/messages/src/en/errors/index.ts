@@ -30,6 +30,7 @@ import { input } from './input.ts';
 import { key } from './key.ts';
 import { list } from './list.ts';
 import { migration } from './migration.ts';
+import { onboarding } from './onboarding.ts';
 import { oversight } from './oversight.ts';
 import { person } from './person.ts';
 import { phase } from './phase.ts';
@@ -101,6 +102,7 @@ export const errors = {
   ...reason,
   ...record,
   ...register,
+  ...onboarding,
   ...release,
   ...remedy,
   ...report,

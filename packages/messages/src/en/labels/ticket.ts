@@ -105,6 +105,7 @@ export const ticket = {
 
   'deliveryState.queued': 'Queued',
   'deliveryState.sent': 'Sent',
+  'deliveryState.held': 'Held',
   'deliveryState.parked': 'Dead letter',
   'ticketEvent.tagged': 'Tags changed',
   'ticketEvent.watchers-changed': 'Watchers changed',

@@ -71,6 +71,7 @@ export const admin = {
 
   'delivery.queued': '待发送',
   'delivery.sent': '已发送',
+  'delivery.held': '暂缓发送',
   'delivery.parked': '发送失败',
   'delivery.allRecipients': '全部收件人',
   'delivery.webhook': 'Webhook',

@@ -108,6 +108,7 @@ export const ticket = {
 
   'deliveryState.queued': '待发送',
   'deliveryState.sent': '已发送',
+  'deliveryState.held': '暂缓发送',
   'deliveryState.parked': '死信',
   'ticketEvent.tagged': '标签变更',
   'ticketEvent.watchers-changed': '关注人变更',

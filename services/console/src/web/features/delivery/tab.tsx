@@ -17,7 +17,7 @@ import { Instant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { webhooksQuery } from '../webhook/index.ts';
 
-const deliveryStates = ['queued', 'sent', 'parked'] as const;
+const deliveryStates = ['queued', 'sent', 'parked', 'held'] as const;
 
 const deliveriesQuery = (query: Query<'get', '/v1/deliveries'>) =>
   queryOptions({
@@ -26,7 +26,7 @@ const deliveriesQuery = (query: Query<'get', '/v1/deliveries'>) =>
     refetchInterval: 10_000,
   });
 
-const colors = { queued: 'orange', sent: 'teal', parked: 'red' } as const satisfies Record<
+const colors = { queued: 'orange', sent: 'teal', parked: 'red', held: 'gray' } as const satisfies Record<
   Delivery['state'],
   string
 >;
@@ -175,7 +175,7 @@ export const Deliveries = () => {
                 [
                   t('common.actions'),
                   (delivery: Delivery) =>
-                    delivery.state === 'parked' ? <Replay delivery={delivery} /> : null,
+                    ['parked', 'held'].includes(delivery.state) ? <Replay delivery={delivery} /> : null,
                 ] as const,
               ]
             : []),

@@ -1,5 +1,6 @@
 /** Adds a customer together with its first site and, if wanted, the standard contract. */
 import type { ButtonProps } from '@mantine/core';
+import { freeId } from '@perennial/domain/register/free-id';
 import { absentEtag } from '@perennial/domain/version/rules';
 import { IconPlus } from '@tabler/icons-react';
 import { useQueryClient } from '@tanstack/react-query';
@@ -10,7 +11,6 @@ import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Values } from '../../parts/form/fields.ts';
 import { todayIn } from '../../parts/today.ts';
 import { useRegisterContext } from './description.ts';
-import { freeId } from './free-id.ts';
 import { idField } from './row-dialog.tsx';
 import { createRow, rowsQuery } from './rows.ts';
 

@@ -1,6 +1,6 @@
+export { freeId } from '@perennial/domain/register/free-id';
 export { AddCustomer } from './add-customer.tsx';
 export { type Description, useRegisterContext } from './description.ts';
-export { freeId } from './free-id.ts';
 export { Customers, Groups, Interfaces, Modules, RegisterList, Rotas, Sites, Synonyms } from './list.tsx';
 export { AddRow, EditRow, idField } from './row-dialog.tsx';
 export { createRow, fetchRow, patchOf, patchRow, rowsQuery, updateRow } from './rows.ts';

@@ -1,5 +1,6 @@
 /** The buttons that add and edit a row of any register. */
 import { Button, type ButtonProps } from '@mantine/core';
+import { freeId } from '@perennial/domain/register/free-id';
 import type { RegisterName } from '@perennial/domain/register/schema';
 import { type SetupTranslate, setupMessages } from '@perennial/messages/setup';
 import { IconPlus } from '@tabler/icons-react';
@@ -10,7 +11,6 @@ import { bind, valueAt } from '../../parts/form/bind.ts';
 import { DialogButton, FormDialog } from '../../parts/form/dialog-button.tsx';
 import type { Field, Values } from '../../parts/form/fields.ts';
 import type { Editor } from './description.ts';
-import { freeId } from './free-id.ts';
 import { createRow, patchOf, patchRow, rowsQuery } from './rows.ts';
 
 export const idField = (s: SetupTranslate): Field => ({

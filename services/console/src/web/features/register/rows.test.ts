@@ -1,6 +1,6 @@
+import { freeId } from '@perennial/domain/register/free-id';
 import { expect, test } from 'vitest';
 import { csvOf } from './export.ts';
-import { freeId } from './free-id.ts';
 import { patchOf } from './rows.ts';
 
 test('an id comes from the name, and is numbered if the name is Chinese or the id is taken', () => {

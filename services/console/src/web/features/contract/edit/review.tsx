@@ -72,6 +72,11 @@ export const Review = ({ application, preview, others, onBack }: Props) => {
   );
   return (
     <Stack>
+      {preview.warnings?.map(({ message }) => (
+        <Alert key={message} color="orange" role="note">
+          {message}
+        </Alert>
+      ))}
       {overlapping.length === 0 ? null : (
         <Alert color="orange" role="note">
           {s('terms.overlap', { ids: overlapping.map((one) => one.id).join(', ') })}

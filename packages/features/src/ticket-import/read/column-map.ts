@@ -1,11 +1,5 @@
-/** The file of `--map`, and which column each field comes from. */
-
-import type { Cli } from '@perennial/cli-kit/cli';
-import { decode, invalidFile, localFaults, readDocument } from '@perennial/cli-kit/files/read';
-import { faultsOf } from '@perennial/domain/input/faults';
-import { parseFile } from '@perennial/domain/input/yaml/parse';
-import { withLines } from '@perennial/domain/input/yaml/with-lines';
-import { type ColumnMap, columnMapSchema, fields } from '@perennial/domain/ticket-import/column-map';
+/** Which column each field comes from. */
+import { type ColumnMap, fields } from '@perennial/domain/ticket-import/column-map';
 import { type System, systems } from '@perennial/domain/ticket-import/systems';
 import { type Field, headings, listOf, repeatable } from '@perennial/domain/ticket-import/vocabulary';
 import { msg } from '@perennial/messages/message';
@@ -13,16 +7,6 @@ import { TableError } from '@perennial/tabular/error';
 import { someOf } from '@perennial/tabular/grid';
 import { headingKey } from '@perennial/tabular/read-table';
 import type { TableFile } from '@perennial/tabular/stream/table-file';
-
-export const readColumnMap = async (cli: Cli, name: string | undefined): Promise<ColumnMap> => {
-  if (name === undefined) return columnMapSchema.parse({});
-  const file = await readDocument(cli, name);
-  const document = parseFile(decode(file.bytes), file.type === 'application/json');
-  if ('errors' in document) throw invalidFile(cli, name, await localFaults(cli, document.errors));
-  const parsed = columnMapSchema.safeParse(document.value ?? {});
-  if (parsed.success) return parsed.data;
-  throw invalidFile(cli, name, await localFaults(cli, withLines(faultsOf(parsed.error), document.lineOf)));
-};
 
 /** Looks a cell up in the map's `values` of a field. Case, width and spaces do not matter. */
 export const valueMapper = (

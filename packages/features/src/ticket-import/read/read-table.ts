@@ -2,7 +2,7 @@
 import { type ColumnMap, fields } from '@perennial/domain/ticket-import/column-map';
 import { msg } from '@perennial/messages/message';
 import { type DateOrder, dateOrderOf } from '@perennial/tabular/dates';
-import { openTableFile, type TableFile } from '@perennial/tabular/stream/table-file';
+import { openTableFile, type TableFile, type TableSource } from '@perennial/tabular/stream/table-file';
 import { type Columns, checkColumns, columnsIn, systemOf } from './column-map.ts';
 import type { Entry, Warn } from './entry.ts';
 import { accountColumns, readAccounts } from './jira-accounts.ts';
@@ -38,11 +38,11 @@ const provenOrder = async (table: TableFile, columns: Columns): Promise<DateOrde
 };
 
 /** @throws TableError if the file as a whole cannot be read. */
-export async function* readTableTickets(path: string, options: TableOptions): AsyncGenerator<Entry> {
+export async function* readTableTickets(source: TableSource, options: TableOptions): AsyncGenerator<Entry> {
   const { map, encoding, sheet, dateOrder, timeZone, hasFiles, warn } = options;
   const score = (headings: string[]): number =>
     Object.values(columnsIn(headings, map)).filter((found) => found.length > 0).length;
-  const table = await openTableFile(path, { score, encoding, sheet });
+  const table = await openTableFile(source, { score, encoding, sheet });
   const header = table.header.headings;
   const columns = columnsIn(header, map);
   checkColumns(table.header, columns, map);

@@ -1,0 +1,58 @@
+import type { Money } from '@perennial/domain/input/money';
+import type { RecordType, StoredRecord } from '@perennial/domain/record/define';
+
+export type DatedPayment = { paidOn: string; amount: number };
+
+/** `paid` is without the dated payments. */
+export type OpeningSum = { paid: number } | { balance: number };
+
+export type ImportedTerms = {
+  from?: string;
+  to?: string;
+  annualFee?: Money;
+  instalments?: string;
+  sites?: string[];
+};
+
+export type ContractOrigin = {
+  id: string;
+  plan?: string;
+  /** The vendor's own contract number. */
+  number?: string;
+  terms?: ImportedTerms;
+  opening?: OpeningSum;
+  payments?: DatedPayment[];
+};
+
+export type Contact = { name: string; email?: string; phone?: string };
+
+/**
+ * The plans of a customer's contracts, and what the last workbook said of the customer. The next import compares with
+ * it to tell a correction in the file from an edit in Perennial.
+ */
+export type CustomerOrigin = {
+  id: string;
+  fields?: { name?: string; tier?: string; locale?: string };
+  sites?: { id: string; name: string }[];
+  /** Names and addresses are hashed here, so that an erased person is neither kept nor imported again. */
+  contacts?: Contact[];
+  owners?: (Contact & { id: string })[];
+  contracts: ContractOrigin[];
+};
+
+const customerOrigin: RecordType<StoredRecord & CustomerOrigin> = {
+  name: 'customer-origin',
+  path: 'customer-origins',
+  idField: 'id',
+  fields: {},
+  title: 'id',
+  permissions: { read: 'contract.write', write: 'contract.write' },
+  labels: {
+    'en': { singular: 'Customer import', plural: 'Customer imports' },
+    'zh-CN': { singular: '客户导入记录', plural: '客户导入记录' },
+  },
+  isOpen: () => true,
+  erasure: { none: 'names of companies and sites, dates, amounts and short hashes' },
+};
+
+export const records = { customerOrigins: customerOrigin };

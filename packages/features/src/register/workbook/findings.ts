@@ -1,0 +1,38 @@
+/** Collects the errors of a workbook and what was assumed in reading it, each with its cell. */
+import { type FieldFault, invalid } from '@perennial/domain/errors';
+import { type Message, msg } from '@perennial/messages/message';
+import { someOf } from '@perennial/tabular/grid';
+import { maxFaults } from '../api/check-rows.ts';
+
+type Finding = { cell: string; code: string; message: Message };
+
+/** The same finding in many rows is reported once. */
+const grouped = (findings: Finding[]): FieldFault[] =>
+  [...Map.groupBy(findings, ({ message }) => message.message).values()].flatMap((same) => {
+    const cells = someOf([...new Set(same.map(({ cell }) => cell))]);
+    return same
+      .slice(0, 1)
+      .map(({ cell, code, message }) => ({
+        path: `/${cell}`,
+        code,
+        ...msg('workbook.at', { cells, cause: message }),
+      }));
+  });
+
+export const collectFindings = () => {
+  const errors: Finding[] = [];
+  const notes: Finding[] = [];
+  return {
+    fail: (cell: string, message: Message, code = 'invalid'): undefined =>
+      void errors.push({ cell, code, message }),
+    note: (cell: string, message: Message, code = 'assumed'): undefined =>
+      void notes.push({ cell, code, message }),
+    warnings: (): FieldFault[] => grouped(notes),
+    /** @throws DomainError `request.invalid` if there are errors. */
+    check: (): void => {
+      if (errors.length > 0) throw invalid(grouped(errors).slice(0, maxFaults));
+    },
+  };
+};
+
+export type Findings = ReturnType<typeof collectFindings>;

@@ -1,0 +1,93 @@
+/** Imports a workbook of customers with their sites, contacts, contracts and payments, in one transaction. */
+import { requireReason } from '@perennial/domain/reason/wanted';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { dateAt } from '@perennial/domain/time/dates';
+import { msg } from '@perennial/messages/message';
+import { fieldChanges } from '@perennial/store/register/changes-of';
+import { dateOrderOf } from '@perennial/tabular/dates';
+import { TableError } from '@perennial/tabular/error';
+import { requestConcession } from '../../concession/actions/request.ts';
+import type { UseCaseDeps } from '../../deps.ts';
+import { collectFindings } from './findings.ts';
+import { groupByCustomer } from './group.ts';
+import type { WorkbookOptions } from './options.ts';
+import { planCustomers } from './plan-customers.ts';
+import { startPlanning } from './planning.ts';
+import { readRows } from './read.ts';
+import { readContacts } from './read-contacts.ts';
+import { readContracts } from './read-contracts.ts';
+
+/** MongoDB aborts a transaction after 60 s. `entries` are contracts and dated payments. */
+const limits = { customers: 1_000, entries: 2_000 };
+
+type Options = WorkbookOptions & { dryRun: boolean; reason: string | undefined };
+
+const runImport = async (deps: UseCaseDeps, scope: Scope, bytes: Uint8Array, options: Options) => {
+  const { store } = deps;
+  const { dryRun, reason } = options;
+  const { sheets, ignored } = await readRows(bytes, options);
+  const findings = collectFindings();
+  const groups = groupByCustomer(sheets, findings);
+  const tooMany = () => new TableError('tooMany', msg('workbook.tooMany', limits));
+  if (groups.length > limits.customers) throw tooMany();
+
+  const now = deps.now();
+  const timeZone = (await store.calendars.list(scope))[0]?.spec.tz ?? 'Asia/Shanghai';
+  const dateOrder =
+    options.dateOrder ??
+    dateOrderOf(
+      sheets.flat().flatMap(({ values: { from = '', to = '', paidOn = '' } }) => [from, to, paidOn]),
+    );
+  const reading = { ...options, ...findings, dateOrder, now, timeZone, today: dateAt(timeZone, now) };
+  const entries = groups.map((group) => ({
+    ...group,
+    contacts: readContacts(group.rows, findings),
+    contracts: readContracts(group.rows, reading),
+  }));
+  const count = entries
+    .flatMap(({ contracts }) => contracts)
+    .reduce((sum, { paid }) => sum + 1 + (paid?.payments.length ?? 0), 0);
+  if (count > limits.entries) throw tooMany();
+
+  const planning = await startPlanning(store, scope, entries, reading);
+  const customers = await planCustomers(planning, entries);
+  findings.check();
+  const { changes, concessions, shown } = planning;
+  const approvals: string[] = [];
+  if (!dryRun) {
+    for (const { contract: id } of concessions) requireReason(reason, msg('reason.contractExists', { id }));
+    await store.writeCustomers(scope, changes, reason);
+    // These contracts have not changed, so after an interruption the next import asks again.
+    for (const concession of concessions) approvals.push(await requestConcession(deps, scope, concession));
+  }
+  const ofRows = [...changes.customers, ...changes.sites, ...changes.people].flatMap(({ row, old }) =>
+    old ? fieldChanges(old, row).map((change) => ({ id: row.id, ...change })) : [],
+  );
+  const counted = (outcome: string): number => customers.filter((one) => one.outcome === outcome).length;
+  return {
+    created: counted('created'),
+    updated: counted('updated'),
+    unchanged: counted('unchanged'),
+    customers,
+    changes: [...ofRows, ...shown],
+    ignored,
+    warnings: findings.warnings(),
+    approvals,
+    ...(dryRun && { dryRun }),
+  };
+};
+
+/** A vendor's imports run in turn, so a second press finds the first one's result. Across processes, the store refuses it. */
+export const workbookImporter = (deps: UseCaseDeps) => {
+  const running = new Map<string, Promise<unknown>>();
+  return (scope: Scope, bytes: Uint8Array, options: Options): ReturnType<typeof runImport> => {
+    const result = Promise.resolve(running.get(scope.tenant)).then(() =>
+      runImport(deps, scope, bytes, options),
+    );
+    running.set(
+      scope.tenant,
+      Promise.allSettled([result]).then(() => undefined),
+    );
+    return result;
+  };
+};

@@ -1,0 +1,129 @@
+/** Finds the stored contract of each one in a workbook, and plans its terms and payments. */
+import { currencyOf } from '@perennial/domain/contract/currency';
+import type { Contract } from '@perennial/domain/contract/rules';
+import type { Customer, Site } from '@perennial/domain/register/schema';
+import { daysIn, earlier, includes, later } from '@perennial/domain/time/dates';
+import { msg } from '@perennial/messages/message';
+import { planNamed } from '../../service-plan/actions/plans.ts';
+import { nameKey } from '../../ticket-import/actions/directory.ts';
+import type { ImportedContract } from '../api/responses.ts';
+import type { ContractOrigin, CustomerOrigin } from '../records.ts';
+import { bothAre, isSame, pairUp } from './compare.ts';
+import { planPayments } from './plan-payments.ts';
+import { correctContract, createContract } from './plan-terms.ts';
+import { type CustomerEntry, isCorrection, type Planning } from './planning.ts';
+import { type ContractEntry, overlaps } from './read-contracts.ts';
+
+/** With the term that the last import gave it. */
+type Known = Pick<Contract, 'from' | 'to' | 'sites'> & {
+  contract: Contract;
+  base: ContractOrigin | undefined;
+};
+
+const sharesSites = ({ sites }: ContractEntry, known: Known): boolean =>
+  !sites || !known.sites || sites.some((id) => known.sites?.includes(id));
+
+const matchContracts = (
+  planning: Planning,
+  wanted: ContractEntry[],
+  known: Known[],
+): Map<ContractEntry, Known> =>
+  pairUp(wanted, known, [
+    (a, b) => bothAre(a.number, b.base?.number) && a.from === b.from,
+    (a, b) =>
+      sharesSites(a, b) &&
+      a.from === b.from &&
+      a.to === b.to &&
+      isSame(a.annualFee, b.base?.terms?.annualFee),
+    (a, b) => sharesSites(a, b) && (a.from === b.from || a.to === b.to),
+    (a, b) =>
+      sharesSites(a, b) &&
+      overlaps(a, b.contract) &&
+      daysIn({ from: later(a.from, b.contract.from), to: earlier(a.to, b.contract.to) }) > daysIn(a) / 2,
+    // A mistyped year looks just like a renewal that has replaced the old row.
+    (a, b) =>
+      b.base?.terms !== undefined &&
+      isCorrection(
+        planning,
+        a.rows[0].cell('from', 'to', 'term'),
+        `${a.from} – ${a.to}`,
+        `${b.from} – ${b.to}`,
+      ),
+  ]);
+
+const planOf = ({ plans, fail }: Planning, { plan: text, rows }: ContractEntry) => {
+  if (text === undefined) return undefined;
+  const names = plans.map(({ name, nameZh }) => (nameZh ? `${nameZh} (${name})` : name));
+  return (
+    planNamed(plans, text) ??
+    fail(rows[0].cell('plan'), msg('servicePlan.unknown', { text, plans: names }), 'unknown')
+  );
+};
+
+const summaryOf = (
+  contract: Contract,
+  { plan, opening, payments = [] }: ContractOrigin,
+): ImportedContract => {
+  const { id, from, to, annualFee } = contract;
+  const sum =
+    opening && 'paid' in opening
+      ? { paid: payments.reduce((total, { amount }) => total + amount, opening.paid) }
+      : opening;
+  return { id, from, to, plan, currency: currencyOf(contract), annualFee: annualFee?.amount, ...sum };
+};
+
+export const planContracts = async (
+  planning: Planning,
+  entry: CustomerEntry,
+  customer: Customer,
+  sites: Map<string, Site>,
+  origin: CustomerOrigin,
+): Promise<ImportedContract[]> => {
+  const { note, today } = planning;
+  const known = (planning.contracts.get(customer.id) ?? []).map((contract): Known => {
+    const base = origin.contracts.find(({ id }) => id === contract.id);
+    const { from = contract.from, to = contract.to } = base?.terms ?? {};
+    return { contract, base, from, to, sites: contract.sites };
+  });
+  const entries = entry.contracts.map((one) => ({
+    ...one,
+    sites: one.sites?.flatMap((name) => sites.get(nameKey(name))?.id ?? []),
+  }));
+  const pairs = matchContracts(planning, entries, known);
+  const summaries: ImportedContract[] = [];
+  for (const one of entries) {
+    const {
+      to,
+      annualFee,
+      instalments,
+      paid,
+      rows: [row],
+    } = one;
+    const old = pairs.get(one);
+    const from = one.isStartAssumed && old?.to === to ? old.from : one.from;
+    const wanted = {
+      row,
+      customer,
+      plan: planOf(planning, one),
+      terms: { from, to, annualFee, instalments, sites: one.sites },
+    };
+    const base = old?.base ?? {
+      id: old?.contract.id ?? planning.newId.contract(`${customer.id} ${from.slice(0, 4)}`),
+    };
+    if (!old?.base) origin.contracts.push(base);
+    base.number = one.number ?? base.number;
+    const contract = old
+      ? await correctContract(planning, wanted, base, old.contract)
+      : await createContract(planning, wanted, base);
+    if (!contract) continue;
+    if (paid) await planPayments(planning, paid, contract, base, !old);
+    else if (annualFee && !old) note(row.cell('paid'), msg('workbook.nothingPaid'));
+    summaries.push(summaryOf(contract, base));
+  }
+  const others = known
+    .map(({ contract }) => contract)
+    .filter(({ id }) => !summaries.some((one) => one.id === id));
+  if (![...summaries, ...others].some((term) => includes(term, today)))
+    note(entry.cell, msg('workbook.notInForce'));
+  return summaries;
+};

@@ -1,0 +1,146 @@
+/** Merges a workbook's contacts into the customer's, and adds its owners to the register of people. */
+import { type Customer, type Person, personRow } from '@perennial/domain/register/schema';
+import { msg } from '@perennial/messages/message';
+import { sha256 } from '@perennial/store/core/hash';
+import type { Contact, CustomerOrigin } from '../records.ts';
+import { bothAre, isSame, pairUp } from './compare.ts';
+import { type CustomerEntry, mergeFields, type Planning } from './planning.ts';
+import type { ContactEntry } from './read-contacts.ts';
+
+const ownerRole = 'customer-owner';
+
+/** Enough to tell one customer's people apart, and too short to recover a phone number from. */
+const shortHash = (text: string): string => sha256(text.toLowerCase()).slice(0, 6);
+
+export const hashed = ({ name, email, phone }: Contact): Contact => ({
+  name: shortHash(name),
+  email: email && shortHash(email),
+  phone: phone && shortHash(phone),
+});
+
+const samePerson: ((a: Contact, b: Contact) => boolean)[] = [
+  (a, b) => a.name === b.name && a.email === b.email && a.phone === b.phone,
+  (a, b) => a.name === b.name && (bothAre(a.email, b.email) || bothAre(a.phone, b.phone)),
+  (a, b) => bothAre(a.email, b.email),
+  (a, b) => a.name === b.name,
+  (a, b) => a.email === b.email && bothAre(a.phone, b.phone),
+];
+
+const withBases = <Base extends Contact>(entries: ContactEntry[], bases: Base[]): Map<ContactEntry, Base> =>
+  pairUp(
+    entries,
+    bases,
+    samePerson.map(
+      (test) =>
+        ({ contact }, base) =>
+          test(hashed(contact), base),
+    ),
+  );
+
+const mergeContact = (
+  planning: Planning,
+  { contact, cell }: ContactEntry,
+  base: Contact | undefined,
+  current: Contact,
+) => {
+  const file = hashed(contact);
+  const merged = mergeFields<Contact>(
+    planning,
+    { base: base ?? {}, file, current: hashed(current) },
+    () => cell,
+  );
+  const taken = Object.entries(contact).filter(([field]) => field in merged.taken);
+  return { contact: { ...current, ...Object.fromEntries(taken) }, base: { name: file.name, ...merged.base } };
+};
+
+export const planContacts = (
+  planning: Planning,
+  entry: CustomerEntry,
+  stored: Contact[],
+  origin: CustomerOrigin,
+): Contact[] => {
+  const listed = entry.contacts.filter(({ isListed }) => isListed);
+  const bases = withBases(listed, origin.contacts ?? []);
+  const currents = pairUp(
+    listed,
+    stored,
+    samePerson.map((test) => (one, current) => test(bases.get(one) ?? hashed(one.contact), hashed(current))),
+  );
+  const contacts = [...stored];
+  for (const one of listed) {
+    const [base, current] = [bases.get(one), currents.get(one)];
+    // It was removed or erased since the last import.
+    if (base && !current) continue;
+    const merged = mergeContact(planning, one, base, current ?? one.contact);
+    contacts[current ? stored.indexOf(current) : contacts.length] = merged.contact;
+    if (base) Object.assign(base, merged.base);
+    else origin.contacts = [...(origin.contacts ?? []), merged.base];
+  }
+  return contacts;
+};
+
+const isOwner = ({ roles, deactivatedAt }: Person): boolean => roles.includes(ownerRole) && !deactivatedAt;
+
+/** Returns the customer's owners after the import. The role in the register gives no rights; those come with the release. */
+export const planOwners = (
+  planning: Planning,
+  entry: CustomerEntry,
+  customer: Customer,
+  origin: CustomerOrigin,
+): Person[] => {
+  const { note, changes, timeZone } = planning;
+  const stored = planning.people.get(customer.id) ?? [];
+  const people = new Map(stored.map((one) => [one.id, one]));
+  const staff = planning.people.get(undefined) ?? [];
+  // A bare 负责人 is often the vendor's own account manager.
+  const named = entry.contacts.filter(
+    ({ isOwner, isListed, contact }) =>
+      isOwner && (isListed || contact.email || !staff.some(({ name }) => name === contact.name)),
+  );
+  const bases = withBases(named.length > 0 ? named : entry.contacts, origin.owners ?? []);
+  const needsOne = named.length === 0 && !origin.owners && !stored.some(isOwner);
+  const assumed = needsOne ? entry.contacts.filter(({ contact }) => contact.email).slice(0, 1) : [];
+  for (const { cell } of assumed) note(cell, msg('workbook.ownerAssumed'));
+
+  const replaced =
+    named.length === 0 ? [] : (origin.owners ?? []).filter((base) => ![...bases.values()].includes(base));
+  for (const person of stored.filter((one) => isOwner(one) && replaced.some(({ id }) => id === one.id)))
+    if (customer.notificationsHeld) {
+      people.set(person.id, { ...person, roles: person.roles.filter((role) => role !== ownerRole) });
+      origin.owners = origin.owners?.filter(({ id }) => id !== person.id);
+    } else note(entry.cell, msg('workbook.ownerStays', { name: person.name }), 'kept');
+
+  for (const one of new Set([...named, ...assumed, ...bases.keys()])) {
+    const base = bases.get(one);
+    const old = stored.find(({ id, contacts }) =>
+      base ? id === base.id : bothAre(contacts.email?.toLowerCase(), one.contact.email),
+    );
+    if ((base && !old) || old?.deactivatedAt) continue;
+    const merged = mergeContact(planning, one, base, old ? { name: old.name, ...old.contacts } : one.contact);
+    const { name, ...contacts } = merged.contact;
+    const id = old?.id ?? planning.newId.person(`${customer.id} owner`);
+    const roles = base ? old?.roles : [...new Set([...(old?.roles ?? []), ownerRole])];
+    people.set(
+      id,
+      personRow.parse({
+        id,
+        customer: customer.id,
+        locale: customer.locale,
+        timeZone,
+        ...old,
+        name,
+        contacts,
+        roles,
+      }),
+    );
+    if (base) Object.assign(base, merged.base);
+    else origin.owners = [...(origin.owners ?? []), { ...merged.base, id }];
+  }
+  for (const row of people.values()) {
+    const old = stored.find(({ id }) => id === row.id);
+    if (!isSame(old, row)) changes.people.push({ row, old });
+  }
+  const owners = [...people.values()].filter(isOwner);
+  if (!owners.some(({ contacts }) => contacts.email)) note(entry.cell, msg('workbook.noOwner'));
+  return owners;
+};

@@ -1,0 +1,198 @@
+/** Creates a contract from its row and plan, or corrects an existing one from its start. */
+import { checkContract } from '@perennial/domain/contract/check';
+import { pinCalendars } from '@perennial/domain/contract/pin';
+import type { Contract } from '@perennial/domain/contract/rules';
+import { standardHead } from '@perennial/domain/contract/standard';
+import { writableFile } from '@perennial/domain/contract/writable';
+import { DomainError, type FieldFault } from '@perennial/domain/errors';
+import type { Customer } from '@perennial/domain/register/schema';
+import { msg } from '@perennial/messages/message';
+import { amountText } from '@perennial/messages/money';
+import { startOf } from '@perennial/store/contract/effective';
+import { historyOf } from '@perennial/store/contract/history';
+import { fieldChanges } from '@perennial/store/register/changes-of';
+import { planContract, runOf } from '../../contract/api/index.ts';
+import { withPlanClauses } from '../../service-plan/actions/clauses.ts';
+import type { ServicePlan } from '../../service-plan/records.ts';
+import type { ContractOrigin, ImportedTerms } from '../records.ts';
+import type { Column } from './columns.ts';
+import { isSame } from './compare.ts';
+import { mergeFields, type Planning } from './planning.ts';
+import type { Row } from './read.ts';
+
+export type Wanted = {
+  row: Row;
+  terms: ImportedTerms & { from: string };
+  plan: ServicePlan | undefined;
+  customer: Customer;
+};
+
+const columnsOf: Record<keyof ImportedTerms, Column[]> = {
+  from: ['from', 'term', 'to'],
+  to: ['to', 'term', 'from'],
+  annualFee: ['fee', 'total'],
+  instalments: ['instalments'],
+  sites: ['site'],
+};
+
+const refuse = ({ fail }: Planning, { row }: Wanted, errors: FieldFault[]): undefined => {
+  for (const { path, code, ...cause } of errors)
+    fail(row.cell(), msg('workbook.badContract', { path, cause }), code);
+};
+
+/** `basedOn` is the newest version, or 0. */
+const planVersion = async (planning: Planning, wanted: Wanted, file: object, basedOn: number) => {
+  const { store, scope, reason, now } = planning;
+  const checked = checkContract(JSON.parse(JSON.stringify(file)));
+  if ('errors' in checked) return refuse(planning, wanted, checked.errors);
+  const draft = checked.contract;
+  const pinned = pinCalendars(draft, planning.versionOf);
+  if ('errors' in pinned) return refuse(planning, wanted, pinned.errors);
+  // A customer without contracts has no tickets to recalculate, and has signed no renewal.
+  if (!planning.contracts.has(draft.customer)) return { draft, contract: { ...pinned.contract, version: 1 } };
+  try {
+    const plan = await planContract(
+      store,
+      scope,
+      { draft, ...pinned },
+      { effectiveFrom: draft.from, basedOn, reason, now },
+    );
+    return { draft, contract: plan.contract, concession: plan.concession, run: runOf(plan) };
+  } catch (error) {
+    if (error instanceof DomainError && error.details.errors)
+      return refuse(planning, wanted, error.details.errors);
+    throw error;
+  }
+};
+
+export const createContract = async (
+  planning: Planning,
+  wanted: Wanted,
+  origin: ContractOrigin,
+): Promise<Contract | undefined> => {
+  const { row, terms, customer, plan = planning.defaultPlan } = wanted;
+  if (!wanted.plan)
+    planning.note(
+      row.cell('plan'),
+      msg('workbook.noPlan', { name: plan.name, nameZh: plan.nameZh ?? plan.name }),
+    );
+  if (!terms.annualFee) planning.note(row.cell('fee', 'total'), msg('workbook.noFee'));
+  const customerName = [customer.name, terms.sites && row.values.site, origin.number]
+    .filter(Boolean)
+    .join(' ');
+  const head = standardHead({
+    customer: customer.id,
+    customerName,
+    from: terms.from,
+    timeZone: planning.timeZone,
+  });
+  const file = {
+    ...plan.terms,
+    ...head,
+    ...terms,
+    id: origin.id,
+    instalments: terms.instalments ?? plan.terms.instalments,
+  };
+  const planned = await planVersion(planning, wanted, file, 0);
+  if (!planned) return undefined;
+  const { contract, draft } = planned;
+  planning.changes.amendments.push({ contracts: [{ contract, draft, effectiveFrom: startOf(contract) }] });
+  Object.assign(origin, { plan: plan.id, terms: { ...terms, instalments: contract.instalments } });
+  return contract;
+};
+
+const shownTerms = ({ from, to, annualFee, instalments, sites }: Contract, plan: string | undefined) => ({
+  from,
+  to,
+  instalments,
+  sites,
+  plan,
+  annualFee: annualFee && amountText(annualFee.amount, annualFee.currency, 'zh-CN'),
+});
+
+/** The customer's name and the first year are part of the titles. */
+const retitled = (old: Contract, { customer, terms }: Wanted, formerName: string) => {
+  const corrected = (title?: string) =>
+    title?.startsWith(formerName)
+      ? customer.name +
+        title.slice(formerName.length).replace(` ${old.from.slice(0, 4)}`, ` ${terms.from.slice(0, 4)}`)
+      : title;
+  return { title: corrected(old.title), titleZh: corrected(old.titleZh) };
+};
+
+/** Returns the contract as it is after the import. */
+export const correctContract = async (
+  planning: Planning,
+  wanted: Wanted,
+  origin: ContractOrigin,
+  old: Contract,
+): Promise<Contract> => {
+  const { store, scope, note } = planning;
+  const { row, terms, customer } = wanted;
+  const { version, ...stored } = old;
+  const { id } = old;
+  const { taken, base } = mergeFields<ImportedTerms>(
+    planning,
+    { base: origin.terms ?? {}, file: terms, current: old },
+    (field) => row.cell(...columnsOf[field]),
+  );
+  const former = planning.plans.find((one) => one.id === origin.plan);
+  const { plan = former } = wanted;
+  if (plan && !former) note(row.cell('plan'), msg('workbook.ownTerms'), 'kept');
+  const isOtherPlan = plan && former && plan.id !== former.id;
+  const formerName = planning.customers.find((one) => one.id === customer.id)?.name ?? customer.name;
+  const titles = retitled(old, { ...wanted, terms: { from: taken.from ?? old.from } }, formerName);
+  if (Object.keys(taken).length === 0 && !isOtherPlan && titles.title === old.title) {
+    origin.terms = base;
+    return old;
+  }
+
+  const newest = (await store.contracts.draft(scope, id, version)) ?? stored;
+  const history = await historyOf(store.contracts, scope, id);
+  const drafts = await Promise.all(
+    history.map(({ contract }) => store.contracts.draft(scope, id, contract.version)),
+  );
+  // A correction from the start would back-date the amendment too, or be overridden by it.
+  if (!drafts.every((draft) => isSame(draft, newest)))
+    return note(row.cell(), msg('workbook.amendedSince', { id }), 'kept') ?? old;
+  const file = isOtherPlan ? withPlanClauses(writableFile(newest), former, plan).file : writableFile(newest);
+  const planned = await planVersion(planning, wanted, { ...file, ...titles, ...taken }, version);
+  if (!planned) return old;
+  const { contract, draft, concession, run } = planned;
+  if (concession) {
+    const pending = await store.concessions.list(scope, { contract: id, state: 'pending' });
+    const isWaiting = pending.some(({ kind }) => kind === 'amendment');
+    if (!isWaiting) planning.concessions.push(concession);
+    note(
+      row.cell(),
+      msg(isWaiting ? 'workbook.signaturePending' : 'workbook.needsSignature', { id }),
+      'signature',
+    );
+    return old;
+  }
+  const nextPlan = former && plan?.id;
+  planning.shown.push(
+    ...fieldChanges(shownTerms(old, origin.plan), shownTerms(contract, nextPlan)).map((change) => ({
+      id,
+      ...change,
+    })),
+  );
+  Object.assign(origin, { plan: nextPlan, terms: base });
+  if (contract.version === version) return old;
+  // An earlier version stays in force from its own instant, unless a newer one has the same.
+  const instants = history
+    .filter((one) => one.contract.version > 1 || one.since < startOf(contract))
+    .map(({ since }) => since);
+  const starts = instants.some((since) => since <= startOf(contract))
+    ? instants
+    : [startOf(contract), ...instants];
+  const contracts = starts
+    .toReversed()
+    .map((effectiveFrom, i) => ({
+      contract: { ...contract, version: contract.version + i },
+      draft,
+      effectiveFrom,
+    }));
+  planning.changes.amendments.push({ contracts, run });
+  return contract;
+};

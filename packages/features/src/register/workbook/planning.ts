@@ -1,0 +1,101 @@
+/** The state of an import while it works out its changes. Nothing is written meanwhile. */
+
+import { freeId } from '@perennial/domain/register/free-id';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
+import type { ConcessionDraft } from '@perennial/store/concession/port';
+import type { FieldChange } from '@perennial/store/register/port';
+import { findPlan, listPlans } from '../../service-plan/actions/plans.ts';
+import { calendarVersions } from '../../sla/actions/pinning.ts';
+import type { Store } from '../../store.ts';
+import { rowsIn } from '../api/vocabulary.ts';
+import { noChanges } from './changes.ts';
+import { mergeOutcome } from './compare.ts';
+import type { CustomerRows } from './group.ts';
+import type { ContactEntry } from './read-contacts.ts';
+import type { ContractEntry } from './read-contracts.ts';
+import type { Reading } from './read-term.ts';
+
+export type CustomerEntry = CustomerRows & { contacts: ContactEntry[]; contracts: ContractEntry[] };
+
+const idMaker = (existing: readonly { id: string }[], fallback: string) => {
+  const taken = [...existing];
+  return (text: string): string => {
+    const id = freeId(text, fallback, taken);
+    taken.push({ id });
+    return id;
+  };
+};
+
+type Request = Reading & { timeZone: string; now: number; reason: string | undefined };
+
+export const startPlanning = async (
+  store: Store,
+  scope: Scope,
+  entries: CustomerEntry[],
+  request: Request,
+) => {
+  const [customers, sites, people, contracts, origins] = await Promise.all([
+    rowsIn(store, scope, 'customers'),
+    rowsIn(store, scope, 'sites'),
+    rowsIn(store, scope, 'people'),
+    store.contracts.list(scope),
+    store.customerOrigins.list(scope),
+  ]);
+  const shown: FieldChange[] = [];
+  const concessions: ConcessionDraft[] = [];
+  return {
+    ...request,
+    store,
+    scope,
+    customers,
+    sites: Map.groupBy(sites, ({ customer }) => customer),
+    people: Map.groupBy(people, ({ customer }) => customer),
+    contracts: Map.groupBy(contracts, ({ customer }) => customer),
+    origins: new Map(origins.items.map((origin) => [origin.id, origin])),
+    plans: await listPlans(store, scope),
+    defaultPlan: await findPlan(store, scope, request.plan ?? 'standard'),
+    versionOf: await calendarVersions(store, scope),
+    newId: {
+      customer: idMaker([...customers, ...entries.flatMap(({ id }) => (id ? { id } : []))], 'customer'),
+      site: idMaker(sites, 'site'),
+      // An erased person's id is never used again.
+      person: idMaker([...people, ...origins.items.flatMap(({ owners = [] }) => owners)], 'person'),
+      contract: idMaker(contracts, 'contract'),
+    },
+    changes: noChanges(),
+    /** The changes to existing records, for the preview. */
+    shown,
+    concessions,
+  };
+};
+
+export type Planning = Awaited<ReturnType<typeof startPlanning>>;
+
+/** Returns the fields to take from the file, and the next base. A conflict keeps its base, so it is reported until it is resolved. */
+export const mergeFields = <T extends object>(
+  { note }: Planning,
+  { base, file, current }: Record<'base' | 'file' | 'current', Partial<T>>,
+  cellOf: (field: keyof T) => string,
+) => {
+  const taken: Partial<T> = {};
+  const next = { ...base };
+  for (const field in file) {
+    const outcome = mergeOutcome(base[field], file[field], current[field]);
+    if (outcome === 'take') taken[field] = file[field];
+    if (outcome === 'conflict') note(cellOf(field), msg('workbook.editedSince'), 'kept');
+    else next[field] = file[field] ?? base[field];
+  }
+  return { taken, base: next };
+};
+
+/** Whether a row that matches nothing corrects `old`. Only the user can say. */
+export const isCorrection = (
+  { similar, fail }: Planning,
+  cell: string,
+  name: string,
+  old: string,
+): boolean => {
+  if (!similar) fail(cell, msg('workbook.similar', { name, old }), 'similar');
+  return similar !== 'add';
+};

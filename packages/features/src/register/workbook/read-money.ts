@@ -1,0 +1,114 @@
+/** A contract's fee and payments, from all of its rows. */
+import { halfWidth } from '@perennial/domain/input/half-width';
+import { type Money, parseMoney, splitCurrency } from '@perennial/domain/input/money';
+import { addDays, addMonths, daysIn, periodsOf } from '@perennial/domain/time/dates';
+import type { DateRange } from '@perennial/domain/time/rules';
+import { msg } from '@perennial/messages/message';
+import { unguarded } from '../api/cell-value.ts';
+import type { DatedPayment, OpeningSum } from '../records.ts';
+import type { Column } from './columns.ts';
+import type { Row } from './read.ts';
+import { type Reading, readDate } from './read-term.ts';
+
+/** In minor units. A smaller fee was probably typed in 万. */
+const plausibleFee = 100_000;
+
+const yearsIn = (term: DateRange): number => {
+  const months = periodsOf(term, 1).length;
+  return addMonths(term.from, months) === addDays(term.to, 1) ? months / 12 : daysIn(term) / 365;
+};
+
+const readAmount = (row: Row, column: Column, { fail }: Reading, feeCurrency?: string): Money | undefined => {
+  const { [column]: text, currency: named } = row.values;
+  if (text === undefined) return undefined;
+  const unit = row.unitOf(column);
+  const currency =
+    named === undefined || named === '元' ? (feeCurrency ?? unit.currency) : splitCurrency(named).currency;
+  if (!currency) return fail(row.cell('currency'), msg('contract.currency'), 'currency');
+  const money = parseMoney(unguarded(text).replace(/^(免费|赠送|free)$/i, '0'), { ...unit, currency });
+  if (!money) return fail(row.cell(column), msg('workbook.badAmount', { text }), 'amount');
+  return feeCurrency && money.currency !== feeCurrency
+    ? fail(row.cell(column), msg('workbook.otherCurrency', { currency: feeCurrency }), 'currency')
+    : money;
+};
+
+export const readFee = (row: Row, term: DateRange, reading: Reading): Money | undefined => {
+  const column = row.values.fee === undefined ? 'total' : 'fee';
+  const fee = readAmount(row, column, reading);
+  if (fee?.currency === 'CNY' && fee.amount > 0 && fee.amount < plausibleFee)
+    reading.note(row.cell(column), msg('workbook.smallFee'));
+  if (fee?.currency === 'CNY' && fee.amount >= plausibleFee * 1e5)
+    return reading.fail(row.cell(column), msg('workbook.largeFee'), 'amount');
+  if (!fee || column === 'fee' || yearsIn(term) === 1) return fee;
+  reading.note(row.cell(column), msg('workbook.totalSpread'));
+  return { ...fee, amount: Math.round(fee.amount / yearsIn(term)) };
+};
+
+/** 已付清, 未付 or 50%. */
+const shareIn = (text = ''): number | undefined => {
+  if (/^(已?(付清|结清|收齐|收清)|已[付收回]款?|全[款额]|是|paid|yes)$/i.test(text)) return 1;
+  if (/^(未[付收回]款?|unpaid)$/i.test(text)) return 0;
+  const percent = /^(\d+(?:\.\d+)?)\s*%$/.exec(halfWidth(text))?.[1];
+  return percent === undefined ? undefined : Number(percent) / 100;
+};
+
+/** `whole`: the fee for the whole term. */
+const paidIn = (
+  row: Row,
+  whole: number | undefined,
+  currency: string,
+  reading: Reading,
+): number | undefined => {
+  const { paid, paidState, unpaid } = row.values;
+  if (paid !== undefined && shareIn(paid) === undefined)
+    return readAmount(row, 'paid', reading, currency)?.amount;
+  if ((paid ?? paidState ?? unpaid) === undefined) return undefined;
+  const cell = row.cell('paid', 'unpaid', 'paidState');
+  if (whole === undefined) return reading.note(cell, msg('workbook.paidUnclear'));
+  const rest = readAmount(row, 'unpaid', reading, currency)?.amount;
+  if (rest !== undefined)
+    return rest > whole ? reading.fail(cell, msg('workbook.unpaidAboveFee')) : whole - rest;
+  const share = shareIn(paid ?? paidState);
+  return share === undefined ? reading.note(cell, msg('workbook.paidUnclear')) : Math.round(whole * share);
+};
+
+export type Paid = { opening: OpeningSum; payments: DatedPayment[]; cell: string };
+
+/** Undefined if the rows say nothing of it. */
+export const readPaid = (
+  rows: Row[],
+  term: DateRange,
+  fee: Money | undefined,
+  reading: Reading,
+): Paid | undefined => {
+  const { fail, note, today } = reading;
+  const currency = fee?.currency ?? 'CNY';
+  const whole = fee && Math.round(fee.amount * yearsIn(term));
+  const payments: DatedPayment[] = [];
+  let sum: number | undefined;
+  let cell: string | undefined;
+  for (const row of rows) {
+    const amount = paidIn(row, whole, currency, reading);
+    if (amount === undefined) continue;
+    cell = row.cell('paid', 'unpaid', 'paidState');
+    const paidOn = amount > 0 ? readDate(row, 'paidOn', reading) : undefined;
+    if (paidOn === undefined) {
+      if (amount !== (sum ?? amount)) fail(cell, msg('workbook.differs'), 'conflict');
+      sum = amount;
+    } else if (paidOn > today) fail(row.cell('paidOn'), msg('statement.future'), 'range');
+    else if (payments.some((one) => one.paidOn === paidOn && one.amount === amount))
+      note(cell, msg('workbook.samePayment'));
+    else payments.push({ paidOn, amount });
+  }
+  const owing = rows.find(({ values }) => values.balance !== undefined);
+  if (cell === undefined) {
+    const balance = owing && readAmount(owing, 'balance', reading, currency);
+    return balance && { opening: { balance: balance.amount }, payments, cell: owing.cell('balance') };
+  }
+  if (owing) note(owing.cell('balance'), msg('workbook.balanceIgnored'));
+  const dated = payments.reduce((total, { amount }) => total + amount, 0);
+  if (sum !== undefined && sum < dated) fail(cell, msg('workbook.paymentsAboveSum'), 'conflict');
+  if (sum !== undefined && dated > 0) note(cell, msg('workbook.sumIncludesPayments'));
+  if (whole !== undefined && (sum ?? dated) > whole) note(cell, msg('workbook.overpaid'));
+  return { opening: { paid: (sum ?? dated) - dated }, payments, cell };
+};

@@ -1,0 +1,116 @@
+/** Reads the rows of every sheet that is about customers. */
+import { invalid } from '@perennial/domain/errors';
+import { halfWidth } from '@perennial/domain/input/half-width';
+import { type MoneyUnit, splitCurrency } from '@perennial/domain/input/money';
+import { isBlank } from '@perennial/domain/ticket-import/vocabulary';
+import { withZh } from '@perennial/messages/localize';
+import { type Message, msg } from '@perennial/messages/message';
+import { TableError } from '@perennial/tabular/error';
+import type { Note } from '@perennial/tabular/grid';
+import { type OpenedSheet, openSheets } from '@perennial/tabular/read-sheets';
+import { tableOf } from '@perennial/tabular/read-table';
+import { columnLetters } from '@perennial/tabular/workbook/sheet';
+import { type Column, settle, tableOptions } from './columns.ts';
+import type { WorkbookOptions } from './options.ts';
+
+export type Row = {
+  /** Without empty cells. */
+  values: Partial<Record<Column, string>>;
+  /** Such as `合同!D7`: of the first of these columns that the sheet has, or else of the customer. */
+  cell: (...columns: Column[]) => string;
+  unitOf: (column: Column) => MoneyUnit;
+};
+
+export const siteNamesIn = ({ values }: Row): string[] =>
+  values.site?.split(/\s*[、;；，\r\n]\s*/).filter(Boolean) ?? [];
+
+type Sheet = OpenedSheet<Column>;
+
+const has = ({ columns }: Sheet, ...wanted: Column[]): boolean => wanted.some((one) => columns.includes(one));
+
+/** A sheet with IDs and without contracts is a plain import of the register. */
+export const isWorkbook = async (
+  bytes: Uint8Array,
+  { encoding, sheet }: WorkbookOptions,
+): Promise<boolean> => {
+  try {
+    const { sheets } = await openSheets(bytes, { ...tableOptions, encoding, sheet, maxRows: 0 });
+    const named = sheets.filter((one) => has(one, 'customer', 'name'));
+    return (
+      named.some((one) => has(one, 'from', 'to', 'term', 'fee', 'total')) ||
+      (named.length > 0 && !sheets.some((one) => has(one, 'code')))
+    );
+  } catch (error) {
+    // The plain import says what is wrong with the file.
+    if (error instanceof TableError) return false;
+    throw error;
+  }
+};
+
+/** From a heading such as 年费(万元), or else a title such as 单位：万元. */
+const unitIn = (heading: string, title: string): MoneyUnit => {
+  const own = /\((.*)\)/s.exec(halfWidth(heading))?.[1] ?? '';
+  const shared = /(?:单位\s*:?\s*|\()((?:人民币)?[万千]?[美欧港日]?元)/.exec(halfWidth(title))?.[1] ?? '';
+  const unit = /[万千元]/.test(own) || splitCurrency(own).currency ? own : shared;
+  return {
+    currency: splitCurrency(unit).currency ?? 'CNY',
+    scale: unit.includes('万') ? 1e4 : unit.includes('千') ? 1e3 : 1,
+  };
+};
+
+/** In a sheet of payments, 金额 is what was paid. */
+const settleFor =
+  (sheet: Sheet): typeof settle =>
+  (columns) => {
+    const isPayments = has(sheet, 'paidOn') && !has(sheet, 'paid', 'from', 'to', 'term');
+    return settle(columns.map((one) => (isPayments && one === 'total' ? 'paid' : one)));
+  };
+
+const rowsOf = (sheet: Sheet, notes: Note[], mayBeEmpty: boolean): Row[] => {
+  const { grid, headings, title } = sheet;
+  const placed = (cause: Message): Message =>
+    grid.sheet === undefined ? cause : msg('workbook.at', { cells: grid.sheet, cause });
+  try {
+    const required: Column[] = has(sheet, 'code', 'number') ? [] : ['customer'];
+    const {
+      rows,
+      positions,
+      notes: own,
+    } = tableOf(grid, { ...tableOptions, required, settle: settleFor(sheet) });
+    notes.push(...own.map(({ code, zh: _, ...cause }) => ({ code, ...withZh(placed(cause)) })));
+    return rows.map(({ line, values }) => ({
+      values: Object.fromEntries(
+        Object.entries(values).filter(([, text]) => !isBlank(halfWidth(text).trim())),
+      ),
+      cell: (...columns) => {
+        const at = [...columns, 'customer' as const].map((one) => positions.indexOf(one)).find((i) => i >= 0);
+        return `${grid.sheet === undefined ? '' : `${grid.sheet}!`}${columnLetters(at ?? 0)}${line}`;
+      },
+      unitOf: (column) => unitIn(headings[positions.indexOf(column)] ?? '', title),
+    }));
+  } catch (error) {
+    if (!(error instanceof TableError) || grid.sheet === undefined) throw error;
+    if (mayBeEmpty && error.fault.code === 'empty') return [];
+    throw invalid([{ path: `/${grid.sheet}`, code: error.fault.code, ...placed(error.text) }]);
+  }
+};
+
+/** Returns the rows of each sheet. */
+export const readRows = async (
+  bytes: Uint8Array,
+  { encoding, sheet }: WorkbookOptions,
+): Promise<{ sheets: Row[][]; ignored: Note[] }> => {
+  const { sheets: all, notes } = await openSheets(bytes, { ...tableOptions, encoding, sheet });
+  const fitting = all.filter(
+    (one) => has(one, 'customer', 'code', 'number', 'to') && one.columns.length > 1 && !has(one, 'ticket'),
+  );
+  const chosen = fitting.length > 0 ? fitting : all.slice(0, 1);
+  if (chosen.some((one) => has(one, 'ticket') && !has(one, 'to')))
+    throw new TableError('header', msg('workbook.tickets'));
+  for (const other of all)
+    if (!chosen.includes(other))
+      notes.push({ code: 'sheet', ...withZh(msg('table.otherSheet', { name: other.grid.sheet ?? '' })) });
+  const sheets = chosen.map((one) => rowsOf(one, notes, chosen.length > 1));
+  if (sheets.flat().length === 0) throw new TableError('empty', msg('table.noRows'));
+  return { sheets, ignored: notes };
+};

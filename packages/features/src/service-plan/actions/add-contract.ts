@@ -1,0 +1,62 @@
+import type { Contract } from '@perennial/domain/contract/rules';
+import { standardHead } from '@perennial/domain/contract/standard';
+import { contractWarnings } from '@perennial/domain/contract/warnings';
+import { invalid, invalidField } from '@perennial/domain/errors';
+import { parseMoney } from '@perennial/domain/input/money';
+import { freeId } from '@perennial/domain/register/free-id';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { planContractBody } from '@perennial/domain/service-plan/schema';
+import { addDays } from '@perennial/domain/time/dates';
+import { msg } from '@perennial/messages/message';
+import type { z } from 'zod';
+import { checkContractFile, planContract } from '../../contract/api/index.ts';
+import type { UseCaseDeps } from '../../deps.ts';
+import { noChanges } from '../../register/workbook/changes.ts';
+import type { ServicePlan } from '../records.ts';
+
+/** Creates a customer's contract from a plan. Refuses a second one for the same days and sites. */
+export const addPlanContract = async (
+  { store, now }: UseCaseDeps,
+  scope: Scope,
+  plan: ServicePlan,
+  body: z.output<typeof planContractBody>,
+): Promise<Contract> => {
+  const { customer, from, fee, sites, extraDay } = body;
+  const row = await store.registers.get(scope, 'customers', customer);
+  const head = standardHead({ ...body, customerName: row?.name ?? customer });
+  const { to: written = head.to } = body;
+  const questions = contractWarnings({ from, to: written });
+  if (questions.length > 0 && !extraDay) throw invalid(questions);
+  const to = questions.length > 0 && extraDay === 'drop' ? addDays(written, -1) : written;
+  const annualFee = fee ? parseMoney(fee, { currency: 'CNY', scale: 1 }) : undefined;
+  if (fee && !annualFee) throw invalidField('/fee', 'amount', msg('workbook.badAmount', { text: fee }));
+
+  const origin = await store.customerOrigins.get(scope, customer);
+  const all = await store.contracts.list(scope);
+  const twin = all.find(
+    (one) =>
+      one.customer === customer && one.from <= to && from <= one.to && one.sites?.join() === sites?.join(),
+  );
+  if (twin) throw invalidField('/from', 'overlap', msg('servicePlan.overlap', { id: twin.id }));
+  const id = all.some((one) => one.id === head.id) ? freeId(head.id, 'contract', all) : head.id;
+  const value = { ...plan.terms, ...head, id, to, ...(sites && { sites }), ...(annualFee && { annualFee }) };
+  const checked = await checkContractFile(store, scope, { value, lineOf: () => undefined });
+  const { contract, effectiveFrom } = await planContract(store, scope, checked, {
+    effectiveFrom: undefined,
+    basedOn: 0,
+    reason: undefined,
+    now: now(),
+  });
+  await store.writeCustomers(
+    scope,
+    {
+      ...noChanges(),
+      amendments: [{ contracts: [{ contract, draft: checked.draft, effectiveFrom }] }],
+      origins: [
+        { ...origin, id: customer, contracts: [...(origin?.contracts ?? []), { id, plan: plan.id }] },
+      ],
+    },
+    undefined,
+  );
+  return contract;
+};

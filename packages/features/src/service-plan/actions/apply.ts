@@ -1,0 +1,94 @@
+/** Brings the running contracts of a plan up to date, each by an ordinary amendment from now on. */
+import type { Change } from '@perennial/domain/audit/rules';
+import type { Contract } from '@perennial/domain/contract/rules';
+import { writableFile } from '@perennial/domain/contract/writable';
+import { DomainError, type FieldFault, invalidField } from '@perennial/domain/errors';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { dateAt } from '@perennial/domain/time/dates';
+import { msg } from '@perennial/messages/message';
+import { successorOf } from '@perennial/store/contract/successor';
+import { amendContract, checkContractFile, planContract } from '../../contract/api/index.ts';
+import type { UseCaseDeps } from '../../deps.ts';
+import type { ServicePlan } from '../records.ts';
+import { withPlanClauses } from './clauses.ts';
+
+/** The contracts that have not ended, by plan. A renewal has the plan of the contract before it. */
+export const contractsByPlan = async (
+  { store, now }: UseCaseDeps,
+  scope: Scope,
+): Promise<Map<string | undefined, Contract[]>> => {
+  const origins = (await store.customerOrigins.list(scope)).items.flatMap(({ contracts }) => contracts);
+  const planOf = new Map(origins.map(({ id, plan }) => [id, plan]));
+  const all = (await store.contracts.list(scope)).sort((a, b) => a.from.localeCompare(b.from));
+  for (const contract of all) {
+    const next = successorOf(contract, all);
+    if (next && !planOf.has(next.id)) planOf.set(next.id, planOf.get(contract.id));
+  }
+  return Map.groupBy(
+    all.filter(({ to, timeZone }) => dateAt(timeZone, now()) <= to),
+    ({ id }) => planOf.get(id),
+  );
+};
+
+type Request = {
+  contracts?: string[] | undefined;
+  dryRun?: boolean | undefined;
+  reason?: string | undefined;
+};
+type Outcome = {
+  outcome: 'amended' | 'unchanged' | 'needsSignature' | 'failed';
+  diff: Change[];
+  errors?: FieldFault[];
+  approval?: string | undefined;
+};
+
+const amend = async (
+  deps: UseCaseDeps,
+  scope: Scope,
+  { id, version, from, timeZone }: Contract,
+  value: object,
+  { dryRun, reason }: Request,
+): Promise<Outcome> => {
+  const { store } = deps;
+  const now = deps.now();
+  // The file is that of the newest version, which must not take effect earlier than was agreed.
+  const since = Math.max(
+    ...(await store.contracts.versions(scope, id)).map(({ effectiveFrom }) => effectiveFrom),
+  );
+  const effectiveFrom =
+    since > now && dateAt(timeZone, since) >= from ? new Date(since).toISOString() : undefined;
+  const how = { effectiveFrom, basedOn: version, reason, now };
+  try {
+    const checked = await checkContractFile(store, scope, { value, lineOf: () => undefined });
+    const applied = dryRun ? undefined : await amendContract(deps, scope, checked, how);
+    const { diff, concession } = applied ?? (await planContract(store, scope, checked, how));
+    return { outcome: concession ? 'needsSignature' : 'amended', diff, approval: applied?.approval };
+  } catch (error) {
+    if (!(error instanceof DomainError) || !error.details.errors) throw error;
+    return { outcome: 'failed', diff: [], errors: error.details.errors };
+  }
+};
+
+export const applyPlan = async (deps: UseCaseDeps, scope: Scope, plan: ServicePlan, request: Request) => {
+  const following = (await contractsByPlan(deps, scope)).get(plan.id) ?? [];
+  const stranger = request.contracts?.find((id) => !following.some((one) => one.id === id));
+  if (stranger)
+    throw invalidField(
+      '/contracts',
+      'unknown',
+      msg('servicePlan.notFollowed', { id: stranger, name: plan.id }),
+    );
+  const items: (Outcome & { contract: string; customer: string; own: string[] })[] = [];
+  for (const contract of following) {
+    const { version, ...stored } = contract;
+    if (request.contracts?.includes(stored.id) === false) continue;
+    const draft = (await deps.store.contracts.draft(scope, stored.id, version)) ?? stored;
+    const { file, changed, own } = withPlanClauses(writableFile(draft), plan, plan);
+    const outcome: Outcome =
+      changed.length === 0
+        ? { outcome: 'unchanged', diff: [] }
+        : await amend(deps, scope, contract, file, request);
+    items.push({ contract: stored.id, customer: stored.customer, own, ...outcome });
+  }
+  return items;
+};

@@ -1,0 +1,111 @@
+import { reasonText } from '@perennial/domain/reason/schema';
+import { requireReason } from '@perennial/domain/reason/wanted';
+import { registerId } from '@perennial/domain/register/id';
+import { planContractBody, planHead, servicePlanFile } from '@perennial/domain/service-plan/schema';
+import { readFileBody } from '@perennial/feature-kit/http/read-file';
+import { localized } from '@perennial/messages/localize';
+import { msg } from '@perennial/messages/message';
+import { localeOf } from '@perennial/service-kit/language';
+import { readReason } from '@perennial/service-kit/reason';
+import { list, model } from '@perennial/service-kit/response';
+import { fieldErrorSchema, route } from '@perennial/service-kit/route';
+import { z } from 'zod';
+import type { Routes } from '../api-deps.ts';
+import { contractResultSchema, contractSchema } from '../contract/api/index.ts';
+import { addPlanContract } from './actions/add-contract.ts';
+import { applyPlan, contractsByPlan } from './actions/apply.ts';
+import { findPlan, listPlans, planFaults, planFileOf, savePlan } from './actions/plans.ts';
+
+const planSchema = model('ServicePlan', {
+  ...planHead.shape,
+  file: z.record(z.string(), z.unknown()).describe('To edit and save'),
+  contracts: z.array(z.string()).describe('Those made from it, and their renewals, that have not ended'),
+});
+
+const amendmentSchema = model('PlanAmendment', {
+  contract: z.string(),
+  customer: z.string(),
+  outcome: z.enum(['amended', 'unchanged', 'needsSignature', 'failed']),
+  diff: contractResultSchema.shape.diff,
+  own: z.array(z.string()).describe('Clauses that were agreed with this customer, and stay'),
+  approval: z.string().optional(),
+  errors: z.array(fieldErrorSchema).optional(),
+});
+
+const plan = z.string().min(1).max(100).describe('Its ID or name');
+
+export const routes: Routes = (app, deps) => {
+  const { store } = deps;
+  const shared = { permission: 'contract.write', tag: 'Contracts' } as const;
+  route(app, {
+    ...shared,
+    method: 'get',
+    path: '/v1/service-plans',
+    summary: 'List the service plans',
+    response: list(planSchema),
+    handle: async (c) => {
+      const byPlan = await contractsByPlan(deps, c.var.scope);
+      const items = (await listPlans(store, c.var.scope)).map((one) => ({
+        ...planHead.parse(one),
+        file: planFileOf(one),
+        contracts: byPlan.get(one.id)?.map(({ id }) => id) ?? [],
+      }));
+      return c.json({ items });
+    },
+  });
+  route(app, {
+    ...shared,
+    method: 'post',
+    path: '/v1/service-plans',
+    record: 'service-plan/*',
+    summary: 'Save a service plan (JSON or YAML)',
+    description: 'No contract changes.',
+    body: servicePlanFile,
+    reason: 'if changed',
+    response: planHead,
+    handle: async (c, { respond }) => {
+      const reason = readReason(c);
+      return respond(await savePlan(deps, c.var.scope, await readFileBody(c, { check: planFaults }), reason));
+    },
+  });
+  route(app, {
+    ...shared,
+    method: 'post',
+    path: '/v1/service-plans/contracts',
+    record: 'contract/*',
+    summary: 'Create a contract from a service plan',
+    body: planContractBody.extend({ plan }),
+    statuses: { 201: 'The contract' },
+    response: contractSchema,
+    handle: async (c, { readBody }) => {
+      const { scope } = c.var;
+      const body = await readBody();
+      return c.json(await addPlanContract(deps, scope, await findPlan(store, scope, body.plan), body), 201);
+    },
+  });
+  route(app, {
+    ...shared,
+    method: 'post',
+    path: '/v1/service-plans/apply',
+    summary: 'Amend the contracts of a service plan to its current terms',
+    body: z.strictObject({
+      plan,
+      contracts: z.array(registerId).min(1).max(5_000).optional().describe('Default: all'),
+      dryRun: z.boolean().optional(),
+      reason: reasonText.optional().describe('Required, except for a dry run'),
+    }),
+    response: list(amendmentSchema),
+    handle: async (c, { readBody }) => {
+      const { scope } = c.var;
+      const body = await readBody();
+      if (!body.dryRun) requireReason(body.reason, msg('servicePlan.amends'));
+      const items = await applyPlan(deps, scope, await findPlan(store, scope, body.plan), body);
+      return c.json({
+        items: items.map((one) => ({
+          ...one,
+          errors: one.errors?.map((fault) => localized(fault, localeOf(c))),
+        })),
+      });
+    },
+  });
+};

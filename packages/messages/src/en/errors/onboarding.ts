@@ -1,0 +1,74 @@
+export const onboarding = {
+  'contract.extraDay':
+    'The term {from} to {to} includes both days, so its last day starts another contract year, with a fee and allowances of its own. Is the last day meant to be {last}?',
+  'servicePlan.unknown': 'There is no service plan "{text}". Add it first, or use one of: {plans}.',
+  'servicePlan.nameTaken': 'Another service plan is named {name}.',
+  'servicePlan.notFollowed': 'Contract {id} has ended, or was not made from the service plan {name}.',
+  'servicePlan.overlap':
+    'The customer already has contract {id} for these days. Amend that one, or choose other dates.',
+  'servicePlan.amends': 'This amends contracts.',
+  'workbook.at': '{cells}: {cause}',
+  'workbook.tooMany':
+    'A workbook may have {customers, number} customers, and {entries, number} contracts and dated payments together. Split the file by customer.',
+  'workbook.tickets': 'This is a sheet of tickets. Import the customers first, and this file as tickets.',
+  'workbook.codeTaken': 'This number already belongs to {name}.',
+  'workbook.rowSkipped': 'Not imported: the row is a total, or has no customer data.',
+  'workbook.noCustomer': 'Enter the name of the customer.',
+  'workbook.continues': 'No customer is named, so the row belongs to the customer above it.',
+  'workbook.badEmail': '"{text}" is not an email address.',
+  'workbook.firstEmail': 'Only the first address is imported. Give each contact a row.',
+  'workbook.tooLong': 'Shorten this to {max} characters.',
+  'workbook.whichOwner': 'Several contacts are named {name}. Add the column "Owner email".',
+  'workbook.ownerAssumed':
+    'No owner is named, so this contact will sign for the customer. To choose another, add the columns "Owner" and "Owner email".',
+  'workbook.ownerStays': '{name} stays an owner until an administrator revokes the role.',
+  'workbook.noOwner': 'There is no owner with an email address, so nobody can sign for this customer yet.',
+  'workbook.noSite': 'No site is named, so one is created with the name of the customer.',
+  'workbook.noStart': 'There is no start date, so the term is taken as whole years up to its end.',
+  'workbook.noEnd': 'There is no end date, so the term is taken as one year.',
+  'workbook.noTerm':
+    'Enter the dates of the contract that this sum belongs to, or the number of a contract in this file.',
+  'workbook.endsBeforeStart': 'The contract ends on {to}, before it starts on {from}.',
+  'workbook.extraDay':
+    'The term is whole years and one day, which would be charged and get a year of allowances. Are whole years meant?',
+  'workbook.dayDropped': 'The term ends one day earlier, after whole years.',
+  'workbook.badAmount': '"{text}" is not an amount. Write it as 120000, ¥120,000 or 12万.',
+  'workbook.otherCurrency': 'Enter this sum in {currency}, the currency of the fee.',
+  'workbook.smallFee': 'The fee is below 1,000 yuan. If it is in 万, add (万元) to the heading.',
+  'workbook.largeFee': 'The fee is 100 million yuan or more. Check it against the unit in the heading.',
+  'workbook.totalSpread': 'The amount is taken as that of the whole term, and converted to an annual fee.',
+  'workbook.paidUnclear': 'The sum paid cannot be worked out from this. Enter an amount.',
+  'workbook.unpaidAboveFee':
+    'More is unpaid than the contract costs. Enter older debts with their own contract, or in a column "Opening balance".',
+  'workbook.differs': 'Another row of this contract has a different value.',
+  'workbook.samePayment': 'The same amount and date are on another row, and count once.',
+  'workbook.balanceIgnored': 'Not imported: the balance follows from the fee and the sum paid.',
+  'workbook.paymentsAboveSum': 'The dated payments add up to more than the sum paid.',
+  'workbook.sumIncludesPayments': 'The sum paid is taken to include the dated payments.',
+  'workbook.overpaid': 'More was paid than the fee for the whole term.',
+  'workbook.nothingPaid': 'No sum paid is given, so the fee counts as unpaid.',
+  'workbook.valueIgnored': '"{text}" is not recognised, and is not imported.',
+  'workbook.sameContract':
+    'The term and fee repeat, so this is one contract. Give separate contracts their own numbers.',
+  'workbook.contractByDate': 'The payment goes to the contract that ran on its date.',
+  'workbook.twoVersions':
+    'The contract at {cell} starts on the same day, but differs. Correct one, or give each its site or contract number.',
+  'workbook.overlap':
+    'It overlaps the contract at {cell}. Both are charged, and tickets follow the one that starts later.',
+  'workbook.noPlan': 'No service plan is named, so {name} ({nameZh}) applies.',
+  'workbook.noFee': 'No fee is given, so nothing is charged.',
+  'workbook.notInForce': 'No contract is in force today, so the customer is not covered for tickets.',
+  'workbook.badContract': 'The contract is invalid ({path}): {cause}',
+  'workbook.editedSince': 'Not imported: another value was entered in Perennial, and stays.',
+  'workbook.paidSince':
+    'Not imported: payments were also recorded in Perennial, and might count twice. Correct the opening position or the payments of the contract instead.',
+  'workbook.ownTerms': 'The contract was not made from a service plan, and keeps its own terms.',
+  'workbook.amendedSince':
+    'Not imported: contract {id} has been amended in Perennial. Amend it again to change its terms.',
+  'workbook.needsSignature':
+    'Contract {id} is in use, so the correction takes effect only when the customer’s owner signs it. The import requests the signature.',
+  'workbook.signaturePending':
+    'An amendment of contract {id} is waiting for a signature. Import again once it is decided.',
+  'workbook.similar': 'Does "{name}" correct "{old}", which the file no longer has, or is it new?',
+  'workbook.trainedInFuture': 'The day of the course must not be in the future.',
+} as const;
