@@ -13,6 +13,7 @@ import { addCalendars } from './commands/calendar/index.ts';
 import { addChanges } from './commands/change/index.ts';
 import { addChangeNotices } from './commands/change-notice/index.ts';
 import { addContracts } from './commands/contract/index.ts';
+import { addServicePlans } from './commands/contract/plans.ts';
 import { addCredits } from './commands/credit/index.ts';
 import { addDeliveries } from './commands/delivery/index.ts';
 import { addAccount } from './commands/identity/account.ts';
@@ -58,6 +59,7 @@ const featuresWith = (services: readonly AddCommands[]): AddCommands[] => [
   addTicketImport,
   addRegisters,
   addCustomers,
+  addServicePlans,
   addWebhooks,
   addContracts,
   addCalendars,

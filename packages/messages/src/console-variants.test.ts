@@ -12,7 +12,7 @@ import { type Catalogue, format, locales } from './translate.ts';
 const command =
   /\bperennial [a-z]|\/v1\/|(?<![\w-])--[a-z]|`(migrate|upgrade|monitor|site) [a-z]|\bCLI\b|command line|(用|在|通过)命令行|API[:：]/;
 
-/** Only the CLI imports tickets or connects a bucket, and only the holder of such a key gets these errors. */
+/** Only the CLI maps columns, imports attachments or connects a bucket, and only the holder of such a key gets these errors. */
 const neverInConsole = /^(ticketImport\.|attachment\.bucketRefused$|auth\.setupKey$|email\.keyOnly$)/;
 
 const messages = Object.entries<string>(catalogue).map(([messageCode, template]): Message => {

@@ -72,6 +72,7 @@ export const createIntake = ({ softChecks = {}, demoDir, ...deps }: IntakeOption
     'upgrades',
     'releases',
     'registers',
+    'ticket-sheets',
     'calendars',
     'people',
     'channels',

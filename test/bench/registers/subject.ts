@@ -1,13 +1,11 @@
 /** Imports of 5,000 and of 50,000 people through intake: time and memory should grow no faster than the rows. */
 
-import { createDemoKeys } from '@perennial/devstack/demo/keys';
-import { seedRegisters } from '@perennial/devstack/demo/seed';
-import { openStore } from '@perennial/features/open-store';
 import { resultOf } from '@perennial/testkit/bench/statistics';
-import { startStack } from '@perennial/testkit/stack/start';
 import { z } from 'zod';
 import { type Measured, type Part, runParts, type Say } from '../part.ts';
 import { peakMb } from '../usage.ts';
+import { startIntake } from './stack.ts';
+import { workbook } from './workbook.ts';
 
 const sizes = { small: 5_000, large: 50_000 };
 const counts = z.object({ created: z.int(), updated: z.int() });
@@ -15,20 +13,8 @@ const counts = z.object({ created: z.int(), updated: z.int() });
 const csvOf = (header: string, rows: number, row: (i: number) => string): string =>
   `${header}\n${Array.from({ length: rows }, (_, i) => row(i)).join('\n')}\n`;
 
-/** On a new stack, so that each size meets the same store and its own memory peak. */
 const measure = async (rows: number) => {
-  const stack = await startStack({
-    services: ['intake'],
-    mail: false,
-    serviceEnv: { LOG_LEVEL: 'error' },
-    seed: async ({ mongodb, intake }) => {
-      const store = openStore({ uri: mongodb });
-      const sites = await seedRegisters(store, intake, Date.now());
-      const keys = await createDemoKeys(store, Date.now());
-      await store.close();
-      return { sites, keys };
-    },
-  });
+  const stack = await startIntake();
   try {
     const { intake, keys } = stack.ready;
     const seconds = async (body: string, expected: 'created' | 'updated'): Promise<number> => {
@@ -80,4 +66,4 @@ const growth: Part<undefined> = async (_, reps, say) => {
 };
 
 export const registers = (reps: number, say: Say): Promise<Measured> =>
-  runParts({ growth }, undefined, reps, say);
+  runParts({ workbook, growth }, undefined, reps, say);

@@ -94,7 +94,7 @@ export const setupJourneys = (its: Its): void => {
     const page = await visits.open('/admin?tab=customers');
     const dialog = await openDialog(page, page.getByRole('button', { name: 'Add customer' }));
     await fillIn(dialog, { 'Company name': 'Kangda' });
-    await dialog.getByRole('checkbox', { name: 'standard contract' }).uncheck();
+    await dialog.getByRole('checkbox', { name: 'Create a contract' }).uncheck();
     // A double click: the second submit must neither be sent nor keep the dialog open.
     await dialog.locator('button[type=submit]').dblclick();
     await dialog.waitFor({ state: 'detached' });

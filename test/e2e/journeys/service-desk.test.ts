@@ -1,4 +1,4 @@
-/** A new vendor's first day in the Chinese console, and a customer's owner who reads only mail. They share a stack. */
+/** A new vendor's first day in the Chinese console, an owner who reads only mail, and moving in. They share a stack. */
 
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
@@ -12,6 +12,7 @@ import { overflowOf } from '../browser/look-over.ts';
 import { openBrowser, openDesk } from '../browser/open.ts';
 import { pasteScreenshot } from '../browser/paste.ts';
 import { forgetSession } from '../browser/sign-in.ts';
+import { correctFee, improvePlan, moveIn, takeTicket } from '../vendor/move-in.ts';
 import { openOrdinaryVendor } from '../vendor/ordinary.ts';
 
 const title = '灭菌批次无法放行';
@@ -182,4 +183,15 @@ test('at an ordinary vendor, a customer’s owner accepts her invitation, answer
   await phone.getByRole('link', { name: '登录' }).tap();
   await phone.waitForURL(/sign-in\?next=.*tickets%2Fnew/);
   expect(owner.faults).toEqual([]);
+}, 300_000);
+
+test('a vendor moves in with forty customers and their tickets, and mails nobody until it says so', async () => {
+  const browser = await openBrowser();
+  onTestFinished(() => browser.close());
+  const vendor = await moveIn(stack, browser);
+  expect(vendor.clicks).toBeLessThanOrEqual(15);
+  await takeTicket(vendor);
+  await correctFee(vendor);
+  await improvePlan(vendor);
+  expect([...vendor.faults, ...vendor.owner.faults]).toEqual([]);
 }, 300_000);

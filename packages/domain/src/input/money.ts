@@ -39,6 +39,8 @@ const numberIn = (text: string): number => {
 /** Undefined for anything that is not clearly one sum of zero or more. */
 export const parseMoney = (given: string, unit: MoneyUnit): Money | undefined => {
   const { currency = unit.currency, rest } = splitCurrency(halfWidth(given));
+  // A space may group thousands, but must not join two sums.
+  if (/\d\s+(?!\d{3}(?!\d))\d|\d{4}\s+\d/.test(rest)) return undefined;
   const text = rest
     .replaceAll(/[\s'’]|^\+|整$|(\/|每)(年|year)$|\(含税\)/gi, '')
     .replace(/^(\d+)万(\d)千?(?=元?$)/, '$1.$2万');

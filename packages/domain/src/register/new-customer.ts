@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { timeZone } from '../calendar/time-zone.ts';
 import { reasonText } from '../reason/schema.ts';
+import { planContractBody } from '../service-plan/schema.ts';
 import { customerRow, registerId, siteRow } from './schema.ts';
 
 /** The options of `perennial customer add`. */
@@ -12,4 +13,6 @@ export const newCustomer = z.object({
   timeZone: timeZone.default('Asia/Shanghai'),
   locale: customerRow.shape.locale,
   reason: reasonText,
+  plan: z.string().default('standard'),
+  ...planContractBody.pick({ from: true, to: true, fee: true, extraDay: true }).partial().shape,
 });

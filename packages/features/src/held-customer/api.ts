@@ -56,7 +56,7 @@ export const routes: Routes = (app, deps) => {
   route(app, {
     method: 'get',
     path: '/v1/held-customers',
-    permission: 'customer.read',
+    permission: 'register.read',
     summary: 'List the customers whose notifications are held',
     tag,
     response: list(heldSchema),
@@ -101,7 +101,7 @@ export const routes: Routes = (app, deps) => {
         trainedOn &&
         chosen.flatMap(({ owners }) => owners).some(({ timeZone }) => trainedOn > dateAt(timeZone, now()))
       )
-        throw invalidField('/ownersTrainedOn', 'range', msg('workbook.trainedInFuture'));
+        throw invalidField('/ownersTrainedOn', 'range', msg('person.trainingInFuture'));
 
       const linkPage = deps.identity?.linkPage ?? `${deps.urls.self}/accept`;
       const items: z.infer<typeof releasedSchema>[] = [];

@@ -176,7 +176,7 @@ export const routes: Routes = (app, deps) => {
           name === 'customers' && !query.replace && (query.workbook ?? (await isWorkbook(bytes, query)));
         if (!hasContracts) return c.json(await write(await readSheet(name, bytes, type, query)));
         requireAction(scope, 'contract.write');
-        requireAction(scope, 'credit.write');
+
         const result = await importWorkbook(scope, bytes, options);
         return c.json(
           query.dryRun ? result : { ...result, ...(await afterWrite(scope, 'sites', result.warnings)) },

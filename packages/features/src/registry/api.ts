@@ -37,6 +37,7 @@ import { routes as entitlementRoutes } from '../entitlement/api.ts';
 import { routes as fieldWorkRoutes } from '../field-work/api.ts';
 import { routes as fleetRoutes } from '../fleet/api.ts';
 import { routes as healthCheckRoutes } from '../health-check/api.ts';
+import { routes as heldCustomerRoutes } from '../held-customer/api.ts';
 import { routes as identityRoutes } from '../identity/api.ts';
 import { routes as inboundRoutes } from '../inbound/api.ts';
 import { routes as inboxRoutes } from '../inbox/api.ts';
@@ -63,6 +64,7 @@ import { routes as searchRoutes } from '../search/api.ts';
 import { routes as secretRoutes } from '../secret/api.ts';
 import { routes as securityEventRoutes } from '../security-event/api.ts';
 import { routes as securityReviewRoutes } from '../security-review/api.ts';
+import { routes as servicePlanRoutes } from '../service-plan/api.ts';
 import { routes as siteTestRoutes } from '../site-test/api.ts';
 import { routes as statementRoutes } from '../statement/api.ts';
 import { routes as surveyRoutes } from '../survey/api.ts';
@@ -115,6 +117,7 @@ export const routes = [
   fieldWorkRoutes,
   fleetRoutes,
   healthCheckRoutes,
+  heldCustomerRoutes,
   identityRoutes,
   inboundRoutes,
   inboxRoutes,
@@ -141,6 +144,7 @@ export const routes = [
   secretRoutes,
   securityEventRoutes,
   securityReviewRoutes,
+  servicePlanRoutes,
   siteTestRoutes,
   statementRoutes,
   surveyRoutes,

@@ -16,8 +16,10 @@ import { records as healthCheckRecords } from '../health-check/records.ts';
 import { records as problemRecords } from '../problem/records.ts';
 import { records as productRecords } from '../product/records.ts';
 import { records as recordRecords } from '../record/records.ts';
+import { records as registerRecords } from '../register/records.ts';
 import { records as regulationRecords } from '../regulation/records.ts';
 import { records as securityReviewRecords } from '../security-review/records.ts';
+import { records as servicePlanRecords } from '../service-plan/records.ts';
 import { records as statementRecords } from '../statement/records.ts';
 import { records as surveyRecords } from '../survey/records.ts';
 import { records as trainingRecords } from '../training/records.ts';
@@ -40,8 +42,10 @@ export const records = {
   ...problemRecords,
   ...productRecords,
   ...recordRecords,
+  ...registerRecords,
   ...regulationRecords,
   ...securityReviewRecords,
+  ...servicePlanRecords,
   ...statementRecords,
   ...surveyRecords,
   ...trainingRecords,

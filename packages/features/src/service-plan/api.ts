@@ -80,7 +80,10 @@ export const routes: Routes = (app, deps) => {
     handle: async (c, { readBody }) => {
       const { scope } = c.var;
       const body = await readBody();
-      return c.json(await addPlanContract(deps, scope, await findPlan(store, scope, body.plan), body), 201);
+      return c.json(
+        await addPlanContract(deps, scope, await findPlan(store, scope, body.plan), body, readReason(c)),
+        201,
+      );
     },
   });
   route(app, {

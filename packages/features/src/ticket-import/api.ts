@@ -86,6 +86,7 @@ export const routes: Routes = (app, deps) => {
       });
     },
   });
+
   route(app, {
     method: 'post',
     path: '/v1/ticket-sheets/import',

@@ -87,4 +87,24 @@ export const consoleVariants = {
   'upgrade.plan.leftOut':
     'The plan no longer includes this site. Add it with “Edit plan”, or open another upgrade.',
   'upgrade.plan.unsigned': 'The current plan is not signed. Have it signed, then retry.',
+  'ticketImport.unknownCustomer':
+    'Customer "{name}" does not exist. Add it, or correct the name in the file.',
+  'ticketImport.unknownSite': 'Site "{name}" does not exist. Add it, or correct the name in the file.',
+  'workbook.extraDay':
+    'The term is whole years and one day, which would be charged and get a year of allowances. Are whole years meant?',
+  'workbook.similar': 'Does "{name}" correct "{old}", which the file no longer has, or is it new?',
+  'ticketImport.noSite': 'The ticket names no customer and no site.',
+  'ticketImport.whichSite': 'The ticket names no site, and customer {customer} has {count} sites.',
+  'ticketImport.moduleAssumed': 'Tickets that name no module get {module}.',
+  'ticketImport.idTaken':
+    '{id} of source "{source}" was already imported as {no}, with another title and opening time. Give this ticket another number.',
+  'ticketImport.missingColumn':
+    'The header has no column for {fields}. A ticket needs a number, a title and an opening time. The headings are: {found}.',
+  'ticketImport.columnsIgnored': 'These columns are not imported: {headings}.',
+  'ticketImport.replyCount': 'A reply that is only a number was taken for a count and left out.',
+  'ticketImport.unknownAccount': 'The file has no name for the account {account}.',
+  'ticketImport.unknownValue': '"{value}" is not a known {field}. Replace it with one of: {allowed}.',
+  'ticketImport.valueIgnored': '"{value}" is not a known {field} ({allowed}), so the default is used.',
+  'ticketImport.noState': 'The ticket has no state and no closing time. Add one.',
+  'ticketImport.shortYear': '"{text}" has a two-digit year. Write all four digits.',
 } as const;

@@ -76,4 +76,22 @@ export const consoleVariants = {
     '未找到{what, select, person {人员} group {维护组} other {记录}} {id}，请先新增，或从列表中选择。',
   'upgrade.plan.leftOut': '方案已不包含该站点，请用“修改方案”加入，或另建升级。',
   'upgrade.plan.unsigned': '当前方案尚未签署，请先完成签署再重试。',
+  'ticketImport.unknownCustomer': '客户“{name}”不存在。请先新增客户，或更正文件中的名称。',
+  'ticketImport.unknownSite': '站点“{name}”不存在。请先新增站点，或更正文件中的名称。',
+  'workbook.extraDay': '合同期比整年多一天，这一天会另行计费，并再发放一整年的额度。是否按整年计？',
+  'workbook.similar': '文件中已没有“{old}”。“{name}”是对它的更正，还是新增的？',
+  'ticketImport.noSite': '该工单未填写客户和站点。',
+  'ticketImport.whichSite': '该工单未填写站点，而客户 {customer} 有 {count} 个站点。',
+  'ticketImport.moduleAssumed': '未填写模块的工单归入 {module}。',
+  'ticketImport.idTaken':
+    '来源“{source}”的 {id} 已导入为 {no}，但标题和创建时间不同。请为此工单改用其他编号。',
+  'ticketImport.missingColumn':
+    '表头缺少 {fields} 列。工单表须有“工单号”“标题”“创建时间”三列，现有表头：{found}。',
+  'ticketImport.columnsIgnored': '以下列未导入：{headings}。',
+  'ticketImport.replyCount': '只有数字的回复视为回复次数，未导入。',
+  'ticketImport.unknownAccount': '文件中没有账号 {account} 对应的姓名。',
+  'ticketImport.unknownValue': '无法识别 {field} 的取值“{value}”，请改为：{allowed}。',
+  'ticketImport.valueIgnored': '无法识别 {field} 的取值“{value}”（可选：{allowed}），已使用默认值。',
+  'ticketImport.noState': '该工单没有状态，也没有关闭时间，请至少填写一项。',
+  'ticketImport.shortYear': '“{text}”的年份只有两位，请写成四位。',
 } satisfies Translation<typeof en>;

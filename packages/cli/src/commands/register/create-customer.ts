@@ -1,10 +1,9 @@
 import type { Cli } from '@perennial/cli-kit/cli';
 import { CliFailure, exitCode, unlessNotFound } from '@perennial/cli-kit/failure';
-import { request } from '@perennial/cli-kit/http/api';
 import { t } from '@perennial/cli-kit/language';
 import { checkOptions } from '@perennial/cli-kit/options/check';
 import { localDate } from '@perennial/domain/contract/local-date';
-import { standardContract } from '@perennial/domain/contract/standard';
+import { standardHead } from '@perennial/domain/contract/standard';
 import { newCustomer } from '@perennial/domain/register/new-customer';
 import { registerOf } from './rows.ts';
 
@@ -21,14 +20,17 @@ export const createCustomer = async (cli: Cli, options: Record<string, unknown>)
     timeZone,
     locale,
     reason,
+    ...terms
   } = checkOptions(newCustomer, options);
   const [customers, sites] = [registerOf(cli, 'customers'), registerOf(cli, 'sites')];
-  const today = localDate(timeZone, cli.now());
-  const standard = standardContract({ customer: id, customerName: name, from: today, timeZone });
+  const { from = localDate(timeZone, cli.now()) } = terms;
+  const standard = standardHead({ customer: id, customerName: name, from, timeZone });
   const customer = (await customers.get(id).catch(unlessNotFound))?.body;
   const site = (await sites.get(siteId).catch(unlessNotFound))?.body;
   const contracts = (await cli.intake.get('/v1/contracts')).body.items;
-  const current = contracts.find((one) => one.customer === id && one.to >= today);
+  const current = contracts.find(
+    (one) => one.customer === id && one.to >= from && one.from <= (terms.to ?? standard.to),
+  );
 
   if (customer && customer.name !== name)
     throw conflict(t('register.customerTaken', { id, name: customer.name }));
@@ -39,8 +41,8 @@ export const createCustomer = async (cli: Cli, options: Record<string, unknown>)
 
   if (!customer) await customers.put({ id, name, locale }, reason);
   if (!site) await sites.put({ id: siteId, name: siteName, customer: id, timeZone }, reason);
-  if (!current) await request(cli, 'intake', 'POST', '/v1/contracts', { body: standard, reason });
-  const contract = current ?? standard;
+  const body = { ...terms, customer: id, from, timeZone };
+  const contract = current ?? (await cli.intake.post('/v1/service-plans/contracts', { body, reason })).body;
   return {
     customer: { id, created: !customer },
     site: { id: siteId, created: !site },

@@ -1,11 +1,24 @@
 import { Option } from '@commander-js/extra-typings';
 import type { AddCommands } from '@perennial/cli-kit/cli';
+import { locale } from '@perennial/cli-kit/language';
+import { choice } from '@perennial/cli-kit/options/common';
 import { grid, heading } from '@perennial/cli-kit/output/table';
+import { workbookTemplate } from '@perennial/messages/onboarding';
+import { addHeldCustomers } from './held.ts';
+import { importRegister, registerImportCommand } from './import.ts';
 import { createdText } from './rows.ts';
 
 export const addCustomers: AddCommands = (program, cli) => {
-  program
-    .command('customer')
+  const parent = program.command('customer');
+  addHeldCustomers(parent, cli);
+
+  registerImportCommand(parent)
+    .argument('<file>')
+    .action((file, options) => importRegister(cli, 'customers', file, { ...options, workbook: true }));
+
+  parent.command('template').action(() => cli.out(workbookTemplate(locale(), cli.now())));
+
+  parent
     .command('add')
     .option('--id <id>')
     .option('--name <name>')
@@ -13,6 +26,11 @@ export const addCustomers: AddCommands = (program, cli) => {
     .option('--site-name <name>')
     .option('--time-zone <zone>')
     .option('--locale <locale>')
+    .option('--plan <plan>')
+    .option('--from <date>')
+    .option('--to <date>')
+    .option('--fee <amount>')
+    .addOption(choice('--extra-day <answer>', ['drop', 'keep']))
     .addOption(new Option('--reason <text>').default('New customer'))
     .action(async (options) => {
       const { createCustomer } = await import('./create-customer.ts');

@@ -6,7 +6,6 @@ import type { Person } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { instantOn } from '@perennial/domain/time/dates';
 import type { UseCaseDeps } from '../../deps.ts';
-import { authorOf } from '../../people/actions/name-of.ts';
 
 export const invitationOutcomes = ['invited', 'hasAccount', 'noEmail', 'emailTaken', 'notInvited'] as const;
 
@@ -31,7 +30,7 @@ export const inviteOwner = async (
   const at = now();
   const expiresAt = at + 365 * dayMs;
   if (!isTrained(await training.list(scope, person), role, at)) {
-    const recorded = { by: await authorOf(store, scope), at };
+    const recorded = { by: scope.actor.id, at };
     await training.add(scope, {
       person,
       course: 'signing',

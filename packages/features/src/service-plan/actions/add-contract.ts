@@ -20,6 +20,7 @@ export const addPlanContract = async (
   scope: Scope,
   plan: ServicePlan,
   body: z.output<typeof planContractBody>,
+  reason: string | undefined,
 ): Promise<Contract> => {
   const { customer, from, fee, sites, extraDay } = body;
   const row = await store.registers.get(scope, 'customers', customer);
@@ -44,7 +45,7 @@ export const addPlanContract = async (
   const { contract, effectiveFrom } = await planContract(store, scope, checked, {
     effectiveFrom: undefined,
     basedOn: 0,
-    reason: undefined,
+    reason,
     now: now(),
   });
   await store.writeCustomers(
@@ -56,7 +57,7 @@ export const addPlanContract = async (
         { ...origin, id: customer, contracts: [...(origin?.contracts ?? []), { id, plan: plan.id }] },
       ],
     },
-    undefined,
+    reason,
   );
   return contract;
 };

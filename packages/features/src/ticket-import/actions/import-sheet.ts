@@ -3,8 +3,8 @@ import { type FieldFault, invalid } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { columnMapSchema } from '@perennial/domain/ticket-import/column-map';
 import { maxBatchTickets, newImportId } from '@perennial/domain/ticket-import/schema';
-import { msg } from '@perennial/messages/message';
-import type { Text } from '@perennial/messages/plain';
+import { type Message, msg } from '@perennial/messages/message';
+
 import { TableError } from '@perennial/tabular/error';
 import { tooManyRows } from '@perennial/tabular/read-table';
 import type { UseCaseDeps } from '../../deps.ts';
@@ -31,7 +31,8 @@ export const importSheet = async (
   { dryRun, source, ...options }: Options,
 ) => {
   const warnings = new Map<string, FieldFault>();
-  const warn = (text: Text): void => void warnings.set(text.message, { path: '', code: 'warning', ...text });
+  const warn = (text: Message): void =>
+    void warnings.set(text.message, { path: '', code: 'warning', ...text });
   // An upload comes without the files that it names.
   const map = columnMapSchema.parse({ columns: { attachments: [] } });
   const entries: Entry[] = [];

@@ -18,4 +18,9 @@ export const register = {
   'register.siteTaken': 'Site {site} belongs to customer {customer}. Use another --site.',
   'register.contractTaken':
     'The contract ID {id} is taken. Create the contract with `perennial contract apply`.',
+  'register.held': 'Customers that get no notifications until `perennial customer release`: {count}',
+  'register.inviteOwners':
+    'Owners can sign once they are invited. As an administrator, name their customers again with --owners-trained-on.',
+  'register.whichCustomers': 'Give either customer IDs or --all.',
+  'register.noPlan': 'Service plan {id} does not exist. See `perennial service-plan list`.',
 } as const;

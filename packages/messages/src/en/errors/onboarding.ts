@@ -30,7 +30,7 @@ export const onboarding = {
     'Enter the dates of the contract that this sum belongs to, or the number of a contract in this file.',
   'workbook.endsBeforeStart': 'The contract ends on {to}, before it starts on {from}.',
   'workbook.extraDay':
-    'The term is whole years and one day, which would be charged and get a year of allowances. Are whole years meant?',
+    'The term is whole years and one day, which would be charged and get a year of allowances. Are whole years meant? Answer with --extra-day drop or keep (API: extraDay).',
   'workbook.dayDropped': 'The term ends one day earlier, after whole years.',
   'workbook.badAmount': '"{text}" is not an amount. Write it as 120000, ¥120,000 or 12万.',
   'workbook.otherCurrency': 'Enter this sum in {currency}, the currency of the fee.',
@@ -69,6 +69,6 @@ export const onboarding = {
     'Contract {id} is in use, so the correction takes effect only when the customer’s owner signs it. The import requests the signature.',
   'workbook.signaturePending':
     'An amendment of contract {id} is waiting for a signature. Import again once it is decided.',
-  'workbook.similar': 'Does "{name}" correct "{old}", which the file no longer has, or is it new?',
-  'workbook.trainedInFuture': 'The day of the course must not be in the future.',
+  'workbook.similar':
+    'Does "{name}" correct "{old}", which the file no longer has, or is it new? Answer with --similar correct or add (API: similar).',
 } as const;

@@ -245,9 +245,7 @@ export const setup = {
   'customers.nameTaken': 'A customer named {name} already exists.',
   'customers.siteName': 'First site',
   'customers.siteHint': 'For example a factory. Default: the company name.',
-  'customers.standard': 'Create a standard contract for one year',
-  'customers.standardHint':
-    'P1 response in 1 hour, P2 workaround in 4 hours, P3 resolution in 24 hours, 24×7. You can amend it later.',
+
   'customers.defaults': 'Ticket defaults',
   'customers.defaultsHint': 'For tickets from email and chat that name none of these.',
   'customers.tier': 'Tier',

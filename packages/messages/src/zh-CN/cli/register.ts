@@ -18,4 +18,9 @@ export const register = {
   'register.customerTaken': '客户 {id} 已存在，名称为“{name}”。请在 --name 中使用该名称，或更换 --id。',
   'register.siteTaken': '站点 {site} 属于客户 {customer}，请更换 --site。',
   'register.contractTaken': '合同 ID {id} 已被占用，请用 `perennial contract apply` 创建合同。',
+  'register.held': '有 {count} 家客户在执行 `perennial customer release` 之前不会收到通知',
+  'register.inviteOwners':
+    '客户负责人受邀后才能签署。请由管理员指定这些客户，加上 --owners-trained-on 再执行一次。',
+  'register.whichCustomers': '请指定客户 ID，或使用 --all（二选一）。',
+  'register.noPlan': '服务套餐 {id} 不存在，可用 `perennial service-plan list` 查看。',
 } satisfies Translation<typeof en>;

@@ -30,7 +30,8 @@ export const onboarding = {
   'workbook.noEnd': '未填到期日，合同期按一年计。',
   'workbook.noTerm': '无法确定该金额属于哪份合同。请填写合同起止日期，或本文件中的合同编号。',
   'workbook.endsBeforeStart': '到期日 {to} 早于开始日期 {from}。',
-  'workbook.extraDay': '合同期比整年多一天，这一天会另行计费，并再发放一整年的额度。是否按整年计？',
+  'workbook.extraDay':
+    '合同期比整年多一天，这一天会另行计费，并再发放一整年的额度。是否按整年计？请用 --extra-day drop 或 keep 作答（API：extraDay）。',
   'workbook.dayDropped': '已按整年计，到期日提前一天。',
   'workbook.badAmount': '“{text}”不是有效的金额。请写成 120000、¥120,000 或 12万。',
   'workbook.otherCurrency': '请按年费的币种（{currency}）填写该金额。',
@@ -61,6 +62,6 @@ export const onboarding = {
   'workbook.amendedSince': '合同 {id} 已在系统中变更过，本次修改未导入。请通过变更合同来调整。',
   'workbook.needsSignature': '合同 {id} 已在使用，更正须经客户负责人签署后才生效；导入时会发起签署。',
   'workbook.signaturePending': '合同 {id} 有一项变更正在等待签署，请在有结果后重新导入。',
-  'workbook.similar': '文件中已没有“{old}”。“{name}”是对它的更正，还是新增的？',
-  'workbook.trainedInFuture': '培训日期不能晚于今天。',
+  'workbook.similar':
+    '文件中已没有“{old}”。“{name}”是对它的更正，还是新增的？请用 --similar correct 或 add 作答（API：similar）。',
 } satisfies Translation<typeof en>;

@@ -239,9 +239,7 @@ export const setup = {
   'customers.nameTaken': '已存在名为 {name} 的客户。',
   'customers.siteName': '首个站点',
   'customers.siteHint': '例如某个工厂。留空则使用客户名称。',
-  'customers.standard': '同时创建为期一年的标准合同',
-  'customers.standardHint':
-    'P1 1 小时内响应，P2 4 小时内提供临时措施，P3 24 小时内解决，7×24 计时。之后可以修订。',
+
   'customers.defaults': '工单默认值',
   'customers.defaultsHint': '邮件或会话未说明时使用。',
   'customers.tier': '客户等级',

@@ -31,18 +31,31 @@ export const useDirectory = (): Directory => {
   return data ?? none;
 };
 
+/** Where several customers have a "Plant 1", sites are named with their customer. */
+const entriesOf = (directory: Directory, kind: Kind): readonly Entry[] => {
+  const entries: readonly Entry[] = directory[kind];
+  if (kind !== 'sites' || new Set(entries.map(({ name }) => name)).size === entries.length) return entries;
+  const customers = new Map<string | undefined, string>(
+    directory.customers.map(({ id, name }) => [id, name]),
+  );
+  return entries.map((site) => {
+    const customer = customers.get(site.customer) ?? '';
+    return site.name.includes(customer) ? site : { ...site, name: `${customer} ${site.name}` };
+  });
+};
+
 /** The entries of one kind with localized names. People are limited to the vendor's active staff. */
 export const useEntries = (kind: Kind): { id: string; name: string }[] => {
-  const entries: readonly Entry[] = useDirectory()[kind];
+  const directory = useDirectory();
   const locale = useLocale();
   return useMemo(
     () =>
-      entries
+      entriesOf(directory, kind)
         .filter(
           ({ customer, deactivatedAt }) => kind !== 'people' || (customer ?? deactivatedAt) === undefined,
         )
         .map((entry) => ({ id: entry.id, name: nameIn(entry, locale) })),
-    [entries, kind, locale],
+    [directory, kind, locale],
   );
 };
 
@@ -54,7 +67,7 @@ export const useNameOf = (): ((kind: Kind, id: string | undefined) => string | u
     const named = (entries: readonly Entry[]) => new Map(entries.map((one) => [one.id, nameIn(one, locale)]));
     const names = {
       customers: named(directory.customers),
-      sites: named(directory.sites),
+      sites: named(entriesOf(directory, 'sites')),
       modules: named(directory.modules),
       people: named([...directory.people, ...directory.names]),
       contracts: named(directory.contracts),

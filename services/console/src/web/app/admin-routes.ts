@@ -14,6 +14,11 @@ export const adminRoutes = <Root extends AnyRootRoute>(root: Root) => {
   return [
     createRoute({
       getParentRoute,
+      path: '/service-plans',
+      component: lazyRouteComponent(() => import('../features/contract/plans/page.tsx'), 'ServicePlansPage'),
+    }),
+    createRoute({
+      getParentRoute,
       path: '/contracts/new',
       validateSearch: ofRenewal,
       component: contractForm,

@@ -5,12 +5,13 @@ import { trainingPages } from '@perennial/features/training/messages';
 import type { ConsoleTranslate } from '@perennial/messages/console';
 import { deliveryMessages } from '@perennial/messages/delivery';
 import { inboundMessages } from '@perennial/messages/inbound';
+import { onboardingMessages } from '@perennial/messages/onboarding';
 import type { Locale } from '@perennial/messages/translate';
 import type { Me } from '../api/me.ts';
 import { adminTabs } from '../features/admin/search.ts';
 import { type MenuPage, pagesFor } from './pages.ts';
 
-type Subpage = { label: string; tab?: string; needs?: Action | undefined };
+type Subpage = { label: string; tab?: string; path?: string; needs?: Action | undefined };
 
 const tabs = <Tab extends string>(
   names: readonly Tab[],
@@ -39,7 +40,13 @@ const subpagesOf = (t: ConsoleTranslate, locale: Locale): Partial<Record<MenuPag
       mine: 'document.confirm',
     },
   ),
-  contracts: [{ label: t('palette.statements'), needs: 'fee.read' }],
+  customers: [
+    { label: onboardingMessages(locale)('title'), path: '/customer-import', needs: 'register.write' },
+  ],
+  contracts: [
+    { label: onboardingMessages(locale)('plans'), path: '/service-plans', needs: 'contract.write' },
+    { label: t('palette.statements'), needs: 'fee.read' },
+  ],
   contractYears: [{ label: t('palette.annualReviews') }],
   monitors: [{ label: t('palette.checkSets') }],
 });
@@ -49,9 +56,9 @@ export const subpagesFor = (user: Pick<Me, 'customer' | 'may'>, t: ConsoleTransl
   return pagesFor(user).flatMap(({ name, to, icon }) =>
     (subpages[name] ?? [])
       .filter(({ needs }) => needs === undefined || user.may.includes(needs))
-      .map(({ label, tab }) => ({
+      .map(({ label, tab, path = to }) => ({
         label: `${t(`page.${name}`)} › ${label}`,
-        to: tab ? `${to}?tab=${tab}` : to,
+        to: tab ? `${to}?tab=${tab}` : path,
         icon,
       })),
   );

@@ -11,6 +11,7 @@ import { ButtonLink, TextLink } from '../../parts/links.tsx';
 import { useMoney } from '../../parts/money.ts';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { todayIn } from '../../parts/today.ts';
+import { PlanButtons } from './plans/buttons.tsx';
 import { type Contract, contractsQuery } from './queries.ts';
 
 const colors = { upcoming: 'blue', current: 'teal', ended: 'gray' };
@@ -31,7 +32,7 @@ export const ContractsPage = () => {
   ];
   return (
     <Stack>
-      <PageTitle title={t('page.contracts')} />
+      <PageTitle title={t('page.contracts')} actions={can('contract.write') ? <PlanButtons /> : undefined} />
       <FilteredTable
         query={useQuery({ ...contractsQuery, select: (items) => ({ items }) })}
         keyOf={({ id }) => id}

@@ -3,6 +3,7 @@ import { useDebouncedValue } from '@mantine/hooks';
 import type { CustomerHealth } from '@perennial/client/client';
 import { customerMessages } from '@perennial/features/customer/messages';
 import { grades, signalNames } from '@perennial/features/customer/rules';
+import { onboardingMessages } from '@perennial/messages/onboarding';
 import { IconSearch } from '@tabler/icons-react';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
@@ -12,17 +13,19 @@ import { useMe } from '../../api/me.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { type Column, DataTable } from '../../parts/data-table.tsx';
 import { useInstant } from '../../parts/instant.tsx';
-import { TextLink } from '../../parts/links.tsx';
+import { ButtonLink, TextLink } from '../../parts/links.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { maxTextLength, someOf } from '../../parts/search.ts';
 import { AddCustomer } from '../register/index.ts';
 import { GradeBadge, SignalValue } from './health.tsx';
+import { HeldNotice } from './held.tsx';
 
 const { useSearch, useNavigate } = getRouteApi('/customers');
 
 export const CustomersPage = () => {
   const t = useT();
   const s = useMessages(customerMessages);
+  const o = useMessages(onboardingMessages);
   const { can } = useMe();
   const instant = useInstant();
   const navigate = useNavigate();
@@ -55,7 +58,20 @@ export const CustomersPage = () => {
   ];
   return (
     <Stack>
-      <PageTitle title={t('page.customers')} actions={can('register.write') ? <AddCustomer /> : undefined} />
+      <PageTitle
+        title={t('page.customers')}
+        actions={
+          can('register.write') ? (
+            <>
+              <ButtonLink size="xs" variant="default" to="/customer-import">
+                {o('title')}
+              </ButtonLink>
+              <AddCustomer />
+            </>
+          ) : undefined
+        }
+      />
+      <HeldNotice />
       <Group gap="xs">
         <TextInput
           size="xs"

@@ -16,6 +16,7 @@ import { Readiness } from '../readiness/index.ts';
 import { AddRow, sites as siteEditor, useRegisterContext } from '../register/index.ts';
 import { Contracts } from './contracts.tsx';
 import { GradeBadge, HealthFigures } from './health.tsx';
+import { HeldNotice } from './held.tsx';
 import { useOverview, useVersionOf, workFor } from './queries.ts';
 import { OpenWork, StartWork, Timeline } from './work.tsx';
 
@@ -86,6 +87,7 @@ export const CustomerPage = () => {
         <PageTitle own title={name} actions={<StartWork {...workFor(customer)} />}>
           {health ? <GradeBadge grade={health.grade} /> : null}
         </PageTitle>
+        <HeldNotice customer={id} />
         {health ? <HealthFigures signals={health.signals} /> : null}
         <Grid>
           <Grid.Col span={{ base: 12, md: 8 }}>

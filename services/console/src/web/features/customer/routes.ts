@@ -20,5 +20,10 @@ export const customerRoutes = <Root extends AnyRoute>(root: Root) => {
       path: '/sites/$id',
       component: lazyRouteComponent(() => import('./site-page.tsx'), 'SitePage'),
     }),
+    createRoute({
+      getParentRoute,
+      path: '/customer-import',
+      component: lazyRouteComponent(() => import('./import-page.tsx'), 'CustomerImportPage'),
+    }),
   ] as const;
 };

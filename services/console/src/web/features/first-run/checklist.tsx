@@ -1,5 +1,6 @@
 /** The checklist that takes a new vendor from `perennial init` to its first ticket. */
 import { Box, Group, Paper, Progress, Stack, Text, ThemeIcon, Title, VisuallyHidden } from '@mantine/core';
+import { onboardingMessages } from '@perennial/messages/onboarding';
 import { IconCheck } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
@@ -22,6 +23,7 @@ import { completedSteps, laterSteps, type Step, steps } from './steps.ts';
 export const FirstRun = () => {
   const context = useRegisterContext();
   const { s } = context;
+  const o = onboardingMessages(context.locale);
   const { hotline } = useMe();
   const queries = [
     useQuery(rowsQuery('customers')),
@@ -54,7 +56,14 @@ export const FirstRun = () => {
   const blocked = { disabled: !done.customer };
   // The buttons stay mounted when their step is completed, because their dialog may be showing an invitation link.
   const actions: Record<Step, ReactNode> = {
-    customer: <AddCustomer {...look('customer')} />,
+    customer: (
+      <Group gap="xs">
+        <ButtonLink size="xs" variant="default" to="/customer-import">
+          {o('title')}
+        </ButtonLink>
+        <AddCustomer {...look('customer')} />
+      </Group>
+    ),
     site: <AddRow {...look('site')} {...blocked} editor={siteEditor(context)} label={s('sites.add')} />,
     contract: done.customer ? (
       <ButtonLink {...look('contract')} to="/contracts/new">

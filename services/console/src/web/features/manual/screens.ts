@@ -4,6 +4,8 @@ export const screenPages: Record<string, string> = {
   '/inbox': 'start/daily-work',
   '/work': 'start/daily-work',
   '/customers': 'start/daily-work',
+  '/customer-import': 'start/moving-in',
+  '/service-plans': 'contract/service-plans',
   '/sites': 'start/set-up-services',
   '/approvals': 'start/signing',
   '/manual': 'README',

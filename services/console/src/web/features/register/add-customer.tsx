@@ -1,22 +1,25 @@
-/** Adds a customer together with its first site and, if wanted, the standard contract. */
+/** Adds a customer together with its first site and, if wanted, a contract from a service plan. */
 import type { ButtonProps } from '@mantine/core';
 import { freeId } from '@perennial/domain/register/free-id';
-import { absentEtag } from '@perennial/domain/version/rules';
+import { onboardingMessages } from '@perennial/messages/onboarding';
+
 import { IconPlus } from '@tabler/icons-react';
 import { useQueryClient } from '@tanstack/react-query';
 import { useRef } from 'react';
-import { api, postForm } from '../../api/client.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { languages, timeZones } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Values } from '../../parts/form/fields.ts';
-import { todayIn } from '../../parts/today.ts';
 import { useRegisterContext } from './description.ts';
+import { addPlanContract, usePlanFields } from './plan-contract.ts';
 import { idField } from './row-dialog.tsx';
 import { createRow, rowsQuery } from './rows.ts';
 
 export const AddCustomer = (button: ButtonProps) => {
   const { t, s, timeZone: ownZone, locale: ownLocale } = useRegisterContext();
   const client = useQueryClient();
+  const o = useMessages(onboardingMessages);
+  const planFields = usePlanFields(ownZone, ({ contract }) => contract === 'true');
   // If a later request fails, the retry continues with the same ids instead of adding the customer twice.
   const created = useRef<{ name?: string; customer?: string; site?: string }>({});
 
@@ -27,6 +30,7 @@ export const AddCustomer = (button: ButtonProps) => {
     timeZone = '',
     locale,
     contract,
+    ...terms
   }: Values) => {
     const name = typed.trim();
     const existing = async (register: 'customers' | 'sites') =>
@@ -47,15 +51,7 @@ export const AddCustomer = (button: ButtonProps) => {
       await createRow('sites', row, s('field.idTaken', { id: site }));
       done.site = site;
     }
-    if (contract === 'true') {
-      const { standardContract } = await import('@perennial/domain/contract/standard');
-      const body = standardContract({ customer, customerName: name, from: todayIn(timeZone), timeZone });
-      const { items } = await api.get('/v1/contracts');
-      await postForm('/v1/contracts', {
-        ifMatch: absentEtag,
-        body: { ...body, id: freeId(body.id, 'contract', items) },
-      });
-    }
+    if (contract === 'true') await addPlanContract({ ...terms, customer, timeZone });
     created.current = {};
   };
 
@@ -94,10 +90,11 @@ export const AddCustomer = (button: ButtonProps) => {
           {
             kind: 'flag',
             name: 'contract',
-            label: s('customers.standard'),
-            hint: s('customers.standardHint'),
+            label: o('withContract'),
+            hint: o('withContractHint'),
             initially: 'true',
           },
+          ...planFields,
           idField(s),
         ],
         bodyOf: (values) => values,

@@ -1,10 +1,13 @@
 export { freeId } from '@perennial/domain/register/free-id';
 export { AddCustomer } from './add-customer.tsx';
 export { type Description, useRegisterContext } from './description.ts';
+export { FileImport } from './file-import.tsx';
 export { Customers, Groups, Interfaces, Modules, RegisterList, Rotas, Sites, Synonyms } from './list.tsx';
+export { addPlanContract, plansQuery, usePlanFields } from './plan-contract.ts';
 export { AddRow, EditRow, idField } from './row-dialog.tsx';
 export { createRow, fetchRow, patchOf, patchRow, rowsQuery, updateRow } from './rows.ts';
 export { sites } from './sites.ts';
 export { RegisterImport } from './tab.tsx';
 export { personEditor } from './team.ts';
 export { Transfer } from './transfer.tsx';
+export { WorkbookImport } from './workbook.tsx';

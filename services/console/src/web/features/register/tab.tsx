@@ -4,11 +4,14 @@ import { Alert, Button, Group, Stack } from '@mantine/core';
 import type { RegisterName } from '@perennial/domain/register/schema';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
+import { problemOf } from '../../api/client.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { type Form, given, type Values } from '../../parts/form/fields.ts';
 import { FieldsForm } from '../../parts/form/form.tsx';
+import { isQuestion } from './file-import.tsx';
 import { type RegisterImport as Import, type ImportResult, importRegister } from './queries.ts';
 import { RegisterResult } from './result.tsx';
+import { WorkbookImport } from './workbook.tsx';
 
 // The console bundle cannot import the list from the domain's zod schemas.
 const registerNames = [
@@ -34,6 +37,7 @@ export const RegisterImport = ({ register: fixed }: { register?: RegisterName })
   const client = useQueryClient();
   const [file, setFile] = useState<File | null>(null);
   const [step, setStep] = useState<{ request: Import; result: ImportResult; isStored: boolean }>();
+  const [workbook, setWorkbook] = useState<Import>();
   const choices = (...values: ('merge' | 'replace' | 'dmy' | 'mdy')[]) =>
     values.map((value) => ({ value, label: t(`registerImport.${value}`) }));
   const form: Form<Values> = {
@@ -81,12 +85,20 @@ export const RegisterImport = ({ register: fixed }: { register?: RegisterName })
       ...given(values, 'sheet', 'encoding', 'dateOrder'),
     };
     const request = { register, file, options };
-    return { request, result: await importRegister(request), isStored: false };
+    try {
+      const result = await importRegister(request);
+      if (!result.customers) return { request, result, isStored: false };
+    } catch (error) {
+      if (register !== 'customers' || !problemOf(error)?.errors?.some(isQuestion)) throw error;
+    }
+    setWorkbook(request);
+    return undefined;
   };
   const restart = (): void => {
     setStep(undefined);
     setFile(null);
   };
+  if (workbook) return <WorkbookImport initially={workbook} />;
   if (step === undefined)
     return (
       <Stack maw={800}>

@@ -2,81 +2,34 @@
 import { Button, FileButton, Stack, Text } from '@mantine/core';
 import type { ContractResult, ContractSource } from '@perennial/client/client';
 import { editYaml, readYaml } from '@perennial/domain/input/yaml/edit';
-import type { ObligationKind } from '@perennial/domain/obligation/rules';
-import { clockGoals } from '@perennial/domain/sla/policy/rules';
-import { clockNames } from '@perennial/domain/sla/rules';
-import { contractTermsMessages } from '@perennial/messages/contract-terms';
-import { yearMessages } from '@perennial/messages/contract-year';
 import { IconDownload, IconUpload } from '@tabler/icons-react';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useParams, useSearch } from '@tanstack/react-router';
 import { useMemo, useState } from 'react';
 import { api } from '../../../api/client.ts';
-import { useDirectory, useEntries } from '../../../api/directory.ts';
-import { useClockName, useMessages } from '../../../i18n/hooks.ts';
 import { Dialog } from '../../../parts/dialog.tsx';
 import { download } from '../../../parts/download.ts';
-import type { Json } from '../../../parts/form/bind.ts';
-import { choicesOf } from '../../../parts/form/choices.ts';
 import { documentOf } from '../../../parts/form/document.ts';
 import { documentField, yamlFile } from '../../../parts/form/document-editor.tsx';
-import type { Choice, Values } from '../../../parts/form/fields.ts';
+import type { Values } from '../../../parts/form/fields.ts';
 import { FieldsForm, Refusal } from '../../../parts/form/form.tsx';
 import { useStart } from '../../../parts/form/start.ts';
 import { PageTitle } from '../../../parts/page-title.tsx';
 import { Failed, Loading } from '../../../parts/state.tsx';
-import { calendarsQuery } from '../../calendar/index.ts';
-import { freeId, useRegisterContext } from '../../register/index.ts';
+import { freeId } from '../../register/index.ts';
 import { type Contract, contractsQuery } from '../queries.ts';
+import { useTermsContext } from './context.ts';
 import { contractFields } from './fields.ts';
-import { type ContractFile, contractText, hoursKey, toExactModel, toFile } from './model.ts';
-import { useRecipients } from './recipients.ts';
+import { type ContractFile, contractText, toExactModel, toFile } from './model.ts';
 import { type Application, applyContract, Review } from './review.tsx';
 
-/** Around the clock, each calendar, and whatever other hours the contract uses. */
-const useHours = ({ levels, phases = [] }: ContractFile): Choice[] => {
-  const { s, locale } = useRegisterContext();
-  const calendars = useQuery(calendarsQuery).data?.items ?? [];
-  const used = [levels, ...phases.map((phase) => phase.levels)].flatMap((terms) =>
-    Object.values(terms).flatMap(({ clocks }) => clocks.map(({ hours }): Json => hours)),
-  );
-  const labelOf = ({ kind, id, version, from, to }: Json): string => {
-    if (kind === '24x7') return '24×7';
-    if (kind === 'weekdays') return s('terms.weekdays', { from: String(from), to: String(to) });
-    const { name = String(id), nameZh = name } = calendars.find((one) => one.id === id) ?? {};
-    return `${locale === 'en' ? name : nameZh}${version === undefined ? '' : ` v${version}`}`;
-  };
-  const all: Json[] = [{ kind: '24x7' }, ...calendars.map(({ id }) => ({ kind: 'calendar', id })), ...used];
-  return [...new Map(all.map((hours) => [hoursKey(hours), labelOf(hours)]))].map(([value, label]) => ({
-    value,
-    label,
-  }));
-};
-
 const Editor = ({ source, others }: { source: ContractSource; others: readonly Contract[] }) => {
-  const context = useRegisterContext();
-  const { t, s, nameOf } = context;
   const file = source.file as ContractFile;
+  const terms = useTermsContext(file);
+  const { t, s, c, nameOf } = terms;
   const isNew = source.version === 0;
   const { from } = useSearch({ strict: false });
   const [step, setStep] = useState<{ application: Application; preview: ContractResult }>();
-  const clocks = choicesOf(
-    clockGoals.filter((goal) => clockNames.some((name) => name === goal)),
-    useClockName(),
-  );
-  const modules = useEntries('modules').map(({ id, name }) => ({ value: id, label: name }));
-  const [c, y] = [useMessages(contractTermsMessages), useMessages(yearMessages)];
-  const kindName = (kind: ObligationKind): string => y(`kind.${kind}`);
-  const terms = {
-    ...context,
-    c,
-    kindName,
-    modules,
-    clocks,
-    sites: useDirectory().sites,
-    hours: useHours(file),
-    recipients: useRecipients(file),
-  };
   const { forCustomer } = useStart();
   const text = useMemo(
     () => contractText(isNew && forCustomer ? { ...file, customer: forCustomer } : file),

@@ -1,0 +1,98 @@
+import type { Command } from '@commander-js/extra-typings';
+import type { Cli } from '@perennial/cli-kit/cli';
+import { documentTypes, importCommand, readUpload, tableTypes } from '@perennial/cli-kit/files/read';
+import { faultLine } from '@perennial/cli-kit/http/problem';
+import { inLanguage, locale, t } from '@perennial/cli-kit/language';
+import { choice } from '@perennial/cli-kit/options/common';
+import { withReason } from '@perennial/cli-kit/options/reason';
+import { formatMoney, formatTime, labelled, lines, section } from '@perennial/cli-kit/output/format';
+import { grid, heading } from '@perennial/cli-kit/output/table';
+import type { ImportedCustomer, RegisterImport } from '@perennial/client/client';
+import { onboardingMessages } from '@perennial/messages/onboarding';
+
+const customersText = (customers: ImportedCustomer[]): string => {
+  const o = onboardingMessages(locale());
+  const count = customers.filter(({ held }) => held).length;
+  const rows = customers.flatMap(({ id, name, outcome, sites, owners, contracts }) =>
+    (contracts.length > 0 ? contracts : [undefined]).map((one) => [
+      `${id} ${name}`,
+      o(`outcome.${outcome}`),
+      sites.join(', '),
+      owners.join(', '),
+      one ? `${one.from} – ${one.to}` : '',
+      one?.plan ?? '',
+      ...[one?.annualFee, one?.paid, one?.balance].map((amount) => formatMoney(amount, one?.currency)),
+    ]),
+  );
+  const head = [
+    'outcome',
+    'field.sites',
+    'owner',
+    'term',
+    'field.plan',
+    'field.annualFee',
+    'field.paid',
+    'field.balance',
+  ] as const;
+  return lines(
+    grid([heading('customer'), ...head.map((code) => o(code))], rows),
+    count > 0 && t('register.held', { count }),
+  );
+};
+
+const importSheet = (register: string, file: string, result: RegisterImport): string => {
+  const { created, updated, unchanged, changes, ignored, warnings, older, shifts, dryRun } = result;
+  const value = (one: unknown): string =>
+    one === null || one === undefined ? t('register.empty') : JSON.stringify(one);
+  return lines(
+    t('register.imported', { register, created, updated, unchanged }),
+    result.customers && customersText(result.customers),
+    section(
+      t('register.changes'),
+      changes?.map((one) => labelled(`${one.id} ${one.field}`, `${value(one.old)} -> ${value(one.new)}`)),
+    ),
+    section(
+      t('register.ignored'),
+      ignored?.map(({ message, zh }) => inLanguage(message, zh)),
+    ),
+    section(
+      t('register.warnings'),
+      warnings?.map((one) => (result.customers ? one.message : faultLine(file, one))),
+    ),
+    section(
+      t('register.shifts'),
+      shifts?.map((one) =>
+        labelled(
+          `${one.rota} ${formatTime(one.from)} – ${formatTime(one.to)}`,
+          `${value(one.old)} -> ${value(one.new)}`,
+        ),
+      ),
+    ),
+    section(t('register.older'), older),
+    dryRun && t('output.dryRun'),
+  );
+};
+
+export const registerImportCommand = (parent: Command) =>
+  importCommand(parent, 'import')
+    .option('--dry-run')
+    .option('--sheet <name>')
+    .option('--plan <plan>')
+    .addOption(choice('--extra-day <answer>', ['drop', 'keep']))
+    .addOption(choice('--similar <answer>', ['correct', 'add']))
+    .option('--reason <text>');
+
+type Options = ReturnType<ReturnType<typeof registerImportCommand>['opts']> & { workbook?: true };
+
+export const importRegister = async (
+  cli: Cli,
+  register: string,
+  name: string,
+  { reason: given, ...query }: Options,
+): Promise<void> => {
+  const file = await readUpload(cli, name, query.workbook ? tableTypes : { ...tableTypes, ...documentTypes });
+  const reply = withReason(cli, given, (reason) =>
+    cli.intake.post('/v1/registers/{name}/import', { name: register, file, query, reason }),
+  );
+  await cli.print(reply, (result) => importSheet(register, name, result));
+};

@@ -1,0 +1,29 @@
+import { onboardingMessages } from '@perennial/messages/onboarding';
+import { DialogButton } from '../../../parts/form/dialog-button.tsx';
+import { ButtonLink } from '../../../parts/links.tsx';
+import { addPlanContract, usePlanFields, useRegisterContext } from '../../register/index.ts';
+
+export const PlanButtons = () => {
+  const { t, locale, timeZone } = useRegisterContext();
+  const o = onboardingMessages(locale);
+  const fields = usePlanFields(timeZone);
+  return (
+    <>
+      <ButtonLink to="/service-plans" size="xs" variant="default">
+        {o('plans')}
+      </ButtonLink>
+      <DialogButton
+        label={o('addContract')}
+        form={{
+          fields: [
+            { kind: 'entry', of: 'customers', name: 'customer', label: t('common.customer') },
+            ...fields,
+          ],
+          bodyOf: (values) => ({ ...values, timeZone }),
+        }}
+        send={addPlanContract}
+        changes={[]}
+      />
+    </>
+  );
+};

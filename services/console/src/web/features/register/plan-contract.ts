@@ -1,0 +1,60 @@
+/** The short form of a contract: a service plan, the dates and the fee. */
+import { endsOnAnniversary } from '@perennial/domain/contract/term-length';
+import { absentEtag } from '@perennial/domain/version/rules';
+import { onboardingMessages } from '@perennial/messages/onboarding';
+import { queryOptions, useQuery } from '@tanstack/react-query';
+import { api, postForm } from '../../api/client.ts';
+import { useLocale, useMessages } from '../../i18n/hooks.ts';
+import { choicesOf } from '../../parts/form/choices.ts';
+import { type Choice, type Field, given, type Values } from '../../parts/form/fields.ts';
+import { todayIn } from '../../parts/today.ts';
+
+export const plansQuery = queryOptions({
+  queryKey: ['service-plans'],
+  queryFn: ({ signal }) => api.get('/v1/service-plans', { signal }),
+});
+
+export const usePlanChoices = (): Choice[] => {
+  const locale = useLocale();
+  const plans = useQuery(plansQuery).data?.items ?? [];
+  return plans.map(({ id, name, nameZh = name }) => ({ value: id, label: locale === 'en' ? name : nameZh }));
+};
+
+export const usePlanFields = (timeZone: string, when: (values: Values) => boolean = () => true): Field[] => {
+  const o = useMessages(onboardingMessages);
+  const shared = { half: true, when } as const;
+  return [
+    {
+      ...shared,
+      kind: 'pick',
+      name: 'plan',
+      label: o('field.plan'),
+      choices: usePlanChoices(),
+      initially: 'standard',
+    },
+    {
+      ...shared,
+      kind: 'line',
+      name: 'fee',
+      label: o('field.annualFee'),
+      placeholder: o('feeHint'),
+      optional: true,
+    },
+    { ...shared, kind: 'date', name: 'from', label: o('field.from'), initially: todayIn(timeZone) },
+    { ...shared, kind: 'date', name: 'to', label: o('field.to'), hint: o('toHint'), optional: true },
+    {
+      kind: 'radios',
+      name: 'extraDay',
+      label: o('extraDay.ask'),
+      hint: o('extraDay.hint'),
+      choices: choicesOf(['drop', 'keep'] as const, (answer) => o(`extraDay.${answer}`)),
+      when: (values) => when(values) && endsOnAnniversary({ from: values.from ?? '', to: values.to ?? '' }),
+    },
+  ];
+};
+
+export const addPlanContract = (values: Values) =>
+  postForm('/v1/service-plans/contracts', {
+    ifMatch: absentEtag,
+    body: given(values, 'customer', 'timeZone', 'plan', 'fee', 'from', 'to', 'extraDay'),
+  });
