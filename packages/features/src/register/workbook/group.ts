@@ -56,5 +56,10 @@ export const groupByCustomer = (sheets: Row[][], { fail, note }: Findings): Cust
       if (customer) above = group;
     }
   }
-  return [...byName.values()];
+  const all = [...byName.values()];
+// Among fuller rows, one with a single text is a subheading or a remark.
+const bare = new Set(all.filter(({ rows }) => rows.every(({ values }) => Object.keys(values).length === 1)));
+if (bare.size * 2 > all.length) return all;
+for (const { cell, name } of bare) note(cell, msg('workbook.nameOnly', { name }), 'skipped');
+return all.filter((one) => !bare.has(one));
 };

@@ -20,8 +20,11 @@ type Known = Pick<Contract, 'from' | 'to' | 'sites'> & {
   base: ContractOrigin | undefined;
 };
 
-const sharesSites = ({ sites }: ContractEntry, known: Known): boolean =>
-  !sites || !known.sites || sites.some((id) => known.sites?.includes(id));
+/** Neither their numbers nor their sites tell them apart. */
+const mayBeSame = ({ sites, number }: ContractEntry, known: Known): boolean =>
+(!number || number === (known.base?.number ?? number)) && (!sites || !known.sites || sites.some((id) => known.sites?.includes(id)));
+
+const nameOf = ({ from, to }: Pick<Contract, 'from' | 'to'>, number = ''): string => `${number} ${from} – ${to}`.trim();
 
 const matchContracts = (
   planning: Planning,
@@ -31,13 +34,13 @@ const matchContracts = (
   pairUp(wanted, known, [
     (a, b) => bothAre(a.number, b.base?.number) && a.from === b.from,
     (a, b) =>
-      sharesSites(a, b) &&
+      mayBeSame(a, b) &&
       a.from === b.from &&
       a.to === b.to &&
       isSame(a.annualFee, b.base?.terms?.annualFee),
-    (a, b) => sharesSites(a, b) && (a.from === b.from || a.to === b.to),
+    (a, b) => mayBeSame(a, b) && (a.from === b.from || a.to === b.to),
     (a, b) =>
-      sharesSites(a, b) &&
+      mayBeSame(a, b) &&
       overlaps(a, b.contract) &&
       daysIn({ from: later(a.from, b.contract.from), to: earlier(a.to, b.contract.to) }) > daysIn(a) / 2,
     // A mistyped year looks just like a renewal that has replaced the old row.
@@ -46,8 +49,8 @@ const matchContracts = (
       isCorrection(
         planning,
         a.rows[0].cell('from', 'to', 'term'),
-        `${a.from} – ${a.to}`,
-        `${b.from} – ${b.to}`,
+        nameOf(a, a.number),
+        nameOf(b, b.base.number),
       ),
   ]);
 

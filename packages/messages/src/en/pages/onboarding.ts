@@ -17,8 +17,8 @@ export const onboarding = {
   'refused': 'Nothing was imported. Correct the file and choose it again.',
   'extraDay.drop': 'Whole years',
   'extraDay.keep': 'Keep the extra day',
-  'extraDay.ask': 'The term is whole years and one day',
-  'extraDay.hint': 'The extra day would be charged, and get a year of allowances.',
+  'extraDay.ask': 'The term is whole years and one day, which would be charged and get a year of allowances',
+  
   'similar.correct': 'They are corrections',
   'similar.add': 'They are new',
   'dateOrder.dmy': 'Day first',

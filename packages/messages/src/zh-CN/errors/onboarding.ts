@@ -40,7 +40,7 @@ export const onboarding = {
   'workbook.totalSpread': '该金额按整个合同期的总额处理，已折算为年费。',
   'workbook.paidUnclear': '无法据此算出已收金额，请直接填写金额。',
   'workbook.unpaidAboveFee': '未收金额超过合同金额。往年欠款请随对应合同填写，或改用“期初欠款”列。',
-  'workbook.differs': '与同一合同在其他行的内容不一致。',
+  'workbook.differs': '与同一合同在其他行的内容不一致。如为不同合同，请分别填写合同编号。',
   'workbook.samePayment': '金额和日期与另一行相同，只计一笔。',
   'workbook.balanceIgnored': '欠款按年费和已收金额计算，此列未导入。',
   'workbook.paymentsAboveSum': '带日期的收款合计超过了已收金额。',
@@ -64,4 +64,5 @@ export const onboarding = {
   'workbook.signaturePending': '合同 {id} 有一项变更正在等待签署，请在有结果后重新导入。',
   'workbook.similar':
     '文件中已没有“{old}”。“{name}”是对它的更正，还是新增的？请用 --similar correct 或 add 作答（API：similar）。',
+  'workbook.nameOnly': "“{name}”所在行没有其他内容，未导入。如果它是客户，请补充站点、联系人或日期。",
 } satisfies Translation<typeof en>;

@@ -20,8 +20,8 @@ export const onboarding = {
   'refused': '未导入任何内容。请更正文件后重新选择。',
   'extraDay.drop': '按整年计',
   'extraDay.keep': '保留多出的一天',
-  'extraDay.ask': '合同期比整年多一天',
-  'extraDay.hint': '多出的一天会另行计费，并再发放一整年的额度。',
+  'extraDay.ask': '合同期比整年多一天，这一天会另行计费并发放一整年的额度',
+  
   'similar.correct': '是更正',
   'similar.add': '是新增',
   'dateOrder.dmy': '日在前',
