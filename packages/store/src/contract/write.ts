@@ -4,6 +4,7 @@ import { requireReason } from '@perennial/domain/reason/wanted';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { appendAudit } from '../audit/append.ts';
+import type { Entry } from '../audit/entry.ts';
 import { canonicalize } from '../core/canonicalize.ts';
 import type { Collections, Rows } from '../core/collections.ts';
 import { hashOf } from '../core/hash.ts';
@@ -49,18 +50,13 @@ export const sameContract = (
   );
 };
 
-/** Inserts a version after `old`, the newest so far, with its audit event. @throws DomainError where one after the first has no reason */
-export const writeContract = async (
-  rows: Collections,
-  session: Session,
+const versionOf = (
   { tenant, actor, requestId }: Scope,
   { contract, draft, effectiveFrom, reason, worse }: NewContract,
   old: ContractRow | undefined,
   now: number,
-): Promise<ContractRow> => {
+): { row: ContractRow; entry: Entry } => {
   const { id, customer, version } = contract;
-  if (old) requireReason(reason, msg('reason.contractExists', { id }));
-  if (old) await rows.contracts.updateOne({ _id: old._id }, { $set: { latest: false } }, { session });
   const row: ContractRow = {
     _id: contractKey(tenant, id, version),
     tenant,
@@ -76,24 +72,68 @@ export const writeContract = async (
     ...(reason === undefined ? {} : { reason }),
     ...(worse && { worse }),
   };
+  const entry: Entry = {
+    tenant,
+    customer,
+    stream: `contract/${id}`,
+    at: new Date(now).toISOString(),
+    actor: { id: actor.id, kind: actor.kind },
+    action: old ? 'contract.amended' : 'contract.created',
+    ...(reason === undefined ? {} : { reason }),
+    record: { type: 'contract', id, rev: version, hash: hashOf(contract) },
+    changes: [
+      { path: '', old: json(old?.contract), new: json(contract) },
+      { path: '/effectiveFrom', old: old?.effectiveFrom ?? null, new: effectiveFrom },
+    ],
+    cause: { requestId },
+  };
+  return { row, entry };
+};
+
+/** Inserts a version after `old`, the newest so far, with its audit event. @throws DomainError where one after the first has no reason */
+export const writeContract = async (
+  rows: Collections,
+  session: Session,
+  scope: Scope,
+  next: NewContract,
+  old: ContractRow | undefined,
+  now: number,
+): Promise<ContractRow> => {
+  const { tenant } = scope;
+  const { contract, reason, worse } = next;
+  const { id, version } = contract;
+  if (old) requireReason(reason, msg('reason.contractExists', { id }));
+  if (old) await rows.contracts.updateOne({ _id: old._id }, { $set: { latest: false } }, { session });
+  const { row, entry } = versionOf(scope, next, old, now);
   await rows.contracts.insertOne(row, { session });
   if (worse) await scheduleJob(rows, session, 'amendment-notice', { tenant, id: `${id}/${version}` }, 0);
-  await appendAudit(rows, session, [
-    {
-      tenant,
-      customer,
-      stream: `contract/${id}`,
-      at: new Date(now).toISOString(),
-      actor: { id: actor.id, kind: actor.kind },
-      action: old ? 'contract.amended' : 'contract.created',
-      ...(reason === undefined ? {} : { reason }),
-      record: { type: 'contract', id, rev: version, hash: hashOf(contract) },
-      changes: [
-        { path: '', old: json(old?.contract), new: json(contract) },
-        { path: '/effectiveFrom', old: old?.effectiveFrom ?? null, new: effectiveFrom },
-      ],
-      cause: { requestId },
-    },
-  ]);
+  await appendAudit(rows, session, [entry]);
   return row;
+};
+
+/** Inserts new contracts in a fixed number of round trips. If an id is taken, returns it and writes nothing. */
+export const writeFirstVersions = async (
+  rows: Collections,
+  session: Session,
+  scope: Scope,
+  contracts: NewContract[],
+  now: number,
+): Promise<string | undefined> => {
+  if (contracts.length === 0) return undefined;
+  const versions = contracts.map((one) => versionOf(scope, one, undefined, now));
+  const taken = await rows.contracts.findOne(
+    { _id: { $in: versions.map(({ row }) => row._id) } },
+    { session },
+  );
+  if (taken) return taken.id;
+  await rows.contracts.insertMany(
+    versions.map(({ row }) => row),
+    { session },
+  );
+  await appendAudit(
+    rows,
+    session,
+    versions.map(({ entry }) => entry),
+  );
+  return undefined;
 };

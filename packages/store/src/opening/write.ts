@@ -1,4 +1,5 @@
 import type { Change } from '@perennial/domain/audit/rules';
+import type { Contract } from '@perennial/domain/contract/rules';
 import { invalidField, notFound } from '@perennial/domain/errors';
 import { nextOpening } from '@perennial/domain/opening/next';
 import type { Opening } from '@perennial/domain/opening/schema';
@@ -23,6 +24,56 @@ const changesOf = (old: Partial<Opening>, next: Opening): Change[] =>
     const [was, is] = [canonicalize(old[field] ?? null), canonicalize(next[field] ?? null)];
     return was === is ? [] : { path: `/${field}`, old: JSON.parse(was), new: JSON.parse(is) };
   });
+
+const entryFor = (
+  scope: Scope,
+  { old, record, at, reason }: { old?: Opening; record: Opening; at: number; reason?: string },
+) =>
+  entryOf(scope, {
+    type: 'opening',
+    id: record.contract,
+    customer: record.customer,
+    action: old ? 'opening.corrected' : 'opening.entered',
+    at,
+    rev: record.rev,
+    record,
+    changes: changesOf(old ?? { used: [], delivered: [] }, record),
+    reason,
+  });
+
+/** The money of contracts that this transaction has created, in a fixed number of round trips. */
+export const writeFirstOpenings = async (
+  { rows, now }: StoreContext,
+  session: Session,
+  scope: Scope,
+  sums: { contract: Contract; sum: Pick<Opening, 'paid' | 'balance'> }[],
+  reason: string | undefined,
+): Promise<void> => {
+  if (sums.length === 0) return;
+  const { tenant } = scope;
+  const at = now();
+  const records = sums.map(({ contract, sum }) =>
+    nextOpening(undefined, sum, {
+      contract,
+      days: { start: contract.from, tracked: contract.from },
+      today: dateAt(contract.timeZone, at),
+    }),
+  );
+  await rows.openings.insertMany(
+    records.map((record) => ({
+      _id: `${tenant}/${record.contract}`,
+      tenant,
+      customer: record.customer,
+      record,
+    })),
+    { session },
+  );
+  await appendAudit(
+    rows,
+    session,
+    records.map((record) => entryFor(scope, { record, at, reason })),
+  );
+};
 
 /** `OpeningRepository.put`, in the caller's transaction. */
 export const writeOpening = async (
@@ -58,18 +109,7 @@ export const writeOpening = async (
   if (old && input.needsReason) requireReason(input.reason, msg('opening.exists', { contract: id }));
 
   await rows.openings.replaceOne({ _id }, { tenant, customer, record }, { session, upsert: true });
-  const action = old ? 'opening.corrected' : 'opening.entered';
-  const entry = entryOf(scope, {
-    type: 'opening',
-    id,
-    customer,
-    action,
-    at: now(),
-    rev: record.rev,
-    record,
-    changes,
-    reason: input.reason,
-  });
+  const entry = entryFor(scope, { old, record, at: now(), reason: input.reason });
   const counted = changes.some(({ path }) => path === '/used')
     ? await countUsed(of, session, record.used, { at: entry.at, actor: entry.actor, cause: entry.cause })
     : [];

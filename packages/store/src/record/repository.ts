@@ -55,8 +55,10 @@ export interface RecordRepository<R> {
   lookUp(scope: Scope, query: LookupQuery): Promise<R[]>;
   /** The open records of every tenant, for background jobs. */
   allOpen(): Promise<R[]>;
+  /** Stores records that the caller knows to be new, in a fixed number of round trips. */
+  insertAll(scope: Scope, drafts: Omit<R, 'tenant' | 'rev' | 'no'>[], action: string): Promise<void>;
   /** Its writes as part of the caller's transaction. */
-  within(session: Session): Promise<Pick<RecordRepository<R>, 'create' | 'update'>>;
+  within(session: Session): Promise<Pick<RecordRepository<R>, 'insertAll' | 'update'>>;
 }
 
 const recordRepository = <R extends StoredRecord>(
@@ -114,28 +116,32 @@ const recordRepository = <R extends StoredRecord>(
     return found.map(recordOf).filter((record) => isReadable(scope, record));
   };
 
-  const save = async (session: Session, scope: Scope, edit: Edit<R>, also?: Also<R>): Promise<R> => {
-    const { record: given, action, ...noted } = edit;
+  /** An edit as it is stored: the record, its row, and its audit event. */
+  const prepare = ({ record: given, action, ...noted }: Edit<R>) => {
     // MongoDB would store an undefined member as null.
     const record: R = JSON.parse(JSON.stringify(given));
-    await also?.(session, record);
     const { tenant, customer, rev } = record;
     const id = idOf(type, record);
     const indexed = Object.fromEntries(indexes.map((field) => [field, fieldValue(record, field)]));
-    const row = {
-      _id: `${tenant}/${id}`,
-      tenant,
-      customer,
-      ...indexed,
-      isOpen: type.isOpen(record),
-      [name]: record,
-    };
-    if (rev === 1) await (await model()).create([row], { session });
-    else await (await model()).replaceOne({ _id: row._id }, row, { session });
-    await syncRecordJobs(rows, session, name, { tenant, id, isOpen: row.isOpen });
+    const isOpen = type.isOpen(record);
+    const row = { _id: `${tenant}/${id}`, tenant, customer, ...indexed, isOpen, [name]: record };
     const event = { ...noted, type: name, id, customer, action: `${name}.${action}`, at: now(), rev, record };
+    return { record, row, event, job: { tenant, id, isOpen } };
+  };
+
+  const save = async (session: Session, scope: Scope, edit: Edit<R>, also?: Also<R>): Promise<R> => {
+    const { record, row, event, job } = prepare(edit);
+    await also?.(session, record);
+    if (record.rev === 1) await (await model()).create([row], { session });
+    else await (await model()).replaceOne({ _id: row._id }, row, { session });
+    await syncRecordJobs(rows, session, name, job);
     await appendAudit(rows, session, [entryOf(scope, event)]);
     return record;
+  };
+
+  const numbered = async ({ tenant }: Scope, draft: object): Promise<R> => {
+    const number = prefix && { no: `${prefix}${await nextNumber(tenant)}` };
+    return { ...draft, ...number, tenant, rev: 1 } as unknown as R;
   };
 
   return {
@@ -166,8 +172,7 @@ const recordRepository = <R extends StoredRecord>(
     },
     async create(scope, draft, action = 'opened', also = undefined) {
       const { tenant } = scope;
-      const number = prefix && { no: `${prefix}${await nextNumber(tenant)}` };
-      const record = { ...draft, ...number, tenant, rev: 1 } as unknown as R;
+      const record = await numbered(scope, draft);
       const same = unique
         ? { isOpen: true, ...equalTo(unique.map((field) => [field, fieldValue(record, field)])) }
         : { _id: `${tenant}/${idOf(type, record)}` };
@@ -182,6 +187,23 @@ const recordRepository = <R extends StoredRecord>(
             { upsert: true, session },
           );
         return save(session, scope, { record, action }, also);
+      });
+    },
+    async insertAll(scope, drafts, action) {
+      if (drafts.length === 0) return;
+      const records = await Promise.all(drafts.map((draft) => numbered(scope, draft)));
+      const prepared = records.map((record) => prepare({ record, action }));
+      await transact(async (session) => {
+        await (await model()).insertMany(
+          prepared.map(({ row }) => row),
+          { session },
+        );
+        for (const { job } of prepared) await syncRecordJobs(rows, session, name, job);
+        await appendAudit(
+          rows,
+          session,
+          prepared.map(({ event }) => entryOf(scope, event)),
+        );
       });
     },
     update: (scope, id, edit, also) =>

@@ -10,6 +10,8 @@ export type CustomerChanges = {
   customers: RowChange<Customer>[];
   sites: RowChange<Site>[];
   people: RowChange<Person>[];
+  /** New ones. */
+  contracts: Amendment['contracts'];
   amendments: Omit<Amendment, 'reason'>[];
   openings: { contract: string; sum: OpeningSum }[];
   payments: (DatedPayment & { contract: string; customer: string; reference: string })[];
@@ -22,6 +24,7 @@ export const noChanges = (): CustomerChanges => ({
   customers: [],
   sites: [],
   people: [],
+  contracts: [],
   amendments: [],
   openings: [],
   payments: [],

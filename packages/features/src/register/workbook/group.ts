@@ -57,9 +57,11 @@ export const groupByCustomer = (sheets: Row[][], { fail, note }: Findings): Cust
     }
   }
   const all = [...byName.values()];
-// Among fuller rows, one with a single text is a subheading or a remark.
-const bare = new Set(all.filter(({ rows }) => rows.every(({ values }) => Object.keys(values).length === 1)));
-if (bare.size * 2 > all.length) return all;
-for (const { cell, name } of bare) note(cell, msg('workbook.nameOnly', { name }), 'skipped');
-return all.filter((one) => !bare.has(one));
+  // Among fuller rows, one with a single text is a subheading or a remark.
+  const bare = new Set(
+    all.filter(({ rows }) => rows.every(({ values }) => Object.keys(values).length === 1)),
+  );
+  if (bare.size * 2 > all.length) return all;
+  for (const { cell, name } of bare) note(cell, msg('workbook.nameOnly', { name }), 'skipped');
+  return all.filter((one) => !bare.has(one));
 };

@@ -153,7 +153,7 @@ test.each([
   ['客户,开始日期,期限,欠款\n甲,20250301,两年,500', { to: '2027-02-28', balance: 50_000 }],
   ['客户,到期日\n甲,2027/6/30', { from: '2025-07-01' }],
   ['客户,开始日期,到期日\n华东区\n甲,,2026/6/30\n甲,2024/7/1,2026/6/30', { from: '2024-07-01' }],
-[workbookTemplate('en', morning), { plan: 'gold', annualFee: 12_000_000, paid: 3_000_000 }],
+  [workbookTemplate('en', morning), { plan: 'gold', annualFee: 12_000_000, paid: 3_000_000 }],
   [workbookTemplate('zh-CN', morning), { plan: 'gold', annualFee: 12_000_000, paid: 3_000_000 }],
 ])('%j is read', async (file, expected) => {
   const { customer, ignored } = await load(file, '&dryRun=true');
@@ -253,9 +253,9 @@ test('another name, site or year is a correction only if the user says so', asyn
 });
 
 test('a contract with another number does not silently replace one with the same term', async () => {
-const file = (number) => `客户,合同编号,开始日期\n天成,${number},2025/10/1`;
-await load(file('HT-1'));
-expect((await send(file('HT-2'))).json.errors).toMatchObject([{ code: 'similar' }]);
+  const file = (number) => `客户,合同编号,开始日期\n天成,${number},2025/10/1`;
+  await load(file('HT-1'));
+  expect((await send(file('HT-2'))).json.errors).toMatchObject([{ code: 'similar' }]);
 });
 
 test('a named owner replaces the assumed one, and a corrected address the old one', async () => {

@@ -17,7 +17,7 @@ import { readRows } from './read.ts';
 import { readContacts } from './read-contacts.ts';
 import { readContracts } from './read-contracts.ts';
 
-/** MongoDB aborts a transaction after 60 s. `entries` are contracts and dated payments. */
+/** One transaction must fit MongoDB's cache and its limit of 60 s. `entries` are contracts and dated payments. */
 const limits = { customers: 1_000, entries: 2_000 };
 
 type Options = WorkbookOptions & { dryRun: boolean; reason: string | undefined };

@@ -22,9 +22,11 @@ type Known = Pick<Contract, 'from' | 'to' | 'sites'> & {
 
 /** Neither their numbers nor their sites tell them apart. */
 const mayBeSame = ({ sites, number }: ContractEntry, known: Known): boolean =>
-(!number || number === (known.base?.number ?? number)) && (!sites || !known.sites || sites.some((id) => known.sites?.includes(id)));
+  (!number || number === (known.base?.number ?? number)) &&
+  (!sites || !known.sites || sites.some((id) => known.sites?.includes(id)));
 
-const nameOf = ({ from, to }: Pick<Contract, 'from' | 'to'>, number = ''): string => `${number} ${from} – ${to}`.trim();
+const nameOf = ({ from, to }: Pick<Contract, 'from' | 'to'>, number = ''): string =>
+  `${number} ${from} – ${to}`.trim();
 
 const matchContracts = (
   planning: Planning,
@@ -34,10 +36,7 @@ const matchContracts = (
   pairUp(wanted, known, [
     (a, b) => bothAre(a.number, b.base?.number) && a.from === b.from,
     (a, b) =>
-      mayBeSame(a, b) &&
-      a.from === b.from &&
-      a.to === b.to &&
-      isSame(a.annualFee, b.base?.terms?.annualFee),
+      mayBeSame(a, b) && a.from === b.from && a.to === b.to && isSame(a.annualFee, b.base?.terms?.annualFee),
     (a, b) => mayBeSame(a, b) && (a.from === b.from || a.to === b.to),
     (a, b) =>
       mayBeSame(a, b) &&

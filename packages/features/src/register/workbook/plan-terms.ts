@@ -57,7 +57,13 @@ const planVersion = async (planning: Planning, wanted: Wanted, file: object, bas
       { draft, ...pinned },
       { effectiveFrom: draft.from, basedOn, reason, now },
     );
-    return { draft, contract: plan.contract, concession: plan.concession, run: runOf(plan) };
+    return {
+      draft,
+      contract: plan.contract,
+      concession: plan.concession,
+      worse: plan.worse,
+      run: runOf(plan),
+    };
   } catch (error) {
     if (error instanceof DomainError && error.details.errors)
       return refuse(planning, wanted, error.details.errors);
@@ -96,7 +102,7 @@ export const createContract = async (
   const planned = await planVersion(planning, wanted, file, 0);
   if (!planned) return undefined;
   const { contract, draft } = planned;
-  planning.changes.amendments.push({ contracts: [{ contract, draft, effectiveFrom: startOf(contract) }] });
+  planning.changes.contracts.push({ contract, draft, effectiveFrom: startOf(contract) });
   Object.assign(origin, { plan: plan.id, terms: { ...terms, instalments: contract.instalments } });
   return contract;
 };
@@ -158,7 +164,7 @@ export const correctContract = async (
   const file = isOtherPlan ? withPlanClauses(writableFile(newest), former, plan).file : writableFile(newest);
   const planned = await planVersion(planning, wanted, { ...file, ...titles, ...taken }, version);
   if (!planned) return old;
-  const { contract, draft, concession, run } = planned;
+  const { contract, draft, concession, worse, run } = planned;
   if (concession) {
     const pending = await store.concessions.list(scope, { contract: id, state: 'pending' });
     const isWaiting = pending.some(({ kind }) => kind === 'amendment');
@@ -186,13 +192,14 @@ export const correctContract = async (
   const starts = instants.some((since) => since <= startOf(contract))
     ? instants
     : [startOf(contract), ...instants];
-  const contracts = starts
-    .toReversed()
-    .map((effectiveFrom, i) => ({
-      contract: { ...contract, version: contract.version + i },
-      draft,
-      effectiveFrom,
-    }));
+  // A typo that the customer has never seen, in a contract that nothing has used, is no news for the owner.
+  const notifies = !customer.notificationsHeld || (await store.concessions.hasPast(scope, old));
+  const contracts = starts.toReversed().map((effectiveFrom, i) => ({
+    contract: { ...contract, version: contract.version + i },
+    draft,
+    effectiveFrom,
+    ...(notifies && i === 0 && { worse }),
+  }));
   planning.changes.amendments.push({ contracts, run });
   return contract;
 };

@@ -107,10 +107,10 @@ export const readContracts = (rows: Row[], reading: Reading): ContractEntry[] =>
     (values.from ?? values.to ?? values.term) ? 'dated' : 'undated',
   );
   // A list of customers often repeats only the end of a term that the sheet of contracts has in full.
-for (const row of dated.toSorted((a, b) => Number(hasStart(b)) - Number(hasStart(a)))) {
-const term = readTerm(row, reading);
-if (!term) continue;
-if (term.isStartAssumed) term.from = contracts.find(({ to }) => to === term.to)?.from ?? term.from;
+  for (const row of dated.toSorted((a, b) => Number(hasStart(b)) - Number(hasStart(a)))) {
+    const term = readTerm(row, reading);
+    if (!term) continue;
+    if (term.isStartAssumed) term.from = contracts.find(({ to }) => to === term.to)?.from ?? term.from;
     const values = valuesOf(row, term, reading);
     const known = contracts.find(
       (one) => overlaps(one, term) && (bothAre(one.number, values.number) || !differingField(one, values)),

@@ -2,8 +2,9 @@ import { DomainError } from '@perennial/domain/errors';
 import { requireReason } from '@perennial/domain/reason/wanted';
 import type { RegisterName, RegisterRow } from '@perennial/domain/register/schema';
 import { msg } from '@perennial/messages/message';
+import { writeFirstVersions } from '@perennial/store/contract/write';
 import type { StoreContext } from '@perennial/store/core/context';
-import { writeOpening } from '@perennial/store/opening/write';
+import { writeFirstOpenings, writeOpening } from '@perennial/store/opening/write';
 import { importRows } from '@perennial/store/register/put';
 import { writeAmendment } from '@perennial/store/run/amend';
 import type { RecordRepositories } from '../../store.ts';
@@ -31,11 +32,25 @@ export const writeCustomers =
       await put('sites', changes.sites);
       await put('people', changes.people);
 
+      const taken = await writeFirstVersions(
+        context.rows,
+        session,
+        scope,
+        changes.contracts.map((one) => ({ ...one, reason })),
+        openedAt,
+      );
+      if (taken) throw changedMeanwhile('contracts', taken);
       for (const amendment of changes.amendments)
         if (!(await writeAmendment(context, session, scope, { ...amendment, reason })))
           throw changedMeanwhile('contracts', amendment.contracts[0]?.contract.id ?? '');
+      const created = new Map(changes.contracts.map(({ contract }) => [contract.id, contract]));
+      const first = changes.openings.flatMap(({ contract: id, sum }) => {
+        const contract = created.get(id);
+        return contract ? { contract, sum } : [];
+      });
+      await writeFirstOpenings(context, session, scope, first, reason);
       for (const { contract, sum } of changes.openings)
-        await writeOpening(context, session, scope, contract, { ...sum, reason });
+        if (!created.has(contract)) await writeOpening(context, session, scope, contract, { ...sum, reason });
 
       const payments = await records.payments.within(session);
       for (const { no, reversedOn } of changes.reversals) {
@@ -44,14 +59,22 @@ export const writeCustomers =
           old.reversedOn ? undefined : { record: { ...old, reversedOn }, action: 'reversed', reason },
         );
       }
-      for (const payment of changes.payments)
-        await payments.create(scope, { ...payment, openedAt }, 'recorded');
+      await payments.insertAll(
+        scope,
+        changes.payments.map((one) => ({ ...one, openedAt })),
+        'recorded',
+      );
 
       const origins = await records.customerOrigins.within(session);
+      const added = changes.origins.filter(({ rev }) => rev === undefined);
+      await origins.insertAll(
+        scope,
+        added.map((one) => ({ ...one, customer: one.id, openedAt })),
+        'created',
+      );
       for (const { rev, ...origin } of changes.origins) {
         const { id } = origin;
-        if (rev === undefined) await origins.create(scope, { ...origin, customer: id, openedAt }, 'created');
-        else
+        if (rev !== undefined)
           await origins.update(scope, id, (old) => {
             if (old.rev !== rev) throw changedMeanwhile('customers', id);
             return { record: { ...old, ...origin }, action: 'updated', reason };

@@ -52,7 +52,7 @@ export const addPlanContract = async (
     scope,
     {
       ...noChanges(),
-      amendments: [{ contracts: [{ contract, draft: checked.draft, effectiveFrom }] }],
+      contracts: [{ contract, draft: checked.draft, effectiveFrom }],
       origins: [
         { ...origin, id: customer, contracts: [...(origin?.contracts ?? []), { id, plan: plan.id }] },
       ],

@@ -40,7 +40,8 @@ export const onboarding = {
   'workbook.paidUnclear': 'The sum paid cannot be worked out from this. Enter an amount.',
   'workbook.unpaidAboveFee':
     'More is unpaid than the contract costs. Enter older debts with their own contract, or in a column "Opening balance".',
-  'workbook.differs': 'Another row of this contract has a different value. If they are separate contracts, give each its number.',
+  'workbook.differs':
+    'Another row of this contract has a different value. If they are separate contracts, give each its number.',
   'workbook.samePayment': 'The same amount and date are on another row, and count once.',
   'workbook.balanceIgnored': 'Not imported: the balance follows from the fee and the sum paid.',
   'workbook.paymentsAboveSum': 'The dated payments add up to more than the sum paid.',
@@ -71,5 +72,6 @@ export const onboarding = {
     'An amendment of contract {id} is waiting for a signature. Import again once it is decided.',
   'workbook.similar':
     'Does "{name}" correct "{old}", which the file no longer has, or is it new? Answer with --similar correct or add (API: similar).',
-  'workbook.nameOnly': "\"{name}\" has no other data, and is not imported. If it is a customer, add a site, contact or date.",
+  'workbook.nameOnly':
+    '"{name}" has no other data, and is not imported. If it is a customer, add a site, contact or date.',
 } as const;

@@ -18,7 +18,7 @@ export const onboarding = {
   'extraDay.drop': 'Whole years',
   'extraDay.keep': 'Keep the extra day',
   'extraDay.ask': 'The term is whole years and one day, which would be charged and get a year of allowances',
-  
+
   'similar.correct': 'They are corrections',
   'similar.add': 'They are new',
   'dateOrder.dmy': 'Day first',

@@ -64,5 +64,5 @@ export const onboarding = {
   'workbook.signaturePending': '合同 {id} 有一项变更正在等待签署，请在有结果后重新导入。',
   'workbook.similar':
     '文件中已没有“{old}”。“{name}”是对它的更正，还是新增的？请用 --similar correct 或 add 作答（API：similar）。',
-  'workbook.nameOnly': "“{name}”所在行没有其他内容，未导入。如果它是客户，请补充站点、联系人或日期。",
+  'workbook.nameOnly': '“{name}”所在行没有其他内容，未导入。如果它是客户，请补充站点、联系人或日期。',
 } satisfies Translation<typeof en>;

@@ -21,7 +21,7 @@ export const onboarding = {
   'extraDay.drop': '按整年计',
   'extraDay.keep': '保留多出的一天',
   'extraDay.ask': '合同期比整年多一天，这一天会另行计费并发放一整年的额度',
-  
+
   'similar.correct': '是更正',
   'similar.add': '是新增',
   'dateOrder.dmy': '日在前',

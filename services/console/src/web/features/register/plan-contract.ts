@@ -46,7 +46,7 @@ export const usePlanFields = (timeZone: string, when: (values: Values) => boolea
       kind: 'radios',
       name: 'extraDay',
       label: o('extraDay.ask'),
-      
+
       choices: choicesOf(['drop', 'keep'] as const, (answer) => o(`extraDay.${answer}`)),
       when: (values) => when(values) && endsOnAnniversary({ from: values.from ?? '', to: values.to ?? '' }),
     },

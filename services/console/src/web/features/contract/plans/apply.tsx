@@ -52,7 +52,9 @@ export const ApplyPlan = ({ plan }: { plan: string }) => {
     gcTime: 0,
   });
   if (!data) return error ? <Failed error={error} /> : <Loading />;
-  const ids = data.items.filter(({ diff }) => diff.length > 0).map(({ contract }) => contract);
+  const ids = data.items
+    .filter(({ outcome }) => outcome === 'amended' || outcome === 'needsSignature')
+    .map(({ contract }) => contract);
   return (
     <Stack>
       <Alert role="status">
