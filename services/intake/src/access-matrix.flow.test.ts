@@ -39,8 +39,10 @@ const vendors = new Set([
   'GET /v1/releases/:id/artefacts',
   'GET /v1/releases/:id/compatibility',
 ]);
-/** The sample belongs to no ticket or is internal, so a customer's user never finds it. */
+/** The sample belongs to no ticket, is internal or is a third customer, so a customer's user never finds it. */
 const staffOnly = new Set([
+  'GET /v1/customers/:id/account',
+  'GET /v1/customers/:id/ledger',
   'GET /v1/attachments/:sha256',
   'GET /v1/articles/:no',
   'GET /v1/articles/:no/images/:sha256',
@@ -90,6 +92,8 @@ const bound = (role: Role, side: Side): { tenant: string; customer?: string } =>
 beforeAll(async () => {
   world = await openWorld(() => ({ master }));
   acme = await seedAcme(world, 'only-for-acme');
+  const paper = { customer: 'acme', contract: 'acme-secret', version: 1, name: 'scan', openedAt: morning };
+  await world.store.contractPapers.create(world.scopeOf('lead'), { ...paper, sha256: acme.sha256 });
   // Both vendors have a customer named acme.
   await world.store.registers.put(
     world.scopeOf('lead'),
@@ -134,6 +138,7 @@ const samples = (): Record<string, string> => ({
   [`/v1/upgrades/${acme.upgrade}/sites/:site`]: 'fleet-one',
   '/v1/credits/:id': acme.credit,
   '/v1/contracts/:id': 'acme-secret',
+  '/v1/contracts/acme-secret/papers/:sha256': acme.sha256,
   '/v1/calendars/:id': 'cn-office',
   '/v1/on-call/:id': 'night',
   '/v1/runs/:id': acme.run,

@@ -12,6 +12,7 @@ import { overflowOf } from '../browser/look-over.ts';
 import { openBrowser, openDesk } from '../browser/open.ts';
 import { pasteScreenshot } from '../browser/paste.ts';
 import { forgetSession } from '../browser/sign-in.ts';
+import { correctPayment, readReports } from '../vendor/accounts.ts';
 import { correctFee, improvePlan, moveIn, takeTicket } from '../vendor/move-in.ts';
 import { openOrdinaryVendor } from '../vendor/ordinary.ts';
 
@@ -192,6 +193,8 @@ test('a vendor moves in with forty customers and their tickets, and mails nobody
   expect(vendor.clicks).toBeLessThanOrEqual(15);
   await takeTicket(vendor);
   await correctFee(vendor);
+  await correctPayment(vendor);
+  await readReports(vendor);
   await improvePlan(vendor);
   expect([...vendor.faults, ...vendor.owner.faults]).toEqual([]);
 }, 300_000);

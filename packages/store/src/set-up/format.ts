@@ -23,7 +23,7 @@ export const storeFormat = 9;
  * The format of the oldest build that may still use a store of `storeFormat`. Leave it when a format only adds
  * collections, indexes or optional fields, so that the previous release can run beside this one. Otherwise raise it too.
  */
-export const oldestCompatibleFormat = 7;
+export const oldestCompatibleFormat = 9;
 
 /** Returns undefined for a store that was never set up. @throws StoreNotUsable for a newer, incompatible format. */
 export const formatOf = async ({ rows }: StoreContext): Promise<number | undefined> => {

@@ -143,7 +143,10 @@ test('a what-if gives what the desk would have recorded under the other terms', 
         tier: 'standard',
       });
       const decided = promiseFacts([expected], of).filter(({ outcome }) => outcome !== 'running');
-      expect(replayed).toEqual(decided.map(({ group: _, ...promise }) => promise));
+      // Elapsed lateness is a fact of the credit, not of the report.
+      expect(replayed.map(({ lateMs: _, ...promise }) => promise)).toEqual(
+        decided.map(({ group: _, ...promise }) => promise),
+      );
       for (const { clock, outcome } of replayed) outcomes.add(`${clock} ${outcome}`);
     }),
     { numRuns: sized(150, 3_000) },

@@ -40,7 +40,7 @@ test('a mistyped payment is void on its own date, and stays in the ledger', asyn
   await t.post('contracts/feb/payments/reverse', { no, reason: 'mistyped' });
   await pay('feb', 86_400);
   expect(await lines('feb', first)).toEqual(['2026-02-15 fee 3000000', '2026-03-05 payment -86400']);
-  expect((await ledger('acme')).slice(4)).toMatchObject([
+  expect((await t.get('customers/acme/ledger', 'owen')).items.slice(4)).toMatchObject([
     { seq: 5, amount: -864_000 },
     { amount: 864_000, date: '2026-03-05', corrects: 5 },
     { amount: -86_400 },

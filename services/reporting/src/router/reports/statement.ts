@@ -8,7 +8,7 @@ export const statement = procedureFor('fee.read')
   .input(statementInput)
   .query(async ({ ctx, input }) => {
     const loaded = await loadStatement(ctx.store, ctx.scope, input);
-    const { contract, period, currency, otherCurrencies = [] } = loaded.statement;
+    const { contract, period, currency, otherCurrencies } = loaded.statement;
     const letterhead = await loadLetterhead(ctx.store, ctx.scope, input.lang);
     return {
       contract,

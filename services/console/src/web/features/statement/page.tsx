@@ -99,7 +99,7 @@ const Statement = ({ loaded, query }: { loaded: Answers['reports']['statement'];
             void navigate({ to: '/statements/$id', params: { id }, search: { period: next ?? period.name } })
           }
         />
-        {otherCurrencies.map((other) => (
+        {otherCurrencies?.map((other) => (
           <ButtonLink
             key={other.currency}
             to="/statements/$id"
