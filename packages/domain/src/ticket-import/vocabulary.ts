@@ -66,7 +66,8 @@ export const synonyms = {
   level: {
     P1: 'p0, highest, blocker, critical, urgent, 最高, 紧急, 致命, 一级',
     P2: 'high, major, 3 high, 高, 严重, 重要, 二级',
-    P3: 'p4, p5, medium, normal, low, lowest, minor, trivial, 2 normal, 1 low, 中, 一般, 普通, 低, 最低, 次要, 三级, 四级',
+    P3: 'p5, medium, normal, low, lowest, minor, trivial, 2 normal, 1 low, 中, 一般, 普通, 低, 最低, 次要, 三级',
+    P4: '四级',
   },
   impact: { site: '全站, 整个站点', module: '模块, 整个模块', department: '部门', user: '个人, 个别用户' },
   urgency: { critical: 'urgent, 紧急', high: '高', normal: 'medium, 中, 一般', low: '低' },
