@@ -45,11 +45,22 @@ const measure = async (customers: number) => {
         throw new Error(`the import of ${count} customers failed: ${text.slice(0, 500)}`);
       return (performance.now() - began) / 1_000;
     };
+    const receivables = async (): Promise<number> => {
+      const began = performance.now();
+      const response = await fetch(`${intake}/v1/receivables`, {
+        headers: { authorization: `Bearer ${keys?.lead}` },
+      });
+      if (!response.ok) throw new Error(`failed to list the receivables: ${await response.text()}`);
+      await response.arrayBuffer();
+      return (performance.now() - began) / 1_000;
+    };
     const create = await seconds(customers, `"created":${customers},`);
     const memory = peakMb(stack.pids().intake);
     return {
       create,
       memory,
+      firstAgeing: await receivables(),
+      ageing: await receivables(),
       repeat: await seconds(customers, `"unchanged":${customers},`),
       refusal: await seconds(5_000, '"tooMany"'),
     };
@@ -90,6 +101,16 @@ export const workbook: Part<undefined> = async (_, reps, say) => {
     resultOf(
       'workbook_5000_refused',
       runs.map(({ usual }) => usual.refusal),
+      's',
+    ),
+    resultOf(
+      'receivables_500_first',
+      runs.map(({ usual }) => usual.firstAgeing),
+      's',
+    ),
+    resultOf(
+      'receivables_500',
+      runs.map(({ usual }) => usual.ageing),
       's',
     ),
   ];

@@ -11,37 +11,27 @@ const withFee = (yuan, over = {}) => ({
   annualFee: { currency: 'CNY', amount: yuan * 100 },
   ...over,
 });
-const notices = async () => (await t.store.deliveries.list(t.scope, { ticket: 'feb', limit: 9 })).items;
-const giveAddress = async (id) => {
-  const person = await t.store.registers.get(t.scope, 'people', id);
-  await t.store.registers.put(
-    t.scope,
-    'people',
-    [{ ...person, contacts: { email: `${id}@example.com` } }],
-    'known',
-  );
-};
 beforeAll(async () => {
   t = await openFebruary();
   await t.answeredAfter(90);
-  await giveAddress('lei');
+  await t.giveAddress('lei');
 });
 afterAll(() => t.close());
 
 test('without an owner to reach, whoever amends is asked to pass it on', async () => {
   await t.post('contracts?reason=goodwill', withFee(110_000));
   await runJobs();
-  expect(await notices()).toMatchObject([
+  expect(await t.mailAbout('feb')).toMatchObject([
     { recipient: 'lei', payload: { text: expect.stringContaining('nobody there was notified') } },
   ]);
 });
 
 test('the owner is notified once of a better amendment, and signs nothing', async () => {
-  await giveAddress('owen');
+  await t.giveAddress('owen');
   await t.post('contracts?reason=goodwill', withFee(100_000));
   await runJobs();
   await notifyOwner(t.deps, { tenant: 'north', id: 'feb/3' });
-  expect((await notices()).filter(({ recipient }) => recipient === 'owen')).toMatchObject([
+  expect((await t.mailAbout('feb')).filter(({ recipient }) => recipient === 'owen')).toMatchObject([
     { payload: { text: expect.stringMatching(/from \S*110,000.00 to \S*100,000.00/) } },
   ]);
   expect(await amendments()).toEqual([]);
@@ -94,4 +84,57 @@ test('the owner downloads the signed paper, until it is removed; another custome
   expect((await download('bo')).status).toBe(404);
   await t.post('contracts/feb/papers/remove', { no, reason: 'wrong file' });
   expect((await download('owen')).status).toBe(404);
+});
+
+const longer = { to: '2029-02-14', credits: undefined };
+const requested = async (approval) => JSON.stringify(await t.get(`approvals/${approval}`));
+
+test('after a back-dated version, the next amendment starts from the terms in force', async () => {
+  t.goTo('2026-06-01');
+  await t.sign(
+    (await t.post('contracts?reason=agreed&effectiveFrom=2026-02-20', withFee(132_000, longer))).approval,
+  );
+  const { version, file } = await t.get('contracts/feb/source', 'lei');
+  expect([version, file.annualFee.amount]).toEqual([5, 24_000_000]);
+  expect(await t.get('contracts/feb?latest=true')).toMatchObject({ version: 4 });
+  expect(await t.post('contracts?dryRun=true', file)).toMatchObject({ unchanged: true });
+  expect((await t.post('contracts?dryRun=true', withFee(132_000, longer))).diff).toMatchObject([
+    { old: 24_000_000, new: 13_200_000 },
+  ]);
+});
+
+test('tax from today has a warning, and can be back-dated afterwards, with its sum in front of the owner', async () => {
+  const taxed = withFee(240_000, { ...longer, tax: { percent: 6 } });
+  expect((await t.post('contracts?reason=agreed', taxed)).warnings).toMatchObject([
+    { messageCode: 'contract.paysFromNow' },
+  ]);
+  const text = await requested(
+    (await t.post('contracts?reason=agreed&effectiveFrom=2026-04-01', taxed)).approval,
+  );
+  expect(text).toContain('含税后每年应付由 ¥240,000.00 变为 ¥254,400.00');
+  expect(text).not.toContain('年服务费不变');
+});
+
+test('an early end states what the year then costs', async () => {
+  await t.post('contracts?reason=ended', withFee(240_000, { ...longer, to: '2026-08-14' }));
+  await runJobs();
+  expect(await requested((await amendments()).at(-1).approval)).toContain('到本合同年度末（2027-02-14）');
+});
+
+test('the contract of a customer that is still moving in is corrected from its start, unannounced', async () => {
+  const acme = await t.store.registers.get(t.scope, 'customers', 'acme');
+  await t.store.registers.put(
+    t.scope,
+    'customers',
+    [{ ...acme, id: 'new', notificationsHeld: true }],
+    'imported',
+  );
+  const file = { ...february, id: 'new', customer: 'new' };
+  await t.post('contracts', file);
+  await t.post('contracts?reason=as on paper', { ...file, tax: { percent: 6 } });
+  expect(await runJobs()).toBe(0);
+  expect((await t.get('contracts/new/statement', 'lei')).totals).toMatchObject({
+    fee: 6_000_000,
+    tax: 360_000,
+  });
 });

@@ -14,6 +14,7 @@ import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';
 import { creditConcession } from '../concession/actions/credit.ts';
 import { requestConcession } from '../concession/actions/request.ts';
+import { notifyOfDispute } from './actions/notify.ts';
 import { creditBodies } from './api/body.ts';
 import { creditDetailSchema, creditSchema } from './api/responses.ts';
 import { creditDetail, creditView, procedureOf } from './api/view.ts';
@@ -92,7 +93,7 @@ const needsSignature = (name: CreditCommandName, { actor, key }: Scope): boolean
 
 const commandRoute =
   (name: CreditCommandName): Routes =>
-  (app, { store, wake }) => {
+  (app, { store, wake, now, urls }) => {
     route(app, {
       method: 'post',
       path: `/v1/credits/:id/${name}`,
@@ -126,6 +127,8 @@ const commandRoute =
         }
         const record = await store.credits.decide(scope, id, command, request);
         if (!record) throw absent(id);
+        if (name === 'dispute' && scope.customer !== undefined)
+          await notifyOfDispute({ store, now, consoleUrl: urls.console ?? '' }, scope, record);
         return c.json(creditDetail(record, scope));
       },
     });

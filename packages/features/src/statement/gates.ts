@@ -2,27 +2,14 @@ import { vendorOf } from '@perennial/domain/scope/rules';
 import { superseded } from '@perennial/feature-kit/gate/facts';
 import { msg } from '@perennial/messages/message';
 import type { Describe, GatesOf } from '../gate.ts';
+import { notifyVendor } from './actions/notify.ts';
 import type { meta } from './meta.ts';
-import type { Statement } from './model.ts';
-import { draftStatement } from './queries/read.ts';
+import { loadSubmitted } from './queries/submitted.ts';
 
-/** Whether its period now closes with another balance, as after a payment that was recorded late. */
-const isOutdated = async (
-  ...[store, asker, { subject, state, openedAt }]: Parameters<Describe>
-): Promise<boolean> => {
+const isOutdated = async (...[store, asker, { subject, state }]: Parameters<Describe>): Promise<boolean> => {
   const scope = vendorOf(asker);
   const record = state === 'pending' && (await store.statements.get(scope, subject.id));
-  const contract = record && (await store.contracts.get(scope, record.contract));
-  if (!record || !contract) return false;
-  const { period, currency, closing }: Statement = JSON.parse(record.text);
-  const { statement } = await draftStatement(
-    store,
-    scope,
-    contract,
-    { period: period.name, currency },
-    openedAt,
-  );
-  return statement.closing !== closing || statement.unknownBefore !== undefined;
+  return record ? store.accounts.isOutdated(scope, record) : false;
 };
 
 export const gates: GatesOf<typeof meta> = {
@@ -32,5 +19,11 @@ export const gates: GatesOf<typeof meta> = {
       describe: async (...args) => ((await isOutdated(...args)) ? superseded : undefined),
     },
     whyStale: async (...args) => (await isOutdated(...args)) && msg('statement.outdated'),
+    async afterSignature({ store, now, urls }, signer, { subject }) {
+      const record = await store.statements.get(vendorOf(signer), subject.id);
+      const loaded = record && (await loadSubmitted(store, record));
+      if (loaded?.state === 'confirmed')
+        await notifyVendor({ store, now, consoleUrl: urls.console ?? '' }, loaded, 'confirmed');
+    },
   },
 };

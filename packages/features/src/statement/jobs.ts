@@ -1,14 +1,26 @@
 import { defineJobs, type JobDeps } from '../background.ts';
+import { notifyVendor } from './actions/notify.ts';
 import { meta } from './meta.ts';
 import { postedLedger } from './queries/posted.ts';
+import { submittedOf } from './queries/submitted.ts';
+
+const post = async (deps: JobDeps, tenant: string, customer: string): Promise<void> => {
+  const { store, now } = deps;
+  const { scope, sources } = await postedLedger(store, { tenant, requestId: 'ledgers' }, customer, now());
+  for (const { contract } of sources)
+    for (const one of await submittedOf(store, scope, contract.id))
+      if (one.state === 'pending' && (await store.accounts.isOutdated(scope, one.record)))
+        await notifyVendor(deps, one, 'outdated');
+};
 
 /** Puts new instalments and credits into the audit log, also for customers whose account nobody opens. */
-const postLedgers = async ({ store, now, logger }: JobDeps): Promise<void> => {
+const postLedgers = async (deps: JobDeps): Promise<void> => {
+  const { store, logger } = deps;
   const failures: unknown[] = [];
   for (const tenant of new Set((await store.yearReads.terms()).map((term) => term.tenant)))
     for (const customer of await store.ledgers.customers(tenant)) {
       try {
-        await postedLedger(store, { tenant, requestId: 'ledgers' }, customer, now());
+        await post(deps, tenant, customer);
       } catch (err) {
         logger.error({ err, tenant, customer }, 'failed to post the customer’s ledger; will retry');
         failures.push(err);

@@ -46,6 +46,8 @@ export const statementSchema = z.object({
     .optional()
     .describe('The invoices that the vendor has noted for the contract, up to `through`'),
   otherCurrencies: z.array(z.object({ currency: z.string(), closing: z.int() })).optional(),
+  isOpeningUnknown: z.boolean().optional().describe('Payments without dates are not deducted from `opening`'),
+  hasOtherBalances: z.boolean().optional().describe('The customer’s other contracts are not settled'),
   unknownBefore: z
     .string()
     .optional()

@@ -19,7 +19,10 @@ export const statementSummary = (no: string, contract: Contract, statement: Stat
       title: t('title', { no, ...period }),
       request: t('request', { from: contract.from }),
       changes: [
-        common('labelled', { label: t('opening'), text: money(opening) }),
+        common('labelled', {
+          label: t(statement.isOpeningUnknown ? 'undeducted' : 'opening'),
+          text: money(opening),
+        }),
         ...lineKinds.flatMap((kind) =>
           totals[kind]
             ? common('labelled', {
@@ -34,6 +37,7 @@ export const statementSummary = (no: string, contract: Contract, statement: Stat
         ...otherCurrencies.map((one) =>
           t('otherCurrency', { amount: amountText(one.closing, one.currency, locale) }),
         ),
+        statement.hasOtherBalances && t('hasOtherBalances'),
         t('noInvoice'),
       ],
       time: [t('time', period)],

@@ -78,6 +78,16 @@ export const openFebruary = async (more?: Parameters<typeof openSigners>[0]) => 
       });
       return no;
     },
+    async giveAddress(id) {
+      const person = await store.registers.get(scope, 'people', id);
+      await store.registers.put(
+        scope,
+        'people',
+        [{ ...person, contacts: { email: `${id}@example.com` } }],
+        'known',
+      );
+    },
+    mailAbout: async (ticket) => (await store.deliveries.list(scope, { ticket, limit: 20 })).items,
     sign,
     signed,
     deps,

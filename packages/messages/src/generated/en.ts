@@ -200,7 +200,7 @@ export const moduleErrors = {
   "review.unknownAccount": "Review {no} has no account {account}.",
   "review.unknownClock": "The contract has no regulatory clock {clock} for this level.",
   "statement.periodOpen": "Period {period} has not ended, so its statement cannot be confirmed yet.",
-  "statement.outdated": "The period’s balance has changed since this statement was submitted. Reject it, so that the vendor submits the current one.",
+  "statement.outdated": "An entry or the balance has changed since this statement was submitted. Reject it, so that the vendor submits the current one.",
   "statement.future": "The date cannot be in the future.",
   "statement.zero": "Enter an amount other than 0. A refund is negative.",
   "statement.which": "Give a contract, or the number of a statement.",

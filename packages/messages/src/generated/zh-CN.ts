@@ -200,7 +200,7 @@ export const moduleErrors = {
   "review.unknownAccount": "安全审查 {no} 中没有账号 {account}。",
   "review.unknownClock": "合同在该级别下没有法规时限 {clock}。",
   "statement.periodOpen": "期间 {period} 尚未结束，暂不能确认对账单。",
-  "statement.outdated": "提交此对账单后，本期余额已有变动。请驳回，由服务商重新提交。",
+  "statement.outdated": "提交此对账单后，本期账目已有变动。请驳回，由服务商重新提交。",
   "statement.future": "日期不能晚于今天。",
   "statement.zero": "金额不能为 0，退款请填负数。",
   "statement.which": "请填写合同，或对账单编号。",

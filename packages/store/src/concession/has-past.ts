@@ -1,6 +1,8 @@
 import { contractKey } from '../contract/write.ts';
 import type { StoreContext } from '../core/context.ts';
 import { notOpeningUse } from '../entitlement/holding-row.ts';
+import { isHeldRow } from '../register/held.ts';
+import { registerKey } from '../register/references.ts';
 import type { ConcessionRepository } from './port.ts';
 
 const idOnly = { projection: { _id: 1 } };
@@ -14,13 +16,32 @@ const monitorOf = async (
   return rows.monitors.findOne({ tenant, site: { $in: sites } }, idOnly);
 };
 
+/** The tickets that came with a customer that is still moving in. Without a breach, they give it nothing to lose. */
+const importedWhileHeld = async (
+  rows: StoreContext['rows'],
+  own: { tenant: string },
+  customer: string,
+): Promise<string[]> => {
+  const found = await rows.registers.findOne({ _id: registerKey(own.tenant, 'customers', customer) });
+  if (!isHeldRow(found?.row)) return [];
+  const filter = { ...own, 'record.imported': { $exists: true }, 'record.clocks.state': { $ne: 'breached' } };
+  return (
+    await Promise.all([rows.tickets, rows.archive].map((one) => one.distinct('record.no', filter)))
+  ).flat();
+};
+
 export const hasPast =
   ({ rows }: StoreContext): ConcessionRepository['hasPast'] =>
   async ({ tenant }, { id, customer, availability }) => {
     const first = await rows.contracts.findOne({ _id: contractKey(tenant, id, 1) });
-    const tickets = { tenant, 'record.contract.id': id };
+    const own = { tenant, 'record.contract.id': id };
+    const imported = await importedWhileHeld(rows, own, customer);
+    const tickets = { ...own, 'record.no': { $nin: imported } };
     const found =
-      (await rows.holdings.findOne({ tenant, contract: id, ...notOpeningUse }, idOnly)) ??
+      (await rows.holdings.findOne(
+        { tenant, contract: id, $and: [notOpeningUse, { ticket: { $nin: imported } }] },
+        idOnly,
+      )) ??
       (await rows.breaches.findOne({ tenant, contract: id }, idOnly)) ??
       (await rows.tickets.findOne(tickets, idOnly)) ??
       // Every report that is finalised has an approval.

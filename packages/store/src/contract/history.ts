@@ -1,5 +1,5 @@
 /** Reads a contract as it was over time. */
-import type { Contract } from '@perennial/domain/contract/rules';
+import type { Contract, ContractDraft } from '@perennial/domain/contract/rules';
 import type { FeeStep } from '@perennial/domain/fee/earned';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { dateAt } from '@perennial/domain/time/dates';
@@ -27,6 +27,25 @@ export const historyOf = async (
   }
   return history;
 };
+
+/** The version that takes effect last. It is not the newest if that was back-dated to before another amendment. */
+export const latestTerms = async (
+  contracts: ContractRepository,
+  scope: Scope,
+  newest: Contract,
+): Promise<Contract> =>
+  newest.version < 3 ? newest : ((await historyOf(contracts, scope, newest.id)).at(-1)?.contract ?? newest);
+
+/** A version as it was written, with the term that it has now. */
+export const draftOf = async (
+  contracts: ContractRepository,
+  scope: Scope,
+  { version, ...contract }: Contract,
+): Promise<ContractDraft> => ({
+  ...((await contracts.draft(scope, contract.id, version)) ?? contract),
+  from: contract.from,
+  to: contract.to,
+});
 
 /** The first version also covers the time before it took effect. */
 export const inForceAt = (history: readonly VersionInForce[], at: number): Contract | undefined =>

@@ -49,3 +49,9 @@ export const ownersOf = async ({ registers }: Registers, scope: Scope, customer:
     (person) =>
       person.customer === customer && person.roles.includes('customer-owner') && isReachable(person),
   );
+
+/** Those who may record payments and decide credits: the leads, or the administrators if there is none. */
+export const bookkeepers: typeof administrators = async (store, scope, now) => {
+  const leads = await staffOrLeads(store, scope, []);
+  return leads.length > 0 ? leads : administrators(store, scope, now);
+};

@@ -50,10 +50,11 @@ test('a store of a newer format is refused and left as it is', async () => {
   await setUp();
   const newer = { format: storeFormat + 1, oldestCompatible: storeFormat + 1 };
   await info.updateOne({ _id: 'store' }, { $set: newer });
+  const before = await info.findOne();
   await expect(open(right).checkFormat()).rejects.toMatchObject({ kind: 'newerFormat' });
   await expect(open(right).checkSetUp()).rejects.toMatchObject({ kind: 'newerFormat' });
   await expect(open(right).ensureIndexes()).rejects.toMatchObject({ kind: 'newerFormat' });
-  expect(await info.findOne()).toEqual({ _id: 'store', ...newer, jobBackfills: expect.any(Array) });
+  expect(await info.findOne()).toEqual(before);
 });
 
 test('a newer format that is compatible with this build is used, and not lowered', async () => {

@@ -52,7 +52,10 @@ export const contractFile = z.strictObject({
   paymentDays: z.int().min(0).max(365).optional(),
   matrix: z.record(z.enum(impacts), z.record(z.enum(urgencies), z.enum(levels))),
   /** What holds wherever no phase does. */
-  levels: z.strictObject({ P1: levelFile, P2: levelFile, P3: levelFile, P4: levelFile.exactOptional() }),
+  levels: z
+    .strictObject({ P1: levelFile, P2: levelFile, P3: levelFile, P4: levelFile.exactOptional() })
+    // The generated schema would call P4 required.
+    .meta({ required: [], description: 'P1, P2 and P3, and optionally P4' }),
   phases: z.array(phaseFile).max(50).optional(),
   approval: z
     .strictObject({

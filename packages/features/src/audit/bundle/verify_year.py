@@ -455,6 +455,11 @@ class Year:
         yield from ("note: " + text for text in self.replay().doubts)
         for path in self.reworded:
             yield "note: %s has its logged figures, but a name or text in it has changed, as after an erasure" % path
+        account = self.load("records/account.json")
+        for path in self.listed("statements/"):
+            confirmed = self.load(path)
+            if all(confirmed[name] == account[name] for name in ("through", "currency")) and confirmed["closing"] != found["balance"]:
+                yield "note: %s was confirmed with balance %d, later entries make it %d" % (path, confirmed["closing"], found["balance"])
         # A signed review is never rewritten, so a later waiver or correction makes it differ.
         for path in self.listed("reports/AR-"):
             review = self.load(path)

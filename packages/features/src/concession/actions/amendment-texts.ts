@@ -8,6 +8,7 @@ import type { Change } from '@perennial/domain/audit/rules';
 import type { Clause } from '@perennial/domain/concession/weakened';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import type { Contract } from '@perennial/domain/contract/rules';
+import { shareOf } from '@perennial/domain/ledger/rules';
 import { concessionMessages } from '@perennial/messages/concession';
 import { contractSummaryMessages } from '@perennial/messages/contract-summary';
 import { labelOrId } from '@perennial/messages/labels';
@@ -67,11 +68,24 @@ const wordsOf = (amendment: Amendment, locale: Locale, { withDetails = false } =
   };
 };
 
-const feeLine = ({ contract, replaced }: Amendment, locale: Locale): string => {
+const taxLine = ({ contract, replaced }: Amendment, locale: Locale): string | false => {
+  const withTax = (of: Contract): string => {
+    const fee = of.annualFee?.amount ?? 0;
+    return amountText(fee + shareOf(fee, of.tax?.milliPct ?? 0), currencyOf(of), locale);
+  };
+  const [old, next] = [withTax(replaced), withTax(contract)];
+  return (
+    old !== next &&
+    (contract.tax ?? replaced.tax) !== undefined &&
+    contractSummaryMessages(locale)('amendment.withTax', { old, next })
+  );
+};
+
+const feeLine = ({ contract, replaced }: Amendment, locale: Locale): string | false => {
   const t = contractSummaryMessages(locale);
   const feeOf = (of: Contract): string => amountText(of.annualFee?.amount ?? 0, currencyOf(of), locale);
   const [old, next] = [feeOf(replaced), feeOf(contract)];
-  if (old === next) return t('amendment.sameFee');
+  if (old === next) return contract.tax?.milliPct === replaced.tax?.milliPct && t('amendment.sameFee');
   return replaced.annualFee ? t('amendment.fee', { old, next }) : t('amendment.newFee', { next });
 };
 
@@ -103,6 +117,7 @@ export const amendmentParts = (amendment: Amendment, locale: Locale): SummaryPar
     request: t('amendment.request'),
     changes: [reason && common('reason', { text: reason }), ...changes],
     money: [
+      taxLine(amendment, locale),
       feeLine(amendment, locale),
       byYearEnd.old !== byYearEnd.next &&
         t('amendment.byYearEnd', {

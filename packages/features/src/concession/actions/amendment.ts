@@ -10,7 +10,7 @@ import type { Contract, ContractDraft } from '@perennial/domain/contract/rules';
 import { invalidField } from '@perennial/domain/errors';
 import { feeOver } from '@perennial/domain/fee/earned';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { dateAt } from '@perennial/domain/time/dates';
+import { dateAt, later } from '@perennial/domain/time/dates';
 import { msg } from '@perennial/messages/message';
 import type { ConcessionDraft } from '@perennial/store/concession/port';
 import { endOf, startOf } from '@perennial/store/contract/effective';
@@ -130,7 +130,8 @@ export const amendmentFacts = async (
     successor: amended.find(({ since }) => since > effectiveFrom),
     now,
     earned: feeBy(today),
-    byYearEnd: feeBy(periodOn(contract, 'year', today).to),
+    // An early end is compared with the whole year that it cuts short.
+    byYearEnd: feeBy(periodOn({ ...contract, to: later(contract.to, newest.to) }, 'year', today).to),
     reason,
     nameOf: await namesOf(store, scope),
   };

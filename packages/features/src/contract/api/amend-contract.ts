@@ -9,7 +9,10 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { bodyHash } from '@perennial/service-kit/idempotency';
 import type { ConcessionDraft } from '@perennial/store/concession/port';
+import { startOf } from '@perennial/store/contract/effective';
+import { draftOf, historyOf, inForceAt } from '@perennial/store/contract/history';
 import type { ContractVersion } from '@perennial/store/contract/port';
+import { isHeldRow } from '@perennial/store/register/held';
 import type { NewRun, RunTarget } from '@perennial/store/run/port';
 import type { IntakeDeps } from '../../api-deps.ts';
 import { amendmentConcession, clausesToAcknowledge } from '../../concession/actions/amendment.ts';
@@ -23,9 +26,11 @@ import { effectiveFromOf } from './effective.ts';
 export type ContractPlan = {
   contract: Contract;
   effectiveFrom: number;
-  /** False when the newest version says the same already. */
+  /** False when the contract says the same already, from that day. */
   isNew: boolean;
   isFirst: boolean;
+  /** The contract is still being entered, so a change applies from its first day by default. */
+  isCorrection?: boolean;
   diff: Difference[];
   items: RunTarget[];
   /** Set if the customer's owner must sign it first. */
@@ -40,6 +45,11 @@ export type How = {
   now: number;
 };
 
+/** Its customer was imported and has not been released, and nothing has happened under it. */
+const isBeingEntered = async (store: Store, scope: Scope, contract: Contract): Promise<boolean> =>
+  isHeldRow(await store.registers.get(scope, 'customers', contract.customer)) &&
+  !(await store.concessions.hasPast(scope, contract));
+
 /** What applying the file would do; nothing is stored. */
 export const planContract = async (
   store: Store,
@@ -49,22 +59,25 @@ export const planContract = async (
 ): Promise<ContractPlan> => {
   const { id } = given;
   const old = await store.contracts.get(scope, id);
-  const oldDraft = old && (await store.contracts.draft(scope, id, old.version));
+  const history = await historyOf(store.contracts, scope, id);
   const isFirst = old === undefined;
   // As when the real contract replaces the standard one: no other version covers the added days.
   const startsEarlier = old?.version === 1 && given.from < old.from;
-  const effectiveFrom = effectiveFromOf(given, asked, { isFirst: isFirst || startsEarlier, now });
-  // Canonical: neither the order of keys nor the way a duration was written makes a difference.
-  if (old && bodyHash([{ ...given, version: old.version }, draft]) === bodyHash([old, oldDraft])) {
-    const [since] = (await store.contracts.versions(scope, id)).slice(-1);
-    return {
-      contract: old,
-      effectiveFrom: since?.effectiveFrom ?? effectiveFrom,
-      isNew: false,
-      isFirst,
-      diff: [],
-      items: [],
-    };
+  const isCorrection = old !== undefined && history.length === 1 && (await isBeingEntered(store, scope, old));
+  const effectiveFrom = effectiveFromOf(given, asked, {
+    isFirst: isFirst || startsEarlier || isCorrection,
+    now,
+  });
+  const replaced = inForceAt(history, effectiveFrom);
+  // Without a date, the file of an amendment that lies ahead does not bring it forward.
+  const candidates = history.filter(
+    (one) => one.contract === replaced || (asked === undefined && one.since > effectiveFrom),
+  );
+  for (const { contract: known, since } of candidates) {
+    // Canonical: neither the order of keys nor the way a duration was written makes a difference.
+    const stored = bodyHash([known, await draftOf(store.contracts, scope, known)]);
+    if (stored === bodyHash([{ ...given, version: known.version }, draft]))
+      return { contract: known, effectiveFrom: since, isNew: false, isFirst, diff: [], items: [] };
   }
   if (basedOn !== undefined && basedOn !== (old?.version ?? 0))
     throw new DomainError(
@@ -79,10 +92,14 @@ export const planContract = async (
     effectiveFrom,
     isNew: true,
     isFirst,
-    diff: old ? diffContracts(old, contract) : [],
+    diff: replaced ? diffContracts(replaced, contract) : [],
+    isCorrection,
     items,
     concession: await amendmentConcession(store, scope, proposal),
-    worse: old && (await clausesToAcknowledge(store, scope, proposal, old)),
+    worse:
+      isFirst || (isCorrection && effectiveFrom === startOf(given))
+        ? undefined
+        : await clausesToAcknowledge(store, scope, proposal, old),
   };
 };
 

@@ -2,7 +2,7 @@ import { isoIn } from '@perennial/domain/calendar/iso';
 import { contractFaults } from '@perennial/domain/contract/check';
 import { contractFile } from '@perennial/domain/contract/schema';
 import { contractWarnings } from '@perennial/domain/contract/warnings';
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, type FieldFault } from '@perennial/domain/errors';
 import { rule } from '@perennial/domain/input/rule';
 import { readFileBody } from '@perennial/feature-kit/http/read-file';
 import { localized } from '@perennial/messages/localize';
@@ -11,6 +11,7 @@ import { readBody } from '@perennial/service-kit/body';
 import { localeOf } from '@perennial/service-kit/language';
 import { readReason, reasonQuery } from '@perennial/service-kit/reason';
 import { route } from '@perennial/service-kit/route';
+import { startOf } from '@perennial/store/contract/effective';
 import { fileOptions } from '@perennial/tabular/read-table';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
@@ -41,6 +42,18 @@ const contractView = ({ contract, effectiveFrom }: ContractPlan) => ({
   effectiveFrom: isoIn(contract.timeZone)(effectiveFrom),
 });
 
+const paymentPath = /^\/(annualFee|instalments|paymentSchedule|tax|paymentDays)\b/;
+
+/** Whoever changes what is paid without giving a date must know from when it counts. */
+const defaultDateWarnings = ({ contract, effectiveFrom, diff, isCorrection }: ContractPlan): FieldFault[] => {
+  if (!diff.some(({ path }) => paymentPath.test(path))) return [];
+  if (!isCorrection && effectiveFrom === startOf(contract)) return [];
+  const message = msg(isCorrection ? 'contract.correctsFromStart' : 'contract.paysFromNow', {
+    from: contract.from,
+  });
+  return [{ path: '/effectiveFrom', code: 'defaultDate', ...message }];
+};
+
 export const applyContractRoutes: Routes = (app, deps) => {
   const { store } = deps;
   route(app, {
@@ -68,8 +81,13 @@ export const applyContractRoutes: Routes = (app, deps) => {
       const file = await readFileBody(c, { encoding, dateOrder, check: contractFaults });
       const checked = await checkContractFile(store, scope, file);
       const how = { effectiveFrom, basedOn, reason, now: receivedAt };
-      const warnings = contractWarnings(checked.contract).map((one) => localized(one, localeOf(c)));
-      const warned = warnings.length > 0 && { warnings };
+      const warned = (plan: ContractPlan) => {
+        const found = [
+          ...contractWarnings(plan.contract),
+          ...(effectiveFrom ? [] : defaultDateWarnings(plan)),
+        ];
+        return found.length > 0 && { warnings: found.map((one) => localized(one, localeOf(c))) };
+      };
       if (dryRun) {
         const plan = await planContract(store, scope, checked, how);
         const impact = impactView(scope, plan.items, plan.contract.timeZone);
@@ -77,7 +95,8 @@ export const applyContractRoutes: Routes = (app, deps) => {
           contract: contractView(plan),
           diff: plan.diff,
           ...impact,
-          ...warned,
+          ...warned(plan),
+          ...(!plan.isNew && { unchanged: true }),
           statement: plan.concession?.statement,
         });
       }
@@ -88,7 +107,7 @@ export const applyContractRoutes: Routes = (app, deps) => {
           {
             contract: contractView(applied),
             created: false,
-            ...warned,
+            ...warned(applied),
             diff,
             approval,
             statement: concession?.statement,
@@ -96,7 +115,7 @@ export const applyContractRoutes: Routes = (app, deps) => {
           202,
         );
       return c.json(
-        { contract: contractView(applied), created, diff, ...warned, ...(run ? { run } : {}) },
+        { contract: contractView(applied), created, diff, ...warned(applied), ...(run ? { run } : {}) },
         created ? 201 : 200,
       );
     },

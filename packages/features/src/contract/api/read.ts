@@ -2,14 +2,20 @@ import { visibleContract } from '@perennial/domain/access/fee';
 import { isoIn } from '@perennial/domain/calendar/iso';
 import { diffContracts } from '@perennial/domain/contract/diff';
 import { fieldChangeSchema } from '@perennial/feature-kit/http/schemas';
+import { inParallel } from '@perennial/service-kit/in-parallel';
 import { list } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
+import { latestTerms } from '@perennial/store/contract/history';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { findContract, version, versionQuery } from './find.ts';
 import { contractDetailSchema, contractSchema, contractVersionSchema } from './responses.ts';
 
 const diffQuery = z.strictObject({ from: version, to: version });
+const latest = z
+  .stringbool()
+  .optional()
+  .describe('The version that takes effect last, in place of a newer one that was back-dated to before it');
 const tag = 'Contracts';
 
 export const readContractRoutes: Routes = (app, { store }) => {
@@ -20,10 +26,15 @@ export const readContractRoutes: Routes = (app, { store }) => {
     summary: 'List contracts',
     description: 'The newest version of each.',
     tag,
+    query: z.object({ latest }),
     response: list(contractSchema),
-    handle: async (c) => {
+    handle: async (c, { readQuery }) => {
       const { scope } = c.var;
-      return c.json({ items: (await store.contracts.list(scope)).map((one) => visibleContract(scope, one)) });
+      const newest = await store.contracts.list(scope);
+      const found = readQuery().latest
+        ? await inParallel(newest, 8, (one) => latestTerms(store.contracts, scope, one))
+        : newest;
+      return c.json({ items: found.map((one) => visibleContract(scope, one)) });
     },
   });
   route(app, {
@@ -34,11 +45,13 @@ export const readContractRoutes: Routes = (app, { store }) => {
     summary: 'Get a contract',
     description: 'The newest version, unless `version` is given.',
     tag,
-    query: versionQuery,
+    query: versionQuery.extend({ latest }),
     response: contractDetailSchema,
     handle: async (c, { readQuery }) => {
       const { scope } = c.var;
-      const found = await findContract(store, scope, c.req.param('id'), readQuery().version);
+      const query = readQuery();
+      const asked = await findContract(store, scope, c.req.param('id'), query.version);
+      const found = query.latest && !query.version ? await latestTerms(store.contracts, scope, asked) : asked;
       const contract = visibleContract(scope, found);
       const { id, timeZone } = contract;
       const stored = (await store.contracts.versions(scope, id)).find((v) => v.version === contract.version);

@@ -263,6 +263,7 @@ export const contractResultSchema = model('ContractResult', {
   totals: impactTotalsSchema.optional(),
   diff: z.array(fieldChangeSchema),
   run: z.object({ id: z.string(), total: z.number() }).optional(),
+  unchanged: z.boolean().optional().describe('In a dry run: it would make no new version'),
   created: z.boolean().optional(),
   statement: concessionSchema.shape.statement
     .optional()

@@ -1,10 +1,12 @@
 /** Contracts as files to edit and apply. */
+
 import { checkContract } from '@perennial/domain/contract/check';
 import { localDate } from '@perennial/domain/contract/local-date';
 import { standardContract } from '@perennial/domain/contract/standard';
 import { writableFile } from '@perennial/domain/contract/writable';
 import { model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
+import { draftOf, latestTerms } from '@perennial/store/contract/history';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { findContract } from './find.ts';
@@ -20,15 +22,15 @@ export const contractSourceRoutes: Routes = (app, { store, now }) => {
     path: '/v1/contracts/:id/source',
     record: 'contract/:id',
     permission: 'contract.write',
-    summary: 'Get the newest version of a contract as a file to edit',
+    summary: 'Get the terms of a contract that take effect last, as a file to edit',
     description: 'Unlike the contract itself, it names a calendar version only where its author did.',
     tag: 'Contracts',
     response: contractSourceSchema,
     handle: async (c) => {
       const { scope } = c.var;
-      const { version, ...contract } = await findContract(store, scope, c.req.param('id'));
-      const draft = await store.contracts.draft(scope, contract.id, version);
-      return c.json({ version, file: writableFile(draft ?? contract) });
+      const newest = await findContract(store, scope, c.req.param('id'));
+      const draft = await draftOf(store.contracts, scope, await latestTerms(store.contracts, scope, newest));
+      return c.json({ version: newest.version, file: writableFile(draft) });
     },
   });
   route(app, {

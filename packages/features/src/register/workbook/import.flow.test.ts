@@ -276,7 +276,10 @@ test('edits made since stay', async () => {
   } = await load(file('6万', '1万'));
   await store.registers.put(scope, 'customers', [customerRow.parse({ id, name: '恒润集团' })], 'test');
   const { file: source } = (await world.as('lead', 'GET', `/v1/contracts/${contract.id}/source`)).json;
-  await post('/v1/contracts', { ...source, annualFee: { currency: 'CNY', amount: 7e6 } });
+  await post('/v1/contracts?effectiveFrom=2026-01-05', {
+    ...source,
+    annualFee: { currency: 'CNY', amount: 7e6 },
+  });
   await post(`/v1/contracts/${contract.id}/payments`, {
     amount: 1e6,
     paidOn: '2026-01-05',

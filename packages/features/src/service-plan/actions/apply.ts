@@ -1,4 +1,5 @@
 /** Brings the running contracts of a plan up to date, each by an ordinary amendment from now on. */
+
 import type { Change } from '@perennial/domain/audit/rules';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { writableFile } from '@perennial/domain/contract/writable';
@@ -6,6 +7,7 @@ import { DomainError, type FieldFault, invalidField } from '@perennial/domain/er
 import type { Scope } from '@perennial/domain/scope/rules';
 import { dateAt } from '@perennial/domain/time/dates';
 import { msg } from '@perennial/messages/message';
+import { draftOf, latestTerms } from '@perennial/store/contract/history';
 import { successorOf } from '@perennial/store/contract/successor';
 import { amendContract, checkContractFile, planContract } from '../../contract/api/index.ts';
 import type { UseCaseDeps } from '../../deps.ts';
@@ -80,15 +82,18 @@ export const applyPlan = async (deps: UseCaseDeps, scope: Scope, plan: ServicePl
     );
   const items: (Outcome & { contract: string; customer: string; own: string[] })[] = [];
   for (const contract of following) {
-    const { version, ...stored } = contract;
-    if (request.contracts?.includes(stored.id) === false) continue;
-    const draft = (await deps.store.contracts.draft(scope, stored.id, version)) ?? stored;
+    if (request.contracts?.includes(contract.id) === false) continue;
+    const draft = await draftOf(
+      deps.store.contracts,
+      scope,
+      await latestTerms(deps.store.contracts, scope, contract),
+    );
     const { file, changed, own } = withPlanClauses(writableFile(draft), plan, plan);
     const outcome: Outcome =
       changed.length === 0
         ? { outcome: 'unchanged', diff: [] }
         : await amend(deps, scope, contract, file, request);
-    items.push({ contract: stored.id, customer: stored.customer, own, ...outcome });
+    items.push({ contract: contract.id, customer: contract.customer, own, ...outcome });
   }
   return items;
 };

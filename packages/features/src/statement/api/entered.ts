@@ -1,6 +1,8 @@
 /** What the routes of payments and of account items share. */
+
 import { reasonText } from '@perennial/domain/reason/schema';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
+import { addDays } from '@perennial/domain/time/dates';
 import { z } from 'zod';
 import { findContract } from '../../contract/api/index.ts';
 import type { Store } from '../../store.ts';
@@ -18,6 +20,10 @@ export const enteredShape = {
   reference: z.string(),
   reversedOn: z.string().optional(),
   repeated: z.boolean().optional().describe('An identical one existed, so nothing was added'),
+  isEarly: z
+    .boolean()
+    .optional()
+    .describe('Dated more than 90 days before the contract, as with a mistyped year'),
   isInOpening: z
     .boolean()
     .optional()
@@ -36,9 +42,10 @@ export const findAccount = async (store: Store, scope: Scope, id: string): Promi
 };
 
 export const factsOn = (
-  { versions, opening }: Account,
+  { contract, versions, opening }: Account,
   date: string,
-): { currency: string; isInOpening?: true } => ({
+): { currency: string; isEarly?: true; isInOpening?: true } => ({
   currency: currencyOn(versions, date),
+  ...(date < addDays(contract.from, -90) && { isEarly: true }),
   ...(opening?.balance !== undefined && date <= (opening.moneyOn ?? '') && { isInOpening: true }),
 });

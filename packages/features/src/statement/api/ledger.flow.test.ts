@@ -47,6 +47,29 @@ test('a mistyped payment is void on its own date, and stays in the ledger', asyn
   ]);
 });
 
+test('the vendor hears when a reversed invoice outdates a statement, and when the next is confirmed', async () => {
+  await t.giveAddress('lei');
+  const { no } = await t.post('contracts/feb/account-items', {
+    kind: 'invoice',
+    amount: 9,
+    date: '2026-03-01',
+    reference: '1',
+  });
+  const submit = () => t.post('contracts/feb/statement', { period: first });
+  const outdated = await submit();
+  await t.post('contracts/feb/account-items/reverse', { no, reason: 'mistyped' });
+  await expect(t.sign(outdated.approval)).rejects.toThrow('has changed');
+  await jobs.tasks.postLedgers({ ...t.deps, logger: console });
+  const current = await submit();
+  await t.sign(current.approval);
+  expect(await t.mailAbout(outdated.no)).toMatchObject([
+    { payload: { subject: expect.stringContaining('outdated') } },
+  ]);
+  expect(await t.mailAbout(current.no)).toMatchObject([
+    { payload: { subject: expect.stringContaining('has confirmed') } },
+  ]);
+});
+
 test('an identical payment counts once, unless it is separate; a retry of that counts once too', async () => {
   await signUp('twins');
   const [one, same] = [await pay('twins', 500_000), await pay('twins', 500_000)];
@@ -98,7 +121,8 @@ test('an ended contract’s debt counts once the vendor confirms it', async () =
   expect((await t.post('contracts/late-2025/confirm-debt')).balances).toMatchObject([
     { balance: 6_000_000, unconfirmed: 0 },
   ]);
-  expect((await statement('late')).closing).toBe(0);
+  expect(await statement('late')).toMatchObject({ closing: 0, hasOtherBalances: true });
+  expect(await pay('late', 1, { paidOn: '2016-03-05' })).toMatchObject({ isEarly: true });
 });
 
 test('a sum paid before moving in counts from its day, and no earlier balance can be signed', async () => {
@@ -109,6 +133,7 @@ test('a sum paid before moving in counts from its day, and no earlier balance ca
   expect((await lines('moved')).at(-1)).toBe('2026-12-29 opening -9000000');
   expect(await statement('moved', first)).toMatchObject({ unknownBefore: '2026-12-29' });
   expect(await statusOf('contracts/moved/statement', { period: first })).toBe(409);
+  expect(await statement('moved', '2026-Q4')).toMatchObject({ isOpeningUnknown: true, closing: 3_000_000 });
   await open({ balance: 1_000_000 });
   expect(await pay('moved', 300)).toMatchObject({ isInOpening: true });
   await pay('moved', 400_000, { paidOn: '2026-12-30' });

@@ -45,7 +45,11 @@ test('a credit stays disputed until the customer ends the dispute', async () => 
       '"disputed"',
     ),
   ];
+  await t.giveAddress('lei');
   await t.post(`credits/${id}/dispute`, { reason: 'too little' }, 'owen');
+  expect(await t.mailAbout(id)).toMatchObject([
+    { recipient: 'lei', payload: { text: expect.stringContaining('too little') } },
+  ]);
   expect(await t.post(`credits/${id}/agree`, { reason: 'it is right' })).toMatchObject({
     state: 'agreed',
     disputedByCustomer: true,

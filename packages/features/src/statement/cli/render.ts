@@ -56,7 +56,7 @@ export const recordedText = (one: Payment | AccountItem): string => {
       enteredText(one),
       `${a('repeated', { no: one.no })} ${a('useSeparate', { option: '--separate' })}`,
     );
-  return one.isInOpening ? paragraphs(enteredText(one), a('isInOpening')) : enteredText(one);
+  return paragraphs(enteredText(one), one.isEarly && a('isEarly'), one.isInOpening && a('isInOpening'));
 };
 
 export const entriesText = (entries: readonly Posting[]): string => {

@@ -1,7 +1,7 @@
 export const errors = {
   'statement.periodOpen': 'Period {period} has not ended, so its statement cannot be confirmed yet.',
   'statement.outdated':
-    'The period’s balance has changed since this statement was submitted. Reject it, so that the vendor submits the current one.',
+    'An entry or the balance has changed since this statement was submitted. Reject it, so that the vendor submits the current one.',
   'statement.future': 'The date cannot be in the future.',
   'statement.zero': 'Enter an amount other than 0. A refund is negative.',
   'statement.which': 'Give a contract, or the number of a statement.',
@@ -39,6 +39,8 @@ export const summary = {
   'tax': 'Tax',
   'entered': 'Opening position, entered by the vendor',
   'otherCurrency': 'A separate balance of {amount} is not part of this statement.',
+  'undeducted': 'Earlier periods, before payments without dates',
+  'hasOtherBalances': 'Other contracts have balances of their own, which are not included.',
 } as const;
 
 export const help = {
@@ -126,7 +128,7 @@ export const texts = {
   'next.draft': 'Please check the entries, and tell the vendor of any difference.',
   'next.pending': 'The customer’s owner checks the entries and signs.',
   'next.returned': 'The vendor corrects the statement and submits it again.',
-  'next.confirmed': 'The closing balance carries over to the next period.',
+  'next.confirmed': 'The closing balance carries over to this contract’s next period.',
   'kind.charge': 'One-off charge',
   'kind.discount': 'Discount',
   'kind.tax': 'Tax',
@@ -189,4 +191,12 @@ export const texts = {
   'upgradeLead':
     'The earlier release showed other amounts on these days. Confirmed statements are unchanged.',
   'reversal': 'Reversal of a payment',
+  'mail.confirmed': '{customer} has confirmed statement {no}',
+  'mail.outdated': 'Statement {no} for {customer} is outdated: submit it again',
+  'mail.text': 'It covers {from} to {to}, and was submitted with a balance of {closing}.',
+  'undeducted': 'Subtotal, before payments without dates',
+  'hasOtherBalances':
+    'This covers one contract. Other contracts of this customer have balances of their own.',
+  'isEarly':
+    'Recorded, but its date is more than 90 days before the contract. If that is a mistake, reverse it and record it again.',
 } as const;

@@ -3,7 +3,7 @@ import type * as en from './en.ts';
 
 export const errors = {
   'statement.periodOpen': '期间 {period} 尚未结束，暂不能确认对账单。',
-  'statement.outdated': '提交此对账单后，本期余额已有变动。请驳回，由服务商重新提交。',
+  'statement.outdated': '提交此对账单后，本期账目已有变动。请驳回，由服务商重新提交。',
   'statement.future': '日期不能晚于今天。',
   'statement.zero': '金额不能为 0，退款请填负数。',
   'statement.which': '请填写合同，或对账单编号。',
@@ -40,6 +40,8 @@ export const summary = {
   'tax': '税额',
   'entered': '期初收款或结余（服务商录入）',
   'otherCurrency': '另有余额 {amount}，不在本对账单内。',
+  'undeducted': '以前各期小计（未扣除无日期的已收款）',
+  'hasOtherBalances': '其他合同另有余额，不在本对账单内。',
 } satisfies Translation<typeof en.summary>;
 
 export const help = {
@@ -126,7 +128,7 @@ export const texts = {
   'next.draft': '请核对明细，如有不符请联系服务商。',
   'next.pending': '请客户负责人核对明细并签署确认。',
   'next.returned': '请服务商核实后重新提交。',
-  'next.confirmed': '期末余额结转至下一期。',
+  'next.confirmed': '期末余额结转至本合同的下一期。',
   'kind.charge': '一次性费用',
   'kind.discount': '优惠',
   'kind.tax': '税额',
@@ -185,4 +187,10 @@ export const texts = {
   'upgradeDifferences': '系统升级时更正的账目',
   'upgradeLead': '旧版本在这些日期显示的金额与现在不同。已确认的对账单保持不变。',
   'reversal': '收款冲销',
+  'mail.confirmed': '{customer}已确认对账单 {no}',
+  'mail.outdated': '{customer}的对账单 {no} 账目已有变动，请重新提交',
+  'mail.text': '对账期间 {from} 至 {to}，提交时的期末余额为 {closing}。',
+  'undeducted': '小计（未扣除无日期的已收款）',
+  'hasOtherBalances': '本对账单只含本合同，该客户的其他合同另有余额。',
+  'isEarly': '已登记，但日期比合同开始日早 90 天以上。如日期有误，请冲销后重新登记。',
 } satisfies Translation<typeof en.texts>;

@@ -1,5 +1,6 @@
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { LoadedStatement, StatementKey } from '../model.ts';
+import type { SubmittedStatement } from '../records.ts';
 
 export type Accounts = {
   /**
@@ -7,4 +8,6 @@ export type Accounts = {
    * @throws DomainError `auth.forbidden` if it reaches beyond an auditor's period.
    */
   read(scope: Scope, key: StatementKey): Promise<LoadedStatement | undefined>;
+  /** Whether it no longer holds, as after a payment that was recorded late. */
+  isOutdated(scope: Scope, record: SubmittedStatement): Promise<boolean>;
 };

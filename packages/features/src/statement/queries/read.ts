@@ -4,15 +4,15 @@ import { periodAt } from '@perennial/domain/contract/periods';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { notFound } from '@perennial/domain/errors';
 import { textHash } from '@perennial/domain/hash/text';
-import { totalOf } from '@perennial/domain/ledger/rules';
+import { netted, totalOf } from '@perennial/domain/ledger/rules';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
-import { earlier, spanOf } from '@perennial/domain/time/dates';
+import { addDays, earlier, spanOf } from '@perennial/domain/time/dates';
 import { msg } from '@perennial/messages/message';
 import type { Store } from '../../store.ts';
 import type { LoadedStatement, Statement } from '../model.ts';
 import { currencyOn } from '../rules/postings.ts';
-import { balancesOf } from '../rules/view.ts';
+import { balancesOf, isOutdated } from '../rules/view.ts';
 import type { Accounts } from './port.ts';
 import { postedLedger } from './posted.ts';
 import { confirmedIn, loadSubmitted, type Submitted, submittedOf } from './submitted.ts';
@@ -58,7 +58,9 @@ export const draftStatement = async (
     ({ kind, date, reversedOn }) =>
       kind === 'invoice' && !reversedOn && date <= through && currencyOn(versions, date) === currency,
   );
-  const undated = totalOf(own.filter(({ kind, date }) => kind === 'opening' && date > through));
+  const isUndatedAfter = (day: string): boolean =>
+    totalOf(own.filter(({ kind, date }) => kind === 'opening' && date > day)) !== 0;
+  const others = ledger.entries.filter(({ contract, date }) => contract !== id && date <= through);
   const statement: Statement = {
     contract: id,
     customer,
@@ -72,7 +74,9 @@ export const draftStatement = async (
     lines: balances.lines.map((line) => ({ ...line, ...details.get(line.id.replace(/^adjustment\//, '')) })),
     ...(otherCurrencies.length > 0 && { otherCurrencies }),
     ...(invoices.length > 0 && { invoiced: totalOf(invoices) }),
-    ...(undated !== 0 && { unknownBefore: opening?.moneyOn }),
+    ...(netted(others, (one) => [one.contract, one.currency]).length > 0 && { hasOtherBalances: true }),
+    ...(balances.opening !== 0 && isUndatedAfter(addDays(period.from, -1)) && { isOpeningUnknown: true }),
+    ...(isUndatedAfter(through) && { unknownBefore: opening?.moneyOn }),
   };
   const text = canonicalText(statement);
   return {
@@ -86,16 +90,18 @@ export const draftStatement = async (
 };
 
 /** The confirmed statement of the draft's period, or else the draft as it was submitted. */
-export const submissionOf = ({
-  statement: { period, currency },
-  hash,
-  submitted,
-}: Draft): Submitted | undefined => {
+export const submissionOf = ({ statement: current, hash, submitted }: Draft): Submitted | undefined => {
+  const { period, currency } = current;
   const same = submitted.filter(
     ({ record, statement }) =>
       record.from === period.from && record.to === period.to && statement.currency === currency,
   );
-  return same.findLast(({ state }) => state === 'confirmed') ?? same.findLast((one) => one.hash === hash);
+  return (
+    same.findLast(({ state }) => state === 'confirmed') ??
+    same.findLast(
+      (one) => one.hash === hash || (one.state === 'pending' && !isOutdated(one.statement, current)),
+    )
+  );
 };
 
 export const accounts = (storeOf: () => Store, now: () => number): Accounts => ({
@@ -113,5 +119,12 @@ export const accounts = (storeOf: () => Store, now: () => number): Accounts => (
     const { startsAt, endsAt } = spanOf(contract.timeZone, found.statement.period);
     requireCovered(scope, found.statement.period.name, startsAt, Math.min(endsAt, now()));
     return found;
+  },
+  async isOutdated(scope, record) {
+    const contract = await storeOf().contracts.get(scope, record.contract);
+    if (!contract) return false;
+    const submitted: Statement = JSON.parse(record.text);
+    const asked = { period: submitted.period.name, currency: submitted.currency };
+    return isOutdated(submitted, (await draftStatement(storeOf(), scope, contract, asked, now())).statement);
   },
 });

@@ -105,7 +105,9 @@ export const statementDocument = (
       [t('period'), fmt.l('period.range', period)],
     ],
     figures: (['opening', 'closing'] as const).map((name) => ({
-      value: statement.unknownBefore ? a('unknown') : amountOf(statement[name]),
+      value: statement[name === 'opening' ? 'isOpeningUnknown' : 'unknownBefore']
+        ? a('unknown')
+        : amountOf(statement[name]),
       label: a(name),
     })),
     summary: summary(statement, state, lang),
@@ -124,7 +126,7 @@ export const statementDocument = (
         ],
       },
       ...signatures,
-      { title: a('seals'), together: true, blocks: [seals] },
+      ...(statement.unknownBefore ? [] : [{ title: a('seals'), together: true as const, blocks: [seals] }]),
     ],
     proof: {
       title: t('proof'),

@@ -1,3 +1,4 @@
+import { earlier } from '@perennial/domain/time/dates';
 import { label } from '@perennial/messages/labels';
 import { amountText } from '@perennial/messages/money';
 import type { Locale } from '@perennial/messages/translate';
@@ -32,7 +33,7 @@ export const itemText = (line: StatementLine & { corrects?: number }, locale: Lo
 
 /** What a reader must know beside the balance. */
 export const accountNotes = (
-  { unknownBefore, otherCurrencies = [], invoiced, currency }: Omit<Statement, 'totals'>,
+  { unknownBefore, hasOtherBalances, otherCurrencies = [], invoiced, currency }: Omit<Statement, 'totals'>,
   locale: Locale,
 ): string[] => {
   const t = accountMessages(locale);
@@ -41,13 +42,14 @@ export const accountNotes = (
     ...otherCurrencies.map((one) =>
       t('otherCurrency', { amount: amountText(one.closing, one.currency, locale) }),
     ),
+    ...(hasOtherBalances ? [t('hasOtherBalances')] : []),
     ...(invoiced ? [t('invoiced', { amount: amountText(invoiced, currency, locale) })] : []),
   ];
 };
 
 /** The opening balance, each entry with the balance after it, and the closing balance. */
 export const accountRows = (
-  { period, through, opening, lines, closing }: Omit<Statement, 'totals'>,
+  { period, through, opening, lines, closing, isOpeningUnknown, unknownBefore }: Omit<Statement, 'totals'>,
   locale: Locale,
 ): AccountRow[] => {
   const t = accountMessages(locale);
@@ -58,8 +60,12 @@ export const accountRows = (
     return { date, item: itemText(line, locale), about, link, amount, balance };
   });
   return [
-    { date: period.from, item: t('opening'), balance: opening },
+    {
+      date: earlier(period.from, through),
+      item: t(isOpeningUnknown ? 'undeducted' : 'opening'),
+      balance: opening,
+    },
     ...entries,
-    { date: through, item: t('closing'), balance: closing },
+    { date: through, item: t(unknownBefore ? 'undeducted' : 'closing'), balance: closing },
   ];
 };

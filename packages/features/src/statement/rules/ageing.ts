@@ -20,12 +20,16 @@ export const byAge = <T>(of: (age: Age) => T): Record<Age, T> =>
 /** Payments and credits settle what was due first. The parts add up to the balance. */
 export const ageingOf = (entries: readonly Posting[], today: string): Record<Age, number> => {
   const lines = netted(entries, ({ id, date, dueOn }) => [id, date, dueOn]);
+  // A refund, or a credit that moves to the next contract, takes back a settlement. It is no new debt.
+  const isDebt = ({ kind, amount }: Posting): boolean =>
+    amount > 0 && kind !== 'payment' && kind !== 'carried';
   const debts = lines
-    .filter(({ amount }) => amount > 0)
+    .filter(isDebt)
     .map(({ date, dueOn = date, amount }) => ({ dueOn, amount }))
     .sort((a, b) => a.dueOn.localeCompare(b.dueOn));
   const ageing = byAge(() => 0);
-  ageing.inCredit = totalOf(lines.filter(({ amount }) => amount < 0));
+  const settlements = totalOf(lines.filter((line) => !isDebt(line)));
+  ageing[settlements < 0 ? 'inCredit' : 'notDue'] = settlements;
   for (const { dueOn, amount } of debts) {
     const settled = Math.min(amount, -ageing.inCredit);
     const overdueDays = daysIn({ from: dueOn, to: today }) - 1;

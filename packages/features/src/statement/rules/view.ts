@@ -56,3 +56,19 @@ export const balancesOf = (
   for (const { kind, amount } of lines) totals[kind] = (totals[kind] ?? 0) + amount;
   return { opening, lines, totals, closing: opening + totalOf(lines) };
 };
+
+const claimsOf = ({ opening, closing, invoiced, unknownBefore, lines }: Statement): string =>
+  JSON.stringify([
+    [opening, closing, invoiced, unknownBefore],
+    lines.map(({ date, kind, amount, reference, state }) => [
+      date,
+      kind,
+      amount,
+      kind === 'adjustment' || reference,
+      state === 'disputed',
+    ]),
+  ]);
+
+/** Whether a submitted statement states an amount, date, reference or dispute that no longer holds. */
+export const isOutdated = (submitted: Statement, current: Statement): boolean =>
+  claimsOf(submitted) !== claimsOf(current);

@@ -29,7 +29,7 @@ const versions = async (of: ExportedYear): Promise<Item[]> => {
   const [{ store, scope }, { id }] = [of, of.contract];
   const papers = await papersOf(store, scope, id);
   const items: Item[] = [];
-  for (const { version } of await store.contracts.versions(scope, id)) {
+  for (const { version, effectiveFrom } of await store.contracts.versions(scope, id)) {
     const contract = await store.contracts.get(scope, id, version);
     if (!contract) throw notFound(msg('contract.notFound', { contract: id }));
     const item: Item = {
@@ -40,7 +40,7 @@ const versions = async (of: ExportedYear): Promise<Item[]> => {
       version,
       attachments: papers.filter((one) => one.version === version),
     };
-    items.push(withPage(of, item, (fmt) => contractPage(contract, fmt)));
+    items.push(withPage(of, item, (fmt) => contractPage(contract, effectiveFrom, fmt)));
   }
   return items;
 };

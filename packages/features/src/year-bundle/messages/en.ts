@@ -24,7 +24,8 @@ export const texts = {
   'availability': 'Monitored time of each site',
   'credits': 'Service credits and their calculation',
   'delivered': 'Work delivered',
-  'account': 'The year’s account at the time of export',
+  'account':
+    'The year’s account at the time of export, including corrections made after a statement was confirmed',
   'total.attainment': 'SLA targets met',
   'total.availability': 'Availability',
   'total.credits': 'Service credits',
@@ -77,4 +78,5 @@ export const texts = {
   'notRecorded': 'Not recorded.',
   'review.kind': 'Security review',
   'review.truncated': 'There were more findings than are listed.',
+  'contract.effectiveFrom': 'This version applies from',
 } as const;

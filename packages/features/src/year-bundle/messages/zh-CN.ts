@@ -26,7 +26,7 @@ export const texts = {
   'availability': '各站点监控时段',
   'credits': '服务抵扣及计算依据',
   'delivered': '服务交付清单',
-  'account': '导出时的年度账目',
+  'account': '导出时的年度账目（含对账单确认之后的更正）',
   'total.attainment': 'SLA 达标数',
   'total.availability': '可用率',
   'total.credits': '服务抵扣',
@@ -79,4 +79,5 @@ export const texts = {
   'notRecorded': '无记录。',
   'review.kind': '安全审查报告',
   'review.truncated': '问题较多，未全部列出。',
+  'contract.effectiveFrom': '本版本生效时间',
 } satisfies Translation<typeof en.texts>;

@@ -1,4 +1,8 @@
 export const onboarding = {
+  'contract.correctsFromStart':
+    'This contract is still being entered, so the change applies from its first day, {from}. For a later amendment, give its effective date.',
+  'contract.paysFromNow':
+    'The new fee, tax and payment terms apply from today. Instalments that were charged keep their dates. If the contract has always said this, give {from} as the effective date.',
   'contract.extraDay':
     'The term {from} to {to} includes both days, so its last day starts another contract year, with a fee and allowances of its own. Is the last day meant to be {last}?',
   'servicePlan.unknown': 'There is no service plan "{text}". Add it first, or use one of: {plans}.',

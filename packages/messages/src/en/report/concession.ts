@@ -33,4 +33,5 @@ export const concession = {
   'openTickets': 'The breaches of tickets that are not listed here stay.',
   'reason': 'Reason: {reason}',
   'diff': 'Changes:',
+  'disputed': '{name} disputes the service credit of {amount} for {ticket}',
 } as const;

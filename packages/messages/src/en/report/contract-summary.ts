@@ -46,4 +46,5 @@ export const contractSummary = {
     'From {time}, the clauses of an existing version apply instead, with an annual fee of {fee}.',
   'amendment.byYearEnd':
     'By the end of the contract year ({date}), the fees add up to {next} instead of {old}.',
+  'amendment.withTax': 'With tax, a year costs {next} instead of {old}.',
 } as const;

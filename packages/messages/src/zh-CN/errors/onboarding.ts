@@ -2,6 +2,10 @@ import type { onboarding as en } from '../../en/errors/onboarding.ts';
 import type { Translation } from '../../translate.ts';
 
 export const onboarding = {
+  'contract.correctsFromStart':
+    '本合同尚在录入阶段，修改自合同首日 {from} 起适用。如果是中途变更，请填写生效日期。',
+  'contract.paysFromNow':
+    '新的服务费、税率和付款条件自今天起适用，已计费的各期仍按原日期。如果合同一开始就是这样约定的，请把生效日期填为 {from}。',
   'contract.extraDay':
     '合同期 {from} 至 {to} 含首尾两天，比整年多一天；这一天会另算一个合同年度，单独计费并发放额度。到期日是否应为 {last}？',
   'servicePlan.unknown': '服务套餐“{text}”不存在。请先新增该套餐，或改用：{plans}。',

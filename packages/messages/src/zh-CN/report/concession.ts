@@ -33,4 +33,5 @@ export const concession = {
   'openTickets': '未在此列出的工单，其超时记录保持不变。',
   'reason': '原因：{reason}',
   'diff': '改动如下：',
+  'disputed': '{name}对 {ticket} 的服务抵扣 {amount} 提出异议',
 } satisfies Translation<typeof en>;

@@ -145,12 +145,13 @@ const counterpartsSection: SectionOf = ({ counterparts = [] }, { t, lang, nameOf
   };
 };
 
-export const contractPage = (contract: Contract, fmt: PageFormatter): Page => {
+export const contractPage = (contract: Contract, effectiveFrom: number, fmt: PageFormatter): Page => {
   const { from, to, annualFee, sites, otherClauses, availability, recovery } = contract;
   const { t, y, l, lang } = fmt;
   const c = contractTermsMessages(lang);
   const facts: [string, Cell][] = [
     [y('contract.term'), l('period.range', { from, to })],
+    [y('contract.effectiveFrom'), fmt.time(effectiveFrom)],
     [t('fee'), annualFee ? fmt.money(annualFee.amount, annualFee.currency) : t('noFee')],
     ...paymentFacts(contract.paymentSchedule ? contract : { instalments: 'year', ...contract }, lang),
   ];

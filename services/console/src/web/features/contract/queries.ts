@@ -5,13 +5,15 @@ import { api } from '../../api/client.ts';
 
 export type { Contract };
 
+const query = { latest: 'true' };
+
 export const contractsQuery = queryOptions({
   queryKey: ['contracts'],
-  queryFn: ({ signal }) => api.get('/v1/contracts', { signal }).then(({ items }) => items),
+  queryFn: ({ signal }) => api.get('/v1/contracts', { query, signal }).then(({ items }) => items),
 });
 
 export const contractQuery = (id: string) =>
   queryOptions({
     queryKey: ['contract', id],
-    queryFn: ({ signal }) => api.get('/v1/contracts/{id}', { params: { id }, signal }),
+    queryFn: ({ signal }) => api.get('/v1/contracts/{id}', { params: { id }, query, signal }),
   });

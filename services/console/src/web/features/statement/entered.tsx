@@ -56,11 +56,11 @@ export const RecordButton = <B extends object>({ label, form, send }: RecordProp
         ...(await send(body, key)),
         again: () => send({ ...body, separate: true }, key),
       })}
-      answer={({ no, repeated, isInOpening, again }, close) =>
+      answer={({ no, repeated, isEarly, isInOpening, again }, close) =>
         repeated ? (
           <Repeated no={no} again={again} close={close} />
         ) : (
-          isInOpening && <Text>{a('isInOpening')}</Text>
+          (isEarly || isInOpening) && <Text>{a(isEarly ? 'isEarly' : 'isInOpening')}</Text>
         )
       }
       changes={[]}

@@ -48,7 +48,7 @@ export const Review = ({ application, preview, others, onBack }: Props) => {
   const { contract, diff, statement } = preview;
   const { id, customer, from, to, annualFee, version, timeZone } = contract;
   const stored = others.find((one) => one.id === id);
-  if (stored?.version === version)
+  if (preview.unchanged)
     return (
       <Text size="sm" role="status">
         {s('terms.unchanged')}
