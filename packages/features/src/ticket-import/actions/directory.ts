@@ -7,7 +7,8 @@ import { type Message, msg } from '@perennial/messages/message';
 import { everyItem } from '@perennial/store/every-item';
 import type { Store } from '../../store.ts';
 
-export type Place = { site: Site; module: Module };
+/** `unknownModule` is the name in the file, if `module` only replaces it. */
+export type Place = { site: Site; module: Module; unknownModule?: string };
 export type Warn = (path: string, message: Message) => void;
 
 export const nameKey = (name: string): string => name.normalize('NFKC').toLowerCase().replaceAll(/\s/g, '');
@@ -20,6 +21,22 @@ const finder = <Row extends { id: string }>(rows: Row[], namesOf: (row: Row) => 
     for (const key of new Set(namesOf(row).flatMap((name) => (name === undefined ? [] : [nameKey(name)]))))
       byName.set(key, [...(byName.get(key) ?? []), row]);
   return (name: string): Row[] => byId.get(nameKey(name)) ?? byName.get(nameKey(name)) ?? [];
+};
+
+/** 库存, 库存管理 and 库存模块 have the same stem. */
+const stemOf = (name: string): string =>
+  nameKey(name).replace(/(?<=.)(管理|模块|系统|management|module){1,3}$/, '');
+
+/** The one module with the same stem, or else the one whose name starts with it. */
+const byShortName = (modules: Module[], text: string): Module[] => {
+  const stem = stemOf(text);
+  const where = (test: (other: string) => boolean): Module[] =>
+    modules.filter(({ name, nameZh = name }) => [name, nameZh].map(stemOf).some(test));
+  const same = where((other) => other === stem);
+  // Two letters, such as PR, are more often initials than the start of a word.
+  const isTooShort = stem.length < (/\p{sc=Han}/u.test(stem) ? 2 : 3);
+  const found = same.length > 0 || isTooShort ? same : where((other) => other.startsWith(stem));
+  return found.length === 1 ? found : [];
 };
 
 const only = <Row extends { id: string }>(
@@ -58,7 +75,9 @@ export const loadDirectory = async (
   ]);
   const customersNamed = finder(customers, ({ name }) => [name]);
   const sitesNamed = finder(sites, ({ name }) => [name]);
-  const modulesNamed = finder(modules, ({ name, nameZh }) => [name, nameZh]);
+  const byFullName = finder(modules, ({ name, nameZh }) => [name, nameZh]);
+  const modulesNamed = (name: string): Module[] =>
+    byFullName(name).length > 0 ? byFullName(name) : byShortName(modules, name);
   const peopleNamed = finder(people, ({ name, contacts }) => [name, contacts.email]);
   const sitesOf = Map.groupBy(sites, ({ customer }) => customer);
 
@@ -99,24 +118,25 @@ export const loadDirectory = async (
     throw invalidField('/site', 'required', msg('ticketImport.whichSite', { customer, count: own.length }));
   };
 
-  const moduleOf = (ticket: ExchangeTicket, site: Site, warn: Warn): Module => {
+  const moduleOf = (ticket: ExchangeTicket, site: Site, warn: Warn): Omit<Place, 'site'> => {
     const name = ticket.module ?? ticket.moduleHint;
     const mustExist = ticket.module !== undefined && !defaultModule;
-    if (name !== undefined && (mustExist || modulesNamed(name).length > 0)) return moduleNamed(name);
+    if (name !== undefined && (mustExist || modulesNamed(name).length > 0))
+      return { module: moduleNamed(name) };
     const candidates = site.modules.length > 0 ? site.modules.flatMap(modulesNamed) : modules;
     const module = defaultModule ?? candidates[0];
     if (!module) throw invalidField('/module', 'required', msg('site.noModules'));
     if (name !== undefined) warn('/module', msg('ticketImport.moduleReplaced', { name, module: module.id }));
     else if (!defaultModule && candidates.length > 1)
       warn('/module', msg('ticketImport.moduleAssumed', { module: module.id }));
-    return module;
+    return { module, unknownModule: name };
   };
 
   return {
     /** @throws DomainError `request.invalid` */
     placeOf: (ticket: ExchangeTicket, warn: Warn): Place => {
       const site = siteOf(ticket);
-      return { site, module: moduleOf(ticket, site, warn) };
+      return { site, ...moduleOf(ticket, site, warn) };
     },
     /** The one person of that name among the staff and, if given, one customer's people. */
     person: (name: string, customer?: string): Person | undefined => {

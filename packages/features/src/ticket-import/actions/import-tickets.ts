@@ -130,15 +130,15 @@ export const importTickets = async (
     const service = isHistory(ticket) ? undefined : await serviceAt(place);
     const person = ticket.assignee === undefined ? undefined : directory.person(ticket.assignee);
     const assignee = service && person?.deactivatedAt !== undefined ? undefined : person?.id;
+    const addNote = (text: string): void => {
+      const at = isHistory(ticket) ? times.closedAt : times.openedAt;
+      times.messages.push({ at: Math.max(at, times.messages.at(-1)?.at ?? 0), text, attachments: [] });
+    };
     if (ticket.assignee !== undefined && assignee === undefined) {
       warn('/assignee', msg('ticketImport.unknownAssignee', { name: ticket.assignee }));
-      const at = isHistory(ticket) ? times.closedAt : times.openedAt;
-      times.messages.push({
-        at: Math.max(at, times.messages.at(-1)?.at ?? 0),
-        text: `原处理人 / Former assignee: ${ticket.assignee}`,
-        attachments: [],
-      });
+      addNote(`原处理人 / Former assignee: ${ticket.assignee}`);
     }
+    if (place.unknownModule) addNote(`原模块 / Former module: ${place.unknownModule}`);
     return { ticket, place, times, assignee, service };
   };
 

@@ -1,3 +1,4 @@
+import { moduleRow } from '@perennial/domain/register/schema';
 import { contextOf, withClient } from '@perennial/store/core/bulk-client';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { reducerFlow } from '../../testing/reducer-flow.ts';
@@ -249,6 +250,31 @@ test('an unknown assignee’s name is kept, and a hint yields to the master data
     { actor: { id: 'li.wei' } },
   ]);
   expect([await search('agent', 'Colleague'), await search('acme', 'Colleague')]).toEqual([[no], []]);
+});
+
+test('a short name finds its module if only one fits, and any other name is kept in a note', async () => {
+  const ownerGroup = (await get('lead', '/v1/registers/modules')).items[0].ownerGroup;
+  const rows = [
+    ['wages', '薪资管理'],
+    ['payable', '往来应付'],
+    ['receivable', '往来应收'],
+    ['plant', '设备维修'],
+  ].map(([id, nameZh]) => moduleRow.parse({ id, name: id, nameZh, ownerGroup }));
+  await world.store.registers.put(world.scopeOf('lead'), 'modules', rows, 'test');
+  for (const [name, module, isKept] of [
+    ['薪资', 'wages', false],
+    ['薪资模块', 'wages', false],
+    ['设备', 'plant', false],
+    ['往来', 'inventory', true],
+    ['WA', 'inventory', true],
+  ]) {
+    const [{ no }] = await send([aTicket(`module-${name}`, { module: name })], {
+      defaults: { module: 'inventory' },
+    });
+    expect(await get('agent', `/v1/tickets/${no}`)).toMatchObject({ module });
+    const { text } = await world.as('agent', 'GET', `/v1/tickets/${no}/timeline`);
+    expect(text.includes(`Former module: ${name}`)).toBe(isKept);
+  }
 });
 
 test('a Zendesk ticket that was imported under the default source is not imported again', async () => {

@@ -17,7 +17,8 @@ export const ticketImport = {
     'The ticket names no customer and no site. Add one, or give a default with --customer or --site.',
   'ticketImport.whichSite':
     'The ticket names no site, and customer {customer} has {count} sites. Add one, or give a default with --site.',
-  'ticketImport.moduleReplaced': 'Module "{name}" does not exist, so the default module {module} is used.',
+  'ticketImport.moduleReplaced':
+    'Module "{name}" does not exist, so the default module {module} is used. An internal note keeps the name.',
   'ticketImport.moduleAssumed':
     'The ticket names no module, so {module} is used. Choose another with --module.',
   'ticketImport.unknownAssignee':

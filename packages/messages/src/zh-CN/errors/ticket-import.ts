@@ -16,7 +16,7 @@ export const ticketImport = {
   'ticketImport.noSite': '工单未填写客户和站点。请补充，或用 --customer 或 --site 指定默认值。',
   'ticketImport.whichSite':
     '工单未填写站点，而客户 {customer} 有 {count} 个站点。请补充，或用 --site 指定默认站点。',
-  'ticketImport.moduleReplaced': '模块“{name}”不存在，已改用默认模块 {module}。',
+  'ticketImport.moduleReplaced': '模块“{name}”不存在，已改用默认模块 {module}，原名称记入内部备注。',
   'ticketImport.moduleAssumed': '工单未填写模块，已归入 {module}。可用 --module 指定其他模块。',
   'ticketImport.unknownAssignee': '处理人“{name}”不是在职员工，工单将不设处理人。',
   'ticketImport.noContract': '该工单尚未关闭，但客户 {customer} 没有生效中的合同。请先录入合同。',
