@@ -196,6 +196,8 @@ export const ticket = {
   'composer.replySend': '发送回复',
   'composer.noteSend': '添加备注',
   'composer.messageSend': '发送留言',
+  'composer.noAddress':
+    '工单上没有 {name} 的邮箱，回复不会发给本人。{cc, plural, =0 {仅客户联系人可能收到，可将其邮箱加入抄送。} other {将抄送 # 人。}}',
   'composer.replyAudience': '{cc, plural, =0 {发送给 {name}} other {发送给 {name}，抄送 # 人}}',
   'composer.noteAudience': '客户不可见',
   'composer.colleagues': '同事',

@@ -19,6 +19,7 @@ import fileClasses from '../files/files.module.css';
 import { useUploads, withFile } from '../files/use-uploads.ts';
 import { icon, noticeBackground } from '../look.ts';
 import { type TicketDetail, type TimelineEvent, useTicketCommand } from '../queries.ts';
+import { replyAudience } from './audience.ts';
 import classes from './composer.module.css';
 import { mentionsIn } from './mentions.ts';
 import { MessageInput } from './message-input.tsx';
@@ -126,9 +127,7 @@ export const Composer = ({ ticket, events }: { ticket: TicketDetail; events: rea
               ]}
             />
             <Text size="xs" c="dimmed">
-              {isNote
-                ? t('composer.noteAudience')
-                : t('composer.replyAudience', { name: ticket.requester.name, cc: ticket.cc?.length ?? 0 })}
+              {isNote ? t('composer.noteAudience') : replyAudience(t, ticket)}
             </Text>
           </Group>
         ) : null}
