@@ -14,7 +14,7 @@ import type { LinkMail, LinkRepository } from './port.ts';
 import { refuseDeactivated } from './refuse-deactivated.ts';
 import type { LinkRow } from './rows.ts';
 
-const viewOf = ({ _id: _hash, usedBy: _call, ...link }: LinkRow): Link => link;
+export const viewOfLink = ({ _id: _hash, usedBy: _call, ...link }: LinkRow): Link => link;
 
 export const unusedAt = (at: number) => ({ usedAt: { $exists: false }, expiresAt: { $gt: at } });
 
@@ -97,22 +97,22 @@ export const linkRepository = ({ rows, transact, now }: StoreContext): LinkRepos
   },
   async invitations({ tenant }) {
     const found = rows.links.find({ tenant, purpose: 'invitation', ...unusedAt(now()) });
-    return (await found.toArray()).map(viewOf).sort((a, b) => a.createdAt - b.createdAt);
+    return (await found.toArray()).map(viewOfLink).sort((a, b) => a.createdAt - b.createdAt);
   },
   async find(secret) {
     const row = await rows.links.findOne(bySecret(secret));
-    return row ? viewOf(row) : undefined;
+    return row ? viewOfLink(row) : undefined;
   },
   use: (secret, requestId) => {
     const usedBy = randomUUID();
     return transact(async (session) => {
       const row = await rows.links.findOne(bySecret(secret), { session });
       // Written already, and the answer was lost on the way: nobody else has had it.
-      if (row?.usedBy === usedBy) return viewOf(row);
+      if (row?.usedBy === usedBy) return viewOfLink(row);
       const usedAt = now();
       if (!row || row.usedAt !== undefined || row.expiresAt <= usedAt) return undefined;
       await rows.links.updateOne({ _id: row._id }, { $set: { usedAt, usedBy } }, { session });
-      const used = { ...viewOf(row), usedAt };
+      const used = { ...viewOfLink(row), usedAt };
       const cause = { tenant: row.tenant, actor: { id: row.person, kind: 'person' as const }, requestId };
       await note(rows, session, cause, {
         type: 'link',

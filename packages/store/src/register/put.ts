@@ -12,6 +12,7 @@ import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import { refuseErased } from '../erasure/refuse-erased.ts';
 import { noteAddressChanges } from '../identity/account-changes.ts';
+import { cancelMisaddressedInvitations } from '../identity/cancel-invitations.ts';
 import type { Wrapper } from '../secret/wrap.ts';
 import { placeSecret } from '../webhook/place.ts';
 import { secretSealer, withoutSecret } from '../webhook/sealed.ts';
@@ -172,6 +173,7 @@ export const importRows =
         }
         if (store) {
           await noteAddressChanges(rows, session, writes);
+          await cancelMisaddressedInvitations(rows, session, writes);
           await noteSiteChanges(rows, session, writes);
           await writeRows(rows, session, writes);
         }

@@ -1,6 +1,7 @@
 /** Replays a year's tickets under several scenarios in one pass, a batch at a time. */
 
 import { isDeepStrictEqual } from 'node:util';
+import { carriedOver } from '@perennial/domain/contract/carry-over';
 import type { Contract } from '@perennial/domain/contract/rules';
 import type { BreachFact } from '@perennial/domain/credit/rules';
 import { type PausingEvent, pausesInTimeline } from '@perennial/domain/sla/course/rules';
@@ -14,7 +15,7 @@ import { promisesOf, ticketBatches } from '@perennial/store/quarterly-report/fac
 import type { Store } from '../../store.ts';
 import { nextYearOf } from '../rules/renewal.ts';
 import { openTally, replayTicket } from '../rules/replay.ts';
-import { carriedOver, targetLines, underScenario } from '../rules/scenario.ts';
+import { targetLines, underScenario } from '../rules/scenario.ts';
 import type { Replay, Scenario, WhatIf } from '../rules.ts';
 import type { ReviewedYear } from './year.ts';
 

@@ -11,8 +11,6 @@ import type {
 import { invalidField } from '@perennial/domain/errors';
 import { isSameDay, type Target } from '@perennial/domain/sla/policy/rules';
 import { type Level, levels } from '@perennial/domain/ticket/rules';
-import { includes } from '@perennial/domain/time/dates';
-import type { DateRange } from '@perennial/domain/time/rules';
 import { msg } from '@perennial/messages/message';
 import type { Scenario, TargetLine } from '../rules.ts';
 
@@ -111,18 +109,6 @@ export const underScenario = <H extends HoursRef, C extends ContractOf<H | Alway
     phases: widened ? [] : phases.map((phase) => ({ ...phase, levels: levelsUnder(phase.levels, scenario) })),
   };
 };
-
-/** The phases that are in force on `day` apply for the whole of `term`, and the others not at all. */
-export const carriedOver = <C extends ContractOf<HoursRef>>(
-  contract: C,
-  day: string,
-  { from, to }: DateRange,
-): C => ({
-  ...contract,
-  phases: (contract.phases ?? [])
-    .filter((phase) => includes(phase, day))
-    .map((phase) => ({ ...phase, from, to })),
-});
 
 const linesOf = (terms: Partial<Contract['levels']>, modules?: string[]): TargetLine[] =>
   levels.flatMap((level) =>

@@ -309,3 +309,94 @@ test('a higher fee for a contract in use waits for the signature, which is reque
   });
   expect((await store.contracts.get(scope, contract.id)).annualFee.amount).toBe(1e6);
 });
+
+const release = async ({ id }) => {
+  const body = { customers: [id], ownersTrainedOn: '2026-01-05', reason: 'test' };
+  return (await world.as('administrator', 'POST', '/v1/held-customers/release', { body })).json.items[0]
+    .owners[0];
+};
+
+test('a corrected address cancels its invitation, and the import says what to do', async () => {
+  const file = (email, phone = '') => `客户,负责人,邮箱,电话\n启明,孙青,${email},${phone}`;
+  const { links, logins } = store.identity;
+  const { customer } = await load(file('typo@qm.example'));
+  const { id: person } = await release(customer);
+  const invited = async () =>
+    (await links.invitations(scope)).filter((one) => one.person === person).map(({ email }) => email);
+  await load(file('typo@qm.example', '138'));
+  expect((await load(file('sun@qm.example'), '&dryRun=true')).notes).toEqual(
+    expect.arrayContaining(['invitationCancelled', 'inviteOwner']),
+  );
+  expect(await invited()).toEqual(['typo@qm.example']);
+  await load(file('sun@qm.example'));
+  expect(await invited()).toEqual([]);
+  await release(customer);
+  expect(await invited()).toEqual(['sun@qm.example']);
+  await logins.attach(scope, { account: 'sun', person, customer: customer.id, email: 'sun@qm.example' });
+  expect((await load(file('qing@qm.example'))).notes).toContain('accountStays');
+});
+
+test('an owner of two customers needs two addresses', async () => {
+  const file = (email) => `客户,负责人,邮箱\n东海,钱进,qian@dh.example\n南山,钱进,${email}`;
+  expect((await load(file('qian@dh.example'), '&dryRun=true')).notes).toContain('sharedEmail');
+  const { customers } = await load(file('qian@dh.example'));
+  await release(customers[0]);
+  expect((await release(customers[1])).outcome).toBe('emailTaken');
+  const { notes } = await load(file('qian+ns@dh.example'));
+  expect(notes).toEqual(['notInForce', 'inviteOwner']);
+  expect((await release(customers[1])).outcome).toBe('invited');
+});
+
+test('shares and unpaid sums include the tax', async () => {
+  const [{ file }] = (await world.as('lead', 'GET', '/v1/service-plans')).json.items;
+  await post('/v1/service-plans', {
+    ...file,
+    id: 'taxed',
+    name: 'Taxed',
+    nameZh: '计税',
+    tax: { percent: 13 },
+  });
+  for (const [cells, paid] of [
+    ['已付清,,按年', 11_300_000],
+    ['已付清,,按月', 11_299_996],
+    ['50%,,按年', 5_650_000],
+    [',11万,按年', 300_000],
+    ['113000,,按年', 11_300_000],
+  ]) {
+    const { contract, notes } = await load(
+      `客户,开始日期,年费,已收,未收,付款方式\n丁,2025/3/1,10万,${cells}`,
+      '&dryRun=true&plan=taxed',
+    );
+    expect(contract.paid).toBe(paid);
+    expect(notes).not.toContain('overpaid');
+  }
+});
+
+test('next year’s row continues the clauses, unless it names another plan', async () => {
+  const file = (rows = '') => `客户,开始日期,年费,套餐,已收\n${rows}长青,2025/7/1,10万,gold`;
+  const { contract } = await load(file());
+  const { file: source } = (await world.as('lead', 'GET', `/v1/contracts/${contract.id}/source`)).json;
+  const otherClauses = [{ title: '驻场', text: '每月一天' }];
+  const amended = await post('/v1/contracts', {
+    ...source,
+    tax: { percent: 6 },
+    otherClauses,
+    paymentSchedule: [{ on: '2025-07-15', percent: 100 }],
+  });
+  expect(amended.status, amended.text).toBeLessThan(300);
+  const preview = (cells) => load(file(`长青,2026/7/1,${cells}\n`), '&dryRun=true');
+  expect((await preview('10万,gold,已付清')).contract.paid).toBe(10_600_000);
+  expect((await preview('10万,standard')).notes).toContain('termsNotContinued');
+  expect((await preview('')).notes).toContain('scheduleNotContinued');
+  expect((await load(`${file()},已付清`, '&dryRun=true')).contract.paid).toBe(10_000_000);
+
+  const next = await load(file('长青,2027/7/1,12万\n长青,2026/7/1,11万\n'));
+  expect(next.notes).toContain('termsContinued');
+  expect(next.contract.plan).toBe('gold');
+  expect(await store.contracts.get(scope, next.contract.id)).toMatchObject({
+    annualFee: { amount: 12e6 },
+    tax: { milliPct: 6_000 },
+    otherClauses,
+    paymentSchedule: [{ on: '2027-07-15' }],
+  });
+});

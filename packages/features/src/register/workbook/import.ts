@@ -8,6 +8,7 @@ import { dateOrderOf } from '@perennial/tabular/dates';
 import { TableError } from '@perennial/tabular/error';
 import { requestConcession } from '../../concession/actions/request.ts';
 import type { UseCaseDeps } from '../../deps.ts';
+import { checkOwners } from './check-owners.ts';
 import { collectFindings } from './findings.ts';
 import { groupByCustomer } from './group.ts';
 import type { WorkbookOptions } from './options.ts';
@@ -46,12 +47,13 @@ const runImport = async (deps: UseCaseDeps, scope: Scope, bytes: Uint8Array, opt
   }));
   const count = entries
     .flatMap(({ contracts }) => contracts)
-    .reduce((sum, { paid }) => sum + 1 + (paid?.payments.length ?? 0), 0);
+    .reduce((sum, { rows }) => sum + 1 + rows.filter(({ values }) => values.paidOn).length, 0);
   if (count > limits.entries) throw tooMany();
 
   const planning = await startPlanning(store, scope, entries, reading);
   const customers = await planCustomers(planning, entries);
   findings.check();
+  await checkOwners(planning);
   const { changes, concessions, shown } = planning;
   const approvals: string[] = [];
   if (!dryRun) {

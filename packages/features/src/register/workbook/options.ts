@@ -10,7 +10,11 @@ export const workbookQuery = z.object({
     .describe(
       'Also create sites and contracts. Default: if a sheet of customers has no IDs, or has terms or fees',
     ),
-  plan: z.string().max(100).optional().describe('For new contracts that name none. Default: standard'),
+  plan: z
+    .string()
+    .max(100)
+    .optional()
+    .describe('For new contracts that name none. Default: as in the previous contract, or standard'),
   extraDay: z.enum(['drop', 'keep']).optional().describe('For terms that end on their anniversary'),
   similar: z
     .enum(['correct', 'add'])

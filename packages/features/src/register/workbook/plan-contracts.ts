@@ -4,6 +4,7 @@ import type { Contract } from '@perennial/domain/contract/rules';
 import type { Customer, Site } from '@perennial/domain/register/schema';
 import { daysIn, earlier, includes, later } from '@perennial/domain/time/dates';
 import { msg } from '@perennial/messages/message';
+import { historyOf } from '@perennial/store/contract/history';
 import { planNamed } from '../../service-plan/actions/plans.ts';
 import { nameKey } from '../../ticket-import/actions/directory.ts';
 import type { ImportedContract } from '../api/responses.ts';
@@ -12,7 +13,9 @@ import { bothAre, isSame, pairUp } from './compare.ts';
 import { planPayments } from './plan-payments.ts';
 import { correctContract, createContract } from './plan-terms.ts';
 import { type CustomerEntry, isCorrection, type Planning } from './planning.ts';
-import { type ContractEntry, overlaps } from './read-contracts.ts';
+import { findPredecessor } from './predecessor.ts';
+import { type ContractEntry, overlaps, sitesOf } from './read-contracts.ts';
+import { readPaid } from './read-money.ts';
 
 /** With the term that the last import gave it. */
 type Known = Pick<Contract, 'from' | 'to' | 'sites'> & {
@@ -87,18 +90,20 @@ export const planContracts = async (
     const { from = contract.from, to = contract.to } = base?.terms ?? {};
     return { contract, base, from, to, sites: contract.sites };
   });
+  const idsOf = (names: string[]): string[] => names.flatMap((name) => sites.get(nameKey(name))?.id ?? []);
   const entries = entry.contracts.map((one) => ({
     ...one,
-    sites: one.sites?.flatMap((name) => sites.get(nameKey(name))?.id ?? []),
+    sites: one.sites && idsOf(one.sites),
   }));
   const pairs = matchContracts(planning, entries, known);
-  const summaries: ImportedContract[] = [];
-  for (const one of entries) {
+  const summaries = new Map<ContractEntry, ImportedContract>();
+  const current = new Map(known.map(({ contract }) => [contract.id, contract]));
+  // Oldest first, because a contract may continue another in the same file.
+  for (const one of entries.toSorted((a, b) => a.from.localeCompare(b.from))) {
     const {
       to,
       annualFee,
       instalments,
-      paid,
       rows: [row],
     } = one;
     const old = pairs.get(one);
@@ -116,16 +121,30 @@ export const planContracts = async (
     base.number = one.number ?? base.number;
     const contract = old
       ? await correctContract(planning, wanted, base, old.contract)
-      : await createContract(planning, wanted, base);
+      : await createContract(
+          planning,
+          wanted,
+          base,
+          await findPredecessor(
+            planning,
+            { from, sites: idsOf(sitesOf(one)) },
+            [...current.values()],
+            origin,
+          ),
+        );
     if (!contract) continue;
+    // A tax that was added in mid-term is not part of what the file calls paid.
+    const [first] =
+      contract === old?.contract
+        ? await historyOf(planning.store.contracts, planning.scope, contract.id)
+        : [];
+    const paid = readPaid(one.rows, { ...(first?.contract ?? contract), from, to, annualFee }, planning);
     if (paid) await planPayments(planning, paid, contract, base, !old);
     else if (annualFee && !old) note(row.cell('paid'), msg('workbook.nothingPaid'));
-    summaries.push(summaryOf(contract, base));
+    summaries.set(one, summaryOf(contract, base));
+    current.set(contract.id, contract);
   }
-  const others = known
-    .map(({ contract }) => contract)
-    .filter(({ id }) => !summaries.some((one) => one.id === id));
-  if (![...summaries, ...others].some((term) => includes(term, today)))
+  if (![...current.values()].some((term) => includes(term, today)))
     note(entry.cell, msg('workbook.notInForce'));
-  return summaries;
+  return entries.flatMap((one) => summaries.get(one) ?? []);
 };

@@ -142,5 +142,6 @@ export const planOwners = (
   }
   const owners = [...people.values()].filter(isOwner);
   if (!owners.some(({ contacts }) => contacts.email)) note(entry.cell, msg('workbook.noOwner'));
+  for (const owner of owners) planning.owners.push({ owner, customer, cell: entry.cell });
   return owners;
 };

@@ -18,11 +18,12 @@ import type { ContractOrigin, ImportedTerms } from '../records.ts';
 import type { Column } from './columns.ts';
 import { isSame } from './compare.ts';
 import { mergeFields, type Planning } from './planning.ts';
+import { clausesFor, type Predecessor } from './predecessor.ts';
 import type { Row } from './read.ts';
 
 export type Wanted = {
   row: Row;
-  terms: ImportedTerms & { from: string };
+  terms: ImportedTerms & { from: string; to: string };
   plan: ServicePlan | undefined;
   customer: Customer;
 };
@@ -75,13 +76,10 @@ export const createContract = async (
   planning: Planning,
   wanted: Wanted,
   origin: ContractOrigin,
+  predecessor: Predecessor | undefined,
 ): Promise<Contract | undefined> => {
-  const { row, terms, customer, plan = planning.defaultPlan } = wanted;
-  if (!wanted.plan)
-    planning.note(
-      row.cell('plan'),
-      msg('workbook.noPlan', { name: plan.name, nameZh: plan.nameZh ?? plan.name }),
-    );
+  const { row, terms, customer } = wanted;
+  const { clauses, plan } = clausesFor(planning, { ...wanted, cell: row.cell('plan') }, predecessor);
   if (!terms.annualFee) planning.note(row.cell('fee', 'total'), msg('workbook.noFee'));
   const customerName = [customer.name, terms.sites && row.values.site, origin.number]
     .filter(Boolean)
@@ -90,20 +88,20 @@ export const createContract = async (
     customer: customer.id,
     customerName,
     from: terms.from,
-    timeZone: planning.timeZone,
+    timeZone: predecessor?.draft.timeZone ?? planning.timeZone,
   });
   const file = {
-    ...plan.terms,
+    ...clauses,
     ...head,
     ...terms,
     id: origin.id,
-    instalments: terms.instalments ?? plan.terms.instalments,
+    instalments: terms.instalments ?? clauses.instalments,
   };
   const planned = await planVersion(planning, wanted, file, 0);
   if (!planned) return undefined;
   const { contract, draft } = planned;
   planning.changes.contracts.push({ contract, draft, effectiveFrom: startOf(contract) });
-  Object.assign(origin, { plan: plan.id, terms: { ...terms, instalments: contract.instalments } });
+  Object.assign(origin, { plan, terms: { ...terms, instalments: contract.instalments } });
   return contract;
 };
 
@@ -147,7 +145,7 @@ export const correctContract = async (
   if (plan && !former) note(row.cell('plan'), msg('workbook.ownTerms'), 'kept');
   const isOtherPlan = plan && former && plan.id !== former.id;
   const formerName = planning.customers.find((one) => one.id === customer.id)?.name ?? customer.name;
-  const titles = retitled(old, { ...wanted, terms: { from: taken.from ?? old.from } }, formerName);
+  const titles = retitled(old, { ...wanted, terms: { ...terms, from: taken.from ?? old.from } }, formerName);
   if (Object.keys(taken).length === 0 && !isOtherPlan && titles.title === old.title) {
     origin.terms = base;
     return old;

@@ -1,6 +1,7 @@
 /** The state of an import while it works out its changes. Nothing is written meanwhile. */
 
 import { freeId } from '@perennial/domain/register/free-id';
+import type { Customer, Person } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import type { ConcessionDraft } from '@perennial/store/concession/port';
@@ -42,6 +43,7 @@ export const startPlanning = async (
     store.contracts.list(scope),
     store.customerOrigins.list(scope),
   ]);
+  const owners: { owner: Person; customer: Customer; cell: string }[] = [];
   const shown: FieldChange[] = [];
   const concessions: ConcessionDraft[] = [];
   return {
@@ -67,6 +69,8 @@ export const startPlanning = async (
     /** The changes to existing records, for the preview. */
     shown,
     concessions,
+    /** Of the file's customers, after the import. */
+    owners,
   };
 };
 

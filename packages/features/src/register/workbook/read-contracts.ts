@@ -5,7 +5,7 @@ import type { DateRange } from '@perennial/domain/time/rules';
 import { msg } from '@perennial/messages/message';
 import { bothAre, isSame } from './compare.ts';
 import { type Row, siteNamesIn } from './read.ts';
-import { type Paid, readFee, readPaid } from './read-money.ts';
+import { readFee } from './read-money.ts';
 import { type Reading, readDate, readTerm } from './read-term.ts';
 
 type Values = DateRange & { number?: string; annualFee?: Money; plan?: string; instalments?: string };
@@ -15,7 +15,6 @@ export type ContractEntry = Values & {
   rows: [Row, ...Row[]];
   /** Names. Set only if another contract of the customer runs at the same time. */
   sites?: string[];
-  paid?: Paid;
 };
 
 const instalmentWords = Object.entries({
@@ -32,7 +31,7 @@ const instalmentsIn = ({ values: { instalments: text }, cell }: Row, { note }: R
 
 export const overlaps = (a: DateRange, b: DateRange): boolean => a.from <= b.to && b.from <= a.to;
 
-const sitesOf = ({ rows }: ContractEntry): string[] => [...new Set(rows.flatMap(siteNamesIn))];
+export const sitesOf = ({ rows }: ContractEntry): string[] => [...new Set(rows.flatMap(siteNamesIn))];
 
 const compared = {
   from: 'from',
@@ -134,7 +133,6 @@ export const readContracts = (rows: Row[], reading: Reading): ContractEntry[] =>
     // A customer's only contract is running, even if it ends in more than a year.
     while (contract.isStartAssumed && contracts.length === 1 && contract.from > reading.today)
       contract.from = addMonths(contract.from, -12);
-    contract.paid = readPaid(contract.rows, contract, contract.annualFee, reading);
   }
   checkOverlaps(contracts, reading);
   return contracts;

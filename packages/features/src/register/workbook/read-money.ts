@@ -1,6 +1,10 @@
 /** A contract's fee and payments, from all of its rows. */
+import { periodsIn } from '@perennial/domain/contract/periods';
+import type { Contract } from '@perennial/domain/contract/rules';
+import { feeOver } from '@perennial/domain/fee/earned';
 import { halfWidth } from '@perennial/domain/input/half-width';
 import { type Money, parseMoney, splitCurrency } from '@perennial/domain/input/money';
+import { shareOf } from '@perennial/domain/ledger/rules';
 import { addDays, addMonths, daysIn, periodsOf } from '@perennial/domain/time/dates';
 import type { DateRange } from '@perennial/domain/time/rules';
 import { msg } from '@perennial/messages/message';
@@ -52,7 +56,7 @@ const shareIn = (text = ''): number | undefined => {
   return percent === undefined ? undefined : Number(percent) / 100;
 };
 
-/** `whole`: the fee for the whole term. */
+/** `whole`: the fee for the whole term, with tax. */
 const paidIn = (
   row: Row,
   whole: number | undefined,
@@ -72,18 +76,25 @@ const paidIn = (
   return share === undefined ? reading.note(cell, msg('workbook.paidUnclear')) : Math.round(whole * share);
 };
 
+/** Rounded for each instalment, as on the statement. */
+const taxOn = (contract: Contract, fee: Money): number => {
+  const { from, tax, instalments = 'year', paymentSchedule } = contract;
+  if (!tax) return 0;
+  const usual =
+    instalments === 'half-year' ? periodsOf(contract, 6) : periodsIn(contract, instalments, contract);
+  return (paymentSchedule ? periodsOf(contract, 12) : usual)
+    .map((period) => feeOver(contract, [{ from, annual: fee.amount }], period))
+    .reduce((sum, amount) => sum + shareOf(amount, tax.milliPct), 0);
+};
+
 export type Paid = { opening: OpeningSum; payments: DatedPayment[]; cell: string };
 
 /** Undefined if the rows say nothing of it. */
-export const readPaid = (
-  rows: Row[],
-  term: DateRange,
-  fee: Money | undefined,
-  reading: Reading,
-): Paid | undefined => {
+export const readPaid = (rows: Row[], contract: Contract, reading: Reading): Paid | undefined => {
   const { fail, note, today } = reading;
+  const fee = contract.annualFee;
   const currency = fee?.currency ?? 'CNY';
-  const whole = fee && Math.round(fee.amount * yearsIn(term));
+  const whole = fee && Math.round(fee.amount * yearsIn(contract)) + taxOn(contract, fee);
   const payments: DatedPayment[] = [];
   let sum: number | undefined;
   let cell: string | undefined;

@@ -26,6 +26,19 @@ export const onboarding = {
   'workbook.ownerAssumed':
     'No owner is named, so this contact will sign for the customer. To choose another, add the columns "Owner" and "Owner email".',
   'workbook.ownerStays': '{name} stays an owner until an administrator revokes the role.',
+  'workbook.invitationCancelled': 'The import cancels the invitation to the former address {email}.',
+  'workbook.inviteOwner':
+    '{name} has no invitation at {email} and cannot sign yet. After the import, an administrator can invite them from their page in the console, or with `perennial customer release {customer} --owners-trained-on DATE`, which also grants the role.',
+  'workbook.accountStays':
+    '{name} has an account at {email}, which keeps its access. If that address is somebody else’s, have an administrator deactivate this person and add the owner again.',
+  'workbook.sharedEmail':
+    '{email} is also used for another customer or person, and only one of them can be invited to sign. Give this owner a different address for each customer (an alias of the same mailbox works), and import again.',
+  'workbook.termsContinued':
+    'The contract continues the clauses of {id}, including any tax, credits and text clauses.',
+  'workbook.termsNotContinued':
+    'The contract has only the clauses of its plan, not those of {id}. To continue those, name no plan.',
+  'workbook.scheduleNotContinued':
+    'The payment schedule of {id} does not fit this row’s fee, term or payment frequency, and is not continued.',
   'workbook.noOwner': 'There is no owner with an email address, so nobody can sign for this customer yet.',
   'workbook.noSite': 'No site is named, so one is created with the name of the customer.',
   'workbook.noStart': 'There is no start date, so the term is taken as whole years up to its end.',

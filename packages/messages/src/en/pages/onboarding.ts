@@ -71,7 +71,8 @@ export const onboarding = {
   'owner.invited': 'Invited',
   'owner.hasAccount': 'Already has an account',
   'owner.noEmail': 'Not invited: no email address',
-  'owner.emailTaken': 'Not invited: somebody else uses this address',
+  'owner.emailTaken':
+    'Not invited: another customer or person uses this address. Give this owner a different one (an alias works) and import again',
   'owner.notInvited': 'Not invited',
   'withContract': 'Create a contract from a service plan',
   'withContractHint': 'For special terms, amend the contract afterwards in the advanced form.',

@@ -167,6 +167,8 @@ export const setup = {
 
   'account.title': 'Account',
   'account.none': 'No account yet.',
+  'account.otherEmail':
+    'This is not the person’s current email address. If it is somebody else’s, deactivate the person and add them again.',
   'account.signsIn': 'Signs in as {email}',
   'account.locked': 'Locked after failed sign-ins, until {time}.',
   'account.suspended': 'Cannot sign approvals until a security administrator confirms their identity.',

@@ -28,6 +28,17 @@ export const onboarding = {
   'workbook.ownerAssumed':
     '未指定客户负责人，暂由该联系人代表客户签署。如需另行指定，请增加“负责人”和“负责人邮箱”列。',
   'workbook.ownerStays': '{name}仍是客户负责人，如需更换请由管理员撤销其角色。',
+  'workbook.invitationCancelled': '导入后，发往原邮箱 {email} 的邀请即作废。',
+  'workbook.inviteOwner':
+    '尚未向{name}的邮箱 {email} 发出邀请，其暂时无法签署。导入后请由管理员在该人员的页面点击“邀请”，或执行 `perennial customer release {customer} --owners-trained-on 日期`（同时授予角色）。',
+  'workbook.accountStays':
+    '{name}已用 {email} 开通账号，该账号仍可登录。如果该邮箱不属于本人，请由管理员停用该人员，再重新添加客户负责人。',
+  'workbook.sharedEmail':
+    '{email} 同时用于其他客户或人员，只有其中一方能受邀签署。请为该负责人在每家客户下填写不同的邮箱（可用同一邮箱的别名），然后重新导入。',
+  'workbook.termsContinued': '本合同沿用上一份合同 {id} 的条款，包括其中的税率、服务抵扣和文字条款。',
+  'workbook.termsNotContinued':
+    '本合同只采用所选套餐的条款，不沿用上一份合同 {id}。如需沿用，请不要指定套餐。',
+  'workbook.scheduleNotContinued': '合同 {id} 的付款计划与本行的年费、合同期或付款方式不符，未予沿用。',
   'workbook.noOwner': '没有带邮箱的客户负责人，暂时无人能代表该客户签署。',
   'workbook.noSite': '未填站点，按客户名称创建一个站点。',
   'workbook.noStart': '未填开始日期，按到期日倒推整年。',

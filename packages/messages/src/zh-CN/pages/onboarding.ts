@@ -70,7 +70,7 @@ export const onboarding = {
   'owner.invited': '已邀请',
   'owner.hasAccount': '已有账号',
   'owner.noEmail': '未邀请：没有邮箱',
-  'owner.emailTaken': '未邀请：邮箱已被其他账号使用',
+  'owner.emailTaken': '未邀请：邮箱已用于其他客户或人员。请为该负责人另填一个邮箱（可用别名）后重新导入',
   'owner.notInvited': '未邀请',
   'withContract': '同时按服务套餐创建合同',
   'withContractHint': '如有特殊条款，可在创建后通过变更合同（高级表单）调整。',

@@ -166,6 +166,7 @@ export const setup = {
 
   'account.title': '账号',
   'account.none': '尚未开通账号。',
+  'account.otherEmail': '登录邮箱与该人员当前的邮箱不一致。如果登录邮箱不属于本人，请停用该人员后重新添加。',
   'account.signsIn': '登录邮箱：{email}',
   'account.locked': '因多次登录失败被锁定，{time} 自动解锁。',
   'account.suspended': '安全管理员核实身份之前，不能签署审批。',

@@ -22,10 +22,12 @@ export const register = {
   'webhook <id>': 'ID of the webhook',
   'webhook enable': 'send events to a webhook again, e.g. after a 410 response disabled it',
   'webhook disable': 'stop sending events to a webhook',
-  'customer --plan': 'service plan of new contracts that name none (default: standard)',
+  'customer --plan':
+    'service plan of new contracts that name none (default: standard; an imported renewal keeps its plan)',
   'customer --extra-day': 'for a term that ends on its anniversary: drop the last day, or keep it',
   'customer --similar': 'whether rows that resemble earlier ones correct them or are added',
-  'register import --plan': 'service plan of new contracts that name none (default: standard)',
+  'register import --plan':
+    'service plan of new contracts that name none (default: as in the previous contract, or standard)',
   'register import --extra-day': 'for a term that ends on its anniversary: drop the last day, or keep it',
   'register import --similar': 'whether rows that resemble earlier ones correct them or are added',
   'customer add --from': 'first day of the contract (default: today)',

@@ -57,6 +57,11 @@ export const Account = ({ person }: { person: PersonOverview }) => {
       {accounts.map(({ account, email: address, lockedUntil, signingSuspended }) => (
         <Stack key={account} gap="xs">
           <Text size="sm">{s('account.signsIn', { email: address })}</Text>
+          {email && email.toLowerCase() !== address && status !== 'deactivated' ? (
+            <Alert color="orange" role="note">
+              {s('account.otherEmail')}
+            </Alert>
+          ) : null}
           {lockedUntil && Date.parse(lockedUntil) > Date.now() ? (
             <Alert color="red" role="note">
               {s('account.locked', { time: instant(lockedUntil) })}
