@@ -93,6 +93,8 @@ export const consoleVariants = {
   'workbook.extraDay':
     'The term is whole years and one day, which would be charged and get a year of allowances. Are whole years meant?',
   'workbook.similar': 'Does "{name}" correct "{old}", which the file no longer has, or is it new?',
+  'workbook.inviteOwner':
+    '{name} has no invitation at {email} and cannot sign yet. After the import, have an administrator select “Invite” on this person’s page, and grant the owner’s role there if it is missing.',
   'ticketImport.noSite': 'The ticket names no customer and no site.',
   'ticketImport.whichSite': 'The ticket names no site, and customer {customer} has {count} sites.',
   'ticketImport.moduleAssumed': 'Tickets that name no module get {module}.',

@@ -80,6 +80,8 @@ export const consoleVariants = {
   'ticketImport.unknownSite': '站点“{name}”不存在。请先新增站点，或更正文件中的名称。',
   'workbook.extraDay': '合同期比整年多一天，这一天会另行计费，并再发放一整年的额度。是否按整年计？',
   'workbook.similar': '文件中已没有“{old}”。“{name}”是对它的更正，还是新增的？',
+  'workbook.inviteOwner':
+    '尚未向{name}的邮箱 {email} 发出邀请，其暂时无法签署。导入后请由管理员在该人员的页面点击“邀请”；如尚无客户负责人角色，请一并授予。',
   'ticketImport.noSite': '该工单未填写客户和站点。',
   'ticketImport.whichSite': '该工单未填写站点，而客户 {customer} 有 {count} 个站点。',
   'ticketImport.moduleAssumed': '未填写模块的工单归入 {module}。',

@@ -28,7 +28,7 @@ export const onboarding = {
   'workbook.ownerStays': '{name} stays an owner until an administrator revokes the role.',
   'workbook.invitationCancelled': 'The import cancels the invitation to the former address {email}.',
   'workbook.inviteOwner':
-    '{name} has no invitation at {email} and cannot sign yet. After the import, an administrator can invite them from their page in the console, or with `perennial customer release {customer} --owners-trained-on DATE`, which also grants the role.',
+    '{name} has no invitation at {email} and cannot sign yet. After the import, an administrator can invite them with `perennial customer release {customer} --owners-trained-on DATE`, which also grants the role.',
   'workbook.accountStays':
     '{name} has an account at {email}, which keeps its access. If that address is somebody else’s, have an administrator deactivate this person and add the owner again.',
   'workbook.sharedEmail':

@@ -30,7 +30,7 @@ export const onboarding = {
   'workbook.ownerStays': '{name}仍是客户负责人，如需更换请由管理员撤销其角色。',
   'workbook.invitationCancelled': '导入后，发往原邮箱 {email} 的邀请即作废。',
   'workbook.inviteOwner':
-    '尚未向{name}的邮箱 {email} 发出邀请，其暂时无法签署。导入后请由管理员在该人员的页面点击“邀请”，或执行 `perennial customer release {customer} --owners-trained-on 日期`（同时授予角色）。',
+    '尚未向{name}的邮箱 {email} 发出邀请，其暂时无法签署。导入后请由管理员执行 `perennial customer release {customer} --owners-trained-on 日期`（同时授予角色）。',
   'workbook.accountStays':
     '{name}已用 {email} 开通账号，该账号仍可登录。如果该邮箱不属于本人，请由管理员停用该人员，再重新添加客户负责人。',
   'workbook.sharedEmail':
