@@ -10,13 +10,11 @@ type Finding = { cell: string; code: string; message: Message };
 const grouped = (findings: Finding[]): FieldFault[] =>
   [...Map.groupBy(findings, ({ message }) => message.message).values()].flatMap((same) => {
     const cells = someOf([...new Set(same.map(({ cell }) => cell))]);
-    return same
-      .slice(0, 1)
-      .map(({ cell, code, message }) => ({
-        path: `/${cell}`,
-        code,
-        ...msg('workbook.at', { cells, cause: message }),
-      }));
+    return same.slice(0, 1).map(({ cell, code, message }) => ({
+      path: `/${cell}`,
+      code,
+      ...msg('workbook.at', { cells, cause: message }),
+    }));
   });
 
 export const collectFindings = () => {
