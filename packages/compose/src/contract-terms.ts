@@ -1,6 +1,8 @@
 /** Words a contract's payment terms, credit clauses and reminders, for the console, the CLI and documents alike. */
+import { availabilityClock } from '@perennial/domain/availability/rules';
 import type { Contract, OtherClause } from '@perennial/domain/contract/rules';
 import { contractTermsMessages } from '@perennial/messages/contract-terms';
+import { labelOrId } from '@perennial/messages/labels';
 import { amountText } from '@perennial/messages/money';
 import { summaryMessages } from '@perennial/messages/summary';
 import type { Locale } from '@perennial/messages/translate';
@@ -54,6 +56,27 @@ export const creditText = (
   if (!perOverrun) return base;
   const more = overrunText(perOverrun, wording);
   return base === '' ? more : c('credit.plus', { base, more });
+};
+
+export type CreditTrigger = { clocks?: string[]; levels?: string[]; modules?: string[] };
+
+/** What earns a clause's credit. */
+export const triggerText = (
+  { clocks, levels = [], modules = [] }: CreditTrigger,
+  locale: Locale,
+  moduleName: (id: string) => string | undefined,
+): string => {
+  const c = contractTermsMessages(locale);
+  const either = new Intl.ListFormat(locale, { type: 'disjunction' });
+  const timed = (clocks ?? [])
+    .filter((id) => id !== availabilityClock)
+    .map((id) => labelOrId(locale, 'clock', id));
+  const causes = clocks ? [] : [c('credit.onAnyBreach')];
+  if (timed.length > 0) causes.push(c('credit.onBreach', { clocks: either.format(timed) }));
+  if (clocks?.includes(availabilityClock)) causes.push(c('credit.onAvailability'));
+  const limits = [...levels, ...modules.map((id) => moduleName(id) ?? id)];
+  const text = causes.join(c('credit.separator'));
+  return limits.length === 0 ? text : `${text} (${limits.join(' / ')})`;
 };
 
 /** The terms that the contract states, each with its label. */

@@ -116,6 +116,16 @@ describe.each(locales)('%s', (locale) => {
     expect(textIn('Europe/Berlin')).toMatch(/25日? 21:18(:47)? \(UTC\+01:00\)/);
   });
 
+  test('a ticket that is entered late promises no time that has passed', () => {
+    const dueAt = Date.parse('2026-12-30T21:00:00+08:00');
+    const textAt = (enteredAt: number): string =>
+      noticeText({ ...event, data: { clock: 'response', dueAt, enteredAt } }, record, locale, '', nameOf)
+        .text;
+    expect(textAt(dueAt - 60_000)).toContain('21:00');
+    expect(textAt(dueAt)).not.toContain('21:00');
+    expect(textAt(dueAt)).toMatch(/尽快|as soon as possible/);
+  });
+
   test('a breach says when it was due and by how much it is over', () => {
     const data = { clock: 'response', dueAt: Date.parse('2026-01-05T10:00:00+08:00'), overrunMs: 61_000 };
     const { text } = noticeText({ ...event, kind: 'clock-breached', data }, record, locale, '', nameOf);

@@ -204,6 +204,10 @@ const details: Partial<Record<ReturnType<typeof headlineOf>, readonly Detail[]>>
   'escalated': ['assignee', 'group'],
 };
 
+/** A ticket that is entered after it was reported may be overdue from the start. */
+const isOverdueOnEntry = ({ data: { dueAt, enteredAt } }: EventFacts): boolean =>
+  typeof dueAt === 'number' && typeof enteredAt === 'number' && dueAt <= enteredAt;
+
 export const eventText = (event: EventFacts, record: TicketFacts, locale: Locale, nameOf: NameOf): string => {
   const t = mailMessages(locale);
   const { kind } = event;
@@ -212,7 +216,11 @@ export const eventText = (event: EventFacts, record: TicketFacts, locale: Locale
   return lines(
     kind === 'held' && event.data.unagreed === true ? t('ticket.heldUnagreed') : t(`ticket.${headline}`, f),
     ...(details[headline] ?? []).map((name) => f[name] && t(`detail.${name}`, { value: f[name] })),
-    kind === 'opened' && f.due && t('ticket.firstDeadline', { ...f, due: f.deadline }),
+    kind === 'opened' &&
+      f.due &&
+      (isOverdueOnEntry(event)
+        ? t('ticket.asSoonAsPossible')
+        : t('ticket.firstDeadline', { ...f, due: f.deadline })),
     kind === 'assigned' && isRule(event.actor) && t('ticket.byRule', f),
     kind === 'resolved' && t('ticket.pleaseAccept'),
     kind === 'message-received' &&

@@ -65,9 +65,10 @@ const aDesk = async (since: number) => {
   return { scope, key, review, letters, become };
 };
 
-const look = (): Promise<number> =>
+const look = (...args: unknown[]): Promise<number> =>
   world.temporal.client.workflow.execute('due-quarterly-reports', {
     workflowId: freshName('due'),
+    args,
     taskQueue: world.queues.flow,
   });
 
@@ -111,4 +112,19 @@ test('returned, it is told to the project manager alone; sealed again, it is ask
 test('a contract entered after the quarter has no report of it', async () => {
   await aDesk(to);
   expect(await look()).toBe(0);
+});
+
+test('sealing queues one start, which asks for the signatures of that report alone', async () => {
+  const { scope, key, become } = await aDesk(from);
+  await aDesk(from);
+  const person: Scope = { ...scope, actor: { id: 'peng', kind: 'person', role: 'project-manager' } };
+  await world.store.quarterlyReports.seal(person, key);
+  await world.store.quarterlyReports.seal(person, key);
+  const rows = (await world.store.starts.lease(Date.now(), 0, 100)).filter(
+    ({ tenant }) => tenant === scope.tenant,
+  );
+  expect(rows).toHaveLength(1);
+  expect(await look(rows[0].input.record)).toBe(1);
+  await become('asked');
+  expect(await look(rows[0].input.record)).toBe(0);
 });

@@ -1,4 +1,5 @@
 /** Names the clauses and recipients in a contract's diff. */
+
 import { serviceKeys } from '@perennial/domain/entitlement/rules';
 import { obligationKinds } from '@perennial/domain/obligation/rules';
 import { stepAudiences } from '@perennial/domain/sla/policy/rules';
@@ -8,6 +9,7 @@ import { yearMessages } from '@perennial/messages/contract-year';
 import { label, labelOrId } from '@perennial/messages/labels';
 import { setupMessages } from '@perennial/messages/setup';
 import type { Locale } from '@perennial/messages/translate';
+import { type CreditTrigger, triggerText } from '../contract-terms.ts';
 
 export type Names = {
   locale: Locale;
@@ -17,6 +19,8 @@ export type Names = {
     locale: Locale,
   ) => string | undefined;
   feeTerms?: readonly { id: string; name?: string; nameZh?: string }[];
+  creditClauses?: readonly { id: string; on: CreditTrigger }[];
+  calendars?: readonly { id: string; name?: string; nameZh?: string }[];
 };
 
 const clauses = [
@@ -140,12 +144,30 @@ const segmentName = (
   return labelOrId(locale, top === 'notices' ? 'ticketEvent' : 'clock', key);
 };
 
+/** A credit clause is named after its trigger, and by its id only if that is unknown or not unique. */
+const creditName = ({ locale, nameOf, creditClauses = [] }: Names, id: string): string => {
+  const textOf = (on: CreditTrigger): string =>
+    triggerText(on, locale, (module) => nameOf('modules', module, locale));
+  const clause = creditClauses.find((one) => one.id === id);
+  const byId = contractTermsMessages(locale)('credit.clause', { id });
+  if (!clause) return byId;
+  const text = textOf(clause.on);
+  return creditClauses.some((one) => one.id !== id && textOf(one.on) === text) ? `${text} · ${byId}` : text;
+};
+
 /** `path` is a JSON pointer. */
 export const clauseLabel = (names: Names, path: string): string => {
   const keys = path
     .split('/')
     .slice(1)
     .map((key) => key.replaceAll('~1', '/').replaceAll('~0', '~'));
+  const [top, part, id, ...rest] = keys;
+  if (top === 'credits' && part === 'clauses' && id !== undefined) {
+    const fields = rest
+      .filter((key) => key !== 'on')
+      .map((key) => segmentName(names, key === 'clocks' ? 'clock' : key, top));
+    return [segmentName(names, top, top), creditName(names, id), ...fields].join(' › ');
+  }
   return keys
     .filter((key, i) => !silent.includes(key) && (key !== 'levels' || i === 0 || i === keys.length - 1))
     .map((key) => segmentName(names, key, keys[0]))

@@ -1,6 +1,5 @@
 /** What an amendment changes, clause by clause. The vendor's preview and the owner's summary show the same rows. */
 
-import { periods } from '@perennial/domain/entitlement/rules';
 import { contractTermsMessages } from '@perennial/messages/contract-terms';
 import { type LabelGroup, labelOrId } from '@perennial/messages/labels';
 import { amountText } from '@perennial/messages/money';
@@ -45,7 +44,7 @@ const labelGroups: Record<string, LabelGroup> = {
 
 /** Translates the notations of `treeOf` for times and allowances. */
 const notationText = (text: string, locale: Locale): string | undefined => {
-  const [c, s] = [contractTermsMessages(locale), setupMessages(locale)];
+  const c = contractTermsMessages(locale);
   if (text === 'unlimited' || text === 'calendar' || text === 'contract') return c(`diff.${text}`);
   if (text === 'same-day') return c('sameDay');
   if (text === '24x7') return c('diff.always');
@@ -57,12 +56,22 @@ const notationText = (text: string, locale: Locale): string | undefined => {
   if (m || seconds) parts.push(formatDuration((Number(m) * 60 + Number(seconds)) * 1_000, locale));
   if (duration) return parts.filter(Boolean).join(' ');
   const [, days, endOfDay] = /^(\d+) working days(, end of day)?$/.exec(text) ?? [];
-  if (days) return `${days} · ${s(endOfDay ? 'terms.unit.daysEnd' : 'terms.unit.days')}`;
+  if (days) {
+    const count = c('diff.workingDays', { n: Number(days) });
+    return endOfDay ? c('diff.endOfDay', { days: count }) : count;
+  }
   const [, n, unit = '', per] = /^(\d+) (count|days|hours) a (month|quarter|year)$/.exec(text) ?? [];
-  const period = periods.find((one) => one === per);
   return (
-    period && `${summaryMessages(locale)('units', { unit, n: Number(n) })} · ${s(`terms.period.${period}`)}`
+    per && c('diff.allowance', { amount: summaryMessages(locale)('units', { unit, n: Number(n) }), per })
   );
+};
+
+const calendarText = ({ locale, calendars = [] }: Names, text: string): string => {
+  const c = contractTermsMessages(locale);
+  const [id = text, version] = text.split(' version ');
+  const calendar = calendars.find((one) => one.id === id);
+  const name = (locale === 'zh-CN' && calendar?.nameZh) || calendar?.name || id;
+  return version ? c('diff.calendarVersion', { name, version }) : c('diff.workCalendar', { name });
 };
 
 const valueText = (context: DiffContext, path: string, value: unknown): string => {
@@ -81,6 +90,8 @@ const valueText = (context: DiffContext, path: string, value: unknown): string =
   const [text, key] = [String(value), path.split('/').at(-1) ?? ''];
   if (key === 'text') return text;
   if (key === 'modules' || key === 'sites') return nameOf(key, text, locale) ?? text;
+  if (key === 'hours') return notationText(text, locale) ?? calendarText(context, text);
+  if (key === 'kind' && (text === 'sla' || text === 'ola')) return c(`diff.${text}`);
   const group = labelGroups[key];
   if (group) return labelOrId(locale, group, text);
   const words = { c, locale, recipientName: (recipient: string) => recipientName(context, recipient) };

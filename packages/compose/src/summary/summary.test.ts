@@ -33,6 +33,28 @@ test('an amendment is worded in yuan, hours and names', () => {
   ]);
 });
 
+test('an amendment names working days, calendars and what earns a credit', () => {
+  const late = { id: 'late', on: { clocks: ['response'] } };
+  const diff = [
+    { path: '/levels/P3/clocks/resolution/target', old: '2 working days', new: '3 working days, end of day' },
+    { path: '/levels/P3/clocks/resolution/hours', old: '24x7', new: 'cn-office version 1' },
+    { path: '/credits/clauses/late', old: null, new: { on: late.on, amount: '50000' } },
+    { path: '/credits/clauses/any/amount', old: '200', new: '100' },
+  ];
+  const names = {
+    calendars: [{ id: 'cn-office', nameZh: '中国办公时间' }],
+    creditClauses: [late, { id: 'any', on: {} }],
+    nameOf: () => undefined,
+  };
+  expect(diffRows(diff, { ...names, locale: 'zh-CN', currency: 'CNY' })).toEqual([
+    ['级别 › P3 › 解决 › 时限', '2 个工作日', '3 个工作日（当日下班前）'],
+    ['级别 › P3 › 解决 › 计时时段', '全天候', '工作日历“中国办公时间”第 1 版'],
+    ['服务抵扣 › 每次首次响应超时 › SLA 指标', '无', '首次响应'],
+    ['服务抵扣 › 每次首次响应超时 › 金额', '无', '¥500.00'],
+    ['服务抵扣 › 工单每次 SLA 超时 › 金额', '¥2.00', '¥1.00'],
+  ]);
+});
+
 test('a check set gives each script a purpose, and marks the vendor’s own', () => {
   const script = (id: string, text = 'true') => ({
     id,

@@ -68,3 +68,16 @@ export const lastQuarter = (at: number, timeZone: string): string => {
   const year = local.getUTCFullYear();
   return quarter === 0 ? `${year - 1}-Q4` : `${year}-Q${quarter}`;
 };
+
+/** All names of the same days, the calendar's first: `2026-Q4`, `2026-10-01..2026-12-31`. A correction has one name. */
+export const periodNames = (name: string): string[] => {
+  const dates = parse(name);
+  if (!dates || isCorrection(name)) return [name];
+  const { from, to } = dates;
+  const year = from.slice(0, 4);
+  const quarter = `${year}-Q${Math.ceil(Number(from.slice(5, 7)) / 3)}`;
+  return [year, quarter, from.slice(0, 7), `${from}..${to}`].filter((one) => {
+    const other = periodDates(one);
+    return other.from === from && other.to === to;
+  });
+};

@@ -28,10 +28,12 @@ const tickets =
 
 const openedAt = ({ openedAt: at }: TicketFact): number => at;
 
+const newAt = (ticket: TicketFact): number | undefined => (ticket.imported ? undefined : ticket.openedAt);
+
 export const isFault = ({ type }: TicketFact): boolean => type === 'incident' || type === 'alert';
 
 const faults = tickets(
-  (ticket) => (isFault(ticket) ? ticket.openedAt : undefined),
+  (ticket) => (isFault(ticket) ? newAt(ticket) : undefined),
   (ticket) => ({ class: ticket.class ?? 'unclassified' }),
 );
 
@@ -63,7 +65,7 @@ const contentFrom = 4;
 const drawn = tickets(openedAt, ({ drawn: of }) => (of ? { service: of.service, ...worthOf(of) } : {}));
 
 const rows: Record<MetricId, RowsOf> = {
-  'tickets-opened': tickets(openedAt, ({ channel }) => (channel ? { channel } : {})),
+  'tickets-opened': tickets(newAt, ({ channel }) => (channel ? { channel } : {})),
   'tickets-resolved': tickets(resolvedAt),
   'backlog': (facts) => backlog(facts).map(({ amount: _, ...row }) => row),
   'backlog-age': backlog,

@@ -30,6 +30,8 @@ export type TicketFact = {
   class?: FaultClass;
   channel?: TicketChannel;
   openedAt: number;
+  /** It was reported in another system, and `openedAt` is the time of its import. */
+  imported?: true;
   respondedAt?: number;
   /** In their order; one that did not hold says when it was reopened. */
   solutions: { at: number; reopenedAt?: number }[];

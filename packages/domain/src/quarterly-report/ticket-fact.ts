@@ -102,7 +102,10 @@ const follow = (fact: TicketFact, { kind, at, data }: TicketHappening): void => 
   }
 };
 
-export type Told = Pick<TicketRecord, 'no' | 'type' | 'module' | 'level' | 'group' | 'openedAt'> & {
+export type Told = Pick<
+  TicketRecord,
+  'no' | 'type' | 'module' | 'level' | 'group' | 'openedAt' | 'imported'
+> & {
   /** Whole, in the order of their `seq`. */
   events: readonly TicketHappening[];
 };
@@ -122,6 +125,7 @@ export const ticketFact = (ticket: Told, until: number): TicketFact | undefined 
     ...(group === undefined ? {} : { group }),
     ...(channel && { channel }),
     openedAt,
+    ...(ticket.imported && { imported: true }),
     solutions: [],
     waitedMs: 0,
     asked: 0,

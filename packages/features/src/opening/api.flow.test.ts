@@ -16,6 +16,7 @@ import { annualFigures, differencesOf, quarterlyFigures } from '../correction/ru
 import { measureHealth } from '../customer/queries/health.ts';
 import { february, openFebruary } from '../testing/february.ts';
 import { aBody } from '../testing/tenant.ts';
+import { withdrawnImport } from '../ticket-import/testing/withdrawn-import.ts';
 
 const t = await openFebruary();
 const { store, scope } = t;
@@ -312,3 +313,18 @@ test('the day, the coverage, the credits and the fee agree with a model that wal
     },
   );
 }, 600_000);
+
+test('an imported open ticket is backlog but not new, and counts nowhere once its import is withdrawn', async () => {
+  await enter('lake');
+  await withdrawnImport(t, 'lake');
+  const due = await store.reports.dueCounts(scope, { bounds: [0, t.deps.now()], now: t.deps.now() });
+  expect(due.filter(({ customer }) => customer === 'lake')).toEqual([]);
+  const no = await importIncident('lake', '2026-10-12', 'open');
+  t.goTo('2027-01-05');
+  const { report, facts } = await store.quarterlyReports.read(scope, { contract: 'lake', period: '2026-Q4' });
+  const evidence = Object.fromEntries(report.figures.map((one) => [one.metric, one.evidence]));
+  expect(evidence).toMatchObject({ 'tickets-opened': [], 'backlog': [no] });
+  expect(facts.tickets).toMatchObject([{ no }]);
+  const clocks = await store.reports.clockFigures(scope, { ...facts.period, customer: 'lake' });
+  expect(new Set([...clocks, ...facts.promises].map(({ ticket }) => ticket))).toEqual(new Set([no]));
+});

@@ -1,5 +1,7 @@
 /** The indexes of each collection. */
+
 import { perRecordType } from '@perennial/domain/record/layout';
+import { withdrawalActor } from '@perennial/domain/ticket-import/rules';
 import type { mongo } from 'mongoose';
 import { indexesOf } from '../record/row.ts';
 import { hasCode } from './bulk-client.ts';
@@ -44,7 +46,14 @@ const indexes: Record<keyof Rows, Index[]> = {
     [{ tenant: 1, openedAt: 1 }],
   ],
   archiveIndex: [[{ tenant: 1, page: 1 }]],
-  events: [[{ tenant: 1, no: 1, seq: 1 }], [{ 'event.data.mentions': 1 }, { sparse: true }]],
+  events: [
+    [{ tenant: 1, no: 1, seq: 1 }],
+    [{ 'event.data.mentions': 1 }, { sparse: true }],
+    [
+      { 'event.actor.id': 1, tenant: 1 },
+      { partialFilterExpression: { 'event.actor.id': withdrawalActor.id } },
+    ],
+  ],
   requests: [[{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
   appliedCommands: [[{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
   stalls: [[{ obstacle: 1 }, { sparse: true }]],

@@ -170,3 +170,14 @@ test('its customer reads names where tickets and actions have ids, also of group
   expect(report?.names).toMatchObject({ 'group/wms': { en: 'Warehouse' } });
   expect(report?.actions).toMatchObject([{ owner: { name: 'Li Wei' }, overdue: true }]);
 });
+
+test.each([
+  ['2026-Q1', '2026-01-01..2026-03-31'],
+  ['2026-02', '2026-02-01..2026-02-28'],
+])('%s and %s are one report', async (period, dates) => {
+  const { scope, key } = await desk();
+  const sealed = await store.quarterlyReports.seal(scope, { ...key, period: dates });
+  expect(await store.quarterlyReports.seal(scope, { ...key, period })).toEqual(sealed);
+  expect(await store.quarterlyReports.read(scope, { ...key, period: dates })).toEqual(sealed);
+  expect(await store.quarterlyReports.sealedPeriods(scope, key.contract)).toEqual([period]);
+});

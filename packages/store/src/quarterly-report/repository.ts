@@ -1,4 +1,10 @@
-import { isCorrection, originalPeriod, periodDates, periodRange } from '@perennial/domain/attainment/period';
+import {
+  isCorrection,
+  originalPeriod,
+  periodDates,
+  periodNames,
+  periodRange,
+} from '@perennial/domain/attainment/period';
 import { periodOn } from '@perennial/domain/contract/periods';
 import type { Corrects } from '@perennial/domain/correction/rules';
 import { DomainError } from '@perennial/domain/errors';
@@ -14,8 +20,9 @@ import type { StoreContext } from '../core/context.ts';
 import type { ContractRepository } from '../ports.ts';
 import { type FactDeps, quarterFacts } from './facts.ts';
 import type { QuarterlyReportRepository, ReportKey, ReportReview, StoredQuarterlyReport } from './port.ts';
-import { noteReview, predatesRecords, reportReview } from './review.ts';
+import { noteReview, queueReview, reportReview } from './review.ts';
 import { packed, type QuarterlyRow, reportKey, sealedOf } from './row.ts';
+import { storedKey } from './stored-key.ts';
 
 type Deps = FactDeps & { contracts: Pick<ContractRepository, 'get' | 'versionAt'> };
 
@@ -42,23 +49,19 @@ export const quarterlyReportRepository = (context: StoreContext, deps: Deps): Qu
     return factsOf({ scope: reach, contract, period: { name, from, to }, until });
   };
 
-  /** The schedule skips a quarter from before the records, so sealing it is the request for signatures. */
-  const requestsReview = async (
-    scope: Scope,
-    { contract: id, period }: ReportKey,
-    end: number,
-  ): Promise<boolean> => {
+  /** Sealing one of the contract's quarters is the request for its signatures. */
+  const requestsReview = async (scope: Scope, { contract: id, period }: ReportKey): Promise<boolean> => {
     const contract = await deps.contracts.get(scope, id);
     if (!contract || scope.actor.kind === 'system') return false;
-    const isQuarter = periodOn(contract, 'quarter', periodDates(period).from).name === period;
-    return isQuarter && predatesRecords(context, scope.tenant, contract, end);
+    return periodNames(period).includes(periodOn(contract, 'quarter', periodDates(period).from).name);
   };
 
   const seal = async (
     scope: Scope,
-    key: ReportKey,
+    asked: ReportKey,
     corrects?: Corrects,
   ): Promise<StoredQuarterlyReport | undefined> => {
+    const key = await storedKey(rows, scope, asked);
     const current = await compose(scope, key);
     if (!current) return undefined;
     const facts = corrects ? { ...current, corrects } : current;
@@ -69,17 +72,17 @@ export const quarterlyReportRepository = (context: StoreContext, deps: Deps): Qu
         msg('report.periodOpen', { period: key.period, end: new Date(to).toISOString() }),
       );
     const { hash, text } = madeOf(facts);
-    const isRequested = await requestsReview(scope, key, to);
+    const isRequested = await requestsReview(scope, key);
     const open: ReportReview = { state: 'open', attempt: 0, approval: '', at: now() };
     return transact(async (session) => {
       const _id = reportKey(scope, key);
       const first = await rows.quarterlyReports.findOne({ _id }, { session });
-      if (first?.review?.state === 'returned')
-        return sealedOf(
-          await noteReview(context, session, scope, first, { ...first.review, state: 'open', at: now() }),
-        );
-      if (first && !first.review && isRequested)
-        return sealedOf(await noteReview(context, session, scope, first, open));
+      const due = { tenant: scope.tenant, ...key };
+      if (first && (first.review ? first.review.state === 'returned' : isRequested)) {
+        await queueReview(context, session, due);
+        const review: ReportReview = { ...(first.review ?? open), state: 'open', at: now() };
+        return sealedOf(await noteReview(context, session, scope, first, review));
+      }
       if (first) return sealedOf(first);
       if (isCorrection(key.period) && !corrects) return undefined;
       const { tenant } = scope;
@@ -96,6 +99,7 @@ export const quarterlyReportRepository = (context: StoreContext, deps: Deps): Qu
         facts: packed(canonicalize(facts)),
       };
       await rows.quarterlyReports.insertOne(row, { session });
+      if (row.review) await queueReview(context, session, due);
       const noted = {
         type: 'quarterly-report',
         id: `${key.contract}.${key.period}`,
@@ -113,7 +117,8 @@ export const quarterlyReportRepository = (context: StoreContext, deps: Deps): Qu
   return {
     ...reportReview(context, seal),
     seal,
-    async read(scope, key) {
+    async read(scope, asked) {
+      const key = await storedKey(rows, scope, asked);
       if (!(await deps.contracts.get(scope, key.contract))) return undefined;
       const row = await rows.quarterlyReports.findOne({ _id: reportKey(scope, key) });
       if (row) return sealedOf(row);

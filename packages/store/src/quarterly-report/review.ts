@@ -1,5 +1,6 @@
 /** A sealed report on its way to the customer: asked signatures for, returned or sent. */
 
+import { randomUUID } from 'node:crypto';
 import { lastEndedPeriod } from '@perennial/domain/contract/periods';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { periodOf } from '@perennial/domain/entitlement/period';
@@ -18,6 +19,7 @@ import { attemptSeries, type Guarded, highestAttempt, numberGuard } from '../num
 import { openingRepository } from '../opening/repository.ts';
 import type { DueReport, QuarterlyReportRepository, ReportKey, ReportReview } from './port.ts';
 import { type QuarterlyRow, reportKey, sealedOf } from './row.ts';
+import { storedKey } from './stored-key.ts';
 
 type Review = Pick<QuarterlyReportRepository, 'due' | 'review' | 'reviewed'>;
 
@@ -45,8 +47,29 @@ export const noteReview = async (
   return next;
 };
 
+/** Has the relay ask for signatures now, instead of the Schedule within the hour. */
+export const queueReview = async (
+  { rows, now }: StoreContext,
+  session: Session,
+  report: DueReport,
+): Promise<void> => {
+  const at = now();
+  await rows.starts.insertOne(
+    {
+      _id: `due-quarterly-reports-${randomUUID()}`,
+      tenant: report.tenant,
+      input: { kind: 'quarterly-report', record: report },
+      state: 'queued',
+      dueAt: at,
+      attempts: 0,
+      createdAt: at,
+    },
+    { session },
+  );
+};
+
 /** Whether a period ended before its contract was entered or had records. Only a person sends such a report for signature. */
-export const predatesRecords = async (
+const predatesRecords = async (
   context: StoreContext,
   tenant: string,
   contract: Contract,
@@ -88,7 +111,7 @@ export const reportReview = (
         const quarter = lastEndedPeriod({ ...contract, to: '9997-12-31' }, 'quarter', at);
         if (!quarter || quarter.from > contract.to) continue;
         const { name: period, endsAt: to } = quarter;
-        const due = { tenant, contract: id, period };
+        const due = { tenant, ...(await storedKey(rows, { tenant }, { contract: id, period })) };
         // An earlier release may have reported these days with their calendar quarter.
         const lastDay = Math.min(to, endOf(contract)) - 1;
         const byCalendar = { ...due, period: periodOf('quarter', lastDay, contract.timeZone) };

@@ -8,6 +8,8 @@ import { duesOf, promisesOf, readDues, readPromises } from '../archive-index/pro
 import { columnOf, duesIn, pageSize, wordAt } from '../archive-index/row.ts';
 import type { StoreContext } from '../core/context.ts';
 import { asIs, inPeriod } from '../core/reach.ts';
+import { ticketNo } from '../ticket/number.ts';
+import { withdrawnTickets } from '../ticket-import/withdrawn.ts';
 import type { DueCount, DueRange } from './port.ts';
 
 type Whose = Pick<DueCount, 'customer' | 'module' | 'group'>;
@@ -58,7 +60,7 @@ const tally = ({ bounds, now }: DueRange) => {
 };
 
 export const dueCounts = async (
-  { tickets, archiveIndex }: StoreContext['rows'],
+  { tickets, archiveIndex, events }: StoreContext['rows'],
   scope: Scope,
   range: DueRange,
 ): Promise<DueCount[]> => {
@@ -69,6 +71,7 @@ export const dueCounts = async (
     .project<Told>(told)
     .toArray();
   const { add, counts } = tally(range);
+  const withdrawn = await withdrawnTickets(events, tenant);
   const seen = new Set(open.map(({ number }) => number));
   const { from = 0, to = Number.MAX_SAFE_INTEGER } = narrowedTo(scope, { to: range.bounds.at(-1) });
   // Read last, so that what is archived between the two looks is found in both, and counts once.
@@ -76,14 +79,16 @@ export const dueCounts = async (
     const of = (['customer', 'module', 'group', 'promises'] as const).map((name) => columnOf(page, name));
     const columns = [...of, duesIn(page)];
     for (const place of placesOf(page, equal('customer', customer), { from, to }, range.bounds[0])) {
-      if (seen.has(page.page * pageSize + place)) continue;
+      const number = page.page * pageSize + place;
+      if (seen.has(number) || withdrawn.has(ticketNo(number))) continue;
       const [whose = '', module = '', group, promises = '[]', dues = ''] = columns.map(
         (column) => column.words[wordAt(column, place)],
       );
       add({ customer: whose, module, ...(group === undefined ? {} : { group }) }, promises, dues);
     }
   }
-  for (const { record } of open) {
+  for (const { number, record } of open) {
+    if (withdrawn.has(ticketNo(number))) continue;
     const { clocks, ...whose } = record;
     add(whose, promisesOf({ clocks }), duesOf({ clocks }));
   }

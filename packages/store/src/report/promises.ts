@@ -1,11 +1,14 @@
 /** Promises of the tickets opened in a period, of open ones from their rows and of archived ones from their index. */
+
 import type { ClockFigure, PromiseCount } from '@perennial/domain/attainment/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { equal, isWithin, meets, type Opened, placesOf, type Test } from '../archive-index/find.ts';
 import { readPromises } from '../archive-index/promises.ts';
 import { type ArchiveIndexRow, columnOf, pageSize, withoutReported, wordAt } from '../archive-index/row.ts';
 import type { StoreContext } from '../core/context.ts';
+import { ticketNo } from '../ticket/number.ts';
 import type { TicketRow } from '../ticket/row.ts';
+import { withdrawnTickets } from '../ticket-import/withdrawn.ts';
 import type { FigureRange } from './port.ts';
 
 export type Query = {
@@ -41,7 +44,7 @@ const asked = { _id: 0, number: 1, customer: 1, module: 1, promises: 1, openedAt
 
 /** Numbers of tickets and the word of their promises. */
 export const promisedBy = async (
-  { tickets, archiveIndex }: StoreContext['rows'],
+  { tickets, archiveIndex, events }: StoreContext['rows'],
   { tenant, opened, tests }: Query,
 ): Promise<Map<number, string>> => {
   const open = await tickets.find({ tenant }).project<Found>(asked).toArray();
@@ -54,7 +57,9 @@ export const promisedBy = async (
   }
   for (const { number, openedAt, ...words } of open)
     if (isWithin(openedAt, opened) && meets(words, tests)) found.set(number, words.promises);
-  return found;
+  const withdrawn = await withdrawnTickets(events, tenant);
+  if (withdrawn.size === 0) return found;
+  return new Map([...found].filter(([number]) => !withdrawn.has(ticketNo(number))));
 };
 
 export const countsOf = (found: ReadonlyMap<number, string>, { isWanted }: Query): PromiseCount[] => {

@@ -11,6 +11,7 @@ import type { StoreContext } from '../core/context.ts';
 import { asIs, inPeriod } from '../core/reach.ts';
 import { ticketNo } from '../ticket/number.ts';
 import { ticketKey } from '../ticket/row.ts';
+import { withdrawnTickets } from '../ticket-import/withdrawn.ts';
 import type { StoryRange, TicketStory } from './port.ts';
 
 /** What reports are made of: whole records are more than anybody waits for. */
@@ -87,6 +88,7 @@ export async function* storyBatches<More extends keyof TicketRecord = never>(
     ...Object.fromEntries(more.map((field) => [`record.${field}`, 1])),
   };
   const numbers = await numbersOf(rows, scope, range);
+  const withdrawn = await withdrawnTickets(rows.events, scope.tenant);
   const read = async (first: number) => {
     const _id = {
       $in: numbers.slice(first, first + together).map((number) => ticketKey(scope.tenant, ticketNo(number))),
@@ -103,6 +105,7 @@ export async function* storyBatches<More extends keyof TicketRecord = never>(
   for (let i = 0; i < numbers.length; i += together) {
     const stories = await read(i);
     yield [...stories.values()]
+      .filter(({ no }) => !withdrawn.has(no))
       .filter(({ contract, openedAt }) => contract.id === id && openedAt < Math.min(period.to, now))
       .filter(
         ({ updatedAt, clocks }) =>

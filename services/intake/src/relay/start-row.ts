@@ -1,3 +1,4 @@
+import type { QuarterlyReportInput } from '@perennial/definitions/quarterly-report/contract';
 import type { TicketInput } from '@perennial/definitions/ticket/contract';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
@@ -11,6 +12,7 @@ import { startApproval } from '@perennial/temporal/start-approval';
 import { type MigrationStart, startMigration } from '@perennial/temporal/start-migration';
 import { startTicket, type TicketStart } from '@perennial/temporal/start-ticket';
 import { startUpgrade } from '@perennial/temporal/start-upgrade';
+import { taskQueues } from '@perennial/temporal/task-queues';
 
 const isInput = (value: unknown): value is TicketInput =>
   typeof value === 'object' && value !== null && 'record' in value && 'terms' in value;
@@ -21,6 +23,8 @@ const isKind = (value: unknown, kind: string): boolean =>
 const isApproval = (value: unknown): value is { record: ApprovalRecord } => isKind(value, 'approval');
 const isMigration = (value: unknown): value is { record: MigrationRecord } => isKind(value, 'migration');
 const isUpgrade = (value: unknown): value is { record: UpgradeRecord } => isKind(value, 'upgrade');
+const isReport = (value: unknown): value is { record: QuarterlyReportInput } =>
+  isKind(value, 'quarterly-report');
 
 type Signal = { workflowId: string; signal: string; args: unknown[] };
 const isSignal = (value: unknown): value is Signal =>
@@ -76,6 +80,18 @@ export const startRow =
       const display = await displayOf?.(record.tenant);
       const link = `${consoleUrl}/v1/upgrades/${record.no}`;
       await client.withDeadline(Date.now() + withinMs, () => startUpgrade(client, { record, link, display }));
+      return;
+    }
+    if (isReport(input)) {
+      // This workflow checks that the report is still due, so a repeated start asks nobody twice.
+      await client.withDeadline(Date.now() + withinMs, () =>
+        client.workflow.start('due-quarterly-reports', {
+          workflowId,
+          taskQueue: taskQueues.flow,
+          args: [input.record],
+          workflowIdConflictPolicy: 'USE_EXISTING',
+        }),
+      );
       return;
     }
     if (isSignal(input)) {

@@ -107,3 +107,15 @@ test('an approval starts like a ticket, and a signature left over wakes its work
   for (const workflowId of [record.workflow.id, `approval/north/${freshName('none')}`])
     await send({ ...row, input: { ...wakeUp, workflowId } });
 });
+
+test('the row of a sealed report starts the request for its signatures', async () => {
+  const workflowId = freshName('sealed');
+  const input = {
+    kind: 'quarterly-report',
+    record: { tenant: 'north', contract: 'acme', period: '2026-Q1' },
+  };
+  await startRow(temporal.client, 'http://intake')({ workflowId, input });
+  expect((await temporal.client.workflow.getHandle(workflowId).describe()).type).toBe(
+    'due-quarterly-reports',
+  );
+});

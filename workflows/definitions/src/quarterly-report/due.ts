@@ -1,7 +1,12 @@
 import { summaryLine } from '@perennial/domain/text/rules';
 import { proxyActivities, startChild } from '@temporalio/workflow';
 import { isAlreadyStarted } from '../flow/approvals.ts';
-import { type DueReport, type QuarterlyReportActivities, quarterlyReportWorkflow } from './contract.ts';
+import {
+  type DueReport,
+  type QuarterlyReportActivities,
+  type QuarterlyReportInput,
+  quarterlyReportWorkflow,
+} from './contract.ts';
 
 const { dueReports } = proxyActivities<QuarterlyReportActivities>({
   startToCloseTimeout: '5m',
@@ -27,8 +32,12 @@ const begin = async (of: DueReport): Promise<boolean> => {
   }
 };
 
-/** Run by a schedule; answers how many reports were begun. */
-export async function dueQuarterlyReports(): Promise<number> {
-  const begun = await Promise.all((await dueReports()).map(begin));
+/** Run by a Schedule, or for `only` the report that somebody has just sealed. Returns how many were started. */
+export async function dueQuarterlyReports(only?: QuarterlyReportInput): Promise<number> {
+  const due = (await dueReports()).filter(
+    ({ tenant, contract, period }) =>
+      !only || (tenant === only.tenant && contract === only.contract && period === only.period),
+  );
+  const begun = await Promise.all(due.map(begin));
   return begun.filter(Boolean).length;
 }

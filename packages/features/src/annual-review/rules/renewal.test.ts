@@ -120,3 +120,13 @@ test('a renewal moves the last year’s shares and the reminders', () => {
     undefined,
   ]);
 });
+
+test.each([
+  ['QM-2026-001 2026 年度服务合同', 'QM-2026-001 2027 年度服务合同'],
+  ['启明〔2026〕12号 2026年度', '启明〔2026〕12号 2027年度'],
+  ['HT20260401 2026-001 (2026)', 'HT20260401 2026-001 (2027)'],
+  ['2026-2027 年度', '2027-2028 年度'],
+  ['SQL Server 2019, FY2027', 'SQL Server 2019, FY2028'],
+])('the renewal of %s is %s', (title, next) => {
+  expect(draftOf({ title, titleZh: title }).file).toMatchObject({ title: next, titleZh: next });
+});

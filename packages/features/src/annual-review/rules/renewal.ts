@@ -10,6 +10,7 @@ import type { ObligationsClause } from '@perennial/domain/obligation/rules';
 import { addDays, addMonths, daysIn, earlier, includes } from '@perennial/domain/time/dates';
 import type { DateRange } from '@perennial/domain/time/rules';
 import type { AnnualReport, RenewalOption } from '../rules.ts';
+import { renewedTitle } from './renewed-title.ts';
 import { carriedOver, underScenario } from './scenario.ts';
 
 /** `termsOn`: the day whose SLA carries on if nothing is changed. */
@@ -64,8 +65,8 @@ const renewed = (current: ContractDraft, year: DateRange, { from, to }: DateRang
     from,
     to,
     id: `${id.replace(/-?20\d\d(-\d\d-\d\d)?$/, '').slice(0, 52)}-${suffix}`,
-    ...(title !== undefined && { title: title.replace(was, next) }),
-    ...(titleZh !== undefined && { titleZh: titleZh.replace(was, next) }),
+    ...(title !== undefined && { title: renewedTitle(title, current, { from, to }) }),
+    ...(titleZh !== undefined && { titleZh: renewedTitle(titleZh, current, { from, to }) }),
     ...(obligations && { obligations: everyYear(obligations, year) }),
     paymentSchedule: movedShares(current, year, from),
     ...(otherClauses && { otherClauses: otherClauses.map((clause) => movedClause(clause, from)) }),

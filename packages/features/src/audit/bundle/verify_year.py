@@ -144,6 +144,12 @@ class Ticket:
             del clock["breaches"][-1:]
 
 
+def is_withdrawn(events):
+    """Whether a ticket was cancelled because its import was withdrawn."""
+    return any(event["action"] == "ticket.cancelled"
+               and (event["actor"]["kind"], event["actor"]["id"]) == ("system", "perennial/import") for event in events)
+
+
 class Replay:
     """Completes a year's records from its logged events, and names each difference."""
 
@@ -184,6 +190,8 @@ class Replay:
             if "ticket/" + no not in self.streams and not self.year.is_older():
                 self.report("attainment: %s is in the records, but not in the log" % no)
         for no, events in self.of_type("ticket").items():
+            if no not in listed and is_withdrawn(events):
+                continue
             ticket = Ticket(events)
             if ticket.contract not in (None, self.account["contract"]):
                 if by_ticket[no]:
@@ -339,7 +347,7 @@ class Year:
     def streams(self):
         found = collections.defaultdict(dict)
         for event in map(json.loads, self.event_texts()):
-            found[event["stream"]][event["seq"]] = {name: event[name] for name in ("seq", "action", "changes")}
+            found[event["stream"]][event["seq"]] = {name: event[name] for name in ("seq", "action", "changes", "actor")}
         return {stream: [events[seq] for seq in sorted(events)] for stream, events in found.items()}
 
     @functools.lru_cache(maxsize=None)

@@ -11,6 +11,7 @@ import { sealOnce } from '../../audit/actions/sealer.ts';
 import { reviewSite } from '../../monitor/actions/review.ts';
 import { openFebruary } from '../../testing/february.ts';
 import { auditGrant } from '../../testing/world.ts';
+import { withdrawnImport } from '../../ticket-import/testing/withdrawn-import.ts';
 
 const master = randomBytes(32);
 const scratch = mkdtempSync(join(tmpdir(), 'perennial-year-'));
@@ -57,6 +58,7 @@ beforeAll(async () => {
   for (const minutes of [10, 90, 90, 90]) await t.answeredAfter(minutes);
   await t.post('tickets/T-1001/updates', { text: 'between us', visibility: 'internal' });
   await t.answeredAfter(90, { site: 'bohai-tianjin' });
+  await withdrawnImport(t, 'acme-shanghai');
   const { sha256 } = await store.attachments.put(scope, {
     bytes: Buffer.from('a scan'),
     type: 'text/html',

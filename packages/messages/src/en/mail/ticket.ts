@@ -2,6 +2,7 @@ export const ticket = {
   'ticket.opened': 'Your ticket {no} is open at level {level}.',
   'ticket.firstDeadline':
     '{clockId, select, acknowledge {We will acknowledge it by {due}.} response {We will respond by {due}.} workaround {We will provide a fix or workaround by {due}.} resolution {We will resolve it by {due}.} other {{clock} is due by {due}.}}',
+  'ticket.asSoonAsPossible': 'We will attend to it as soon as possible.',
   'ticket.acknowledged': '{actor} acknowledged the ticket. A plan will follow.',
   'ticket.triaged': 'Classified as {category}, level {level}.',
   'ticket.triagedLevelOnly': 'Triaged at level {level}.',

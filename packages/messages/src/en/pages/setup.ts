@@ -317,6 +317,8 @@ export const setup = {
   'field.no': 'No',
 
   'terms.amendTitle': 'Amend contract {id}',
+  'terms.renewalHint':
+    'Prefilled with the renewal’s terms. If the title has a contract number, enter the new one.',
   'terms.newHint': 'Prefilled with the standard contract. You review it before it is saved.',
   'terms.amendHint': 'Clauses that the form does not show are kept, and can be changed in the YAML view.',
   'terms.download': 'Download file',

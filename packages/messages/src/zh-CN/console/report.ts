@@ -14,7 +14,14 @@ export const report = {
   'oversight.note': '复核内容与发现',
   'oversight.empty': '本期没有需要复核的工单。',
 
+  'reportReview.none': '已封存，未发起签署。只有合同季度的报告需要签署并发给客户。',
+  'reportReview.open': '已封存，正在发起签署。签署完成后自动发给客户。',
+  'reportReview.asked': '等待签署，签署完成后自动发给客户。',
+  'reportReview.returned': '报告已退回，未发给客户。原因见签署详情。',
+  'reportReview.sent': '已签署并发给客户。',
+  'reportReview.approval': '签署详情',
+  'reportReview.again': '重新发起签署',
   'reportPage.emptyHint': '导入合同后，其季度报告会显示在这里。',
   'reportPage.seal': '封存报告',
-  'reportPage.sealHint': '期间已结束。封存后，数据和报告不再变化。',
+  'reportPage.sealHint': '期间已结束。封存后，数据和报告不再变化；季度报告随即发起签署，签署后发给客户。',
 } satisfies Translation<typeof en>;

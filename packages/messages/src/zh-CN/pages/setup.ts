@@ -310,6 +310,7 @@ export const setup = {
   'field.no': '否',
 
   'terms.amendTitle': '修订合同 {id}',
+  'terms.renewalHint': '已按续约方案预填。名称中如有合同编号，请改为新编号。',
   'terms.newHint': '已按标准合同预填，保存前可以先核对。',
   'terms.amendHint': '表单未显示的条款保持不变，可在 YAML 视图中修改。',
   'terms.download': '下载文件',

@@ -6,6 +6,11 @@ import { procedureFor } from '../trpc.ts';
 export const quarterly = procedureFor('fee.read')
   .input(reportInput)
   .query(async ({ ctx, input }) => {
-    const { report, hash, sealedAt } = await loadQuarterly(ctx.store, ctx.scope, input);
-    return { report, hash, sealedAt: sealedAt === undefined ? null : new Date(sealedAt).toISOString() };
+    const { report, hash, sealedAt, review } = await loadQuarterly(ctx.store, ctx.scope, input);
+    return {
+      report,
+      hash,
+      sealedAt: sealedAt === undefined ? null : new Date(sealedAt).toISOString(),
+      ...(review && { review: { state: review.state, approval: review.approval } }),
+    };
   });

@@ -1,9 +1,9 @@
 /** A contract's sites, payment terms, credit clauses and caps. */
 import { Table, Title } from '@mantine/core';
-import { creditText, paymentFacts } from '@perennial/compose/contract-terms';
+import { creditText, paymentFacts, triggerText } from '@perennial/compose/contract-terms';
 import { contractTermsMessages } from '@perennial/messages/contract-terms';
 import { useNameOf } from '../../api/directory.ts';
-import { useClockName, useLocale, useMessages, useT } from '../../i18n/hooks.ts';
+import { useLocale, useMessages, useT } from '../../i18n/hooks.ts';
 import { useMoney } from '../../parts/money.ts';
 import type { Contract } from './queries.ts';
 
@@ -12,16 +12,14 @@ export const Terms = ({ contract }: { contract: Contract }) => {
   const c = useMessages(contractTermsMessages);
   const locale = useLocale();
   const nameOf = useNameOf();
-  const clockName = useClockName();
   const money = useMoney();
   const { sites, credits, annualFee } = contract;
   const currency = annualFee?.currency ?? 'CNY';
   const rows = paymentFacts(contract, locale);
   if (sites) rows.unshift([c('sites'), sites.map((id) => nameOf('sites', id)).join(', ')]);
   for (const clause of credits?.clauses ?? []) {
-    const { levels = [], clocks = [], modules = [] } = clause.on;
-    const covered = [...levels, ...clocks.map(clockName), ...modules.map((id) => nameOf('modules', id))];
-    rows.push([[t('contract.credits'), ...covered].join(' · '), creditText(clause, { currency, locale })]);
+    const trigger = triggerText(clause.on, locale, (id) => nameOf('modules', id));
+    rows.push([[t('contract.credits'), trigger].join(' · '), creditText(clause, { currency, locale })]);
   }
   for (const per of ['month', 'year'] as const) {
     const [sum, percent] = [credits?.caps[per], credits?.caps[`${per}Percent`]];

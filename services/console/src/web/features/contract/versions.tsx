@@ -7,6 +7,9 @@ import { useT } from '../../i18n/hooks.ts';
 import { useInstant } from '../../parts/instant.tsx';
 import { Failed } from '../../parts/state.tsx';
 
+/** A version stores only its author's id, and an API key's id is a UUID. */
+const keyId = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/;
+
 export const Versions = ({ id }: { id: string }) => {
   const [t, nameOf, instant] = [useT(), useNameOf(), useInstant()];
   const { data, error } = useQuery({
@@ -20,7 +23,7 @@ export const Versions = ({ id }: { id: string }) => {
         <div key={version}>
           <Text size="sm">{t('contract.versionFrom', { version, time: instant(effectiveFrom) })}</Text>
           <Text size="xs" c="dimmed">
-            {[nameOf('people', actor), reason].filter(Boolean).join(' · ')}
+            {[nameOf('people', actor)?.replace(keyId, t('timeline.api')), reason].filter(Boolean).join(' · ')}
           </Text>
         </div>
       ))}

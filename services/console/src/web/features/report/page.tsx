@@ -1,11 +1,11 @@
 /** The page of a contract's quarterly report. */
 
-import { Alert, Badge, Button, Code, Grid, Group, Select, Stack, Text } from '@mantine/core';
+import { Badge, Button, Code, Grid, Group, Select, Stack, Text } from '@mantine/core';
 import { periodText } from '@perennial/compose/period';
 import { preventionFacts } from '@perennial/compose/quarterly-report/prevention';
 import { isPeriod } from '@perennial/domain/attainment/period';
 import { signerMessages } from '@perennial/messages/signers';
-import { useMutation, usePrefetchQuery, useQuery } from '@tanstack/react-query';
+import { usePrefetchQuery, useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useDirectory, useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
@@ -27,29 +27,14 @@ import { Fee } from './fee.tsx';
 import { Figures } from './figures.tsx';
 import { useReportT } from './format.ts';
 import { Actions } from './improvements.tsx';
-import { fileFormats, fileOf, metricsQuery, quarterlyQuery, useSeal } from './queries.ts';
+import { fileFormats, fileOf, metricsQuery, quarterlyQuery } from './queries.ts';
+import { Signing } from './signing.tsx';
 import { Attainment, Breaches, Channels, Faults } from './tables.tsx';
 import { Unmeasured } from './unmeasured.tsx';
 
 const { useSearch, useNavigate } = getRouteApi('/reports');
 
 type Of = { contract: string; period: string };
-
-const Seal = ({ of }: { of: Of }) => {
-  const t = useT();
-  const { mutate, isPending, error } = useMutation({ mutationFn: useSeal(of) });
-  return (
-    <Alert color="gray">
-      <Group justify="space-between">
-        <Text size="sm">{t('reportPage.sealHint')}</Text>
-        <Button size="xs" loading={isPending} onClick={() => mutate()}>
-          {t('reportPage.seal')}
-        </Button>
-      </Group>
-      {error ? <Failed error={error} /> : null}
-    </Alert>
-  );
-};
 
 const Report = ({ of }: { of: Of }) => {
   const tReport = useReportT();
@@ -60,7 +45,10 @@ const Report = ({ of }: { of: Of }) => {
   // Requested later, the definitions and names would share a batch with the slower query of earlier periods.
   usePrefetchQuery(metricsQuery);
   useDirectory();
-  const { data, error, refetch } = useQuery(quarterlyQuery(of));
+  const { data, error, refetch } = useQuery({
+    ...quarterlyQuery(of),
+    refetchInterval: ({ state }) => (state.data?.review?.state === 'open' ? 2_000 : false),
+  });
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!data) return <Loading />;
   const { report, hash, sealedAt } = data;
@@ -86,8 +74,10 @@ const Report = ({ of }: { of: Of }) => {
           </Text>
         ) : null}
       </Group>
-      {report.final && sealedAt === null && can('report.seal') ? <Seal of={of} /> : null}
-      {sealedAt === null ? null : <ReportStanding contract={of.contract} report={of.period} />}
+      {report.final ? <Signing of={of} quarterly={data} /> : null}
+      {sealedAt === null ? null : (
+        <ReportStanding contract={of.contract} report={report.corrects ? of.period : report.period.name} />
+      )}
       <Unmeasured report={report} />
       <Figures
         of={of}

@@ -165,7 +165,7 @@ test('sites, payment terms, P4, bands, penalties and text clauses are entered, a
     diffRows(diffContracts(old, outcome.contract), names).map(([clause, , next]) => `${clause}: ${next}`),
   ).toMatchInlineSnapshot(`
     [
-      "级别 › P4 › 首次响应 › 类型: sla",
+      "级别 › P4 › 首次响应 › 类型: 对客户的 SLA",
       "级别 › P4 › 首次响应 › 时限: 当日内",
       "级别 › P4 › 首次响应 › 计时时段: 全天候",
       "级别 › P4 › 首次响应 › 逐级上报: 无",
@@ -173,9 +173,9 @@ test('sites, payment terms, P4, bands, penalties and text clauses are entered, a
       "付款周期: 每半年",
       "付款计划 › 2026-03-01: 100 %",
       "价外税: 6 %",
-      "服务抵扣 › up: 可用率",
-      "服务抵扣 › up › 档位: 可用率低于 99%：当月服务费的 10%",
-      "服务抵扣 › late › 每多延误: 每延误一日（不足按一日计）抵扣 ¥500.00",
+      "服务抵扣 › 条款“up” › SLA 指标: 可用率",
+      "服务抵扣 › 条款“up” › 档位: 可用率低于 99%：当月服务费的 10%",
+      "服务抵扣 › 条款“late” › 每多延误: 每延误一日（不足按一日计）抵扣 ¥500.00",
       "服务抵扣 › 上限 › 年度封顶（占年服务费 %）: 5",
       "其他条款 › “巡检/name” › 条款内容: 24h",
       "其他条款 › “巡检/name” › 提醒: 2026-01-05",

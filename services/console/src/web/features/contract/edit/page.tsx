@@ -28,7 +28,8 @@ const Editor = ({ source, others }: { source: ContractSource; others: readonly C
   const terms = useTermsContext(file);
   const { t, s, c, nameOf } = terms;
   const isNew = source.version === 0;
-  const { from } = useSearch({ strict: false });
+  const { from, renewal } = useSearch({ strict: false });
+  const newHint = renewal ? 'terms.renewalHint' : 'terms.newHint';
   const [step, setStep] = useState<{ application: Application; preview: ContractResult }>();
   const { forCustomer } = useStart();
   const text = useMemo(
@@ -115,7 +116,7 @@ const Editor = ({ source, others }: { source: ContractSource; others: readonly C
         }
       />
       <Text size="sm" c="dimmed" mt={-8}>
-        {s(isNew ? 'terms.newHint' : 'terms.amendHint')}
+        {s(isNew ? newHint : 'terms.amendHint')}
       </Text>
       {upload.error ? <Refusal error={upload.error} /> : null}
       <FieldsForm
