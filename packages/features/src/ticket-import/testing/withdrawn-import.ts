@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import type { openFebruary } from '../../testing/february.ts';
 
-/** Imports an open ticket, and withdraws the import after the ticket has breached its response target. */
+/** Imports an open ticket, and withdraws the import 90 minutes later, when SLA targets have fallen due. */
 export const withdrawnImport = async (
   t: Awaited<ReturnType<typeof openFebruary>>,
   site: string,

@@ -206,7 +206,10 @@ test.each([
     { 'records/availability.json': (all) => JSON.parse(JSON.stringify(all).replace('down', 'up')) },
   ],
   [/omit the outage of acme-shanghai/, { 'records/availability.json': (all) => ({ ...all, sites: [] }) }],
-  [/omit T-1004\S+, for 10000/, { 'records/credits.json': (all) => all.slice(1) }],
+  [
+    /omit T-1004\S+, for 10000/,
+    { 'records/credits.json': (all) => all.filter(({ id }) => !id.includes('T-1004')) },
+  ],
   [
     /have 0 for T-1002\S+, the log has 20000/,
     { 'records/credits.json': (all) => all.map((one) => ({ ...one, state: 'waived' })) },
