@@ -13,8 +13,8 @@ export const askedReportOf = async (
   { store }: Reconciling,
   { tenant, no }: Workflow,
 ): Promise<AskedReport | undefined> => {
-  const dot = no.lastIndexOf('.');
-  const [contract, period] = [no.slice(0, dot), no.slice(dot + 1)];
+  // Both parts may contain dots, as in `acme.erp.2026-02-15..2026-05-14`.
+  const [, contract = '', period = ''] = /^(.*[^.])\.(\d{4}.*)$/.exec(no) ?? [];
   const { review } = (await store.quarterlyReports.read(scopeOf(tenant), { contract, period })) ?? {};
   return review?.state === 'asked' ? { contract, period, approval: review.approval } : undefined;
 };

@@ -8,6 +8,7 @@ import type { FieldFault } from '@perennial/domain/errors';
 import { addDays, addMonths, earlier } from '@perennial/domain/time/dates';
 import type { DateRange } from '@perennial/domain/time/rules';
 import type { AnnualReport, RenewalOption } from '../rules.ts';
+import { renewedTitle } from './renewed-title.ts';
 import { underScenario } from './scenario.ts';
 
 /** `termsOn`: the day whose SLA carries on if nothing is changed. */
@@ -34,8 +35,8 @@ const renewed = (current: ContractDraft, year: DateRange, { from, to }: DateRang
   return {
     ...movedToTerm(current, year, { from, to }),
     id: `${id.replace(/-?20\d\d(-\d\d-\d\d)?$/, '').slice(0, 52)}-${suffix}`,
-    ...(title !== undefined && { title: title.replace(was, next) }),
-    ...(titleZh !== undefined && { titleZh: titleZh.replace(was, next) }),
+    ...(title !== undefined && { title: renewedTitle(title, current, { from, to }) }),
+    ...(titleZh !== undefined && { titleZh: renewedTitle(titleZh, current, { from, to }) }),
   };
 };
 

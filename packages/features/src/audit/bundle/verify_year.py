@@ -144,6 +144,12 @@ class Ticket:
             del clock["breaches"][-1:]
 
 
+def is_withdrawn(events):
+    """Whether a ticket was cancelled because its import was withdrawn."""
+    return any(event["action"] == "ticket.cancelled"
+               and (event["actor"]["kind"], event["actor"]["id"]) == ("system", "perennial/import") for event in events)
+
+
 class Replay:
     """Completes a year's records from its logged events, and names each difference."""
 
@@ -185,12 +191,16 @@ class Replay:
                 self.report("attainment: %s is in the records, but not in the log" % no)
         for no, events in self.of_type("ticket").items():
             ticket = Ticket(events)
-            if ticket.contract not in (None, self.account["contract"]):
+            has_breach = any(self.is_due(one["dueAt"]) for clock in ticket.clocks.values() for one in clock["breaches"])
+            if no not in listed and is_withdrawn(events):
+                if has_breach:
+                    self.doubts.append("%s has a logged breach, which is not counted because its import was withdrawn" % no)
+            elif ticket.contract not in (None, self.account["contract"]):
                 if by_ticket[no]:
                     self.report("attainment: the log has %s under contract %s" % (no, ticket.contract))
             elif ticket.contract or no in listed or not (self.year.is_older() or no in self.related["elsewhere"]):
                 self.check_ticket(no, ticket, by_ticket[no])
-            elif any(self.is_due(one["dueAt"]) for clock in ticket.clocks.values() for one in clock["breaches"]):
+            elif has_breach:
                 self.doubts.append("%s has a logged breach that the records omit; it may be under another contract" % no)
         return [target for targets in by_ticket.values() for target in targets]
 
@@ -339,7 +349,7 @@ class Year:
     def streams(self):
         found = collections.defaultdict(dict)
         for event in map(json.loads, self.event_texts()):
-            found[event["stream"]][event["seq"]] = {name: event[name] for name in ("seq", "action", "changes")}
+            found[event["stream"]][event["seq"]] = {name: event[name] for name in ("seq", "action", "changes", "actor")}
         return {stream: [events[seq] for seq in sorted(events)] for stream, events in found.items()}
 
     @functools.lru_cache(maxsize=None)

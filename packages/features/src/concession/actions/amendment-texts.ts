@@ -21,7 +21,7 @@ import { textsOf } from './texts.ts';
 
 export type Breach = { ticket: string; clock: string };
 
-export type Amendment = Pick<DiffContext, 'nameOf'> & {
+export type Amendment = Pick<DiffContext, 'nameOf' | 'calendars'> & {
   contract: Contract;
   replaced: Contract;
   changes: Change[];
@@ -49,10 +49,12 @@ const wordsOf = (amendment: Amendment, locale: Locale, { withDetails = false } =
   const t = concessionMessages(locale);
   const [oldCurrency, currency] = [currencyOf(replaced), currencyOf(contract)];
   const feeTerms = [contract, replaced].flatMap(({ feeAdjustment }) => feeAdjustment?.terms ?? []);
+  const creditClauses = [contract, replaced].flatMap((one) => one.credits?.clauses ?? []);
+  const names = { feeTerms, creditClauses, calendars: amendment.calendars ?? [], nameOf };
   const withdrawn = breaches.map(({ ticket, clock }) => `${ticket} ${labelOrId(locale, 'clock', clock)}`);
   return {
     clauses: new Intl.ListFormat(locale).format(clauses.map((clause) => t(`clause.${clause}`))),
-    changes: diffRows(changes, { locale, currency, oldCurrency, feeTerms, nameOf, withDetails }).map(
+    changes: diffRows(changes, { locale, currency, oldCurrency, ...names, withDetails }).map(
       ([label, old, next]) => summaryMessages(locale)('labelled', { label, text: `${old} → ${next}` }),
     ),
     money: [

@@ -134,6 +134,7 @@ export const amendmentFacts = async (
     byYearEnd: feeBy(periodOn({ ...contract, to: later(contract.to, newest.to) }, 'year', today).to),
     reason,
     nameOf: await namesOf(store, scope),
+    calendars: await store.calendars.list(scope),
   };
 };
 

@@ -7,10 +7,11 @@ import { ages } from '../rules/ageing.ts';
 /** A total has no `customer`. */
 export type AgeingRow = { customer?: string; name: string; currency: string; amounts: number[] };
 
+/** The names of a row's `amounts`. */
+export const amountHeadings = ['owes', ...ages.map((age) => `age.${age}` as const), 'unconfirmed'] as const;
+
 export const ageingHeadings = (locale: Locale): string[] =>
-  (['customer', 'currency', 'owes', ...ages.map((age) => `age.${age}` as const), 'unconfirmed'] as const).map(
-    (code) => accountMessages(locale)(code),
-  );
+  (['customer', 'currency', ...amountHeadings] as const).map((code) => accountMessages(locale)(code));
 
 const rowOf = (name: string, { currency, balance, ageing, unconfirmed }: Balance): AgeingRow => ({
   name,

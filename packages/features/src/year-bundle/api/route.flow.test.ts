@@ -11,6 +11,7 @@ import { sealOnce } from '../../audit/actions/sealer.ts';
 import { reviewSite } from '../../monitor/actions/review.ts';
 import { openFebruary } from '../../testing/february.ts';
 import { auditGrant } from '../../testing/world.ts';
+import { withdrawnImport } from '../../ticket-import/testing/withdrawn-import.ts';
 
 const master = randomBytes(32);
 const scratch = mkdtempSync(join(tmpdir(), 'perennial-year-'));
@@ -57,6 +58,7 @@ beforeAll(async () => {
   for (const minutes of [10, 90, 90, 90]) await t.answeredAfter(minutes);
   await t.post('tickets/T-1001/updates', { text: 'between us', visibility: 'internal' });
   await t.answeredAfter(90, { site: 'bohai-tianjin' });
+  await withdrawnImport(t, 'acme-shanghai');
   const { sha256 } = await store.attachments.put(scope, {
     bytes: Buffer.from('a scan'),
     type: 'text/html',
@@ -204,7 +206,10 @@ test.each([
     { 'records/availability.json': (all) => JSON.parse(JSON.stringify(all).replace('down', 'up')) },
   ],
   [/omit the outage of acme-shanghai/, { 'records/availability.json': (all) => ({ ...all, sites: [] }) }],
-  [/omit T-1004\S+, for 10000/, { 'records/credits.json': (all) => all.slice(1) }],
+  [
+    /omit T-1004\S+, for 10000/,
+    { 'records/credits.json': (all) => all.filter(({ id }) => !id.includes('T-1004')) },
+  ],
   [
     /have 0 for T-1002\S+, the log has 20000/,
     { 'records/credits.json': (all) => all.map((one) => ({ ...one, state: 'waived' })) },

@@ -1,10 +1,12 @@
 /** The checklist that takes a new vendor from `perennial init` to its first ticket. */
+
 import { Box, Group, Paper, Progress, Stack, Text, ThemeIcon, Title, VisuallyHidden } from '@mantine/core';
 import { onboardingMessages } from '@perennial/messages/onboarding';
 import { IconCheck } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { useMe } from '../../api/me.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { ButtonLink } from '../../parts/links.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
@@ -23,7 +25,7 @@ import { completedSteps, laterSteps, type Step, steps } from './steps.ts';
 export const FirstRun = () => {
   const context = useRegisterContext();
   const { s } = context;
-  const o = onboardingMessages(context.locale);
+  const o = useMessages(onboardingMessages);
   const { hotline } = useMe();
   const queries = [
     useQuery(rowsQuery('customers')),

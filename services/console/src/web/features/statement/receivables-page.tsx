@@ -1,6 +1,6 @@
 import { Button, Stack, Text } from '@mantine/core';
 import { accountMessages } from '@perennial/features/statement/messages';
-import { type AgeingRow, ageingHeadings, ageingRows } from '@perennial/features/statement/report/ageing';
+import { type AgeingRow, ageingRows, amountHeadings } from '@perennial/features/statement/report/ageing';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
 import { useLocale, useMessages } from '../../i18n/hooks.ts';
@@ -31,19 +31,16 @@ export const ReceivablesPage = () => {
     queryFn: ({ signal }) => api.get('/v1/receivables', { signal }),
     staleTime: 0,
   });
-  // Each amount shows its currency, so that column is left out.
-  const amountColumns = ageingHeadings(locale)
-    .slice(2)
-    .map(
-      (heading, i): Column<AgeingRow> => [
-        heading,
-        ({ amounts, currency }) => (
-          <Text size="sm" fw={i === 0 ? 600 : undefined} style={{ whiteSpace: 'nowrap' }} translate="no">
-            {amounts[i] ? money(amounts[i], currency) : '–'}
-          </Text>
-        ),
-      ],
-    );
+  const amountColumns = amountHeadings.map(
+    (heading, i): Column<AgeingRow> => [
+      a(heading),
+      ({ amounts, currency }) => (
+        <Text size="sm" fw={i === 0 ? 600 : undefined} style={{ whiteSpace: 'nowrap' }} translate="no">
+          {amounts[i] ? money(amounts[i], currency) : '–'}
+        </Text>
+      ),
+    ],
+  );
   const excel = (
     <Button
       component="a"

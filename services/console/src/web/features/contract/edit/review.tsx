@@ -93,6 +93,7 @@ export const Review = ({ application, preview, others, onBack }: Props) => {
           <Text size="sm">{s('terms.nextVersion', { version, time: instant(contract.effectiveFrom) })}</Text>
           <ContractDiff
             diff={diff}
+            creditClauses={[contract, stored].flatMap((one) => one.credits?.clauses ?? [])}
             feeTerms={[contract, stored].flatMap((one) => one.feeAdjustment?.terms ?? [])}
             currency={annualFee?.currency ?? 'CNY'}
           />

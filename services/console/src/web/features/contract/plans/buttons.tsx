@@ -1,11 +1,12 @@
 import { onboardingMessages } from '@perennial/messages/onboarding';
+import { useMessages } from '../../../i18n/hooks.ts';
 import { DialogButton } from '../../../parts/form/dialog-button.tsx';
 import { ButtonLink } from '../../../parts/links.tsx';
 import { addPlanContract, usePlanFields, useRegisterContext } from '../../register/index.ts';
 
 export const PlanButtons = () => {
-  const { t, locale, timeZone } = useRegisterContext();
-  const o = onboardingMessages(locale);
+  const { t, timeZone } = useRegisterContext();
+  const o = useMessages(onboardingMessages);
   const fields = usePlanFields(timeZone);
   return (
     <>

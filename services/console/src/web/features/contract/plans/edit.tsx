@@ -3,6 +3,7 @@ import { editYaml, readYaml } from '@perennial/domain/input/yaml/edit';
 import { ownFields, planTermsOf } from '@perennial/domain/service-plan/rules';
 import { onboardingMessages } from '@perennial/messages/onboarding';
 import { api, reasonHeader } from '../../../api/client.ts';
+import { useMessages } from '../../../i18n/hooks.ts';
 import { DialogButton } from '../../../parts/form/dialog-button.tsx';
 import { documentField, yamlFile } from '../../../parts/form/document-editor.tsx';
 import { given } from '../../../parts/form/fields.ts';
@@ -16,8 +17,8 @@ export const EditPlan = ({ plan, others }: { plan: ServicePlan; others?: Service
   const { name: _, nameZh: __, ...terms } = planTermsOf(plan.file);
   const file = terms as ContractFile;
   const context = useTermsContext(file);
-  const { t, s, locale } = context;
-  const o = onboardingMessages(locale);
+  const { t, s } = context;
+  const o = useMessages(onboardingMessages);
   const old = others ? undefined : plan;
   const editor = documentField(o('field.plan'), contractText(file), {
     fieldsOf: (edited) =>

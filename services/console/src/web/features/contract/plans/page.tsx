@@ -2,6 +2,7 @@ import { Button, Stack, Text } from '@mantine/core';
 import { onboardingMessages } from '@perennial/messages/onboarding';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
+import { useMessages } from '../../../i18n/hooks.ts';
 import { BackLink } from '../../../parts/back-link.tsx';
 import { Dialog } from '../../../parts/dialog.tsx';
 import { PageTitle } from '../../../parts/page-title.tsx';
@@ -16,7 +17,7 @@ import { EditPlan } from './edit.tsx';
 
 export const ServicePlansPage = () => {
   const { t, locale, timeZone } = useRegisterContext();
-  const o = onboardingMessages(locale);
+  const o = useMessages(onboardingMessages);
   const [applying, setApplying] = useState<string>();
   const { data, error } = useQuery(plansQuery);
   if (!data) return error ? <Failed error={error} /> : <Loading />;
