@@ -2,10 +2,11 @@ import { InvalidArgumentError } from '@commander-js/extra-typings';
 import type { AddCommands } from '@perennial/cli-kit/cli';
 import { formatOf, reportFormats, reportSaved } from '@perennial/cli-kit/files/write';
 import { download } from '@perennial/cli-kit/http/reporting';
-import { t } from '@perennial/cli-kit/language';
+import { locale, t } from '@perennial/cli-kit/language';
 import { choice } from '@perennial/cli-kit/options/common';
 import { requireReason } from '@perennial/cli-kit/options/reason';
 import { accountText, enteredText, entriesText, receivablesText, recordedText, sheet } from './cli/render.ts';
+import { accountMessages } from './messages.ts';
 
 const formats = [...reportFormats, 'xlsx'] as const;
 
@@ -41,7 +42,13 @@ export const commands: AddCommands = (program, cli) => {
   command('submit')
     .requiredOption('--period <period>')
     .option('--currency <code>')
-    .action((id, body) => cli.print(intake.post('/v1/contracts/{id}/statement', { id, body }), sheet));
+    .action(async (id, body) => {
+      const submitted = intake.post('/v1/contracts/{id}/statement', { id, body });
+      await cli.print(submitted, sheet);
+      const { approval: no } = (await submitted).body;
+      if (no && !cli.flags.json && (await intake.get('/v1/approvals/{no}', { no })).body.unfillable)
+        cli.note(accountMessages(locale())('noSigner'));
+    });
   command('payments').action((id) =>
     cli.printPage(intake.get('/v1/contracts/{id}/payments', { id }), (items) =>
       items.map(enteredText).join('\n'),

@@ -26,7 +26,9 @@ export const ticketLines = (figures: Figures, { l, lang }: Formatter): Lines => 
   const targets = targetsIn(figures);
   const coverage = figureOf(figures, 'tickets-opened')?.coverage;
   return [
-    typeof opened === 'number' && typeof resolved === 'number' && l('tickets', { opened, resolved }),
+    typeof opened === 'number' &&
+      typeof resolved === 'number' &&
+      l(coverage ? 'ticketsSince' : 'tickets', { opened, resolved }),
     targets.due > 0 && l('targetsMet', targets),
     coverage?.measured
       ? caveat(openingMessages(lang)('coverage', { coverage: coverageText(coverage, lang) }))

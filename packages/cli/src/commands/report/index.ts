@@ -2,7 +2,7 @@ import { Argument } from '@commander-js/extra-typings';
 import type { AddCommands } from '@perennial/cli-kit/cli';
 import { formatOf, reportFormats, reportSaved } from '@perennial/cli-kit/files/write';
 import { download, query } from '@perennial/cli-kit/http/reporting';
-import { locale } from '@perennial/cli-kit/language';
+import { locale, t } from '@perennial/cli-kit/language';
 import { choice, periodCommand } from '@perennial/cli-kit/options/common';
 import { metricIds } from '@perennial/domain/metrics/rules';
 import { addOversight } from '../oversight/index.ts';
@@ -24,6 +24,8 @@ export const addReports: AddCommands = (program, cli) => {
       if (seal) await cli.intake.post('/v1/reports/quarterly', { body: { contract, period } });
       await download(cli, `quarterly.${format}`, { contract, period }, file);
       cli.printResult({ contract, period, format, lang: locale(), file }, reportSaved);
+      if (seal && !cli.flags.json && !(await query(cli, 'reports.quarterly', { contract, period })).review)
+        cli.note(t('report.notSent'));
     });
 
   periodCommand(report, 'figures', cli).action(async (input) => {

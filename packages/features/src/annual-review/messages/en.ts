@@ -7,7 +7,7 @@ export const summary = {
   'review.title': 'Annual review, {year} ({no})',
   'review.request':
     'You agree that the report describes this year’s service correctly. This does not renew the contract.',
-  'review.tickets': 'Tickets recorded: {count, number}.',
+  'review.tickets': 'Tickets recorded: {count, number}, not counting imported history.',
   'review.targets': 'SLA targets met: {part, number} of {whole, number}.',
   'review.availability': 'Availability: {text}.',
   'review.services': 'Of {count} scheduled services, {done} are done and {overdue} are overdue.',

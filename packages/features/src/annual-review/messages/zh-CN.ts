@@ -9,7 +9,7 @@ export const labels = {
 export const summary = {
   'review.title': '年度评估报告：{year}（{no}）',
   'review.request': '认可报告所述的本年度服务情况。本次签署不代表同意续约。',
-  'review.tickets': '有记录的工单 {count, number} 张。',
+  'review.tickets': '有记录的工单 {count, number} 张（不含导入的历史工单）。',
   'review.targets': '服务时限应达 {whole, number} 项，达标 {part, number} 项。',
   'review.availability': '系统可用率：{text}。',
   'review.services': '计划内服务 {count} 项：已完成 {done} 项，逾期未完成 {overdue} 项。',

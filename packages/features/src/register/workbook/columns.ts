@@ -63,6 +63,7 @@ const headings = {
   ],
   paidState: [...words('收款 付款 回款', '状态 情况'), ...words('是否付清 是否已付 是否收款 payment-status')],
   paidOn: words('收款 付款 回款 到账 支付 payment paid', '日 日期 时间 date'),
+  reference: words('流水号 银行流水号 交易流水号 凭证号 回单号 payment-reference transaction-number'),
   unpaid: words('未收 未付 未回 待收 unpaid outstanding', sum),
   balance: words('欠款 欠款金额 欠费 期初余额 期初欠款 应收余额 opening-balance'),
   /** Marks a sheet of tickets, which also names customers and contacts. */

@@ -223,7 +223,10 @@ test('corrections in any order hold from the start', async () => {
     ['2025-04-01', 4, 7, '2025-04-01'],
     ['2025-01-15', 5, 8, ''],
   ]) {
-    const { customer, contract } = await load(`${head}安泰,${from},2026/2/28,${fee}万,${paid},${paidOn}`);
+    const { customer, contract } = await load(
+      `${head}安泰,${from},2026/2/28,${fee}万,${paid},${paidOn}`,
+      '&similar=correct',
+    );
     expect(await store.contracts.list({ ...scope, customer: customer.id })).toHaveLength(1);
     for (const version of await historyOf(store.contracts, scope, contract.id))
       expect(version.contract).toMatchObject({ from, annualFee: { amount: fee * 1e6 } });
@@ -377,7 +380,7 @@ test('next year’s row continues the clauses, unless it names another plan', as
   const { contract } = await load(file());
   const { file: source } = (await world.as('lead', 'GET', `/v1/contracts/${contract.id}/source`)).json;
   const otherClauses = [{ title: '驻场', text: '每月一天' }];
-  const amended = await post('/v1/contracts', {
+  const amended = await post('/v1/contracts?effectiveFrom=2026-01-05', {
     ...source,
     tax: { percent: 6 },
     otherClauses,
@@ -399,4 +402,32 @@ test('next year’s row continues the clauses, unless it names another plan', as
     otherClauses,
     paymentSchedule: [{ on: '2027-07-15' }],
   });
+});
+
+test('a file with one month’s receipts cancels nothing unasked, and nor does the first file afterwards', async () => {
+  const main = `${head}博安,2025/6/1,,8万,4万,\n博安,2025/6/1,,8万,1万,2025/7/1`;
+  const month = `${head}博安,2025/6/1,,,8000,2026/1/4`;
+  await load(main);
+  expect((await send(month)).status).toBe(422);
+  for (const [file, query] of [[month, '&similar=add'], [month], [main]]) {
+    const { contract, notes } = await load(file, query);
+    expect(notes).toContain('paymentsKept');
+    expect((await store.accounts.read(scope, { contract: contract.id })).statement.closing).toBe(3_200_000);
+  }
+});
+
+test('equal payments with different references both count, once', async () => {
+  const file = [
+    '客户,开始日期,年费,收款日期,收款金额,流水号',
+    ...['A1', 'A2', 'A2'].map((no) => `甲星,2025/6/1,10万,2025/6/5,5万,${no}`),
+  ].join('\n');
+  await load(file);
+  expect(await paymentsOf((await load(file)).contract)).toHaveLength(2);
+});
+
+test('a debt under instalments says how it is read, and so does a number that comes later', async () => {
+  expect((await load('客户,开始日期,年费,付款方式,欠款\n乙川,2025/9/1,12万,季付,9万')).notes).toContain(
+    'balanceIsDue',
+  );
+  expect((await load('客户,开始日期,合同编号\n乙川,2025/9/1,QY-7')).notes).toContain('titleKept');
 });

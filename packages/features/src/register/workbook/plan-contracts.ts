@@ -118,6 +118,13 @@ export const planContracts = async (
       id: old?.contract.id ?? planning.newId.contract(`${customer.id} ${from.slice(0, 4)}`),
     };
     if (!old?.base) origin.contracts.push(base);
+    if (
+      old &&
+      one.number &&
+      one.number !== base.number &&
+      !`${old.contract.title} ${old.contract.titleZh}`.includes(one.number)
+    )
+      note(row.cell('number'), msg('workbook.titleKept'), 'kept');
     base.number = one.number ?? base.number;
     const contract = old
       ? await correctContract(planning, wanted, base, old.contract)

@@ -4,14 +4,17 @@ import type { Contract } from '@perennial/domain/contract/rules';
 import { msg } from '@perennial/messages/message';
 import { amountText } from '@perennial/messages/money';
 import type { ContractOrigin, DatedPayment, OpeningSum } from '../records.ts';
-import { mergeOutcome } from './compare.ts';
-import type { Planning } from './planning.ts';
+import { isSame, mergeOutcome, pairUp } from './compare.ts';
+import { isCorrection, type Planning } from './planning.ts';
 import type { Paid } from './read-money.ts';
 
-const reference = '导入 / Imported';
+const mark = '导入 / Imported';
 
-const among = (payments: readonly DatedPayment[], { paidOn, amount }: DatedPayment): boolean =>
-  payments.some((one) => one.paidOn === paidOn && one.amount === amount);
+/** Each of `others` takes away one payment of its date and amount. */
+const without = <P extends DatedPayment>(payments: readonly P[], others: readonly DatedPayment[]): P[] => {
+  const pairs = pairUp(payments, others, [(a, b) => a.paidOn === b.paidOn && a.amount === b.amount]);
+  return payments.filter((one) => !pairs.has(one));
+};
 
 const sumOf = ({ paid, balance }: { paid?: number; balance?: number } = {}): OpeningSum | undefined => {
   if (paid !== undefined) return { paid };
@@ -22,9 +25,32 @@ const sumOf = ({ paid, balance }: { paid?: number; balance?: number } = {}): Ope
 const credited = (sum: OpeningSum | undefined): number =>
   !sum ? 0 : 'paid' in sum ? sum.paid : -sum.balance;
 
+/**
+ * A file may hold only some payments, such as a month's. What it lacks of the earlier imports stays, unless it brings
+ * something new that the vendor calls a correction.
+ */
+const replacesEarlier = (
+  planning: Planning,
+  paid: Paid,
+  origin: ContractOrigin,
+  currency: string,
+): boolean => {
+  const { opening, payments, cell } = paid;
+  const { payments: base = [] } = origin;
+  const listed = (dated: DatedPayment[], sum: number): string =>
+    [...dated, ...(sum === 0 ? [] : [{ paidOn: '', amount: Math.abs(sum) }])]
+      .map(({ paidOn, amount }) => `${paidOn} ${amountText(amount, currency, 'zh-CN')}`.trim())
+      .join(', ');
+  const gone = listed(without(base, payments), opening ? 0 : credited(origin.opening));
+  const added = listed(without(payments, base), isSame(opening, origin.opening) ? 0 : credited(opening));
+  if (!gone || (added && isCorrection(planning, cell, added, gone))) return true;
+  planning.note(cell, msg('workbook.paymentsKept'), 'kept');
+  return false;
+};
+
 export const planPayments = async (
   planning: Planning,
-  { opening, payments, cell }: Paid,
+  paid: Paid,
   contract: Contract,
   origin: ContractOrigin,
   isNew: boolean,
@@ -36,16 +62,19 @@ export const planPayments = async (
     ? []
     : (await store.payments.list(scope, { contract: id })).items.filter(({ reversedOn }) => !reversedOn);
   const base = origin.payments ?? [];
-  const added = payments.filter((one) => !among(base, one) && !among(stored, one));
-  const removed = base.filter((one) => !among(payments, one));
+  const { payments, cell } = paid;
+  const isWhole = replacesEarlier(planning, paid, origin, currencyOf(contract));
+  const opening = paid.opening ?? (isWhole ? undefined : origin.opening) ?? { paid: 0 };
+  const added = without(without(payments, base), without(stored, base));
+  const [removed, kept] = isWhole ? [without(base, payments), []] : [[], without(base, payments)];
   const outcome = mergeOutcome(origin.opening, opening, current);
-  if (outcome === 'conflict' || (added.length > 0 && removed.some((one) => !among(stored, one))))
+  if (outcome === 'conflict' || (added.length > 0 && without(removed, stored).length > 0))
     return note(cell, msg('workbook.editedSince'), 'kept');
 
   // A vendor that keeps its sheet up to date has added to it what it has also recorded here.
   const isRaised =
     (outcome === 'take' && credited(opening) > credited(current)) || (added.length > 0 && removed.length > 0);
-  if (isRaised && stored.some((one) => !among([...base, ...payments], one)))
+  if (isRaised && without(stored, [...removed, ...payments]).length > 0)
     return note(cell, msg('workbook.paidSince'), 'kept');
 
   const text = (amount: number): string => amountText(amount, currencyOf(contract), 'zh-CN');
@@ -56,15 +85,18 @@ export const planPayments = async (
     changes.openings.push({ contract: id, sum: opening });
     show('paid' in opening ? 'paid' : 'balance', current ? sumText(current) : null, sumText(opening));
   }
-  for (const { no, paidOn, amount } of stored.filter(
-    (one) => one.reference === reference && among(removed, one),
-  )) {
+  const imported = stored.filter(({ reference }) => reference.endsWith(mark));
+  for (const { no, paidOn, amount } of without(imported, without(imported, removed))) {
     changes.reversals.push({ no, reversedOn: today });
     show('payment', `${paidOn} ${text(amount)}`, null);
   }
   for (const payment of added) {
+    const reference = payment.reference ? `${payment.reference} · ${mark}` : mark;
     changes.payments.push({ ...payment, contract: id, customer, reference });
     show('payment', null, `${payment.paidOn} ${text(payment.amount)}`);
   }
-  Object.assign(origin, { opening, payments });
+  Object.assign(origin, {
+    opening,
+    payments: [...kept, ...payments].map(({ paidOn, amount }) => ({ paidOn, amount })),
+  });
 };

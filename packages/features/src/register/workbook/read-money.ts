@@ -87,7 +87,12 @@ const taxOn = (contract: Contract, fee: Money): number => {
     .reduce((sum, amount) => sum + shareOf(amount, tax.milliPct), 0);
 };
 
-export type Paid = { opening: OpeningSum; payments: DatedPayment[]; cell: string };
+/** Without `opening`, the file has only dated payments. */
+export type Paid = {
+  opening: OpeningSum | undefined;
+  payments: (DatedPayment & { reference?: string })[];
+  cell: string;
+};
 
 /** Undefined if the rows say nothing of it. */
 export const readPaid = (rows: Row[], contract: Contract, reading: Reading): Paid | undefined => {
@@ -95,25 +100,33 @@ export const readPaid = (rows: Row[], contract: Contract, reading: Reading): Pai
   const fee = contract.annualFee;
   const currency = fee?.currency ?? 'CNY';
   const whole = fee && Math.round(fee.amount * yearsIn(contract)) + taxOn(contract, fee);
-  const payments: DatedPayment[] = [];
+  const payments: Paid['payments'] = [];
   let sum: number | undefined;
   let cell: string | undefined;
   for (const row of rows) {
     const amount = paidIn(row, whole, currency, reading);
     if (amount === undefined) continue;
     cell = row.cell('paid', 'unpaid', 'paidState');
+    const reference = row.values.reference?.slice(0, 80);
     const paidOn = amount > 0 ? readDate(row, 'paidOn', reading) : undefined;
     if (paidOn === undefined) {
       if (amount !== (sum ?? amount)) fail(cell, msg('workbook.differs'), 'conflict');
       sum = amount;
     } else if (paidOn > today) fail(row.cell('paidOn'), msg('statement.future'), 'range');
-    else if (payments.some((one) => one.paidOn === paidOn && one.amount === amount))
+    else if (
+      payments.some((one) => one.paidOn === paidOn && one.amount === amount && one.reference === reference)
+    )
       note(cell, msg('workbook.samePayment'));
-    else payments.push({ paidOn, amount });
+    else payments.push({ paidOn, amount, reference });
   }
   const owing = rows.find(({ values }) => values.balance !== undefined);
   if (cell === undefined) {
     const balance = owing && readAmount(owing, 'balance', reading, currency);
+    // With instalments, 欠款 may mean what is due or what is left of the whole fee.
+    const isInParts =
+      contract.paymentSchedule || (contract.instalments ?? 'year') !== 'year' || yearsIn(contract) > 1;
+    if (balance && balance.amount > 0 && isInParts && today <= contract.to)
+      note(owing.cell('balance'), msg('workbook.balanceIsDue'));
     return balance && { opening: { balance: balance.amount }, payments, cell: owing.cell('balance') };
   }
   if (owing) note(owing.cell('balance'), msg('workbook.balanceIgnored'));
@@ -121,5 +134,5 @@ export const readPaid = (rows: Row[], contract: Contract, reading: Reading): Pai
   if (sum !== undefined && sum < dated) fail(cell, msg('workbook.paymentsAboveSum'), 'conflict');
   if (sum !== undefined && dated > 0) note(cell, msg('workbook.sumIncludesPayments'));
   if (whole !== undefined && (sum ?? dated) > whole) note(cell, msg('workbook.overpaid'));
-  return { opening: { paid: (sum ?? dated) - dated }, payments, cell };
+  return { opening: sum === undefined ? undefined : { paid: sum - dated }, payments, cell };
 };

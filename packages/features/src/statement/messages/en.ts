@@ -108,6 +108,8 @@ export const texts = {
   'consent':
     'I confirm statement {no} of contract {contract}, from {from} to {to}. Its closing balance is {closing}.',
   'submit': 'Submit for confirmation',
+  'noSigner':
+    'Nobody can sign it yet. Invite the customer’s owner, and start the customer’s notifications if they are held.',
   'openApproval': 'Open the approval',
   'record': 'Record a payment',
   'reference': 'Reference',

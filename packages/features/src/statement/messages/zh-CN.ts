@@ -108,6 +108,7 @@ export const texts = {
   'proofLead': '客户的签名针对本对账单 JSON 文件的 SHA-256。',
   'consent': '本人确认合同 {contract} 的对账单 {no}（{from} 至 {to}），期末余额为 {closing}。',
   'submit': '提交确认',
+  'noSigner': '目前无人可以签署。请邀请客户负责人；如该客户尚未开启通知，请先开启。',
   'openApproval': '打开审批',
   'record': '登记收款',
   'reference': '凭证号',

@@ -13,4 +13,6 @@ export const report = {
   'report.counted': 'yes',
   'report.notCounted': 'no',
   'report.nothingDue': 'Nothing was due at {levels}.',
+  'report.notSent':
+    'Sealed, but not sent: only the contract’s own quarters are signed and sent. See --period last-quarter.',
 } as const;

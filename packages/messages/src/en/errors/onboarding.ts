@@ -59,7 +59,14 @@ export const onboarding = {
     'More is unpaid than the contract costs. Enter older debts with their own contract, or in a column "Opening balance".',
   'workbook.differs':
     'Another row of this contract has a different value. If they are separate contracts, give each its number.',
-  'workbook.samePayment': 'The same amount and date are on another row, and count once.',
+  'workbook.samePayment':
+    'The same amount and date are on another row, and count once. To count both, give each its own “Payment reference”.',
+  'workbook.paymentsKept':
+    'Payments of an earlier import are not in this file, and stay. Reverse a wrong one on the contract’s statement.',
+  'workbook.balanceIsDue':
+    'Taken as due today; later instalments are charged on top. If it is what is left of the whole fee, name the column “Unpaid”.',
+  'workbook.titleKept':
+    'The contract exists already and keeps its title. To show this number, amend the title.',
   'workbook.balanceIgnored': 'Not imported: the balance follows from the fee and the sum paid.',
   'workbook.paymentsAboveSum': 'The dated payments add up to more than the sum paid.',
   'workbook.sumIncludesPayments': 'The sum paid is taken to include the dated payments.',

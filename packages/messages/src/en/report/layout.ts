@@ -30,6 +30,8 @@ export const layout = {
   'void': 'Void',
   'passkey': 'Passkey',
   'password+totp': 'Password and code',
+  'ticketsSince':
+    'Since the records began, tickets received: {opened, number}; resolved: {resolved, number}. Imported ones are not counted as received.',
   'tickets': 'Tickets opened: {opened, number}. Resolved: {resolved, number}.',
   'targetsMet': 'SLA targets met: {met, number} of {due, number}.',
   'breaches': '{count, plural, one {# SLA target was} other {# SLA targets were}} breached.',

@@ -56,7 +56,11 @@ export const onboarding = {
   'workbook.paidUnclear': '无法据此算出已收金额，请直接填写金额。',
   'workbook.unpaidAboveFee': '未收金额超过合同金额。往年欠款请随对应合同填写，或改用“期初欠款”列。',
   'workbook.differs': '与同一合同在其他行的内容不一致。如为不同合同，请分别填写合同编号。',
-  'workbook.samePayment': '金额和日期与另一行相同，只计一笔。',
+  'workbook.samePayment': '金额和日期与另一行相同，只计一笔。如确为两笔，请在“流水号”列分别填写。',
+  'workbook.paymentsKept': '以前导入的部分收款不在本文件中，已保留。如有误，请在对账单页面冲销。',
+  'workbook.balanceIsDue':
+    '按截至今天的应付未付金额导入，以后各期另行计费。如果填的是合同总额中尚未收取的部分，请把表头改为“未收”。',
+  'workbook.titleKept': '合同已存在，名称保持不变。如需显示此编号，请修订合同名称。',
   'workbook.balanceIgnored': '欠款按年费和已收金额计算，此列未导入。',
   'workbook.paymentsAboveSum': '带日期的收款合计超过了已收金额。',
   'workbook.sumIncludesPayments': '已收金额视为包含带日期的各笔收款，不重复计算。',

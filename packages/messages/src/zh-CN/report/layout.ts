@@ -33,6 +33,8 @@ export const layout = {
   'void': '已失效',
   'passkey': '通行密钥',
   'password+totp': '密码与动态验证码',
+  'ticketsSince':
+    '开始记录以来，新受理工单 {opened, number} 张（不含导入的工单），解决 {resolved, number} 张。',
   'tickets': '受理工单 {opened, number} 张，解决 {resolved, number} 张。',
   'targetsMet': 'SLA 指标应达 {due, number} 项，达标 {met, number} 项。',
   'breaches': '有 {count, number} 项 SLA 指标超时。',
