@@ -28,7 +28,7 @@ import {
 } from '../small-team/forms.ts';
 import { completeHealthCheck } from '../small-team/health-check.ts';
 import { completeMigration } from '../small-team/migration.ts';
-import { enrolOwner } from '../small-team/owner.ts';
+import { enrolOwner, signFromMail } from '../small-team/owner.ts';
 import { completeUpgrade } from '../small-team/upgrade.ts';
 import { customer, setUpWorld, sites, type World } from '../small-team/world.ts';
 import { signAmendment, signAnnualReview, signStatement } from '../small-team/year-end.ts';
@@ -77,6 +77,7 @@ fromPage(
   switchViews,
 );
 fromInbox('a contract’s schedule, escalation and fee formula are amended', amendContract, 12);
+test('the owner acknowledges it', { timeout }, () => signFromMail(its(), /version-2/, '不以本次确认为前提'));
 fromInbox('a site is connected through its agent', connectByAgent, 25);
 fromInbox('a site is connected directly', connectDirectly, 12);
 fromInbox('a question is asked and answered', answerQuestion, 7);

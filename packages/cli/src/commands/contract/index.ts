@@ -58,7 +58,11 @@ export const addContracts: AddCommands = (program, cli) => {
       if (problem) throw problem;
     });
 
-  contract.command('list').action(() => cli.printPage(intake.get('/v1/contracts'), contractsTable));
+  contract.command('list').action(() => {
+    // People want the terms that apply. Scripts get the newest version, whose number `basedOn` needs.
+    const query = cli.flags.json ? {} : { latest: 'true' };
+    return cli.printPage(intake.get('/v1/contracts', { query }), contractsTable);
+  });
 
   command('show')
     .addOption(integer('--version <n>'))
