@@ -18,6 +18,7 @@ const paper: RecordType<Paper> = {
   path: 'contract-papers',
   idField: 'no',
   prefix: 'CP-',
+  page: { link: ({ contract }) => `/contracts/${contract}` },
   fields: {},
   title: 'name',
   // It states the fee.

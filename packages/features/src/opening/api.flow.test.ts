@@ -315,16 +315,16 @@ test('the day, the coverage, the credits and the fee agree with a model that wal
 }, 600_000);
 
 test('an imported open ticket is backlog but not new, and counts nowhere once its import is withdrawn', async () => {
-  await enter('lake');
-  await withdrawnImport(t, 'lake');
+  await enter('cove');
+  await withdrawnImport(t, 'cove');
   const due = await store.reports.dueCounts(scope, { bounds: [0, t.deps.now()], now: t.deps.now() });
-  expect(due.filter(({ customer }) => customer === 'lake')).toEqual([]);
-  const no = await importIncident('lake', '2026-10-12', 'open');
+  expect(due.filter(({ customer }) => customer === 'cove')).toEqual([]);
+  const no = await importIncident('cove', '2026-10-12', 'open');
   t.goTo('2027-01-05');
-  const { report, facts } = await store.quarterlyReports.read(scope, { contract: 'lake', period: '2026-Q4' });
+  const { report, facts } = await store.quarterlyReports.read(scope, { contract: 'cove', period: '2026-Q4' });
   const evidence = Object.fromEntries(report.figures.map((one) => [one.metric, one.evidence]));
   expect(evidence).toMatchObject({ 'tickets-opened': [], 'backlog': [no] });
   expect(facts.tickets).toMatchObject([{ no }]);
-  const clocks = await store.reports.clockFigures(scope, { ...facts.period, customer: 'lake' });
+  const clocks = await store.reports.clockFigures(scope, { ...facts.period, customer: 'cove' });
   expect(new Set([...clocks, ...facts.promises].map(({ ticket }) => ticket))).toEqual(new Set([no]));
 });

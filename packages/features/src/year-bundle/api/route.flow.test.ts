@@ -103,7 +103,7 @@ afterAll(async () => {
 });
 
 test('the verifier recomputes the year’s totals, which are those of the signed review', () => {
-  expect(verify(bundle).said).not.toContain('note:');
+  expect(verify(bundle).said.match(/note: .*/g)).toEqual([expect.stringMatching(/T-1006.*withdrawn/)]);
   const totals = [
     'attainment: 1 of 4 targets met',
     'availability: inconclusive, measured for 0.0 % of the time',
