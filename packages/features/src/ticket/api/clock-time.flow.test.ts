@@ -19,7 +19,7 @@ test('a call that is entered later is late, and the audit log has both times', a
   expect(ticket.clocks.find(({ name }) => name === 'response').state).toBe('breached');
   const [opened] = (await store.audit.stream(scope, `ticket/${no}`, { limit: 1 })).items;
   expect(opened).toMatchObject({ at: reportedAt, actor: { id: 'lei' } });
-  expect(opened.changes.at(-1).new).toMatchObject({ enteredAt });
+  expect(opened.changes.find(({ path }) => path === '/events/1').new).toMatchObject({ enteredAt });
 });
 
 test.each([
