@@ -6,6 +6,15 @@ export type DatabaseEngine = (typeof databaseEngines)[number];
 /** Tables, `table.column`s and file paths. `*` matches any text. */
 export type DataNames = { tables?: string[]; columns?: string[]; files?: string[] };
 
+/**
+ * What belongs to a site besides its own database and folders: further databases on the same server, links whose
+ * target is the site's alone, and configuration files. `*` matches any text, and `{db}` is the name of its own database.
+ */
+export type Cover = { databases?: string[]; links?: string[]; files?: string[] };
+
+/** What upgrades leave alone on purpose. It takes precedence over `Cover`. */
+export type Exclusions = Cover & { accounts?: string[]; jobs?: string[]; objects?: string[] };
+
 export type SiteData = {
   /** `mysql` includes MariaDB. */
   engine?: DatabaseEngine;
@@ -13,4 +22,5 @@ export type SiteData = {
   folders?: string[];
   /** What the application writes by itself, such as sessions. It is backed up, but not compared. */
   volatile?: DataNames;
+  cover?: Cover;
 };

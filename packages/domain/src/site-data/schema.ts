@@ -13,8 +13,15 @@ const folder = notWindowsPath
   .regex(/^[^\0\n]*[^/\0\n]$/, rule('site.folder'))
   .refine((path) => !/(^|\/)\.{1,2}(\/|$)/.test(path), rule('site.folderDots'));
 
+const patterns = z.array(z.string().trim().min(1).max(300)).max(200).optional();
+
+export const cover = closed({ databases: patterns, links: patterns, files: patterns });
+
+export const exclusions = closed({ ...cover.shape, accounts: patterns, jobs: patterns, objects: patterns });
+
 export const siteData = closed({
   engine: z.enum(databaseEngines).optional(),
   folders: z.array(folder).max(20).optional(),
   volatile: dataNames.optional(),
+  cover: cover.optional(),
 });

@@ -23,11 +23,11 @@ export const atScratch = async (
   const detached = { ...probed, connection: undefined, readOnlyConnection: undefined, isScratch: true };
   if (agent) {
     // Its protocol is known once it has answered.
-    if (!(await agent.runsProbes())) await live.facts({ signal });
-    if (!(await agent.runsProbes())) throw permanentFailure(msg('siteTest.agentOld'), 'agent');
+    if ((await agent.protocol()) < 2) await live.facts({ signal });
+    if ((await agent.protocol()) < 2) throw permanentFailure(msg('siteTest.agentOld'), 'agent');
     const box: AgentBox = { ...agent.box, give: (task) => agent.box.give({ ...task, scratch: upgrade }) };
     const target = agentTarget(box);
-    return { target, probed: { ...detached, target, agent: { box, runsProbes: async () => true } } };
+    return { target, probed: { ...detached, target, agent: { ...agent, box } } };
   }
   const copy = await openScratchCopy(live, { upgrade, recipe: plan.recipe }, signal);
   const { database } = copy;

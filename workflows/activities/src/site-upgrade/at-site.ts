@@ -7,6 +7,7 @@ import { withShellOf } from '@perennial/connectors/upgrade/strict';
 import type { Bounded } from '@perennial/definitions/site-upgrade/activities';
 import type { Site } from '@perennial/domain/register/schema';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { type Coverage, coverageEnv, noCoverage } from '@perennial/domain/site-data/coverage';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import { copiedSite } from '@perennial/domain/upgrade/rehearsal/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
@@ -25,6 +26,8 @@ export type OpenSite = {
   record: SiteUpgrade;
   /** For a scratch copy, its live site. */
   registered: Site;
+  /** Fixed by the pre-flight, so that a rollback covers what the upgrade covered. */
+  coverage: Coverage;
   target: UpgradeTarget;
   probed: ProbedSite;
   invariantRows: InvariantRows;
@@ -50,7 +53,7 @@ const agentOf = (
 ): ProbedSite['agent'] =>
   agentBox && {
     box: agentBox(id),
-    runsProbes: async () => ((await agents.find(tenant, id))?.agent.protocol ?? 1) > 1,
+    protocol: async () => (await agents.find(tenant, id))?.agent.protocol ?? 1,
   };
 
 /**
@@ -97,11 +100,18 @@ export const atSite = <T>(
         await stalls.goesOn();
       }
       const agent = site.target.kind === 'agent' ? agentOf(store, host, tenant, site.target.id) : undefined;
-      const env = { PERENNIAL_SITE: id, PERENNIAL_FROM: record.from, PERENNIAL_TO: record.to };
+      const coverage = noCoverage;
+      const env = {
+        PERENNIAL_SITE: id,
+        PERENNIAL_FROM: record.from,
+        PERENNIAL_TO: record.to,
+        ...coverageEnv(coverage),
+      };
       const live: OpenSite = {
         plan: stored.plan,
         record,
         registered: site,
+        coverage,
         target,
         signal,
         probed: {

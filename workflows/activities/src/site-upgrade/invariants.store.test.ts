@@ -143,7 +143,7 @@ describe('of a command', () => {
   });
 
   test('an earlier agent, which returns only the end, measures nothing', async () => {
-    expect(await measured(site({ agent: { runsProbes: async () => false } }), long('a'))).toEqual({});
+    expect(await measured(site({ agent: { protocol: async () => 1 } }), long('a'))).toEqual({});
   });
 
   test('the end that an earlier release recorded is compared as such', async () => {

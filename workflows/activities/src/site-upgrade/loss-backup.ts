@@ -40,7 +40,7 @@ const backupsAt = async (
 };
 
 const copy = async (site: OpenSite, key: string, restoreKey?: string): Promise<string | undefined> => {
-  const isOldAgent = (await site.probed.agent?.runsProbes()) === false;
+  const isOldAgent = (await site.probed.agent?.protocol()) === 1;
   if (isOldAgent) return undefined;
   return (await callTool(site, { tool: 'keepBackup', key, restoreKey, timeoutMs: site.leftMs() })).keepBackup;
 };

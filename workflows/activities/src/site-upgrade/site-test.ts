@@ -78,7 +78,7 @@ export const outdatedAgent = async ({
   if (!agent || !needsCurrentAgent(plan)) return undefined;
   // Its protocol is known once it has answered.
   await target.facts({ signal });
-  if (await agent.runsProbes()) return undefined;
+  if ((await agent.protocol()) >= (plan.data?.cover ? 5 : 2)) return undefined;
   return {
     id: 'site.agent',
     verdict: 'failed',

@@ -17,7 +17,7 @@ export type ProbedSite = SiteAddresses & {
   env: Record<string, string>;
   deps: Pick<ConnectorDeps, 'resolveSecret' | 'allow'>;
   /** Present if the site's target is an agent. */
-  agent?: { box: AgentBox; runsProbes: () => Promise<boolean> } | undefined;
+  agent?: { box: AgentBox; protocol: () => Promise<number> } | undefined;
 };
 
 /** Version 1 plans were written for the privileges of `connection`. */

@@ -34,7 +34,7 @@ export const measureThroughAgent = async (
   { whole = false, ...waiting }: Measuring,
 ): Promise<Measurement | undefined> => {
   const { agent, planHash, env, url } = site;
-  if (!agent || !needsAgent(probe, site, whole) || !(await agent.runsProbes())) return undefined;
+  if (!agent || !needsAgent(probe, site, whole) || (await agent.protocol()) < 2) return undefined;
   const answer = await askAgent(agent.box, { kind: 'probe', planHash, probe, whole, env, url }, waiting);
   if (answer.measured) return withExitCode(answer.measured);
   if (answer.noDatabase)

@@ -26,7 +26,7 @@ export const callTool = async (
   const directly = () => runTool({ plan, planHash, target, databases: databasesOf(probed) }, call, signal);
   // An agent reads its database only for a plan that says so.
   if (!agent || (call.tool === 'tables' && !plan.data)) return directly();
-  if (!(await agent.runsProbes())) throw new OrderRefused(msg('data.oldAgent'));
+  if ((await agent.protocol()) < 2) throw new OrderRefused(msg('data.oldAgent'));
   const { results, refused, unavailable } = await askAgent(
     agent.box,
     { kind: 'tool', planHash, call },

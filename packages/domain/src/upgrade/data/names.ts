@@ -1,7 +1,7 @@
 import type { DataNames } from '../../site-data/rules.ts';
 
 /** `*` matches any text. No regular expression, so no pattern can be slow. */
-const matches = (pattern: string, name: string): boolean => {
+export const matches = (pattern: string, name: string): boolean => {
   const [first = '', ...middle] = pattern.split('*');
   const last = middle.pop();
   if (last === undefined) return name === first;

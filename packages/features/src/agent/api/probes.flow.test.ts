@@ -42,7 +42,7 @@ const start = async (options) => {
       give: (task) => agentTasks.give('north', { agent: id, site: 'acme-shanghai' }, task),
       look: (task) => agentTasks.look('north', task),
     },
-    runsProbes: async () => (await agents.find('north', id)).agent.protocol > 1,
+    protocol: async () => (await agents.find('north', id)).agent.protocol ?? 1,
   };
   const site = { planHash: planHash(plan), planVersion: 2, env: {}, deps: noDeps, target: open(), agent };
   return (probe, { whole, ...more } = {}) => measure(probe, { ...site, ...more }, { signal, whole });
