@@ -6,13 +6,13 @@ import type { AgentConfig } from '@perennial/domain/upgrade/agent/schema';
 
 /** Steps run in `folder` of this machine, whose `.perennial` is their journal. */
 export const startAgent = (
-  { folder, env = {}, secrets = {}, facts, checks: own, siteUrl, databases, ...config }: AgentConfig,
+  { folder, env = {}, secrets = {}, facts, checks: own, siteUrl, databases, cover, ...config }: AgentConfig,
   log: (line: string) => void,
 ): { stop: () => Promise<void> } => {
   const seen = { env: { ...env, ...secrets }, secrets: Object.values(secrets) };
   const target = journalTarget(localShell(), { folder, facts, ...seen });
   log(`agent ${config.id} is polling ${config.url} for steps to run in ${folder}`);
   const checks = own && agentChecks({ ...own, folder, secrets, ask: target.ask, log });
-  const site = { siteUrl, env, secrets, checks: own };
+  const site = { siteUrl, env, secrets, checks: own, cover };
   return serveAgent({ config, fetch, now: Date.now, target, checks, site, databases, log });
 };

@@ -78,6 +78,7 @@ import { securityEventRepository } from './security-event/repository.ts';
 import { checkServer, checkSetUp } from './set-up/check.ts';
 import { formatOf, setUp } from './set-up/format.ts';
 import { signatureRepository } from './signature/repository.ts';
+import { siteSurveyRepository } from './site/surveys.ts';
 import { siteUpgradeRepository } from './site-upgrade/repository.ts';
 import { sourceUploadRepository } from './source-upload/repository.ts';
 import { startOutbox } from './start/repository.ts';
@@ -181,6 +182,7 @@ export const openPlatformStore = <Types extends AnyRecordTypes>(
     concessions: guarded(concessionRepository(context)),
     migrations: guarded(migrations),
     upgrades: guarded(upgradeRepository(context, meter)),
+    siteSurveys: guarded(siteSurveyRepository(context)),
     siteUpgrades: guarded(siteUpgradeRepository(context, meter)),
     migrationJobs: guarded(migrationJobRepository(context, wrapping)),
     migrationIssues: guarded(migrationIssues),

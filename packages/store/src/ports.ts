@@ -63,6 +63,7 @@ import type { SearchRepository } from './search/port.ts';
 import type { DataKeyRing, DecodeLog, SecretRepository } from './secret/port.ts';
 import type { SecurityEventRepository } from './security-event/port.ts';
 import type { SignatureRepository } from './signature/port.ts';
+import type { SiteSurveyRepository } from './site/survey-port.ts';
 import type { SiteUpgradeRepository } from './site-upgrade/port.ts';
 import type { SourceUploadRepository } from './source-upload/port.ts';
 import type { StartOutbox } from './start/port.ts';
@@ -187,6 +188,7 @@ export interface PlatformStore {
   concessions: ConcessionRepository;
   migrations: MigrationRepository;
   upgrades: UpgradeRepository;
+  siteSurveys: SiteSurveyRepository;
   siteUpgrades: SiteUpgradeRepository;
   migrationJobs: MigrationJobRepository;
   migrationIssues: MigrationIssueRepository;

@@ -8,6 +8,7 @@ import { secretName } from '../input/secret-name.ts';
 import { webUrl } from '../input/web-url.ts';
 import { httpAuth } from '../probe/http-schema.ts';
 import { range, version } from '../release/versions.ts';
+import { cover, exclusions } from '../site-data/schema.ts';
 import { targetRef } from '../upgrade/target/schema.ts';
 import { contactList } from './contact.ts';
 import { registerId } from './id.ts';
@@ -55,6 +56,9 @@ export const siteRow = closed({
   prometheusAuth: httpAuth.optional(),
   /** How steps of an upgrade are carried out there. */
   target: targetRef.optional(),
+  /** They add to the product file's. A site with an agent has its `cover` in the agent's file. */
+  cover: cover.optional(),
+  exclude: exclusions.optional(),
   /** Sites of one ring are upgraded together: `internal`, `canary`, `general`. */
   ring: registerId.optional(),
   /** Not in productive use: upgrades are rehearsed here. */

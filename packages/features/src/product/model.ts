@@ -3,7 +3,7 @@
 import { closed } from '@perennial/domain/input/closed';
 import { milliseconds } from '@perennial/domain/input/milliseconds';
 import { registerId } from '@perennial/domain/register/id';
-import { siteData } from '@perennial/domain/site-data/schema';
+import { exclusions, siteData } from '@perennial/domain/site-data/schema';
 import { sitePart, step } from '@perennial/domain/upgrade/plan/schema';
 import { scratchSettings } from '@perennial/domain/upgrade/rehearsal/schema';
 import { z } from 'zod';
@@ -41,6 +41,8 @@ export const productFile = closed({
   product: registerId,
   name: templateBody.shape.name.optional(),
   engine: mapping.engine.optional(),
+  cover: siteData.shape.cover,
+  exclude: exclusions.optional(),
   folders: siteData.shape.folders,
   volatile: siteData.shape.volatile,
   commands: commands.optional(),

@@ -69,6 +69,7 @@ import type { RunItemRow, RunRow } from '../run/row.ts';
 import type { SearchArticleRow, SearchIndexRow, SearchQueueRow, SearchSegmentRow } from '../search/row.ts';
 import type { SecurityEventRow } from '../security-event/row.ts';
 import type { ChallengeRow, SignatureRow } from '../signature/row.ts';
+import type { SiteSurveyRow } from '../site/survey-port.ts';
 import type { InvariantRowsRow, SiteClaimRow, SiteEvidenceRow, SiteUpgradeRow } from '../site-upgrade/row.ts';
 import type { TicketRow } from '../ticket/row.ts';
 import type { ImportedTicketRow } from '../ticket-import/port.ts';
@@ -228,6 +229,7 @@ export type Rows = Record<RecordCollection, RecordRow> &
     upgradeWarnings: UpgradeWarningsRow;
     siteUpgrades: SiteUpgradeRow;
     invariantRows: InvariantRowsRow;
+    siteSurveys: SiteSurveyRow;
     dataReadings: { _id: string; tenant: string; gzip: Buffer };
     siteClaims: SiteClaimRow;
     siteEvidence: SiteEvidenceRow;
@@ -389,6 +391,7 @@ export const collectionsOf = (db: mongo.Db): Collections => ({
   upgradeWarnings: db.collection('upgradeWarnings'),
   siteUpgrades: db.collection('siteUpgrades'),
   invariantRows: db.collection('invariantRows'),
+  siteSurveys: db.collection('siteSurveys'),
   dataReadings: db.collection('dataReadings'),
   siteClaims: db.collection('siteClaims'),
   siteEvidence: db.collection('siteEvidence'),

@@ -93,6 +93,7 @@ const indexes: Record<keyof Rows, Index[]> = {
   upgradeWarnings: [[{ tenant: 1, no: 1 }]],
   siteUpgrades: [openRows, [{ tenant: 1, upgrade: 1, position: 1 }], [{ tenant: 1, site: 1 }]],
   invariantRows: [[{ tenant: 1 }], [{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
+  siteSurveys: [[{ 'tenant': 1, 'home.server': 1 }], [{ tenant: 1, release: 1, staging: -1, at: -1 }]],
   dataReadings: [],
   siteClaims: [],
   siteEvidence: [[{ tenant: 1, upgrade: 1, site: 1 }]],

@@ -58,6 +58,7 @@ export const treatmentsOf = (recordTypes: Record<RecordCollection, RecordType>):
   upgradePlans: ofPlan,
   upgradeWarnings: texts,
   siteUpgrades: unlessOpen,
+  siteSurveys: { none: 'names from a site’s catalogue and folders, which its next survey replaces' },
   dataReadings: { none: 'checksums, and the names of tables and of files that a release changed' },
   siteClaims: ids,
   // Scrubbed rows would show up as differences.

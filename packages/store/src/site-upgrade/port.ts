@@ -1,4 +1,5 @@
 import type { Scope } from '@perennial/domain/scope/rules';
+import type { FixedCoverage } from '@perennial/domain/survey/rules';
 import type { DataReading, ReadingName } from '@perennial/domain/upgrade/data/reading';
 import type { SiteEvent, SiteEvidence, SiteState, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import type { Page } from '../core/page.ts';
@@ -30,6 +31,11 @@ export interface SiteUpgradeRepository {
   readings: {
     put(of: SiteOf, name: ReadingName, reading: DataReading): Promise<void>;
     get(of: SiteOf, name: ReadingName): Promise<DataReading | undefined>;
+  };
+  /** Scope-free. */
+  coverage: {
+    put(of: SiteOf, fixed: FixedCoverage): Promise<void>;
+    get(of: SiteOf): Promise<FixedCoverage | undefined>;
   };
   /**
    * Enters the sites of an upgrade as planned. One that has begun stays as it is; one that is planned and no longer in the

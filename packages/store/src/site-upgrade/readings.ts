@@ -1,19 +1,25 @@
-/** Checksums of a site's tables. They are kept for good, because a rollback may come long after the upgrade. */
-import { gunzipSync, gzipSync } from 'node:zlib';
+/** A site's checksums and coverage in an upgrade. They are kept for good, because a rollback may come long after it. */
 import type { StoreContext } from '../core/context.ts';
+import { packJson, unpackJson } from '../core/packed-json.ts';
 import type { SiteOf, SiteUpgradeRepository } from './port.ts';
 import { siteKey } from './row.ts';
 
 const keyOf = ({ tenant, upgrade, site }: SiteOf, name: string): string =>
   `${siteKey(tenant, upgrade, site)}/${name}`;
 
-export const dataReadings = ({ rows }: StoreContext): SiteUpgradeRepository['readings'] => ({
-  async put(of, name, reading) {
-    const row = { tenant: of.tenant, gzip: gzipSync(JSON.stringify(reading)) };
+export const dataReadings = ({
+  rows,
+}: StoreContext): Pick<SiteUpgradeRepository, 'readings' | 'coverage'> => {
+  const put = async (of: SiteOf, name: string, value: unknown): Promise<void> => {
+    const row = { tenant: of.tenant, gzip: packJson(value) };
     await rows.dataReadings.replaceOne({ _id: keyOf(of, name) }, row, { upsert: true });
-  },
-  async get(of, name) {
+  };
+  const get = async <T>(of: SiteOf, name: string): Promise<T | undefined> => {
     const row = await rows.dataReadings.findOne({ _id: keyOf(of, name) }, { promoteBuffers: true });
-    return row ? JSON.parse(gunzipSync(row.gzip).toString()) : undefined;
-  },
-});
+    return row ? unpackJson(row.gzip) : undefined;
+  };
+  return {
+    readings: { put, get },
+    coverage: { put: (of, fixed) => put(of, 'coverage', fixed), get: (of) => get(of, 'coverage') },
+  };
+};

@@ -43,7 +43,7 @@ export const siteUpgradeRepository = (store: StoreContext, meter: Meter): SiteUp
   return {
     plan: planSites(store),
     invariantRows: invariantRows(store),
-    readings: dataReadings(store),
+    ...dataReadings(store),
     claim: claimSite(store),
     async flush({ workflowId, runId, record, events, deliveries }) {
       const next = mayNeedEntry(record, events) ? await nextEntry(record) : undefined;

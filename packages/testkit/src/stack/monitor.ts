@@ -42,6 +42,7 @@ export const exempt: { readonly [name in Collection]?: string } = {
   protectionJobs: 'outbox, as starts: it is queued with its drill or review, which has its own trail',
   agentTasks: 'a mailbox: what is run at a site is audited with its upgrade',
   invariantRows: 'explains a difference; the fingerprint that decides is in the audited record',
+  siteSurveys: 'what was last seen at a site; an upgrade’s coverage is in its audited evidence',
   dataReadings: 'checksums of a site’s tables; the result of comparing them is in the audited record',
   siteClaims: 'a lock: what is done under it is audited with the upgrade of the site',
   deliveries: 'outbox; what a person does to one is audited where it is done',

@@ -11,7 +11,7 @@ import { measure } from '../health/measure.ts';
 import type { ProbedSite } from '../health/site.ts';
 import type { UpgradeTarget } from '../ports.ts';
 
-export type AgentSite = Pick<AgentConfig, 'siteUrl' | 'env' | 'secrets' | 'checks'> &
+export type AgentSite = Pick<AgentConfig, 'siteUrl' | 'env' | 'secrets' | 'checks' | 'cover'> &
   Pick<ProbedSite, 'isScratch'>;
 
 /** The read-only role first. */

@@ -7,6 +7,7 @@ import { setMaxListeners } from 'node:events';
 import { setTimeout as wait } from 'node:timers/promises';
 import { planOf, refusalOfTask } from '@perennial/domain/upgrade/agent/authorize';
 import { answerFor } from '@perennial/domain/upgrade/agent/compatibility';
+import { refusalOfNames } from '@perennial/domain/upgrade/agent/covered';
 import type { AgentRefusal } from '@perennial/domain/upgrade/agent/rules';
 import type { AgentReply } from '@perennial/domain/upgrade/agent/schema';
 import type { AgentAnswer, AgentTask } from '@perennial/domain/upgrade/agent/task';
@@ -18,6 +19,7 @@ import { identifyAtAgent } from '../identity/read.ts';
 import type { UpgradeTarget } from '../ports.ts';
 import { placeOfTask } from '../scratch/at-agent.ts';
 import { withShellOf } from '../strict.ts';
+import { surveyAtAgent } from '../survey/at-agent.ts';
 import { runTool } from '../tools/run.ts';
 import { type ExchangeOptions, exchange, type MessageBody, ReplyRefused } from './exchange.ts';
 import { type AgentSite, answerProbe, databaseUrlsOf } from './probe.ts';
@@ -68,6 +70,8 @@ const runTask = async (
         return { id, ...(await serveLink(live, id, work, signal)) };
       case 'identity':
         return { id, databases: await identifyAtAgent(journal, site, signal) };
+      case 'survey':
+        return { id, surveyed: await surveyAtAgent(journal, site, plan, work.request, signal) };
       case 'facts':
         return { id, facts: await target.facts({ signal }) };
       case 'check': {
@@ -124,8 +128,9 @@ export const serveAgent = (options: AgentOptions): { stop: () => Promise<void> }
   };
 
   const answerOf = async (task: AgentTask, { plans }: AgentReply): Promise<AgentAnswer> => {
-    const why = refusalOfTask(task, plans);
-    if (why === undefined) return runTask(options, task, planOf(task.work, plans)?.atSite ?? {}, signal);
+    const plan = planOf(task.work, plans)?.atSite ?? {};
+    const why = refusalOfTask(task, plans) ?? refusalOfNames(task.work, plan, options.site ?? {});
+    if (why === undefined) return runTask(options, task, plan, signal);
     log(`refused: ${why}`);
     return { id: task.id, refused: why, notPlanned: true };
   };

@@ -27,11 +27,15 @@ const isStep = (asked: Step, planned: Step): boolean =>
 const foreignVariables = (env: Record<string, string>): string[] =>
   Object.keys(env).filter((name) => !/^PERENNIAL_[A-Z0-9_]+$/.test(name));
 
-type PlannedWork = Exclude<AgentWork, { kind: 'facts' | 'identity' | 'check' | 'link' }>;
+type PlannedWork =
+  | Exclude<AgentWork, { kind: 'facts' | 'identity' | 'check' | 'link' | 'survey' }>
+  | (Extract<AgentWork, { kind: 'survey' }> & { planHash: string });
 
 /** Other work is bounded by the agent itself: by its own script, its signed check set and its list of databases. */
 export const isPlanned = (work: AgentWork): work is PlannedWork =>
-  !['facts', 'identity', 'check', 'link'].includes(work.kind);
+  work.kind === 'survey'
+    ? work.planHash !== undefined
+    : !['facts', 'identity', 'check', 'link'].includes(work.kind);
 
 /** The plan that a task claims to be part of, and its variables. */
 export const bindingOf = (work: PlannedWork): { planHash: string; env?: Record<string, string> } =>
@@ -48,6 +52,7 @@ export const refusalOfTask = ({ work }: AgentTask, shown: readonly ShownPlan[]):
   if (!plan) return `no plan ${planHash} was shown`;
   const [foreignVariable] = foreignVariables(env);
   if (foreignVariable !== undefined) return `${foreignVariable} is no variable of a plan`;
+  if (work.kind === 'survey') return undefined;
   if (work.kind === 'tool')
     return work.call.tool === 'tables' && !plan.atSite.data ? 'the signed plan has no `data`' : undefined;
   if (work.kind === 'probe')

@@ -9,6 +9,8 @@ import { evidenceCode, probeInputs, probeResult, scheduledResult } from '../../p
 import { reasonText } from '../../reason/schema.ts';
 import { registerId } from '../../register/schema.ts';
 import { reachedDatabase } from '../../site-data/identity.ts';
+import { cover } from '../../site-data/schema.ts';
+import { surveyAnswer, surveyRequest } from '../../survey/schema.ts';
 import { probe, sitePart, step } from '../plan/schema.ts';
 import { agentRefusals } from './rules.ts';
 import type { AgentAnswer, AgentTask } from './task.ts';
@@ -39,6 +41,7 @@ const answer: z.ZodType<AgentAnswer> = z.strictObject({
     })
     .optional(),
   databases: z.array(reachedDatabase).max(10).optional(),
+  surveyed: surveyAnswer.optional(),
   probed: probeResult.optional(),
   measured: z
     .strictObject({
@@ -105,6 +108,7 @@ const task: z.ZodType<AgentTask> = z.strictObject({
     }),
     z.strictObject({ kind: z.literal('facts') }),
     z.strictObject({ kind: z.literal('identity') }),
+    z.strictObject({ kind: z.literal('survey'), request: surveyRequest, planHash: sha256.optional() }),
     z.strictObject({
       kind: z.literal('link'),
       host: z.string(),
@@ -164,6 +168,8 @@ export const agentConfig = closed({
     )
     .max(100)
     .optional(),
+  /** What upgrades cover at this site, in addition to what the signed plan covers. */
+  cover: cover.optional(),
   /** Switches checks on. `database` is the URL of a read-only role; with `onlySet`, no set of another hash is accepted. */
   checks: closed({ database: z.string().min(1).optional(), onlySet: sha256.optional() }).optional(),
 });

@@ -2,6 +2,7 @@
 
 import type { ProbeResult } from '../../probe/rules.ts';
 import type { ReachedDatabase } from '../../site-data/identity.ts';
+import type { SurveyAnswer, SurveyRequest } from '../../survey/schema.ts';
 import type { Measurement } from '../health/rules.ts';
 import type { Probe } from '../plan/rules.ts';
 import type { Order, OrderOutcome, Question, QuestionAnswer, SiteFacts } from '../target/rules.ts';
@@ -25,6 +26,8 @@ export type AgentWork =
   | { kind: 'facts' }
   /** Asks which databases the agent's own file leads to. */
   | { kind: 'identity' }
+  /** With the hash of a signed plan, it may look at that plan's paths outside the agent's folder. */
+  | { kind: 'survey'; request: SurveyRequest; planHash?: string | undefined }
   /** Carries a migration's connections to a database server that the agent's own file names. */
   | { kind: 'link'; host: string; port: number; database?: string | undefined }
   /** Names a check of the signed set. The probe itself is never sent. */
@@ -45,6 +48,7 @@ export type AgentAnswer = {
   answer?: QuestionAnswer;
   facts?: SiteFacts;
   databases?: ReachedDatabase[];
+  surveyed?: SurveyAnswer;
   probed?: ProbeResult;
   results?: Partial<ToolResults>;
   measured?: Measurement;

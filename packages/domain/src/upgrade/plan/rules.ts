@@ -8,7 +8,7 @@ import type { RiskClass } from '../../change/rules.ts';
 import type { PhasePlan } from '../../flow/phase-plan/rules.ts';
 import type { HttpRequest } from '../../probe/rules.ts';
 import type { Artefact, ReleaseRef } from '../../release/rules.ts';
-import type { DataNames, SiteData } from '../../site-data/rules.ts';
+import type { DataNames, Exclusions, SiteData } from '../../site-data/rules.ts';
 import type { Rehearsal } from '../rehearsal/rules.ts';
 import type { UpgradePhase } from '../run/phases/rules.ts';
 import type { CopyPolicy } from '../safety-copy/rules.ts';
@@ -136,6 +136,8 @@ export type UpgradePlan = {
   regression: HealthCheck[];
   invariants: Invariant[];
   data?: SiteData;
+  /** A site can add its own. */
+  exclude?: Exclusions;
   /** Delivered to `$PERENNIAL_ARTEFACTS` before the window. Intake fills it in with the release's uploaded files. */
   artefacts?: Artefact[];
   /** Adds to the release's list, or to the rehearsal's draft. */

@@ -10,7 +10,7 @@ import { webUrl } from '../../input/web-url.ts';
 import { expectedStatus, httpRequestFields } from '../../probe/http-schema.ts';
 import { registerId } from '../../register/schema.ts';
 import { deliveredArtefact } from '../../release/artefacts.ts';
-import { dataNames, siteData } from '../../site-data/schema.ts';
+import { dataNames, exclusions, siteData } from '../../site-data/schema.ts';
 import { rehearsal } from '../rehearsal/schema.ts';
 import { upgradePhases } from '../run/phases/rules.ts';
 import { copyFailureActions } from '../safety-copy/rules.ts';
@@ -124,6 +124,7 @@ export const upgradePlanFile = closed({
   risk: z.enum(riskClasses),
   reason: text(2_000),
   impact: text(2_000),
+  exclude: exclusions.optional(),
   select: closed({
     sites: names.optional(),
     customers: names.optional(),

@@ -30,6 +30,7 @@ export const resolvePlan = (value: unknown, files: readonly ProductFile[]): unkn
   const builtIn = builtInRecipe(data, own);
   const resolved = {
     checks: file && checksOf(file),
+    exclude: file?.exclude,
     regression: file?.regression ?? [],
     invariants: file?.invariants ?? [],
     data,

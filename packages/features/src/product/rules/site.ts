@@ -11,12 +11,13 @@ export const productAt = (
   installed.flatMap(({ product }) => products.find(({ id }) => id === product) ?? [])[0];
 
 /** Returns undefined if the file names neither a database nor folders. */
-export const dataOf = ({ engine, folders, volatile }: ProductFile): SiteData | undefined => {
+export const dataOf = ({ engine, folders, volatile, cover }: ProductFile): SiteData | undefined => {
   if (!engine && !folders?.length) return undefined;
   return {
     ...(engine && { engine: engine.startsWith('postgres') ? 'postgresql' : 'mysql' }),
     ...(folders && { folders }),
     ...(volatile && { volatile }),
+    ...(cover && { cover }),
   };
 };
 

@@ -82,6 +82,7 @@ export const upgradePartsOf = (file: ProductFile): UpgradeParts => {
   const recipe = commands ? { ...builtInRecipe(data, commands), ...recipeOf(commands) } : {};
   return {
     recipe,
+    exclude: file.exclude,
     checks: commands ? checksOf(file) : (file.checks ?? []),
     regression,
     invariants,

@@ -3,6 +3,7 @@ import { capture } from './capture.ts';
 import { cast } from './cast.ts';
 import { column } from './column.ts';
 import { compatibility } from './compatibility.ts';
+import { coverage } from './coverage.ts';
 import { data } from './data.ts';
 import { delta } from './delta.ts';
 import { edit } from './edit.ts';
@@ -46,6 +47,7 @@ export const findings = {
   ...cast,
   ...column,
   ...compatibility,
+  ...coverage,
   ...data,
   ...delta,
   ...edit,

@@ -1,0 +1,57 @@
+/** Answers one request of a survey from this process: the worker, or an agent. */
+import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
+import type { Findings, SurveyAnswer, SurveyRequest } from '@perennial/domain/survey/schema';
+import type { Query } from '../data/catalogue.ts';
+import { listObjects } from '../data/objects.ts';
+import { type Database, withQuery } from '../data/session.ts';
+import type { UpgradeTarget } from '../ports.ts';
+import { surveyHost } from './host.ts';
+import { surveyServer } from './server.ts';
+import { readWriters } from './writers.ts';
+
+export type SurveyedSite = Pick<UpgradeTarget, 'journal'> & { database: () => Promise<Database | undefined> };
+
+const timeoutMs = 40_000;
+
+/** These differ from site to site without anybody having added them. */
+const incidental = ['grant', 'counter'];
+
+const surveyObjects = async (query: Query, engine: DatabaseEngine): Promise<Findings> => {
+  const { objects, unknown } = await listObjects(query, engine);
+  return {
+    items: objects
+      .filter(({ type }) => !incidental.includes(type))
+      .map(({ type, name }) => ({ kind: 'objects', name, detail: type })),
+    unknown: unknown.map((needs) => ({ kind: 'objects', needs })),
+  };
+};
+
+/** Backups and holds use this account. Its address may be valid only on the site's machine, so only its login is taken. */
+const asBackupAccount = (database: Database, backupUrl = ''): Database => {
+  const [url, backup] = [URL.parse(database.url), URL.parse(backupUrl)];
+  if (!url || !backup?.username) return database;
+  url.username = backup.username;
+  url.password = backup.password;
+  return { ...database, url: url.href };
+};
+
+export const answerSurvey = async (
+  { journal, database }: SurveyedSite,
+  request: SurveyRequest,
+  signal: AbortSignal,
+): Promise<SurveyAnswer> => {
+  const nothing: SurveyAnswer = { items: [], unknown: [] };
+  if (request.part === 'host') return journal ? surveyHost(journal, request, signal) : nothing;
+  const usual = await database();
+  if (!usual) return nothing;
+  const account = asBackupAccount(usual, journal?.env.BACKUP_DATABASE_URL);
+  const limits = { timeoutMs, signal };
+  switch (request.part) {
+    case 'server':
+      return withQuery(account, limits, surveyServer);
+    case 'writers':
+      return withQuery(account, limits, (query, engine) => readWriters(query, engine, request.databases));
+    case 'objects':
+      return withQuery(account, { ...limits, name: request.database }, surveyObjects);
+  }
+};

@@ -1,0 +1,113 @@
+/** Applies the product's and the site's declarations to a survey. */
+import type { Coverage } from '../site-data/coverage.ts';
+import type { Cover, Exclusions } from '../site-data/rules.ts';
+import { matches } from '../upgrade/data/names.ts';
+import { claimsOf, databaseState, forDatabase, type Neighbour } from './databases.ts';
+import { type ListedItem, objectId, type SiteList, type SiteSurvey } from './rules.ts';
+import type { FoundItem, ItemKind } from './schema.ts';
+
+export type Declared = {
+  /** The product's. */
+  cover: Cover | undefined;
+  /** The product's and the site's. */
+  exclude: Required<Exclusions>;
+  holdsWriters: boolean;
+};
+
+/** `neighbours` share the site's database server, and `peers` have its release. */
+export type Surroundings = { neighbours: Neighbour[]; peers: SiteSurvey[] };
+
+export const mergeExclusions = (...all: (Exclusions | undefined)[]): Required<Exclusions> => {
+  const of = (kind: keyof Exclusions): string[] => all.flatMap((one) => one?.[kind] ?? []);
+  return {
+    databases: of('databases'),
+    links: of('links'),
+    files: of('files'),
+    accounts: of('accounts'),
+    jobs: of('jobs'),
+    objects: of('objects'),
+  };
+};
+
+/** An account may be named without its host, and an object with its type. */
+const isListed = (patterns: readonly string[] | undefined, item: FoundItem): boolean => {
+  const names = [item.name];
+  if (item.kind === 'accounts') names.push(item.name.replace(/@[^@]*$/, ''));
+  if (item.kind === 'objects') names.push(objectId(item));
+  return patterns?.some((pattern) => names.some((name) => matches(pattern, name))) ?? false;
+};
+
+/** The objects of other customers' sites, and those of staging sites. What either group lacks is the customer's own. */
+const standardObjects = ({ customer, staging }: SiteSurvey, peers: readonly SiteSurvey[]): Set<string>[] => {
+  const complete = peers.filter(
+    ({ home, unknown }) => home && !unknown.some(({ kind }) => kind === 'objects'),
+  );
+  return [
+    complete.filter((peer) => peer.customer !== customer),
+    complete.filter((peer) => peer.staging && !staging),
+  ]
+    .filter((group) => group.length > 0)
+    .map(
+      (group) =>
+        new Set(group.flatMap(({ items }) => items.filter(({ kind }) => kind === 'objects').map(objectId))),
+    );
+};
+
+export const listOf = (
+  survey: SiteSurvey,
+  { cover, exclude, holdsWriters }: Declared,
+  { neighbours, peers }: Surroundings,
+): SiteList => {
+  const { at, home, unknown } = survey;
+  const claims = claimsOf(survey, cover);
+  const stateOf = (item: FoundItem): ListedItem['state'] => {
+    const { kind, name, obstacle } = item;
+    if (kind === 'sessions' || obstacle === 'ownAccount') return 'seen';
+    // Scripts get their names line by line.
+    if (kind !== 'objects' && name.includes('\n')) return 'uncovered';
+    if (kind === 'databases') return databaseState({ home, claims }, neighbours, exclude.databases, name);
+    if (isListed(exclude[kind], item)) return 'excluded';
+    if (kind === 'objects') return 'covered';
+    if (kind === 'accounts' || kind === 'jobs') return holdsWriters && !obstacle ? 'covered' : 'uncovered';
+    return isListed(cover?.[kind], item) || isListed(survey.cover[kind], item) ? 'covered' : 'uncovered';
+  };
+  const standards = standardObjects(survey, peers);
+  const all = survey.items.map((item) => ({
+    ...item,
+    state: stateOf(item),
+    isOwn: item.kind === 'objects' && standards.some((ids) => !ids.has(objectId(item))),
+  }));
+  const exists = (name: string): boolean => all.some((one) => one.kind === 'databases' && one.name === name);
+  return {
+    at,
+    items: all.filter(
+      ({ kind, isOwn, state, since }) => kind !== 'objects' || isOwn || state === 'excluded' || since,
+    ),
+    objects: all.filter(({ kind }) => kind === 'objects').length,
+    knowsOwnObjects: standards.length > 0,
+    missing: forDatabase(survey.cover.databases, home?.database).filter(
+      (name) => !name.includes('*') && !exists(name),
+    ),
+    unknown,
+  };
+};
+
+export const itemsIn = ({ items }: SiteList, kind: ItemKind, state: ListedItem['state']): SiteList['items'] =>
+  items.filter((item) => item.kind === kind && item.state === state);
+
+/** A survey lists the site's own database first. */
+export const coverageFrom = (list: SiteList, { accounts, jobs, objects }: Required<Exclusions>): Coverage => {
+  const names = (kind: ItemKind, state: ListedItem['state']): string[] =>
+    itemsIn(list, kind, state).map(({ name }) => name);
+  const own = itemsIn(list, 'objects', 'covered').filter(({ isOwn }) => isOwn);
+  return {
+    databases: names('databases', 'covered'),
+    files: names('files', 'covered'),
+    links: names('links', 'covered'),
+    excludedLinks: names('links', 'excluded'),
+    excludedAccounts: accounts,
+    excludedJobs: jobs,
+    excludedObjects: objects,
+    ownObjects: [...new Set(own.map(objectId))],
+  };
+};

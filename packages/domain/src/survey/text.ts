@@ -1,0 +1,69 @@
+/** A site's list in sentences. A database that was only discovered may be another customer's, so only staff get its name. */
+import { type Message, msg } from '@perennial/messages/message';
+import { shorten } from '../text/rules.ts';
+import { itemsIn } from './list.ts';
+import type { ListedItem, SiteList } from './rules.ts';
+import { type BlindSpot, itemKinds } from './schema.ts';
+
+export type Reader = 'staff' | 'customer';
+
+const maxNames = 12;
+
+const namesOf = (items: readonly ListedItem[]): string[] => {
+  const all = [...new Set(items.map(({ name }) => shorten(name, 80)))];
+  return all.length > maxNames ? [...all.slice(0, maxNames), `… (+${all.length - maxNames})`] : all;
+};
+
+const kindOf = ({ kind }: Pick<BlindSpot, 'kind'>): Message => msg(`coverage.kind.${kind}`);
+
+export const unknownLines = ({ unknown }: SiteList): Message[] =>
+  [...Map.groupBy(unknown, ({ needs, error }) => needs ?? error ?? '')].map(([detail, spots]) => {
+    const kinds = itemKinds
+      .filter((kind) => spots.some((one) => one.kind === kind))
+      .map((kind) => kindOf({ kind }));
+    return msg(spots[0]?.needs ? 'coverage.hidden' : 'coverage.unread', { kinds, detail });
+  });
+
+export const missingLines = ({ missing }: SiteList): Message[] =>
+  missing.length > 0 ? [msg('coverage.missing', { names: missing })] : [];
+
+/** What is neither covered nor excluded, and what is unknown. */
+export const gapLines = (list: SiteList, reader: Reader): Message[] => [
+  ...missingLines(list),
+  ...(['databases', 'files', 'links', 'accounts', 'jobs'] as const).flatMap((kind) => {
+    const items = itemsIn(list, kind, 'uncovered');
+    if (items.length === 0) return [];
+    return kind === 'databases' && reader === 'customer'
+      ? msg('coverage.otherDatabases', { count: items.length })
+      : msg(`coverage.uncovered.${kind}`, { names: namesOf(items) });
+  }),
+  ...unknownLines(list),
+];
+
+export const ownObjectLines = (list: SiteList): Message[] => {
+  if (list.objects > 0 && !list.knowsOwnObjects) return [msg('coverage.noPeers')];
+  const own = itemsIn(list, 'objects', 'covered').filter(({ isOwn }) => isOwn);
+  return own.length > 0 ? [msg('coverage.ownObjects', { names: namesOf(own) })] : [];
+};
+
+export const coveredLines = (list: SiteList): Message[] =>
+  (['databases', 'files', 'links'] as const).flatMap((kind) => {
+    const names = namesOf(itemsIn(list, kind, 'covered'));
+    return names.length > 0 ? msg('coverage.covered', { kind: kindOf({ kind }), names }) : [];
+  });
+
+/** Who is going to be held. A report says instead who was. */
+export const heldLines = (list: SiteList): Message[] =>
+  (['accounts', 'jobs'] as const).flatMap((kind) => {
+    const names = namesOf(itemsIn(list, kind, 'covered'));
+    return names.length > 0 ? msg(`coverage.held.${kind}`, { names }) : [];
+  });
+
+export const excludedLines = (list: SiteList, reader: Reader): Message[] =>
+  itemKinds.flatMap((kind) => {
+    const items = itemsIn(list, kind, 'excluded');
+    if (items.length === 0) return [];
+    return kind === 'databases' && reader === 'customer'
+      ? msg('coverage.excludedDatabases', { count: items.length })
+      : msg('coverage.excluded', { kind: kindOf({ kind }), names: namesOf(items) });
+  });

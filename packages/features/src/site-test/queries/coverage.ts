@@ -1,0 +1,52 @@
+import type { Site } from '@perennial/domain/register/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { type Coverage, noCoverage } from '@perennial/domain/site-data/coverage';
+import type { UpgradeParts } from '@perennial/domain/site-test/checks';
+import { coverageFrom, listOf, mergeExclusions } from '@perennial/domain/survey/list';
+import type { SiteList, SiteSurvey } from '@perennial/domain/survey/rules';
+import { productOfSite } from '../../product/queries/of-site.ts';
+import { upgradePartsOf } from '../../product/rules/upgrade.ts';
+import type { Store } from '../../store.ts';
+
+/** Of a plan, or of a product file. */
+export type Declarations = Pick<UpgradeParts, 'data' | 'exclude'>;
+
+export type Listed = { list: SiteList; coverage: Coverage };
+
+export const listFor = async (
+  { siteSurveys }: Pick<Store, 'siteSurveys'>,
+  survey: SiteSurvey,
+  site: Site,
+  declarations: Declarations,
+): Promise<Listed> => {
+  const exclude = mergeExclusions(declarations.exclude, site.exclude);
+  const [neighbours, peers] = await Promise.all([siteSurveys.neighbours(survey), siteSurveys.peers(survey)]);
+  const list = listOf(
+    survey,
+    { cover: declarations.data?.cover, exclude, holdsWriters: true },
+    { neighbours, peers },
+  );
+  return { list, coverage: coverageFrom(list, exclude) };
+};
+
+/** The site's latest survey under today's declarations. Returns undefined if it has none. */
+export const currentList = async (
+  store: Pick<Store, 'siteSurveys' | 'products'>,
+  scope: Scope,
+  site: Site,
+): Promise<Listed | undefined> => {
+  const survey = await store.siteSurveys.get(scope.tenant, site.id);
+  if (!survey) return undefined;
+  const file = (await productOfSite(store, scope, site))?.file;
+  const cover = site.target?.kind === 'agent' ? survey.cover : (site.cover ?? {});
+  return listFor(store, { ...survey, cover }, site, file ? upgradePartsOf(file) : {});
+};
+
+export const coverageOfSite = async (
+  store: Pick<Store, 'siteSurveys' | 'products' | 'registers'>,
+  scope: Scope,
+  id: string,
+): Promise<Coverage> => {
+  const site = await store.registers.get(scope, 'sites', id);
+  return (site && (await currentList(store, scope, site)))?.coverage ?? noCoverage;
+};

@@ -1,0 +1,41 @@
+export const coverage = {
+  'coverage.kind.databases': 'databases',
+  'coverage.kind.accounts': 'accounts that can write',
+  'coverage.kind.sessions': 'connected sessions',
+  'coverage.kind.jobs': 'scheduled jobs',
+  'coverage.kind.objects': 'stored objects',
+  'coverage.kind.links': 'linked folders and files',
+  'coverage.kind.files': 'configuration files',
+  'coverage.covered': 'Covered {kind}: {names}.',
+  'coverage.excluded': 'Excluded {kind}: {names}.',
+  'coverage.excludedDatabases': 'Databases on the server that are excluded on purpose: {count}.',
+  'coverage.otherDatabases':
+    'Other databases on the server that are not saved, compared or rolled back: {count}. The vendor has their names.',
+  'coverage.uncovered.databases': 'These databases are not saved, compared or rolled back: {names}.',
+  'coverage.uncovered.files': 'These configuration files are not saved, compared or rolled back: {names}.',
+  'coverage.uncovered.links':
+    'Behind these links, a rollback puts missing files back, but does not restore changed ones: {names}.',
+  'coverage.uncovered.accounts': 'These accounts are not held, and can write during an upgrade: {names}.',
+  'coverage.uncovered.jobs': 'The built-in hold does not pause these scheduled jobs: {names}.',
+  'coverage.held.accounts':
+    'These accounts cannot write during the upgrade, and must send their messages again afterwards: {names}.',
+  'coverage.held.jobs': 'These scheduled jobs are paused during the upgrade: {names}.',
+  'coverage.ownObjects': 'The customer’s own database objects, which must survive the upgrade: {names}.',
+  'coverage.noPeers':
+    'It is unknown which database objects the customer has added, because no comparable site with this version has been surveyed.',
+  'coverage.missing':
+    'The site covers these databases, but its account does not see them: {names}. Correct the names or grant access.',
+  'coverage.hidden': 'There may be more {kinds}: the account lacks {detail}.',
+  'coverage.unread': 'The survey could not read the {kinds}: {detail}',
+  'coverage.complete': 'Everything that the survey found is covered or excluded.',
+  'coverage.none': 'The site was not surveyed. Only the declared database and folders are covered.',
+  'coverage.oldAgent': 'The site agent is too old for a survey. Update perennial-site-agent at the site.',
+  'coverage.unsignedPaths': 'A site agent looks outside its folder only for a signed plan.',
+  'coverage.tooMany': 'There are too many to list them all.',
+  'coverage.atAgent':
+    'A site with an agent takes "cover" from the agent’s file. Move it there, or to the product file.',
+  'coverage.decide': 'List each item under "cover" or "exclude" in the product file or for the site.',
+  'coverage.keepObjects': 'If the release is meant to remove one, name it in mayChange.',
+  'coverage.at': '{site}: {finding}',
+  'coverage.untested': 'No site test has been run yet.',
+} as const;

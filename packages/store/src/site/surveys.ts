@@ -1,0 +1,49 @@
+/** Each site's latest survey. Scope-free: callers check access to the site. */
+import type { Neighbour } from '@perennial/domain/survey/databases';
+import type { SiteSurvey } from '@perennial/domain/survey/rules';
+import type { StoreContext } from '../core/context.ts';
+import { packJson, unpackJson } from '../core/packed-json.ts';
+import type { SiteSurveyRepository, SiteSurveyRow } from './survey-port.ts';
+
+/** Enough to tell the product's objects from a customer's, and cheap in a large fleet. */
+const maxPeers = 5;
+
+const withBuffers = { promoteBuffers: true };
+
+const surveyIn = ({ gzip }: SiteSurveyRow): SiteSurvey => unpackJson(gzip);
+
+export const siteSurveyRepository = ({ rows: { siteSurveys } }: StoreContext): SiteSurveyRepository => ({
+  async put(survey) {
+    const { items: _, unknown: __, cover: ___, ...searchable } = survey;
+    const row = { ...searchable, gzip: packJson(survey) };
+    await siteSurveys.replaceOne({ _id: `${survey.tenant}/${survey.site}` }, row, {
+      upsert: true,
+      ignoreUndefined: true,
+    });
+  },
+  async get(tenant, site) {
+    const row = await siteSurveys.findOne({ _id: `${tenant}/${site}` }, withBuffers);
+    return row ? surveyIn(row) : undefined;
+  },
+  located: (tenant) => siteSurveys.distinct('site', { tenant, home: { $exists: true } }),
+  async neighbours({ tenant, site, home }) {
+    if (!home) return [];
+    const filter = { tenant, 'home.server': home.server, 'site': { $ne: site } };
+    return siteSurveys.find(filter).project<Neighbour>({ site: 1, home: 1, claims: 1 }).toArray();
+  },
+  async peers({ tenant, site, customer, release }) {
+    if (!release) return [];
+    const filter = {
+      tenant,
+      release,
+      site: { $ne: site },
+      $or: [{ staging: true }, { customer: { $ne: customer } }],
+    };
+    const found = await siteSurveys
+      .find(filter, withBuffers)
+      .sort({ staging: -1, at: -1 })
+      .limit(maxPeers)
+      .toArray();
+    return found.map(surveyIn);
+  },
+});
