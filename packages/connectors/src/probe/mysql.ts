@@ -27,12 +27,18 @@ const incompleteResult = [1260, 1301, 1931];
 const rowsOf = (result: unknown): (string | null)[][] =>
   Array.isArray(result) ? result.map((row) => [row].flat().map(textOf)) : [];
 
-export const mysqlReader = async (url: string, socket: Socket, timeoutMs: number): Promise<Reader> => {
+export const mysqlReader = async (
+  url: string,
+  socket: Socket,
+  timeoutMs: number,
+  database?: string,
+): Promise<Reader> => {
   const { socketPath, ...address } = addressOf(url);
   if (socketPath !== undefined) throw new Error('A database is named by host and port');
   const { default: mysql } = await import('mysql2');
   const connection = mysql.createConnection({
     ...address,
+    ...(database && { database }),
     stream: () => socket.connect(address.port ?? 3306, address.host ?? ''),
     rowsAsArray: true,
     dateStrings: true,

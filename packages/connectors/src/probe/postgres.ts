@@ -20,9 +20,20 @@ const mayWrite = `
         WHERE has_table_privilege(c.oid, privilege) AND NOT has_table_privilege('public', c.oid, privilege)))
   LIMIT 1`;
 
-export const postgresReader = async (url: string, socket: Socket, timeoutMs: number): Promise<Reader> => {
+/** The driver decodes the path with `decodeURI`, so it has no way to write `?` or `#`. */
+const urlOfDatabase = (url: string, name: string): string => {
+  if (/[?#]/.test(name)) throw new Error(`Cannot connect to database ${name}: its name contains ? or #`);
+  return url.replace(/^(\w+:\/\/[^/?]*)[^?]*/, (_, server) => `${server}/${encodeURI(name)}`);
+};
+
+export const postgresReader = async (
+  url: string,
+  socket: Socket,
+  timeoutMs: number,
+  database?: string,
+): Promise<Reader> => {
   const client = new pg.Client({
-    connectionString: url,
+    connectionString: database ? urlOfDatabase(url, database) : url,
     stream: () => socket,
     application_name: 'perennial-check',
   });

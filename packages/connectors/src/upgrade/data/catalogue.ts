@@ -1,5 +1,7 @@
 /** What the comparison needs of a database engine. */
+import { hash } from 'node:crypto';
 import type { TableChecksums } from '@perennial/domain/upgrade/data/schema';
+import { isPermissionDenied } from '../../probe/sql.ts';
 
 /** Runs one of our own queries in a read-only transaction. */
 export type Query = (sql: string) => Promise<(string | null)[][]>;
@@ -28,3 +30,13 @@ export const tablesIn = (rows: readonly (string | null)[][]): Table[] =>
 
 /** A replica that lags would hide users' latest writes. */
 export const replica = { name: '*', reason: 'The server is a read-only replica. Connect to the primary.' };
+
+export const digestOf = (...parts: unknown[]): string =>
+  hash('sha256', JSON.stringify(parts), 'base64url').slice(0, 12);
+
+/** Resolves to undefined if the account lacks a privilege. */
+export const unlessDenied = <T>(work: Promise<T>): Promise<T | undefined> =>
+  work.catch((error: unknown) => {
+    if (!isPermissionDenied(error)) throw error;
+    return undefined;
+  });

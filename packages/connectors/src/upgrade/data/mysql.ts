@@ -1,6 +1,6 @@
 import { type Catalogue, type Query, replica, tablesIn } from './catalogue.ts';
 
-const quoted = (name: string | null | undefined): string => `\`${name?.replaceAll('`', '``')}\``;
+export const quoted = (name: string | null | undefined): string => `\`${name?.replaceAll('`', '``')}\``;
 
 const columns = `
   SELECT table_name, column_name, character_set_name, column_key = 'PRI' FROM information_schema.columns

@@ -1,7 +1,7 @@
 import { type Catalogue, type Query, replica, tablesIn } from './catalogue.ts';
 
 /** Fixes how values are printed. With row security off, a query fails instead of hiding rows. */
-const settings = `SET LOCAL row_security = off; SET LOCAL TimeZone = 'UTC'; SET LOCAL DateStyle = 'ISO';
+export const settings = `SET LOCAL row_security = off; SET LOCAL TimeZone = 'UTC'; SET LOCAL DateStyle = 'ISO';
   SET LOCAL IntervalStyle = 'postgres'; SET LOCAL extra_float_digits = 3; SET LOCAL bytea_output = 'hex'; SET LOCAL jit = off;`;
 
 /** Partitions are read through their parent. Large objects count as one table. */

@@ -14,6 +14,38 @@ export const tableChecksum = z.object({
 });
 export type TableChecksum = z.infer<typeof tableChecksum>;
 
+const storedObject = z.object({
+  /** Such as `table`, `key`, `trigger`, `view`, `routine`, `event`, `grant` or `counter`. */
+  type: z.string(),
+  /** `table.name` for a part of a table, and `object to account` for a grant. */
+  name: z.string(),
+  /** Of its definition. Empty if the account may not read that. */
+  hash: z.string(),
+  /** The name of the object that it is dropped with. */
+  parent: z.string().optional(),
+  /** Of a table: each column's name, and the hash of its definition. */
+  columns: z.array(z.tuple([z.string(), z.string()])).optional(),
+  /** Of a view that does not run. */
+  isBroken: z.boolean().optional(),
+  /** Of a counter: its next number, negated if it counts down. */
+  next: z
+    .string()
+    .regex(/^-?\d+$/)
+    .optional(),
+  /** The hash of what a hold of other writers changes: whether an event runs, or all of a grant. */
+  access: z.string().optional(),
+});
+export type StoredObject = z.infer<typeof storedObject>;
+
+const objectList = z.object({
+  objects: z.array(storedObject),
+  /** The privileges that the account lacks to see everything. */
+  unknown: z.array(z.string()),
+  /** The types whose list may be incomplete for that reason. */
+  hiddenTypes: z.array(z.string()),
+});
+export type ObjectList = z.infer<typeof objectList>;
+
 export const tableChecksums = z.object({
   tables: z.array(tableChecksum),
   unreadable: z.array(z.object({ name: z.string(), reason: z.string() })),
