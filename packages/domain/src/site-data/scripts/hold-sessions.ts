@@ -1,0 +1,52 @@
+/** Sessions that would make a restore wait. The scripts need `fail` and the engine's `db_connect`. */
+import type { DatabaseEngine } from '../rules.ts';
+import { bash } from './bash.ts';
+
+/** Locking every table needs no privilege to see other sessions, and waits for the same ones as DROP DATABASE. */
+const mysql = bash`
+db_blockers() {
+  local found tables error id who which
+  found=$(sql -e 'SHOW DATABASES')
+  grep -qxF -- "$1" <<<"$found" || return 0
+  tables=$(sql -D "$1" -e "SELECT concat(char(96), replace(table_name, char(96), char(96, 96)), char(96), ' WRITE')
+    FROM information_schema.tables WHERE table_schema = DATABASE() AND table_type <> 'VIEW'" | paste -sd,)
+  [ -n "$tables" ] || return 0
+  local list="SELECT id, concat(user, '@', host) FROM information_schema.processlist WHERE id <> connection_id() AND"
+  local open='id IN (SELECT trx_mysql_thread_id FROM information_schema.innodb_trx)' here='db = CAST(DATABASE() AS binary)'
+  # The most exact list comes first. A server or an account may lack the first two.
+  for which in "id IN (SELECT processlist_id FROM performance_schema.threads JOIN performance_schema.metadata_locks
+    ON owner_thread_id = thread_id WHERE object_schema = DATABASE())" "$here AND $open" "$here" false; do
+    found=$(sql -D "$1" -e "$list $which" 2>/dev/null) || continue
+    [[ -n $found || $which = false ]] || continue
+    error=$(sql -D "$1" 2>&1 <<<"SET lock_wait_timeout = 2; LOCK TABLES $tables") && return
+    # A damaged table cannot be locked, but can be dropped.
+    [[ $error = *'ERROR 1205'* ]] || return 0
+    [[ \${PERENNIAL_END_SESSIONS:-} = 1 && -n $found ]] || break
+    while read -r id who; do
+      if sql -e "KILL $id" </dev/null; then printf 'writer\tended\tsession\t%s\n' "$who #$id"; fi
+    done <<<"$found"
+  done
+  [ -n "$found" ] || found=$(sql -D "$1" -e "$list ($here OR db IS NULL AND $open)" 2>/dev/null) ||
+    found='unknown, because the account lacks PROCESS'
+  fail "Other sessions lock database $1, so it was not restored. End them and retry. Sessions: \${found:-connected to another database}"
+}`;
+
+/** Any session prevents the renaming of a database. Plans that say nothing about sessions have always ended them. */
+const postgresql = bash`
+db_blockers() {
+  local try found from="FROM pg_stat_activity a JOIN pg_roles r ON r.oid = usesysid WHERE datname = :'name'"
+  local who="concat(rolname, '@' || host(client_addr), ' #', pid)"
+  local may=":'ends' = '1' AND (pg_has_role(r.oid, 'USAGE') OR pg_has_role('pg_signal_backend', 'USAGE'))
+    AND (NOT rolsuper OR current_setting('is_superuser')::boolean)"
+  set -- "$maintenance" -v name="$1" -v ends="\${PERENNIAL_END_SESSIONS:-1}"
+  for try in 1 2 3 4 5 6; do
+    found=$(sql "$@" <<<"SELECT string_agg($who, ', ') $from AND NOT ($may)")
+    [ -n "$found" ] || break
+    sleep 0.5
+  done
+  [ -z "$found" ] || fail "Other sessions use database \${3#name=}, so it was not restored. End them and retry, or grant pg_signal_backend and allow endSessions. Sessions: $found"
+  sql "$@" <<<"SELECT CASE WHEN pg_terminate_backend(pid) THEN E'writer\tended\tsession\t' || $who END $from AND $may"
+}`;
+
+/** Defines `db_blockers DATABASE`, which ends the blocking sessions if the plan allows it, and fails if one remains. */
+export const blockersScript: Record<DatabaseEngine, string> = { postgresql, mysql };
