@@ -1,6 +1,9 @@
 /** The summaries of an upgrade, its rehearsal on a copy, and a rollback that loses data. */
+
 import { summarize } from '@perennial/domain/approval/summary';
 import type { Summary } from '@perennial/domain/signature/rules';
+import type { NamedList } from '@perennial/domain/survey/rules';
+import { briefGapLines, coveredLines, heldLines, ownObjectLines } from '@perennial/domain/survey/text';
 import type { Loss } from '@perennial/domain/upgrade/loss/rules';
 import { lossLines } from '@perennial/domain/upgrade/loss/text';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
@@ -9,6 +12,7 @@ import { runSummaryMessages } from '@perennial/messages/run-summary';
 import { findingIn } from '@perennial/messages/stored/finding';
 import type { Locale } from '@perennial/messages/translate';
 import { formatDuration } from '../duration.ts';
+import { listLines } from './coverage.ts';
 import { type Cost, costLines, sitesText, timeText } from './words.ts';
 
 export type UpgradeFacts = {
@@ -16,6 +20,7 @@ export type UpgradeFacts = {
   plan: UpgradePlan;
   /** Their names. */
   sites: string[];
+  lists?: NamedList[];
   timeZone: string;
   releaseTitle: Record<Locale, string> | undefined;
   rehearsedMs: number | undefined;
@@ -25,7 +30,7 @@ export type UpgradeFacts = {
 
 export const upgradeSummary = (gate: 'plan' | 'waiver' | 'pass-freeze', facts: UpgradeFacts): Summary =>
   summarize(runSummaryMessages, (t, common, locale) => {
-    const { no, plan, sites, timeZone, releaseTitle, rehearsedMs, counts, cost } = facts;
+    const { no, plan, sites, lists = [], timeZone, releaseTitle, rehearsedMs, counts, cost } = facts;
     const { release, reason, impact, risk, startAt, rehearsal, regression } = plan;
     const names = { no, version: release.version, sites: sitesText(sites, locale) };
     const downtime = rehearsedMs !== undefined && formatDuration(Math.max(rehearsedMs, 1_000), locale);
@@ -36,6 +41,7 @@ export const upgradeSummary = (gate: 'plan' | 'waiver' | 'pass-freeze', facts: U
         releaseTitle && t('upgrade.release', { text: releaseTitle[locale] }),
         common('reason', { text: reason }),
         counts.mayChange > 0 && t('upgrade.mayChange', { count: counts.mayChange }),
+        ...listLines(lists, coveredLines, locale),
       ],
       money: costLines(cost, locale),
       time: [
@@ -48,10 +54,12 @@ export const upgradeSummary = (gate: 'plan' | 'waiver' | 'pass-freeze', facts: U
         t('impact', { text: impact }),
         t('upgrade.protection'),
         counts.accepted > 0 && t('accepted', { count: counts.accepted }),
+        ...listLines(lists, (list) => [...heldLines(list), ...ownObjectLines(list)], locale),
         counts.warnings > 0 && t('upgrade.warnings', { count: counts.warnings }),
       ],
       unchecked: [
         rehearsal.waived && t('upgrade.unrehearsed'),
+        ...listLines(lists, briefGapLines, locale),
         t('upgrade.tests', { count: regression.length }),
         plan.version === 1 && t('upgrade.noData'),
         t('upgrade.scripts'),

@@ -90,6 +90,7 @@ export const permissions = {
   "retention.manage": ["administrator"],
   "retention.hold": ["administrator","security-administrator"],
   "site.test": ["engineer","lead","administrator"],
+  "site.survey": ["engineer","lead","administrator","qa","project-manager"],
   "statement.submit": ["customer-owner","lead","project-manager","administrator"],
   "receivable.read": ["lead","project-manager","administrator"],
   "survey.read": ["agent","lead","engineer","customer","qa","project-manager","customer-owner","administrator","auditor"],

@@ -1,10 +1,11 @@
 /** Applies the product's and the site's declarations to a survey. */
+import { dayMs } from '../calendar/dates.ts';
 import type { Coverage } from '../site-data/coverage.ts';
 import type { Cover, Exclusions } from '../site-data/rules.ts';
 import { matches } from '../upgrade/data/names.ts';
 import { claimsOf, databaseState, forDatabase, type Neighbour } from './databases.ts';
-import { type ListedItem, objectId, type SiteList, type SiteSurvey } from './rules.ts';
-import type { FoundItem, ItemKind } from './schema.ts';
+import { itemStates, type ListedItem, objectId, type SiteList, type SiteSurvey } from './rules.ts';
+import { type FoundItem, type ItemKind, itemKinds } from './schema.ts';
 
 export type Declared = {
   /** The product's. */
@@ -111,3 +112,19 @@ export const coverageFrom = (list: SiteList, { accounts, jobs, objects }: Requir
     ownObjects: [...new Set(own.map(objectId))],
   };
 };
+
+const newForMs = 30 * dayMs;
+
+/** Those that need a decision first. */
+export const shownItems = (
+  { items }: SiteList,
+  now: number,
+): (SiteList['items'][number] & { isNew: boolean })[] =>
+  items
+    .map((item) => ({ ...item, isNew: item.kind !== 'sessions' && now - (item.since ?? 0) < newForMs }))
+    .filter(({ kind, isOwn, isNew, state }) => kind !== 'objects' || isOwn || isNew || state === 'excluded')
+    .sort(
+      (a, b) =>
+        itemStates.indexOf(a.state) - itemStates.indexOf(b.state) ||
+        itemKinds.indexOf(a.kind) - itemKinds.indexOf(b.kind),
+    );

@@ -39,11 +39,11 @@ export type SiteList = {
   unknown: BlindSpot[];
 };
 
+/** `site` is its name. */
+export type NamedList = { site: string; list: SiteList };
+
 /** What one upgrade covers at a site. */
 export type FixedCoverage = { planHash: string; list: SiteList; coverage: Coverage };
-
-/** How long an item is marked as new. */
-export const newForMs = 30 * 86_400_000;
 
 export const objectId = ({ detail, name }: FoundItem): string => `${detail} ${name}`;
 

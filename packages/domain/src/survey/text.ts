@@ -1,5 +1,5 @@
 /** A site's list in sentences. A database that was only discovered may be another customer's, so only staff get its name. */
-import { type Message, msg } from '@perennial/messages/message';
+import { type Message, messagesFor, msg } from '@perennial/messages/message';
 import { shorten } from '../text/rules.ts';
 import { itemsIn } from './list.ts';
 import type { ListedItem, SiteList } from './rules.ts';
@@ -21,7 +21,10 @@ export const unknownLines = ({ unknown }: SiteList): Message[] =>
     const kinds = itemKinds
       .filter((kind) => spots.some((one) => one.kind === kind))
       .map((kind) => kindOf({ kind }));
-    return msg(spots[0]?.needs ? 'coverage.hidden' : 'coverage.unread', { kinds, detail });
+    return msg(spots[0]?.needs ? 'coverage.hidden' : 'coverage.unread', {
+      kinds,
+      detail: { message: detail },
+    });
   });
 
 export const missingLines = ({ missing }: SiteList): Message[] =>
@@ -39,6 +42,17 @@ export const gapLines = (list: SiteList, reader: Reader): Message[] => [
   }),
   ...unknownLines(list),
 ];
+
+/** For a signer who need not know which privilege is missing. */
+export const briefGapLines = (list: SiteList): Message[] => {
+  const kinds = itemKinds
+    .filter((kind) => list.unknown.some((one) => one.kind === kind))
+    .map((kind) => kindOf({ kind }));
+  return [
+    ...gapLines({ ...list, unknown: [] }, 'customer'),
+    ...(kinds.length > 0 ? [msg('coverage.partial', { kinds })] : []),
+  ];
+};
 
 export const ownObjectLines = (list: SiteList): Message[] => {
   if (list.objects > 0 && !list.knowsOwnObjects) return [msg('coverage.noPeers')];
@@ -67,3 +81,12 @@ export const excludedLines = (list: SiteList, reader: Reader): Message[] =>
       ? msg('coverage.excludedDatabases', { count: items.length })
       : msg('coverage.excluded', { kind: kindOf({ kind }), names: namesOf(items) });
   });
+
+/** `isComplete`: nothing was left undecided or unknown. */
+export type ReportedCoverage = { lines: string[]; messages?: Message[]; isComplete: boolean };
+
+export const reportedCoverage = (list: SiteList, reader: Reader): ReportedCoverage => {
+  const gaps = gapLines(list, reader);
+  const all = [...coveredLines(list), ...ownObjectLines(list), ...excludedLines(list, reader), ...gaps];
+  return { lines: all.map(({ message }) => message), ...messagesFor(all), isComplete: gaps.length === 0 };
+};

@@ -1,12 +1,17 @@
 import { DomainError } from '@perennial/domain/errors';
 import { stateOf, testOutcomes, testStates } from '@perennial/domain/site-test/rules';
-import { msg } from '@perennial/messages/message';
-import { evidenceFields, model } from '@perennial/service-kit/response';
+import { shownItems } from '@perennial/domain/survey/list';
+import { itemStates } from '@perennial/domain/survey/rules';
+import { foundItem } from '@perennial/domain/survey/schema';
+import { missingLines, ownObjectLines, unknownLines } from '@perennial/domain/survey/text';
+import { messagesFor, msg } from '@perennial/messages/message';
+import { evidenceFields, instant, messagesField, model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';
 import { siteOf } from '../monitor/api/index.ts';
 import { productOfSite } from '../product/queries/of-site.ts';
+import { currentList } from './queries/coverage.ts';
 
 const response = model('SiteTest', {
   site: z.string(),
@@ -15,7 +20,51 @@ const response = model('SiteTest', {
   items: z.array(z.object({ id: z.string(), outcome: z.enum(testOutcomes), ...evidenceFields })),
 });
 
+const surveySchema = model('SiteSurvey', {
+  site: z.string(),
+  at: instant.optional().describe('Absent if the site has not been surveyed'),
+  items: z.array(
+    foundItem.extend({
+      state: z.enum(itemStates),
+      since: instant.optional().describe('When it appeared, unless the first survey had it'),
+      isNew: z.boolean().describe('It appeared in the last 30 days'),
+      isOwn: z.boolean().optional().describe('A stored object that only this customer has'),
+    }),
+  ),
+  objects: z.number().describe('All stored objects. `items` has only the own, excluded and new ones.'),
+  unknown: z.array(z.string()).describe('What the survey could not see'),
+  ...messagesField,
+});
+
 export const routes: Routes = (app, deps) => {
+  route(app, {
+    method: 'get',
+    path: '/v1/sites/:id/survey',
+    permission: 'site.survey',
+    summary: 'List what was found at a site, and whether upgrades cover it',
+    description: 'Each site test and each upgrade renews the survey.',
+    tag: 'Products',
+    response: surveySchema,
+    handle: async (c, { respond }) => {
+      const site = await siteOf(deps, c.var.scope, c.req.param('id'));
+      const { list } = (await currentList(deps.store, c.var.scope, site)) ?? {};
+      if (!list) return respond({ site: site.id, items: [], objects: 0, unknown: [] });
+      const lines = [
+        ...missingLines(list),
+        ...unknownLines(list),
+        ...(list.knowsOwnObjects ? [] : ownObjectLines(list)),
+      ];
+      const unknown = lines.map(({ message }) => message);
+      return respond({
+        ...list,
+        site: site.id,
+        items: shownItems(list, deps.now()),
+        unknown,
+        ...messagesFor(lines),
+      });
+    },
+  });
+
   route(app, {
     method: 'post',
     path: '/v1/sites/:id/test',

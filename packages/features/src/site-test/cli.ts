@@ -1,9 +1,11 @@
 import type { AddCommands } from '@perennial/cli-kit/cli';
 import { CliFailure, exitCode } from '@perennial/cli-kit/failure';
-import { t } from '@perennial/cli-kit/language';
-import { paragraphs } from '@perennial/cli-kit/output/format';
+import { locale, t } from '@perennial/cli-kit/language';
+import { formatTime, joined, lines, paragraphs } from '@perennial/cli-kit/output/format';
 import { wideTable } from '@perennial/cli-kit/output/table';
-import type { SiteTest } from '@perennial/client/client';
+import type { SiteSurvey, SiteTest } from '@perennial/client/client';
+import { oneLine } from '@perennial/domain/text/rules';
+import { detailsOf, siteSurveyMessages } from './messages.ts';
 
 const testSheet = ({ site, product, items }: SiteTest): string => {
   if (items.length === 0) return t('siteTest.empty', { site });
@@ -16,6 +18,7 @@ const testSheet = ({ site, product, items }: SiteTest): string => {
         details: evidence,
       })),
     ),
+    items.some(({ id }) => id === 'survey') && t('siteTest.survey', { site }),
     !product && t('siteTest.noProduct', { site }),
     t('siteTest.summary', {
       site,
@@ -27,9 +30,30 @@ const testSheet = ({ site, product, items }: SiteTest): string => {
   );
 };
 
+const surveySheet = ({ at, items, objects, unknown }: SiteSurvey): string => {
+  const s = siteSurveyMessages(locale());
+  if (!at) return s('none');
+  return paragraphs(
+    s('lead', { time: formatTime(at), objects }),
+    wideTable(
+      items.map((item) => ({
+        kind: s(`kind.${item.kind}`),
+        name: item.name,
+        state: joined(' · ', s(`state.${item.state}`, { kind: item.kind }), item.isNew && s('new')),
+        details: detailsOf(s, item),
+      })),
+    ),
+    lines(...unknown.map((line) => oneLine(line)), s('limits')),
+  );
+};
+
 export const commands: AddCommands = (program, cli) => {
-  program
-    .command('site')
+  const site = program.command('site');
+  site
+    .command('survey')
+    .argument('<site>')
+    .action(async (id) => cli.print(await cli.intake.get('/v1/sites/{id}/survey', { id }), surveySheet));
+  site
     .command('test')
     .argument('<site>')
     .action(async (id) => {

@@ -4,5 +4,7 @@ export const meta = defineFeature({
   uses: ['bi', 'health-check', 'monitor', 'security-review'],
   permissions: {
     'site.test': ['engineer', 'lead', 'administrator'],
+    // Staff only: a server's databases may be those of several customers.
+    'site.survey': ['engineer', 'lead', 'administrator', 'qa', 'project-manager'],
   },
 });

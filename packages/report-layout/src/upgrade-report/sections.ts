@@ -3,7 +3,7 @@ import { lossLines } from '@perennial/domain/upgrade/loss/text';
 import type { ReportedSite, UpgradeReport } from '@perennial/domain/upgrade/report/report';
 import { deliveryMessages } from '@perennial/messages/delivery';
 import { explain } from '@perennial/messages/explain';
-import { evidenceIn } from '@perennial/messages/message';
+import { evidenceIn, sentences, textsOf } from '@perennial/messages/message';
 import { fromField } from '@perennial/messages/plain';
 import { findingIn } from '@perennial/messages/stored/finding';
 import { storedIn } from '@perennial/messages/stored/read';
@@ -71,6 +71,10 @@ export const upgradeSections = (report: UpgradeReport, fmt: UpgradeFormatter): S
   const risks = reported.flatMap(({ site, accepted }) =>
     accepted.map(({ by, reason }): [string, Cell] => [site, { text: reason, note: fmt.person(by) }]),
   );
+  const covered = reported.map(({ site, coverage }): [string, Cell] => [
+    site,
+    coverage ? findingIn(lang, sentences(...textsOf(coverage.lines, coverage.messages))) : u('notSurveyed'),
+  ]);
   const comparisons = reported.map(({ site, comparison, rollback }): [string, Cell] => [
     site,
     {
@@ -96,8 +100,11 @@ export const upgradeSections = (report: UpgradeReport, fmt: UpgradeFormatter): S
       approvals.map((one) => ({ ...one, title: gateName(one.gate) })),
       fmt,
     ),
-    ...[warningsSection(report, fmt), bySite(u('comparisons'), comparisons), bySite(u('copies'), copies)].map(
-      inAppendix,
-    ),
+    ...[
+      warningsSection(report, fmt),
+      bySite(u('coverage'), covered),
+      bySite(u('comparisons'), comparisons),
+      bySite(u('copies'), copies),
+    ].map(inAppendix),
   ];
 };

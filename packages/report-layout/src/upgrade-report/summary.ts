@@ -18,6 +18,7 @@ export const upgradeSummary = (
     0,
   );
   const uncompared = done.filter(({ comparison }) => !comparison || comparison.warning).length;
+  const uncovered = reported.filter(({ coverage }) => coverage?.isComplete === false).length;
   const pending = approvals.filter((one) => one.state === 'pending').length;
   const phase = phases.at(-1)?.phase;
   return summaryOf(lang, {
@@ -30,6 +31,7 @@ export const upgradeSummary = (
       rollbacks.attempted > 0 &&
         failure(u('summary.rollbacks', { attempted: rollbacks.attempted, verified: rollbacks.verified })),
       unpassed > 0 && caveat(u('summary.unpassed', { count: unpassed })),
+      uncovered > 0 && caveat(u('summary.uncovered', { count: uncovered })),
       uncompared > 0 && caveat(u('summary.uncompared', { count: uncompared })),
       ...troubled
         .flatMap((trouble) => reported.filter((one) => one.state === trouble))

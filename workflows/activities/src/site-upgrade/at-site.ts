@@ -18,6 +18,7 @@ import type { InvariantRows } from '@perennial/store/site-upgrade/port';
 import { permanentFailure } from '../flow/failure.ts';
 import { withHeartbeat } from '../migration/heartbeat.ts';
 import { atScratch } from './at-scratch.ts';
+import { fixCoverage } from './coverage.ts';
 import type { SiteDeps } from './deps.ts';
 import { reportingSilence, stallReporter } from './stall.ts';
 
@@ -35,6 +36,13 @@ export type OpenSite = {
   signal: AbortSignal;
   /** Time remaining; at least 1. */
   leftMs: () => number;
+};
+
+export const withCoverage = (site: OpenSite, coverage: Coverage): OpenSite => {
+  const earlier = coverageEnv(site.coverage);
+  const others = Object.entries(site.probed.env).filter(([name]) => !(name in earlier));
+  const env = { ...Object.fromEntries(others), ...coverageEnv(coverage) };
+  return { ...site, coverage, probed: { ...site.probed, env } };
 };
 
 const missing = (what: Text | string): Error => permanentFailure(asText(what), 'notFound');
@@ -70,10 +78,11 @@ export const atSite = <T>(
     const { tenant, upgrade, site: id, planHash, key, givenAt, timeoutMs } = of;
     const scope = { tenant, actor: systemActor, requestId: upgrade };
     const copied = copiedSite(id);
-    const [stored, record, registered] = await Promise.all([
+    const [stored, record, registered, fixed] = await Promise.all([
       store.upgrades.plan(tenant, planHash),
       store.siteUpgrades.get(scope, upgrade, id),
       store.registers.get(scope, 'sites', copied ?? id),
+      store.siteUpgrades.coverage.get(of),
     ]);
     if (!stored) throw missing(`the plan ${planHash} of ${upgrade} is not in the store`);
     if (!record) throw missing(`${upgrade} has no site ${id}`);
@@ -100,18 +109,12 @@ export const atSite = <T>(
         await stalls.goesOn();
       }
       const agent = site.target.kind === 'agent' ? agentOf(store, host, tenant, site.target.id) : undefined;
-      const coverage = noCoverage;
-      const env = {
-        PERENNIAL_SITE: id,
-        PERENNIAL_FROM: record.from,
-        PERENNIAL_TO: record.to,
-        ...coverageEnv(coverage),
-      };
-      const live: OpenSite = {
+      const env = { PERENNIAL_SITE: id, PERENNIAL_FROM: record.from, PERENNIAL_TO: record.to };
+      const opened: OpenSite = {
         plan: stored.plan,
         record,
         registered: site,
-        coverage,
+        coverage: noCoverage,
         target,
         signal,
         probed: {
@@ -127,6 +130,10 @@ export const atSite = <T>(
         // Capped, because the workflow's clock may be ahead of ours.
         leftMs: () => Math.min(timeoutMs, Math.max(1, givenAt + timeoutMs - Date.now())),
       };
+      // A scratch copy is made before its pre-flight.
+      const current =
+        fixed?.planHash === planHash ? fixed : copied && (await fixCoverage({ store, connectors }, opened));
+      const live = current ? withCoverage(opened, current.coverage) : opened;
       return await work(copied ? { ...live, ...(await atScratch(live, upgrade)) } : live);
     } catch (error) {
       if (!signal.aborted) await stalls.fails(error);

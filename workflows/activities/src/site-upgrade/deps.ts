@@ -6,6 +6,7 @@ export type SiteDeps = {
     Store,
     | 'upgrades'
     | 'siteUpgrades'
+    | 'siteSurveys'
     | 'registers'
     | 'releases'
     | 'calendars'

@@ -4,9 +4,11 @@ import { systemActor } from '@perennial/domain/scope/rules';
 import { unresolvedStates } from '@perennial/domain/ticket/rules';
 import { withoutBaseline } from '@perennial/domain/upgrade/health/rules';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
+import { copiedSite } from '@perennial/domain/upgrade/rehearsal/rules';
 import { asEvidence, type Coded, evidenceIn, msg } from '@perennial/messages/message';
-import { atSite } from './at-site.ts';
+import { atSite, withCoverage } from './at-site.ts';
 import { checkVersion, measuredIn, runHealthChecks } from './checks.ts';
+import { coverageObservation, fixCoverage } from './coverage.ts';
 import { deliverAll } from './deliver.ts';
 import type { SiteDeps } from './deps.ts';
 import { connectionsAgree, stagingIsSeparate } from './identity.ts';
@@ -81,13 +83,15 @@ export const preflight =
     atSite(
       deps,
       of,
-      async (site) => {
-        const { plan, record } = site;
-        const outdated = await outdatedAgent(site);
+      async (opened) => {
+        const { plan, record } = opened;
+        const outdated = await outdatedAgent(opened);
         // Before any of the plan's commands, which nobody has signed at the time of a rehearsal.
-        const first = outdated ? [outdated] : await stagingIsSeparate(deps, site);
+        const first = outdated ? [outdated] : await stagingIsSeparate(deps, opened);
         if (first.some(({ isBinding }) => isBinding))
           return { ...(await recordObservations(deps, of, 'pre-flight', first)), measured: {} };
+        const fixed = copiedSite(record.site) ? undefined : await fixCoverage(deps, opened);
+        const site = fixed ? withCoverage(opened, fixed.coverage) : opened;
         const { seen, freeBytes } = await checkVersion(site, of.from);
         // Regression checks with a baseline rule also need a pre-upgrade value.
         const compared = plan.regression.filter(({ baseline }) => baseline !== undefined);
@@ -101,6 +105,7 @@ export const preflight =
           ...(record.wave === 0 ? [] : [await tickets(deps, of), ...(await replaced(deps, of))]),
           ...first,
           ...(await connectionsAgree(deps, site)),
+          ...(fixed ? [coverageObservation(site, fixed)] : []),
           ...health,
           ...(await testBeforeDowntime(site)),
         ];

@@ -8,6 +8,7 @@ import { capped, clip, clippedEvidence } from '../flow/capped.ts';
 import type { UpgradeDeps } from './deps.ts';
 import type { OpenUpgrade } from './open-upgrade.ts';
 import { rehearsalNotes } from './rehearsal-notes.ts';
+import { listWarnings, siteLists } from './site-lists.ts';
 import { testSites } from './test-sites.ts';
 
 type Known = Pick<UpgradeFacts, 'rehearsedMs' | 'begun'>;
@@ -29,7 +30,8 @@ export const revalidatePlan = async (
     testSite && known.rehearsedMs !== undefined
       ? await testSites(testSite, tenant, plan, pending)
       : undefined;
-  found.push(...(tested?.warnings ?? []));
+  if (tested)
+    found.push(...tested.warnings, ...(await siteLists(store, scope, plan, pending)).flatMap(listWarnings));
   const { warnings: rehearsed, ...drafted } = await rehearsalNotes(store, { scope, record });
   const warnings = warningsOf([...rehearsed, ...found], { planHash, at: facts.now });
   await store.upgrades.noteWarnings({ tenant, no }, { ...warnings, ...drafted });

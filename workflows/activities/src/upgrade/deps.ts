@@ -6,6 +6,7 @@ export type UpgradeDeps = {
     Store,
     | 'upgrades'
     | 'siteUpgrades'
+    | 'siteSurveys'
     | 'registers'
     | 'agents'
     | 'calendars'

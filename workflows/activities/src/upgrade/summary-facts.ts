@@ -8,6 +8,7 @@ import { ApplicationFailure } from '@temporalio/activity';
 import { storedRun } from '../flow/stored-run.ts';
 import type { UpgradeDeps } from './deps.ts';
 import { scopeOf } from './open-upgrade.ts';
+import { siteLists } from './site-lists.ts';
 
 /** Reads what the summary of an upgrade's approval states. */
 export const upgradeFacts = async (
@@ -30,6 +31,7 @@ export const upgradeFacts = async (
     no,
     plan,
     sites: ids.map((id) => sites.get(id)?.name ?? id),
+    lists: await siteLists(store, scope, plan, ids),
     timeZone: sites.get(ids[0] ?? '')?.timeZone ?? 'Asia/Shanghai',
     releaseTitle: title && { 'zh-CN': title.zh, 'en': title.en },
     rehearsedMs: run.rehearsedMs,

@@ -185,9 +185,11 @@ export const outputSheet = ({ evidence }: SiteUpgradeDetail): string =>
   );
 
 /** What the verdict on a site's data covers. */
-const comparisonLine = ({ site, rollback, comparison, state }: SiteOutcome): string | undefined => {
+const comparisonLines = ({ site, rollback, comparison, coverage, state }: SiteOutcome): string[] => {
   const evidence = (state === 'done' ? comparison : rollback?.comparison)?.evidence;
-  return evidence && oneLine(labelled(site, evidence));
+  if (!evidence) return [];
+  const covered = coverage?.lines ?? [t('upgrade.notSurveyed')];
+  return [oneLine(labelled(site, evidence)), ...covered.map((line) => `  - ${oneLine(line)}`)];
 };
 
 /** What `upgrade plan` prints. */
@@ -208,6 +210,9 @@ export const scheduleSheet = ({ waves, components }: UpgradeCheck): string =>
 
 export const upgradeReportSheet = (report: UpgradeReport): string => {
   const { attempted, verified, successPct } = report.rollbacks;
+  const partial = report.reported.filter(
+    ({ rollback, coverage }) => rollback && coverage?.isComplete === false,
+  ).length;
   // An older server sends none.
   const { losses = [], safetyCopies = [] } = report;
   return paragraphs(
@@ -227,6 +232,7 @@ export const upgradeReportSheet = (report: UpgradeReport): string => {
               ' ',
               t('upgrade.rollbacks', { attempted, verified }),
               successPct !== null && `(${successPct} %)`,
+              partial > 0 && t('upgrade.partlyCovered', { count: partial }),
               losses.length > 0 && t('upgrade.lossy', { count: losses.length }),
             ),
     }),
@@ -249,6 +255,6 @@ export const upgradeReportSheet = (report: UpgradeReport): string => {
         rollback: site.rollback && labelled(named('verdict', site.rollback.verdict), site.rollback.reason),
       })),
     ),
-    lines(...report.reported.map(comparisonLine)),
+    lines(...report.reported.flatMap(comparisonLines)),
   );
 };

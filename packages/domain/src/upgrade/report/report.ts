@@ -13,6 +13,7 @@ import type { ApprovalRecord, Preset, Signed } from '../../approval/rules.ts';
 import { dueOf } from '../../flow/phase-clock/rules.ts';
 import type { GateApproval, PhaseClock } from '../../flow/rules.ts';
 import type { Verdict } from '../../migration/verdict/rules.ts';
+import type { ReportedCoverage } from '../../survey/text.ts';
 import type { PlanWarnings } from '../check/warnings.ts';
 import { type Loss, losesData } from '../loss/rules.ts';
 import type { UpgradePhase } from '../run/phases/rules.ts';
@@ -36,6 +37,8 @@ export type ReportedSite = Pick<SiteUpgrade, 'site' | 'customer' | 'wave' | 'fro
   downSince?: number;
   /** Counts of steps and checks by their latest verdict. */
   verdicts: Record<Verdict, number>;
+  /** What its backups, comparisons and rollbacks covered. Absent if it was not surveyed. */
+  coverage?: ReportedCoverage;
   /** Findings accepted as risks. */
   accepted: { id: string; by: string; reason: string }[];
   rollback?: Coded<'reason'> & { cause: RollbackCause; verdict?: Verdict; comparison?: Comparison };

@@ -17,6 +17,7 @@ export const tenancyRows = [
   { route: 'GET /v1/products', path: () => '/v1/products', bohai: [403], other: [200] },
   { route: 'GET /v1/products/:id', path: () => `/v1/products/${product}`, bohai: [403], other: [404] },
   { route: 'POST /v1/products', path: () => '/v1/products', call: { body: {} }, bohai: [403], other: [422] },
+  { route: 'GET /v1/sites/:id/survey', path: () => '/v1/sites/acme-only/survey', bohai: [403], other: [404] },
   { route: 'POST /v1/sites/:id/test', path: () => '/v1/sites/acme-only/test', bohai: [403], other: [404] },
 ];
 

@@ -1,5 +1,50 @@
 export const help = {
   'site': 'customers’ sites',
+  'site survey': 'list what was found at a site, and whether upgrades cover it',
+  'site survey <site>': 'site ID',
   'site test': 'try a site’s connections, privileges, queries and probes, changing nothing',
   'site test <site>': 'site ID',
+} as const;
+
+export const survey = {
+  'title': 'Site survey',
+  'lead':
+    'Surveyed {time}. Backups, comparisons, drills and reports use this list. Stored objects in total: {objects}.',
+  'none':
+    'This site has not been surveyed. A site test does that once the product file names a database engine or folders.',
+  'limits': 'Not searched: other users’ crontabs, systemd timers and other machines.',
+  'run': 'Survey now',
+  'kind': 'Kind',
+  'name': 'Name',
+  'state': 'State',
+  'actions': 'Actions',
+  'new': 'New',
+  'own': 'Only this customer has it',
+  'cover': 'Cover',
+  'exclude': 'Exclude',
+  'reset': 'Undo',
+  'action': '{action}: {name}',
+  'confirm.cover':
+    'Upgrades will save and compare it, and a rollback will replace it. Cover it only if it belongs to this site alone.',
+  'confirm.exclude': 'Upgrades will not protect or pause it. Reports name it as excluded.',
+  'confirm.reset': 'This site’s entry is removed. The product file decides again.',
+  'atAgent':
+    'To cover a database, link or file at this site, list it under "cover" in the product file or in the agent’s file.',
+  'showAll': 'Show all {count}',
+  'kind.databases': 'Database',
+  'kind.accounts': 'Account that can write',
+  'kind.sessions': 'Connected',
+  'kind.jobs': 'Scheduled job',
+  'kind.objects': 'Stored object',
+  'kind.links': 'Link',
+  'kind.files': 'Configuration file',
+  'state.uncovered': '{kind, select, accounts {Not held} jobs {Not held} other {Not covered}}',
+  'state.covered': '{kind, select, accounts {Held in upgrades} jobs {Held in upgrades} other {Covered}}',
+  'state.excluded': 'Excluded',
+  'state.otherSite': 'Another site’s',
+  'state.seen': 'Seen',
+  'obstacle.ownAccount': 'The site’s own account',
+  'obstacle.serverWide': 'Its privileges reach beyond this site',
+  'obstacle.noPrivilege': 'The site’s account lacks the privilege to hold it',
+  'obstacle.outsideDatabase': 'It runs outside the database',
 } as const;

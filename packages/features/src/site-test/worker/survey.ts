@@ -10,7 +10,7 @@ import { inParallel } from '@perennial/service-kit/in-parallel';
 import { everyItem } from '@perennial/store/every-item';
 import { type Declarations, type Listed, listFor } from '../queries/coverage.ts';
 import { type Route, routesTo, type Surveying, unread } from './survey-route.ts';
-import { failed, passed, warned } from './trial.ts';
+import { failed, passed, type Trial, warned } from './trial.ts';
 
 export type SurveySubject = Declarations & { product?: string | undefined };
 
@@ -127,3 +127,15 @@ export const judgeSurvey = (
   if (gaps.length === 0) return passed(multiline([msg('coverage.complete'), ...coveredLines(list)]));
   return (missingLines(list).length > 0 ? failed : warned)(multiline([...gaps, ...coveredLines(list)]));
 };
+
+export const surveyTrial = (surveying: Surveying, subject: SurveySubject, reader: Reader): Trial => ({
+  id: 'survey',
+  run: async () => {
+    const { store, site } = surveying;
+    return judgeSurvey(
+      site,
+      await listFor(store, await surveySite(surveying, subject), site, subject),
+      reader,
+    );
+  },
+});

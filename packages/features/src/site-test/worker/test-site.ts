@@ -1,5 +1,6 @@
 import { systemActor } from '@perennial/domain/scope/rules';
 import { type SiteTestRequest, siteTestMs, type TestItem } from '@perennial/domain/site-test/rules';
+import { isSurveyed } from '@perennial/domain/survey/plan';
 import { scriptsIn } from '@perennial/domain/upgrade/plan/scripts';
 import { msg } from '@perennial/messages/message';
 import type { TestForPlan } from '../../background.ts';
@@ -10,6 +11,7 @@ import { upgradePartsOf } from '../../product/rules/upgrade.ts';
 import { addressTrials, databaseTrials, targetTrials } from './connections.ts';
 import { featureTrials } from './features.ts';
 import { identityTrials } from './identity.ts';
+import { surveyTrial } from './survey.ts';
 import { trySyntax } from './syntax.ts';
 import { failed, runTrials, type TestDeps, type Tested, type Trial } from './trial.ts';
 import { upgradeTrials } from './upgrade.ts';
@@ -48,6 +50,7 @@ export const testSite = (deps: TestDeps, request: SiteTestRequest): Promise<Test
       ...targetTrials(tested, file?.commands !== undefined),
       ...databaseTrials(tested, parts?.data?.engine),
       ...identityTrials(tested),
+      ...(file && parts?.data ? [surveyTrial(tested, { ...parts, product: file.product }, 'staff')] : []),
       ...addressTrials(tested),
       ...(scripts.length > 0 ? [{ id: 'syntax', run: () => trySyntax(scripts) }] : []),
       ...(file && parts ? upgradeTrials(tested, { ...parts, version: 2, product: file.product }) : []),
@@ -66,6 +69,7 @@ export const testForPlan =
         ...targetTrials(tested, version === 2),
         ...(data?.engine && tested.site.target?.kind !== 'agent' ? databaseTrials(tested, data.engine) : []),
         ...identityTrials(tested),
+        ...(isSurveyed(plan) ? [surveyTrial(tested, { ...plan, product: release.product }, 'customer')] : []),
         ...upgradeTrials(tested, { ...plan, product: release.product }),
       ];
     });

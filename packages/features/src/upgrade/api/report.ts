@@ -16,7 +16,13 @@ export const reportRoute: Routes = (app, { store }) => {
     tag,
     response: upgradeReportSchema,
     handle: async (c, { respond }) => {
-      const report = await loadUpgradeReport(store, c.var.scope, c.req.param('no'));
+      const { scope } = c.var;
+      const report = await loadUpgradeReport(
+        store,
+        scope,
+        c.req.param('no'),
+        scope.customer ? 'customer' : 'staff',
+      );
       return respond({ ...report, losses: report.losses.map(lossView) });
     },
   });

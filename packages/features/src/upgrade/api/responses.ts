@@ -33,6 +33,7 @@ import {
   codeFields,
   evidenceFields,
   instant,
+  messagesField,
   model,
   reasonFields,
 } from '@perennial/service-kit/response';
@@ -273,6 +274,10 @@ export const siteOutcomeSchema = model('SiteOutcome', {
       comparison: comparisonSchema.optional(),
     })
     .optional(),
+  coverage: z
+    .object({ lines: z.array(z.string()), ...messagesField, isComplete: z.boolean() })
+    .optional()
+    .describe('What its backups, comparisons and rollbacks covered. Absent if it was not surveyed.'),
   comparison: z.object({ ...evidenceFields, warning: z.literal(true).optional() }).optional(),
 });
 

@@ -10,4 +10,5 @@ export const product = {
   'siteTest.empty': 'Nothing was tried: site {site} has no product file, address or connection.',
   'siteTest.noProduct': 'No product in the "installed" list of {site} has a product file.',
   'siteTest.failed': 'The test of site {site} failed.',
+  'siteTest.survey': 'To list all that was found: perennial site survey {site}',
 } as const;

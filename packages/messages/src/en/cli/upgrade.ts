@@ -24,6 +24,8 @@ export const upgrade = {
   'upgrade.earliest':
     'These are the earliest times if the plan is signed now, given notice periods, windows, freezes and soak times.',
   'upgrade.rollbacks': '{attempted}, {verified} verified',
+  'upgrade.notSurveyed': 'The site was not surveyed. Only the declared database and folders are covered.',
+  'upgrade.partlyCovered': '· only in part at {count} of the sites: see below',
   'upgrade.unknownVersion': 'unknown',
   'upgrade.warning': 'warning',
   'upgrade.outputNeedsSite': '--output needs --site.',

@@ -28,7 +28,6 @@ export const coverage = {
   'coverage.hidden': 'There may be more {kinds}: the account lacks {detail}.',
   'coverage.unread': 'The survey could not read the {kinds}: {detail}',
   'coverage.complete': 'Everything that the survey found is covered or excluded.',
-  'coverage.none': 'The site was not surveyed. Only the declared database and folders are covered.',
   'coverage.oldAgent': 'The site agent is too old for a survey. Update perennial-site-agent at the site.',
   'coverage.unsignedPaths': 'A site agent looks outside its folder only for a signed plan.',
   'coverage.tooMany': 'There are too many to list them all.',
@@ -38,4 +37,8 @@ export const coverage = {
   'coverage.keepObjects': 'If the release is meant to remove one, name it in mayChange.',
   'coverage.at': '{site}: {finding}',
   'coverage.untested': 'No site test has been run yet.',
+  'coverage.partial': 'The vendor could not see all {kinds}. Those that it does not know are not protected.',
+  'coverage.later': 'These databases were added after the upgrade, and are not rolled back: {names}.',
+  'coverage.more':
+    'There are {count} more such findings. The plan’s warnings and the sites’ surveys list them.',
 } as const;

@@ -96,6 +96,7 @@ export const connect = {
   'item.syntax': 'Script syntax',
   'item.upgrade/version': 'Installed version',
   'item.upgrade/prerequisites': 'Backup prerequisites',
+  'item.survey': 'Site survey',
   'item.upgrade/tables': 'Access to tables',
   'item.upgrade': 'Upgrade check',
   'item.monitor': 'Monitor',

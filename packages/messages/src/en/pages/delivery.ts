@@ -353,6 +353,7 @@ export const delivery = {
   'safetyCopy.saved': 'The data as it was at {time}, before the rollback, is in:',
   'safetyCopy.none': 'At {time}, the rollback continued without a copy of the data that it replaces.',
   'site.copy': 'Safety copy',
+  'site.survey': 'Site survey',
   'site.identity': 'Database identity',
   'site.staging': 'Separate from production',
   'site.loss': 'Discarded writes',

@@ -33,6 +33,10 @@ export const upgrade = {
   'summary.losses': 'Rollbacks that discarded users’ data, or may have: {count}.',
   'summary.rollbacks': 'Rollbacks: {attempted}, of which verified: {verified}.',
   'summary.unpassed': 'Steps and checks that failed, were skipped or were inconclusive: {count}.',
+  'coverage': 'What was covered',
+  'notSurveyed': 'The site was not surveyed. Only the declared database and folders are covered.',
+  'summary.uncovered':
+    'Sites where something was not covered or could not be seen: {count}. The results hold only for what was covered.',
   'summary.uncompared': 'Upgraded sites whose data was not compared, or only with a warning: {count}.',
   'summary.noProblems': 'The checks that ran found no problem.',
   'summary.pending': 'Approvals that await signatures: {count}.',

@@ -11,4 +11,5 @@ export const product = {
   'siteTest.empty': '站点 {site} 未配置产品文件、地址或连接，没有可测试的内容。',
   'siteTest.noProduct': '站点 {site} 已安装的产品都没有产品文件。',
   'siteTest.failed': '站点 {site} 测试未通过。',
+  'siteTest.survey': '查看勘查清单：perennial site survey {site}',
 } satisfies Translation<typeof en>;

@@ -26,6 +26,8 @@ export const upgrade = {
   'upgrade.since': '自 {time} 起',
   'upgrade.earliest': '以上是现在即获批准时的最早时间，已计入预告期、维护窗口、冻结期和观察期。',
   'upgrade.rollbacks': '{attempted} 次，其中 {verified} 次验证通过',
+  'upgrade.notSurveyed': '该站点未经勘查，只涵盖已声明的数据库和目录。',
+  'upgrade.partlyCovered': '· 其中 {count} 个站点只验证了已纳入的部分，见下文',
   'upgrade.unknownVersion': '未知',
   'upgrade.warning': '警告',
   'upgrade.outputNeedsSite': '--output 须与 --site 一起使用。',

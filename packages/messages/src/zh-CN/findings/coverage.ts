@@ -27,7 +27,6 @@ export const coverage = {
   'coverage.hidden': '可能还有未发现的{kinds}：账号缺少 {detail} 权限。',
   'coverage.unread': '未能勘查{kinds}：{detail}',
   'coverage.complete': '勘查发现的各项均已纳入或明确排除。',
-  'coverage.none': '该站点未经勘查，只涵盖已声明的数据库和目录。',
   'coverage.oldAgent': '站点代理版本过旧，无法勘查。请在站点更新 perennial-site-agent。',
   'coverage.unsignedPaths': '站点代理只在执行已签署的方案时才查看其目录之外的路径。',
   'coverage.tooMany': '数量过多，未能全部列出。',
@@ -36,4 +35,7 @@ export const coverage = {
   'coverage.keepObjects': '如果新版本确需删除其中的对象，请在 mayChange 中写明其名称。',
   'coverage.at': '{site}：{finding}',
   'coverage.untested': '尚未运行站点测试。',
+  'coverage.partial': '服务商未能查全{kinds}，未发现的部分不受保护。',
+  'coverage.later': '以下数据库是升级之后才纳入的，不会随之回退：{names}。',
+  'coverage.more': '另有 {count} 条同类事项，见方案警告和各站点的勘查清单。',
 } satisfies Translation<typeof en>;

@@ -96,6 +96,7 @@ export const connect = {
   'item.syntax': '脚本语法',
   'item.upgrade/version': '已安装版本',
   'item.upgrade/prerequisites': '备份前提条件',
+  'item.survey': '站点勘查',
   'item.upgrade/tables': '数据表读取权限',
   'item.upgrade': '升级检查',
   'item.monitor': '监控',

@@ -338,6 +338,7 @@ export const delivery = {
   'safetyCopy.saved': '回退前（{time}）的数据保存在：',
   'safetyCopy.none': '已于 {time} 继续回退，被替换的数据没有副本。',
   'site.copy': '回退前副本',
+  'site.survey': '站点勘查',
   'site.identity': '数据库身份核对',
   'site.staging': '与生产库隔离',
   'site.loss': '被丢弃的数据',

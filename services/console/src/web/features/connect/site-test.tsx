@@ -24,6 +24,7 @@ const singles = [
   'readOnlyConnection',
   'sameDatabase',
   'notProduction',
+  'survey',
   'url',
   'prometheus',
   'syntax',

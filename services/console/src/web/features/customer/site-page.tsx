@@ -16,6 +16,7 @@ import { SiteCard, useStatus } from '../monitor/index.ts';
 import { Readiness } from '../readiness/index.ts';
 import { EditRow, fetchRow, sites, useRegisterContext } from '../register/index.ts';
 import { useOverview, useVersionOf, workFor } from './queries.ts';
+import { SurveySection } from './site-survey.tsx';
 import { OpenWork, StartWork, Timeline } from './work.tsx';
 
 const { useParams } = getRouteApi('/sites/$id');
@@ -76,6 +77,7 @@ const Content = ({ site }: { site: Site }) => {
           <Stack>
             <OpenWork customer={customer} site={id} />
             <Readiness customer={customer} site={id} />
+            {can('site.survey') && (site.target ?? site.connection) ? <SurveySection site={site} /> : null}
             <Timeline entries={data.timeline} />
           </Stack>
         </Grid.Col>

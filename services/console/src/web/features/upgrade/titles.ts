@@ -9,6 +9,7 @@ const builtInChecks = [
   'site.loss',
   'site.copy',
   'site.identity',
+  'site.survey',
   'site.staging',
   'site.artefacts',
   'site.version',

@@ -1,0 +1,80 @@
+/** Fixes what an upgrade covers at a site, from a fresh survey. */
+
+import type { Site } from '@perennial/domain/register/schema';
+import { systemActor } from '@perennial/domain/scope/rules';
+import { isSurveyed } from '@perennial/domain/survey/plan';
+import type { FixedCoverage } from '@perennial/domain/survey/rules';
+import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
+import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { type Listed, listFor } from '@perennial/features/site-test/queries/coverage';
+import { judgeSurvey, surveySite } from '@perennial/features/site-test/worker/survey';
+import { asEvidence, evidenceIn, type Message, msg, toField } from '@perennial/messages/message';
+import { clipLines } from '../flow/capped.ts';
+import type { SiteDeps } from './deps.ts';
+import type { Observation } from './observations.ts';
+
+type Place = {
+  plan: UpgradePlan;
+  record: SiteUpgrade;
+  registered: Site;
+  probed: { planHash: string };
+  signal: AbortSignal;
+};
+
+const surveyMs = 120_000;
+
+const surveyNow = async (
+  deps: SiteDeps,
+  { plan, record, registered: site, probed, signal }: Place,
+): Promise<Listed> => {
+  const scope = { tenant: record.tenant, actor: systemActor, requestId: record.upgrade };
+  const limited = AbortSignal.any([signal, AbortSignal.timeout(surveyMs)]);
+  const surveying = { ...deps, now: Date.now, scope, site, signal: limited, planHash: probed.planHash };
+  const survey = await surveySite(surveying, { ...plan, product: plan.release.product });
+  signal.throwIfAborted();
+  return listFor(deps.store, survey, site, plan);
+};
+
+/** Returns undefined for a plan that cannot use a list. */
+export const fixCoverage = async (deps: SiteDeps, place: Place): Promise<FixedCoverage | undefined> => {
+  if (!isSurveyed(place.plan)) return undefined;
+  const fixed = { ...(await surveyNow(deps, place)), planHash: place.probed.planHash };
+  await deps.store.siteUpgrades.coverage.put(place.record, fixed);
+  return fixed;
+};
+
+export const coverageObservation = ({ plan, registered }: Place, fixed: FixedCoverage): Observation => {
+  const result = judgeSurvey(registered, fixed, 'customer');
+  const { list, coverage } = fixed;
+  const covers = [
+    plan.data?.cover,
+    registered.cover,
+    { ...coverage, databases: coverage.databases.slice(1) },
+  ];
+  // Something that was declared could be left out of the backup.
+  const isUnread = (['databases', 'files', 'links'] as const).some(
+    (kind) =>
+      covers.some((cover) => cover?.[kind]?.length) &&
+      list.unknown.some((one) => one.kind === kind && one.error),
+  );
+  const verdict = result.outcome === 'failed' ? 'failed' : isUnread ? 'inconclusive' : 'passed';
+  return {
+    id: 'site.survey',
+    verdict,
+    ...(verdict === 'passed' && result.outcome === 'warning' && { warning: true }),
+    ...asEvidence(evidenceIn(result)),
+    ...toField('summary', clipLines(evidenceIn(result))),
+    tookMs: Date.now() - list.at,
+  };
+};
+
+/** An account set that was opened after the upgrade has no snapshot, and stays at the new version. */
+export const laterDatabases = async (
+  deps: SiteDeps,
+  site: Place & Pick<Listed, 'coverage'>,
+): Promise<Message[]> => {
+  const { databases: upgraded } = site.coverage;
+  if (upgraded.length === 0) return [];
+  const names = (await surveyNow(deps, site)).coverage.databases.filter((name) => !upgraded.includes(name));
+  return names.length > 0 ? [msg('coverage.later', { names })] : [];
+};

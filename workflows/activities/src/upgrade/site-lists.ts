@@ -1,0 +1,40 @@
+/** What the signers of a plan learn from its sites' surveys. */
+import type { Scope } from '@perennial/domain/scope/rules';
+import { isSurveyed } from '@perennial/domain/survey/plan';
+import type { NamedList } from '@perennial/domain/survey/rules';
+import { gapLines, ownObjectLines } from '@perennial/domain/survey/text';
+import type { PlanFinding } from '@perennial/domain/upgrade/check/facts';
+import { warning } from '@perennial/domain/upgrade/check/find';
+import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
+import { listFor } from '@perennial/features/site-test/queries/coverage';
+import { type Message, msg, sentences } from '@perennial/messages/message';
+import { inParallel } from '@perennial/service-kit/in-parallel';
+import type { UpgradeDeps } from './deps.ts';
+
+const sitesAtOnce = 5;
+
+export const siteLists = async (
+  store: UpgradeDeps['store'],
+  scope: Scope,
+  plan: UpgradePlan,
+  ids: string[],
+): Promise<NamedList[]> => {
+  if (!isSurveyed(plan)) return [];
+  const sites = await store.registers.getMany(scope, 'sites', ids);
+  const lists = await inParallel([...sites.values()], sitesAtOnce, async (site) => {
+    const survey = await store.siteSurveys.get(scope.tenant, site.id);
+    return survey ? [{ site: site.name, list: (await listFor(store, survey, site, plan)).list }] : [];
+  });
+  return lists.flat();
+};
+
+export const listWarnings = ({ site, list }: NamedList): PlanFinding[] => {
+  const warn = (code: 'uncovered' | 'ownObjects', lines: Message[], remedy: Message): PlanFinding[] =>
+    lines.length > 0
+      ? [warning('/select', code, msg('coverage.at', { site, finding: sentences(...lines) }), remedy)]
+      : [];
+  return [
+    ...warn('uncovered', gapLines(list, 'customer'), msg('coverage.decide')),
+    ...warn('ownObjects', ownObjectLines(list), msg('coverage.keepObjects')),
+  ];
+};
