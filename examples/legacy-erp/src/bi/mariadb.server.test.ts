@@ -74,6 +74,17 @@ describe.skipIf(mariadbMissing)(mariadbTitle('metrics on MariaDB'), () => {
     expect([near.value, near.apart, near.groups[0].value]).toEqual([10, undefined, 49.950049]);
   });
 
+  test.each(['BETWEEN :from AND :to', '<= :to', '< :to + INTERVAL 1 DAY'])(
+    'a timestamp %s includes the last day',
+    async (bound) => {
+      const sql = `SELECT at_utc AS day, qty_ok > 0 AS numerator, 1 AS denominator FROM WIP WHERE at_utc ${bound}`;
+      const mapping = mappingOf({ product: 'mini', engine: 'mysql', metrics: { 'stock-accuracy': { sql } } });
+      expect(
+        await site.figures(mapping, '2025-12', [{ metric: 'stock-accuracy', by: 'month' }]),
+      ).toMatchObject([{ value: 50 }]);
+    },
+  );
+
   test('what the mapping lacks is named, and is not zero', async () => {
     expect(await figure('trace-time')).toMatchObject({ state: 'unmapped', value: null });
     expect(await figure('first-pass-yield', 'product')).toMatchObject({ state: 'noDimension', value: null });

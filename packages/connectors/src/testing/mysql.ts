@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
-import { programPath } from '@perennial/devstack/programs';
+import { dirname } from 'node:path';
+import { ensureProgram, programPath } from '@perennial/devstack/programs';
 import { startServer, type TestMysqlServer } from './mysql-server.ts';
 
 const server = programPath('mysql');
@@ -20,4 +21,21 @@ export const startMysql = (flags: readonly string[] = []): Promise<TestMysqlServ
     '--mysqlx=OFF',
     ...flags,
   ]);
+};
+
+/** For the soak tests: MySQL 5.7 or 9.6, downloaded when first needed. `bin` has its clients. */
+export const startOtherMysql = async (
+  key: 'oldestMysql' | 'newestMysql',
+): Promise<TestMysqlServer & { bin: string }> => {
+  const server = await ensureProgram(key);
+  const isOld = key === 'oldestMysql';
+  // This build of 5.7 does not find its messages, and would never say that it is ready.
+  const messages = `--lc-messages-dir=${dirname(server)}/../share/mysql`;
+  const small = isOld ? [messages, '--innodb-log-file-size=8M'] : ['--innodb-redo-log-capacity=16M'];
+  const flags = ['--log-bin-trust-function-creators', ...(isOld ? [] : ['--mysqlx=OFF'])];
+  const started = await startServer(
+    { name: key, server, install: [server, '--initialize-insecure'], small },
+    flags,
+  );
+  return { ...started, bin: dirname(server) };
 };

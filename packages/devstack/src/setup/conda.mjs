@@ -17,8 +17,9 @@ export const installConda = (pin, { machine, scratch, into, final }) => {
   const hash = pin.conda.sha256[machine];
   const spec = `${pin.conda.name}==${pin.version}${hash ? `[sha256=${hash}]` : ''}`;
   const channel = env.PERENNIAL_CONDA_MIRROR || 'conda-forge';
-  const args = [setupFile('conda-install.py'), library, spec, into, final, join(scratch, 'cache'), channel];
-  const installed = run('python3', args);
+  const args = [setupFile('conda-install.py'), library, into, final, join(scratch, 'cache'), channel];
+  const others = (pin.conda.with ?? []).map((name) => `${name}==${pin.version}`);
+  const installed = run('python3', [...args, spec, ...others]);
   if (!installed.ok)
     throw new SetupFailure(
       `no build of ${pin.name} ${pin.version} for ${machine} could be installed from conda-forge`,

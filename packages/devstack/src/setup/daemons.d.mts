@@ -3,6 +3,8 @@ export type DaemonKey =
   | 'mongodb'
   | 'postgres'
   | 'mysql'
+  | 'oldestMysql'
+  | 'newestMysql'
   | 'mongoTools'
   | 'seaweedfs'
   | 'helm'
@@ -18,8 +20,8 @@ export type DaemonPin = {
   /** The argument that prints its version. Default: `--version`. */
   versionArg?: string;
   wheel?: { requirements: string; platforms: Record<string, string[]> };
-  /** `sha256` by platform; on other platforms only the version is pinned. */
-  conda?: { name: string; sha256: Record<string, string> };
+  /** `sha256` by platform; on other platforms only the version is pinned. `with`: packages of the same version. */
+  conda?: { name: string; with?: string[]; sha256: Record<string, string> };
   remedy: string;
 };
 export const daemons: Record<DaemonKey, DaemonPin>;

@@ -50,6 +50,27 @@ export const daemons = {
     },
     remedy: 'run the tests that need MySQL on Linux x64',
   },
+  oldestMysql: {
+    name: 'MySQL',
+    version: '5.7.20',
+    binary: 'bin/mysqld',
+    conda: {
+      name: 'mysql',
+      sha256: { 'linux-x64': '3f85a4eebdd2054b1cdf53e8bea6db191fba6f8c455f4caa8ede275db937f79e' },
+    },
+    remedy: 'run the soak tests on Linux x64',
+  },
+  newestMysql: {
+    name: 'MySQL',
+    version: '9.6.0',
+    binary: 'bin/mysqld',
+    conda: {
+      name: 'mysql-server',
+      with: ['mysql-client'],
+      sha256: { 'linux-x64': '7fd25a92dc2ee0e3b508f8844d5f69549cb22e9c0187cd6bd06ae23e86090fe9' },
+    },
+    remedy: 'run the soak tests on Linux x64',
+  },
   mongoTools: {
     name: 'MongoDB Database Tools',
     version: '100.13.0',

@@ -10,32 +10,37 @@ import type { Product } from '../product/records.ts';
 import { checklistWith } from '../product/rules/defaults.ts';
 import type { Store } from '../store.ts';
 import { healthCheckMessages, itemName } from './messages.ts';
-import { probeOf } from './rules/checklist.ts';
+import { defaultChecklist, probeOf } from './rules/checklist.ts';
 import type { ChecklistItem } from './rules.ts';
 
-/** A product's item has the same id under every contract. */
-export const checkIdOf = (contract: string, item: ChecklistItem, product: Product | undefined): string =>
-  product?.file.checklist?.includes(item) ? `health/${item.id}` : `health/${contract}/${item.id}`;
+/** `plan` is the contract whose plan lists the item. Product and default items have one id under every contract. */
+export const checkIdOf = (
+  plan: string | undefined,
+  item: ChecklistItem,
+  product: Product | undefined,
+): string =>
+  !plan || product?.file.checklist?.includes(item) ? `health/${item.id}` : `health/${plan}/${item.id}`;
 
 /** What health checks and capacity collection run at a site. */
 export const checksAt = async (store: Store, scope: Scope, site: Site): Promise<SiteCheck[]> => {
   const { items: plans } = await store.healthCheckPlans.list({ ...scope, customer: site.customer });
   const product = await productOfSite(store, scope, site);
-  // A health check can also be ordered without a plan.
-  const items = (plans.length > 0 ? plans : [{ id: '', checklist: [] }]).flatMap(({ id, checklist }) =>
+  // A health check can also be ordered without a plan, and an agent runs only what was signed.
+  const unplanned = { id: undefined, checklist: site.checkAgent ? defaultChecklist : [] };
+  const items = (plans.length > 0 ? plans : [unplanned]).flatMap(({ id, checklist }) =>
     checklistWith(checklist, product).flatMap((item) => {
       const probe = probeOf(item, site.url);
       const name = inBothLanguages(healthCheckMessages, ' / ', (_, locale) => itemName(item, locale));
       return probe ? { id: checkIdOf(id, item, product), name, probe } : [];
     }),
   );
-  const capacity = [...(await capacityProbes(store, scope, site, plans.length > 0))].map(
-    ([resource, probe]) => ({
-      id: `capacity/${resource}`,
-      name: `${inBothLanguages(healthCheckMessages, ' / ', (t) => t('capacity'))}: ${resource}`,
-      probe,
-    }),
-  );
+  const capacity = [
+    ...(await capacityProbes(store, scope, site, plans.length > 0 || site.checkAgent !== undefined)),
+  ].map(([resource, probe]) => ({
+    id: `capacity/${resource}`,
+    name: `${inBothLanguages(healthCheckMessages, ' / ', (t) => t('capacity'))}: ${resource}`,
+    probe,
+  }));
   const checks = [...new Map(items.map((one) => [one.id, one])).values(), ...capacity];
   const engine = await declaredEngine(store, scope, site);
   return checks.map((check) => ({ ...check, probe: inDialect(check.probe, engine) }));

@@ -27,7 +27,7 @@ const commands = closed({
   stop: command(closed(timed)),
   start: command(closed(timed)),
   install: command(closed(undoable)).describe('Installs $PERENNIAL_TO'),
-  migrate: command(closed(undoable)).optional(),
+  migrate: command(closed({ ...undoable, eachDatabase: z.boolean().optional() })).optional(),
   drain: closed({ ...undoable, undo: script }).optional(),
   backup: command(closed(timed)).optional(),
   restoreCheck: command(closed(timed)).optional(),

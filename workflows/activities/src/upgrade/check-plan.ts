@@ -30,8 +30,8 @@ export const revalidatePlan = async (
     testSite && known.rehearsedMs !== undefined
       ? await testSites(testSite, tenant, plan, pending)
       : undefined;
-  if (tested)
-    found.push(...tested.warnings, ...(await siteLists(store, scope, plan, pending)).flatMap(listWarnings));
+  const lists = tested ? await siteLists(store, scope, plan, pending) : [];
+  found.push(...(tested?.warnings ?? []), ...lists.flatMap((list) => listWarnings(plan, list)));
   const { warnings: rehearsed, ...drafted } = await rehearsalNotes(store, { scope, record });
   const warnings = warningsOf([...rehearsed, ...found], { planHash, at: facts.now });
   await store.upgrades.noteWarnings({ tenant, no }, { ...warnings, ...drafted });

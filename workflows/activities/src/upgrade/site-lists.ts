@@ -1,5 +1,7 @@
 /** What the signers of a plan learn from its sites' surveys. */
+
 import type { Scope } from '@perennial/domain/scope/rules';
+import { itemsIn } from '@perennial/domain/survey/list';
 import { isSurveyed } from '@perennial/domain/survey/plan';
 import type { NamedList } from '@perennial/domain/survey/rules';
 import { gapLines, ownObjectLines } from '@perennial/domain/survey/text';
@@ -28,13 +30,24 @@ export const siteLists = async (
   return lists.flat();
 };
 
-export const listWarnings = ({ site, list }: NamedList): PlanFinding[] => {
-  const warn = (code: 'uncovered' | 'ownObjects', lines: Message[], remedy: Message): PlanFinding[] =>
+export const listWarnings = (
+  { recipe: { migrate } }: UpgradePlan,
+  { site, list }: NamedList,
+): PlanFinding[] => {
+  const count = itemsIn(list, 'databases', 'covered').length;
+  const runsOnce =
+    count > 1 && migrate.length > 0 && !migrate.some(({ run }) => run.includes('PERENNIAL_DATABASES'));
+  const warn = (code: string, lines: Message[], remedy: Message): PlanFinding[] =>
     lines.length > 0
       ? [warning('/select', code, msg('coverage.at', { site, finding: sentences(...lines) }), remedy)]
       : [];
   return [
     ...warn('uncovered', gapLines(list, 'customer'), msg('coverage.decide')),
+    ...warn(
+      'migratesOnce',
+      runsOnce ? [msg('coverage.migratesOnce', { count })] : [],
+      msg('coverage.migrateEach'),
+    ),
     ...warn('ownObjects', ownObjectLines(list), msg('coverage.keepObjects')),
   ];
 };

@@ -1,6 +1,7 @@
 /** Builds the shell program that installs `steps.sh` at a site, if missing, and calls it. */
 
 import { createHash } from 'node:crypto';
+import { connectionParts } from '@perennial/domain/site-data/connection-parts';
 import { quote } from '@perennial/domain/site-data/scripts/bash';
 import { stepsText } from './text.ts';
 
@@ -22,7 +23,7 @@ steps=$(pwd -P)/.perennial/steps-${version}.sh
 [ -e "$steps" ] || {
 mkdir -p -m 700 .perennial && printf %s ${quote(stepsText)} >"$steps.$$" && mv "$steps.$$" "$steps"
 } || { echo 'perennial broken the journal cannot be written'; exit 0; }
-${Object.entries(env)
+${Object.entries({ ...env, ...connectionParts(env.DATABASE_URL) })
   .map(([name, value]) => `export ${name}=${quote(value)}\n`)
   .join('')}${planHash ? `export PERENNIAL_ARTEFACTS="$(pwd -P)"/${quote(artefactFolder(planHash))}` : ''}
 ${input === undefined ? '' : inputOf(input)}

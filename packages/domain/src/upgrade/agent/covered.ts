@@ -1,5 +1,5 @@
 /** A task's lists of databases, files and links are not signed, so the agent checks them against the plan and its own file. */
-import { unescape as decode } from 'node:querystring';
+import { connectionParts } from '../../site-data/connection-parts.ts';
 import type { Cover } from '../../site-data/rules.ts';
 import { forDatabase } from '../../survey/databases.ts';
 import { matches } from '../data/names.ts';
@@ -27,7 +27,7 @@ const ownDatabase = ({ env, secrets, checks }: Settings): string | undefined => 
     PGDATABASE,
     MYSQL_DATABASE,
   }: Record<string, string> = { ...env, ...secrets };
-  return decode(URL.parse(DATABASE_URL ?? '')?.pathname.slice(1) ?? '') || (PGDATABASE ?? MYSQL_DATABASE);
+  return connectionParts(DATABASE_URL).PERENNIAL_DB_NAME || (PGDATABASE ?? MYSQL_DATABASE);
 };
 
 /** `*` must not lead out of the folder that a pattern starts in. */

@@ -65,7 +65,7 @@ export const settingOf = (site: Site, period: string, now: number): Setting => {
 };
 
 export const queryOf = (
-  { names, ...check }: Statement,
+  { names, id, probe }: Statement,
   { site, days, today, file }: Setting,
   given: { by?: string; filters?: Filters } = {},
 ): QueryBatch['queries'][number] => {
@@ -77,7 +77,7 @@ export const queryOf = (
     near_expiry_days: `${file?.nearExpiryDays}`,
     ...Object.fromEntries(Object.entries(given.filters ?? {}).map(([name, value]) => [name, `=${value}`])),
   };
-  return { ...check, inputs: names.map((name) => values[name] ?? '') };
+  return { id, probe, inputs: names.map((name) => values[name] ?? '') };
 };
 
 /** A state on a day needs only that day, unless its months are asked for. */
@@ -104,6 +104,23 @@ const failureOf = ({ evidence }: ProbeResult): { state: FigureState; cause: stri
     evidence,
   );
   return { state: isTimeout ? 'timeout' : 'failed', cause: evidence };
+};
+
+type Bound = QueryBatch['queries'][number] & Pick<Statement, 'literal'>;
+
+/** A statement that the customer signed earlier stays in force until they sign a new check set. */
+const runSigned = async (
+  runQueries: RunQueries,
+  place: Omit<QueryBatch, 'queries'>,
+  all: Bound[],
+): Promise<ProbeResult[]> => {
+  if (all.length === 0) return [];
+  const results = await runQueries({ ...place, queries: all.map(({ literal: _, ...query }) => query) });
+  const unsigned = all.filter((_, i) => results[i] && failureOf(results[i]).state === 'unsigned');
+  if (unsigned.length === 0) return results;
+  const queries = unsigned.map(({ literal, ...query }) => ({ ...query, probe: literal }));
+  const earlier = await runQueries({ ...place, queries });
+  return all.flatMap((one, i) => earlier[unsigned.indexOf(one)] ?? results[i] ?? []);
 };
 
 /** The statement of a question, or why there is none. */
@@ -138,20 +155,20 @@ export const figuresAt = async (
   questions: readonly Question[],
   filters: Filters = {},
 ): Promise<(Figure & { tookMs: number })[]> => {
-  const queries = new Map<string, QueryBatch['queries'][number]>();
+  const queries = new Map<string, Bound>();
   const planned = questions.map((question) => {
     const { metric, by } = question;
     const split = splitFilters(setting, metric, { ...filters, ...question.filters });
     const plan = planOf(setting, question);
     const key = JSON.stringify([metric, by, split.filters]);
     if (typeof plan !== 'string')
-      queries.set(key, queryOf(plan, narrowed(setting, metric, by), { by, ...split }));
+      queries.set(key, {
+        ...queryOf(plan, narrowed(setting, metric, by), { by, ...split }),
+        literal: plan.literal,
+      });
     return { question, split, plan, key };
   });
-  const results =
-    queries.size === 0
-      ? []
-      : await runQueries({ tenant, site: setting.site.id, queries: [...queries.values()] });
+  const results = await runSigned(runQueries, { tenant, site: setting.site.id }, [...queries.values()]);
   const byKey = new Map([...queries.keys()].map((key, i) => [key, results[i]]));
   return planned.map(({ question, split, plan, key }) => {
     const { metric, by, target = setting.file?.metrics[metric]?.target } = question;
@@ -217,11 +234,9 @@ export const queryRows = async (
   const none = { ...setting.days, ...split, columns: [], rows: [], truncated: false };
   const statement = setting.file && statementsOf(setting.file, metric)?.rows;
   if (!statement) return { ...none, state: 'unmapped' };
-  const [result] = await deps.runQueries({
-    tenant: scope.tenant,
-    site: view.site,
-    queries: [queryOf(statement, setting, split)],
-  });
+  const [result] = await runSigned(deps.runQueries, { tenant: scope.tenant, site: view.site }, [
+    { ...queryOf(statement, setting, split), literal: statement.literal },
+  ]);
   if (!result) return { ...none, state: 'failed' };
   const { outcome, columns = [], rows = [], truncated = false } = result;
   if (outcome === 'ok')

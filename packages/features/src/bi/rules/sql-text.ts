@@ -74,3 +74,20 @@ export const withParameters = (sql: string, engine: Engine, replace: (name: stri
   tokensOf(sql, engine)
     .map(({ kind, text }) => (kind === 'parameter' ? replace(text.slice(1)) : text))
     .join('');
+
+/** A date stands for midnight, so `BETWEEN :from AND :to` or `<= :to` on a timestamp would miss the period's last day. */
+export const throughLastDay = (sql: string, engine: Engine): string => {
+  const tokens = tokensOf(sql, engine);
+  const words = tokens.filter(({ kind }) => kind !== 'blank');
+  const textAt = (i: number): string => words[i]?.text.toUpperCase() ?? '';
+  const isBound = (i: number): boolean =>
+    textAt(i - 1) === 'AND'
+      ? words.findLast((word, at) => at < i - 1 && /^(AND|BETWEEN)$/i.test(word.text))?.text.toUpperCase() ===
+        'BETWEEN'
+      : textAt(i - 2) + textAt(i - 1) === '<=';
+  const bounds = words.filter(
+    ({ text }, i) => text === ':to' && isBound(i) && !['+', '-', '::'].includes(textAt(i + 1)),
+  );
+  const dayEnd = "(:to + INTERVAL '1' DAY - INTERVAL '0.000001' SECOND)";
+  return tokens.map((token) => (bounds.includes(token) ? dayEnd : token.text)).join('');
+};

@@ -11,10 +11,13 @@ import {
   type MappingFile,
   metricOf,
 } from '../rules.ts';
-import { withParameters } from './sql-text.ts';
+import { throughLastDay, withParameters } from './sql-text.ts';
 
-/** `names` are the parameters in the order in which they are bound. */
-export type Statement = Pick<SiteCheck, 'id' | 'probe'> & { names: string[] };
+/**
+ * `names` are the parameters in the order in which they are bound. `literal` is the probe without `throughLastDay`,
+ * which older signed check sets hold.
+ */
+export type Statement = Pick<SiteCheck, 'id' | 'probe'> & { names: string[]; literal: SiteCheck['probe'] };
 
 type Dialect = {
   /** `facts.day` as a date at the site. */
@@ -96,9 +99,12 @@ const build = ({ engine, timeoutSeconds }: MappingFile, id: ErpMetricId, binding
     unit === 'percent' && better === 'higher' ? 'facts.denominator - facts.numerator' : 'facts.numerator';
   const statement = (kind: keyof Statements, sql: string, maxRows: number): Statement => {
     const { query, names } = bound(sql, engine);
+    const probe = { how: 'sql', query, maxRows, timeoutMs: timeoutSeconds * 1_000 } as const;
+    const inclusive = sql.split(source).join(throughLastDay(source, engine));
     return {
       id: `bi/${id}/${kind}`,
-      probe: { how: 'sql', query, maxRows, timeoutMs: timeoutSeconds * 1_000 },
+      probe: { ...probe, query: bound(inclusive, engine).query },
+      literal: probe,
       names,
     };
   };

@@ -64,10 +64,11 @@ export const checkSite = async (
     site,
     checklist.some(({ resource }) => resource === 'database'),
   );
-  const [monitoring, series, earlier] = await Promise.all([
+  const [monitoring, series, earlier, plan] = await Promise.all([
     monitoringOf(store, scope, id, { from: check.from, to: check.openedAt }),
     store.capacitySeries.list(scope, { site: id }),
     store.healthChecks.list(scope, { contract, limit: 20 }),
+    store.healthCheckPlans.get(scope, contract),
   ]);
   const before = earlier.items
     .filter(({ no, state }) => no !== check.no && state !== 'rejected')
@@ -97,7 +98,7 @@ export const checkSite = async (
         const probe = probeOf(item, site.url);
         if (!probe) return inconclusive('noHttps');
         const result = await runInDialect(deps, scope, site, {
-          id: checkIdOf(contract, item, product),
+          id: checkIdOf(plan?.id, item, product),
           probe,
         });
         if (builtInOf(probe) === slowQueries) {

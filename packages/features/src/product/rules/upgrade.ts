@@ -1,6 +1,7 @@
 /** What upgrade plans take from a product file. */
 
 import { minuteMs } from '@perennial/domain/calendar/dates';
+import { inEachDatabase } from '@perennial/domain/site-data/each-database';
 import type { SiteData } from '@perennial/domain/site-data/rules';
 import { builtInPrerequisites, builtInSteps } from '@perennial/domain/site-data/steps';
 import type { UpgradeParts } from '@perennial/domain/site-test/checks';
@@ -29,6 +30,18 @@ const stepOf = (id: keyof typeof stepDefaults, command: ProductCommands['install
   ...command,
 });
 
+const migrationOf = ({ eachDatabase, ...command }: NonNullable<ProductCommands['migrate']>): Step => {
+  const step = stepOf('migrate', command);
+  if (!eachDatabase) return step;
+  const { run, check, undo } = step;
+  return {
+    ...step,
+    run: inEachDatabase(run),
+    ...(check && { check: inEachDatabase(check) }),
+    ...(undo && { undo: inEachDatabase(undo) }),
+  };
+};
+
 /** The shell expands both values before it assigns either. */
 const swapVersions = 'export PERENNIAL_TO="$PERENNIAL_FROM" PERENNIAL_FROM="$PERENNIAL_TO"';
 
@@ -43,7 +56,7 @@ export const recipeOf = (commands: ProductCommands): Partial<Recipe> => {
     stop: stepOf('stop', { run: stop.run, undo: start.run, timeoutMs: Math.max(...timeouts) }),
     ...(snapshot && { snapshot: stepOf('snapshot', snapshot) }),
     apply: [stepOf('install', { undo: `${swapVersions}\n${install.run}`, ...install })],
-    migrate: migrate ? [stepOf('migrate', migrate)] : [],
+    migrate: migrate ? [migrationOf(migrate)] : [],
   };
 };
 

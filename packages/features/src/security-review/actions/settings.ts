@@ -1,4 +1,5 @@
 import type { Scope } from '@perennial/domain/scope/rules';
+import { declaredEngine } from '../../product/actions/dialect.ts';
 import { productOfSite } from '../../product/queries/of-site.ts';
 import { securityWith } from '../../product/rules/defaults.ts';
 import type { Store } from '../../store.ts';
@@ -17,5 +18,9 @@ export const securitySettingsAt = async (
   ]);
   const product = await productOfSite(store, scope, site);
   if (!policy && !product?.file.security) return undefined;
-  return securityWith(policy?.settings ?? { everyDays: securityShape.everyDays.parse(undefined) }, product);
+  const settings = securityWith(
+    policy?.settings ?? { everyDays: securityShape.everyDays.parse(undefined) },
+    product,
+  );
+  return site ? { ...settings, engine: await declaredEngine(store, scope, site) } : settings;
 };

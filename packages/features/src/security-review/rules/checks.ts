@@ -5,22 +5,20 @@ import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
 import type { BackupPolicy } from '../../backup-policy/records.ts';
 import { maxAccounts, type SecuritySettings } from '../model.ts';
 import type { Account, ReviewCheck } from '../records.ts';
-import { mysqlQuery } from './mysql.ts';
+import { mysqlAccounts, mysqlQueries } from './mysql.ts';
 import { defaultAccounts, defaultQueries } from './postgres.ts';
 import { sharedAccountsIn } from './shared-accounts.ts';
 
 export type ReviewQuery = { id: string; name?: string | undefined; query: string };
 
-/** `engine` comes from the product file. Default: PostgreSQL. */
+/** `engine` comes from the product file or the register. Default: PostgreSQL. */
 export type ReviewSettings = SecuritySettings & { engine?: DatabaseEngine | undefined };
 
 const maxFindings = 200;
 
 export const queriesOf = (settings: ReviewSettings): ReviewQuery[] => {
-  const defaults = Object.entries(defaultQueries(settings)).map(([id, query]) => ({
-    id,
-    query: settings.engine === 'mysql' ? mysqlQuery(id) : query,
-  }));
+  const queries = (settings.engine === 'mysql' ? mysqlQueries : defaultQueries)(settings);
+  const defaults = Object.entries(queries).map(([id, query]) => ({ id, query }));
   return [...new Map([...defaults, ...(settings.checks ?? [])].map((one) => [one.id, one])).values()];
 };
 
@@ -33,8 +31,10 @@ const sqlCheck = (id: string, name: string, query: string, maxRows: number): Sit
 export const findingsCheck = ({ id, name = id, query }: ReviewQuery): SiteCheck =>
   sqlCheck(`security/check/${id}`, name, query, maxFindings);
 
-export const accountsCheck = ({ accounts = defaultAccounts }: SecuritySettings): SiteCheck =>
-  sqlCheck('security/accounts', 'accounts', accounts, maxAccounts);
+export const accountsCheck = ({
+  engine,
+  accounts = engine === 'mysql' ? mysqlAccounts : defaultAccounts,
+}: ReviewSettings): SiteCheck => sqlCheck('security/accounts', 'accounts', accounts, maxAccounts);
 
 export const reviewChecks = (settings: ReviewSettings): SiteCheck[] => [
   accountsCheck(settings),

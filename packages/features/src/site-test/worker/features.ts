@@ -1,5 +1,7 @@
 /** Tries the probes and queries of a site's monitors, health checks, security reviews and dashboards. */
+
 import { notSigned } from '@perennial/connectors/probe/at-site';
+import { builtInOf } from '@perennial/domain/probe/built-in-queries';
 import type { ProbeResult } from '@perennial/domain/probe/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import type { TestResult } from '@perennial/domain/site-test/rules';
@@ -43,7 +45,7 @@ const healthTrials = async (tested: Tested): Promise<Trial[]> => {
   const { store, scope, site } = tested;
   const builtIn = defaultChecklist.map((item) => canonicalText(probeOf(item, site.url) ?? {}));
   return (await healthChecksOf(store, scope, site)).map((check) => {
-    const isOptional = builtIn.includes(canonicalText(check.probe));
+    const isOptional = builtInOf(check.probe) !== undefined || builtIn.includes(canonicalText(check.probe));
     const judgeItem = (result: ProbeResult) =>
       isOptional && result.outcome !== 'ok' ? warned(evidenceIn(result)) : ran(result);
     return { id: check.id, run: () => tryCheck(tested, check, judgeItem) };
@@ -51,8 +53,14 @@ const healthTrials = async (tested: Tested): Promise<Trial[]> => {
 };
 
 /** A security query returns a row without a subject for what it cannot judge. */
-const judged = (result: ProbeResult): TestResult =>
-  result.rows?.some(([subject]) => subject === null) ? warned(msg('siteTest.inconclusive')) : ran(result);
+const judged = (result: ProbeResult): TestResult => {
+  // A customer may keep MySQL's grant tables closed. The review is then inconclusive.
+  if (/command denied.*\b(mysql|user|db|tables_priv|role_edges|global_grants)\b['`]/.test(result.evidence))
+    return warned(evidenceIn(result));
+  return result.rows?.some(([subject]) => subject === null)
+    ? warned(msg('siteTest.inconclusive'))
+    : ran(result);
+};
 
 const securityTrials = async (tested: Tested): Promise<Trial[]> =>
   (await securityChecks(tested.store, tested.scope, tested.site)).map((check) => ({

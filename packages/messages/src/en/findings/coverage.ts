@@ -41,4 +41,7 @@ export const coverage = {
   'coverage.later': 'These databases were added after the upgrade, and are not rolled back: {names}.',
   'coverage.more':
     'There are {count} more such findings. The plan’s warnings and the sites’ surveys list them.',
+  'coverage.migratesOnce': 'The site has {count} databases, but the migration runs only once.',
+  'coverage.migrateEach':
+    'Unless the command migrates them all itself, set eachDatabase: true on migrate in the product file.',
 } as const;

@@ -38,4 +38,7 @@ export const coverage = {
   'coverage.partial': '服务商未能查全{kinds}，未发现的部分不受保护。',
   'coverage.later': '以下数据库是升级之后才纳入的，不会随之回退：{names}。',
   'coverage.more': '另有 {count} 条同类事项，见方案警告和各站点的勘查清单。',
+  'coverage.migratesOnce': '该站点有 {count} 个数据库（账套），但迁移命令只运行一次。',
+  'coverage.migrateEach':
+    '除非该命令会自行迁移全部账套，否则请在产品文件的 migrate 中设置 eachDatabase: true。',
 } satisfies Translation<typeof en>;
