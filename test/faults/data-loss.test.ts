@@ -6,7 +6,8 @@ import { systemPostgres } from '@perennial/connectors/testing/postgres';
 import { parseUpgradePlan } from '@perennial/domain/upgrade/plan/read';
 import { sign } from '@perennial/legacy-erp/demo/http';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { eventually, openWorld } from './data-loss/world.ts';
+import { openWorld } from './data-loss/world.ts';
+import { eventually } from './sites/platform.ts';
 
 const { plan } = parseUpgradePlan(readFileSync(join(import.meta.dirname, 'data-loss/plan.yaml'), 'utf8'));
 const strictSites = ['s-agent', 's-idle', 's-rows', 's-lines'];
@@ -22,19 +23,6 @@ describe.skipIf(!systemPostgres)('a migration that cannot be undone', { timeout:
   let world = {};
   const stock = (site) => world.sh(site, 'psql -Atc "TABLE stock ORDER BY 1"');
   const addLot = (site, lot) => world.sh(site, `psql -c "INSERT INTO stock VALUES ('${lot}', 1)"`);
-
-  const start = async (given) => {
-    const { call, engineer, qa, owner, signAll } = world;
-    const { no, findings } = await call('POST', '/v1/upgrades', { plan: given }, engineer);
-    const get = (path = '') => call('GET', `/v1/upgrades/${no}${path}`);
-    await call('POST', `/v1/upgrades/${no}/start`, {}, engineer);
-    await eventually(() => get('/progress')).toMatchObject({ phase: 'approval', blockers: [], atWork: [] });
-    await signAll(`${no}.plan.1`, qa, owner);
-    const site = (id) => get(`/sites/${id}`);
-    const reaches = (id, expected) => eventually(() => site(id)).toMatchObject(expected);
-    const rollBack = (...options) => world.cli('upgrade', 'rollback', no, '--reason', 'too slow', ...options);
-    return { no, findings, get, site, reaches, rollBack };
-  };
 
   beforeAll(async () => {
     world = await openWorld(['m-stg', ...plan.select.sites, ...strictSites], closing);
@@ -59,7 +47,7 @@ describe.skipIf(!systemPostgres)('a migration that cannot be undone', { timeout:
       ...plan.recipe.drain,
       undo: 'rm closed; [ "$PERENNIAL_SITE $(cat VERSION)" != "m-soak 2.0.0" ] || touch sick',
     };
-    const { no, findings, get, reaches, rollBack } = await start({
+    const { no, findings, get, reaches, rollBack } = await world.start({
       ...plan,
       recipe: { ...plan.recipe, drain },
       soakMs: '1s',
@@ -119,7 +107,7 @@ describe.skipIf(!systemPostgres)('a migration that cannot be undone', { timeout:
     for (const [name, bytes] of Object.entries(artefacts)) writeFileSync(join(home, name), bytes);
     await cli('release', 'upload', 'mini@2.0.0', ...Object.keys(artefacts));
     const run = '"$PERENNIAL_ARTEFACTS/migrate.sh"\n[ "$PERENNIAL_SITE" != s-lines ] | cat\necho finished';
-    const { no, get, site, reaches, rollBack } = await start({
+    const { no, get, site, reaches, rollBack } = await world.start({
       ...plan,
       version: 2,
       select: { sites: strictSites },

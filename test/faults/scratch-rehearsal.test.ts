@@ -5,7 +5,8 @@ import { systemPostgres } from '@perennial/connectors/testing/postgres';
 import { sized } from '@perennial/testkit/env';
 import { scratchProcesses } from '@perennial/testkit/scratch-processes';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { eventually, openWorld } from './data-loss/world.ts';
+import { openWorld } from './data-loss/world.ts';
+import { eventually } from './sites/platform.ts';
 
 const release = { product: 'mini', version: '2.0 SP1' };
 const product = {

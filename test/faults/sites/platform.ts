@@ -1,0 +1,92 @@
+/** A whole Perennial beside a test's sites, which may be upgraded at any time. */
+import { execFile, spawn } from 'node:child_process';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { seedDemo } from '@perennial/devstack/demo/seed';
+import { demoFreezes } from '@perennial/devstack/demo/versions';
+import { isThere, sign, withPasskey } from '@perennial/legacy-erp/demo/http';
+import { signInAs } from '@perennial/legacy-erp/demo/run';
+import { environment } from '@perennial/scenarios/env';
+import { cliPath, siteAgentPath } from '@perennial/testkit/programs';
+import { startStack } from '@perennial/testkit/stack/start';
+import { expect, vi } from 'vitest';
+import { z } from 'zod';
+
+const days = ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'];
+
+export const run = async (file, args, options) =>
+  (await promisify(execFile)(file, args, options)).stdout.trim();
+
+export const eventually = (read) => expect.poll(read, { timeout: 180_000, interval: 500 });
+
+/** Each site has its folder in `home`. `agents` has the sites' additions to their agents' files. An id that ends in `stg` is staging. */
+export const openPlatform = async ({ home, rows, settings, agents = {} }, closing) => {
+  const { ready, stop } = await startStack({
+    services: ['intake', 'worker'],
+    disposable: true,
+    serviceEnv: { ...settings, PERENNIAL_SITE_FOLDERS: home },
+    seed: (addresses, dir) => seedDemo({ ...addresses, dir, stories: false }),
+  });
+  closing.push(stop);
+  const engineer = await signInAs(ready, 'engineer');
+  const [lead, qa, owner] = await Promise.all(
+    ['lead', 'qa', 'customer-owner'].map(async (role) => withPasskey(await signInAs(ready, role))),
+  );
+  const call = (method, path, body, by = lead) => by.call(method, path, z.unknown(), body);
+  // The demo's change freezes would hold up every upgrade around a month's end.
+  for (const { id } of demoFreezes) await call('DELETE', `/v1/registers/freezes/${id}?reason=test`);
+  const maintenance = { weekly: [{ days, from: '00:00', to: '24:00' }] };
+  const rowOf = (row) => ({
+    name: row.id,
+    customer: 'acme',
+    staging: row.id.endsWith('stg'),
+    maintenance,
+    ...row,
+  });
+  await call('PUT', '/v1/registers/sites', { rows: rows.map(rowOf), reason: 'new sites' });
+  const { file: contract } = await call('GET', '/v1/contracts/acme-service/source');
+  await call('POST', '/v1/contracts?reason=shorter+notice', {
+    ...contract,
+    changeNotice: { feature: '1s', emergency: '1s' },
+  });
+  for (const [id, own] of Object.entries(agents)) {
+    const { config } = await call('POST', '/v1/agents', { id, site: id, folder: join(home, id) });
+    const file = join(home, `${id}.json`);
+    await writeFile(file, JSON.stringify({ ...config, ...own }), { mode: 0o600 });
+    const agent = spawn(process.execPath, [siteAgentPath, file], {
+      stdio: 'ignore',
+    });
+    closing.push(async () => agent.kill());
+  }
+  const signAll = async (approval, ...signers) => {
+    await vi.waitUntil(() => isThere(lead, approval), { timeout: 180_000, interval: 500 });
+    for (const signer of signers) await sign(signer, approval);
+  };
+  const cli = (...args) =>
+    run(process.execPath, [cliPath, ...args], {
+      cwd: home,
+      env: {
+        PATH: environment.PATH,
+        HOME: home,
+        LANG: 'en_US.UTF-8',
+        PERENNIAL_INTAKE: ready.intake,
+        PERENNIAL_KEY: lead.token,
+      },
+    });
+  const start = async (plan) => {
+    const { no, findings } = await call('POST', '/v1/upgrades', { plan }, engineer);
+    const get = (path = '') => call('GET', `/v1/upgrades/${no}${path}`);
+    await call('POST', `/v1/upgrades/${no}/start`, {}, engineer);
+    const isSettled = ({ phase, blockers, atWork }) =>
+      blockers.length > 0 || (phase === 'approval' && atWork.length === 0);
+    await eventually(() => get('/progress')).toSatisfy(isSettled);
+    expect((await get('/progress')).blockers).toEqual([]);
+    await signAll(`${no}.plan.1`, qa, owner);
+    const site = (id) => get(`/sites/${id}`);
+    const reaches = (id, expected) => eventually(() => site(id)).toMatchObject(expected);
+    const rollBack = (...options) => cli('upgrade', 'rollback', no, '--reason', 'too slow', ...options);
+    return { no, findings, get, site, reaches, rollBack };
+  };
+  return { ready, home, engineer, lead, qa, owner, call, cli, signAll, start };
+};
