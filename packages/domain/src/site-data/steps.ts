@@ -3,7 +3,9 @@ import type { Step } from '../upgrade/plan/rules.ts';
 import type { DatabaseEngine, SiteData } from './rules.ts';
 import { bash, type EngineScripts, quote } from './scripts/bash.ts';
 import * as common from './scripts/common.ts';
+import { blockersScript } from './scripts/hold-sessions.ts';
 import { mysql } from './scripts/mysql.ts';
+import { linkTargets, replaceSingles, resolveCovered } from './scripts/other-files.ts';
 import { postgresql } from './scripts/postgresql.ts';
 
 const engines: Record<DatabaseEngine, EngineScripts> = { postgresql, mysql };
@@ -11,9 +13,10 @@ const engines: Record<DatabaseEngine, EngineScripts> = { postgresql, mysql };
 const noDatabase: EngineScripts = {
   connect: bash`db_connect() { db=; [ \${#folders[@]} -gt 0 ] || fail 'There is nothing to back up. Set data.engine or data.folders.'; }`,
   save: 'db_save() { :; }',
-  load: 'db_test() { :; }\ndb_stage() { :; }\ndb_discard() { :; }',
+  load: 'db_discard() { :; }',
+  test: '',
   replace: 'db_replace() { :; }',
-  prerequisites: 'db_prerequisites() { db_kb=0; }',
+  prerequisites: '',
 };
 
 const engineOf = ({ engine }: SiteData): EngineScripts => (engine ? engines[engine] : noDatabase);
@@ -28,7 +31,12 @@ const site = (data: SiteData): string =>
     ...(data.engine ? [common.readUrl] : []),
     engineOf(data).connect,
     'db_connect',
+    common.eachDatabase,
+    data.engine ? common.listDatabases : 'databases=()',
   );
+
+/** Connects, and sets `databases`, `paths` and `singles` to what a backup in `root` covers. */
+export const coveredData = (data: SiteData): string => script(site(data), resolveCovered, linkTargets);
 
 /** Before a rollback, the same step saves whatever state the site is in, under a name that no restore reads. */
 const asSafetyCopy = bash`[ -z "\${PERENNIAL_SAFETY_COPY:-}" ] || kind=safety-copy`;
@@ -45,6 +53,7 @@ const start = script(
 const describe = bash`
 describe() {
   printf 'engine=%s\ndatabase=%s\n' "$engine" "$db"
+  for i in "\${!databases[@]}"; do ((i == 0)) || echo "db-$i=\${databases[i]}"; done
   for i in "\${!folders[@]}"; do echo "files-$i.tar=\${folders[i]}"; done
 }`;
 
@@ -60,35 +69,41 @@ work=$(mktemp -d "$home/.partial-XXXXXX")
 trap 'wait; remove_tree "$work"' EXIT
 # Drills find the newest backup by this file.
 [ "$kind" = safety-copy ] || date +%s%3N >"$work/started"
+printf %s "$singles" >"$work/singles"
+for i in "\${!paths[@]}"; do ((i < \${#folders[@]})) || echo "\${paths[i]}"; done >"$work/targets"
 {
   db_save "$work"
-  for file in "$work"/*; do
-    [[ -e $file && $file != *.tar ]] || continue
+  for file in "$work"/* "$work"/db-*/*; do
+    [[ -f $file && $file != *.tar ]] || continue
     sum=$(checksum <"$file")
-    echo "$sum  \${file##*/}"
+    echo "$sum  \${file#"$work"/}"
   done >"$work/.sums"
 } &
 dumping=$!
-# Files are read once the dump's transaction has begun, so that the files of its rows already exist.
-while kill -0 "$dumping" 2>/dev/null && [ -z "$(find "$work" -name 'database.*' -size +64k)" ]; do sleep 0.05; done
+# Files are read once the last transaction has begun, so that the files of its rows already exist.
+last=$work/db-$((\${#databases[@]} - 1))
+while kill -0 "$dumping" && [[ ! -e $work/.begun && ! $(find "\${last%/db-0}/database.dump" -size +64k) ]]; do sleep 0.05; done 2>/dev/null
 sums=
 for i in "\${!paths[@]}"; do
   sums+="$(save_files "\${paths[i]}" "$work/files-$i.tar")  files-$i.tar"$'\n'
   sync "$work/files-$i.tar"
 done
-link_targets >"$work/.links"
-if [ -s "$work/.links" ]; then
-  tar -cPf "$work/linked.tar" -b 256 --format=posix --sparse --acls --xattrs --null -T "$work/.links" ||
-    [[ $? = 1 && $kind != snapshot ]]
-  sums+="$(checksum <"$work/linked.tar")  linked.tar"$'\n'
-fi
-rm "$work/.links"
+save_list() {
+  [ -s "$work/.list" ] || return 0
+  tar -cPf "$work/$1" -b 256 --format=posix --sparse --acls --xattrs --null --no-unquote -T "$work/.list" || [[ $? = 1 && $kind != snapshot ]]
+  sums+="$(checksum <"$work/$1")  $1"$'\n'
+}
+link_targets >"$work/.list"
+save_list linked.tar
+while IFS= read -r file; do [[ ! -e $file && ! -L $file ]] || printf '%s\0' "$file"; done <"$work/singles" >"$work/.list"
+save_list singles.tar
 wait "$dumping"
+rm -f "$work"/.{list,begun,queries}
 printf %s "$sums" >>"$work/.sums"
 mv "$work/.sums" "$work/SHA256SUMS"
 describe >"$work/contents"
 (cd "$work" && sha256sum contents >>SHA256SUMS)
-sync "$work"/* "$work"
+find "$work" -exec sync {} +
 name=$kind-$PERENNIAL_ATTEMPT
 for ((n = 2; ; n++)); do
   [ -e "$home/$name" ] || break
@@ -111,17 +126,29 @@ const open = bash`
 [ -s "$home/$kind.latest" ] || fail "There is no complete $kind in $home. Nothing was restored."
 backup=$home/$(cat "$home/$kind.latest")
 verify "$backup"
-[ "$(describe)" = "$(cat "$backup/contents")" ] || fail "$backup is of another database or other folders. Nothing was restored."`;
+[ "$(describe)" = "$(cat "$backup/contents")" ] || fail "$backup is of another database or other folders. Nothing was restored."
+while IFS= read -r target; do
+  [ "$(realpath -m "$target")" = "$target" ] || fail "$target now leads to another folder. Nothing was restored."
+  add_folder "$target"
+done <"$backup/targets"`;
 
 const testRestore = bash`
 work=$home/.partial-test
 trap 'wait; remove_tree "$work"; db_discard' EXIT
-for i in "\${!paths[@]}"; do
-  remove_tree "$work"
-  mkdir -p "$work/files"
-  extract "$backup/files-$i.tar" "$work/files"
+remove_tree "$work"
+mkdir "$work"
+for archive in "$backup"/*.tar; do
+  [ -e "$archive" ] || continue
+  mkdir "$work/files"
+  # Outside the data folders, files may belong to others.
+  [[ \${archive##*/} = files-* ]] && owner=--same-owner || owner=--no-same-owner
+  log=$(extract "$archive" "$work/files" "$owner" 2>&1) || fail "$log"
+  log=$(tar -df "$archive" -C "$work/files" 2>&1) || [ $? = 1 ] || fail "$log"
+  log=$(sed -E '/: (Uid|Gid|Mode|Mod time) differs$|^tar: Removing leading/d' <<<"$log")
+  [ -z "$log" ] || fail "The test restore differs from $archive: \${log:0:1000}"
+  remove_tree "$work/files"
 done &
-db_test "$backup"
+each_database db_test "$backup"
 wait $!
 echo "backup=$backup"`;
 
@@ -133,12 +160,18 @@ for i in "\${!paths[@]}"; do
   (umask 022 && mkdir -p "\${paths[i]}/.perennial-restore")
   extract "$backup/files-$i.tar" "\${paths[i]}/.perennial-restore"
 done &
-db_stage "$backup"
-wait $!
+staging=$!
+each_database db_stage "$backup"
+wait "$staging"
+each_changed_file check_file
+clear_sessions() { db_blockers "$db"; }
+each_database clear_sessions
+keeps_counters=\${PERENNIAL_KEEP_COUNTERS:-}
 # The live data changes only from here on. After an interruption, run this step again.
 db_replace "$backup"
 for i in "\${!paths[@]}"; do replace_files "$backup/files-$i.tar" "\${paths[i]}"; done
 trap - EXIT
+each_changed_file replace_file
 # Others may use those places too, so only missing files are put back.
 [ ! -e "$backup/linked.tar" ] || extract "$backup/linked.tar" / -P --skip-old-files
 echo "backup=$backup"`;
@@ -152,11 +185,11 @@ export const builtInSteps = (data: SiteData): BuiltInSteps => {
   const engine = engineOf(data);
   const saving = script(
     beginSave,
-    site(data),
+    coveredData(data),
     describe,
     engine.save,
     common.saveFiles,
-    common.linkTargets,
+
     save,
   );
   const loading = script(site(data), describe, common.verify, common.extractFiles, engine.load, open);
@@ -170,7 +203,7 @@ export const builtInSteps = (data: SiteData): BuiltInSteps => {
     restoreCheck: {
       id: 'restore-check',
       title: { zh: '验证备份可恢复', en: 'Test the restore' },
-      run: script('kind=backup', start, loading, testRestore),
+      run: script('kind=backup', start, loading, common.compareRows, engine.test, testRestore),
       timeoutMs,
     },
     snapshot: {
@@ -183,7 +216,9 @@ export const builtInSteps = (data: SiteData): BuiltInSteps => {
         skipIncomplete,
         loading,
         engine.replace,
+        data.engine ? blockersScript[data.engine] : '',
         common.replaceFiles,
+        replaceSingles,
         restore,
       ),
       timeoutMs,
@@ -195,12 +230,21 @@ const tools = bash`
 problems=0
 problem() { echo "$*" >&2; problems=1; }
 need() { for tool; do command -v "$tool" >/dev/null || fail "$tool is not installed, or not in PATH."; done; }
-need tar sha256sum realpath find xargs sort sed du df sync
-[[ $(tar --help 2>&1) = *--xattrs* ]] || fail 'Built-in backups need GNU tar 1.27 or newer.'
-[[ $(sync --help 2>&1) = *--file-system* ]] || fail 'Built-in backups need GNU coreutils 8.24 or newer.'`;
+need tar sha256sum realpath find xargs sort sed awk grep du df sync
+too_old() { problem "Built-in backups need $1 or newer, but this machine has: $("$2" --version 2>&1 | sed -n 1p)"; }
+((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] >= 402)) || too_old 'bash 4.2' bash
+[[ $(tar --help 2>&1) = *--xattrs* ]] || too_old 'GNU tar 1.27' tar
+[[ $(sync --help 2>&1) = *--file-system* ]] || too_old 'GNU coreutils 8.24' sync
+[ "$problems" = 0 ] || exit 1`;
 
 const prerequisites = bash`
-db_prerequisites
+declare -i db_kb=0
+each_database db_prerequisites
+while IFS= read -r file; do
+  [ -e "$file" ] || continue
+  [ -r "$file" ] || problem "$(id -un) cannot read $file. Grant access, or list it in exclude.files."
+  [[ -O $file || $EUID = 0 ]] || echo "WARNING: $file belongs to another user. If the upgrade changes it, $(id -un) cannot restore it."
+done <<<"$singles"
 require_space() { # folder kB purpose
   local free
   free=$(df -k --output=avail "$1" | tail -n 1)
@@ -248,8 +292,8 @@ export const builtInPrerequisites = (data: SiteData): string =>
     common.preamble,
     tools,
     common.backupRoot,
-    site(data),
+    coveredData(data),
     engineOf(data).prerequisites,
-    common.linkTargets,
+
     prerequisites,
   );

@@ -98,8 +98,11 @@ export const runStep =
       const { step: id, direction } = of;
       const step = recipeSteps(site.plan.recipe).find((one) => one.id === id);
       if (!step) throw ApplicationFailure.nonRetryable(`the plan has no step ${id}`, 'notFound');
+      // Ids that users were given may be on labels and in other systems, so they must not be issued again.
+      const keepsCounters = direction === 'undo' && site.record.rollback?.fromService;
+      const env: Order['env'] = keepsCounters ? { PERENNIAL_KEEP_COUNTERS: '1' } : {};
       const execute = () =>
-        executeStep(deps, site, of, { key: orderKey(of, id, direction), step, direction, env: {} });
+        executeStep(deps, site, of, { key: orderKey(of, id, direction), step, direction, env });
       const outcome = of.savesLoss
         ? failOnErrorOutput(site.plan, await protectFirstBackup(deps, site).then(execute, failIfRefused))
         : await execute();

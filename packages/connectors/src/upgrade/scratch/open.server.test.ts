@@ -27,7 +27,7 @@ const application = `cd /; ${process.execPath} -e 'http.createServer((request, r
   .listen(process.argv[1], "127.0.0.1")' "$PORT" &>/dev/null &
 until (: </dev/tcp/127.0.0.1/$PORT) 2>/dev/null; do sleep 0.1; kill -0 $!; done`;
 
-const aSite = async (shell, variables, scratch) => {
+const aSite = async (shell, variables, scratch, covered = {}) => {
   const site = await createScriptSite(variables);
   await site.must(
     'mkdir app volume; echo scan >volume/a; ln -s "$PWD/volume" files; echo "files=$PWD/volume" >app/conf; touch app/erp.pid',
@@ -42,7 +42,7 @@ const aSite = async (shell, variables, scratch) => {
   const execute = async (step, direction = 'run') => {
     orders += 1;
     return (await open()).target.execute(
-      { key: `${orders}`, step, direction, planHash, givenAt: orders, env },
+      { key: `${orders}`, step, direction, planHash, givenAt: orders, env: { ...env, ...covered } },
       { signal },
     );
   };
@@ -78,13 +78,40 @@ describe.skipIf(sshdMissing || mariadbMissing || !systemPostgres)(
       const data = { engine, folders: ['files'] };
       const steps = scratchSteps(
         data,
-        { copy: ['app', 'files'], keep: ['KEPT'], setup: 'env >seen' },
+        { copy: ['app', 'etc', 'files'], keep: ['KEPT'], setup: 'env >seen' },
         application,
       );
-      const site = await aSite(shell, { DATABASE_URL: database.url, SMTP: 's3cret', KEPT: 'yes' }, steps);
+      const covered = { PERENNIAL_DATABASES: 'erp\nerp2', PERENNIAL_LINKS: 'files/2025' };
+      const site = await aSite(
+        shell,
+        { DATABASE_URL: database.url, SMTP: 's3cret', KEPT: 'yes' },
+        steps,
+        covered,
+      );
+      covered.PERENNIAL_FILES = `${site.folder}/live.conf`;
+      database.sql(
+        engine === 'mysql'
+          ? 'CREATE DATABASE erp2; GRANT ALL ON erp2.* TO erp; CREATE TABLE erp2.book AS SELECT 7 AS n'
+          : 'CREATE DATABASE erp2 OWNER erp;\n\\c erp2\nSET ROLE erp; CREATE TABLE book AS SELECT 7 AS n',
+      );
+      const livePort = new URL(database.url).port;
+      await site.must(`mkdir disk2 etc; echo linked >disk2/b; ln -s ../disk2 volume/2025; echo old >live.conf
+        printf '[client]\\nuser=other\\nport = ${livePort}\\n' >etc/my.cnf; echo 'url: jdbc:x://localhost:${livePort}/erp2' >etc/app.yml
+        printf 'database=erp\\nport=3306\\n# port=${livePort}\\n' >etc/defaults; cp etc/app.yml etc/app.log`);
       const before = database.state();
       await expect(site.inCopy('touch x')).rejects.toThrow('does not exist');
-      for (const step of steps) await site.pass(step);
+      for (const step of steps.slice(0, -1)) await site.pass(step);
+      const refused = await site.execute(steps[3]);
+      expect(refused).toMatchObject({
+        result: 'failed',
+        output: expect.stringContaining("live database's address"),
+      });
+      expect(refused.output.match(/etc\/\S+/g).sort()).toEqual(['etc/app.yml', 'etc/my.cnf']);
+      await site.must('rm etc/app.yml etc/my.cnf');
+      for (const step of [steps[1], steps[3]]) await site.pass(step);
+      expect(
+        await site.inCopy(`echo 'SELECT n FROM book' | ${engine === 'mysql' ? 'mysql -N' : 'psql -At'} erp2`),
+      ).toBe('7');
 
       const folder = await site.inCopy('pwd');
       expect(await site.inCopy('ls app; cat app/conf files/a; echo $KEPT')).toBe(
@@ -112,7 +139,11 @@ describe.skipIf(sshdMissing || mariadbMissing || !systemPostgres)(
         before,
         'scan',
       ]);
+      await site.inCopy('echo changed >files/2025/b');
+      await site.must('echo new | tee -a disk2/b >live.conf');
       await site.pass(snapshot, 'undo');
+      expect(await site.inCopy('cat files/2025/b')).toBe('linked');
+      expect(await site.must('cat disk2/b live.conf')).toBe('linked\nnew\nnew');
       expect(await lots()).toEqual([['3']]);
       expect(await probe({ how: 'http', url: 'site:/', expectText: 'copy' })).toMatchObject({
         outcome: 'ok',
@@ -139,7 +170,8 @@ describe.skipIf(sshdMissing || mariadbMissing || !systemPostgres)(
       const site = await aSite(localShell(), variables, steps);
       variables.LIVE = site.folder;
       await site.pass(steps[0]);
-      const { result, output } = await site.execute(steps[1]);
+      await site.pass(steps[1]);
+      const { result, output } = await site.execute(steps[2]);
       expect([result, output]).toEqual(['failed', expect.stringContaining(reason)]);
       expect(output).not.toContain('started');
     });

@@ -16,12 +16,14 @@ export const quote = (value: string | number): string => {
 export type EngineScripts = {
   /** `db_connect`, which sets `db` and `spare`, and `sql`. */
   connect: string;
-  /** `db_save FOLDER` */
+  /** `db_save FOLDER`, for all databases. */
   save: string;
-  /** `db_test FOLDER`, `db_stage FOLDER` and `db_discard`, none of which changes the live database. */
+  /** `db_discard`, and what `test` and `replace` share. */
   load: string;
-  /** `db_replace FOLDER`, after `db_stage`. */
+  /** `db_test FOLDER`, which restores `db` into the spare database and compares the two. */
+  test: string;
+  /** `db_stage FOLDER` for `db`, which changes no live data, and then `db_replace FOLDER` for all databases. */
   replace: string;
-  /** `db_prerequisites`, which calls `problem` and sets `db_kb`. */
+  /** `db_prerequisites` for `db`, which calls `problem` and adds to `db_kb`. */
   prerequisites: string;
 };

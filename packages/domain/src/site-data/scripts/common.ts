@@ -55,8 +55,8 @@ verify() { # backup
 /** Sets `paths` to the real paths of `folders`. A restore empties them, so they must hold nothing else. */
 export const resolveFolders = bash`
 paths=()
-for i in "\${!folders[@]}"; do
-  path=$(realpath -m -- "\${folders[i]}")
+add_folder() {
+  path=$(realpath -m -- "$1")
   [[ $(pwd -P)/ != "\${path%/}"/* ]] || fail "The data folder $path contains the site's folder. List its subfolders instead."
   [[ $root/ != "$path"/* ]] || fail "The data folder $path contains the backups. Set BACKUP_FOLDER to another place."
   for j in "\${!paths[@]}"; do
@@ -67,7 +67,8 @@ for i in "\${!folders[@]}"; do
     [[ $mount != "$path"/* ]] || fail "$mount is a mount point inside the data folder $path. List the subfolders instead."
   done </proc/mounts
   paths+=("$path")
-done`;
+}
+for i in "\${!folders[@]}"; do add_folder "\${folders[i]}"; done`;
 
 export const saveFiles = bash`
 save_files() { # folder archive
@@ -80,25 +81,6 @@ save_files() { # folder archive
   # Exit code 1 means that files changed meanwhile, which is normal while users are online.
   { tar -C "$1" -cf - -b 256 --format=posix --sparse --acls --xattrs --anchored \
     --exclude=./.perennial-restore --exclude=./lost+found . || [[ $? = 1 && $kind != snapshot ]]; } | tee "$2" | checksum
-}`;
-
-/** The comparison follows links, so what they lead to outside the data folders is saved too. */
-export const linkTargets = bash`
-link_targets() { # prints absolute paths, each ended by a NUL
-  local link target path
-  while IFS= read -r -d '' link; do
-    target=$(realpath -e -- "$link" 2>/dev/null) || continue
-    for path in "\${paths[@]}"; do [[ $target/ != "$path"/* ]] || continue 2; done
-    for path in "\${paths[@]}" "$root"; do
-      [[ $path/ = "\${target%/}"/* ]] || continue
-      echo "WARNING: $link leads to $target, which contains $path. It is saved only as a link." >&2
-      continue 2
-    done
-    printf '%s\0' "$target"
-  done < <(for path in \${paths[@]+"\${paths[@]}"}; do
-    # find reports loops, and folders that a safety copy may lack, but lists the rest.
-    find -L "$path" -name '.perennial*' -prune -o -xtype l -print0 2>/dev/null || true
-  done) | sort -zu
 }`;
 
 export const extractFiles = bash`
@@ -126,3 +108,40 @@ replace_files() ( # archive folder
   extract "$1" . --no-recursion --occurrence=1 ./
   sync -f .
 )`;
+
+/**
+ * `each_database FUNCTION [BACKUP]` calls a function with `db` set to each of `databases`, and that database's folder.
+ * The site's own is at the top of a backup, where the drill scripts that customers have signed read it.
+ */
+export const eachDatabase = bash`
+each_database() {
+  local db nth part
+  for nth in "\${!databases[@]}"; do db=\${databases[nth]} part=/db-$nth; "$1" "\${2:-}\${part%/db-0}"; done
+}`;
+
+export const listDatabases = bash`
+mapfile -t databases <<<"\${PERENNIAL_DATABASES:-$db}"
+[ "\${databases[0],,}" = "\${db,,}" ] || fail "The connection reaches $db, but the site's database is \${databases[0]}. Run the site test."
+check_name() {
+  local spare
+  name_spare
+  ! grep -qxF -e "$spare" -e "\${spare}_old" <<<"\${PERENNIAL_DATABASES:-}" || fail "Restores use the name $spare. Exclude that database."
+}
+each_database check_name
+is_gone() { [ "$kind" = safety-copy ] && ! db_exists && echo "WARNING: Database $db does not exist."; }`;
+
+/** `digest` reads tables (lines that begin with T) and their rows (R), and prints a checksum for each, whatever the rows' order. */
+export const compareRows = bash`
+digest() {
+  TMPDIR=$work awk -v sum='bash -o pipefail -c "sort -S 64M | sha256sum"' '
+    function end() { if (!rows) print "empty"; else if (close(sum)) exit 1; rows = 0 }
+    /^T/ { if (NR > 1) end(); printf "%s\t", substr($0, 2); fflush(); next }
+    { rows = 1; print | sum }
+    END { if (NR) end() }'
+}
+require_equal() {
+  local tables
+  tables=$(sort "$work/saved" "$work/restored" | uniq -u | sed -E 's/( \(|\t).*//' | uniq | sed -n 1,20p | paste -sd ' ')
+  [ -z "$tables" ] || fail "The test restore of $db differs from its backup in these tables: $tables"
+  echo "The test restore of $db equals its backup in all $(wc -l <"$work/saved") tables."
+}`;

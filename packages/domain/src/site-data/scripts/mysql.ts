@@ -1,6 +1,8 @@
 /** MySQL cannot rename a database, so it is dropped and loaded again, after its dump and the privileges were checked. */
 import { bash, type EngineScripts } from './bash.ts';
+import { selectRows, writeRows } from './mysql-rows.ts';
 
+/** Part of the drill scripts that customers have signed. */
 export const mysqlClient = bash`
 client=$(command -v mariadb || echo mysql)
 sql() { "$client" "\${login[@]}" --batch --raw --skip-column-names --skip-force --binary-mode --comments --connect-timeout=20 "$@"; }
@@ -11,7 +13,6 @@ definers="SELECT definer, 1 AS logged FROM information_schema.triggers WHERE tri
   UNION SELECT definer, 0 FROM information_schema.views WHERE table_schema = DATABASE()"`;
 
 const connect = bash`
-dumper=$(command -v mariadb-dump || echo mysqldump)
 url_part() {
   case $1=$2 in
     dbname=*) db=$2 ;;
@@ -24,13 +25,23 @@ url_part() {
       if [[ $("$client" --version) = *MariaDB* ]]; then login+=(--ssl-verify-server-cert); else login+=(--ssl-mode=VERIFY_IDENTITY); fi ;;
   esac
 }
-db_connect() {
+db_login() {
   db=\${MYSQL_DATABASE:-}
   login=()
   if [ -n "$url" ]; then login=(--no-defaults); read_url; fi
   login+=(--default-character-set=utf8mb4 --max-allowed-packet=1G)
   [ -n "$db" ] || fail 'No database is named. Set DATABASE_URL or MYSQL_DATABASE for this site.'
   name_spare
+}
+maker() { [[ $("$@" 2>&1) = *MariaDB* ]] && echo MariaDB || echo MySQL; }
+made_by() { # maker programs
+  type -aP "\${@:2}" | while read -r one; do [ "$(maker "$one" --version)" != "$1" ] || echo "$one"; done | sed -n 1p || true
+}
+db_connect() {
+  local other
+  db_login
+  other=$(made_by MySQL mysql)
+  if [[ $other && $client != mysql && $(maker sql -e 'SELECT VERSION()') = MySQL ]]; then client=$other; db_login; fi
 }
 # Prints the account's privileges on a database, between commas.
 privileges() {
@@ -40,8 +51,10 @@ privileges() {
     scope=\${BASH_REMATCH[2]//%/*}
     if [[ $1 = $scope ]]; then printf ', %s,' "\${BASH_REMATCH[1]}"; fi
   done
-}
-# mysqldump silently omits the objects that the account may not see.
+}`;
+
+/** mysqldump silently omits the objects that the account may not see. */
+const requireAll = bash`
 require_all() {
   local held privilege
   held=$(privileges "$1")
@@ -49,20 +62,33 @@ require_all() {
     [[ $held = *', ALL PRIVILEGES,'* || $held = *", $privilege,"* ]] ||
       fail "The account lacks $privilege on database $1. Run: GRANT ALL ON $(identifier "$1").* TO <account>"
   done
-}
-# Sets "broken" to the views that would stop mysqldump, for example because a migration dropped their column.
+}`;
+
+/**
+ * Sets `broken` to the views that would stop mysqldump, for example because a migration dropped their column, and
+ * `needed` to the query of the other objects' definers.
+ */
+const inspect = bash`
+dumper=$(made_by "$(maker "$client" --version)" mariadb-dump mysqldump)
+: "\${dumper:=mysqldump}"
+try_views() { sed '/^$/d; s/\`/\`\`/g; s/.*/SHOW FIELDS FROM \`&\`; SELECT 1 FROM \`&\` LIMIT 0;/' <<<"$1" | sql -D "$db" &>/dev/null; }
 find_broken_views() {
   local views view
-  broken=()
+  broken=() needed=$definers
   views=$(sql -D "$db" -e 'SELECT table_name FROM information_schema.views WHERE table_schema = DATABASE()')
-  while IFS= read -r view; do
-    [ -n "$view" ] || continue
-    sql -D "$db" -e "SHOW FIELDS FROM $(identifier "$view"); SELECT 1 FROM $(identifier "$view") LIMIT 0" &>/dev/null && continue
+  try_views "$views" || while IFS= read -r view; do
+    try_views "$view" && continue
     broken+=("$view")
-    echo "WARNING: The view $view is broken. The safety copy holds only its definition."
+    needed+=" AND sha2(table_name, 256) <> '$(printf %s "$view" | sha256sum | cut -c1-64)'"
+    echo "WARNING: The view $view is broken. The copy of $db holds only its definition."
   done <<<"$views"
-}
-# Reads the rows of the query $definers.
+}`;
+
+const exists = bash`
+db_exists() { [[ $(sql -D "$db" -e 'DO 1' 2>&1) != *'ERROR 1049'* ]]; }`;
+
+/** Reads the rows of the query `definers`. */
+const requireDefiners = bash`
 require_definers() {
   local held account restricted definer logged
   held=$(privileges '')
@@ -76,41 +102,53 @@ require_definers() {
   done
 }`;
 
+/**
+ * One session reads the rows of all databases. Tables without transactions are consistent only under a lock, which
+ * makes writers wait. Another account's routine cannot be read, which is no reason to go without a safety copy.
+ */
 const save = bash`
-db_save() {
-  local help found unsafe options=(--no-tablespaces --skip-force --hex-blob) rows=(--single-transaction)
+dump() { "$dumper" "\${login[@]}" "\${options[@]}" "$@" -- "$db"; }
+dump_programs() {
+  if [ "$kind" != safety-copy ]; then dump -t "$@"; return; fi
+  { dump -t --force "$@" || echo 'WARNING: Some routines, triggers or events could not be saved.' >&2; } | cat
+}
+save_schema() {
+  local i options=(--no-data --no-tablespaces --comments --skip-{force,lock-tables,routines,triggers,events})
   require_all "$db"
-  if [ "$kind" = safety-copy ]; then
-    found=$(sql -e 'SHOW DATABASES')
-    grep -qixF -- "$db" <<<"$found" || { echo "WARNING: Database $db does not exist."; return; }
-    find_broken_views
-    for i in "\${!broken[@]}"; do options+=("--ignore-table=$db.\${broken[i]}"); done
-    sql -D "$db" -e 'SELECT table_name, view_definition FROM information_schema.views WHERE table_schema = DATABASE()' | cat >"$1/views.txt"
-  fi
-  help=$("$dumper" --help)
+  is_gone && return
+  mkdir -p "$1"
   [[ $help != *set-gtid-purged* ]] || options+=(--set-gtid-purged=OFF)
   [[ $help != *column-statistics* ]] || options+=(--column-statistics=0)
-  # Tables without transactions are consistent only under a lock, which makes writers wait.
-  unsafe=$(sql -D "$db" -e "SELECT count(*) FROM information_schema.tables JOIN information_schema.engines USING (engine)
-    WHERE table_schema = DATABASE() AND transactions <> 'YES'")
-  [ "$unsafe" = 0 ] || rows=(--lock-tables)
-  [[ $help != *dump-history* ]] || rows+=(--dump-history)
-  dump() { "$dumper" "\${login[@]}" "\${options[@]}" "$@" -- "$db"; }
-  dump_programs() {
-    set -- --no-data --no-create-info --skip-lock-tables "$@"
-    if [ "$kind" != safety-copy ]; then dump "$@"; return; fi
-    # Another account's routine cannot be read, which is no reason to go without the rows.
-    { dump --force "$@" || echo 'WARNING: Some routines, triggers or events could not be saved.' >&2; } | cat
-  }
-  dump "\${rows[@]}" --skip-routines --skip-triggers --skip-events >"$1/database.sql" &
-  trap wait EXIT
+  find_broken_views
+  for i in "\${!broken[@]}"; do
+    options+=("--ignore-table=$db.\${broken[i]}")
+    { sql -e "SET sql_mode = ''; SHOW CREATE VIEW $(identifier "$db").$(identifier "\${broken[i]}")" || echo "\${broken[i]}"; } | cat >>"$1/views.txt"
+  done
+  dump >"$1/database.sql"
+  select_rows >"$1/queries"
+  { echo "USE $(identifier "$db"); SELECT '#file \${1#"$work"}/database.sql';"; cat "$1/queries"; } >>"$work/.queries"
+  tables+=$(sql -D "$db" -e 'SELECT transactions, table_schema, table_name FROM information_schema.tables
+    JOIN information_schema.engines USING (engine) WHERE table_schema = DATABASE()')$'\n'
   sql -e "SET sql_mode = '', sql_quote_show_create = 1; SHOW CREATE DATABASE $(identifier "$db")" |
     sed -E '1s/^[^\t]*\tCREATE DATABASE (\`[^\`]*\`)+//' >"$1/options"
-  sql -D "$db" -e "$definers" | cat >"$1/definers"
-  dump_programs --routines --skip-triggers --skip-events >"$1/routines.sql"
-  dump_programs --skip-routines --triggers --events >"$1/triggers.sql"
-  wait $!
+  sql -D "$db" -e "$needed" | cat >"$1/definers"
+  dump_programs --routines >"$1/routines.sql"
+  dump_programs --triggers --events >"$1/triggers.sql"
+}
+db_save() {
+  local help tables=$'\n' begin='START TRANSACTION WITH CONSISTENT SNAPSHOT'
+  help=$("$dumper" --help)
+  : >"$1/.queries"
+  each_database save_schema "$1"
+  [[ $tables != *$'\nNO'* ]] || begin="LOCK TABLES $(sed -nE 's/\`/\`\`/g; s/.*\t(.*)\t(.*)/\`\1\`.\`\2\` READ/p' <<<"$tables" | paste -sd,)"
+  { echo "SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ; $begin;"; cat "$1/.queries"; } | write_rows "$1"
 }`;
+
+/** Each prints a part of a database's backup. A view may read another database, so all tables are loaded before any view. */
+export const dumpParts = bash`
+views='/^-- Final view structure/,/^\/\*!40103 SET TIME_ZONE=@OLD/'
+tables_of() { sed "\${views}d" "$1/database.sql"; }
+views_of() { echo "SET sql_mode = '', @OLD_TIME_ZONE = @@time_zone;"; sed -n "\${views}p; /^-- Dump completed/q" "$1/database.sql"; }`;
 
 const load = bash`
 drop='SET foreign_key_checks = 0, lock_wait_timeout = 60; DROP DATABASE IF EXISTS'
@@ -119,46 +157,98 @@ db_discard() { sql -e "$drop $(identifier "$spare")"; }
 db_stage() {
   require_all "$db"
   require_definers <"$1/definers"
-}
-# Triggers, events and ALTER DATABASE can name the live database, so the test leaves them out.
+}`;
+
+/** Triggers, events and ALTER DATABASE can name the live database, so the test leaves them out. */
+const test = bash`
+rows_in() { sed -n '/^-- Dump completed/,$ { s/^-- Rows of /T/p; s/^,\?(/R/p }' "$1" | digest; }
 db_test() {
   db_stage "$1"
   db_create "$1" "$spare"
   sed '/^ALTER DATABASE /d' "$1/routines.sql" | sql -D "$spare"
   sql -D "$spare" <"$1/database.sql" >/dev/null
+  echo '-- Dump completed' >"$work/rows"
+  { echo "USE $(identifier "$spare"); SELECT '#file /rows';"; cat "$1/queries"; } | write_rows "$work"
+  rows_in "$1/database.sql" >"$work/saved"
+  rows_in "$work/rows" >"$work/restored"
+  require_equal
   echo 'Triggers and events were not loaded; their checksum and the privileges to restore them were checked.'
 }`;
 
 const replace = bash`
+counters() { # prints a table or sequence, and its next value
+  local own='FROM information_schema.tables WHERE table_schema = DATABASE()'
+  sql -D "$db" -e "/*!80003 SET information_schema_stats_expiry = 0 */;
+    SELECT 'table', table_name, lpad(auto_increment, 20, 0) $own AND auto_increment > 0"
+  sql -D "$db" -e "SELECT table_name $own AND table_type = 'SEQUENCE'" | while IFS= read -r name; do
+    printf 'sequence\t%s\t' "$name"
+    sql -D "$db" -e "SELECT next_not_cached_value FROM $(identifier "$name")"
+  done
+}
+# The file outlasts an interrupted restore, which has already dropped the tables.
+note_counters() { if db_exists; then counters; fi >>"$home/counters-\${1##*/}"; sync "$home"/counters-*; }
+raise_counters() {
+  counters | awk -F '\t' '{ gsub(/\`/, "\`\`") } !noted { now[$1, $2] = $3; next } !(($1, $2) in now) { next }
+    $1 == "sequence" { print "DO SETVAL(\`" $2 "\`, " $3 ", 0);"; next }
+    $3 "" > now[$1, $2] { now[$1, $2] = $3; print "ALTER TABLE \`" $2 "\` AUTO_INCREMENT = " $3 ";" }
+  ' - noted=1 "$home/counters-\${1##*/}" | feed
+}
+feed() { sql -D "$db" >/dev/null || fail "Database $db is only partly restored. The snapshot is intact: fix the cause and retry."; }
+# The server creates only views that work, so a broken one is created over temporary stand-ins for its tables.
+create_broken_views() {
+  local view create charset collation columns tables table name='\`([^\`]|\`\`)+\`'
+  while IFS=$'\t' read -r view create charset collation; do
+    columns=$(grep -oE "$name" <<<"$create" | sort -uf | sed 's/$/ char(1)/' | paste -sd,) || true
+    tables=$(grep -oE "$name(\.$name)*" <<<"\${create#* VIEW * AS }" | grep -oE "^$name\.$name" | grep -F "$(identifier "$db")." | sort -u) || true
+    {
+      while IFS= read -r table; do echo "\${table:+CREATE TABLE $table ($columns);}"; done <<<"$tables"
+      [[ $charset != utf8* ]] || echo "SET character_set_client = $charset, collation_connection = $collation;"
+      echo "SET sql_mode = ''; \${create:-unreadable}"
+    } | sql -D "$db" || echo "WARNING: The view $view of $db was already broken, and could not be created again. See $1/views.txt."
+    sql -D "$db" -e "SHOW FULL TABLES WHERE table_type <> 'VIEW'" | sed -E 's/\`/\`\`/g; s/(.*)\t.*/DROP TABLE \`\1\`;/' | feed
+  done <"$1/views.txt"
+}
+replace_tables() {
+  db_create "$1" "$db"
+  feed <"$1/routines.sql"
+  [ ! -e "$1/views.txt" ] || create_broken_views "$1"
+  tables_of "$1" | feed
+  [ -z "$keeps_counters" ] || raise_counters "$1"
+}
+replace_views() { views_of "$1" | feed; }
+replace_triggers() { feed <"$1/triggers.sql"; }
 db_replace() {
   local part
-  db_create "$1" "$db"
-  for part in routines database triggers; do
-    sql -D "$db" <"$1/$part.sql" >/dev/null || fail "Database $db is only partly restored. The snapshot is intact: fix the cause and retry."
-  done
+  [ -z "$keeps_counters" ] || each_database note_counters "$1"
+  for part in tables views triggers; do each_database "replace_$part" "$1"; done
+  rm -f "$home"/counters-*
 }`;
 
 const prerequisites = bash`
 db_prerequisites() {
   local server found
   need "$client" "$dumper"
+  is_gone && return
   server=$(sql -D "$db" -e 'SELECT VERSION()')
   case $server/$("$dumper" --version) in
     *MariaDB*/*MariaDB*) ;;
     *MariaDB*) problem "$dumper does not match the server ($server). Install the server's own client: MySQL's or MariaDB's." ;;
   esac
+  [[ ! $server =~ ^(5\.[0-6]|10\.[0-2])\. ]] || fail "Built-in backups need MySQL 5.7 or MariaDB 10.3, or newer; the server is $server."
   require_all "$db"
   require_all "$spare"
-  found=$(sql -D "$db" -e "$definers")
-  if [ "$kind" = safety-copy ]; then find_broken_views; else require_definers <<<"$found"; fi
+  find_broken_views
+  found=$(sql -D "$db" -e "$needed")
+  [ "$kind" = safety-copy ] || require_definers <<<"$found"
   [[ $(sql -e 'SELECT @@read_only') =~ ^(0|OFF)$ ]] || problem 'The server is read-only. Connect to the primary.'
-  db_kb=$(sql -D "$db" -e 'SELECT coalesce(sum(data_length), 0) DIV 1024 FROM information_schema.tables WHERE table_schema = DATABASE()')
+  db_kb+=$(sql -D "$db" -e 'SELECT coalesce(sum(data_length), 0) DIV 1024 FROM information_schema.tables WHERE table_schema = DATABASE()')
 }`;
 
 export const mysql: EngineScripts = {
   connect: `${mysqlClient}\n${connect}`,
-  save,
-  load,
-  replace,
-  prerequisites,
+  save: [requireAll, exists, inspect, selectRows, writeRows, save].join('\n'),
+  load: [requireAll, requireDefiners, load].join('\n'),
+  test: [writeRows, test].join('\n'),
+  replace: [exists, dumpParts, replace].join('\n'),
+  prerequisites: [requireAll, requireDefiners, exists, inspect, prerequisites].join('\n'),
 };

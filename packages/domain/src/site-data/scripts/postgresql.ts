@@ -1,4 +1,4 @@
-/** PostgreSQL is restored into a second database, which then takes the live one's name in one transaction. */
+/** Each PostgreSQL database is restored beside the live one. All then take the live names in one transaction. */
 import { bash, type EngineScripts } from './bash.ts';
 
 export const psql = bash`
@@ -30,13 +30,15 @@ db_connect() {
   [ "$db" != postgres ] || maintenance=template1
 }`;
 
+const exists = bash`
+db_exists() { [ "$(echo "SELECT count(*) FROM pg_database WHERE datname = :'name'" | sql "$maintenance" -v name="$db")" != 0 ]; }`;
+
 /** pg_dump writes a database's own properties only under its present name, so they are read from the catalogue. */
 const save = bash`
-db_save() {
-  if [ "$kind" = safety-copy ]; then
-    found=$(echo "SELECT 1 FROM pg_database WHERE datname = :'name'" | sql "$maintenance" -v name="$db")
-    [ -n "$found" ] || { echo "WARNING: Database $db does not exist."; return; }
-  fi
+db_save() { each_database save_database "$1"; }
+save_database() {
+  is_gone && return
+  mkdir -p "$1"
   sql "$db" -v create="$1/create.sql" -v settings="$1/settings.sql" <<'SQL'
 SELECT oid AS id FROM pg_database WHERE datname = current_database() \gset
 \o :create
@@ -88,47 +90,81 @@ disconnect="SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity a JOIN
   WHERE datname = :'name' AND (pg_has_role(r.oid, 'USAGE') OR pg_has_role('pg_signal_backend', 'USAGE'))
   AND (NOT rolsuper OR current_setting('is_superuser')::boolean);"
 db_drop() { echo "$disconnect" 'DROP DATABASE IF EXISTS :"name"' | sql "$maintenance" -v name="$1" >/dev/null; }
-db_discard() { db_drop "$spare"; }
-db_test() {
+drop_spare() { name_spare; db_drop "$spare"; }
+db_discard() { each_database drop_spare; }
+load_spare() {
   local log
-  db_discard
+  drop_spare
   sql "$maintenance" -v name="$spare" -v template="\${BACKUP_TEMPLATE:-template0}" <"$1/create.sql"
   log=$(load_archive "$1/database.dump" "$spare" 2>&1) ||
     fail "The dump in $1 could not be restored. The live database is unchanged. $log"
   [[ $log != *WARNING:*privileges* ]] || fail "The grants could not be restored. Set BACKUP_DATABASE_URL to a role that may. $log"
   sql "$spare" -v name="$spare" <"$1/settings.sql" >/dev/null
-}
-db_stage() {
-  db_test "$1"
-  echo 'SET client_min_messages = error; ANALYZE' | sql "$spare"
+}`;
+
+/** Columns are read in the dump's order, which inheritance can change. An extension's table is dumped only in part. */
+const test = bash`
+db_test() {
+  local encoding partial
+  load_spare "$1"
+  encoding=$(pg_restore -L /dev/null -f - "$1/database.dump" | grep '^SET client_encoding')
+  partial=$(echo "$encoding SELECT unnest(extconfig)::regclass FROM pg_extension" | sql "$spare")
+  pg_restore -a -f - "$1/database.dump" | PARTIAL=$'\n'$partial$'\n' awk '
+    rows { if ($0 == "\\.") rows = 0; else if (whole) print "R" $0; next }
+    sub(/^COPY /, "") && sub(/ FROM stdin;$/, "") { rows = 1; whole = !index(ENVIRON["PARTIAL"], "\n" $1 "\n"); if (whole) print "T" $0 }
+  ' | digest >"$work/saved"
+  {
+    echo "$encoding SET DateStyle = ISO; SET IntervalStyle = postgres; SET extra_float_digits = 3;"
+    sed -E 's/(.*)\t.*/SELECT $name$\\T\1$name$; COPY \1 TO STDOUT;/' "$work/saved"
+  } | sql "$spare" | sed 's/^\\T/T/; t; s/^/R/' | digest >"$work/restored"
+  require_equal
+  drop_spare
 }`;
 
 const replace = bash`
-db_replace() {
-  local try
+db_stage() {
+  load_spare "$1"
+  echo 'SET client_min_messages = error; ANALYZE' | sql "$spare"
+}
+raise_counters() {
+  sql "$db" <<'SQL' | sql "$spare" >/dev/null
+SELECT 'SET default_transaction_read_only = off;';
+SELECT format('SELECT setval(seqrelid, %1$s) FROM pg_sequence WHERE seqrelid = to_regclass(%2$L) AND %1$s BETWEEN seqmin AND seqmax
+    AND (%1$s - coalesce(pg_sequence_last_value(seqrelid), seqstart)::numeric) * seqincrement >= 0;',
+  last_value, format('%I.%I', schemaname, sequencename)) FROM pg_sequences WHERE last_value IS NOT NULL;
+SQL
+}
+plan_swap() {
+  local n=\${#names[@]}
+  name_spare
   db_drop "\${spare}_old"
+  if [ -n "$keeps_counters" ] && db_exists; then raise_counters; fi
+  names+=(-v "name$n=$db" -v "spare$n=$spare" -v "old$n=\${spare}_old")
+  swap+="\\set name :name$n
+SELECT pg_stat_clear_snapshot(); $disconnect
+SELECT format('ALTER DATABASE %I RENAME TO %I', datname, :'old$n') FROM pg_database WHERE datname = :'name' \\gexec
+ALTER DATABASE :\"spare$n\" RENAME TO :\"name\";
+"
+}
+drop_old() {
+  name_spare
+  db_drop "\${spare}_old" || echo "WARNING: the replaced database \${spare}_old could not be dropped. Drop it manually."
+}
+db_replace() {
+  local try names=() swap=$'BEGIN; SET LOCAL synchronous_commit = on;\n'
+  each_database plan_swap
   # Each try waits 5 seconds for other sessions to end.
   for try in 1 2 3 4 5 6 7 8; do
-    if sql "$maintenance" -v name="$db" -v spare="$spare" -v old="\${spare}_old" >/dev/null <<SQL
-$disconnect
-BEGIN;
-SET LOCAL synchronous_commit = on;
-SELECT format('ALTER DATABASE %I RENAME TO %I', datname, :'old') FROM pg_database WHERE datname = :'name' \gexec
-ALTER DATABASE :"spare" RENAME TO :"name";
-COMMIT;
-SQL
-    then
-      db_drop "\${spare}_old" || echo "WARNING: the replaced database \${spare}_old could not be dropped. Drop it manually."
-      return
-    fi
+    if echo "$swap COMMIT;" | sql "$maintenance" "\${names[@]}" >/dev/null; then each_database drop_old; return; fi
   done
-  fail "Database $db could not be replaced. Close its other sessions or grant pg_signal_backend, then retry."
+  fail "Database \${databases[*]} could not be replaced. Close its other sessions or grant pg_signal_backend, then retry."
 }`;
 
 const prerequisites = bash`
 db_prerequisites() {
   local server tool version found provided=
   need psql pg_dump pg_restore
+  is_gone && return
   server=$(echo "SELECT current_setting('server_version_num')::int / 10000" | sql "$db")
   [ "$server" -ge 12 ] || fail "Built-in backups need PostgreSQL 12 or newer; the server is version $server."
   # A newer pg_dump writes statements that an older server may reject.
@@ -139,7 +175,7 @@ db_prerequisites() {
   done
   sql "$maintenance" </dev/null || problem "The role must be able to connect to the database $maintenance."
   [ -z "\${BACKUP_TEMPLATE:-}" ] || provided=$(echo "SELECT string_agg(extname, ',') FROM pg_extension" | sql "$BACKUP_TEMPLATE")
-  db_kb=$(echo 'SELECT pg_database_size(current_database()) / 1024' | sql "$db")
+  db_kb+=$(echo 'SELECT pg_database_size(current_database()) / 1024' | sql "$db")
   found=$(sql "$db" -v provided="$provided" <<'SQL'
 SELECT oid AS id, current_setting('is_superuser') AS super FROM pg_database WHERE datname = current_database() \gset
 SELECT 'The connection is read-only. Connect to the primary, as a role that may write.'
@@ -178,13 +214,14 @@ SELECT format('Role %I cannot restore the database setting %s. Grant SET on that
 ;
 SQL
   )
-  [ -z "$found" ] || problem "$found"
+  [ -z "$found" ] || problem "Database $db: $found"
 }`;
 
 export const postgresql: EngineScripts = {
   connect: `${psql}\n${connect}`,
-  save,
+  save: `${exists}\n${save}`,
   load: `${loadArchive}\n${load}`,
-  replace,
-  prerequisites,
+  test,
+  replace: `${exists}\n${replace}`,
+  prerequisites: `${exists}\n${prerequisites}`,
 };

@@ -1,5 +1,5 @@
 import { bash } from './bash.ts';
-import { mysqlClient } from './mysql.ts';
+import { dumpParts, mysqlClient } from './mysql.ts';
 import type { ScratchScripts } from './scratch.ts';
 
 const path = bash`export PATH=\${BIN:+$BIN:}$PATH:/usr/sbin:/usr/libexec`;
@@ -56,4 +56,18 @@ load_backup() {
 # A new server has no storage engine that links to another server.
 isolate() { :; }`;
 
-export const scratchMysql: ScratchScripts = { client: [path, mysqlClient, client].join('\n'), server, load };
+const loadAll = bash`
+load_tables() {
+  sql -e "CREATE DATABASE $(identifier "$db") $(cat "$1/options")"
+  find "$backup/" -name '*.sql' -exec sed '/^-- Dump completed/q' {} \; | create_definers
+  { cat "$1/routines.sql"; tables_of "$1"; } | admin >/dev/null
+}
+load_views() { { views_of "$1"; cat "$1/triggers.sql"; } | admin >/dev/null; }
+load_databases() { each_database load_tables "$1"; each_database load_views "$1"; }`;
+
+export const scratchMysql: ScratchScripts = {
+  client: [path, mysqlClient, client].join('\n'),
+  server,
+  load,
+  loadAll: [load, dumpParts, loadAll].join('\n'),
+};

@@ -75,8 +75,19 @@ SELECT format('DROP SERVER %I CASCADE', srvname) FROM pg_foreign_server \gexec
 SQL
 }`;
 
+/** An earlier database may have brought a role. Customers have signed `load` as it is, so this is derived from it. */
+const loadAll = [
+  loadArchive,
+  load.replace(
+    'CREATE ROLE &;',
+    () => bash`DO \$role\$ BEGIN CREATE ROLE &; EXCEPTION WHEN duplicate_object THEN END \$role\$;`,
+  ),
+  'load_databases() { each_database load_backup "$1"; }',
+].join('\n');
+
 export const scratchPostgresql: ScratchScripts = {
   client: `${psql}\n${client}`,
   server,
   load: `${loadArchive}\n${load}`,
+  loadAll,
 };

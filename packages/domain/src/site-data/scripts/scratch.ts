@@ -9,7 +9,13 @@ export type ScratchScripts = {
   server: string;
   /** `load_dump FILE`, `load_backup FOLDER` for a built-in backup, and `isolate`. */
   load: string;
+  /** The same, and `load_databases FOLDER`, for all of `databases` in a built-in backup. */
+  loadAll: string;
 };
+
+/** Sets `databases` from the built-in backup in `backup`. */
+export const savedDatabases = bash`
+mapfile -t databases < <(sed -nE 's/^(database|db-[0-9]+)=//p' "$backup/contents")`;
 
 export const scratchBase = bash`
 # Nothing from here on may find the live database.

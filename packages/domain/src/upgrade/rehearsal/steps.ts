@@ -1,12 +1,13 @@
 /** The steps that make and remove a scratch copy. They run at the live site, which they only read. */
 import type { SiteData } from '../../site-data/rules.ts';
 import { bash, quote } from '../../site-data/scripts/bash.ts';
-import { checksum, extractFiles, preamble, verify } from '../../site-data/scripts/common.ts';
-import { removeScratch, scratchBase } from '../../site-data/scripts/scratch.ts';
+import { checksum, eachDatabase, extractFiles, preamble, verify } from '../../site-data/scripts/common.ts';
+import { removeScratch, savedDatabases, scratchBase } from '../../site-data/scripts/scratch.ts';
 import { scratchMysql } from '../../site-data/scripts/scratch-mysql.ts';
 import { scratchPostgresql } from '../../site-data/scripts/scratch-postgresql.ts';
-import { builtInSteps } from '../../site-data/steps.ts';
+import { builtInSteps, coveredData } from '../../site-data/steps.ts';
 import type { Step } from '../plan/rules.ts';
+import { liveAddress, refuseLiveAddress } from './live-address.ts';
 import type { ScratchSettings } from './schema.ts';
 
 const locate = bash`
@@ -36,12 +37,16 @@ ln -s "$dir" "$link"
   while [ -d $dir ]; do ((SECONDS < $LIMIT)) || remove_copy; sleep 2; done" &) </dev/null >/dev/null 2>&1
 BACKUP_FOLDER=$dir/source`;
 
-/** The backup has just read the live password, if there is one. */
+/** Connecting has just read the live password, if there is one. */
 const copyApplication = bash`
-ln -s "$home/$name" "$dir/backup"
+discard "$dir/application"
 mkdir "$dir/application"
 printf '%s\n' "\${PGPASSWORD:-\${MYSQL_PWD:-}}" >"$dir/live-password"
-for i in "\${!paths[@]}"; do printf '%s\0%s\0' "\${paths[i]}" "$dir/site/\${folders[i]}"; done >"$dir/moves"
+links | while IFS= read -rd '' file; do
+  if target=$(realpath -qe "$file"); then printf '%s\0%s\0' "\${file#"$live"/}" "$target"; fi
+done >"$dir/links"
+for i in "\${!folders[@]}"; do printf '%s\0%s\0' "\${paths[i]}" "$dir/site/\${folders[i]}"; done >"$dir/moves"
+while IFS= read -r target; do printf '%s\0%s\0' "$target" "$linked$target"; done <"$backup/targets" >>"$dir/moves"
 printf '%s\0%s\0' "$live" "$dir/site" "$PWD" "$dir/site" >>"$dir/moves"
 # With a copied PID file, "stop" would end the live application.
 options=(--exclude='*.pid' --exclude=pid --anchored --no-wildcards --exclude=.perennial)
@@ -55,6 +60,7 @@ const enter = bash`
 [ -d "$dir/backup" ] || fail 'The scratch copy is gone. Skip this site and retry the upgrade.'
 copy=$dir/site
 backup=$dir/backup
+linked=$copy/.perennial-linked
 rm -f "$dir/ready"
 # An earlier attempt at this step may have left its part.
 discard() { (dir=$1 && remove) || fail "$1 could not be removed."; }
@@ -76,6 +82,9 @@ encode() {
   done
 }`;
 
+const preferMysqld = bash`
+[[ $(head -n 8 "$backup/database.sql") = *MariaDB* || ! $(type -P mysqld) ]] || server=mysqld`;
+
 const engines = {
   postgresql: {
     ...scratchPostgresql,
@@ -92,6 +101,7 @@ variables=(PGHOST=127.0.0.1 "PGPORT=$port" "PGUSER=$user" "PGPASSWORD=$password"
   mysql: {
     ...scratchMysql,
     select: 'BIN=',
+    client: `${scratchMysql.client}\n${preferMysqld}`,
     account: bash`
 user=rehearsal
 echo "CREATE USER $user@'127.0.0.1' IDENTIFIED BY '$password'; GRANT ALL ON *.* TO $user@'127.0.0.1'" | sql
@@ -104,8 +114,8 @@ const load = bash`
 for program in $programs; do command -v "$program" >/dev/null || fail "A scratch copy needs $program on the site's machine."; done
 verify "$backup"
 server_start
-load_backup "$backup"
-isolate`;
+load_databases "$backup"
+each_database isolate`;
 
 const saveCredentials = bash`
 printf '%s\n' "\${variables[@]}" "PATH=$PATH" "DATABASE_URL=$engine://$(encode "$user"):$password@127.0.0.1:$port/$(encode "$db")" >"$dir/database"
@@ -139,9 +149,23 @@ for i in "\${!folders[@]}"; do
   mkdir -p -- "\${folders[i]}"
   extract "$backup/files-$i.tar" "\${folders[i]}"
 done
+# The copy gets its own files behind the data folders' links.
+mkdir "$linked"
+i=\${#folders[@]}
+while IFS= read -r target; do
+  mkdir -p "$linked$target"
+  extract "$backup/files-$((i++)).tar" "$linked$target"
+done <"$backup/targets"
+unpack_linked() { log=$(extract "$backup/$1" "$linked" --no-same-owner "\${@:2}" 2>&1) || fail "$log"; }
+[ ! -e "$backup/linked.tar" ] || unpack_linked linked.tar
+while IFS= read -rd '' file && IFS= read -rd '' target; do
+  ! grep -qxF "$target" "$backup/singles" || unpack_linked singles.tar "$target"
+  [[ -L $file && -e $linked$target && $(realpath -- "\${file%/*}") = "$copy"/* ]] || continue
+  ln -sfn -- "$linked$target" "$file"
+done <"$dir/links"
 relink`;
 
-const startCopy = bash`
+const setUpCopy = bash`
 {
   printf '%s\n' "PATH=$PATH" "HOME=$dir" "PERENNIAL_SCRATCH=$copy" "PORT=$(free_port)"
   [ ! -e "$dir/database" ] || cat "$dir/database"
@@ -165,7 +189,9 @@ find . -type l -writable -print0 | while IFS= read -rd '' file; do
   target=$(realpath -- "$file")
   [[ $target/ = "$copy"/* || $target = /usr/* || $target = /dev/* || (-f $target && -x $target) ]] ||
     fail "The link $file leads out of the scratch copy, to the writable $target. Replace it in scratch.setup, or list it in scratch.share."
-done
+done`;
+
+const startCopy = bash`
 in_copy "$start"
 { cat "$dir/variables"; echo "PERENNIAL_KEPT=$kept"; } >"$dir/ready.new"
 mv "$dir/ready.new" "$dir/ready"
@@ -175,10 +201,25 @@ const list = (name: string, words: readonly string[]): string => `${name}=(${wor
 const script = (...parts: string[]): string =>
   ['mask=$(umask)', preamble, locate, removeScratch, ...parts].join('\n');
 
+const noteAddress = ({ engine }: SiteData): string[] =>
+  engine
+    ? ['{', liveAddress[engine], bash`printf 'database=%s\n' "\${databases[@]}"`, '} >"$dir/live-address"']
+    : [];
+
 const databaseSteps = ({ engine }: SiteData, timeoutMs: number): Step[] => {
   if (!engine) return [];
   const parts = engines[engine];
-  const functions = [checksum, verify, scratchBase, parts.select, parts.client, parts.server, parts.load];
+  const functions = [
+    checksum,
+    verify,
+    scratchBase,
+    parts.select,
+    parts.client,
+    parts.server,
+    parts.loadAll,
+    eachDatabase,
+    savedDatabases,
+  ];
   return [
     {
       id: 'scratch-database',
@@ -207,15 +248,28 @@ export const scratchSteps = (
     {
       id: 'scratch-backup',
       title: { zh: '为临时副本备份站点', en: 'Back up the site for its scratch copy' },
-      run: script(removeCopy, reserve, backUp, list('copied', copy), copyApplication),
+      run: script(removeCopy, reserve, backUp, 'ln -s "$home/$name" "$dir/backup"'),
       undo: script(removeCopy),
+      timeoutMs,
+    },
+    {
+      id: 'scratch-application',
+      title: { zh: '复制应用程序', en: 'Copy the application' },
+      run: script(
+        enter,
+        'kind=backup root=$dir/source',
+        coveredData(data),
+        ...noteAddress(data),
+        list('copied', copy),
+        copyApplication,
+      ),
       timeoutMs,
     },
     ...databaseSteps(data, timeoutMs),
     {
       id: 'scratch-start',
       title: { zh: '配置并启动临时副本', en: 'Set up and start the scratch copy' },
-      run: script(...settings, enter, extractFiles, assemble, startCopy),
+      run: script(...settings, enter, extractFiles, assemble, setUpCopy, refuseLiveAddress, startCopy),
       timeoutMs,
     },
   ];
