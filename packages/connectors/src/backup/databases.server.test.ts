@@ -1,6 +1,4 @@
 /** Built-in backups of several databases, and of the values that a dump tends to change. */
-import { dirname } from 'node:path';
-import { programPath } from '@perennial/devstack/programs';
 import { builtInPrerequisites, builtInSteps } from '@perennial/domain/site-data/steps';
 import { createConnection } from 'mysql2/promise';
 import { expect, onTestFinished, test } from 'vitest';
@@ -45,13 +43,13 @@ const typeTables = Object.entries(values).map(
 
 const servers = [
   { name: 'MariaDB', start: startMariadb, isMissing: mariadbMissing },
-  { name: 'MySQL', start: startMysql, isMissing: mysqlMissing, bin: dirname(programPath('mysql')) },
+  { name: 'MySQL', start: startMysql, isMissing: mysqlMissing, isMysql: true },
 ];
 
 test.for(servers)(
   'restores two databases of $name exactly',
   { timeout },
-  async ({ start, isMissing, bin }, { skip }) => {
+  async ({ start, isMissing, isMysql }, { skip }) => {
     skip(isMissing);
     const server = await start();
     onTestFinished(server.stop);
@@ -69,11 +67,11 @@ test.for(servers)(
     SET sql_mode = 'NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES'; USE erp; ${typeTables.join('')}
     CREATE TABLE lot (id serial, \`it's "a\\b\` float /*!80023 INVISIBLE */ /*M! INVISIBLE */ DEFAULT 1, n int, twice int AS (2 * n) STORED, gone int);
     INSERT INTO lot (id, \`it's "a\\b\`, n) VALUES (0, 1234567, 1), (1, 2, 2);
-    CREATE TABLE \`账套 2\`.book (id serial) ${bin ? '' : 'ENGINE MyISAM'}; INSERT INTO \`账套 2\`.book VALUES (1);
+    CREATE TABLE \`账套 2\`.book (id serial) ${isMysql ? '' : 'ENGINE MyISAM'}; INSERT INTO \`账套 2\`.book VALUES (1);
     CREATE DEFINER = erp VIEW \`账套 2\`.books AS SELECT id FROM \`账套 2\`.book JOIN lot USING (id);
     CREATE DEFINER = erp VIEW across AS SELECT id FROM \`账套 2\`.books;
     CREATE DEFINER = erp VIEW stale AS SELECT l.gone FROM lot l; ALTER TABLE lot DROP gone`);
-    if (!bin)
+    if (!isMysql)
       await admin.query(`CREATE SEQUENCE numbers NOCACHE; DO NEXTVAL(numbers);
       CREATE TABLE versioned (id uuid, ip inet6) WITH SYSTEM VERSIONING; INSERT INTO versioned VALUES (uuid(), '::1'); UPDATE versioned SET ip = '::2';
       CREATE TABLE period (n int, s timestamp(6) AS ROW START, e timestamp(6) AS ROW END, PERIOD FOR SYSTEM_TIME (s, e)) WITH SYSTEM VERSIONING;
@@ -104,12 +102,13 @@ test.for(servers)(
       PERENNIAL_DATABASES: 'erp\n账套 2',
     });
     onTestFinished(site.remove);
-    // MariaDB's client stays in PATH.
-    if (bin) await site.must(`mkdir bin; ln -s ${bin}/mysql{,dump} bin`);
     const data = { engine: 'mysql' };
     const { backup, restoreCheck, snapshot } = builtInSteps(data);
     const before = await state();
 
+    // The test kit has no client of MySQL's, so MariaDB's poses as one. Only a MySQL server must get it.
+    await site.must(`mkdir bin; for tool in mysql mysqldump; do
+      printf '#!/bin/sh\\n[ "$1" != --version ] || exec echo MySQL\\nexec %s "$@"' $(command -v $tool) >bin/$tool; done; chmod +x bin/*`);
     expect(await site.must(builtInPrerequisites(data))).toContain('The view stale is broken');
     await site.must(backup.run);
     await site.must(snapshot.run);
@@ -135,7 +134,7 @@ test.for(servers)(
     await site.must(snapshot.undo, late);
     await admin.query('INSERT INTO lot (n) VALUES (4)');
     expect(await read('SELECT id FROM lot ORDER BY id')).toEqual([[0], [1], [93]]);
-    if (!bin) expect(await read('SELECT NEXTVAL(numbers)')).toEqual([[51]]);
+    if (!isMysql) expect(await read('SELECT NEXTVAL(numbers)')).toEqual([[51]]);
 
     await admin.query('SET GLOBAL max_allowed_packet = 1048576');
     await expect(site.must(backup.run)).rejects.toThrow(/Cannot read `t16`.*max_allowed_packet/);

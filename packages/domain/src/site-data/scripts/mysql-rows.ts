@@ -54,7 +54,8 @@ write_rows() (
   function json(s, out, t) {
     while (match(s, /"([^"\\]|\\\\(\\\\|[^\\]))*"|[-+.0-9a-z]+|[^ ]/)) {
       t = substr(s, RSTART, RLENGTH); s = substr(s, RSTART + RLENGTH)
-      if (t ~ /^"|^[tfn]/ || t ~ /\.(0|[0-9]*[1-9])$/ && length(t) < 16) t = "CAST(" q t q " AS JSON)"
+      if (s ~ /^:/) t = "JSON_UNQUOTE(" q t q ")"
+      else if (t ~ /^"|^[tfn]/ || t ~ /\.(0|[0-9]*[1-9])$/ && length(t) < 16) t = "CAST(" q t q " AS JSON)"
       out = out (t == "{" ? "JSON_OBJECT(" : t == "[" ? "JSON_ARRAY(" : t == "}" || t == "]" ? ")" : t == ":" ? "," : t)
     }
     return "CAST(" out " AS JSON)"
