@@ -1,8 +1,9 @@
 import { isUtf8 } from 'node:buffer';
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
+import type { Query } from 'mysql2';
 import { addressOf } from '../database/mysql/address.ts';
-import type { Reader } from './reader.ts';
+import type { Reader, Row } from './reader.ts';
 
 const reading = /^(?:USAGE|SELECT|SHOW VIEW|SHOW DATABASES|PROCESS|REPLICATION CLIENT|\w+ MONITOR)$/;
 
@@ -51,6 +52,17 @@ export const mysqlReader = async (
   await once(connection, 'connect');
   const client = connection.promise();
   const run = async (sql: string) => rowsOf((await client.query(sql))[0]);
+  const stream = (query: Query, onRow: (row: Row) => void): Promise<[]> =>
+    new Promise((resolve, reject) => {
+      connection.once('error', reject);
+      query
+        .on('result', (row) => (Array.isArray(row) ? onRow(row.map(textOf)) : reject(new Error(notQuery))))
+        .on('error', reject)
+        .on('end', () => {
+          connection.off('error', reject);
+          resolve([]);
+        });
+    });
   const isMariadb = (await run('SELECT VERSION()'))[0]?.[0]?.includes('MariaDB');
   await run(
     isMariadb ? `SET max_statement_time = ${timeoutMs / 1_000}` : `SET max_execution_time = ${timeoutMs}`,
@@ -72,14 +84,7 @@ export const mysqlReader = async (
     scan: async (query, onRow) => {
       // Either limit would shorten the result without an error.
       await run('SET sql_select_limit = 18446744073709551615, group_concat_max_len = 1073741824');
-      await new Promise((resolve, reject) => {
-        connection.once('error', reject);
-        connection
-          .execute(query)
-          .on('result', (row) => (Array.isArray(row) ? onRow(row.map(textOf)) : reject(new Error(notQuery))))
-          .on('error', reject)
-          .on('end', () => resolve(undefined));
-      });
+      await stream(connection.execute(query), onRow);
       const warning = (await run('SHOW WARNINGS')).find(([, code]) =>
         incompleteResult.includes(Number(code)),
       );
@@ -91,7 +96,7 @@ export const mysqlReader = async (
         throw new Error(notQuery);
       await run('START TRANSACTION READ ONLY');
     },
-    runOwn: run,
+    runOwn: (sql, onRow) => (onRow ? stream(connection.query(sql), onRow) : run(sql)),
     finish: async () => void (await run('ROLLBACK')),
     close: () => client.end(),
   };

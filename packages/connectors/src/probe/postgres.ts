@@ -53,6 +53,11 @@ export const postgresReader = async (
     types: { getTypeParser: () => (raw: string) => raw },
   });
   const fetch = (text: string) => client.query<Row>(asText(text));
+  const stream = async (text: string, onRow: (row: Row) => void): Promise<[]> => {
+    // With a row listener, the driver does not collect the rows.
+    await once(client.query(new pg.Query<Row>(asText(text)).on('row', onRow)), 'end');
+    return [];
+  };
   const declareCursor = async (query: string, values: readonly string[]): Promise<void> => {
     await begin();
     // The extended protocol takes one statement, and a cursor takes only SELECT, VALUES or TABLE.
@@ -76,12 +81,11 @@ export const postgresReader = async (
     },
     scan: async (query, onRow) => {
       await declareCursor(query, []);
-      // With a row listener, the driver does not collect the rows.
-      const all = new pg.Query<Row>(asText('FETCH ALL FROM probe')).on('row', onRow);
-      await once(client.query(all), 'end');
+      await stream('FETCH ALL FROM probe', onRow);
     },
-    runOwn: async (sql) => {
+    runOwn: async (sql, onRow) => {
       await begin();
+      if (onRow) return stream(sql, onRow).finally(finish);
       const results = await fetch(sql).finally(finish);
       return [results].flat().at(-1)?.rows ?? [];
     },

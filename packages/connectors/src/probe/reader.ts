@@ -9,8 +9,8 @@ export type Reader = {
     values: readonly string[],
     limit: number,
   ) => Promise<{ columns: string[]; rows: Row[] }>;
-  /** Runs statements that we generated, in a transaction of their own, and returns the rows of the last. */
-  runOwn: (sql: string) => Promise<Row[]>;
+  /** Runs statements that we generated, in a transaction of their own, and returns the rows of the last, or streams them to `onRow`. */
+  runOwn: (sql: string, onRow?: (row: Row) => void) => Promise<Row[]>;
   /** Streams every row of the result. */
   scan: (query: string, onRow: (row: Row) => void) => Promise<void>;
   /** Rejects a statement that is not a query. Needed only where `read` would run one for a privileged role. */

@@ -1,6 +1,6 @@
 /** Releases of a vendor's products: what a version brings, what it needs, and what it can be installed over. */
 import type { Affects } from '../distribution/rules.ts';
-import type { DataNames } from '../site-data/rules.ts';
+import type { MayChange } from '../site-data/rules.ts';
 
 export const releaseKinds = ['security', 'feature', 'regulation'] as const;
 export type ReleaseKind = (typeof releaseKinds)[number];
@@ -32,7 +32,7 @@ export type Release = ReleaseRef & {
   sbom?: { format: 'cyclonedx' | 'spdx'; sha256: string; specVersion?: string; components?: number };
   migrations: { id: string; title: string; reversible: boolean }[];
   /** The data that installing it may change. Without the list, the rehearsal drafts one for the signers. */
-  mayChange?: DataNames | undefined;
+  mayChange?: MayChange | undefined;
   knownIssues: { id: string; title: string; workaround?: string }[];
   /** Courses somebody at the site has to have taken. */
   training: string[];

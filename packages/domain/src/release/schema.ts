@@ -5,7 +5,7 @@ import { affects } from '../distribution/schema.ts';
 import { closed } from '../input/closed.ts';
 import { rule } from '../input/rule.ts';
 import { registerId } from '../register/id.ts';
-import { dataNames } from '../site-data/schema.ts';
+import { mayChange } from '../site-data/schema.ts';
 import { releaseKinds } from './rules.ts';
 import { range, version } from './versions.ts';
 
@@ -40,7 +40,7 @@ export const releaseFile = closed({
   artefacts: list(closed({ name: text(300), sha256, bytes: z.int().nonnegative().optional() })),
   sbom: closed({ format: z.enum(['cyclonedx', 'spdx']), sha256 }).optional(),
   migrations: list(closed({ id: registerId, title: text(200), reversible: z.boolean() })),
-  mayChange: dataNames.optional().describe('The tables, columns and files that installing it may change.'),
+  mayChange: mayChange.optional().describe('The tables, columns and files that installing it may change.'),
   knownIssues: list(closed({ id: registerId, title: text(300), workaround: text(2_000).optional() })),
   training: list(registerId),
   regulations: list(text(60)),

@@ -6,6 +6,22 @@ export type DatabaseEngine = (typeof databaseEngines)[number];
 /** Tables, `table.column`s and file paths. `*` matches any text. */
 export type DataNames = { tables?: string[]; columns?: string[]; files?: string[] };
 
+/** What an upgrade may change. `DATABASE/` before a name limits it to that database. */
+export type MayChange = DataNames & {
+  /** Tables that may be created, or gain rows. */
+  rowsAdded?: string[];
+  /** `table.column`s whose values may change. */
+  rowsChanged?: string[];
+  /** Tables that may lose rows, as long as a tenth of them stays. */
+  rowsDeleted?: string[];
+  /** Tables whose rows may all be replaced, by at least a tenth as many. */
+  rowsReplaced?: string[];
+  /** Stored objects, as `type name`, that may be created or redefined. */
+  definitions?: string[];
+  /** Stored objects that may also be dropped. With neither list, changes of the schema are only reported. */
+  objects?: string[];
+};
+
 /**
  * What belongs to a site besides its own database and folders: further databases on the same server, links whose
  * target is the site's alone, and configuration files. `*` matches any text, and `{db}` is the name of its own database.

@@ -6,7 +6,17 @@ import { databaseEngines } from './rules.ts';
 
 const names = z.array(z.string().trim().min(1).max(1_000)).max(5_000).optional();
 
-export const dataNames = closed({ tables: names, columns: names, files: names });
+const dataNames = closed({ tables: names, columns: names, files: names });
+
+export const mayChange = closed({
+  ...dataNames.shape,
+  rowsAdded: names,
+  rowsChanged: names,
+  rowsDeleted: names,
+  rowsReplaced: names,
+  definitions: names,
+  objects: names,
+});
 
 const folder = notWindowsPath
   .max(1_000)

@@ -31,6 +31,8 @@ export type OpenSite = {
   coverage: Coverage;
   target: UpgradeTarget;
   probed: ProbedSite;
+  /** Of a scratch copy: access to its live site. */
+  production?: ProbedSite;
   invariantRows: InvariantRows;
   /** Aborts when the activity is cancelled. */
   signal: AbortSignal;
@@ -134,7 +136,9 @@ export const atSite = <T>(
       const current =
         fixed?.planHash === planHash ? fixed : copied && (await fixCoverage({ store, connectors }, opened));
       const live = current ? withCoverage(opened, current.coverage) : opened;
-      return await work(copied ? { ...live, ...(await atScratch(live, upgrade)) } : live);
+      return await work(
+        copied ? { ...live, production: live.probed, ...(await atScratch(live, upgrade)) } : live,
+      );
     } catch (error) {
       if (!signal.aborted) await stalls.fails(error);
       throw error;

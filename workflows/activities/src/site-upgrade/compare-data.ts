@@ -1,17 +1,21 @@
 /** Compares all of a site's tables and files before and after an upgrade or a rollback. */
 import type { DataChange, SiteAnswer } from '@perennial/definitions/site-upgrade/activities';
-import { systemActor } from '@perennial/domain/scope/rules';
 import { inAddedParts } from '@perennial/domain/upgrade/data/differences';
-import { coverageOf, draftOf, type Expectation, evaluateData } from '@perennial/domain/upgrade/data/evaluate';
-import { mergeNames } from '@perennial/domain/upgrade/data/names';
-import { changesBetween, unreadIn } from '@perennial/domain/upgrade/data/reading';
+import { draftOf, evaluateData } from '@perennial/domain/upgrade/data/evaluate';
+import { declaredFiles, type Expectation } from '@perennial/domain/upgrade/data/expectation';
+import { type Findings, migrationFindings, productionChanges } from '@perennial/domain/upgrade/data/reach';
+import { databasesIn, unreadIn } from '@perennial/domain/upgrade/data/reading';
+import { coverageOf } from '@perennial/domain/upgrade/data/text';
 import { type Comparison, dataCheck } from '@perennial/domain/upgrade/site/rules';
 import { asEvidence, evidenceIn, multiline, type Text, toField } from '@perennial/messages/message';
 import { clipLines } from '../flow/capped.ts';
 import type { OpenSite } from './at-site.ts';
 import type { SiteDeps } from './deps.ts';
+import { expectationOf } from './expectation.ts';
 import type { Observation } from './observations.ts';
-import { readData } from './read-data.ts';
+import { readChanges } from './read-changes.ts';
+import { readData, readProduction } from './read-data.ts';
+import type { Options } from './read-database.ts';
 
 type Change = NonNullable<DataChange['change']>;
 
@@ -21,51 +25,38 @@ const observationOf = (
   { verdict, ...evidence }: Comparison,
   failures: readonly Text[],
   since: number,
+  warns = false,
 ): Observation => {
   const stops = plan.version > 1 && (verdict === 'failed' || failures.length > 0);
   return {
     id: dataCheck,
     verdict: stops ? verdict : 'passed',
-    ...(!stops && verdict !== 'passed' && { warning: true }),
+    ...(!stops && (warns || verdict !== 'passed') && { warning: true }),
     ...evidence,
     ...toField('summary', clipLines(evidenceIn(evidence))),
     tookMs: Date.now() - since,
   };
 };
 
-export const recordData = async (
-  { store }: SiteDeps,
-  site: OpenSite,
-  change: Change,
-): Promise<Observation> => {
+const rowsFor = ({
+  drafts,
+  declared: { rowsAdded = [], rowsDeleted = [] },
+}: Expectation): Options['rows'] => ({
+  declared: [...rowsAdded, ...rowsDeleted],
+  isDraft: drafts === 'all',
+});
+
+export const recordData = async (deps: SiteDeps, site: OpenSite, change: Change): Promise<Observation> => {
   const name = change === 'upgrade' ? 'before' : 'live';
-  const reading = await readData(site, { saveAs: name });
-  await store.siteUpgrades.readings.put(site.record, name, reading);
+  const expectation = await expectationOf(deps, site, change);
+  const reading = await readData(site, { saveAs: name, rows: rowsFor(expectation) });
+  await readProduction(site, reading);
+  await deps.store.siteUpgrades.readings.put(site.record, name, reading);
   const { tables, files, at } = reading;
   const { failures, gaps } = unreadIn(reading);
-  const evidence = asEvidence(multiline([...failures, ...gaps, ...coverageOf(reading, site.plan.data)]));
+  const evidence = asEvidence(multiline([...failures, ...gaps, ...coverageOf(expectation, reading)]));
   const isRead = failures.length === 0 && (tables ?? files) !== undefined;
   return observationOf(site, { verdict: isRead ? 'passed' : 'inconclusive', ...evidence }, failures, at);
-};
-
-const expectationOf = async (
-  { store }: SiteDeps,
-  { plan, record }: OpenSite,
-  change: Change,
-): Promise<Expectation> => {
-  const { data } = plan;
-  if (change === 'restore') return { kind: 'restore', declared: {}, data };
-  const { tenant, upgrade: no, wave, planHash } = record;
-  const release = await store.releases.get({ tenant, actor: systemActor, requestId: no }, plan.release);
-  const declared = mergeNames(release?.mayChange, plan.mayChange);
-  if (release?.mayChange) return { kind: 'declared', declared, data };
-  if (wave === 0 && change === 'upgrade') return { kind: 'draft', declared, data };
-  // Other sites use the draft that the signers saw, even if the rehearsal was repeated since.
-  const draft =
-    wave === 0
-      ? (await store.siteUpgrades.readings.get(record, 'after'))?.draft
-      : (await store.upgrades.warnings({ tenant, no })).find((one) => one.planHash === planHash)?.mayChange;
-  return { kind: 'declared', declared: mergeNames(declared, draft), data };
 };
 
 export const compareWithEarlier = async (
@@ -79,15 +70,29 @@ export const compareWithEarlier = async (
   const name = change === 'undo-live' ? 'live' : 'before';
   const earlier = await readings.get(record, name);
   const expectation = await expectationOf(deps, site, change);
-  const now = await readData(site, {
-    saveAs: change === 'upgrade' ? 'after' : undefined,
+  const isUpgrade = change === 'upgrade';
+  const { now, changes } = await readChanges(site, {
+    saveAs: isUpgrade ? 'after' : undefined,
     earlier: { name, reading: earlier },
-    declaredFiles: expectation.declared.files,
+    declaredFiles: declaredFiles(expectation),
+    withVolatile: isUpgrade,
+    rows: restores ? undefined : rowsFor(expectation),
   });
-  const changes = changesBetween(earlier, now);
-  const { verdict, ...evidence } = evaluateData(now, changes, expectation);
-  const seen = observationOf(site, { verdict, ...evidence }, changes.failures, now.at);
-  if (change !== 'upgrade') {
+  const found: Findings = isUpgrade ? migrationFindings(changes, expectation) : { faults: [], warnings: [] };
+  if (earlier?.production) {
+    await readProduction(site, now);
+    // A change that has already failed the rehearsal must not stop the copy's rollback.
+    const after = isUpgrade ? undefined : await readings.get(record, 'after');
+    found.faults.unshift(
+      ...productionChanges(after && after.at > earlier.at ? after : earlier, now, expectation),
+    );
+  }
+  const { verdict, failures, warnings, ...evidence } = evaluateData(
+    { earlier, now, changes, ...found },
+    expectation,
+  );
+  const seen = observationOf(site, { verdict, ...evidence }, failures, now.at, warnings.length > 0);
+  if (!isUpgrade) {
     // Undone steps are verified by the plan's invariants. A restore is verified only by comparing the data.
     const isByInvariants = !restores && verdict === 'inconclusive' && plan.invariants.length > 0;
     return {
@@ -98,8 +103,10 @@ export const compareWithEarlier = async (
       },
     };
   }
-  const draft = expectation.kind === 'draft' ? draftOf(changes, expectation) : undefined;
-  await readings.put(record, 'after', { ...now, draft });
-  const hasAdded = earlier?.tables !== undefined && inAddedParts(changes.tables, earlier.tables).length > 0;
+  await readings.put(record, 'after', { ...now, draft: draftOf(now, changes, expectation), warnings });
+  const hasAdded = changes.databases.some(({ database, tables }) => {
+    const original = databasesIn(earlier).get(database);
+    return original && inAddedParts(tables, original).length > 0;
+  });
   return { seen, undoMayLose: hasAdded };
 };

@@ -1,8 +1,9 @@
 /** Counts the users' writes that a rollback discards, and finds the backup that holds them. */
 import { OrderRefused } from '@perennial/connectors/upgrade/errors';
 import type { LossQuery, SiteStepActivities } from '@perennial/definitions/site-upgrade/activities';
-import { inAddedParts } from '@perennial/domain/upgrade/data/differences';
-import { changesBetween } from '@perennial/domain/upgrade/data/reading';
+import { hiddenTypesIn } from '@perennial/domain/upgrade/data/reading';
+import { limitsOf } from '@perennial/domain/upgrade/data/text';
+import { lostParts } from '@perennial/domain/upgrade/loss/count';
 import { type Loss, losesData } from '@perennial/domain/upgrade/loss/rules';
 import { lossLines, withLines } from '@perennial/domain/upgrade/loss/text';
 import {
@@ -22,7 +23,7 @@ import type { SiteDeps } from './deps.ts';
 import { connectionsAgree } from './identity.ts';
 import { keepLossBackup } from './loss-backup.ts';
 import { type Observation, recordObservations } from './observations.ts';
-import { readData } from './read-data.ts';
+import { readChanges } from './read-changes.ts';
 import { withCopyOutlook } from './save-copy.ts';
 
 const maxTables = 50;
@@ -41,14 +42,18 @@ const lossAt = async ({ store }: SiteDeps, site: OpenSite, { since, restores }: 
   const earlier = isUnfinished
     ? ({ name: 'before', reading: before } as const)
     : ({ name: 'after', reading: upgraded } as const);
-  const now = await readData(site, { earlier, countsWrites: true });
-  const { tables, files, failures, gaps } = changesBetween(earlier.reading, now);
-  if (isUnfinished && losesData({ tables, files, unknown: [] })) gaps.push(msg('data.includesUpgrade'));
-  const original = restores ? undefined : before?.tables;
-  const lost = (original ? inAddedParts(tables, original) : tables).map(({ kind, columns, ...table }) =>
-    original && kind === 'columns' ? { ...table, columns } : table,
-  );
-  const counted = { since, countedAt: now.at, tables: lost, unknown: [] };
+  const { now, changes } = await readChanges(site, {
+    earlier,
+    countsWrites: true,
+    withVolatile: true,
+    rows: {},
+  });
+  const { files, failures, gaps } = changes;
+  const original = !restores && before?.tables ? before : undefined;
+  const lost = lostParts(changes.databases, { coverage: site.coverage, data: site.plan.data }, original);
+  if (isUnfinished && losesData({ ...lost, files, unknown: [] })) gaps.push(msg('data.includesUpgrade'));
+  if (hiddenTypesIn(now).length > 0) gaps.push(...limitsOf(now));
+  const counted = { since, countedAt: now.at, ...lost, unknown: [] };
   if (original)
     return withLines(
       { ...counted, addedOnly: true },
@@ -63,10 +68,13 @@ const lossAt = async ({ store }: SiteDeps, site: OpenSite, { since, restores }: 
   ]);
 };
 
-const forWorkflow = ({ tables, unknown, messages, ...loss }: Loss): Loss => ({
+const forWorkflow = ({ tables, objects, volatile, unknown, messages, ...loss }: Loss): Loss => ({
   ...loss,
   tables: tables.slice(0, maxTables),
   ...(tables.length > maxTables && { moreTables: tables.length - maxTables }),
+  ...(objects && { objects: objects.slice(0, maxTables) }),
+  ...(objects && objects.length > maxTables && { moreObjects: objects.length - maxTables }),
+  ...(volatile && { volatile: volatile.slice(0, maxTables) }),
   unknown: [...unknown.slice(0, maxUnknown).map(clip), ...(unknown.length > maxUnknown ? ['…'] : [])],
   ...messagesFor(
     textsOf([...unknown.slice(0, maxUnknown), ...(loss.warnings ?? [])], messages).map(clipText),
@@ -81,7 +89,7 @@ export const countLoss =
       for (const result of await connectionsAgree(deps, site))
         if (result.verdict === 'failed') counted = withLines(counted, 'unknown', [evidenceIn(result)]);
       const loss = of.checksCopy ? await withCopyOutlook(deps, site, counted) : counted;
-      const lines: Text[] = losesData(loss) ? lossLines(loss) : [msg('data.noLoss')];
+      const lines: Text[] = losesData(loss) || loss.volatile ? lossLines(loss) : [msg('data.noLoss')];
       let verdict: Observation['verdict'] = 'passed';
       try {
         if (of.saved) loss.backup = await keepLossBackup(deps, site);

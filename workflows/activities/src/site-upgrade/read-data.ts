@@ -1,87 +1,110 @@
 import { reasonOf } from '@perennial/connectors/errors';
 import { callTool } from '@perennial/connectors/upgrade/tools/call';
-import type { DataReading, ReadingName } from '@perennial/domain/upgrade/data/reading';
+import { qualified } from '@perennial/domain/upgrade/data/names';
+import { type Databases, type DataReading, databasesIn } from '@perennial/domain/upgrade/data/reading';
 import type { TableChecksums } from '@perennial/domain/upgrade/data/schema';
 import { CodedError } from '@perennial/messages/coded-error';
 import { type Message, msg } from '@perennial/messages/message';
 import type { OpenSite } from './at-site.ts';
+import { type Options, readRows, readSchema } from './read-database.ts';
 
-type Options = {
-  saveAs?: ReadingName | undefined;
-  earlier?: { name: ReadingName; reading: DataReading | undefined };
-  declaredFiles?: string[] | undefined;
-  /** Also count the rows written since the earlier reading. */
-  countsWrites?: boolean;
+const note = (reading: DataReading, kind: 'failures' | 'gaps', text: Message): void => {
+  reading[kind].push(text.message);
+  reading.messages?.push(text);
 };
 
-const readAllTables = async (
+const detailOf = ({ signal }: OpenSite, error: unknown, database?: string): { detail: string } => {
+  signal.throwIfAborted();
+  return { detail: database ? `${database}: ${reasonOf(error)}` : reasonOf(error) };
+};
+
+const add = (all: Databases, database: string | undefined, read: TableChecksums): void => {
+  if (database === undefined) all.tables = read;
+  else all.others = [...(all.others ?? []), [database, read]];
+};
+
+const addDatabase = async (
   site: OpenSite,
-  { earlier, countsWrites }: Options,
-  leftMs: () => number,
-): Promise<TableChecksums | undefined> => {
-  const known = earlier?.reading?.tables;
-  const keys = known?.tables.map(({ name, key }): [string, string[]] => [name, key]) ?? [];
-  const position = countsWrites ? known?.position : undefined;
-  const all: TableChecksums = { tables: [], unreadable: [] };
-  let after: string | undefined;
-  do {
-    const { tables: page } = await callTool(site, {
-      tool: 'tables',
-      keys,
-      position,
-      after,
-      timeoutMs: leftMs(),
+  options: Options,
+  reading: DataReading,
+  database?: string,
+): Promise<void> => {
+  const { engine, folders = [] } = site.plan.data ?? {};
+  const known = databasesIn(options.earlier?.reading).get(database);
+  try {
+    const read = await readRows(site, database, known, options);
+    if (!read) {
+      if (engine || folders.length === 0)
+        note(reading, engine ? 'failures' : 'gaps', msg('data.noConnection'));
+      return;
+    }
+    add(reading, database, read);
+    for (const { name, reason: detail } of read.unreadable)
+      note(reading, 'failures', msg('data.unreadable', { table: qualified(database, name), detail }));
+    if (read.method !== 2) return;
+    read.schema = await readSchema(site, database).catch((error: unknown) => {
+      const text = msg('comparison.schemaFailed', detailOf(site, error, database));
+      // A site whose schema has never been readable is not blocked for that.
+      if (known?.schema) note(reading, 'failures', text);
+      else reading.limits?.push(text);
+      return undefined;
     });
-    if (!page) return undefined;
-    all.tables.push(...page.tables);
-    all.unreadable.push(...page.unreadable);
-    all.position ??= page.position;
-    after = page.next;
-  } while (after !== undefined);
-  return all;
+  } catch (error) {
+    note(reading, 'failures', msg('data.tablesFailed', detailOf(site, error, database)));
+  }
 };
 
-/** Reads every table and file folder. What cannot be read is named in the result. */
-export const readData = async (site: OpenSite, options: Options): Promise<DataReading> => {
-  const { plan, record, signal } = site;
+const addFiles = async (site: OpenSite, options: Options, reading: DataReading): Promise<void> => {
+  const { plan, record, coverage } = site;
   const { saveAs, earlier, declaredFiles: declared = [] } = options;
-  const { engine, folders = [] } = plan.data ?? {};
-  const messages: Message[] = [];
-  const reading: DataReading = { at: Date.now(), failures: [], gaps: [], messages };
-  const note = (kind: 'failures' | 'gaps', text: Message): void => {
-    reading[kind].push(text.message);
-    messages.push(text);
-  };
-  // A version 1 plan did not ask for the comparison, so its own checks keep half of the time.
-  const endsAt = reading.at + site.leftMs() / (plan.version === 1 ? 2 : 1);
-  const leftMs = (): number => Math.max(1, Math.floor(endsAt - Date.now()));
-  const fail = (code: 'data.tablesFailed' | 'data.filesFailed', error: unknown): void => {
-    signal.throwIfAborted();
-    note('failures', msg(code, { detail: reasonOf(error) }));
-  };
-  try {
-    reading.tables = await readAllTables(site, options, leftMs);
-    if (!reading.tables && engine) note('failures', msg('data.noConnection'));
-    else if (!reading.tables && folders.length === 0) note('gaps', msg('data.noConnection'));
-    for (const { name: table, reason: detail } of reading.tables?.unreadable ?? [])
-      note('failures', msg('data.unreadable', { table, detail }));
-  } catch (error) {
-    fail('data.tablesFailed', error);
-  }
-  if (!plan.data) note('gaps', msg('data.noFolders'));
-  if (folders.length === 0) return reading;
+  const scope = earlier?.reading?.files
+    ? earlier.reading.fileScope
+    : { files: coverage.files, excludedLinks: coverage.excludedLinks };
+  if (!plan.data) note(reading, 'gaps', msg('data.noFolders'));
+  if (!plan.data?.folders?.length && !scope?.files?.length) return;
   try {
     const { files } = await callTool(site, {
       tool: 'files',
+      ...scope,
       saveAs: saveAs && `${record.upgrade}.${saveAs}`,
       compareWith: earlier?.reading?.files && `${record.upgrade}.${earlier.name}`,
       declared,
-      timeoutMs: leftMs(),
+      timeoutMs: site.leftMs(),
     });
     if (!files) throw new CodedError(msg('site.agentUnexpected'));
     reading.files = files;
+    if (files.configuration) reading.fileScope = scope;
   } catch (error) {
-    fail('data.filesFailed', error);
+    note(reading, 'failures', msg('data.filesFailed', detailOf(site, error)));
   }
+};
+
+/** Reads every covered database and file. What cannot be read is named in the result. */
+export const readData = async (open: OpenSite, options: Options): Promise<DataReading> => {
+  const reading: DataReading = { at: Date.now(), failures: [], gaps: [], messages: [], limits: [] };
+  // A version 1 plan did not ask for the comparison, so its own checks keep half of the time.
+  const endsAt = reading.at + open.leftMs() / (open.plan.version === 1 ? 2 : 1);
+  const site = { ...open, leftMs: () => Math.max(1, Math.floor(endsAt - Date.now())) };
+  await addDatabase(site, options, reading);
+  // An older agent would ignore the name, and read the site's own database again.
+  if (reading.tables?.method === 2)
+    for (const database of site.coverage.databases.slice(1))
+      await addDatabase(site, options, reading, database);
+  await addFiles(site, options, reading);
   return reading;
+};
+
+/** Adds the schema of a scratch copy's live site to the copy's reading. */
+export const readProduction = async (site: OpenSite, reading: DataReading): Promise<void> => {
+  if (!site.production) return;
+  reading.production = {};
+  for (const [database, { method }] of databasesIn(reading)) {
+    if (method !== 2) continue;
+    try {
+      const schema = await readSchema({ ...site, probed: site.production }, database);
+      add(reading.production, database, { tables: [], unreadable: [], schema });
+    } catch (error) {
+      reading.limits?.push(msg('comparison.productionUnknown', detailOf(site, error, database)));
+    }
+  }
 };

@@ -32,7 +32,7 @@ export const draftUpgradeApproval =
     const drafted = warnings?.mayChange;
     const statement = statementOf((t) => {
       const approves = t(`upgrade.${gate}`, { title, hash: planHash.slice(0, 12) });
-      if (!drafted || gate !== 'plan') return approves;
+      if (!drafted || allNames(drafted).length === 0 || gate !== 'plan') return approves;
       // The drafted list is not in the plan, so the statement binds it.
       const hash = textHash(canonicalize(drafted)).slice(0, 12);
       return `${approves}\n${t('upgrade.mayChange', { count: allNames(drafted).length, hash })}`;

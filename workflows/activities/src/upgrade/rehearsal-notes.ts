@@ -1,4 +1,4 @@
-import type { DataNames } from '@perennial/domain/site-data/rules';
+import type { MayChange } from '@perennial/domain/site-data/rules';
 import type { PlanFinding } from '@perennial/domain/upgrade/check/facts';
 import { rehearsalWarnings } from '@perennial/domain/upgrade/check/rehearsal-warnings';
 import { allNames, mergeNames } from '@perennial/domain/upgrade/data/names';
@@ -9,12 +9,14 @@ import type { OpenUpgrade } from './open-upgrade.ts';
 export const rehearsalNotes = async (
   { siteUpgrades }: UpgradeDeps['store'],
   { scope, record }: Pick<OpenUpgrade, 'scope' | 'record'>,
-): Promise<{ warnings: PlanFinding[]; mayChange?: DataNames }> => {
+): Promise<{ warnings: PlanFinding[]; mayChange?: MayChange }> => {
   const site = await siteUpgrades.get(scope, record.no, record.terms.rehearsal);
   if (site?.outcome !== 'rolled-back') return { warnings: [] };
-  const draft = mergeNames((await siteUpgrades.readings.get(site, 'after'))?.draft);
+  const after = await siteUpgrades.readings.get(site, 'after');
+  const draft = mergeNames(after?.draft);
   return {
-    warnings: rehearsalWarnings(site, await siteUpgrades.evidence(site), draft),
-    ...(allNames(draft).length > 0 && { mayChange: draft }),
+    warnings: rehearsalWarnings(site, await siteUpgrades.evidence(site), draft, after?.warnings),
+    // An empty list of objects says that the schema must not change.
+    ...((allNames(draft).length > 0 || draft.objects) && { mayChange: draft }),
   };
 };

@@ -8,6 +8,7 @@ import type { RunScript } from '../ports.ts';
 /** A listing's line is a checksum, two spaces and a path. `sha256sum` escapes line breaks in paths. */
 const compare = String.raw`
 function report(kind, path) {
+  if (index("\n" ENVIRON["CONFIGURATION"] "\n", "\n" path "\n")) print "configuration " path
   if (ENVIRON["DECLARED"] != "" && path ~ ENVIRON["DECLARED"]) { count["declared"]++; return }
   count[kind]++
   if (shown++ < 20 && (size += length(path)) < 3000) print "path " path
@@ -29,19 +30,30 @@ END {
 const expressionOf = (patterns: readonly string[] = []): string =>
   patterns.map((one) => `^${one.split('*').map(escapeRegExp).join('.*')}(/|$)`).join('|');
 
+const pathOf = (name: string): string => (/^\.?\//.test(name) ? name : `./${name}`);
+const pathsOf = (names: readonly string[]): string => names.map((one) => quote(pathOf(one))).join(' ');
+const pruned = (link: string): string => `-o -path ${quote(pathOf(link).replace(/[\\*?[]/g, '\\$&'))}`;
+
 const scriptOf = (
   { folders = [], volatile }: SiteData,
-  { saveAs, compareWith, declared }: FilesRequest,
+  { saveAs, compareWith, declared, files = [], excludedLinks = [] }: FilesRequest,
 ): string => `
 export LC_ALL=C DECLARED=${quote(expressionOf(declared))} VOLATILE=${quote(expressionOf(volatile?.files))}
+export CONFIGURATION=${quote(files.map((one) => one.replace(/^\.\//, '')).join('\n'))}
 listings=.perennial/listings
 mkdir -p $listings
 new=$listings/.$$
 trap 'rm -f $new' EXIT
 : >$new
-for folder in ${folders.map((one) => quote(one.startsWith('/') ? one : `./${one}`)).join(' ')}; do
+for folder in ${pathsOf(folders)}; do
   ${compareWith ? '[ -e "$folder" ] || continue' : ''}
-  find -L "$folder" '(' -name '.perennial*' -o -name lost+found ')' -prune -o -type f -exec sha256sum {} + >>$new
+  find -L "$folder" '(' -name '.perennial*' -o -name lost+found ${excludedLinks.map(pruned).join(' ')} ')' -prune -o -type f -exec sha256sum {} + >>$new
+done
+for file in ${pathsOf(files)}; do
+  [ ! -e "$file" ] || find -L "$file" -type f -exec sha256sum {} + >>$new
+done
+for link in ${pathsOf(excludedLinks)}; do
+  [ ! -L "$link" ] || printf '%s  %s\\n' "$(readlink "$link" | sha256sum | cut -c1-64)" "$link" >>$new
 done
 sort -u -k 2 -o $new $new
 awk ${quote(compare)} side=old ${compareWith ? `$listings/${quote(compareWith)}` : '$new'} side=new $new
@@ -57,8 +69,11 @@ export const listFiles = async (
   const counts = /^counts ((?:\d+ ){4}\d+)$/m.exec(output)?.[1];
   if (counts === undefined) throw new Error(`The listing printed no counts: ${output.slice(-200)}`);
   const [total = 0, declared = 0, added = 0, changed = 0, removed = 0] = counts.split(' ').map(Number);
-  const paths = output
-    .split('\n')
-    .flatMap((line) => (line.startsWith('path ') ? line.slice('path '.length) : []));
-  return { total, declared, added, changed, removed, paths: paths.sort() };
+  const printed = (prefix: string): string[] =>
+    output
+      .split('\n')
+      .flatMap((line) => (line.startsWith(prefix) ? line.slice(prefix.length) : []))
+      .sort();
+  const configuration = request.files && printed('configuration ');
+  return { total, declared, added, changed, removed, paths: printed('path '), configuration };
 };

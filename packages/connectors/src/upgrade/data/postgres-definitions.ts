@@ -26,7 +26,7 @@ const attributesOf = (
 
 /** The server prints these from a parse tree. */
 export const parsedDefinitions = [
-  `SELECT 'table', name, (SELECT min(${named('p.relname')}) FROM pg_inherits JOIN pg_class p ON p.oid = inhparent
+  `SELECT CASE relkind WHEN 'f' THEN 'foreign-table' ELSE 'table' END, name, (SELECT min(${named('p.relname')}) FROM pg_inherits JOIN pg_class p ON p.oid = inhparent
       JOIN pg_namespace n ON n.oid = p.relnamespace WHERE inhrelid = id AND r.relispartition),
     concat_ws(' ', relkind, relpersistence, relowner::regrole, relrowsecurity, relforcerowsecurity, relreplident, ${sorted('reloptions')},
       pg_get_partkeydef(id), pg_get_expr(relpartbound, id, true), ARRAY(SELECT inhparent::regclass FROM pg_inherits WHERE inhrelid = id ORDER BY inhseqno))
@@ -40,7 +40,7 @@ export const parsedDefinitions = [
   `SELECT 'key', name || '.' || i.relname, name, pg_get_indexdef(indexrelid, 0, true)
     FROM pg_index JOIN relations ON id = indrelid JOIN pg_class i ON i.oid = indexrelid WHERE indisvalid AND NOT i.relispartition`,
   `SELECT 'trigger', name || '.' || tgname, name, concat_ws(' ', pg_get_triggerdef(t.oid, true), tgenabled)
-    FROM pg_trigger t JOIN relations ON id = tgrelid WHERE NOT tgisinternal`,
+    FROM pg_trigger t JOIN relations ON id = tgrelid WHERE NOT tgisinternal AND coalesce(to_jsonb(t)->>'tgparentid', '0') = '0'`,
   `SELECT 'rule', name || '.' || rulename, name, concat_ws(' ', pg_get_ruledef(r.oid, true), ev_enabled)
     FROM pg_rewrite r JOIN relations ON id = ev_class WHERE rulename <> '_RETURN'`,
   `SELECT 'policy', name || '.' || polname, name, concat(polcmd, polpermissive, ${sorted('polroles::regrole[]')},

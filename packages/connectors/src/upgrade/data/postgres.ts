@@ -1,4 +1,5 @@
-import { type Catalogue, type Query, replica, tablesIn } from './catalogue.ts';
+import type { Method } from '@perennial/domain/upgrade/data/schema';
+import { type Catalogue, modulus, type Query, replica, tablesIn } from './catalogue.ts';
 
 /** Fixes how values are printed. With row security off, a query fails instead of hiding rows. */
 export const settings = `SET LOCAL row_security = off; SET LOCAL TimeZone = 'UTC'; SET LOCAL DateStyle = 'ISO';
@@ -24,12 +25,13 @@ const columns = `
 
 const hash = (value: string, seed: string): string => `hashtextextended(${value} COLLATE "C", ${seed})`;
 
-export const postgresCatalogue = async (query: Query): Promise<Catalogue> => ({
+export const postgresCatalogue = async (query: Query, method: Method): Promise<Catalogue> => ({
+  database: (await query('SELECT current_database()'))[0]?.[0] ?? '',
   position:
     (await query('SELECT txid_snapshot_xmax(txid_current_snapshot()) % 4294967296'))[0]?.[0] ?? undefined,
   tables: tablesIn(await query(columns)),
   unreadable: (await query('SELECT 1 WHERE pg_is_in_recovery()')).map(() => replica),
-  sum: async ({ source, columns: all }, key, since) => {
+  hashes: ({ source, columns: all }, key, since) => {
     // Writing to a large object leaves its catalogue row as it is.
     const position = source === 'pg_largeobject_metadata' ? undefined : since;
     const values = key.map(({ value }) => value).join(', ');
@@ -42,15 +44,17 @@ export const postgresCatalogue = async (query: Query): Promise<Catalogue> => ({
       `${isWritten} AS written`,
       ...all.map(({ value }, i) => `${value} AS c${i}`),
     ];
-    const sums = [
-      'count(*)',
-      position === undefined ? 'NULL' : 'count(*) FILTER (WHERE written)',
-      ...all.map((_, i) => `sum(${hash(`c${i}`, 'seed')})`),
-    ];
-    // OFFSET 0 keeps the planner from computing the seed again for each column.
-    const [row = []] = await query(
-      `${settings} SELECT ${sums.join(', ')} FROM (SELECT ${cells.join(', ')} FROM ${source} OFFSET 0) t`,
-    );
-    return row;
+    return {
+      // The planner cannot know that there are few groups, and would sort the table.
+      setup: `${settings} SET LOCAL enable_sort = off;`,
+      // OFFSET 0 keeps the planner from computing the seed again for each column.
+      from: `(SELECT ${cells.join(', ')} FROM ${source} OFFSET 0) t`,
+      id: 'seed',
+      spread: '(seed >> 32)::int',
+      ...(position !== undefined && { written: 'written::int' }),
+      cells: all
+        .map((_, i) => hash(`c${i}`, 'seed'))
+        .map((cell) => (method === 1 ? cell : `${cell} & ${modulus - 1}`)),
+    };
   },
 });

@@ -1,7 +1,6 @@
 /** A read-only session for our own queries of a site's database. */
 import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
 import { isMysqlAddress } from '../../database/mysql/address.ts';
-import type { Reader } from '../../probe/reader.ts';
 import { readerFor } from '../../probe/sql.ts';
 import { GuardedSocket } from '../../sql/guarded-socket.ts';
 import type { Query } from './catalogue.ts';
@@ -16,7 +15,7 @@ const connectMs = 15_000;
 export const withQuery = async <T>(
   { url, ...reach }: Database,
   { name, timeoutMs, signal }: Options,
-  work: (query: Query, engine: DatabaseEngine, scan: Reader['scan']) => Promise<T>,
+  work: (query: Query, engine: DatabaseEngine) => Promise<T>,
 ): Promise<T> => {
   signal.throwIfAborted();
   const socket = new GuardedSocket(reach);
@@ -28,7 +27,7 @@ export const withQuery = async <T>(
   const read = async (): Promise<T> => {
     const reader = await readerFor(url)(url, socket, timeoutMs, name);
     clearTimeout(connecting);
-    const result = await work(reader.runOwn, isMysqlAddress(url) ? 'mysql' : 'postgresql', reader.scan);
+    const result = await work(reader.runOwn, isMysqlAddress(url) ? 'mysql' : 'postgresql');
     await reader.close();
     return result;
   };

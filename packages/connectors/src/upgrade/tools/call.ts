@@ -23,7 +23,9 @@ export const callTool = async (
   call: ToolCall,
 ): Promise<Partial<ToolResults>> => {
   const { agent, planHash, target } = probed;
-  const directly = () => runTool({ plan, planHash, target, databases: databasesOf(probed) }, call, signal);
+  // An agent runs no script of the worker's, so the worker cannot keep a listing of rows there.
+  const ownCall = agent && call.tool === 'tables' ? { ...call, listing: undefined } : call;
+  const directly = () => runTool({ plan, planHash, target, databases: databasesOf(probed) }, ownCall, signal);
   // An agent reads its database only for a plan that says so.
   if (!agent || (call.tool === 'tables' && !plan.data)) return directly();
   if ((await agent.protocol()) < 2) throw new OrderRefused(msg('data.oldAgent'));

@@ -2,8 +2,12 @@
 import type { ToolCall, ToolResults } from '@perennial/domain/upgrade/agent/tool-call';
 import type { TableChecksums, TablesRequest } from '@perennial/domain/upgrade/data/schema';
 import type { SitePart } from '@perennial/domain/upgrade/plan/hash';
+import { isPermissionDenied } from '../../probe/sql.ts';
 import { listFiles } from '../data/files.ts';
-import { type Database, readTables } from '../data/tables.ts';
+import { listObjects, pageOfObjects } from '../data/objects.ts';
+import { countRows } from '../data/row-counts.ts';
+import { type Database, withQuery } from '../data/session.ts';
+import { readTables } from '../data/tables.ts';
 import { OrderRefused } from '../errors.ts';
 import type { RunScript, UpgradeTarget } from '../ports.ts';
 import { deliverPart } from './deliver.ts';
@@ -17,18 +21,43 @@ export type ToolSite = {
   databases: () => Promise<Database[]>;
 };
 
-/** A read-only role often lacks the right to read the tables that a migration has just created. */
+/** Lower is better. A type that is hidden weighs more than a definition that cannot be read. */
+const blindnessOf = ({ unreadable, schema }: TableChecksums): number =>
+  unreadable.length + (schema ? schema.unknown.length + 2 * schema.hiddenTypes.length : 0);
+
+/** A read-only role often may not read triggers, further databases, or the tables that a migration has just created. */
 const readWithBestRole = async (
+  databases: readonly Database[],
+  read: (database: Database) => Promise<TableChecksums>,
+): Promise<TableChecksums | undefined> => {
+  let best: TableChecksums | undefined;
+  for (const database of databases) {
+    try {
+      const page = await read(database);
+      if (!best || blindnessOf(page) < blindnessOf(best) || best.unreadable.length > 0) best = page;
+      if (blindnessOf(best) === 0) break;
+    } catch (error) {
+      // The result of an earlier role states what it lacks.
+      if (!best && (database === databases.at(-1) || !isPermissionDenied(error))) throw error;
+    }
+  }
+  return best;
+};
+
+const readDatabase = async (
   { databases, plan }: ToolSite,
   request: TablesRequest,
+  run: RunScript,
   signal: AbortSignal,
 ): Promise<TableChecksums | undefined> => {
-  let read: TableChecksums | undefined;
-  for (const database of await databases()) {
-    read = await readTables(database, plan.data?.volatile, request, signal);
-    if (read.unreadable.length === 0) break;
-  }
-  return read;
+  const all = await databases();
+  const { database: name, timeoutMs, after } = request;
+  if (!request.objects)
+    return readWithBestRole(all, (one) => readTables(one, plan.data?.volatile, request, signal, run));
+  // The owner comes first: it sees more, and its server is never a replica that lags.
+  return readWithBestRole(all.toReversed(), async (one) =>
+    pageOfObjects(await withQuery(one, { name, timeoutMs, signal }, listObjects), after),
+  );
 };
 
 /** `tables` is absent from the result if there is no database connection. */
@@ -46,7 +75,9 @@ export const runTool = async (
   };
   switch (call.tool) {
     case 'tables':
-      return { tables: await readWithBestRole(site, call, signal) };
+      return { tables: await readDatabase(site, call, run, signal) };
+    case 'rows':
+      return { rows: await countRows(run, call) };
     case 'files':
       return { files: await listFiles(run, plan.data ?? {}, call) };
     case 'keepBackup':

@@ -1,11 +1,19 @@
 /** Perennial's own operations at a site. A call carries no script: an agent runs its own code, on what the signed plan names. */
 import { z } from 'zod';
-import { fileListing, filesRequest, tableChecksums, tablesRequest } from '../data/schema.ts';
+import {
+  fileListing,
+  filesRequest,
+  rowCounts,
+  rowsRequest,
+  tableChecksums,
+  tablesRequest,
+} from '../data/schema.ts';
 
 const key = z.string().regex(/^\w[\w./@:-]*$/);
 
 export const toolCall = z.discriminatedUnion('tool', [
   tablesRequest.extend({ tool: z.literal('tables') }),
+  rowsRequest.extend({ tool: z.literal('rows') }),
   filesRequest.extend({ tool: z.literal('files') }),
   /** `key` is the backup step's key in the journal. `restoreKey` is that of an earlier run, whose files it overwrote. */
   z.object({ tool: z.literal('keepBackup'), key, restoreKey: key.optional(), timeoutMs: z.int().positive() }),
@@ -22,6 +30,8 @@ export type ToolCall = z.infer<typeof toolCall>;
 
 export const toolResults = z.object({
   tables: tableChecksums,
+  /** In the order of the request's tables. */
+  rows: z.array(rowCounts),
   files: fileListing,
   /** Empty if the step wrote no file in the site's folder. */
   keepBackup: z.string(),

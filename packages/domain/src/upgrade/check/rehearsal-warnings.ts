@@ -1,8 +1,8 @@
 /** What a rehearsal that passed still has to tell the signers. */
-import { msg } from '@perennial/messages/message';
-import type { DataNames } from '../../site-data/rules.ts';
+import { type Message, msg } from '@perennial/messages/message';
+import type { MayChange } from '../../site-data/rules.ts';
 import { oneLine } from '../../text/rules.ts';
-import { allNames } from '../data/names.ts';
+import { draftLines } from '../data/text.ts';
 import { dataCheck, type SiteEvidence, type SiteUpgrade } from '../site/rules.ts';
 import type { PlanFinding } from './facts.ts';
 import { warning } from './find.ts';
@@ -19,9 +19,9 @@ export const warningLines = (output: string): string[] => [
 export const rehearsalWarnings = (
   { upgrade: no, site, stages, steps, safetyCopies }: SiteUpgrade,
   evidence: readonly SiteEvidence[],
-  draft: DataNames | undefined,
+  draft: MayChange | undefined,
+  noted: readonly Message[] = [],
 ): PlanFinding[] => {
-  const names = allNames(draft);
   const outputs = evidence.filter(
     ({ at, what }) => at >= (stages[0]?.startedAt ?? 0) && /^(run|undo) /.test(what),
   );
@@ -37,9 +37,8 @@ export const rehearsalWarnings = (
   const copy = safetyCopies?.at(-1);
   const remedy = msg('data.rehearsalRemedy', { no, site });
   return [
-    ...(names.length > 0
-      ? [warning('/release', 'mayChange', msg('data.draft', { names }), msg('data.draftRemedy'))]
-      : []),
+    ...draftLines(draft).map((line) => warning('/release', 'mayChange', line, msg('data.draftRemedy'))),
+    ...noted.map((line) => warning('/rehearsal', 'data', line, remedy)),
     ...(isUnproven ? [warning('/rehearsal', 'data', msg('data.rehearsalUnproven'), remedy)] : []),
     ...(copy && !copy.location
       ? [warning('/recipe/backup', 'safetyCopy', msg('copy.notRehearsed'), msg('copy.notRehearsedRemedy'))]

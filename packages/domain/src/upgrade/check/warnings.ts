@@ -1,5 +1,5 @@
 /** Validation warnings shown to a plan's signers. Instants are epoch ms. */
-import type { DataNames } from '../../site-data/rules.ts';
+import type { MayChange } from '../../site-data/rules.ts';
 import type { PlanFinding } from './facts.ts';
 
 export type PlanWarning = Omit<PlanFinding, 'level' | 'line'>;
@@ -11,8 +11,8 @@ export type PlanWarnings = {
   /** Counts all warnings; `items` has the first 200. */
   total: number;
   items: PlanWarning[];
-  /** What the rehearsal changed, if the release declares nothing. The plan's signatures cover it. */
-  mayChange?: DataNames;
+  /** What the rehearsal changed beyond the release's declaration. The plan's signatures cover it. */
+  mayChange?: MayChange;
 };
 
 /** Keeps the list readable: a fleet of thousands may have a warning per site. */

@@ -1,5 +1,4 @@
-import type { DataNames } from '../../site-data/rules.ts';
-import { isNamed } from './names.ts';
+import type { ChangedRows } from '../loss/rules.ts';
 import type { TableChecksum, TableChecksums } from './schema.ts';
 
 export type TableDifference = {
@@ -11,6 +10,20 @@ export type TableDifference = {
   written?: number;
   /** Added, dropped or changed. */
   columns: string[];
+  /** Of these, the added and dropped. */
+  reshaped: string[];
+  /** Absent if the rows could not be matched. `columns` differ in the rows that stayed. */
+  counts?: ChangedRows & { columns: string[] };
+  /** Only FLOAT values differ, and only beyond the digits that mysqldump prints. */
+  isRounded?: true;
+  isVolatile?: true;
+};
+
+const isRounded = (before: TableChecksum, now: TableChecksum, columns: string[]): boolean => {
+  const [old, current] = [new Map(before.rounded), new Map(now.rounded)];
+  return (
+    before.rows === now.rows && columns.every((one) => old.has(one) && old.get(one) === current.get(one))
+  );
 };
 
 const kindOf = (
@@ -47,26 +60,15 @@ export const tableDifferences = (earlier: TableChecksums, later: TableChecksums)
       now: now?.rows ?? 0,
       ...(now?.written !== undefined && { written: now.written }),
       columns,
+      reshaped: columns.filter((one) => old.has(one) !== current.has(one)),
+      ...(!(before?.rows && now?.rows) && {
+        counts: { added: now?.rows ?? 0, changed: 0, deleted: before?.rows ?? 0, columns: [] },
+      }),
+      ...(before && now && isRounded(before, now, columns) && { isRounded: true }),
+      ...((before ?? now)?.isVolatile && { isVolatile: true }),
     };
   });
 };
-
-/** Naming a column does not allow rows to come or go. */
-export const undeclared = (differences: readonly TableDifference[], declared: DataNames): TableDifference[] =>
-  differences.flatMap((one) => {
-    if (isNamed(declared, one.name)) return [];
-    if (one.kind !== 'columns') return one;
-    const columns = one.columns.filter((column) => !isNamed(declared, one.name, column));
-    return columns.length === 0 ? [] : { ...one, columns };
-  });
-
-/** The narrowest declaration that covers the differences. */
-export const declarationOf = (differences: readonly TableDifference[]): DataNames => ({
-  tables: differences.filter(({ kind }) => kind !== 'columns').map(({ name }) => name),
-  columns: differences.flatMap(({ kind, name, columns }) =>
-    kind === 'columns' ? columns.map((one) => `${name}.${one}`) : [],
-  ),
-});
 
 /** The differences in tables and columns that `original` lacks. Undoing a migration drops those. */
 export const inAddedParts = (

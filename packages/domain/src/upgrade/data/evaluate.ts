@@ -1,74 +1,132 @@
 /** The verdict on a site's data. Its evidence always says what was read, and what was not. */
-import { asEvidence, msg, multiline, type Text } from '@perennial/messages/message';
-import type { DataNames, SiteData } from '../../site-data/rules.ts';
+import { asEvidence, type Message, msg, multiline, type Text } from '@perennial/messages/message';
+import type { MayChange } from '../../site-data/rules.ts';
 import { fileCount } from '../loss/rules.ts';
 import { filesLine } from '../loss/text.ts';
 import type { Comparison } from '../site/rules.ts';
-import { declarationOf, type TableDifference, undeclared } from './differences.ts';
-import { allNames } from './names.ts';
-import type { DataChanges, DataReading } from './reading.ts';
+import { judgeObjects, objectDeclarationOf } from './declared-objects.ts';
+import { declarationOf, isUncounted, undeclared } from './declared-rows.ts';
+import { type Expectation, localNames } from './expectation.ts';
+import { mergeNames, qualified } from './names.ts';
+import { idOf } from './object-differences.ts';
+import type { Findings } from './reach.ts';
+import {
+  type DatabaseChanges,
+  type DataChanges,
+  type DataReading,
+  databasesIn,
+  hiddenTypesIn,
+} from './reading.ts';
+import { coverageOf, objectLines, tableLines } from './text.ts';
 
-export const coverageOf = ({ tables: read, files }: DataReading, data: SiteData | undefined): Text[] => {
-  const rows = read?.tables.reduce((sum, table) => sum + table.rows, 0) ?? 0;
-  const names = allNames(data?.volatile);
-  return [
-    ...(read ? [msg('data.tablesRead', { tables: read.tables.length, rows })] : []),
-    ...(files ? [msg('data.filesRead', { files: files.total })] : []),
-    ...(names.length > 0 ? [msg('data.volatile', { names })] : []),
-  ];
+/** `inexact`: a rollback left a difference that repeating it cannot repair, so users return but it is not verified. */
+type Lines = Record<'refused' | 'drafted' | 'inexact' | 'declared' | 'unchecked', Text[]>;
+
+const headed = (heading: Text, lines: Text[]): Text[] => (lines.length > 0 ? [heading, ...lines] : []);
+
+const linesOf = (changes: DatabaseChanges, expectation: Expectation): Lines => {
+  const { database, tables } = changes;
+  const { after, drafts } = expectation;
+  const open = undeclared(tables, localNames(expectation, expectation.declared, database));
+  const { rounded = [], other = [] } = Object.groupBy(open, (one) =>
+    one.isRounded && after === 'restore' ? 'rounded' : 'other',
+  );
+  const allowed = tables.filter(({ name }) => !open.some((one) => one.name === name));
+  const objects = judgeObjects(changes, expectation);
+  const own = (objects.own ?? []).flatMap((one) => [
+    ...objectLines(database, [one]),
+    msg('comparison.own', { name: idOf(one) }),
+  ]);
+  const lines: Lines = {
+    refused: [...own, ...objectLines(database, objects.broken)],
+    drafted: [],
+    inexact: [
+      ...tables
+        .filter(({ name }) => rounded.some((one) => one.name === name))
+        .map(({ name, columns }) => msg('comparison.rounded', { table: qualified(database, name), columns })),
+      ...headed(msg('comparison.accessDiffers'), objectLines(database, objects.access)),
+    ],
+    declared: [...tableLines(database, allowed), ...objectLines(database, objects.declared)],
+    unchecked: objectLines(database, objects.unchecked),
+  };
+  lines[drafts === 'all' ? 'drafted' : 'refused'].push(...tableLines(database, other));
+  lines[drafts ? 'drafted' : 'refused'].push(...objectLines(database, objects.undeclared));
+  return lines;
 };
 
-const differenceLine = ({ kind, name: table, before, now, columns }: TableDifference): Text => {
-  switch (kind) {
-    case 'created':
-      return msg('data.created', { table, now });
-    case 'dropped':
-      return msg('data.dropped', { table, before });
-    case 'rows':
-      return msg('data.rows', { table, before, now });
-    case 'columns':
-      return msg('data.columns', { table, columns });
-  }
-};
-
-/** `restore`: nothing may differ. `draft`: a rehearsal, whose differences become the declaration. */
-export type Expectation = {
-  kind: 'restore' | 'declared' | 'draft';
-  declared: DataNames;
-  data: SiteData | undefined;
-};
-
-const headings = {
-  restore: 'data.notRestored',
-  declared: 'data.undeclared',
-  draft: 'data.rehearsed',
-} as const;
-
-export const evaluateData = (
-  now: DataReading,
-  changes: DataChanges,
-  { kind, declared, data }: Expectation,
-): Comparison => {
-  const { tables, files, failures, gaps } = changes;
-  const differences = [
-    ...undeclared(tables, declared).map(differenceLine),
-    ...(files && fileCount(files) > 0 ? [filesLine(files)] : []),
-  ];
-  const result = (verdict: Comparison['verdict'], ...lines: Text[]): Comparison => ({
-    verdict,
-    ...asEvidence(multiline([...lines, ...failures, ...gaps, ...coverageOf(now, data)])),
+const uncountedIn = ({ databases }: DataChanges, expectation: Expectation): Message[] => {
+  const names = databases.flatMap(({ database, tables }) => {
+    const declared = localNames(expectation, expectation.declared, database);
+    return tables
+      .filter((one) => isUncounted(one, declared) && undeclared([one], declared).length === 0)
+      .map(({ name }) => name);
   });
-  if (differences.length > 0 && kind !== 'draft')
-    return result('failed', msg(headings[kind]), ...differences);
-  const lacksConnection = gaps.some(({ message }) => message === msg('data.noConnection').message);
-  if (failures.length > 0 || lacksConnection) return result('inconclusive');
-  if (differences.length > 0) return result('passed', msg(headings[kind]), ...differences);
-  const count = tables.length + (files?.declared ?? 0);
-  if (count > 0) return result('passed', msg('data.asDeclared', { count }));
-  return result('passed', msg(kind === 'restore' ? 'data.equal' : 'data.unchanged'));
+  return names.length > 0 ? [msg('comparison.uncounted', { names: [...new Set(names)] })] : [];
 };
 
-export const draftOf = ({ tables, files }: DataChanges, { declared, data }: Expectation): DataNames => ({
-  ...declarationOf(undeclared(tables, declared)),
-  files: files && fileCount(files) > files.paths.length ? data?.folders : files?.paths,
-});
+type Compared = Findings & { earlier: DataReading | undefined; now: DataReading; changes: DataChanges };
+type Evaluation = Comparison & { failures: Text[]; warnings: Message[] };
+
+export const evaluateData = (compared: Compared, expectation: Expectation): Evaluation => {
+  const { earlier, now, changes, faults, details = [] } = compared;
+  const { databases, files, gaps } = changes;
+  const isRestore = expectation.after === 'restore';
+  const judged = databases.map((one) => linesOf(one, expectation));
+  const all = (kind: keyof Lines): Text[] => judged.flatMap((lines) => lines[kind]);
+  const [refused, drafted] = [all('refused'), all('drafted')];
+  if (files && fileCount(files) > 0)
+    (expectation.drafts === 'all' ? drafted : refused).push(filesLine(files));
+
+  const [failures, warnings] = [[...changes.failures], [...compared.warnings]];
+  // Missing counts block only a site that is able to list its rows.
+  const listsRows = [...databasesIn(now).values()].some(
+    (one) => one.listingError || one.tables.some(({ listed }) => listed),
+  );
+  (listsRows ? failures : warnings).push(...uncountedIn(changes, expectation));
+
+  const notes = [...failures, ...warnings, ...details, ...gaps, ...coverageOf(expectation, now, earlier)];
+  const result = (verdict: Comparison['verdict'], lines: Text[], last: Text[] = []): Evaluation => ({
+    verdict,
+    failures,
+    warnings,
+    ...asEvidence(multiline([...lines, ...all('inexact'), ...notes, ...last])),
+  });
+  if (faults.length + refused.length > 0)
+    return result('failed', [
+      ...faults,
+      ...headed(msg(isRestore ? 'data.notRestored' : 'data.undeclared'), refused),
+    ]);
+  const lacksConnection = gaps.some(({ message }) => message === msg('data.noConnection').message);
+  if (failures.length + all('inexact').length > 0 || lacksConnection) return result('inconclusive', []);
+  const unexpected = [
+    ...headed(msg('data.rehearsed'), drafted),
+    ...headed(msg('comparison.unrehearsed'), all('unchecked')),
+  ];
+  // Summaries are cut off at the end, so declared changes come after the limits.
+  if (unexpected.length > 0) return result('passed', unexpected, all('declared'));
+  if (all('declared').length > 0 || files?.declared)
+    return result('passed', [msg('comparison.asDeclared', { files: files?.declared ?? 0 })], all('declared'));
+  return result('passed', [msg(isRestore ? 'data.equal' : 'data.unchanged')]);
+};
+
+/** It names no database, so that it serves every database of every site. */
+export const draftOf = (
+  now: DataReading,
+  { databases, files }: DataChanges,
+  expectation: Expectation,
+): MayChange | undefined => {
+  const { drafts, declared, data } = expectation;
+  if (!drafts) return undefined;
+  const unseen = hiddenTypesIn(now).map((type) => ({ objects: [`${type} *`] }));
+  const objects = databases.map(
+    (one) => one.objects && objectDeclarationOf(judgeObjects(one, expectation).undeclared ?? []),
+  );
+  const schema = mergeNames(...objects, ...unseen, { files: files?.configuration });
+  if (drafts === 'schema') return schema;
+  const rows = databases.map(({ database, tables }) =>
+    declarationOf(undeclared(tables, localNames(expectation, declared, database))),
+  );
+  return mergeNames(schema, ...rows, {
+    files: files && fileCount(files) > files.paths.length ? data?.folders : files?.paths,
+  });
+};

@@ -1,4 +1,4 @@
-import type { DataNames } from '../../site-data/rules.ts';
+import type { DataNames, MayChange } from '../../site-data/rules.ts';
 
 /** `*` matches any text. No regular expression, so no pattern can be slow. */
 export const matches = (pattern: string, name: string): boolean => {
@@ -26,14 +26,43 @@ export const isNamed = (names: DataNames | undefined, table: string, column?: st
   );
 };
 
-export const mergeNames = (...all: (DataNames | undefined)[]): Required<DataNames> => {
-  const merged = (kind: keyof DataNames): string[] =>
-    [...new Set(all.flatMap((one) => one?.[kind] ?? []))].sort();
-  return { tables: merged('tables'), columns: merged('columns'), files: merged('files') };
+export const declarationKinds = [
+  'tables',
+  'columns',
+  'files',
+  'rowsAdded',
+  'rowsChanged',
+  'rowsDeleted',
+  'rowsReplaced',
+  'definitions',
+  'objects',
+] as const;
+
+/** Signatures cover a hash of the result, so a list that none of `all` has is not added to the first three. */
+export const mergeNames = (...all: (MayChange | undefined)[]): MayChange => {
+  const merged: MayChange = { tables: [], columns: [], files: [] };
+  for (const kind of declarationKinds)
+    if (all.some((one) => one?.[kind]))
+      merged[kind] = [...new Set(all.flatMap((one) => one?.[kind] ?? []))].sort();
+  return merged;
 };
 
-export const allNames = ({ tables = [], columns = [], files = [] }: DataNames = {}): string[] => [
-  ...tables,
-  ...columns,
-  ...files,
-];
+export const allNames = (names: MayChange = {}): string[] =>
+  declarationKinds.flatMap((kind) => names[kind] ?? []);
+
+export const qualified = (database: string | undefined, name: string): string =>
+  database === undefined ? name : `${database}/${name}`;
+
+/** Adds the plain form of each name that is limited to `database`. */
+export const namesIn = (names: MayChange | undefined, database: string | undefined): MayChange => {
+  if (database === undefined) return names ?? {};
+  const local: MayChange = { ...names };
+  for (const kind of declarationKinds.filter((one) => one !== 'files')) {
+    const form = kind === 'objects' || kind === 'definitions' ? /^(\S+ )([^/]+)\/(.+)$/ : /^()([^/]+)\/(.+)$/;
+    local[kind] &&= local[kind].flatMap((pattern) => {
+      const [, type, scope, name] = form.exec(pattern) ?? [];
+      return scope && matches(scope, database) ? [pattern, `${type}${name}`] : pattern;
+    });
+  }
+  return local;
+};

@@ -1,6 +1,12 @@
 /** Checksums and listings of a site's data. They hold no values, so they may leave the customer's network. */
 import { z } from 'zod';
 
+const listingName = z.string().regex(/^[A-Za-z0-9][\w.-]*$/);
+
+/** Checksums of different methods cannot be compared. Absent means 1, which rounds MySQL's FLOAT and reads no schema. */
+const method = z.literal([1, 2]);
+export type Method = z.infer<typeof method>;
+
 export const tableChecksum = z.object({
   /** Without the schema if that is `public`. */
   name: z.string(),
@@ -11,6 +17,11 @@ export const tableChecksum = z.object({
   columns: z.array(z.tuple([z.string(), z.string()])),
   /** Rows inserted or updated after the request's `position`. */
   written: z.number().optional(),
+  /** The checksums of FLOAT columns as mysqldump prints them. */
+  rounded: z.array(z.tuple([z.string(), z.string()])).optional(),
+  /** The listing at the site has a line for each row, or for each group of rows. */
+  listed: z.enum(['rows', 'groups']).optional(),
+  isVolatile: z.boolean().optional(),
 });
 export type TableChecksum = z.infer<typeof tableChecksum>;
 
@@ -47,7 +58,11 @@ const objectList = z.object({
 export type ObjectList = z.infer<typeof objectList>;
 
 export const tableChecksums = z.object({
+  method: method.optional(),
   tables: z.array(tableChecksum),
+  schema: objectList.optional(),
+  /** Why the listing of rows could not be saved. */
+  listingError: z.string().optional(),
   unreadable: z.array(z.object({ name: z.string(), reason: z.string() })),
   /** PostgreSQL's next transaction id. */
   position: z.string().optional(),
@@ -56,7 +71,27 @@ export const tableChecksums = z.object({
 });
 export type TableChecksums = z.infer<typeof tableChecksums>;
 
+/** Listing a value by row takes about 16 bytes at the site, and several times as long as adding it to a group. */
+export const listingBudget = { usual: 2_000_000, rehearsal: 40_000_000 };
+
 export const tablesRequest = z.object({
+  method: method.optional(),
+  /** Another database on the connection's server. */
+  database: z.string().optional(),
+  /** Reads the schema instead of the rows. */
+  objects: z.boolean().optional(),
+  withVolatile: z.boolean().optional(),
+  /** Keeps hashes of the rows at the site. They must stay there, because a value can be guessed from its hash. */
+  listing: z
+    .object({
+      saveAs: listingName,
+      /** Patterns of the tables that are listed by row, whatever their size. */
+      byRow: z.array(z.string()),
+      byGroup: z.array(z.string()),
+      /** How many values of other tables may be listed by row. */
+      budget: z.number(),
+    })
+    .optional(),
   /** The tables' keys in the reading that this one will be compared with. */
   keys: z.array(z.tuple([z.string(), z.array(z.string())])),
   position: z.string().regex(/^\d+$/).optional(),
@@ -67,7 +102,27 @@ export const tablesRequest = z.object({
 });
 export type TablesRequest = z.infer<typeof tablesRequest>;
 
-const listingName = z.string().regex(/^[A-Za-z0-9][\w.-]*$/);
+/** Compares two listings of rows at the site. */
+export const rowsRequest = z.object({
+  database: z.string().optional(),
+  earlier: listingName,
+  later: listingName,
+  /** `columns`: the position of each common column in the two listings. */
+  tables: z.array(
+    z.object({ name: z.string(), columns: z.array(z.tuple([z.int().min(0), z.int().min(0)])) }),
+  ),
+  timeoutMs: z.int().positive(),
+});
+export type RowsRequest = z.infer<typeof rowsRequest>;
+
+/** `columns`: which of the request's columns differ in the rows that both listings have. */
+export const rowCounts = z.object({
+  added: z.number(),
+  changed: z.number(),
+  deleted: z.number(),
+  columns: z.array(z.int()),
+});
+export type RowCounts = z.infer<typeof rowCounts>;
 
 /** Listings stay at the site, because they can be large. Only their differences are returned. */
 export const filesRequest = z.object({
@@ -75,6 +130,10 @@ export const filesRequest = z.object({
   compareWith: listingName.optional(),
   /** Patterns of the files that may differ. */
   declared: z.array(z.string()),
+  /** Configuration files, besides the plan's folders. */
+  files: z.array(z.string()).optional(),
+  /** Links that are compared as links, and not followed. */
+  excludedLinks: z.array(z.string()).optional(),
   timeoutMs: z.int().positive(),
 });
 export type FilesRequest = z.infer<typeof filesRequest>;
@@ -87,5 +146,7 @@ export const fileListing = z.object({
   changed: z.number(),
   removed: z.number(),
   paths: z.array(z.string()),
+  /** The request's `files` that differ, declared or not. Absent if the agent is too old to read them. */
+  configuration: z.array(z.string()).optional(),
 });
 export type FileListing = z.infer<typeof fileListing>;

@@ -2,13 +2,21 @@
 
 import type { Text } from '@perennial/messages/plain';
 
+/** `atLeast`: a large table is compared in groups of rows, so the numbers are lower bounds. */
+export type ChangedRows = { added: number; changed: number; deleted: number; atLeast?: true };
+
+export const objectChanges = ['added', 'changed', 'removed', 'broken', 'lowered'] as const;
+export type ObjectChange = { type: string; name: string; change: (typeof objectChanges)[number] };
+
 export type TableLoss = {
+  /** `DATABASE/table` outside the site's own database. */
   name: string;
   /** Its rows when users came back, and when the loss was counted. */
   before: number;
   now: number;
   /** Rows inserted or updated in between. Absent where the database cannot tell. */
   written?: number;
+  counts?: ChangedRows;
   /** Set if only the values in these columns are lost. */
   columns?: string[];
 };
@@ -29,6 +37,11 @@ export type Loss = {
   /** The first 50 changed tables. The site's evidence lists all of them. */
   tables: TableLoss[];
   moreTables?: number;
+  /** The first 50 views, routines and other stored objects that have changed. */
+  objects?: ObjectChange[];
+  moreObjects?: number;
+  /** Changed tables that the plan calls volatile. Alone, they need no signature. */
+  volatile?: TableLoss[];
   files?: FileChanges;
   /** What could not be counted, and why. */
   unknown: string[];
@@ -43,8 +56,16 @@ export type Loss = {
 export const fileCount = ({ added, changed, removed }: FileChanges): number => added + changed + removed;
 
 /** What could not be counted may be lost. */
-export const losesData = ({ tables, files, unknown }: Pick<Loss, 'tables' | 'files' | 'unknown'>): boolean =>
-  tables.length > 0 || unknown.length > 0 || (files !== undefined && fileCount(files) > 0);
+export const losesData = ({
+  tables,
+  objects = [],
+  files,
+  unknown,
+}: Pick<Loss, 'tables' | 'objects' | 'files' | 'unknown'>): boolean =>
+  tables.length > 0 ||
+  objects.length > 0 ||
+  unknown.length > 0 ||
+  (files !== undefined && fileCount(files) > 0);
 
 /** The type of the record that is signed. Its id is `{upgrade}/{site}`. */
 export const lossRecordType = 'rollback-loss';

@@ -1,8 +1,34 @@
-import { messagesFor, msg, type Text, textsOf } from '@perennial/messages/message';
-import { type FileChanges, fileCount, type Loss, type TableLoss } from './rules.ts';
+import { messagesFor, msg, sentences, type Text, textsOf } from '@perennial/messages/message';
+import {
+  type ChangedRows,
+  type FileChanges,
+  fileCount,
+  type Loss,
+  type ObjectChange,
+  type TableLoss,
+} from './rules.ts';
 
-const tableLine = ({ name, before, now, written, columns }: TableLoss): Text => {
+export const countsLine = (
+  table: string,
+  before: number,
+  now: number,
+  { added, changed, deleted, atLeast }: ChangedRows,
+): Text =>
+  msg(atLeast ? 'comparison.rowsAtLeast' : 'comparison.rows', {
+    table,
+    before,
+    now,
+    added,
+    changed,
+    deleted,
+  });
+
+export const objectLine = ({ type, name, change }: ObjectChange): Text =>
+  msg(`comparison.${change}`, { object: msg('comparison.object', { type, name }) });
+
+const tableLine = ({ name, before, now, written, counts, columns }: TableLoss): Text => {
   const table = columns ? `${name} (${columns.join(', ')})` : name;
+  if (counts && !(counts.atLeast && written)) return countsLine(table, before, now, counts);
   return written === undefined
     ? msg('data.lostUncounted', { table, before, now, least: Math.abs(now - before) || Math.min(now, 1) })
     : msg('data.lostRows', { table, before, now, written });
@@ -18,6 +44,9 @@ export const filesLine = (files: FileChanges): Text => {
 export const lossLines = ({
   tables,
   moreTables,
+  objects = [],
+  moreObjects,
+  volatile = [],
   files,
   unknown,
   warnings = [],
@@ -25,6 +54,9 @@ export const lossLines = ({
 }: Omit<Loss, 'since' | 'countedAt'>): Text[] => [
   ...tables.map(tableLine),
   ...(moreTables ? [msg('data.moreTables', { count: moreTables })] : []),
+  ...objects.map(objectLine),
+  ...(moreObjects ? [msg('comparison.moreObjects', { count: moreObjects })] : []),
+  ...volatile.map((one) => sentences(tableLine(one), msg('comparison.volatileLost'))),
   ...(files && fileCount(files) > 0 ? [filesLine(files)] : []),
   ...textsOf([...unknown, ...warnings], messages),
 ];

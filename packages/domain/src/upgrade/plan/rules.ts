@@ -8,7 +8,7 @@ import type { RiskClass } from '../../change/rules.ts';
 import type { PhasePlan } from '../../flow/phase-plan/rules.ts';
 import type { HttpRequest } from '../../probe/rules.ts';
 import type { Artefact, ReleaseRef } from '../../release/rules.ts';
-import type { DataNames, Exclusions, SiteData } from '../../site-data/rules.ts';
+import type { Exclusions, MayChange, SiteData } from '../../site-data/rules.ts';
 import type { Rehearsal } from '../rehearsal/rules.ts';
 import type { UpgradePhase } from '../run/phases/rules.ts';
 import type { CopyPolicy } from '../safety-copy/rules.ts';
@@ -141,7 +141,7 @@ export type UpgradePlan = {
   /** Delivered to `$PERENNIAL_ARTEFACTS` before the window. Intake fills it in with the release's uploaded files. */
   artefacts?: Artefact[];
   /** Adds to the release's list, or to the rehearsal's draft. */
-  mayChange?: DataNames;
+  mayChange?: MayChange;
   /** How long a site is monitored after it returns to service. */
   soakMs?: number;
   /** Required free disk space and maximum backup age. */

@@ -10,7 +10,7 @@ import { webUrl } from '../../input/web-url.ts';
 import { expectedStatus, httpRequestFields } from '../../probe/http-schema.ts';
 import { registerId } from '../../register/schema.ts';
 import { deliveredArtefact } from '../../release/artefacts.ts';
-import { dataNames, exclusions, siteData } from '../../site-data/schema.ts';
+import { exclusions, mayChange, siteData } from '../../site-data/schema.ts';
 import { rehearsal } from '../rehearsal/schema.ts';
 import { upgradePhases } from '../run/phases/rules.ts';
 import { copyFailureActions } from '../safety-copy/rules.ts';
@@ -120,7 +120,7 @@ export const upgradePlanFile = closed({
   version: z.literal([1, 2]),
   name: registerId,
   ...sitePart.shape,
-  mayChange: dataNames.optional(),
+  mayChange: mayChange.optional(),
   risk: z.enum(riskClasses),
   reason: text(2_000),
   impact: text(2_000),

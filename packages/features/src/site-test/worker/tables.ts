@@ -15,6 +15,7 @@ export const tryTables = async (
       tool: 'tables',
       keys: [],
       after,
+      method: 2,
       withoutRows: true,
       timeoutMs,
     });

@@ -1,7 +1,7 @@
 /** The loss of a rollback in responses. */
 
 import { verdicts } from '@perennial/domain/migration/verdict/rules';
-import type { Loss } from '@perennial/domain/upgrade/loss/rules';
+import { type Loss, objectChanges } from '@perennial/domain/upgrade/loss/rules';
 import { lossLines } from '@perennial/domain/upgrade/loss/text';
 import { rollbackCauses } from '@perennial/domain/upgrade/site/rules';
 import { actorSchema } from '@perennial/feature-kit/http/schemas';
@@ -9,23 +9,35 @@ import { messagesFor } from '@perennial/messages/message';
 import { evidenceFields, instant, messagesField, model, reasonFields } from '@perennial/service-kit/response';
 import { z } from 'zod';
 
+const tableLosses = z.array(
+  z.object({
+    name: z.string(),
+    before: z.number(),
+    now: z.number(),
+    written: z.number().optional().describe('Rows inserted or updated. Absent if the database cannot tell.'),
+    counts: z
+      .object({
+        added: z.number(),
+        changed: z.number(),
+        deleted: z.number(),
+        atLeast: z.literal(true).optional(),
+      })
+      .optional(),
+    columns: z.array(z.string()).optional(),
+  }),
+);
+
 export const lossSchema = model('RollbackLoss', {
   since: instant,
   countedAt: instant,
   addedOnly: z.literal(true).optional(),
-  tables: z.array(
-    z.object({
-      name: z.string(),
-      before: z.number(),
-      now: z.number(),
-      written: z
-        .number()
-        .optional()
-        .describe('Rows inserted or updated. Absent if the database cannot tell.'),
-      columns: z.array(z.string()).optional(),
-    }),
-  ),
+  tables: tableLosses,
   moreTables: z.number().optional(),
+  objects: z
+    .array(z.object({ type: z.string(), name: z.string(), change: z.enum(objectChanges) }))
+    .optional(),
+  moreObjects: z.number().optional(),
+  volatile: tableLosses.optional(),
   files: z
     .object({ added: z.number(), changed: z.number(), removed: z.number(), paths: z.array(z.string()) })
     .optional(),

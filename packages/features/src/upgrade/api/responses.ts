@@ -4,7 +4,7 @@ import { rollbackParties } from '@perennial/domain/entitlement/rules';
 import { outcomes, runStates } from '@perennial/domain/migration/run/rules';
 import { verdicts } from '@perennial/domain/migration/verdict/rules';
 import { meanings } from '@perennial/domain/signature/rules';
-import { dataNames } from '@perennial/domain/site-data/schema';
+import { mayChange } from '@perennial/domain/site-data/schema';
 import { upgradeGates, upgradePhases } from '@perennial/domain/upgrade/run/phases/rules';
 import { waveStates } from '@perennial/domain/upgrade/run/rules';
 import {
@@ -287,9 +287,9 @@ export const upgradeWarningsSchema = model('UpgradeWarnings', {
   total: z.number(),
   items: z.array(upgradeWarningSchema),
   mayChange: z
-    .object(dataNames.shape)
+    .object(mayChange.shape)
     .optional()
-    .describe('Drafted by the rehearsal, if the release declares none'),
+    .describe('Drafted by the rehearsal, in addition to what the release declares'),
 });
 
 export const upgradeReportSchema = model('UpgradeReport', {

@@ -4,6 +4,7 @@ import { approval } from './approval.ts';
 import { capture } from './capture.ts';
 import { cast } from './cast.ts';
 import { column } from './column.ts';
+import { comparison } from './comparison.ts';
 import { compatibility } from './compatibility.ts';
 import { coverage } from './coverage.ts';
 import { data } from './data.ts';
@@ -50,6 +51,7 @@ export const findings = {
   ...column,
   ...compatibility,
   ...coverage,
+  ...comparison,
   ...data,
   ...delta,
   ...edit,

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { createHash, hash } from 'node:crypto';
 import { catalogColumns } from '../../mysql/catalog.ts';
 import { literal } from '../../mysql/identifier.ts';
 import { type MysqlSession, textRows } from '../../mysql/session.ts';
@@ -20,10 +20,13 @@ export const mysqlFingerprints = async (
   );
   const rows = await textRows(
     client,
-    `SELECT TRIGGER_NAME, EVENT_OBJECT_TABLE, CREATED, MD5(ACTION_STATEMENT) FROM information_schema.TRIGGERS
+    `SELECT TRIGGER_NAME, EVENT_OBJECT_TABLE, CREATED, HEX(ACTION_STATEMENT) FROM information_schema.TRIGGERS
      WHERE TRIGGER_SCHEMA = ${literal(database)}`,
   );
-  const triggers = new Map(rows.map((row) => [row[0], row]));
+  // MySQL 9.6 has no MD5(). Computing it here keeps the fingerprints that running migrations have stored.
+  const triggers = new Map(
+    rows.map((row) => [row[0], row.with(3, row[3] ? hash('md5', Buffer.from(row[3], 'hex')) : null)]),
+  );
   const columns = Map.groupBy(await catalogColumns(client, database), ({ table }) => table);
   return new Map(
     tables.flatMap(([name, created]): [string, string][] => {
