@@ -82,7 +82,7 @@ describe.skipIf(!systemPostgres)('a migration that cannot be undone', { timeout:
     };
     await reaches('m-soak', { heldRollback: { approval, loss } });
     expect(await cli('upgrade', 'show', no)).toMatch(
-      /updated in stock: 1.*fix forward.*keep the new version/s,
+      /Rows in stock: 1 added.*fix forward.*keep the new version/s,
     );
     await signAll(approval, lead);
     await sh('m-soak', 'test ! -e closed');
@@ -133,7 +133,7 @@ describe.skipIf(!systemPostgres)('a migration that cannot be undone', { timeout:
       soakMs: undefined,
     });
     const { warnings } = await get();
-    expect(warnings.mayChange).toEqual({ tables: [], columns: ['stock.expiry'], files: [] });
+    expect(warnings.mayChange).toEqual({ tables: [], columns: ['stock.expiry'], files: [], objects: [] });
     expect(warnings.items.map(({ message }) => message)).toContain(
       'The rehearsal’s step schema reported: WARNING: expiry dates are empty',
     );

@@ -6,6 +6,23 @@ import { digestOf } from './catalogue.ts';
 export const withoutIntroducers = (text: string): string =>
   text.replace(/(?<![\w'`])_[a-z0-9]+(?=\\?')/g, '');
 
+/** Loading a view adds brackets around joins that were written with commas. Those of expressions and subqueries stay. */
+export const withoutJoinBrackets = (text: string): string => {
+  const tokens = text.split(/('(?:[^'\\]|\\.)*'|`[^`]*`|[()])/s);
+  const open: { at: number; words: string }[] = [];
+  for (const [at, token] of tokens.entries()) {
+    const group = open.at(-1);
+    if (token === '(') open.push({ at, words: '' });
+    else if (group && token === ')') {
+      open.pop();
+      if (!group.words.includes('join ') || group.words.includes('select ')) continue;
+      tokens[group.at] = '';
+      tokens[at] = '';
+    } else if (group && at % 2 === 0) group.words += token;
+  }
+  return tokens.join('');
+};
+
 /** Whether the server prints a default depends on how the table was created. */
 const withoutDefaults = (line: string): string =>
   line.replace(/ (?:CHARACTER SET|COLLATE) \w+| ON (?:DELETE|UPDATE) (?:RESTRICT|NO ACTION)|,$/g, '');

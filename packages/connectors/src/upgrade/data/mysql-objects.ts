@@ -2,7 +2,7 @@ import type { ObjectList, StoredObject } from '@perennial/domain/upgrade/data/sc
 import { errorCodeOf } from '../../probe/outage.ts';
 import { digestOf, type Query, unlessDenied } from './catalogue.ts';
 import { quoted } from './mysql.ts';
-import { tableObjects, withoutIntroducers } from './mysql-definitions.ts';
+import { tableObjects, withoutIntroducers, withoutJoinBrackets } from './mysql-definitions.ts';
 import { mysqlGrants, ownPrivileges } from './mysql-grants.ts';
 
 /** MariaDB's CREATE SEQUENCE. */
@@ -53,7 +53,7 @@ const views = async (query: Query): Promise<StoredObject[]> => {
   const objects: StoredObject[] = [];
   for (const [name, text, ...options] of rows) {
     if (!name) continue;
-    const hash = text ? digestOf(withoutIntroducers(text), ...options) : '';
+    const hash = text ? digestOf(withoutJoinBrackets(withoutIntroducers(text)), ...options) : '';
     objects.push({ type: 'view', name, hash, ...((await isBrokenView(query, name)) && { isBroken: true }) });
   }
   return objects;

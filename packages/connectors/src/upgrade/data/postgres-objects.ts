@@ -15,7 +15,7 @@ import {
 const identifier = String.raw`(?:"[^"]*"|\w+)`;
 const cast = String.raw`::${identifier}(?:\.${identifier})?(?: varying| precision)?(?:\([\d,]+\))?(?: with(?:out)? time zone)?(?:\[\])?`;
 const outsideLiterals = (pattern: string): RegExp => new RegExp(`('[^']*'|"[^"]*")|${pattern}`, 'g');
-const [casts, aliases] = [outsideLiterals(cast), outsideLiterals(String.raw` AS ${identifier}|\s`)];
+const [casts, aliases] = [outsideLiterals(`${cast}|[()]`), outsideLiterals(String.raw` AS ${identifier}|\s`)];
 const arrays = new RegExp(String.raw`ARRAY\[(?:'[^']*'|[^'\]])*\](?:${cast})*`, 'g');
 
 /** Loading a dump moves an array's cast to its elements, and gives names to unnamed columns of subqueries. */

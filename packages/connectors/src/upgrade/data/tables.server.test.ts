@@ -1,9 +1,5 @@
-import {
-  declarationOf,
-  inAddedParts,
-  tableDifferences,
-  undeclared,
-} from '@perennial/domain/upgrade/data/differences';
+import { declarationOf, undeclared } from '@perennial/domain/upgrade/data/declared-rows';
+import { inAddedParts, tableDifferences } from '@perennial/domain/upgrade/data/differences';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { startErpDatabase } from '../../testing/erp-databases.ts';
 import { mariadbMissing } from '../../testing/mariadb.ts';
@@ -23,12 +19,12 @@ const cases = [
   ["UPDATE item SET note = '' WHERE id = 2", ['item.note']],
   ["UPDATE item SET note = 'A' WHERE id = 1", ['item.note']],
   ["UPDATE item SET note = 'a ' WHERE id = 1", ['item.note']],
-  ['ALTER TABLE item ADD expiry date; UPDATE item SET qty = 0', ['item.qty', 'item.expiry']],
+  ['ALTER TABLE item ADD expiry date; UPDATE item SET qty = 0', ['item.expiry', 'item.qty']],
   ['ALTER TABLE item DROP note', ['item.note']],
   ['ALTER TABLE heap ADD c int DEFAULT 1', ['heap.c']],
   ['UPDATE heap SET b = 7 WHERE a = 1', ['heap']],
   ['DELETE FROM heap; INSERT INTO heap VALUES (1, 2), (1, 4), (3, 2)', ['heap']],
-  ['DROP TABLE heap; CREATE TABLE fresh (a int)', ['fresh', 'heap']],
+  ['DROP TABLE heap; CREATE TABLE fresh (a int)', ['heap', 'fresh']],
 ];
 
 for (const [engine, isMissing, readOnly] of [
@@ -54,7 +50,7 @@ for (const [engine, isMissing, readOnly] of [
     const read = (earlier, { user = 'ro', volatile, withoutRows } = {}) => {
       const url = user === 'erp' ? database.url : database.url.replace(/\/\/.*@/, `//${user}:ro@`);
       const keys = earlier?.tables.map(({ name, key }) => [name, key]) ?? [];
-      const request = { keys, withoutRows, position: earlier?.position, timeoutMs: 60_000 };
+      const request = { method: 2, keys, withoutRows, position: earlier?.position, timeoutMs: 60_000 };
       return readTables({ url, trusted: true, allow: [] }, volatile, request, new AbortController().signal);
     };
     const differencesAfter = async (sql, options) => {

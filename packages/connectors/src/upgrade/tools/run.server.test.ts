@@ -64,6 +64,18 @@ test.each([1, 2])(
   },
 );
 
+test('a listing includes configuration files, and does not follow excluded links', async () => {
+  const { sh, tool } = openSite({ version: 2, data: { folders: ['upload'] } });
+  const scope = { files: ['app.conf', 'absent.conf'], excludedLinks: ['upload/[nas]'] };
+  sh('mkdir upload nas; ln -s ../nas upload/[nas]; touch app.conf nas/a');
+  await tool('files', { ...scope, saveAs: 'before' });
+  const compare = () => tool('files', { ...scope, compareWith: 'before', declared: ['app.conf'] });
+  sh('rm app.conf nas/a');
+  expect(await compare()).toMatchObject({ paths: [], declared: 1, configuration: ['app.conf'] });
+  sh('rm upload/*');
+  expect(await compare()).toMatchObject({ paths: ['upload/[nas]'] });
+});
+
 test('a backup to a fixed name keeps both the earlier backup and the discarded data', async () => {
   const { sh, step, tool } = openSite({});
   await step('mkdir b; echo old > b/dump', 'U/1');

@@ -23,6 +23,9 @@ export const comparedObjects = (
   });
 };
 
+/** Servers print these from a parse tree. */
+const parsedTypes = ['view', 'key', 'policy', 'rule'];
+
 const isLost = ({ change }: ObjectDifference): boolean => change !== 'added' && change !== 'changed';
 
 const isDeclared = (declared: MayChange, one: ObjectDifference): boolean => {
@@ -34,9 +37,18 @@ const isDeclared = (declared: MayChange, one: ObjectDifference): boolean => {
 
 /**
  * `own` and `broken` fail even in a rehearsal. `access`: a grant or an event's state differs after a rollback, which
- * cannot repair that. `unchecked`: nothing says which changes to expect.
+ * cannot repair that. `reworded`: a restored definition reads differently, perhaps only because the server rewrote it.
+ * `unchecked`: nothing says which changes to expect.
  */
-type Judgement = 'own' | 'broken' | 'undeclared' | 'access' | 'unchecked' | 'declared' | 'implied';
+type Judgement =
+  | 'own'
+  | 'broken'
+  | 'undeclared'
+  | 'access'
+  | 'reworded'
+  | 'unchecked'
+  | 'declared'
+  | 'implied';
 
 export const judgeObjects = (
   changes: DatabaseChanges,
@@ -51,6 +63,7 @@ export const judgeObjects = (
     isLost(one) || (one.change === 'changed' && !isChecked);
   return Object.groupBy(comparedObjects(changes, expectation), (one): Judgement => {
     if (one.isAccess && after !== 'upgrade') return 'access';
+    if (after === 'restore' && one.change === 'changed' && parsedTypes.includes(one.type)) return 'reworded';
     if (own.has(idOf(one)) && isDamaged(one) && !written.objects?.includes(idOf(one))) return 'own';
     if (one.change === 'broken' && !isIn(written.objects, one)) return 'broken';
     if (one.isImplied) return 'implied';

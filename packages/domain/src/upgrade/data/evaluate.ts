@@ -45,6 +45,7 @@ const linesOf = (changes: DatabaseChanges, expectation: Expectation): Lines => {
         .filter(({ name }) => rounded.some((one) => one.name === name))
         .map(({ name, columns }) => msg('comparison.rounded', { table: qualified(database, name), columns })),
       ...headed(msg('comparison.accessDiffers'), objectLines(database, objects.access)),
+      ...headed(msg('comparison.reworded'), objectLines(database, objects.reworded)),
     ],
     declared: [...tableLines(database, allowed), ...objectLines(database, objects.declared)],
     unchecked: objectLines(database, objects.unchecked),

@@ -32,6 +32,8 @@ export const comparison = {
     'The snapshot rounded FLOAT values in {table} ({columns}). Plans with the current built-in snapshot restore them exactly.',
   'comparison.accessDiffers':
     'These grants or event states are not as they were before the upgrade. Check them manually.',
+  'comparison.reworded':
+    'These restored definitions read differently. The server may only have rewritten them; check them manually.',
   'comparison.untouched':
     'The upgrade changed {changed} of the site’s databases, and left {untouched} untouched. Check that the migration runs for each.',
   'comparison.untouchedNames': 'Unchanged databases: {names}.',

@@ -31,6 +31,7 @@ export const comparison = {
   'comparison.rounded':
     '快照对表 {table} 的 FLOAT 值做了舍入（{columns}）。使用当前内置快照的方案可以精确恢复。',
   'comparison.accessDiffers': '以下授权或定时事件的状态与升级前不同，请人工核对。',
+  'comparison.reworded': '以下对象恢复后的定义文本与之前不同，可能只是被数据库改写，请人工核对。',
   'comparison.untouched':
     '升级改动了该站点的 {changed} 个数据库，另有 {untouched} 个没有任何变化。请确认迁移脚本对每个账套都已执行。',
   'comparison.untouchedNames': '没有变化的数据库：{names}。',
