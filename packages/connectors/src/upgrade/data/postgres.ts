@@ -5,12 +5,16 @@ import { type Catalogue, modulus, type Query, replica, tablesIn } from './catalo
 export const settings = `SET LOCAL row_security = off; SET LOCAL TimeZone = 'UTC'; SET LOCAL DateStyle = 'ISO';
   SET LOCAL IntervalStyle = 'postgres'; SET LOCAL extra_float_digits = 3; SET LOCAL bytea_output = 'hex'; SET LOCAL jit = off;`;
 
+/** Faster than printing them. */
+const binaryTimestamps =
+  "WHEN atttypid IN ('timestamp'::regtype, 'timestamptz'::regtype) THEN (SELECT typsend FROM pg_type WHERE oid = atttypid)::text || '('";
+
 /** Partitions are read through their parent. Large objects count as one table. */
-const columns = `
+const columns = (method: Method): string => `
   SELECT CASE WHEN nspname = 'public' AND relname NOT LIKE '%.%' THEN relname::text ELSE nspname || '.' || relname END,
     format('%s %I.%I', CASE relkind WHEN 'r' THEN 'ONLY' END, nspname, relname),
     attname::text,
-    CASE atttypid WHEN 'bytea'::regtype THEN 'sha256(' ELSE '(' END || quote_ident(attname) || ')::text',
+    CASE WHEN atttypid = 'bytea'::regtype THEN 'sha256(' ${method === 1 ? '' : binaryTimestamps} ELSE '(' END || quote_ident(attname) || ')::text',
     (attnum = ANY (conkey))::int
   FROM pg_class c
   JOIN pg_namespace n ON n.oid = relnamespace
@@ -29,7 +33,7 @@ export const postgresCatalogue = async (query: Query, method: Method): Promise<C
   database: (await query('SELECT current_database()'))[0]?.[0] ?? '',
   position:
     (await query('SELECT txid_snapshot_xmax(txid_current_snapshot()) % 4294967296'))[0]?.[0] ?? undefined,
-  tables: tablesIn(await query(columns)),
+  tables: tablesIn(await query(columns(method))),
   unreadable: (await query('SELECT 1 WHERE pg_is_in_recovery()')).map(() => replica),
   hashes: ({ source, columns: all }, key, since) => {
     // Writing to a large object leaves its catalogue row as it is.

@@ -4,6 +4,8 @@ import { appendFileSync } from 'node:fs';
 import { open, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import { quote } from '@perennial/domain/site-data/scripts/bash';
 import type { RunScript } from '../ports.ts';
 
@@ -20,9 +22,18 @@ export type RowListing = {
   close: () => Promise<void>;
 };
 
-const bufferLength = 65_536;
-const partBytes = 1_000_000;
+const bufferBytes = 262_144;
+const partBytes = 600_000;
 const keptDays = 90;
+
+let gc: NodeJS.GCFunction | undefined;
+
+/** Each part is copied several times on its way into a script. V8 would let over 100 MB of these copies pile up. */
+const freeCopies = (): void => {
+  if (!gc) setFlagsFromString('--expose-gc');
+  gc ??= runInNewContext('gc');
+  gc?.({ type: 'minor' });
+};
 
 /** A listing must never take the space that a rollback's safety copy needs. */
 const prepare = (bytes: number): string => `mkdir -p "$folder"
@@ -40,20 +51,22 @@ export const openRowListing = async (): Promise<RowListing> => {
   const path = join(tmpdir(), `perennial-rows-${randomUUID()}`);
   const spool = await open(path, 'ax+', 0o600);
   await rm(path);
-  let buffer = '';
+  // Lines that wait as strings would make the heap grow.
+  const buffer = Buffer.alloc(bufferBytes);
+  let used = 0;
   let failure: unknown;
   const flush = (): void => {
     // This runs in a driver's event handler, which must not throw.
     try {
-      appendFileSync(spool.fd, buffer);
+      appendFileSync(spool.fd, buffer.subarray(0, used));
     } catch (error) {
       failure = error;
     }
-    buffer = '';
+    used = 0;
   };
   const add = (line: string): void => {
-    buffer += `${line}\n`;
-    if (buffer.length > bufferLength) flush();
+    if (used + line.length >= bufferBytes) flush();
+    used += buffer.write(`${line}\n`, used, 'latin1');
   };
   return {
     begin: (file) => add(`#${file}`),
@@ -65,6 +78,7 @@ export const openRowListing = async (): Promise<RowListing> => {
       const part = Buffer.alloc(partBytes);
       for (let at = 0; at < size; at += partBytes) {
         const { bytesRead } = await spool.read(part, 0, partBytes, at);
+        if (at > 0) freeCopies();
         const script = `trap 'rm -f "$PERENNIAL_INPUT"' EXIT
 folder=${folderOf(listing)}
 ${at === 0 ? prepare(size) : ''}

@@ -75,7 +75,7 @@ export const runSummary = {
     'You allow an emergency upgrade of {sites} to version {version}, although changes are frozen.',
   'upgrade.release': 'New in this version: {text}',
   'upgrade.mayChange':
-    'The upgrade may change the {count} tables, columns and files that changed in the rehearsal.',
+    'The upgrade may change the {count} tables, columns, objects and files that changed in the rehearsal.',
   'upgrade.startAt': 'It starts at {time} at the earliest.',
   'upgrade.downtime': 'The system was unavailable for {time} in the rehearsal. Production may take longer.',
   'upgrade.protection': 'A backup is made first. If a check fails, the upgrade is rolled back automatically.',

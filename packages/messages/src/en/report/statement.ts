@@ -28,5 +28,5 @@ export const statement = {
   'upgrade.loss':
     'I approve rolling {site} back from {to} to {from}, and accept the loss of {scope, select, all {everything that users have written} other {what users have written to the new version’s tables and columns}} from {since} until they are taken offline for the rollback, including writes after this signature. A backup is made and tested first.\nReason: {reason}\nCounted at {at}:\n{lines}',
   'upgrade.mayChange':
-    'The upgrade may change the {count} tables, columns and files that the rehearsal changed (list {hash}).',
+    'The upgrade may change the {count} tables, columns, objects and files that the rehearsal changed (list {hash}).',
 } as const;

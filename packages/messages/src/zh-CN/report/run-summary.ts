@@ -70,7 +70,7 @@ export const runSummary = {
   'pass-freeze.title': '{sites}：冻结期内紧急升级到 {version}（{no}）',
   'pass-freeze.request': '同意在变更冻结期内，将{sites}紧急升级到 {version} 版。',
   'upgrade.release': '版本内容：{text}',
-  'upgrade.mayChange': '允许升级改动演练中发生变化的 {count} 项表、列和文件。',
+  'upgrade.mayChange': '允许升级改动演练中发生变化的 {count} 项表、列、对象和文件。',
   'upgrade.startAt': '最早于 {time} 开始。',
   'upgrade.downtime': '演练中停机 {time}，正式环境可能更久。',
   'upgrade.protection': '升级前先备份，升级后检查不通过则自动回退。',
