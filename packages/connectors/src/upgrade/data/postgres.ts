@@ -1,15 +1,20 @@
-import { type Catalogue, type Query, replica, tablesIn } from './catalogue.ts';
+import type { Method } from '@perennial/domain/upgrade/data/schema';
+import { type Catalogue, modulus, type Query, replica, tablesIn } from './catalogue.ts';
 
 /** Fixes how values are printed. With row security off, a query fails instead of hiding rows. */
 export const settings = `SET LOCAL row_security = off; SET LOCAL TimeZone = 'UTC'; SET LOCAL DateStyle = 'ISO';
   SET LOCAL IntervalStyle = 'postgres'; SET LOCAL extra_float_digits = 3; SET LOCAL bytea_output = 'hex'; SET LOCAL jit = off;`;
 
+/** Faster than printing them. */
+const binaryTimestamps =
+  "WHEN atttypid IN ('timestamp'::regtype, 'timestamptz'::regtype) THEN (SELECT typsend FROM pg_type WHERE oid = atttypid)::text || '('";
+
 /** Partitions are read through their parent. Large objects count as one table. */
-const columns = `
+const columns = (method: Method): string => `
   SELECT CASE WHEN nspname = 'public' AND relname NOT LIKE '%.%' THEN relname::text ELSE nspname || '.' || relname END,
     format('%s %I.%I', CASE relkind WHEN 'r' THEN 'ONLY' END, nspname, relname),
     attname::text,
-    CASE atttypid WHEN 'bytea'::regtype THEN 'sha256(' ELSE '(' END || quote_ident(attname) || ')::text',
+    CASE WHEN atttypid = 'bytea'::regtype THEN 'sha256(' ${method === 1 ? '' : binaryTimestamps} ELSE '(' END || quote_ident(attname) || ')::text',
     (attnum = ANY (conkey))::int
   FROM pg_class c
   JOIN pg_namespace n ON n.oid = relnamespace
@@ -24,12 +29,13 @@ const columns = `
 
 const hash = (value: string, seed: string): string => `hashtextextended(${value} COLLATE "C", ${seed})`;
 
-export const postgresCatalogue = async (query: Query): Promise<Catalogue> => ({
+export const postgresCatalogue = async (query: Query, method: Method): Promise<Catalogue> => ({
+  database: (await query('SELECT current_database()'))[0]?.[0] ?? '',
   position:
     (await query('SELECT txid_snapshot_xmax(txid_current_snapshot()) % 4294967296'))[0]?.[0] ?? undefined,
-  tables: tablesIn(await query(columns)),
+  tables: tablesIn(await query(columns(method))),
   unreadable: (await query('SELECT 1 WHERE pg_is_in_recovery()')).map(() => replica),
-  sum: async ({ source, columns: all }, key, since) => {
+  hashes: ({ source, columns: all }, key, since) => {
     // Writing to a large object leaves its catalogue row as it is.
     const position = source === 'pg_largeobject_metadata' ? undefined : since;
     const values = key.map(({ value }) => value).join(', ');
@@ -42,15 +48,17 @@ export const postgresCatalogue = async (query: Query): Promise<Catalogue> => ({
       `${isWritten} AS written`,
       ...all.map(({ value }, i) => `${value} AS c${i}`),
     ];
-    const sums = [
-      'count(*)',
-      position === undefined ? 'NULL' : 'count(*) FILTER (WHERE written)',
-      ...all.map((_, i) => `sum(${hash(`c${i}`, 'seed')})`),
-    ];
-    // OFFSET 0 keeps the planner from computing the seed again for each column.
-    const [row = []] = await query(
-      `${settings} SELECT ${sums.join(', ')} FROM (SELECT ${cells.join(', ')} FROM ${source} OFFSET 0) t`,
-    );
-    return row;
+    return {
+      // The planner cannot know that there are few groups, and would sort the table.
+      setup: `${settings} SET LOCAL enable_sort = off;`,
+      // OFFSET 0 keeps the planner from computing the seed again for each column.
+      from: `(SELECT ${cells.join(', ')} FROM ${source} OFFSET 0) t`,
+      id: 'seed',
+      spread: '(seed >> 32)::int',
+      ...(position !== undefined && { written: 'written::int' }),
+      cells: all
+        .map((_, i) => hash(`c${i}`, 'seed'))
+        .map((cell) => (method === 1 ? cell : `${cell} & ${modulus - 1}`)),
+    };
   },
 });
