@@ -31,7 +31,8 @@ export type UpgradeFacts = {
 export const upgradeSummary = (gate: 'plan' | 'waiver' | 'pass-freeze', facts: UpgradeFacts): Summary =>
   summarize(runSummaryMessages, (t, common, locale) => {
     const { no, plan, sites, lists = [], timeZone, releaseTitle, rehearsedMs, counts, cost } = facts;
-    const { release, reason, impact, risk, startAt, rehearsal, regression } = plan;
+    const { release, reason, impact, risk, startAt, rehearsal, regression, writers } = plan;
+    const ownHold = writers?.commands?.length ? 'own' : 'none';
     const names = { no, version: release.version, sites: sitesText(sites, locale) };
     const downtime = rehearsedMs !== undefined && formatDuration(Math.max(rehearsedMs, 1_000), locale);
     return {
@@ -53,6 +54,11 @@ export const upgradeSummary = (gate: 'plan' | 'waiver' | 'pass-freeze', facts: U
         t('riskClass', { name: label(locale, 'riskClass', risk) }),
         t('impact', { text: impact }),
         t('upgrade.protection'),
+        writers &&
+          t('upgrade.writers', {
+            hold: writers.builtIn ? 'builtIn' : ownHold,
+            sessions: writers.endSessions ? 'ended' : 'kept',
+          }),
         counts.accepted > 0 && t('accepted', { count: counts.accepted }),
         ...listLines(lists, (list) => [...heldLines(list), ...ownObjectLines(list)], locale),
         counts.warnings > 0 && t('upgrade.warnings', { count: counts.warnings }),

@@ -6,6 +6,7 @@ import { registerId } from '@perennial/domain/register/id';
 import { exclusions, siteData } from '@perennial/domain/site-data/schema';
 import { sitePart, step } from '@perennial/domain/upgrade/plan/schema';
 import { scratchSettings } from '@perennial/domain/upgrade/rehearsal/schema';
+import { writerSettings } from '@perennial/domain/upgrade/writer-hold/schema';
 import { z } from 'zod';
 import { drillDefaults } from '../backup-policy/model.ts';
 import { mappingSchema } from '../bi/rules/mapping.ts';
@@ -51,6 +52,7 @@ export const productFile = closed({
   regression: z.preprocess(withPlanProbes, sitePart.shape.regression).optional(),
   invariants: z.preprocess(withPlanProbes, sitePart.shape.invariants).optional(),
   checklist: planBody.in.shape.checklist.describe('Items for health checks'),
+  writers: writerSettings.optional(),
   scratch: scratchSettings.optional(),
   drill: drillDefaults.optional(),
   security: closed(securityQueries).optional(),

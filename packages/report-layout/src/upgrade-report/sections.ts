@@ -1,12 +1,14 @@
 import { lossGatePrefix } from '@perennial/domain/upgrade/loss/rules';
 import { lossLines } from '@perennial/domain/upgrade/loss/text';
 import type { ReportedSite, UpgradeReport } from '@perennial/domain/upgrade/report/report';
+import { holdText } from '@perennial/domain/upgrade/writer-hold/text';
 import { deliveryMessages } from '@perennial/messages/delivery';
 import { explain } from '@perennial/messages/explain';
 import { evidenceIn, sentences, textsOf } from '@perennial/messages/message';
 import { fromField } from '@perennial/messages/plain';
 import { findingIn } from '@perennial/messages/stored/finding';
 import { storedIn } from '@perennial/messages/stored/read';
+import { writerHoldMessages } from '@perennial/messages/writer-hold';
 import type { Block, Cell, Section } from '../page/model.ts';
 import { emptyText, inAppendix, tableOr } from '../page/sections.ts';
 import { signaturesSection } from '../page/signatures.ts';
@@ -50,7 +52,7 @@ const warningsSection = ({ warnings, planHash }: UpgradeReport, { u, lang }: Upg
 };
 
 export const upgradeSections = (report: UpgradeReport, fmt: UpgradeFormatter): Section[] => {
-  const { reported, rehearsal, losses, safetyCopies, approvals } = report;
+  const { reported, rehearsal, losses, safetyCopies, writerHolds, approvals } = report;
   const { u, l, t, lang } = fmt;
   const bySite = (title: string, lines: [site: string, Cell][], empty = u('none')): Section => ({
     title,
@@ -91,10 +93,20 @@ export const upgradeSections = (report: UpgradeReport, fmt: UpgradeFormatter): S
     site,
     { text: location, note: caveats.map((text) => storedIn(lang, text)).join(' ') },
   ]);
+  const w = writerHoldMessages(lang);
+  const holds = writerHolds.flatMap(({ site, releasedBy, ...hold }) => {
+    const { period, details } = holdText(
+      { ...hold, releasedBy: releasedBy && fmt.person(releasedBy) },
+      lang,
+      fmt.at,
+    );
+    return [period, ...details].map((line): [string, Cell] => [site, line]);
+  });
   return [
     { title: u('sites'), blocks: [sitesTable(reported, u('noSites'), fmt)] },
     { title: t('rehearsal'), blocks: [sitesTable(rehearsal ? [rehearsal] : [], u('noRehearsal'), fmt)] },
     bySite(u('losses'), discarded, u('noLosses')),
+    bySite(w('title'), holds, w('none')),
     bySite(t('risks'), risks),
     signaturesSection(
       approvals.map((one) => ({ ...one, title: gateName(one.gate) })),

@@ -4,6 +4,7 @@ import { ApplicationFailure } from '@temporalio/activity';
 import { countLoss } from './count-loss.ts';
 import { deliverArtefacts } from './deliver.ts';
 import type { SiteDeps } from './deps.ts';
+import { holdWriters, releaseWriters } from './hold-writers.ts';
 import { preflight } from './preflight.ts';
 import { runStep } from './run-step.ts';
 import { saveCopy } from './save-copy.ts';
@@ -32,6 +33,8 @@ export const siteSteps = (deps: SiteDeps): SiteStepActivities => ({
   measureInvariants: failingVisibly(measureInvariants(deps)),
   compareData: failingVisibly(compareData(deps)),
   countLoss: failingVisibly(countLoss(deps)),
+  holdWriters: failingVisibly(holdWriters(deps)),
+  releaseWriters: failingVisibly(releaseWriters(deps)),
   saveCopy: failingVisibly(saveCopy(deps)),
   verifySite: failingVisibly(verifySite(deps)),
   watchSite: failingVisibly(watchSite(deps)),

@@ -6,6 +6,7 @@ import type { Release } from '@perennial/domain/release/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { warningLines } from '@perennial/domain/upgrade/check/rehearsal-warnings';
 import { recipeSteps } from '@perennial/domain/upgrade/plan/steps';
+import { writersIn } from '@perennial/domain/upgrade/writer-hold/output';
 import { asEvidence, msg, multiline, type Text, toField } from '@perennial/messages/message';
 import { ApplicationFailure } from '@temporalio/activity';
 import { atSite, type OpenSite } from './at-site.ts';
@@ -85,6 +86,7 @@ export const executeStep = async (
       PERENNIAL_UPGRADE: upgrade,
       PERENNIAL_ATTEMPT: String(attempt),
       PERENNIAL_SHA256SUMS: release ? sumsOf(release) : '',
+      ...(plan.writers && { PERENNIAL_END_SESSIONS: plan.writers.endSessions ? '1' : '0' }),
       ...env,
     },
   };
@@ -103,5 +105,7 @@ export const runStep =
       const outcome = of.savesLoss
         ? failOnErrorOutput(site.plan, await protectFirstBackup(deps, site).then(execute, failIfRefused))
         : await execute();
-      return recordObservations(deps, of, `${direction} ${id}`, [observationOf(id, outcome)]);
+      const answer = await recordObservations(deps, of, `${direction} ${id}`, [observationOf(id, outcome)]);
+      const { writers } = writersIn(outcome.output);
+      return { ...answer, ...(writers.length > 0 && { writers }) };
     });

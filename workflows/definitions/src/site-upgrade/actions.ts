@@ -2,6 +2,7 @@
 import { copyCheck } from '@perennial/domain/upgrade/safety-copy/rules';
 import { isRollingBack, type SiteRollback, type StageRun } from '@perennial/domain/upgrade/site/rules';
 import type { SiteTerms, StepTerms } from '@perennial/domain/upgrade/site/terms/rules';
+import { holdCheck } from '@perennial/domain/upgrade/writer-hold/rules';
 import type { WorkflowState } from './state.ts';
 
 export type Action = {
@@ -10,7 +11,7 @@ export type Action = {
   stage: StageRun['stage'];
 } & (
   | { does: 'run' | 'undo'; step: StepTerms }
-  | { does: 'deliver' | 'preflight' | 'measure' | 'compare' | 'count' | 'copy' | 'verify' | 'watch' }
+  | { does: 'deliver' | 'preflight' | 'measure' | 'compare' | 'count' | 'copy' | 'hold' | 'verify' | 'watch' }
 );
 
 const run = (stage: Action['stage'], step: StepTerms | undefined): Action[] =>
@@ -19,6 +20,14 @@ const undo = (stage: Action['stage'], step: StepTerms | undefined): Action[] =>
   step ? [{ name: `undo ${step.id}`, stage, does: 'undo', step }] : [];
 const compare = (stage: Action['stage'], { compareMs }: SiteTerms): Action[] =>
   compareMs === undefined ? [] : [{ name: 'compare', stage, does: 'compare' }];
+
+export const holdAction = holdCheck;
+/** A restore brings back the jobs and privileges of the snapshot, so the site must note anew what to release. */
+export const holdAfterRestore = `${holdCheck} restored`;
+
+/** Nobody else writes to a scratch copy, and the vendor's commands would reach the live site's services. */
+const hold = (stage: Action['stage'], { writerHoldMs, scratch }: SiteTerms, name = holdAction): Action[] =>
+  writerHoldMs === undefined || scratch ? [] : [{ name, stage, does: 'hold' }];
 
 /** It needs no window, so it is not part of `upgradeActions`. */
 const deliver: Action = { name: 'deliver', stage: 'pre-flight', does: 'deliver' };
@@ -43,6 +52,7 @@ export const upgradeActions = (terms: SiteTerms): Action[] => {
     ...run('backup', restoreCheck),
     ...run('drain', drain),
     ...run('drain', stop),
+    ...hold('drain', terms),
     // Measured after writes have stopped.
     { name: 'invariants', stage: 'drain', does: 'measure' },
     ...run('snapshot', snapshot),
@@ -93,6 +103,7 @@ export const rollbackActions = (
   return [
     ...(fromService ? run('rollback', drain) : []),
     ...run('rollback', stop),
+    ...hold('rollback', terms),
     // Earlier releases saved only a signed loss, with these steps.
     ...(guard === 'backup' && !copy
       ? [terms.backup, terms.restoreCheck].flatMap((step) => run('rollback', step))
@@ -105,7 +116,7 @@ export const rollbackActions = (
     // Any `undo` script may destroy data, so the copy precedes them all.
     ...(copy?.isDue ? [saveCopy] : []),
     ...steps.reverse().flatMap((step) => (step.hasUndo ? undo('rollback', step) : [])),
-    ...(restores ? undo('rollback', terms.snapshot) : []),
+    ...(restores ? [...undo('rollback', terms.snapshot), ...hold('rollback', terms, holdAfterRestore)] : []),
     ...compare('rollback', terms),
     ...start,
     { name: 'verify', stage: 'rollback', does: 'verify' },

@@ -13,6 +13,7 @@ import type { SafetyCopy } from '@perennial/domain/upgrade/safety-copy/rules';
 import type { Renewal } from '@perennial/domain/upgrade/site/renewal/rules';
 import type { Comparison, Measured, SiteEvent, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import type { SiteTerms } from '@perennial/domain/upgrade/site/terms/rules';
+import type { HoldPhase, WriterReport } from '@perennial/domain/upgrade/writer-hold/rules';
 import type { Coded } from '@perennial/messages/plain';
 import type { Outcome } from '../approval/contract.ts';
 
@@ -72,7 +73,7 @@ export type SiteResult = Coded<'evidence'> & {
 };
 
 /** Empty `results` count as inconclusive. */
-export type SiteAnswer = {
+export type SiteAnswer = Partial<WriterReport> & {
   results: SiteResult[];
   comparison?: Comparison;
   undoMayLose?: boolean;
@@ -105,6 +106,9 @@ export type SiteStepActivities = {
    * With `holdsSignedLoss` that is a failure, and the copy is also tested.
    */
   saveCopy(of: Bounded & { holdsSignedLoss: boolean }): Promise<SiteAnswer>;
+  /** Holds other accounts and jobs. With `mayFail`, a failure is only a warning. */
+  holdWriters(of: Bounded & { phase: HoldPhase; mayFail: boolean }): Promise<SiteAnswer>;
+  releaseWriters(of: Bounded): Promise<SiteAnswer>;
   /** What a rollback would discard now. */
   countLoss(of: Bounded & LossQuery): Promise<SiteAnswer & { loss: Loss }>;
   /**

@@ -11,6 +11,7 @@ import { endRollback, forgetChanges, startOver } from './rollback.ts';
 import { scheduleCopy } from './safety-copy.ts';
 import type { WorkflowState } from './state.ts';
 import { isRecheckingWindow, limitOf, requestWindow, windowNeededMs } from './time.ts';
+import { beginHold, holdAgain, releaseIfIdle, startRelease } from './writer-hold.ts';
 
 /** Window overruns after which the site is blocked for a person. */
 const maxOverruns = 2;
@@ -66,7 +67,10 @@ const begin = (draft: Draft, action: Action): void => {
   if (run && run.endedAt === undefined && state.idleSince !== undefined)
     leaveOut(run, Math.max(state.idleSince, run.startedAt), now);
   delete state.idleSince;
-  if (action.does !== 'deliver') enter(draft, action);
+  // Holding again does not take the site back to an earlier stage.
+  const keepsStage = action.does === 'hold' && action.stage === 'drain' && state.done.includes('invariants');
+  if (action.does !== 'deliver' && !keepsStage) enter(draft, action);
+  if (action.does === 'hold') beginHold(draft);
   if (isDown(action)) record.downSince ??= now;
   if (action.stage !== 'rollback' && letsUsersIn(state.terms, action)) record.reopenedAt ??= now;
   // Recorded before the step starts, because its outcome may never be known.
@@ -139,12 +143,14 @@ const step = (draft: Draft): boolean => {
   const { state, now } = draft;
   const { record } = state;
   if (!state.called || record.outcome !== undefined || record.blockers.length > 0) return false;
-  if (state.current || state.asking) return false;
+  if (state.current || state.asking || state.release) return false;
   guardEarlierRollback(draft);
   scheduleCopy(draft);
+  holdAgain(draft);
   const action = nextAction(state);
   endDowntime(draft, action);
   if (record.heldRollback) return false;
+  if (!(action && isDown(action)) && startRelease(draft)) return false;
   if (!action) {
     finishActions(draft);
     return true;
@@ -176,8 +182,9 @@ const stateOf = (state: WorkflowState): SiteState => {
   if (!called) return 'planned';
   if (record.blockers.length > 0) return 'blocked';
   if (record.heldRollback) return 'running';
-  if (isRollingBack(record) && (current || record.downSince !== undefined)) return 'rolling-back';
-  if (current || record.downSince !== undefined || isRecheckingWindow(state)) return 'running';
+  const isWorking = current || state.release || record.downSince !== undefined;
+  if (isRollingBack(record) && isWorking) return 'rolling-back';
+  if (isWorking || isRecheckingWindow(state)) return 'running';
   if (pausedAt !== undefined) return 'paused';
   if (done.includes('verify')) return 'running';
   return record.stages.length > 0 ? 'parked' : 'waiting';
@@ -190,5 +197,6 @@ export const advance = (draft: Draft): void => {
   const areUsersIn = (): boolean =>
     upgradeActions(terms).some((action) => letsUsersIn(terms, action) && done.includes(action.name));
   if (record.heldRollback && !current && areUsersIn()) endDowntime(draft, undefined);
+  releaseIfIdle(draft);
   record.state = stateOf(draft.state);
 };

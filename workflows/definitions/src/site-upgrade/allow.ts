@@ -4,6 +4,7 @@ import type { Actor } from '@perennial/domain/scope/rules';
 import type { SiteCommand } from '@perennial/domain/upgrade/site/commands/rules';
 import type { SiteRefusal } from '@perennial/domain/upgrade/site/refusals/rules';
 import { isRollingBack, type SiteOutcome } from '@perennial/domain/upgrade/site/rules';
+import { openHold } from '@perennial/domain/upgrade/writer-hold/rules';
 import { countLoss } from './actions.ts';
 import { awaitsFirstCopy } from './safety-copy.ts';
 import type { WorkflowState } from './state.ts';
@@ -51,6 +52,12 @@ const ofKeep = (state: WorkflowState, actor: Actor): SiteRefusal | undefined => 
   return isPerson(actor) ? undefined : 'person.needed';
 };
 
+const ofRelease = ({ record, current }: WorkflowState, actor: Actor): SiteRefusal | undefined => {
+  if (!openHold(record)) return 'writers.notHeld';
+  if (current || (record.blockers.length === 0 && record.outcome === undefined)) return 'writers.needed';
+  return isPerson(actor) ? undefined : 'person.needed';
+};
+
 const day = 86_400_000;
 
 export const refusalOf = (state: WorkflowState, command: SiteCommand): SiteRefusal | undefined => {
@@ -61,6 +68,8 @@ export const refusalOf = (state: WorkflowState, command: SiteCommand): SiteRefus
   switch (command.name) {
     case 'keep':
       return ofKeep(state, actor);
+    case 'release-writers':
+      return ofRelease(state, actor);
     case 'skip':
       return ofSkip(state);
     case 'retry':

@@ -16,6 +16,7 @@ import { atGate, handleApprovalOpened, handleCount, handleOutcome } from './hold
 import { handleFailure, handleResult, handleWindow } from './results.ts';
 import { clearStall, handleStall } from './stall.ts';
 import type { ReducerEvent, WorkflowState } from './state.ts';
+import { handleRelease } from './writer-hold.ts';
 
 export type Beginning = Pick<WorkflowState, 'record' | 'terms' | 'renewal' | 'isResumable'> &
   Pick<OpenedSite, 'approvals'> & { isFree: boolean };
@@ -92,6 +93,9 @@ const handleEvent = (draft: Draft, what: Exclude<ReducerEvent, FlushEvent>): voi
       return;
     case 'counted':
       handleCount(draft, what.result);
+      return;
+    case 'released':
+      handleRelease(draft, what.result);
       return;
     case 'approval':
       handleOutcome(draft, what.outcome);

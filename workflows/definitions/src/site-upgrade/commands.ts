@@ -14,6 +14,7 @@ import { completeAction } from './results.ts';
 import { archiveRollback, forgetChanges } from './rollback.ts';
 import { retryCopy, skipCopy } from './safety-copy.ts';
 import type { WorkflowState } from './state.ts';
+import { releaseByPerson } from './writer-hold.ts';
 
 type EventMeta = Pick<SiteEvent, 'at' | 'actor' | 'requestId'>;
 
@@ -111,6 +112,9 @@ export const handleCommand = (draft: Draft, command: SiteCommand): void => {
       withdrawRollback(draft, { ...about, reason: command.body.reason });
       for (const { finding } of record.blockers)
         if (finding) accept(draft, about, finding, command.body.reason);
+      return;
+    case 'release-writers':
+      releaseByPerson(draft, { ...about, reason: command.body.reason });
       return;
     case 'accept':
       accept(draft, about, command.body.finding, command.body.reason);

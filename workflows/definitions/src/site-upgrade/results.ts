@@ -23,6 +23,7 @@ import { endCopy, notePaged } from './safety-copy.ts';
 import { failureReason } from './stall.ts';
 import type { Current } from './state.ts';
 import { mayAutoRollBack } from './time.ts';
+import { noteWriters } from './writer-hold.ts';
 
 /** A check's finding can be waived; unfinished work cannot. */
 const isWaivable = ({ does }: Action): boolean => !['run', 'undo', 'count', 'deliver'].includes(does);
@@ -150,6 +151,7 @@ export const handleResult = (draft: Draft, key: string, answer: SiteAnswer & Par
   if (answer.measured && action.does === 'preflight') record.baseline = answer.measured;
   if (answer.measured && action.does === 'measure') record.before = answer.measured;
   noteData(draft, answer);
+  noteWriters(draft, answer, current.since);
   const open = openOf(draft, action, answer.results);
   if (open.length > 0) stop(draft, action, open, current);
   else if (action.does === 'copy') endCopy(draft, { at: current.since, caveats: [], ...answer.copy });

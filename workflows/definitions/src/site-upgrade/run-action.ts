@@ -3,6 +3,8 @@
 import { markdownText } from '@perennial/domain/text/rules';
 import type { Loss } from '@perennial/domain/upgrade/loss/rules';
 import { isRollingBack, type SiteUpgrade, writtenSince } from '@perennial/domain/upgrade/site/rules';
+import { checkTimeoutMs } from '@perennial/domain/upgrade/site/terms/rules';
+import type { HoldPhase } from '@perennial/domain/upgrade/writer-hold/rules';
 import {
   ActivityCancellationType,
   ActivityFailure,
@@ -10,7 +12,7 @@ import {
   ApplicationFailure,
   proxyActivities,
 } from '@temporalio/workflow';
-import { type Action, attemptOf, countLoss, restoresData } from './actions.ts';
+import { type Action, attemptOf, countLoss, holdAfterRestore, restoresData } from './actions.ts';
 import type {
   Bounded,
   DataChange,
@@ -41,6 +43,11 @@ const lossQuery = ({ record, terms }: WorkflowState): LossQuery => ({
   saved: !record.heldRollback && record.rollback?.guard === 'backup' && !record.rollback.copy,
   checksCopy: record.heldRollback !== undefined,
 });
+
+const phaseOf = ({ record, terms, done }: WorkflowState, { name }: Action): HoldPhase => {
+  if (name === holdAfterRestore) return 'restored';
+  return isRollingBack(record) || done.includes(`run ${terms.snapshot?.id}`) ? 'again' : 'baseline';
+};
 
 const activitiesFor = (
   { tenant, upgrade, site, planHash, attempt, seq }: SiteUpgrade,
@@ -100,6 +107,9 @@ export const runAction = (
         direction: action.does,
         savesLoss: action.stage === 'rollback' && action.step.id === state.terms.backup.id,
       });
+    case 'hold':
+      // A damaged database must not keep its own rollback from running.
+      return steps.holdWriters({ ...of, phase: phaseOf(state, action), mayFail: isRollingBack(record) });
     case 'measure':
       return steps.measureInvariants({ ...of, change });
     case 'compare':
@@ -122,6 +132,17 @@ export const answerIn = (error: unknown): Answer | undefined =>
   error.cause.type === notPassed
     ? (error.cause.details?.[0] as Answer)
     : undefined;
+
+export const runRelease = (
+  { record, terms }: WorkflowState,
+  key: string,
+  io: string,
+): Promise<SiteAnswer> => {
+  const since = Date.now();
+  const endsBy = since + (terms.writerHoldMs ?? checkTimeoutMs);
+  const [steps, of] = activitiesFor(record, { key, name: 'release writers', since, endsBy }, io);
+  return steps.releaseWriters(of);
+};
 
 /** Counts the loss of a held rollback, while users are online. */
 export const runCount = (state: WorkflowState, key: string, io: string): Promise<{ loss: Loss }> => {

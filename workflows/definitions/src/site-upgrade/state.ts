@@ -66,6 +66,10 @@ export type WorkflowState = SiteCheckpoint & {
   gate?: Pick<Gated<string>, 'asking' | 'tell'>;
   /** Its last rollback was withdrawn. */
   kept?: true;
+  /** The attempt in which other writers were last held. */
+  heldInAttempt?: number;
+  /** The running release of the writer hold, and the person who asked for it. */
+  release?: { key: string; by?: string };
 };
 
 export type ReducerEvent =
@@ -76,6 +80,7 @@ export type ReducerEvent =
   | { type: 'window'; key: string; answer: WindowResult }
   | ({ type: 'failed'; key: string } & Coded<'reason'>)
   | { type: 'counted'; result: Answered<{ loss: Loss }> }
+  | { type: 'released'; result: Answered<SiteAnswer> }
   | { type: 'approval'; outcome: Outcome }
   | ApprovalOpened
   | SignalSent

@@ -15,11 +15,17 @@ import type { Current, WorkflowState } from './state.ts';
 type Timed = Pick<WorkflowState, 'record' | 'terms' | 'done' | 'partly' | 'resumes'>;
 
 const unrehearsedMs = 5 * 60_000;
+/** A scratch rehearsal holds nobody, so it gives no estimate. */
+const usualHoldMs = 10_000;
 const deliveryMs = 6 * 3_600_000;
 const readsAllData: readonly Action['does'][] = ['measure', 'compare', 'count'];
 
-export const allowedMs = ({ compareMs = checkTimeoutMs }: SiteTerms, action: Action): number => {
+export const allowedMs = (
+  { compareMs = checkTimeoutMs, writerHoldMs = checkTimeoutMs }: SiteTerms,
+  action: Action,
+): number => {
   if ('step' in action) return action.step.timeoutMs;
+  if (action.does === 'hold') return writerHoldMs;
   if (action.does === 'deliver') return deliveryMs;
   return readsAllData.includes(action.does) ? compareMs : checkTimeoutMs;
 };
@@ -28,6 +34,8 @@ export const allowedMs = ({ compareMs = checkTimeoutMs }: SiteTerms, action: Act
 const expectedMs = (site: Timed, action: Action): number => {
   const { record, terms } = site;
   if (action.does === 'copy') return terms.safetyCopy?.plannedMs ?? (terms.expectsCopy ? copyMs(site) : 0);
+  if (action.does === 'hold')
+    return Math.max(terms.expectedMs[action.name] ?? usualHoldMs, record.took[action.name] ?? 0);
   // No rehearsal counts a loss, but it reads the same data.
   const name = action.does === 'count' ? 'invariants' : action.name;
   const known = [terms.expectedMs[name] ?? terms.assumedMs, record.took[name]].filter(

@@ -40,7 +40,7 @@ import { detailsOf } from './details.ts';
 import { holdWork } from './hold-work.ts';
 import { parentReporter } from './parent-reporter.ts';
 import { recordsOf } from './records.ts';
-import { answerIn, runAction } from './run-action.ts';
+import { answerIn, runAction, runRelease } from './run-action.ts';
 import type { Current, ReducerEvent, SiteUpgradeInput, WorkflowState } from './state.ts';
 import { statusReportOf } from './status.ts';
 
@@ -134,6 +134,11 @@ const run = async (input: SiteUpgradeInput, outside: CancellationScope): Promise
     feed,
     answerIn,
   );
+  const releases = workTracker(
+    ({ key }: { key: string }) => runRelease(state(), key, io),
+    (result) => feed({ type: 'released', result }),
+    answerIn,
+  );
   const held = holdWork({ state, feed, records, io });
   const windows = workTracker(
     ({ needMs }: { key: string; needMs: number }) => {
@@ -145,7 +150,7 @@ const run = async (input: SiteUpgradeInput, outside: CancellationScope): Promise
   );
   const end = await runLoop({
     startDue: (leaving) => {
-      const { current, asking, isResumable, events, reflush } = state();
+      const { current, asking, release, isResumable, events, reflush } = state();
       const awaitsStore = isResumable && (events.length > 0 || reflush);
       const action = nextAction(state());
       actions.keep(
@@ -153,11 +158,12 @@ const run = async (input: SiteUpgradeInput, outside: CancellationScope): Promise
         !leaving && !awaitsStore,
       );
       windows.keep(asking ? [asking] : [], !leaving);
+      releases.keep(release ? [release] : [], !leaving && !awaitsStore);
       held.startDue(leaving);
       told.startDue();
     },
-    idle: () => actions.idle() && windows.idle() && held.idle() && told.isDone(),
-    isEnded: ({ record, called }) => record.outcome !== undefined || !called,
+    idle: () => actions.idle() && windows.idle() && held.idle() && releases.idle() && told.isDone(),
+    isEnded: ({ record, called, release }) => (record.outcome !== undefined || !called) && !release,
     project: (written) => records.projectSite({ record: withCheckpoint(written), events: written.events }),
   });
   if (end === 'full') return continueAsNew<typeof siteUpgrade>(...inParts({ ...input, carried: state() }));

@@ -5,6 +5,7 @@ import { formatTime, joined, labelled, lines } from '@perennial/cli-kit/output/f
 import { awaitingApproval } from '@perennial/cli-kit/output/live';
 import type { HeldRollback, SiteBlocker, SiteProgress, SiteUpgrade, Upgrade } from '@perennial/client/client';
 import { oneLine } from '@perennial/domain/text/rules';
+import { openHold } from '@perennial/domain/upgrade/writer-hold/rules';
 import { labelOrId } from '@perennial/messages/labels';
 import { lossText } from './loss.ts';
 
@@ -60,6 +61,9 @@ export const siteBlockersText = (no: string, site: Site): string => {
     ...problems,
     retry(target),
     ...site.blockers.map((one) => accept(target, one)),
+    'writerHolds' in site &&
+      openHold(site) &&
+      remedy(`release-writers ${target}`, t('upgrade.remedy.releaseWriters')),
     isUnchanged && remedy(`skip ${target}`, t('upgrade.remedy.skip')),
     // During a rollback, `retry` is what restores the old version.
     !isUnchanged && !isRollingBack(site) && remedy(`rollback ${target}`, t('upgrade.remedy.rollback')),

@@ -37,6 +37,7 @@ import {
   windowText,
 } from './blockers.ts';
 import { copyText, lossText } from './loss.ts';
+import { writerHoldText } from './writer-hold.ts';
 
 const releaseText = ({ release }: Upgrade): string => `${release.product} ${release.version}`;
 
@@ -168,6 +169,7 @@ export const siteSheet = (site: SiteUpgrade | SiteUpgradeDetail): string =>
       (site.rollback.loss.backup ?? site.rollback.endedAt) &&
       lossText(site.rollback.endedAt ? 'discarded' : 'held', site.site, site.rollback.loss),
     lines(...(site.safetyCopies ?? []).map((copy) => copyText(site.site, copy))),
+    ...(site.writerHolds ?? []).map((hold) => writerHoldText(site.site, hold)),
     siteBlockersText(site.upgrade, site),
   );
 
@@ -214,7 +216,7 @@ export const upgradeReportSheet = (report: UpgradeReport): string => {
     ({ rollback, coverage }) => rollback && coverage?.isComplete === false,
   ).length;
   // An older server sends none.
-  const { losses = [], safetyCopies = [] } = report;
+  const { losses = [], safetyCopies = [], writerHolds = [] } = report;
   return paragraphs(
     facts({
       no: report.no,
@@ -238,6 +240,7 @@ export const upgradeReportSheet = (report: UpgradeReport): string => {
     }),
     ...losses.map((loss) => lossText('discarded', loss.site, loss)),
     lines(...safetyCopies.map((copy) => copyText(copy.site, copy))),
+    ...writerHolds.map((hold) => writerHoldText(hold.site, hold)),
     table(
       report.approvals.map(({ no, state, planHash, signatures, preset }) => ({
         no,

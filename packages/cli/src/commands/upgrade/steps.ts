@@ -43,7 +43,7 @@ export const addUpgradeSteps: AddCommands = (upgrade, cli) => {
     .option('--note <text>')
     .action((no, body) => ofUpgrade('resume', no, body));
 
-  for (const name of ['skip', 'keep'] as const)
+  for (const name of ['skip', 'keep', 'release-writers'] as const)
     reasoned(name)
       .requiredOption('--site <id>')
       .action(async (no, { site, ...options }) =>

@@ -13,9 +13,10 @@ db_blockers() {
   [ -n "$tables" ] || return 0
   local list="SELECT id, concat(user, '@', host) FROM information_schema.processlist WHERE id <> connection_id() AND"
   local open='id IN (SELECT trx_mysql_thread_id FROM information_schema.innodb_trx)' here='db = CAST(DATABASE() AS binary)'
-  # The most exact list comes first. A server or an account may lack the first two.
+  local only="user IN (SELECT user FROM mysql.db GROUP BY user HAVING min(replace(db, char(92), '') = DATABASE()))"
+  # The most exact list comes first. A server or an account may lack the first three.
   for which in "id IN (SELECT processlist_id FROM performance_schema.threads JOIN performance_schema.metadata_locks
-    ON owner_thread_id = thread_id WHERE object_schema = DATABASE())" "$here AND $open" "$here" false; do
+    ON owner_thread_id = thread_id WHERE object_schema = DATABASE())" "$here AND $open" "db IS NULL AND $open AND $only" "$here" false; do
     found=$(sql -D "$1" -e "$list $which" 2>/dev/null) || continue
     [[ -n $found || $which = false ]] || continue
     error=$(sql -D "$1" 2>&1 <<<"SET lock_wait_timeout = 2; LOCK TABLES $tables") && return
@@ -26,9 +27,8 @@ db_blockers() {
       if sql -e "KILL $id" </dev/null; then printf 'writer\tended\tsession\t%s\n' "$who #$id"; fi
     done <<<"$found"
   done
-  [ -n "$found" ] || found=$(sql -D "$1" -e "$list ($here OR db IS NULL AND $open)" 2>/dev/null) ||
-    found='unknown, because the account lacks PROCESS'
-  fail "Other sessions lock database $1, so it was not restored. End them and retry. Sessions: \${found:-connected to another database}"
+  [ -n "$found" ] || found=$(sql -D "$1" -e "$list $here")
+  fail "Other sessions lock database $1, so it was not restored. End them and retry. Sessions: \${found:-unknown; the account lacks PROCESS, or they use another database}"
 }`;
 
 /** Any session prevents the renaming of a database. Plans that say nothing about sessions have always ended them. */

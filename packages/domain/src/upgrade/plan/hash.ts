@@ -1,7 +1,7 @@
 /** A plan is hashed in two halves, so that an agent can verify its half without seeing other customers' data. */
 import { createHash } from 'node:crypto';
 import { canonicalize } from '../../signature/canonicalize.ts';
-import type { UpgradePlan } from './rules.ts';
+import type { Recipe, Step, UpgradePlan } from './rules.ts';
 
 /** The steps and checks that run at a site. */
 export type SitePart = Pick<
@@ -14,11 +14,17 @@ export type ShownPlan = { atSite: SitePart; rest: string };
 
 const sha256 = (value: unknown): string => createHash('sha256').update(canonicalize(value)).digest('hex');
 
+/** An agent reads the recipe only as a list of allowed steps, and released ones reject a new key or a 51st step in a list. */
+const withHoldSteps = (recipe: Recipe, steps: Step[] = []): Recipe => {
+  const list = recipe.apply.length <= recipe.migrate.length ? 'apply' : 'migrate';
+  return { ...recipe, [list]: [...recipe[list], ...steps] };
+};
+
 export const showPlan = (plan: UpgradePlan): ShownPlan => {
   const { release, recipe, checks, regression, invariants, data, artefacts, ...rest } = plan;
   const atSite: SitePart = {
     release,
-    recipe,
+    recipe: withHoldSteps(recipe, plan.writers?.steps),
     checks,
     regression,
     invariants,

@@ -13,6 +13,7 @@ import type { Rehearsal } from '../rehearsal/rules.ts';
 import type { UpgradePhase } from '../run/phases/rules.ts';
 import type { CopyPolicy } from '../safety-copy/rules.ts';
 import type { SiteStage } from '../site/rules.ts';
+import type { WriterSettings } from '../writer-hold/schema.ts';
 
 /**
  * One thing done at a site. `run`, `check` and `undo` are scripts of the site's shell; they see `PERENNIAL_SITE`,
@@ -148,6 +149,8 @@ export type UpgradePlan = {
   preflight?: { freeBytes?: number; maxBackupAgeMs?: number };
   /** The copy that each rollback makes first. */
   safetyCopy?: Partial<CopyPolicy>;
+  /** How other writers are held. Intake derives `steps` from the other fields. */
+  writers?: WriterSettings & { steps?: Step[] };
   /** Planned durations of the upgrade's phases and of each site's stages. */
   phases?: Partial<Record<UpgradePhase, PhasePlan>>;
   stages?: Partial<Record<SiteStage, { plannedMs: number }>>;

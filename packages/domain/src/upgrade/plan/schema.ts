@@ -15,6 +15,7 @@ import { rehearsal } from '../rehearsal/schema.ts';
 import { upgradePhases } from '../run/phases/rules.ts';
 import { copyFailureActions } from '../safety-copy/rules.ts';
 import { siteStages } from '../site/rules.ts';
+import { writerSettings } from '../writer-hold/schema.ts';
 import type { Invariant, Probe, WaveTake } from './rules.ts';
 
 const text = (max: number) => z.string().trim().min(1, rule('input.notEmpty')).max(max);
@@ -144,6 +145,7 @@ export const upgradePlanFile = closed({
     onFailure: z.enum(copyFailureActions).optional(),
     rerunBackup: z.boolean().optional(),
   }).optional(),
+  writers: closed({ ...writerSettings.shape, steps: z.array(step).max(10).optional() }).optional(),
   phases: z.partialRecord(z.enum(upgradePhases), phasePlan).optional(),
   stages: z.partialRecord(z.enum(siteStages), closed({ plannedMs: milliseconds })).optional(),
   approvals: closed({ plan: policy.optional(), passFreeze: policy.optional() }).optional(),

@@ -4,6 +4,7 @@ export type Script = { path: string; text: string };
 
 const isScript = (path: readonly string[]): boolean =>
   ['commands/version', 'scratch/setup'].includes(path.join('/')) ||
+  /^writers\/commands\/\d+\/(hold|release)$/.test(path.join('/')) ||
   (['run', 'undo', 'check', 'script'].includes(path.at(-1) ?? '') &&
     !path.includes('headers') &&
     !path.includes('body'));

@@ -27,6 +27,7 @@ import {
   type SiteUpgrade,
   writtenSince,
 } from '../site/rules.ts';
+import type { WriterHold } from '../writer-hold/rules.ts';
 
 export type ReportedSite = Pick<SiteUpgrade, 'site' | 'customer' | 'wave' | 'from' | 'to' | 'attempt'> & {
   state: SiteUpgrade['state'];
@@ -83,6 +84,7 @@ export type UpgradeReport = Pick<
   losses: ReportedLoss[];
   /** Of every rollback, including the rehearsal's. */
   safetyCopies: (SafetyCopy & { site: string })[];
+  writerHolds: (WriterHold & { site: string })[];
 };
 
 const versionOf = ({ outcome, from, to, begun }: SiteUpgrade): string | undefined => {
@@ -241,6 +243,9 @@ export const upgradeReport = (
     reported: taken.map(reportSite),
     rollbacks: rollbackMetrics(taken),
     losses: taken.flatMap((site) => [...lossesOf(site), ...uncountedLossOf(site)]),
+    writerHolds: sites.flatMap(({ site, writerHolds = [] }) =>
+      writerHolds.map((hold) => ({ ...hold, site })),
+    ),
     safetyCopies: sites.flatMap(({ site, safetyCopies = [] }) =>
       safetyCopies.map((copy) => ({ ...copy, site })),
     ),

@@ -7,6 +7,7 @@ import type { Verdict } from '../../migration/verdict/rules.ts';
 import type { Actor } from '../../scope/rules.ts';
 import type { Loss } from '../loss/rules.ts';
 import type { CopyProgress, SafetyCopy } from '../safety-copy/rules.ts';
+import type { WriterHold } from '../writer-hold/rules.ts';
 
 /**
  * In execution order. Users are offline from `drain` to `restore-service`. The snapshot follows the drain so that it
@@ -135,7 +136,7 @@ export type SiteCheckpoint = {
   beforeRollback?: { done: string[]; outcome?: SiteOutcome };
   /** The site was retried after it had failed, and no pre-flight has found it in order since. */
   isUnrepaired?: true;
-  /** The workflow was lost during this downtime, so people may have put the site back in service. */
+  /** The workflow was lost or the writer hold released during this downtime, so others may have written. */
   wasUnattended?: true;
   /** The step at which the workflow was lost. It keeps its order key, so that the site's journal does not run it twice. */
   interrupted?: { name: string; stage: StageRun['stage']; attempt: number };
@@ -182,6 +183,8 @@ export type SiteUpgrade = {
   rollbacks?: PastRollback[];
   /** Of all its rollbacks, oldest first. */
   safetyCopies?: SafetyCopy[];
+  /** The periods in which other writers were held, oldest first. */
+  writerHolds?: WriterHold[];
   /** Start of the current downtime. */
   downSince?: number;
   /** Total of completed downtimes. */
@@ -230,6 +233,9 @@ export const siteEventKinds = [
   'copy-skipped',
   'copy-late',
   'copy-escalated',
+  'writers-held',
+  'writers-release-requested',
+  'writers-released',
   'in-service',
   ...siteOutcomes,
 ] as const;

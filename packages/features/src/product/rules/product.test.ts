@@ -1,11 +1,12 @@
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { builtInSteps } from '@perennial/domain/site-data/steps';
 import { refusalOfTask } from '@perennial/domain/upgrade/agent/authorize';
 import { needsCurrentAgent } from '@perennial/domain/upgrade/agent/compatibility';
 import { planHash, showPlan } from '@perennial/domain/upgrade/plan/hash';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { defaultChecklist } from '../../health-check/rules/checklist.ts';
 import { queriesOf } from '../../security-review/rules/checks.ts';
@@ -40,6 +41,35 @@ test('a version 2 plan takes its steps, checks and data from the product file', 
     invariants: [{ id: 'stock', probe: { kind: 'sql' } }],
   });
   expect(resolvingReader([]).readPlan(plan)).toEqual({ plan });
+});
+
+test.each(['postgresql', 'mariadb'])('a released agent accepts the default writer hold for %s', (engine) => {
+  const migrate = Array.from({ length: 99 }, (_, i) => `client -u user${i} file${i}.cnf`).join('\n');
+  const { plan } = resolve(fileWith({ migrate }, { engine }));
+  expect(plan.writers).toMatchObject({ builtIn: true, endSessions: true, steps: [{ id: 'hold-database' }] });
+  const shown = showPlan(plan);
+  const order = { step: plan.writers.steps[0], planHash: planHash(plan), env: {} };
+  expect(refusalOfTask({ work: { kind: 'execute', order } }, [shown])).toBeUndefined();
+  expect(Object.keys(shown.atSite.recipe)).toEqual(Object.keys(plan.recipe));
+  expect(shown.atSite).not.toHaveProperty('writers');
+});
+
+test('the vendor’s own commands can replace the built-in hold', () => {
+  const edi = { id: 'edi', hold: "printf 'stopped'", release: 'echo "started $PERENNIAL_SITE"' };
+  const { steps } = resolve(fileWith({}, { writers: { builtIn: false, commands: [edi] } })).plan.writers;
+  const cwd = mkdtempSync(`${tmpdir()}/hold-`);
+  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  const env = { PERENNIAL_SITE: 's', PERENNIAL_UPGRADE: 'U-1' };
+  const run = (script) => `${execFileSync('/bin/bash', ['--norc', '-ec', script], { cwd, env })}`;
+  expect(steps.flatMap((step) => [step.run, step.undo, step.undo]).map(run)).toEqual([
+    'stopped\nwriter\theld\tcommand\tedi\n',
+    'started s\n',
+    '',
+  ]);
+  expect(resolve(fileWith(), { writers: { commands: [edi, edi] } }).faults).toMatchObject([
+    { path: '/writers/commands/1/id' },
+  ]);
+  expect(resolvingReader([]).readPlan(aPlan({ writers: {} })).faults).toMatchObject([{ path: '/writers' }]);
 });
 
 test('a rollback installs the old version', () => {

@@ -13,6 +13,7 @@ import { defaultCopyPolicy } from '@perennial/domain/upgrade/site/terms/rules';
 import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
 import type { ProductFile } from '../model.ts';
+import { resolveWriters } from './resolve-writers.ts';
 import { dataOf } from './site.ts';
 import { builtInRecipe, checksOf, recipeOf } from './upgrade.ts';
 
@@ -39,7 +40,12 @@ export const resolvePlan = (value: unknown, files: readonly ProductFile[]): unkn
     ...written,
     recipe: (file?.commands ?? written.recipe) && { migrate: [], ...builtIn, ...own },
   };
-  return Object.fromEntries(membersOf(resolveRehearsal(resolved, file?.scratch)));
+  const writers = resolveWriters(resolved, {
+    ofProduct: file?.writers,
+    engine: data?.engine,
+    isDefault: Boolean(builtIn.snapshot && !own.snapshot && own.stop),
+  });
+  return Object.fromEntries(membersOf({ ...resolveRehearsal(resolved, file?.scratch), writers }));
 };
 
 const unresolvedFaults = (plan: unknown): FieldFault[] => {

@@ -45,6 +45,16 @@ const held: Partial<SiteUpgrade> = {
   heldRollback: { cause: 'gate', reason: 'slow', calledAt: 1, now: false },
 };
 
+const needs: Record<string, Partial<SiteUpgrade>> = {
+  keep: held,
+  'release-writers': {
+    ...touched,
+    state: 'failed',
+    outcome: 'failed',
+    writerHolds: [{ from: 1, writers: [] }],
+  },
+};
+
 const siteRows: [string, Row][] = siteCommands.map((name) => [
   `POST /v1/upgrades/:no/sites/:site/${name}`,
   name === 'retry' || name === 'accept'
@@ -56,7 +66,7 @@ const siteRows: [string, Row][] = siteCommands.map((name) => [
           const { world, lead, upgrades, iso, secretOf } = reasons;
           const { no } = await anUpgrade(reasons, true);
           const site = await world.store.siteUpgrades.get(lead, no, 'fleet-one');
-          if (site && name !== 'skip') await upgrades.becomeSite(site, name === 'keep' ? held : touched);
+          if (site && name !== 'skip') await upgrades.becomeSite(site, needs[name] ?? touched);
           const fields = name === 'extend-window' ? { until: iso(3_600_000) } : {};
           const path = `/v1/upgrades/${no}/sites/fleet-one/${name}`;
           return { path, by: { secret: secretOf('lei') }, fields, stream: `site-upgrade/${no}/fleet-one` };

@@ -39,6 +39,7 @@ import {
 } from '@perennial/service-kit/response';
 import { z } from 'zod';
 import { comparisonSchema, heldRollbackSchema, lossSchema, safetyCopySchema } from './loss.ts';
+import { writerHoldSchema } from './writer-hold.ts';
 
 export const upgradeWarningSchema = model('UpgradeWarning', {
   message: z.string(),
@@ -187,6 +188,7 @@ export const siteRollbackSchema = model('SiteRollback', {
 export const siteUpgradeSchema = model('SiteUpgrade', {
   state: z.enum(siteStates),
   stage: z.enum(siteStages),
+  writerHolds: z.array(writerHoldSchema).optional().describe('When other accounts and jobs were held'),
   safetyCopies: z.array(safetyCopySchema).optional().describe('The data that its rollbacks replaced'),
   site: z.string(),
   customer: z.string(),
@@ -329,6 +331,7 @@ export const upgradeReportSchema = model('UpgradeReport', {
   waves: z.array(waveProgressSchema),
   reported: z.array(siteOutcomeSchema),
   rollbacks: z.object({ attempted: z.number(), verified: z.number(), successPct: z.number().nullable() }),
+  writerHolds: z.array(z.object({ ...writerHoldSchema.shape, site: z.string() })),
   safetyCopies: z.array(z.object({ ...safetyCopySchema.shape, site: z.string() })),
   losses: z.array(z.object({ ...lossSchema.shape, site: z.string(), approval: z.string().optional() })),
 });

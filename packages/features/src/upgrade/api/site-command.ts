@@ -26,6 +26,8 @@ const summaries: Record<SiteCommandName, string> = {
   'rollback':
     'Roll a site back to its previous version. If that would discard users’ writes, it is held for signatures',
   'keep': 'Withdraw a held rollback: keep the new version, and accept the open findings',
+  'release-writers':
+    'Let the held accounts and jobs of a blocked or failed site write again. A retry holds them again',
   'accept': 'Accept a finding at a site as a risk',
   'extend-window': 'Give a site an extra maintenance window, starting now',
 };

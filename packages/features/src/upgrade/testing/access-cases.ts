@@ -10,6 +10,7 @@ const bodies: Record<string, unknown> = {
   rollback: reason,
   skip: reason,
   'keep': reason,
+  'release-writers': reason,
   'accept': { finding: 'f', ...reason },
   'extend-window': { until: '2026-01-06T00:00:00Z', ...reason },
   'replan': { plan: 'version: 1', ...reason },

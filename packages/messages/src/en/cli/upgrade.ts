@@ -41,4 +41,5 @@ export const upgrade = {
   'upgrade.remedy.fixForward': 'fix forward: repair the site, then repeat its failed checks',
   'upgrade.remedy.keep': 'keep the new version as it is',
   'upgrade.remedy.signLoss': 'accept the loss and roll back; in an emergency, add --break-glass',
+  'upgrade.remedy.releaseWriters': 'let other accounts and jobs write meanwhile',
 } as const;

@@ -81,4 +81,5 @@ export const upgrade = {
   'siteCommand.keep': 'Keep new version',
   'siteCommand.fixForward': 'Fix forward',
   'upgrade.reportPdf': 'Report (PDF)',
+  'siteCommand.release-writers': 'Release other writers',
 } as const;

@@ -92,4 +92,6 @@ export const upgrade = {
 
   'freezeKind.month-end': 'Month end',
   'freezeKind.holidays': 'Holidays',
+  'upgradeStep.site.writers': 'Writer hold',
+  'upgradeStep.site.writersReleased': 'Release of other writers',
 } as const;

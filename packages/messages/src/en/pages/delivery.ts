@@ -375,4 +375,6 @@ export const delivery = {
   'upload.incomplete': 'Incomplete',
   'upload.remove': 'Delete',
   'upload.removeHint': 'Migrations that read {id} can then no longer run or be proven.',
+  'site.writers': 'Writer hold',
+  'site.writersReleased': 'Release of other writers',
 } as const;

@@ -21,4 +21,11 @@ export const site = {
   'site.keptInWave':
     'The rollback stopped because these sites keep the new version: {sites}. Retry to continue the upgrade, or abort it.',
   'site.rollbackWithdrawn': 'The site keeps the new version.',
+  'site.writersHeld': 'Other writers held: {count}.',
+  'site.writersReleased': 'The other writers were released.',
+  'site.writersStillHeld': 'Other writers are still held, because their release failed: {detail}',
+  'site.writersNotHeld': 'No writers are held at this site.',
+  'site.writersHoldNeeded':
+    'The site is still working. Writers can be released only while it is blocked or has failed.',
+  'site.writersNeedVersion2': 'Holding other writers requires version: 2.',
 } as const;

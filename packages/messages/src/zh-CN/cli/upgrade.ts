@@ -41,4 +41,5 @@ export const upgrade = {
   'upgrade.remedy.fixForward': '在新版本上修复后，重新执行未通过的检查',
   'upgrade.remedy.keep': '保留新版本',
   'upgrade.remedy.signLoss': '接受损失并回退；紧急情况可加 --break-glass',
+  'upgrade.remedy.releaseWriters': '先恢复其他账号和定时任务的写入',
 } satisfies Translation<typeof en>;

@@ -83,4 +83,5 @@ export const upgrade = {
   'siteCommand.keep': '保留新版本',
   'siteCommand.fixForward': '修复后继续',
   'upgrade.reportPdf': '升级报告（PDF）',
+  'siteCommand.release-writers': '恢复其他写入方',
 } satisfies Translation<typeof en>;

@@ -95,4 +95,6 @@ export const upgrade = {
 
   'freezeKind.month-end': '月末',
   'freezeKind.holidays': '节假日',
+  'upgradeStep.site.writers': '暂停其他写入方',
+  'upgradeStep.site.writersReleased': '恢复其他写入方',
 } satisfies Translation<typeof en>;

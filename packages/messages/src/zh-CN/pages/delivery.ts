@@ -360,4 +360,6 @@ export const delivery = {
   'upload.incomplete': '未传完',
   'upload.remove': '删除',
   'upload.removeHint': '删除后，读取 {id} 的迁移将无法继续执行或复核。',
+  'site.writers': '暂停其他写入方',
+  'site.writersReleased': '恢复其他写入方',
 } satisfies Translation<typeof en>;

@@ -20,4 +20,10 @@ export const site = {
   'site.copyWaived': '{by} 同意在没有回退前副本的情况下继续回退：{reason}',
   'site.keptInWave': '以下站点保留新版本，回退已停止：{sites}。请重试以继续升级，或中止升级。',
   'site.rollbackWithdrawn': '该站点保留新版本。',
+  'site.writersHeld': '已暂停 {count} 个其他写入方。',
+  'site.writersReleased': '其他写入方已恢复。',
+  'site.writersStillHeld': '恢复其他写入方失败，它们仍处于暂停状态：{detail}',
+  'site.writersNotHeld': '该站点没有被暂停的写入方。',
+  'site.writersHoldNeeded': '站点仍在执行中，只有受阻或失败时才能恢复其他写入方。',
+  'site.writersNeedVersion2': '暂停其他写入方需要 version: 2。',
 } satisfies Translation<typeof en>;

@@ -138,6 +138,12 @@ export const play = (options: Options = {}) => {
     }
     now = until;
   };
+  const release = (verdict: Verdict): void => {
+    const { record, release: { key = '' } = {} } = state;
+    const results = [{ id: 'release', verdict, evidence: 'release said so', tookMs: 0 }];
+    did.push({ name: 'release', attempt: record.attempt, from: now, to: now, back: false });
+    feed({ type: 'released', result: { type: 'answered', key, answer: { results } } });
+  };
   const askWindow = (): void => {
     const { asking, extra, terms: of } = state;
     if (!asking) return;
@@ -154,7 +160,8 @@ export const play = (options: Options = {}) => {
   const run = (script: Script = () => undefined, until: () => boolean = () => false): void => {
     for (let turns = 0; turns < 20_000; turns += 1) {
       if (until()) return;
-      if (state.asking) askWindow();
+      if (state.release) release('passed');
+      else if (state.asking) askWindow();
       else if (!asks && statusReportOf(state).status === 'asking') order({ name: 'go' });
       else if (state.current) answer(script);
       else {
@@ -168,6 +175,7 @@ export const play = (options: Options = {}) => {
   return {
     order,
     say,
+    release,
     run,
     wait,
     feed,

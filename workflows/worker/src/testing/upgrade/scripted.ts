@@ -50,6 +50,8 @@ export const scriptedUpgrade = () => {
     measureInvariants: async (of) => ({ ...(await answer(of, 'invariants')), measured: { stock: '7' } }),
     deliverArtefacts: (of) => answer(of, 'deliver'),
     compareData: (of) => answer(of, 'compare'),
+    holdWriters: (of) => answer(of, 'site.writers'),
+    releaseWriters: (of) => answer(of, 'site.writersReleased'),
     saveCopy: async (of) => ({
       ...(await answer(of, 'site.copy')),
       copy: { location: '/copy', caveats: [] },

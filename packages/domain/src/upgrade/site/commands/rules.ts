@@ -12,6 +12,8 @@ export type SiteCommandBodies = {
   'rollback': { reason: string; now?: boolean; causedBy?: RollbackParty };
   /** Withdraws a held rollback, and accepts the open findings. */
   'keep': { reason: string };
+  /** Ends the writer hold of a blocked or failed site. A retry holds them again. */
+  'release-writers': { reason: string };
   /** Accepts a blocker's finding as a risk. */
   'accept': { finding: string; reason: string };
   /** Adds a maintenance window from now to `until` (epoch ms). */
@@ -24,6 +26,7 @@ export const siteCommands = [
   'retry',
   'rollback',
   'keep',
+  'release-writers',
   'accept',
   'extend-window',
 ] as const satisfies SiteCommandName[];

@@ -16,6 +16,7 @@ export const siteBodies = {
     now: z.boolean().optional().describe('Do not wait for the next maintenance window'),
   }),
   'keep': z.strictObject({ reason: reasonText }),
+  'release-writers': z.strictObject({ reason: reasonText }),
   'accept': z.strictObject({ finding: text(400), reason: reasonText }),
   'extend-window': z.strictObject({
     until: z.iso.datetime({ offset: true, ...rule('input.timestamp') }).transform((iso) => Date.parse(iso)),

@@ -9,6 +9,8 @@ export const siteRefusals = {
   'site.rollingBack': msg('upgrade.site.rollingBack'),
   'site.rollbackHeld': msg('site.rollbackHeld'),
   'site.notHeld': msg('site.notHeld'),
+  'writers.notHeld': msg('site.writersNotHeld'),
+  'writers.needed': msg('site.writersHoldNeeded'),
   'site.untouched': msg('upgrade.site.untouched'),
   'site.down': msg('upgrade.site.down'),
   'site.soaking': msg('upgrade.site.soaking'),

@@ -35,6 +35,8 @@ export type SiteTerms = {
   safetyCopy?: CopyPolicy;
   /** A safety copy is likely to be possible, so windows must have time for it. */
   expectsCopy?: boolean;
+  /** Set if the plan holds other writers: the time limit of holding or releasing them. */
+  writerHoldMs?: number;
 };
 
 const minute = 60_000;
@@ -94,6 +96,7 @@ export const siteTermsOf = (
     risk,
     rehearsal,
     safetyCopy,
+    writers: { steps: holdSteps = [] } = {},
   }: UpgradePlan,
   rehearsed?: Pick<SiteUpgrade, 'took' | 'stages' | 'safetyCopies'>,
 ): SiteTerms => {
@@ -127,6 +130,7 @@ export const siteTermsOf = (
     }),
     ...(artefacts.length > 0 && { delivers: true }),
     ...(rehearsal.waived && { assumedMs: assumedStepMs(rehearsal) }),
+    ...(holdSteps.length > 0 && { writerHoldMs: holdSteps.reduce((sum, step) => sum + step.timeoutMs, 0) }),
     guarded: true,
     safetyCopy: { ...defaultCopyPolicy, ...safetyCopy },
     expectsCopy:

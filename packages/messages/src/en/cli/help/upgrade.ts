@@ -63,4 +63,5 @@ export const upgrade = {
   'release upload':
     'upload artefacts and scripts, so that upgrades deliver them; an interrupted upload continues',
   'release upload <files>': 'files whose SHA-256 the release lists in `artefacts`',
+  'upgrade release-writers': 'let the held accounts and jobs of a blocked or failed site write again',
 } as const;

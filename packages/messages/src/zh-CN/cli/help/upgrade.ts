@@ -63,4 +63,5 @@ export const upgrade = {
   'upgrade show --output': '与 --site 连用：显示各步骤和检查的完整输出',
   'release upload': '上传发布文件和脚本，供升级时下发；中断后可续传',
   'release upload <files>': '其 SHA-256 已登记在版本 `artefacts` 中的文件',
+  'upgrade release-writers': '恢复受阻或失败站点上被暂停的账号和定时任务',
 } satisfies Translation<typeof en>;

@@ -47,6 +47,7 @@ export const runForms = (t: Translate): Record<RunCommand, Form> => ({
 
 export const siteForms = (t: Translate): Record<SiteAction, Form> => ({
   'keep': reasoned(t),
+  'release-writers': reasoned(t),
   'skip': reasoned(t),
   'retry': noted(t),
   'rollback': back(t),

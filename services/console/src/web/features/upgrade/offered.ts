@@ -3,6 +3,7 @@
 import type { PostedUpgradeCommand } from '@perennial/domain/upgrade/run/commands/schema';
 import type { SiteCommandName } from '@perennial/domain/upgrade/site/commands/rules';
 import { isRollingBack } from '@perennial/domain/upgrade/site/rules';
+import { openHold } from '@perennial/domain/upgrade/writer-hold/rules';
 import type { SiteUpgrade, UpgradeDetail } from './queries.ts';
 
 type Run = Pick<
@@ -40,18 +41,20 @@ export type SiteAction = Exclude<SiteCommandName, 'accept'>;
 export const offeredAt = (
   site: Pick<
     SiteUpgrade,
-    'outcome' | 'state' | 'blockers' | 'begun' | 'downSince' | 'rollback' | 'heldRollback'
+    'outcome' | 'state' | 'blockers' | 'begun' | 'downSince' | 'rollback' | 'heldRollback' | 'writerHolds'
   >,
 ): SiteAction[] => {
   const { outcome, state, blockers, begun, downSince } = site;
-  if (site.heldRollback) return ['retry', 'keep', 'rollback'];
-  if (outcome === 'done') return ['rollback'];
-  if (outcome !== undefined) return ['retry'];
+  const release: SiteAction[] = openHold(site) && (outcome || blockers.length > 0) ? ['release-writers'] : [];
+  if (site.heldRollback) return ['retry', 'keep', 'rollback', ...release];
+  if (outcome === 'done') return ['rollback', ...release];
+  if (outcome !== undefined) return ['retry', ...release];
   return [
     ...(blockers.length > 0 ? (['retry'] as const) : []),
     ...(site.rollback?.approval && !site.rollback.loss && state !== 'rolling-back'
       ? (['keep'] as const)
       : []),
+    ...release,
     ...(state === 'waiting' || state === 'parked' ? (['extend-window'] as const) : []),
     ...(begun.length > 0 && !isRollingBack(site) ? (['rollback'] as const) : []),
     ...(blockers.length > 0 || (downSince === undefined && !isRollingBack(site)) ? (['skip'] as const) : []),

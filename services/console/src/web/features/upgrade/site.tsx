@@ -24,6 +24,7 @@ import { type SiteUpgrade, siteQuery, useSiteCommand } from './queries.ts';
 import { SafetyCopies } from './safety-copies.tsx';
 import { Steps } from './steps.tsx';
 import { useTitles } from './titles.ts';
+import { WriterHolds } from './writer-holds.tsx';
 
 const stageOf = (site: SiteUpgrade): SiteUpgrade['stage'] | 'rollback' | undefined => {
   if (site.outcome !== undefined || site.state === 'planned') return undefined;
@@ -97,6 +98,7 @@ const Whole = ({ no, id }: { no: string; id: string }) => {
       />
       <Loss site={site} />
       <SafetyCopies site={site} />
+      <WriterHolds site={site} />
       <Facts
         rows={[
           [t('common.version'), `${site.from} → ${site.to}`],

@@ -8,6 +8,8 @@ const builtInChecks = [
   'site.data',
   'site.loss',
   'site.copy',
+  'site.writers',
+  'site.writersReleased',
   'site.identity',
   'site.survey',
   'site.staging',

@@ -1,0 +1,147 @@
+import { createConnection } from 'mysql2/promise';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { heldSite } from '../../testing/held-site.ts';
+import { mariadbMissing, startMariadb } from '../../testing/mariadb.ts';
+import { mysqlMissing, startMysql } from '../../testing/mysql.ts';
+
+const users = ['erp', 'plain', 'app', 'mes', 'wms', 'caller', 'staff', 'wild', 'edi', 'reader', 'neighbour'];
+const event = (name, rest = '') =>
+  `CREATE DEFINER = erp EVENT ${name} ON SCHEDULE EVERY 1 DAY STARTS '2037-01-01' ${rest} DO DELETE FROM lot`;
+
+for (const [name, isMissing, start, kill] of [
+  ['MariaDB', mariadbMissing, startMariadb, 'CONNECTION ADMIN'],
+  ['MySQL', mysqlMissing, startMysql, 'CONNECTION_ADMIN'],
+])
+  describe.skipIf(isMissing)(name, () => {
+    let server = {};
+    let admin = {};
+    const sql = async (text) => (await admin.query(text))[0];
+    const url = (user, database = 'erp') => `mysql://${user}:s3cret@127.0.0.1:${server.port}/${database}`;
+    const connect = async (user, database) => {
+      const session = await createConnection(url(user, database));
+      session.on('error', () => session.destroy());
+      onTestFinished(() => session.destroy());
+      return session;
+    };
+    const as = async (user, text = 'INSERT INTO lot (id) VALUES (1)') => (await connect(user)).query(text);
+    const siteOf = (user = 'erp') => {
+      const site = heldSite('mysql', url(user), ['erp', 'erp_2'], 'mariadb --defaults-file=my.cnf');
+      site.bash('echo "user = app" >my.cnf');
+      return site;
+    };
+    const state = () =>
+      sql(`${['schema', 'table', 'column'].map((of) => `SELECT * FROM information_schema.${of}_privileges ORDER BY 1, 3, 4, 5;`).join('')}
+        SHOW GRANTS FOR caller; SELECT event_name, definer, status, sql_mode, character_set_client, collation_connection, starts, on_completion
+        FROM information_schema.events ORDER BY 1`);
+    beforeAll(async () => {
+      server = await start();
+      admin = await createConnection({ uri: server.url(), multipleStatements: true });
+      await sql(`CREATE DATABASE erp; CREATE DATABASE erp_2; USE erp; CREATE USER ${users.map((user) => `${user} IDENTIFIED BY 's3cret'`)};
+        CREATE TABLE lot (id int); CREATE TABLE old (id int); CREATE TABLE legacy.lot (id int);
+        GRANT ALL ON erp.* TO erp WITH GRANT OPTION; GRANT ALL ON erp_2.* TO erp WITH GRANT OPTION;
+        GRANT SELECT ON mysql.* TO erp; GRANT PROCESS, ${kill} ON *.* TO erp;
+        GRANT ALL ON erp.* TO plain, app, mes; GRANT ALL ON erp_2.* TO plain; GRANT INSERT ON \`erp\\_2\`.* TO mes; GRANT ALL ON legacy.* TO mes, neighbour;
+        GRANT SELECT, INSERT (id) ON lot TO wms; GRANT INSERT, INSERT (id) ON old TO wms; GRANT INSERT ON \`er%\`.* TO wild;
+        GRANT INSERT ON erp.* TO edi; GRANT SELECT ON erp.* TO reader;
+        CREATE DEFINER = erp PROCEDURE book() INSERT INTO lot VALUES (1); GRANT EXECUTE ON PROCEDURE book TO caller;
+        CREATE ROLE clerk, team; GRANT INSERT ON erp.* TO clerk; GRANT clerk TO team; GRANT team TO staff;
+        SET NAMES utf8; ${event('`日结 it``s`')}; ${event('off', 'DISABLE')}; ${event('erp_2.tick')}; ${event('legacy.theirs')}`);
+    });
+    afterAll(async () => {
+      admin.destroy();
+      await server.stop();
+    });
+
+    test('holds whom the survey names, after a kill too, and the script at the site gives everything back', async () => {
+      const [site, before, open] = [siteOf(), await state(), await connect('mes')];
+      const found = await site.survey();
+      const writers = ['mes', 'wms', 'caller', 'staff'];
+      expect(found).toEqual(
+        expect.arrayContaining([
+          ...writers.map((user) => `accounts ${user}`),
+          'accounts wild serverWide',
+          'accounts erp ownAccount',
+          'sessions mes',
+          'jobs tick',
+        ]),
+      );
+      expect(site.killedHold).toThrow('exit null');
+      const said = site.hold({ PERENNIAL_EXCLUDED_ACCOUNTS: 'ed*\nplain@%' });
+      expect(said).toEqual(
+        expect.arrayContaining([
+          ...writers.map((user) => `held ${user}`),
+          'held erp.日结 it`s',
+          'held erp_2.tick',
+          'ended mes',
+          'unheld wild serverWide',
+          'unheld app application',
+          'unheld edi excluded',
+        ]),
+      );
+      expect([...found, ...said].join()).not.toMatch(/reader|neighbour|theirs|unknown|noPrivilege/);
+      await expect(open.query('SELECT 1')).rejects.toThrow();
+      for (const user of ['mes', 'wms']) await expect(as(user)).rejects.toThrow('denied');
+      await expect(as('caller', 'CALL book()')).rejects.toThrow('denied');
+      for (const user of ['app', 'edi', 'erp']) await as(user);
+      await as('mes', 'INSERT INTO legacy.lot SELECT id FROM lot');
+      expect(
+        await sql("SELECT event_name n FROM information_schema.events WHERE status = 'ENABLED'"),
+      ).toEqual([{ n: 'theirs' }]);
+      expect(site.bash('cat perennial-hold/s/*')).not.toContain('s3cret');
+      const withoutWrites = await connect('mes');
+      expect(() => site.bash('bash perennial-hold/s/release.sh')).toThrow('still held');
+      site.bash('bash perennial-hold/s/release.sh', { MYSQL_PWD: 's3cret' });
+      expect(await state()).toEqual(before);
+      await expect(withoutWrites.query('SELECT 1')).rejects.toThrow();
+      expect(site.release()).toEqual([]);
+    });
+
+    test('what the release dropped or enabled is as before after a late rollback', async () => {
+      const [site, before] = [siteOf(), await state()];
+      site.hold({ PERENNIAL_HOLD_PHASE: 'baseline' });
+      await sql('DROP TABLE old; DROP EVENT erp_2.tick; ALTER DEFINER = erp EVENT off ENABLE');
+      expect(site.release().sort()).toEqual(['gone erp_2.tick', 'gone wms']);
+      site.hold();
+      await sql(`CREATE TABLE old (id int); ${event('erp_2.tick', 'DISABLE')}`);
+      site.hold({ PERENNIAL_HOLD_PHASE: 'restored' });
+      site.release();
+      expect(await state()).toEqual(before);
+    });
+
+    test('spares whatever may be the application while its account is unknown, and a role that it shares', async () => {
+      const site = siteOf();
+      site.bash('rm my.cnf');
+      await connect('mes');
+      await sql('GRANT clerk TO app');
+      expect(site.hold()).toEqual(
+        expect.arrayContaining(['unheld app application', 'held mes', 'held edi', 'unheld staff sharedRole']),
+      );
+      site.release();
+    });
+
+    test('without the privileges, says what is not held', async () => {
+      const site = siteOf('plain');
+      expect(await site.survey()).toEqual(
+        expect.arrayContaining(['unknown accounts', 'unknown sessions', 'jobs tick noPrivilege']),
+      );
+      expect(site.hold()).toEqual(
+        expect.arrayContaining(['unheld * unknown', 'unheld erp_2.tick noPrivilege']),
+      );
+      expect(site.release()).toEqual([]);
+    });
+
+    test('a session that blocks a restore is named, and ended only if that is allowed', async () => {
+      const [site, reader] = [siteOf(), await connect('reader')];
+      const allowed = { PERENNIAL_END_SESSIONS: '1' };
+      expect(site.blockers(allowed)).toEqual([]);
+      await reader.query('BEGIN');
+      await reader.query('SELECT * FROM lot');
+      expect(() => siteOf('plain').blockers(allowed)).toThrow('lacks PROCESS');
+      expect(site.blockers).toThrow('reader@');
+      expect(site.blockers(allowed)).toEqual(['ended reader']);
+      const withoutDatabase = await connect('reader', '');
+      await withoutDatabase.query('BEGIN');
+      await withoutDatabase.query('SELECT * FROM erp.lot');
+      expect(site.blockers(allowed)).toEqual(['ended reader']);
+    });
+  });

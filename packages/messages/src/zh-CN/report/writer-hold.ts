@@ -1,0 +1,32 @@
+import type { writerHold as en } from '../../en/report/writer-hold.ts';
+import type { Translation } from '../../translate.ts';
+
+export const writerHold = {
+  'title': '其他写入方',
+  'none': '未暂停其他写入方。',
+  'since': '其他写入方自 {from} 起暂停',
+  'period': '其他写入方暂停时段：{from} 至 {to}',
+  'separator': '、',
+  'account': '账号 {name}',
+  'job': '定时任务 {name}',
+  'command': '命令 {name}',
+  'session': '会话 {name}',
+  'all': '{kind, select, job {定时任务} other {账号}}',
+  'nobody': '没有写入方被暂停。',
+  'held': '已暂停：{names}。请重发此期间的消息，并补跑错过的任务。',
+  'unheld': '未暂停：{names}',
+  'ended': '已断开：{names}',
+  'gone': '因对象已不存在，未能完全恢复：{names}',
+  'ownAccount': '升级需要使用，未暂停：{names}',
+  'application': '应用可能使用，未暂停：{names}',
+  'excluded': '已排除，未暂停：{names}',
+  'serverWide': '授权还涉及其他数据库，仍可写入：{names}',
+  'sharedRole': '与未暂停的账号共用角色，仍可写入：{names}',
+  'noPrivilege': '升级所用账号权限不足，以下写入方仍可写入：{names}',
+  'unknown': '无法列出全部{names}，可能仍有其他写入',
+  'failed': '{names} 执行失败，可能仍有其他写入',
+  'cut': '列表不完整，其余见各步骤的输出。',
+  'releasedBy': '由 {name} 手动恢复。',
+  'releasedAtSite': '已在站点通过脚本恢复。',
+  'failure': '恢复失败：{detail}',
+} satisfies Translation<typeof en>;
