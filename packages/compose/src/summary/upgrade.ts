@@ -60,7 +60,11 @@ export const upgradeSummary = (gate: 'plan' | 'waiver' | 'pass-freeze', facts: U
             sessions: writers.endSessions ? 'ended' : 'kept',
           }),
         counts.accepted > 0 && t('accepted', { count: counts.accepted }),
-        ...listLines(lists, (list) => [...heldLines(list), ...ownObjectLines(list)], locale),
+        ...listLines(
+          lists,
+          (list) => [...(writers?.builtIn ? heldLines(list) : []), ...ownObjectLines(list)],
+          locale,
+        ),
         counts.warnings > 0 && t('upgrade.warnings', { count: counts.warnings }),
       ],
       unchecked: [

@@ -14,6 +14,8 @@ import { systemActor } from '@perennial/domain/scope/rules';
 import { databaseEngines } from '@perennial/domain/site-data/rules';
 import { upgradeReport } from '@perennial/domain/upgrade/report/report';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
+import { holdSteps } from '@perennial/domain/upgrade/writer-hold/steps';
+import { holdText } from '@perennial/domain/upgrade/writer-hold/text';
 import { openStore } from '@perennial/features/open-store';
 import { builtInRecipe } from '@perennial/features/product/rules/upgrade';
 import { testSite } from '@perennial/features/site-test/worker/test-site';
@@ -104,6 +106,7 @@ const openSite = async (plan, { row = {}, target = {}, others = [], secrets = {}
     measure: 'measureInvariants',
     compare: 'compareData',
     copy: 'saveCopy',
+    hold: 'holdWriters',
     verify: 'verifySite',
   };
   const upgrade = async (before = () => undefined) => {
@@ -117,6 +120,7 @@ const openSite = async (plan, { row = {}, target = {}, others = [], secrets = {}
         attempt,
         step: id,
         direction: does,
+        phase: rollback ? (name.endsWith('restored') ? 'restored' : 'again') : 'baseline',
         change: rollback ? 'restore' : 'upgrade',
         version: '1.0.0',
         baseline: {},
@@ -128,6 +132,12 @@ const openSite = async (plan, { row = {}, target = {}, others = [], secrets = {}
         answer: await call(activities[does] ?? 'runStep', input),
       });
     }
+    const { key } = driver.state().release ?? {};
+    if (key)
+      driver.feed({
+        type: 'released',
+        result: { type: 'answered', key, answer: await call('releaseWriters') },
+      });
     return driver.state();
   };
   const sh = (script) =>
@@ -192,6 +202,32 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)(
       expect(site.sh(`cd ${location}/..; cat {backup,snapshot}.latest; echo */started`)).toBe(
         'backup-1\nsnapshot-1\nbackup-1/started snapshot-1/started',
       );
+    });
+
+    test('a second account is held through a failing upgrade and its restore, and the report names it', async () => {
+      if (!isPostgres)
+        database.sql(
+          'GRANT GRANT OPTION ON erp.* TO erp; GRANT SELECT ON mysql.* TO erp; GRANT PROCESS, CONNECTION ADMIN ON *.* TO erp',
+        );
+      const steps = holdSteps({ builtIn: true }, engine, 'migrate "$DATABASE_URL"');
+      const site = await openSite({ ...plan, writers: { endSessions: true, steps } }, { row, secrets });
+      const { port } = new URL(database.url);
+      const client = isPostgres
+        ? `psql -X postgres://mes:writes@127.0.0.1:${port}/erp -c`
+        : `mariadb --no-defaults -h127.0.0.1 -P${port} -umes -pwrites erp -e`;
+      const write = () => site.sh(`${client} "INSERT INTO log SELECT 'x' WHERE false"`);
+      const original = database.state();
+      const { record } = await site.upgrade((name) => {
+        if (name === 'run migrate' || name === 'verify') expect(write).toThrow('denied');
+      });
+      expect(record).toMatchObject({ blockers: [], outcome: 'rolled-back', rollback: { verdict: 'passed' } });
+      expect(database.state()).toBe(original);
+      write();
+      const [hold] = upgradeReport(site.run, [record], [], []).writerHolds;
+      expect(holdText(hold, 'en', String).details.join()).toContain(
+        isPostgres ? 'Held: account mes.' : 'Held: account mes@%, job erp.purge_log.',
+      );
+      if (!isPostgres) database.sql('REVOKE SELECT ON mysql.* FROM erp');
     });
 
     test.skipIf(isPostgres)(

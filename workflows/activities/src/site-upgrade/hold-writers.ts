@@ -1,7 +1,12 @@
 /** Runs the steps of the writer hold, or undoes them in reverse order. */
 import type { Bounded, SiteAnswer, SiteStepActivities } from '@perennial/definitions/site-upgrade/activities';
 import { writersIn } from '@perennial/domain/upgrade/writer-hold/output';
-import { type HoldPhase, holdCheck, releaseCheck } from '@perennial/domain/upgrade/writer-hold/rules';
+import {
+  type HoldPhase,
+  holdCheck,
+  openHold,
+  releaseCheck,
+} from '@perennial/domain/upgrade/writer-hold/rules';
 import { msg, toField } from '@perennial/messages/message';
 import { atSite } from './at-site.ts';
 import type { SiteDeps } from './deps.ts';
@@ -16,6 +21,7 @@ const runAll = (deps: SiteDeps, of: Request, direction: 'run' | 'undo'): Promise
     const holds = direction === 'run';
     const { steps = [] } = site.plan.writers ?? {};
     const env: Record<string, string> = of.phase ? { PERENNIAL_HOLD_PHASE: of.phase } : {};
+    if (openHold(site.record)?.writers.some(({ state }) => state === 'held')) env.PERENNIAL_HAS_HELD = '1';
     const outcomes = [];
     for (const step of holds ? steps : steps.toReversed()) {
       // One attempt may hold and release several times.

@@ -84,6 +84,10 @@ describe.skipIf(!systemPostgres)('PostgreSQL', () => {
     expect(siteOf('app').hold()).toContain('unheld mes noPrivilege');
   });
 
+  test('a release does not pass if the hold’s folder is lost', () => {
+    expect(() => siteOf().release({ PERENNIAL_HAS_HELD: '1' })).toThrow('is missing');
+  });
+
   test.skipIf(!hasCron)('pauses only the active pg_cron jobs of this database', async () => {
     const job = (name, database, active) =>
       `SELECT cron.schedule_in_database('${name}', '0 0 30 2 *', 'SELECT 1', '${database}', 'erp', ${active});`;

@@ -28,6 +28,10 @@ echo 'No writer is held now.'
 SH`;
 
 export const runRelease = bash`
+if [[ \${PERENNIAL_HAS_HELD:-} && ! -d $dir ]]; then
+  echo "$dir is missing. Give the held writers their access back manually, create that folder, and retry." >&2
+  exit 1
+fi
 if [ -e "$dir/$step.release" ]; then
   bash -e -o pipefail "$dir/$step.release"
   rm "$dir/$step.release"
