@@ -16,6 +16,7 @@ const sha256 = (value: unknown): string => createHash('sha256').update(canonical
 
 /** An agent reads the recipe only as a list of allowed steps, and released ones reject a new key or a 51st step in a list. */
 const withHoldSteps = (recipe: Recipe, steps: Step[] = []): Recipe => {
+  if (steps.length === 0) return recipe;
   const list = recipe.apply.length <= recipe.migrate.length ? 'apply' : 'migrate';
   return { ...recipe, [list]: [...recipe[list], ...steps] };
 };
