@@ -37,6 +37,12 @@ test('one site, and a day of soak that the server skips', async () => {
   expect((soak?.endedAt ?? 0) - (soak?.startedAt ?? 0)).toBeGreaterThanOrEqual(day);
 });
 
+test('other writers are held during the downtime', async () => {
+  const site = await world.openSite(aPlan({ writers: { steps: [aPlan().recipe.drain] } }));
+  expect(await site.handle.result()).toEqual({ site: 'acme', outcome: 'done' });
+  expect(site.asked()).toEqual([...there.toSpliced(4, 0, 'site.writers'), 'site.writersReleased']);
+});
+
 test('rehearsed, signed, and upgraded in waves; Temporal shows what a project manager asks', async () => {
   const sites = ['s1', 's2', 's3', 's4', 's5'];
   const waves = [

@@ -4,6 +4,7 @@ import { verdicts } from '@perennial/domain/migration/verdict/rules';
 import { siteCommands } from '@perennial/domain/upgrade/site/commands/rules';
 import { onceOf, siteOutcomes } from '@perennial/domain/upgrade/site/rules';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
+import { openHold } from '@perennial/domain/upgrade/writer-hold/rules';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { SiteOrder } from './contract.ts';
@@ -40,11 +41,13 @@ const stop = { ...recipe.drain, id: 'stop' };
 const plans = [
   ['steps that can be undone', aPlan({ soakMs: 5 * minute })],
   ['a one-way migration', aPlan({ soakMs: 5 * minute, recipe: oneWay })],
+  ['a writer hold', aPlan({ version: 2, recipe: { ...oneWay, stop }, writers: { steps: [stop] } })],
   ['no drain', aPlan({ version: 2, recipe: { ...oneWay, stop, drain: undefined } })],
 ];
 
 /** Users have always written, and the loss is signed a minute after it was counted. */
 const answerHold = (game: SiteDriver): void => {
+  if (game.state().release) game.release('passed');
   const key = countKey(game.state());
   const { approval: no, calledAt } = game.record().heldRollback ?? {};
   const loss = { tables: [{ name: 'stock' }], unknown: [] };
@@ -79,7 +82,10 @@ const mustHold = (game: SiteDriver): void => {
   const once = events.flatMap((event) => onceOf(event) ?? []);
   expect(once).toEqual([...new Set(once)]);
   const { outcome, rollback, steps } = record;
+  if (game.state().terms.writerHoldMs && /install|schema|snapshot|site.copy/.test(current?.name))
+    expect(openHold(record)).toBeDefined();
   if (outcome === undefined) return;
+  if (outcome !== 'failed') expect(openHold(record)).toBeUndefined();
   expect(current).toBeUndefined();
   expect(record.blockers).toEqual([]);
   if (outcome !== 'failed') expect(record.downSince).toBeUndefined();
@@ -110,6 +116,7 @@ test.each(plans)('no end without its proof, no order given twice, nobody left ou
               'skip': { reason: 'x' },
               'keep': { reason: 'x' },
               'retry': {},
+              'release-writers': { reason: 'x' },
               'rollback': { reason: 'x', now: asks },
               'accept': { finding: game.record().blockers[0]?.finding ?? '', reason: 'x' },
               'extend-window': { until: game.now() + 60 * minute, reason: 'x' },

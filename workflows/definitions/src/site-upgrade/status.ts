@@ -24,7 +24,8 @@ const statusOf = (state: WorkflowState): SiteStatus => {
   if (record.outcome !== undefined) return record.outcome;
   if (record.heldRollback) return 'troubled';
   if (isRollingBack(record) && record.rollback?.cause !== 'window') return 'troubled';
-  if (current || record.downSince !== undefined || state.done.includes('verify')) return 'working';
+  if (current || state.release || record.downSince !== undefined || state.done.includes('verify'))
+    return 'working';
   // It needs no slot, or keeps its slot while re-checking the window.
   if (!state.asks || isRecheckingWindow(state)) return 'working';
   return needsSlot(state) ? 'asking' : 'waiting';
