@@ -92,8 +92,8 @@ const cases: [SiteRefusal, () => SiteDriver, SiteCommandName, Actor?][] = [
   ['finding.none', () => until('run backup'), 'accept'],
   ['window.past', () => until('run backup'), 'extend-window'],
   ['person.needed', () => until('run schema'), 'rollback', key],
-  ['writers.notHeld', 'release-writers', () => play()],
-  ['writers.needed', 'release-writers', () => play({ site: { writerHolds: [{ from: 1, writers: [] }] } })],
+  ['writers.notHeld', () => play(), 'release-writers'],
+  ['writers.needed', () => play({ site: { writerHolds: [{ from: 1, writers: [] }] } }), 'release-writers'],
 ];
 
 test.each(cases)('%s', (code, of, name, actor) => {

@@ -13,7 +13,7 @@ import type { Rehearsal } from '../rehearsal/rules.ts';
 import type { UpgradePhase } from '../run/phases/rules.ts';
 import type { CopyPolicy } from '../safety-copy/rules.ts';
 import type { SiteStage } from '../site/rules.ts';
-import type { WriterSettings } from '../writer-hold/schema.ts';
+import type { WriterSettings } from '../writer-hold/rules.ts';
 
 /**
  * One thing done at a site. `run`, `check` and `undo` are scripts of the site's shell; they see `PERENNIAL_SITE`,

@@ -1,5 +1,12 @@
 /** The writer hold keeps other accounts and scheduled jobs from writing while a site is upgraded or rolled back. */
 
+export type WriterSettings = {
+  builtIn?: boolean;
+  detectApplication?: boolean;
+  endSessions?: boolean;
+  commands?: { id: string; hold: string; release: string }[];
+};
+
 export const holdCheck = 'site.writers';
 export const releaseCheck = 'site.writersReleased';
 

@@ -19,4 +19,3 @@ export const writerSettings = closed({
     .max(9)
     .optional(),
 });
-export type WriterSettings = z.infer<typeof writerSettings>;

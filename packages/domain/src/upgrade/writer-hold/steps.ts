@@ -7,7 +7,7 @@ import { holdEngines } from '../../site-data/scripts/hold-engines.ts';
 import { mysql } from '../../site-data/scripts/mysql.ts';
 import { postgresql } from '../../site-data/scripts/postgresql.ts';
 import type { Step } from '../plan/rules.ts';
-import type { WriterSettings } from './schema.ts';
+import type { WriterSettings } from './rules.ts';
 
 const stepOf = (id: string, lines: string[]): Step => ({
   id,

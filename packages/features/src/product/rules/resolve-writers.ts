@@ -1,7 +1,7 @@
 import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
 import { upgradePlanFile } from '@perennial/domain/upgrade/plan/schema';
 import { scriptsIn } from '@perennial/domain/upgrade/plan/scripts';
-import type { WriterSettings } from '@perennial/domain/upgrade/writer-hold/schema';
+import type { WriterSettings } from '@perennial/domain/upgrade/writer-hold/rules';
 import { holdSteps } from '@perennial/domain/upgrade/writer-hold/steps';
 
 type Context = {
