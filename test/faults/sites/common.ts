@@ -51,7 +51,7 @@ export const startMes = (connect) => {
   const [acknowledged, refused] = [[], []];
   let isRunning = true;
   const writing = (async () => {
-    let session;
+    let session = null;
     for (let code = 1; isRunning; code++) {
       const sentAt = Date.now();
       try {
@@ -61,7 +61,7 @@ export const startMes = (connect) => {
       } catch {
         refused.push({ sentAt, at: Date.now() });
         session?.close();
-        session = undefined;
+        session = null;
       }
       await wait(200);
     }

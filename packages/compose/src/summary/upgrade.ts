@@ -2,7 +2,7 @@
 
 import { summarize } from '@perennial/domain/approval/summary';
 import type { Summary } from '@perennial/domain/signature/rules';
-import type { NamedList } from '@perennial/domain/survey/rules';
+import type { NamedList } from '@perennial/domain/survey/model';
 import { briefGapLines, coveredLines, heldLines, ownObjectLines } from '@perennial/domain/survey/text';
 import type { Loss } from '@perennial/domain/upgrade/loss/rules';
 import { lossLines } from '@perennial/domain/upgrade/loss/text';

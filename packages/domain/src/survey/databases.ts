@@ -1,7 +1,7 @@
 /** Decides which of a server's databases belong to a site. */
 import type { Cover } from '../site-data/rules.ts';
 import { matches } from '../upgrade/data/names.ts';
-import type { ListedItem, SiteSurvey } from './rules.ts';
+import type { ListedItem, SiteSurvey } from './model.ts';
 
 export type Neighbour = Pick<SiteSurvey, 'site' | 'home' | 'claims'>;
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { refusalOfNames } from '../upgrade/agent/covered.ts';
 import { coverageFrom, listOf, mergeExclusions, shownItems } from './list.ts';
-import { continued } from './rules.ts';
+import { continued } from './model.ts';
 import { briefGapLines, reportedCoverage } from './text.ts';
 
 const named = (kind, ...names) => names.map((name) => ({ kind, name }));

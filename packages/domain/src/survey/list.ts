@@ -4,7 +4,7 @@ import type { Coverage } from '../site-data/coverage.ts';
 import type { Cover, Exclusions } from '../site-data/rules.ts';
 import { matches } from '../upgrade/data/names.ts';
 import { claimsOf, databaseState, forDatabase, type Neighbour } from './databases.ts';
-import { itemStates, type ListedItem, objectId, type SiteList, type SiteSurvey } from './rules.ts';
+import { itemStates, type ListedItem, objectId, type SiteList, type SiteSurvey } from './model.ts';
 import { type FoundItem, type ItemKind, itemKinds } from './schema.ts';
 
 export type Declared = {

@@ -2,7 +2,7 @@
 import { type Message, messagesFor, msg } from '@perennial/messages/message';
 import { shorten } from '../text/rules.ts';
 import { itemsIn } from './list.ts';
-import type { ListedItem, SiteList } from './rules.ts';
+import type { ListedItem, SiteList } from './model.ts';
 import { type BlindSpot, itemKinds } from './schema.ts';
 
 export type Reader = 'staff' | 'customer';

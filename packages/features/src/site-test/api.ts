@@ -1,7 +1,7 @@
 import { DomainError } from '@perennial/domain/errors';
 import { stateOf, testOutcomes, testStates } from '@perennial/domain/site-test/rules';
 import { shownItems } from '@perennial/domain/survey/list';
-import { itemStates } from '@perennial/domain/survey/rules';
+import { itemStates } from '@perennial/domain/survey/model';
 import { foundItem } from '@perennial/domain/survey/schema';
 import { missingLines, ownObjectLines, unknownLines } from '@perennial/domain/survey/text';
 import { messagesFor, msg } from '@perennial/messages/message';

@@ -1,5 +1,5 @@
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { FixedCoverage } from '@perennial/domain/survey/rules';
+import type { FixedCoverage } from '@perennial/domain/survey/model';
 import type { DataReading, ReadingName } from '@perennial/domain/upgrade/data/reading';
 import type { SiteEvent, SiteEvidence, SiteState, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import type { Page } from '../core/page.ts';

@@ -1,5 +1,5 @@
 import type { Neighbour } from '@perennial/domain/survey/databases';
-import type { SiteSurvey } from '@perennial/domain/survey/rules';
+import type { SiteSurvey } from '@perennial/domain/survey/model';
 
 export type SiteSurveyRow = Omit<SiteSurvey, 'items' | 'unknown' | 'cover'> & { _id: string; gzip: Buffer };
 

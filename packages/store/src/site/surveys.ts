@@ -1,6 +1,6 @@
 /** Each site's latest survey. Scope-free: callers check access to the site. */
 import type { Neighbour } from '@perennial/domain/survey/databases';
-import type { SiteSurvey } from '@perennial/domain/survey/rules';
+import type { SiteSurvey } from '@perennial/domain/survey/model';
 import type { StoreContext } from '../core/context.ts';
 import { packJson, unpackJson } from '../core/packed-json.ts';
 import type { SiteSurveyRepository, SiteSurveyRow } from './survey-port.ts';

@@ -3,7 +3,7 @@
 import type { Site } from '@perennial/domain/register/schema';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { isSurveyed } from '@perennial/domain/survey/plan';
-import type { FixedCoverage } from '@perennial/domain/survey/rules';
+import type { FixedCoverage } from '@perennial/domain/survey/model';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { type Listed, listFor } from '@perennial/features/site-test/queries/coverage';

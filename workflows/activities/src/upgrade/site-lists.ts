@@ -3,7 +3,7 @@
 import type { Scope } from '@perennial/domain/scope/rules';
 import { itemsIn } from '@perennial/domain/survey/list';
 import { isSurveyed } from '@perennial/domain/survey/plan';
-import type { NamedList } from '@perennial/domain/survey/rules';
+import type { NamedList } from '@perennial/domain/survey/model';
 import { gapLines, ownObjectLines } from '@perennial/domain/survey/text';
 import type { PlanFinding } from '@perennial/domain/upgrade/check/facts';
 import { warning } from '@perennial/domain/upgrade/check/find';

@@ -35,7 +35,7 @@ const builtInStep = (engine: DatabaseEngine, detects: boolean, commands: string)
       'db_connect',
       ...holdEngines[engine],
       scripts.ledger,
-      `detect=${Number(detects)} known=${Number(/\bDATABASE_(URL|USER)\b/.test(commands))}`,
+      `detect=${Number(detects)} known=${Number(/\b(DATABASE_URL|PERENNIAL_DB_USER)\b/.test(commands))}`,
       `pattern=${quote(scripts.accountPattern)}`,
       `command_accounts=${matchesIn(commands, new RegExp(scripts.accountPattern, 'gi'))}`,
       `command_files=${matchesIn(commands, configurationFile)}`,

@@ -96,6 +96,7 @@ export const upgradePartsOf = (file: ProductFile): UpgradeParts => {
   return {
     recipe,
     exclude: file.exclude,
+    writers: { builtIn: !commands?.snapshot, ...file.writers },
     checks: commands ? checksOf(file) : (file.checks ?? []),
     regression,
     invariants,

@@ -3,13 +3,13 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { type Coverage, noCoverage } from '@perennial/domain/site-data/coverage';
 import type { UpgradeParts } from '@perennial/domain/site-test/checks';
 import { coverageFrom, listOf, mergeExclusions } from '@perennial/domain/survey/list';
-import type { SiteList, SiteSurvey } from '@perennial/domain/survey/rules';
+import type { SiteList, SiteSurvey } from '@perennial/domain/survey/model';
 import { productOfSite } from '../../product/queries/of-site.ts';
 import { upgradePartsOf } from '../../product/rules/upgrade.ts';
 import type { Store } from '../../store.ts';
 
 /** Of a plan, or of a product file. */
-export type Declarations = Pick<UpgradeParts, 'data' | 'exclude'>;
+export type Declarations = Pick<UpgradeParts, 'data' | 'exclude' | 'writers'>;
 
 export type Listed = { list: SiteList; coverage: Coverage };
 
@@ -23,7 +23,7 @@ export const listFor = async (
   const [neighbours, peers] = await Promise.all([siteSurveys.neighbours(survey), siteSurveys.peers(survey)]);
   const list = listOf(
     survey,
-    { cover: declarations.data?.cover, exclude, holdsWriters: true },
+    { cover: declarations.data?.cover, exclude, holdsWriters: declarations.writers?.builtIn ?? false },
     { neighbours, peers },
   );
   return { list, coverage: coverageFrom(list, exclude) };

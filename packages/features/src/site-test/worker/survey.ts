@@ -2,7 +2,7 @@
 import { releaseId } from '@perennial/domain/release/rules';
 import type { TestResult } from '@perennial/domain/site-test/rules';
 import { claimsOf } from '@perennial/domain/survey/databases';
-import { continued, type SiteSurvey } from '@perennial/domain/survey/rules';
+import { continued, type SiteSurvey } from '@perennial/domain/survey/model';
 import type { Findings, SurveyAnswer } from '@perennial/domain/survey/schema';
 import { coveredLines, gapLines, missingLines, type Reader } from '@perennial/domain/survey/text';
 import { english, msg, multiline } from '@perennial/messages/message';

@@ -17,8 +17,6 @@ export const coverage = {
     'Behind these links, a rollback puts missing files back, but does not restore changed ones: {names}.',
   'coverage.uncovered.accounts': 'These accounts are not held, and can write during an upgrade: {names}.',
   'coverage.uncovered.jobs': 'The built-in hold does not pause these scheduled jobs: {names}.',
-  'coverage.held.accounts':
-    'These accounts cannot write during the upgrade, and must send their messages again afterwards: {names}.',
   'coverage.held.jobs': 'These scheduled jobs are paused during the upgrade: {names}.',
   'coverage.ownObjects': 'The customer’s own database objects, which must survive the upgrade: {names}.',
   'coverage.noPeers':
@@ -44,4 +42,5 @@ export const coverage = {
   'coverage.migratesOnce': 'The site has {count} databases, but the migration runs only once.',
   'coverage.migrateEach':
     'Unless the command migrates them all itself, set eachDatabase: true on migrate in the product file.',
+  'coverage.held.accounts': 'These accounts cannot write during the upgrade, unless the ERP itself uses them: {names}. Send their failed messages again afterwards.',
 } as const;

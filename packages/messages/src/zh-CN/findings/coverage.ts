@@ -19,7 +19,6 @@ export const coverage = {
   'coverage.uncovered.links': '对以下链接指向的内容，回退只补回缺失的文件，不还原被修改的文件：{names}。',
   'coverage.uncovered.accounts': '以下账号不会被暂停，升级期间仍可写入：{names}。',
   'coverage.uncovered.jobs': '以下定时任务无法自动暂停：{names}。',
-  'coverage.held.accounts': '升级期间暂停以下账号的写入，其间失败的消息需事后重发：{names}。',
   'coverage.held.jobs': '升级期间暂停以下定时任务：{names}。',
   'coverage.ownObjects': '客户自建的数据库对象（升级后必须保留）：{names}。',
   'coverage.noPeers': '尚无同版本的其他站点可供对照，无法区分哪些数据库对象是客户自建的。',
@@ -41,4 +40,5 @@ export const coverage = {
   'coverage.migratesOnce': '该站点有 {count} 个数据库（账套），但迁移命令只运行一次。',
   'coverage.migrateEach':
     '除非该命令会自行迁移全部账套，否则请在产品文件的 migrate 中设置 eachDatabase: true。',
+  'coverage.held.accounts': '升级期间暂停以下账号的写入（ERP 自身使用的除外）：{names}。其间失败的消息需事后重发。',
 } satisfies Translation<typeof en>;
