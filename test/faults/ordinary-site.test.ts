@@ -82,7 +82,6 @@ describe.skipIf(mariadbMissing)('an ordinary site', { timeout: 400_000 }, () => 
       state: 'incomplete',
     });
     const list = await world.cli('site', 'survey', 'plant');
-    console.log(list);
     for (const line of [
       /legacy +Not covered/,
       /plant_002 +Covered/,
@@ -99,15 +98,13 @@ describe.skipIf(mariadbMissing)('an ordinary site', { timeout: 400_000 }, () => 
 
   test('the signers learn of it, but of nobody else’s database', async () => {
     upgrade = await world.start(planOf('mini', Object.keys(databases)));
-    await eventually(upgrade.get).toMatchObject({ state: 'closed', sites: { 'done': 1, 'rolled-back': 1 } });
+    await eventually(() => upgrade.get()).toMatchObject({
+      state: 'closed',
+      sites: { 'done': 1, 'rolled-back': 1 },
+    });
     report = await upgrade.get('/report');
-    console.log(
-      await world.cli('upgrade', 'report', upgrade.no),
-      await world.cli('upgrade', 'show', upgrade.no, '--site', 'twin'),
-    );
     const read = async (path) => JSON.stringify(await world.call('GET', path, undefined, world.owner));
     const approval = await read(`/v1/approvals/${upgrade.no}.plan.1`);
-    console.log(JSON.stringify(JSON.parse(approval).summary, null, 1));
     for (const name of ['plant_002', 'plant_mes', 'closing', 'log_receipt', 'heavy'])
       expect(approval).toContain(name);
     const pages = await Promise.all(
@@ -123,7 +120,11 @@ describe.skipIf(mariadbMissing)('an ordinary site', { timeout: 400_000 }, () => 
         `ALTER TABLE ${name}.lot DROP udi; DELETE FROM ${name}.price WHERE id = 3; ALTER TABLE ${name}.price AUTO_INCREMENT = 3`,
       );
     }
+    expect(await world.cli('upgrade', 'show', upgrade.no, '--site', 'plant')).toMatch(/ stop .* start /s);
     expect(await stateOf('plant')).toEqual(before.plant);
+    expect(report.reported[0].comparison.evidence).toContain(
+      'plant_002/price: 1 added, 0 changed, 0 deleted',
+    );
     expect(report.reported[0].coverage.lines).toEqual([
       'Covered databases: plant, plant_002.',
       'Covered configuration files: app.conf.',

@@ -10,6 +10,9 @@ name: ERP
 engine: postgresql # or mysql, mariadb
 folders: [attachments] # relative to the site's folder, or absolute
 volatile: { tables: [sessions] } # written by the ERP itself: backed up, but not compared
+# 勘查结果的取舍 · Decide on what `perennial site survey SITE` lists. {db} is the site's own database.
+# cover: { databases: ["{db}_0*"], links: [attachments/*], files: [erp.conf] }
+# exclude: { accounts: [postgres] }
 
 # 升级命令 · Upgrade commands. They run in bash in the site's folder, and stop at the first error.
 # They see DATABASE_URL, PERENNIAL_SITE, PERENNIAL_FROM, PERENNIAL_TO and the `env` of the site's target.

@@ -2,6 +2,7 @@ import { chosen, type Measured, runParts, type Say } from '../part.ts';
 import { backups } from './backup.ts';
 import { comparison } from './comparison.ts';
 import { rollout } from './rollout.ts';
+import { survey } from './survey.ts';
 import { windowCloses } from './windows.ts';
 import { startWorld } from './world.ts';
 
@@ -9,6 +10,7 @@ export const upgradeCases = (sites: number, rows = 0) => ({
   rollout: rollout(sites),
   windows: windowCloses(Math.min(50, sites)),
   backup: backups(rows),
+  survey,
   comparison: comparison(rows),
 });
 

@@ -3,7 +3,7 @@
 import { summarize } from '@perennial/domain/approval/summary';
 import type { Summary } from '@perennial/domain/signature/rules';
 import type { NamedList } from '@perennial/domain/survey/model';
-import { briefGapLines, coveredLines, heldLines, ownObjectLines } from '@perennial/domain/survey/text';
+import { briefGapLines, protectionLines } from '@perennial/domain/survey/text';
 import type { Loss } from '@perennial/domain/upgrade/loss/rules';
 import { lossLines } from '@perennial/domain/upgrade/loss/text';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
@@ -42,7 +42,6 @@ export const upgradeSummary = (gate: 'plan' | 'waiver' | 'pass-freeze', facts: U
         releaseTitle && t('upgrade.release', { text: releaseTitle[locale] }),
         common('reason', { text: reason }),
         counts.mayChange > 0 && t('upgrade.mayChange', { count: counts.mayChange }),
-        ...listLines(lists, coveredLines, locale),
       ],
       money: costLines(cost, locale),
       time: [
@@ -60,11 +59,7 @@ export const upgradeSummary = (gate: 'plan' | 'waiver' | 'pass-freeze', facts: U
             sessions: writers.endSessions ? 'ended' : 'kept',
           }),
         counts.accepted > 0 && t('accepted', { count: counts.accepted }),
-        ...listLines(
-          lists,
-          (list) => [...(writers?.builtIn ? heldLines(list) : []), ...ownObjectLines(list)],
-          locale,
-        ),
+        ...listLines(lists, protectionLines, locale),
         counts.warnings > 0 && t('upgrade.warnings', { count: counts.warnings }),
       ],
       unchecked: [

@@ -3,7 +3,7 @@ import { type Message, messagesFor, msg } from '@perennial/messages/message';
 import { shorten } from '../text/rules.ts';
 import { itemsIn } from './list.ts';
 import type { ListedItem, SiteList } from './model.ts';
-import { type BlindSpot, itemKinds } from './schema.ts';
+import { type ItemKind, itemKinds } from './schema.ts';
 
 export type Reader = 'staff' | 'customer';
 
@@ -14,13 +14,11 @@ const namesOf = (items: readonly ListedItem[]): string[] => {
   return all.length > maxNames ? [...all.slice(0, maxNames), `… (+${all.length - maxNames})`] : all;
 };
 
-const kindOf = ({ kind }: Pick<BlindSpot, 'kind'>): Message => msg(`coverage.kind.${kind}`);
+const kindOf = (kind: ItemKind): Message => msg(`coverage.kind.${kind}`);
 
 export const unknownLines = ({ unknown }: SiteList): Message[] =>
   [...Map.groupBy(unknown, ({ needs, error }) => needs ?? error ?? '')].map(([detail, spots]) => {
-    const kinds = itemKinds
-      .filter((kind) => spots.some((one) => one.kind === kind))
-      .map((kind) => kindOf({ kind }));
+    const kinds = itemKinds.filter((kind) => spots.some((one) => one.kind === kind)).map(kindOf);
     return msg(spots[0]?.needs ? 'coverage.hidden' : 'coverage.unread', {
       kinds,
       detail: { message: detail },
@@ -45,9 +43,7 @@ export const gapLines = (list: SiteList, reader: Reader): Message[] => [
 
 /** For a signer who need not know which privilege is missing. */
 export const briefGapLines = (list: SiteList): Message[] => {
-  const kinds = itemKinds
-    .filter((kind) => list.unknown.some((one) => one.kind === kind))
-    .map((kind) => kindOf({ kind }));
+  const kinds = itemKinds.filter((kind) => list.unknown.some((one) => one.kind === kind)).map(kindOf);
   return [
     ...gapLines({ ...list, unknown: [] }, 'customer'),
     ...(kinds.length > 0 ? [msg('coverage.partial', { kinds })] : []),
@@ -63,15 +59,20 @@ export const ownObjectLines = (list: SiteList): Message[] => {
 export const coveredLines = (list: SiteList): Message[] =>
   (['databases', 'files', 'links'] as const).flatMap((kind) => {
     const names = namesOf(itemsIn(list, kind, 'covered'));
-    return names.length > 0 ? msg('coverage.covered', { kind: kindOf({ kind }), names }) : [];
+    return names.length > 0 ? msg('coverage.covered', { kind: kindOf(kind), names }) : [];
   });
 
-/** Who is going to be held. A report says instead who was. */
-export const heldLines = (list: SiteList): Message[] =>
-  (['accounts', 'jobs'] as const).flatMap((kind) => {
-    const names = namesOf(itemsIn(list, kind, 'covered'));
-    return names.length > 0 ? msg(`coverage.held.${kind}`, { names }) : [];
-  });
+/** For signers. A report says instead who really was held. */
+export const protectionLines = (list: SiteList): Message[] => {
+  const covered = (kind: ItemKind): string[] => namesOf(itemsIn(list, kind, 'covered'));
+  const [databases, accounts, jobs] = [covered('databases'), covered('accounts'), covered('jobs')];
+  return [
+    ...(databases.length > 1 ? [msg('coverage.together', { names: databases })] : []),
+    ...(accounts.length > 0 ? [msg('coverage.held.accounts', { names: accounts })] : []),
+    ...(jobs.length > 0 ? [msg('coverage.held.jobs', { names: jobs })] : []),
+    ...ownObjectLines(list),
+  ];
+};
 
 export const excludedLines = (list: SiteList, reader: Reader): Message[] =>
   itemKinds.flatMap((kind) => {
@@ -79,11 +80,11 @@ export const excludedLines = (list: SiteList, reader: Reader): Message[] =>
     if (items.length === 0) return [];
     return kind === 'databases' && reader === 'customer'
       ? msg('coverage.excludedDatabases', { count: items.length })
-      : msg('coverage.excluded', { kind: kindOf({ kind }), names: namesOf(items) });
+      : msg('coverage.excluded', { kind: kindOf(kind), names: namesOf(items) });
   });
 
 /** `isComplete`: nothing was left undecided or unknown. */
-export type ReportedCoverage = { lines: string[]; messages?: Message[]; isComplete: boolean };
+export type ReportedCoverage = { lines: string[]; messages?: Message[] | undefined; isComplete: boolean };
 
 export const reportedCoverage = (list: SiteList, reader: Reader): ReportedCoverage => {
   const gaps = gapLines(list, reader);

@@ -36,7 +36,9 @@ export const noteEvidence =
 
 export const readEvidence =
   ({ rows }: StoreContext): SiteUpgradeRepository['evidence'] =>
-  async ({ tenant, upgrade, site }) => {
-    const found = await rows.siteEvidence.find({ tenant, upgrade, site }).toArray();
+  async ({ tenant, upgrade, site }, what) => {
+    const found = await rows.siteEvidence
+      .find({ tenant, upgrade, site, ...(what && { 'evidence.what': what }) })
+      .toArray();
     return found.map((row) => row.evidence).sort((a, b) => a.at - b.at || a.what.localeCompare(b.what));
   };

@@ -64,5 +64,5 @@ export interface SiteUpgradeRepository {
   /** Scope-free, for activities. Replaces evidence of the same action and attempt. */
   noteEvidence(of: SiteOf, evidence: SiteEvidence): Promise<void>;
   /** Oldest first. The caller must check read access to the site. */
-  evidence(of: SiteOf): Promise<SiteEvidence[]>;
+  evidence(of: SiteOf, what?: string): Promise<SiteEvidence[]>;
 }

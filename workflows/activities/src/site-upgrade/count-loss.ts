@@ -1,4 +1,5 @@
 /** Counts the users' writes that a rollback discards, and finds the backup that holds them. */
+
 import { OrderRefused } from '@perennial/connectors/upgrade/errors';
 import type { LossQuery, SiteStepActivities } from '@perennial/definitions/site-upgrade/activities';
 import { hiddenTypesIn } from '@perennial/domain/upgrade/data/reading';
@@ -19,6 +20,7 @@ import {
 } from '@perennial/messages/message';
 import { clip, clipLines, clipText } from '../flow/capped.ts';
 import { atSite, type OpenSite } from './at-site.ts';
+import { laterDatabases } from './coverage.ts';
 import type { SiteDeps } from './deps.ts';
 import { connectionsAgree } from './identity.ts';
 import { keepLossBackup } from './loss-backup.ts';
@@ -88,6 +90,8 @@ export const countLoss =
       let counted = await lossAt(deps, site, of);
       for (const result of await connectionsAgree(deps, site))
         if (result.verdict === 'failed') counted = withLines(counted, 'unknown', [evidenceIn(result)]);
+      const later = await laterDatabases(deps, site);
+      if (later.length > 0) counted = withLines(counted, 'unknown', later);
       const loss = of.checksCopy ? await withCopyOutlook(deps, site, counted) : counted;
       const lines: Text[] = losesData(loss) || loss.volatile ? lossLines(loss) : [msg('data.noLoss')];
       let verdict: Observation['verdict'] = 'passed';

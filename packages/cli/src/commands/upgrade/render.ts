@@ -153,15 +153,23 @@ const failureDetails = ({ steps, evidence }: SiteUpgradeDetail): string[] => {
   });
 };
 
+/** A step and its `undo` have one id. The product file calls the `undo` of `stop` `start`. */
+const stepName = ({ steps }: SiteUpgrade, { id, stage, at }: SiteUpgrade['steps'][number]): string => {
+  const first = steps.find((one) => one.id === id && one.stage === 'drain');
+  if (id !== 'stop' || !first || stage === 'drain') return id;
+  if (stage !== 'rollback') return 'start';
+  return first.undoneAt === at ? 'stop, start' : id;
+};
+
 export const siteSheet = (site: SiteUpgrade | SiteUpgradeDetail): string =>
   paragraphs(
     sitesTable([site]),
     table(
-      site.steps.map(({ stage, id, verdict, evidence, warning }) => ({
-        stage: named('siteStage', stage),
-        check: id,
-        result: warning ? t('upgrade.warning') : named('verdict', verdict),
-        evidence,
+      site.steps.map((step) => ({
+        stage: named('siteStage', step.stage),
+        check: stepName(site, step),
+        result: step.warning ? t('upgrade.warning') : named('verdict', step.verdict),
+        evidence: step.evidence,
       })),
     ),
     ...('evidence' in site ? failureDetails(site) : []),

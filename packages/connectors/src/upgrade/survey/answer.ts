@@ -17,12 +17,13 @@ const timeoutMs = 40_000;
 const incidental = ['grant', 'counter'];
 
 const surveyObjects = async (query: Query, engine: DatabaseEngine): Promise<Findings> => {
-  const { objects, unknown } = await listObjects(query, engine);
+  const { objects, unknown, hiddenTypes } = await listObjects(query, engine);
+  const hidesNames = hiddenTypes.some((type) => !incidental.includes(type));
   return {
     items: objects
       .filter(({ type }) => !incidental.includes(type))
       .map(({ type, name }) => ({ kind: 'objects', name, detail: type })),
-    unknown: unknown.map((needs) => ({ kind: 'objects', needs })),
+    unknown: hidesNames ? [{ kind: 'objects', needs: unknown.join(', ') }] : [],
   };
 };
 

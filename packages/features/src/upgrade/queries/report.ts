@@ -1,13 +1,33 @@
 import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { type Reader, reportedCoverage } from '@perennial/domain/survey/text';
-import { approvalsOf, type UpgradeReport, upgradeReport } from '@perennial/domain/upgrade/report/report';
-import { msg } from '@perennial/messages/message';
+import {
+  approvalsOf,
+  type ReportedSite,
+  type UpgradeReport,
+  upgradeReport,
+} from '@perennial/domain/upgrade/report/report';
+import { dataCheck } from '@perennial/domain/upgrade/site/rules';
+import { asEvidence, evidenceIn, msg } from '@perennial/messages/message';
 import { inParallel } from '@perennial/service-kit/in-parallel';
 import { everyItem } from '@perennial/store/every-item';
+import type { SiteOf } from '@perennial/store/site-upgrade/port';
 import type { Store } from '../../store.ts';
 
 const sitesAtOnce = 10;
+
+/** The site's record has only the first lines, without the counts of the tables that changed. */
+const withWholeComparison = async (store: Store, of: SiteOf, site: ReportedSite): Promise<ReportedSite> => {
+  const { evidence = '', warning } = site.comparison ?? {};
+  if (!evidence.endsWith('…')) return site;
+  const results = (await store.siteUpgrades.evidence(of, 'compare')).flatMap((one) => one.results);
+  const whole = results.findLast(
+    (one) => one.id === dataCheck && one.evidence.startsWith(evidence.slice(0, -1)),
+  );
+  return whole
+    ? { ...site, comparison: { ...asEvidence(evidenceIn(whole)), ...(warning && { warning }) } }
+    : site;
+};
 
 /** @throws DomainError `notFound` for an upgrade outside the scope. */
 export const loadUpgradeReport = async (
@@ -30,12 +50,10 @@ export const loadUpgradeReport = async (
     warnings,
   );
   const reported = await inParallel(report.reported, sitesAtOnce, async (one) => {
-    const fixed = await store.siteUpgrades.coverage.get({
-      tenant: scope.tenant,
-      upgrade: no,
-      site: one.site,
-    });
-    return fixed ? { ...one, coverage: reportedCoverage(fixed.list, reader) } : one;
+    const of = { tenant: scope.tenant, upgrade: no, site: one.site };
+    const fixed = await store.siteUpgrades.coverage.get(of);
+    const whole = await withWholeComparison(store, of, one);
+    return fixed ? { ...whole, coverage: reportedCoverage(fixed.list, reader) } : whole;
   });
   return { ...report, reported };
 };

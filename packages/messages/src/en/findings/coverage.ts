@@ -42,5 +42,7 @@ export const coverage = {
   'coverage.migratesOnce': 'The site has {count} databases, but the migration runs only once.',
   'coverage.migrateEach':
     'Unless the command migrates them all itself, set eachDatabase: true on migrate in the product file.',
-  'coverage.held.accounts': 'These accounts cannot write during the upgrade, unless the ERP itself uses them: {names}. Send their failed messages again afterwards.',
+  'coverage.held.accounts':
+    'These accounts cannot write during the upgrade, unless the ERP itself uses them: {names}. Send their failed messages again afterwards.',
+  'coverage.together': 'These databases are saved and rolled back together: {names}.',
 } as const;

@@ -40,5 +40,7 @@ export const coverage = {
   'coverage.migratesOnce': '该站点有 {count} 个数据库（账套），但迁移命令只运行一次。',
   'coverage.migrateEach':
     '除非该命令会自行迁移全部账套，否则请在产品文件的 migrate 中设置 eachDatabase: true。',
-  'coverage.held.accounts': '升级期间暂停以下账号的写入（ERP 自身使用的除外）：{names}。其间失败的消息需事后重发。',
+  'coverage.held.accounts':
+    '升级期间暂停以下账号的写入（ERP 自身使用的除外）：{names}。其间失败的消息需事后重发。',
+  'coverage.together': '以下账套一起备份、一起回退：{names}。',
 } satisfies Translation<typeof en>;
