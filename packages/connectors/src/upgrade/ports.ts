@@ -34,4 +34,4 @@ export type UpgradeTarget = {
 };
 
 /** Runs one of our own scripts at a site and returns its output. Rejects if a command fails. */
-export type RunScript = (script: string, timeoutMs: number, input?: string) => Promise<string>;
+export type RunScript = (script: string, timeoutMs: number, input?: Question['input']) => Promise<string>;

@@ -40,7 +40,9 @@ export const releaseFile = closed({
   artefacts: list(closed({ name: text(300), sha256, bytes: z.int().nonnegative().optional() })),
   sbom: closed({ format: z.enum(['cyclonedx', 'spdx']), sha256 }).optional(),
   migrations: list(closed({ id: registerId, title: text(200), reversible: z.boolean() })),
-  mayChange: mayChange.optional().describe('The tables, columns and files that installing it may change.'),
+  mayChange: mayChange
+    .optional()
+    .describe('The tables, rows, columns, objects and files that installing it may change.'),
   knownIssues: list(closed({ id: registerId, title: text(300), workaround: text(2_000).optional() })),
   training: list(registerId),
   regulations: list(text(60)),

@@ -12,6 +12,7 @@ import { evidenceOf, explained, planFinding } from '@perennial/domain/migration/
 import { thresholdFindings } from '@perennial/domain/migration/quarantine/thresholds';
 import { compareTotal } from '@perennial/domain/migration/report/totals';
 import { probeResult } from '@perennial/domain/probe/schema';
+import { noCoverage } from '@perennial/domain/site-data/coverage';
 import { evaluateData } from '@perennial/domain/upgrade/data/evaluate';
 import { changesBetween, type DataReading } from '@perennial/domain/upgrade/data/reading';
 import { lossLines, withLines } from '@perennial/domain/upgrade/loss/text';
@@ -43,11 +44,10 @@ test('a data comparison, also with a reading of an earlier release', () => {
   const [failure, gap] = [msg('data.unreadable', { table: 'lot', detail: '42501' }), msg('data.noFolders')];
   const earlier: DataReading = { at: 1, failures: [], gaps: [gap.message] };
   const now: DataReading = { ...earlier, failures: [failure.message], messages: [failure, gap] };
-  const result = evaluateData(now, changesBetween(earlier, now), {
-    kind: 'restore',
-    declared: {},
-    data: undefined,
-  });
+  const result = evaluateData(
+    { earlier, now, changes: changesBetween(earlier, now), faults: [], warnings: [] },
+    { after: 'restore', written: {}, declared: {}, data: undefined, coverage: noCoverage },
+  );
   expect(result).toMatchObject({ verdict: 'inconclusive', evidence: `${failure.message}\n${gap.message}` });
   expect(byCode(result)).toBe('表 lot 的改动未知：42501\n文件的改动未知：方案未配置 `data.folders`。');
 });

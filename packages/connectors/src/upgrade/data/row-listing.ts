@@ -4,8 +4,6 @@ import { appendFileSync } from 'node:fs';
 import { open, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
 import { quote } from '@perennial/domain/site-data/scripts/bash';
 import type { RunScript } from '../ports.ts';
 
@@ -23,17 +21,14 @@ export type RowListing = {
 };
 
 const bufferBytes = 262_144;
-const partBytes = 600_000;
+const partBytes = 4_000_000;
+/** A multiple of 3, so that base64 needs no padding. Large strings would stay in memory until a full collection. */
+const pieceBytes = 12_000;
 const keptDays = 90;
 
-let gc: NodeJS.GCFunction | undefined;
-
-/** Each part is copied several times on its way into a script. V8 would let over 100 MB of these copies pile up. */
-const freeCopies = (): void => {
-  if (!gc) setFlagsFromString('--expose-gc');
-  gc ??= runInNewContext('gc');
-  gc?.({ type: 'minor' });
-};
+function* piecesOf(part: Buffer): Generator<string> {
+  for (let at = 0; at < part.length; at += pieceBytes) yield part.toString('base64', at, at + pieceBytes);
+}
 
 /** A listing must never take the space that a rollback's safety copy needs. */
 const prepare = (bytes: number): string => `mkdir -p "$folder"
@@ -78,13 +73,12 @@ export const openRowListing = async (): Promise<RowListing> => {
       const part = Buffer.alloc(partBytes);
       for (let at = 0; at < size; at += partBytes) {
         const { bytesRead } = await spool.read(part, 0, partBytes, at);
-        if (at > 0) freeCopies();
         const script = `trap 'rm -f "$PERENNIAL_INPUT"' EXIT
 folder=${folderOf(listing)}
 ${at === 0 ? prepare(size) : ''}
 cat "$PERENNIAL_INPUT" >>"$folder/incoming"
 ${at + partBytes >= size ? split : ''}`;
-        await run(script, timeoutMs, part.toString('base64', 0, bytesRead));
+        await run(script, timeoutMs, piecesOf(part.subarray(0, bytesRead)));
       }
     },
     close: () => spool.close(),

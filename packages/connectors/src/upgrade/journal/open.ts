@@ -6,7 +6,7 @@ import type { JournalOptions, Order, OrderOutcome, UpgradeTarget } from '../port
 import { endOf, stepOutput } from '../redact.ts';
 import type { Shell, ShellAnswer } from '../shell/port.ts';
 import { parseFacts } from './facts.ts';
-import { programOf } from './program.ts';
+import { programOf, programWithInput } from './program.ts';
 
 const seconds = (ms: number): string => String(ms / 1_000);
 
@@ -47,11 +47,9 @@ export const journalTarget = (
   { folder, env, secrets, facts }: JournalOptions,
 ): UpgradeTarget => {
   const ask: UpgradeTarget['ask'] = async ({ script, env: given, timeoutMs, planHash, input }, waiting) => {
-    const program = programOf({ folder, env: { ...env, ...given }, planHash, input }, [
-      'ask',
-      seconds(timeoutMs),
-      script,
-    ]);
+    const place = { folder, env: { ...env, ...given }, planHash };
+    const call = ['ask', seconds(timeoutMs), script];
+    const program = input === undefined ? programOf(place, call) : programWithInput(place, call, input);
     const { exitCode, stdout, stderr } = await shell.run(program, waiting);
     const broken = /^perennial broken (.*)\n$/.exec(stdout)?.[1];
     if (broken !== undefined) throw new SiteUnavailable(broken);

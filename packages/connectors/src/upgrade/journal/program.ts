@@ -7,17 +7,13 @@ import { stepsText } from './text.ts';
 
 const version = createHash('sha256').update(stepsText).digest('hex').slice(0, 12);
 
-export type Place = { folder: string; env: Record<string, string>; planHash?: string; input?: string };
+export type Place = { folder: string; env: Record<string, string>; planHash?: string };
 
 /** Relative to the site's folder. */
 export const artefactFolder = (planHash: string): string => `.perennial/artefacts/${planHash.slice(0, 12)}`;
 
-/** Through a file, because an argument or a variable holds at most 128 kB. */
-const inputOf = (base64: string): string => `export PERENNIAL_INPUT=.perennial/input.$$
-printf %s ${quote(base64)} | base64 -d >$PERENNIAL_INPUT || { rm -f $PERENNIAL_INPUT; exit 1; }`;
-
 /** The braces keep a program truncated in transit from running. */
-export const programOf = ({ folder, env, planHash, input }: Place, call: readonly string[]): string => `{
+const headOf = ({ folder, env, planHash }: Place): string => `{
 cd ${quote(folder)} || { echo 'perennial broken there is no such folder'; exit 0; }
 steps=$(pwd -P)/.perennial/steps-${version}.sh
 [ -e "$steps" ] || {
@@ -26,7 +22,19 @@ mkdir -p -m 700 .perennial && printf %s ${quote(stepsText)} >"$steps.$$" && mv "
 ${Object.entries({ ...env, ...connectionParts(env.DATABASE_URL) })
   .map(([name, value]) => `export ${name}=${quote(value)}\n`)
   .join('')}${planHash ? `export PERENNIAL_ARTEFACTS="$(pwd -P)"/${quote(artefactFolder(planHash))}` : ''}
-${input === undefined ? '' : inputOf(input)}
-exec /bin/sh "$steps" ${call.map(quote).join(' ')}
-}
 `;
+
+const tailOf = (call: readonly string[]): string => `exec /bin/sh "$steps" ${call.map(quote).join(' ')}\n}\n`;
+
+export const programOf = (place: Place, call: readonly string[]): string => headOf(place) + tailOf(call);
+
+/** Through a file, because an argument or a variable holds at most 128 kB. Only one piece is in memory at a time. */
+export function* programWithInput(
+  place: Place,
+  call: readonly string[],
+  base64: string | Iterable<string>,
+): Generator<string> {
+  yield `${headOf(place)}export PERENNIAL_INPUT=.perennial/input.$$\n{ :\n`;
+  for (const piece of typeof base64 === 'string' ? [base64] : base64) yield `printf %s ${quote(piece)}\n`;
+  yield `} | base64 -d >$PERENNIAL_INPUT || { rm -f $PERENNIAL_INPUT; exit 1; }\n${tailOf(call)}`;
+}

@@ -3,6 +3,7 @@ import { homedir } from 'node:os';
 import { msg } from '@perennial/messages/message';
 import { SiteUnavailable } from '../errors.ts';
 import type { Shell } from './port.ts';
+import { sendProgram } from './send.ts';
 import { textTail } from './tail.ts';
 
 const path = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
@@ -31,7 +32,7 @@ export const localShell = (): Shell => ({
       child.stderr.on('data', stderr.add);
       // It may end before it has read everything.
       child.stdin.on('error', () => undefined);
-      child.stdin.end(program);
+      sendProgram(program, child.stdin, reject);
       child.once('error', (error) =>
         reject(new SiteUnavailable(msg('site.noShell', { detail: error.message }), error)),
       );

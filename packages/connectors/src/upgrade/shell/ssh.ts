@@ -6,7 +6,8 @@ import type { Client, ClientChannel, ServerHostKeyAlgorithm } from 'ssh2';
 import { GuardedSocket } from '../../sql/guarded-socket.ts';
 import { SiteUnavailable } from '../errors.ts';
 import type { Waiting } from '../ports.ts';
-import type { Shell, ShellAnswer } from './port.ts';
+import type { Program, Shell, ShellAnswer } from './port.ts';
+import { sendProgram } from './send.ts';
 import { textTail } from './tail.ts';
 import { openTunnel } from './tunnel.ts';
 
@@ -71,7 +72,7 @@ const channelOf = (client: Client): Promise<ClientChannel> =>
 
 const runOnChannel = (
   channel: ClientChannel,
-  program: string,
+  program: Program,
   { signal, beat }: Waiting,
 ): Promise<ShellAnswer> =>
   new Promise((resolve, reject) => {
@@ -96,7 +97,7 @@ const runOnChannel = (
       if (exitCode === undefined) reject(new SiteUnavailable(msg('site.connectionLost')));
       else resolve({ exitCode, stdout: stdout.read(), stderr: stderr.read() });
     });
-    channel.end(program);
+    sendProgram(program, channel, reject);
   });
 
 /** Connects lazily and reconnects after a lost connection. */

@@ -75,7 +75,7 @@ export type Question = {
   env: Record<string, string>;
   timeoutMs: number;
   /** Base64. The script finds the bytes in the file `$PERENNIAL_INPUT`, and deletes it. Never sent to an agent. */
-  input?: string;
+  input?: string | Iterable<string>;
 };
 
 /** Exit code and the last 4,000 characters that it printed; one that takes too long has the exit code 124. */

@@ -21,6 +21,7 @@ export const data = {
   'data.volatile': 'Not compared, as the plan says: {names}.',
   'data.equal': 'The data that was read equals the data before the upgrade.',
   'data.unchanged': 'The data that was read is unchanged.',
+  // Stored evidence still has this code, and `data.draft`.
   'data.asDeclared': 'Only declared tables and files differ ({count}).',
   'data.notRestored': 'The restored data differs from the snapshot.',
   'data.undeclared': 'Data changed that `mayChange` does not declare.',
