@@ -5,7 +5,7 @@ import { databaseEngines } from '@perennial/domain/site-data/rules';
 import { builtInSteps } from '@perennial/domain/site-data/steps';
 import { drillSettings } from '@perennial/features/backup-policy/model';
 import { type DrillStep, resultOf } from '@perennial/features/drill/rules';
-import { checkOf, readStep, stepsOf } from '@perennial/features/drill/rules/checks';
+import { checkOf, inputsOf, readStep, stepsOf } from '@perennial/features/drill/rules/checks';
 import { planOf } from '@perennial/features/drill/rules/plan';
 import { scratchProcesses } from '@perennial/testkit/scratch-processes';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -40,13 +40,14 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)('a dril
   });
   afterAll(() => Promise.all([database.stop(), site.remove()]));
 
-  const drill = async (restore: object, settings = {}) => {
+  const drill = async (restore: object, settings = {}, compares = { folders: ['files'] }) => {
     const scratch = `${site.folder}/scratch`;
     const checks = check("SELECT count(*) = 1 FROM names WHERE name = '批次一'");
     const plan = planOf(
       { drill: drillSettings.parse({ restore, scratch, checks, ...settings }) },
       { id: 'plant', timeZone: 'Asia/Shanghai' },
     );
+    plan.compares = compares ?? undefined;
     const { ask } = journalTarget(localShell(), {
       folder: site.folder,
       env: { DATABASE_URL: database.url },
@@ -56,7 +57,11 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)('a dril
     for (const step of stepsOf(plan)) {
       if (step.id !== 'clean-up' && steps.some(({ outcome }) => outcome !== 'passed')) continue;
       const startedAt = Date.now();
-      const result = await runProbe(checkOf(plan, step).probe, { ask }, { inputs: ['DR-1'] });
+      const result = await runProbe(
+        checkOf(plan, step).probe,
+        { ask },
+        { inputs: inputsOf(plan, step, 'DR-1') },
+      );
       steps.push({ ...step, ...readStep(result), startedAt, endedAt: Date.now() });
     }
     expect(readdirSync(scratch)).toEqual([]);
@@ -64,7 +69,8 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)('a dril
     expect(database.state()).toBe(live);
     return {
       ...resultOf(stepsOf(plan), steps, { rpo: day, rto: day }),
-      detail: steps.map(({ detail }) => detail).join(''),
+      detail: steps.map(({ id, detail }) => (id === 'compare' ? '' : detail)).join(''),
+      compared: steps.find(({ id }) => id === 'compare')?.detail,
     };
   };
   const failed = (text: RegExp) => ({ outcome: 'failed', detail: expect.stringMatching(text) });
@@ -75,6 +81,8 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)('a dril
       await drill(restore, isPostgres ? { binaries: systemPostgres, database: 'erp' } : {}),
     ).toMatchObject({
       outcome: 'passed',
+      comparison: 'complete',
+      compared: 'Found in the copy: 2 tables and 2 files.',
       detail: '',
       files: 2,
       backup: `${site.folder}/erp-1 new.dump`,
@@ -88,10 +96,11 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)('a dril
     });
   });
 
-  it("restores a built-in backup, and reads the heartbeat in the site's time zone", async () => {
+  it("restores a built-in backup with the earlier scripts, and reads the heartbeat in the site's time zone", async () => {
     const heartbeat = { query: "SELECT TIMESTAMP '2020-01-01 08:00:00'", every: '1m' };
     const runAs = process.getuid?.() === 0 ? 'nobody' : undefined;
-    expect(await drill({ kind: 'built-in', engine }, { heartbeat, runAs })).toMatchObject({
+    expect(await drill({ kind: 'built-in', engine }, { heartbeat, runAs }, null)).toMatchObject({
+      comparison: undefined,
       detail: '',
       files: 2,
       findings: ['rpoMissed'],
@@ -119,5 +128,51 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)('a dril
   it.runIf(isPostgres)('fails for damaged attachments, and for a script that restores nothing', async () => {
     expect(await drill({ kind, files: 'plain.sql', attachments: 'cut.tgz' })).toMatchObject(failed(/tar:/));
     expect(await drill({ kind: 'script', run: 'true' })).toMatchObject(failed(/no tables/));
+  });
+
+  it('says what it could not compare', async () => {
+    expect(
+      await drill(
+        { kind, files: 'plain.sql' },
+        {},
+        { folders: ['files', 'nowhere'], databases: ['erp', 'hidden'] },
+      ),
+    ).toMatchObject({
+      comparison: 'partial',
+      compared: expect.stringMatching(/Not compared.*database hidden,nowhere\nNot part of this backup \(2\)/),
+    });
+  });
+
+  it('fails for an older database, table or file that the backup lacks, but not for a newer one', async () => {
+    const list = { folders: ['files'], databases: ['erp', 'erp2'], volatileFiles: ['files/b'] };
+    database.sql(
+      isPostgres
+        ? 'CREATE DATABASE erp2 OWNER erp;\n\\c erp2\nSET ROLE erp; CREATE TABLE book (n int)'
+        : 'CREATE DATABASE erp2; GRANT ALL ON erp2.* TO erp; CREATE TABLE erp2.book (n int)',
+    );
+    await site.must('mkdir disk; touch disk/c; ln -s ../disk files/linked');
+    const dump = isPostgres
+      ? 'pg_dump -Fc -T log "$DATABASE_URL"'
+      : `mysqldump --no-tablespaces -R --ignore-table=erp.log -h127.0.0.1 -P${new URL(database.url).port} -uerp erp`;
+    // MySQL dates its tables in whole seconds.
+    await site.must(
+      `${dump} >part.dump; tar cf empty.tar -T /dev/null
+      ${builtInSteps({ engine, folders: ['files'] }).backup.run}
+      sleep 1; touch files/new`,
+      { PERENNIAL_DATABASES: 'erp\nerp2' },
+    );
+    database.sql(`${isPostgres ? 'SET ROLE erp;' : ''} CREATE TABLE added (n int)`);
+    live = database.state();
+    expect(await drill({ kind, files: 'part.dump', attachments: 'empty.tar' }, {}, list)).toMatchObject({
+      outcome: 'failed',
+      comparison: 'differs',
+      compared: expect.stringContaining(
+        'Missing from the backup (4): erp.log,erp2.book,files/a,files/linked/c',
+      ),
+    });
+    expect(await drill({ kind: 'built-in', engine }, {}, list)).toMatchObject({
+      outcome: 'passed',
+      compared: 'Found in the copy: 3 tables and 2 files.\nNewer than the backup (2): erp.added,files/new',
+    });
   });
 });

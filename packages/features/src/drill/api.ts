@@ -18,7 +18,7 @@ import { type Drill, drill as type } from './records.ts';
 import { planApproval, reportApproval } from './rules/approvals.ts';
 import { stepsOf } from './rules/checks.ts';
 import { manualDrillBody } from './rules/manual.ts';
-import { drillFindings, drillPhases, drillStates, outcomes } from './rules.ts';
+import { comparisons, drillFindings, drillPhases, drillStates, outcomes } from './rules.ts';
 
 const target = z.object({ ms: z.number(), source: z.enum(['contract', 'policy']) });
 const approval = z.object({ no: z.string(), state: z.enum(approvalStates) }).optional();
@@ -46,6 +46,10 @@ const summarySchema = model('DrillSummary', {
       findings: z.array(z.enum(drillFindings)),
       backup: z.string().optional(),
       files: z.number().optional().describe('Restored attachments'),
+      comparison: z
+        .enum(comparisons)
+        .optional()
+        .describe('Of the copy with the live site; absent if they were not compared'),
       readOnlyVerified: z.boolean(),
       declaredAt: instant.optional(),
       recoveredTo: instant.optional(),

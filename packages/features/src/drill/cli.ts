@@ -33,7 +33,7 @@ const drillSheet = (drill: Got<'/v1/drills/{no}'>): string =>
       details:
         drill.manual?.evidence ??
         (drill.result &&
-          `${text()('drill.files')}: ${text()('drill.filesRestored', { n: drill.result.files ?? 0 })}`),
+          `${text()('drill.files')}: ${text()('drill.filesRestored', { n: drill.result.files ?? 0 })} · ${text()(`comparison.${drill.result.comparison ?? 'none'}`)}`),
     }),
     drill.manual
       ? text()('manual.notice')

@@ -15,7 +15,17 @@ export type PgBackRestPlan = With<'binaries' | 'database' | 'heartbeat' | 'check
   stanza: string;
   restore?: undefined;
 };
-export type DumpPlan = With<'restore' | 'checks'> & { engine: DatabaseEngine; site: string };
+
+/** What the copy is compared with. It is the scripts' input, so a new survey needs no new signature of them. */
+export type SiteList = Partial<
+  Record<'databases' | 'folders' | 'files' | 'excludedLinks' | 'volatileTables' | 'volatileFiles', string[]>
+>;
+export type DumpPlan = With<'restore' | 'checks'> & {
+  engine: DatabaseEngine;
+  site: string;
+  /** Absent if the customer has signed the scripts of a release without the comparison. */
+  compares?: SiteList;
+};
 
 /** All that the scripts are made of. */
 export type ScriptedPlan = PgBackRestPlan | DumpPlan;

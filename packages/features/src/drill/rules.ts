@@ -10,7 +10,15 @@ export const drillStates = [
 ] as const;
 export type DrillState = (typeof drillStates)[number];
 
-export const drillPhases = ['prepare', 'restore', 'recover', 'heartbeat', 'check', 'clean-up'] as const;
+export const drillPhases = [
+  'prepare',
+  'restore',
+  'recover',
+  'heartbeat',
+  'check',
+  'compare',
+  'clean-up',
+] as const;
 export type DrillPhase = (typeof drillPhases)[number];
 
 /** `inconclusive` says nothing about the backup: the step could not run, or was interrupted. */
@@ -43,12 +51,16 @@ export const drillFindings = [
 ] as const;
 export type DrillFinding = (typeof drillFindings)[number];
 
+export const comparisons = ['complete', 'partial', 'differs'] as const;
+
 export type DrillResult = {
   outcome: Outcome;
   findings: DrillFinding[];
   backup?: string | undefined;
   /** How many attachments were restored. Absent if the drill covers only the database. */
   files?: number | undefined;
+  /** Of the copy with the live site. Absent if they were not compared. */
+  comparison?: (typeof comparisons)[number] | undefined;
   /** Whether the scripts could check that they cannot write to the repository. They cannot for a remote one. */
   readOnlyVerified: boolean;
   /** The instant of the assumed failure and the newest heartbeat in the copy, both by the site's clocks. */
@@ -63,7 +75,7 @@ export const cleanUp = 'clean-up';
 /** A heartbeat later than the failure by more than this means a wrong clock or time zone. */
 const toleranceMs = 5_000;
 
-/** A drill passes only if every planned step has passed and both targets are met. */
+/** A drill passes only if every planned step has passed and both targets are met. A partial comparison is a stated limit. */
 export const resultOf = (
   planned: readonly PlannedStep[],
   steps: readonly DrillStep[],
@@ -77,7 +89,11 @@ export const resultOf = (
     instant('prepare', 'declared'),
     instant('heartbeat', 'heartbeat'),
   ];
-  const work = planned.filter(({ id }) => id !== cleanUp).map(({ id }) => passed(id));
+  const compared = steps.find(({ id }) => id === 'compare');
+  const comparison = comparisons.find((one) => one === compared?.facts.comparison);
+  const isUncompared =
+    planned.some(({ id }) => id === 'compare') && !passed('compare') && comparison !== 'partial';
+  const work = planned.filter(({ id }) => id !== cleanUp && id !== 'compare').map(({ id }) => passed(id));
   const last = work.every(Boolean) ? work.at(-1) : undefined;
   const lostMs = declaredAt === undefined || recoveredTo === undefined ? undefined : declaredAt - recoveredTo;
   const clockAhead = (lostMs ?? 0) < -toleranceMs;
@@ -88,7 +104,7 @@ export const resultOf = (
     stepFailed,
     rpoMissed: (rpoMs ?? 0) > rpo.ms,
     rtoMissed: (rtoMs ?? 0) > rto.ms,
-    incomplete: !stepFailed && (rtoMs === undefined || lostMs === undefined),
+    incomplete: !stepFailed && (rtoMs === undefined || lostMs === undefined || isUncompared),
     clockAhead,
     notCleanedUp: !passed(cleanUp),
   };
@@ -103,6 +119,7 @@ export const resultOf = (
     rtoMs,
     backup: prepare?.facts.backup,
     files: Number(passed('restore')?.facts.files) || undefined,
+    comparison,
     readOnlyVerified: prepare?.facts.repository === 'read-only',
   };
 };

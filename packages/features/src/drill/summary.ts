@@ -67,6 +67,9 @@ export const drillReportSummary = (drill: Drill, result: DrillResult): Summary =
     ...resultLines(drill, result, locale),
     money: [common('noMoney')],
     time: [common('atOnce')],
-    unchecked: [t(drill.plan.manual ? 'manual.unchecked' : 'unchecked')],
+    unchecked: [
+      t(drill.plan.manual ? 'manual.unchecked' : 'unchecked'),
+      !drill.plan.manual && recoveryTexts(locale)(`comparison.${result.comparison ?? 'none'}`),
+    ],
     refusal: [t('report.refusal')],
   }));

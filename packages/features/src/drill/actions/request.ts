@@ -10,10 +10,11 @@ import type { PolicySettings } from '../../backup-policy/model.ts';
 import { clockSkewMs } from '../../backup-policy/rules/evidence.ts';
 import type { UseCaseDeps } from '../../deps.ts';
 import { productOfSite } from '../../product/queries/of-site.ts';
+import { coverageOfSite } from '../../site-test/queries/coverage.ts';
 import type { Drill, DrillPlan } from '../records.ts';
 import { drillChecks } from '../rules/checks.ts';
 import type { ManualDrill } from '../rules/manual.ts';
-import { planOf, withoutIncludes } from '../rules/plan.ts';
+import { planOf, withoutComparison, withoutIncludes } from '../rules/plan.ts';
 import type { Target, Targets } from '../rules.ts';
 
 type Deps = Pick<UseCaseDeps, 'store' | 'now'>;
@@ -65,10 +66,19 @@ const openDrill = async (
 export const requestDrill = (deps: Deps, scope: Scope, site: Site, metering: Metering): Promise<Drill> =>
   openDrill(deps, scope, site, metering, async (settings) => {
     const { store } = deps;
-    const wanted = planOf(settings, site, (await productOfSite(store, scope, site))?.file);
+    const wanted = planOf(
+      settings,
+      site,
+      (await productOfSite(store, scope, site))?.file,
+      await coverageOfSite(store, scope, site.id),
+    );
     if (!wanted) throw invalidField('/site', 'noSettings', msg('drill.noSettings', { site: site.id }));
     const signed = await store.checkSets.signed(scope.tenant, site.id);
-    const candidates = settings.drill?.configInclude ? [wanted] : [wanted, withoutIncludes(wanted)];
+    const candidates = [
+      wanted,
+      withoutComparison(wanted),
+      ...(settings.drill?.configInclude ? [] : [withoutIncludes(wanted)]),
+    ];
     const plan =
       signed && candidates.find((one) => drillChecks(one).every((check) => isInSet(signed.content, check)));
     if (!plan) throw invalidField('/site', 'notSigned', msg('drill.notSigned', { site: site.id }));

@@ -14,7 +14,7 @@ import { draftOf } from '../../protection/actions/signature.ts';
 import { systemScope } from '../../protection/actions/ticket.ts';
 import { type Drill, drill as type } from '../records.ts';
 import { planApproval } from '../rules/approvals.ts';
-import { checkOf, readStep, stepsOf } from '../rules/checks.ts';
+import { checkOf, inputsOf, readStep, stepsOf } from '../rules/checks.ts';
 import { cleanUp, type Outcome } from '../rules.ts';
 import { drillSummary } from '../summary.ts';
 
@@ -96,7 +96,10 @@ export const runDrillStep = async (
   )
     return doneIn(drill)?.outcome ?? 'inconclusive';
   const startedAt = now();
-  const result = await run({ tenant, site: drill.site, check: checkOf(drill.plan, step) }, [no]);
+  const result = await run(
+    { tenant, site: drill.site, check: checkOf(drill.plan, step) },
+    inputsOf(drill.plan, step, no),
+  );
   const ran = { ...step, ...readStep(result), startedAt, endedAt: now() };
   const saved = await store.drills.update(scope, no, (old) =>
     doneIn(old) || !type.isOpen(old)

@@ -47,9 +47,13 @@ export const drillDocument = (
       : t('report.methodDump');
   };
   const marked = (text: string): string => (plan.manual ? t('manual.marked', { text }) : text);
+  const comparison = t(`comparison.${result.comparison ?? 'none'}`);
   const coverage: [string, Cell][] = plan.manual
     ? []
-    : [[t('drill.files'), t('drill.filesRestored', { n: result.files ?? 0 })]];
+    : [
+        [t('drill.files'), t('drill.filesRestored', { n: result.files ?? 0 })],
+        [t('drill.comparison'), comparison],
+      ];
   const passed = marked(
     t(plan.manual || plan.checks.length > 0 ? 'report.passed' : 'report.passedUnchecked'),
   );
@@ -78,6 +82,7 @@ export const drillDocument = (
       ],
       problems: linesOr(isPassed ? t('report.noFindings') : stateOf(result.outcome), [
         ...result.findings.map((one) => failure(t(`finding.${one}`))),
+        !plan.manual && result.comparison !== 'complete' && caveat(comparison),
         plan.manual && caveat(t('manual.notice')),
       ]),
       owed: [layoutMessages(lang)('chargesOnStatement')],

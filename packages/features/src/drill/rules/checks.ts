@@ -1,7 +1,9 @@
-/** A drill's steps as checks of the site's signed set. Their only input is the drill's number. */
-import type { ProbeResult, SiteCheck } from '@perennial/domain/probe/rules';
+/** A drill's steps as checks of the site's signed set. Their inputs are the drill's number and the site's list. */
+
+import { type ProbeResult, probeLimits, type SiteCheck } from '@perennial/domain/probe/rules';
 import { quote } from '@perennial/domain/site-data/scripts/bash';
 import { removeScratch } from '@perennial/domain/site-data/scripts/scratch';
+import { escapeRegExp } from '@perennial/domain/text/escape-regexp';
 import type { DrillPlan, DumpPlan, PgBackRestPlan, ScriptedPlan } from '../records.ts';
 import { cleanUp, type DrillPhase, type DrillStep, type PlannedStep } from '../rules.ts';
 import { dumpBody } from './dump-shell.ts';
@@ -17,6 +19,7 @@ export const stepsOf = (plan: DrillPlan): PlannedStep[] => {
     ...(plan.restore ? [] : [step('recover')]),
     step('heartbeat'),
     ...plan.checks.map(({ id, name }) => ({ ...step('check'), id: `check/${id}`, name })),
+    ...(plan.restore && plan.compares ? [step('compare')] : []),
     step(cleanUp),
   ];
 };
@@ -50,6 +53,7 @@ const exportRemove = (text: string): string[] => [
 ];
 
 const pgBackRestParts = (plan: PgBackRestPlan, phase: DrillPhase): ScriptParts => {
+  if (phase === 'compare') throw new TypeError('A pgBackRest drill has no comparison');
   const includes = phase === 'prepare' && plan.configInclude !== undefined;
   return {
     shell: 'sh',
@@ -69,6 +73,7 @@ const pgBackRestParts = (plan: PgBackRestPlan, phase: DrillPhase): ScriptParts =
 };
 
 const sourceVariables = ({ restore, site }: DumpPlan, phase: DrillPhase): ScriptParts['variables'] => {
+  if (phase === 'compare') return { KIND: restore.kind };
   if (restore.kind === 'script') return phase === 'restore' ? { SCRIPT: restore.run } : {};
   if (restore.kind === 'built-in') return { FILES: restore.folder ?? '', SITE: site };
   return { FILES: restore.files, ATTACHMENTS: [restore.attachments ?? []].flat().join('\n') };
@@ -131,7 +136,19 @@ export const checkOf = (plan: ScriptedPlan, step: PlannedStep): SiteCheck => ({
 export const drillChecks = (plan: ScriptedPlan): SiteCheck[] =>
   stepsOf(plan).map((step) => checkOf(plan, step));
 
-const factLine = /^(result|repository|declared|backup|wal|heartbeat|files)=(.*)$/;
+const expressionOf = (pattern: string): string => `^${pattern.split('*').map(escapeRegExp).join('.*')}(/|$)`;
+
+/** The list is split to fit the inputs. Its last line tells the script that it is whole. */
+export const inputsOf = (plan: ScriptedPlan, { phase }: PlannedStep, no: string): string[] => {
+  if (phase !== 'compare' || !plan.restore) return [no];
+  const lines = Object.entries(plan.compares ?? {}).flatMap(([kind, names]) =>
+    names.map((name) => `${kind} ${kind.startsWith('volatile') ? expressionOf(name) : name}`),
+  );
+  const pieces = [...lines, 'end'].join('\n').match(/.{1,500}/gsu) ?? [];
+  return [no, ...pieces].slice(0, probeLimits.inputs);
+};
+
+const factLine = /^(result|repository|declared|backup|wal|heartbeat|files|comparison)=(.*)$/;
 
 /** Passing takes both the exit code and the script's last line, so output that was cut off never passes. */
 export const readStep = ({

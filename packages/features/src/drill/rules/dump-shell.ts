@@ -1,12 +1,13 @@
 /** The bash scripts of drills that load a dump into a new server. The customer signs them, so a change needs new signatures. */
 import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
 import { bash } from '@perennial/domain/site-data/scripts/bash';
-import { checksum, verify } from '@perennial/domain/site-data/scripts/common';
-import { scratchBase } from '@perennial/domain/site-data/scripts/scratch';
+import { checksum, eachDatabase, verify } from '@perennial/domain/site-data/scripts/common';
+import { savedDatabases, scratchBase } from '@perennial/domain/site-data/scripts/scratch';
 import { scratchMysql } from '@perennial/domain/site-data/scripts/scratch-mysql';
 import { scratchPostgresql } from '@perennial/domain/site-data/scripts/scratch-postgresql';
 import type { DumpPlan } from '../records.ts';
 import type { DrillPhase } from '../rules.ts';
+import { compareBody } from './compare-shell.ts';
 import { findFolder, lock, verdicts, watchdog } from './shell.ts';
 
 const start = bash`
@@ -105,6 +106,19 @@ grep -o '^files-[0-9]*\.tar' "$backup/contents" | while read -r name; do echo "$
   restore: [checksum, verify, 'verify "$backup"', 'load_backup "$backup"'].join('\n'),
 };
 
+const fromWholeBuiltIn = {
+  prepare: `${fromBuiltIn.prepare}\nfind "$backup" -name '*.tar' >archives`,
+  restore: [
+    checksum,
+    verify,
+    eachDatabase,
+    'verify "$backup"',
+    savedDatabases,
+    'load_databases "$backup"',
+    'each_database isolate',
+  ].join('\n'),
+};
+
 const fromScript = (scriptEnv: string) => ({
   prepare: 'backup=script repository=unknown db=$DATABASE\n: >archives',
   restore: [
@@ -168,7 +182,7 @@ export const dumpBody = (plan: DumpPlan, phase: DrillPhase): string[] => {
   const sources = {
     'pg_dump': fromFiles,
     'mysqldump': fromFiles,
-    'built-in': fromBuiltIn,
+    'built-in': plan.compares ? fromWholeBuiltIn : fromBuiltIn,
     'script': fromScript(engine.scriptEnv),
   };
   const source = sources[plan.restore.kind];
@@ -183,7 +197,7 @@ export const dumpBody = (plan: DumpPlan, phase: DrillPhase): string[] => {
         ...common,
         lock,
         engine.server,
-        engine.load,
+        source === fromWholeBuiltIn ? engine.loadAll : engine.load,
         engine.reader,
         `tables='${engine.tables}'`,
         `load() {\n${source.restore}\n}`,
@@ -193,6 +207,8 @@ export const dumpBody = (plan: DumpPlan, phase: DrillPhase): string[] => {
       return [...reading, plan.heartbeat ? query : backupTime, recoveryPoint];
     case 'check':
       return [...reading, query, `[[ $value = [t1] ]] || failed 'The query did not return true.'`, 'passed'];
+    case 'compare':
+      return [verdicts, findFolder, start, lock, ...compareBody(plan.engine, [scratchBase, engine.client])];
     case 'clean-up':
       return [
         verdicts,

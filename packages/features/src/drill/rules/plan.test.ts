@@ -6,7 +6,7 @@ import { policyShape } from '../../backup-policy/model.ts';
 import { missingSettings } from '../../backup-policy/rules/drill-settings.ts';
 import { productFile } from '../../product/model.ts';
 import { drillChecks } from './checks.ts';
-import { planOf, withoutIncludes } from './plan.ts';
+import { planOf, withoutComparison, withoutIncludes } from './plan.ts';
 
 const site = { id: 'plant', timeZone: 'UTC' };
 const checks = [{ id: 'lots', name: 'Lots', query: 'SELECT true' }];
@@ -23,6 +23,18 @@ test('the pgBackRest scripts that customers have signed are unchanged', () => {
   const scripts = drillChecks(withoutIncludes(planOf(policy(drill, 'erp'), site)));
   expect(hash('sha256', JSON.stringify(scripts))).toBe(
     '1f72208cfd43ab4b790be336a588975a1ebc36f504d6b9844f0cf1681093b9a7',
+  );
+});
+
+test('the dump scripts that customers have signed are unchanged', () => {
+  const scripts = [
+    { kind: 'built-in', engine: 'mysql' },
+    { kind: 'built-in', engine: 'postgresql' },
+    { kind: 'mysqldump', files: '*.sql' },
+    { kind: 'script', run: 'true' },
+  ].map((restore) => drillChecks(withoutComparison(planOf(policy({ restore }), site))));
+  expect(hash('sha256', JSON.stringify(scripts))).toBe(
+    '9cac10b719c2fa5e1f26fb44f1d021890002482827edd286b34566188839a046',
   );
 });
 
@@ -67,6 +79,7 @@ drill:
     'restore',
     'heartbeat',
     'check/lots',
+    'compare',
     'clean-up',
   ]);
 });

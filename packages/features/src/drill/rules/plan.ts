@@ -1,4 +1,5 @@
 /** Combines a site's drill settings with the defaults of its product. */
+import { type Coverage, noCoverage } from '@perennial/domain/site-data/coverage';
 import type { PolicySettings } from '../../backup-policy/model.ts';
 import { withDefaults } from '../../backup-policy/rules/drill-settings.ts';
 import type { ProductFile } from '../../product/model.ts';
@@ -10,6 +11,7 @@ export const planOf = (
   { drill, stanza }: PolicySettings,
   { id, timeZone }: { id: string; timeZone: string },
   product?: ProductFile,
+  { databases, files, excludedLinks }: Coverage = noCoverage,
 ): ScriptedPlan | undefined => {
   if (!drill) return undefined;
   const { restore, ...settings } = withDefaults(drill, stanza, product);
@@ -20,7 +22,15 @@ export const planOf = (
         ? ({ pg_dump: 'postgresql', mysqldump: 'mysql' } as const)[restore.kind]
         : restore.engine;
     const engine = named ?? (product && dataOf(product)?.engine) ?? 'postgresql';
-    return { ...settings, restore, engine, checks: checks ?? [], site: id, timeZone };
+    const compares = {
+      databases,
+      files,
+      excludedLinks,
+      folders: product?.folders ?? [],
+      volatileTables: product?.volatile?.tables ?? [],
+      volatileFiles: product?.volatile?.files ?? [],
+    };
+    return { ...settings, compares, restore, engine, checks: checks ?? [], site: id, timeZone };
   }
   if (stanza === undefined || !binaries || !database || !heartbeat || !checks) return undefined;
   const besideConfig =
@@ -39,3 +49,10 @@ export const planOf = (
 
 /** The same drill with the scripts of releases that read no included files. Customers' signatures of those stay valid. */
 export const withoutIncludes = ({ configInclude: _, ...plan }: ScriptedPlan): ScriptedPlan => plan;
+
+/** The same drill with the scripts of releases that did not compare the copy with the site. */
+export const withoutComparison = (plan: ScriptedPlan): ScriptedPlan => {
+  if (!plan.restore) return plan;
+  const { compares: _, ...earlier } = plan;
+  return earlier;
+};

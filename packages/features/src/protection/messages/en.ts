@@ -93,6 +93,14 @@ export const recovery = {
   'drill.readOnly': 'Read-only, verified',
   'drill.notVerified': 'Not verified',
   'drill.download': 'Download report (PDF)',
+  'drill.comparison': 'Completeness',
+  'comparison.complete':
+    'The copy has the site’s tables and files, except those newer than the backup. Their content was not compared.',
+  'comparison.partial':
+    'Only part of the site could be compared with the copy, so the backup may be incomplete. The comparison step names the rest.',
+  'comparison.differs': 'The backup lacks tables or files of the site.',
+  'comparison.none':
+    'The copy was not compared with the site, so the backup may lack databases, tables or files.',
   'drill.files': 'Attachments',
   'drill.filesRestored':
     '{n, plural, =0 {None restored; the drill covers only the database} one {# file restored} other {# files restored}}',
@@ -118,6 +126,7 @@ export const recovery = {
   'phase.recover': 'Replay WAL in an isolated server',
   'phase.heartbeat': 'Measure the recovery point',
   'phase.check': 'Data check',
+  'phase.compare': 'Compare the copy with the site',
   'phase.clean-up': 'Stop and delete the copy',
   'state.awaitingApproval': 'Awaiting approval',
   'state.running': 'Running',

@@ -118,6 +118,10 @@ export const DrillPage = ({ no }: { no: string }) => {
                 t('drill.files'),
                 result && !manual ? t('drill.filesRestored', { n: result.files ?? 0 }) : undefined,
               ],
+              [
+                t('drill.comparison'),
+                result && !manual ? t(`comparison.${result.comparison ?? 'none'}`) : undefined,
+              ],
               [t('drill.declared'), at(result?.declaredAt ?? manual?.startedAt)],
               [t('drill.recoveredTo'), at((result ?? manual)?.recoveredTo)],
               [
