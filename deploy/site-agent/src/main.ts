@@ -5,6 +5,10 @@
  */
 import { readConfig } from './config.ts';
 import { startAgent } from './start.ts';
+import { systemWarnings } from './system.ts';
+
+for (const warning of systemWarnings(process.platform, process.versions.node))
+  process.stderr.write(`${warning}\n`);
 
 const [file] = process.argv.slice(2);
 if (file === undefined) {

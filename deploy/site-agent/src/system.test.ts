@@ -1,0 +1,7 @@
+import { expect, test } from 'vitest';
+import { systemWarnings } from './system.ts';
+
+test('names an old Node and another operating system', () => {
+  expect(systemWarnings('linux', '24.1.0')).toEqual([]);
+  expect(systemWarnings('win32', '22.9.0').join()).toMatch(/this is Node 22.9.0.*this is win32/);
+});
