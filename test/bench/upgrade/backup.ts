@@ -1,7 +1,7 @@
 /** The built-in backup and its restore, against the bare tools with the same compression, parallelism and durability. */
 import { erpPassword, startErpDatabase } from '@perennial/connectors/testing/erp-databases';
 import { createScriptSite } from '@perennial/connectors/testing/script-site';
-import { type DatabaseEngine, databaseEngines } from '@perennial/domain/site-data/rules';
+import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
 import { builtInSteps } from '@perennial/domain/site-data/steps';
 import { type Result, resultOf } from '@perennial/testkit/bench/statistics';
 import type { Part, Say } from '../part.ts';
@@ -28,7 +28,21 @@ const engines = {
   },
 };
 
-const measure = async (engine: DatabaseEngine, rows: number, reps: number, say: Say): Promise<Result[]> => {
+type Case = { id: string; engine: DatabaseEngine; alter?: string };
+
+/** A FLOAT column, which the bare tool rounds, makes the built-in backup read the rows itself. */
+const cases: Case[] = [
+  { id: 'postgresql', engine: 'postgresql' },
+  { id: 'mysql', engine: 'mysql' },
+  { id: 'mysql_float', engine: 'mysql', alter: 'ALTER TABLE item ADD weight float DEFAULT 1.25' },
+];
+
+const measure = async (
+  { id, engine, alter }: Case,
+  rows: number,
+  reps: number,
+  say: Say,
+): Promise<Result[]> => {
   const database = await startErpDatabase[engine]();
   const { port } = new URL(database.url);
   const site = await createScriptSite({
@@ -65,6 +79,7 @@ const measure = async (engine: DatabaseEngine, rows: number, reps: number, say: 
   };
   try {
     database.sql(fill(rows));
+    if (alter) database.sql(alter);
     await site.must(`mkdir files; head -c ${50 * rows} /dev/urandom | split -b 100k -a 5 - files/`);
     for (let rep = 0; rep < reps; rep += 1) {
       const took = { bare: { backup: 0, restore: 0 }, builtIn: { backup: 0, restore: 0 } };
@@ -82,15 +97,13 @@ const measure = async (engine: DatabaseEngine, rows: number, reps: number, say: 
       ratios.restore.push(builtIn.restore / bare.restore);
       ratios.backup_and_restore.push((builtIn.backup + builtIn.restore) / (bare.backup + bare.restore));
       const shown = (one: typeof bare): string => `${one.backup.toFixed(1)} + ${one.restore.toFixed(1)} s`;
-      say(
-        `backup ${engine} ${rep + 1}/${reps}: ${rows} rows, built-in ${shown(builtIn)}, bare ${shown(bare)}`,
-      );
+      say(`backup ${id} ${rep + 1}/${reps}: ${rows} rows, built-in ${shown(builtIn)}, bare ${shown(bare)}`);
     }
   } finally {
     await Promise.all([database.stop(), site.remove()]);
   }
   return Object.entries(ratios).map(([name, values]) =>
-    resultOf(`${engine}_${name}_vs_bare`, values, 'x', { op: '<=', target: 1.15 }),
+    resultOf(`${id}_${name}_vs_bare`, values, 'x', { op: '<=', target: 1.15 }),
   );
 };
 
@@ -99,6 +112,6 @@ export const backups =
   (rows: number): Part<unknown> =>
   async (_, reps, say) => {
     const results: Result[] = [];
-    for (const engine of databaseEngines) results.push(...(await measure(engine, rows, reps, say)));
+    for (const one of cases) results.push(...(await measure(one, rows, reps, say)));
     return results;
   };

@@ -86,7 +86,7 @@ test.for(servers)(
       'SHOW CREATE TABLE lot',
       "SELECT table_name FROM information_schema.tables WHERE table_schema = 'erp' ORDER BY 1",
       "SELECT view_definition FROM information_schema.views WHERE table_schema = 'erp' ORDER BY table_name",
-      ...(bin
+      ...(isMysql
         ? []
         : [
             'SELECT * FROM numbers',
@@ -114,8 +114,10 @@ test.for(servers)(
     await site.must(snapshot.run);
     await admin.query('INSERT INTO lot (n) VALUES (3)');
     expect(await site.must(restoreCheck.run)).toContain('账套 2 equals its backup in all 1 tables');
-    await site.must(`cd perennial-backups/*/*/backup-1; sed -i 's/^  .v. double /v float /' database.sql
-    sums=$(sha256sum $(cut -c67- SHA256SUMS)); echo "$sums" >SHA256SUMS`);
+    const narrow = (copy, edit) =>
+      site.must(`cd perennial-backups/*/*/${copy}; sed -i '${edit}' database.sql
+      sums=$(sha256sum $(cut -c67- SHA256SUMS)); echo "$sums" >SHA256SUMS`);
+    await narrow('backup-1', 's/^  .v. double /v float /');
     await expect(site.must(restoreCheck.run)).rejects.toThrow(
       /differs from its backup in these tables: `t2`$/,
     );
@@ -138,6 +140,23 @@ test.for(servers)(
 
     await admin.query('SET GLOBAL max_allowed_packet = 1048576');
     await expect(site.must(backup.run)).rejects.toThrow(/Cannot read `t16`.*max_allowed_packet/);
+
+    // What is left is dumped by mysqldump.
+    const plain = Object.keys(values).map((type) => /int|decimal|date|time|text|char|blob/.test(type));
+    await admin.query(`SET GLOBAL max_allowed_packet = DEFAULT; DROP VIEW across, stale; CREATE TABLE 批次 (名 text); INSERT INTO 批次 VALUES ('a),(b'), ('c');
+      DROP TABLE IF EXISTS lot, numbers, versioned, period, ${plain.flatMap((is, i) => (is ? [] : `t${i}`))}`);
+    const alone = { PERENNIAL_DATABASES: 'erp', PERENNIAL_ATTEMPT: '2' };
+    await site.must(
+      `${backup.run}; test ! -e "$home/$name/queries"; cp "$home"/{backup,snapshot}.latest`,
+      alone,
+    );
+    expect(await site.must(restoreCheck.run, alone)).toContain('in all 11 tables');
+    await site.must(snapshot.undo, alone);
+    expect(await Promise.all(queries.filter((_, i) => plain[i]).map(read))).toEqual(
+      before.filter((_, i) => plain[i]),
+    );
+    await narrow('backup-2', 's/decimal(65,30)/decimal(65,2)/');
+    await expect(site.must(restoreCheck.run, alone)).rejects.toThrow(/these tables: `t3`$/);
   },
 );
 

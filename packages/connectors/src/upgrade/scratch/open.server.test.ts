@@ -101,14 +101,14 @@ describe.skipIf(sshdMissing || mariadbMissing || !systemPostgres)(
       const before = database.state();
       await expect(site.inCopy('touch x')).rejects.toThrow('does not exist');
       for (const step of steps.slice(0, -1)) await site.pass(step);
-      const refused = await site.execute(steps[3]);
+      const refused = await site.execute(steps[4]);
       expect(refused).toMatchObject({
         result: 'failed',
         output: expect.stringContaining("live database's address"),
       });
       expect(refused.output.match(/etc\/\S+/g).sort()).toEqual(['etc/app.yml', 'etc/my.cnf']);
       await site.must('rm etc/app.yml etc/my.cnf');
-      for (const step of [steps[1], steps[3]]) await site.pass(step);
+      for (const step of [steps[2], steps[4]]) await site.pass(step);
       expect(
         await site.inCopy(`echo 'SELECT n FROM book' | ${engine === 'mysql' ? 'mysql -N' : 'psql -At'} erp2`),
       ).toBe('7');
@@ -169,9 +169,8 @@ describe.skipIf(sshdMissing || mariadbMissing || !systemPostgres)(
       const variables = { PGPASSWORD: erpPassword, OLD: erpPassword, LIVE: '' };
       const site = await aSite(localShell(), variables, steps);
       variables.LIVE = site.folder;
-      await site.pass(steps[0]);
-      await site.pass(steps[1]);
-      const { result, output } = await site.execute(steps[2]);
+      for (const step of steps.slice(0, -1)) await site.pass(step);
+      const { result, output } = await site.execute(steps[3]);
       expect([result, output]).toEqual(['failed', expect.stringContaining(reason)]);
       expect(output).not.toContain('started');
     });

@@ -47,10 +47,12 @@ select_rows() {
  * to the file that the last `#file` line names. Warning 1301 means that the server has replaced a value with NULL.
  */
 export const writeRows = bash`
+loading="foreign_key_checks = 0, time_zone = '+00:00', sql_mode = 'NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES'
+  /*M!101100 , system_versioning_insert_history = 1 */;"
 write_rows() (
   { echo "SET sql_mode = '', time_zone = '+00:00', sql_select_limit = ~0, net_write_timeout = 3600
     /*M!100102 , max_statement_time = 0 */ /*!50708 , max_execution_time = 0 */;"; cat; } |
-  sql --skip-raw --quick --skip-reconnect --show-warnings | TO=$1 awk -F '\t' -v OFS=, -v q="'" '
+  sql --skip-raw --quick --skip-reconnect --show-warnings | TO=$1 HEAD="SET NAMES utf8mb4, $loading" awk -F '\t' -v OFS=, -v q="'" '
   function json(s, out, t) {
     while (match(s, /"([^"\\]|\\\\(\\\\|[^\\]))*"|[-+.0-9a-z]+|[^ ]/)) {
       t = substr(s, RSTART, RLENGTH); s = substr(s, RSTART + RLENGTH)
@@ -65,8 +67,7 @@ write_rows() (
     end(); gsub(/\\\\/, "\\")
     if (sub(/^#file /, "")) {
       file = ENVIRON["TO"] $0; printf "" >(ENVIRON["TO"] "/.begun")
-      print "SET NAMES utf8mb4, foreign_key_checks = 0, time_zone = " q "+00:00" q ", sql_mode = " q "NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES" q \
-        " /*M!101100 , system_versioning_insert_history = 1 */;" >>file
+      print ENVIRON["HEAD"] >>file
     } else if (sub(/^#rows /, "")) print "-- Rows of " (table = $0) >>file
     else if (sub(/^#sql /, "")) print >>file
     else if (/^Error|Code 1301/) { print "Cannot read " table ": " $0 | "cat >&2"; exit 1 }
@@ -81,3 +82,16 @@ write_rows() (
   }
   END { end() }'
 )`;
+
+/** mysqldump takes about half the time, and is exact for a database that `is_plain`, if it converts no text. */
+export const plainRows = bash`
+is_plain() {
+  [ "$(sql -D "$db" -e "SELECT 1 FROM information_schema.columns WHERE table_schema = DATABASE() AND (extra RLIKE 'INVISIBLE|(L|D) GEN|ROW'
+    OR data_type NOT RLIKE '^(tiny|small|medium|big)?int$|decimal|char|text|binary|blob|date|time') UNION SELECT 1 FROM information_schema.tables
+    WHERE table_schema = DATABASE() AND table_type NOT IN ('BASE TABLE', 'VIEW') UNION SELECT 0")" = 0 ]
+}
+plain_rows() {
+  echo "SET NAMES binary, $loading"
+  dump -t --compact --comments --quick --tz-utc --default-character-set=binary "$@"
+  echo 'SET NAMES utf8mb4;'
+}`;

@@ -1,6 +1,6 @@
 /** MySQL cannot rename a database, so it is dropped and loaded again, after its dump and the privileges were checked. */
 import { bash, type EngineScripts } from './bash.ts';
-import { selectRows, writeRows } from './mysql-rows.ts';
+import { plainRows, selectRows, writeRows } from './mysql-rows.ts';
 
 /** Part of the drill scripts that customers have signed. */
 export const mysqlClient = bash`
@@ -69,8 +69,6 @@ require_all() {
  * `needed` to the query of the other objects' definers.
  */
 const inspect = bash`
-dumper=$(made_by "$(maker "$client" --version)" mariadb-dump mysqldump)
-: "\${dumper:=mysqldump}"
 try_views() { sed '/^$/d; s/\`/\`\`/g; s/.*/SHOW FIELDS FROM \`&\`; SELECT 1 FROM \`&\` LIMIT 0;/' <<<"$1" | sql -D "$db" &>/dev/null; }
 find_broken_views() {
   local views view
@@ -83,6 +81,15 @@ find_broken_views() {
     echo "WARNING: The view $view is broken. The copy of $db holds only its definition."
   done <<<"$views"
 }`;
+
+const dumping = bash`
+dumper=$(made_by "$(maker "$client" --version)" mariadb-dump mysqldump)
+: "\${dumper:=mysqldump}"
+help=$("$dumper" --help) || fail "$dumper is not installed, or not in PATH."
+options=(--no-tablespaces --comments --skip-{force,lock-tables,routines,triggers,events})
+[[ $help != *set-gtid-purged* ]] || options+=(--set-gtid-purged=OFF)
+[[ $help != *column-statistics* ]] || options+=(--column-statistics=0)
+dump() { "$dumper" "\${login[@]}" "\${options[@]}" \${ignored[@]+"\${ignored[@]}"} "$@" -- "$db"; }`;
 
 const exists = bash`
 db_exists() { [[ $(sql -D "$db" -e 'DO 1' 2>&1) != *'ERROR 1049'* ]]; }`;
@@ -107,24 +114,22 @@ require_definers() {
  * makes writers wait. Another account's routine cannot be read, which is no reason to go without a safety copy.
  */
 const save = bash`
-dump() { "$dumper" "\${login[@]}" "\${options[@]}" "$@" -- "$db"; }
 dump_programs() {
-  if [ "$kind" != safety-copy ]; then dump -t "$@"; return; fi
-  { dump -t --force "$@" || echo 'WARNING: Some routines, triggers or events could not be saved.' >&2; } | cat
+  if [ "$kind" != safety-copy ]; then dump -dt "$@"; return; fi
+  { dump -dt --force "$@" || echo 'WARNING: Some routines, triggers or events could not be saved.' >&2; } | cat
 }
 save_schema() {
-  local i options=(--no-data --no-tablespaces --comments --skip-{force,lock-tables,routines,triggers,events})
+  local i
+  ignored=()
   require_all "$db"
   is_gone && return
   mkdir -p "$1"
-  [[ $help != *set-gtid-purged* ]] || options+=(--set-gtid-purged=OFF)
-  [[ $help != *column-statistics* ]] || options+=(--column-statistics=0)
   find_broken_views
   for i in "\${!broken[@]}"; do
-    options+=("--ignore-table=$db.\${broken[i]}")
+    ignored+=("--ignore-table=$db.\${broken[i]}")
     { sql -e "SET sql_mode = ''; SHOW CREATE VIEW $(identifier "$db").$(identifier "\${broken[i]}")" || echo "\${broken[i]}"; } | cat >>"$1/views.txt"
   done
-  dump >"$1/database.sql"
+  dump -d >"$1/database.sql"
   select_rows >"$1/queries"
   { echo "USE $(identifier "$db"); SELECT '#file \${1#"$work"}/database.sql';"; cat "$1/queries"; } >>"$work/.queries"
   tables+=$(sql -D "$db" -e 'SELECT transactions, table_schema, table_name FROM information_schema.tables
@@ -136,11 +141,19 @@ save_schema() {
   dump_programs --triggers --events >"$1/triggers.sql"
 }
 db_save() {
-  local help tables=$'\n' begin='START TRANSACTION WITH CONSISTENT SNAPSHOT'
-  help=$("$dumper" --help)
+  local size mode=--single-transaction tables=$'\n' begin='START TRANSACTION WITH CONSISTENT SNAPSHOT'
   : >"$1/.queries"
   each_database save_schema "$1"
-  [[ $tables != *$'\nNO'* ]] || begin="LOCK TABLES $(sed -nE 's/\`/\`\`/g; s/.*\t(.*)\t(.*)/\`\1\`.\`\2\` READ/p' <<<"$tables" | paste -sd,)"
+  [[ $tables != *$'\nNO'* ]] || mode=--lock-tables begin="LOCK TABLES $(sed -nE 's/\`/\`\`/g; s/.*\t(.*)\t(.*)/\`\1\`.\`\2\` READ/p' <<<"$tables" | paste -sd,)"
+  if [[ \${#databases[@]} = 1 && -e $1/queries ]] && is_plain; then
+    rm "$1/queries"
+    size=$(($(wc -c <"$1/database.sql") + 9999))
+    plain_rows "$mode" >>"$1/database.sql" &
+    while kill -0 $! && (($(wc -c <"$1/database.sql") < size)); do sleep 0.05; done 2>/dev/null
+    touch "$1/.begun"
+    wait $!
+    return
+  fi
   { echo "SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ; $begin;"; cat "$1/.queries"; } | write_rows "$1"
 }`;
 
@@ -161,14 +174,19 @@ db_stage() {
 
 /** Triggers, events and ALTER DATABASE can name the live database, so the test leaves them out. */
 const test = bash`
-rows_in() { sed -n '/^-- Dump completed/,$ { s/^-- Rows of /T/p; s/^,\?(/R/p }' "$1" | digest; }
+rows_in() {
+  sed -nE '/^-- Dump completed/,$ { s/^-- (Rows of|Dumping data for table) /T/p; s/^INSERT INTO (\`[^\`]*\`)+ VALUES //
+    /^,?\(/ { s/^,?\(/R/; s/\)[,;]?$//; s/\),\(/\nR/g; p } }' "$1" | digest
+}
 db_test() {
   db_stage "$1"
   db_create "$1" "$spare"
   sed '/^ALTER DATABASE /d' "$1/routines.sql" | sql -D "$spare"
   sql -D "$spare" <"$1/database.sql" >/dev/null
   echo '-- Dump completed' >"$work/rows"
-  { echo "USE $(identifier "$spare"); SELECT '#file /rows';"; cat "$1/queries"; } | write_rows "$work"
+  if [ -e "$1/queries" ]; then
+    { echo "USE $(identifier "$spare"); SELECT '#file /rows';"; cat "$1/queries"; } | write_rows "$work"
+  else db=$spare plain_rows >>"$work/rows"; fi
   rows_in "$1/database.sql" >"$work/saved"
   rows_in "$work/rows" >"$work/restored"
   require_equal
@@ -246,9 +264,9 @@ db_prerequisites() {
 
 export const mysql: EngineScripts = {
   connect: `${mysqlClient}\n${connect}`,
-  save: [requireAll, exists, inspect, selectRows, writeRows, save].join('\n'),
+  save: [requireAll, exists, inspect, dumping, selectRows, writeRows, plainRows, save].join('\n'),
   load: [requireAll, requireDefiners, load].join('\n'),
-  test: [writeRows, test].join('\n'),
+  test: [dumping, writeRows, plainRows, test].join('\n'),
   replace: [exists, dumpParts, replace].join('\n'),
-  prerequisites: [requireAll, requireDefiners, exists, inspect, prerequisites].join('\n'),
+  prerequisites: [requireAll, requireDefiners, exists, inspect, dumping, prerequisites].join('\n'),
 };

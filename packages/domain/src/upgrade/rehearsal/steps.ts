@@ -34,7 +34,10 @@ dir=$(mktemp -d "$parent/perennial-scratch-XXXXXX")
 ln -s "$dir" "$link"
 # The watchdog removes the copy after LIMIT seconds, even if the worker never returns.
 (cd / && exec env -i PATH="$PATH" dir="$dir" setsid bash -c "$(declare -f inside remove remove_copy)
-  while [ -d $dir ]; do ((SECONDS < $LIMIT)) || remove_copy; sleep 2; done" &) </dev/null >/dev/null 2>&1
+  while [ -d $dir ]; do ((SECONDS < $LIMIT)) || remove_copy; sleep 2; done" &) </dev/null >/dev/null 2>&1`;
+
+const intoCopy = bash`
+[ -d "$dir" ] || fail 'The scratch copy is gone. Skip this site and retry the upgrade.'
 BACKUP_FOLDER=$dir/source`;
 
 /** Connecting has just read the live password, if there is one. */
@@ -246,10 +249,16 @@ export const scratchSteps = (
   ];
   return [
     {
+      id: 'scratch-reserve',
+      title: { zh: '创建临时副本目录', en: 'Create the folder of the scratch copy' },
+      run: script(removeCopy, reserve),
+      undo: script(removeCopy),
+      timeoutMs,
+    },
+    {
       id: 'scratch-backup',
       title: { zh: '为临时副本备份站点', en: 'Back up the site for its scratch copy' },
-      run: script(removeCopy, reserve, backUp, 'ln -s "$home/$name" "$dir/backup"'),
-      undo: script(removeCopy),
+      run: [preamble, locate, intoCopy, backUp, 'ln -sfn "$home/$name" "$dir/backup"'].join('\n'),
       timeoutMs,
     },
     {
