@@ -34,7 +34,7 @@ if [ -e "$dir/live-address" ]; then
   for i in "\${!folders[@]}"; do skip+=(-o -samefile "\${folders[i]}"); done
   found=
   while IFS= read -rd '' file; do
-    sets "$address" || { [[ "|$ports|" = *"|$usual|"* ]] && sets "$host" && ! sets "$own_port|PGPORT|MYSQL_TCP_PORT"; } || continue
+    sets "$address" || { [[ "|$ports|" = *"|$usual|"* ]] && sets "$host" && ! sets "$own_port|PERENNIAL_DB_PORT|PGPORT|MYSQL_TCP_PORT"; } || continue
     if [[ $file = *.cnf ]] || sets "$name\${unusual:+|$at_port($unusual)$end}"; then found+=" $file"; fi
   done < <(find . \( "\${skip[@]}" \) -prune -o -xtype f -print0 | xargs -0r grep -IliZE -- "$address|$host")
   [ -z "$found" ] || fail "These copied files contain the live database's address. Rewrite or delete them in scratch.setup:$found"

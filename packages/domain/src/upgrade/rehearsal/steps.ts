@@ -121,6 +121,7 @@ load_databases "$backup"
 each_database isolate`;
 
 const saveCredentials = bash`
+variables+=(PERENNIAL_DB_{HOST=127.0.0.1,"PORT=$port","USER=$user","PASSWORD=$password","NAME=$db"})
 printf '%s\n' "\${variables[@]}" "PATH=$PATH" "DATABASE_URL=$engine://$(encode "$user"):$password@127.0.0.1:$port/$(encode "$db")" >"$dir/database"
 echo "The scratch database listens on 127.0.0.1:$port."`;
 
@@ -176,6 +177,7 @@ const setUpCopy = bash`
 # Runs a script with the copy's variables, and none of the live site's but the kept ones.
 in_copy() (
   umask "$mask"
+  unset "\${!PERENNIAL_DB_@}"
   for name in $(compgen -e); do [[ $name = PERENNIAL_* || " LANG TZ $kept " = *" $name "* ]] || export -n "$name"; done
   while IFS= read -r line; do export "$line"; done <"$dir/variables"
   exec bash -eo pipefail -c "$1"
