@@ -34,7 +34,10 @@ dir=$(mktemp -d "$parent/perennial-scratch-XXXXXX")
 ln -s "$dir" "$link"
 # The watchdog removes the copy after LIMIT seconds, even if the worker never returns.
 (cd / && exec env -i PATH="$PATH" dir="$dir" setsid bash -c "$(declare -f inside remove remove_copy)
-  while [ -d $dir ]; do ((SECONDS < $LIMIT)) || remove_copy; sleep 2; done" &) </dev/null >/dev/null 2>&1
+  while [ -d $dir ]; do ((SECONDS < $LIMIT)) || remove_copy; sleep 2; done" &) </dev/null >/dev/null 2>&1`;
+
+const intoCopy = bash`
+[ -d "$dir" ] || fail 'The scratch copy is gone. Skip this site and retry the upgrade.'
 BACKUP_FOLDER=$dir/source`;
 
 /** Connecting has just read the live password, if there is one. */
@@ -118,6 +121,7 @@ load_databases "$backup"
 each_database isolate`;
 
 const saveCredentials = bash`
+variables+=(PERENNIAL_DB_{HOST=127.0.0.1,"PORT=$port","USER=$user","PASSWORD=$password","NAME=$db"})
 printf '%s\n' "\${variables[@]}" "PATH=$PATH" "DATABASE_URL=$engine://$(encode "$user"):$password@127.0.0.1:$port/$(encode "$db")" >"$dir/database"
 echo "The scratch database listens on 127.0.0.1:$port."`;
 
@@ -173,6 +177,7 @@ const setUpCopy = bash`
 # Runs a script with the copy's variables, and none of the live site's but the kept ones.
 in_copy() (
   umask "$mask"
+  unset "\${!PERENNIAL_DB_@}"
   for name in $(compgen -e); do [[ $name = PERENNIAL_* || " LANG TZ $kept " = *" $name "* ]] || export -n "$name"; done
   while IFS= read -r line; do export "$line"; done <"$dir/variables"
   exec bash -eo pipefail -c "$1"
@@ -246,10 +251,16 @@ export const scratchSteps = (
   ];
   return [
     {
+      id: 'scratch-reserve',
+      title: { zh: '创建临时副本目录', en: 'Create the folder of the scratch copy' },
+      run: script(removeCopy, reserve),
+      undo: script(removeCopy),
+      timeoutMs,
+    },
+    {
       id: 'scratch-backup',
       title: { zh: '为临时副本备份站点', en: 'Back up the site for its scratch copy' },
-      run: script(removeCopy, reserve, backUp, 'ln -s "$home/$name" "$dir/backup"'),
-      undo: script(removeCopy),
+      run: [preamble, locate, intoCopy, backUp, 'ln -sfn "$home/$name" "$dir/backup"'].join('\n'),
       timeoutMs,
     },
     {
