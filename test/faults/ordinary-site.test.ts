@@ -144,7 +144,8 @@ describe.skipIf(mariadbMissing)('an ordinary site', { timeout: 400_000 }, () => 
       .find(({ verdict }) => verdict === 'failed').evidence;
     for (const name of ['price', 'log_receipt', 'heavy', 'app.conf', 'a.pdf', 'b.pdf'])
       expect(found).toContain(name);
-    const { location } = report.safetyCopies.find(({ site }) => site === 'twin');
+    const { location, caveats } = report.safetyCopies.find(({ site }) => site === 'twin');
+    expect(caveats.join()).toMatch(/price: 1 added.*twin_002.price: 0 added, 0 changed, 2 deleted.*a.pdf/);
     expect(readFileSync(join(location, 'database.sql'), 'utf8')).toContain('freight');
   });
 

@@ -29,8 +29,11 @@ export const mysqlEngine = {
     names.delete('SERIAL');
     return [...names].flatMap((name) => forms.map((form) => `${name}${form}`));
   },
-  objectTypes: async (session) =>
-    (await topics(session, "t.name LIKE 'CREATE %'")).map((name) => name.slice(7)),
+  objectTypes: async (session) => {
+    const listed = (await topics(session, "t.name LIKE 'CREATE %'")).map((name) => name.slice(7));
+    // MariaDB's help lacks these.
+    return [...new Set([...listed, 'VIEW', 'TRIGGER', 'PROCEDURE'])];
+  },
   /** How to create each, and how to damage it. */
   objects: {
     TABLE: [
@@ -63,7 +66,7 @@ export const mysqlEngine = {
   },
   /** These belong to the server or to another object, or need a commercial edition. */
   leftOut:
-    'DATABASE,SCHEMA,USER,ROLE,SERVER,TABLESPACE,LOGFILE GROUP,RESOURCE GROUP,SPATIAL REFERENCE SYSTEM,FUNCTION UDF,FUNCTION LOADABLE FUNCTION,PACKAGE BODY,LIBRARY'.split(
+    'DATABASE,SCHEMA,USER,ROLE,SERVER,TABLESPACE,LOGFILE GROUP,RESOURCE GROUP,SPATIAL REFERENCE SYSTEM,FUNCTION UDF,FUNCTION LOADABLE FUNCTION,PACKAGE BODY,LIBRARY,TABLE WITH VECTORS'.split(
       ',',
     ),
   createSite: async (admin, id, databases) => {

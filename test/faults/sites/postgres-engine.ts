@@ -32,7 +32,9 @@ export const postgresEngine = {
   client: 'psql "$DATABASE_URL" -qc "$1"',
   columnTypes: async (session) => (await session.query(types)).flat(),
   objectTypes: async (_, url) =>
-    (await run('psql', [url, '-c', '\\h'])).match(/(?<=CREATE )(\w+ ?)+/g).map((name) => name.trim()),
+    (await run('psql', [url, '-c', '\\h']))
+      .match(/(?<=CREATE )(TEXT SEARCH \w+|(\w+ ?)+)/g)
+      .map((name) => name.trim()),
   /** How to create each, and how to damage it. */
   objects: {
     'AGGREGATE': object('AGGREGATE', 'own_sum (int)', '(sfunc = int4pl, stype = int)'),

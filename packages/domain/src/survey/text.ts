@@ -1,5 +1,5 @@
 /** A site's list in sentences. A database that was only discovered may be another customer's, so only staff get its name. */
-import { type Message, messagesFor, msg } from '@perennial/messages/message';
+import { type Message, msg } from '@perennial/messages/message';
 import { shorten } from '../text/rules.ts';
 import { itemsIn } from './list.ts';
 import type { ListedItem, SiteList } from './model.ts';
@@ -84,10 +84,10 @@ export const excludedLines = (list: SiteList, reader: Reader): Message[] =>
   });
 
 /** `isComplete`: nothing was left undecided or unknown. */
-export type ReportedCoverage = { lines: string[]; messages?: Message[] | undefined; isComplete: boolean };
+export type ReportedCoverage = { lines: string[]; messages: Message[]; isComplete: boolean };
 
 export const reportedCoverage = (list: SiteList, reader: Reader): ReportedCoverage => {
   const gaps = gapLines(list, reader);
   const all = [...coveredLines(list), ...ownObjectLines(list), ...excludedLines(list, reader), ...gaps];
-  return { lines: all.map(({ message }) => message), ...messagesFor(all), isComplete: gaps.length === 0 };
+  return { lines: all.map(({ message }) => message), messages: all, isComplete: gaps.length === 0 };
 };

@@ -38,7 +38,7 @@ const observationOf = (
   };
 };
 
-const rowsFor = ({
+export const rowsFor = ({
   drafts,
   declared: { rowsAdded = [], rowsDeleted = [] },
 }: Expectation): Options['rows'] => ({

@@ -26,6 +26,7 @@ import {
 } from '@perennial/messages/message';
 import { briefEvidence, clip } from '../flow/capped.ts';
 import { atSite, type OpenSite } from './at-site.ts';
+import { changesInWindow } from './copy-contents.ts';
 import type { SiteDeps } from './deps.ts';
 import { failOnErrorOutput } from './loss-backup.ts';
 import { type Observation, recordObservations } from './observations.ts';
@@ -83,6 +84,8 @@ const copyAt = async (deps: SiteDeps, site: OpenSite, of: CopyRequest): Promise<
   const earlier = await earlierBackups(deps, site);
   const method = copyMethodOf(site.plan, of.upgrade, earlier);
   if (!method) return withoutCopy(backup, of);
+  // First, so that the restore follows the copy at once.
+  const changes = await changesInWindow(deps, site);
   const seen = await runForCopy(deps, site, of, method);
   if (seen.verdict !== 'passed') return { seen };
   const location = printedLocation(seen.evidence) ?? english('data.backupUnnamed', { step: backup.id });
@@ -96,9 +99,10 @@ const copyAt = async (deps: SiteDeps, site: OpenSite, of: CopyRequest): Promise<
     if (test.verdict !== 'passed')
       caveats.push(trusted(msg('copy.notLoaded', { detail: evidenceIn(briefEvidence(test)) })));
   }
+  const notes = [...caveats, ...changes];
   return {
     seen: { ...seen, ...(caveats.length > 0 && { warning: true }) },
-    copy: { location, caveats: caveats.map(({ message }) => message), ...messagesFor(caveats) },
+    copy: { location, caveats: notes.map(({ message }) => message), ...messagesFor(notes) },
   };
 };
 

@@ -28,6 +28,9 @@ const md5: Hashing = {
 
 const binary = (value: string): string => `CAST(${value} AS BINARY)`;
 
+/** MySQL 8 refuses to quote bytes that are not UTF-8, but any bytes are valid latin1. */
+const delimited = (bytes: string): string => `QUOTE(CONVERT(${bytes} USING latin1))`;
+
 /** Text is compared as UTF-8, so that converting a table changes nothing, unless the conversion would lose bytes. */
 const bytesOf = (column: string, charset: ColumnType['charset']): string => {
   if (!charset || /^(?:utf8|binary)/.test(charset)) return binary(column);
@@ -58,10 +61,10 @@ const exact: Hashing = {
     return { value: `IF(CHAR_LENGTH(${column}) > ${longValue}, UNHEX(${digest}), ${bytes})` };
   },
   hashes: (columns, key) => {
-    const seed = key.map(({ value, rounded }) => `QUOTE(${rounded ?? value})`).join(', ') || "''";
+    const seed = key.map(({ value, rounded }) => delimited(rounded ?? value)).join(', ') || "''";
     const cells = columns.map(({ name, value, rounded }) => {
       // The first key column covers the whole key, so the others need not repeat it.
-      if (name === key[0]?.name) return hashOf(rounded ? `QUOTE(${value})` : "'-'", `CONCAT(${seed})`);
+      if (name === key[0]?.name) return hashOf(rounded ? delimited(value) : "'-'", `CONCAT(${seed})`);
       return hashOf(key.some((one) => one.name === name) && !rounded ? "'-'" : seed, value);
     });
     return { id: `LEFT(SHA2(CONCAT(${seed}), 256), 16)`, spread: `CRC32(CONCAT(${seed}))`, cells };

@@ -50,7 +50,7 @@ export const lossSchema = model('RollbackLoss', {
 export const safetyCopySchema = model('SafetyCopy', {
   at: instant,
   location: z.string().optional().describe('Absent if the rollback went on without a copy'),
-  caveats: z.array(z.string()).describe('What the copy lacks, or why there is none'),
+  caveats: z.array(z.string()).describe('What the copy lacks, what only it holds, or why there is none'),
   ...messagesField,
 });
 

@@ -69,4 +69,7 @@ export const data = {
   'data.rehearsalUnproven': 'In the rehearsal, data could not be compared, or differed unexpectedly.',
   'data.uncounted':
     'The loss is unknown: the snapshot was restored without counting or saving users’ writes.',
+  'copy.holdsChanges':
+    'The copy holds these changes from the downtime, by the upgrade or by another writer. Restoring the snapshot discards them:',
+  'copy.notCounted': 'Not all changes could be counted in time. Compare the copy with the snapshot.',
 } as const;

@@ -136,4 +136,8 @@ export const planForm = {
   'plannedOn': 'Planned date',
   'allSites': 'All sites of the customer',
   'allSitesHint': 'Blank for every site that has the product.',
+  'rowsAdded': 'May gain rows',
+  'rowsChanged': 'May change values',
+  'rowsDeleted': 'May lose rows',
+  'objects': 'May be dropped',
 } as const;

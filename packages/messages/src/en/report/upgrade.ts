@@ -17,7 +17,8 @@ export const upgrade = {
   'checks': 'Steps and checks',
   'noRehearsal': 'No rehearsal is recorded.',
   'losses': 'Data discarded by rollbacks',
-  'noLosses': 'No discarded data is recorded.',
+  'noLosses':
+    'No loss of users’ work is recorded. Changes made during a downtime are listed with the copies in the appendix.',
   'copies': 'Copies made before rollbacks',
   'noCopy': 'No copy',
   'warnings': 'Warnings about the plan',

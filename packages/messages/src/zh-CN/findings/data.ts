@@ -58,4 +58,6 @@ export const data = {
   'data.backupAt': '被丢弃的数据保存在以下备份中：{backup}',
   'data.rehearsalUnproven': '演练中有数据无法比对，或出现了预期之外的差异。',
   'data.uncounted': '损失未知：恢复快照前未统计、也未备份用户写入的数据。',
+  'copy.holdsChanges': '副本保留了停机期间的以下改动（来自升级本身或其他写入方），恢复快照时它们会被丢弃：',
+  'copy.notCounted': '未能及时统计全部改动，请自行比对副本与快照。',
 } satisfies Translation<typeof en>;

@@ -137,4 +137,8 @@ export const planForm = {
   'plannedOn': '计划日期',
   'allSites': '该客户的全部站点',
   'allSitesHint': '留空表示安装了该产品的全部站点。',
+  'rowsAdded': '可新增行的表',
+  'rowsChanged': '可改值的列',
+  'rowsDeleted': '可删除行的表',
+  'objects': '可删除的对象',
 } satisfies Translation<typeof en>;

@@ -20,7 +20,7 @@ export const upgrade = {
   'checks': '步骤与检查',
   'noRehearsal': '没有演练记录。',
   'losses': '回退丢弃的数据',
-  'noLosses': '没有丢弃数据的记录。',
+  'noLosses': '没有丢弃用户录入数据的记录。停机期间的改动见附录“回退前的副本”。',
   'copies': '回退前的副本',
   'noCopy': '没有副本',
   'warnings': '方案的警告',

@@ -165,6 +165,16 @@ export const UpgradeEditor = (props: Omit<EditorProps, 'label'>) => {
     { kind: 'line', name: 'mayChange.tables', label: p('tables'), codec: commaList, optional, half },
     { kind: 'line', name: 'mayChange.columns', label: p('columns'), codec: commaList, optional, quarter },
     { kind: 'line', name: 'mayChange.files', label: p('files'), codec: commaList, optional, quarter },
+    ...(['rowsAdded', 'rowsChanged', 'rowsDeleted', 'objects'] as const).map(
+      (kind): Field => ({
+        kind: 'line',
+        name: `mayChange.${kind}`,
+        label: p(kind),
+        codec: commaList,
+        optional,
+        quarter,
+      }),
+    ),
     {
       kind: 'heading',
       name: 'steps',
