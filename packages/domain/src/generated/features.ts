@@ -35,6 +35,7 @@ export const modulePeriodicTasks = {
   "remindOfRegulations": "reminders",
   "purgeExpiredData": "retention",
   "sweepSecurityReviews": "protection",
+  "removeExpiredCopies": "retention",
   "postLedgers": "ledgers",
   "sweepSurveys": "reminders",
   "sweepTraining": "reminders",
@@ -89,6 +90,7 @@ export const permissions = {
   "retention.read": ["lead","administrator","security-administrator"],
   "retention.manage": ["administrator"],
   "retention.hold": ["administrator","security-administrator"],
+  "site.retention": ["engineer","lead","administrator","qa","project-manager"],
   "site.test": ["engineer","lead","administrator"],
   "site.survey": ["engineer","lead","administrator","qa","project-manager"],
   "statement.submit": ["customer-owner","lead","project-manager","administrator"],
@@ -121,6 +123,7 @@ export const subjectLinks = {
   "drill": "/prevention?tab=drills&id=",
   "healthcheck": "/health-checks/",
   "review": "/prevention?tab=reviews&id=",
+  "site-retention": "/sites/",
   "statement": "/statements/",
 } as const;
 
@@ -158,6 +161,7 @@ export const recordLayouts = {
   "securityPolicies": {"name":"security-policy","sortBy":"id"},
   "securityReviews": {"name":"security-review","prefix":"SR-","indexes":["site","state"]},
   "servicePlans": {"name":"service-plan"},
+  "siteRetentions": {"name":"site-retention","sortBy":"id"},
   "payments": {"name":"payment","prefix":"PY-","indexes":["contract"]},
   "accountItems": {"name":"account-item","prefix":"IT-","indexes":["contract"]},
   "confirmedDebts": {"name":"confirmed-debt"},

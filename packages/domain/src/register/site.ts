@@ -59,6 +59,11 @@ export const siteRow = closed({
   /** They add to the product file's. A site with an agent has its `cover` in the agent's file. */
   cover: cover.optional(),
   exclude: exclusions.optional(),
+  /** How long upgrades' backups and artifacts are kept, and how many upgrades stay reversible. Absent: for ever. */
+  retention: closed({
+    days: z.int().min(1).max(36_500),
+    upgrades: z.int().min(1).max(100).default(2),
+  }).optional(),
   /** Sites of one ring are upgraded together: `internal`, `canary`, `general`. */
   ring: registerId.optional(),
   /** Not in productive use: upgrades are rehearsed here. */

@@ -65,6 +65,7 @@ import { routes as secretRoutes } from '../secret/api.ts';
 import { routes as securityEventRoutes } from '../security-event/api.ts';
 import { routes as securityReviewRoutes } from '../security-review/api.ts';
 import { routes as servicePlanRoutes } from '../service-plan/api.ts';
+import { routes as siteRetentionRoutes } from '../site-retention/api.ts';
 import { routes as siteTestRoutes } from '../site-test/api.ts';
 import { routes as statementRoutes } from '../statement/api.ts';
 import { routes as surveyRoutes } from '../survey/api.ts';
@@ -145,6 +146,7 @@ export const routes = [
   securityEventRoutes,
   securityReviewRoutes,
   servicePlanRoutes,
+  siteRetentionRoutes,
   siteTestRoutes,
   statementRoutes,
   surveyRoutes,

@@ -7,6 +7,7 @@ import { gates as documentGates } from '../document/gates.ts';
 import { gates as drillGates } from '../drill/gates.ts';
 import { gates as healthCheckGates } from '../health-check/gates.ts';
 import { gates as securityReviewGates } from '../security-review/gates.ts';
+import { gates as siteRetentionGates } from '../site-retention/gates.ts';
 import { gates as statementGates } from '../statement/gates.ts';
 
 export const gates = {
@@ -18,5 +19,6 @@ export const gates = {
   ...drillGates,
   ...healthCheckGates,
   ...securityReviewGates,
+  ...siteRetentionGates,
   ...statementGates,
 };

@@ -16,6 +16,7 @@ import { jobs as problemJobs } from '../problem/jobs.ts';
 import { jobs as regulationJobs } from '../regulation/jobs.ts';
 import { jobs as retentionJobs } from '../retention/jobs.ts';
 import { jobs as securityReviewJobs } from '../security-review/jobs.ts';
+import { jobs as siteRetentionJobs } from '../site-retention/jobs.ts';
 import { jobs as siteTestJobs } from '../site-test/jobs.ts';
 import { jobs as statementJobs } from '../statement/jobs.ts';
 import { jobs as surveyJobs } from '../survey/jobs.ts';
@@ -39,6 +40,7 @@ export const jobs = [
   regulationJobs,
   retentionJobs,
   securityReviewJobs,
+  siteRetentionJobs,
   siteTestJobs,
   statementJobs,
   surveyJobs,

@@ -20,6 +20,7 @@ import { records as registerRecords } from '../register/records.ts';
 import { records as regulationRecords } from '../regulation/records.ts';
 import { records as securityReviewRecords } from '../security-review/records.ts';
 import { records as servicePlanRecords } from '../service-plan/records.ts';
+import { records as siteRetentionRecords } from '../site-retention/records.ts';
 import { records as statementRecords } from '../statement/records.ts';
 import { records as surveyRecords } from '../survey/records.ts';
 import { records as trainingRecords } from '../training/records.ts';
@@ -46,6 +47,7 @@ export const records = {
   ...regulationRecords,
   ...securityReviewRecords,
   ...servicePlanRecords,
+  ...siteRetentionRecords,
   ...statementRecords,
   ...surveyRecords,
   ...trainingRecords,

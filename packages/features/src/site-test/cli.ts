@@ -3,8 +3,9 @@ import { CliFailure, exitCode } from '@perennial/cli-kit/failure';
 import { locale, t } from '@perennial/cli-kit/language';
 import { formatTime, joined, lines, paragraphs } from '@perennial/cli-kit/output/format';
 import { wideTable } from '@perennial/cli-kit/output/table';
-import type { SiteSurvey, SiteTest } from '@perennial/client/client';
+import type { SiteRetention, SiteSurvey, SiteTest } from '@perennial/client/client';
 import { oneLine } from '@perennial/domain/text/rules';
+import { siteRetentionMessages, stateText } from '../site-retention/messages.ts';
 import { detailsOf, siteSurveyMessages } from './messages.ts';
 
 const testSheet = ({ site, product, items }: SiteTest): string => {
@@ -47,8 +48,29 @@ const surveySheet = ({ at, items, objects, unknown }: SiteSurvey): string => {
   );
 };
 
+const retentionSheet = ({ retention, items, problems }: SiteRetention): string => {
+  const r = siteRetentionMessages(locale());
+  const rows = items.map((item) => ({
+    no: item.upgrade,
+    kind: r(`kind.${item.kind}`),
+    state: stateText(r, item, formatTime),
+    details: item.location,
+  }));
+  return paragraphs(
+    retention ? r('on', retention) : r('off'),
+    rows.length > 0 ? wideTable(rows) : r('none'),
+    problems.length > 0 && lines(r('problems'), ...problems.map((line) => `  - ${oneLine(line)}`)),
+  );
+};
+
 export const commands: AddCommands = (program, cli) => {
   const site = program.command('site');
+  site
+    .command('retention')
+    .argument('<site>')
+    .action(async (id) =>
+      cli.print(await cli.intake.get('/v1/sites/{id}/retention', { id }), retentionSheet),
+    );
   site
     .command('survey')
     .argument('<site>')

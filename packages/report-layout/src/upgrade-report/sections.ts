@@ -7,7 +7,6 @@ import { explain } from '@perennial/messages/explain';
 import { evidenceIn, sentences, textsOf } from '@perennial/messages/message';
 import { fromField } from '@perennial/messages/plain';
 import { findingIn } from '@perennial/messages/stored/finding';
-import { storedIn } from '@perennial/messages/stored/read';
 import { writerHoldMessages } from '@perennial/messages/writer-hold';
 import type { Block, Cell, Section } from '../page/model.ts';
 import { emptyText, inAppendix, tableOr } from '../page/sections.ts';
@@ -89,9 +88,14 @@ export const upgradeSections = (report: UpgradeReport, fmt: UpgradeFormatter): S
         }),
     },
   ]);
-  const copies = safetyCopies.map(({ site, location = u('noCopy'), caveats }): [string, Cell] => [
+  const copies = safetyCopies.map(({ site, location = u('noCopy'), caveats, messages }): [string, Cell] => [
     site,
-    { text: location, note: caveats.map((text) => storedIn(lang, text)).join(' ') },
+    {
+      text: location,
+      note: textsOf(caveats, messages)
+        .map((text) => findingIn(lang, text))
+        .join(' '),
+    },
   ]);
   const w = writerHoldMessages(lang);
   const holds = writerHolds.flatMap(({ site, releasedBy, ...hold }) => {

@@ -55,6 +55,8 @@ export interface SiteUpgradeRepository {
   claim(of: SiteOf): Promise<string | undefined>;
   /** Undefined when absent or outside the scope. */
   get(scope: Scope, upgrade: string, site: string): Promise<SiteUpgrade | undefined>;
+  /** Scope-free. Every upgrade of one site, newest first. */
+  atSite(tenant: string, site: string): Promise<SiteUpgrade[]>;
   /** By wave and site. */
   list(
     scope: Scope,

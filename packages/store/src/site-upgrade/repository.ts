@@ -67,6 +67,10 @@ export const siteUpgradeRepository = (store: StoreContext, meter: Meter): SiteUp
       const own = row && (scope.customer === undefined || row.customer === scope.customer);
       return own && isWithinPeriod(scope, row.record.openedAt) ? row.record : undefined;
     },
+    async atSite(tenant, site) {
+      const found = await rows.siteUpgrades.find({ tenant, site }).toArray();
+      return found.map(({ record }) => record).sort((a, b) => b.openedAt - a.openedAt);
+    },
     async list(scope, upgrade, { wave, state, limit, cursor }) {
       const own = reach(scope, 'upgrade.read');
       if (!own) return { items: [] };

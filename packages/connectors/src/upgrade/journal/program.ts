@@ -3,14 +3,12 @@
 import { createHash } from 'node:crypto';
 import { connectionParts } from '@perennial/domain/site-data/connection-parts';
 import { quote } from '@perennial/domain/site-data/scripts/bash';
+import { artefactFolder } from '@perennial/domain/upgrade/target/rules';
 import { stepsText } from './text.ts';
 
 const version = createHash('sha256').update(stepsText).digest('hex').slice(0, 12);
 
 export type Place = { folder: string; env: Record<string, string>; planHash?: string; input?: string };
-
-/** Relative to the site's folder. */
-export const artefactFolder = (planHash: string): string => `.perennial/artefacts/${planHash.slice(0, 12)}`;
 
 /** Through a file, because an argument or a variable holds at most 128 kB. */
 const inputOf = (base64: string): string => `export PERENNIAL_INPUT=.perennial/input.$$

@@ -12,6 +12,7 @@ import { OrderRefused } from '../errors.ts';
 import type { RunScript, UpgradeTarget } from '../ports.ts';
 import { deliverPart } from './deliver.ts';
 import { keepBackup } from './keep-backup.ts';
+import { removeLeftover } from './remove.ts';
 
 export type ToolSite = {
   plan: Pick<SitePart, 'data' | 'artefacts'>;
@@ -82,6 +83,8 @@ export const runTool = async (
       return { files: await listFiles(run, plan.data ?? {}, call) };
     case 'keepBackup':
       return { keepBackup: await keepBackup(run, call) };
+    case 'remove':
+      return { remove: await removeLeftover(run, call) };
     case 'deliver': {
       const artefact = plan.artefacts?.find(({ name }) => name === call.name);
       if (!artefact) throw new OrderRefused(`${call.name} is not an artefact of the signed plan`);

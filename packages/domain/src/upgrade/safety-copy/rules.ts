@@ -23,6 +23,8 @@ export type SafetyCopy = {
   at: number;
   /** Absent if the rollback went on without a copy. */
   location?: string;
+  /** When the site's retention removed it. Set only for display. */
+  removedAt?: number;
   /** What the copy lacks, or why there is none. */
   caveats: string[];
   /** Their codes. */

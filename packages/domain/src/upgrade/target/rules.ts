@@ -80,3 +80,6 @@ export type Question = {
 
 /** Exit code and the last 4,000 characters that it printed; one that takes too long has the exit code 124. */
 export type QuestionAnswer = { exitCode: number; output: string };
+
+/** Relative to the site's folder. */
+export const artefactFolder = (planHash: string): string => `.perennial/artefacts/${planHash.slice(0, 12)}`;

@@ -33,7 +33,8 @@ export const texts = {
   'preview.hint': 'Deleted data can be recovered only from a backup.',
   'hold': 'Legal hold',
   'hold.none': 'None',
-  'hold.hint': 'During a dispute or an inspection, a legal hold stops the purge of all three kinds of data.',
+  'hold.hint':
+    'During a dispute or an inspection, a legal hold stops the purge of all three kinds of data, and of upgrade backups at sites.',
   'hold.active': 'A legal hold is in place, so nothing is purged.',
   'hold.place': 'Place a hold',
   'hold.release': 'Release the hold',

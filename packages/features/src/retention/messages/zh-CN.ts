@@ -34,7 +34,7 @@ export const texts = {
   'preview.hint': '删除后只能从备份恢复。',
   'hold': '法律保全',
   'hold.none': '未启用',
-  'hold.hint': '发生争议或接受检查期间，可启用法律保全，暂停清理上述三类数据。',
+  'hold.hint': '发生争议或接受检查期间，可启用法律保全，暂停清理上述三类数据以及站点上的升级备份。',
   'hold.active': '法律保全中，已暂停清理。',
   'hold.place': '启用保全',
   'hold.release': '解除保全',

@@ -1,5 +1,7 @@
 export const help = {
   'site': 'customers’ sites',
+  'site retention': 'list the backups and artifacts at a site, and why each is kept',
+  'site retention <site>': 'the site’s id',
   'site survey': 'list what was found at a site, and whether upgrades cover it',
   'site survey <site>': 'site ID',
   'site test': 'try a site’s connections, privileges, queries and probes, changing nothing',

@@ -3,6 +3,8 @@ import type * as en from './en.ts';
 
 export const help = {
   'site': '客户站点',
+  'site retention': '列出站点上的备份和制品及其保留原因',
+  'site retention <site>': '站点标识',
   'site survey': '列出在站点发现的各项，以及升级是否涵盖它们',
   'site survey <site>': '站点标识',
   'site test': '测试站点的连接、权限、查询和检测，不做任何更改',

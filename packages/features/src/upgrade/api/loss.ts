@@ -50,6 +50,7 @@ export const lossSchema = model('RollbackLoss', {
 export const safetyCopySchema = model('SafetyCopy', {
   at: instant,
   location: z.string().optional().describe('Absent if the rollback went on without a copy'),
+  removedAt: instant.optional().describe('When the site’s retention removed it from `location`'),
   caveats: z.array(z.string()).describe('What the copy lacks, or why there is none'),
   ...messagesField,
 });

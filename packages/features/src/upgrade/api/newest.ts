@@ -6,8 +6,9 @@ import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { type Message, msg } from '@perennial/messages/message';
 import { everyItem } from '@perennial/store/every-item';
 import type { Store } from '../../store.ts';
+import { isPastRetention } from '../queries/removals.ts';
 
-type Registers = Pick<Store, 'registers' | 'siteUpgrades'>;
+type Registers = Pick<Store, 'registers' | 'siteUpgrades' | 'siteRetentions'>;
 
 const most = 5;
 
@@ -36,6 +37,16 @@ const refuseNewer = async (
   throw refused('site.newer', message);
 };
 
+/** @throws DomainError `upgrade.refused` naming the first site that no longer has what its rollback needs */
+const refuseExpired = async (store: Registers, sites: readonly SiteUpgrade[]): Promise<void> => {
+  for (const record of sites)
+    if (await isPastRetention(store, record))
+      throw refused(
+        'site.pastRetention',
+        msg('upgrade.pastRetention', { upgrade: record.upgrade, site: record.site }),
+      );
+};
+
 /** @throws DomainError `upgrade.refused` naming the upgrade that is at work there */
 export const refuseBusyAt = async (
   { siteUpgrades }: Pick<Store, 'siteUpgrades'>,
@@ -54,6 +65,7 @@ export const refuseNewerAt = async (
   record: SiteUpgrade,
 ): Promise<void> => {
   if (record.outcome !== 'done') return;
+  await refuseExpired(store, [record]);
   await refuseNewer(store, scope, run, [record]);
   await refuseBusyAt(store, record);
 };
@@ -77,6 +89,7 @@ export const refuseNewerIn = async (
   wave: number | undefined,
 ): Promise<SiteUpgrade[]> => {
   const sites = await upgradedIn(store, scope, run, wave);
+  await refuseExpired(store, sites);
   await refuseNewer(store, scope, run, sites);
   return sites;
 };

@@ -15,6 +15,7 @@ import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../api-deps.ts';
 import { keyed } from '../../migration/api/index.ts';
+import { withRemovals } from '../queries/removals.ts';
 import { findSite, findUpgrade, tag, upgradeDeps } from './find.ts';
 import { refuseNewerAt } from './newest.ts';
 import { siteUpgradeSchema } from './responses.ts';
@@ -71,7 +72,8 @@ const siteCommandRoute =
             envelopeOf(name, { id, actor, receivedAt, requestId, target: identityOf(record) }, body),
           ),
         );
-        return respond(siteView(await findSite(store, scope, run.no, record.site), urls));
+        const after = await findSite(store, scope, run.no, record.site);
+        return respond(siteView(await withRemovals(store, after), urls));
       },
     });
   };

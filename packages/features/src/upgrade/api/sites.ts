@@ -4,6 +4,7 @@ import { page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
+import { withRemovals } from '../queries/removals.ts';
 import { findSite, findUpgrade, tag } from './find.ts';
 import { siteUpgradeDetailSchema, siteUpgradeSchema } from './responses.ts';
 import { siteView } from './view.ts';
@@ -35,7 +36,9 @@ export const siteRoutes: Routes = (app, { store, urls }) => {
         ...(cursor === undefined ? {} : { cursor }),
       });
       return respond({
-        items: items.map((record) => siteView(record, urls)),
+        items: await Promise.all(
+          items.map(async (record) => siteView(await withRemovals(store, record), urls)),
+        ),
         ...(nextCursor ? { nextCursor } : {}),
       });
     },
@@ -50,7 +53,7 @@ export const siteRoutes: Routes = (app, { store, urls }) => {
     handle: async (c, { respond }) => {
       const record = await findSite(store, c.var.scope, c.req.param('no'), c.req.param('site'));
       const evidence = await store.siteUpgrades.evidence(record);
-      return respond({ ...siteView(record, urls), evidence });
+      return respond({ ...siteView(await withRemovals(store, record), urls), evidence });
     },
   });
 };

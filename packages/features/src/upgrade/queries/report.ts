@@ -6,6 +6,7 @@ import { msg } from '@perennial/messages/message';
 import { inParallel } from '@perennial/service-kit/in-parallel';
 import { everyItem } from '@perennial/store/every-item';
 import type { Store } from '../../store.ts';
+import { withRemovals } from './removals.ts';
 
 const sitesAtOnce = 10;
 
@@ -18,7 +19,8 @@ export const loadUpgradeReport = async (
 ): Promise<UpgradeReport> => {
   const record = await store.upgrades.get(scope, no);
   if (!record) throw notFound(msg('upgrade.notFound', { no }));
-  const sites = await everyItem((page) => store.siteUpgrades.list(scope, no, page));
+  const stored = await everyItem((page) => store.siteUpgrades.list(scope, no, page));
+  const sites = await inParallel(stored, sitesAtOnce, (site) => withRemovals(store, site));
   const [signed, warnings] = await Promise.all([
     Promise.all(approvalsOf(record, sites).map((one) => store.approvals.get(scope, one.no))),
     store.upgrades.warnings(record),

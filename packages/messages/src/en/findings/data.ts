@@ -29,6 +29,10 @@ export const data = {
   'data.dropped': 'Table {table} was dropped, with a row count of {before}.',
   'data.rows': 'Table {table} has other rows. Its row count went from {before} to {now}.',
   'data.columns': 'Table {table} differs in these columns: {columns}.',
+  'copy.removed': 'This copy no longer exists: it was removed after the site’s retention period.',
+  'copy.removedWithConsent':
+    'This copy no longer exists: the customer’s owner agreed to its removal in {approval}.',
+  'copy.beingRemoved': 'This copy may no longer exist: its removal has begun.',
   'copy.impossible':
     'No safety copy was possible: running the step {step} again might overwrite the backup from before the upgrade.',
   'copy.makeManually':

@@ -28,6 +28,9 @@ export const data = {
   'data.dropped': '删除了表 {table}，原有 {before} 行。',
   'data.rows': '表 {table} 的记录有增删，总行数由 {before} 变为 {now}。',
   'data.columns': '表 {table} 的以下列有差异：{columns}。',
+  'copy.removed': '该副本已超过站点的保留期，现已删除。',
+  'copy.removedWithConsent': '该副本已经客户负责人同意删除（审批 {approval}）。',
+  'copy.beingRemoved': '该副本已开始删除，可能已不存在。',
   'copy.impossible': '无法保存回退前副本：再次执行步骤 {step} 可能覆盖升级前的备份。',
   'copy.makeManually':
     '请手动保存站点数据，然后接受此检查项并注明保存位置。再次执行步骤 {step} 可能覆盖升级前的备份。',

@@ -16,6 +16,7 @@ import { SiteCard, useStatus } from '../monitor/index.ts';
 import { Readiness } from '../readiness/index.ts';
 import { EditRow, fetchRow, sites, useRegisterContext } from '../register/index.ts';
 import { useOverview, useVersionOf, workFor } from './queries.ts';
+import { RetentionSection } from './site-retention.tsx';
 import { SurveySection } from './site-survey.tsx';
 import { OpenWork, StartWork, Timeline } from './work.tsx';
 
@@ -78,6 +79,7 @@ const Content = ({ site }: { site: Site }) => {
             <OpenWork customer={customer} site={id} />
             <Readiness customer={customer} site={id} />
             {can('site.survey') && (site.target ?? site.connection) ? <SurveySection site={site} /> : null}
+            {can('site.retention') && site.target ? <RetentionSection id={site.id} /> : null}
             <Timeline entries={data.timeline} />
           </Stack>
         </Grid.Col>

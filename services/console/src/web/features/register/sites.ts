@@ -79,6 +79,22 @@ const upgradeFields = ({ t, s, locale }: Context): Field[] => [
     half,
     when: usesSsh,
   },
+  {
+    kind: 'number',
+    name: 'retention.days',
+    label: s('sites.retentionDays'),
+    hint: s('sites.retentionDaysHint'),
+    optional,
+    half,
+  },
+  {
+    kind: 'number',
+    name: 'retention.upgrades',
+    label: s('sites.retentionUpgrades'),
+    placeholder: '2',
+    optional,
+    half,
+  },
   { kind: 'flag', name: 'staging', label: s('sites.staging'), hint: s('sites.stagingHint') },
   {
     kind: 'rows',

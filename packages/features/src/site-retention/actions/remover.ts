@@ -1,0 +1,61 @@
+/** Reaches a site to remove what has expired there. */
+import { openTarget, targetHostOf } from '@perennial/connectors/upgrade/open-target';
+import { callTool } from '@perennial/connectors/upgrade/tools/call';
+import type { Site } from '@perennial/domain/register/schema';
+import type { RemoveCall } from '@perennial/domain/upgrade/agent/tool-call';
+import { CodedError } from '@perennial/messages/coded-error';
+import { msg } from '@perennial/messages/message';
+import type { LoopDeps } from '../../background.ts';
+import type { Store } from '../../store.ts';
+import type { Leftover } from '../rules.ts';
+
+type Remover = {
+  /** Rejects if the site would refuse to remove it. */
+  check: (item: Leftover) => Promise<void>;
+  remove: (item: Leftover) => Promise<void>;
+  close: () => Promise<void>;
+};
+
+const firstProtocol = 5;
+const siteTimeoutMs = 10 * 60_000;
+
+/** Any signed plan of the site serves, because one that failed its rehearsal was never signed. */
+const signedPlanOf = async (store: Store, tenant: string, site: string): Promise<string> => {
+  for (const { planHash } of await store.siteUpgrades.atSite(tenant, site))
+    if (await store.upgrades.mayFollow(tenant, planHash, site)) return planHash;
+  throw new CodedError(msg('siteRetention.noSignedPlan'));
+};
+
+const whatOf = ({ kind, location, planHash }: Leftover): RemoveCall['what'] => {
+  if (kind === 'artifacts') return { kind, planHash };
+  return kind === 'listings' ? { kind } : { kind: 'copy', location };
+};
+
+export const openRemover = async (
+  { store, connectors }: LoopDeps,
+  tenant: string,
+  { id, target: ref }: Site,
+): Promise<Remover> => {
+  if (!ref) throw new CodedError(msg('rollout.noTarget', { id }));
+  const host = targetHostOf(connectors, { tenant, site: id });
+  const agent =
+    ref.kind === 'agent' && host.agentBox
+      ? {
+          box: host.agentBox(ref.id),
+          protocol: async () => (await store.agents.find(tenant, ref.id))?.agent.protocol ?? 1,
+        }
+      : undefined;
+  if (agent && (await agent.protocol()) < firstProtocol) throw new CodedError(msg('siteRetention.oldAgent'));
+  const planHash = await signedPlanOf(store, tenant, id);
+  const target = await openTarget(ref, host);
+  const probed = { id, target, planHash, env: {}, deps: host, agent };
+  const signal = AbortSignal.timeout(siteTimeoutMs);
+  const call = async (item: Leftover, isDryRun: boolean): Promise<void> => {
+    const { remove } = await callTool(
+      { probed, plan: {}, signal },
+      { tool: 'remove', site: id, upgrade: item.upgrade, what: whatOf(item), isDryRun },
+    );
+    if (!remove) throw new CodedError(msg('site.agentUnexpected'));
+  };
+  return { check: (item) => call(item, true), remove: (item) => call(item, false), close: target.close };
+};
