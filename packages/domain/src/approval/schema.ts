@@ -94,7 +94,7 @@ export const approvalsQuery = z.strictObject({
   state: z.enum(['pending', 'approved', 'executing', 'rejected', 'expired']).optional(),
   subject: z
     .string()
-    .regex(/^[a-z]+\/[A-Za-z0-9_-]{1,63}$/, rule('approval.subjectFormat'))
+    .regex(/^[a-z]+\/[A-Za-z0-9._-]{1,63}$/, rule('approval.subjectFormat'))
     .optional(),
   limit: z.coerce.number().int().min(1).max(200).default(50),
   cursor: z.string().max(400).optional(),

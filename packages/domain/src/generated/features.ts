@@ -123,7 +123,7 @@ export const subjectLinks = {
   "drill": "/prevention?tab=drills&id=",
   "healthcheck": "/health-checks/",
   "review": "/prevention?tab=reviews&id=",
-  "site-retention": "/sites/",
+  "retention": "/sites/",
   "statement": "/statements/",
 } as const;
 

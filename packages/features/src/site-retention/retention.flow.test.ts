@@ -142,8 +142,7 @@ const openSite = async (kind) => {
       await jobs.tasks.removeExpiredCopies(deps);
       return get(`sites/${id}/retention`);
     },
-    requests: async () =>
-      (await store.approvals.list(scope, { subject: `retention/${id}`, limit: 9 })).items,
+    requests: async () => (await store.approvals.list(scope, { subject: `retention/${id}`, limit: 9 })).items,
     decide: async (n, state) =>
       flush(store.approvals, { ...(await store.approvals.get(scope, `${id}.remove-copies.${n}`)), state }),
   };
