@@ -6,5 +6,3 @@ export const tenancyRows = [
     other: [404],
   },
 ];
-
-export const reasons = {};
