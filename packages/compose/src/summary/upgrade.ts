@@ -2,8 +2,8 @@
 
 import { summarize } from '@perennial/domain/approval/summary';
 import type { Summary } from '@perennial/domain/signature/rules';
-import type { NamedList } from '@perennial/domain/survey/model';
-import { briefGapLines, protectionLines } from '@perennial/domain/survey/text';
+import type { NamedList } from '@perennial/domain/site-survey/model';
+import { briefGapLines, protectionLines } from '@perennial/domain/site-survey/text';
 import type { Loss } from '@perennial/domain/upgrade/loss/rules';
 import { lossLines } from '@perennial/domain/upgrade/loss/text';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';

@@ -1,9 +1,9 @@
 import { DomainError } from '@perennial/domain/errors';
+import { shownItems } from '@perennial/domain/site-survey/list';
+import { itemStates } from '@perennial/domain/site-survey/model';
+import { foundItem } from '@perennial/domain/site-survey/schema';
+import { missingLines, ownObjectLines, unknownLines } from '@perennial/domain/site-survey/text';
 import { stateOf, testOutcomes, testStates } from '@perennial/domain/site-test/rules';
-import { shownItems } from '@perennial/domain/survey/list';
-import { itemStates } from '@perennial/domain/survey/model';
-import { foundItem } from '@perennial/domain/survey/schema';
-import { missingLines, ownObjectLines, unknownLines } from '@perennial/domain/survey/text';
 import { messagesFor, msg } from '@perennial/messages/message';
 import { evidenceFields, instant, messagesField, model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';

@@ -1,4 +1,4 @@
-import type { FoundItem } from '@perennial/domain/survey/schema';
+import type { FoundItem } from '@perennial/domain/site-survey/schema';
 import { defineMessages } from '@perennial/messages/translate';
 import { survey as en } from './messages/en.ts';
 import { survey as zhCN } from './messages/zh-CN.ts';

@@ -1,5 +1,5 @@
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { FixedCoverage } from '@perennial/domain/survey/model';
+import type { FixedCoverage } from '@perennial/domain/site-survey/model';
 import type { DataReading, ReadingName } from '@perennial/domain/upgrade/data/reading';
 import type { SiteEvent, SiteEvidence, SiteState, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import type { Page } from '../core/page.ts';
@@ -55,6 +55,8 @@ export interface SiteUpgradeRepository {
   claim(of: SiteOf): Promise<string | undefined>;
   /** Undefined when absent or outside the scope. */
   get(scope: Scope, upgrade: string, site: string): Promise<SiteUpgrade | undefined>;
+  /** Scope-free. Every upgrade of one site, newest first. */
+  atSite(tenant: string, site: string): Promise<SiteUpgrade[]>;
   /** By wave and site. */
   list(
     scope: Scope,

@@ -1,10 +1,10 @@
 /** What the signers of a plan learn from its sites' surveys. */
 
 import type { Scope } from '@perennial/domain/scope/rules';
-import { itemsIn } from '@perennial/domain/survey/list';
-import { isSurveyed } from '@perennial/domain/survey/plan';
-import type { NamedList } from '@perennial/domain/survey/model';
-import { gapLines, ownObjectLines } from '@perennial/domain/survey/text';
+import { itemsIn } from '@perennial/domain/site-survey/list';
+import type { NamedList } from '@perennial/domain/site-survey/model';
+import { isSurveyed } from '@perennial/domain/site-survey/plan';
+import { gapLines, ownObjectLines } from '@perennial/domain/site-survey/text';
 import type { PlanFinding } from '@perennial/domain/upgrade/check/facts';
 import { warning } from '@perennial/domain/upgrade/check/find';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';

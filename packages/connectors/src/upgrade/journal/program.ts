@@ -3,14 +3,12 @@
 import { createHash } from 'node:crypto';
 import { connectionParts } from '@perennial/domain/site-data/connection-parts';
 import { quote } from '@perennial/domain/site-data/scripts/bash';
+import { artefactFolder } from '@perennial/domain/upgrade/target/rules';
 import { stepsText } from './text.ts';
 
 const version = createHash('sha256').update(stepsText).digest('hex').slice(0, 12);
 
 export type Place = { folder: string; env: Record<string, string>; planHash?: string };
-
-/** Relative to the site's folder. */
-export const artefactFolder = (planHash: string): string => `.perennial/artefacts/${planHash.slice(0, 12)}`;
 
 /** The braces keep a program truncated in transit from running. */
 const headOf = ({ folder, env, planHash }: Place): string => `{

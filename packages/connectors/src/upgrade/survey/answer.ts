@@ -1,6 +1,6 @@
 /** Answers one request of a survey from this process: the worker, or an agent. */
 import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
-import type { Findings, SurveyAnswer, SurveyRequest } from '@perennial/domain/survey/schema';
+import type { Findings, SurveyAnswer, SurveyRequest } from '@perennial/domain/site-survey/schema';
 import type { Query } from '../data/catalogue.ts';
 import { listObjects } from '../data/objects.ts';
 import { type Database, withQuery } from '../data/session.ts';

@@ -1,5 +1,5 @@
 /** The agent's side of a survey. It needs no signature, so it stays within the agent's folder and database server. */
-import type { SurveyAnswer, SurveyRequest } from '@perennial/domain/survey/schema';
+import type { SurveyAnswer, SurveyRequest } from '@perennial/domain/site-survey/schema';
 import type { SitePart } from '@perennial/domain/upgrade/plan/hash';
 import { english } from '@perennial/messages/message';
 import { type AgentSite, databaseUrlsOf } from '../agent/probe.ts';

@@ -9,7 +9,12 @@ import {
   mysqlSeesSessions,
   postgresAccounts,
 } from '@perennial/domain/site-data/scripts/hold-queries';
-import { type BlindSpot, type Findings, type FoundItem, obstacles } from '@perennial/domain/survey/schema';
+import {
+  type BlindSpot,
+  type Findings,
+  type FoundItem,
+  obstacles,
+} from '@perennial/domain/site-survey/schema';
 import { isPermissionDenied } from '../../probe/sql.ts';
 import type { Query } from '../data/catalogue.ts';
 

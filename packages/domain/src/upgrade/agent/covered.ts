@@ -1,7 +1,7 @@
 /** A task's lists of databases, files and links are not signed, so the agent checks them against the plan and its own file. */
 import { connectionParts } from '../../site-data/connection-parts.ts';
 import type { Cover } from '../../site-data/rules.ts';
-import { forDatabase } from '../../survey/databases.ts';
+import { forDatabase } from '../../site-survey/databases.ts';
 import { matches } from '../data/names.ts';
 import type { SitePart } from '../plan/hash.ts';
 import { bindingOf, isPlanned } from './authorize.ts';

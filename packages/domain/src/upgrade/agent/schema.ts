@@ -10,7 +10,7 @@ import { reasonText } from '../../reason/schema.ts';
 import { registerId } from '../../register/schema.ts';
 import { reachedDatabase } from '../../site-data/identity.ts';
 import { cover } from '../../site-data/schema.ts';
-import { surveyAnswer, surveyRequest } from '../../survey/schema.ts';
+import { surveyAnswer, surveyRequest } from '../../site-survey/schema.ts';
 import { probe, sitePart, step } from '../plan/schema.ts';
 import { agentRefusals } from './rules.ts';
 import type { AgentAnswer, AgentTask } from './task.ts';

@@ -2,7 +2,7 @@
 
 import type { ProbeResult } from '../../probe/rules.ts';
 import type { ReachedDatabase } from '../../site-data/identity.ts';
-import type { SurveyAnswer, SurveyRequest } from '../../survey/schema.ts';
+import type { SurveyAnswer, SurveyRequest } from '../../site-survey/schema.ts';
 import type { Measurement } from '../health/rules.ts';
 import type { Probe } from '../plan/rules.ts';
 import type { Order, OrderOutcome, Question, QuestionAnswer, SiteFacts } from '../target/rules.ts';

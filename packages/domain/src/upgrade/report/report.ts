@@ -13,7 +13,7 @@ import type { ApprovalRecord, Preset, Signed } from '../../approval/rules.ts';
 import { dueOf } from '../../flow/phase-clock/rules.ts';
 import type { GateApproval, PhaseClock } from '../../flow/rules.ts';
 import type { Verdict } from '../../migration/verdict/rules.ts';
-import type { ReportedCoverage } from '../../survey/text.ts';
+import type { ReportedCoverage } from '../../site-survey/text.ts';
 import type { PlanWarnings } from '../check/warnings.ts';
 import { type Loss, losesData } from '../loss/rules.ts';
 import type { UpgradePhase } from '../run/phases/rules.ts';

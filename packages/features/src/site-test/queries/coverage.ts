@@ -1,9 +1,9 @@
 import type { Site } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { type Coverage, noCoverage } from '@perennial/domain/site-data/coverage';
+import { coverageFrom, listOf, mergeExclusions } from '@perennial/domain/site-survey/list';
+import type { SiteList, SiteSurvey } from '@perennial/domain/site-survey/model';
 import type { UpgradeParts } from '@perennial/domain/site-test/checks';
-import { coverageFrom, listOf, mergeExclusions } from '@perennial/domain/survey/list';
-import type { SiteList, SiteSurvey } from '@perennial/domain/survey/model';
 import { productOfSite } from '../../product/queries/of-site.ts';
 import { upgradePartsOf } from '../../product/rules/upgrade.ts';
 import type { Store } from '../../store.ts';

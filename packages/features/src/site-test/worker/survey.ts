@@ -1,10 +1,10 @@
 /** Surveys a site and stores the result. It only reads, and opens no database that the site does not cover. */
 import { releaseId } from '@perennial/domain/release/rules';
+import { claimsOf } from '@perennial/domain/site-survey/databases';
+import { continued, type SiteSurvey } from '@perennial/domain/site-survey/model';
+import type { Findings, SurveyAnswer } from '@perennial/domain/site-survey/schema';
+import { coveredLines, gapLines, missingLines, type Reader } from '@perennial/domain/site-survey/text';
 import type { TestResult } from '@perennial/domain/site-test/rules';
-import { claimsOf } from '@perennial/domain/survey/databases';
-import { continued, type SiteSurvey } from '@perennial/domain/survey/model';
-import type { Findings, SurveyAnswer } from '@perennial/domain/survey/schema';
-import { coveredLines, gapLines, missingLines, type Reader } from '@perennial/domain/survey/text';
 import { english, msg, multiline } from '@perennial/messages/message';
 import { inParallel } from '@perennial/service-kit/in-parallel';
 import { everyItem } from '@perennial/store/every-item';

@@ -1,6 +1,6 @@
 import { systemActor } from '@perennial/domain/scope/rules';
+import { isSurveyed } from '@perennial/domain/site-survey/plan';
 import { type SiteTestRequest, siteTestMs, type TestItem } from '@perennial/domain/site-test/rules';
-import { isSurveyed } from '@perennial/domain/survey/plan';
 import { scriptsIn } from '@perennial/domain/upgrade/plan/scripts';
 import { msg } from '@perennial/messages/message';
 import type { TestForPlan } from '../../background.ts';

@@ -51,6 +51,7 @@ export const safetyCopySchema = model('SafetyCopy', {
   at: instant,
   location: z.string().optional().describe('Absent if the rollback went on without a copy'),
   caveats: z.array(z.string()).describe('What the copy lacks, what only it holds, or why there is none'),
+  removedAt: instant.optional().describe('When the site’s retention removed it from `location`'),
   ...messagesField,
 });
 

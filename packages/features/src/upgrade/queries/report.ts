@@ -1,6 +1,6 @@
 import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { type Reader, reportedCoverage } from '@perennial/domain/survey/text';
+import { type Reader, reportedCoverage } from '@perennial/domain/site-survey/text';
 import {
   approvalsOf,
   type ReportedSite,
@@ -13,6 +13,7 @@ import { inParallel } from '@perennial/service-kit/in-parallel';
 import { everyItem } from '@perennial/store/every-item';
 import type { SiteOf } from '@perennial/store/site-upgrade/port';
 import type { Store } from '../../store.ts';
+import { withRemovals } from './removals.ts';
 
 const sitesAtOnce = 10;
 
@@ -38,7 +39,8 @@ export const loadUpgradeReport = async (
 ): Promise<UpgradeReport> => {
   const record = await store.upgrades.get(scope, no);
   if (!record) throw notFound(msg('upgrade.notFound', { no }));
-  const sites = await everyItem((page) => store.siteUpgrades.list(scope, no, page));
+  const stored = await everyItem((page) => store.siteUpgrades.list(scope, no, page));
+  const sites = await inParallel(stored, sitesAtOnce, (site) => withRemovals(store, site));
   const [signed, warnings] = await Promise.all([
     Promise.all(approvalsOf(record, sites).map((one) => store.approvals.get(scope, one.no))),
     store.upgrades.warnings(record),
