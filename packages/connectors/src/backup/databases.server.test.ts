@@ -1,5 +1,7 @@
 /** Built-in backups of several databases, and of the values that a dump tends to change. */
+
 import { builtInPrerequisites, builtInSteps } from '@perennial/domain/site-data/steps';
+import { soak } from '@perennial/testkit/env';
 import { createConnection } from 'mysql2/promise';
 import { expect, onTestFinished, test } from 'vitest';
 import { startErpDatabase } from '../testing/erp-databases.ts';
@@ -43,7 +45,7 @@ const typeTables = Object.entries(values).map(
 
 const servers = [
   { name: 'MariaDB', start: startMariadb, isMissing: mariadbMissing },
-  { name: 'MySQL', start: startMysql, isMissing: mysqlMissing, isMysql: true },
+  { name: 'MySQL', start: startMysql, isMissing: mysqlMissing || !soak, isMysql: true },
 ];
 
 test.for(servers)(

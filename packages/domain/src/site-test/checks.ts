@@ -4,7 +4,10 @@ import { quote } from '../site-data/scripts/bash.ts';
 import type { HealthCheck, Probe as PlanProbe, Recipe, UpgradePlan } from '../upgrade/plan/rules.ts';
 
 /** Of a plan, or of a product file. */
-export type UpgradeParts = Pick<UpgradePlan, 'checks' | 'regression' | 'invariants' | 'data' | 'exclude' | 'writers'> & {
+export type UpgradeParts = Pick<
+  UpgradePlan,
+  'checks' | 'regression' | 'invariants' | 'data' | 'exclude' | 'writers'
+> & {
   recipe: Partial<Recipe>;
 };
 

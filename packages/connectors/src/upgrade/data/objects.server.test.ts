@@ -149,6 +149,11 @@ for (const [title, isMissing, start] of [
       expect(new Set(tableDifferences(before, await read())[0].columns)).toEqual(
         new Set(neighbours.map((_, i) => `c${i}`)),
       );
+
+      sql("CREATE TABLE scan (id binary(2) PRIMARY KEY, note text); INSERT INTO scan VALUES (0xff80, '批')");
+      const withBinaryKey = await read();
+      sql('UPDATE scan SET id = 0xff81');
+      expect(tableDifferences(withBinaryKey, await read())).toMatchObject([{ name: 'scan', kind: 'rows' }]);
     });
   });
 

@@ -1,3 +1,4 @@
+import { soak } from '@perennial/testkit/env';
 import { createConnection } from 'mysql2/promise';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { heldSite } from '../../testing/held-site.ts';
@@ -10,7 +11,7 @@ const event = (name, rest = '') =>
 
 for (const [name, isMissing, start, kill] of [
   ['MariaDB', mariadbMissing, startMariadb, 'CONNECTION ADMIN'],
-  ['MySQL', mysqlMissing, startMysql, 'CONNECTION_ADMIN'],
+  ['MySQL', mysqlMissing || !soak, startMysql, 'CONNECTION_ADMIN'],
 ])
   describe.skipIf(isMissing)(name, () => {
     let server = {};
