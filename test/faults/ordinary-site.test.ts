@@ -2,10 +2,12 @@
  * Two plants on MariaDB behind agents, each with two account sets, an MES that keeps writing, an event, its own trigger
  * and view, and a linked folder. One is upgraded, and its twin fails. Plain SQL confirms the report.
  */
+
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { mariadbMissing, startMariadb } from '@perennial/connectors/testing/mariadb';
+import { soak } from '@perennial/testkit/env';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { filesIn, makeFolder, planOf, releaseOf, startMes } from './sites/common.ts';
 import { connectMysql, mysqlState, ownerGrants } from './sites/mysql.ts';
@@ -176,6 +178,28 @@ describe.skipIf(mariadbMissing)('an ordinary site', { timeout: 400_000 }, () => 
       const { comparison, rollback } = report.reported.find(({ site }) => site === id);
       const rows = earlier.length + (rollback ? 8 : 10);
       expect((rollback?.comparison ?? comparison).evidence).toMatch(new RegExp(`\\b8\\b.*\\b${rows}\\b`));
+    },
+  );
+
+  test.runIf(soak)(
+    'a late rollback counts the receipts, keeps the counter, and leaves a newer account set alone',
+    async () => {
+      await admin.query(
+        'CREATE DATABASE plant_003; CREATE TABLE plant_003.lot (id int); GRANT ALL ON plant_003.* TO plant',
+      );
+      const ids = await column('SELECT id FROM plant.receipt');
+      await upgrade.rollBack('--site', 'plant');
+      await world.signAll(`${upgrade.no}.rollback-plant.1`, world.lead, world.owner);
+      await upgrade.reaches('plant', { state: 'rolled-back', rollback: { verdict: 'passed' } });
+      const left = await column('SELECT id FROM plant.receipt');
+      const [{ discards }] = (await upgrade.get('/report')).losses;
+      expect(discards.join()).toMatch(
+        new RegExp(`receipt: ${ids.length - left.length} added.*not rolled back: plant_003`),
+      );
+      expect(
+        (await admin.query("INSERT INTO plant.receipt (code) VALUES ('next')")).insertId,
+      ).toBeGreaterThan(Math.max(...ids));
+      expect(await column('SHOW TABLES FROM plant_003')).toEqual(['lot']);
     },
   );
 });

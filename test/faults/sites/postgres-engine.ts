@@ -94,9 +94,10 @@ export const postgresEngine = {
   state: async (url) => {
     const { query, close } = await connect(url);
     const dump = await run('pg_dump', ['--schema-only', '--create', url]);
-    // The server words an IN list differently once it has been restored.
+    // The server words IN and BETWEEN differently once they have been restored.
     const schema = dump
       .replaceAll(/^\\(un)?restrict .*/gm, '')
+      .replaceAll(/CHECK .*/g, (check) => check.replaceAll(/[()]/g, ''))
       .replaceAll(/ANY \(.*/g, (list) => list.match(/'\w'/g));
     const state = {
       schema,

@@ -14,7 +14,10 @@ const onlyDrill = z.object({ items: z.tuple([z.object({ no: z.string() })]) });
 const drillSchema = z.object({
   state: z.string(),
   approval: z.object({ no: z.string() }).optional(),
-  result: z.object({ backup: z.string(), files: z.int(), recoveredTo: z.string() }).partial().optional(),
+  result: z
+    .object({ backup: z.string(), files: z.int(), comparison: z.string(), recoveredTo: z.string() })
+    .partial()
+    .optional(),
 });
 
 export const drill = async ({ home, server, people, wuxi: site }: World): Promise<void> => {
@@ -42,8 +45,6 @@ export const drill = async ({ home, server, people, wuxi: site }: World): Promis
     scratch,
     binaries,
     heartbeat: { query: "SELECT max(create_date) AT TIME ZONE 'UTC' FROM party_party", every: '2s' },
-    // PostgreSQL refuses to run as root.
-    ...(process.getuid?.() === 0 && { runAs: 'nobody' }),
   };
   const policy = join(home, 'backup-policy.yaml');
   await writeFile(policy, stringify({ rpo: '24h', rto: '4h', encrypted: false, drill: settings }));
@@ -62,6 +63,7 @@ export const drill = async ({ home, server, people, wuxi: site }: World): Promis
     'SELECT floor(extract(epoch FROM max(create_date))) FROM party_party',
   );
   confirm('drill: outcome', (await read()).state, 'passed');
+  confirm('drill: comparison with the site', (await read()).result?.comparison, 'complete');
   confirm('drill: restored file', backup, dump);
   confirm('drill: restored attachments', files, listing.match(/[^/\n]$/gm)?.length);
   confirm(

@@ -37,5 +37,5 @@ export const upgradeRecords = {
         : undefined,
     warnings: async () => [],
   },
-  siteUpgrades: { list: async () => ({ items: sites }) },
+  siteUpgrades: { list: async () => ({ items: sites }), coverage: { get: async () => undefined } },
 };

@@ -204,6 +204,20 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)(
       );
     });
 
+    test.each([
+      ['mistyped', { cover: { databases: ['erp_02'] } }, 'failed'],
+      ['not readable', { cover: { databases: ['erp_*'] }, connection: 'env:UNSET' }, 'inconclusive'],
+    ])('the pre-flight stops if a covered database is %s', async (_, own, verdict) => {
+      const site = await openSite(plan, {
+        row: { ...row, ...own },
+        secrets,
+        target: { env: { DATABASE_URL: database.url } },
+      });
+      expect((await site.call('preflight')).results).toContainEqual(
+        expect.objectContaining({ id: 'site.survey', verdict }),
+      );
+    });
+
     test('a second account is held through a failing upgrade and its restore, and the report names it', async () => {
       if (!isPostgres)
         database.sql(
