@@ -45,7 +45,7 @@ export const heldSite = (engine: DatabaseEngine, url: string, databases: string[
     (script = '') =>
     (env: Env = {}): string[] =>
       writersIn(bash(script, { ...usual, ...env })).writers.map(({ state, name, why = '' }) =>
-        `${state} ${name.replace(/@.*| #.*/, '')} ${why}`.trim(),
+        `${state} ${name.replace(/@\S*| #.*/g, '')} ${why}`.trim(),
       );
   const connect = [preamble, readUrl, { mysql, postgresql }[engine].connect, 'db_connect'];
   return {

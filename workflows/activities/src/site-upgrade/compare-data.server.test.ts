@@ -14,6 +14,7 @@ import { noCoverage } from '@perennial/domain/site-data/coverage';
 import { databaseEngines } from '@perennial/domain/site-data/rules';
 import { lostParts } from '@perennial/domain/upgrade/loss/count';
 import { losesData } from '@perennial/domain/upgrade/loss/rules';
+import { lossLines } from '@perennial/domain/upgrade/loss/text';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { compareWithEarlier, recordData } from './compare-data.ts';
 import { readChanges } from './read-changes.ts';
@@ -180,6 +181,29 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)(
       expect(await after('')).toMatchObject({ verdict: 'passed' });
     });
 
+    test('a trigger or routine that uses a removed column fails, and dynamic SQL warns', async () => {
+      const { after } = openSite({ wave: 0 });
+      const routine = (name, body) =>
+        `CREATE PROCEDURE ${name}() ${isPostgres ? `LANGUAGE plpgsql AS $$BEGIN ${body}; END$$` : body};`;
+      sql(`${routine('built', `EXECUTE ${isPostgres ? '' : 'IMMEDIATE'} 'SELECT n FROM heap'`)} ${routine('free', 'UPDATE price SET yuan = 0')}
+        ${isPostgres ? 'CREATE FUNCTION fix() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN NEW.yuan = 1; RETURN NEW; END$$;' : ''}
+        CREATE TRIGGER fix BEFORE UPDATE ON price FOR EACH ROW ${isPostgres ? 'EXECUTE FUNCTION fix()' : 'SET NEW.yuan = 1'}`);
+      onTestFinished(() => sql('DROP PROCEDURE built; DROP PROCEDURE free'));
+      expect(await after('DROP TABLE heap')).toMatchObject({ ...seenAs('passed', /built.* may still use heap.*were not run/s), warning: true });
+      expect(await after('ALTER TABLE price RENAME COLUMN yuan TO cost')).toMatchObject(
+        seenAs('failed', /Routine free\S* still uses price.yuan.*Trigger price.fix still uses/s),
+      );
+    });
+
+    test('a loss names the values of a new column, and is counted although another database is missing', async () => {
+      const { site, after, lost } = openSite({ coverage: { databases: ['erp', 'erp2'] } });
+      sql(tables, 'erp2');
+      await after('');
+      sql('ALTER TABLE price ADD shelf int, ADD unused int; UPDATE price SET shelf = 1 WHERE id = 1', 'erp2');
+      site.probed.deps.resolveSecret = async () => `${database.url}_dropped`;
+      expect(lossLines({ ...(await lost()), unknown: [] })[0].message).toBe('All values in the new columns of erp2/price (shelf), in up to 3 rows.');
+    });
+
     test('a restore may raise a counter, but not lower it', async () => {
       const counter = (n) =>
         isPostgres ? `ALTER SEQUENCE lot_id_seq RESTART ${n}` : `ALTER TABLE lot AUTO_INCREMENT = ${n}`;
@@ -296,6 +320,20 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)(
     });
 
     if (isPostgres) return;
+
+    test('files behind an undecided link fail an upgrade, but only leave a late rollback unverified', async () => {
+      const { site, sh, record, compare } = openSite();
+      site.plan.data.folders = ['upload'];
+      sh('mkdir upload nas; ln -s ../nas upload/2019; touch nas/a');
+      await record();
+      sh('echo 1 | tee nas/a nas/b');
+      for (const change of ['upgrade', 'restore']) expect((await compare(change)).seen.verdict).toBe('failed');
+      site.record.rollback = { fromService: true };
+      expect(await compare('restore')).toMatchObject({
+        seen: { verdict: 'passed', warning: true },
+        comparison: seenAs('inconclusive', /^Not restored.*2019\/a.*2019\/b/),
+      });
+    });
 
     test('a snapshot that rounds FLOAT lets users back, but is not verified', async () => {
       const { after, compare } = openSite();

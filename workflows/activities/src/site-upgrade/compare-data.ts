@@ -76,6 +76,9 @@ export const compareWithEarlier = async (
     earlier: { name, reading: earlier },
     declaredFiles: declaredFiles(expectation),
     withVolatile: isUpgrade,
+    checksPrograms: isUpgrade,
+    // Before users return, a difference behind a link is the upgrade's own damage.
+    separatesKept: restores && record.rollback?.fromService === true,
     rows: restores ? undefined : rowsFor(expectation),
   });
   const found: Findings = isUpgrade ? migrationFindings(changes, expectation) : { faults: [], warnings: [] };

@@ -2,9 +2,10 @@
 
 import { OrderRefused } from '@perennial/connectors/upgrade/errors';
 import type { LossQuery, SiteStepActivities } from '@perennial/definitions/site-upgrade/activities';
+import { keepsLinkedFiles } from '@perennial/domain/site-data/scripts/other-files';
 import { hiddenTypesIn } from '@perennial/domain/upgrade/data/reading';
 import { limitsOf } from '@perennial/domain/upgrade/data/text';
-import { lostParts } from '@perennial/domain/upgrade/loss/count';
+import { lostParts, revertedAccess } from '@perennial/domain/upgrade/loss/count';
 import { type Loss, losesData } from '@perennial/domain/upgrade/loss/rules';
 import { lossLines, withLines } from '@perennial/domain/upgrade/loss/text';
 import {
@@ -47,14 +48,18 @@ const lossAt = async ({ store }: SiteDeps, site: OpenSite, { since, restores }: 
   const { now, changes } = await readChanges(site, {
     earlier,
     countsWrites: true,
+    separatesKept: keepsLinkedFiles(site.plan.recipe.snapshot?.undo),
     withVolatile: true,
     rows: {},
   });
   const { files, failures, gaps } = changes;
   const original = !restores && before?.tables ? before : undefined;
-  const lost = lostParts(changes.databases, { coverage: site.coverage, data: site.plan.data }, original);
+  const scope = { coverage: site.coverage, data: site.plan.data };
+  const lost = lostParts(changes.databases, scope, original);
   if (isUnfinished && losesData({ ...lost, files, unknown: [] })) gaps.push(msg('data.includesUpgrade'));
   if (hiddenTypesIn(now).length > 0) gaps.push(...limitsOf(now));
+  const reverted = original ? [] : revertedAccess(changes.databases, scope, site.record.writerHolds);
+  if (reverted.length > 0) lost.objects = [...(lost.objects ?? []), ...reverted];
   const counted = { since, countedAt: now.at, ...lost, unknown: [] };
   if (original)
     return withLines(
@@ -93,7 +98,7 @@ export const countLoss =
       const later = await laterDatabases(deps, site);
       if (later.length > 0) counted = withLines(counted, 'unknown', later);
       const loss = of.checksCopy ? await withCopyOutlook(deps, site, counted) : counted;
-      const lines: Text[] = losesData(loss) || loss.volatile ? lossLines(loss) : [msg('data.noLoss')];
+      const lines: Text[] = losesData(loss) || loss.volatile || loss.files?.kept ? lossLines(loss) : [msg('data.noLoss')];
       let verdict: Observation['verdict'] = 'passed';
       try {
         if (of.saved) loss.backup = await keepLossBackup(deps, site);

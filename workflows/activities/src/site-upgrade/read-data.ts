@@ -3,6 +3,7 @@ import { callTool } from '@perennial/connectors/upgrade/tools/call';
 import { qualified } from '@perennial/domain/upgrade/data/names';
 import { type Databases, type DataReading, databasesIn } from '@perennial/domain/upgrade/data/reading';
 import type { TableChecksums } from '@perennial/domain/upgrade/data/schema';
+import { hasPrograms, removedNames, withStaleNames } from '@perennial/domain/upgrade/data/stale-names';
 import { CodedError } from '@perennial/messages/coded-error';
 import { type Message, msg } from '@perennial/messages/message';
 import type { OpenSite } from './at-site.ts';
@@ -49,6 +50,9 @@ const addDatabase = async (
       else reading.limits?.push(text);
       return undefined;
     });
+    if (!options.checksPrograms || !known?.schema || !read.schema || !hasPrograms(read.schema)) return;
+    const removed = removedNames(known.schema, read.schema);
+    if (removed.length > 0) read.schema = withStaleNames(read.schema, await readSchema(site, database, removed));
   } catch (error) {
     note(reading, 'failures', msg('data.tablesFailed', detailOf(site, error, database)));
   }
@@ -59,7 +63,7 @@ const addFiles = async (site: OpenSite, options: Options, reading: DataReading):
   const { saveAs, earlier, declaredFiles: declared = [] } = options;
   const scope = earlier?.reading?.files
     ? earlier.reading.fileScope
-    : { files: coverage.files, excludedLinks: coverage.excludedLinks };
+    : { files: coverage.files, excludedLinks: coverage.excludedLinks, coveredLinks: coverage.links };
   if (!plan.data) note(reading, 'gaps', msg('data.noFolders'));
   if (!plan.data?.folders?.length && !scope?.files?.length) return;
   try {
@@ -69,6 +73,7 @@ const addFiles = async (site: OpenSite, options: Options, reading: DataReading):
       saveAs: saveAs && `${record.upgrade}.${saveAs}`,
       compareWith: earlier?.reading?.files && `${record.upgrade}.${earlier.name}`,
       declared,
+      separatesKept: options.separatesKept,
       timeoutMs: site.leftMs(),
     });
     if (!files) throw new CodedError(msg('site.agentUnexpected'));
@@ -87,7 +92,7 @@ export const readData = async (open: OpenSite, options: Options): Promise<DataRe
   const site = { ...open, leftMs: () => Math.max(1, Math.floor(endsAt - Date.now())) };
   await addDatabase(site, options, reading);
   // An older agent would ignore the name, and read the site's own database again.
-  if (reading.tables?.method === 2)
+  if ((reading.tables ?? options.earlier?.reading?.tables)?.method === 2)
     for (const database of site.coverage.databases.slice(1))
       await addDatabase(site, options, reading, database);
   await addFiles(site, options, reading);

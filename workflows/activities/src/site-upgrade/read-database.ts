@@ -18,6 +18,10 @@ export type Options = {
   declaredFiles?: string[] | undefined;
   /** Also count the rows written since the earlier reading. */
   countsWrites?: boolean;
+  /** Look for programs that name what was removed since the earlier reading. */
+  checksPrograms?: boolean;
+  /** Set apart the files that a restore leaves alone. */
+  separatesKept?: boolean;
   withVolatile?: boolean;
   /** Keep a listing of rows at the site. The tables of `declared` need exact counts. */
   rows?: { declared?: string[]; isDraft?: boolean } | undefined;
@@ -80,13 +84,13 @@ export const readRows = async (
   return all;
 };
 
-export const readSchema = async (site: OpenSite, database: string | undefined): Promise<ObjectList> => {
+export const readSchema = async (site: OpenSite, database: string | undefined, removed?: TablesRequest['removed']): Promise<ObjectList> => {
   const pages: ObjectList[] = [];
   let after: string | undefined;
   do {
     // `withoutRows` spares the database if an older agent ignores `objects`.
     const request = { database, objects: true, withoutRows: true, keys: [], after, timeoutMs: site.leftMs() };
-    const { tables: page } = await callTool(site, { tool: 'tables', ...request });
+    const { tables: page } = await callTool(site, { tool: 'tables', ...request, removed });
     if (!page?.schema) throw new CodedError(msg(page ? 'data.oldAgent' : 'siteTest.noDatabase'));
     pages.push(page.schema);
     after = page.next;

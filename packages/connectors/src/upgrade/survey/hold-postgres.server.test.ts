@@ -67,6 +67,8 @@ describe.skipIf(!systemPostgres)('PostgreSQL', () => {
     site.bash(snapshot.run, env);
     site.release();
     expect(await access()).toEqual(before);
+    await as('erp', 'REVOKE CONNECT ON DATABASE erp FROM PUBLIC, mes; GRANT CONNECT ON DATABASE erp TO app, reader, wms');
+    const changed = await access();
     expect(site.killedHold).toThrow('exit null');
     site.hold();
     site.bash(snapshot.undo, env);
@@ -77,7 +79,8 @@ describe.skipIf(!systemPostgres)('PostgreSQL', () => {
     expect(site.bash('cat perennial-hold/s/*')).not.toContain('s3cret');
     expect(() => site.release({ DATABASE_URL: url('reader') })).toThrow('still held');
     site.bash('bash perennial-hold/s/release.sh', { PGPASSWORD: 's3cret' });
-    expect(await access()).toEqual(before);
+    expect(await access()).toEqual(changed);
+    await as('erp', 'GRANT CONNECT ON DATABASE erp TO PUBLIC');
   });
 
   test('a role that does not own the database holds nobody, and says so', () => {

@@ -5,6 +5,7 @@ import type { SitePart } from '@perennial/domain/upgrade/plan/hash';
 import { isPermissionDenied } from '../../probe/sql.ts';
 import { listFiles } from '../data/files.ts';
 import { listObjects, pageOfObjects } from '../data/objects.ts';
+import { stalePrograms } from '../data/programs.ts';
 import { countRows } from '../data/row-counts.ts';
 import { type Database, withQuery } from '../data/session.ts';
 import { readTables } from '../data/tables.ts';
@@ -52,12 +53,12 @@ const readDatabase = async (
   signal: AbortSignal,
 ): Promise<TableChecksums | undefined> => {
   const all = await databases();
-  const { database: name, timeoutMs, after } = request;
+  const { database: name, timeoutMs, after, removed } = request;
   if (!request.objects)
     return readWithBestRole(all, (one) => readTables(one, plan.data?.volatile, request, signal, run));
   // The owner comes first: it sees more, and its server is never a replica that lags.
   return readWithBestRole(all.toReversed(), async (one) =>
-    pageOfObjects(await withQuery(one, { name, timeoutMs, signal }, listObjects), after),
+    pageOfObjects(await withQuery(one, { name, timeoutMs, signal }, removed ? stalePrograms(removed) : listObjects), after),
   );
 };
 

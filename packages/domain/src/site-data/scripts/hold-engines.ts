@@ -3,6 +3,8 @@
  * - `accounts DATABASE` and `jobs_of DATABASE` print the rows of `hold-queries.ts`, and fail if they may not be read.
  * - `account_changes DATABASE` turns the accounts' rows on its input into lines of the ledger.
  * - `execute SCOPE` runs the statements on its input, and `end_sessions` disconnects the held accounts.
+ * - `access_of DATABASE` prints the state that both a hold and a restore change.
+ * - `carry_over LEFT FOUND BASELINE LEDGER` keeps the customer's changes to that state after a restore.
  * - `running_jobs DATABASE` prints a count.
  */
 import type { DatabaseEngine } from '../rules.ts';
@@ -19,6 +21,13 @@ accounts() { accounts_sql | about "$1"; }
 jobs_of() { jobs_sql | about "$1"; }
 account_changes() { awk -F'\t' -v OFS='\t' '{ print "grant", "account", $1, $7, $8 }'; }
 execute() { sql; }
+access_of() { about "$1" <<<"SELECT concat(@db, '.', event_name) FROM information_schema.events WHERE event_schema = @db AND status = 'DISABLED'"; }
+# An event stays off if it was off before this hold, and on if it was enabled after the upgrade.
+carry_over() {
+  awk -F'\t' 'n == 1 { left[$0] } n == 2 { off[$0] } n == 3 { delete off[$3] }
+    n == 4 && !($3 in off) { print; delete left[$3] }
+    n == 5 && ($1 != "data" || $3 in left)' n=1 "$1" n=2 "$2" n=3 "$4" n=4 "$3" n=5 "$4" | put ledger
+}
 sessions() { about "$1" <<<"SELECT user, id, host FROM information_schema.processlist WHERE coalesce(db, @db) = @db"; }
 running_jobs() { about "$1" <<<"SELECT count(*) FROM information_schema.processlist WHERE db = @db AND command = 'Connect'"; }
 end_sessions() {
@@ -65,6 +74,20 @@ FROM changes, coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC') who,
   encode(convert_to(format('GRANT CONNECT ON DATABASE %I TO %s%s', :'db', who, CASE WHEN is_grantable THEN ' WITH GRANT OPTION' END), 'UTF8'), 'hex') give
 ORDER BY takes
 SQL
+}
+access_of() {
+  sql "$1" -F $'\t' <<'SQL'
+SELECT format('REVOKE CONNECT ON DATABASE %I FROM %s CASCADE;', datname, who),
+  format('GRANT CONNECT ON DATABASE %I TO %s%s;', datname, who, CASE WHEN is_grantable THEN ' WITH GRANT OPTION' END)
+FROM pg_database, aclexplode(coalesce(datacl, acldefault('d', datdba))), coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC') who
+WHERE datname = current_database() AND privilege_type = 'CONNECT' AND grantor = datdba AND grantee <> datdba
+SQL
+}
+carry_over() {
+  local statement error
+  { comm -23 <(sort "$1") <(sort "$2") | cut -sf1; comm -13 <(sort "$1") <(sort "$2") | cut -sf2; } | while IFS= read -r statement; do
+    error=$(execute data 2>&1 <<<"$statement") || [[ $error = *42704:* ]] || fail "$error"
+  done
 }
 execute() {
   local output home=$maintenance

@@ -37,7 +37,11 @@ if [ -e "$dir/$step.release" ]; then
   rm "$dir/$step.release"
 fi`;
 
-/** A grant on something that the release has dropped is kept in `UPGRADE.gone`, because a rollback brings that back. */
+/**
+ * A grant on something that the release has dropped is kept in `UPGRADE.gone`, because a rollback brings that back.
+ * `UPGRADE.left` is the access as the upgrade left it, and `found` as a later hold found it, both while held.
+ * What the customer changed in between outlasts a restore. Without them, the snapshot's state returns.
+ */
 export const ledger = bash`
 decode() { printf %b "$(sed 's/$/3b0a/; s/../\\x&/g')"; }
 # Runs field $1 of the lines on its input. Prints those that fail, each with its error.
@@ -54,15 +58,25 @@ replay() {
   printf '%s\n' "\${lines[@]:0:half}" | replay "$1"
   printf '%s\n' "\${lines[@]:half}" | replay "$1"
 }
+note_access() {
+  local name all
+  [ ! -e "$dir/$1" ] || return 0
+  # A database may be missing, which must stop neither a release nor a rollback.
+  if all=$(for name in "\${held_databases[@]}"; do access_of "$name" || exit; done); then put "$1" <<<"$all"; fi
+}
 release() {
-  local failed
+  local failed scope kind name give
+  note_access "$upgrade.left"
   touch "$dir"/{ledger,users}
   failed=$(tac "$dir/ledger" | replay 5)
   if grep -avE '^$|ERROR (1049|1054|1133|1146|1305|1410|1539)|(3D000|42704):' <<<"$failed" | cut -f3,6 >&2; then fail 'These are still held. Fix the cause and release again.'; fi
   sed -n /^grant/p <<<"$failed" | cut -f1-5 >>"$dir/$upgrade.gone"
-  awk -F'\t' -v OFS='\t' 'NF { print "writer", "gone", $2, $3 }' <<<"$failed"
+  while IFS=$'\t' read -r scope kind name _ give _; do
+    [ "$scope" != grant ] || name+=" ($(decode <<<"$give" | sed -E 's/^GRANT (.*) TO .*/\1/; s/\x60//g' | tr -s ' '))"
+    [ -z "$scope" ] || say gone "$kind" "$name"
+  done <<<"$failed"
   after_release
-  rm -f "$dir"/{ledger,users,spared,report}
+  rm -f "$dir"/{ledger,users,spared,report,found}
 }
 touch "$dir"/{ledger,users,spared,report}
 upgrade=$PERENNIAL_UPGRADE
@@ -74,7 +88,10 @@ bare=$(sed -E 's#^([^/]*//[^:/?]*):[^/?]*@#\1@#; s/(password=)[^&]*/\1/gI' <<<"$
   declare -f
   echo 'export LC_ALL=C; url=\${BACKUP_DATABASE_URL:-\${DATABASE_URL:-$bare}}; db_connect; release'
 } | put "$step.release"
-if [[ \${PERENNIAL_HOLD_PHASE:-} = restored && -e $dir/$upgrade.baseline ]]; then sed /^data/d "$dir/ledger" | cat "$dir/$upgrade.baseline" - | put ledger; fi
+if [[ \${PERENNIAL_HOLD_PHASE:-} = restored && -e $dir/$upgrade.baseline ]]; then
+  if [ -e "$dir/found" ]; then carry_over "$dir"/{"$upgrade.left",found,"$upgrade.baseline",ledger}
+  else sed /^data/d "$dir/ledger" | cat "$dir/$upgrade.baseline" - | put ledger; fi
+fi
 if [ -e "$dir/$upgrade.gone" ]; then cat "$dir/ledger" "$dir/$upgrade.gone" | put ledger; rm "$dir/$upgrade.gone"; fi`;
 
 /** Ends with the name of an account, in a configuration file or a command. Both grep and JavaScript read it. */
@@ -163,7 +180,10 @@ for i in "\${!rows[@]}"; do
   [ -z "\${rows[i]}" ] || rows[i]=$(accounts "$name")
 done
 end_sessions
-[ "\${PERENNIAL_HOLD_PHASE:-}" != baseline ] || sed -n /^data/p "$dir/ledger" | put "$upgrade.baseline"
+case \${PERENNIAL_HOLD_PHASE:-again} in
+  baseline) rm -f "$dir"/{"$upgrade.left",found}; sed -n /^data/p "$dir/ledger" | put "$upgrade.baseline" ;;
+  again) [ ! -e "$dir/$upgrade.left" ] || note_access found ;;
+esac
 sort -u "$dir/report"
 # Whoever the server still lists as a writer is not held.
 while IFS=$'\t' read -r account role; do

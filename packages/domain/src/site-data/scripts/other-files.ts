@@ -55,6 +55,9 @@ link_targets() {
   done | sort -zu
 }`;
 
+/** The built-in restore only puts missing files back behind a link that is not covered. A vendor's own may replace them. */
+export const keepsLinkedFiles = (restore = ''): boolean => /linked\.tar.*--skip-old-files/.test(restore);
+
 /** A file that is unchanged is left alone, and one that can be is rewritten in place, because a container may mount it. */
 export const replaceSingles = bash`
 each_changed_file() { # function

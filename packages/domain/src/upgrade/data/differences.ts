@@ -12,6 +12,8 @@ export type TableDifference = {
   columns: string[];
   /** Of these, the added and dropped. */
   reshaped: string[];
+  /** The added columns that hold values. `counts` does not see those. */
+  filled?: string[];
   /** Absent if the rows could not be matched. `columns` differ in the rows that stayed. */
   counts?: ChangedRows & { columns: string[] };
   /** Only FLOAT values differ, and only beyond the digits that mysqldump prints. */
@@ -53,6 +55,7 @@ export const tableDifferences = (earlier: TableChecksums, later: TableChecksums)
     );
     const kind = kindOf(before, now, columns);
     if (kind === 'columns' && columns.length === 0) return [];
+    const filled = before?.rows ? columns.filter((one) => !old.has(one) && current.get(one)) : [];
     return {
       name,
       kind,
@@ -61,6 +64,7 @@ export const tableDifferences = (earlier: TableChecksums, later: TableChecksums)
       ...(now?.written !== undefined && { written: now.written }),
       columns,
       reshaped: columns.filter((one) => old.has(one) !== current.has(one)),
+      ...(filled.length > 0 && { filled }),
       ...(!(before?.rows && now?.rows) && {
         counts: { added: now?.rows ?? 0, changed: 0, deleted: before?.rows ?? 0, columns: [] },
       }),

@@ -2,7 +2,7 @@
 import { asEvidence, type Message, msg, multiline, type Text } from '@perennial/messages/message';
 import type { MayChange } from '../../site-data/rules.ts';
 import { fileCount } from '../loss/rules.ts';
-import { filesLine } from '../loss/text.ts';
+import { fileLines, keptLines } from '../loss/text.ts';
 import type { Comparison } from '../site/rules.ts';
 import { judgeObjects, objectDeclarationOf } from './declared-objects.ts';
 import { declarationOf, isUncounted, undeclared } from './declared-rows.ts';
@@ -17,6 +17,7 @@ import {
   databasesIn,
   hiddenTypesIn,
 } from './reading.ts';
+import { staleLines } from './stale-names.ts';
 import { coverageOf, objectLines, tableLines } from './text.ts';
 
 /** `inexact`: a rollback left a difference that repeating it cannot repair, so users return but it is not verified. */
@@ -76,7 +77,8 @@ export const evaluateData = (compared: Compared, expectation: Expectation): Eval
   const all = (kind: keyof Lines): Text[] => judged.flatMap((lines) => lines[kind]);
   const [refused, drafted] = [all('refused'), all('drafted')];
   if (files && fileCount(files) > 0)
-    (expectation.drafts === 'all' ? drafted : refused).push(filesLine(files));
+    (expectation.drafts === 'all' ? drafted : refused).push(...fileLines(files));
+  const inexact = [...all('inexact'), ...keptLines(files)];
 
   const [failures, warnings] = [[...changes.failures], [...compared.warnings]];
   // Missing counts block only a site that is able to list its rows.
@@ -85,12 +87,15 @@ export const evaluateData = (compared: Compared, expectation: Expectation): Eval
   );
   (listsRows ? failures : warnings).push(...uncountedIn(changes, expectation));
 
-  const notes = [...failures, ...warnings, ...details, ...gaps, ...coverageOf(expectation, now, earlier)];
+  const stale = staleLines(now, expectation);
+  if (stale.length > 0) warnings.push(msg('comparison.stalePrograms', { count: stale.length }));
+
+  const notes = [...failures, ...warnings, ...stale, ...details, ...gaps, ...coverageOf(expectation, now, earlier)];
   const result = (verdict: Comparison['verdict'], lines: Text[], last: Text[] = []): Evaluation => ({
     verdict,
     failures,
     warnings,
-    ...asEvidence(multiline([...lines, ...all('inexact'), ...notes, ...last])),
+    ...asEvidence(multiline([...lines, ...inexact, ...notes, ...last])),
   });
   if (faults.length + refused.length > 0)
     return result('failed', [
@@ -98,7 +103,7 @@ export const evaluateData = (compared: Compared, expectation: Expectation): Eval
       ...headed(msg(isRestore ? 'data.notRestored' : 'data.undeclared'), refused),
     ]);
   const lacksConnection = gaps.some(({ message }) => message === msg('data.noConnection').message);
-  if (failures.length + all('inexact').length > 0 || lacksConnection) return result('inconclusive', []);
+  if (failures.length + inexact.length > 0 || lacksConnection) return result('inconclusive', []);
   const unexpected = [
     ...headed(msg('data.rehearsed'), drafted),
     ...headed(msg('comparison.unrehearsed'), all('unchecked')),

@@ -34,7 +34,7 @@ export type DataReading = Databases & {
   /** Of a rehearsal: the changes that neither the release nor the plan declares. */
   draft?: MayChange;
   /** What the listing of files covered besides the plan's folders. */
-  fileScope?: Pick<FilesRequest, 'files' | 'excludedLinks'>;
+  fileScope?: Pick<FilesRequest, 'files' | 'excludedLinks' | 'coveredLinks'>;
   /** What the comparison could not do. Unlike a failure, it stops no upgrade. */
   limits?: Message[];
   /** Of the `after` reading: what the comparison found suspicious. */

@@ -25,6 +25,12 @@ export const tableChecksum = z.object({
 });
 export type TableChecksum = z.infer<typeof tableChecksum>;
 
+const removedName = z.object({ table: z.string(), column: z.string().optional() });
+export type RemovedName = z.infer<typeof removedName>;
+
+const staleName = z.object({ name: z.string(), isCertain: z.boolean() });
+export type StaleName = z.infer<typeof staleName>;
+
 const storedObject = z.object({
   /** Such as `table`, `key`, `trigger`, `view`, `routine`, `event`, `grant` or `counter`. */
   type: z.string(),
@@ -36,7 +42,9 @@ const storedObject = z.object({
   parent: z.string().optional(),
   /** Of a table: each column's name, and the hash of its definition. */
   columns: z.array(z.tuple([z.string(), z.string()])).optional(),
-  /** Of a view that does not run. */
+  /** Of a trigger, routine or event: the removed tables and columns that it names. */
+  stale: z.array(staleName).optional(),
+  /** Of a view that does not run, or a program with a name that is certainly stale. */
   isBroken: z.boolean().optional(),
   /** Of a counter: its next number, negated if it counts down. */
   next: z
@@ -80,6 +88,8 @@ export const tablesRequest = z.object({
   database: z.string().optional(),
   /** Reads the schema instead of the rows. */
   objects: z.boolean().optional(),
+  /** With `objects`: lists only the programs that name one of these. */
+  removed: z.array(removedName).optional(),
   withVolatile: z.boolean().optional(),
   /** Keeps hashes of the rows at the site. They must stay there, because a value can be guessed from its hash. */
   listing: z
@@ -132,6 +142,10 @@ export const filesRequest = z.object({
   declared: z.array(z.string()),
   /** Configuration files, besides the plan's folders. */
   files: z.array(z.string()).optional(),
+  /** The links whose targets a restore replaces. If absent, as in older readings, links themselves are not listed. */
+  coveredLinks: z.array(z.string()).optional(),
+  /** Reports what was added or changed behind other links as `kept`. */
+  separatesKept: z.boolean().optional(),
   /** Links that are compared as links, and not followed. */
   excludedLinks: z.array(z.string()).optional(),
   timeoutMs: z.int().positive(),
@@ -146,6 +160,10 @@ export const fileListing = z.object({
   changed: z.number(),
   removed: z.number(),
   paths: z.array(z.string()),
+  /** The first few of the changed paths that are links with another target. */
+  relinked: z.array(z.string()).optional(),
+  /** Differences that a restore leaves alone. They are in no other count. */
+  kept: z.object({ count: z.number(), paths: z.array(z.string()) }).optional(),
   /** The request's `files` that differ, declared or not. Absent if the agent is too old to read them. */
   configuration: z.array(z.string()).optional(),
 });

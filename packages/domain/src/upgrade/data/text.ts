@@ -9,6 +9,7 @@ import type { DataScope } from './expectation.ts';
 import { allNames, declarationKinds, qualified } from './names.ts';
 import { type DataReading, databasesIn } from './reading.ts';
 import type { TableChecksums } from './schema.ts';
+import { hasPrograms } from './stale-names.ts';
 
 const databaseLimits = ({ method, schema, listingError }: TableChecksums): Text[] => {
   const names = schema?.unknown ?? [];
@@ -50,6 +51,7 @@ export const coverageOf = (
     ...(read.length > 1 ? [msg('comparison.databasesRead', { names: read })] : []),
     ...(read.length > 0 ? [msg('data.tablesRead', { tables: tables.length, rows })] : []),
     ...(count > 0 ? [msg('comparison.objectsRead', { count })] : []),
+    ...(databases.some(({ schema }) => hasPrograms(schema)) ? [msg('comparison.programsNotRun')] : []),
     ...(now.files ? [msg('data.filesRead', { files: now.files.total })] : []),
     ...(names.length > 0 ? [msg('data.volatile', { names })] : []),
   ];

@@ -19,6 +19,8 @@ export type TableLoss = {
   counts?: ChangedRows;
   /** Set if only the values in these columns are lost. */
   columns?: string[];
+  /** Columns that were added since, and hold values. */
+  filled?: string[];
 };
 
 export type FileChanges = {
@@ -27,6 +29,10 @@ export type FileChanges = {
   removed: number;
   /** The first few. */
   paths: string[];
+  /** Links that have another target. */
+  relinked?: string[];
+  /** Not lost: a restore leaves these as they are. */
+  kept?: { count: number; paths: string[] };
 };
 
 export type Loss = {

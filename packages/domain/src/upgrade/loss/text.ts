@@ -26,7 +26,7 @@ export const countsLine = (
 export const objectLine = ({ type, name, change }: ObjectChange): Text =>
   msg(`comparison.${change}`, { object: msg('comparison.object', { type, name }) });
 
-const tableLine = ({ name, before, now, written, counts, columns }: TableLoss): Text => {
+const rowsLine = ({ name, before, now, written, counts, columns }: TableLoss): Text => {
   const table = columns ? `${name} (${columns.join(', ')})` : name;
   if (counts && !(counts.atLeast && written)) return countsLine(table, before, now, counts);
   return written === undefined
@@ -34,10 +34,23 @@ const tableLine = ({ name, before, now, written, counts, columns }: TableLoss): 
     : msg('data.lostRows', { table, before, now, written });
 };
 
-export const filesLine = (files: FileChanges): Text => {
-  const { added, changed, removed, paths } = files;
+const tableLine = (loss: TableLoss): Text => {
+  const { name: table, filled: columns, counts, now } = loss;
+  if (!columns) return rowsLine(loss);
+  const values = msg('comparison.filled', { table, columns, now });
+  return counts && counts.added + counts.changed + counts.deleted === 0 ? values : sentences(rowsLine(loss), values);
+};
+
+export const keptLines = (files: FileChanges | undefined): Text[] => {
+  if (!files?.kept) return [];
+  const { count, paths } = files.kept;
+  return [msg('comparison.kept', { count, names: count > paths.length ? [...paths, '…'] : paths })];
+};
+
+export const fileLines = (files: FileChanges): Text[] => {
+  const { added, changed, removed, paths, relinked } = files;
   const more = fileCount(files) > paths.length ? ['…'] : [];
-  return msg('data.files', { added, changed, removed, paths: [...paths, ...more].join(', ') });
+  return [msg('data.files', { added, changed, removed, paths: [...paths, ...more].join(', ') }), ...(relinked ? [msg('comparison.relinked', { names: relinked })] : [])];
 };
 
 /** One sentence for each item. */
@@ -57,7 +70,8 @@ export const lossLines = ({
   ...objects.map(objectLine),
   ...(moreObjects ? [msg('comparison.moreObjects', { count: moreObjects })] : []),
   ...volatile.map((one) => sentences(tableLine(one), msg('comparison.volatileLost'))),
-  ...(files && fileCount(files) > 0 ? [filesLine(files)] : []),
+  ...(files && fileCount(files) > 0 ? fileLines(files) : []),
+...keptLines(files),
   ...textsOf([...unknown, ...warnings], messages),
 ];
 

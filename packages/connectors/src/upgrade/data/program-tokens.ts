@@ -1,0 +1,73 @@
+/** Splits the body of a trigger, routine or event into statements, and finds the tables of each. */
+import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
+
+/** `text` is in lower case, with its quotes. `path` has the parts of a name, and is empty for anything else. */
+export type Token = { text: string; path: string[] };
+
+const word = String.raw`[\p{L}_][\p{L}\p{N}_$]*`;
+const syntax = {
+  mysql: {
+    comment: String.raw`(?:--(?=\s)|#)[^\n]*|/\*.*?\*/`,
+    literal: String.raw`'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|@+${word}`,
+    part: `(?:${word}|\`[^\`]+\`)`,
+  },
+  postgresql: {
+    comment: String.raw`--[^\n]*|/\*(?:/\*(?:(?!\*/).)*\*/|(?!/\*).)*?\*/`,
+    literal: String.raw`[eE]'(?:[^'\\]|\\.|'')*'|'[^']*'|(?<tag>\$\w*\$).*?\k<tag>`,
+    part: `(?:${word}|"[^"]+")`,
+  },
+};
+
+/** MySQL's names are compared without case. */
+export const folded = (engine: DatabaseEngine, name: string): string =>
+  engine === 'mysql' ? name.toLowerCase() : name;
+
+export const statementsOf = (engine: DatabaseEngine, body: string): Token[][] => {
+  const { comment, literal, part } = syntax[engine];
+  const token = new RegExp(String.raw`(?<comment>${comment})|${literal}|(?<name>${part}(?:\.${part})*)|\d\w*|\S`, 'gsu');
+  const parts = new RegExp(part, 'gu');
+  const statements: Token[][] = [[]];
+  for (const { 0: text, groups } of body.matchAll(token)) {
+    const path = (groups?.name?.match(parts) ?? []).map((one) =>
+      /^["`]/.test(one) ? folded(engine, one.slice(1, -1)) : one.toLowerCase(),
+    );
+    if (text === ';') statements.push([]);
+    else if (!groups?.comment) statements.at(-1)?.push({ text: text.toLowerCase(), path });
+  }
+  return statements;
+};
+
+/** `words` are separated by spaces. */
+export const isOneOf = (token: Token | undefined, words: string): boolean =>
+  token !== undefined && ` ${words} `.includes(` ${token.text} `);
+
+export type Source = { at: number; path: string[]; alias: string | undefined; use: 'insert' | 'update' | 'read' };
+
+export const sourcesIn = (tokens: Token[]): Source[] => {
+  const sources: Source[] = [];
+  const add = (after: number, use: Source['use']): void => {
+    let at = after + 1;
+    while (isOneOf(tokens[at], 'into ignore only table low_priority')) at++;
+    const path = tokens[at]?.path ?? [];
+    const alias = tokens[at + (isOneOf(tokens[at + 1], 'as') ? 2 : 1)]?.path[0];
+    if (path.length > 0) sources.push({ at, path, alias, use });
+  };
+  // The current clause at each depth of brackets. The FROM of EXTRACT or FETCH follows none.
+  const clauses = [''];
+  for (const [at, token] of tokens.entries()) {
+    const [previous, depth] = [tokens[at - 1], clauses.length - 1];
+    const startsList = isOneOf(token, 'from') && clauses[depth] && !isOneOf(previous, 'distinct');
+    const isUpdate = isOneOf(token, 'update') && !isOneOf(previous, 'for key do on');
+    if (token.text === '(') clauses.push('');
+    else if (token.text === ')' && depth > 0) clauses.pop();
+    else if (isOneOf(token, 'insert replace')) add(at, 'insert');
+    else if (startsList || isUpdate) {
+      clauses[depth] = 'tables';
+      add(at, isUpdate ? 'update' : 'read');
+    } else if (isOneOf(token, 'join straight_join using truncate merge') || (token.text === ',' && clauses[depth] === 'tables')) {
+      if (token.text !== 'using' || clauses[depth] === 'tables') add(at, 'read');
+    } else if (isOneOf(token, 'select perform delete update set where group order limit into returning loop'))
+      clauses[depth] = 'other';
+  }
+  return sources;
+};
