@@ -95,6 +95,7 @@ describe.skipIf(mariadbMissing)('an ordinary site', { timeout: 400_000 }, () => 
       /app.conf +Covered/,
     ])
       expect(list).toMatch(line);
+    expect(await world.cli('--lang', 'zh-CN', 'site', 'survey', 'plant')).toContain('无法区分');
     await expect(world.call('GET', '/v1/sites/plant/survey', undefined, world.owner)).rejects.toThrow('403');
   });
 
@@ -112,6 +113,8 @@ describe.skipIf(mariadbMissing)('an ordinary site', { timeout: 400_000 }, () => 
     const pages = await Promise.all(
       ['', '/report', '/sites/plant'].map((page) => read(`/v1/upgrades/${upgrade.no}${page}`)),
     );
+    await world.cli('upgrade', 'report', upgrade.no, '--out', 'report.txt');
+    pages.push(readFileSync(join(world.home, 'report.txt'), 'utf8'));
     expect([approval, ...pages].join()).not.toContain('legacy');
   });
 
@@ -127,7 +130,7 @@ describe.skipIf(mariadbMissing)('an ordinary site', { timeout: 400_000 }, () => 
     expect(report.reported[0].comparison.evidence).toContain(
       'plant_002/price: 1 added, 0 changed, 0 deleted',
     );
-    expect(report.reported[0].coverage.lines).toEqual([
+    expect(report.reported[0].coverage.sentences).toEqual([
       'Covered databases: plant, plant_002.',
       'Covered configuration files: app.conf.',
       'Covered linked folders and files: upload/2025.',

@@ -30,7 +30,7 @@ const storedFields: Readonly<Record<string, readonly string[]>> = {
 const mixedFields = new Set(['reason', 'stopReason']);
 
 /** Lists of stored sentences. */
-const storedLists = new Set(['discards', 'caveats']);
+const storedLists = new Set(['discards', 'caveats', 'sentences']);
 
 const isFields = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;

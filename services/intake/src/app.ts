@@ -78,6 +78,7 @@ export const createIntake = ({ softChecks = {}, demoDir, ...deps }: IntakeOption
     'channels',
     'products',
     'sites/:id/test',
+    'sites/:id/survey',
   ])
     app.use(`/v1/${feature}/*`, translateFindings);
   // An upgrade's change repeats why it was rolled back. Its attachments must pass untouched.

@@ -68,7 +68,7 @@ describe('databases', () => {
   test('a customer reads only the names of covered ones', () => {
     const list = listed({ items }, { exclude: { databases: ['erp_002'] } });
     expect(JSON.stringify([reportedCoverage(list, 'customer'), briefGapLines(list)])).not.toContain('erp_');
-    expect(reportedCoverage(list, 'staff').lines.join()).toMatch(/erp_002.*erp_test, erp_test_002/);
+    expect(reportedCoverage(list, 'staff').sentences.join()).toMatch(/erp_002.*erp_test, erp_test_002/);
   });
 });
 

@@ -57,8 +57,12 @@ export const continued = (earlier: SiteSurvey | undefined, now: SiteSurvey): Sit
   const found = new Set(now.items.map(keyOf));
   const hasFailed = ({ unknown }: SiteSurvey, { kind }: FoundItem): boolean =>
     unknown.some((one) => one.kind === kind && one.error !== undefined);
+  // A release brings hundreds of objects, which would hide the other new items.
+  const isOfRelease = ({ kind }: FoundItem): boolean => kind === 'objects' && earlier.release !== now.release;
   const sinceOf = (item: FoundItem): number | undefined =>
-    known.has(keyOf(item)) || hasFailed(earlier, item) ? known.get(keyOf(item))?.since : now.at;
+    known.has(keyOf(item)) || hasFailed(earlier, item) || isOfRelease(item)
+      ? known.get(keyOf(item))?.since
+      : now.at;
   const kept = earlier.items.filter(
     (item) => item.kind !== 'sessions' && hasFailed(now, item) && !found.has(keyOf(item)),
   );

@@ -84,10 +84,10 @@ export const excludedLines = (list: SiteList, reader: Reader): Message[] =>
   });
 
 /** `isComplete`: nothing was left undecided or unknown. */
-export type ReportedCoverage = { lines: string[]; messages: Message[]; isComplete: boolean };
+export type ReportedCoverage = { sentences: string[]; messages: Message[]; isComplete: boolean };
 
 export const reportedCoverage = (list: SiteList, reader: Reader): ReportedCoverage => {
   const gaps = gapLines(list, reader);
   const all = [...coveredLines(list), ...ownObjectLines(list), ...excludedLines(list, reader), ...gaps];
-  return { lines: all.map(({ message }) => message), messages: all, isComplete: gaps.length === 0 };
+  return { sentences: all.map(({ message }) => message), messages: all, isComplete: gaps.length === 0 };
 };

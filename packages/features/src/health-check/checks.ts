@@ -21,12 +21,17 @@ export const checkIdOf = (
 ): string =>
   !plan || product?.file.checklist?.includes(item) ? `health/${item.id}` : `health/${plan}/${item.id}`;
 
-/** What health checks and capacity collection run at a site. */
-export const checksAt = async (store: Store, scope: Scope, site: Site): Promise<SiteCheck[]> => {
+/** What health checks and capacity collection run at a site. `withUnplanned` adds the built-in items where there is no plan. */
+export const checksAt = async (
+  store: Store,
+  scope: Scope,
+  site: Site,
+  withUnplanned: boolean = site.checkAgent !== undefined,
+): Promise<SiteCheck[]> => {
   const { items: plans } = await store.healthCheckPlans.list({ ...scope, customer: site.customer });
   const product = await productOfSite(store, scope, site);
   // A health check can also be ordered without a plan, and an agent runs only what was signed.
-  const unplanned = { id: undefined, checklist: site.checkAgent ? defaultChecklist : [] };
+  const unplanned = { id: undefined, checklist: withUnplanned ? defaultChecklist : [] };
   const items = (plans.length > 0 ? plans : [unplanned]).flatMap(({ id, checklist }) =>
     checklistWith(checklist, product).flatMap((item) => {
       const probe = probeOf(item, site.url);
@@ -34,13 +39,13 @@ export const checksAt = async (store: Store, scope: Scope, site: Site): Promise<
       return probe ? { id: checkIdOf(id, item, product), name, probe } : [];
     }),
   );
-  const capacity = [
-    ...(await capacityProbes(store, scope, site, plans.length > 0 || site.checkAgent !== undefined)),
-  ].map(([resource, probe]) => ({
-    id: `capacity/${resource}`,
-    name: `${inBothLanguages(healthCheckMessages, ' / ', (t) => t('capacity'))}: ${resource}`,
-    probe,
-  }));
+  const capacity = [...(await capacityProbes(store, scope, site, plans.length > 0 || withUnplanned))].map(
+    ([resource, probe]) => ({
+      id: `capacity/${resource}`,
+      name: `${inBothLanguages(healthCheckMessages, ' / ', (t) => t('capacity'))}: ${resource}`,
+      probe,
+    }),
+  );
   const checks = [...new Map(items.map((one) => [one.id, one])).values(), ...capacity];
   const engine = await declaredEngine(store, scope, site);
   return checks.map((check) => ({ ...check, probe: inDialect(check.probe, engine) }));

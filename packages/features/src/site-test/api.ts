@@ -32,7 +32,7 @@ const surveySchema = model('SiteSurvey', {
     }),
   ),
   objects: z.number().describe('All stored objects. `items` has only the own, excluded and new ones.'),
-  unknown: z.array(z.string()).describe('What the survey could not see'),
+  caveats: z.array(z.string()).describe('What the survey could not see'),
   ...messagesField,
 });
 
@@ -48,18 +48,18 @@ export const routes: Routes = (app, deps) => {
     handle: async (c, { respond }) => {
       const site = await siteOf(deps, c.var.scope, c.req.param('id'));
       const { list } = (await currentList(deps.store, c.var.scope, site)) ?? {};
-      if (!list) return respond({ site: site.id, items: [], objects: 0, unknown: [] });
+      if (!list) return respond({ site: site.id, items: [], objects: 0, caveats: [] });
       const lines = [
         ...missingLines(list),
         ...unknownLines(list),
         ...(list.knowsOwnObjects ? [] : ownObjectLines(list)),
       ];
-      const unknown = lines.map(({ message }) => message);
+      const caveats = lines.map(({ message }) => message);
       return respond({
         ...list,
         site: site.id,
         items: shownItems(list, deps.now()),
-        unknown,
+        caveats,
         ...messagesFor(lines),
       });
     },

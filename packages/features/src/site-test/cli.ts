@@ -31,7 +31,7 @@ const testSheet = ({ site, product, items }: SiteTest): string => {
   );
 };
 
-const surveySheet = ({ at, items, objects, unknown }: SiteSurvey): string => {
+const surveySheet = ({ at, items, objects, caveats }: SiteSurvey): string => {
   const s = siteSurveyMessages(locale());
   if (!at) return s('none');
   return paragraphs(
@@ -44,7 +44,7 @@ const surveySheet = ({ at, items, objects, unknown }: SiteSurvey): string => {
         details: detailsOf(s, item),
       })),
     ),
-    lines(...unknown.map((line) => oneLine(line)), s('limits')),
+    lines(...caveats.map((line) => oneLine(line)), s('limits')),
   );
 };
 

@@ -74,7 +74,9 @@ export const upgradeSections = (report: UpgradeReport, fmt: UpgradeFormatter): S
   );
   const covered = reported.map(({ site, coverage }): [string, Cell] => [
     site,
-    coverage ? findingIn(lang, sentences(...textsOf(coverage.lines, coverage.messages))) : u('notSurveyed'),
+    coverage
+      ? findingIn(lang, sentences(...textsOf(coverage.sentences, coverage.messages)))
+      : u('notSurveyed'),
   ]);
   const comparisons = reported.map(({ site, comparison, rollback }): [string, Cell] => [
     site,

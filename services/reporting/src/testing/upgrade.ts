@@ -37,5 +37,6 @@ export const upgradeRecords = {
         : undefined,
     warnings: async () => [],
   },
+  siteRetentions: { get: async () => undefined },
   siteUpgrades: { list: async () => ({ items: sites }), coverage: { get: async () => undefined } },
 };

@@ -7,7 +7,8 @@ import { isSurveyed } from '@perennial/domain/site-survey/plan';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { type Listed, listFor } from '@perennial/features/site-test/queries/coverage';
-import { judgeSurvey, surveySite } from '@perennial/features/site-test/worker/survey';
+import { coveredDatabases, judgeSurvey, surveySite } from '@perennial/features/site-test/worker/survey';
+import type { Surveying } from '@perennial/features/site-test/worker/survey-route';
 import { asEvidence, evidenceIn, type Message, msg, toField } from '@perennial/messages/message';
 import { clipLines } from '../flow/capped.ts';
 import type { SiteDeps } from './deps.ts';
@@ -23,23 +24,23 @@ type Place = {
 
 const surveyMs = 120_000;
 
-const surveyNow = async (
-  deps: SiteDeps,
-  { plan, record, registered: site, probed, signal }: Place,
-): Promise<Listed> => {
-  const scope = { tenant: record.tenant, actor: systemActor, requestId: record.upgrade };
-  const limited = AbortSignal.any([signal, AbortSignal.timeout(surveyMs)]);
-  const surveying = { ...deps, now: Date.now, scope, site, signal: limited, planHash: probed.planHash };
-  const survey = await surveySite(surveying, { ...plan, product: plan.release.product });
-  signal.throwIfAborted();
-  return listFor(deps.store, survey, site, plan);
-};
+const surveying = (deps: SiteDeps, { record, registered, probed, signal }: Place): Surveying => ({
+  ...deps,
+  now: Date.now,
+  scope: { tenant: record.tenant, actor: systemActor, requestId: record.upgrade },
+  site: registered,
+  signal: AbortSignal.any([signal, AbortSignal.timeout(surveyMs)]),
+  planHash: probed.planHash,
+});
 
 /** Returns undefined for a plan that cannot use a list. */
 export const fixCoverage = async (deps: SiteDeps, place: Place): Promise<FixedCoverage | undefined> => {
-  if (!isSurveyed(place.plan)) return undefined;
-  const fixed = { ...(await surveyNow(deps, place)), planHash: place.probed.planHash };
-  await deps.store.siteUpgrades.coverage.put(place.record, fixed);
+  const { plan, record, registered, probed, signal } = place;
+  if (!isSurveyed(plan)) return undefined;
+  const survey = await surveySite(surveying(deps, place), { ...plan, product: plan.release.product });
+  signal.throwIfAborted();
+  const fixed = { ...(await listFor(deps.store, survey, registered, plan)), planHash: probed.planHash };
+  await deps.store.siteUpgrades.coverage.put(record, fixed);
   return fixed;
 };
 
@@ -75,6 +76,7 @@ export const laterDatabases = async (
 ): Promise<Message[]> => {
   const { databases: upgraded } = site.coverage;
   if (upgraded.length === 0) return [];
-  const names = (await surveyNow(deps, site)).coverage.databases.filter((name) => !upgraded.includes(name));
+  const covered = await coveredDatabases(surveying(deps, site), site.plan);
+  const names = covered.filter((name) => !upgraded.includes(name));
   return names.length > 0 ? [msg('coverage.later', { names })] : [];
 };

@@ -191,7 +191,8 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)(
       expect(record).toMatchObject({ blockers: [], outcome: 'rolled-back', rollback: { verdict: 'passed' } });
       expect(database.state()).toBe(original);
       const [{ location, caveats }] = upgradeReport(site.run, [record], [], []).safetyCopies;
-      expect(caveats.join()).toMatch(isPostgres ? /^$/ : /view names is broken.*routines/);
+      expect(caveats.join()).toMatch(/Rows in lot: 1 added.*Files: 1 added/);
+      expect(caveats.join()).toMatch(isPostgres ? /^The copy holds/ : /view names is broken.*routines/);
       const staging = client('site', 'site-password', 'staging');
       site.sh(
         `cd ${location}; sha256sum -c SHA256SUMS; ${isPostgres ? 'pg_restore -f - database.dump' : 'cat database.sql'} | ${staging}`,
@@ -258,6 +259,18 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)(
         expect(site.sh(`cd ${copy.location}; cat database.sql views.txt`)).toMatch(/L2.*旧 notes.*gone/s);
       },
     );
+
+    test('a signed loss waits if its built-in copy does not load', async () => {
+      const site = await openSite(
+        { ...plan, recipe: { ...plan.recipe, restoreCheck: step('check', 'false') } },
+        { row, secrets },
+      );
+      expect(await site.call('saveCopy', { holdsSignedLoss: true })).toEqual({
+        results: [
+          expect.objectContaining({ verdict: 'failed', evidence: expect.stringContaining('safety-copy-1') }),
+        ],
+      });
+    });
 
     test('a database and a folder that the upgrade has deleted do not stop the copy', async () => {
       const site = await openSite(plan, { row, secrets: { 'env:OWNER': `${database.url}_perennial` } });

@@ -21,6 +21,7 @@ import {
   evidenceIn,
   messagesFor,
   msg,
+  multiline,
   type Text,
   trusted,
 } from '@perennial/messages/message';
@@ -94,10 +95,11 @@ const copyAt = async (deps: SiteDeps, site: OpenSite, of: CopyRequest): Promise<
   const caveats = warningsIn(seen.evidence).map(asText);
   if (of.holdsSignedLoss && method.step === backup) {
     const test = await runForCopy(deps, site, of, { ...method, step: restoreCheck });
-    // A built-in copy is complete even if a damaged schema does not load. For any other, the test is the only evidence.
-    if (test.verdict !== 'passed' && !method.isBuiltIn) return { seen: test };
-    if (test.verdict !== 'passed')
-      caveats.push(trusted(msg('copy.notLoaded', { detail: evidenceIn(briefEvidence(test)) })));
+    if (test.verdict !== 'passed') {
+      const why = trusted(msg('copy.notLoaded', { detail: evidenceIn(briefEvidence(test)) }));
+      // A person may go on without a tested copy, and then needs to know where this one is.
+      return failure(multiline([msg('data.backupAt', { backup: { message: location } }), why]));
+    }
   }
   const notes = [...caveats, ...changes];
   return {

@@ -4,7 +4,7 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { itemsIn } from '@perennial/domain/site-survey/list';
 import type { NamedList } from '@perennial/domain/site-survey/model';
 import { isSurveyed } from '@perennial/domain/site-survey/plan';
-import { gapLines, ownObjectLines } from '@perennial/domain/site-survey/text';
+import { gapLines, protectionLines } from '@perennial/domain/site-survey/text';
 import type { PlanFinding } from '@perennial/domain/upgrade/check/facts';
 import { warning } from '@perennial/domain/upgrade/check/find';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
@@ -48,6 +48,6 @@ export const listWarnings = (
       runsOnce ? [msg('coverage.migratesOnce', { count })] : [],
       msg('coverage.migrateEach'),
     ),
-    ...warn('ownObjects', ownObjectLines(list), msg('coverage.keepObjects')),
+    ...warn('protected', protectionLines(list), msg('coverage.check')),
   ];
 };

@@ -105,7 +105,9 @@ export const addUpgrades: AddCommands = (program, cli) => {
   command('report')
     .option('--out <file>')
     .action(async (no, { out }) => {
-      const reply = await intake.get('/v1/upgrades/{no}/report', { no });
+      // A saved report may be passed on.
+      const query = out === undefined ? {} : ({ reader: 'customer' } as const);
+      const reply = await intake.get('/v1/upgrades/{no}/report', { no, query });
       if (out === undefined) return cli.print(reply, upgradeReportSheet);
       await saveFile(cli, out, `${out.endsWith('.json') ? reply.text : upgradeReportSheet(reply.body)}\n`);
       cli.printResult({ no, file: out }, reportSaved);

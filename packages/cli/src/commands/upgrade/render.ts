@@ -198,7 +198,7 @@ export const outputSheet = ({ evidence }: SiteUpgradeDetail): string =>
 const comparisonLines = ({ site, rollback, comparison, coverage, state }: SiteOutcome): string[] => {
   const evidence = (state === 'done' ? comparison : rollback?.comparison)?.evidence;
   if (!evidence) return [];
-  const covered = coverage?.lines ?? [t('upgrade.notSurveyed')];
+  const covered = coverage?.sentences ?? [t('upgrade.notSurveyed')];
   return [oneLine(labelled(site, evidence)), ...covered.map((line) => `  - ${oneLine(line)}`)];
 };
 

@@ -150,7 +150,9 @@ for (const [title, isMissing, start] of [
         new Set(neighbours.map((_, i) => `c${i}`)),
       );
 
-      sql("CREATE TABLE scan (id binary(2) PRIMARY KEY, note text); INSERT INTO scan VALUES (0xff80, '批')");
+      sql(
+        "CREATE TABLE scan (id binary(2) PRIMARY KEY, note text CHARSET utf8mb4); INSERT INTO scan VALUES (0xff80, '批')",
+      );
       const withBinaryKey = await read();
       sql('UPDATE scan SET id = 0xff81');
       expect(tableDifferences(withBinaryKey, await read())).toMatchObject([{ name: 'scan', kind: 'rows' }]);

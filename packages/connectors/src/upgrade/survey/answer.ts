@@ -1,6 +1,7 @@
 /** Answers one request of a survey from this process: the worker, or an agent. */
+import { connectionParts } from '@perennial/domain/site-data/connection-parts';
 import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
-import type { Findings, SurveyAnswer, SurveyRequest } from '@perennial/domain/site-survey/schema';
+import type { Findings, FoundItem, SurveyAnswer, SurveyRequest } from '@perennial/domain/site-survey/schema';
 import type { Query } from '../data/catalogue.ts';
 import { listObjects } from '../data/objects.ts';
 import { type Database, withQuery } from '../data/session.ts';
@@ -13,7 +14,7 @@ export type SurveyedSite = Pick<UpgradeTarget, 'journal'> & { database: () => Pr
 
 const timeoutMs = 40_000;
 
-/** These differ from site to site without anybody having added them. */
+/** These differ from site to site without anybody having added them, except for a sequence that belongs to no table. */
 const incidental = ['grant', 'counter'];
 
 const surveyObjects = async (query: Query, engine: DatabaseEngine): Promise<Findings> => {
@@ -21,7 +22,7 @@ const surveyObjects = async (query: Query, engine: DatabaseEngine): Promise<Find
   const hidesNames = hiddenTypes.some((type) => !incidental.includes(type));
   return {
     items: objects
-      .filter(({ type }) => !incidental.includes(type))
+      .filter(({ type, parent }) => !incidental.includes(type) || (type === 'counter' && !parent))
       .map(({ type, name }) => ({ kind: 'objects', name, detail: type })),
     unknown: hidesNames ? [{ kind: 'objects', needs: unknown.join(', ') }] : [],
   };
@@ -34,6 +35,14 @@ const asBackupAccount = (database: Database, backupUrl = ''): Database => {
   url.username = backup.username;
   url.password = backup.password;
   return { ...database, url: url.href };
+};
+
+/** The hold spares the account of the site's connection too. */
+const sparing = ({ url }: Database, { items, unknown }: Findings): Findings => {
+  const { PERENNIAL_DB_USER: user } = connectionParts(url);
+  const isOwn = ({ kind, name }: FoundItem): boolean =>
+    kind === 'accounts' && (name === user || name.startsWith(`${user}@`));
+  return { items: items.map((item) => (isOwn(item) ? { ...item, obstacle: 'ownAccount' } : item)), unknown };
 };
 
 export const answerSurvey = async (
@@ -51,7 +60,9 @@ export const answerSurvey = async (
     case 'server':
       return withQuery(account, limits, surveyServer);
     case 'writers':
-      return withQuery(account, limits, (query, engine) => readWriters(query, engine, request.databases));
+      return withQuery(account, limits, async (query, engine) =>
+        sparing(usual, await readWriters(query, engine, request.databases)),
+      );
     case 'objects':
       return withQuery(account, { ...limits, name: request.database }, surveyObjects);
   }

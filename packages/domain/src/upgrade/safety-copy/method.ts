@@ -10,7 +10,7 @@ export const readsCopyEnv = ({ run }: Step): boolean => run.includes('PERENNIAL_
 /** A run of the backup step, and the location that it printed. */
 export type EarlierBackup = { attempt: number; location: string | undefined };
 
-export type CopyMethod = { step: Step; env: Record<string, string>; isBuiltIn: boolean };
+export type CopyMethod = { step: Step; env: Record<string, string> };
 
 export const printedLocation = (output: string): string | undefined =>
   output
@@ -57,7 +57,7 @@ export const copyMethodOf = (
   if (builtIn) {
     // An earlier release's script would mark the copy as the one to restore, so it gets a folder of its own.
     const env = readsCopyEnv(builtIn) ? copyEnv : { PERENNIAL_UPGRADE: `${upgrade}/safety-copy` };
-    return { step: builtIn, env, isBuiltIn: true };
+    return { step: builtIn, env };
   }
   const writesElsewhere =
     earlier.length > 0 &&
@@ -65,7 +65,5 @@ export const copyMethodOf = (
     new Set(earlier.map(({ location }) => location)).size === earlier.length &&
     !mayReplaceEarlier(recipe.backup) &&
     !recipeSteps({ ...recipe, scratch: [] }).some(restoresNewest);
-  return (safetyCopy?.rerunBackup ?? writesElsewhere)
-    ? { step: recipe.backup, env: copyEnv, isBuiltIn: false }
-    : undefined;
+  return (safetyCopy?.rerunBackup ?? writesElsewhere) ? { step: recipe.backup, env: copyEnv } : undefined;
 };

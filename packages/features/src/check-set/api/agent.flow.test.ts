@@ -5,10 +5,13 @@ import { runSiteCheck } from '@perennial/connectors/probe/at-site';
 import { askAgent } from '@perennial/connectors/upgrade/agent/target';
 import { journalTarget } from '@perennial/connectors/upgrade/journal/open';
 import { localShell } from '@perennial/connectors/upgrade/shell/local';
+import { isInSet } from '@perennial/domain/probe/check-set';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { checkSite } from '../../health-check/actions/check-site.ts';
+import { defaultChecklist } from '../../health-check/rules/checklist.ts';
 import { aSiteAgent } from '../../testing/site-agents.ts';
 import { openWorld, type World } from '../../testing/world.ts';
-import { proposeCheckSet } from '../actions/propose.ts';
+import { proposeCheckSet, wantedChecks } from '../actions/propose.ts';
 
 let world: World;
 const results = [];
@@ -129,4 +132,31 @@ test('an agent that is cut off keeps checking across a restart, and delivers the
   const kept = buffered();
   serve();
   await expect.poll(() => results).toEqual(expect.arrayContaining(kept));
+});
+
+test('one signature covers the built-in items of a health check without a plan', async () => {
+  await setUp();
+  const { store, scopeOf, clock } = world;
+  const scope = scopeOf('lead');
+  const site = await store.registers.get(scope, 'sites', 'acme-shanghai');
+  const set = await wantedChecks(store, scope, site);
+  const signed = [];
+  const runCheck = async ({ check }) => {
+    signed.push(isInSet(set, check));
+    return { outcome: 'ok', evidence: '', rows: [] };
+  };
+  const ordered = {
+    contract: 'acme-service',
+    customer: site.customer,
+    timeZone: site.timeZone,
+    from: clock.now,
+    openedAt: clock.now,
+  };
+  await checkSite(
+    { store, now: () => clock.now, runCheck },
+    scope,
+    { ...ordered, checklist: defaultChecklist },
+    site.id,
+  );
+  expect(signed).toEqual(Array(5).fill(true));
 });

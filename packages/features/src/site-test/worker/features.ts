@@ -44,7 +44,7 @@ const monitorTrials = async (tested: Tested): Promise<Trial[]> => {
 const healthTrials = async (tested: Tested): Promise<Trial[]> => {
   const { store, scope, site } = tested;
   const builtIn = defaultChecklist.map((item) => canonicalText(probeOf(item, site.url) ?? {}));
-  return (await healthChecksOf(store, scope, site)).map((check) => {
+  return (await healthChecksOf(store, scope, site, false)).map((check) => {
     const isOptional = builtInOf(check.probe) !== undefined || builtIn.includes(canonicalText(check.probe));
     const judgeItem = (result: ProbeResult) =>
       isOptional && result.outcome !== 'ok' ? warned(evidenceIn(result)) : ran(result);

@@ -33,6 +33,7 @@ describe.skipIf(!systemPostgres)('at a site', () => {
   const product = {
     product: 'erp',
     engine: 'postgresql',
+    exclude: { accounts: ['site'] },
     commands,
     monitors: [{ id: 'web', name: 'Web', probe: { how: 'http', url: 'site:/', expectText: 'Sign in' } }],
     invariants: [{ id: 'lots', probe: sql('SELECT * FROM lot') }],
@@ -116,6 +117,24 @@ describe.skipIf(!systemPostgres)('at a site', () => {
     expect(await open()).toMatchObject([{ id: 'upgrade/check/books', outcome: 'notTried' }]);
     expect(readdirSync(folder)).toEqual(['.perennial', 'VERSION']);
     expect(world.database.state()).toBe(before);
+  });
+
+  test('the survey warns of a writer that cannot be held, and spares both of the site’s accounts', async () => {
+    const BACKUP_DATABASE_URL = world.database.url.replace(/erp:.*@/, 'site:site-password@');
+    const surveyOf = async (target) => {
+      const { open, deps, tenant } = await aSite({ file: { exclude: {} }, target, isSigned: false });
+      const found = (await open()).find(({ id }) => id === 'survey');
+      return { ...found, ...(await deps.store.siteSurveys.get(tenant, 'plant')) };
+    };
+    expect(await surveyOf({})).toMatchObject({
+      outcome: 'warning',
+      evidence: expect.stringMatching(/not held.*: site/),
+    });
+    expect((await surveyOf({ env: { BACKUP_DATABASE_URL } })).items).toContainEqual({
+      kind: 'accounts',
+      name: 'erp',
+      obstacle: 'ownAccount',
+    });
   });
 
   test('a security query that cannot judge is a warning', async () => {

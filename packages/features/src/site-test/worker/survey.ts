@@ -99,6 +99,12 @@ const readDatabases = async (route: Route, databases: string[]): Promise<Finding
   return [writers, ...objects];
 };
 
+/** Stores nothing: during a rollback, the site's writers are held and its schema is about to change. */
+export const coveredDatabases = async (surveying: Surveying, subject: SurveySubject): Promise<string[]> => {
+  const { survey } = await outline(surveying, subject);
+  return (await listFor(surveying.store, survey, surveying.site, subject)).coverage.databases;
+};
+
 export const surveySite = async (surveying: Surveying, subject: SurveySubject): Promise<SiteSurvey> => {
   const { store, site } = surveying;
   const { survey, earlier, route } = await outline(surveying, subject);

@@ -277,7 +277,7 @@ export const siteOutcomeSchema = model('SiteOutcome', {
     })
     .optional(),
   coverage: z
-    .object({ lines: z.array(z.string()), ...messagesField, isComplete: z.boolean() })
+    .object({ sentences: z.array(z.string()), ...messagesField, isComplete: z.boolean() })
     .optional()
     .describe('What its backups, comparisons and rollbacks covered. Absent if it was not surveyed.'),
   comparison: z.object({ ...evidenceFields, warning: z.literal(true).optional() }).optional(),

@@ -31,18 +31,17 @@ export const coverage = {
   'coverage.tooMany': 'There are too many to list them all.',
   'coverage.atAgent':
     'A site with an agent takes "cover" from the agent’s file. Move it there, or to the product file.',
-  'coverage.decide': 'List each item under "cover" or "exclude" in the product file or for the site.',
-  'coverage.keepObjects': 'If the release is meant to remove one, name it in mayChange.',
   'coverage.at': '{site}: {finding}',
   'coverage.untested': 'No site test has been run yet.',
   'coverage.partial': 'The vendor could not see all {kinds}. Those that it does not know are not protected.',
-  'coverage.later': 'These databases were added after the upgrade, and are not rolled back: {names}.',
-  'coverage.more':
-    'There are {count} more such findings. The plan’s warnings and the sites’ surveys list them.',
   'coverage.migratesOnce': 'The site has {count} databases, but the migration runs only once.',
   'coverage.migrateEach':
     'Unless the command migrates them all itself, set eachDatabase: true on migrate in the product file.',
   'coverage.held.accounts':
     'These accounts cannot write during the upgrade, unless the ERP itself uses them: {names}. Send their failed messages again afterwards.',
   'coverage.together': 'These databases are saved and rolled back together: {names}.',
+  'coverage.check': 'Check that this is complete.',
+  'coverage.decide': 'The vendor can cover or exclude each item in the site survey.',
+  'coverage.more': 'The plan’s warnings list {count} more such findings.',
+  'coverage.later': 'These databases were added after the upgrade, and are not rolled back: {names}.',
 } as const;

@@ -30,17 +30,17 @@ export const coverage = {
   'coverage.unsignedPaths': '站点代理只在执行已签署的方案时才查看其目录之外的路径。',
   'coverage.tooMany': '数量过多，未能全部列出。',
   'coverage.atAgent': '使用站点代理的站点从代理配置文件读取 cover。请把它写入代理配置文件或产品文件。',
-  'coverage.decide': '请在产品文件或站点资料中，把每一项列入 cover（纳入）或 exclude（排除）。',
-  'coverage.keepObjects': '如果新版本确需删除其中的对象，请在 mayChange 中写明其名称。',
   'coverage.at': '{site}：{finding}',
   'coverage.untested': '尚未运行站点测试。',
   'coverage.partial': '服务商未能查全{kinds}，未发现的部分不受保护。',
-  'coverage.later': '以下数据库是升级之后才纳入的，不会随之回退：{names}。',
-  'coverage.more': '另有 {count} 条同类事项，见方案警告和各站点的勘查清单。',
   'coverage.migratesOnce': '该站点有 {count} 个数据库（账套），但迁移命令只运行一次。',
   'coverage.migrateEach':
     '除非该命令会自行迁移全部账套，否则请在产品文件的 migrate 中设置 eachDatabase: true。',
   'coverage.held.accounts':
     '升级期间暂停以下账号的写入（ERP 自身使用的除外）：{names}。其间失败的消息需事后重发。',
   'coverage.together': '以下账套一起备份、一起回退：{names}。',
+  'coverage.check': '请核对是否有遗漏。',
+  'coverage.decide': '服务商可在站点勘查中逐项纳入或排除。',
+  'coverage.more': '另有 {count} 条同类事项，见方案警告。',
+  'coverage.later': '以下数据库是升级之后才纳入的，不会随之回退：{names}。',
 } satisfies Translation<typeof en>;

@@ -87,16 +87,16 @@ const Items = ({ site, items }: { site: Site } & Pick<SiteSurvey, 'items'>) => {
   );
 };
 
-const Found = ({ site, survey: { at, items, objects, unknown } }: { site: Site; survey: SiteSurvey }) => {
+const Found = ({ site, survey: { at, items, objects, caveats } }: { site: Site; survey: SiteSurvey }) => {
   const [s, instant] = [useMessages(siteSurveyMessages), useInstant()];
   if (!at) return <Text size="sm">{s('none')}</Text>;
   const needsAgentFile = site.target?.kind === 'agent' && items.some(({ state }) => state === 'uncovered');
   return (
     <>
       <Text size="sm">{s('lead', { time: instant(at), objects })}</Text>
-      {unknown.length > 0 ? (
+      {caveats.length > 0 ? (
         <Alert role="status" color="yellow" py="xs" style={{ whiteSpace: 'pre-line' }}>
-          {unknown.join('\n')}
+          {caveats.join('\n')}
         </Alert>
       ) : null}
       <Items site={site} items={items} />
