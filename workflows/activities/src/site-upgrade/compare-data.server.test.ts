@@ -184,7 +184,7 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)(
     test('a trigger or routine that uses a removed column fails, and dynamic SQL warns', async () => {
       const { after } = openSite({ wave: 0 });
       const routine = (name, body) =>
-        `CREATE PROCEDURE ${name}() ${isPostgres ? `LANGUAGE plpgsql AS $$BEGIN ${body}; END$$` : body};`;
+        `CREATE ${isPostgres ? '' : 'DEFINER = erp'} PROCEDURE ${name}() ${isPostgres ? `LANGUAGE plpgsql AS $$BEGIN ${body}; END$$` : body};`;
       sql(`${routine('built', `EXECUTE ${isPostgres ? '' : 'IMMEDIATE'} 'SELECT n FROM heap'`)} ${routine('free', 'UPDATE price SET yuan = 0')}
         ${isPostgres ? 'CREATE FUNCTION fix() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN NEW.yuan = 1; RETURN NEW; END$$;' : ''}
         CREATE TRIGGER fix BEFORE UPDATE ON price FOR EACH ROW ${isPostgres ? 'EXECUTE FUNCTION fix()' : 'SET NEW.yuan = 1'}`);
@@ -333,6 +333,13 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)(
         seen: { verdict: 'passed', warning: true },
         comparison: seenAs('inconclusive', /^Not restored.*2019\/a.*2019\/b/),
       });
+    });
+
+    test('a routine that may not be read gets a warning if something was removed', async () => {
+      const { after } = openSite({ wave: 0 });
+      sql('CREATE PROCEDURE secret() SELECT n FROM heap');
+      onTestFinished(() => sql('DROP PROCEDURE secret'));
+      expect(await after('DROP TABLE heap')).toMatchObject({ ...seenAs('passed', /secret may still use heap/), warning: true });
     });
 
     test('a snapshot that rounds FLOAT lets users back, but is not verified', async () => {

@@ -11,7 +11,7 @@ export const comparison = {
   'comparison.broken': '{object} no longer runs.',
 'comparison.stale': '{object} still uses {names}, which the upgrade removed.',
 'comparison.maybeStale': '{object} may still use {names}, which the upgrade removed.',
-'comparison.stalePrograms': 'Triggers, routines or events that mention a removed table or column: {count}. Check them manually.',
+'comparison.stalePrograms': 'Triggers, routines or events that may use a removed table or column: {count}. Check them manually.',
 'comparison.programsNotRun': 'Triggers, routines and events were not run.',
 'comparison.filled': 'All values in the new columns of {table} ({columns}), in up to {now} rows.',
 'comparison.relinked': 'Links that now have another target: {names}. A restore points them back.',

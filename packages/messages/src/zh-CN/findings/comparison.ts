@@ -14,7 +14,7 @@ export const comparison = {
   'comparison.broken': '{object} 已失效。',
 'comparison.stale': '{object} 仍在引用本次升级移除的 {names}。',
 'comparison.maybeStale': '{object} 可能仍在引用本次升级移除的 {names}。',
-'comparison.stalePrograms': '有 {count} 个触发器、存储过程或定时事件涉及已移除的表或列，请人工核对。',
+'comparison.stalePrograms': '有 {count} 个触发器、存储过程或定时事件可能引用了已移除的表或列，请人工核对。',
 'comparison.programsNotRun': '未实际运行触发器、存储过程和定时事件。',
 'comparison.filled': '表 {table} 新增列（{columns}）中的全部数据，最多涉及 {now} 行。',
 'comparison.relinked': '以下链接的指向已改变，恢复快照会将其改回：{names}。',
