@@ -3,10 +3,11 @@
 import type { JsonValue } from '@perennial/domain/audit/rules';
 import { interruptedStep } from '@perennial/domain/flow/interruption/rules';
 import { losesData } from '@perennial/domain/upgrade/loss/rules';
+import { lossLines } from '@perennial/domain/upgrade/loss/text';
 import type { UpgradeEvent, UpgradeEventKind, UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import { copyCheck } from '@perennial/domain/upgrade/safety-copy/rules';
 import {
-  dataCheck,
+  isBackOnOldVersion,
   isRollingBack,
   type SiteEvent,
   type SiteEventKind,
@@ -14,11 +15,15 @@ import {
 } from '@perennial/domain/upgrade/site/rules';
 import { labelOrId } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';
+import { textsOf } from '@perennial/messages/message';
+import { findingIn } from '@perennial/messages/stored/finding';
 import { storedIn } from '@perennial/messages/stored/read';
 import type { Locale } from '@perennial/messages/translate';
 import { formatInstant } from './format.ts';
 import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';
+import { finalLossOf } from './site-outcome.ts';
+import { hasFindings, holdParagraph, notableHolds } from './site-warnings.ts';
 
 const runCodes = {
   'blocked': 'run.blocked',
@@ -108,15 +113,17 @@ export const upgradeText = (
 
 const siteSentence = ({ kind, data }: SiteEvent, record: SiteUpgrade, locale: Locale): string | false => {
   const t = mailMessages(locale);
-  const { site, rollback, heldRollback, downSince, steps } = record;
+  const { site, rollback, heldRollback, downSince } = record;
   const stage = kind === 'blocked' && isRollingBack(record) ? 'rollback' : textOf(data.stage) || record.stage;
   const facts = { site, stage: labelOrId(locale, 'siteStage', stage) };
   if (kind === 'blocked' && downSince !== undefined) return t('site.blockedOffline', facts);
   if (kind === 'blocked' && heldRollback) return t('site.rollbackHeld', facts);
-  if (kind === 'done' && steps.some(({ id, accepted, warning }) => accepted || (warning && id === dataCheck)))
-    return t('site.doneWithFindings', facts);
+  if (kind === 'done' && hasFindings(record)) return t('site.doneWithFindings', facts);
   if (kind === 'rolled-back' && rollback?.loss && losesData(rollback.loss))
-    return t('site.rolledBackWithLoss', { site, backup: rollback.loss.backup ?? '-' });
+    return lines(
+      t('site.rolledBackWithLoss', { site, backup: rollback.loss.backup ?? '-' }),
+      rollback.verdict !== 'passed' && t('site.rolledBackUnverified', facts),
+    );
   if (kind === 'rolled-back' && rollback?.verdict !== 'passed') return t('site.rolledBackUnverified', facts);
   return isNotifiedSiteEvent(kind) && t(`site.${kind}`, facts);
 };
@@ -146,6 +153,23 @@ const copiesText = (
   );
 };
 
+const resultDetails = ({ kind }: SiteEvent, record: SiteUpgrade, locale: Locale): string | false => {
+  const { outcome, from, steps, rollback, safetyCopies = [] } = record;
+  if (kind !== outcome) return false;
+  const t = mailMessages(locale);
+  const warned = new Set(steps.filter(({ warning, accepted }) => warning || accepted).map(({ id }) => id));
+  const loss = finalLossOf(record);
+  const caveats = safetyCopies
+    .filter(({ at }) => kind !== 'done' && rollback && at >= rollback.calledAt)
+    .flatMap((copy) => textsOf(copy.caveats, copy.messages));
+  return lines(
+    isBackOnOldVersion(record) && t('site.version', { version: from }),
+    ...[...(loss ? lossLines(loss) : []), ...caveats].map((text) => `- ${findingIn(locale, text)}`),
+    warned.size > 0 && t('site.warnedChecks', { names: [...warned].join(t('format.listComma')) }),
+    ...notableHolds(record).map((hold) => holdParagraph(hold, locale, 'Asia/Shanghai')),
+  );
+};
+
 export const siteText = (event: SiteEvent, record: SiteUpgrade, locale: Locale): NoticeText =>
   email(
     record.upgrade,
@@ -153,6 +177,7 @@ export const siteText = (event: SiteEvent, record: SiteUpgrade, locale: Locale):
     lines(
       (isCopyAlert(event) ? copyAlert : siteSentence)(event, record, locale),
       copiesText(event, record, locale),
+      resultDetails(event, record, locale),
     ),
     event,
     locale,

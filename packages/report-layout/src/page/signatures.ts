@@ -1,7 +1,8 @@
+import { type ReviewState, reviewStateOf } from '@perennial/domain/approval/quorum/rules';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { labelOrId } from '@perennial/messages/labels';
 import { layoutMessages } from '@perennial/messages/report-layout';
-import { withPresetName } from '@perennial/messages/signers';
+import { withEmergencyMark, withPresetName } from '@perennial/messages/signers';
 import type { Locale } from '@perennial/messages/translate';
 import type { Cell, Section } from './model.ts';
 import { tableOr } from './sections.ts';
@@ -26,18 +27,20 @@ export type SignedItem<Time = number> = {
   no: string | undefined;
   state?: string;
   preset?: 'small-team' | undefined;
+  emergencyReview?: ReviewState | undefined;
   signatures: readonly Signature<Time>[];
 };
 
 /** Without the signatures that no longer count. */
 export const signedItemOf = (
   title: string,
-  { no, state, policy, signatures }: ApprovalRecord,
+  { no, state, policy, signatures, ...record }: ApprovalRecord,
 ): SignedItem => ({
   title,
   no,
   state,
   preset: policy.preset,
+  emergencyReview: reviewStateOf(record),
   signatures: signatures.flatMap(({ void: voided, ...one }) => (voided ? [] : one)),
 });
 
@@ -61,9 +64,9 @@ export const signaturesSection = <Time>(
   const l = layoutMessages(lang);
   const hasMeanings = items.some(({ signatures }) => signatures.some(({ meaning }) => meaning));
   const ifMeanings = <T>(value: T): T[] => (hasMeanings ? [value] : []);
-  const rows = items.flatMap(({ title, state, preset, signatures }): Cell[][] => {
+  const rows = items.flatMap(({ title, state, preset, emergencyReview, signatures }): Cell[][] => {
     const head = {
-      text: withPresetName(title, lang, preset),
+      text: withEmergencyMark(withPresetName(title, lang, preset), lang, emergencyReview),
       note: state && labelOrId(lang, 'approvalState', state),
     };
     if (signatures.length === 0) return [[head, l('unsigned'), '–', ...ifMeanings('–'), '–']];

@@ -20,6 +20,9 @@ export const upgradeSummary = (
   const uncompared = done.filter(({ comparison }) => !comparison || comparison.warning).length;
   const uncovered = reported.filter(({ coverage }) => coverage?.isComplete === false).length;
   const pending = approvals.filter((one) => one.state === 'pending').length;
+  const unreviewed = approvals.filter(
+    ({ emergencyReview }) => emergencyReview === 'pending' || emergencyReview === 'overdue',
+  ).length;
   const phase = phases.at(-1)?.phase;
   return summaryOf(lang, {
     delivered: [
@@ -41,6 +44,7 @@ export const upgradeSummary = (
     next: linesOr(l('nothingNext'), [
       state === 'interim' && phase && u('summary.phase', { phase: name('upgradePhase', phase) }),
       pending > 0 && u('summary.pending', { count: pending }),
+      unreviewed > 0 && u('summary.unreviewed', { count: unreviewed }),
       left > 0 && u('summary.left', { count: left }),
     ]),
   });

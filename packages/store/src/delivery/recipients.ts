@@ -5,6 +5,7 @@ import type { Person } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { everyItem } from '../every-item.ts';
 import type { PlatformStore } from '../ports.ts';
+import type { Recipient } from './notify.ts';
 
 type Registers = Pick<PlatformStore, 'registers'>;
 
@@ -49,6 +50,27 @@ export const ownersOf = async ({ registers }: Registers, scope: Scope, customer:
     (person) =>
       person.customer === customer && person.roles.includes('customer-owner') && isReachable(person),
   );
+
+type WithContacts = { contacts?: readonly { email?: string | undefined }[] | undefined };
+
+/** Who hears of changes: the contacts of the customer and of these sites, or the owners if none has an email address. */
+export const changeRecipients = async (
+  store: Registers,
+  scope: Scope,
+  customer: WithContacts & Pick<Recipient, 'id' | 'locale'>,
+  sites: readonly (WithContacts | undefined)[],
+): Promise<Recipient[]> => {
+  const { id, locale } = customer;
+  const contacts = [customer, ...sites].flatMap((one) => one?.contacts ?? []);
+  const addresses = new Set(contacts.flatMap(({ email }) => email ?? []));
+  if (addresses.size === 0) return ownersOf(store, scope, id);
+  return [...addresses].map((email, i) => ({
+    id: `contact-${i + 1}`,
+    key: `${i}`,
+    locale,
+    contacts: { email },
+  }));
+};
 
 /** Those who may record payments and decide credits: the leads, or the administrators if there is none. */
 export const bookkeepers: typeof administrators = async (store, scope, now) => {

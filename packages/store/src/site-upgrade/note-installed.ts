@@ -1,6 +1,6 @@
 import { siteRow } from '@perennial/domain/register/site';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { isBackOnOldVersion, type SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import type { Collections } from '../core/collections.ts';
 import type { Flushing } from '../flow/flush.ts';
 import { registerKey } from '../register/references.ts';
@@ -10,10 +10,13 @@ import { upgradeKey } from '../upgrade/row.ts';
 const actor: Scope['actor'] = systemActor;
 
 /** The installed version, or undefined if the outcome does not establish it. */
-const versionAfter = ({ missing }: Flushing, { from, to }: SiteUpgrade): string | undefined => {
-  const end = missing.findLast(({ kind }) => kind === 'done' || kind === 'rolled-back');
+const versionAfter = ({ missing }: Flushing, record: SiteUpgrade): string | undefined => {
+  const end = missing.findLast(
+    ({ kind }) =>
+      kind === 'done' || kind === 'rolled-back' || (kind === 'failed' && isBackOnOldVersion(record)),
+  );
   if (!end) return undefined;
-  return end.kind === 'done' ? to : from;
+  return end.kind === 'done' ? record.to : record.from;
 };
 
 /** Updates the site's installed version exactly once, in the transaction that ends its upgrade. */

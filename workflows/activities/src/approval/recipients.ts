@@ -1,6 +1,6 @@
 /** Who is written to about an approval: whose signature is missing, whose work it is, and whom the policy names. */
 
-import { waitsFor } from '@perennial/domain/approval/quorum/rules';
+import { awaitsReview, waitsFor } from '@perennial/domain/approval/quorum/rules';
 import type { ApprovalEvent, ApprovalRecord } from '@perennial/domain/approval/rules';
 import { isReachable } from '@perennial/domain/notice/channel';
 import { roles as allRoles, type Role, type Scope, systemActor } from '@perennial/domain/scope/rules';
@@ -22,7 +22,8 @@ const wantedBy = ({ kind, data }: ApprovalEvent, record: ApprovalRecord): Wanted
   switch (kind) {
     case 'requested':
     case 'reminded':
-      return { signers: true };
+      // The request can be announced again after an emergency approval, whose reviewers get their own mail.
+      return awaitsReview(record) ? {} : { signers: true };
     case 'record-changed':
       return { signers: true, persons: signatures.map((s) => s.by.id) };
     case 'delegated':

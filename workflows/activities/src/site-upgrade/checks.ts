@@ -11,6 +11,7 @@ import type { HealthResult } from '@perennial/domain/upgrade/health/rules';
 import { evaluateVersion, printedVersion } from '@perennial/domain/upgrade/health/version';
 import type { HealthCheck, Invariant, Step } from '@perennial/domain/upgrade/plan/rules';
 import type { Measured } from '@perennial/domain/upgrade/site/rules';
+import { versionCheck } from '@perennial/domain/upgrade/site/rules';
 import { asEvidence, evidenceIn, msg } from '@perennial/messages/message';
 import type { OpenSite } from './at-site.ts';
 import type { Observation } from './observations.ts';
@@ -110,5 +111,5 @@ export const checkVersion = async (
   const judged = plan.recipe.version
     ? await askVersion(site, plan.recipe.version, wanted)
     : evaluateVersion(version, wanted);
-  return { seen: { id: 'site.version', ...judged, tookMs: Math.round(performance.now() - from) }, freeBytes };
+  return { seen: { id: versionCheck, ...judged, tookMs: Math.round(performance.now() - from) }, freeBytes };
 };

@@ -18,6 +18,7 @@ import { asText, msg, type Text } from '@perennial/messages/message';
 import { siteSchedule } from '@perennial/store/site/schedule';
 import { permanentFailure } from '../flow/failure.ts';
 import { runNotifications } from '../flow/notifications.ts';
+import { customerMail } from './customer-mail.ts';
 import type { SiteDeps } from './deps.ts';
 import { draftLossApproval } from './loss-approval.ts';
 
@@ -112,7 +113,11 @@ const projectSite =
       runNotifications({ registers: store.registers, now }, { ...about, isUrgent }, some, (event, locale) =>
         siteText(event, { ...record, site }, locale),
       );
-    const deliveries = [...(await deliveriesOf(notified, false)), ...(await deliveriesOf(alerts, true))];
+    const deliveries = [
+      ...(await deliveriesOf(notified, false)),
+      ...(await deliveriesOf(alerts, true)),
+      ...(await customerMail(store, record, events, now())),
+    ];
     await store.siteUpgrades.flush({ ...origin(), record, events, deliveries });
   };
 

@@ -1,15 +1,18 @@
 /** The upgrade's activities against master data in a real store. */
+
 import { registers } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { planHash } from '@perennial/domain/upgrade/plan/hash';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import type { SiteRollback, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { aSite } from '@perennial/domain/upgrade/testing/a-site';
 import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';
 import { anUpgrade } from '@perennial/testkit/flow/an-upgrade';
 import { fleetPlan, seedFleet } from '@perennial/testkit/flow/fleet';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { customerMail } from '../site-upgrade/customer-mail.ts';
 import { upgradeSteps } from './create.ts';
 import { upgradeRecords } from './record.ts';
 
@@ -192,4 +195,28 @@ test('the review reports sites that need manual recovery, but not rolled-back on
   expect((await steps.reviewUpgrade(of)).findings).toMatchObject([
     { waivable: true, evidence: 'fleet-one: lots differ' },
   ]);
+});
+
+test('the contacts hear of a production site once for each downtime, and the owner of a loss', async () => {
+  const owner = {
+    id: 'owner',
+    name: 'Owner',
+    customer: 'acme',
+    roles: ['customer-owner'],
+    contacts: { email: 'owner@acme.example' },
+  };
+  await store.registers.put(scope, 'people', [registers.people.parse(owner)], 'test');
+  const mail = (kind: string, over: object) =>
+    customerMail(store, aSite({ tenant, site: 'fleet-one', ...over }), [{ kind, data: {} }], now);
+  expect(await mail('done', { outcome: 'done' })).toMatchObject([{ recipient: 'contact-1' }]);
+  expect(await mail('done', { outcome: 'done', site: 'fleet-staging' })).toEqual([]);
+  const loss = { since: 0, countedAt: 1, tables: [], unknown: ['files'] };
+  expect(await mail('rolled-back', { outcome: 'rolled-back', rollback: { loss } })).toMatchObject([
+    { recipient: 'contact-1' },
+    { recipient: 'owner' },
+  ]);
+  const blocked = await Promise.all(
+    [{}, { seq: 9, attempt: 2 }, { downtimeMs: 5 }].map((over) => mail('blocked', { downSince: 1, ...over })),
+  );
+  expect(blocked.map(([{ id }]) => id === blocked[0][0].id)).toEqual([true, true, false]);
 });

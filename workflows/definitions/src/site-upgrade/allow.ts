@@ -37,7 +37,8 @@ const ofRetry = ({ record, renewal }: WorkflowState): SiteRefusal | undefined =>
 const ofRollback = ({ record }: WorkflowState, actor: Actor): SiteRefusal | undefined => {
   if (record.outcome === 'rolled-back') return 'site.rolledBack';
   if (isRollingBack(record)) return 'site.rollingBack';
-  if (record.begun.length === 0) return 'site.untouched';
+  if (record.begun.length === 0)
+    return record.outcome === 'failed' && record.rollback ? 'site.rolledBack' : 'site.untouched';
   return isPerson(actor) ? undefined : 'person.needed';
 };
 

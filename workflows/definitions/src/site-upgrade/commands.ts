@@ -61,6 +61,11 @@ const retry = (draft: Draft, about: EventMeta, note: string | undefined): void =
     archiveRollback(draft);
     Object.assign(record, { stage: 'pre-flight', stages: [], steps: [] });
     state.done = [];
+    // Signers and windows rely on the downtime of one rehearsal. A customer's downtime adds up.
+    if (record.wave === 0) {
+      record.downtimeMs = 0;
+      if (record.downSince !== undefined) record.downSince = draft.now;
+    }
   }
   emit({
     ...about,

@@ -1,6 +1,10 @@
 /** Rollbacks, caused by a failed check, a person or a window overrun. */
 
-import type { SiteOutcome, SiteRollback } from '@perennial/domain/upgrade/site/rules';
+import {
+  isBackOnOldVersion,
+  type SiteOutcome,
+  type SiteRollback,
+} from '@perennial/domain/upgrade/site/rules';
 import { type Coded, fromField, toField } from '@perennial/messages/plain';
 import { shortReason } from '../flow/draft.ts';
 import { type Action, isDown, needsSnapshot, upgradeActions } from './actions.ts';
@@ -135,7 +139,9 @@ export const endRollback = (draft: Draft, rollback: SiteRollback): SiteOutcome |
   rollback.verdict ??= rollback.comparison?.verdict ?? 'passed';
   delete record.reopenedAt;
   forgetChanges(draft);
-  if (hasAcceptedFinding) return 'failed';
+  // A rehearsal exists to prove the rollback, so an accepted finding fails it.
+  if (hasAcceptedFinding)
+    return terms.endsByVersion && record.wave > 0 && isBackOnOldVersion(record) ? 'rolled-back' : 'failed';
   if (rollback.cause !== 'window' || rollback.verdict === 'failed') return 'rolled-back';
   state.overran += 1;
   state.resumes = true;

@@ -200,3 +200,37 @@ test('a rehearsal runs and times both upgrade and rollback', () => {
   const { took } = game.record();
   for (const name of [...there, 'undo schema', 'undo install']) expect(took[name]).toBe(minute);
 });
+
+test.each([
+  ['site.data', {}, 'rolled-back'],
+  ['site.version', {}, 'failed'],
+  ['site.data', { site: { wave: 0 } }, 'failed'],
+  ['site.data', { terms: { endsByVersion: undefined } }, 'failed'],
+])('a rollback whose %s is accepted ends by the measured version: %j', (finding, options, outcome) => {
+  const results = ['site.version', 'site.data'].map((id) => ({
+    id,
+    verdict: id === finding ? 'failed' : 'passed',
+    evidence: id,
+    tookMs: 1,
+  }));
+  const script: Script = ({ name }, { rollback }) =>
+    rollback && name === 'verify' ? { results } : undefined;
+  const game = play({ plan, ...options });
+  game.start(script);
+  game.say('rollback', { reason: 'wrong prices' });
+  game.run(script);
+  expect(game.say('accept', { finding, reason: 'known' })).toBeUndefined();
+  game.run(script);
+  expect(game.record()).toMatchObject({ outcome, rollback: { verdict: 'failed' } });
+  expect(game.say('rollback', { reason: 'again' })).toBe('site.rolledBack');
+});
+
+test('a repeated rehearsal has only its own downtime', () => {
+  const game = play({ plan, site: { wave: 0 } });
+  game.start();
+  const { downtimeMs } = game.record();
+  game.order({ name: 'again' });
+  game.run();
+  expect(game.kinds().filter((kind) => kind === 'rolled-back')).toHaveLength(2);
+  expect(game.record().downtimeMs).toBe(downtimeMs);
+});

@@ -64,6 +64,11 @@ const withSafetyCopy = (state: WorkflowState): WorkflowState =>
         },
       };
 
+const endingByVersion = (state: WorkflowState): WorkflowState =>
+  state.terms.endsByVersion || !state.record.rollback || !patched('rollback-ends-by-version')
+    ? state
+    : { ...state, terms: { ...state.terms, endsByVersion: true } };
+
 export const siteUpgrade = (input: SiteUpgradeInput, ...parts: Part[]): Promise<SiteUpgradeResult> => {
   const outside = CancellationScope.current();
   // Cancellation is handled as an abort, so that users are not left offline.
@@ -97,7 +102,8 @@ const run = async (input: SiteUpgradeInput, outside: CancellationScope): Promise
       Date.now(),
     );
   const { state, feed, wake, runLoop } = eventLoop<WorkflowState, ReducerEvent>(begun, {
-    apply: (before, what, now) => apply(isFlush(what) ? before : withSafetyCopy(guarded(before)), what, now),
+    apply: (before, what, now) =>
+      apply(isFlush(what) ? before : endingByVersion(withSafetyCopy(guarded(before))), what, now),
     nextDeadline,
     details: detailsOf,
     attributes: attributesOf,

@@ -27,3 +27,18 @@ test('a site that was rolled back in an earlier window can be rolled back again'
   expect(sheet[0]).toBe('! wuxi: verify: no answer');
   expect(sheet.at(-1)).toContain('perennial upgrade rollback U-1 --site wuxi');
 });
+
+test.each([
+  ['site.lossUnsigned', 'perennial approve A'],
+  ['site.lossNotAccepted', 'perennial upgrade rollback U-1 --site wuxi'],
+])('only an open approval is offered for signing: %s', (reasonCode, command) => {
+  const loss = {
+    since: '2026-01-05T14:00:00Z',
+    countedAt: '2026-01-05T15:00:00Z',
+    tables: [],
+    unknown: [],
+    lines: [],
+  };
+  const blockers = [{ step: 'rollback', reason: 'held', reasonCode }];
+  expect(linesOf({ ...blocked, blockers, heldRollback: { loss, approval: 'A' } }).at(-1)).toContain(command);
+});

@@ -41,20 +41,26 @@ export const blockedSiteText = (site: Site): string => {
   return joined(' ', site.site, status && `(${status})`);
 };
 
-const heldText = (target: string, site: string, { loss, approval }: HeldRollback): string =>
+/** The approval was rejected, has expired or could not be opened. */
+const isUnsignable = ({ reasonCode }: SiteBlocker): boolean =>
+  reasonCode === 'site.lossNotAccepted' || reasonCode === 'run.approvalNotOpened';
+
+const heldText = (target: string, { site, blockers }: Site, { loss, approval }: HeldRollback): string =>
   loss
     ? lines(
         lossText('held', site, loss),
         remedy(`retry ${target}`, t('upgrade.remedy.fixForward')),
         remedy(`keep ${target}`, t('upgrade.remedy.keep')),
-        `    perennial approve ${approval}   # ${t('upgrade.remedy.signLoss')}`,
+        blockers.some(isUnsignable)
+          ? remedy(`rollback ${target}`, t('upgrade.remedy.requestAgain'))
+          : `    perennial approve ${approval}   # ${t('upgrade.remedy.signLoss')}`,
       )
     : lines(`… ${t('upgrade.loss.counting', { site })}`, remedy(`show ${target}`));
 
 export const siteBlockersText = (no: string, site: Site): string => {
   const target = `${no} --site ${site.site}`;
   const problems = site.blockers.map((one) => problem(labelled(blockedSiteText(site), blockerLine(one))));
-  if (site.heldRollback) return lines(...problems, heldText(target, site.site, site.heldRollback));
+  if (site.heldRollback) return lines(...problems, heldText(target, site, site.heldRollback));
   if (problems.length === 0) return '';
   const isUnchanged = site.stage === 'pre-flight' || site.stage === 'backup';
   return lines(

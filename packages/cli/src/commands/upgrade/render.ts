@@ -25,7 +25,7 @@ import type {
 } from '@perennial/client/client';
 import { oneLine, withoutControls } from '@perennial/domain/text/rules';
 import { isRollingBack } from '@perennial/domain/upgrade/site/rules';
-import { withPresetName } from '@perennial/messages/signers';
+import { withEmergencyMark, withPresetName } from '@perennial/messages/signers';
 import { componentsText } from '../release/render.ts';
 import {
   awaitedWindow,
@@ -250,9 +250,13 @@ export const upgradeReportSheet = (report: UpgradeReport): string => {
     lines(...safetyCopies.map((copy) => copyText(copy.site, copy))),
     ...writerHolds.map((hold) => writerHoldText(hold.site, hold)),
     table(
-      report.approvals.map(({ no, state, planHash, signatures, preset }) => ({
+      report.approvals.map(({ no, state, planHash, signatures, preset, emergencyReview }) => ({
         no,
-        state: withPresetName(named('approvalState', state), locale(), preset),
+        state: withEmergencyMark(
+          withPresetName(named('approvalState', state), locale(), preset),
+          locale(),
+          emergencyReview,
+        ),
         plan: shortHash(planHash),
         signatures: signatures.map(({ by, role }) => `${by.name} (${named('role', role)})`).join(', '),
       })),

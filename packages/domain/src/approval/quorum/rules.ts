@@ -43,6 +43,17 @@ export const reviewOf = ({
 }: Pick<ApprovalRecord, 'breakGlass' | 'retrospective'>): Retrospective | undefined =>
   breakGlass ?? retrospective;
 
+export const reviewStates = ['pending', 'overdue', 'approved', 'rejected'] as const;
+export type ReviewState = (typeof reviewStates)[number];
+
+/** Undefined unless it was approved as an emergency. */
+export const reviewStateOf = (record: Parameters<typeof reviewOf>[0]): ReviewState | undefined => {
+  const due = reviewOf(record);
+  if (!due) return undefined;
+  if (due.review) return due.review.verdict === 'reject' ? 'rejected' : 'approved';
+  return due.overdueAt === undefined ? 'pending' : 'overdue';
+};
+
 export const awaitsReview = (record: ApprovalRecord): boolean => {
   const due = reviewOf(record);
   return due !== undefined && !due.review;

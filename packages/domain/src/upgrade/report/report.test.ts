@@ -84,3 +84,29 @@ test('a late restore that an earlier release did not count is reported as an unk
     { site: 'late', unknown: [expect.any(String)] },
   ]);
 });
+
+test('a failed site has the old version only if its latest rollback measured it', () => {
+  const { record } = openUpgrade({ no: 'U-1', plan: aPlan(), author: { id: 'ann' } }, 0);
+  const steps = [{ id: 'site.version', stage: 'rollback', verdict: 'passed', at: 2 }];
+  const sites = [back({}), back({ calledAt: 3 }), { ...back({}), begun: ['install'] }].map((over) =>
+    aSite({ outcome: 'failed', steps, ...over }),
+  );
+  expect(upgradeReport(record, sites, [], []).reported.map(({ version }) => version)).toEqual([
+    '1.0.0',
+    undefined,
+    undefined,
+  ]);
+});
+
+test.each([
+  [{}, undefined],
+  [{ breakGlass: {} }, 'pending'],
+  [{ retrospective: { overdueAt: 1 } }, 'overdue'],
+  [{ breakGlass: { review: { verdict: 'approve' } } }, 'approved'],
+  [{ breakGlass: { review: { verdict: 'reject' } } }, 'rejected'],
+])('an emergency approval is reported with its review: %j', (emergency, state) => {
+  const { record } = openUpgrade({ no: 'U-1', plan: aPlan(), author: { id: 'ann' } }, 0);
+  const signed = { no: 'A', policy: {}, signatures: [], ...emergency };
+  const { approvals } = upgradeReport(record, [aSite({ approvals: [{ no: 'A' }] })], [signed], []);
+  expect(approvals.map(({ emergencyReview }) => emergencyReview)).toEqual([state]);
+});

@@ -9,6 +9,7 @@ import {
   msg,
   toField,
 } from '@perennial/messages/message';
+import { type ReviewState, reviewStateOf } from '../../approval/quorum/rules.ts';
 import type { ApprovalRecord, Preset, Signed } from '../../approval/rules.ts';
 import { dueOf } from '../../flow/phase-clock/rules.ts';
 import type { GateApproval, PhaseClock } from '../../flow/rules.ts';
@@ -22,6 +23,7 @@ import type { SafetyCopy } from '../safety-copy/rules.ts';
 import {
   type Comparison,
   dataCheck,
+  isBackOnOldVersion,
   type PastRollback,
   type RollbackCause,
   type SiteUpgrade,
@@ -74,6 +76,7 @@ export type UpgradeReport = Pick<
     state: string;
     planHash: string;
     preset?: Preset | undefined;
+    emergencyReview?: ReviewState | undefined;
     signatures: Pick<Signed, 'by' | 'role' | 'meaning' | 'verdict' | 'at'>[];
   }[];
   /** The warnings available to signers, for each plan version. */
@@ -87,8 +90,10 @@ export type UpgradeReport = Pick<
   writerHolds: (WriterHold & { site: string })[];
 };
 
-const versionOf = ({ outcome, from, to, begun }: SiteUpgrade): string | undefined => {
+const versionOf = (record: SiteUpgrade): string | undefined => {
+  const { outcome, from, to, begun } = record;
   if (outcome === 'done') return to;
+  if (isBackOnOldVersion(record)) return from;
   return outcome !== 'failed' && begun.length === 0 ? from : undefined;
 };
 
@@ -177,9 +182,11 @@ export const approvalsOf = (record: UpgradeRecord, sites: readonly SiteUpgrade[]
   ...sites.flatMap(({ approvals = [] }) => approvals),
 ];
 
+type SignedApproval = Pick<ApprovalRecord, 'no' | 'signatures' | 'policy' | 'breakGlass' | 'retrospective'>;
+
 const reportApprovals = (
   approvals: readonly GateApproval<string>[],
-  signed: readonly Pick<ApprovalRecord, 'no' | 'signatures' | 'policy'>[],
+  signed: readonly SignedApproval[],
 ): UpgradeReport['approvals'] =>
   approvals.map(({ no, gate, state, planHash }) => ({
     no,
@@ -187,6 +194,7 @@ const reportApprovals = (
     state,
     planHash,
     preset: signed.find((one) => one.no === no)?.policy.preset,
+    emergencyReview: reviewStateOf(signed.find((one) => one.no === no) ?? {}),
     signatures: (signed.find((one) => one.no === no)?.signatures ?? [])
       .filter((one) => one.void === undefined)
       .map(({ by, role, meaning, verdict, at }) => ({ by, role, meaning, verdict, at })),
@@ -201,7 +209,7 @@ const withDue = (clock: PhaseClock | undefined): { dueAt?: number } => {
 export const upgradeReport = (
   record: UpgradeRecord,
   sites: readonly SiteUpgrade[],
-  signed: readonly Pick<ApprovalRecord, 'no' | 'signatures' | 'policy'>[],
+  signed: readonly SignedApproval[],
   warnings: readonly PlanWarnings[],
 ): UpgradeReport => {
   const { no, title, release, risk, planHash, planVersion, author, openedAt, outcome, noticeUntil } = record;

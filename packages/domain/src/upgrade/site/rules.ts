@@ -26,7 +26,7 @@ export const siteStages = [
 ] as const;
 export type SiteStage = (typeof siteStages)[number];
 
-/** `done` and `rolled-back` have passed their checks; `failed` needs manual recovery. */
+/** `done` and `rolled-back` have passed their checks, or a person accepted the findings; `failed` needs manual recovery. */
 export const siteOutcomes = ['done', 'rolled-back', 'skipped', 'failed'] as const;
 export type SiteOutcome = (typeof siteOutcomes)[number];
 
@@ -79,6 +79,8 @@ export type RollbackCause = (typeof rollbackCauses)[number];
 
 /** The id of the comparison of all tables and files, among a site's steps. */
 export const dataCheck = 'site.data';
+
+export const versionCheck = 'site.version';
 
 /** The data after a rollback, compared with the data before. `evidence` says what was covered. */
 export type Comparison = Coded<'evidence'> & { verdict: Verdict };
@@ -279,3 +281,10 @@ export const writtenSince = ({ reopenedAt, stages, openedAt }: SiteUpgrade): num
   reopenedAt ??
   stages.findLast(({ stage }) => stage === 'restore-service' || stage === 'drain')?.startedAt ??
   openedAt;
+
+/** Whether the latest rollback measured the old version, and nothing has been installed since. */
+export const isBackOnOldVersion = ({ rollback, steps, begun }: SiteUpgrade): boolean => {
+  if (!rollback || (rollback.endedAt !== undefined && begun.length > 0)) return false;
+  const check = steps.find(({ id, stage }) => id === versionCheck && stage === 'rollback');
+  return check?.verdict === 'passed' && check.at >= rollback.calledAt;
+};

@@ -4,8 +4,8 @@ import { calledOffText, changeNoticeText, silenceText } from '@perennial/compose
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
 import type { ChangeNotice } from '@perennial/domain/change-notice/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import { notify, type Recipient } from '@perennial/store/delivery/notify';
-import { accountManagers, ownersOf, staffOrLeads } from '@perennial/store/delivery/recipients';
+import { notify } from '@perennial/store/delivery/notify';
+import { accountManagers, changeRecipients, staffOrLeads } from '@perennial/store/delivery/recipients';
 import type { Delivery } from '@perennial/store/ports';
 import type { ReminderDeps } from './deps.ts';
 
@@ -25,21 +25,16 @@ const toContacts = async (
   if (!row) return [];
   const { locale } = row;
   const timeZone = sites[0]?.timeZone ?? 'Asia/Shanghai';
-  const contacts = [row, ...sites].flatMap((one) => one?.contacts ?? []);
-  const addresses = new Set(contacts.flatMap(({ email }) => email ?? []));
-  const listed = [...addresses].map(
-    (email, i): Recipient => ({ id: `contact-${i + 1}`, key: `${i}`, locale, contacts: { email } }),
-  );
   const named = { ...notice, sites: notice.sites.map((id, i) => sites[i]?.name ?? id) };
   const facts = { notice: named, timeZone, url: `${deps.consoleUrl}/changes?tab=notices` };
-  return notify<Recipient>({
+  return notify({
     id: `notice/${tenant}/${no}/${what}`,
     tenant,
     customer,
     event: 'change-notice',
     about: no,
     now,
-    to: listed.length > 0 ? listed : await ownersOf(deps.store, scope, customer),
+    to: await changeRecipients(deps.store, scope, row, sites),
     text: () => (what === 'told' ? changeNoticeText : calledOffText)(facts, locale),
   });
 };

@@ -1,3 +1,4 @@
+import { reviewStates } from '@perennial/domain/approval/quorum/rules';
 import { policyIds, presets } from '@perennial/domain/approval/rules';
 import { riskClasses } from '@perennial/domain/change/rules';
 import { rollbackParties } from '@perennial/domain/entitlement/rules';
@@ -324,6 +325,7 @@ export const upgradeReportSchema = model('UpgradeReport', {
       gate: z.string(),
       planHash: z.string(),
       preset: z.enum(presets).optional(),
+      emergencyReview: z.enum(reviewStates).optional(),
       signatures: z.array(z.object({ ...signatureSummarySchema.shape, meaning: z.enum(meanings) })),
     }),
   ),

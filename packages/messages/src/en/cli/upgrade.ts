@@ -40,6 +40,7 @@ export const upgrade = {
   'upgrade.loss.backup': 'Backup: {backup}',
   'upgrade.remedy.fixForward': 'fix forward: repair the site, then repeat its failed checks',
   'upgrade.remedy.keep': 'keep the new version as it is',
+  'upgrade.remedy.requestAgain': 'count the loss again and request new signatures',
   'upgrade.remedy.signLoss': 'accept the loss and roll back; in an emergency, add --break-glass',
   'upgrade.remedy.releaseWriters': 'let other accounts and jobs write meanwhile',
 } as const;

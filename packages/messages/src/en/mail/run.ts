@@ -35,6 +35,33 @@ export const run = {
   'site.rollback-called': '{site} is being rolled back.',
   'site.done': '{site} was upgraded and verified.',
   'site.rolled-back': '{site} was rolled back to its previous version and verified.',
+  'site.warnedChecks': 'Checks with warnings or accepted findings: {names}',
+  'site.version': 'It runs version {version}.',
+  'outcome.done': '{site} was upgraded to {to}',
+  'outcome.rolled-back': '{site} was rolled back to {from}',
+  'outcome.postponed': 'The upgrade of {site} ran out of time and is postponed; it runs {from} again',
+  'outcome.failed': '{site} needs manual recovery by our engineers',
+  'outcome.offline': '{site} is still offline, and our engineers have been notified',
+  'outcome.writers-held':
+    'Interfaces and jobs of {site} may still be paused, and our engineers have been notified',
+  'outcome.withLoss': '{headline}, and data was discarded',
+  'outcome.upgrade': 'Upgrade {no}: version {from} to {to}',
+  'outcome.versionUnknown': 'Its current version is not confirmed.',
+  'outcome.findings': 'Some checks ended with warnings or accepted findings. Ask us for the upgrade report.',
+  'outcome.unverified':
+    'The rollback is not verified: a check failed or could not be completed. Please check your data.',
+  'outcome.downtime': 'Total downtime of this upgrade, including rollbacks: {minutes} min {seconds} s',
+  'outcome.downSince': 'Users have been offline since {at}.',
+  'outcome.resendLater': 'Wait until the hold has ended before you resend anything.',
+  'outcome.resendOnce': 'If you have already resent the messages of a period, do not send them again.',
+  'outcome.loss':
+    'The rollback discards these changes, made from {from} to {to}. This is the final count, and includes any writes after the signatures were requested:',
+  'outcome.lossUnknown': 'Not everything could be counted exactly, so the loss may differ.',
+  'outcome.copy':
+    'A copy of the data as of {at}, before the rollback, was saved. Contact us to recover records from it.',
+  'outcome.noCopy':
+    'No automatic copy of the data was made before the rollback. Ask us whether one was saved manually.',
+  'outcome.copyNotLoaded': 'The test restore of this copy failed.',
   'site.copies': 'The data that it replaced, with any writes since the upgrade began, is in: {locations}',
   'site.failed': '{site} requires manual recovery.',
   'site.blockedOffline': 'Users of {site} are offline, and action is required in the stage "{stage}".',

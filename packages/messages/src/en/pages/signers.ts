@@ -1,6 +1,10 @@
 export const signer = {
   'policy': 'Approval policy',
   'preset.small-team': 'Small-team policy',
+  'emergency.pending': 'Emergency approval, review pending',
+  'emergency.overdue': 'Emergency approval, review overdue',
+  'emergency.approved': 'Emergency approval, reviewed',
+  'emergency.rejected': 'Emergency approval, rejected in its review',
   'statement':
     'The small-team policy applies: the author does not sign but may carry out the work, and a colleague may sign for a role that nobody else holds.',
   'quarter':

@@ -40,6 +40,7 @@ export const upgrade = {
     'Sites where something was not covered or could not be seen: {count}. The results hold only for what was covered.',
   'summary.uncompared': 'Upgraded sites whose data was not compared, or only with a warning: {count}.',
   'summary.noProblems': 'The checks that ran found no problem.',
+  'summary.unreviewed': 'Emergency approvals that await their review: {count}.',
   'summary.pending': 'Approvals that await signatures: {count}.',
   'summary.left': 'Sites that are not upgraded: {count}.',
   'summary.phase': 'The upgrade continues. Current phase: {phase}.',

@@ -40,6 +40,7 @@ export const upgrade = {
   'upgrade.loss.backup': '备份：{backup}',
   'upgrade.remedy.fixForward': '在新版本上修复后，重新执行未通过的检查',
   'upgrade.remedy.keep': '保留新版本',
+  'upgrade.remedy.requestAgain': '重新统计损失并再次发起审批',
   'upgrade.remedy.signLoss': '接受损失并回退；紧急情况可加 --break-glass',
   'upgrade.remedy.releaseWriters': '先恢复其他账号和定时任务的写入',
 } satisfies Translation<typeof en>;

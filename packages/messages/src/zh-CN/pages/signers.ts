@@ -4,6 +4,10 @@ import type { Translation } from '../../translate.ts';
 export const signer = {
   'policy': '审批策略',
   'preset.small-team': '小团队审批策略',
+  'emergency.pending': '紧急批准，待复核',
+  'emergency.overdue': '紧急批准，复核已超时',
+  'emergency.approved': '紧急批准，已复核',
+  'emergency.rejected': '紧急批准，复核未通过',
   'statement': '本审批适用小团队审批策略：申请人不得签署，但可执行；某一角色无人可签时，由其他同事代行。',
   'quarter': '本期有 {count} 项审批适用小团队审批策略',
   'nobody': '无人可签署：{roles}',

@@ -40,6 +40,7 @@ export const upgrade = {
   'summary.uncovered': '有 {count} 个站点存在未纳入或无法查看的内容，本报告的结论只适用于已纳入的部分。',
   'summary.uncompared': '有 {count} 个已升级站点的数据未比对，或比对有警告。',
   'summary.noProblems': '已执行的检查未发现问题。',
+  'summary.unreviewed': '有 {count} 项紧急批准待复核。',
   'summary.pending': '有 {count} 项审批待签署。',
   'summary.left': '还有 {count} 个站点未升级。',
   'summary.phase': '升级尚未结束，当前阶段：{phase}。',

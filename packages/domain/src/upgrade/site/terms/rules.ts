@@ -31,6 +31,8 @@ export type SiteTerms = {
   compareMs?: number;
   /** Rollbacks are held for their loss, and blockers are reported to the parent. Unset while an older history replays. */
   guarded?: true;
+  /** A rollback with an accepted finding can end as `rolled-back`. Unset while an older history replays. */
+  endsByVersion?: true;
   /** Unset while an older history replays. */
   safetyCopy?: CopyPolicy;
   /** A safety copy is likely to be possible, so windows must have time for it. */
@@ -132,6 +134,7 @@ export const siteTermsOf = (
     ...(rehearsal.waived && { assumedMs: assumedStepMs(rehearsal) }),
     ...(holdSteps.length > 0 && { writerHoldMs: holdSteps.reduce((sum, step) => sum + step.timeoutMs, 0) }),
     guarded: true,
+    endsByVersion: true,
     safetyCopy: { ...defaultCopyPolicy, ...safetyCopy },
     expectsCopy:
       [recipe.backup, recipe.snapshot].some((step) => isBuiltInSave(step?.run)) ||

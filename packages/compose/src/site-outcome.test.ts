@@ -1,0 +1,58 @@
+import { aSite } from '@perennial/domain/upgrade/testing/a-site';
+import { english } from '@perennial/messages/message';
+import { expect, test } from 'vitest';
+import { customerOutcomeOf, siteOutcomeText } from './site-outcome.ts';
+import { siteText } from './upgrade.ts';
+
+const writers = [
+  { state: 'held', kind: 'account', name: 'mes' },
+  { state: 'gone', kind: 'account', name: 'edi' },
+];
+const done = aSite({ outcome: 'done', downtimeMs: 75_000, writerHolds: [{ from: 0, to: 60_000, writers }] });
+const loss = {
+  since: 0,
+  countedAt: 1,
+  tables: [{ name: 'lot', before: 3, now: 60, written: 57 }],
+  unknown: ['ERROR 1142'],
+};
+const caveats = ['The view v_old is broken.', english('copy.notLoaded', { detail: 'ERROR 1064' })];
+const back = {
+  ...done,
+  outcome: 'rolled-back',
+  rollback: { calledAt: 90_000, endedAt: 99_000, verdict: 'failed', reason: 'ERROR 1', loss },
+  safetyCopies: [{ at: 95_000, location: '/srv/copy', caveats }],
+};
+
+test.each([
+  ['done', done, 'done'],
+  ['done', { ...done, wave: 0 }, undefined],
+  ['failed', { outcome: 'failed' }, 'failed'],
+  ['skipped', { outcome: 'skipped' }, undefined],
+  ['blocked', {}, undefined],
+  ['blocked', { downSince: 1 }, 'offline'],
+  ['in-service', { rollback: { cause: 'window', endedAt: 5 } }, 'postponed'],
+  ['in-service', { rollback: { cause: 'window', endedAt: 4 } }, undefined],
+])('what a customer hears of: %s (%#)', (kind, site, outcome) => {
+  expect(customerOutcomeOf({ kind, at: 5, data: {} }, aSite(site))).toBe(outcome);
+});
+
+test('the customer and staff read who was held, and what was not given back', () => {
+  expect(siteOutcomeText('done', done, { locale: 'en', timeZone: 'UTC' }).text).toMatch(
+    /upgraded to 1.1.0.*1 min 15 s.*00:00:00.*00:01:00.*mes. Resend.*Not fully given back.*edi/s,
+  );
+  expect(siteText({ kind: 'done', data: {} }, done, 'en').text).toMatch(
+    /with warnings.*mes.*Not fully given back/s,
+  );
+});
+
+test.each([
+  ['en', /rolled back to 1.0.0.*not verified.*57.*may differ.*A copy.*v_old.*test restore/s],
+  ['zh-CN', /已回退至 1.0.0.*未通过验证.*57.*未能准确统计.*副本.*v_old.*恢复测试/s],
+])('the final loss comes with its copy, and without commands or output: %s', (locale, expected) => {
+  const { text } = siteOutcomeText('rolled-back', back, { locale, timeZone: 'UTC' });
+  expect(text).toMatch(expected);
+  expect(text).not.toMatch(/ERROR|perennial|srv|edi/);
+  expect(siteText({ kind: 'rolled-back', data: {} }, back, locale).text).toMatch(
+    /(not verified|未通过验证).*57.*v_old/s,
+  );
+});

@@ -1,0 +1,32 @@
+/** What the result mails to staff and to the customer both mention. */
+
+import { dataCheck, type SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import type { Writer, WriterHold } from '@perennial/domain/upgrade/writer-hold/rules';
+import { holdText } from '@perennial/domain/upgrade/writer-hold/text';
+import type { Locale } from '@perennial/messages/translate';
+import { formatInstant } from './format.ts';
+import { lines } from './lines.ts';
+
+const spared: Writer['why'][] = ['ownAccount', 'application', 'excluded'];
+
+/** The holds that need somebody's attention, without the output of their steps. */
+export const notableHolds = ({ writerHolds = [], rollback, rollbacks = [] }: SiteUpgrade): WriterHold[] =>
+  writerHolds.flatMap(({ failure: _failure, releasedBy: _by, releasedAtSite: _atSite, ...hold }) => {
+    // A later rollback gives back the grants that the new version had no object for.
+    const isUndone = [...rollbacks, rollback].some(
+      (one) => one?.endedAt !== undefined && hold.to !== undefined && hold.to <= one.calledAt,
+    );
+    const writers = hold.writers.filter(
+      ({ state, why }) => state !== 'ended' && !spared.includes(why) && !(isUndone && state === 'gone'),
+    );
+    return writers.length > 0 ? { ...hold, writers } : [];
+  });
+
+export const holdParagraph = (hold: WriterHold, locale: Locale, timeZone: string): string => {
+  const { period, details } = holdText(hold, locale, (at) => formatInstant(at, timeZone));
+  return lines(period, ...details);
+};
+
+export const hasFindings = (record: SiteUpgrade): boolean =>
+  record.steps.some(({ id, accepted, warning }) => accepted || (warning && id === dataCheck)) ||
+  notableHolds(record).some(({ writers }) => writers.some(({ state }) => state === 'gone'));
