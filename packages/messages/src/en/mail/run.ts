@@ -60,7 +60,7 @@ export const run = {
   'outcome.copy':
     'A copy of the data as of {at}, before the rollback, was saved. Contact us to recover records from it.',
   'outcome.noCopy':
-    'No automatic copy of the data was made before the rollback. Ask us whether one was saved manually.',
+    'No usable copy of the data from before the rollback is confirmed. Ask us what can be recovered.',
   'outcome.copyNotLoaded': 'The test restore of this copy failed.',
   'site.copies': 'The data that it replaced, with any writes since the upgrade began, is in: {locations}',
   'site.failed': '{site} requires manual recovery.',

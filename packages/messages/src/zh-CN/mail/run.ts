@@ -57,7 +57,7 @@ export const run = {
   'outcome.loss': '回退丢弃的是 {from} 至 {to} 的以下改动。此为最终统计，包含发起审批之后的写入：',
   'outcome.lossUnknown': '部分内容未能准确统计，实际损失可能有出入。',
   'outcome.copy': '回退前已保存 {at} 的数据副本，如需找回记录请联系我方。',
-  'outcome.noCopy': '回退前未自动保存数据副本，是否已人工保存请向我方确认。',
+  'outcome.noCopy': '回退前的数据没有经确认可用的副本，能否找回请咨询我方。',
   'outcome.copyNotLoaded': '该副本的恢复测试未通过。',
   'site.copies': '被替换的数据（含升级开始后的写入）保存在：{locations}',
   'site.failed': '{site} 需人工恢复。',
