@@ -246,12 +246,15 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)(
     });
 
     test.skipIf(isPostgres)(
-      'a broken view is found while users are online, and does not stop the copy of a signed loss',
+      'a broken view is found while users are online, and neither it nor another account’s objects stop the copy of a signed loss',
       async () => {
         database.sql(
           'CREATE TABLE gone (n int); CREATE VIEW `旧 notes` AS SELECT n FROM gone; DROP TABLE gone',
         );
-        onTestFinished(() => database.sql('DROP VIEW `旧 notes`'));
+        database.sql(
+          'CREATE VIEW theirs AS SELECT 1 AS n; CREATE TRIGGER theirs BEFORE DELETE ON log FOR EACH ROW DO 1',
+        );
+        onTestFinished(() => database.sql('DROP VIEW `旧 notes`, theirs; DROP TRIGGER theirs'));
         const site = await openSite(plan, { row, secrets });
         const { loss } = await site.call('countLoss', { since: 1, restores: true, checksCopy: true });
         expect(loss.warnings).toEqual([expect.stringContaining('旧 notes is broken')]);

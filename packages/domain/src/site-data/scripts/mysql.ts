@@ -179,10 +179,12 @@ rows_in() {
     /^,?\(/ { s/^,?\(/R/; s/\)[,;]?$//; s/\),\(/\nR/g; p } }' "$1" | digest
 }
 db_test() {
-  db_stage "$1"
+  local as_own=
+  # A safety copy is for getting rows back, so the test may load other accounts' objects as its own.
+  if [ "$kind" = safety-copy ]; then as_own='s/^(CREATE|\/\*!50013) DEFINER=[^ ]+/\1/'; else db_stage "$1"; fi
   db_create "$1" "$spare"
-  sed '/^ALTER DATABASE /d' "$1/routines.sql" | sql -D "$spare"
-  sql -D "$spare" <"$1/database.sql" >/dev/null
+  sed -E "/^ALTER DATABASE /d; $as_own" "$1/routines.sql" | sql -D "$spare"
+  sed -E "$as_own" "$1/database.sql" | sql -D "$spare" >/dev/null
   echo '-- Dump completed' >"$work/rows"
   if [ -e "$1/queries" ]; then
     { echo "USE $(identifier "$spare"); SELECT '#file /rows';"; cat "$1/queries"; } | write_rows "$work"
@@ -190,7 +192,7 @@ db_test() {
   rows_in "$1/database.sql" >"$work/saved"
   rows_in "$work/rows" >"$work/restored"
   require_equal
-  echo 'Triggers and events were not loaded; their checksum and the privileges to restore them were checked.'
+  echo 'Triggers and events were not loaded; their checksum was verified.'
 }`;
 
 const replace = bash`
