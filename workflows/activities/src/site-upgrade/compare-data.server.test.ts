@@ -189,7 +189,10 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)(
         ${isPostgres ? 'CREATE FUNCTION fix() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN NEW.yuan = 1; RETURN NEW; END$$;' : ''}
         CREATE TRIGGER fix BEFORE UPDATE ON price FOR EACH ROW ${isPostgres ? 'EXECUTE FUNCTION fix()' : 'SET NEW.yuan = 1'}`);
       onTestFinished(() => sql('DROP PROCEDURE built; DROP PROCEDURE free'));
-      expect(await after('DROP TABLE heap')).toMatchObject({ ...seenAs('passed', /built.* may still use heap.*were not run/s), warning: true });
+      expect(await after('DROP TABLE heap')).toMatchObject({
+        ...seenAs('passed', /built.* may still use heap.*were not run/s),
+        warning: true,
+      });
       expect(await after('ALTER TABLE price RENAME COLUMN yuan TO cost')).toMatchObject(
         seenAs('failed', /Routine free\S* still uses price.yuan.*Trigger price.fix still uses/s),
       );
@@ -201,7 +204,9 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)(
       await after('');
       sql('ALTER TABLE price ADD shelf int, ADD unused int; UPDATE price SET shelf = 1 WHERE id = 1', 'erp2');
       site.probed.deps.resolveSecret = async () => `${database.url}_dropped`;
-      expect(lossLines({ ...(await lost()), unknown: [] })[0].message).toBe('All values in the new columns of erp2/price (shelf), in up to 3 rows.');
+      expect(lossLines({ ...(await lost()), unknown: [] })[0].message).toBe(
+        'All values in the new columns of erp2/price (shelf), in up to 3 rows.',
+      );
     });
 
     test('a restore may raise a counter, but not lower it', async () => {
@@ -327,7 +332,8 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)(
       sh('mkdir upload nas; ln -s ../nas upload/2019; touch nas/a');
       await record();
       sh('echo 1 | tee nas/a nas/b');
-      for (const change of ['upgrade', 'restore']) expect((await compare(change)).seen.verdict).toBe('failed');
+      for (const change of ['upgrade', 'restore'])
+        expect((await compare(change)).seen.verdict).toBe('failed');
       site.record.rollback = { fromService: true };
       expect(await compare('restore')).toMatchObject({
         seen: { verdict: 'passed', warning: true },
@@ -339,7 +345,10 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)(
       const { after } = openSite({ wave: 0 });
       sql('CREATE PROCEDURE secret() SELECT n FROM heap');
       onTestFinished(() => sql('DROP PROCEDURE secret'));
-      expect(await after('DROP TABLE heap')).toMatchObject({ ...seenAs('passed', /secret may still use heap/), warning: true });
+      expect(await after('DROP TABLE heap')).toMatchObject({
+        ...seenAs('passed', /secret may still use heap/),
+        warning: true,
+      });
     });
 
     test('a snapshot that rounds FLOAT lets users back, but is not verified', async () => {

@@ -98,7 +98,8 @@ export const countLoss =
       const later = await laterDatabases(deps, site);
       if (later.length > 0) counted = withLines(counted, 'unknown', later);
       const loss = of.checksCopy ? await withCopyOutlook(deps, site, counted) : counted;
-      const lines: Text[] = losesData(loss) || loss.volatile || loss.files?.kept ? lossLines(loss) : [msg('data.noLoss')];
+      const lines: Text[] =
+        losesData(loss) || loss.volatile || loss.files?.kept ? lossLines(loss) : [msg('data.noLoss')];
       let verdict: Observation['verdict'] = 'passed';
       try {
         if (of.saved) loss.backup = await keepLossBackup(deps, site);

@@ -52,7 +52,8 @@ const addDatabase = async (
     });
     if (!options.checksPrograms || !known?.schema || !read.schema || !hasPrograms(read.schema)) return;
     const removed = removedNames(known.schema, read.schema);
-    if (removed.length > 0) read.schema = withStaleNames(read.schema, await readSchema(site, database, removed));
+    if (removed.length > 0)
+      read.schema = withStaleNames(read.schema, await readSchema(site, database, removed));
   } catch (error) {
     note(reading, 'failures', msg('data.tablesFailed', detailOf(site, error, database)));
   }

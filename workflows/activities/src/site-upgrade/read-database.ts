@@ -84,7 +84,11 @@ export const readRows = async (
   return all;
 };
 
-export const readSchema = async (site: OpenSite, database: string | undefined, removed?: TablesRequest['removed']): Promise<ObjectList> => {
+export const readSchema = async (
+  site: OpenSite,
+  database: string | undefined,
+  removed?: TablesRequest['removed'],
+): Promise<ObjectList> => {
   const pages: ObjectList[] = [];
   let after: string | undefined;
   do {

@@ -65,7 +65,15 @@ awk -v new=$new 'side == "replaced" { replaced[$0]; next } {
 
 const scriptOf = (
   { folders = [], volatile }: SiteData,
-  { saveAs, compareWith, declared, files = [], excludedLinks = [], coveredLinks, separatesKept }: FilesRequest,
+  {
+    saveAs,
+    compareWith,
+    declared,
+    files = [],
+    excludedLinks = [],
+    coveredLinks,
+    separatesKept,
+  }: FilesRequest,
 ): string => `
 export LC_ALL=C DECLARED=${quote(expressionOf(declared))} VOLATILE=${quote(expressionOf(volatile?.files))}
 export CONFIGURATION=${quote(files.map((one) => one.replace(/^\.\//, '')).join('\n'))}
@@ -103,7 +111,9 @@ export const listFiles = async (
   const output = await run(scriptOf(data, request), request.timeoutMs);
   const counts = /^counts ((?:\d+ ){5}\d+)$/m.exec(output)?.[1];
   if (counts === undefined) throw new Error(`The listing printed no counts: ${output.slice(-200)}`);
-  const [total = 0, declared = 0, added = 0, changed = 0, removed = 0, kept = 0] = counts.split(' ').map(Number);
+  const [total = 0, declared = 0, added = 0, changed = 0, removed = 0, kept = 0] = counts
+    .split(' ')
+    .map(Number);
   const printed = (prefix: string): string[] =>
     output
       .split('\n')
@@ -111,5 +121,15 @@ export const listFiles = async (
       .sort();
   const configuration = request.files && printed('configuration ');
   const relinked = printed('relinked ');
-  return { total, declared, added, changed, removed, paths: printed('path '), configuration, ...(relinked.length > 0 && { relinked }), ...(kept > 0 && { kept: { count: kept, paths: printed('kept ') } }) };
+  return {
+    total,
+    declared,
+    added,
+    changed,
+    removed,
+    paths: printed('path '),
+    configuration,
+    ...(relinked.length > 0 && { relinked }),
+    ...(kept > 0 && { kept: { count: kept, paths: printed('kept ') } }),
+  };
 };

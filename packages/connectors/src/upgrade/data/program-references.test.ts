@@ -6,7 +6,9 @@ const removed = [{ table: 'stock', column: 'memo' }, { table: 'bin' }];
 
 describe.each(['mysql', 'postgresql'])('%s', (engine) => {
   const found = (body, names = removed) =>
-    staleNamesIn({ body, parameters: [], table: 'stock' }, names, { engine, home: 'erp', columns }).map(({ isCertain }) => isCertain);
+    staleNamesIn({ body, parameters: [], table: 'stock' }, names, { engine, home: 'erp', columns }).map(
+      ({ isCertain }) => isCertain,
+    );
 
   test.each([
     'INSERT INTO log (memo) VALUES (NEW.Memo)',

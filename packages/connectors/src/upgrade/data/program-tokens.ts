@@ -24,7 +24,10 @@ export const folded = (engine: DatabaseEngine, name: string): string =>
 
 export const statementsOf = (engine: DatabaseEngine, body: string): Token[][] => {
   const { comment, literal, part } = syntax[engine];
-  const token = new RegExp(String.raw`(?<comment>${comment})|${literal}|(?<name>${part}(?:\.${part})*)|\d\w*|\S`, 'gsu');
+  const token = new RegExp(
+    String.raw`(?<comment>${comment})|${literal}|(?<name>${part}(?:\.${part})*)|\d\w*|\S`,
+    'gsu',
+  );
   const parts = new RegExp(part, 'gu');
   const statements: Token[][] = [[]];
   for (const { 0: text, groups } of body.matchAll(token)) {
@@ -41,7 +44,12 @@ export const statementsOf = (engine: DatabaseEngine, body: string): Token[][] =>
 export const isOneOf = (token: Token | undefined, words: string): boolean =>
   token !== undefined && ` ${words} `.includes(` ${token.text} `);
 
-export type Source = { at: number; path: string[]; alias: string | undefined; use: 'insert' | 'update' | 'read' };
+export type Source = {
+  at: number;
+  path: string[];
+  alias: string | undefined;
+  use: 'insert' | 'update' | 'read';
+};
 
 export const sourcesIn = (tokens: Token[]): Source[] => {
   const sources: Source[] = [];
@@ -64,7 +72,10 @@ export const sourcesIn = (tokens: Token[]): Source[] => {
     else if (startsList || isUpdate) {
       clauses[depth] = 'tables';
       add(at, isUpdate ? 'update' : 'read');
-    } else if (isOneOf(token, 'join straight_join using truncate merge') || (token.text === ',' && clauses[depth] === 'tables')) {
+    } else if (
+      isOneOf(token, 'join straight_join using truncate merge') ||
+      (token.text === ',' && clauses[depth] === 'tables')
+    ) {
       if (token.text !== 'using' || clauses[depth] === 'tables') add(at, 'read');
     } else if (isOneOf(token, 'select perform delete update set where group order limit into returning loop'))
       clauses[depth] = 'other';

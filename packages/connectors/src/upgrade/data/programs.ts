@@ -43,13 +43,23 @@ export const stalePrograms =
     const columns = new Map([...tables].map(([table, rows]) => [table, rows.map((row) => fold(row[1]))]));
     const schema = { engine, columns, home: fold((await query(sql.home))[0]?.[0]) };
     // A body that the account may not read can use any of them.
-    const unread = removed.slice(0, 10).map(({ table, column }) => ({ name: column ? `${table}.${column}` : table, isCertain: false }));
+    const unread = removed
+      .slice(0, 10)
+      .map(({ table, column }) => ({ name: column ? `${table}.${column}` : table, isCertain: false }));
     const objects: ObjectList['objects'] = [];
     for (const text of sql.programs)
       for (const [type, name, body, parameters, table] of await query(text)) {
         if (!type || !name) continue;
-        const stale = typeof body === 'string' ? staleNamesIn({ body, parameters: parameters?.split(',') ?? [], table: table ?? undefined }, removed, schema) : unread;
-        if (stale.length > 0) objects.push({ type, name: table ? `${table}.${name}` : name, hash: '', stale });
+        const stale =
+          typeof body === 'string'
+            ? staleNamesIn(
+                { body, parameters: parameters?.split(',') ?? [], table: table ?? undefined },
+                removed,
+                schema,
+              )
+            : unread;
+        if (stale.length > 0)
+          objects.push({ type, name: table ? `${table}.${name}` : name, hash: '', stale });
       }
     return { objects, unknown: [], hiddenTypes: [] };
   };

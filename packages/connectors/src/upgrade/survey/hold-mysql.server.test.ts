@@ -101,7 +101,11 @@ for (const [name, isMissing, start, kill] of [
       const [site, before] = [siteOf(), await state()];
       site.hold({ PERENNIAL_HOLD_PHASE: 'baseline' });
       await sql('DROP TABLE old; DROP EVENT erp_2.tick; ALTER DEFINER = erp EVENT off ENABLE');
-      expect(site.release().sort()).toEqual(['gone erp_2.tick', 'gone wms (Insert (id) ON erp.old)', 'gone wms (Insert ON erp.old)']);
+      expect(site.release().sort()).toEqual([
+        'gone erp_2.tick',
+        'gone wms (Insert (id) ON erp.old)',
+        'gone wms (Insert ON erp.old)',
+      ]);
       site.hold();
       await sql(`CREATE TABLE old (id int); ${event('erp_2.tick', 'DISABLE')}`);
       site.hold({ PERENNIAL_HOLD_PHASE: 'restored' });
@@ -111,7 +115,8 @@ for (const [name, isMissing, start, kill] of [
 
     test('a late rollback keeps the event states that the customer has set since', async () => {
       const site = siteOf();
-      const set = (off, tick) => sql(`ALTER DEFINER = erp EVENT off ${off}; ALTER DEFINER = erp EVENT erp_2.tick ${tick}`);
+      const set = (off, tick) =>
+        sql(`ALTER DEFINER = erp EVENT off ${off}; ALTER DEFINER = erp EVENT erp_2.tick ${tick}`);
       site.hold({ PERENNIAL_HOLD_PHASE: 'baseline' });
       site.release();
       await set('ENABLE', 'DISABLE');

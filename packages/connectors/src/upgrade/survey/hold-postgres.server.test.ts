@@ -67,7 +67,10 @@ describe.skipIf(!systemPostgres)('PostgreSQL', () => {
     site.bash(snapshot.run, env);
     site.release();
     expect(await access()).toEqual(before);
-    await as('erp', 'REVOKE CONNECT ON DATABASE erp FROM PUBLIC, mes; GRANT CONNECT ON DATABASE erp TO app, reader, wms');
+    await as(
+      'erp',
+      'REVOKE CONNECT ON DATABASE erp FROM PUBLIC, mes; GRANT CONNECT ON DATABASE erp TO app, reader, wms',
+    );
     const changed = await access();
     expect(site.killedHold).toThrow('exit null');
     site.hold();

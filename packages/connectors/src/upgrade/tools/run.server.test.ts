@@ -76,20 +76,23 @@ test('a listing includes configuration files, and does not follow excluded links
   expect(await compare()).toMatchObject({ paths: ['upload/[nas]'] });
 });
 
-test.each([1, 2])('a listing compares links, and sets apart what a restore keeps (version %i)', async (version) => {
-  const { sh, tool } = openSite({ version, data: { folders: ['up'] } });
-  const scope = { coveredLinks: ['up/own'], separatesKept: true };
-  sh('mkdir up nas own; ln -s ../nas ../own up; touch nas/a nas/b');
-  await tool('files', { ...scope, saveAs: 'before' });
-  const compare = () => tool('files', { ...scope, compareWith: 'before' });
-  sh('mv nas "new  nas"; ln -sfn "../new  nas" up/nas');
-  expect(await compare()).toMatchObject({ total: 2, changed: 1, relinked: ['up/nas'] });
-  sh('echo 1 | tee up/nas/a up/nas/c own/d; rm up/nas/b');
-  expect(await compare()).toMatchObject({
-    paths: ['up/nas', 'up/nas/b', 'up/own/d'],
-    kept: { count: 2, paths: ['up/nas/a', 'up/nas/c'] },
-  });
-});
+test.each([1, 2])(
+  'a listing compares links, and sets apart what a restore keeps (version %i)',
+  async (version) => {
+    const { sh, tool } = openSite({ version, data: { folders: ['up'] } });
+    const scope = { coveredLinks: ['up/own'], separatesKept: true };
+    sh('mkdir up nas own; ln -s ../nas ../own up; touch nas/a nas/b');
+    await tool('files', { ...scope, saveAs: 'before' });
+    const compare = () => tool('files', { ...scope, compareWith: 'before' });
+    sh('mv nas "new  nas"; ln -sfn "../new  nas" up/nas');
+    expect(await compare()).toMatchObject({ total: 2, changed: 1, relinked: ['up/nas'] });
+    sh('echo 1 | tee up/nas/a up/nas/c own/d; rm up/nas/b');
+    expect(await compare()).toMatchObject({
+      paths: ['up/nas', 'up/nas/b', 'up/own/d'],
+      kept: { count: 2, paths: ['up/nas/a', 'up/nas/c'] },
+    });
+  },
+);
 
 test('a backup to a fixed name keeps both the earlier backup and the discarded data', async () => {
   const { sh, step, tool } = openSite({});

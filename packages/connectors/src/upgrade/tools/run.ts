@@ -58,7 +58,10 @@ const readDatabase = async (
     return readWithBestRole(all, (one) => readTables(one, plan.data?.volatile, request, signal, run));
   // The owner comes first: it sees more, and its server is never a replica that lags.
   return readWithBestRole(all.toReversed(), async (one) =>
-    pageOfObjects(await withQuery(one, { name, timeoutMs, signal }, removed ? stalePrograms(removed) : listObjects), after),
+    pageOfObjects(
+      await withQuery(one, { name, timeoutMs, signal }, removed ? stalePrograms(removed) : listObjects),
+      after,
+    ),
   );
 };
 

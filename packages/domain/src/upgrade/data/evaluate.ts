@@ -90,7 +90,14 @@ export const evaluateData = (compared: Compared, expectation: Expectation): Eval
   const stale = staleLines(now, expectation);
   if (stale.length > 0) warnings.push(msg('comparison.stalePrograms', { count: stale.length }));
 
-  const notes = [...failures, ...warnings, ...stale, ...details, ...gaps, ...coverageOf(expectation, now, earlier)];
+  const notes = [
+    ...failures,
+    ...warnings,
+    ...stale,
+    ...details,
+    ...gaps,
+    ...coverageOf(expectation, now, earlier),
+  ];
   const result = (verdict: Comparison['verdict'], lines: Text[], last: Text[] = []): Evaluation => ({
     verdict,
     failures,

@@ -10,7 +10,11 @@ export const hasPrograms = (schema: ObjectList | undefined): boolean =>
   schema?.objects.some(({ type }) => ['trigger', 'routine', 'event'].includes(type)) ?? false;
 
 const relationsIn = ({ objects }: ObjectList): Map<string, StoredObject> =>
-  new Map(objects.filter(({ type }) => ['table', 'foreign-table', 'view'].includes(type)).map((one) => [one.name, one]));
+  new Map(
+    objects
+      .filter(({ type }) => ['table', 'foreign-table', 'view'].includes(type))
+      .map((one) => [one.name, one]),
+  );
 
 /** A table that a view of the same name replaces is not removed. */
 export const removedNames = (earlier: ObjectList, later: ObjectList): RemovedName[] => {
@@ -36,7 +40,11 @@ export const staleLines = (reading: Databases, { coverage }: DataScope): Text[] 
   [...databasesIn(reading)].flatMap(([database, { schema }]) =>
     (schema?.objects ?? []).flatMap((one) => {
       const { type, name, stale, isBroken } = one;
-      if (!stale?.length || coverage.excludedObjects.some((pattern) => matches(pattern, idOf(one)) || matches(pattern, name))) return [];
+      if (
+        !stale?.length ||
+        coverage.excludedObjects.some((pattern) => matches(pattern, idOf(one)) || matches(pattern, name))
+      )
+        return [];
       return msg(isBroken ? 'comparison.stale' : 'comparison.maybeStale', {
         object: msg('comparison.object', { type, name: qualified(database, name) }),
         names: stale.filter(({ isCertain }) => isCertain === isBroken).map((used) => used.name),

@@ -10,7 +10,13 @@ const tableLoss = (
   database: string | undefined,
   { name, before, now, written, counts, filled }: TableDifference,
 ): TableLoss => {
-  const loss = { name: qualified(database, name), before, now, ...(written !== undefined && { written }), ...(filled && { filled }) };
+  const loss = {
+    name: qualified(database, name),
+    before,
+    now,
+    ...(written !== undefined && { written }),
+    ...(filled && { filled }),
+  };
   if (!counts) return loss;
   const { columns: _, ...rows } = counts;
   return { ...loss, counts: rows };
@@ -25,11 +31,17 @@ const addedOnly = ({ database, tables }: DatabaseChanges, original: Databases): 
 };
 
 /** The event states and PostgreSQL database grants that a restore reverts, because no hold carries them over. */
-export const revertedAccess = (databases: readonly DatabaseChanges[], scope: DataScope, holds: readonly WriterHold[] = []): ObjectChange[] => {
+export const revertedAccess = (
+  databases: readonly DatabaseChanges[],
+  scope: DataScope,
+  holds: readonly WriterHold[] = [],
+): ObjectChange[] => {
   const writers = holds.flatMap((one) => one.writers).filter(({ kind }) => kind !== 'command');
   const isCarriedOver = ({ type, name }: ObjectChange): boolean => {
     if (type === 'grant') return writers.length > 0 || scope.data?.engine !== 'postgresql';
-    const isUnheld = writers.some((one) => one.kind === 'job' && one.state === 'unheld' && one.name.endsWith(`.${name}`));
+    const isUnheld = writers.some(
+      (one) => one.kind === 'job' && one.state === 'unheld' && one.name.endsWith(`.${name}`),
+    );
     return writers.length > 0 && !isUnheld;
   };
   return databases.flatMap((changes) =>

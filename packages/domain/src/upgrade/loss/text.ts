@@ -38,7 +38,9 @@ const tableLine = (loss: TableLoss): Text => {
   const { name: table, filled: columns, counts, now } = loss;
   if (!columns) return rowsLine(loss);
   const values = msg('comparison.filled', { table, columns, now });
-  return counts && counts.added + counts.changed + counts.deleted === 0 ? values : sentences(rowsLine(loss), values);
+  return counts && counts.added + counts.changed + counts.deleted === 0
+    ? values
+    : sentences(rowsLine(loss), values);
 };
 
 export const keptLines = (files: FileChanges | undefined): Text[] => {
@@ -50,7 +52,10 @@ export const keptLines = (files: FileChanges | undefined): Text[] => {
 export const fileLines = (files: FileChanges): Text[] => {
   const { added, changed, removed, paths, relinked } = files;
   const more = fileCount(files) > paths.length ? ['…'] : [];
-  return [msg('data.files', { added, changed, removed, paths: [...paths, ...more].join(', ') }), ...(relinked ? [msg('comparison.relinked', { names: relinked })] : [])];
+  return [
+    msg('data.files', { added, changed, removed, paths: [...paths, ...more].join(', ') }),
+    ...(relinked ? [msg('comparison.relinked', { names: relinked })] : []),
+  ];
 };
 
 /** One sentence for each item. */
@@ -71,7 +76,7 @@ export const lossLines = ({
   ...(moreObjects ? [msg('comparison.moreObjects', { count: moreObjects })] : []),
   ...volatile.map((one) => sentences(tableLine(one), msg('comparison.volatileLost'))),
   ...(files && fileCount(files) > 0 ? fileLines(files) : []),
-...keptLines(files),
+  ...keptLines(files),
   ...textsOf([...unknown, ...warnings], messages),
 ];
 
