@@ -20,6 +20,7 @@ const purposes = [
   [/^drill\/prepare$/, 'drillPrepare'],
   [/^drill\/(restore|recover)$/, 'drillRestore'],
   [/^drill\/(heartbeat$|check\/)/, 'drillCheck'],
+  [/^drill\/compare$/, 'drillCompare'],
   [/^drill\/clean/, 'drillCleanUp'],
 ] as const;
 

@@ -31,6 +31,7 @@ export const checkSummary = {
   'for.drillPrepare': 'Prepares a temporary folder for a recovery drill',
   'for.drillRestore': 'Restores a backup into the drill’s temporary copy',
   'for.drillCheck': 'Checks the data of the drill’s temporary copy',
+  'for.drillCompare': 'Reads the names of the site’s tables and files, to find what a drill’s backup lacks',
   'for.drillCleanUp': 'Deletes the drill’s temporary copy',
   'for.other': 'Another check',
 } as const;

@@ -31,6 +31,7 @@ export const checkSummary = {
   'for.drillPrepare': '灾备演练时准备临时目录',
   'for.drillRestore': '灾备演练时把备份恢复为临时副本',
   'for.drillCheck': '灾备演练时核对临时副本的数据',
+  'for.drillCompare': '灾备演练时只读查看站点的表和文件，核对备份是否齐全',
   'for.drillCleanUp': '灾备演练后删除临时副本',
   'for.other': '其他检查',
 } satisfies Translation<typeof en>;
