@@ -1,5 +1,5 @@
 import { aSite } from '@perennial/domain/upgrade/testing/a-site';
-import { english } from '@perennial/messages/message';
+import { english, msg } from '@perennial/messages/message';
 import { expect, test } from 'vitest';
 import { customerOutcomeOf, siteOutcomeText } from './site-outcome.ts';
 import { siteText } from './upgrade.ts';
@@ -28,6 +28,8 @@ test.each([
   ['done', { ...done, wave: 0 }, undefined],
   ['failed', { outcome: 'failed' }, 'failed'],
   ['skipped', { outcome: 'skipped' }, undefined],
+  ['rollback-withdrawn', { approvals: [{ state: 'executing' }] }, 'kept'],
+  ['rollback-withdrawn', { approvals: [{ state: 'pending' }] }, undefined],
   ['blocked', {}, undefined],
   ['blocked', { downSince: 1 }, 'offline'],
   ['in-service', { rollback: { cause: 'window', endedAt: 5 } }, 'postponed'],
@@ -55,4 +57,12 @@ test.each([
   expect(siteText({ kind: 'rolled-back', data: {} }, back, locale).text).toMatch(
     /(not verified|未通过验证).*57.*v_old/s,
   );
+});
+
+test('an account set that was not rolled back is named, and casts no doubt on the counts', () => {
+  const later = msg('coverage.later', { names: ['erp_003'] });
+  const rollback = { ...back.rollback, loss: { ...loss, unknown: [later.message], messages: [later] } };
+  const { text } = siteOutcomeText('rolled-back', { ...back, rollback }, { locale: 'en', timeZone: 'UTC' });
+  expect(text).toContain('not rolled back: erp_003');
+  expect(text).not.toContain('may differ');
 });

@@ -14,7 +14,7 @@ import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';
 import { hasFindings, holdParagraph, notableHolds } from './site-warnings.ts';
 
-type Outcome = 'done' | 'rolled-back' | 'failed' | 'postponed' | 'offline' | 'writers-held';
+type Outcome = 'done' | 'rolled-back' | 'failed' | 'postponed' | 'offline' | 'writers-held' | 'kept';
 type Reader = { locale: Locale; timeZone: string };
 
 /** Undefined if the event is no news for the customer, or the site has moved on since. */
@@ -24,6 +24,8 @@ export const customerOutcomeOf = (
 ): Outcome | undefined => {
   const { wave, outcome, downSince, rollback } = record;
   if (wave === 0 || outcome === 'skipped') return undefined;
+  // While a rollback is only held, withdrawing its approval notifies the signers.
+  if (kind === 'rollback-withdrawn' && record.approvals?.at(-1)?.state === 'executing') return 'kept';
   if (outcome) return kind === outcome ? outcome : undefined;
   if (kind === 'blocked' && downSince !== undefined) return 'offline';
   if (kind === 'blocked' && data.step === releaseCheck) return 'writers-held';
@@ -36,17 +38,22 @@ export const finalLossOf = ({ outcome, rollback }: SiteUpgrade): Loss | undefine
     ? rollback.loss
     : undefined;
 
+const plainCodes = ['coverage.later', 'site.lossAfterRelease'];
+
 const lossParagraph = (loss: Loss, { locale, timeZone }: Reader): string => {
   const t = mailMessages(locale);
-  // These two lists can quote a step's output.
-  const counted = lossLines({ ...loss, unknown: [], warnings: [] });
+  // Other lines of these two lists can quote a step's output.
+  const plain = textsOf(loss.unknown, loss.messages).filter(({ messageCode }) =>
+    plainCodes.includes(messageCode ?? ''),
+  );
+  const counted = [...lossLines({ ...loss, unknown: [], warnings: [] }), ...plain];
   return lines(
     t('outcome.loss', {
       from: formatInstant(loss.since, timeZone),
       to: formatInstant(loss.countedAt, timeZone),
     }),
     ...counted.map((line) => `- ${findingIn(locale, line)}`),
-    loss.unknown.length > 0 && t('outcome.lossUnknown'),
+    loss.unknown.length > plain.length && t('outcome.lossUnknown'),
   );
 };
 
@@ -89,6 +96,7 @@ export const siteOutcomeText = (outcome: Outcome, record: SiteUpgrade, reader: R
   const copies =
     rollback && outcome !== 'done' ? safetyCopies.filter(({ at }) => at >= rollback.calledAt) : [];
   const headline = t(`outcome.${outcome}`, { site, from, to });
+  if (outcome === 'kept') return { subject: headline, text: `${headline}\n` };
   const subject = loss && rollback?.endedAt !== undefined ? t('outcome.withLoss', { headline }) : headline;
   const paragraphs = [
     subject,

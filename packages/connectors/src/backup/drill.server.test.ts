@@ -144,13 +144,18 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)('a dril
   });
 
   it('fails for an older database, table or file that the backup lacks, but not for a newer one', async () => {
-    const list = { folders: ['files'], databases: ['erp', 'erp2'], volatileFiles: ['files/b'] };
+    const list = {
+      folders: ['files'],
+      files: ['app.conf'],
+      databases: ['erp', 'erp2'],
+      volatileFiles: ['files/b'],
+    };
     database.sql(
       isPostgres
         ? 'CREATE DATABASE erp2 OWNER erp;\n\\c erp2\nSET ROLE erp; CREATE TABLE book (n int)'
         : 'CREATE DATABASE erp2; GRANT ALL ON erp2.* TO erp; CREATE TABLE erp2.book (n int)',
     );
-    await site.must('mkdir disk; touch disk/c; ln -s ../disk files/linked');
+    await site.must('mkdir disk; touch disk/c app.conf; ln -s ../disk files/linked');
     const dump = isPostgres
       ? 'pg_dump -Fc -T log "$DATABASE_URL"'
       : `mysqldump --no-tablespaces -R --ignore-table=erp.log -h127.0.0.1 -P${new URL(database.url).port} -uerp erp`;
@@ -158,8 +163,8 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)('a dril
     await site.must(
       `${dump} >part.dump; tar cf empty.tar -T /dev/null
       ${builtInSteps({ engine, folders: ['files'] }).backup.run}
-      sleep 1; touch files/new`,
-      { PERENNIAL_DATABASES: 'erp\nerp2' },
+      sleep 1; touch files/new; echo edited >app.conf`,
+      { PERENNIAL_DATABASES: 'erp\nerp2', PERENNIAL_FILES: 'app.conf' },
     );
     database.sql(`${isPostgres ? 'SET ROLE erp;' : ''} CREATE TABLE added (n int)`);
     live = database.state();
@@ -172,7 +177,8 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)('a dril
     });
     expect(await drill({ kind: 'built-in', engine }, {}, list)).toMatchObject({
       outcome: 'passed',
-      compared: 'Found in the copy: 3 tables and 2 files.\nNewer than the backup (2): erp.added,files/new',
+      compared:
+        'Found in the copy: 3 tables and 2 files.\nNewer than the backup (3): erp.added,files/new,app.conf',
     });
   });
 });

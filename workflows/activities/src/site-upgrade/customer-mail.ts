@@ -15,7 +15,8 @@ export const customerMail = async (
   events: readonly SiteEvent[],
   now: number,
 ): Promise<Delivery[]> => {
-  const outcome = events.flatMap((event) => customerOutcomeOf(event, record) ?? []).at(-1);
+  const outcomes = events.flatMap((event) => customerOutcomeOf(event, record) ?? []);
+  const outcome = outcomes.includes('kept') ? 'kept' : outcomes.at(-1);
   if (!outcome) return [];
   const { tenant, upgrade, workflow, downtimeMs, seq } = record;
   const scope = { tenant, actor: systemActor, requestId: upgrade };
@@ -26,7 +27,7 @@ export const customerMail = async (
   if (!customer || !site || site.staging) return [];
   const recipients = [
     ...(await changeRecipients(store, scope, customer, [site])),
-    ...(finalLossOf(record) ? await ownersOf(store, scope, customer.id) : []),
+    ...(finalLossOf(record) || outcome === 'kept' ? await ownersOf(store, scope, customer.id) : []),
   ];
   return notify({
     // Once for each downtime: a site can be blocked repeatedly, and ends again when a rollback is withdrawn.

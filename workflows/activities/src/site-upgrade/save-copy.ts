@@ -23,9 +23,8 @@ import {
   msg,
   multiline,
   type Text,
-  trusted,
 } from '@perennial/messages/message';
-import { briefEvidence, clip } from '../flow/capped.ts';
+import { clip } from '../flow/capped.ts';
 import { atSite, type OpenSite } from './at-site.ts';
 import { changesInWindow } from './copy-contents.ts';
 import type { SiteDeps } from './deps.ts';
@@ -96,9 +95,9 @@ const copyAt = async (deps: SiteDeps, site: OpenSite, of: CopyRequest): Promise<
   if (of.holdsSignedLoss && method.step === backup) {
     const test = await runForCopy(deps, site, of, { ...method, step: restoreCheck });
     if (test.verdict !== 'passed') {
-      const why = trusted(msg('copy.notLoaded', { detail: evidenceIn(briefEvidence(test)) }));
+      const why = msg('copy.notLoaded', { detail: clip(test.evidence.split('\n').at(-1) ?? '') });
       // A person may go on without a tested copy, and then needs to know where this one is.
-      return failure(multiline([msg('data.backupAt', { backup: { message: location } }), why]));
+      return failure(multiline([why, msg('data.backupAt', { backup: { message: location } })]));
     }
   }
   const notes = [...caveats, ...changes];

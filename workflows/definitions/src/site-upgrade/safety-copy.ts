@@ -17,11 +17,14 @@ const replacesData = (terms: SiteTerms, action: Action | undefined): boolean =>
 const hasTried = ({ record }: WorkflowState, { calledAt }: SiteRollback, ids: readonly string[]): boolean =>
   record.steps.some(({ id, stage, at }) => stage === 'rollback' && at > calledAt && ids.includes(id));
 
-/** Whether the rollback still has its copy to make, and has undone nothing. */
-export const awaitsFirstCopy = (state: WorkflowState): boolean => {
+export const hasUndoneNothing = (state: WorkflowState): boolean => {
   const { rollback } = state.record;
-  return rollback?.copy?.isDue === true && !hasTried(state, rollback, changingSteps(state.terms));
+  return rollback !== undefined && !hasTried(state, rollback, changingSteps(state.terms));
 };
+
+/** Whether the rollback still has its copy to make, and has undone nothing. */
+export const awaitsFirstCopy = (state: WorkflowState): boolean =>
+  state.record.rollback?.copy?.isDue === true && hasUndoneNothing(state);
 
 export const hasRestoreLeft = (state: WorkflowState): boolean =>
   actionsOf(state).some((action) => replacesData(state.terms, action) && !state.done.includes(action.name));

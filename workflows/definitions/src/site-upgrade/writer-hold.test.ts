@@ -131,3 +131,24 @@ test('neither a scratch copy nor a stored plan holds anybody', () => {
   expect(site.record().writerHolds).toBeUndefined();
   expect(siteTermsOf(aPlan())).not.toHaveProperty('writerHoldMs');
 });
+
+test.each([
+  ['site.copy', 21, []],
+  ['undo snapshot', 12, [expect.stringContaining('released after this count')]],
+])('writes after a release at a failed "%s" are part of the loss', (failing, now, unknown) => {
+  const lossOf = (rows) => ({ ...noLoss, tables: [{ name: 'receipt', before: 0, now: rows }] });
+  const site = siteOf();
+  site.start(answering());
+  site.say('rollback', { ...reason, now: true });
+  count(site, lossOf(10));
+  site.feed({ type: 'approval', outcome: { no: site.record().heldRollback.approval, state: 'executing' } });
+  site.run(({ name }) => ({ loss: lossOf(12), ...(name === failing && { verdict: 'failed' }) }));
+  site.say('release-writers', reason);
+  site.run(answering());
+  site.say('retry', {});
+  site.run(({ does }) => (does === 'count' ? { loss: lossOf(21) } : {}));
+  expect(site.record()).toMatchObject({
+    outcome: 'rolled-back',
+    rollback: { loss: { tables: [{ now }], unknown } },
+  });
+});

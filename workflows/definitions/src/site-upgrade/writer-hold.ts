@@ -11,11 +11,11 @@ import {
 } from '@perennial/domain/upgrade/writer-hold/rules';
 import { evidenceIn, fromField, msg, toField } from '@perennial/messages/plain';
 import type { Answered } from '../flow/work-tracker.ts';
-import { holdAction, isDown, nextAction } from './actions.ts';
+import { countLoss, holdAction, isDown, nextAction } from './actions.ts';
 import type { SiteAnswer } from './activities.ts';
 import { block, type Draft } from './draft.ts';
 import type { EventMeta } from './end.ts';
-import { hasRestoreLeft, scheduleAnotherCopy } from './safety-copy.ts';
+import { hasRestoreLeft, hasUndoneNothing, scheduleAnotherCopy } from './safety-copy.ts';
 
 /** Recorded before the step starts, because its outcome may never be known. */
 export const beginHold = ({ state, now, emit }: Draft): void => {
@@ -34,13 +34,22 @@ export const holdAgain = ({ state }: Draft): void => {
   if (!next || !isDown(next)) return;
   // An interrupted step may still be running at the site.
   if (openHold(record) && (heldInAttempt === record.attempt || interrupted)) return;
-  state.done = done.filter((name) => name !== holdAction);
+  // Others may have written since the loss was counted.
+  const again = !interrupted && hasUndoneNothing(state) ? [holdAction, countLoss.name] : [holdAction];
+  state.done = done.filter((name) => !again.includes(name));
 };
 
 /** Others may write from now on, so a rollback counts and saves their writes first. */
 const expectWrites = (draft: Draft): void => {
   draft.state.wasUnattended = true;
-  if (hasRestoreLeft(draft.state)) scheduleAnotherCopy(draft);
+  if (!hasRestoreLeft(draft.state)) return;
+  scheduleAnotherCopy(draft);
+  // A new count replaces this, but data that may be half restored cannot be counted again.
+  const { loss } = draft.state.record.rollback ?? {};
+  const later = msg('site.lossAfterRelease');
+  if (!loss || loss.unknown.includes(later.message)) return;
+  loss.unknown = [...loss.unknown, later.message];
+  loss.messages = [...(loss.messages ?? []), later];
 };
 
 const endAtSite = ({ state, now, emit }: Draft, at: number): void => {

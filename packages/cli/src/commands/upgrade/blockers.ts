@@ -57,6 +57,13 @@ const heldText = (target: string, { site, blockers }: Site, { loss, approval }: 
       )
     : lines(`… ${t('upgrade.loss.counting', { site })}`, remedy(`show ${target}`));
 
+/** A counted loss has not been saved yet, so nothing has been undone. */
+const canKeep = ({ rollback, blockers }: Site): boolean =>
+  typeof rollback === 'object' &&
+  rollback.loss !== undefined &&
+  !rollback.loss.backup &&
+  blockers.some(({ finding }) => finding === 'site.copy');
+
 export const siteBlockersText = (no: string, site: Site): string => {
   const target = `${no} --site ${site.site}`;
   const problems = site.blockers.map((one) => problem(labelled(blockedSiteText(site), blockerLine(one))));
@@ -70,6 +77,7 @@ export const siteBlockersText = (no: string, site: Site): string => {
     'writerHolds' in site &&
       openHold(site) &&
       remedy(`release-writers ${target}`, t('upgrade.remedy.releaseWriters')),
+    canKeep(site) && remedy(`keep ${target}`, t('upgrade.remedy.keep')),
     isUnchanged && remedy(`skip ${target}`, t('upgrade.remedy.skip')),
     // During a rollback, `retry` is what restores the old version.
     !isUnchanged && !isRollingBack(site) && remedy(`rollback ${target}`, t('upgrade.remedy.rollback')),

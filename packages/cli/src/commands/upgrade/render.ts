@@ -221,7 +221,7 @@ export const scheduleSheet = ({ waves, components }: UpgradeCheck): string =>
 export const upgradeReportSheet = (report: UpgradeReport): string => {
   const { attempted, verified, successPct } = report.rollbacks;
   const partial = report.reported.filter(
-    ({ rollback, coverage }) => rollback && coverage?.isComplete === false,
+    ({ rollback, coverage }) => rollback?.verdict === 'passed' && coverage?.isComplete === false,
   ).length;
   // An older server sends none.
   const { losses = [], safetyCopies = [], writerHolds = [] } = report;

@@ -110,3 +110,16 @@ test.each([
   const { approvals } = upgradeReport(record, [aSite({ approvals: [{ no: 'A' }] })], [signed], []);
   expect(approvals.map(({ emergencyReview }) => emergencyReview)).toEqual([state]);
 });
+
+test.each([
+  [true, 0],
+  [false, 1],
+])('a counted loss is not reported as discarded while its first copy is due (%s)', (isDue, count) => {
+  const { record } = openUpgrade(
+    { tenant: 't', no: 'U-1', plan: aPlan(), planHash: 'h', author: { id: 'a', name: 'A' } },
+    0,
+  );
+  const loss = { since: 0, countedAt: 1, tables: [{ name: 'lot', before: 1, now: 2 }], unknown: [] };
+  const site = aSite(back({ endedAt: undefined, loss, copy: { isDue } }));
+  expect(upgradeReport(record, [site], [], []).losses).toHaveLength(count);
+});

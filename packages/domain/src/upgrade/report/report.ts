@@ -154,10 +154,18 @@ export const rollbackMetrics = (sites: readonly Tried[]): RollbackMetrics => {
   return { attempted: tried.length, verified, successPct };
 };
 
-const lossesOf = ({ site, rollback, rollbacks = [] }: SiteUpgrade): ReportedLoss[] =>
-  [...rollbacks, ...(rollback && !rollback.reopening ? [rollback] : [])].flatMap(({ loss, approval }) =>
-    loss && losesData(loss) ? { ...loss, site, ...(approval && { approval }) } : [],
+/** A rollback discards nothing before its first safety copy is made or waived. */
+const mayHaveRestored = ({ rollback, safetyCopies = [] }: SiteUpgrade): boolean =>
+  rollback !== undefined &&
+  !rollback.reopening &&
+  (!rollback.copy?.isDue || safetyCopies.some(({ at }) => at >= rollback.calledAt));
+
+const lossesOf = (record: SiteUpgrade): ReportedLoss[] => {
+  const { site, rollback, rollbacks = [] } = record;
+  return [...rollbacks, ...(rollback && mayHaveRestored(record) ? [rollback] : [])].flatMap(
+    ({ loss, approval }) => (loss && losesData(loss) ? { ...loss, site, ...(approval && { approval }) } : []),
   );
+};
 
 /** Earlier releases restored the snapshot of a site in service without counting or saving what users had written. */
 const uncountedLossOf = (record: SiteUpgrade): ReportedLoss[] => {

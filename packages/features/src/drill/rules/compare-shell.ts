@@ -104,14 +104,14 @@ mapfile -t folders < <(listed folders)
 ) 2>/dev/null | lines >live-files
 find files -type f -printf '%s\t%P\0' | lines >copied
 [[ -s archives || -s copied || $KIND = built-in ]] && expected=1 || expected=0
-awk -F '\t' -v taken="$files_taken" -v expected=$expected '
+awk -F '\t' -v taken="$files_taken" -v expected=$expected -v kind="$KIND" '
   FILENAME == "copied" { any = 1; path = $2; do has[$1, path]; while (sub(/^[^\/]*\//, "", path)); next }
   $1 == "root" { optional = !expected || $2 != "data"; root = $3; base = $4; next }
   { path = root ($4 == "" ? "" : "/" $4) }
   ENVIRON["VOLATILE_FILES"] && path ~ ENVIRON["VOLATILE_FILES"] { next }
   {
     if (($3, $4 == "" ? base : $4) in has) what = "file"
-    else if (optional) what = "omitted"
+    else if (optional && (kind != "built-in" || $2 * 1000 <= taken)) what = "omitted"
     else if (taken && $2 * 1000 > taken) what = "newer"
     else what = taken && ($1 * 1000 <= taken || !any) ? "missing" : "undated"
     print what "\t" path

@@ -134,7 +134,7 @@ export const recovery = {
   'state.failed': 'Failed',
   'state.inconclusive': 'Inconclusive',
   'state.cancelled': 'Cancelled',
-  'finding.stepFailed': 'The backup did not restore, or its data failed a check.',
+  'finding.stepFailed': 'The backup did not restore, is incomplete, or its data failed a check.',
   'finding.rpoMissed': 'More data would have been lost than the RPO allows.',
   'finding.rtoMissed': 'The recovery took longer than the RTO allows.',
   'finding.incomplete': 'A step could not run, so the drill proves nothing about the backup.',

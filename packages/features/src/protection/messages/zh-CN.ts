@@ -129,7 +129,7 @@ export const recovery = {
   'state.failed': '未通过',
   'state.inconclusive': '无法判定',
   'state.cancelled': '已取消',
-  'finding.stepFailed': '备份恢复失败，或数据校验未通过。',
+  'finding.stepFailed': '备份恢复失败、不完整，或数据校验未通过。',
   'finding.rpoMissed': '数据丢失量超出 RPO 要求。',
   'finding.rtoMissed': '恢复耗时超出 RTO 要求。',
   'finding.incomplete': '有步骤未能执行，无法判断备份是否可用。',

@@ -41,6 +41,7 @@ export const run = {
   'outcome.rolled-back': '{site} was rolled back to {from}',
   'outcome.postponed': 'The upgrade of {site} ran out of time and is postponed; it runs {from} again',
   'outcome.failed': '{site} needs manual recovery by our engineers',
+  'outcome.kept': 'The rollback of {site} was withdrawn: it stays on {to}, and no data was discarded',
   'outcome.offline': '{site} is still offline, and our engineers have been notified',
   'outcome.writers-held':
     'Interfaces and jobs of {site} may still be paused, and our engineers have been notified',

@@ -43,6 +43,7 @@ export const run = {
   'outcome.rolled-back': '{site} 已回退至 {from}',
   'outcome.postponed': '{site} 未能在维护窗口内完成升级，已恢复至 {from}，升级顺延',
   'outcome.failed': '{site} 需由我方工程师人工恢复',
+  'outcome.kept': '{site} 的回退已撤回：继续使用 {to} 版，未丢弃任何数据',
   'outcome.offline': '{site} 仍处于停机状态，已通知我方工程师处理',
   'outcome.writers-held': '{site} 的接口和定时任务可能仍处于暂停状态，已通知我方工程师处理',
   'outcome.withLoss': '{headline}，部分数据已丢弃',
