@@ -65,6 +65,11 @@ describe('databases', () => {
     expect(listed({ items, cover: { databases: ['{db}_002', 'erp_02', 'x*'] } }).missing).toEqual(['erp_02']);
   });
 
+  test('so is a name that belongs to another site', () => {
+    const survey = { items, cover: { databases: ['erp_test'] } };
+    expect(listed(survey, { neighbours: [on('erp_test')] }).missing).toEqual(['erp_test']);
+  });
+
   test('a customer reads only the names of covered ones', () => {
     const list = listed({ items }, { exclude: { databases: ['erp_002'] } });
     expect(JSON.stringify([reportedCoverage(list, 'customer'), briefGapLines(list)])).not.toContain('erp_');

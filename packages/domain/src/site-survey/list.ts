@@ -78,7 +78,8 @@ export const listOf = (
     state: stateOf(item),
     isOwn: item.kind === 'objects' && standards.some((ids) => !ids.has(objectId(item))),
   }));
-  const exists = (name: string): boolean => all.some((one) => one.kind === 'databases' && one.name === name);
+  const isAvailable = (name: string): boolean =>
+    all.some((one) => one.kind === 'databases' && one.name === name && one.state !== 'otherSite');
   return {
     at,
     items: all.filter(
@@ -87,7 +88,7 @@ export const listOf = (
     objects: all.filter(({ kind }) => kind === 'objects').length,
     knowsOwnObjects: standards.length > 0,
     missing: forDatabase(survey.cover.databases, home?.database).filter(
-      (name) => !name.includes('*') && !exists(name),
+      (name) => !name.includes('*') && !isAvailable(name),
     ),
     unknown,
   };

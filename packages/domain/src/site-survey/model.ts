@@ -34,7 +34,7 @@ export type SiteList = {
   objects: number;
   /** False if no comparable site was surveyed, so the customer's own objects cannot be told from the product's. */
   knowsOwnObjects: boolean;
-  /** Databases that the site names, but that the survey did not find. */
+  /** Databases that the site names, but that the survey did not find, or that are another site's. */
   missing: string[];
   unknown: BlindSpot[];
 };

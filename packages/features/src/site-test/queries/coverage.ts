@@ -1,5 +1,5 @@
 import type { Site } from '@perennial/domain/register/schema';
-import type { Scope } from '@perennial/domain/scope/rules';
+import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { type Coverage, noCoverage } from '@perennial/domain/site-data/coverage';
 import { coverageFrom, listOf, mergeExclusions } from '@perennial/domain/site-survey/list';
 import type { SiteList, SiteSurvey } from '@perennial/domain/site-survey/model';
@@ -14,13 +14,21 @@ export type Declarations = Pick<UpgradeParts, 'data' | 'exclude' | 'writers'>;
 export type Listed = { list: SiteList; coverage: Coverage };
 
 export const listFor = async (
-  { siteSurveys }: Pick<Store, 'siteSurveys'>,
+  { siteSurveys, registers }: Pick<Store, 'siteSurveys' | 'registers'>,
   survey: SiteSurvey,
   site: Site,
   declarations: Declarations,
 ): Promise<Listed> => {
   const exclude = mergeExclusions(declarations.exclude, site.exclude);
-  const [neighbours, peers] = await Promise.all([siteSurveys.neighbours(survey), siteSurveys.peers(survey)]);
+  const [surveyed, peers] = await Promise.all([siteSurveys.neighbours(survey), siteSurveys.peers(survey)]);
+  // A site that was removed from the register no longer claims its databases.
+  const scope = { tenant: survey.tenant, actor: systemActor, requestId: `site-survey/${site.id}` };
+  const registered = await registers.getMany(
+    scope,
+    'sites',
+    surveyed.map((one) => one.site),
+  );
+  const neighbours = surveyed.filter((one) => registered.has(one.site));
   const list = listOf(
     survey,
     { cover: declarations.data?.cover, exclude, holdsWriters: declarations.writers?.builtIn ?? false },
@@ -31,7 +39,7 @@ export const listFor = async (
 
 /** The site's latest survey under today's declarations. Returns undefined if it has none. */
 export const currentList = async (
-  store: Pick<Store, 'siteSurveys' | 'products'>,
+  store: Pick<Store, 'siteSurveys' | 'products' | 'registers'>,
   scope: Scope,
   site: Site,
 ): Promise<Listed | undefined> => {

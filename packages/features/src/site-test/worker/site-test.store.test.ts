@@ -137,6 +137,20 @@ describe.skipIf(!systemPostgres)('at a site', () => {
     });
   });
 
+  test('a site that is no longer registered claims no database', async () => {
+    world.database.sql('CREATE DATABASE books OWNER erp');
+    onTestFinished(() => world.database.sql('DROP DATABASE books WITH (FORCE)'));
+    const { open, deps, tenant } = await aSite({ row: { cover: { databases: ['books'] } }, isSigned: false });
+    await open();
+    const survey = await deps.store.siteSurveys.get(tenant, 'plant');
+    await deps.store.siteSurveys.put({
+      ...survey,
+      site: 'gone',
+      home: { ...survey.home, database: 'books' },
+    });
+    expect((await open()).map(({ id }) => id)).not.toContain('survey');
+  });
+
   test('a security query that cannot judge is a warning', async () => {
     const { open } = await aSite({ file: { security: { accounts: "SELECT NULL, 'no login table'" } } });
     expect(await open()).toContainEqual(

@@ -22,7 +22,7 @@ export const coverage = {
   'coverage.noPeers':
     'It is unknown which database objects the customer has added, because no comparable site with this version has been surveyed.',
   'coverage.missing':
-    'The site covers these databases, but its account does not see them: {names}. Correct the names or grant access.',
+    'The site covers these databases, but its account does not see them, or they are another site’s: {names}. Correct the names or grant access.',
   'coverage.hidden': 'There may be more {kinds}: the account lacks {detail}.',
   'coverage.unread': 'The survey could not read the {kinds}: {detail}',
   'coverage.complete': 'Everything that the survey found is covered or excluded.',

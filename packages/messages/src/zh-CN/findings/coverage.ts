@@ -22,7 +22,8 @@ export const coverage = {
   'coverage.held.jobs': '升级期间暂停以下定时任务：{names}。',
   'coverage.ownObjects': '客户自建的数据库对象（升级后必须保留）：{names}。',
   'coverage.noPeers': '尚无同版本的其他站点可供对照，无法区分哪些数据库对象是客户自建的。',
-  'coverage.missing': '站点声明纳入以下数据库，但所用账号看不到它们：{names}。请核对名称或授予权限。',
+  'coverage.missing':
+    '站点声明纳入以下数据库，但所用账号看不到它们，或它们属于其他站点：{names}。请核对名称或授予权限。',
   'coverage.hidden': '可能还有未发现的{kinds}：账号缺少 {detail} 权限。',
   'coverage.unread': '未能勘查{kinds}：{detail}',
   'coverage.complete': '勘查发现的各项均已纳入或明确排除。',
