@@ -1,4 +1,4 @@
-/** Answers one request of a survey from this process: the worker, or an agent. */
+/** Handles one request of a survey in this process: the worker, or an agent. */
 import { connectionParts } from '@perennial/domain/site-data/connection-parts';
 import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
 import type { Findings, FoundItem, SurveyAnswer, SurveyRequest } from '@perennial/domain/site-survey/schema';

@@ -185,7 +185,7 @@ case \${PERENNIAL_HOLD_PHASE:-again} in
   again) [ ! -e "$dir/$upgrade.left" ] || note_access found ;;
 esac
 sort -u "$dir/report"
-# Whoever the server still lists as a writer is not held.
+# Accounts that the server still lists as writers are not held.
 while IFS=$'\t' read -r account role; do
   obstacle=\${why["$account"]:--}
   if [ "$obstacle" = - ]; then has "$needed" "$role" && obstacle=sharedRole || obstacle=noPrivilege; fi
