@@ -74,6 +74,8 @@ export type SourcePort = {
   countTables?: (tables: readonly string[]) => Promise<Map<string, bigint>>;
   /** Runs a plan's query read-only and returns at most `limit` rows. Absent for sources without SQL. */
   ask?: (sql: string, limit: number, timeoutMs: number) => Promise<(string | null)[][]>;
+  /** How `ask` names a staged file's table, quoted. */
+  relation?: (table: string) => string;
   /** Privileges, indexes and change capture support. Absent for files. */
   inspect?: (tables: readonly string[]) => Promise<SourceFacts>;
   /** Server load metrics, for throttling. Absent for files. */

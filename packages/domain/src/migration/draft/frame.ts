@@ -36,7 +36,7 @@ export const frameOf = (
   source: SchemaInfo,
   zone: string,
 ): Pick<Plan, 'version' | 'name' | 'site' | 'source' | 'target'> => ({
-  version: 2,
+  version: 3,
   name: options.name ?? defaultPlanName,
   site: options.site ?? 'site',
   source: {

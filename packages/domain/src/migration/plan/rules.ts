@@ -49,7 +49,11 @@ export type FileSource = {
 
 export type Source = DatabaseSource | FileSource;
 
-export type Target = { kind: 'postgres'; connection: ConnectionName; schema?: string };
+/** A MySQL or MariaDB target is loaded in staging, and delivered from there. */
+export type Target = { kind: 'postgres' | 'mysql'; connection: ConnectionName; schema?: string };
+
+/** A PostgreSQL server on which the run gets a database of its own. `built-in` is the installation's. */
+export type Staging = { connection: ConnectionName | 'built-in' };
 
 export const ruleActions = ['fix', 'warn', 'reject', 'stop'] as const;
 /** `fix` changes the value and notes it; `reject` quarantines the row; `stop` ends the table's load. */
@@ -272,14 +276,17 @@ export const phases = [
 export type Phase = (typeof phases)[number];
 
 export type Plan = {
-  /** Version 2 is refused where version 1 gets a warning and a limited proof. */
-  version: 1 | 2;
+  /** A later version is refused where an earlier one gets a warning and a limited proof. */
+  version: 1 | 2 | 3;
   name: string;
   site: string;
   /** Each is a ticket of the run, and a line of its report. */
   requirements?: Requirement[];
   source: Source;
   target: Target;
+  staging?: Staging;
+  /** The number of an earlier run, whose rows this load replaces and whose ids it keeps. */
+  replaces?: string;
   tables: TablePlan[];
   queries?: SourceQuery[];
   /** Target tables whose rows from before the run, such as an installer's, are kept. */

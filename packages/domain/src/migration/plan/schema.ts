@@ -123,12 +123,14 @@ const percent = z.number().min(0).max(100);
 
 /** A plan as its author writes it, already read from YAML or JSON. `readPlan` holds the rules across fields. */
 export const planFile = closed({
-  version: z.literal([1, 2]),
+  version: z.literal([1, 2, 3]),
   name: planId,
   site: registerId,
   requirements: z.array(requirement).max(200).optional(),
   source,
-  target: closed({ kind: z.literal('postgres'), connection, schema: identifier.optional() }),
+  target: closed({ kind: z.enum(['postgres', 'mysql']), connection, schema: identifier.optional() }),
+  staging: closed({ connection: z.union([z.literal('built-in'), connection]) }).optional(),
+  replaces: planId.optional(),
   tables: z
     .array(tablePlan)
     .min(1, rule('plan.tablesRequired'))

@@ -10,6 +10,7 @@ import type { LaterWriteState } from '../back/rules.ts';
 import type { Caveats, Coverage, SequencePosition } from '../coverage/rules.ts';
 import type { IssueKind } from '../issues/rules.ts';
 import type { ColumnPlan, exclusionKinds, Phase } from '../plan/rules.ts';
+import type { ReplacedRows, SourceFile } from '../reconciliation/rules.ts';
 import type { HeldRowState } from '../row/rules.ts';
 import type { CleanUp } from '../run/abort/rules.ts';
 import type { GateApproval, Outcome, RowCounts } from '../run/rules.ts';
@@ -114,6 +115,10 @@ export const measuredParts = [
   'sequences',
   'large-objects',
   'privileges',
+  'files',
+  'replaced',
+  'delivery',
+  'accounting',
 ] as const;
 
 /** What a worker has measured in the databases, and when; a later measurement of the same part takes its place. */
@@ -135,6 +140,8 @@ export type Measured = {
   later?: LaterWrites[];
   totals?: ReportTotal[];
   fields?: TableFields[];
+  files?: SourceFile[];
+  replaced?: ReplacedRows[];
   /** Of part `profile`. */
   profile?: TableProfile;
   /** Of part `scope`. */

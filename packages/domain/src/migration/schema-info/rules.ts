@@ -81,6 +81,8 @@ export type TableInfo = {
   /** The engine's estimate; -1 where it has none. */
   rows: number;
   bytes?: number;
+  /** A sheet's subtotal and total rows, which are checked but not read as data. */
+  totalRows?: number;
   /** A file's own encoding, if it differs from the plan's. */
   encoding?: string;
 };
