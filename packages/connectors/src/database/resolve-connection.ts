@@ -5,9 +5,9 @@ import { SourceError, sourceError } from './source-error.ts';
 export type ResolveSecret = (name: ConnectionName, as?: 'folder') => Promise<string>;
 
 /** Resolves and opens a named connection. Errors show the name, never the secret. */
-export const openNamed = async <T>(
-  name: ConnectionName,
-  resolveSecret: ResolveSecret,
+export const openNamed = async <T, Name extends string = ConnectionName>(
+  name: Name,
+  resolveSecret: (name: Name) => Promise<string>,
   open: (value: string) => Promise<T>,
 ): Promise<T> => {
   const value = await resolveSecret(name);

@@ -5,7 +5,8 @@ import type { MigrationReportRepository } from '@perennial/store/ports';
 export type StepDeps = {
   /** The plan behind a hash; undefined when there is none in this tenant. */
   planOf: (tenant: string, planHash: string) => Promise<Plan | undefined>;
-  resolveSecret: (name: ConnectionName, tenant: string, as?: 'folder') => Promise<string>;
+  /** `built-in` is the installation's staging server. */
+  resolveSecret: (name: ConnectionName | 'built-in', tenant: string, as?: 'folder') => Promise<string>;
   /** What was measured, for the report. */
   reports: Pick<MigrationReportRepository, 'note' | 'measured' | 'sources' | 'seal'>;
   /** Releases the worker's concurrency slot while `resting` waits. Absent where slots are plentiful. */

@@ -4,6 +4,7 @@ import type { CatalogPart } from '@perennial/connectors/database/ports';
 import { introspect } from '@perennial/connectors/database/postgres/introspect';
 import { openSession } from '@perennial/connectors/database/postgres/session';
 import { openNamed } from '@perennial/connectors/database/resolve-connection';
+import { stagingArea } from '@perennial/connectors/database/staging/area';
 import { tablesRead, tablesWritten } from '@perennial/domain/migration/check/reads';
 import type { ConnectionName, Plan } from '@perennial/domain/migration/plan/rules';
 import { msg } from '@perennial/messages/message';
@@ -150,6 +151,12 @@ const withTarget = async <T>(
     deps.resolveSecret(name, tenant, as);
   const schema = schemaOf(plan, load);
   const only = tables && plan.tables.filter(({ name }) => tables.includes(name));
+  const staging =
+    plan.staging &&
+    stagingArea(plan.staging, (name) => deps.resolveSecret(name, tenant), {
+      tenant,
+      no: no === 'check' ? undefined : no,
+    });
   const closing: (() => Promise<unknown>)[] = [];
   try {
     const connect = (): Promise<Session> =>
@@ -164,6 +171,7 @@ const withTarget = async <T>(
       plan,
       run,
       resolve,
+      staging,
       target,
       connect,
       schema,
@@ -179,5 +187,7 @@ const withTarget = async <T>(
     });
   } finally {
     await Promise.allSettled(closing.map((close) => close()));
+    // A failure must not mask the result. The next temporary database's creation drops what is left.
+    await staging?.close().catch(() => undefined);
   }
 };

@@ -1,6 +1,8 @@
 /** What an activity works with while a run's databases are open. */
+
 import type { CatalogPart, SourcePort } from '@perennial/connectors/database/ports';
 import type { openSession } from '@perennial/connectors/database/postgres/session';
+import type { StagingArea } from '@perennial/connectors/database/staging/area';
 import type { ConnectionName, Plan, TablePlan } from '@perennial/domain/migration/plan/rules';
 import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
 
@@ -11,6 +13,8 @@ export type OpenTarget = {
   /** This load's ID in the ledger. */
   run: string;
   resolve: (name: ConnectionName) => Promise<string>;
+  /** Set if the plan has `staging`. */
+  staging?: StagingArea;
   /** A session of the target that writes the ledger and is shared within the activity. */
   target: Session;
   /** Opens another target session. All are closed when the activity ends. */

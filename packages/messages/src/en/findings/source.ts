@@ -50,6 +50,8 @@ export const source = {
   'source.ownData':
     'The path leads to Perennial’s own data. Put the files in another folder, or upload them.',
   'source.uploadIncomplete': 'The uploaded file {name} is incomplete or damaged. Upload it again.',
+  'staging.account':
+    'The staging connection needs a PostgreSQL URL with a password, for an account with CREATEDB and CREATEROLE.',
   'source.uploadKind': 'An upload can only be a source of kind `files` or `bacpac`.',
   'link.hostNotAllowed':
     'The database’s host is not in the worker’s PERENNIAL_DATABASE_HOSTS. Ask the operator to add it, or connect through a site agent.',

@@ -45,6 +45,7 @@ export const source = {
   'bacpac.rowTotal': '导出文件标明共 {stated} 行，实际为 {found} 行。请在停止写入后重新导出整个数据库',
   'source.ownData': '该路径指向 Perennial 自身的数据。请把文件放到其他目录，或改用上传',
   'source.uploadIncomplete': '上传的文件 {name} 不完整或已损坏，请重新上传',
+  'staging.account': '暂存库连接须为带密码的 PostgreSQL URL，且账号具有 CREATEDB 和 CREATEROLE 权限',
   'source.uploadKind': '上传的文件只能用作 `files` 或 `bacpac` 类型的数据源',
   'link.hostNotAllowed': '数据库主机未列入 PERENNIAL_DATABASE_HOSTS。请联系运维人员添加，或通过站点代理连接',
   'link.needsHost': '连接串须为带主机名的 URL，且不能含 `host`、`port`、`socket` 参数',
