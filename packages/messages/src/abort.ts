@@ -6,15 +6,17 @@ export const abortMessages = defineMessages(en, zhCN);
 
 type CleanUp = {
   savedRows?: number | undefined;
-  skipped?: readonly ('endRehearsal' | 'stopDelta' | 'discardLoad')[] | undefined;
+  skipped?: readonly ('endRehearsal' | 'stopDelta' | 'discardLoad' | 'clearStaging')[] | undefined;
+  keepsRows?: true | undefined;
 };
 
 /** What a migration's abort has removed, saved and left. Empty if there is nothing to say. */
-export const cleanUpText = (locale: Locale, { savedRows, skipped = [] }: CleanUp = {}): string => {
+export const cleanUpText = (locale: Locale, { savedRows, keepsRows, skipped = [] }: CleanUp = {}): string => {
   const t = abortMessages(locale);
   return [
     ...(savedRows === undefined ? [] : [t('removed')]),
     ...(savedRows ? [t('saved', { rows: savedRows })] : []),
+    ...(keepsRows ? [t('kept')] : []),
     ...skipped.map((step) => t(`left.${step}`)),
   ].join(locale === 'en' ? ' ' : '');
 };

@@ -27,7 +27,14 @@ const lineage = async ({ workflowId, runId }: Execution) => {
   return (await lineages([key])).get(key);
 };
 
-const pastCopying: readonly Phase[] = ['delta', 'go-no-go', 'cut-over', 'smoke', 'hypercare'];
+const pastCopying: readonly Phase[] = [
+  'reconciliation',
+  'delta',
+  'go-no-go',
+  'cut-over',
+  'smoke',
+  'hypercare',
+];
 
 const isBehind = async (
   store: Runs,

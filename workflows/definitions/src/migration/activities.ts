@@ -63,8 +63,8 @@ export type MigrationStepActivities = {
   probe(of: RunRef): Promise<StepResult>;
   /** Types, nulls, ranges, duplicates, encoding faults, orphans. */
   profile(of: RunRef): Promise<StepResult>;
-  /** An empty copy of the target to rehearse on. */
-  prepareRehearsal(of: LoadRef): Promise<StepResult>;
+  /** An empty copy of the target to rehearse on. A copy from before a reload is replaced. */
+  prepareRehearsal(of: LoadRef & { reloads?: number | undefined }): Promise<StepResult>;
   /** Drops the rehearsal's scratch schema and keeps its measurements. */
   endRehearsal(of: LoadRef): Promise<StepResult>;
   /** Sets manual limits for this load. Without any, the plan's limits apply. */
@@ -124,6 +124,14 @@ export type MigrationStepActivities = {
    * Without it, fails if this run has switched users to the new system.
    */
   findLiveSystem(of: RunRef & { rollbackFence?: number | undefined }): Promise<StepResult>;
+  /** Writes the verified rows from staging into a MySQL target, and reads them back. */
+  deliver(of: RunRef): Promise<StepResult>;
+  /** Measures what the customer is about to sign. Its findings can be accepted as risks. */
+  reconcile(of: RunRef): Promise<StepResult>;
+  /** Fails if a source file was changed, added or removed since the run began. */
+  checkFiles(of: RunRef): Promise<StepResult>;
+  /** Removes the run's staged values. The last step, however the run ends. */
+  clearStaging(of: RunRef): Promise<StepResult>;
   /** After an abort, restores the target to its state before the load. */
   discardLoad(of: RunRef): Promise<StepResult>;
 };

@@ -1,16 +1,16 @@
 /** Phase transitions. A phase ends when all its steps have passed and there are no blockers. */
 import { beginPhase } from '@perennial/domain/flow/phase-clock/rules';
-import { type Phase, phases } from '@perennial/domain/migration/plan/rules';
-import { cutoverSteps, type MigrationRecord, type Outcome } from '@perennial/domain/migration/run/rules';
+import type { Phase } from '@perennial/domain/migration/plan/rules';
+import type { MigrationRecord, Outcome } from '@perennial/domain/migration/run/rules';
+import { phasesUnder } from '@perennial/domain/migration/run/terms/rules';
 import { gateOf } from '../flow/gates.ts';
 import { catchUpAgain, isChecked } from './checks.ts';
 import { beginFreeze, endBackOut } from './cutover.ts';
 import type { Draft } from './draft.ts';
 import { requestApproval } from './gates.ts';
-import { nextRollbackStep } from './hypercare.ts';
 import { isDone } from './keys.ts';
 import { dispatch, resetTables } from './tables.ts';
-import { aborting, allCopied, allSealed, allVerified, isCopying, workOf } from './work.ts';
+import { aborting, allCopied, dueOutcome, isCopying, isLoadComplete, workOf } from './work.ts';
 
 const endPhase = ({ state: { record }, now }: Draft): void => {
   const run = record.phases.at(-1);
@@ -70,9 +70,10 @@ const isComplete = (draft: Draft): boolean => {
     case 'load':
       return allCopied(record);
     case 'verify':
-      return allVerified(record) && isChecked(state);
+      return isLoadComplete(state);
     case 'delta':
       return record.delta?.caughtUp === true && isChecked(state);
+    case 'reconciliation':
     case 'go-no-go':
     case 'hypercare':
       return false;
@@ -86,7 +87,7 @@ const isComplete = (draft: Draft): boolean => {
 /** Skips the rehearsal if the plan has none; approvers sign that plan. */
 const following = ({ phase, terms, rehearsals }: MigrationRecord): Phase | undefined => {
   if (phase === 'rehearsal' && rehearsals.length < terms.rehearsals) return 'rehearsal';
-  if (phase === 'verify' && terms.loadOnly) return undefined;
+  const phases = phasesUnder(terms);
   const next = phases[phases.indexOf(phase) + 1];
   return next === 'rehearsal' && terms.rehearsals === 0 ? 'approval' : next;
 };
@@ -98,17 +99,6 @@ export const end = (draft: Draft, outcome: Outcome): void => {
   draft.emit({ kind: outcome, ...(savedRows !== undefined && { data: { savedRows } }) });
 };
 
-/** A run with a cutover closes only when all its steps are done, all tables are final and nothing blocks. */
-const mayClose = ({ cutover, tables, delta, reverse, blockers, finish }: MigrationRecord): boolean =>
-  finish !== undefined &&
-  blockers.length === 0 &&
-  cutover !== undefined &&
-  !cutover.backOut &&
-  cutoverSteps.every((step) => cutover.done.includes(step)) &&
-  allSealed({ tables }) &&
-  delta?.stoppedAt !== undefined &&
-  reverse?.stoppedAt !== undefined;
-
 const conclude = (draft: Draft): boolean => {
   const { state } = draft;
   const { record } = state;
@@ -117,15 +107,10 @@ const conclude = (draft: Draft): boolean => {
     end(draft, 'aborted');
     return true;
   }
-  if (record.rollback && stands && nextRollbackStep(record) === undefined) {
-    record.rollback.endedAt = draft.now;
-    end(draft, 'rolled-back');
-    return true;
-  }
-  const isLoaded =
-    record.terms.loadOnly && !record.abort && stands && isComplete(draft) && isDone(state, 'stopDelta');
-  if (!isLoaded && !mayClose(record)) return false;
-  end(draft, 'closed');
+  const outcome = dueOutcome(state);
+  if (!outcome || (record.terms.staged && !isDone(state, 'clearStaging'))) return false;
+  if (outcome === 'rolled-back' && record.rollback) record.rollback.endedAt = draft.now;
+  end(draft, outcome);
   return true;
 };
 

@@ -70,6 +70,7 @@ const retry = (draft: Draft, about: About, { body: { table, note } }: Of<'retry'
   const asksAgain = gone.some((b) => b.step === 'approval' || b.step === 'cut-over');
   if (!asksAgain || record.abort) return;
   if (record.phase === 'approval') requestApproval(draft, 'load');
+  if (record.phase === 'reconciliation') enter(draft, 'reconciliation');
   if (record.phase !== 'go-no-go') return;
   if (record.terms.fullChecks && gone.some((b) => b.step === 'cut-over')) enter(draft, 'delta');
   else requestApproval(draft, 'go-no-go');

@@ -12,6 +12,12 @@ export const requestApproval = (draft: Draft, gate: Gate): string | undefined =>
   return policy === undefined ? undefined : gates.requestApproval(draft, gate, policy);
 };
 
+/** A run that was restarted from the store measures again, and may have asked already. */
+export const requestSignOff = (draft: Draft): void => {
+  const asked = gates.gateOf(draft.state.record, 'reconciliation')?.state;
+  if (asked !== 'pending' && asked !== 'approved') requestApproval(draft, 'reconciliation');
+};
+
 const refuse = (draft: Draft, { gate, no, state }: GateApproval): void => {
   const { record } = draft.state;
   if (gate === 'rollback-late') {
@@ -19,9 +25,13 @@ const refuse = (draft: Draft, { gate, no, state }: GateApproval): void => {
     return;
   }
   if (record.abort || record.outcome !== undefined) return;
+  const reason =
+    gate === 'reconciliation'
+      ? msg('run.reconciliationEnded', { no })
+      : msg('run.approvalEnded', { no, approvalState: state });
   block(draft, {
     step: 'approval',
-    ...ownText(record, 'reason', msg('run.approvalEnded', { no, approvalState: state })),
+    ...ownText(record, 'reason', reason),
     waivable: false,
   });
 };
@@ -39,7 +49,7 @@ export const handleOutcome = (draft: Draft, outcome: Outcome): void => {
   const approval = gates.handleOutcome(draft, outcome);
   if (!approval) return;
   if (approval.state === 'rejected' || approval.state === 'expired') refuse(draft, approval);
-  // A cut-over is begun by a person.
-  if (approval.state === 'approved' && approval.gate !== 'go-no-go')
+  // A cut-over is begun by a person, and a reconciliation has nothing to execute.
+  if (approval.state === 'approved' && approval.gate !== 'go-no-go' && approval.gate !== 'reconciliation')
     gates.beginExecution(draft, approval, systemActor);
 };

@@ -1,7 +1,9 @@
 /** State changes for a step that has passed. */
+
 import type { Verdict } from '@perennial/domain/migration/verdict/rules';
 import { completeCutoverStep } from './cutover.ts';
 import type { Draft } from './draft.ts';
+import { requestSignOff } from './gates.ts';
 import { rollbackStepNow } from './hypercare.ts';
 import type { Work } from './keys.ts';
 import { completeRollbackStep, endRollbackCancellation, resolveInterruptedRollback } from './rollback.ts';
@@ -67,6 +69,9 @@ export const passStep = (draft: Draft, work: Work, counts: Record<string, number
     case 'compareAll':
       if (record.delta) record.delta.applied += counts.applied ?? 0;
       emit({ kind: 'compared', data: { tables: record.tables.length } });
+      return;
+    case 'reconcile':
+      requestSignOff(draft);
       return;
     case 'applyReverse':
       addReverse(draft, counts);

@@ -1,7 +1,7 @@
 import type { Blocker, MigrationRecord } from '@perennial/domain/migration/run/rules';
 
 /** Steps that run for all tables at once, and not again while any of their blockers is left. */
-const ofAllTables: readonly string[] = ['compareAll', 'checkLoad'];
+const ofAllTables: readonly string[] = ['compareAll', 'checkLoad', 'deliver', 'reconcile'];
 
 /** The blockers that `retry` clears, with or without a table. */
 export const retriedBy = ({ blockers }: MigrationRecord, table: string | undefined): Blocker[] => {

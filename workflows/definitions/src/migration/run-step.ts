@@ -27,7 +27,7 @@ const ofRollback = ({ record }: Of) => ({ ...run(record), fence: record.rollback
 const calls: Record<StepName, (steps: Steps, of: Of) => Promise<StepResult>> = {
   probe: (s, of) => s.probe(run(of.record)),
   profile: (s, of) => s.profile(run(of.record)),
-  prepareRehearsal: (s, of) => s.prepareRehearsal(load(of)),
+  prepareRehearsal: (s, of) => s.prepareRehearsal({ ...load(of), reloads: of.record.reloads }),
   endRehearsal: (s, of) => s.endRehearsal(load(of)),
   setPace: (s, of) => s.setPace({ ...load(of), ...limitsOf(of.record.throttle) }),
   copyTables: (s, of) => s.copyTables({ ...load(of), planHash: copyHashOf(of.record), tables: of.tables }),
@@ -66,6 +66,10 @@ const calls: Record<StepName, (steps: Steps, of: Of) => Promise<StepResult>> = {
   returnWrites: (s, of) => s.returnWrites({ ...fenced(of), interrupted: of.record.cutover?.interrupted }),
   findLiveSystem: (s, { record }) =>
     s.findLiveSystem({ ...run(record), rollbackFence: record.rollback?.seq }),
+  deliver: (s, of) => s.deliver(run(of.record)),
+  reconcile: (s, of) => s.reconcile(run(of.record)),
+  checkFiles: (s, of) => s.checkFiles(run(of.record)),
+  clearStaging: (s, of) => s.clearStaging(run(of.record)),
   discardLoad: (s, of) => s.discardLoad(run(of.record)),
 };
 
@@ -97,14 +101,19 @@ const longSteps: readonly StepName[] = [
   'verifyTouched',
   'lastDelta',
   'verifyReverse',
+  'reconcile',
+  'checkFiles',
+  'clearStaging',
 ];
 const roundSteps: readonly StepName[] = ['applyDelta', 'applyReverse', 'closeReverse', 'returnWrites'];
 
 /** Short steps that go to the copy worker all the same, because the steps before them have filled its catalogue cache. */
 const readsCatalogues: readonly StepName[] = ['setSequences', 'startReverse'];
 
-const optionsOf = (step: StepName): ActivityOptions => {
-  if (step === 'profile' || step === 'compareAll') return slow;
+const optionsOf = (step: StepName, { replaces }: MigrationRecord): ActivityOptions => {
+  // These read or save all rows of the earlier load.
+  if (replaces && (step === 'probe' || step === 'startDelta')) return long;
+  if (step === 'profile' || step === 'compareAll' || step === 'deliver') return slow;
   if (roundSteps.includes(step)) return rounds;
   return longSteps.includes(step) ? long : short;
 };
@@ -114,7 +123,7 @@ export const runStep = (
   { step, table = '', tables = [] }: Work,
   { io, copy, heartbeatMs }: { io: string; copy: string; heartbeatMs: number },
 ): Promise<StepResult> => {
-  const options = optionsOf(step);
+  const options = optionsOf(step, record);
   const cutOver = record.phase === 'cut-over' || record.phase === 'smoke';
   const steps = proxyActivities<Steps>({
     ...options,

@@ -37,6 +37,7 @@ const rollbackChecks: readonly StepName[] = ['checkReverse', 'verifyReverse'];
 const waivable: readonly StepName[] = [
   'compareAll',
   'profile',
+  'reconcile',
   'verifyTable',
   'verifyInvariants',
   'verifyTouched',
@@ -189,7 +190,7 @@ export const passAccepted = (draft: Draft, step: string, table: string | undefin
   const { blockers } = state.record;
   if (blockers.some((b) => b.step === step && (step !== 'verifyTable' || b.table === table))) return;
   // Other work may be running by now, so `workOf` may not list the accepted check.
-  if (step === 'compareAll') {
+  if (step === 'compareAll' || step === 'reconcile') {
     passStep(draft, workFor(state, step));
     return;
   }

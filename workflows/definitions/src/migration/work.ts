@@ -7,11 +7,13 @@ import {
   type CutoverStep,
   cutoverSteps,
   type MigrationRecord,
+  type Outcome,
   type TableRun,
 } from '@perennial/domain/migration/run/rules';
+import { gateOf } from '../flow/gates.ts';
 import { batchWork, copyingBatches, inBatches } from './batches.ts';
 import { catchingUp, isChecked, nextCheck } from './checks.ts';
-import { inHypercare } from './hypercare.ts';
+import { inHypercare, nextRollbackStep } from './hypercare.ts';
 import { isDone, keyOf, type StepName, type Work, workFor } from './keys.ts';
 import { followsFirst, roundsDue } from './rounds.ts';
 import type { WorkflowState } from './state.ts';
@@ -33,8 +35,8 @@ const hasAll = (tables: TableRun[], ...states: TableRun['state'][]): boolean =>
 
 type Tables = Pick<MigrationRecord, 'tables'>;
 export const allCopied = ({ tables }: Tables): boolean => hasAll(tables, 'copied', 'verified', 'sealed');
-export const allVerified = ({ tables }: Tables): boolean => hasAll(tables, 'verified', 'sealed');
-export const allSealed = ({ tables }: Tables): boolean => hasAll(tables, 'sealed');
+const allVerified = ({ tables }: Tables): boolean => hasAll(tables, 'verified', 'sealed');
+const allSealed = ({ tables }: Tables): boolean => hasAll(tables, 'sealed');
 
 /** Verification waits at so many blockers: all of them travel in the workflow's payloads. */
 const maxBlockers = 400;
@@ -117,7 +119,8 @@ export const aborting = (state: WorkflowState): Work[] => {
   const steps: CleanUpStep[] = [
     ...(record.rehearsals.some((r) => r.endedAt === undefined) ? (['endRehearsal'] as const) : []),
     ...(isLoading && !record.delta?.stoppedAt ? (['stopDelta'] as const) : []),
-    ...(isLoading ? (['discardLoad'] as const) : []),
+    ...(isLoading && !record.abort?.keepsRows ? (['discardLoad'] as const) : []),
+    ...(record.terms.staged ? (['clearStaging'] as const) : []),
   ];
   return first(
     state,
@@ -128,6 +131,38 @@ export const aborting = (state: WorkflowState): Work[] => {
 const isBackingOut = ({ cutover }: MigrationRecord): boolean =>
   cutover?.backOut !== undefined && cutover.backOut.endedAt === undefined;
 
+/** What follows the checks of a load-only run. Sequences come after the comparison, which may write rows. */
+const afterChecks = ({ terms }: MigrationRecord): StepName[] =>
+  terms.loadOnly ? ['setSequences', 'stopDelta', ...(terms.delivers ? (['deliver'] as const) : [])] : [];
+
+export const isLoadComplete = (state: WorkflowState): boolean =>
+  allVerified(state.record) && isChecked(state) && first(state, afterChecks(state.record)).length === 0;
+
+const isSignedOff = (record: MigrationRecord): boolean =>
+  gateOf(record, 'reconciliation')?.state === 'approved';
+
+/** A run with a cutover closes only when all its steps are done, all tables are final and nothing blocks. */
+const mayClose = ({ cutover, tables, delta, reverse, blockers, finish }: MigrationRecord): boolean =>
+  finish !== undefined &&
+  blockers.length === 0 &&
+  cutover !== undefined &&
+  !cutover.backOut &&
+  cutoverSteps.every((step) => cutover.done.includes(step)) &&
+  allSealed({ tables }) &&
+  delta?.stoppedAt !== undefined &&
+  reverse?.stoppedAt !== undefined;
+
+/** How a run that is not aborted ends, once only its staged values are left to remove. */
+export const dueOutcome = (state: WorkflowState): Outcome | undefined => {
+  const { record } = state;
+  if (record.abort || record.blockers.length > 0) return undefined;
+  if (record.rollback && nextRollbackStep(record) === undefined) return 'rolled-back';
+  const isAccepted = record.terms.policies.reconciliation
+    ? isSignedOff(record) && isDone(state, 'checkFiles')
+    : record.terms.loadOnly && isLoadComplete(state);
+  return isAccepted || mayClose(record) ? 'closed' : undefined;
+};
+
 const wanted = (state: WorkflowState, now: number): Work[] => {
   const { record } = state;
   if (record.state === 'ready' || record.outcome !== undefined) return [];
@@ -135,6 +170,7 @@ const wanted = (state: WorkflowState, now: number): Work[] => {
   if (record.abort) return aborting(state);
   if ((state.isUnconfirmed && !isBackingOut(record)) || record.rollback?.interrupted)
     return [workFor(state, 'findLiveSystem')];
+  if (record.terms.staged && dueOutcome(state)) return first(state, ['clearStaging']);
   switch (record.phase) {
     case 'requirements':
       return first(state, ['probe']);
@@ -147,12 +183,13 @@ const wanted = (state: WorkflowState, now: number): Work[] => {
     case 'load':
       return [...pendingPaceUpdate(state), ...copyingBatches(state), ...first(state, loadSteps)];
     case 'verify':
-      // Sequences after the comparison, which may write rows.
-      if (record.terms.loadOnly && isChecked(state)) return first(state, ['setSequences', 'stopDelta']);
+      if (record.terms.loadOnly && isChecked(state)) return first(state, afterChecks(record));
       return [
         ...pendingPaceUpdate(state),
         ...(followsFirst(record) ? roundsDue(state, now) : verifying(state)),
       ];
+    case 'reconciliation':
+      return first(state, [isSignedOff(record) ? 'checkFiles' : 'reconcile']);
     case 'delta':
       return catchingUp(state, now);
     case 'go-no-go':

@@ -58,6 +58,7 @@ const phaseFindings = (plan: Plan): Finding[] => {
   const runs = phases.filter(
     (phase) =>
       (plan.cutover !== undefined || !later.includes(phase)) &&
+      phase !== 'reconciliation' &&
       (phase !== 'delta' || !plan.loadOnly) &&
       (phase !== 'rehearsal' || (plan.rehearsals?.count ?? 0) > 0),
   );

@@ -267,6 +267,8 @@ export const phases = [
   'approval',
   'load',
   'verify',
+  // Only in a load-only run, which ends with it.
+  'reconciliation',
   'delta',
   'go-no-go',
   'cut-over',

@@ -32,6 +32,7 @@ export const openRun = (
     site: plan.site,
     title,
     planVersion: 1,
+    ...(plan.replaces === undefined ? {} : { replaces: plan.replaces }),
     terms: hours ? runTermsOf(plan, hours) : termsOf(plan),
     author,
     state: 'ready',

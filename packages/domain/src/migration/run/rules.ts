@@ -89,7 +89,7 @@ export type Rehearsal = {
   verdict?: Verdict;
 };
 
-export const gates = ['load', 'go-no-go', 'rollback-late'] as const;
+export const gates = ['load', 'go-no-go', 'rollback-late', 'reconciliation'] as const;
 export type Gate = (typeof gates)[number];
 
 export type GateApproval = FlowApproval<Gate>;
@@ -229,6 +229,10 @@ export type MigrationRecord = Metering & {
   planVersion: number;
   /** The hash under which the current load began, where the plan was corrected since. */
   copiedBy?: string;
+  /** How often `reload` has restarted this run. */
+  reloads?: number;
+  /** The run whose load this one replaces. */
+  replaces?: string;
   terms: RunTerms;
   author: Person;
   state: RunState;

@@ -27,6 +27,7 @@ export const approval = {
 
   'gate.load': 'Load',
   'gate.go-no-go': 'Go/no-go',
+  'gate.reconciliation': 'Opening balance reconciliation',
   'gate.rollback-late': 'Late rollback',
   'gate.scratch': 'Scratch rehearsal',
   'gate.waiver': 'Rehearsal waiver',

@@ -9,5 +9,7 @@ export const abort = {
   'left.endRehearsal': 'The rehearsal’s schema stays in its database.',
   'left.stopDelta':
     'The change capture stays in the old system. If that database still exists, remove its triggers or replication slot.',
+  'kept': 'Ended by a reload. Any loaded data stays until the next migration replaces it.',
+  'left.clearStaging': 'The staged data stays on the staging server.',
   'left.discardLoad': 'The loaded data stays in the new system.',
 } as const;

@@ -6,6 +6,8 @@ export const statement = {
   'migration.load': 'I approve loading the data into the new system according to plan {hash}: {title}.',
   'migration.go-no-go':
     'I have reviewed the verification results and approve the cutover according to plan {hash}: {title}.',
+  'migration.reconciliation':
+    'I have reviewed the opening balance reconciliation and accept the data loaded under plan {hash}: {title}.',
   'migration.rollback-late':
     'I approve rolling back to the old system after reverse replication has ended (plan {hash}). I understand that later writes must be transferred manually: {title}.',
   'upgrade.plan':

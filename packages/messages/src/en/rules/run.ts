@@ -20,6 +20,8 @@ export const run = {
   'run.approvalLapsed': 'Its approval is {approvalState}.',
   'run.cutoverCancelled': 'The cutover was cancelled ({why}). Retry to request a new approval.',
   'run.freezeDeadline': 'The freeze has reached its deadline.',
+  'run.reconciliationEnded':
+    'The customer did not accept the reconciliation {no}. Reload with corrected data, retry to ask again, or abort to remove the load.',
   'run.approvalEnded': 'Approval {no} is {approvalState}. Retry to request a new one.',
   'run.approvalNotOpened': 'Failed to open approval {no}: {detail}',
   'run.rollbackCancelled': 'The rollback was cancelled ({why}). Request it again.',

@@ -30,6 +30,7 @@ export const approval = {
 
   'gate.load': '数据载入',
   'gate.go-no-go': '割接决策',
+  'gate.reconciliation': '期初对账单',
   'gate.rollback-late': '超期回退',
   'gate.scratch': '临时副本演练',
   'gate.waiver': '演练豁免',

@@ -6,5 +6,7 @@ export const abort = {
   'saved': '清除前已将 {rows} 行另存到新系统的 perennial.discarded_row 表。',
   'left.endRehearsal': '演练所用的模式仍留在数据库中。',
   'left.stopDelta': '变更捕获仍留在旧系统中。如果该数据库还在，请删除其触发器或复制槽。',
+  'kept': '因重新载入而结束。已载入的数据保留至后续迁移将其替换。',
+  'left.clearStaging': '暂存数据仍留在暂存库中。',
   'left.discardLoad': '已载入的数据仍留在新系统中。',
 } as const;

@@ -8,6 +8,7 @@ export const statement = {
     '本人同意在站点 {site} 的模块 {module} 实施工单 {no}（{title}）的第 {attempt} 次修复方案：{what}。{kind, select, step {回退：自动步骤 {rollback}。} manual {回退：{rollback}} other {未提供回退方案。}}',
   'migration.load': '同意按方案 {hash} 将数据载入新系统：{title}。',
   'migration.go-no-go': '已审阅验证结果，同意按方案 {hash} 割接到新系统：{title}。',
+  'migration.reconciliation': '已核对期初对账单，确认按方案 {hash} 载入的数据：{title}。',
   'migration.rollback-late':
     '同意在反向同步窗口关闭后回退到旧系统（方案 {hash}），知悉此后的写入须人工处理：{title}。',
   'upgrade.plan': '已审阅演练结果，同意按方案 {hash} 升级所列站点：{title}。',

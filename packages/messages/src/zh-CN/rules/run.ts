@@ -20,6 +20,8 @@ export const run = {
   'run.approvalLapsed': '其审批状态为“{approvalState}”。',
   'run.cutoverCancelled': '割接已取消（{why}）。重试将重新发起审批。',
   'run.freezeDeadline': '停写已到最长时限。',
+  'run.reconciliationEnded':
+    '客户未确认期初对账单 {no}。请更正数据后重新载入，或重试以再次提请签署，或中止迁移以清除已载入的数据。',
   'run.approvalEnded': '审批 {no} 的状态为“{approvalState}”，重试将重新发起审批。',
   'run.approvalNotOpened': '审批 {no} 发起失败：{detail}',
   'run.rollbackCancelled': '回退已取消（{why}），请重新发起。',

@@ -105,6 +105,10 @@ export const scriptedMigration = () => {
     findLiveSystem: answer('findLiveSystem'),
     unfreezeTarget: answer('unfreezeTarget'),
     verifyReverse: answer('verifyReverse'),
+    deliver: answer('deliver'),
+    reconcile: answer('reconcile'),
+    checkFiles: answer('checkFiles'),
+    clearStaging: answer('clearStaging'),
     discardLoad: answer('discardLoad'),
   };
 

@@ -6,6 +6,7 @@ import { type RunTerms, termsOf } from './rules.ts';
 export const waitingPhases: Partial<Record<Phase, { workingDays?: number }>> = {
   'requirements': {},
   'approval': { workingDays: 3 },
+  'reconciliation': { workingDays: 3 },
   'go-no-go': { workingDays: 3 },
 };
 

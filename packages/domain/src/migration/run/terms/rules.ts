@@ -1,6 +1,6 @@
 /** What a plan says about the run itself; all the workflow knows of it besides its hash. */
 import type { PhaseHours } from '../../../flow/phase-plan/rules.ts';
-import type { Phase, Plan } from '../../plan/rules.ts';
+import { type Phase, type Plan, phases } from '../../plan/rules.ts';
 
 export type RunTerms = {
   plannedMs: Record<Phase, number>;
@@ -9,7 +9,7 @@ export type RunTerms = {
   /** Lanes of one table. */
   lanes: number;
   rehearsals: number;
-  policies: { 'load': string; 'go-no-go'?: string; 'rollback-late'?: string };
+  policies: { 'load': string; 'go-no-go'?: string; 'rollback-late'?: string; 'reconciliation'?: string };
   /** Ids of the cut-over checklist: each is confirmed by name with `cutover`. */
   checklist: string[];
   countdownMs: number;
@@ -29,8 +29,12 @@ export type RunTerms = {
    * releases get it on upgrade.
    */
   fullChecks?: true;
-  /** The run closes after the phase `verify`. */
+  /** The run closes after the phase `verify`, or after `reconciliation` if it has a policy for that. */
   loadOnly?: true;
+  /** The verified rows are delivered from staging into the target. */
+  delivers?: true;
+  /** The run has staged values, which are removed before it ends. */
+  staged?: true;
 };
 
 const minute = 60_000;
@@ -44,6 +48,7 @@ const defaultMs: Record<Phase, number> = {
   'approval': 3 * day,
   'load': 8 * hour,
   'verify': 2 * hour,
+  'reconciliation': 3 * day,
   'delta': hour,
   'go-no-go': 3 * day,
   'cut-over': hour,
@@ -67,6 +72,7 @@ export const termsOf = (plan: Plan): RunTerms => {
     rehearsals: plan.rehearsals?.count ?? 1,
     policies: {
       'load': approvals.load,
+      ...(plan.loadOnly && plan.version >= 3 ? { reconciliation: 'customer' } : {}),
       ...(approvals.goNoGo === undefined ? {} : { 'go-no-go': approvals.goNoGo }),
       ...(approvals.rollbackLate === undefined ? {} : { 'rollback-late': approvals.rollbackLate }),
     },
@@ -79,5 +85,16 @@ export const termsOf = (plan: Plan): RunTerms => {
     storesReasonCodes: true,
     fullChecks: true,
     ...(plan.loadOnly ? { loadOnly: true } : {}),
+    ...(plan.target.kind === 'mysql' ? { delivers: true } : {}),
+    ...(plan.staging ? { staged: true } : {}),
   };
+};
+
+/** The phases of a run, in order. */
+export const phasesUnder = (terms: {
+  loadOnly?: true | undefined;
+  policies: { load: string; reconciliation?: string | undefined };
+}): Phase[] => {
+  if (!terms.loadOnly) return phases.filter((phase) => phase !== 'reconciliation');
+  return phases.slice(0, phases.indexOf(terms.policies.reconciliation ? 'reconciliation' : 'verify') + 1);
 };

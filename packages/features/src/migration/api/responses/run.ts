@@ -204,7 +204,7 @@ export const migrationPhaseSchema = model('MigrationPhase', {
 });
 
 export const migrationTermsSchema = model('MigrationTerms', {
-  plannedMs: z.record(z.enum(phases), z.number()),
+  plannedMs: z.partialRecord(z.enum(phases), z.number()),
   hours: z.partialRecord(z.enum(phases), phaseHoursSchema).optional(),
   lanes: z.number(),
   rehearsals: z.number(),
@@ -212,6 +212,7 @@ export const migrationTermsSchema = model('MigrationTerms', {
     load: z.string(),
     'go-no-go': z.string().optional(),
     'rollback-late': z.string().optional(),
+    reconciliation: z.string().optional(),
   }),
   checklist: z.array(z.string()),
   countdownMs: z.number(),
@@ -222,6 +223,8 @@ export const migrationTermsSchema = model('MigrationTerms', {
   storesReasonCodes: z.literal(true).optional(),
   fullChecks: z.literal(true).optional(),
   loadOnly: z.literal(true).optional(),
+  delivers: z.literal(true).optional(),
+  staged: z.literal(true).optional(),
 });
 
 export const migrationApprovalSchema = model('MigrationApproval', gateApprovalShape(gates));
@@ -266,6 +269,8 @@ export const migrationSchema = model('Migration', {
     }),
   ),
   cutover: cutoverSchema.optional(),
+  reloads: z.number().optional(),
+  replaces: z.string().optional(),
   copiedBy: z.string().optional(),
   risks: z.array(
     z.object({

@@ -1,7 +1,7 @@
 /** The page of one migration, updated live. */
 
 import { Alert, Anchor, Badge, Grid, Group, Paper, Stack, Tabs, Text } from '@mantine/core';
-import { phases } from '@perennial/domain/migration/plan/rules';
+import { phasesUnder } from '@perennial/domain/migration/run/terms/rules';
 import { cleanUpText } from '@perennial/messages/abort';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
@@ -27,8 +27,6 @@ import { RuleCounts } from './rule-counts.tsx';
 import { tabs } from './search.ts';
 import { Share, Tables } from './tables.tsx';
 import { Totals } from './totals.tsx';
-
-const loadOnlyPhases = phases.slice(0, phases.indexOf('verify') + 1);
 
 const { useParams, useSearch, useNavigate } = getRouteApi('/migrations/$no');
 
@@ -97,7 +95,7 @@ export const MigrationPage = () => {
       ) : null}
       <Blockers run={run} />
       <PhaseLine
-        phases={run.terms.loadOnly ? loadOnlyPhases : phases}
+        phases={phasesUnder(run.terms)}
         nameOf={(phase) => t(`migrationPhase.${phase}`)}
         progress={progress}
       />
