@@ -1,7 +1,8 @@
 /** Finds removed tables and columns in a stored program. Neither engine checks these names until the program runs. */
 import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
+import { folded, isOneOf, type Token } from '@perennial/domain/sql/tokens';
 import type { RemovedName, StaleName } from '@perennial/domain/upgrade/data/schema';
-import { folded, isOneOf, type Source, sourcesIn, statementsOf, type Token } from './program-tokens.ts';
+import { type Source, sourcesIn, statementsOf } from './program-tokens.ts';
 
 /** `table` is that of a trigger. */
 type Program = { body: string; parameters: string[]; table?: string | undefined };

@@ -1,48 +1,14 @@
 /** Splits the body of a trigger, routine or event into statements, and finds the tables of each. */
 import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
-
-/** `text` is in lower case, with its quotes. `path` has the parts of a name, and is empty for anything else. */
-export type Token = { text: string; path: string[] };
-
-const word = String.raw`[\p{L}_][\p{L}\p{N}_$]*`;
-const syntax = {
-  mysql: {
-    comment: String.raw`(?:--(?=\s)|#)[^\n]*|/\*.*?\*/`,
-    literal: String.raw`'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|@+${word}`,
-    part: `(?:${word}|\`[^\`]+\`)`,
-  },
-  postgresql: {
-    comment: String.raw`--[^\n]*|/\*(?:/\*(?:(?!\*/).)*\*/|(?!/\*).)*?\*/`,
-    literal: String.raw`[eE]'(?:[^'\\]|\\.|'')*'|'[^']*'|(?<tag>\$\w*\$).*?\k<tag>`,
-    part: `(?:${word}|"[^"]+")`,
-  },
-};
-
-/** MySQL's names are compared without case. */
-export const folded = (engine: DatabaseEngine, name: string): string =>
-  engine === 'mysql' ? name.toLowerCase() : name;
+import { isOneOf, type Token, tokensOf } from '@perennial/domain/sql/tokens';
 
 export const statementsOf = (engine: DatabaseEngine, body: string): Token[][] => {
-  const { comment, literal, part } = syntax[engine];
-  const token = new RegExp(
-    String.raw`(?<comment>${comment})|${literal}|(?<name>${part}(?:\.${part})*)|\d\w*|\S`,
-    'gsu',
-  );
-  const parts = new RegExp(part, 'gu');
   const statements: Token[][] = [[]];
-  for (const { 0: text, groups } of body.matchAll(token)) {
-    const path = (groups?.name?.match(parts) ?? []).map((one) =>
-      /^["`]/.test(one) ? folded(engine, one.slice(1, -1)) : one.toLowerCase(),
-    );
-    if (text === ';') statements.push([]);
-    else if (!groups?.comment) statements.at(-1)?.push({ text: text.toLowerCase(), path });
-  }
+  for (const token of tokensOf(engine, body))
+    if (token.text === ';') statements.push([]);
+    else statements.at(-1)?.push(token);
   return statements;
 };
-
-/** `words` are separated by spaces. */
-export const isOneOf = (token: Token | undefined, words: string): boolean =>
-  token !== undefined && ` ${words} `.includes(` ${token.text} `);
 
 export type Source = {
   at: number;

@@ -1,10 +1,10 @@
 /** Lists the triggers, routines and events that name something removed. Their bodies are not returned. */
 import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
+import { folded } from '@perennial/domain/sql/tokens';
 import type { ObjectList, RemovedName } from '@perennial/domain/upgrade/data/schema';
 import type { Query } from './catalogue.ts';
 import { withCatalogue } from './postgres-definitions.ts';
 import { staleNamesIn } from './program-references.ts';
-import { folded } from './program-tokens.ts';
 
 const isSql = "prolang IN (SELECT oid FROM pg_language WHERE lanname IN ('sql', 'plpgsql'))";
 

@@ -1,4 +1,5 @@
 /** Lists everything in the source's catalogue that holds data, with what a plan does about it. */
+
 import { isSkippedByVersion1, tableOf } from '../check/find.ts';
 import { columnsRead, tablesRead } from '../check/reads.ts';
 import type { Finding, FindingLevel } from '../check/rules.ts';
@@ -6,13 +7,14 @@ import { lookupsOf } from '../expression/lookup.ts';
 import { planFinding } from '../message.ts';
 import type { Plan, TablePlan } from '../plan/rules.ts';
 import { isFileKind } from '../plan/source-kind.ts';
+import { queriedTables } from '../query/tables.ts';
 import type { ColumnInfo, DatabaseObject, SchemaInfo, TableInfo } from '../schema-info/rules.ts';
 import { excluder, featureName, hiddenObjects, type IsExcluded, isFeatureExcluded } from './exclusions.ts';
 import type { CoveredKind } from './rules.ts';
 import { type SequencePair, sequencePairs, sequencesOf } from './sequences.ts';
 
 /** A finding means that the item is not covered: an error blocks the plan, and a warning limits its proof. */
-type Outcome = 'compared' | 'excluded' | 'notCarried' | Finding;
+type Outcome = 'compared' | 'derived' | 'excluded' | 'notCarried' | Finding;
 
 export type Item = { kind: CoveredKind; name: string; outcome: Outcome };
 
@@ -71,6 +73,8 @@ const columnItems = (
 const tableItems = (context: Context): Item[] => {
   const { plan, source, isExcluded } = context;
   const migrated = columnsMigrated(plan, source);
+  const queried = queriedTables(plan, source);
+  for (const [table, columns] of queried) for (const column of columns) migrated.add(`${table}.${column}`);
   const placeOf = new Map(plan.tables.flatMap((one, i) => [...tablesRead(one)].map((name) => [name, i])));
   return source.tables.flatMap((table): Item[] => {
     const { name, view, columns } = table;
@@ -88,6 +92,10 @@ const tableItems = (context: Context): Item[] => {
         ? []
         : [{ kind: 'tables', name, outcome: 'compared' }, ...columnItems(context, table, at, migrated)];
     if (view) return [];
+    if (queried.has(name))
+      return whole('derived').map((item) =>
+        item.kind === 'tables' || migrated.has(item.name) ? item : { ...item, outcome: 'excluded' },
+      );
     if (isExcluded('tables', name)) return whole('excluded');
     // A file without columns is one that cannot be read, not an empty one.
     if (columns.length === 0 && !isFileKind(source.engine)) return whole('notCarried');

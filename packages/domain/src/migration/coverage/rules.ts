@@ -9,6 +9,8 @@ export type CoverageCount = {
   kind: CoveredKind;
   total: number;
   compared: number;
+  /** Read by a query, whose result is compared. */
+  derived?: number;
   /** Excluded by the plan, or named as not carried over. */
   excluded: number;
   unverified: number;

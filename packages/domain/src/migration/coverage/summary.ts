@@ -1,8 +1,11 @@
 /** Condenses the list of the source's objects for approval statements, reports and proofs. */
+
 import { asEvidence, messageOf, msg, trusted } from '@perennial/messages/message';
+import { tableOf } from '../check/find.ts';
 import { tablesRead } from '../check/reads.ts';
 import type { Finding } from '../check/rules.ts';
 import type { Plan } from '../plan/rules.ts';
+import { queriedTables } from '../query/tables.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';
 import { findingsOf, type Item } from './list.ts';
 import { type Caveats, type Coverage, type CoverageCount, coveredKinds } from './rules.ts';
@@ -25,15 +28,28 @@ const countsOf = (items: readonly Item[]): CoverageCount[] =>
     const total = sizeOf(own);
     const compared = sizeOf(own.filter(({ outcome }) => outcome === 'compared'));
     const excluded = sizeOf(own.filter(({ outcome }) => outcome === 'excluded' || outcome === 'notCarried'));
-    return total === 0 ? [] : [{ kind, total, compared, excluded, unverified: total - compared - excluded }];
+    const derived = sizeOf(own.filter(({ outcome }) => outcome === 'derived'));
+    const unverified = total - compared - derived - excluded;
+    return total === 0
+      ? []
+      : [{ kind, total, compared, ...(derived > 0 && { derived }), excluded, unverified }];
   });
 
-const noticesOf = ({ tables, createTarget }: Plan, { unlisted = [] }: SchemaInfo): Caveats['notices'] => {
+const noticesOf = (plan: Plan, source: SchemaInfo): Caveats['notices'] => {
+  const [{ tables, createTarget }, { unlisted = [] }] = [plan, source];
   const copied = new Set(tables.map(({ from }) => from));
   const joined = new Set(
     tables.flatMap((table) => [...tablesRead(table)]).filter((name) => !copied.has(name)),
   );
+  const unread = [...queriedTables(plan, source)]
+    .filter(([table]) => !copied.has(table) && !joined.has(table))
+    .flatMap(([table, read]) =>
+      (tableOf(source, table)?.columns ?? []).flatMap(({ name }) =>
+        read.has(name) ? [] : `${table}.${name}`,
+      ),
+    );
   return [
+    ...(unread.length > 0 ? [msg('scope.unqueried', { columns: unread.join(', ') })] : []),
     ...(joined.size > 0 ? [msg('scope.joinedOnly', { tables: [...joined].join(', ') })] : []),
     ...(unlisted.length > 0 ? [msg('scope.unlisted', { kinds: unlisted.join(', ').toUpperCase() })] : []),
     ...(createTarget?.notes ?? []).map((message) => ({ message })),

@@ -27,6 +27,4 @@ export type ValueChange = {
   kind: (typeof valueChangeKinds)[number];
   rows: number;
   examples: { from: string | null; to: string | null }[];
-  /** What these changes add to the column's total, if it holds numbers. */
-  amount?: string;
 };

@@ -83,4 +83,5 @@ export const scope = {
   'scope.extensionTable.reason': 'The table belongs to an extension, and its rows stay in the old system',
   'scope.notExported.reason':
     'The export holds no values of computed columns, which the new system must define again',
+  'scope.unqueried': 'No query reads these columns of derived tables, so they are not migrated: {columns}.',
 } as const;

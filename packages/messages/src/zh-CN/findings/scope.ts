@@ -72,4 +72,5 @@ export const scope = {
   'scope.rowHistory.reason': '只迁移当前数据，历史版本留在旧系统',
   'scope.extensionTable.reason': '该表属于扩展，其数据留在旧系统',
   'scope.notExported.reason': '导出文件不含计算列的值，须在新系统中重新定义',
+  'scope.unqueried': '经查询迁移的表中，以下字段未被查询读取，不会迁移：{columns}。',
 } satisfies Translation<typeof en>;
