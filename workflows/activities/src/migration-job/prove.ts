@@ -3,9 +3,11 @@
 import { verifyCount } from '@perennial/connectors/database/verify/verify-count';
 import { verifySince } from '@perennial/connectors/database/verify/verify-since';
 import type { Jobs } from '@perennial/domain/migration/job/rules';
+import { newest } from '@perennial/domain/migration/report/scope';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import { asEvidence, msg } from '@perennial/messages/message';
+import { accountLoad } from '../migration/accounting/account.ts';
 import type { StepDeps } from '../migration/deps.ts';
-import { measureTotals, totalCheck, totalsMeasured } from '../migration/mapping/totals.ts';
 import { loadName } from '../migration/open-run.ts';
 import { openTable } from '../migration/open-table.ts';
 import { quarantineCheck } from '../migration/quarantine-check.ts';
@@ -40,14 +42,11 @@ const proveLoad = async (run: OpenRun): Promise<Proof> => {
     });
     beside.push({ ...count, table }, { ...(await quarantineCheck(run, table)), table });
   }
-  const totals = await measureTotals(run);
-  const invariants = [...(await invariantsOf(run)), ...totals.map(totalCheck)];
+  const accounted = await accountLoad(run, { load: loadName });
+  const invariants = [...(await invariantsOf(run)), ...accounted.checks];
   return {
     results: [...results, ...invariants],
-    measured: [
-      ...(await measuredNow(run, [...results, ...beside], invariants)),
-      ...totalsMeasured(loadName, totals),
-    ],
+    measured: [...(await measuredNow(run, [...results, ...beside], invariants)), ...accounted.measured],
   };
 };
 
@@ -63,13 +62,13 @@ const proveSealed = async (run: OpenRun, ended: boolean): Promise<Proof> => {
     written += sealed.written;
     results.push(...sealed.results.map((check) => ({ ...check, table: job.name })));
   }
-  const totals = written === 0 ? await measureTotals(run) : [];
-  const invariants = written === 0 ? [...(await invariantsOf(run)), ...totals.map(totalCheck)] : [];
+  const accounted = written === 0 ? await accountLoad(run, { load: loadName }) : { checks: [], measured: [] };
+  const invariants = written === 0 ? [...(await invariantsOf(run)), ...accounted.checks] : [];
   return {
     results: [...results, ...invariants, ...(ended ? await stalledChecks(run) : await reverseStalls(run))],
     measured: [
       ...(await measuredNow(run, results, invariants)),
-      ...totalsMeasured(loadName, totals),
+      ...accounted.measured,
       // The counts are final only once the run has ended.
       ...(ended ? [await laterWritesNow(run)] : []),
     ],
@@ -83,6 +82,12 @@ export const prove = async (
 ): Promise<Proof> => {
   const { results, measured } = await (inService ? proveSealed(run, inService.ended) : proveLoad(run));
   const { results: covered, coverage } = await proveCoverage(deps, run, { ...of, inService, deep });
+  const stored = await deps.reports.measured(of.tenant, of.no, 'accounting');
+  const accounting = newest([...stored, ...measured], 'accounting')?.accounting;
+  const unaccounted = (run.plan.queries ?? []).map(({ name }) =>
+    asEvidence(msg('accounting.absent', { name })),
+  );
+  coverage.limits.unshift(...(accounting?.limits ?? unaccounted));
   const compared = deep ? await proveDeep(run, inService) : [];
   return { results: [...results, ...covered, ...compared], measured, coverage };
 };

@@ -8,6 +8,7 @@ import { smokeChecksOf } from '@perennial/domain/migration/plan/smoke';
 import { thresholdFindings } from '@perennial/domain/migration/quarantine/thresholds';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
 import { capped } from '../flow/capped.ts';
+import { accountLoad } from './accounting/account.ts';
 import { grantApplication } from './application.ts';
 import { catchUpRehearsal } from './catch-up-rehearsal.ts';
 import { trySequences } from './compare-sequences.ts';
@@ -58,6 +59,8 @@ export const checkLoad =
       const before = new Set(isRehearsal ? (await accountsOf(run)).map((one) => JSON.stringify(one)) : []);
       if (isRehearsal) await catchUpRehearsal(run, beats);
       const accounts = isRehearsal ? await accountsOf(run) : [];
+      // The go/no-go includes the reconciliation, so it is brought up to date.
+      if (!isRehearsal) await deps.reports.note(of.tenant, of.no, (await accountLoad(run, of)).measured);
       const rollback = await rehearseRollback(run);
       const objects = isRehearsal
         ? await rehearseLargeObjects(run)

@@ -42,7 +42,9 @@ const refusedQueries = async (
       path: `/verify/invariants/${i}/target`,
       sql,
     })),
-    ...(plan.verify.totals ?? []).map(({ target: sql }, i) => ({ path: `/verify/totals/${i}/target`, sql })),
+    ...(plan.verify.totals ?? []).flatMap(({ target: sql }, i) =>
+      typeof sql === 'string' ? { path: `/verify/totals/${i}/target`, sql } : [],
+    ),
   ];
   const refused: Record<string, string> = {};
   for (const { path, ...query } of asked) {

@@ -17,6 +17,7 @@ import { referenceFindings } from './references.ts';
 import type { Finding, PlanFacts } from './rules.ts';
 import { stateFindings } from './state.ts';
 import { tableFindings } from './table.ts';
+import { totalFindings } from './totals.ts';
 
 /** The first version with OVERRIDING SYSTEM VALUE. */
 const oldestTarget = 10;
@@ -87,6 +88,7 @@ export const checkPlan = (
     ...plan.tables.flatMap((table, i) => tableFindings(table, { plan, source, target }, `/tables/${i}`)),
     ...referenceFindings(plan, target, facts),
     ...mappingFindings(plan, source, target, facts),
+    ...totalFindings(plan, source, target),
     ...accountingFindings(plan, source, target),
     ...(plan.loadOnly ? [] : deltaFindings(plan, source, target, facts)),
     ...stateFindings(plan, source, target, facts),

@@ -190,6 +190,8 @@ export type TablePlan = {
   mode?: 'copy' | 'upsert';
   /** A condition in the source's SQL; what it leaves out is counted as excluded. */
   where?: string;
+  /** The author's reasons why a join may lose rows, or count them more than once. */
+  allow?: { dropped?: string; repeated?: string };
   columns: ColumnPlan[];
   /** Columns that `columns` does not write are copied from the source's columns of the same names. */
   otherColumns?: 'same-name';
@@ -224,13 +226,21 @@ export type Aggregate = { from: string; groupBy: string[]; sum: string[] };
 /** Read like a view of the source, without one being created. */
 export type SourceQuery = { name: string } & ({ sql: string } | Aggregate);
 
-/** Both sides return the grouping columns followed by one amount. */
-export type Total = {
-  id: string;
-  title: { zh: string; en: string };
-  source: string | Aggregate;
-  target: string;
+/** The sum of one source column, against that of the rows written by the plan's `table`. Its difference is explained. */
+export type ColumnTotal = Pick<Invariant, 'id' | 'title'> & {
+  source: Aggregate;
+  target: { table: string; column: string };
 };
+
+/** Both sides of a total in SQL return the grouping columns followed by one amount. */
+export type Total = Pick<Invariant, 'id' | 'title'> & {
+  source: string | Aggregate;
+  target: string | ColumnTotal['target'];
+};
+
+export const isColumnTotal = (total: Total): total is ColumnTotal => typeof total.target !== 'string';
+
+export const maxTotals = 100;
 
 /** A goal of the migration, evidenced by `tables` and `invariants`. With neither, a person must assess it. */
 export type Requirement = {

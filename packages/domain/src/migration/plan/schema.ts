@@ -16,6 +16,7 @@ import {
   encodings,
   exclusionKinds,
   maxPlanTables,
+  maxTotals,
   phases,
   type SourceQuery,
   verifyLevels,
@@ -72,7 +73,7 @@ const total = closed({
   id: planId,
   title: closed({ zh: planText, en: planText }),
   source: z.union([planSql, closed({ ...aggregate, sum: z.array(identifier).length(1) })]),
-  target: planSql,
+  target: z.union([planSql, closed({ table: planId, column: identifier })]),
 });
 
 const requirement = closed({
@@ -164,7 +165,7 @@ export const planFile = closed({
   verify: closed({
     level: z.enum(verifyLevels),
     invariants: z.array(invariant).max(500).optional(),
-    totals: z.array(total).max(20).optional(),
+    totals: z.array(total).max(maxTotals).optional(),
   }),
   rehearsals: closed({
     count: z.int().min(0).max(100),

@@ -82,8 +82,8 @@ export type Select = {
   where: Token[][];
   /** Several rows may become one. */
   isGrouped: boolean;
-  /** Set if there is a HAVING: everything from FROM to the end of it. */
-  throughHaving?: Token[];
+  /** `groups`: everything from FROM to the end of GROUP BY. */
+  having?: { groups: Token[]; condition: Token[] };
 };
 
 const selectOf = (tokens: readonly Token[]): Select | undefined => {
@@ -107,7 +107,9 @@ const selectOf = (tokens: readonly Token[]): Select | undefined => {
     joins: joinsOf(from.slice(1)),
     where: conditionsOf(where.slice(1)),
     isGrouped: isDistinct || isSummed || group.length > 0,
-    ...(having.length > 0 && { throughHaving: [...from, ...where, ...group, ...having] }),
+    ...(having.length > 0 && {
+      having: { groups: [...from, ...where, ...group], condition: having.slice(1) },
+    }),
   };
 };
 

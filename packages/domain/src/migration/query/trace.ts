@@ -15,11 +15,11 @@ export type TracedTable = {
   /** All tables and their join conditions, without any filter. Absent if nothing is joined. */
   joined?: string;
   filters: string[];
-  /** The query up to the end of its HAVING, cut after the list of columns. */
-  having?: [columns: string, rest: string];
+  /** The parts of a query that has a HAVING. */
+  having?: { columns: string; groups: string; condition: string };
 };
 
-/** A column of the result. `plain`: it is one column or its sum, with no formula. */
+/** A column of the result. `isPlain`: it is one column or its sum, with no formula. */
 export type Output = {
   name: string;
   inputs: { of: TracedTable; column: ColumnInfo }[];
@@ -79,7 +79,13 @@ const tablesOf = (sql: string, select: Select, members: readonly Member[]): Map<
       own: own.map(text),
       filters: filters.map(text),
       ...(members.length > 1 && { joined: `${from.join(' ')} WHERE ${all(links)}` }),
-      ...(select.throughHaving && { having: [text(select.items.flat()), text(select.throughHaving)] }),
+      ...(select.having && {
+        having: {
+          columns: text(select.items.flat()),
+          groups: text(select.having.groups),
+          condition: text(select.having.condition),
+        },
+      }),
     });
   }
   return traced;

@@ -1,4 +1,5 @@
 /** What a customer checks before accepting a load. Amounts are exact decimals. */
+import type { Caveats } from '../coverage/rules.ts';
 
 /** A file of the source, as the run read it. */
 export type SourceFile = { name: string; bytes: number; sha256: string };
@@ -27,4 +28,74 @@ export type ValueChange = {
   kind: (typeof valueChangeKinds)[number];
   rows: number;
   examples: { from: string | null; to: string | null }[];
+};
+
+/** `dropped`: a join finds no partner for them. `referenced`: they only supply values to other rows. */
+export const rowOutcomes = [
+  'moved',
+  'summed',
+  'filtered',
+  'held',
+  'dropped',
+  'referenced',
+  'unaccounted',
+] as const;
+
+/**
+ * How the rows that a join drops or repeats count. Those of a `strict` table stop the run, unless the plan allows them;
+ * those of a `shown` table lead the signers' summary. A `reference` table is expected to have both.
+ */
+export const tableRoles = ['strict', 'shown', 'reference', 'untraced'] as const;
+export type TableRole = (typeof tableRoles)[number];
+
+/** What became of a source table's rows in one entry of the plan. `rows` is the sum of the outcomes; an absent one is zero. */
+export type RowAccount = Partial<Record<(typeof rowOutcomes)[number], number>> & {
+  table: string;
+  entry: string;
+  role: TableRole;
+  rows: number;
+  /** `table` is a query, and these are the rows of its result. */
+  isResult?: true;
+  /** Of `filtered`: the condition is neither true nor false. */
+  filteredNull?: number;
+  /** Of `filtered`: another entry takes them. */
+  elsewhere?: number;
+  /** Of `summed`: `mergeOn` has made them part of another row. */
+  merged?: number;
+  /** Rows that arrive more than once. */
+  repeated?: number;
+  /** A sheet's total rows, which are not among `rows`. */
+  totalRows?: number;
+  filter?: string;
+  /** Why the source refused to trace the rows. */
+  failure?: string;
+  allowed?: { dropped?: string; repeated?: string };
+};
+
+export const causes = [
+  'filtered',
+  'filteredNull',
+  'dropped',
+  'repeated',
+  'held',
+  'corrected',
+  'converted',
+  'rounded',
+  'merged',
+  'computed',
+  'unexplained',
+] as const;
+export type Cause = (typeof causes)[number];
+
+/** A part of a total's difference. The parts add up to it. */
+export type Explanation = { cause: Cause; amount: string; factor?: string };
+
+export type Accounting = {
+  rows: RowAccount[];
+  values: ValueChange[];
+  /** `table.column` of the target: amounts that no total of a single source column covers. */
+  untotalled: string[];
+  limits: Caveats['limits'];
+  /** Users could still write to the source, so both sides are of slightly different moments. */
+  isSourceLive: boolean;
 };

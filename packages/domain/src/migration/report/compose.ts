@@ -2,6 +2,7 @@ import { type ApprovalRecord, approvalStates } from '../../approval/rules.ts';
 import type { ReadEvent } from '../../audit/rules.ts';
 import { laterWriteStates } from '../back/rules.ts';
 import type { Plan } from '../plan/rules.ts';
+import { reconciliationOf } from '../reconciliation/compose.ts';
 import { type MigrationRecord, outcomes } from '../run/rules.ts';
 import { termsOf } from '../run/terms/rules.ts';
 import { cleanUpOf } from './clean-up.ts';
@@ -116,6 +117,7 @@ export const composeReport = (sources: ReportSources, now: number): MigrationRep
   const databases = databasesOf(measured, plan);
   const risks = risksOf(events, approvals);
   const scope = scopeOf(plan, measured);
+  const reconciliation = reconciliationOf(plan, measured);
   const waivers = waiversIn(measured);
   return {
     v: 1,
@@ -137,6 +139,7 @@ export const composeReport = (sources: ReportSources, now: number): MigrationRep
       approvalOf(one, waivers.has(one.no) ? 'approved' : stateOf(events, one.no)),
     ),
     ...databases,
+    ...(reconciliation && { reconciliation }),
     risks,
     cutovers: cutoversOf(events),
     ...laterWritesOf(sources),

@@ -17,7 +17,8 @@ const substanceOf = ({ verdict, evidence }: Check): string =>
 const inPlaceOf = (known: readonly Measured[], fresh: readonly Measured[]): Measured[] =>
   known.map((one) => {
     const now = fresh.find((other) => isSame(one, other));
-    if (!now) return one;
+    // A source in use has moved on since it was accounted for.
+    if (!now || one.accounting?.isSourceLive) return one;
     const checks = one.checks.map((check) => {
       const again = now.checks.find(({ level, id }) => level === check.level && id === check.id);
       return again && substanceOf(again) !== substanceOf(check) ? again : check;

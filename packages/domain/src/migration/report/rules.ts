@@ -1,6 +1,6 @@
 /**
  * The report of one run as it is sealed and signed: facts only, in no language. Instants are ISO-8601 in UTC, durations
- * milliseconds, counts of rows safe integers. Apart from the plan's business totals, it holds no values of rows.
+ * milliseconds, counts of rows safe integers. Apart from totals and examples of changed values, it holds no values of rows.
  */
 
 import type { Coded } from '@perennial/messages/plain';
@@ -10,7 +10,7 @@ import type { LaterWriteState } from '../back/rules.ts';
 import type { Caveats, Coverage, SequencePosition } from '../coverage/rules.ts';
 import type { IssueKind } from '../issues/rules.ts';
 import type { ColumnPlan, exclusionKinds, Phase } from '../plan/rules.ts';
-import type { ReplacedRows, SourceFile } from '../reconciliation/rules.ts';
+import type { Accounting, Explanation, ReplacedRows, SourceFile } from '../reconciliation/rules.ts';
 import type { HeldRowState } from '../row/rules.ts';
 import type { CleanUp } from '../run/abort/rules.ts';
 import type { GateApproval, Outcome, RowCounts } from '../run/rules.ts';
@@ -86,6 +86,8 @@ export type ReportTotal = LocalizedText &
     differing: number;
     rows: (TotalLine & { group: (string | null)[] })[];
     sum?: TotalLine;
+    /** Of a column total. */
+    explained?: Explanation[];
   };
 
 /** A tuple, because one document holds the columns of all tables. */
@@ -119,6 +121,7 @@ export const measuredParts = [
   'replaced',
   'delivery',
   'accounting',
+  'reconciliation',
 ] as const;
 
 /** What a worker has measured in the databases, and when; a later measurement of the same part takes its place. */
@@ -139,6 +142,9 @@ export type Measured = {
   /** Of part `later-writes`. */
   later?: LaterWrites[];
   totals?: ReportTotal[];
+  accounting?: Accounting;
+  /** As it was put to the signers of the approval whose number is in `table`. */
+  reconciliation?: Reconciliation;
   fields?: TableFields[];
   files?: SourceFile[];
   replaced?: ReplacedRows[];
@@ -163,6 +169,17 @@ export type ReportScope = {
   notCarried: { kind: ObjectKind; names: string[] }[];
   /** Absent in reports of earlier releases. */
   coverage?: Coverage;
+};
+
+/** The opening balance reconciliation. `load` is a rehearsal's name until the real load has been measured. */
+export type Reconciliation = Accounting & {
+  load: string;
+  at: string;
+  totals: ReportTotal[];
+  files: SourceFile[];
+  replaced: ReplacedRows[];
+  excluded: ReportScope['excluded'];
+  notices: Caveats['notices'];
 };
 
 /** `verdict` is null if the plan names no evidence, so that a person must assess it. */
@@ -328,6 +345,7 @@ export type MigrationReport = {
   };
   /** The plan's business totals, as last measured on the load. */
   totals?: (ReportTotal & { at: string })[];
+  reconciliation?: Reconciliation;
   quarantine: (HeldRows & { table: string })[];
   /** Absent in reports from before rules were counted in them. */
   rules?: TableRuleCount[];

@@ -26,7 +26,7 @@ type Sides = { source?: Amount; target?: Amount };
 const differenceOf = ({ source = zeroAmount, target = zeroAmount }: Sides): Amount =>
   subtractAmounts(target, source);
 
-const lineOf = (sides: Sides): TotalLine => {
+export const lineOf = (sides: Sides): TotalLine => {
   const difference = differenceOf(sides);
   const text = (amount?: Amount) =>
     amount ? amountText(addAmounts(amount, { units: 0n, scale: difference.scale })) : null;
@@ -45,6 +45,8 @@ export const unmeasuredTotal = ({ id, title }: Total, evidence: Coded<'evidence'
 
 /** Rows of the same group are added up. A missing group and a NULL amount count as zero. */
 export const compareTotal = (total: Total, results: Record<keyof Sides, TotalRows>): ReportTotal => {
+  if ([...results.source, ...results.target].every((row) => row.at(-1) === null))
+    return unmeasuredTotal(total, asEvidence(msg('accounting.nothing')));
   const width = (results.source[0] ?? results.target[0])?.length;
   const groups = new Map<string, Sides & { group: (string | null)[] }>();
   const sum = { source: zeroAmount, target: zeroAmount };

@@ -37,3 +37,18 @@ export const isZeroText = (text: string): boolean => !/[1-9]/.test(text);
 /** An amount with thousands separators, or a dash for none. */
 export const groupedDigits = (text: string | null): string =>
   text?.replace(/\d+/, (whole) => BigInt(whole).toLocaleString('en')) ?? '–';
+
+export const multiplyAmounts = (a: Amount, b: Amount): Amount => ({
+  units: a.units * b.units,
+  scale: a.scale + b.scale,
+});
+
+/** Also reads an amount as a sheet displays it, such as `¥1,200.00`, `（300）` or `300-`. */
+export const parseDisplayedAmount = (text: string): Amount | undefined =>
+  parseAmount(text) ??
+  parseAmount(
+    text
+      .normalize('NFKC')
+      .replace(/[\s\p{Sc}元]|,(?=\d{3}\b)/gu, '')
+      .replace(/^\((.*)\)$|^(.*)-$/, '-$1$2'),
+  );

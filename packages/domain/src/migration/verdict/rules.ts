@@ -29,3 +29,10 @@ export const verdictOf = (results: readonly Pick<CheckResult, 'verdict'>[]): Ver
   if (results.length === 0 || results.some((r) => r.verdict === 'inconclusive')) return 'inconclusive';
   return results.some((r) => r.verdict === 'skipped') ? 'skipped' : 'passed';
 };
+
+/** Findings are accepted by their id, which may hold only these characters. */
+export const checkId = (...names: string[]): string =>
+  names
+    .join('.')
+    .replaceAll(/[^\p{L}\p{N}._-]/gu, '')
+    .slice(0, 100);

@@ -1,3 +1,4 @@
+import { accounting } from './accounting.ts';
 import { approval } from './approval.ts';
 import { capture } from './capture.ts';
 import { cast } from './cast.ts';
@@ -63,6 +64,7 @@ export const findings = {
   ...load,
   ...loadOnly,
   ...lookup,
+  ...accounting,
   ...mapping,
   ...plan,
   ...probe,

@@ -1,5 +1,6 @@
 import type { findings as en } from '../../en/findings/index.ts';
 import type { Translation } from '../../translate.ts';
+import { accounting } from './accounting.ts';
 import { approval } from './approval.ts';
 import { capture } from './capture.ts';
 import { cast } from './cast.ts';
@@ -65,6 +66,7 @@ export const findings = {
   ...load,
   ...loadOnly,
   ...lookup,
+  ...accounting,
   ...mapping,
   ...plan,
   ...probe,

@@ -7,16 +7,9 @@ import { textRows } from '@perennial/connectors/database/postgres/session';
 import { newIdOf } from '@perennial/domain/migration/expression/ids';
 import { evidenceOf } from '@perennial/domain/migration/message';
 import type { TablePlan } from '@perennial/domain/migration/plan/rules';
-import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import { type CheckResult, checkId } from '@perennial/domain/migration/verdict/rules';
 import type { OpenRun } from '../run-context.ts';
 import { shareOf } from './shared-tables.ts';
-
-/** Findings are accepted by their id, which may hold only these characters. */
-const checkId = (...names: string[]): string =>
-  names
-    .join('.')
-    .replaceAll(/[^\p{L}\p{N}._-]/gu, '')
-    .slice(0, 100);
 
 const existingRowsChecks = async ({ plan, target, schema, run }: OpenRun): Promise<CheckResult[]> => {
   const results: CheckResult[] = [];

@@ -1,0 +1,98 @@
+/** Follows a target column back to the source columns that its amounts come from. */
+import { columnOf, tableOf } from '../check/find.ts';
+import { allExpressions } from '../expression/lookup.ts';
+import type { ColumnPlan, Expression, Plan, TablePlan } from '../plan/rules.ts';
+import { tablesOfQuery } from '../query/tables.ts';
+import { type Output, traceQuery } from '../query/trace.ts';
+import type { SchemaInfo } from '../schema-info/rules.ts';
+import { isZeroText } from '../value/amount.ts';
+import { isAmountName, isFractional, isNotAdditive } from './amount-names.ts';
+
+export type Sources = { plan: Pick<Plan, 'queries'>; source: SchemaInfo };
+
+/** `isPlain`: apart from `factor`, each value arrives as it is, alone or in a sum. `read`: the entry's name for it. */
+export type Origin = {
+  table: string;
+  column: string;
+  isPlain: boolean;
+  isSum?: boolean;
+  read?: string;
+  factor?: string;
+};
+
+/** The inputs of a formula without those that only steer it, such as a direction or a state. */
+export const amountInputs = ({ inputs }: Output): Output['inputs'] =>
+  inputs.length === 1
+    ? inputs
+    : inputs.filter(
+        ({ column }) => isAmountName(column.name) || isFractional(column) || /price|价/i.test(column.name),
+      );
+
+export const isAmountOutput = ({ name, isSum, inputs }: Output): boolean =>
+  isSum ||
+  isAmountName(name) ||
+  inputs.some(
+    ({ column }) =>
+      isAmountName(column.name) || (inputs.length > 1 && isFractional(column) && !isNotAdditive(name)),
+  );
+
+const throughQuery = ({ plan, source }: Sources, table: string, column: string): Origin[] => {
+  const query = plan.queries?.find(({ name }) => name === table);
+  if (!query) return [{ table, column, isPlain: true }];
+  if ('from' in query)
+    return query.sum.includes(column) ? [{ table: query.from, column, isPlain: true, isSum: true }] : [];
+  const { selects } = traceQuery(query.sql, source);
+  const origins = selects.flatMap(({ outputs, isGrouped }) =>
+    outputs
+      .filter(({ name }) => name.toLowerCase() === column.toLowerCase())
+      .flatMap((output) =>
+        amountInputs(output).map((input) => ({
+          table: input.of.table.name,
+          column: input.column.name,
+          isSum: output.isSum,
+          isPlain: output.isPlain && output.isSum === isGrouped && selects.length === 1,
+        })),
+      ),
+  );
+  if (origins.length > 0) return origins;
+  const namesakes = tablesOfQuery(query, source).filter((one) => columnOf(one, column));
+  return namesakes.map(({ name }) => ({ table: name, column, isPlain: false }));
+};
+
+const isZero = (value: Expression): boolean => 'constant' in value && isZeroText(value.constant ?? '');
+const byFormula = ({ table, column, isSum }: Origin): Origin => ({ table, column, isSum, isPlain: false });
+
+const originsIn = (sources: Sources, entry: TablePlan, value: Expression): Origin[] => {
+  const inner = (one: Expression | undefined): Origin[] => (one ? originsIn(sources, entry, one) : []);
+  if ('from' in value) {
+    const joined = entry.merge?.find(({ table }) => value.from.startsWith(`${table}.`))?.table;
+    const column = joined ? value.from.slice(joined.length + 1) : value.from;
+    return throughQuery(sources, joined ?? entry.from, column).map((one) => ({ ...one, read: value.from }));
+  }
+  if ('convert' in value)
+    return inner(value.convert.of).map((one) =>
+      one.factor ? byFormula(one) : { ...one, factor: value.convert.factor },
+    );
+  if ('coalesce' in value) {
+    const origins = value.coalesce.flatMap(inner);
+    return value.coalesce.slice(1).every(isZero) ? origins : origins.map(byFormula);
+  }
+  if ('lookup' in value) return throughQuery(sources, value.lookup.table, value.lookup.value).map(byFormula);
+  if ('when' in value) return [value.when.then, value.when.else].flatMap(inner).map(byFormula);
+  if ('newId' in value || 'idOf' in value || 'targetLookup' in value || 'codes' in value) return [];
+  return allExpressions([value]).flatMap((one) => ('from' in one ? inner(one).map(byFormula) : []));
+};
+
+export const originsOf = (
+  sources: Sources,
+  entry: TablePlan,
+  { value, rules = [] }: ColumnPlan,
+): Origin[] => {
+  const addsAmounts = rules.some((rule) => 'default' in rule && !isZeroText(rule.default));
+  const origins = originsIn(sources, entry, value)
+    .filter(({ table, column }) =>
+      tableOf(sources.source, table)?.columns.some(({ name }) => name === column),
+    )
+    .map((one) => (addsAmounts ? byFormula(one) : one));
+  return [...new Map(origins.map((one) => [`${one.table}.${one.column}`, one])).values()];
+};

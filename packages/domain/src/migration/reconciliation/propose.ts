@@ -1,0 +1,70 @@
+/** Proposes a total for each column of quantities or money. Its source side reads one table, without the mapping. */
+import { columnOf, tableOf } from '../check/find.ts';
+import { planName } from '../draft/plan-name.ts';
+import {
+  type ColumnTotal,
+  isColumnTotal,
+  maxTotals,
+  type Plan,
+  type TablePlan,
+  type Total,
+} from '../plan/rules.ts';
+import type { SchemaInfo } from '../schema-info/rules.ts';
+import { isAmountName, isFractional, isNotAdditive, isNumeric } from './amount-names.ts';
+import { originsOf } from './origins.ts';
+
+type Mapping = Pick<Plan, 'tables' | 'queries' | 'verify'>;
+
+/** Every row becomes one row, so the full comparison already covers its amounts. */
+export const isWholeCopy = (
+  { queries = [] }: Mapping,
+  { from, where, merge, mergeOn, columns }: TablePlan,
+): boolean =>
+  !(where || merge || mergeOn || queries.some(({ name }) => name === from)) &&
+  columns.every(({ value }) => 'from' in value);
+
+/** Each total costs a scan on both sides, also inside the freeze. */
+const maxOfWholeCopies = 20;
+
+/** `plan` is expanded. `totals` begins with its own. */
+export const proposeTotals = (
+  plan: Mapping,
+  source: SchemaInfo,
+  target: SchemaInfo,
+): { totals: Total[]; untotalled: string[] } => {
+  const totals = [...(plan.verify.totals ?? [])];
+  const written = new Set(totals.filter(isColumnTotal).map(({ target: to }) => `${to.table}.${to.column}`));
+  const untotalled: string[] = [];
+  const { whole = [], mapped = [] } = Object.groupBy(plan.tables, (one) =>
+    isWholeCopy(plan, one) ? 'whole' : 'mapped',
+  );
+  for (const [i, entry] of [...mapped, ...whole].entries()) {
+    const [table, isMapped] = [tableOf(target, entry.to), i < mapped.length];
+    for (const mapping of entry.columns) {
+      const column = table && columnOf(table, mapping.to);
+      if (!column || !isNumeric(column) || written.has(`${entry.name}.${column.name}`)) continue;
+      const origins = originsOf({ plan, source }, entry, mapping);
+      const names = [column.name, ...origins.map((one) => one.column)];
+      const isAmount =
+        origins.some(({ isSum, factor }) => isSum || factor) ||
+        names.some(isAmountName) ||
+        (isMapped && isFractional(column) && !names.some(isNotAdditive));
+      const [origin] = origins;
+      const isQueried = 'from' in mapping.value;
+      if (!isAmount || table.primaryKey.includes(column.name) || !(origin || isQueried)) continue;
+      if (!origin || origins.length > 1 || totals.length >= (isMapped ? maxTotals : maxOfWholeCopies)) {
+        if (isMapped) untotalled.push(`${entry.to}.${column.name}`);
+        continue;
+      }
+      const name = `${origin.table} ${origin.column}`;
+      const title = totals.some((one) => one.title.en === name) ? `${name} (${entry.name})` : name;
+      totals.push({
+        id: planName(`${entry.name}-${column.name}`, new Set(totals.map(({ id }) => id))),
+        title: { zh: title, en: title },
+        source: { from: origin.table, groupBy: [], sum: [origin.column] },
+        target: { table: entry.name, column: column.name },
+      } satisfies ColumnTotal);
+    }
+  }
+  return { totals, untotalled };
+};

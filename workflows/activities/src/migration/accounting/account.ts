@@ -1,0 +1,56 @@
+/** Accounts for the rows and amounts of a load, for its checks and its reconciliation. */
+import { sourceSql } from '@perennial/connectors/database/accounting/source';
+import { isFileSource } from '@perennial/domain/migration/plan/source-kind';
+import { judgeAccounting, type MeasuredTotal } from '@perennial/domain/migration/reconciliation/checks';
+import { proposeTotals } from '@perennial/domain/migration/reconciliation/propose';
+import type { Measured } from '@perennial/domain/migration/report/rules';
+import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import { accountsOf } from '../counts-of.ts';
+import { expandRun } from '../expand-run.ts';
+import { querySource } from '../query-sides.ts';
+import type { OpenRun } from '../run-context.ts';
+import type { AccountedRun } from './context.ts';
+import { accountRows } from './rows.ts';
+import { measureTotal } from './totals.ts';
+
+const contextOf = async (opened: OpenRun): Promise<AccountedRun> => {
+  const run = opened.namesOnly ? await expandRun({ ...opened, namesOnly: undefined }) : opened;
+  const { plan } = run;
+  const source = await run.sourceInfo();
+  const counts = new Map((await accountsOf(run)).map((one) => [one.name, one]));
+  const schema = isFileSource(plan.source) ? undefined : plan.source.schema;
+  return {
+    run,
+    plan,
+    source,
+    sql: sourceSql(run.source, querySource(run), source.engine, schema),
+    ledger: (entry) => counts.get(entry) ?? { read: 0, written: 0, quarantined: 0, merged: 0 },
+  };
+};
+
+/** `frozen`: inside the freeze, after the row counts were verified. */
+export const accountLoad = async (
+  opened: OpenRun,
+  { load, frozen = false }: { load: string; frozen?: boolean },
+): Promise<{ checks: CheckResult[]; measured: Measured[] }> => {
+  const context = await contextOf(opened);
+  const { run, plan, source } = context;
+  const isSourceLive = !frozen && !run.proving && !plan.loadOnly && run.source.freezing !== undefined;
+  const rows = await accountRows(context, frozen);
+  // Columns that were mapped after the draft get their totals too.
+  const { totals: wanted, untotalled } =
+    plan.version < 3
+      ? { totals: plan.verify.totals ?? [], untotalled: [] }
+      : proposeTotals(plan, source, await run.targetInfo());
+  const totals: MeasuredTotal[] = [];
+  for (const total of wanted) totals.push({ total, result: await measureTotal(context, total) });
+  const { checks, limits } = judgeAccounting(plan, { rows, totals, source, isSourceLive });
+  const head = { load, table: '', at: Date.now(), checks: [] };
+  return {
+    checks,
+    measured: [
+      { ...head, part: 'totals', totals: totals.map(({ result }) => result) },
+      { ...head, part: 'accounting', accounting: { rows, values: [], untotalled, limits, isSourceLive } },
+    ],
+  };
+};

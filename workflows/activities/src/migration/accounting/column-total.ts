@@ -1,0 +1,91 @@
+/** Measures a column total, and each cause of its difference. */
+
+import { deviationsOf, sumOfTable } from '@perennial/connectors/database/accounting/source';
+import { sumOfWritten, sumsInQuarantine } from '@perennial/connectors/database/accounting/target';
+import { columnOf } from '@perennial/domain/migration/check/find';
+import { allExpressions } from '@perennial/domain/migration/expression/lookup';
+import type { ColumnTotal, TablePlan } from '@perennial/domain/migration/plan/rules';
+import { explainTotal, type TotalFacts } from '@perennial/domain/migration/reconciliation/explain';
+import { type Origin, originsOf } from '@perennial/domain/migration/reconciliation/origins';
+import { usesOf } from '@perennial/domain/migration/reconciliation/uses';
+import type { ReportTotal } from '@perennial/domain/migration/report/rules';
+import type { ColumnInfo, TableInfo } from '@perennial/domain/migration/schema-info/rules';
+import { amountText, zeroAmount } from '@perennial/domain/migration/value/amount';
+import { CodedError } from '@perennial/messages/coded-error';
+import { msg } from '@perennial/messages/message';
+import { shareOf } from '../mapping/shared-tables.ts';
+import { infoOf, tablePlanOf } from '../open-table.ts';
+import type { AccountedRun } from './context.ts';
+
+const columnIn = (table: TableInfo, name = ''): ColumnInfo => {
+  const column = columnOf(table, name);
+  if (!column) throw new CodedError(msg('plan.noColumn', { table: table.name, column: name }));
+  return column;
+};
+
+const causesOf = async (
+  context: AccountedRun,
+  entry: TablePlan,
+  origin: Origin,
+  column: ColumnInfo,
+): Promise<Pick<TotalFacts, 'measured' | 'otherwise' | 'factor'>> => {
+  const { run, sql, ledger } = context;
+  const uses = usesOf(entry, context, sql).filter(
+    ({ table, traced, role }) => table === origin.table && (traced || role !== 'reference'),
+  );
+  const [use, twin] = uses;
+  if (!use || twin || use.role === 'untraced') return { measured: {}, otherwise: 'computed' };
+  const found = use.traced ? Object.entries(await deviationsOf(sql, use.traced, column)) : [];
+  const measured = Object.fromEntries(
+    found
+      .filter(([cause]) => origin.isPlain || cause !== 'repeated')
+      .map(([cause, { amount }]) => [cause, amount]),
+  );
+  const read = use.outcome === 'copied' ? origin.column : origin.read;
+  const held = read
+    ? await sumsInQuarantine(run.target, { run: run.run, name: entry.name, column: read })
+    : {};
+  const plain = ledger(entry.name).merged > 0 ? 'merged' : 'unexplained';
+  return {
+    measured: { ...measured, ...held },
+    factor: origin.factor,
+    otherwise: origin.isPlain ? plain : 'computed',
+  };
+};
+
+/** The relative precision of a single-precision float's text. */
+const floatError = 1e-6;
+
+export const measureColumnTotal = async (context: AccountedRun, total: ColumnTotal): Promise<ReportTotal> => {
+  const { run, sql, ledger } = context;
+  const entry = tablePlanOf(run.plan, total.target.table);
+  const table = infoOf(context.source.tables, total.source.from, 'source');
+  const from = columnIn(table, total.source.sum[0]);
+  const to = columnIn(infoOf((await run.targetInfo()).tables, entry.to, 'target'), total.target.column);
+  const shared = await shareOf(run, entry.name, entry.to);
+  const source = await sumOfTable(sql, table, from);
+  const target = await sumOfWritten(run.target, { schema: run.schema, table: entry.to, column: to, shared });
+
+  const mapping = entry.columns.find((one) => one.to === to.name);
+  const origin = (mapping ? originsOf(context, entry, mapping) : []).find(
+    (one) => one.table === table.name && one.column === from.name,
+  );
+  const scales = [
+    mapping?.lossy === undefined ? undefined : to.kind === 'integer' ? 0 : to.scale,
+    ...allExpressions(mapping ? [mapping.value] : []).map((one) =>
+      'convert' in one ? one.convert.scale : undefined,
+    ),
+  ];
+  const perRow = scales.reduce<number>(
+    (sum, scale) => sum + (scale === undefined ? 0 : 0.5 / 10 ** scale),
+    0,
+  );
+  const size = Math.abs(Number(amountText(source ?? zeroAmount))) + 1;
+  return explainTotal(total, {
+    source,
+    target,
+    rounding:
+      perRow * ledger(entry.name).read + ([from.kind, to.kind].includes('float') ? size * floatError : 0),
+    ...(origin ? await causesOf(context, entry, origin, from) : { measured: {}, otherwise: 'unexplained' }),
+  });
+};

@@ -1,0 +1,45 @@
+/** Measures the plan's business totals on both sides. */
+
+import { isUnavailable } from '@perennial/connectors/database/is-unavailable';
+import { aggregateRows } from '@perennial/connectors/database/query/aggregate';
+import { reasonOf } from '@perennial/connectors/errors';
+import { isColumnTotal, type Total } from '@perennial/domain/migration/plan/rules';
+import type { ReportTotal } from '@perennial/domain/migration/report/rules';
+import {
+  compareTotal,
+  maxTotalRows,
+  type TotalRows,
+  unmeasuredTotal,
+} from '@perennial/domain/migration/report/totals';
+import { hexOf } from '@perennial/domain/migration/value/binary';
+import { msg } from '@perennial/messages/message';
+import { clippedEvidence } from '../../flow/capped.ts';
+import { querySource, queryTarget } from '../query-sides.ts';
+import type { OpenRun } from '../run-context.ts';
+import { measureColumnTotal } from './column-total.ts';
+import type { AccountedRun } from './context.ts';
+
+const { signal } = new AbortController();
+
+const sourceRows = async (run: OpenRun, { source }: Total): Promise<TotalRows> => {
+  if (typeof source === 'string') return querySource(run)(source, maxTotalRows + 1);
+  const rows = await aggregateRows(run.source, source, signal);
+  return rows.map((row) =>
+    row.map((field) => (field === null || typeof field === 'string' ? field : hexOf(field.bytes))),
+  );
+};
+
+export const measureTotal = async (context: AccountedRun, total: Total): Promise<ReportTotal> => {
+  const { run } = context;
+  try {
+    if (isColumnTotal(total)) return await measureColumnTotal(context, total);
+    const source = await sourceRows(run, total);
+    return compareTotal(total, {
+      source,
+      target: await queryTarget(run)(String(total.target), maxTotalRows + 1),
+    });
+  } catch (error) {
+    if (isUnavailable(error)) throw error;
+    return unmeasuredTotal(total, clippedEvidence(msg('verify.queryFailed', { detail: reasonOf(error) })));
+  }
+};
