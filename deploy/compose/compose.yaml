@@ -61,6 +61,10 @@ x-workflows: &workflows
   AUDIT_ANCHORS: /var/lib/perennial/anchors
   AUDIT_SEALER: worker
 
+# An .env from before staging has no STAGING_PASSWORD.
+x-staging: &staging
+  PERENNIAL_STAGING_URL: postgres://perennial:${STAGING_PASSWORD:-${POSTGRES_PASSWORD}}@staging:5432/postgres
+
 x-workflow-process: &workflow-process
   <<: *perennial
   healthcheck: *health
@@ -133,8 +137,9 @@ services:
     <<: *workflow-process
     command: [serve, worker]
     environment:
-      <<: [*urls, *store, *key, *workflows]
+      <<: [*urls, *store, *key, *workflows, *staging]
       PORT: 4400
+    networks: [services, mongodb, temporal, staging]
     # Uploaded source files are read from /tmp, so that is on disk instead of in memory.
     tmpfs: []
     volumes: ["anchors:/var/lib/perennial/anchors", "/tmp"]
@@ -144,8 +149,9 @@ services:
     <<: *workflow-process
     command: [serve, copy-worker]
     environment:
-      <<: [*urls, *store, *key, *workflows]
+      <<: [*urls, *store, *key, *workflows, *staging]
       PORT: 4401
+    networks: [services, mongodb, temporal, staging]
     # Profiling a large table spills its keys to /tmp, so that is on disk instead of in memory.
     tmpfs: []
     volumes: ["anchors:/var/lib/perennial/anchors", "/tmp"]
@@ -238,6 +244,26 @@ services:
     networks: [postgres]
     stop_grace_period: 60s
 
+  # Holds migrations' staged data. It is apart from Temporal's server because it runs the SQL of plans.
+  staging:
+    <<: *container
+    image: ${IMAGE_REGISTRY:-docker.io}/library/postgres:18.6
+    user: postgres
+    # An error can quote a customer's values, which must not outlast the run in a log.
+    command: [postgres, -c, max_connections=200, -c, log_min_messages=log]
+    tmpfs: ["/tmp:mode=1777", "/var/run/postgresql:mode=1777"]
+    shm_size: 256m
+    environment:
+      POSTGRES_USER: perennial
+      POSTGRES_PASSWORD: ${STAGING_PASSWORD:-${POSTGRES_PASSWORD}}
+    volumes: ["staging:/var/lib/postgresql"]
+    healthcheck:
+      test: [CMD, pg_isready, --host, 127.0.0.1, --username, perennial]
+      interval: 10s
+      start_period: 120s
+    networks: [staging]
+    stop_grace_period: 60s
+
   temporal-schema:
     <<: *container
     image: ${IMAGE_REGISTRY:-docker.io}/temporalio/admin-tools:1.32.0
@@ -313,6 +339,8 @@ networks:
     internal: true
   postgres:
     internal: true
+  staging:
+    internal: true
   temporal:
     internal: true
   temporal-ui:
@@ -325,3 +353,4 @@ volumes:
   postgres:
   proxy-config:
   proxy-data:
+  staging:

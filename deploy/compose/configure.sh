@@ -64,6 +64,7 @@ MONGODB_PASSWORD='$(secret)'
 MONGODB_ROOT_PASSWORD='$(secret)'
 MONGODB_REPLICA_KEY='$(secret)'
 POSTGRES_PASSWORD='$(secret)'
+STAGING_PASSWORD='$(secret)'
 EOF
 [ -z "${MONGODB_VERSION:-}" ] || echo "MONGODB_VERSION='$MONGODB_VERSION'" >>.env
 # Here and not in compose.yaml, so that an upgrade does not stop an existing installation's plans.

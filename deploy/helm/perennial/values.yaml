@@ -13,7 +13,7 @@ image:
 host: ""
 
 # Name of a Secret with the keys MONGODB_URI, AUDIT_ANCHORS_URI, PERENNIAL_MASTER_KEY, AUTH_SECRET, PROXY_SECRET and
-# SMTP_URL, and optionally TEMPORAL_API_KEY, DEAD_MANS_SWITCH_URL and OTEL_EXPORTER_OTLP_HEADERS.
+# SMTP_URL, and optionally TEMPORAL_API_KEY, PERENNIAL_STAGING_URL, DEAD_MANS_SWITCH_URL and OTEL_EXPORTER_OTLP_HEADERS.
 # Each process gets only the keys that it reads.
 existingSecret: ""
 

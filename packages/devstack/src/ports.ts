@@ -15,6 +15,7 @@ export const portNames = [
   'worker',
   'temporalUiBehind',
   'copyWorker',
+  'staging',
 ] as const;
 export type PortName = (typeof portNames)[number];
 export type Ports = Record<PortName, number>;
@@ -38,6 +39,7 @@ export const wantedPorts = (base?: number): Ports => {
     worker: b + 407,
     temporalUiBehind: b + 408,
     copyWorker: b + 409,
+    staging: b + 410,
   };
 };
 

@@ -4,6 +4,7 @@ import { copyFileSync, existsSync, mkdtempSync, readdirSync, renameSync } from '
 import { basename, join } from 'node:path';
 import { tourFile } from '@perennial/domain/demo/rules';
 import { anchorsFolder } from './anchors.ts';
+import { stagingFolder } from './daemons/staging.ts';
 import { storeFolders } from './daemons/store.ts';
 import { runsFolder } from './demo/tour.ts';
 import { movedOutFile } from './moved-out.ts';
@@ -11,6 +12,7 @@ import { movedOutFile } from './moved-out.ts';
 const data = [
   'ports.json',
   ...storeFolders,
+  stagingFolder,
   'temporal.db',
   'temporal.db-shm',
   'temporal.db-wal',

@@ -3,6 +3,7 @@
  * running, tells the world when everything serves, and ends all of it. `npm start` and the test fixtures
  * are thin callers of `runStack`.
  */
+
 import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { anchorsFolder } from './anchors.ts';
@@ -33,6 +34,7 @@ import { type Addresses, addressesOf, type Demo, type Ready, readyFile, writeRea
 import { redact } from './redact.ts';
 import { consoleProxyEnv, type NodeProcess, serviceEnv, serviceSpec } from './services.ts';
 import { setDataAside } from './set-aside.ts';
+import { type StagingStarter, stagingStarter } from './staging-starter.ts';
 
 export type StackHooks = Pick<MongodOptions, 'becomePrimary'> & {
   /** Runs while the databases start. */
@@ -138,7 +140,9 @@ export const runStack = async (options: StackOptions): Promise<Stack> => {
   const family = newFamily(place.dir, options.detached);
   const claims = portClaims();
   let stopOnDemand: (() => Promise<void>) | undefined;
+  let staging: StagingStarter | undefined;
   const stop = async () => {
+    await staging?.close();
     await stopOnDemand?.();
     removeFile(readyFile(place.dir));
     await family.stop();
@@ -195,6 +199,7 @@ export const runStack = async (options: StackOptions): Promise<Stack> => {
     signal.throwIfAborted();
     // With the folder's key file beside a given key, the services would encrypt with the folder's.
     const givenKey = options.serviceEnv?.PERENNIAL_MASTER_KEY || env.PERENNIAL_MASTER_KEY;
+    staging = await stagingStarter(family, place, ports.staging, options.log);
     const shared = {
       ...serviceEnv(addresses, !temporal, given),
       ...consoleProxyEnv(addresses, env),
@@ -202,6 +207,7 @@ export const runStack = async (options: StackOptions): Promise<Stack> => {
       ...(givenKey ? {} : { PERENNIAL_MASTER_KEY_FILE: masterKeyFile(place.dir) }),
       AUDIT_ANCHORS: anchors,
       PERENNIAL_PRIVATE_FOLDER: place.dir,
+      PERENNIAL_STAGING_STARTER: staging.url,
       AUDIT_SEALER:
         env.AUDIT_SEALER || (options.services.some(({ name }) => name === 'worker') ? 'worker' : 'intake'),
       // Sites of a local stack are on this machine.

@@ -25,3 +25,45 @@ export const isTotalRow = (cells: readonly (string | null)[]): boolean => {
 /** A comment or a signature line: `# note`, `制表人：…`, `Exported on …`. */
 export const isFootnote = (cells: readonly string[]): boolean =>
   cells.every((cell) => cell === '' || footnote.test(halfWidth(cell)));
+
+type Cells = readonly (string | null)[];
+
+const totalWord = /[合总小共累]\s*计|汇总|\b(?:grand |sub-?)?totals?\b/i;
+const spreadsheetError = /^#[A-Z/0]+[!?]?$|^a formula without/;
+const normalized = (cell: string | null): string => halfWidth(cell ?? '').trim();
+const isAmount = (text: string): boolean => amount.test(text) || spreadsheetError.test(text);
+
+/**
+ * Whether a row of a report is a total or subtotal, given the data row `above` it. A subtotal may repeat its group, as in
+ * `成品仓 小计`. A row that is only `possible`, such as one with a line number or without a label, must also add up.
+ */
+export const totalLikelihood = (cells: Cells, above: Cells): 'certain' | 'possible' | undefined => {
+  if (isTotalRow(cells)) return 'certain';
+  const at = cells.findIndex((cell) => cell !== null && totalWord.test(cell));
+  if (at === -1)
+    return !cells[0] && above[0] && filled(cells).every(isAmount) && !filled(above).every(isAmount)
+      ? 'possible'
+      : undefined;
+  const [own, previous] = [cells.map(normalized), above.map(normalized)];
+  const label = own[at] ?? '';
+  const group = label.replace(totalWord, '').replaceAll(/^[\s:()[\]【】*-]+|[\s:()[\]【】*-]+$/g, '');
+  const isLabel = totalLabel.test(label) || /^(?:本[页月期]|总|)$/.test(group) || previous.includes(group);
+  const addsNothing = own.every(
+    (text, i) => i === at || text === '' || text === previous[i] || (i > at && isAmount(text)),
+  );
+  if (isLabel && addsNothing) return 'certain';
+  return own.some((text, i) => text === '' && previous[i]) ? 'possible' : undefined;
+};
+
+const signature =
+  /^(?:制\s*[表单]|[审复]\s*核|审批|批准|记账|经办|操作|打印|盘点|[仓保库]管|(?:单位|财务|部门)?(?:负责|主管))[人员]?\s*(?::|$)/;
+
+/** A line below a report, such as `制表人：张三`. Stricter than `isFootnote`: `*ST 医疗` and `Printed labels` can be data. */
+export const isReportFooter = (cells: Cells): boolean => {
+  const [first = '', ...rest] = filled(cells);
+  if (!footnote.test(first) && !signature.test(first)) return false;
+  if (rest.some((text) => /^-?[\d.,]+$/.test(text))) return false;
+  return (
+    /^[^#*/]+:|^制表人$/.test(first) || (rest.length === 0 && cells.length > 2 && !/^[#*]\S/.test(first))
+  );
+};

@@ -98,6 +98,18 @@ export const settings = {
     .describe(
       "A folder with Perennial's own data or backups, which no migration may read. A local stack sets it to its data folder.",
     ),
+  PERENNIAL_STAGING_URL: z
+    .url({ protocol: /^postgres(ql)?$/ })
+    .optional()
+    .describe(
+      'The PostgreSQL server of migration plans whose staging is `built-in`. Its account needs a password, CREATEDB and CREATEROLE.',
+    ),
+  PERENNIAL_STAGING_STARTER: z
+    .url({ protocol: /^http$/ })
+    .optional()
+    .describe(
+      'Set by a local stack, which starts a staging server on demand unless `PERENNIAL_STAGING_URL` is set.',
+    ),
   WORKER_INTERNAL_URL: z
     .url({ protocol: /^https?$/ })
     .optional()

@@ -7,34 +7,58 @@ import { postgresSource } from './postgres/source.ts';
 import { withoutAddress } from './postgres/without-address.ts';
 import { withQueries } from './query/with-queries.ts';
 import { openNamed, type ResolveSecret } from './resolve-connection.ts';
+import type { StagingArea } from './staging/area.ts';
 
-type Open = (source: Source, value: string) => Promise<SourcePort>;
+type Options = {
+  /** Gives files filters and SQL. */
+  staging?: StagingArea;
+  /** Reads exported sheets as a draft would, where the source's settings leave that open. */
+  drafting?: boolean;
+};
+
+type Open = (source: Source, value: string, options: Options) => Promise<SourcePort>;
 
 const zoneOf = ({ timeZone }: Source) => (timeZone === undefined ? {} : { timeZone });
 const encodingOf = ({ encoding }: Source) => (encoding === undefined ? {} : { encoding });
 const schemaOf = (source: Source) =>
   isFileSource(source) || source.schema === undefined ? {} : { schema: source.schema };
 
-const kinds = {
+const kinds: Record<Source['kind'], Open> = {
   postgres: (source, value) =>
     withoutAddress(value, (connectionString) =>
       postgresSource({ connectionString, ...schemaOf(source), ...textSettingsOf(source), ...zoneOf(source) }),
     ),
   mysql: (source, connectionString) =>
     mysqlSource({ connectionString, ...schemaOf(source), ...textSettingsOf(source) }),
-  files: async (source, folder) =>
-    (await import('./files/source.ts')).fileSource({ folder, ...encodingOf(source) }),
+  files: async (source, folder, { drafting }) =>
+    (await import('./files/source.ts')).fileSource({
+      folder,
+      ...encodingOf(source),
+      drafting,
+      sheets: isFileSource(source) ? source.sheets : undefined,
+    }),
   bacpac: async (_, path) => (await import('./bacpac/source.ts')).bacpacSource(path),
-} satisfies Record<Source['kind'], Open>;
+};
 
 /** Connects to the plan's source; the caller must close it. Errors never reveal the secret. */
 export const openSource = (
   source: Source,
   resolveSecret: ResolveSecret,
   queries: readonly SourceQuery[] = [],
+  options: Options = {},
 ): Promise<SourcePort> =>
   openNamed(
     source.connection,
     isFileSource(source) ? (name) => resolveSecret(name, 'folder') : resolveSecret,
-    async (value) => withQueries(await kinds[source.kind](source, value), source, value, queries),
+    async (value) => {
+      const port = await kinds[source.kind](source, value, options);
+      if (!options.staging || !isFileSource(source)) return withQueries(port, source, value, queries);
+      const { stagedSource } = await import('./staging/source.ts');
+      return withQueries(
+        stagedSource({ port, source, path: value }, options.staging),
+        source,
+        value,
+        queries,
+      );
+    },
   );

@@ -15,7 +15,7 @@ export type Family = {
 };
 
 /** What everybody else stands on, so it ends last. */
-const daemons = new Set(['temporal', 'store']);
+const daemons = new Set(['temporal', 'store', 'staging']);
 
 const pidsOf = ({ spec: { name, guests = [] }, identity }: Supervised): [string, number][] => {
   const id = identity();

@@ -22,6 +22,8 @@ export type ChildSpec = {
   args: string[];
   env: Record<string, string>;
   cwd: string;
+  /** Runs it as another user. */
+  account?: { uid: number; gid: number };
   log: string;
   /** How long SIGTERM may take, in ms, before SIGKILL. */
   graceMs: number;
@@ -93,6 +95,7 @@ export const supervise = (
     const log = openLog(spec.log);
     const bornAt = Date.now();
     const born = spawn(spec.command, spec.args, {
+      ...spec.account,
       cwd: spec.cwd,
       env: spec.env,
       stdio: ['ignore', log, log],

@@ -90,3 +90,12 @@ export const amountCellText = (cell: Cell): string => {
   // `0!.0,"万"` shows a stored 120000 as 12.0万, while `0"万"` only labels a stored 12.
   return `${digits}${/[!\\"]\./.test(cell.format ?? '') ? '元' : '万'}`;
 };
+
+/** The displayed text of a number that its format pads with zeros, as `000000` does. Undefined for any other cell. */
+export const paddedCode = (cell: Cell): string | undefined => {
+  if (cell.kind !== 'number' || !/^[^#?.,%;0[]*0[^#?.,%;0]*0[^#?,%;]*(;|$)/.test(cell.format ?? ''))
+    return undefined;
+  const [shown, stored] = [displayedText(cell).trim(), storedText(cell)];
+  const isExact = /^\d+$/.test(stored) || Number(shown) === Number(stored);
+  return isExact && shown !== stored ? shown : undefined;
+};

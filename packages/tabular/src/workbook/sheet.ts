@@ -8,10 +8,12 @@ import type { Style } from './styles.ts';
 /** `number` counts from 1, as in Excel. `cells` has holes where cells are empty. */
 export type SheetRow = { number: number; hidden: boolean; cells: (Cell | undefined)[] };
 
+export type MergedRange = { column: number; lastColumn: number; firstRow: number; lastRow: number };
+
 /** Complete once all rows have been read. Columns count from 0. */
 export type SheetLayout = {
   hiddenColumns: Set<number>;
-  merged: { column: number; firstRow: number; lastRow: number }[];
+  merged: MergedRange[];
   /** As the sheet declares it, which not all programs do. Known from the first row on. */
   lastRow?: number;
 };
@@ -91,7 +93,12 @@ export async function* streamRows(
       else if (name === 'mergeCell') {
         const [first = '', last = first] = (a.ref ?? '').split(':');
         const rowOf = (reference: string): number => Number(/\d+$/.exec(reference)?.[0]);
-        layout?.merged.push({ column: columnOf(first), firstRow: rowOf(first), lastRow: rowOf(last) });
+        layout?.merged.push({
+          column: columnOf(first),
+          lastColumn: columnOf(last),
+          firstRow: rowOf(first),
+          lastRow: rowOf(last),
+        });
       }
     },
     text: (piece) => {

@@ -72,7 +72,7 @@ const withConnectionErrors = async <T>(path: string, work: () => Promise<T>): Pr
 const describe = async (deps: StepDeps, database: Source | Target, tenant: string) => {
   const resolve = (name: ConnectionName, as?: 'folder'): Promise<string> =>
     deps.resolveSecret(name, tenant, as);
-  const source = await openSource(database, resolve);
+  const source = await openSource(database, resolve, [], { drafting: true });
   try {
     const { tables, ...info } = await source.introspect();
     return {

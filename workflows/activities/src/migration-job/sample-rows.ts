@@ -39,7 +39,7 @@ export const sampleRows = async (
   asks: Sample['asks'],
   resolve: ResolveSecret,
 ): Promise<Sample['answers']> => {
-  const source = await openSource(asks.source, resolve);
+  const source = await openSource(asks.source, resolve, [], { drafting: true });
   try {
     const table = tableNamed(
       (await source.introspect([asks.table], ['sizes', 'objects'])).tables,

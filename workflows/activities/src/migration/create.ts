@@ -1,6 +1,7 @@
 import type { CopyActivities, MigrationStepActivities } from '@perennial/definitions/migration/activities';
 import { barrier } from './barrier.ts';
 import { checkLoad } from './check-load.ts';
+import { clearStaging } from './clear-staging.ts';
 import { compareAll } from './compare-all.ts';
 import { copyLane } from './copy-lane.ts';
 import { copyTables } from './copy-tables.ts';
@@ -44,6 +45,7 @@ export const migrationSteps = (deps: StepDeps): MigrationStepActivities =>
     verifyTouched: verifyTouched(deps),
     barrier: barrier(deps),
     discardLoad: discardLoad(deps),
+    clearStaging: clearStaging(deps),
     findLiveSystem: findLiveSystem(deps),
     watchSlot: watchSlot(deps),
     ...deltaSteps(deps),

@@ -58,7 +58,7 @@ const once = <T>(make: () => Promise<T>): (() => Promise<T>) => {
   };
 };
 
-const storedPlan = async (deps: StepDeps, ref: RunRef): Promise<Plan> => {
+export const storedPlan = async (deps: StepDeps, ref: RunRef): Promise<Plan> => {
   const plan = await deps.planOf(ref.tenant, ref.planHash);
   if (plan === undefined)
     throw ApplicationFailure.nonRetryable(
@@ -121,7 +121,9 @@ export const withPlan = <T>(
 
 /** Opens the source as well, and closes it however the work ends. */
 export const withSource = async <T>(target: OpenTarget, work: (run: OpenRun) => Promise<T>): Promise<T> => {
-  const source = preparing(await openSource(target.plan.source, target.resolve, target.plan.queries));
+  const source = preparing(
+    await openSource(target.plan.source, target.resolve, target.plan.queries, { staging: target.staging }),
+  );
   try {
     const only = target.only?.flatMap((table) => [...tablesRead(table)]);
     return await work(

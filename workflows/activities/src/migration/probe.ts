@@ -24,6 +24,7 @@ import { earlierLoads } from './mapping/shared-tables.ts';
 import { stepOfRun } from './open-run.ts';
 import type { OpenRun } from './run-context.ts';
 import { recordScope } from './scope.ts';
+import { stagingFacts } from './staging-facts.ts';
 import { withTargetFacts } from './target-info.ts';
 import { textsOf } from './texts-of.ts';
 import { writtenTables } from './written-tables.ts';
@@ -76,6 +77,7 @@ export const factsOf = async (run: OpenRun, beats?: Heartbeat): Promise<PlanFact
   ]);
   return withTargetFacts(run, {
     refusedQueries: await refusedQueries(run, target.roles),
+    ...(await stagingFacts(run)),
     capture: await captureFacts(run, source),
     ...((await usesTunnel(run)) && { tunnelled: true }),
     ...(await textsOf(run, beats)),

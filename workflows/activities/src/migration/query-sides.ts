@@ -13,7 +13,7 @@ const timeoutMs = 30 * 60_000;
 export const querySource =
   ({ source: { ask } }: OpenRun): QueryRows =>
   (sql, limit) =>
-    ask ? ask(sql, limit, timeoutMs) : Promise.reject(new CodedError(msg('mapping.noSql')));
+    ask ? ask(sql, limit, timeoutMs) : Promise.reject(new CodedError(msg('staging.noSql')));
 
 /** In a rehearsal, a query reads the copies of the written tables and the live version of all others. */
 export const queryTarget = ({ plan, target, schema, liveSchema }: OpenRun): QueryRows => {

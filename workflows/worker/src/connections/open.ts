@@ -1,4 +1,5 @@
 /** Resolves the connection names in migration plans, within what the operator allows. */
+
 import { networkInterfaces, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { StepDeps } from '@perennial/activities/migration/deps';
@@ -12,6 +13,7 @@ import { msg } from '@perennial/messages/message';
 import type { Logger } from '@perennial/service-kit/logger';
 import type { Upgrades } from '@perennial/service-kit/upgrade';
 import type { readSettings } from '../env.ts';
+import { builtInStaging } from './built-in-staging.ts';
 import { routeDatabase } from './database-routes.ts';
 import { checkSourcePath } from './source-folders.ts';
 import { uploadCache } from './uploads.ts';
@@ -55,6 +57,7 @@ export const openConnections = (
   const sweeper = setInterval(sweep, 3_600_000).unref();
   return {
     resolve: async (name, tenant, as) => {
+      if (name === 'built-in') return builtInStaging(env);
       if (!isSecretName(name)) {
         if (as !== 'folder') throw setupFault(msg('source.uploadKind'));
         return uploads.folderOf(tenant, name.slice('upload:'.length));

@@ -4,15 +4,14 @@
  */
 
 import { isObject } from '@perennial/domain/input/is-object';
-import { encodings } from '@perennial/domain/migration/plan/rules';
+import { encodings, type SheetSettings } from '@perennial/domain/migration/plan/rules';
 import type { Dialect, FileEncoding } from '@perennial/tabular/stream/dialect';
 
-export type Description = {
+/** The plan's settings are added to those of the file. */
+export type Description = SheetSettings & {
   columns?: readonly string[];
   /** Whether the first record names the columns; true where no columns are given. */
   header?: boolean;
-  /** Leading lines or sheet rows to skip, e.g. a report title. */
-  skip?: number;
   dialect: Partial<Dialect>;
 };
 

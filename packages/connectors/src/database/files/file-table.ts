@@ -1,3 +1,4 @@
+import type { SheetFacts } from '@perennial/domain/migration/schema-info/rules';
 import type { ChunkRange, RowBatch } from '../ports.ts';
 
 /** One table of a folder. Its key is the row's position, as decimal text. */
@@ -5,6 +6,12 @@ export type FileTable = {
   columns: readonly string[];
   encoding: string;
   bytes: number;
+  /** Of a text file: its title and header lines. */
+  linesAbove?: number;
+  /** Of a workbook's sheet. */
+  formatting?: Pick<SheetFacts, 'merged' | 'codes'>;
+  sheet?: SheetFacts;
+  totalRows?: number;
   upperBound: () => Promise<string | undefined>;
   cut: (after: string | undefined, upTo: string, rows: number) => Promise<string | undefined>;
   /** `places`: index of each requested column; -1 selects the row's position. */
@@ -30,20 +37,25 @@ const isGroupRow = (row: readonly (string | null)[], [second = [], ...data]: rea
   data.length > 0 &&
   second.some((_, i) => data.every((cells) => isNumeric(cells[i])));
 
+/** The first row cannot be the header. */
+export class HeaderError extends Error {}
+
 /** The names in the first row. A column without one is named by its number. `below`: the next few rows. */
 export const columnNames = (row: readonly (string | null)[], below: readonly Cells[]): string[] => {
   const width = Math.max(row.length, ...below.map((cells) => cells.length));
   if (row.filter((name) => name?.trim()).length === 1 && (row.length === 1 ? width > 1 : width > 2))
-    throw new Error(
-      `its first line names one column of ${width}; if it is a title above the names, say in a .columns file beside it how many lines to leave out: {"skip": 1}`,
+    throw new HeaderError(
+      `its first line names one column of ${width}; if it is a title above the names, say in \`source.sheets\` of the plan how many lines to leave out: {"skip": 1}`,
     );
   if (isGroupRow(row, below))
-    throw new Error(
-      'its header seems to have two lines; say in a .columns file beside it how many lines to leave out, {"skip": 1}, or list the columns there',
+    throw new HeaderError(
+      'its header seems to have two lines; say so in `source.sheets` of the plan: {"headerRows": 2}',
     );
   const names = row.map((name, i) => name?.trim() || `column_${i + 1}`);
   const twice = names.find((name, i) => names.indexOf(name) !== i);
   if (twice !== undefined)
-    throw new Error(`the column ${twice} is there twice; name the columns in a .columns file beside it`);
+    throw new HeaderError(
+      `the column ${twice} is there twice; name the columns in a .columns file beside it`,
+    );
   return names;
 };

@@ -3,11 +3,16 @@ import { join } from 'node:path';
 import type { Encoding } from '@perennial/domain/migration/plan/rules';
 import { msg } from '@perennial/messages/message';
 import { setupFault } from '../source-error.ts';
+import type { Description } from './description.ts';
 import type { FileTable } from './file-table.ts';
 import { describeFile, type FolderEntry, unreadableWorkbooks, workbook } from './folder.ts';
+import { type ReportOptions, reportTable } from './report-table.ts';
 import { sheetTable } from './sheet-table.ts';
-import { storedSheets } from './stored-sheets.ts';
+import { cellsOf, storedSheets } from './stored-sheets.ts';
+import { topLines } from './text-head.ts';
 import { textTable } from './text-table.ts';
+
+const topRows = 30;
 
 /** Listed, so that a plan has to exclude it by name. */
 const unreadableTable = (file: string): FileTable => {
@@ -29,13 +34,16 @@ const unreadableTable = (file: string): FileTable => {
 export const openFile = async (
   folder: string,
   { table, file, extension }: FolderEntry,
-  encoding: Encoding | undefined,
+  { encoding, ...options }: ReportOptions & { encoding?: Encoding },
 ): Promise<Map<string, FileTable>> => {
   const path = join(folder, file);
   if (unreadableWorkbooks.includes(extension)) return new Map([[table, unreadableTable(file)]]);
   if (extension !== workbook) {
     const description = await describeFile(folder, table);
-    return new Map([[table, await textTable({ path, extension, description, encoding })]]);
+    const text = { path, extension, description, encoding };
+    const top = description.columns ? [] : await topLines(text, topRows);
+    const open = (settings: Description) => textTable({ ...text, description: settings });
+    return new Map([[table, await reportTable({ path, name: table, description, top, open }, options)]]);
   }
   const { size } = await stat(path);
   const sheets = await storedSheets(path);
@@ -43,7 +51,13 @@ export const openFile = async (
   const tables = new Map<string, FileTable>();
   for (const sheet of sheets) {
     const name = sheets.length === 1 ? table : `${table}.${sheet.name}`;
-    tables.set(name, sheetTable(sheet, await describeFile(folder, name), size));
+    const description = await describeFile(folder, name);
+    const top = sheet.rows.slice(0, topRows).map((row) => ({ number: row.number, cells: cellsOf(row) }));
+    const open = (settings: Description) => sheetTable(sheet, settings, size);
+    tables.set(
+      name,
+      await reportTable({ path, name, description, top, merged: sheet.merged, open }, options),
+    );
   }
   return tables;
 };

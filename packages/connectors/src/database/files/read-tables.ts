@@ -24,7 +24,9 @@ export const readTables = (
 ): Pick<SourcePort, 'upperBound' | 'cut' | 'read' | 'count'> => {
   const tableOf = async (spec: ReadSpec): Promise<FileTable> => {
     if (spec.where !== undefined)
-      throw new Error(`${spec.table} is a file and takes no condition; reject rows by a rule instead`);
+      throw new Error(
+        `${spec.table} is a file and takes no condition without staging; add staging to the plan`,
+      );
     return find(spec);
   };
   const readTable = async function* (

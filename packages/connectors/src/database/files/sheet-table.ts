@@ -1,11 +1,11 @@
 import type { Field } from '@perennial/domain/migration/row/rules';
 import { msg } from '@perennial/messages/message';
+import { joinHeader } from '@perennial/tabular/report-header';
 import type { RowFault } from '../ports.ts';
 import type { Description } from './description.ts';
 import { columnNames, type FileTable, placeOf } from './file-table.ts';
-import type { StoredRow, StoredSheet } from './stored-sheets.ts';
-
-const cellsOf = (row: StoredRow | undefined): (string | null)[] => JSON.parse(row?.json ?? '[]');
+import { sheetFormatting } from './sheet-formatting.ts';
+import { cellsOf, type StoredRow, type StoredSheet } from './stored-sheets.ts';
 
 const faultOf = (
   cells: readonly (string | null)[],
@@ -22,14 +22,19 @@ const batchRows = 1_000;
 /** A sheet as a table, held in memory. A row's key is its number, and its raw bytes are its cells as JSON. */
 export const sheetTable = (
   sheet: StoredSheet,
-  { columns, header, skip = 0 }: Description,
+  { columns, header, skip = 0, headerRows, ...settings }: Description,
   bytes: number,
 ): FileTable => {
   const rows = sheet.rows.filter(({ number }) => number > skip);
-  const [first, ...below] = rows.slice(0, 10).map(cellsOf);
+  const top = rows.slice(0, 10).map(cellsOf);
   const headed = header ?? columns === undefined;
-  const names = columns ?? columnNames(first ?? [], below);
-  const all = headed ? rows.slice(1) : rows;
+  const names =
+    columns ??
+    (headerRows
+      ? columnNames(joinHeader(top.slice(0, headerRows)), [])
+      : columnNames(top[0] ?? [], top.slice(1)));
+  const all = headed ? rows.slice(headerRows ?? 1) : rows;
+  const formatting = sheetFormatting(all, sheet.merged ?? [], names, settings);
   const between = (after: string | undefined, upTo: string | undefined): StoredRow[] => {
     const from = after === undefined ? 0 : Number(after);
     const to = upTo === undefined ? Number.POSITIVE_INFINITY : Number(upTo);
@@ -39,6 +44,7 @@ export const sheetTable = (
     columns: names,
     encoding: 'utf-8',
     bytes,
+    formatting: formatting.found,
     upperBound: async () => all.at(-1)?.number.toString(),
     cut: async (after, upTo, count) => {
       const part = between(after, upTo);
@@ -51,7 +57,7 @@ export const sheetTable = (
       for (let at = 0; at < part.length; at += batchRows) {
         signal.throwIfAborted();
         const batch = part.slice(at, at + batchRows);
-        const cells = batch.map(cellsOf);
+        const cells = batch.map(formatting.read);
         const rowAt = (index: number): Field[] =>
           places.map((place) =>
             place === -1 ? String(batch[index]?.number) : (cells[index]?.[place] ?? null),

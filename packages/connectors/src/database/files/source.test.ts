@@ -287,7 +287,8 @@ test('a file is read as spreadsheets of other countries and systems save it', as
   // A single-column file stays one column, whatever its values contain.
   expect(await rowsOf('note\na;b\nc\n')).toEqual([['note'], ['a;b'], ['c']]);
   for (const titled of ['物料清单\nid,name\n1,x\n', '物料清单,,\nid,name,unit\n1,x,pc\n'])
-    await expect(rowsOf(titled), titled).rejects.toThrow('{"skip": 1}');
+    expect((await rowsOf(titled))[0], titled).toContain('name');
+  await expect(rowsOf('物料清单\n1,x\n2,y\n')).rejects.toThrow('{"skip": 1}');
   await own.stop();
 });
 

@@ -8,15 +8,20 @@ import { type FolderEntry, listFolder, workbook } from './folder.ts';
 import { openFile } from './open-file.ts';
 import { fileError, readTables } from './read-tables.ts';
 import { offsetColumn } from './record-batch.ts';
+import type { ReportOptions } from './report-table.ts';
 
-export type FileSourceOptions = {
+export type FileSourceOptions = ReportOptions & {
   /** Holds a file for each table. */
   folder: string;
   /** Used if neither a byte order mark nor a `.columns` file gives the encoding. Defaults to UTF-8. */
   encoding?: Encoding;
 };
 
-const infoOf = (name: string, { columns, bytes, encoding }: FileTable, usual: string): TableInfo => ({
+const infoOf = (
+  name: string,
+  { columns, bytes, encoding, sheet, totalRows }: FileTable,
+  usual: string,
+): TableInfo => ({
   name,
   columns: columns.map((column) => ({
     name: column,
@@ -31,6 +36,8 @@ const infoOf = (name: string, { columns, bytes, encoding }: FileTable, usual: st
   foreignKeys: [],
   rows: -1,
   bytes,
+  ...(sheet && { sheet }),
+  ...(totalRows ? { totalRows } : {}),
   ...(encoding === usual ? {} : { encoding }),
 });
 
@@ -38,7 +45,7 @@ const infoOf = (name: string, { columns, bytes, encoding }: FileTable, usual: st
  * A folder as a database: each file is a table of text columns. Files have no key, so rows are read in file
  * order and chunked by position (`$offset`, which can be selected like a column).
  */
-export const fileSource = async ({ folder, encoding }: FileSourceOptions): Promise<SourcePort> => {
+export const fileSource = async ({ folder, ...options }: FileSourceOptions): Promise<SourcePort> => {
   // Fail early if the folder is missing.
   await listFolder(folder);
   const opened = new Map<string, Promise<Map<string, FileTable>>>();
@@ -46,7 +53,7 @@ export const fileSource = async ({ folder, encoding }: FileSourceOptions): Promi
     const { file } = entry;
     const there = opened.get(file);
     if (there !== undefined) return there;
-    const asked = openFile(folder, entry, encoding).catch((error: unknown) => {
+    const asked = openFile(folder, entry, options).catch((error: unknown) => {
       opened.delete(file);
       throw fileError(file, error);
     });
@@ -76,7 +83,7 @@ export const fileSource = async ({ folder, encoding }: FileSourceOptions): Promi
   return {
     introspect: async () => {
       const tables: TableInfo[] = [];
-      const usual = encoding ?? 'utf-8';
+      const usual = options.encoding ?? 'utf-8';
       for (const entry of await listFolder(folder)) {
         opened.delete(entry.file);
         for (const [name, table] of await open(entry)) tables.push(infoOf(name, table, usual));

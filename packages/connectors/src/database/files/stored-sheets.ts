@@ -3,9 +3,14 @@ import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { english } from '@perennial/messages/message';
 import { uploadLimits } from '@perennial/tabular/workbook/archive';
-import { storedText } from '@perennial/tabular/workbook/cell';
+import { paddedCode, storedText } from '@perennial/tabular/workbook/cell';
 import { openWorkbook } from '@perennial/tabular/workbook/open';
-import { columnLetters, type SheetRow } from '@perennial/tabular/workbook/sheet';
+import {
+  columnLetters,
+  type MergedRange,
+  type SheetLayout,
+  type SheetRow,
+} from '@perennial/tabular/workbook/sheet';
 
 export type StoredRow = {
   /** From 1, as in Excel. */
@@ -14,9 +19,13 @@ export type StoredRow = {
   json: string;
   /** For example `C5 holds #DIV/0!`. */
   error?: string;
+  /** By column: the displayed text of numbers that are padded with zeros. */
+  codes?: Record<number, string>;
 };
 
-export type StoredSheet = { name: string; rows: StoredRow[] };
+export type StoredSheet = { name: string; rows: StoredRow[]; merged?: readonly MergedRange[] };
+
+export const cellsOf = (row: StoredRow | undefined): (string | null)[] => JSON.parse(row?.json ?? '[]');
 
 /** The operator has put the file there, so only a compression bomb is refused. */
 const limits = { ...uploadLimits, totalBytes: Number.POSITIVE_INFINITY };
@@ -36,12 +45,22 @@ const storedRow = ({ number, cells }: SheetRow): StoredRow => {
       };
 };
 
+const codesOf = ({ cells }: SheetRow): Pick<StoredRow, 'codes'> => {
+  const codes = cells.flatMap((cell, i) => {
+    const code = cell && paddedCode(cell);
+    return code ? [[i, code] as const] : [];
+  });
+  return codes.length > 0 ? { codes: Object.fromEntries(codes) } : {};
+};
+
 const parse = async (bytes: Uint8Array): Promise<StoredSheet[]> => {
   const sheets: StoredSheet[] = [];
   for (const { name, rows: stream } of await openWorkbook(bytes, limits)) {
     const rows: StoredRow[] = [];
-    for await (const batch of stream()) for (const row of batch) rows.push(storedRow(row));
-    if (rows.length > 0) sheets.push({ name, rows });
+    const layout: SheetLayout = { hiddenColumns: new Set(), merged: [] };
+    for await (const batch of stream(layout))
+      for (const row of batch) rows.push({ ...storedRow(row), ...codesOf(row) });
+    if (rows.length > 0) sheets.push({ name, rows, merged: layout.merged });
   }
   return sheets;
 };

@@ -1,8 +1,10 @@
 /** Detects a text file's dialect, column names and data offset from its first lines. */
+
 import { type FileHandle, open } from 'node:fs/promises';
 import type { Encoding } from '@perennial/domain/migration/plan/rules';
 import type { Field } from '@perennial/domain/migration/row/rules';
 import { declaredSeparator } from '@perennial/tabular/csv';
+import { joinHeader, type NumberedRow } from '@perennial/tabular/report-header';
 import { type Dialect, markOf, shapes } from '@perennial/tabular/stream/dialect';
 import { readRecords } from '@perennial/tabular/stream/read-records';
 import { RecordScanner } from '@perennial/tabular/stream/record-scanner';
@@ -144,7 +146,7 @@ export const headOf = async (file: TextFile): Promise<Head> => {
   const { size: to } = await handle.stat();
   const mark = markOf(await headBytes(handle, to));
   const usual = dialectOf(file, mark?.encoding);
-  const { columns, header = columns === undefined, skip = 0 } = file.description;
+  const { columns, header = columns === undefined, skip = 0, headerRows } = file.description;
   const start = mark?.length ?? 0;
   const above = await firstLines(handle, usual, { from: start, to, blank: true }, skip);
   const from = above.at(-1)?.end ?? start;
@@ -159,6 +161,37 @@ export const headOf = async (file: TextFile): Promise<Head> => {
   if (first === undefined)
     throw new Error('it is empty: take it out of the folder, or name its columns in a .columns file');
   const names = namesIn(first, dialect);
+  if (headerRows !== undefined) {
+    const more = rows.slice(0, headerRows - 1);
+    const joined = joinHeader([names, ...more.map((line) => namesIn(line, dialect))]);
+    return { dialect, columns: columns ?? columnNames(joined, []), from: (more.at(-1) ?? first).end };
+  }
   const below = rows.map(({ fields }) => fields);
   return { dialect, columns: columns ?? columnNames(names, below), from: first.end };
+};
+
+/** The first lines, in which to look for the header. A title says nothing about the separator, so most lines decide. */
+export const topLines = async (file: TextFile, count: number): Promise<NumberedRow[]> => {
+  await using handle = await open(file.path);
+  const { size: to } = await handle.stat();
+  const mark = markOf(await headBytes(handle, to));
+  const part = { from: mark?.length ?? 0, to, blank: true };
+  const { dialect, from } = await detectDialect(handle, file, dialectOf(file, mark?.encoding), part);
+  if (from !== part.from) return [];
+  const medianWidth = (lines: readonly Line[]): number => {
+    const widths = lines.filter(({ fields }) => fields.some(Boolean)).map(({ fields }) => fields.length);
+    return widths.sort((a, b) => a - b)[Math.floor(widths.length / 2)] ?? 0;
+  };
+  let best = await firstLines(handle, dialect, part, count);
+  if (file.description.dialect.separator === undefined && best[0]?.fields.length === 1)
+    for (const separator of separators) {
+      const lines = await firstLines(handle, { ...dialect, separator }, part, count);
+      if (medianWidth(lines) > medianWidth(best)) best = lines;
+    }
+  return best
+    .map(({ fields }, i) => ({
+      number: i + 1,
+      cells: fields.map((field) => (field === null ? null : String(field))),
+    }))
+    .filter(({ cells }) => cells.length > 1 || cells[0]?.trim());
 };

@@ -11,6 +11,7 @@ import { headOf, type TextFile } from './text-head.ts';
  */
 export const textTable = async (file: TextFile): Promise<FileTable> => {
   const { dialect, columns, from } = await headOf(file);
+  const { skip = 0, headerRows = 1, header = !file.description.columns } = file.description;
   const blank = columns.length === 1;
   const size = async (): Promise<number> => {
     await using handle = await open(file.path);
@@ -20,6 +21,7 @@ export const textTable = async (file: TextFile): Promise<FileTable> => {
     columns,
     encoding: dialect.encoding,
     bytes: await size(),
+    linesAbove: skip + (header ? headerRows : 0),
     upperBound: async () => {
       const end = await size();
       return end <= from ? undefined : String(end);

@@ -43,7 +43,7 @@ const describeQuery = async (name: string, open: () => QueryResult): Promise<Tab
 };
 
 export const withQueries = (
-  port: SourcePort,
+  port: SourcePort & { stagedQuery?: (name: string, sql: string) => QueryResult },
   source: Source,
   connectionString: string,
   queries: readonly SourceQuery[],
@@ -54,6 +54,7 @@ export const withQueries = (
   const resultOf = (query: SourceQuery): QueryResult => {
     if ('from' in query) return aggregateQuery(port, query);
     const sql = query.sql.replace(/;$/, '');
+    if (port.stagedQuery) return port.stagedQuery(query.name, sql);
     if (source.kind === 'postgres')
       return postgresQuery(
         { ...source, ...queryTextSettings(source, query) },
@@ -68,7 +69,7 @@ export const withQueries = (
         sql,
         query.name,
       );
-    throw setupFault(msg('mapping.noSql'));
+    throw setupFault(msg('staging.noSql'));
   };
 
   /** Replaces each query by the tables that it names, which need the same privileges and the same freeze. */

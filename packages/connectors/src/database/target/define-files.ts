@@ -15,7 +15,7 @@ const isDay = (text: string): boolean => {
 };
 
 /** Only forms that PostgreSQL prints back unchanged: a leading zero, or 18 digits as in an ID number, make a code. */
-const types: readonly [string, (text: string) => boolean][] = [
+export const exactTypes: readonly [string, (text: string) => boolean][] = [
   ['bigint', (text) => /^(0|-?[1-9]\d{0,14})$/.test(text)],
   ['numeric', (text) => /^(?!-0(\.0+)?$)-?(0|[1-9]\d{0,14})(\.\d{1,30})?$/.test(text)],
   ['date', (text) => /^\d{4}-\d\d-\d\d$/.test(text) && isDay(text)],
@@ -29,7 +29,7 @@ const infer = async (
   { name, columns }: TableInfo,
   until: number,
 ): Promise<Inferred | undefined> => {
-  const candidates: (typeof types | undefined)[] = [];
+  const candidates: (typeof exactTypes | undefined)[] = [];
   let keys: Set<string> | undefined = new Set();
   const spec = { table: name, columns: columns.map((column) => column.name), key: [] };
   for await (const batch of source.read(spec, {}, new AbortController().signal)) {
@@ -38,7 +38,7 @@ const infer = async (
       if (batch.fault?.(index)) return;
       for (const [i, field] of row.entries())
         if (field !== null && candidates[i]?.length !== 0)
-          candidates[i] = (candidates[i] ?? types).filter(
+          candidates[i] = (candidates[i] ?? exactTypes).filter(
             ([, fits]) => typeof field === 'string' && fits(field),
           );
       const [first] = row;

@@ -41,7 +41,7 @@ const define = async (
   if (source.kind === 'bacpac')
     return defineBacpac(await openBacpac(await resolve(source.connection, 'folder')), selection);
   if (isFileSource(source)) {
-    const files = await openSource(source, resolve);
+    const files = await openSource(source, resolve, [], { drafting: true });
     return defineFiles(files, (await files.introspect()).tables.filter(isWanted)).finally(() =>
       files.close(),
     );

@@ -15,6 +15,8 @@ import { gateFindings } from './gates.ts';
 import { mappingFindings } from './mapping.ts';
 import { referenceFindings } from './references.ts';
 import type { Finding, PlanFacts } from './rules.ts';
+import { sheetFindings } from './sheets.ts';
+import { stagingFindings } from './staging.ts';
 import { stateFindings } from './state.ts';
 import { tableFindings } from './table.ts';
 import { totalFindings } from './totals.ts';
@@ -86,6 +88,8 @@ export const checkPlan = (
   const findings = [
     ...engineFindings(plan, source, target),
     ...plan.tables.flatMap((table, i) => tableFindings(table, { plan, source, target }, `/tables/${i}`)),
+    ...sheetFindings(plan, source),
+    ...stagingFindings(plan, facts),
     ...referenceFindings(plan, target, facts),
     ...mappingFindings(plan, source, target, facts),
     ...totalFindings(plan, source, target),

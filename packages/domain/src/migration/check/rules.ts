@@ -111,6 +111,8 @@ export type PlanFacts = {
   notOwned?: readonly { table: string; unvalidated: boolean }[];
   /** Why the target refuses queries of the plan, by their path in it. */
   refusedQueries?: Readonly<Record<string, string>>;
+  /** The same for staged files. A filter is listed by its table's name, since a run reorders the tables. */
+  refusedInStaging?: Readonly<Record<string, string>>;
   /** Bytes free where the target keeps its data. */
   diskFree?: number;
   /** Only of sources whose bytes are read in the plan's encoding. */

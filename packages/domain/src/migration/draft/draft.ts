@@ -21,6 +21,7 @@ import { cutoverGates, type DraftOptions, frameOf, loadGates } from './frame.ts'
 import { exactMatches, matchNames, tablePrefix } from './names.ts';
 import { planName } from './plan-name.ts';
 import { renderDraft } from './render.ts';
+import { sheetNotes } from './sheets.ts';
 import { type DraftTable, draftTable, guesses } from './table.ts';
 
 export type Draft = {
@@ -154,7 +155,7 @@ export const draftPlan = (source: SchemaInfo, target: SchemaInfo, options: Draft
   if (unpaired.tables.length > 0) open.push(`not migrated from the source: ${unpaired.tables.join(', ')}`);
   if (unpaired.tables.length > 0 && open.length > 1)
     open.push('say which table becomes which, and it is drafted, too: perennial migrate init --pair OLD=NEW');
-  open.push(...existing.notes);
+  open.push(...existing.notes, ...sheetNotes(source.tables));
   if (source.partial)
     open.push('The source user cannot see the whole database, so tables and columns may be missing here.');
   if (options.created && !application)

@@ -1,12 +1,13 @@
 /** What a drafted plan says besides its tables: connections, gates, planned times and the cutover. */
 
 import { hourMs } from '../../calendar/dates.ts';
-import type { ConnectionName, Encoding, Exclusion, Plan, TablePlan } from '../plan/rules.ts';
+import type { ConnectionName, Encoding, Exclusion, Plan, SheetSettings, TablePlan } from '../plan/rules.ts';
 import { defaultPlanName } from '../plan/rules.ts';
 import { isFileKind } from '../plan/source-kind.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';
 import { splitTableName } from '../schema-info/table-name.ts';
 import type { DraftedTarget } from '../target/rules.ts';
+import { draftSheets } from './sheets.ts';
 import { draftTextSettings } from './text-settings.ts';
 
 export type DraftOptions = {
@@ -15,7 +16,12 @@ export type DraftOptions = {
   /** Default: `site`, to be replaced. */
   site?: string;
   /** Default: `secret:SOURCE` and `secret:TARGET`. */
-  source?: { connection?: ConnectionName; schema?: string; encoding?: Encoding };
+  source?: {
+    connection?: ConnectionName;
+    schema?: string;
+    encoding?: Encoding;
+    sheets?: Record<string, SheetSettings>;
+  };
   target?: { connection?: ConnectionName; schema?: string };
   /** Zone of times that carry none. Default: `Asia/Shanghai`. */
   timeZone?: string;
@@ -47,6 +53,7 @@ export const frameOf = (
       : { schema: options.source.schema }),
     ...draftTextSettings(source, options.source),
     timeZone: zone,
+    ...draftSheets(source.tables, options.source?.sheets),
   },
   target: {
     kind: 'postgres',

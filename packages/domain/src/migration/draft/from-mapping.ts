@@ -10,12 +10,15 @@ import { faultsOf } from '../../input/faults.ts';
 import { parseFile } from '../../input/yaml/parse.ts';
 import { withLines } from '../../input/yaml/with-lines.ts';
 import { readPlan } from '../plan/read.ts';
+import { sheets } from '../plan/sheet-schema.ts';
+import { missingStaging } from '../plan/staging.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';
 import { draftApplication, readableTables } from './application.ts';
 import { featureExclusions, openFeatures } from './coverage.ts';
 import type { Draft } from './draft.ts';
 import { draftExistingRows } from './existing-rows.ts';
 import { cutoverGates, type DraftOptions, frameOf, loadGates } from './frame.ts';
+import { sheetNotes } from './sheets.ts';
 
 /** `text`: a plan in YAML or JSON that may leave out everything except its tables. */
 export type MappingFile = { text: string; parameters?: Readonly<Record<string, string>> };
@@ -24,7 +27,7 @@ export type MappingFile = { text: string; parameters?: Readonly<Record<string, s
 const mappingHead = z.looseObject({
   name: z.string().optional(),
   verify: z.looseObject({}).optional(),
-  source: z.looseObject({ timeZone: z.string().optional() }).optional(),
+  source: z.looseObject({ timeZone: z.string().optional(), sheets: sheets.optional() }).optional(),
   target: z.looseObject({}).optional(),
   parameters: z.record(z.string(), z.string().nullable()).optional(),
 });
@@ -79,7 +82,8 @@ export const draftFromMapping = (
   if (faults.length > 0) return refused(faults);
   const written = mappingHead.parse(doc.toJS());
   const zone = options.timeZone ?? written.source?.timeZone ?? 'Asia/Shanghai';
-  const frame = frameOf({ ...options, name: options.name ?? written.name }, source, zone);
+  const given = { ...options.source, sheets: { ...written.source?.sheets, ...options.source?.sheets } };
+  const frame = frameOf({ ...options, source: given, name: options.name ?? written.name }, source, zone);
   const customer = {
     ...frame,
     source: { ...written.source, ...frame.source },
@@ -110,6 +114,7 @@ export const draftFromMapping = (
     : { ...cutoverGates(readableTables(tables, application), source), rollback: { strategy: 'truncate' } };
   const existing = draftExistingRows(tables, target);
   const additions = {
+    ...missingStaging(outline.plan),
     ...(options.appRole && { application: draftApplication(tables, { source, target }, options.appRole) }),
     ...(existing.tables.length > 0 && { existingRows: [...new Set([...existingRows, ...existing.tables])] }),
     ...(excluded.length > exclude.length && { exclude: excluded }),
@@ -138,7 +143,7 @@ export const draftFromMapping = (
   doc.commentBefore = [
     ` Drafted from the mapping with SHA-256 ${createHash('sha256').update(text).digest('hex')}.`,
     ' Run `perennial migrate validate`: it names what this customer has and the mapping does not cover.',
-    ...existing.notes.map((note) => ` ${note}`),
+    ...[...existing.notes, ...sheetNotes(source.tables)].map((note) => ` ${note}`),
     ...(doc.commentBefore ? [doc.commentBefore] : []),
   ].join('\n');
   const read = readPlan(doc.toJS());

@@ -39,12 +39,29 @@ export type DatabaseSource = TextSettings & {
   timeZone?: string;
 };
 
+/** How an exported sheet or text file is read. It names no data row, so it also fits a longer export. */
+export type SheetSettings = {
+  /** Title rows above the header. */
+  skip?: number;
+  headerRows?: number;
+  /** Totals, subtotals and footers. `check` leaves them out and compares their sums; `omit` only leaves them out. */
+  summaryRows?: 'check' | 'omit' | 'data';
+  /** Whether a cell that is merged over rows gives its value to each of them. */
+  merged?: 'fill' | 'first';
+  /** Exceptions to `fill`: amounts, which would be multiplied. */
+  mergedOnce?: string[];
+  /** By column: whether 101 in the format `000000` is read as 000101. */
+  codes?: Record<string, 'displayed' | 'stored'>;
+};
+
 export type FileSource = {
   kind: 'files' | 'bacpac';
   /** Names an upload, or a path on the worker's host: a folder for `files`, the file for `bacpac`. */
   connection: ConnectionName;
   encoding?: Encoding;
   timeZone?: string;
+  /** By table. */
+  sheets?: Record<string, SheetSettings>;
 };
 
 export type Source = DatabaseSource | FileSource;

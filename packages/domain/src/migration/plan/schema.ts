@@ -21,6 +21,7 @@ import {
   type SourceQuery,
   verifyLevels,
 } from './rules.ts';
+import { sheets } from './sheet-schema.ts';
 import { planId, planSql, planText, tablePlan } from './table-schema.ts';
 import { textSettings } from './text-schema.ts';
 
@@ -48,6 +49,7 @@ const source = z.discriminatedUnion('kind', [
     connection,
     encoding: database.encoding,
     timeZone: database.timeZone,
+    sheets: sheets.optional(),
   }),
 ]);
 

@@ -48,6 +48,21 @@ export type ColumnInfo = {
 
 export type ForeignKey = { columns: string[]; table: string; references: string[] };
 
+/** What makes a file an exported report instead of a plain table. */
+export type SheetFacts = {
+  /** Set if the header is not simply the first row. */
+  skip?: number;
+  headerRows?: number;
+  /** The last few totals, subtotals and footers. */
+  summaryRows: { row: number; label: string }[];
+  /** The first few totals that are not the sum of their rows. */
+  wrongTotals: { row: number; column: string; stated: string; summed: string }[];
+  /** Columns with cells merged over several rows. */
+  merged: { column: string; isAmount: boolean }[];
+  /** Columns with numbers that are displayed with leading zeros, each with an example. */
+  codes: { column: string; stored: string; displayed: string }[];
+};
+
 export type TableInfo = {
   /** Of PostgreSQL, as in `table-name.ts`. */
   name: string;
@@ -83,6 +98,7 @@ export type TableInfo = {
   bytes?: number;
   /** A sheet's subtotal and total rows, which are checked but not read as data. */
   totalRows?: number;
+  sheet?: SheetFacts;
   /** A file's own encoding, if it differs from the plan's. */
   encoding?: string;
 };

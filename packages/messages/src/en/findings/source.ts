@@ -52,6 +52,46 @@ export const source = {
   'source.uploadIncomplete': 'The uploaded file {name} is incomplete or damaged. Upload it again.',
   'staging.account':
     'The staging connection needs a PostgreSQL URL with a password, for an account with CREATEDB and CREATEROLE.',
+  'staging.needed': 'Filters and SQL on files need a staging server.',
+  'staging.add': 'Add `staging` with `connection: built-in` to the plan.',
+  'staging.builtIn': 'the staging server of the vendor’s Perennial installation',
+  'staging.named': 'the staging server {connection}',
+  'staging.kept':
+    'A copy of the data is kept on {server}, in a database for this migration only. It is removed after the sign-off, or when the migration ends or is aborted. Old and new keys and hashes remain.',
+  'staging.choose': 'To keep it elsewhere, name another PostgreSQL server in `staging.connection`.',
+  'staging.refused': 'The staging server rejects this SQL: {why}',
+  'staging.dialect':
+    'Write it for PostgreSQL, with double quotes around names that contain spaces or punctuation.',
+  'staging.notNumber': '{column} is text, because data row {row} does not hold a number.',
+  'staging.unreadable': 'SQL cannot read this row: {column} has invalid bytes or a NUL character.',
+  'staging.malformed': 'The filter reads {table}, which has malformed rows. Correct the file.',
+  'staging.longName':
+    '{table} and another table have the same first 63 bytes, so SQL cannot tell them apart. Shorten the file’s name.',
+  'staging.notConfigured':
+    'This installation has no staging server. Ask the operator to set PERENNIAL_STAGING_URL, or name a secret in `staging.connection`.',
+  'staging.notStarted':
+    'The built-in staging server failed to start: {why}. Ask the operator to fix that or to set PERENNIAL_STAGING_URL, or name a secret in `staging.connection`.',
+  'sheet.header': '{table} has titles or a header of several rows, and the plan does not say so.',
+  'sheet.totalsAsData': 'These rows of {table} look like totals or footers, but are read as data: {rows}.',
+  'sheet.totalsChecked':
+    'These rows of {table} are totals or footers, and are not migrated: {rows}. No total differs from the sum of its rows.',
+  'sheet.totalsUnchecked': 'These rows of {table} are left out, and their totals are not checked: {rows}.',
+  'sheet.summaryChoices': '`summaryRows` can be `check`, `omit` (no check of the sums) or `data`.',
+  'sheet.wrongTotal':
+    'Row {row} of {table} gives the total of {column} as {stated}, but the rows add up to {summed}.',
+  'sheet.exportAgain':
+    'Correct the file or export it again. If the row is not a sum, set `summaryRows` to `omit` or `data`.',
+  'sheet.merged':
+    '{table}.{column} has cells merged over several rows, and the plan does not say whether each row gets the value.',
+  'sheet.code':
+    '{table}.{column} stores {stored} but displays {displayed}, and the plan does not say which is meant.',
+  'sheet.codeRead': '{table}.{column} stores {stored} but displays {displayed}. It is migrated as {read}.',
+  'sheet.codeChoices': 'Is that the right code? Under `codes`, choose `displayed` or `stored`.',
+  'sheet.settle': 'Draft the plan again, or add this to `source.sheets`: {settings}',
+  'sheet.unknown': 'The source has no file or sheet {table}.',
+  'sheet.rename': 'Correct the name or remove the entry.',
+  'staging.noSql':
+    'SQL on files needs a staging server. Add `staging` with `connection: built-in` to the plan.',
   'source.uploadKind': 'An upload can only be a source of kind `files` or `bacpac`.',
   'link.hostNotAllowed':
     'The database’s host is not in the worker’s PERENNIAL_DATABASE_HOSTS. Ask the operator to add it, or connect through a site agent.',

@@ -1,0 +1,84 @@
+/** Opens a sheet or text file that may be an exported report, and describes what makes it one. */
+import { draftSheet } from '@perennial/domain/migration/draft/sheets';
+import type { SheetSettings } from '@perennial/domain/migration/plan/rules';
+import type { SheetFacts } from '@perennial/domain/migration/schema-info/rules';
+import { findHeader, type NumberedRow } from '@perennial/tabular/report-header';
+import type { MergedRange } from '@perennial/tabular/workbook/sheet';
+import type { Description } from './description.ts';
+import { type FileTable, HeaderError } from './file-table.ts';
+import { perFileVersion } from './per-version.ts';
+import { endsInSummary, findSummary, type Summary, withoutSummary } from './summary-rows.ts';
+
+type Report = {
+  path: string;
+  name: string;
+  /** Of its `.columns` file. */
+  description: Description;
+  top: readonly NumberedRow[];
+  merged?: readonly MergedRange[];
+  open: (description: Description) => FileTable | Promise<FileTable>;
+};
+
+export type ReportOptions = {
+  sheets?: Readonly<Record<string, SheetSettings>>;
+  /** Completes `sheets` as a draft would. A run reads only as its plan says. */
+  drafting?: boolean;
+};
+
+/** A larger text file is searched only if it ends like a report, or if the plan says that it is one. */
+const searchedBytes = 2_000_000;
+const summaries = perFileVersion<Summary>();
+
+const summaryOf = ({ path, name }: Report, table: FileTable, settings: Description): Promise<Summary> =>
+  summaries(path, [name, table.encoding, settings], async () => {
+    const isSearched =
+      table.columns.length > 1 &&
+      (table.formatting ||
+        table.bytes <= searchedBytes ||
+        settings.summaryRows ||
+        (await endsInSummary(table)));
+    return isSearched
+      ? findSummary(table)
+      : { positions: new Set<string>(), summaryRows: [], wrongTotals: [] };
+  });
+
+const openWith = async (report: Report, given: SheetSettings, drafting: boolean): Promise<FileTable> => {
+  const settings = { ...report.description, ...given };
+  const below = report.top.filter(({ number }) => number > (settings.skip ?? 0));
+  const header = settings.columns ? {} : findHeader(below, report.merged);
+  const detected = { ...report.description, ...header, ...given };
+  let table: FileTable;
+  try {
+    table = await report.open(drafting ? detected : settings);
+  } catch (error) {
+    if (!(error instanceof HeaderError)) throw error;
+    // The plan's check reports the missing setting, unless the file is excluded.
+    table = await report.open(detected);
+  }
+  const summary = await summaryOf(report, table, drafting ? detected : settings);
+  const { summaryRows, wrongTotals } = summary;
+  const sheet: SheetFacts = {
+    ...header,
+    summaryRows,
+    wrongTotals,
+    merged: [],
+    codes: [],
+    ...table.formatting,
+  };
+  const isReport = [Object.keys(header), summaryRows, sheet.merged, sheet.codes].some(
+    (list) => list.length > 0,
+  );
+  const isLeftOut = settings.summaryRows === 'check' || settings.summaryRows === 'omit';
+  return { ...(isLeftOut ? withoutSummary(table, summary) : table), ...(isReport && { sheet }) };
+};
+
+export const reportTable = async (
+  report: Report,
+  { sheets, drafting = false }: ReportOptions,
+): Promise<FileTable> => {
+  const given = sheets?.[report.name] ?? {};
+  const table = await openWith(report, given, drafting);
+  if (!drafting || !table.sheet) return table;
+  const drafted = await openWith(report, draftSheet(table.sheet, given), false);
+  return { ...drafted, sheet: { ...table.sheet, ...drafted.sheet } };
+};

@@ -1,0 +1,57 @@
+/** Where a sheet displays other values than it stores: merged cells, and codes padded with zeros. */
+import type { SheetSettings } from '@perennial/domain/migration/plan/rules';
+import type { SheetFacts } from '@perennial/domain/migration/schema-info/rules';
+import type { MergedRange } from '@perennial/tabular/workbook/sheet';
+import { isAmountColumn, printedAmount } from './column-meaning.ts';
+import { cellsOf, type StoredRow } from './stored-sheets.ts';
+
+type Formatting = {
+  found: Pick<SheetFacts, 'merged' | 'codes'>;
+  /** A row's cells as the settings say to read them. */
+  read: (row: StoredRow) => (string | null)[];
+};
+
+export const sheetFormatting = (
+  rows: readonly StoredRow[],
+  ranges: readonly MergedRange[],
+  names: readonly string[],
+  settings: SheetSettings,
+): Formatting => {
+  const ownCells = (row: StoredRow): (string | null)[] => {
+    const cells = cellsOf(row);
+    if (!row.codes) return cells;
+    return cells.map((text, i) =>
+      settings.codes?.[names[i] ?? ''] === 'displayed' ? (row.codes?.[i] ?? text) : text,
+    );
+  };
+  const coded = rows.filter((row) => row.codes);
+  const codes = names.flatMap((column, i) => {
+    const row = coded.find((one) => one.codes?.[i]);
+    return row ? [{ column, stored: cellsOf(row)[i] ?? '', displayed: row.codes?.[i] ?? '' }] : [];
+  });
+
+  const tall = ranges.filter(({ firstRow, lastRow }) => lastRow > firstRow);
+  const indexes = new Map(tall.length > 0 ? rows.map(({ number }, i) => [number, i]) : []);
+  const merged = new Map<string, boolean>();
+  const fills = new Map<StoredRow, [column: number, value: string][]>();
+  for (const { column, firstRow, lastRow } of tall) {
+    const at = indexes.get(firstRow) ?? rows.length;
+    const [first, ...below] = rows
+      .slice(at, at + lastRow - firstRow + 1)
+      .filter(({ number }) => number <= lastRow);
+    const [name, value] = [names[column], first && ownCells(first)[column]];
+    if (name === undefined || !value || below.length === 0) continue;
+    merged.set(name, merged.get(name) || (isAmountColumn(name) && printedAmount(value) !== undefined));
+    if (settings.merged === 'fill' && !settings.mergedOnce?.includes(name))
+      for (const row of below) fills.set(row, [...(fills.get(row) ?? []), [column, value]]);
+  }
+
+  return {
+    found: { merged: [...merged].map(([column, isAmount]) => ({ column, isAmount })), codes },
+    read: (row) => {
+      const cells = ownCells(row);
+      for (const [column, value] of fills.get(row) ?? []) cells[column] ||= value;
+      return cells;
+    },
+  };
+};

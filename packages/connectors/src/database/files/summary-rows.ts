@@ -1,0 +1,100 @@
+/** Finds the totals, subtotals, footers and repeated headers among a file's rows. */
+import type { SourceRow } from '@perennial/domain/migration/row/rules';
+import type { SheetFacts } from '@perennial/domain/migration/schema-info/rules';
+import { shorten } from '@perennial/domain/text/rules';
+import { isReportFooter, totalLikelihood } from '@perennial/tabular/summary-rows';
+import type { FileTable } from './file-table.ts';
+import { pickRows } from './pick-rows.ts';
+import { runningTotals } from './running-totals.ts';
+
+export type Summary = Pick<SheetFacts, 'summaryRows' | 'wrongTotals'> & { positions: ReadonlySet<string> };
+type Row = { position: string; row: number; cells: (string | null)[] };
+
+const maxListed = 20;
+const tailBytes = 4_096;
+const { signal } = new AbortController();
+
+const textsOf = (fields: SourceRow): Row['cells'] =>
+  fields.map((field) => (field === null || typeof field === 'string' ? field : '\uFFFD'));
+
+/** Whether a text file's last lines have a total or a footer. */
+export const endsInSummary = async ({ read, columns, bytes }: FileTable): Promise<boolean> => {
+  const rows: Row['cells'][] = [];
+  for await (const batch of read([...columns.keys()], { after: [String(bytes - tailBytes)] }, signal))
+    batch.each((fields) => void rows.push(textsOf(fields)));
+  return rows.some((cells, i) => totalLikelihood(cells, rows[i - 1] ?? []) || isReportFooter(cells));
+};
+
+const labelOf = ({ cells }: Row): string => {
+  const words = cells.filter((text) => text && /\p{L}/u.test(text));
+  return shorten(words.slice(0, 2).join(' ') || '∑', 30);
+};
+
+export const findSummary = async ({ columns, read, linesAbove }: FileTable): Promise<Summary> => {
+  const totals = runningTotals(columns);
+  const found: Row[] = [];
+  const wrongTotals: Summary['wrongTotals'] = [];
+  const leading: Row[] = [];
+  let footers: Row[] = [];
+  let line = linesAbove ?? 0;
+
+  const takeTotal = (one: Row, isCertain: boolean): boolean => {
+    const { rows, confirmed, differences } = totals.compare(one.cells);
+    if (!isCertain && (rows < 2 || confirmed === 0 || differences.length > 0)) return false;
+    wrongTotals.push(...differences.map((difference) => ({ row: one.row, ...difference })));
+    found.push(one);
+    totals.endGroup();
+    return true;
+  };
+
+  const take = (one: Row): void => {
+    const { cells } = one;
+    if (cells.every((text) => !text?.trim())) {
+      // A blank line is part of the footer if one follows.
+      footers.push(one);
+      return;
+    }
+    const likelihood = totalLikelihood(cells, totals.above());
+    if (likelihood === 'certain' && totals.above().length === 0) leading.push(one);
+    else if (cells.every((text, i) => text === columns[i])) found.push(...footers.splice(0), one);
+    else if (isReportFooter(cells)) footers.push(one);
+    else if (!likelihood || !takeTotal(one, likelihood === 'certain')) {
+      footers = [];
+      totals.add(cells);
+    }
+  };
+
+  for await (const batch of read([-1, ...columns.keys()], {}, signal))
+    batch.each(([place, ...fields]) => {
+      line += 1;
+      take({
+        position: String(place),
+        row: linesAbove === undefined ? Number(place) : line,
+        cells: textsOf(fields),
+      });
+    });
+  // A total above its rows can only be compared at the end.
+  for (const one of leading) takeTotal(one, true);
+  const all = [...found, ...footers].sort((a, b) => a.row - b.row);
+  const named = all.filter(({ cells }) => cells.some((text) => text?.trim()));
+  return {
+    positions: new Set(all.map(({ position }) => position)),
+    summaryRows: named.slice(-maxListed).map((one) => ({ row: one.row, label: labelOf(one) })),
+    wrongTotals: wrongTotals.slice(0, maxListed),
+  };
+};
+
+export const withoutSummary = (table: FileTable, { positions }: Summary): FileTable => ({
+  ...table,
+  totalRows: positions.size,
+  count: async () => (await table.count()) - BigInt(positions.size),
+  read: async function* (places, range, cancelled) {
+    for await (const batch of table.read([...places, -1], range, cancelled)) {
+      const kept: number[] = [];
+      batch.each((row, index) => {
+        if (!positions.has(String(row.at(-1)))) kept.push(index);
+      });
+      if (kept.length > 0) yield pickRows(batch, kept);
+    }
+  },
+});
