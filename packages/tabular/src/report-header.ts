@@ -34,7 +34,8 @@ const continuesBelow = (
   const hasGroup = next.cells.some(
     (cell, i) => cell && i > 0 && (!top.cells[i] || top.cells[i] === top.cells[i - 1]),
   );
-  return hasGroup && next.cells.some((cell, i) => cell && isNumeric(data[0]?.cells[i]));
+  const hasTallHeading = Boolean(top.cells[0] && !next.cells[0]);
+  return (hasGroup || hasTallHeading) && next.cells.some((cell, i) => cell && isNumeric(data[0]?.cells[i]));
 };
 
 /** `first`: the first rows of the table. Returns only what differs from a header on the first row. */

@@ -52,7 +52,10 @@ export const totalLikelihood = (cells: Cells, above: Cells): 'certain' | 'possib
     (text, i) => i === at || text === '' || text === previous[i] || (i > at && isAmount(text)),
   );
   if (isLabel && addsNothing) return 'certain';
-  return own.some((text, i) => text === '' && previous[i]) ? 'possible' : undefined;
+  // A name may begin with 合计, but hardly ends in it.
+  const endsInTotal = /(?:[合总小]\s*计|汇总|total)[\s:)]*$/i.test(label);
+  if (!(isLabel || endsInTotal) || !own.some((text, i) => text === '' && previous[i])) return undefined;
+  return addsNothing ? 'certain' : 'possible';
 };
 
 const signature =
@@ -63,7 +66,6 @@ export const isReportFooter = (cells: Cells): boolean => {
   const [first = '', ...rest] = filled(cells);
   if (!footnote.test(first) && !signature.test(first)) return false;
   if (rest.some((text) => /^-?[\d.,]+$/.test(text))) return false;
-  return (
-    /^[^#*/]+:|^制表人$/.test(first) || (rest.length === 0 && cells.length > 2 && !/^[#*]\S/.test(first))
-  );
+  if (/^[^#*/]+:|^制表人$/.test(first)) return true;
+  return rest.length === 0 && /^(?:[#*] |\/\/|end of |[^#*].*\d|\d)/i.test(first);
 };

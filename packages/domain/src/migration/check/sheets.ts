@@ -69,7 +69,7 @@ const findingsOf = (
 export const sheetFindings = (plan: Plan, source: SchemaInfo): Finding[] => {
   if (plan.source.kind !== 'files') return [];
   const { sheets = {} } = plan.source;
-  const queried = new Set(queriedTables(plan, source));
+  const queried = queriedTables(plan, source);
   const read = new Set(plan.tables.flatMap((table) => [...tablesRead(table)]));
   const isExcluded = excluder(plan);
   return [

@@ -19,6 +19,7 @@ import type { Draft } from './draft.ts';
 import { draftExistingRows } from './existing-rows.ts';
 import { cutoverGates, type DraftOptions, frameOf, loadGates } from './frame.ts';
 import { sheetNotes } from './sheets.ts';
+import { unmappedExclusions } from './unmapped.ts';
 
 /** `text`: a plan in YAML or JSON that may leave out everything except its tables. */
 export type MappingFile = { text: string; parameters?: Readonly<Record<string, string>> };
@@ -107,6 +108,7 @@ export const draftFromMapping = (
       ? { ...outline.plan.application, role }
       : draftApplication(tables, { source, target }, role);
   const excluded = [...exclude, ...(options.exclude ?? [])];
+  excluded.push(...unmappedExclusions({ ...outline.plan, exclude: excluded }, source, target));
   excluded.push(...featureExclusions(openFeatures({ ...outline.plan, exclude: excluded }, source)));
   // Few mappings between products can be reversed, so one that can says so itself.
   const gates = loadOnly
@@ -142,7 +144,7 @@ export const draftFromMapping = (
   });
   doc.commentBefore = [
     ` Drafted from the mapping with SHA-256 ${createHash('sha256').update(text).digest('hex')}.`,
-    ' Run `perennial migrate validate`: it names what this customer has and the mapping does not cover.',
+    ' Review `exclude`, which names what this customer has and the mapping does not use. Then run `perennial migrate validate`.',
     ...[...existing.notes, ...sheetNotes(source.tables)].map((note) => ` ${note}`),
     ...(doc.commentBefore ? [doc.commentBefore] : []),
   ].join('\n');

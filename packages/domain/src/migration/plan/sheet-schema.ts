@@ -3,7 +3,7 @@ import { closed } from '../../input/closed.ts';
 
 const name = z.string().min(1).max(500);
 
-export const sheetSettings = closed({
+const sheetSettings = closed({
   skip: z.number().int().min(0).max(1_000).optional(),
   headerRows: z.number().int().min(1).max(3).optional(),
   summaryRows: z.enum(['check', 'omit', 'data']).optional(),

@@ -8,6 +8,7 @@ import { planFile } from '@perennial/domain/migration/plan/schema';
 import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
 import { selectionOf } from '@perennial/domain/migration/target/selection';
 import { type Message, messageOf, msg } from '@perennial/messages/message';
+import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
@@ -81,17 +82,21 @@ export const draftRoute: Routes = (app, deps) => {
     description: 'Neither database is changed. Comments in the plan mark what was guessed and what is open.',
     tag,
     body,
+    keyed: true,
     statuses: { 200: 'The plan as YAML', 503: 'No worker, or a database is unavailable' },
     response: z.object({ text: z.string() }),
     handle: async (c, { readBody }) => {
       const { scope } = c.var;
+      const key = idempotencyKey(c);
+      // A retry joins the jobs that the first attempt began.
+      const about = (asks: object) => ({ key: key && JSON.stringify([key, asks]) });
       const { include, exclude, createTarget, mapping, parameters, ...options } = await readBody();
       if (mapping && createTarget)
         throw invalid([{ path: '/createTarget', code: 'either', ...msg('mapping.noCreateTarget') }]);
       const ends = { source: options.source, target: options.target };
       const introspect = async (database: (typeof ends)['source' | 'target']): Promise<SchemaInfo> => {
         const asks = { database, ...(database === ends.target && { asTarget: true as const }) };
-        const { answer } = await askWorker(deps, scope, { kind: 'introspect', asks }, {});
+        const { answer } = await askWorker(deps, scope, { kind: 'introspect', asks }, about(asks));
         const { views = [], ...schema } = answer;
         return { ...schema, tables: [...schema.tables, ...views] };
       };
@@ -111,7 +116,7 @@ export const draftRoute: Routes = (app, deps) => {
         ...selectionOf(selected.source),
       };
       const created = createTarget
-        ? (await askWorker(deps, scope, { kind: 'draft-target', asks }, {})).answer
+        ? (await askWorker(deps, scope, { kind: 'draft-target', asks }, about(asks))).answer
         : undefined;
       const to = created?.target ?? (await introspect(ends.target));
       requireTables('target', to);

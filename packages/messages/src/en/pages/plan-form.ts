@@ -49,6 +49,8 @@ export const planForm = {
   'status.open': '{n, plural, one {# column} other {# columns}} open',
   'status.unmapped': 'Not mapped',
   'status.excluded': 'Not migrated',
+  'excludeRest': 'Exclude the rest',
+  'status.derived': 'Read by a query or join',
   'onlyOpen': 'Only those that need work',
   'noTables': 'No matching tables',
   'moreTables': 'Show more ({n})',

@@ -50,6 +50,8 @@ export const planForm = {
   'status.open': '{n} 列待处理',
   'status.unmapped': '未映射',
   'status.excluded': '不迁移',
+  'excludeRest': '排除其余内容',
+  'status.derived': '由查询或关联读取',
   'onlyOpen': '只看待处理的表',
   'noTables': '没有符合条件的表',
   'moreTables': '显示更多（{n}）',

@@ -20,6 +20,8 @@ import { asActivity } from './as-activity.ts';
 export type Database = {
   kind: Source['kind'];
   url: string;
+  /** Of a target: the server of `staging: built-in`. */
+  stagingUrl?: string;
   /** Runs a script. Returns the rows of its last statement, with `|` between values. */
   sql: (script: string) => Promise<string[]>;
 };
@@ -96,7 +98,8 @@ export const draftedRun = async (
 ): Promise<DraftedRun> => {
   const deps: StepDeps = {
     planOf: async () => run.plan,
-    resolveSecret: async (name) => (name === 'env:OLD' ? from.url : to.url),
+    resolveSecret: async (name) =>
+      (name === 'built-in' && to.stagingUrl) || (name === 'env:OLD' ? from.url : to.url),
     reports: {
       note: async (_tenant, _no, measured) => void run.measured.push(...measured),
       measured: async () => run.measured,

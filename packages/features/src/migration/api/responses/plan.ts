@@ -66,6 +66,19 @@ export const databaseTableSchema = model('DatabaseTable', {
   rows: z.number(),
   bytes: z.number().optional(),
   encoding: z.string().optional(),
+  totalRows: z.number().optional(),
+  sheet: z
+    .object({
+      skip: z.number().optional(),
+      headerRows: z.number().optional(),
+      summaryRows: z.array(z.object({ row: z.number(), label: z.string() })),
+      wrongTotals: z.array(
+        z.object({ row: z.number(), column: z.string(), stated: z.string(), summed: z.string() }),
+      ),
+      merged: z.array(z.object({ column: z.string(), isAmount: z.boolean() })),
+      codes: z.array(z.object({ column: z.string(), stored: z.string(), displayed: z.string() })),
+    })
+    .optional(),
 });
 
 export const databaseSchemaSchema = model('DatabaseSchema', {

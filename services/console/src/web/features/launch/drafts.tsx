@@ -142,9 +142,9 @@ export const DraftMigration = ({ replaces, onDraft, ...button }: DraftProps) => 
       {...button}
       label={d('plan.draft')}
       form={bind(fields, { target: { kind: 'postgres' } })}
-      send={async (values) => {
+      send={async (values, idempotencyKey) => {
         const body = { ...values, mapping: values.mapping ? await mapping?.text() : undefined };
-        const { text } = await postForm('/v1/migrations/draft', { body });
+        const { text } = await postForm('/v1/migrations/draft', { body, idempotencyKey });
         // The API drafts the checklist in English.
         onDraft(text.replace(planFormMessages('en')('backupChecked'), p('backupChecked')));
       }}

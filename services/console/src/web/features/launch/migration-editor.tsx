@@ -1,7 +1,9 @@
 /** The form of a migration plan. */
+
 import { Alert } from '@mantine/core';
 import { policyIds } from '@perennial/domain/approval/rules';
 import { exclusionKinds, verifyLevels } from '@perennial/domain/migration/plan/rules';
+import { missingStaging } from '@perennial/domain/migration/plan/staging';
 import { deliveryMessages } from '@perennial/messages/delivery';
 import { documentEditorMessages } from '@perennial/messages/document-editor';
 import { type PlanFormTranslate, planFormMessages } from '@perennial/messages/plan-form';
@@ -14,6 +16,7 @@ import { DocumentEditor, type EditorProps } from '../../parts/form/document-edit
 import type { Field } from '../../parts/form/fields.ts';
 import { withIdsAt } from '../../parts/form/with-ids.ts';
 import { TableList } from './mapping/table-list.tsx';
+import type { WrittenPlan } from './mapping/tables.ts';
 
 const optional = true;
 const half = true;
@@ -59,7 +62,11 @@ const cutoverFields = (t: Translate, p: PlanFormTranslate): Field[] => {
 
 const toFile = (model: Json): Json =>
   withIdsAt(
-    { ...model, cutover: model.cutover && { checklist: [], ...Object(model.cutover) } },
+    {
+      ...model,
+      ...(model.source ? missingStaging(model as WrittenPlan) : {}),
+      cutover: model.cutover && { checklist: [], ...Object(model.cutover) },
+    },
     { 'cutover.checklist': 'item', 'cutover.smoke': 'smoke', 'verify.totals': 'total' },
   );
 

@@ -1,7 +1,11 @@
 /** Every table of the source, and what the plan does with it. */
+
 import { Badge, Button, Checkbox, Group, TextInput } from '@mantine/core';
-import type { DatabaseTable } from '@perennial/client/client';
 import { editYaml, readYaml } from '@perennial/domain/input/yaml/edit';
+import { tablesRead } from '@perennial/domain/migration/check/reads';
+import { missingStaging } from '@perennial/domain/migration/plan/staging';
+import { queriedTables } from '@perennial/domain/migration/query/tables';
+import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
 import { planFormMessages } from '@perennial/messages/plan-form';
 import { useQuery } from '@tanstack/react-query';
 import { useMemo, useState } from 'react';
@@ -11,6 +15,7 @@ import { Dialog } from '../../../parts/dialog.tsx';
 import { DialogButton } from '../../../parts/form/dialog-button.tsx';
 import { Rows, Section } from '../../../parts/report-table.tsx';
 import { Failed, Loading } from '../../../parts/state.tsx';
+import { ExcludeRest } from './exclude-rest.tsx';
 import { TableForm } from './table-form.tsx';
 import {
   columnsOf,
@@ -23,9 +28,9 @@ import {
 } from './tables.ts';
 
 const pageSize = 20;
-const colors = { mapped: 'teal', open: 'orange', unmapped: 'orange', excluded: 'gray' };
+const colors = { mapped: 'teal', derived: 'teal', open: 'orange', unmapped: 'orange', excluded: 'gray' };
 
-type Schemas = Record<'sources' | 'targets', DatabaseTable[]>;
+type Schemas = Record<'source' | 'target', SchemaInfo>;
 type Line = Pick<Pair, 'from' | 'entry'> & { status: keyof typeof colors; n: number };
 
 /** Tables that the run creates do not exist yet, so only the plan's check can describe them. */
@@ -39,14 +44,20 @@ const fetchSchemas = async (
       ? postForm('/v1/migrations/check', { body: { plan } }).then((check) => check.target)
       : postForm('/v1/migrations/introspect', { body: { target } }),
   ]);
-  return { sources: [...from.tables, ...(from.views ?? [])], targets: to.tables };
+  return { source: { ...from, tables: [...from.tables, ...(from.views ?? [])] }, target: to };
 };
 
-const linesOf = (plan: WrittenPlan, { sources, targets }: Schemas): Line[] => {
+const linesOf = (plan: WrittenPlan, { source, target }: Schemas): Line[] => {
   const entries = Map.groupBy(entriesOf(plan), ({ from }) => from);
-  const byName = new Map(targets.map((table) => [table.name, table]));
-  return sources.flatMap((from): Line[] => {
+  const byName = new Map(target.tables.map((table) => [table.name, table]));
+  const tables = entriesOf(plan);
+  const read = new Set([
+    ...queriedTables({ ...plan, tables }, source).keys(),
+    ...tables.flatMap((one) => [...tablesRead(one)]),
+  ]);
+  return source.tables.flatMap((from): Line[] => {
     const own = entries.get(from.name);
+    if (!own && read.has(from.name)) return [{ from, status: 'derived', n: 0 }];
     if (!own)
       return from.view
         ? []
@@ -77,7 +88,7 @@ export const TableList = ({ text, onChange }: { text: string; onChange: (text: s
   if (!data) return error ? <Failed error={error} retry={() => void refetch()} /> : <Loading />;
   const close = (): void => setEdited(undefined);
   const save = (next: WrittenPlan): void => {
-    onChange(editYaml(text, plan, next));
+    onChange(editYaml(text, plan, { ...next, ...missingStaging(next) }));
     close();
   };
   const lines = linesOf(plan, data)
@@ -132,6 +143,7 @@ export const TableList = ({ text, onChange }: { text: string; onChange: (text: s
       title={p('mapping')}
       actions={
         <Group gap="sm">
+          <ExcludeRest plan={plan} {...data} onDone={save} />
           <Checkbox
             size="xs"
             label={p('onlyOpen')}
@@ -169,7 +181,7 @@ export const TableList = ({ text, onChange }: { text: string; onChange: (text: s
         title={edited && p('mapTable', { table: edited.from.name })}
       >
         {edited ? (
-          <TableForm {...edited} plan={plan} targets={data.targets} onDone={save} onBack={close} />
+          <TableForm {...edited} plan={plan} targets={data.target.tables} onDone={save} onBack={close} />
         ) : null}
       </Dialog>
     </Section>

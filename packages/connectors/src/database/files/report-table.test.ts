@@ -1,0 +1,74 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { draftSheets } from '@perennial/domain/migration/draft/sheets';
+import { sheetOf, xlsxOf } from '@perennial/tabular/testing/workbook';
+import { expect, onTestFinished, test } from 'vitest';
+import { fileSource } from './source.ts';
+
+/** Drafts from the first export, and reads the last. Lines are separated by `/`. With `merged`, it is a workbook. */
+const read = async (exports: string[], merged?: string[]) => {
+  const folder = mkdtempSync(join(tmpdir(), 'report-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const put = (text = ''): void => {
+    const sheets = { s: sheetOf(text.split('/').map((line) => line.split(',').map((cell) => cell || null))) };
+    const layout = merged?.map((ref) => `<mergeCell ref="${ref}"/>`).join('');
+    writeFileSync(
+      join(folder, merged ? 't.xlsx' : 't.csv'),
+      merged ? xlsxOf({ sheets, layout }) : text.replaceAll('/', '\n'),
+    );
+  };
+  put(exports[0]);
+  const drafted = draftSheets((await (await fileSource({ folder, drafting: true })).introspect()).tables);
+  put(exports.at(-1));
+  const source = await fileSource({ folder, ...drafted });
+  const [table] = (await source.introspect()).tables;
+  const spec = { table: 't', columns: table?.columns.map(({ name }) => name) ?? [], key: [] };
+  const lines = [spec.columns.join()];
+  for await (const batch of source.read(spec, {}, new AbortController().signal))
+    batch.each((row) => void lines.push(row.join()));
+  expect(await source.count(spec)).toBe(BigInt(lines.length - 1));
+  return { text: lines.join('/'), wrong: table?.sheet?.wrongTotals.map(({ row }) => row) ?? [] };
+};
+
+const plain = '仓库,名称,数量/甲,导丝,1/甲,球囊,2/乙,导管,4';
+
+test.each([
+  `库存表//单位：示例,,期间：2026-12/${plain}/合　计：,,7//制表人：张三,,审核：李四`,
+  `库存表/单位：,示例/${plain}/制表人：,张三`,
+  '仓库,名称,期末/,,数量/甲,导丝,1/甲,球囊,2/乙,导管,4',
+  '仓库,名称,数量/甲,导丝,1/甲,球囊,2/甲,小计,3/乙,导管,4/乙(小计),,4/总计,3,7',
+  '仓库,名称,数量/甲,导丝,1/甲,球囊,2/甲 汇总,,3/仓库,名称,数量/乙,导管,4',
+  '仓库,名称,数量/合计,,7/甲,导丝,1/甲,球囊,2/乙,导管,4',
+  `${plain}/,,7`,
+  `${plain}/库存合计,,7.0000000000000009`,
+])('only the data is read of %s', async (text) => {
+  for (const merged of [undefined, []])
+    expect(await read([text], merged)).toEqual({ text: plain, wrong: [] });
+});
+
+test.each([
+  '名称,应收/甲,1/乙,2/合计医疗,3',
+  '名称,地区,应收/甲,沪,1/乙,京,2/合计医疗,,3',
+  '编码,名称,应收/1,甲,1/2,乙,2/3,合计,3',
+  '名称,地区,应收/甲,沪,1/*ST医疗,,/Printed labels,,',
+  '名称,地区,应收/甲,沪,1/审核,,',
+])('every row is data in %s', async (text) => {
+  expect(await read([text])).toEqual({ text, wrong: [] });
+});
+
+test('the settings fit a longer export, whose wrong totals are found', async () => {
+  expect(await read([`${plain}/合计,,7`, `${plain}/小计,,7/丙,支架,5/小计,,6/合计,,7`], [])).toEqual({
+    text: `${plain}/丙,支架,5`,
+    wrong: [7, 8],
+  });
+  expect((await read([`${plain}/库存合计,,8`])).wrong).toEqual([5]);
+});
+
+test('repeated headings get their group, and a merged amount counts once', async () => {
+  const text = '单号,期初,,期末,/,数量,金额,数量,运费/A,1,2,3,9/,1,2,3,/合计,2,4,6,9';
+  expect(await read([text], ['A1:A2', 'B1:C1', 'D1:E1', 'A3:A4', 'E3:E4'])).toEqual({
+    text: '单号,期初_数量,金额,期末_数量,运费/A,1,2,3,9/A,1,2,3,',
+    wrong: [],
+  });
+});
