@@ -1,3 +1,5 @@
+import { openSource } from '@perennial/connectors/database/open-source';
+import { stagingArea } from '@perennial/connectors/database/staging/area';
 import {
   aBacpac,
   element,
@@ -63,6 +65,28 @@ test('every supported type arrives, and the plan declares what is lost', async (
   expect((await sql('SELECT * FROM kinds'))[0].split('|')).toEqual(values.map(([, , printed]) => printed));
   expect(run.text).toContain('lossy:');
   expect(run.text).toContain('not its original offset');
+});
+
+test('SQL in staging sees every type unchanged', async () => {
+  const columns = Object.fromEntries(values.map(([type], i) => [`C${i}`, type]));
+  const row = values.map(([, stored]) => stored).join('');
+  const path = aBacpac([table('[Sales].[Kinds]', columns)], { 'Sales.Kinds': [row] }, 1);
+  const staging = stagingArea({ connection: 'built-in' }, async () => server.url, {
+    tenant: 'test',
+    no: 'M-0',
+  });
+  const source = await openSource({ kind: 'bacpac', connection: 'env:OLD' }, async () => path, [], {
+    staging,
+  });
+  const [staged] = await source.ask('SELECT * FROM Sales.Kinds k WHERE k.C1 > 0', 1, 60_000);
+  const unrounded = {
+    'time(7) not null': '13:05:09.1234567',
+    'datetime2(7) not null': '9999-12-31 23:59:59.9999999',
+  };
+  expect(staged.map((value) => value ?? 'NULL')).toEqual(
+    values.map(([type, , printed]) => unrounded[type] ?? printed),
+  );
+  expect(await source.count({ table: 'Sales.Kinds', columns: [], key: [], where: 'C6 > 0' })).toBe(0n);
 });
 
 test('keys, identities, sequences, defaults and checks work in the new system as in the old', async () => {

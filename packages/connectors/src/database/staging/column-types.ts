@@ -45,7 +45,8 @@ export const fileColumn = ({ name }: ColumnInfo): StagedColumn => {
 };
 
 export const bacpacColumn = ({ name, type, kind, length, precision, scale }: ColumnInfo): StagedColumn => {
-  const declared = { name: type.replace(/\(.*/, ''), nullable: true, length, precision, scale };
+  const digits = kind.startsWith('time') ? Number(/\((\d)\)/.exec(type)?.[1] ?? 7) : scale;
+  const declared = { name: type.replace(/\(.*/, ''), nullable: true, length, precision, scale: digits };
   let staged = kind === 'boolean' ? 'boolean' : (storedType(declared)?.postgres ?? 'text');
   return {
     name,

@@ -1,18 +1,21 @@
 /** The names of files and their columns in a plan's SQL. */
 import type { TableInfo } from '@perennial/domain/migration/schema-info/rules';
+import { tokensOf } from '@perennial/domain/sql/tokens';
 import { ident } from '../postgres/identifier.ts';
 
-/** Comments and strings, or else a quoted name, or else a word. PostgreSQL takes any non-ASCII character for a letter. */
-const token =
-  /--.*|\/\*[\s\S]*?\*\/|[eE]'(?:[^'\\]|\\.|'')*'|'[^']*'|\$\$[\s\S]*?\$\$|"((?:[^"]|"")+)"|([\w$\u0080-\uffff]+)/g;
+const part = /"[^"]+"|[^.]+/g;
 const keyword =
   /^(?:ALL|AND|AS|ASC|BY|CASE|DATE|DAY|DESC|END|FROM|GROUP|IN|IS|LEFT|LIMIT|MONTH|ON|OR|ORDER|RIGHT|TEXT|TIME|TO|YEAR)$/;
 
+const nameTokens = (sql: string) => tokensOf('postgresql', sql).filter(({ path }) => path.length > 0);
+
+/** Each name as it is written, and as PostgreSQL folds it. A table's own name may have a dot, as `Sales.Order` does. */
 export const namesIn = (sql: string): Set<string> =>
   new Set(
-    [...sql.matchAll(token)].flatMap(
-      ([, quoted, word]) => quoted?.replaceAll('""', '"') ?? (word ? [word, word.toLowerCase()] : []),
-    ),
+    nameTokens(sql).flatMap(({ path, start, end }) => {
+      const written = sql.slice(start, end);
+      return [...path, written, ...written.split('.')];
+    }),
   );
 
 /** Quotes names such as `FQty`, which PostgreSQL would look up in lower case. */
@@ -20,9 +23,16 @@ export const quoteNames = (sql: string, tables: readonly TableInfo[]): string =>
   const names = new Set(
     tables.flatMap(({ name, columns }) => [name, ...columns.map((column) => column.name)]),
   );
-  return sql.replaceAll(token, (text: string, _quoted, word: string | undefined, at: number) =>
-    word && names.has(word) && /[A-Z]/.test(word) && !keyword.test(word) && sql[at + text.length] !== '('
-      ? ident(word)
-      : text,
-  );
+  const quote = (word: string): string =>
+    names.has(word) && /[A-Z.]/.test(word) && !keyword.test(word) ? ident(word) : word;
+  let quoted = sql;
+  for (const { start, end } of nameTokens(sql).reverse()) {
+    if (sql[end] === '(') continue;
+    const written = sql.slice(start, end);
+    quoted =
+      quoted.slice(0, start) +
+      (names.has(written) ? quote(written) : written.replaceAll(part, quote)) +
+      quoted.slice(end);
+  }
+  return quoted;
 };

@@ -42,7 +42,7 @@ test('a mapping becomes a complete plan, which can serve as the next customer’
   if ('faults' in first) throw new Error(JSON.stringify(first));
   const columns = [{ value: { constant: '007' } }];
   expect(first.plan).toMatchObject({
-    version: 2,
+    version: 3,
     name: 'old-to-new',
     site: 'acme',
     existingRows: ['party'],

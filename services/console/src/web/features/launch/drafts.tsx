@@ -23,6 +23,7 @@ import { idList } from '../change/index.ts';
 import { prerequisitesField } from '../readiness/index.ts';
 import { releasesQuery } from '../release/index.ts';
 import { secretsQuery } from '../secret/index.ts';
+import { joining } from './joining.ts';
 import { useRehearsalFields } from './upgrade-editor.tsx';
 import { upgradePlanOf } from './upgrade-plan.ts';
 import { connectionOf, uploadNames, uploadsQuery } from './uploads.tsx';
@@ -142,9 +143,11 @@ export const DraftMigration = ({ replaces, onDraft, ...button }: DraftProps) => 
       {...button}
       label={d('plan.draft')}
       form={bind(fields, { target: { kind: 'postgres' } })}
-      send={async (values, idempotencyKey) => {
+      send={async (values) => {
         const body = { ...values, mapping: values.mapping ? await mapping?.text() : undefined };
-        const { text } = await postForm('/v1/migrations/draft', { body, idempotencyKey });
+        const { text } = await joining(body, (idempotencyKey) =>
+          postForm('/v1/migrations/draft', { body, idempotencyKey }),
+        );
         // The API drafts the checklist in English.
         onDraft(text.replace(planFormMessages('en')('backupChecked'), p('backupChecked')));
       }}

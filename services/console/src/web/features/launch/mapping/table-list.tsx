@@ -15,6 +15,7 @@ import { Dialog } from '../../../parts/dialog.tsx';
 import { DialogButton } from '../../../parts/form/dialog-button.tsx';
 import { Rows, Section } from '../../../parts/report-table.tsx';
 import { Failed, Loading } from '../../../parts/state.tsx';
+import { joining } from '../joining.ts';
 import { ExcludeRest } from './exclude-rest.tsx';
 import { TableForm } from './table-form.tsx';
 import {
@@ -33,16 +34,21 @@ const colors = { mapped: 'teal', derived: 'teal', open: 'orange', unmapped: 'ora
 type Schemas = Record<'source' | 'target', SchemaInfo>;
 type Line = Pick<Pair, 'from' | 'entry'> & { status: keyof typeof colors; n: number };
 
+const introspect = (body: object) =>
+  joining(body, (idempotencyKey) => postForm('/v1/migrations/introspect', { body, idempotencyKey }));
+
 /** Tables that the run creates do not exist yet, so only the plan's check can describe them. */
 const fetchSchemas = async (
   { source, target, createTarget }: WrittenPlan,
   plan: string,
 ): Promise<Schemas> => {
   const [from, to] = await Promise.all([
-    postForm('/v1/migrations/introspect', { body: { source } }),
+    introspect({ source }),
     createTarget
-      ? postForm('/v1/migrations/check', { body: { plan } }).then((check) => check.target)
-      : postForm('/v1/migrations/introspect', { body: { target } }),
+      ? joining(plan, (idempotencyKey) =>
+          postForm('/v1/migrations/check', { body: { plan }, idempotencyKey }),
+        ).then((check) => check.target)
+      : introspect({ target }),
   ]);
   return { source: { ...from, tables: [...from.tables, ...(from.views ?? [])] }, target: to };
 };
