@@ -60,7 +60,7 @@ test('a listening port is not free', async () => {
 test('a random base lies below the range of outgoing ports', async () => {
   const base = await randomBase();
   expect(base).toBeGreaterThanOrEqual(12_000);
-  expect(base + 409).toBeLessThan(32_768);
+  expect(base + 410).toBeLessThan(32_768);
 });
 
 test('a base is not given out twice, although its servers do not listen yet', async () => {

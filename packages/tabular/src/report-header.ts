@@ -34,8 +34,10 @@ const continuesBelow = (
   const hasGroup = next.cells.some(
     (cell, i) => cell && i > 0 && (!top.cells[i] || top.cells[i] === top.cells[i - 1]),
   );
-  const hasTallHeading = Boolean(top.cells[0] && !next.cells[0]);
-  return (hasGroup || hasTallHeading) && next.cells.some((cell, i) => cell && isNumeric(data[0]?.cells[i]));
+  const isHeading = (cell: string | null, i: number): boolean =>
+    /\p{L}/u.test(cell ?? '') && isNumeric(data[0]?.cells[i]);
+  if (hasGroup) return next.cells.some(isHeading);
+  return !next.cells[0] && next.cells.every((cell, i) => !cell || isHeading(cell, i));
 };
 
 /** `first`: the first rows of the table. Returns only what differs from a header on the first row. */

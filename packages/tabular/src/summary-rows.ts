@@ -35,7 +35,7 @@ const isAmount = (text: string): boolean => amount.test(text) || spreadsheetErro
 
 /**
  * Whether a row of a report is a total or subtotal, given the data row `above` it. A subtotal may repeat its group, as in
- * `成品仓 小计`. A row that is only `possible`, such as one with a line number or without a label, must also add up.
+ * `成品仓 小计`. A row that is only `possible`, such as one without a label, must also add up.
  */
 export const totalLikelihood = (cells: Cells, above: Cells): 'certain' | 'possible' | undefined => {
   if (isTotalRow(cells)) return 'certain';
@@ -55,7 +55,8 @@ export const totalLikelihood = (cells: Cells, above: Cells): 'certain' | 'possib
   // A name may begin with 合计, but hardly ends in it.
   const endsInTotal = /(?:[合总小]\s*计|汇总|total)[\s:)]*$/i.test(label);
   if (!(isLabel || endsInTotal) || !own.some((text, i) => text === '' && previous[i])) return undefined;
-  return addsNothing ? 'certain' : 'possible';
+  const isBare = isLabel && own.every((text, i) => i === at || text === '' || isAmount(text));
+  return addsNothing || isBare ? 'certain' : 'possible';
 };
 
 const signature =

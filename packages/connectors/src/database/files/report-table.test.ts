@@ -49,6 +49,7 @@ test.each([
 
 test.each([
   '名称,应收/甲,1/乙,2/合计医疗,3',
+  '编码,名称,应收/,甲,暂无/2,乙,2',
   '名称,地区,应收/甲,沪,1/乙,京,2/合计医疗,,3',
   '编码,名称,应收/1,甲,1/2,乙,2/3,合计,3',
   '名称,地区,应收/甲,沪,1/*ST医疗,,/Printed labels,,',
@@ -63,6 +64,7 @@ test('the settings fit a longer export, whose wrong totals are found', async () 
     wrong: [7, 8],
   });
   expect((await read([`${plain}/库存合计,,8`])).wrong).toEqual([5]);
+  expect((await read(['序号,名称,单位,数量/1,甲,支,1/2,合计,,3'])).wrong).toEqual([3]);
 });
 
 test('repeated headings get their group, and a merged amount counts once', async () => {

@@ -43,7 +43,7 @@ export const runningTotals = (columns: readonly string[]) => {
       const stated = printedAmount(text);
       const isFigure =
         stated !== undefined || (i > label && /\d|^#|formula/.test(text) && isAmountColumn(column));
-      if (!isSummed[i] || i < label || !isFigure) continue;
+      if (!isSummed[i] || (i < label && !isAmountColumn(column)) || !isFigure) continue;
       const summed = subtractAmounts(now.amounts[i] ?? zeroAmount, start.amounts[i] ?? zeroAmount);
       if (stated && agrees(stated, summed)) result.confirmed += stated.units === 0n ? 0 : 1;
       else if (isAmountColumn(column) || text !== String(result.rows))

@@ -50,8 +50,8 @@ export const findSummary = async ({ columns, read, linesAbove }: FileTable): Pro
   const take = (one: Row): void => {
     const { cells } = one;
     if (cells.every((text) => !text?.trim())) {
-      // A blank line is part of the footer if one follows.
-      footers.push(one);
+      // Reports separate their parts with empty rows.
+      found.push(one);
       return;
     }
     const likelihood = totalLikelihood(cells, totals.above());

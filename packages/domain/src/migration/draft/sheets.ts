@@ -40,6 +40,9 @@ export const summaryRowList = ({ summaryRows }: SheetFacts): string =>
 export const sheetNotes = (tables: Tables): string[] =>
   tables
     .flatMap(({ name, sheet }) => [
+      ...(sheet?.skip || sheet?.headerRows
+        ? [`${name}: the data is read from row ${(sheet.skip ?? 0) + (sheet.headerRows ?? 1) + 1} on`]
+        : []),
       ...(sheet?.summaryRows.length
         ? [`${name}: these rows are totals or footers, not data: ${summaryRowList(sheet)}`]
         : []),

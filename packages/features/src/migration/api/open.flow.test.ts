@@ -229,3 +229,13 @@ test('a plan is drafted from both databases, and a pattern that matches nothing 
   expect((await draft({ exclude: ['*'] })).json.errors).toMatchObject([{ path: '/exclude' }]);
   expect((await draft({ include: ['*a*a*a*a*b'] })).status).toBe(422);
 });
+
+test('a draft that is sent again with its key uses the first attempt’s jobs', async () => {
+  const source = { kind: 'postgres', connection: 'secret:ACME_ERP' };
+  const body = { site: 'acme-shanghai', source, target: { ...source, connection: 'secret:NEW_ERP' } };
+  const draft = async (key: string) =>
+    (await m.say('ann', 'POST', '/v1/migrations/draft', body, { key })).status;
+  expect(await draft('first-draft')).toBe(200);
+  m.flow.outside.away = true;
+  expect([await draft('first-draft'), await draft('second-draft')]).toEqual([200, 503]);
+});

@@ -16,7 +16,8 @@ export const joining = async <T>(
   try {
     return await send(key);
   } catch (error) {
-    if (!(error instanceof ApiError) || error.problem.code === 'flow.unavailable') keys.set(id, key);
+    if (!(error instanceof ApiError && error.problem) || error.problem.code === 'flow.unavailable')
+      keys.set(id, key);
     throw error;
   }
 };

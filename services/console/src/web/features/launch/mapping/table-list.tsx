@@ -8,7 +8,7 @@ import { queriedTables } from '@perennial/domain/migration/query/tables';
 import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
 import { planFormMessages } from '@perennial/messages/plan-form';
 import { useQuery } from '@tanstack/react-query';
-import { useMemo, useState } from 'react';
+import { lazy, Suspense, useMemo, useState } from 'react';
 import { postForm } from '../../../api/client.ts';
 import { useMessages, useT } from '../../../i18n/hooks.ts';
 import { Dialog } from '../../../parts/dialog.tsx';
@@ -16,7 +16,6 @@ import { DialogButton } from '../../../parts/form/dialog-button.tsx';
 import { Rows, Section } from '../../../parts/report-table.tsx';
 import { Failed, Loading } from '../../../parts/state.tsx';
 import { joining } from '../joining.ts';
-import { ExcludeRest } from './exclude-rest.tsx';
 import { TableForm } from './table-form.tsx';
 import {
   columnsOf,
@@ -27,6 +26,9 @@ import {
   type WrittenPlan,
   withoutTable,
 } from './tables.ts';
+
+// It brings the texts of all findings with it.
+const ExcludeRest = lazy(async () => ({ default: (await import('./exclude-rest.tsx')).ExcludeRest }));
 
 const pageSize = 20;
 const colors = { mapped: 'teal', derived: 'teal', open: 'orange', unmapped: 'orange', excluded: 'gray' };
@@ -149,7 +151,9 @@ export const TableList = ({ text, onChange }: { text: string; onChange: (text: s
       title={p('mapping')}
       actions={
         <Group gap="sm">
-          <ExcludeRest plan={plan} {...data} onDone={save} />
+          <Suspense>
+            <ExcludeRest plan={plan} {...data} onDone={save} />
+          </Suspense>
           <Checkbox
             size="xs"
             label={p('onlyOpen')}
