@@ -27,8 +27,12 @@ export const statementFacts = (lang: Locale, { rows, rehearsed, scope }: Stateme
   const { counts: objects = [], limits = [], notices = [] } = scope?.coverage ?? {};
   const covered = objects
     .filter(({ kind }) => kind !== 'features')
-    .map(({ kind, compared, total }) =>
-      t('statement.share', { compared, total, objects: labelOrId(lang, 'databaseObject', kind) }),
+    .map(({ kind, compared, derived = 0, total }) =>
+      t('statement.share', {
+        compared: compared + derived,
+        total,
+        objects: labelOrId(lang, 'databaseObject', kind),
+      }),
     );
   const sentences = (max: number): string[] => {
     const cut = (items: readonly string[], most = max): string[] =>

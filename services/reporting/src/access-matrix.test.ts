@@ -1,6 +1,8 @@
 /** Procedure x role x tenant of this service, generated from its routes and its router. */
+
 import { type Action, may } from '@perennial/domain/access/policy';
 import { procedures as actions } from '@perennial/domain/access/rules';
+import { aReconciliation } from '@perennial/domain/migration/report/testing/a-reconciliation';
 import { aReport } from '@perennial/domain/migration/report/testing/a-run';
 import { isCustomerRole, type Role, roles, type Scope } from '@perennial/domain/scope/rules';
 import { reportFormats } from '@perennial/feature-kit/report/report-file';
@@ -42,6 +44,9 @@ const files = [
   ...reportFormats.map((format) => [`/exports/assessment.${format}`, '?no=AS-1001'] as const),
   ...[...reportFormats, 'xlsx'].map((format) => [`/exports/dashboard.${format}`, '?no=BR-1001'] as const),
   ...[...reportFormats, 'xlsx'].map((format) => [`/exports/statement.${format}`, ofQuarter] as const),
+  ...[...reportFormats, 'xlsx'].map(
+    (format) => [`/exports/reconciliation.${format}`, '?run=M-1001'] as const,
+  ),
   ['/exports/migration.xlsx', '?run=M-1001'] as const,
   ...dataFormats.map((format) => [`/exports/quarterly.${format}`, ofQuarter] as const),
   ...['pdf', 'html'].map((format) => [`/exports/document.${format}`, '?no=DOC-1001'] as const),
@@ -121,7 +126,7 @@ test.each([...procedures, ...routes])('$name answers as the policy says', async 
   for (const { role, side, scope } of scopes) {
     const { app, put, putContract, putQuarter, putReport, stop } = routesFor(scope);
     put(aTicket());
-    putReport(aReport());
+    putReport({ ...aReport(), reconciliation: aReconciliation() });
     putQuarter(aQuarter());
     putContract(aContract());
     const response = await app.request(url);

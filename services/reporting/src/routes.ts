@@ -14,6 +14,7 @@ import { migrationMapping } from './exports/migration-mapping.ts';
 import { migrationReport } from './exports/migration-report.ts';
 import { dataFormats, quarterlyData } from './exports/quarterly-data.ts';
 import { quarterlyReport } from './exports/quarterly-report.ts';
+import { reconciliationFile, reconciliationFormats } from './exports/reconciliation.ts';
 import { slaXlsx } from './exports/sla-xlsx.ts';
 import { liveRoute } from './live/route.ts';
 import { appRouter } from './router/app-router.ts';
@@ -39,6 +40,7 @@ const platformReports = [
   ...defineReport('sla', ['xlsx'], (_, deps) => slaXlsx(deps)),
   ...defineReport('migration', reportFormats, migrationReport),
   ...defineReport('migration', ['xlsx'], (_, { store }) => migrationMapping(store)),
+  ...defineReport('reconciliation', reconciliationFormats, reconciliationFile),
   ...defineReport('quarterly', reportFormats, quarterlyReport, 'fee.export'),
   ...defineReport('quarterly', dataFormats, quarterlyData, 'fee.export'),
 ];

@@ -4,17 +4,20 @@ import type { ApprovalPolicy } from '@perennial/domain/approval/rules';
 import { summarize } from '@perennial/domain/approval/summary';
 import { listedBecause } from '@perennial/domain/migration/back/listed';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
-import type { Measured, ReportScope } from '@perennial/domain/migration/report/rules';
+import type { Measured, Reconciliation, ReportScope } from '@perennial/domain/migration/report/rules';
 import type { MigrationRecord, RowCounts } from '@perennial/domain/migration/run/rules';
 import type { Summary } from '@perennial/domain/signature/rules';
 import { labelOrId } from '@perennial/messages/labels';
 import type { Text } from '@perennial/messages/message';
+import { reconciliationMessages } from '@perennial/messages/reconciliation';
 import { runSummaryMessages } from '@perennial/messages/run-summary';
 import { findingIn } from '@perennial/messages/stored/finding';
 import { storedIn } from '@perennial/messages/stored/read';
 import type { Locale } from '@perennial/messages/translate';
 import { formatDuration } from '../duration.ts';
 import { differingTotals } from '../mapping-statement.ts';
+import { readerOf } from '../reconciliation/reader.ts';
+import { differencesIn, equalTotalsIn, gapsIn, replacementIn } from '../reconciliation/sentences.ts';
 import { type Cost, costLines, listOf, startWithin } from './words.ts';
 
 /** `site` is a name. */
@@ -27,11 +30,16 @@ export type MigrationFacts = Named & {
   rows: RowCounts | undefined;
   scope: ReportScope | undefined;
   totals: readonly Measured[];
+  reconciliation?: Reconciliation | undefined;
   cost: Cost;
 };
 
 /** What the load and the cutover both say about the data. */
-const dataLines = ({ run, plan, rows, scope, totals }: MigrationFacts, source: string, locale: Locale) => {
+const dataLines = (
+  { run, plan, rows, scope, totals, reconciliation }: MigrationFacts,
+  source: string,
+  locale: Locale,
+) => {
   const t = runSummaryMessages(locale);
   const { excluded = [], notCarried = [], coverage } = scope ?? {};
   const objects = ({ kind, names }: { kind: string; names: string[] }): string => {
@@ -43,7 +51,11 @@ const dataLines = ({ run, plan, rows, scope, totals }: MigrationFacts, source: s
   const differing = differingTotals(totals).map(
     (id) => plan.verify.totals?.find((one) => one.id === id)?.title[locale === 'en' ? 'en' : 'zh'] ?? id,
   );
+  const linesOf = (part: typeof differencesIn): string[] =>
+    reconciliation ? part(reconciliation, readerOf(locale)) : [];
   return {
+    differences: [...linesOf(differencesIn), ...linesOf(replacementIn)],
+    equalTotals: linesOf(equalTotalsIn),
     changes: [
       rows && t('migration.rows', { ...rows, source, tables: plan.tables.length }),
       ...excluded.map(({ reason, ...what }) =>
@@ -63,7 +75,11 @@ const dataLines = ({ run, plan, rows, scope, totals }: MigrationFacts, source: s
     ],
     unchecked: [
       counted('limited', coverage?.limits?.length),
-      !plan.verify.totals?.length && !plan.verify.invariants?.length && t('migration.noTotals'),
+      ...linesOf(gapsIn),
+      !reconciliation &&
+        !plan.verify.totals?.length &&
+        !plan.verify.invariants?.length &&
+        t('migration.noTotals'),
       t('migration.functions'),
     ],
   };
@@ -76,7 +92,7 @@ export const loadSummary = (facts: MigrationFacts): Summary =>
     return {
       title: t('load.title', { no, site }),
       request: t('load.request'),
-      changes: [t(plan.loadOnly ? 'load.only' : 'load.thenCutover'), ...data.changes],
+      changes: [...data.differences, t(plan.loadOnly ? 'load.only' : 'load.thenCutover'), ...data.changes],
       money: costLines(cost, locale),
       time: [t('load.time')],
       risk: [...data.risk, t('load.risk')],
@@ -95,7 +111,7 @@ export const cutoverSummary = (facts: MigrationFacts): Summary =>
       count === 0 ? t('cutover.reverse', { time }) : t('cutover.partialReverse', { time, count });
     return {
       ...data,
-      changes: [t('cutover.compared'), ...data.changes],
+      changes: [...data.differences, t('cutover.compared'), ...data.changes, ...data.equalTotals],
       title: t('cutover.title', { no, site }),
       request: t('cutover.request'),
       money: costLines(cost, locale),
@@ -105,6 +121,22 @@ export const cutoverSummary = (facts: MigrationFacts): Summary =>
       ],
       risk: [...data.risk, count === plan.tables.length ? t('cutover.noReverse') : reverse],
       refusal: [t('cutover.refusal')],
+    };
+  });
+
+export const reconciliationSummary = (facts: MigrationFacts): Summary =>
+  summarize(reconciliationMessages, (t, common, locale) => {
+    const { no, site } = facts;
+    const data = dataLines(facts, 'load', locale);
+    return {
+      title: t('sign.title', { no, site }),
+      request: t('sign.request'),
+      changes: [...data.differences, ...data.equalTotals, ...data.changes],
+      money: [common('noMoney')],
+      time: [t('sign.time')],
+      risk: [...data.risk, t('sign.risk')],
+      unchecked: data.unchecked,
+      refusal: [t('sign.refusal')],
     };
   });
 

@@ -35,6 +35,8 @@ export type ReportFile = {
   document: (letterhead: Letterhead) => PrintedDocument;
   /** What the export log says of it; the file's own hash is added. */
   noted: Pick<Export, 'what' | 'rows' | 'customer'> & { of: string };
+  /** The start of the file's name. Default: `noted.of`. */
+  name?: string;
   format: ReportFormat;
   lang: Locale;
 };
@@ -63,7 +65,13 @@ type Reader = Context<{ Variables: { scope: Scope } }>;
 export const sendBytes = async (
   c: Reader,
   bytes: Uint8Array<ArrayBuffer>,
-  { noted, format, lang, hash }: Pick<ReportFile, 'noted' | 'lang' | 'hash'> & { format: string },
+  {
+    noted,
+    format,
+    lang,
+    hash,
+    name = noted.of,
+  }: Pick<ReportFile, 'name' | 'noted' | 'lang' | 'hash'> & { format: string },
   type: string,
   { exports }: Pick<PlatformStore, 'exports'>,
 ): Promise<Response> => {
@@ -71,7 +79,7 @@ export const sendBytes = async (
   await exports.note(c.var.scope, { ...noted, format, file }, `${noted.what}/${noted.of}`);
   return c.body(bytes, 200, {
     'Content-Type': type,
-    'Content-Disposition': `attachment; filename="${noted.of}-${lang}.${format}"`,
+    'Content-Disposition': `attachment; filename="${name}-${lang}.${format}"`,
     'Cache-Control': 'no-store',
     'X-Report-Hash': hash,
   });

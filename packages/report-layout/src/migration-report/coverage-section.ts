@@ -5,7 +5,7 @@ import { findingIn } from '@perennial/messages/stored/finding';
 import type { Block, Cell, Section } from '../page/model.ts';
 import type { Formatter } from './format.ts';
 
-const figures = ['total', 'compared', 'excluded', 'unverified'] as const;
+const figures = ['total', 'compared', 'derived', 'excluded', 'unverified'] as const;
 
 /** For the first page, so that nobody takes a limited proof for a whole one. */
 export const coverageFacts = ({ scope }: MigrationReport, fmt: Formatter): [string, Cell][] => {
@@ -35,7 +35,7 @@ export const coverageSections = ({ scope }: MigrationReport, fmt: Formatter): Se
     ],
     rows: counts.map((count) => [
       fmt.name('databaseObject', count.kind),
-      ...figures.map((name) => fmt.count(count[name])),
+      ...figures.map((name) => fmt.count(count[name] ?? 0)),
     ]),
   };
   const blocks = [

@@ -16,6 +16,7 @@ import {
 } from './measured-sections.ts';
 import { mappingSection, rehearsalsSection, requirementsSection } from './planned-sections.ts';
 import { profileSections } from './profile-section.ts';
+import { accountingSections } from './reconciliation.ts';
 import { ruleSections } from './rules-section.ts';
 import { scopeSections } from './scope-section.ts';
 import { approvalsSection } from './signed-sections.ts';
@@ -26,6 +27,7 @@ type SectionOf = (report: MigrationReport, fmt: Formatter) => Section | Section[
 
 const sections: readonly SectionOf[] = [
   requirementsSection,
+  accountingSections,
   totalsSections,
   cutoverSection,
   quarantineSection,

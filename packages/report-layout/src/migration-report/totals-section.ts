@@ -36,13 +36,13 @@ const blocksOf = (total: NonNullable<MigrationReport['totals']>[number], fmt: Fo
   return blocks;
 };
 
-export const totalsSections = ({ totals }: MigrationReport, fmt: Formatter): Section[] =>
-  totals
-    ? [
-        {
-          title: fmt.t('totals'),
-          lead: fmt.t('totalsLead'),
-          blocks: totals.flatMap((total) => blocksOf(total, fmt)),
-        },
-      ]
-    : [];
+export const totalsSections = (
+  { totals = [], reconciliation }: MigrationReport,
+  fmt: Formatter,
+): Section[] => {
+  // The reconciliation's table has those without groups.
+  const blocks = totals
+    .filter(({ rows }) => reconciliation?.load !== 'load' || rows.length > 0)
+    .flatMap((total) => blocksOf(total, fmt));
+  return blocks.length === 0 ? [] : [{ title: fmt.t('totals'), lead: fmt.t('totalsLead'), blocks }];
+};

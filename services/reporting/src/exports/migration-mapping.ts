@@ -1,6 +1,5 @@
 import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { heading } from '@perennial/feature-kit/report/cells';
 import { sendBytes } from '@perennial/feature-kit/report/report-file';
 import { xlsxOf } from '@perennial/feature-kit/report/tables';
 import type { Store } from '@perennial/features/store';
@@ -10,29 +9,8 @@ import { formatter } from '@perennial/report-layout/migration-report/format';
 import { readQuery } from '@perennial/service-kit/body';
 import type { Handler } from 'hono';
 import { migrationQuery } from './migration-report.ts';
-import type { SheetOf } from './sla-sheets.ts';
+import { sheetOf } from './migration-sheet.ts';
 import { xlsxType } from './sla-xlsx.ts';
-
-const maxCellLength = 32_767;
-const maxWidth = 70;
-
-const sheetOf = ({ name, headings, rows }: TextSheet): SheetOf => ({
-  sheet: name,
-  data: [
-    headings.map(heading),
-    ...rows.map((row) =>
-      row.map((value) => ({ value: value.slice(0, maxCellLength), type: String, wrap: true })),
-    ),
-  ],
-  // Counting bytes leaves room for Chinese characters.
-  columns: headings.map((_, i) => ({
-    width: Math.min(
-      maxWidth,
-      2 + [headings, ...rows].reduce((widest, row) => Math.max(widest, Buffer.byteLength(row[i] ?? '')), 0),
-    ),
-  })),
-  stickyRowsCount: 1,
-});
 
 /** GET /exports/migration.xlsx?run=M-1001[&lang=en]: the field mapping of the run's current plan. */
 export const migrationMapping =

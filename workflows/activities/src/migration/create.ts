@@ -1,4 +1,5 @@
 import type { CopyActivities, MigrationStepActivities } from '@perennial/definitions/migration/activities';
+import { reconcile } from './accounting/reconcile.ts';
 import { barrier } from './barrier.ts';
 import { checkLoad } from './check-load.ts';
 import { compareAll } from './compare-all.ts';
@@ -38,6 +39,7 @@ export const migrationSteps = (deps: StepDeps): MigrationStepActivities =>
     copyTables: copyTables(deps),
     verifyTables: verifyTables(deps),
     checkLoad: checkLoad(deps),
+    reconcile: reconcile(deps),
     compareAll: compareAll(deps),
     verifyTable: verifyTable(deps),
     verifyInvariants: verifyInvariants(deps),

@@ -1,10 +1,21 @@
 import { mappingFacts } from '@perennial/compose/mapping-statement';
 import { statementFacts } from '@perennial/compose/migration-statement';
-import { cutoverSummary, lateRollbackSummary, loadSummary } from '@perennial/compose/summary/migration';
+import {
+  cutoverSummary,
+  lateRollbackSummary,
+  loadSummary,
+  reconciliationSummary,
+} from '@perennial/compose/summary/migration';
 import type { MigrationRecordActivities } from '@perennial/definitions/migration/activities';
+import {
+  reconciledParts,
+  reconciliationHash,
+  reconciliationOf,
+} from '@perennial/domain/migration/reconciliation/compose';
 import { scopeOf } from '@perennial/domain/migration/report/scope';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { costOfWork } from '@perennial/features/entitlement/queries/cost-of-work';
+import { reconciliationMessages } from '@perennial/messages/reconciliation';
 import { statementOf } from '@perennial/messages/statement';
 import type { Locale } from '@perennial/messages/translate';
 import type { PlatformStore } from '@perennial/store/ports';
@@ -15,7 +26,7 @@ import type { StepDeps } from './deps.ts';
 
 export type GateDeps = Pick<StepDeps, 'planOf'> &
   Pick<PlatformStore, 'entitlements'> & {
-    reports: Pick<StepDeps['reports'], 'measured'>;
+    reports: Pick<StepDeps['reports'], 'measured' | 'note'>;
     migrations: Pick<PlatformStore['migrations'], 'get'>;
     registers: Pick<PlatformStore['registers'], 'get'>;
   };
@@ -35,16 +46,47 @@ export const draftGateApproval =
       return gateApproval('migration', asked, sentence, () =>
         lateRollbackSummary(named, run.rollback?.reason),
       );
-    const scope = scopeOf(plan, await reports.measured(tenant, no, 'scope'));
-    const totals = plan.verify.totals ? await reports.measured(tenant, no, 'totals') : [];
+    const measured = (
+      await Promise.all(reconciledParts.map((part) => reports.measured(tenant, no, part)))
+    ).flat();
+    const scope = scopeOf(plan, measured);
+    const totals = measured.filter(({ part }) => part === 'totals');
+    const reconciliation = reconciliationOf(plan, measured);
+    // The freeze measures again, so what is signed is stored by itself.
+    const signed = gate === 'load' ? undefined : reconciliation;
+    if (signed)
+      await reports.note(tenant, no, [
+        {
+          load: signed.load,
+          part: 'reconciliation',
+          table: asked.approval,
+          at: asked.openedAt,
+          checks: [],
+          reconciliation: signed,
+        },
+      ]);
     const whole = (lang: Locale): string =>
       [
         sentence[lang],
+        ...(signed ? [reconciliationMessages(lang)('statement', { hash: reconciliationHash(signed) })] : []),
         ...statementFacts(lang, { rows, rehearsed: gate === 'load', scope }),
         ...mappingFacts(lang, plan, totals),
       ].join(lang === 'en' ? ' ' : '');
-    const facts = { ...named, run, plan, rows, scope, totals, cost: await costOfWork(deps, system, run) };
-    const summary = gate === 'load' ? loadSummary : cutoverSummary;
+    const facts = {
+      ...named,
+      run,
+      plan,
+      rows,
+      scope,
+      totals,
+      reconciliation,
+      cost: await costOfWork(deps, system, run),
+    };
+    const summary = {
+      'load': loadSummary,
+      'go-no-go': cutoverSummary,
+      'reconciliation': reconciliationSummary,
+    }[gate];
     return gateApproval('migration', asked, { 'zh-CN': whole('zh-CN'), 'en': whole('en') }, (policy) =>
       summary({ ...facts, policy }),
     );

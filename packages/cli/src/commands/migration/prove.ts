@@ -95,7 +95,10 @@ const resultsTable = ({ results }: Proof): string =>
 const coverageText = ({ counts, limits, notices }: ProofCoverage): string =>
   lines(
     ...counts.map(({ kind, ...count }) =>
-      labelled(named('databaseObject', kind), t('migration.coverage', count)),
+      labelled(
+        named('databaseObject', kind),
+        t('migration.coverage', { ...count, derived: count.derived ?? 0 }),
+      ),
     ),
     ...notices.map(({ evidence }) => evidence),
     ...limits.map(({ evidence }) => `! ${labelled(t('migration.proofLimit'), evidence)}`),

@@ -71,6 +71,19 @@ export const addMigrationReport: AddCommands = (migrate, cli) => {
       cli.printResult({ no, format, lang: locale(), file }, reportSaved);
     });
 
+  const reconciliationFormats = [...reportFormats, 'xlsx'] as const;
+  migrate
+    .command('reconciliation')
+    .argument('<no>')
+    .addOption(choice('--format <format>', reconciliationFormats))
+    .option('--out <file>')
+    .action(async (no, options) => {
+      const format = formatOf(options, reconciliationFormats);
+      const file = options.out ?? `${no}-reconciliation-${locale()}.${format}`;
+      await download(cli, `reconciliation.${format}`, { run: no }, file);
+      cli.printResult({ no, format, lang: locale(), file }, reportSaved);
+    });
+
   migrate
     .command('mapping')
     .argument('<no>')

@@ -27,6 +27,11 @@ export const verifyCount = async (
   return {
     ...head,
     verdict: rows === totals.read ? 'passed' : 'failed',
-    ...asEvidence(msg('verify.sourceCount', { rows: String(rows), read: String(totals.read) })),
+    ...asEvidence(
+      msg(job.spec.where ? 'verify.selectedCount' : 'verify.sourceCount', {
+        rows: String(rows),
+        read: String(totals.read),
+      }),
+    ),
   };
 };

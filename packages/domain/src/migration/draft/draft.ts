@@ -6,6 +6,7 @@ import { isComputed } from '../check/find.ts';
 import { orderOf } from '../check/order.ts';
 import { featureName } from '../coverage/exclusions.ts';
 import type { Plan, TablePlan } from '../plan/rules.ts';
+import { proposeTotals } from '../reconciliation/propose.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';
 import { draftApplication, readableTables } from './application.ts';
 import { compactTable } from './compact.ts';
@@ -139,6 +140,8 @@ export const draftPlan = (source: SchemaInfo, target: SchemaInfo, options: Draft
     ...(lossy.length > 0 && { irreversible: lossy }),
     ...(options.created && { createTarget: options.created.createTarget }),
   };
+  const { totals } = proposeTotals(outline, source, target);
+  if (totals.length > 0) outline.verify = { ...outline.verify, totals };
   const finished = sorted.map((one) =>
     options.loadOnly ? loadedOnly(one) : withReverseMode(outline, one, sides),
   );

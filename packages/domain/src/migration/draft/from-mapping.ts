@@ -9,7 +9,9 @@ import type { FieldFault } from '../../errors.ts';
 import { faultsOf } from '../../input/faults.ts';
 import { parseFile } from '../../input/yaml/parse.ts';
 import { withLines } from '../../input/yaml/with-lines.ts';
+import { expandPlan } from '../plan/expand.ts';
 import { readPlan } from '../plan/read.ts';
+import { proposeTotals } from '../reconciliation/propose.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';
 import { draftApplication, readableTables } from './application.ts';
 import { featureExclusions, openFeatures } from './coverage.ts';
@@ -125,6 +127,10 @@ export const draftFromMapping = (
     );
   for (const [name, value] of Object.entries(additions)) doc.set(name, doc.createNode(value));
   doc.setIn(['verify', 'level'], verify.level);
+  const { totals } = proposeTotals(expandPlan(outline.plan, source, target), source, target);
+  if (totals.length > 0 && !verify.totals) doc.setIn(['verify', 'totals'], doc.createNode([]));
+  for (const total of totals.slice(verify.totals?.length))
+    doc.addIn(['verify', 'totals'], doc.createNode(total, { flow: true }));
   // Another customer's rehearsal database must not be used.
   if (doc.hasIn(['rehearsals', 'connection'])) doc.deleteIn(['rehearsals', 'connection']);
   visit(doc, {

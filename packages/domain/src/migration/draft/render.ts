@@ -88,6 +88,9 @@ const layOut = (doc: Document, plan: Plan): void => {
       for (const k of column.rules?.keys() ?? []) flow(doc.getIn([...path, 'rules', k], true));
     }
   }
+  for (const i of plan.verify.totals?.keys() ?? [])
+    for (const member of ['title', 'source', 'target'])
+      flow(doc.getIn(['verify', 'totals', i, member], true));
   for (const name of ['countdownMs', 'freezeMs', 'reverseWindowMs'] as const) {
     const ms = plan.cutover?.[name];
     if (ms !== undefined) doc.setIn(['cutover', name], formatDuration(ms));

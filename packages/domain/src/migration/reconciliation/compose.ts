@@ -1,3 +1,5 @@
+import { textHash } from '../../hash/text.ts';
+import { canonicalText } from '../../signature/canonicalize.ts';
 import type { Plan } from '../plan/rules.ts';
 import type { Measured, Reconciliation } from '../report/rules.ts';
 import { newest, scopeOf } from '../report/scope.ts';
@@ -24,3 +26,6 @@ export const reconciliationOf = (plan: Plan, measured: readonly Measured[]): Rec
     notices: coverage?.notices ?? [],
   };
 };
+
+export const reconciliationHash = (reconciliation: Reconciliation): string =>
+  textHash(canonicalText(reconciliation));

@@ -51,7 +51,8 @@ export const migration = {
   'migration.proven': 'proven',
   'migration.provenWithLimits': 'proven only within the LIMITS above',
   'migration.proofLimit': 'limit',
-  'migration.coverage': '{compared} of {total} compared, {excluded} not migrated, {unverified} not verified',
+  'migration.coverage':
+    '{compared} of {total} compared, {derived, plural, =0 {} other {# derived by queries, }}{excluded} not migrated, {unverified} not verified',
   'migration.notProven': 'NOT PROVEN',
   'migration.inconclusive': 'INCONCLUSIVE',
   'migration.claim.balanced': 'row counts balance',

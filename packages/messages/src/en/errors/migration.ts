@@ -34,4 +34,6 @@ export const migration = {
   'upload.fileName': 'must be a file name of up to 200 bytes, without a folder or a leading dot',
   'upload.replaced': 'The file was replaced or removed during this upload. Upload it again.',
   'upload.tooMany': 'A vendor can keep {limit} uploaded files. Remove an upload first.',
+  'migration.noReconciliation':
+    'Migration {no} has no such reconciliation. The first one is made by its rehearsal.',
 } as const;

@@ -45,4 +45,5 @@ export const verify = {
   'verify.allMatch': 'All checksums match.',
   'verify.reload': 'Every row matches the current source, but not what was copied. Load the table again.',
   'verify.reread': '{rows} rows were written after the full verification and were read again.',
+  'verify.selectedCount': 'The filter selects {rows} rows of the source, and {read} were read.',
 } as const;

@@ -377,4 +377,5 @@ export const delivery = {
   'upload.removeHint': 'Migrations that read {id} can then no longer run or be proven.',
   'site.writers': 'Writer hold',
   'site.writersReleased': 'Release of other writers',
+  'proofScope.derived': 'Derived',
 } as const;

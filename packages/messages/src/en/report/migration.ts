@@ -254,4 +254,5 @@ export const migration = {
   'unnamed': 'Data migration of {site}',
   'summary.unassessed': 'A person must still assess: {title}',
   'summary.openTicket': 'Ticket {ticket} is not closed yet: {title}',
+  'coverage.derived': 'Derived',
 } as const;

@@ -53,7 +53,8 @@ export const migration = {
   'migration.proven': '核验通过',
   'migration.provenWithLimits': '核验通过，但存在上述局限',
   'migration.proofLimit': '局限',
-  'migration.coverage': '共 {total} 个，已比对 {compared} 个，不迁移 {excluded} 个，未核验 {unverified} 个',
+  'migration.coverage':
+    '共 {total} 个，已比对 {compared} 个，{derived, plural, =0 {} other {经查询迁移 # 个，}}不迁移 {excluded} 个，未核验 {unverified} 个',
   'migration.notProven': '核验未通过',
   'migration.inconclusive': '无法判定',
   'migration.claim.balanced': '行数核对一致',

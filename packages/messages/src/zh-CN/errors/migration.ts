@@ -32,4 +32,5 @@ export const migration = {
   'upload.fileName': '须为不超过 200 字节的文件名，不含目录，且不以点开头',
   'upload.replaced': '上传期间该文件已被替换或删除，请重新上传',
   'upload.tooMany': '每个厂商最多保留 {limit} 个上传文件，请先删除不再需要的上传',
+  'migration.noReconciliation': '迁移 {no} 没有此对账单。首次演练完成后才会生成对账单。',
 } satisfies Translation<typeof en>;

@@ -47,4 +47,5 @@ export const verify = {
   'verify.allMatch': '校验和全部一致。',
   'verify.reload': '每一行都与源库现状一致，但与复制时不同，请重新加载该表。',
   'verify.reread': '全表校验后写入的 {rows} 行已重新读取。',
+  'verify.selectedCount': '源库中符合筛选条件的有 {rows} 行，已读取 {read} 行。',
 } satisfies Translation<typeof en>;

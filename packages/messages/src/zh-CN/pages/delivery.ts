@@ -362,4 +362,5 @@ export const delivery = {
   'upload.removeHint': '删除后，读取 {id} 的迁移将无法继续执行或复核。',
   'site.writers': '暂停其他写入方',
   'site.writersReleased': '恢复其他写入方',
+  'proofScope.derived': '经查询迁移',
 } satisfies Translation<typeof en>;

@@ -243,4 +243,5 @@ export const migration = {
   'unnamed': '{site}数据迁移',
   'summary.unassessed': '仍须人工确认：{title}',
   'summary.openTicket': '工单 {ticket} 尚未关闭：{title}',
+  'coverage.derived': '经查询迁移',
 } satisfies Translation<typeof en>;

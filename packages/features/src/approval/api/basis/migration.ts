@@ -6,6 +6,7 @@ import { fromField } from '@perennial/messages/plain';
 import { findingIn } from '@perennial/messages/stored/finding';
 import type { Describe } from '../../../gate.ts';
 import { nameOf } from '../../../people/actions/name-of.ts';
+import { reconciliationFacts } from './reconciliation.ts';
 
 export const describeMigration: Describe = async (store, scope, { no, subject, gate }) => {
   const run = await store.migrations.get(scope, subject.id);
@@ -13,8 +14,13 @@ export const describeMigration: Describe = async (store, scope, { no, subject, g
   const { tables, rehearsals, approvals, planHash, rollback, blockers } = run;
   const stored = await store.migrations.plan(run.tenant, planHash);
   const site = await siteName(store, scope, run.site);
-  const document = gate === 'load' ? undefined : await store.migrationReports.read(scope, run.no);
-  const { tables: verified = [], invariants = [], smoke = [] } = document?.report?.verification ?? {};
+  const document = await store.migrationReports.read(scope, run.no);
+  const reconciled = await reconciliationFacts(store, scope, { no, gate }, document?.report);
+  const {
+    tables: verified = [],
+    invariants = [],
+    smoke = [],
+  } = (gate === 'load' ? undefined : document?.report?.verification) ?? {};
   const checks = [
     ...verified.flatMap(({ name, checks }) =>
       checks.map((check) => ({ ...check, id: `${name} ${check.id}` })),
@@ -40,6 +46,7 @@ export const describeMigration: Describe = async (store, scope, { no, subject, g
     return [
       ...(approvals.some((one) => one.no === no && one.planHash !== planHash) ? superseded(d) : []),
       ...fact(d('basis.sites'), site),
+      ...reconciled(d, locale),
       ...fact(
         d('basis.rows'),
         d('basis.rowCounts', {

@@ -33,6 +33,7 @@ import {
   emergencyApprovalSchema,
   retrospectiveSchema,
 } from '../../../approval/api/index.ts';
+import { businessTotalSchema, caveats, excludedSchema, reconciliationSchema } from './reconciliation.ts';
 import { cleanUpSchema, migrationSchema, migrationTicketSchema, ruleCountSchema } from './run.ts';
 
 export const tableCheckSchema = model('TableCheck', {
@@ -42,14 +43,13 @@ export const tableCheckSchema = model('TableCheck', {
   verdict: z.enum(verdicts),
 });
 
-const caveats = z.array(z.object(evidenceFields));
-
 export const proofCoverageSchema = model('ProofCoverage', {
   counts: z.array(
     z.object({
       kind: z.enum(coveredKinds),
       total: z.number(),
       compared: z.number(),
+      derived: z.number().optional().describe('Read by a query, whose result is compared'),
       excluded: z.number(),
       unverified: z.number(),
     }),
@@ -181,25 +181,6 @@ export const reportSignatureSchema = model('ReportSignature', {
   void: z.string().optional(),
 });
 
-const totalLineSchema = z.object({
-  source: z.string().nullable(),
-  target: z.string().nullable(),
-  difference: z.string(),
-});
-
-const businessTotalSchema = model('BusinessTotal', {
-  id: z.string(),
-  zh: z.string(),
-  en: z.string(),
-  at: instant,
-  verdict: z.enum(verdicts),
-  ...evidenceFields,
-  groups: z.number(),
-  differing: z.number(),
-  rows: z.array(totalLineSchema.extend({ group: z.array(z.string().nullable()) })),
-  sum: totalLineSchema.optional(),
-});
-
 export const migrationDocumentSchema = model('MigrationDocument', {
   no: z.string(),
   title: z.string(),
@@ -235,13 +216,7 @@ export const migrationDocumentSchema = model('MigrationDocument', {
   ),
   scope: z
     .object({
-      excluded: z.array(
-        z.object({
-          kind: z.enum(['tables', 'rows', 'columns', 'sequences', 'schemas', 'largeObjects', 'features']),
-          names: z.array(z.string()),
-          reason: z.string(),
-        }),
-      ),
+      excluded: excludedSchema,
       coverage: proofCoverageSchema.optional(),
       notCarried: z.array(z.object({ kind: z.enum(objectKinds), names: z.array(z.string()) })),
     })
@@ -290,6 +265,7 @@ export const migrationDocumentSchema = model('MigrationDocument', {
     }),
   ),
   ledger: rowAccountsSchema,
+  reconciliation: reconciliationSchema.optional(),
   totals: z.array(businessTotalSchema).optional(),
   verification: z.object({
     tables: z.array(

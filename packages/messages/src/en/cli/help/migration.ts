@@ -90,4 +90,6 @@ export const migration = {
   'migrate upload <files>': 'files of up to 4 GiB each, or a folder',
   'migrate uploads': 'list the uploaded files',
   'migrate remove-upload': 'delete the files of an upload',
+  'migrate reconciliation': 'save the opening balance reconciliation as PDF or Excel',
+  'migrate reconciliation --out': 'output file (default: named after the number and language)',
 } as const;

@@ -85,4 +85,6 @@ export const migration = {
   'migrate upload <files>': '文件（每个最大 4 GiB）或目录',
   'migrate uploads': '列出已上传的文件',
   'migrate remove-upload': '删除一次上传的全部文件',
+  'migrate reconciliation': '将期初对账单保存为 PDF 或 Excel',
+  'migrate reconciliation --out': '输出文件（默认按编号和语言命名）',
 } satisfies Translation<typeof en>;

@@ -1,6 +1,6 @@
 /** What an approval signs: the risk class, reason and evidence of its subject. */
 
-import { Alert, Badge, Group, SimpleGrid, Stack, Text } from '@mantine/core';
+import { Alert, Anchor, Badge, Group, SimpleGrid, Stack, Text } from '@mantine/core';
 import type { ApprovalDetail, UpgradeDetail } from '@perennial/client/client';
 import type { Action } from '@perennial/domain/access/matrix';
 import type { ApprovalSubject } from '@perennial/domain/approval/rules';
@@ -21,7 +21,7 @@ import { SubjectLink } from '../../parts/subject-link.tsx';
 import { ChangeContent, changeQuery, RiskBadge } from '../change/index.ts';
 import { CheckList } from '../check-set/index.ts';
 import { RevisionBasis } from '../document/index.ts';
-import { AcceptedRisks, Checks, runQuery, useFindingTitle } from '../migration/index.ts';
+import { AcceptedRisks, Checks, ReconciliationTab, runQuery, useFindingTitle } from '../migration/index.ts';
 import {
   PlanWarnings,
   Steps,
@@ -44,6 +44,23 @@ export const Superseded = ({ approval: { basis } }: Props) => {
       {note}
     </Alert>
   ) : null;
+};
+
+/** The reports that are signed, such as a reconciliation. Shown outside the folded proof. */
+export const SignedReports = ({ approval: { basis } }: Props) => {
+  const locale = useLocale();
+  const reports = (basis?.[locale] ?? [])
+    .flatMap(({ files = [] }) => files)
+    .filter(({ path }) => path.startsWith('/exports/'));
+  return reports.length === 0 ? null : (
+    <Group>
+      {reports.map(({ name, path }) => (
+        <Anchor key={path} href={path} download>
+          {name}
+        </Anchor>
+      ))}
+    </Group>
+  );
 };
 
 const OfCheckSet = ({ approval: { subject } }: Props) => <CheckList no={subject.id} />;
@@ -167,6 +184,7 @@ const OfMigration = ({ approval: { subject, gate } }: Props) => {
         ))}
       </Passage>
       <AcceptedRisks run={run} />
+      {gate === 'rollback-late' ? null : <ReconciliationTab no={run.no} />}
       {gate === 'load' ? null : <Checks no={run.no} />}
     </>
   );

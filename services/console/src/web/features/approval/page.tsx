@@ -18,7 +18,7 @@ import { Section } from '../../parts/section.tsx';
 import { NobodyCanSign } from '../../parts/signer-check.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
-import { Basis, Superseded } from './basis.tsx';
+import { Basis, SignedReports, Superseded } from './basis.tsx';
 import { Delegations } from './delegate.tsx';
 import { approvalColors, History } from './history.tsx';
 import { type Approval, approvalQuery } from './queries.ts';
@@ -117,6 +117,7 @@ export const ApprovalPage = () => {
       </PageTitle>
       <Emergency approval={approval} />
       <Superseded approval={approval} />
+      <SignedReports approval={approval} />
       {approval.unfillable ? <NobodyCanSign seats={approval.unfillable} /> : null}
       <Grid>
         <Grid.Col span={{ base: 12, md: 7 }}>

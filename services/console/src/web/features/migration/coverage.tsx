@@ -8,7 +8,7 @@ import { useNumber } from '../../parts/number.ts';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { reportQuery } from './queries.ts';
 
-const figures = ['total', 'compared', 'excluded', 'unverified'] as const;
+const figures = ['total', 'compared', 'derived', 'excluded', 'unverified'] as const;
 
 const Sentences = ({ items }: { items: readonly { evidence: string }[] }) => (
   <List size="sm" style={{ overflowWrap: 'anywhere' }}>
@@ -61,7 +61,7 @@ export const Coverage = ({ no }: { no: string }) => {
                   <Table.Td>{t(`databaseObject.${count.kind}`)}</Table.Td>
                   {figures.map((name) => (
                     <Table.Td key={name} ta="end">
-                      {digits(count[name])}
+                      {digits(count[name] ?? 0)}
                     </Table.Td>
                   ))}
                 </Table.Tr>

@@ -1,4 +1,5 @@
 export { Checks } from './checks.tsx';
 export { useFindingTitle } from './finding-title.ts';
 export { runQuery } from './queries.ts';
+export { ReconciliationTab } from './reconciliation.tsx';
 export { AcceptedRisks } from './risks.tsx';

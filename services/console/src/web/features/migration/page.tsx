@@ -22,6 +22,7 @@ import { Coverage } from './coverage.tsx';
 import { CutoverCard } from './cutover.tsx';
 import { HeldRows } from './quarantine.tsx';
 import { runQuery, useProgress } from './queries.ts';
+import { ReconciliationTab } from './reconciliation.tsx';
 import { AcceptedRisks } from './risks.tsx';
 import { RuleCounts } from './rule-counts.tsx';
 import { tabs } from './search.ts';
@@ -148,6 +149,7 @@ export const MigrationPage = () => {
                     {total.quarantined > 0 ? `(${digits(total.quarantined)})` : ''}
                   </Tabs.Tab>
                 ) : null}
+                <Tabs.Tab value="reconciliation">{t('migrationPhase.reconciliation')}</Tabs.Tab>
                 <Tabs.Tab value="checks">{t('migration.verification')}</Tabs.Tab>
                 <Tabs.Tab value="coverage">{t('migration.proofScope')}</Tabs.Tab>
               </Tabs.List>
@@ -160,6 +162,9 @@ export const MigrationPage = () => {
                   <HeldRows no={no} tables={progress.tables} />
                 </Tabs.Panel>
               ) : null}
+              <Tabs.Panel value="reconciliation">
+                <ReconciliationTab no={no} />
+              </Tabs.Panel>
               <Tabs.Panel value="checks">
                 <Checks no={no} />
                 <Totals no={no} />

@@ -2,7 +2,7 @@
 import { type HeldRowState, heldRowStates } from '@perennial/domain/migration/row/rules';
 import { textIn } from '../../parts/search.ts';
 
-export const tabs = ['tables', 'held', 'checks', 'coverage'] as const;
+export const tabs = ['tables', 'held', 'reconciliation', 'checks', 'coverage'] as const;
 export type Tab = (typeof tabs)[number];
 
 export type MigrationSearch = { tab?: Tab; table?: string; held?: HeldRowState; cursor?: string };

@@ -70,5 +70,6 @@ const Total = ({
 
 export const Totals = ({ no }: { no: string }) => {
   const totals = useQuery(reportQuery(no)).data?.document.report?.totals ?? [];
-  return totals.map((total) => <Total key={total.id} total={total} />);
+  // The reconciliation shows column totals, with their explanations.
+  return totals.filter(({ explained }) => !explained).map((total) => <Total key={total.id} total={total} />);
 };

@@ -1,0 +1,131 @@
+/** A reconciliation in sentences, for the signers' summary and the first page. */
+import type { RowAccount, ValueChange } from '@perennial/domain/migration/reconciliation/rules';
+import type { Reconciliation, ReportTotal } from '@perennial/domain/migration/report/rules';
+import { groupedDigits } from '@perennial/domain/migration/value/amount';
+import type { Coded } from '@perennial/messages/plain';
+import { reconciliationMessages } from '@perennial/messages/reconciliation';
+import type { Locale } from '@perennial/messages/translate';
+
+/** `evidence` translates stored findings. The console gets them translated, and does not load their catalogue. */
+export type Reader = { locale: Locale; evidence: (stored: Coded<'evidence'>) => string };
+
+export const titleOf = ({ zh, en }: ReportTotal, { locale }: Reader): string => (locale === 'en' ? en : zh);
+
+export const explanationOf = (total: ReportTotal, { locale, evidence }: Reader): string => {
+  const t = reconciliationMessages(locale);
+  const { sum, explained, groups, differing } = total;
+  if (!sum) return evidence(total);
+  if (differing === 0) return t('equal');
+  if (!explained) return t('total.groupsDiffer', { differing, groups });
+  const signed = (amount: string): string => groupedDigits(amount.startsWith('-') ? amount : `+${amount}`);
+  return explained
+    .map(({ cause, amount, factor = '' }) => t(`cause.${cause}`, { amount: signed(amount), factor }))
+    .join(t('semicolon'));
+};
+
+const totalLine = (total: ReportTotal, reader: Reader): string => {
+  const t = reconciliationMessages(reader.locale);
+  const named = { title: titleOf(total, reader), why: explanationOf(total, reader) };
+  const { source = null, target = null } = total.sum ?? {};
+  return t('total.line', { ...named, source: groupedDigits(source), target: groupedDigits(target) });
+};
+
+/** Names the entry only where several read the table. */
+export const accountNamer = (
+  all: readonly RowAccount[],
+  locale: Locale,
+): ((account: RowAccount) => string) => {
+  const byTable = Map.groupBy(all, ({ table }) => table);
+  return ({ table, entry, isResult }) => {
+    const name = isResult ? reconciliationMessages(locale)('result', { table }) : table;
+    return byTable.get(table)?.length === 1 ? name : `${name} → ${entry}`;
+  };
+};
+
+const rowParts = [
+  'moved',
+  'summed',
+  'filtered',
+  'filteredNull',
+  'elsewhere',
+  'held',
+  'dropped',
+  'referenced',
+  'unaccounted',
+  'repeated',
+] as const;
+
+export const countedParts = (
+  account: RowAccount,
+  locale: Locale,
+  parts: readonly ((typeof rowParts)[number] | 'totalRows')[] = rowParts,
+): string[] =>
+  parts.flatMap((part) => {
+    const count = account[part];
+    return count ? reconciliationMessages(locale)(`row.${part}`, { count }) : [];
+  });
+
+export const examplesOf = ({ examples }: ValueChange, locale: Locale): string[] => {
+  const empty = reconciliationMessages(locale)('empty');
+  return examples.map(({ from, to }) => `${from || empty} → ${to || empty}`);
+};
+
+const valueLine = (change: ValueChange, locale: Locale): string => {
+  const t = reconciliationMessages(locale);
+  const [kind, [example]] = [t(`value.${change.kind}`), examplesOf(change, locale)];
+  const column = `${change.table}.${change.column}`;
+  return t('value.line', {
+    column,
+    count: change.rows,
+    kind: example ? t('value.example', { kind, example }) : kind,
+  });
+};
+
+/** Whatever makes the new system differ from the old, beginning with what is least likely to be intended. */
+export const differencesIn = (
+  { totals, rows, values, limits, isSourceLive }: Reconciliation,
+  reader: Reader,
+): string[] => {
+  const { locale, evidence } = reader;
+  const t = reconciliationMessages(locale);
+  const nameOf = accountNamer(rows, locale);
+  const rowLine = (one: RowAccount): string =>
+    t('row.line', { table: nameOf(one), rows: one.rows, list: countedParts(one, locale).join(t('comma')) });
+  const { odd = [], usual = [] } = Object.groupBy(rows, (one) => {
+    if (one.role === 'reference' || one.role === 'untraced') return 'none';
+    if (one.dropped || one.repeated || one.filteredNull || (one.unaccounted && !isSourceLive)) return 'odd';
+    return one.filtered || one.held || one.merged ? 'usual' : 'none';
+  });
+  const differing = totals
+    .filter((one) => one.differing > 0)
+    .sort((a, b) => Number(a.verdict === 'passed') - Number(b.verdict === 'passed'));
+  return [
+    ...limits.filter(({ evidenceCode }) => evidenceCode?.startsWith('accounting.')).map(evidence),
+    ...differing.map((one) => totalLine(one, reader)),
+    ...odd.map(rowLine),
+    ...values.map((one) => valueLine(one, locale)),
+    ...usual.map(rowLine),
+  ];
+};
+
+export const equalTotalsIn = ({ totals }: Reconciliation, reader: Reader): string[] =>
+  totals.filter(({ sum, differing }) => sum && differing === 0).map((one) => totalLine(one, reader));
+
+export const replacementIn = ({ replaced }: Reconciliation, { locale }: Reader): string[] => {
+  const sum = (kind: 'added' | 'changed' | 'removed'): number =>
+    replaced.reduce((n, one) => n + one[kind], 0);
+  const counts = { added: sum('added'), changed: sum('changed'), removed: sum('removed') };
+  return replaced.length === 0 ? [] : [reconciliationMessages(locale)('replaced.line', counts)];
+};
+
+/** What the totals do not show. */
+export const gapsIn = ({ totals, untotalled, isSourceLive }: Reconciliation, reader: Reader): string[] => {
+  const t = reconciliationMessages(reader.locale);
+  const unmeasured = totals.filter(({ sum }) => !sum).map((one) => titleOf(one, reader));
+  return [
+    ...(totals.length === 0 ? [t('noTotals')] : []),
+    ...(unmeasured.length > 0 ? [t('unmeasured', { list: unmeasured.join(t('comma')) })] : []),
+    ...(untotalled.length > 0 ? [t('untotalled', { list: untotalled.join(t('comma')) })] : []),
+    ...(isSourceLive && totals.length > 0 ? [t('live')] : []),
+  ];
+};

@@ -1,0 +1,94 @@
+import { causes, tableRoles, valueChangeKinds } from '@perennial/domain/migration/reconciliation/rules';
+import { verdicts } from '@perennial/domain/migration/verdict/rules';
+import { evidenceFields, instant, model } from '@perennial/service-kit/response';
+import { z } from 'zod';
+
+export const caveats = z.array(z.object(evidenceFields));
+
+export const excludedSchema = z.array(
+  z.object({
+    kind: z.enum(['tables', 'rows', 'columns', 'sequences', 'schemas', 'largeObjects', 'features']),
+    names: z.array(z.string()),
+    reason: z.string(),
+  }),
+);
+
+const totalLineSchema = z.object({
+  source: z.string().nullable(),
+  target: z.string().nullable(),
+  difference: z.string(),
+});
+
+export const businessTotalSchema = model('BusinessTotal', {
+  id: z.string(),
+  zh: z.string(),
+  en: z.string(),
+  at: instant,
+  verdict: z.enum(verdicts),
+  ...evidenceFields,
+  groups: z.number(),
+  differing: z.number(),
+  rows: z.array(totalLineSchema.extend({ group: z.array(z.string().nullable()) })),
+  sum: totalLineSchema.optional(),
+  explained: z
+    .array(z.object({ cause: z.enum(causes), amount: z.string(), factor: z.string().optional() }))
+    .optional()
+    .describe('The parts of a column total’s difference'),
+});
+
+const count = z.number().optional();
+const text = z.string().optional();
+
+const sourceRowsSchema = model('SourceRows', {
+  table: z.string(),
+  entry: z.string(),
+  role: z.enum(tableRoles),
+  isResult: z.literal(true).optional(),
+  rows: z.number().describe('The sum of moved, summed, filtered, held, dropped, referenced and unaccounted'),
+  moved: count,
+  summed: count,
+  filtered: count,
+  held: count,
+  dropped: count,
+  referenced: count,
+  unaccounted: count,
+  filteredNull: count,
+  elsewhere: count,
+  merged: count,
+  repeated: count,
+  totalRows: count,
+  filter: text,
+  failure: text,
+  allowed: z.object({ dropped: text, repeated: text }).optional(),
+});
+
+export const reconciliationSchema = model('OpeningBalances', {
+  load: z.string().describe('`load`, or the name of a rehearsal'),
+  at: instant,
+  isSourceLive: z.boolean(),
+  totals: z.array(businessTotalSchema.omit({ at: true })),
+  untotalled: z.array(z.string()),
+  rows: z.array(sourceRowsSchema),
+  values: z.array(
+    z.object({
+      table: z.string(),
+      column: z.string(),
+      kind: z.enum(valueChangeKinds),
+      rows: z.number(),
+      examples: z.array(z.object({ from: z.string().nullable(), to: z.string().nullable() })),
+    }),
+  ),
+  files: z.array(z.object({ name: z.string(), bytes: z.number(), sha256: z.string() })),
+  replaced: z.array(
+    z.object({
+      table: z.string(),
+      added: z.number(),
+      changed: z.number(),
+      removed: z.number(),
+      unchanged: z.number(),
+    }),
+  ),
+  excluded: excludedSchema,
+  limits: caveats,
+  notices: caveats,
+});

@@ -1,0 +1,151 @@
+import { mariadbMissing, startMariadb } from '@perennial/connectors/testing/mariadb';
+import { startPostgres } from '@perennial/connectors/testing/postgres';
+import { afterAll, describe, expect, test } from 'vitest';
+import { aMariadb, aPostgres } from '../testing/target-world.ts';
+import { accountedRun } from './testing/accounted-run.ts';
+
+const [postgres, mariadb] = await Promise.all([startPostgres(), mariadbMissing ? undefined : startMariadb()]);
+afterAll(() => Promise.all([postgres.stop(), mariadb?.stop()]));
+
+// t_move has no key, and two equal rows. Bill 9 does not exist, and item 2 has no barcode.
+const old = `
+create table t_bill (fid int primary key, fstate char(1));
+insert into t_bill values (1,'A'),(2,'X'),(3,null);
+create table t_barcode (fbar varchar(9) primary key, fitem int);
+insert into t_barcode values ('B1',1),('B1-BOX',1);
+create table t_move (fbill int, fitem int, fqty decimal(12,2));
+insert into t_move values (1,1,50),(1,1,50),(2,1,-30),(3,2,40),(9,2,-47)`;
+const target = await aPostgres(postgres);
+const emptied = async (ddl = 'create table stock (item int, qty numeric(14,2))') => {
+  await target.sql(`drop schema if exists perennial, public cascade; create schema public; ${ddl}`);
+  return target;
+};
+const columns = [
+  { to: 'item', value: { from: 'fitem' } },
+  { to: 'qty', value: { from: 'fqty' } },
+];
+const stock = { name: 'stock', from: 'stock', to: 'stock', upsertKey: [], columns };
+const exclude = [{ reason: 'Not needed', tables: ['t_bill', 't_barcode'], columns: ['t_move.fbill'] }];
+const querying = (sql, more = {}) => ({
+  queries: [{ name: 'stock', sql }],
+  tables: [{ ...stock, ...more }],
+  exclude,
+});
+const summed = (from, having = '') =>
+  `SELECT m.fitem, sum(m.fqty) AS fqty FROM ${from} GROUP BY m.fitem ${having}`;
+const doubling = summed('t_move m JOIN t_barcode b ON b.fitem = m.fitem');
+const causesOf = ({ totals }) =>
+  Object.fromEntries(totals.at(-1).explained.map(({ cause, amount }) => [cause, Number(amount)]));
+const sources = {
+  postgres: await aPostgres(postgres, old),
+  ...(mariadb && { mariadb: await aMariadb(mariadb, old) }),
+};
+
+describe.each(Object.entries(sources))('from %s', (_, from) => {
+  test.each([
+    [summed('t_move m'), { summed: 5 }, {}],
+    [doubling, { summed: 3, dropped: 2, repeated: 3 }, { dropped: 7, repeated: 70 }],
+    ...[
+      "t_bill h JOIN t_move m ON h.fid = m.fbill AND h.fstate = 'A'",
+      "t_move AS m, t_bill WHERE (fid = fbill AND fstate BETWEEN 'A' AND 'B')",
+    ].map((joins) => [
+      summed(joins),
+      { summed: 2, filtered: 2, filteredNull: 1, dropped: 1 },
+      { filtered: 30, filteredNull: -40, dropped: 47 },
+    ]),
+    [
+      summed('t_move m JOIN t_bill h ON h.fid = m.fbill WHERE m.fbill < 9'),
+      { summed: 4, filtered: 1 },
+      { filtered: 47 },
+    ],
+    [summed('t_move m', 'HAVING sum(m.fqty) > 0'), { summed: 3, filtered: 2 }, { filtered: 7 }],
+    [
+      'SELECT fitem, fqty FROM t_move WHERE fbill IN (SELECT fid FROM t_bill) -- posted',
+      { moved: 4, filtered: 1 },
+      { filtered: 47 },
+    ],
+    ['SELECT DISTINCT fitem, fqty FROM t_move', { summed: 5 }, { computed: -50 }],
+  ])('%s', async (sql, counts, causes) => {
+    const { stops, reconciliation } = await accountedRun(from, await emptied(), querying(sql));
+    const { table, entry, role, filter, ...account } = reconciliation.rows.find(
+      (one) => one.table === 't_move',
+    );
+    expect(account).toEqual({ rows: 5, ...counts });
+    expect(causesOf(reconciliation)).toEqual(causes);
+    expect(stops.slice(0, 1)).toEqual(counts.dropped ? ['verifyInvariants failed'] : []);
+  });
+
+  test('a filter that is NULL and a held row are accounted for', async () => {
+    const where = 'fitem <> nullif(fbill, 3) + 100 AND fbill <> 2';
+    const { leading } = await accountedRun(
+      from,
+      await emptied('create table stock (item int, qty numeric(14,2) check (qty > 0))'),
+      {
+        tables: [{ ...stock, from: 't_move', where }],
+        exclude,
+      },
+    );
+    expect(leading).toEqual([
+      't_move fqty: old system 63.00, new system 100.00 (filtered out +30.00; filtered out for an empty value -40.00; in quarantined rows +47.00).',
+      't_move has 5 rows: 2 moved, 2 filtered, 1 of them because the condition is NULL, 1 held.',
+    ]);
+  });
+});
+
+const load = async (mapping, edit) => accountedRun(sources.postgres, await emptied(), mapping, edit);
+const limitsOf = async (run) => (await run.prove()).coverage.limits.map(({ evidence }) => evidence);
+
+test('a join that the plan allows passes, and leads the summary', async () => {
+  const { stops, leading } = await load(
+    querying(doubling, { allow: { dropped: 'No barcode', repeated: 'Per barcode' } }),
+  );
+  expect(stops).toEqual([]);
+  expect(leading[0]).toContain('old system 63.00, new system 140.00');
+});
+
+test('a released plan runs on, with a limited proof', async () => {
+  const { stops, run } = await load(querying(doubling), { version: 2, verify: { level: 'L2' } });
+  expect(stops).toEqual([]);
+  expect(await limitsOf(run)).toEqual([
+    expect.stringContaining('drops 2 of the 5 rows'),
+    expect.stringContaining('more than once'),
+  ]);
+});
+
+test('a query that cannot be traced needs a total from its table alone', async () => {
+  const nested = (sql) => querying(`WITH s AS (${sql}) SELECT * FROM s`);
+  expect(await limitsOf((await load(nested(summed('t_move m')))).run)).toEqual([]);
+  const total = {
+    id: 'same',
+    title: { zh: '库存', en: 'Stock' },
+    source: doubling,
+    target: 'SELECT item, qty FROM stock',
+  };
+  const { run, leading } = await load({ ...nested(doubling), verify: { totals: [total] } });
+  expect(leading[0]).toContain('The rows of t_move could not be traced');
+  expect((await limitsOf(run))[0]).toBe(leading[0]);
+});
+
+test('a total of nothing is inconclusive', async () => {
+  const total = {
+    id: 'none',
+    title: { zh: '无', en: 'None' },
+    source: 'SELECT sum(fqty) FROM t_move WHERE fitem = 7',
+    target: 'SELECT qty FROM stock WHERE item = 7',
+  };
+  const { stops } = await load({ ...querying(summed('t_move m')), verify: { totals: [total] } });
+  expect(stops).toEqual([
+    'verifyInvariants inconclusive',
+    expect.stringContaining('no value on either side'),
+  ]);
+});
+
+test('an amount that changes before the sign-off is unexplained', async () => {
+  const { run } = await load(querying(summed('t_move m')));
+  expect(await run.step('reconcile')).toEqual([]);
+  await target.sql('update stock set qty = qty + 0.01 where item = 1');
+  expect(await run.step('reconcile')).toEqual([
+    'reconcile failed',
+    expect.stringContaining('0.01 is unexplained'),
+  ]);
+});
