@@ -1,6 +1,6 @@
 import { currentTraceparent } from '@perennial/domain/trace/context';
 import { parseTraceparent } from '@perennial/domain/trace/rules';
-import { type Logger, pino } from 'pino';
+import { type Logger, pino, stdSerializers } from 'pino';
 
 export type { Logger } from 'pino';
 
@@ -16,6 +16,8 @@ export const createLogger = (name: string, level: string): Logger =>
   pino({
     name,
     level,
+    // The Temporal SDK logs under `error`, which would otherwise be written as `{}`.
+    serializers: { err: stdSerializers.err, error: stdSerializers.err },
     mixin: traceFields,
     redact: { paths: secretFields.flatMap((f) => [f, `*.${f}`, `*.*.${f}`]), censor: '[redacted]' },
   });

@@ -37,7 +37,7 @@ export type IntakeOptions = IntakeDeps & {
 };
 
 /** A plan that spells out 2,000 tables has megabytes. */
-const planPaths = ['/v1/migrations', '/v1/migrations/check', '/edit-plan'];
+const planPaths = ['/v1/migrations', '/v1/migrations/check', '/edit-plan', '/reload'];
 
 export const createIntake = ({ softChecks = {}, demoDir, ...deps }: IntakeOptions): App => {
   const { store, logger, now, urls } = deps;

@@ -77,7 +77,7 @@ export const startProduct = async (connections: Record<string, string>) => {
       if (holds(run)) return run;
       const pending = run.approvals.find((one) => one.state === 'pending' && !signed.has(one.no));
       if (!pending || !(await isThere(people.qa, pending.no))) continue;
-      await sign(people.qa, pending.no);
+      if (pending.gate !== 'reconciliation') await sign(people.qa, pending.no);
       await sign(people['customer-owner'], pending.no);
       signed.add(pending.no);
     }
@@ -164,7 +164,7 @@ export const withoutCountdown = ({ cutover, ...plan }: Plan): Plan => ({
 /** Seconds by phase, without the phases that wait for people. */
 export const phaseSeconds = ({ phases }: MigrationRecord): [string, number][] =>
   phases
-    .filter(({ phase }) => !['approval', 'go-no-go', 'hypercare'].includes(phase))
+    .filter(({ phase }) => !['approval', 'reconciliation', 'go-no-go', 'hypercare'].includes(phase))
     .map(({ phase, startedAt, endedAt = startedAt }) => [phase, (endedAt - startedAt) / 1_000]);
 
 export const secondsLine = (parts: readonly [string, number][]): string =>

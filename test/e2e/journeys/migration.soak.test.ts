@@ -50,7 +50,9 @@ test('rehearsed, signed, loaded, verified, followed, cut over; taken back with w
     ['go-no-go', 'executing'],
   ]);
   expect(report.cutovers).toMatchObject([{ attempt: 1, downtimeMs: expect.any(Number) }]);
-  expect(report.phases.map(({ phase }) => phase)).toEqual(phases);
+  expect(report.phases.map(({ phase }) => phase)).toEqual(
+    phases.filter((phase) => phase !== 'reconciliation'),
+  );
   expect(report.quarantine.every(({ state, why }) => state === 'waived' && why !== undefined)).toBe(true);
   for (const document of stdout.matchAll(/report for signing: (.+)$/gm))
     expect(readFileSync(document[1] ?? '', 'latin1')).toMatch(/^(%PDF-|<!doctype html>)/);

@@ -1,4 +1,4 @@
-/** One migration as its users run it: with the CLI, and with two signatures. */
+/** One migration as its users run it: with the CLI, and with the signatures of the load and the reconciliation. */
 import { z } from 'zod';
 import { type People, perennial } from '../tryton/vendor.ts';
 import { signedBy, until } from '../tryton/wait.ts';
@@ -26,6 +26,7 @@ export const migrate = async (
     return run;
   };
   await signedBy((await until('the rehearsal', async () => (await read()).approvals[0])).no, qa, owner);
-  await until('the load', async () => (await read()).outcome);
+  await signedBy((await until('the load', async () => (await read()).approvals[1])).no, owner);
+  await until('the close', async () => (await read()).outcome);
   await perennial(engineer, 'migrate', 'prove', no, '--deep');
 };

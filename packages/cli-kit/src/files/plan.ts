@@ -123,5 +123,8 @@ export const planFiles = <Check extends { findings: Finding[] }>(cli: Cli, kind:
       });
   };
 
-  return { check, addValidate, addReplace, runOf };
+  /** The text of a plan that has no errors of its own. */
+  const textOf = async (name: string): Promise<string> => decode((await read(name, true)).bytes);
+
+  return { check, textOf, addValidate, addReplace, runOf };
 };

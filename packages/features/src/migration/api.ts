@@ -13,6 +13,7 @@ import { openRoute } from './api/open.ts';
 import { progressRoute } from './api/progress.ts';
 import { proveRoute } from './api/prove.ts';
 import { readRoutes } from './api/read.ts';
+import { reloadRoute } from './api/reload.ts';
 import { reportRoute } from './api/report.ts';
 import { retryRowsRoute } from './api/retry-rows.ts';
 import { sampleRoute } from './api/sample.ts';
@@ -32,6 +33,7 @@ export const routes: Routes = (app, deps) => {
     commandRoutes,
     acceptRiskRoute,
     editPlanRoute,
+    reloadRoute,
     progressRoute,
     heldRowsRoute,
     fixRoute,

@@ -25,8 +25,7 @@ export const consoleVariants = {
   'holidays.severalYears': 'The file covers several years ({years}). Choose one in the form.',
   'link.noAgent':
     'The connection string names site agent {agent}, which does not exist or was revoked. Enrol one under the site’s “Connect ERP”.',
-  'load.ownRows.remedy':
-    'Keep them. To correct that run’s plan, use “Edit plan”. A new run needs another target, or that run aborted.',
+  'load.ownRows.remedy': 'To replace them and keep their ids, use “Reload” on that migration.',
   'migration.approvalPending':
     'Approval {no} is waiting for signatures ({seats}). Once it is signed, send the same request again.',
   'migration.approvalRequested':

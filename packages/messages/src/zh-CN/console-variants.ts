@@ -25,8 +25,7 @@ export const consoleVariants = {
   'holidays.noYear': '“{text}”缺少年份，请补全，或在表单中指定。',
   'holidays.severalYears': '文件包含多个年份（{years}），请在表单中选择一个。',
   'link.noAgent': '连接串指定的站点代理 {agent} 不存在或已吊销，请在站点的“接入 ERP”页面登记代理。',
-  'load.ownRows.remedy':
-    '请保留这些数据。如需修正该迁移的方案，请用“修改方案”；新建迁移则需更换目标库，或先中止该迁移。',
+  'load.ownRows.remedy': '如需替换这些数据并保留 ID，请在该迁移中选择“重新载入”。',
   'migration.approvalPending': '审批 {no} 正在等待签署（{seats}）。签署后请原样再次提交。',
   'migration.approvalRequested': '已发起审批 {no}（{seats}）。签署后请原样再次提交。',
   'product.noCommands':

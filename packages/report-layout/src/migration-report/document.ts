@@ -16,6 +16,7 @@ import {
 } from './measured-sections.ts';
 import { mappingSection, rehearsalsSection, requirementsSection } from './planned-sections.ts';
 import { profileSections } from './profile-section.ts';
+import { replacedSections, sourceFileSections } from './reload-sections.ts';
 import { ruleSections } from './rules-section.ts';
 import { scopeSections } from './scope-section.ts';
 import { approvalsSection } from './signed-sections.ts';
@@ -27,6 +28,7 @@ type SectionOf = (report: MigrationReport, fmt: Formatter) => Section | Section[
 const sections: readonly SectionOf[] = [
   requirementsSection,
   totalsSections,
+  replacedSections,
   cutoverSection,
   quarantineSection,
   risksSection,
@@ -38,6 +40,7 @@ const sections: readonly SectionOf[] = [
 const evidence: readonly SectionOf[] = [
   coverageSections,
   scopeSections,
+  sourceFileSections,
   ledgerSection,
   verificationSection,
   mappingSection,

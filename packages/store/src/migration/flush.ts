@@ -1,5 +1,5 @@
 import { migrationWork } from '@perennial/domain/entitlement/service-of';
-import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
+import { usesAllowance } from '@perennial/domain/migration/run/rules';
 import type { StoreContext } from '../core/context.ts';
 import type { Meter } from '../entitlement/meter.ts';
 import { flushFlow } from '../flow/flush.ts';
@@ -8,9 +8,6 @@ import { syncIssues } from '../migration-issue/sync.ts';
 import { planKind } from './plan-kind.ts';
 import type { MigrationRepository } from './port.ts';
 import { refOf, rowOf } from './row.ts';
-
-const usesAllowance = ({ outcome, rollback }: MigrationRecord): boolean =>
-  outcome === 'closed' || (outcome === 'rolled-back' && rollback?.causedBy === 'customer');
 
 export const flushMigration =
   (store: StoreContext, meter: Meter): MigrationRepository['flush'] =>

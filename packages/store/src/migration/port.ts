@@ -52,6 +52,8 @@ export interface MigrationRepository extends RestoreHolds {
   flush(flush: MigrationFlush): Promise<void>;
   /** Undefined when absent or outside the scope. */
   get(scope: Scope, no: string): Promise<MigrationRecord | undefined>;
+  /** The run that a reload of this one has opened. Unscoped: the caller must have read the run. */
+  successorOf(record: MigrationRecord): Promise<MigrationRecord | undefined>;
   /** Newest first. */
   list(scope: Scope, filter: MigrationFilter): Promise<Page<MigrationRecord>>;
   /** Forgets the read model of every open run of the tenant; plans and the audit trail stay. */

@@ -33,6 +33,12 @@ export const migrationRepository = (store: StoreContext, meter: Meter): Migratio
         collection: rows.migrations,
         keyOf: migrationKey,
         also: async (session, at) => {
+          // The reloaded run may still be ending, and hands over its reservation.
+          if (record.replaces !== undefined)
+            await meter.settle(session, { ...record, no: record.replaces }, migrationWork, {
+              customers: [record.customer],
+              served: [],
+            });
           await meter.reserve(session, scope, record, migrationWork, [record.customer]);
           await syncIssues(rows, session, record, { plan: plan.plan, at });
         },
@@ -53,6 +59,8 @@ export const migrationRepository = (store: StoreContext, meter: Meter): Migratio
       const own = row && (customer === undefined || row.customer === customer);
       return own && isWithinPeriod(scope, row.record.openedAt) ? row.record : undefined;
     },
+    successorOf: async ({ tenant, site, no }) =>
+      (await rows.migrations.findOne({ tenant, site, 'record.replaces': no }))?.record,
     async list(scope, { state, site, customer, open, limit, cursor }) {
       const own = reach(scope, 'migration.read');
       const foreign = customer !== undefined && (own?.customer ?? customer) !== customer;

@@ -1,6 +1,7 @@
 import { isUnavailable } from '@perennial/connectors/database/is-unavailable';
 import { bucketsOf } from '@perennial/connectors/database/ledger/buckets';
 import { hasLedgerTable } from '@perennial/connectors/database/ledger/has-table';
+import { totalsOf } from '@perennial/connectors/database/ledger/totals';
 import { withExistingKeys } from '@perennial/connectors/database/mapping/existing-keys';
 import { openSource } from '@perennial/connectors/database/open-source';
 import { openTarget } from '@perennial/connectors/database/open-target';
@@ -9,11 +10,12 @@ import { fixRow, type Settlement, waiveRow } from '@perennial/connectors/databas
 import { isLinkDown, isSetupFault, SourceError } from '@perennial/connectors/database/source-error';
 import { suggestSettings } from '@perennial/connectors/database/suggest-settings';
 import { draftTarget } from '@perennial/connectors/database/target/draft-target';
-import { DomainError, type FieldFault, invalid } from '@perennial/domain/errors';
+import { DomainError, type FieldFault, invalid, refusedBy } from '@perennial/domain/errors';
 import type { HeldRowFixed, HeldRowName, HeldRowWaived, Jobs } from '@perennial/domain/migration/job/rules';
 import type { ConnectionName, Plan, Source, Target } from '@perennial/domain/migration/plan/rules';
 import { type Message, msg } from '@perennial/messages/message';
 import type { StepDeps } from '../migration/deps.ts';
+import { withOldKeys } from '../migration/mapping/old-keys.ts';
 import { loadName, withPlan, withRun } from '../migration/open-run.ts';
 import { openTable } from '../migration/open-table.ts';
 import { factsOf } from '../migration/probe.ts';
@@ -139,6 +141,10 @@ const nameOf = ({ table, chunk, ordinal }: HeldRowName) => ({ name: table, chunk
 
 /** Returns a function that writes a table's quarantined rows, with `values` overriding the source's. */
 const fixerOf = async (run: OpenRun, table: string, settling: Settlement) => {
+  const isLoaded =
+    (await hasLedgerTable(run.target, 'quarantine')) &&
+    (await totalsOf(run.target, run.run, [table])).length > 0;
+  if (!isLoaded) throw refusedBy('migration.refused', 'phase.notLoaded', msg('reload.notLoaded', { table }));
   const { mapper, writes } = await openTable(run, table);
   const buckets = await bucketsOf(run.target, run.run, table);
   return (row: HeldRowName, values: Record<string, string | null>): Promise<HeldRowFixed> =>
@@ -171,7 +177,8 @@ export const jobHandlers = (deps: StepDeps): JobHandlers => ({
     ),
   'inspect-plan': ({ plan }, { tenant }) => inspectPlan(deps, plan, tenant),
   'list-held': ({ no, planHash, load, query }, { tenant }) =>
-    withRun(deps, { tenant, no, planHash, load }, async ({ target, run }) => {
+    withRun(deps, { tenant, no, planHash, load }, async (open) => {
+      const { target, run } = open;
       if (!(await hasLedgerTable(target, 'quarantine'))) return { rows: [] };
       const { table, after, ...rest } = query;
       const rows = await listQuarantine(target, {
@@ -180,7 +187,7 @@ export const jobHandlers = (deps: StepDeps): JobHandlers => ({
         ...(table === undefined ? {} : { name: table }),
         ...(after === undefined ? {} : { after: nameOf(after) }),
       });
-      return { rows: rows.map(({ name, ...row }) => ({ ...row, table: name })) };
+      return { rows: (await withOldKeys(open, rows)).map(({ name, ...row }) => ({ ...row, table: name })) };
     }),
   'fix-held': ({ no, planHash, row, values, ...settling }, { tenant }) =>
     withRun(deps, { tenant, no, planHash }, async (run) =>

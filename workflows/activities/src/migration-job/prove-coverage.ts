@@ -1,15 +1,18 @@
 /** The part of a proof that is not about rows: the list of the source's objects, sequences and large objects. */
+
 import { type Item, listSource } from '@perennial/domain/migration/coverage/list';
 import type { Coverage } from '@perennial/domain/migration/coverage/rules';
 import { coverageOf } from '@perennial/domain/migration/coverage/summary';
 import type { Jobs } from '@perennial/domain/migration/job/rules';
 import { planFinding } from '@perennial/domain/migration/message';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import { asEvidence } from '@perennial/messages/message';
 import { checkPositions } from '../migration/compare-sequences.ts';
 import type { StepDeps } from '../migration/deps.ts';
 import { proveLargeObjects } from '../migration/large-objects.ts';
 import type { OpenRun } from '../migration/run-context.ts';
 import { accountingChecks, lastMeasured } from '../migration/scope.ts';
+import { changedFiles, withLimit } from '../migration/source-files.ts';
 
 export const proveCoverage = async (
   deps: StepDeps,
@@ -36,5 +39,9 @@ export const proveCoverage = async (
     ...(await checkPositions(run, positions, { inUse: true })),
     ...(await proveLargeObjects(run, { deep, inService: inService !== undefined })),
   ];
-  return { results, coverage };
+  const changed = await changedFiles(deps, of);
+  if (!changed) return { results, coverage };
+  if (run.plan.version >= 3)
+    results.push({ level: 'L0', id: 'files', verdict: 'failed', ...asEvidence(changed) });
+  return { results, coverage: withLimit(coverage, changed) };
 };

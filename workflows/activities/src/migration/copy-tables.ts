@@ -1,5 +1,6 @@
 import { beginTable } from '@perennial/connectors/database/ledger/begin-table';
 import { createLedger } from '@perennial/connectors/database/ledger/tables';
+import { recordWrites } from '@perennial/connectors/database/reload/ledger';
 import type { MigrationStepActivities } from '@perennial/definitions/migration/activities';
 import { eachOfBatch } from './batch.ts';
 import { copyChunks } from './copy-lane.ts';
@@ -29,6 +30,7 @@ export const copyTables =
         return eachOfBatch(of.tables, beats.signal, async (table) => {
           const open = await openTable(run, table);
           const begun = { run: run.run, name: table, planHash: of.planHash, spec: open.spec };
+          await recordWrites(run.target, run.run, begun.name, open.writes);
           if ((await beginTable(run.target, run.source, begun)) > maxBuckets)
             return { alone: true, stop: true };
           const lane = { table, lane: 0, chunks: Number.POSITIVE_INFINITY };

@@ -13,9 +13,11 @@ import { planTable } from './plan-table.ts';
 import { endRehearsal, prepareRehearsal } from './prepare-rehearsal.ts';
 import { probe } from './probe.ts';
 import { profile } from './profile.ts';
+import { withReload } from './reload/steps.ts';
 import { reverseSteps } from './reverse-steps.ts';
 import { rollbackSteps } from './rollback-steps.ts';
 import { setPace } from './set-pace.ts';
+import { checkFiles, withFileChecks } from './source-files.ts';
 import { withTargetSchema } from './target-steps.ts';
 import { verifyInvariants } from './verify-invariants.ts';
 import { verifyTable } from './verify-table.ts';
@@ -28,7 +30,7 @@ export const copyActivities = (deps: StepDeps): CopyActivities => ({
   copyLane: copyLane(deps),
 });
 
-export const migrationSteps = (deps: StepDeps): MigrationStepActivities =>
+const engineSteps = (deps: StepDeps): MigrationStepActivities =>
   withTargetSchema(deps, {
     probe: probe(deps),
     profile: profile(deps),
@@ -38,6 +40,7 @@ export const migrationSteps = (deps: StepDeps): MigrationStepActivities =>
     copyTables: copyTables(deps),
     verifyTables: verifyTables(deps),
     checkLoad: checkLoad(deps),
+    checkFiles: checkFiles(deps),
     compareAll: compareAll(deps),
     verifyTable: verifyTable(deps),
     verifyInvariants: verifyInvariants(deps),
@@ -51,3 +54,6 @@ export const migrationSteps = (deps: StepDeps): MigrationStepActivities =>
     ...reverseSteps(deps),
     ...rollbackSteps(deps),
   });
+
+export const migrationSteps = (deps: StepDeps): MigrationStepActivities =>
+  withFileChecks(deps, withReload(deps, engineSteps(deps)));

@@ -2,6 +2,7 @@ import { beginTable } from '@perennial/connectors/database/ledger/begin-table';
 import { leftOf } from '@perennial/connectors/database/ledger/left';
 import { createLedger } from '@perennial/connectors/database/ledger/tables';
 import { writeLateRows } from '@perennial/connectors/database/load/late-rows';
+import { recordWrites } from '@perennial/connectors/database/reload/ledger';
 import type { CopyActivities } from '@perennial/definitions/migration/activities';
 import { countsOf } from './counts-of.ts';
 import type { StepDeps } from './deps.ts';
@@ -19,6 +20,7 @@ export const planTable =
       return withSource(target, async (run) => {
         reached();
         const open = await openTable(run, of.table);
+        await recordWrites(run.target, run.run, of.table, open.writes);
         // The bucket count reflects the table's size and caps the lanes: a single chunk needs only one.
         const lanes = await beginTable(run.target, run.source, {
           run: run.run,

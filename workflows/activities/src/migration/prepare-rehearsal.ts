@@ -4,6 +4,7 @@ import type { MigrationStepActivities } from '@perennial/definitions/migration/a
 import { prepareTarget, unlessDdlRefused } from './complete-target.ts';
 import type { StepDeps } from './deps.ts';
 import { stepOfTarget, withSource } from './open-run.ts';
+import { replacedLoads } from './reload/earlier-loads.ts';
 import { passed } from './step-result.ts';
 
 import { writtenTables } from './written-tables.ts';
@@ -21,7 +22,8 @@ export const prepareRehearsal =
           to,
           tables: writtenTables(plan),
           run,
-          plan: of.planHash,
+          plan: of.reloads ? `${of.planHash} ${of.reloads}` : of.planHash,
+          replaced: await replacedLoads(target),
           existingRows: plan.existingRows,
           beforeLoad,
         });

@@ -20,8 +20,8 @@ import { captureFacts } from './capture-facts.ts';
 import type { StepDeps } from './deps.ts';
 import { expressionFacts } from './expression-facts.ts';
 import type { Heartbeat } from './heartbeat.ts';
-import { earlierLoads } from './mapping/shared-tables.ts';
 import { stepOfRun } from './open-run.ts';
+import { loadFacts } from './reload/earlier-loads.ts';
 import type { OpenRun } from './run-context.ts';
 import { recordScope } from './scope.ts';
 import { withTargetFacts } from './target-info.ts';
@@ -79,8 +79,7 @@ export const factsOf = async (run: OpenRun, beats?: Heartbeat): Promise<PlanFact
     ...(await textsOf(run, beats)),
     ...(await expressionFacts(run, beats)),
     policed: { source: source?.policed ?? [], target: target.policed },
-    targetRows: target.rows,
-    loadedBy: await earlierLoads(run, target.rows),
+    ...(await loadFacts(run, target.rows)),
     seesLag: target.seesLag,
     ...(source && { sourceSees: source.sees }),
     targetRoles: target.roles,

@@ -1,7 +1,8 @@
 import type { StepResult } from '@perennial/definitions/migration/activities';
 import type { Finding } from '@perennial/domain/migration/run/rules';
 import { type CheckResult, verdictOf } from '@perennial/domain/migration/verdict/rules';
-import { briefEvidence, capped } from '../flow/capped.ts';
+import type { Text } from '@perennial/messages/message';
+import { briefEvidence, capped, clippedEvidence } from '../flow/capped.ts';
 
 const findingOf = ({ level, id, verdict, table, ...result }: CheckResult & { table?: string }): Finding[] =>
   verdict === 'passed'
@@ -29,4 +30,10 @@ export const passed = (more: Partial<StepResult> = {}): StepResult => ({
   verdict: 'passed',
   findings: [],
   ...more,
+});
+
+/** Blocks the run. The finding has no id, so it cannot be accepted as a risk. */
+export const stopped = (why: Text): StepResult => ({
+  verdict: 'failed',
+  findings: [{ id: '', verdict: 'failed', ...clippedEvidence(why) }],
 });

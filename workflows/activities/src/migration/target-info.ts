@@ -1,4 +1,5 @@
 /** The target of a plan with `createTarget`, also while its tables do not exist yet. */
+
 import { qualified } from '@perennial/connectors/database/postgres/identifier';
 import { notOwnedOf } from '@perennial/connectors/database/target/constraints';
 import { hasStartedDdl, wasCreated } from '@perennial/connectors/database/target/ledger';
@@ -6,6 +7,7 @@ import { previewTarget } from '@perennial/connectors/database/target/preview';
 import { type PlanFacts, rights } from '@perennial/domain/migration/check/rules';
 import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
 import { createdTables } from '@perennial/domain/migration/target/statements';
+import { replacedRuns } from './reload/earlier-loads.ts';
 import type { OpenRun, OpenTarget } from './run-context.ts';
 import { writtenTables } from './written-tables.ts';
 
@@ -25,9 +27,10 @@ export const plannedTarget = async (
 ): Promise<SchemaInfo | undefined> => {
   const { createTarget } = plan;
   if (createTarget === undefined || (await hasStartedDdl(target, run))) return undefined;
-  const [first] = anyRun ? createdTables(createTarget.beforeLoad, liveSchema) : [];
+  const replaced = await replacedRuns({ plan, target, run });
+  const [first] = anyRun && replaced.length === 0 ? createdTables(createTarget.beforeLoad, liveSchema) : [];
   if (first !== undefined && (await wasCreated(target, qualified(schema, first)))) return undefined;
-  return schema === liveSchema ? previewTarget(target, schema, createTarget) : undefined;
+  return schema === liveSchema ? previewTarget(target, schema, createTarget, replaced) : undefined;
 };
 
 /** Tables that the run creates are empty and its own. Queries over them are first tried in the rehearsal. */

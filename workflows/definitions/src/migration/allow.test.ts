@@ -22,6 +22,7 @@ const bodies = {
   'abort': { reason: 'wrong source' },
   'retry': {},
   'accept-risk': { finding: 'f1', approval: 'signed-1' },
+  'reload': { reason: 'new export' },
   'edit-plan': { planHash: 'b'.repeat(64), planVersion: 2, terms, reason: 'one more' },
   'cutover': { checklist: ['backup'] },
   'rollback': { reason: 'prices are wrong' },

@@ -1,6 +1,8 @@
 /** Decides whether a command is allowed now. Synchronous, so that update validators can use it. */
+
 import { blockedCleanUp } from '@perennial/domain/migration/run/abort/rules';
 import type { MigrationCommand } from '@perennial/domain/migration/run/commands/rules';
+import { hasBegunLoad } from '@perennial/domain/migration/run/load/rules';
 import type { MigrationRefusal } from '@perennial/domain/migration/run/refusals/rules';
 import { isLimited } from '@perennial/domain/migration/run/rules';
 import type { Actor } from '@perennial/domain/scope/rules';
@@ -55,6 +57,14 @@ const ofEdit = ({ record }: WorkflowState, { body }: Of<'edit-plan'>): Migration
   if (!editable.includes(record.phase) && !keepsRows(record, body)) return 'phase.loaded';
   if ((body.basedOn ?? record.planHash) !== record.planHash) return 'plan.editedMeanwhile';
   if (body.planHash === record.planHash) return 'plan.same';
+  return isCopying(record) ? 'tables.copying' : undefined;
+};
+
+const ofReload = (state: WorkflowState, { body }: Of<'reload'>): MigrationRefusal | undefined => {
+  const { record } = state;
+  if (record.phase === 'hypercare') return 'phase.flipped';
+  if (isCuttingOver(state)) return 'state.cuttingOver';
+  if (hasBegunLoad(record)) return body.restart ? 'phase.loaded' : undefined;
   return isCopying(record) ? 'tables.copying' : undefined;
 };
 
@@ -116,6 +126,8 @@ const ofCommand = (state: WorkflowState, command: MigrationCommand): MigrationRe
       return ofRisk(state, command);
     case 'edit-plan':
       return ofEdit(state, command);
+    case 'reload':
+      return ofReload(state, command);
     case 'cutover':
       return ofCutover(state, command);
     case 'rollback':

@@ -32,10 +32,10 @@ const resume = ({ state: { record }, now }: Draft): void => {
 };
 
 /** Starts the abort and clears all blockers. */
-const beginAbort = (draft: Draft, about: About, reason: string): void => {
+const beginAbort = (draft: Draft, about: About, reason: string, kept?: { keepsRows: true }): void => {
   const { record } = draft.state;
-  record.abort = { at: about.at, by: about.actor, reason };
-  draft.emit({ ...about, kind: 'abort-called', reason });
+  record.abort = { at: about.at, by: about.actor, reason, ...kept };
+  draft.emit({ ...about, kind: 'abort-called', reason, ...(kept && { data: { rows: 'kept' } }) });
   if (record.pausedAt !== undefined) resume(draft);
   record.blockers = [];
   withdrawAll(draft, `the run is aborted: ${reason}`);
@@ -74,6 +74,16 @@ const retry = (draft: Draft, about: About, { body: { table, note } }: Of<'retry'
   if (record.phase !== 'go-no-go') return;
   if (record.terms.fullChecks && gone.some((b) => b.step === 'cut-over')) enter(draft, 'delta');
   else requestApproval(draft, 'go-no-go');
+};
+
+const reload = (draft: Draft, about: About, { body: { reason, restart } }: Of<'reload'>): void => {
+  const { record } = draft.state;
+  if (!restart) {
+    beginAbort(draft, about, reason, { keepsRows: true });
+    return;
+  }
+  record.reloads = (record.reloads ?? 0) + 1;
+  editPlan(draft, about, { ...restart, planVersion: record.planVersion + 1, reason });
 };
 
 const cutover = (draft: Draft, about: About, { actor }: Of<'cutover'>): void => {
@@ -131,6 +141,9 @@ export const handleCommand = (draft: Draft, command: MigrationCommand): void => 
       return;
     case 'edit-plan':
       editPlan(draft, about, command.body);
+      return;
+    case 'reload':
+      reload(draft, about, command);
       return;
     case 'cutover':
       cutover(draft, about, command);

@@ -3,7 +3,7 @@ import type { MigrationCommand } from '@perennial/domain/migration/run/commands/
 import type { MigrationRecord, Outcome, RunState } from '@perennial/domain/migration/run/rules';
 import type { WorkflowState } from './state.ts';
 
-export { nextCommands } from './next.ts';
+export { nextCommands, reloadRefusal } from './next.ts';
 
 /** The workflow type. Its id is `migration/{tenant}/{no}`. */
 export const migrationWorkflow = 'migration';

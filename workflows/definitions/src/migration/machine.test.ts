@@ -10,7 +10,7 @@ test('from plan to closed: every phase once, every step in its order, downtime m
   const game = play().through('end');
   const record = game.record();
   expect(record).toMatchObject({ state: 'closed', outcome: 'closed', blockers: [], risks: [] });
-  expect(record.phases.map((p) => p.phase)).toEqual(phases);
+  expect(record.phases.map((p) => p.phase)).toEqual(phases.filter((phase) => phase !== 'reconciliation'));
   expect(record.phases.every((p) => p.endedAt !== undefined)).toBe(true);
   // One row more than was copied came with the last changes.
   expect(record.tables.map((t) => [t.state, t.verdict, t.written])).toEqual([

@@ -12,7 +12,7 @@ test('a run that was opened waits for its start', () => {
 
 test('before the load the plan may change; while it waits for signatures it can be paused or aborted', () => {
   const game = play().through('approval');
-  expect(next(game)).toEqual(['pause', 'throttle', 'abort', 'edit-plan', 'add-issue']);
+  expect(next(game)).toEqual(['pause', 'throttle', 'abort', 'edit-plan', 'reload', 'add-issue']);
   game.say('pause', { reason: 'month end' });
   expect(next(game)).toContain('resume');
   expect(next(game)).not.toContain('pause');

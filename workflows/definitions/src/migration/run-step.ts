@@ -110,9 +110,11 @@ const roundSteps: readonly StepName[] = ['applyDelta', 'applyReverse', 'closeRev
 /** Short steps that go to the copy worker all the same, because the steps before them have filled its catalogue cache. */
 const readsCatalogues: readonly StepName[] = ['setSequences', 'startReverse'];
 
-const optionsOf = (step: StepName, { replaces }: MigrationRecord): ActivityOptions => {
+const optionsOf = (step: StepName, { replaces, terms }: MigrationRecord): ActivityOptions => {
   // These read or save all rows of the earlier load.
   if (replaces && (step === 'probe' || step === 'startDelta')) return long;
+  // Also records a digest of the loaded rows.
+  if (terms.loadOnly && step === 'setSequences') return long;
   if (step === 'profile' || step === 'compareAll' || step === 'deliver') return slow;
   if (roundSteps.includes(step)) return rounds;
   return longSteps.includes(step) ? long : short;

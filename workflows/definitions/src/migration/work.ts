@@ -2,6 +2,7 @@
 
 import { interruptionOf } from '@perennial/domain/flow/interruption/rules';
 import type { CleanUpStep } from '@perennial/domain/migration/run/abort/rules';
+import { hasBegunLoad } from '@perennial/domain/migration/run/load/rules';
 import {
   type Compensation,
   type CutoverStep,
@@ -115,7 +116,7 @@ export const aborting = (state: WorkflowState): Work[] => {
     return cuttingOver(state);
   // A batch is not cancelled but waited for: the load is undone only once nobody writes any more.
   if (isCopying(record)) return copyingBatches(state);
-  const isLoading = record.phases.some((p) => p.phase === 'load');
+  const isLoading = hasBegunLoad(record);
   const steps: CleanUpStep[] = [
     ...(record.rehearsals.some((r) => r.endedAt === undefined) ? (['endRehearsal'] as const) : []),
     ...(isLoading && !record.delta?.stoppedAt ? (['stopDelta'] as const) : []),

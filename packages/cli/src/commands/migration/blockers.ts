@@ -22,7 +22,7 @@ const remediesOf = (no: string, blocker: MigrationBlocker): string[] => {
     joined(' ', `perennial migrate ${name} ${no}`, ...rest);
   const forTable = table ? `--table ${table}` : '';
   if (hasQuarantinedRows(blocker)) return [command('quarantine list', forTable, '--state open')];
-  if (finding.startsWith('quarantine.') || step === 'checkLoad' || step === 'smoke')
+  if (finding.startsWith('quarantine.') || (step === 'checkLoad' && finding !== '') || step === 'smoke')
     return [command('edit-plan', 'FILE --reason TEXT')];
   // Found during the freeze: a table without change capture has changed since it was copied.
   if (step === 'lastDelta' && finding.endsWith('.source'))
@@ -33,7 +33,7 @@ const remediesOf = (no: string, blocker: MigrationBlocker): string[] => {
   return finding.startsWith('L0.back.') ? [command('later-writes', forTable), accept] : [accept];
 };
 
-export const blockersSheet = ({ no, blockers, abort }: Migration): string =>
+export const blockersSheet = ({ no, blockers, abort, next }: Migration): string =>
   lines(
     blockers.length > 0 && heading('blockers'),
     ...blockers.flatMap((one) => [
@@ -41,5 +41,6 @@ export const blockersSheet = ({ no, blockers, abort }: Migration): string =>
       ...remediesOf(no, one).map((remedy) => `    ${remedy}`),
     ]),
     blockedCleanUp({ abort, blockers }) && `    perennial migrate abort ${no} --skip-blocked --reason TEXT`,
+    blockers.length > 0 && !abort && next.includes('reload') && `    perennial migrate reload ${no} [FILE]`,
     blockers.some(hasQuarantinedRows) && retryHint(no),
   );

@@ -88,6 +88,16 @@ export const addMigrations: AddCommands = (program, cli) => {
     migrationSheet,
   );
 
+  command('reload')
+    .argument('[file]')
+    .option('--reason <text>')
+    .action(async (no, file, options) => {
+      const body = { ...options, ...(file !== undefined && { plan: await plans.textOf(file) }) };
+      const reply = await intake.post('/v1/migrations/{no}/reload', { no, body });
+      await cli.print(reply, migrationSheet);
+      cli.note(t('migration.follow', { no: reply.body.no }));
+    });
+
   for (const add of [addMigrationSteps, addQuarantine, addLaterWrites, addProve, addMigrationReport])
     add(migrate, cli);
 };

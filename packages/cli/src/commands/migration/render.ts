@@ -9,10 +9,11 @@ import {
   paragraphs,
   shortHash,
 } from '@perennial/cli-kit/output/format';
-import { facts, table } from '@perennial/cli-kit/output/table';
+import { facts, grid, table } from '@perennial/cli-kit/output/table';
 import type { Cutover, Migration, MigrationCheck, MigrationDetail, Throttle } from '@perennial/client/client';
 import { maxListedTables, notableFirst } from '@perennial/domain/migration/progress/notable';
 import { cleanUpText } from '@perennial/messages/abort';
+import { reloadMessages, replacedCounts } from '@perennial/messages/reload';
 import { blockersSheet, blockerText } from './blockers.ts';
 
 /** Only GET returns the additional fields. */
@@ -121,6 +122,20 @@ const tablesSheet = ({ no, tables }: Migration, all: boolean): string => {
   );
 };
 
+const reloadSheet = ({ replaces, replacedBy, replaced }: Run): string => {
+  const r = reloadMessages(locale());
+  return lines(
+    replaces && r('replaces', { no: replaces }),
+    replacedBy && r('replacedBy', { no: replacedBy }),
+    replaced && r(replaced.load === 'load' ? 'changes' : 'rehearsedChanges'),
+    replaced &&
+      grid(
+        [r('table'), ...replacedCounts.map((name) => r(name))],
+        replaced.items.map((one) => [one.table, ...replacedCounts.map((name) => formatCount(one[name]))]),
+      ),
+  );
+};
+
 export const migrationSheet = (run: Run, allTables = false): string => {
   const cutover = pendingCutover(run);
   return paragraphs(
@@ -149,6 +164,7 @@ export const migrationSheet = (run: Run, allTables = false): string => {
       liveSystem: liveSystem(run),
     }),
     cleanUpText(locale(), run.abort),
+    reloadSheet(run),
     blockersSheet(run),
     tablesSheet(run, allTables),
     run.tickets &&

@@ -32,7 +32,7 @@ const countRows = async (model: Model): Promise<Map<string, number>> => {
 };
 
 /** `given` is the file, or a folder with exactly one, as an upload is. Links in a folder are not followed. */
-const locate = async (given: string) => {
+export const locate = async (given: string) => {
   const found = await stat(given);
   if (found.isFile()) return { path: given, file: found };
   const entries = await readdir(given, { withFileTypes: true });

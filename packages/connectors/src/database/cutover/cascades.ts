@@ -6,21 +6,23 @@ const columnsOf = (relation: string, numbers: string): string =>
   `(SELECT string_agg(format('t.%I', attname), ', ' ORDER BY n) FROM unnest(${numbers}) WITH ORDINALITY k (number, n)
     JOIN pg_attribute ON attrelid = ${relation} AND attnum = number)`;
 
-/** Foreign keys with ON DELETE CASCADE, SET NULL or SET DEFAULT. The server itself refuses for the other kinds. */
+/** Foreign keys with ON DELETE CASCADE, SET NULL or SET DEFAULT. The server itself refuses for the other kinds, which `$2` adds. */
 const keysSql = `
 SELECT parent, (SELECT name FROM unnest($1::text[]) name WHERE to_regclass(name) = conrelid), conrelid::regclass,
   ${columnsOf('conrelid', 'conkey')}, ${columnsOf('confrelid', 'confkey')}
 FROM unnest($1::text[]) parent JOIN pg_constraint ON confrelid = to_regclass(parent)
-WHERE confdeltype IN ('c', 'n', 'd') AND conislocal`;
+WHERE (confdeltype IN ('c', 'n', 'd') OR $2 AND has_table_privilege(conrelid, 'SELECT')) AND conislocal`;
 
 /** `emptied`: for each table, the condition on `t` under which a row is deleted. Returns the tables with such rows. */
 export const cascadedTables = async (
   client: pg.Client,
   emptied: ReadonlyMap<string, string>,
+  { anyKey = false } = {},
 ): Promise<string[]> => {
   const found = new Set<string>();
   for (const [parent, emptiedChild, child, from, to] of await textRows(client, keysSql, [
     [...emptied.keys()],
+    anyKey,
   ])) {
     const isDeleted = emptied.get(emptiedChild ?? '') ?? 'false';
     if (isDeleted === 'true') continue;

@@ -6,7 +6,8 @@ import { loadedRows } from '../mapping/ownership.ts';
 import { registeredTables } from '../mapping/shared-tables.ts';
 import { qualified } from '../postgres/identifier.ts';
 import { textRows } from '../postgres/session.ts';
-import { alter, listConstraints, repairOf, suspendCycles } from '../target/constraints.ts';
+import { forgetEntries } from '../reload/ledger.ts';
+import { alter, listConstraints, repairOf, suspendCycles, type Written } from '../target/constraints.ts';
 import { dropCreated } from '../target/drop-created.ts';
 import { forgetDdl, hasDdlLedger } from '../target/ledger.ts';
 import { cascadedTables } from './cascades.ts';
@@ -23,12 +24,17 @@ export type DiscardLoad = {
 /** `referring`: nothing was removed, because rows of these tables would have been deleted or changed too. */
 export type Discarded = { savedRows: number } | { referring: string[] };
 
+export const forgetCopies = async (client: pg.Client, run: string): Promise<void> => {
+  for (const name of ['verified', 'rule_count', 'quarantine', 'chunk', 'copy_table'])
+    await client.query(`DELETE FROM perennial.${name} WHERE run = $1`, [run]);
+  await forgetEntries(client, run);
+};
+
 /**
  * Deletes a load's ledger so that it can restart. Call it in the transaction that deletes the loaded rows.
  */
 export const forgetLoad = async (client: pg.Client, run: string): Promise<void> => {
-  for (const name of ['verified', 'rule_count', 'quarantine', 'chunk', 'copy_table'])
-    await client.query(`DELETE FROM perennial.${name} WHERE run = $1`, [run]);
+  await forgetCopies(client, run);
   await forgetDdl(client, run);
   await forgetMapping(client, run);
 };
@@ -47,7 +53,7 @@ const isReferencedByOthers = async (client: pg.Client, tables: readonly string[]
  * Deletes the loaded rows. `tables` has children before their parents, which matters only for a set that is too large
  * for one statement.
  */
-const empty = async (
+export const empty = async (
   client: pg.Client,
   conditions: ReadonlyMap<string, string>,
   tables: readonly string[],
@@ -60,6 +66,19 @@ const empty = async (
       `WITH ${deletes.map((statement, i) => `deleted_${i} AS (${statement})`).join(', ')} SELECT`,
     );
   else await client.query(`TRUNCATE ${tables.join(', ')}`);
+};
+
+const existing = async (client: pg.Client, relations: readonly string[]): Promise<string[]> =>
+  (
+    await textRows(client, 'SELECT name FROM unnest($1::text[]) name WHERE to_regclass(name) IS NOT NULL', [
+      relations,
+    ])
+  ).map(([name]) => name ?? '');
+
+export const restoreSuspended = async (client: pg.Client, load: Written): Promise<void> => {
+  for (const constraint of (await hasDdlLedger(client)) ? await listConstraints(client, load) : [])
+    if (constraint.state === 'suspended' && (await existing(client, [constraint.relation])).length > 0)
+      await alter(client, load.schema, repairOf(constraint));
 };
 
 /**
@@ -80,17 +99,9 @@ export const discardLoad = async (client: pg.Client, load: DiscardLoad): Promise
   if (referring.length > 0) return { referring };
   const savedRows = await saveDiscarded(client, run, emptied, load.lastCopies);
   await dropCreated(client, run);
-  const existing = async (relations: readonly string[]): Promise<string[]> =>
-    (
-      await textRows(client, 'SELECT name FROM unnest($1::text[]) name WHERE to_regclass(name) IS NOT NULL', [
-        relations,
-      ])
-    ).map(([name]) => name ?? '');
   await suspendCycles(client, load);
-  await empty(client, conditions, await existing(loaded));
-  for (const constraint of (await hasDdlLedger(client)) ? await listConstraints(client, load) : [])
-    if (constraint.state === 'suspended' && (await existing([constraint.relation])).length > 0)
-      await alter(client, schema, repairOf(constraint));
+  await empty(client, conditions, await existing(client, loaded));
+  await restoreSuspended(client, load);
   await inTransaction(client, () => forgetLoad(client, run));
   return { savedRows };
 };

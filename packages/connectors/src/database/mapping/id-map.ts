@@ -96,3 +96,39 @@ export const allocateIds = (
     );
     return ids;
   });
+
+/** By run, the plan's tables that have ids. Rehearsals are left out. */
+export const idMapNames = async (client: pg.Client): Promise<Map<string, string[]>> => {
+  const sql =
+    "SELECT run, json_agg(DISTINCT name) FROM perennial.id_map WHERE run LIKE '%/load' GROUP BY run";
+  return new Map((await textRows(client, sql)).map(([run, list]) => [run ?? '', names(list)]));
+};
+
+/** Copies an earlier run's map, except for ids that other rows have taken since. Call it before the first row. Idempotent. */
+export const inheritIds = async (
+  client: pg.Client,
+  { run, name, table, schema, column }: IdMapName & Pick<IdColumn, 'schema' | 'column'>,
+  from: Omit<IdMapName, 'table'>,
+): Promise<void> => {
+  await client.query(
+    `WITH counter AS (
+       UPDATE perennial.id_counter c SET last_id = greatest(c.last_id, e.last_id) FROM perennial.id_counter e
+       WHERE c.run = $1 AND e.run = $4 AND c.target_table = $3 AND e.target_table = $3
+         AND (c.last_id IS NULL) = (e.last_id IS NULL) RETURNING c.run)
+     INSERT INTO perennial.id_map SELECT $1, $2, old_key, new_id FROM perennial.id_map m
+     WHERE run = $4 AND name = $5 AND EXISTS (SELECT FROM counter)
+       AND NOT EXISTS (SELECT FROM ${qualified(schema, table)} t WHERE t.${ident(column)}::text = m.new_id)
+     ON CONFLICT DO NOTHING`,
+    [run, name, table, from.run, from.name],
+  );
+};
+
+export const oldKeysOf = async (
+  client: pg.Client,
+  { run, name }: Omit<IdMapName, 'table'>,
+  ids: readonly string[],
+): Promise<Map<string, string[]>> => {
+  const sql =
+    'SELECT new_id, to_json(old_key) FROM perennial.id_map WHERE run = $1 AND name = $2 AND new_id = ANY ($3)';
+  return new Map((await textRows(client, sql, [run, name, ids])).map(([id, key]) => [id ?? '', names(key)]));
+};

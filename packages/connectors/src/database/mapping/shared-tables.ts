@@ -7,7 +7,7 @@ import { identList, qualified } from '../postgres/identifier.ts';
 import { names } from '../postgres/names.ts';
 import { textRows } from '../postgres/session.ts';
 import { hasMappingLedger } from './ledger.ts';
-import { hasOwner, loadedRows, rowKey, rowsFromBefore, type SharedTable } from './ownership.ts';
+import { hasOwner, rowKey, rowsFromBefore, type SharedTable } from './ownership.ts';
 
 const digest = 'md5(ROW(t.*)::text)';
 
@@ -76,20 +76,4 @@ export const existingKeysOf = async (
     `SELECT ${identList(columns)} FROM ${qualified(schema, shared.table)} t WHERE ${rowsFromBefore(shared)}`,
   );
   return new Set(rows.map((row) => JSON.stringify(row)));
-};
-
-/** Whether an earlier `run` has loaded one of these tables of a plan, and its rows are still there. */
-export const holdsEarlierLoad = async (
-  client: pg.Client,
-  { run, schema, table }: { run: string; schema: string; table: string },
-  writers: readonly string[],
-): Promise<boolean> => {
-  const shared = (await registeredTables(client, run)).get(table);
-  const found = await textRows(
-    client,
-    `SELECT FROM perennial.copy_table WHERE run = $1 AND name = ANY ($2)
-     AND EXISTS (SELECT FROM ${qualified(schema, table)} t WHERE ${shared ? loadedRows(shared) : 'true'})`,
-    [run, writers],
-  );
-  return found.length > 0;
 };

@@ -22,6 +22,7 @@ import {
   qualified,
 } from '../postgres/identifier.ts';
 import { textRows } from '../postgres/session.ts';
+import { rowsOf, type TableLoad } from '../reload/loads.ts';
 import { createDdlLedger } from '../target/ledger.ts';
 import { inBatches, runScript } from '../target/run-ddl.ts';
 
@@ -92,7 +93,11 @@ const foreignKeysOf = async (client: pg.Client, { from, to, tables }: Scratch): 
 };
 
 /** An identity column of the copy has a sequence of its own, which must continue after the copied rows. */
-const copyRows = async (client: pg.Client, { from, to }: Scratch, table: string): Promise<string[]> => {
+const copyRows = async (
+  client: pg.Client,
+  { from, to, replaced = [] }: CopySchema,
+  table: string,
+): Promise<string[]> => {
   const [live, copy] = [qualified(from, table), qualified(to, table)];
   const columns = await textRows(
     client,
@@ -103,7 +108,7 @@ const copyRows = async (client: pg.Client, { from, to }: Scratch, table: string)
   const list = identList(columns.map(([name]) => name ?? ''));
   const identities = columns.flatMap(([name, isIdentity]) => (name && isIdentity === 't' ? [name] : []));
   return [
-    `INSERT INTO ${copy} (${list}) OVERRIDING SYSTEM VALUE SELECT ${list} FROM ${live}`,
+    `INSERT INTO ${copy} (${list}) OVERRIDING SYSTEM VALUE SELECT ${list} FROM ${live} t WHERE NOT (${rowsOf(replaced, table)})`,
     ...identities.map(
       (name) => `SELECT setval(seqrelid, max(t.${ident(name)})) FROM pg_sequence, ${copy} t
         WHERE seqrelid = pg_get_serial_sequence(${literal(copy)}, ${literal(name)})::regclass
@@ -112,8 +117,13 @@ const copyRows = async (client: pg.Client, { from, to }: Scratch, table: string)
   ];
 };
 
-/** `plan`: its hash. */
-export type CopySchema = Scratch & { run: string; plan: string; existingRows?: readonly string[] };
+/** `plan`: its hash. The rows of `replaced` are not copied. */
+export type CopySchema = Scratch & {
+  run: string;
+  plan: string;
+  existingRows?: readonly string[];
+  replaced?: readonly TableLoad[];
+};
 
 /**
  * Once it has finished for this plan, it changes nothing. Otherwise it starts over, without the rows and the ledger of

@@ -8,6 +8,7 @@ import type pg from 'pg';
 import { introspect } from '../postgres/introspect.ts';
 import { rolesAndGrants } from '../postgres/roles.ts';
 import { oneStatement } from '../postgres/session.ts';
+import { dropCreated } from './drop-created.ts';
 import { isRefusal, prepareDdl } from './run-ddl.ts';
 
 export type Preview = SchemaInfo & Required<Pick<SchemaInfo, 'planned'>>;
@@ -61,10 +62,32 @@ const partsOf = (script: string, schema: string): { prelude: string[]; batches: 
   return { prelude, batches };
 };
 
+/** Within `inTrial`: makes room as a reload will. */
+const tryDropping = async (
+  client: pg.Client,
+  runs: readonly string[],
+): Promise<Preview['planned']['faults']> => {
+  if (runs.length === 0) return [];
+  await client.query('SAVEPOINT dropping');
+  try {
+    for (const run of runs) await dropCreated(client, run);
+    return [];
+  } catch (error) {
+    if (!isRefusal(error)) throw error;
+    await client.query('ROLLBACK TO dropping');
+    return [{ stage: 'beforeLoad', statement: 'DROP', reason: error.detail ?? error.message }];
+  }
+};
+
 /** The later scripts are tried only if all tables fit into one batch; the rehearsal runs them in any case. */
-export const previewTarget = (client: pg.Client, schema: string, ddl: CreateTarget): Promise<Preview> =>
+export const previewTarget = (
+  client: pg.Client,
+  schema: string,
+  ddl: CreateTarget,
+  replacedRuns: readonly string[] = [],
+): Promise<Preview> =>
   inTrial(client, schema, async () => {
-    const faults: Preview['planned']['faults'] = [];
+    const faults: Preview['planned']['faults'] = await tryDropping(client, replacedRuns);
     const tryAll = async (stage: DdlStage, statements: readonly string[]): Promise<void> => {
       for (const statement of statements) {
         const reason = await tryStatement(client, statement);

@@ -6,6 +6,11 @@ export const cleanUpOf = (events: readonly RunEvent[]): CleanUp | undefined => {
   const savedRows = events.find(isKind('aborted'))?.number('savedRows');
   const calls = events.filter(isKind('abort-called'));
   const skipped = cleanUpSteps.filter((step) => calls.some((one) => one.text('skipped') === step));
-  if (savedRows === undefined && skipped.length === 0) return undefined;
-  return { ...(savedRows !== undefined && { savedRows }), ...(skipped.length > 0 && { skipped }) };
+  const keepsRows = calls.some((one) => one.text('rows') === 'kept');
+  if (savedRows === undefined && !keepsRows && skipped.length === 0) return undefined;
+  return {
+    ...(savedRows !== undefined && { savedRows }),
+    ...(skipped.length > 0 && { skipped }),
+    ...(keepsRows && { keepsRows }),
+  };
 };

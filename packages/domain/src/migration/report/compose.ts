@@ -2,6 +2,7 @@ import { type ApprovalRecord, approvalStates } from '../../approval/rules.ts';
 import type { ReadEvent } from '../../audit/rules.ts';
 import { laterWriteStates } from '../back/rules.ts';
 import type { Plan } from '../plan/rules.ts';
+import { isFileSource } from '../plan/source-kind.ts';
 import { type MigrationRecord, outcomes } from '../run/rules.ts';
 import { termsOf } from '../run/terms/rules.ts';
 import { cleanUpOf } from './clean-up.ts';
@@ -112,6 +113,8 @@ export const composeReport = (sources: ReportSources, now: number): MigrationRep
   const reason = events
     .filter((one) => !one.text('skipped'))
     .findLast(isKind('abort-called', 'rollback-called'))?.reason;
+  const sourceFiles = isFileSource(plan.source) && measured.findLast(({ part }) => part === 'files')?.files;
+  const replaced = measured.findLast(({ part, load }) => part === 'replaced' && load === 'load')?.replaced;
   const cleanUp = cleanUpOf(events);
   const databases = databasesOf(measured, plan);
   const risks = risksOf(events, approvals);
@@ -128,6 +131,8 @@ export const composeReport = (sources: ReportSources, now: number): MigrationRep
     asOf: iso(until),
     ...(reason === undefined ? {} : { reason }),
     ...(cleanUp && { cleanUp }),
+    ...(sourceFiles && { sourceFiles }),
+    ...(plan.replaces && { replaces: { no: plan.replaces, tables: replaced ?? [] } }),
     requirements: requirementsOf(plan, databases.verification, risks),
     plans: reportPlans(events, inForce),
     mapping: mappingOf(plan),

@@ -307,6 +307,9 @@ export type MigrationReport = {
   /** Why it was aborted or rolled back. */
   reason?: string;
   cleanUp?: CleanUp;
+  sourceFiles?: SourceFile[];
+  /** `tables` is empty until the load is verified. */
+  replaces?: { no: string; tables: ReplacedRows[] };
   requirements: ReportRequirement[];
   plans: ReportPlan[];
   mapping: ReportMapping[];

@@ -16,6 +16,7 @@ export type Opening = Metering & {
   /** Default: the plan's name. */
   title?: string | undefined;
   planHash: string;
+  replaces?: string;
   author: Person;
   workflowId: string;
   requestId: string;
@@ -32,7 +33,6 @@ export const openRun = (
     site: plan.site,
     title,
     planVersion: 1,
-    ...(plan.replaces === undefined ? {} : { replaces: plan.replaces }),
     terms: hours ? runTermsOf(plan, hours) : termsOf(plan),
     author,
     state: 'ready',

@@ -231,7 +231,7 @@ export type MigrationRecord = Metering & {
   copiedBy?: string;
   /** How often `reload` has restarted this run. */
   reloads?: number;
-  /** The run whose load this one replaces. */
+  /** The run that was reloaded. The plan's `replaces` skips runs that never began to load. */
   replaces?: string;
   terms: RunTerms;
   author: Person;
@@ -314,3 +314,7 @@ export type MigrationEventKind = (typeof migrationEventKinds)[number];
 export type MigrationEvent = FlowEvent<MigrationEventKind>;
 
 export const isOver = ({ outcome }: Pick<MigrationRecord, 'outcome'>): boolean => outcome !== undefined;
+
+/** Whether the run has used one migration of the contract. */
+export const usesAllowance = ({ outcome, rollback }: MigrationRecord): boolean =>
+  outcome === 'closed' || (outcome === 'rolled-back' && rollback?.causedBy === 'customer');

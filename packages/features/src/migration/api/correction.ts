@@ -1,10 +1,12 @@
 /** What an edit of a run's plan may change, and which of the plan's faults count then. */
-import { type FieldFault, refusedBy } from '@perennial/domain/errors';
+
+import { type FieldFault, invalidField, refusedBy } from '@perennial/domain/errors';
 import { explained } from '@perennial/domain/migration/message';
 import { isCorrectable, loadChanges, scopeChanges } from '@perennial/domain/migration/plan/correction';
 import { type Plan, phases } from '@perennial/domain/migration/plan/rules';
 import { thresholdFindings } from '@perennial/domain/migration/quarantine/thresholds';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
+import { msg } from '@perennial/messages/message';
 
 type Progress = Pick<MigrationRecord, 'phase' | 'tables'>;
 
@@ -27,4 +29,12 @@ export const rehearsalHolds = (record: Progress, before: Plan, after: Plan): boo
   if (isLoaded(record)) return true;
   if (scopeChanges(before, after)) return false;
   return record.phase !== 'approval' || thresholdFindings(after, record.tables).length === 0;
+};
+
+/** The rows that a plan replaces are in the target of the plan before it. */
+export const requireSameTarget = ({ target: before }: Plan, { target, replaces }: Plan): void => {
+  const placeOf = ({ kind, connection, schema = 'public' }: Plan['target']): string =>
+    [kind, connection, schema].join();
+  if (replaces !== undefined && placeOf(before) !== placeOf(target))
+    throw invalidField('/target', 'other', msg('reload.otherTarget', { no: replaces }));
 };

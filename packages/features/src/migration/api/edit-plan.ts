@@ -1,5 +1,6 @@
 import { invalidField } from '@perennial/domain/errors';
 import { loadChanges, smokeChanges } from '@perennial/domain/migration/plan/correction';
+import { withReplaces } from '@perennial/domain/migration/plan/with-replaces';
 import { runTermsOf } from '@perennial/domain/migration/run/terms/of-plan';
 import { maxReason, reasonText } from '@perennial/domain/reason/schema';
 import { requireReason } from '@perennial/domain/reason/wanted';
@@ -11,7 +12,7 @@ import { route } from '@perennial/service-kit/route';
 import { knownHours } from '@perennial/store/contract/known-hours';
 import type { Routes } from '../../api-deps.ts';
 import { envelopeOf } from './command.ts';
-import { rehearsalHolds, relevantFaults, requireSameLoad } from './correction.ts';
+import { rehearsalHolds, relevantFaults, requireSameLoad, requireSameTarget } from './correction.ts';
 import { authorOf, findRun, requireOpen, ruleError, tag } from './find.ts';
 import { giveMigration } from './give.ts';
 import { faultsAmong, inspectPlan, judgeOf } from './inspect.ts';
@@ -51,7 +52,8 @@ export const editPlanRoute: Routes = (app, deps) => {
         relevantFaults(record, await judgeOf(deps, scope)(sound)),
       );
       const reason = read.body?.reason ?? requireReason(readReason(c), msg('reason.planChanges'));
-      const { given } = read;
+      const before = (await store.migrations.plan(scope.tenant, record.planHash))?.plan;
+      const given = withReplaces(read.given, before?.replaces);
       const { hash, plan, text } = given;
       requireOpen(record);
       if (plan.site !== record.site) {
@@ -59,7 +61,7 @@ export const editPlanRoute: Routes = (app, deps) => {
         throw invalidField('/site', 'other', message);
       }
       if (hash === record.planHash) throw ruleError('plan.same');
-      const before = (await store.migrations.plan(scope.tenant, record.planHash))?.plan;
+      if (before) requireSameTarget(before, plan);
       if (before) requireSameLoad(record, before, plan);
       const faults = relevantFaults(
         record,

@@ -1,5 +1,5 @@
 import { serviceRequestNo } from '@perennial/domain/entitlement/schema';
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, invalidField } from '@perennial/domain/errors';
 import { defaultPlanName } from '@perennial/domain/migration/plan/rules';
 import { openRun } from '@perennial/domain/migration/run/open';
 import { msg } from '@perennial/messages/message';
@@ -44,6 +44,7 @@ export const openRoute: Routes = (app, deps) => {
       const key = idempotencyKey(c);
       const { given, body: json } = await readPlanBody(c, body, judgeOf(deps, scope));
       const { hash, plan, text } = given;
+      if (plan.replaces !== undefined) throw invalidField('/replaces', 'other', msg('reload.setByReload'));
       const known =
         key === undefined ? undefined : await store.tickets.findRequest(scope, `migration:${key}`);
       const { customer, findings } = await inspectPlan(deps, scope, given, key);

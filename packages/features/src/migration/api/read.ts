@@ -68,8 +68,17 @@ export const readRoutes: Routes = (app, { store, urls, migrations }) => {
         migrations?.holdUps(record),
       ]);
       const ruleCounts = latestRuleCounts(measured);
+      const view = runView(record, urls, scope);
+      const successor =
+        record.abort || record.outcome ? await store.migrations.successorOf(record) : undefined;
+      const changes = record.replaces
+        ? await store.migrationReports.measured(record.tenant, record.no, 'replaced')
+        : [];
+      const last = changes.filter(({ replaced }) => replaced).sort((a, b) => b.at - a.at)[0];
       return respond({
-        ...runView(record, urls, scope),
+        ...view,
+        ...(successor && { replacedBy: successor.no, next: view.next.filter((name) => name !== 'reload') }),
+        ...(last?.replaced && { replaced: { load: last.load, items: last.replaced } }),
         tickets,
         heldUp,
         entitlements: await runEntitlements(store, scope, record.no),

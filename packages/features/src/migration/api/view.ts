@@ -21,7 +21,7 @@ export const linksOf = ({ no, workflow }: MigrationRecord, { self, temporalUi, n
 
 export const procedureOf = (name: MigrationCommandName): Procedure => {
   if (name === 'accept-risk') return 'migration.accept-risk';
-  return name === 'edit-plan' ? 'migration.plan' : 'migration.operate';
+  return name === 'edit-plan' || name === 'reload' ? 'migration.plan' : 'migration.operate';
 };
 
 /** The run with its links and with the commands that this caller may send now. */

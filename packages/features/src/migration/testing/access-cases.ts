@@ -22,6 +22,7 @@ export const tenancyRows: TenancyRow[] = [
     ...postedMigrationCommands,
     'accept-risk',
     'edit-plan',
+    'reload',
     'prove',
     'quarantine/fix',
     'quarantine/retry',

@@ -54,6 +54,7 @@ export const migrationReasons: [string, Row][] = [
       },
     },
   ],
+  ['POST /v1/migrations/:no/reload', { none: 'it replaces nothing until its load is signed' }],
   ['POST /v1/migration-uploads', { none: 'it stores a copy of a file' }],
   [
     'POST /v1/migration-uploads/:id/remove',

@@ -4,7 +4,8 @@ export const migration = {
   'migration.state.over': 'The migration has ended and accepts no more commands.',
   'migration.state.finishing': 'Hypercare is being ended.',
   'migration.state.cuttingOver': 'The cutover is in progress. Until it ends, it can only be aborted.',
-  'migration.phase.loaded': 'The load has begun under the approved plan. Abort, and open another migration.',
+  'migration.phase.loaded':
+    'The load has begun under the approved plan. Reload the migration with the new plan.',
   'migration.phase.copied': 'All tables are copied, so there is nothing to throttle.',
   'migration.throttle.none': 'No manual throttle is set. The limits of the plan apply.',
   'migration.phase.notGoNoGo':
@@ -18,11 +19,11 @@ export const migration = {
   'migration.finding.none': 'This table has no such finding that can be accepted as a risk.',
   'migration.risk.unsigned': 'The signature does not cover this finding of this table in this migration.',
   'migration.waive.nobody':
-    'Rows cannot be excluded and findings cannot be accepted, because approvals.waive names no policy. Fix the rows, or abort and open a migration whose plan names one.',
+    'Rows cannot be excluded and findings cannot be accepted, because approvals.waive names no policy. Fix the rows, or reload with a plan that names one.',
   'migration.plan.editedMeanwhile':
     'Somebody else has just changed the migration plan. Read it, then repeat your edit.',
   'migration.plan.same':
-    'The plan has not changed. To rehearse it again, for example after a database change, abort this migration and start another.',
+    'The plan has not changed. To rehearse it again, for example after a database change, reload the migration.',
   'migration.tables.copying': 'Tables are being copied. Wait until copying stops, or abort.',
   'migration.rollback.closed':
     'The reverse window has closed, and the plan names no approval for a late rollback.',

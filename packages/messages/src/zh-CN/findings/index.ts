@@ -25,6 +25,7 @@ import { plan } from './plan.ts';
 import { probe } from './probe.ts';
 import { proof } from './proof.ts';
 import { quarantine } from './quarantine.ts';
+import { reload } from './reload.ts';
 import { remedy } from './remedy.ts';
 import { reverse } from './reverse.ts';
 import { rights } from './rights.ts';
@@ -64,6 +65,7 @@ export const findings = {
   ...list,
   ...load,
   ...loadOnly,
+  ...reload,
   ...lookup,
   ...mapping,
   ...plan,

@@ -12,7 +12,7 @@ import type { OpenRun } from '../run-context.ts';
 import { shareOf } from './shared-tables.ts';
 
 /** Findings are accepted by their id, which may hold only these characters. */
-const checkId = (...names: string[]): string =>
+export const checkId = (...names: string[]): string =>
   names
     .join('.')
     .replaceAll(/[^\p{L}\p{N}._-]/gu, '')

@@ -1,15 +1,9 @@
 /** Sets up and looks up what a run needs for target tables that are shared or that receive new ids. */
 
-import { loadedBy } from '@perennial/connectors/database/ledger/loaded-by';
-import { runName } from '@perennial/connectors/database/ledger/run-name';
 import { totalsOf } from '@perennial/connectors/database/ledger/totals';
 import { startIdCounter } from '@perennial/connectors/database/mapping/id-map';
 import { createMappingLedger } from '@perennial/connectors/database/mapping/ledger';
-import {
-  holdsEarlierLoad,
-  registeredTables,
-  registerShared,
-} from '@perennial/connectors/database/mapping/shared-tables';
+import { registeredTables, registerShared } from '@perennial/connectors/database/mapping/shared-tables';
 import type { Shared } from '@perennial/connectors/database/ports';
 import { columnOf, tableOf } from '@perennial/domain/migration/check/find';
 import { newIdOf } from '@perennial/domain/migration/expression/ids';
@@ -52,20 +46,4 @@ export const shareOf = async (
 ): Promise<Shared | undefined> => {
   const registered = isShared(plan, table) ? (await registeredTables(target, run)).get(table) : undefined;
   return registered && { ...registered, name, isDefault: defaultWriterOf(plan, table) === name };
-};
-
-/** By target table, the run that has loaded it. `existingRows` may keep another run's rows, but not load them again. */
-export const earlierLoads = async (
-  { plan, target, schema, run }: OpenTarget,
-  readable: Readonly<Record<string, number>>,
-): Promise<Record<string, string>> => {
-  const tenant = run.split('/')[0] ?? '';
-  const found = new Map(Object.entries(await loadedBy(target, tenant)));
-  for (const [table, no] of found) {
-    if (!plan.existingRows?.includes(table) || !readable[table]) continue;
-    const writers = plansWriting(plan, table).map(({ name }) => name);
-    if (!(await holdsEarlierLoad(target, { run: runName({ tenant, no }), schema, table }, writers)))
-      found.delete(table);
-  }
-  return Object.fromEntries(found);
 };

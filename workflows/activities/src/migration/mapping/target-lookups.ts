@@ -5,6 +5,7 @@ import { loadedRows } from '@perennial/connectors/database/mapping/ownership';
 import { registeredTables } from '@perennial/connectors/database/mapping/shared-tables';
 import { identList, qualified } from '@perennial/connectors/database/postgres/identifier';
 import { textRows } from '@perennial/connectors/database/postgres/session';
+import { rowsOf } from '@perennial/connectors/database/reload/loads';
 import {
   addLookupEntry,
   lookupKey,
@@ -15,6 +16,7 @@ import type { TablePlan } from '@perennial/domain/migration/plan/rules';
 import { msg } from '@perennial/messages/message';
 import { permanentFailure } from '../../flow/failure.ts';
 import { maxLookupRows } from '../load-lookups.ts';
+import { replacedLoads } from '../reload/earlier-loads.ts';
 import type { OpenTarget } from '../run-context.ts';
 
 type Entries = (string | null)[][];
@@ -23,10 +25,11 @@ const readEntries = async (run: OpenTarget, { table, by, value }: TargetLookup):
   // A rehearsal also reads the live table, to which it writes nothing.
   const shared =
     run.schema === run.liveSchema ? (await registeredTables(run.target, run.run)).get(table) : undefined;
+  const replaced = rowsOf(await replacedLoads(run), table);
   const rows = await textRows(
     run.target,
     `SELECT ${identList([value, ...by])} FROM ${qualified(run.liveSchema, table)} t
-     WHERE ${shared ? `NOT ${loadedRows(shared)}` : 'true'} LIMIT ${maxLookupRows + 1}`,
+     WHERE ${shared ? `NOT ${loadedRows(shared)}` : 'true'} AND NOT (${replaced}) LIMIT ${maxLookupRows + 1}`,
   );
   if (rows.length > maxLookupRows)
     throw permanentFailure(msg('run.lookupTooLarge', { table, max: maxLookupRows }), 'migration.plan');

@@ -30,6 +30,8 @@ export type MigrationCommandBodies = {
     reason: string;
     corrects?: { planHash: string; smoke: boolean };
   };
+  /** Before the load, the run starts over under `restart`, which may be the same plan. Later it ends and keeps its rows. */
+  'reload': { reason: string; restart?: { planHash: string; terms: RunTerms } };
   /** `checklist`: every id of the plan's list. */
   'cutover': { checklist: string[] };
   /** After the flip. */
@@ -49,6 +51,7 @@ export const migrationCommands = [
   'retry',
   'accept-risk',
   'edit-plan',
+  'reload',
   'cutover',
   'rollback',
   'finish-hypercare',

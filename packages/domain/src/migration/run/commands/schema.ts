@@ -1,5 +1,5 @@
 /**
- * What HTTP accepts as commands of a run. `edit-plan`, which brings a plan, and `accept-risk`, which asks for signatures,
+ * What HTTP accepts as commands of a run. `edit-plan` and `reload`, which bring a plan, and `accept-risk`, which asks for signatures,
  * have routes of their own.
  */
 
@@ -52,7 +52,7 @@ export const migrationBodies = {
     ticket: z.string().regex(/^T-\d{1,12}$/, rule('ticket.numberFormat')),
   }),
 } satisfies {
-  [N in Exclude<MigrationCommandName, 'edit-plan' | 'accept-risk'>]: z.ZodType<
+  [N in Exclude<MigrationCommandName, 'edit-plan' | 'reload' | 'accept-risk'>]: z.ZodType<
     Loose<MigrationCommandBodies[N]>
   >;
 };

@@ -13,3 +13,6 @@ export const copyTableId = (
   load: string,
   table: string,
 ): string => `copy-table/${tenant}/${no}/${load}/${table}`;
+
+export const hasBegunLoad = ({ phases }: { phases: readonly { phase: string }[] }): boolean =>
+  phases.some(({ phase }) => phase === 'load');

@@ -33,7 +33,13 @@ import {
   emergencyApprovalSchema,
   retrospectiveSchema,
 } from '../../../approval/api/index.ts';
-import { cleanUpSchema, migrationSchema, migrationTicketSchema, ruleCountSchema } from './run.ts';
+import {
+  cleanUpSchema,
+  migrationSchema,
+  migrationTicketSchema,
+  replacedTableSchema,
+  ruleCountSchema,
+} from './run.ts';
 
 export const tableCheckSchema = model('TableCheck', {
   id: z.string(),
@@ -210,6 +216,8 @@ export const migrationDocumentSchema = model('MigrationDocument', {
   author: personRefSchema,
   asOf: instant,
   reason: z.string().optional(),
+  sourceFiles: z.array(z.object({ name: z.string(), bytes: z.number(), sha256: z.string() })).optional(),
+  replaces: z.object({ no: z.string(), tables: z.array(replacedTableSchema) }).optional(),
   cleanUp: cleanUpSchema.optional(),
   requirements: z.array(
     z.object({

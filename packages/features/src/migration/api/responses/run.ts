@@ -31,6 +31,7 @@ export const cleanUpSchema = z.object({
     .number()
     .optional()
     .describe('Set once the loaded data is removed: the rows in perennial.discarded_row'),
+  keepsRows: z.literal(true).optional().describe('Ended by a reload, which replaces the loaded data'),
   skipped: z.array(z.enum(cleanUpSteps)).optional(),
 });
 
@@ -305,8 +306,18 @@ export const migrationTicketSchema = model('MigrationTicket', {
   open: z.boolean(),
 });
 
+export const replacedTableSchema = model('ReplacedTable', {
+  table: z.string(),
+  added: z.number(),
+  changed: z.number(),
+  removed: z.number(),
+  unchanged: z.number(),
+});
+
 export const migrationDetailSchema = model('MigrationDetail', {
   ...migrationSchema.shape,
+  replacedBy: z.string().optional(),
+  replaced: z.object({ load: z.string(), items: z.array(replacedTableSchema) }).optional(),
   ruleCounts: z.object({ load: z.string(), items: z.array(ruleCountSchema) }).optional(),
   tickets: z.array(migrationTicketSchema),
   heldUp: z.array(z.object({ table: z.string().optional(), ...reasonFields })),

@@ -38,6 +38,7 @@ export const migration = {
   'migrate approve': 'sign the pending approval of a migration',
   'migrate edit-plan':
     'replace the plan and request new signatures; after the load, only cutover settings and thresholds can change',
+  'migrate reload': 'rehearse again from current data or, once loaded, replace the load in a new migration',
   'migrate retry': 'retry the blocked steps',
   'migrate pause': 'pause a migration; running copies stop within 30 seconds',
   'migrate resume': 'resume a paused migration',

@@ -37,6 +37,7 @@ export const migration = {
   'migrate watch': '实时跟踪迁移进度，直至结束',
   'migrate approve': '签署迁移的待办审批',
   'migrate edit-plan': '替换方案并重新审批；载入后只能修改割接设置和阈值',
+  'migrate reload': '按当前数据重新演练；已载入的，则新建迁移替换上次载入',
   'migrate retry': '重试被阻塞的步骤',
   'migrate pause': '暂停迁移；正在进行的复制将在 30 秒内停止',
   'migrate resume': '恢复已暂停的迁移',

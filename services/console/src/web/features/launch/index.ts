@@ -1,1 +1,2 @@
+export { LazyUploads } from './lazy-uploads.ts';
 export { planField } from './plan-field.tsx';

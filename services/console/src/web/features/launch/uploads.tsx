@@ -52,10 +52,11 @@ const Upload = ({ id, files }: { id: string; files: MigrationUpload[] }) => {
   );
 };
 
-export const SourceUploads = () => {
+/** With `only`, the files of that upload are listed, and new ones go there by default. */
+export const SourceUploads = ({ only }: { only?: string }) => {
   const d = useMessages(deliveryMessages);
   const { data, error, refetch } = useQuery(uploadsQuery);
-  const [upload, setUpload] = useState('');
+  const [upload, setUpload] = useState(only ?? '');
   const [percent, setPercent] = useState(0);
   const sending = useMutation({
     mutationFn: async (files: File[]) => {
@@ -75,7 +76,9 @@ export const SourceUploads = () => {
     },
     onSettled: () => refetch(),
   });
-  const files = data?.items ?? [];
+  const files = (data?.items ?? []).filter(
+    (file) => only === undefined || [only, upload].includes(file.upload),
+  );
   return (
     <Section title={d('upload.title')}>
       {error ? <Failed error={error} /> : null}

@@ -12,6 +12,7 @@ import { FieldsForm } from '../../parts/form/form.tsx';
 import { planField } from '../launch/index.ts';
 import { formsOf, type RunCommand } from './forms.ts';
 import { type MigrationDetail, planQuery, useMigrationCommand } from './queries.ts';
+import { ReloadButton } from './reload.tsx';
 
 const order = [
   'start',
@@ -49,10 +50,11 @@ export const Actions = ({ run }: { run: MigrationDetail }) => {
   const nameOf = (name: RunCommand): string =>
     name === 'abort' && blocked ? a('skip') : t(`migrationCommand.${name}`);
   const aboutAbort = blocked ? a('skip.about', { left: a(`left.${blocked}`) }) : a('about');
-  if (possible.length === 0) return null;
+  if (possible.length === 0 && !run.next.includes('reload') && !run.replacedBy) return null;
   return (
     <>
       <Group gap="xs">
+        <ReloadButton run={run} />
         {possible.map((name) => (
           <Button
             key={name}

@@ -5,7 +5,7 @@ import type { Translate } from '../../i18n/hooks.ts';
 import { causedByField, causedByOf } from '../../parts/form/caused-by.ts';
 import { type Field, type Form, given } from '../../parts/form/fields.ts';
 
-export type RunCommand = Exclude<MigrationCommandName, 'retry' | 'accept-risk'>;
+export type RunCommand = Exclude<MigrationCommandName, 'retry' | 'reload' | 'accept-risk'>;
 
 /** `plan` is the field that edits the plan. */
 export type PlanFacts = { plan: Field; checklist: readonly { id: string; title: string }[] };

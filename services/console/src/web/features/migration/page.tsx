@@ -22,6 +22,7 @@ import { Coverage } from './coverage.tsx';
 import { CutoverCard } from './cutover.tsx';
 import { HeldRows } from './quarantine.tsx';
 import { runQuery, useProgress } from './queries.ts';
+import { ReloadLinks, ReplacedRows } from './reload.tsx';
 import { AcceptedRisks } from './risks.tsx';
 import { RuleCounts } from './rule-counts.tsx';
 import { tabs } from './search.ts';
@@ -88,6 +89,7 @@ export const MigrationPage = () => {
         </Badge>
       </PageTitle>
       <Actions run={run} />
+      <ReloadLinks run={run} />
       {cleanUp ? (
         <Alert color="orange" role="status">
           {cleanUp}
@@ -153,6 +155,7 @@ export const MigrationPage = () => {
               </Tabs.List>
               <Tabs.Panel value="tables">
                 <Tables progress={progress} />
+                <ReplacedRows run={run} />
                 {run.ruleCounts ? <RuleCounts counts={run.ruleCounts} /> : null}
               </Tabs.Panel>
               {can('migration.rows') ? (

@@ -1,0 +1,185 @@
+import { reloadRefusal } from '@perennial/definitions/migration/contract';
+import { invalidField, refusedBy } from '@perennial/domain/errors';
+import { withReplaces } from '@perennial/domain/migration/plan/with-replaces';
+import { hasBegunLoad } from '@perennial/domain/migration/run/load/rules';
+import { openRun } from '@perennial/domain/migration/run/open';
+import { isOver, type MigrationRecord, usesAllowance } from '@perennial/domain/migration/run/rules';
+import { runTermsOf } from '@perennial/domain/migration/run/terms/of-plan';
+import { reasonText } from '@perennial/domain/reason/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { Person } from '@perennial/domain/signature/rules';
+import { msg } from '@perennial/messages/message';
+import { reloadMessages } from '@perennial/messages/reload';
+import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import { localeOf } from '@perennial/service-kit/language';
+import { invalid } from '@perennial/service-kit/problem';
+import { readReason } from '@perennial/service-kit/reason';
+import { route } from '@perennial/service-kit/route';
+import { knownHours } from '@perennial/store/contract/known-hours';
+import { migrationWorkflowId } from '@perennial/temporal/ids';
+import type { IntakeDeps, Routes } from '../../api-deps.ts';
+import { withinContracts } from '../../entitlement/api/index.ts';
+import { envelopeOf } from './command.ts';
+import { requireSameTarget } from './correction.ts';
+import { authorOf, findRun, ruleError, tag } from './find.ts';
+import { giveMigration, saysOver } from './give.ts';
+import { faultsAmong, inspectPlan, judgeOf } from './inspect.ts';
+import { keyed } from './keyed.ts';
+import { type GivenPlan, planBody, readPlanBody } from './plan-body.ts';
+import { migrationSchema } from './responses/run.ts';
+import { runView } from './view.ts';
+
+const body = planBody.partial().extend({ reason: reasonText.optional() });
+
+type Reload = {
+  scope: Scope;
+  receivedAt: number;
+  key: string | undefined;
+  record: MigrationRecord;
+  given: GivenPlan;
+  author: Person;
+  reason: string;
+};
+
+const headOf = ({ scope: { actor, requestId }, receivedAt }: Reload, id: string) => ({
+  id,
+  actor,
+  receivedAt,
+  requestId,
+});
+
+const hoursOf = ({ store }: IntakeDeps, { scope, record, receivedAt }: Reload) =>
+  knownHours(store, scope, record.customer, receivedAt, record.site);
+
+const requireValid = async (deps: IntakeDeps, { scope, given, key }: Reload): Promise<void> => {
+  const faults = faultsAmong((await inspectPlan(deps, scope, given, key)).findings);
+  if (faults.length > 0) throw invalid(faults);
+};
+
+const rehearseAgain = async (deps: IntakeDeps, reload: Reload): Promise<MigrationRecord> => {
+  const { scope, record, key, reason } = reload;
+  const { hash, plan, text } = reload.given;
+  await requireValid(deps, reload);
+  return keyed(deps.store, scope, record, { name: 'reload', key, body: { hash, reason } }, async (id) => {
+    await deps.store.migrations.putPlan(scope, { hash, plan, text }, { no: record.no, reason });
+    const restart = { planHash: hash, terms: runTermsOf(plan, await hoursOf(deps, reload)) };
+    return giveMigration(deps, scope, record, envelopeOf('reload', headOf(reload, id), { reason, restart }));
+  });
+};
+
+/** The run may end by itself meanwhile, so what counts is its state afterwards. */
+const endEarlier = async (deps: IntakeDeps, reload: Reload): Promise<MigrationRecord> => {
+  const { scope, record, reason } = reload;
+  if (isOver(record) || record.abort) return record;
+  try {
+    return await giveMigration(
+      deps,
+      scope,
+      record,
+      envelopeOf('reload', headOf(reload, 'reload:end'), { reason }),
+    );
+  } catch (error) {
+    const now = await findRun(deps.store, scope, record.no);
+    if (saysOver(error) && isOver(now) && !reloadRefusal(now, scope.actor)) return now;
+    throw error;
+  }
+};
+
+const openSuccessor = async (deps: IntakeDeps, reload: Reload): Promise<MigrationRecord> => {
+  const { scope, receivedAt, author } = reload;
+  const { hash, plan, text } = reload.given;
+  await requireValid(deps, reload);
+  const earlier = await endEarlier(deps, reload);
+  const { tenant, customer, title, metered, serviceRequest } = earlier;
+  const no = await deps.store.migrations.nextNumber(tenant);
+  const opening = openRun(
+    {
+      tenant,
+      customer,
+      no,
+      title,
+      plan,
+      planHash: hash,
+      replaces: earlier.no,
+      author,
+      workflowId: migrationWorkflowId(tenant, no),
+      requestId: scope.requestId,
+      ...(metered && !usesAllowance(earlier) && { metered }),
+      ...(serviceRequest && { serviceRequest }),
+      hours: await hoursOf(deps, reload),
+    },
+    receivedAt,
+  );
+  // One key for each reloaded run, so that simultaneous requests open one successor.
+  const request = { key: `reload of ${earlier.no}`, bodyHash: hash };
+  const opened = await withinContracts(
+    deps,
+    scope,
+    receivedAt,
+    deps.store.migrations.open(scope, { ...opening, plan: { hash, plan, text }, request }),
+  );
+  if (opened.kind === 'conflict') throw ruleError('plan.editedMeanwhile');
+  deps.wake();
+  return opened.record;
+};
+
+/** Each step can be repeated, so a request that failed halfway is completed by the next. */
+const replaceLoad = async (deps: IntakeDeps, reload: Reload): Promise<MigrationRecord> => {
+  const { scope, record, given } = reload;
+  const next = (await deps.store.migrations.successorOf(record)) ?? (await openSuccessor(deps, reload));
+  if (isOver(next) || hasBegunLoad(next) || next.planHash !== given.hash)
+    throw refusedBy(
+      'migration.refused',
+      'state.replaced',
+      msg('reload.replaced', { no: record.no, by: next.no }),
+    );
+  if (next.state !== 'ready') return next;
+  return giveMigration(deps, scope, next, envelopeOf('start', headOf(reload, 'reload:start'), {}));
+};
+
+export const reloadRoute: Routes = (app, deps) => {
+  const { store, urls } = deps;
+  route(app, {
+    method: 'post',
+    path: '/v1/migrations/:no/reload',
+    permission: 'migration.plan',
+    summary: 'Rehearse a migration again, or replace its load',
+    description:
+      'Reads the source again, under the given plan or the current one. Before the load, the migration starts over and its approvals become void. Afterwards, a new migration is started, which replaces the loaded rows once it is approved.',
+    tag,
+    body,
+    keyed: true,
+    statuses: {
+      200: 'The migration that continues: this one, or the new one',
+      409: 'The migration is in service, or was already reloaded',
+    },
+    response: migrationSchema,
+    handle: async (c, { respond }) => {
+      const { scope, receivedAt } = c.var;
+      const record = await findRun(store, scope, c.req.param('no'));
+      const author = await authorOf(store, scope);
+      const refusal = reloadRefusal(record, scope.actor);
+      if (refusal) throw ruleError(refusal);
+      const before = await store.migrations.plan(scope.tenant, record.planHash);
+      if (!before) throw new Error(`The plan of ${record.no} was not found`);
+      const replaces = hasBegunLoad(record) ? record.no : before.plan.replaces;
+      const read = await readPlanBody(
+        c,
+        body.extend({ plan: planBody.shape.plan.default(before.text) }),
+        (valid) => judgeOf(deps, scope)({ ...valid, ...(replaces && { replaces }) }),
+      );
+      const given = withReplaces(read.given, replaces);
+      if (given.plan.site !== record.site)
+        throw invalidField(
+          '/site',
+          'other',
+          msg('migration.otherSite', { site: record.site, other: given.plan.site }),
+        );
+      requireSameTarget(before.plan, given.plan);
+      const reason = read.body?.reason ?? readReason(c) ?? reloadMessages(localeOf(c))('reload');
+      const reload = { scope, receivedAt, key: idempotencyKey(c), record, given, author, reason };
+      const act = hasBegunLoad(record) || isOver(record) ? replaceLoad : rehearseAgain;
+      return respond(runView(await act(deps, reload), urls, scope));
+    },
+  });
+};

@@ -1,0 +1,3 @@
+import { lazy } from 'react';
+
+export const LazyUploads = lazy(async () => ({ default: (await import('./uploads.tsx')).SourceUploads }));

@@ -1,0 +1,93 @@
+/** What other runs have loaded into a run's target: the loads that it replaces, and those that it would repeat. */
+import { createHash } from 'node:crypto';
+import { runName } from '@perennial/connectors/database/ledger/run-name';
+import { chainFrom, type LoadEntry } from '@perennial/connectors/database/reload/ledger';
+import {
+  canReadLedger,
+  hasRows,
+  loadsIn,
+  rowsOf,
+  type TableLoad,
+} from '@perennial/connectors/database/reload/loads';
+import { tablesWritten } from '@perennial/domain/migration/check/reads';
+import type { Plan } from '@perennial/domain/migration/plan/rules';
+import { canonicalize } from '@perennial/domain/signature/canonicalize';
+import type { OpenTarget } from '../run-context.ts';
+
+const tenantOf = (run: string): string => run.split('/')[0] ?? '';
+export const numberOf = (run: string): string => run.split('/')[1] ?? '';
+
+export const allLoads = ({ target, run, liveSchema }: OpenTarget): Promise<TableLoad[]> =>
+  loadsIn(target, tenantOf(run), liveSchema);
+
+/** Newest first. */
+export const replacedRuns = async ({
+  plan,
+  target,
+  run,
+}: Pick<OpenTarget, 'plan' | 'target' | 'run'>): Promise<string[]> =>
+  plan.replaces !== undefined && (await canReadLedger(target))
+    ? chainFrom(target, runName({ tenant: tenantOf(run), no: plan.replaces }))
+    : [];
+
+/** Empty once their rows are removed. */
+export const replacedLoads = async (open: OpenTarget): Promise<TableLoad[]> => {
+  const runs = await replacedRuns(open);
+  return runs.length === 0 ? [] : (await allLoads(open)).filter(({ run }) => runs.includes(run));
+};
+
+/** The loads that stay beside this one. */
+export const otherLoads = async (open: OpenTarget): Promise<TableLoad[]> => {
+  const own = [open.run, ...(await replacedRuns(open))];
+  return (await allLoads(open)).filter(({ run }) => !own.includes(run));
+};
+
+export const entriesOf = ({ source, tables, queries = [] }: Plan): LoadEntry[] =>
+  tables.flatMap((entry) => {
+    const query = queries.find(({ name }) => name === entry.from);
+    const schema = 'schema' in source ? source.schema : undefined;
+    const rows = [
+      source.connection,
+      schema ?? '',
+      query ? { ...query, name: '' } : entry.from,
+      entry.where ?? '',
+    ];
+    const origin = createHash('sha256').update(canonicalize(rows)).digest('base64url');
+    return tablesWritten(entry).map((table) => ({ name: entry.name, table, origin }));
+  });
+
+/** `existingRows` may keep another run's rows, but not load them again. An unfinished copy counts even without rows. */
+export const conflictingLoads = async (open: OpenTarget): Promise<TableLoad[]> => {
+  const { plan, target } = open;
+  const entries = Map.groupBy(entriesOf(plan), ({ table }) => table);
+  const found: TableLoad[] = [];
+  for (const load of await otherLoads(open)) {
+    const conflicts = entries
+      .get(load.table)
+      ?.some(
+        ({ name, table, origin }) =>
+          !plan.existingRows?.includes(table) || load.writers.includes(name) || load.origins.includes(origin),
+      );
+    if (conflicts && (!load.isCopied || (await hasRows(target, load)))) found.push(load);
+  }
+  return found;
+};
+
+/** For the plan's checks, to which the replaced rows are already gone. */
+export const loadFacts = async (
+  open: OpenTarget,
+  rows: Readonly<Record<string, number>>,
+): Promise<{ targetRows: Record<string, number>; loadedBy: Record<string, string> }> => {
+  const targetRows = { ...rows };
+  const replaced = await replacedLoads(open);
+  for (const { table, relation } of replaced)
+    if (rows[table])
+      targetRows[table] = Number(
+        await hasRows(open.target, { relation, rows: `NOT (${rowsOf(replaced, table)})` }),
+      );
+  const conflicts = (await conflictingLoads(open)).toReversed();
+  return {
+    targetRows,
+    loadedBy: Object.fromEntries(conflicts.map(({ table, run }) => [table, numberOf(run)])),
+  };
+};
