@@ -1,3 +1,4 @@
+import { termsOf } from '@perennial/domain/migration/run/terms/rules';
 import { facts, fresh, legacy } from '@perennial/domain/migration/testing/a-migration';
 import { registers } from '@perennial/domain/register/schema';
 import { aPlan } from '@perennial/testkit/flow/a-migration';
@@ -238,4 +239,39 @@ test('where the plan says so the old system is stopped within a window of its si
   const freeze = { id: freshName('freeze'), name: { zh: '盘点', en: 'Stocktaking' }, when, site: id };
   await store.registers.put(scope, 'freezes', [registers.freezes.parse(freeze)], undefined);
   expect(await call()).toMatchObject(refusal('window.closed'));
+});
+
+test('a reload restarts a run before its load, and afterwards opens one successor', async () => {
+  const no = await m.started();
+  expect((await post('ann', no, 'reload')).json).toMatchObject({ no, planVersion: 2, reloads: 1 });
+  const phases = [{ phase: 'load', plannedMs: 1, startedAt: 0, pausedMs: 0 } as const];
+  await m.flow.become(m.workflowOf(no), { phase: 'load', phases });
+  const elsewhere = aPlan({ target: { kind: 'postgres', connection: 'secret:OTHER' } });
+  expect((await post('ann', no, 'reload', { plan: elsewhere })).json).toMatchObject({
+    errors: [{ path: '/target' }],
+  });
+
+  const [one, two] = await Promise.all([post('ann', no, 'reload'), post('lei', no, 'reload')]);
+  const next = one.json.no;
+  expect(two.json).toMatchObject({ no: next, replaces: no, state: 'running', metered: true });
+  expect((await m.say('ann', 'GET', `/v1/migrations/${no}`)).json).toMatchObject({
+    replacedBy: next,
+    abort: { keepsRows: true },
+  });
+  expect(await post('ann', no, 'reload', { plan: aPlan() })).toMatchObject(refusal('state.replaced'));
+
+  await m.flow.become(m.workflowOf(next), { state: 'aborted', outcome: 'aborted' });
+  const { json: third } = await post('ann', next, 'reload', { plan: aPlan() });
+  expect(third).toMatchObject({ replaces: next });
+  const { json: stored } = await m.say('ann', 'GET', `/v1/migrations/${third.no}/plan`);
+  expect(stored).toMatchObject({ plan: { replaces: no } });
+  expect((await m.say('ann', 'POST', '/v1/migrations', { plan: stored.text })).json).toMatchObject({
+    errors: [{ path: '/replaces' }],
+  });
+
+  await m.flow.become(m.workflowOf(third.no), { state: 'closed', outcome: 'closed', phases });
+  expect(await post('ann', third.no, 'reload')).toMatchObject(refusal('state.over'));
+  await m.flow.become(m.workflowOf(third.no), { terms: termsOf(aPlan({ loadOnly: true })) });
+  const { json: fourth } = await post('ann', third.no, 'reload');
+  expect([fourth.replaces, fourth.metered]).toEqual([third.no, undefined]);
 });

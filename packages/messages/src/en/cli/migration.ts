@@ -30,7 +30,7 @@ export const migration = {
   'migration.about': 'about {duration}',
   'migration.thenRetry': 'When all rows are resolved, continue with: perennial migrate retry {no}',
   'migration.copiedOnce':
-    "This run will not copy the table again. Undo the change in the old system and retry, or abort and start again with a plan that captures the table's changes.",
+    "This run will not copy the table again. Undo the change in the old system and retry, or reload with a plan that captures the table's changes.",
   'migration.timeLeft': '{duration} left',
   'migration.quarantinedRows': '{count} quarantined',
   'migration.verdict': 'verification {verdict}',

@@ -32,7 +32,7 @@ export const migration = {
   'migration.about': '约 {duration}',
   'migration.thenRetry': '全部处理完后，请执行：perennial migrate retry {no}',
   'migration.copiedOnce':
-    '本次迁移不会再次复制该表。请在旧系统中撤销这些更改后重试；或中止迁移，改用对该表启用增量捕获的方案重新开始。',
+    '本次迁移不会再次复制该表。请在旧系统中撤销这些更改后重试；或改用对该表启用增量捕获的方案重新载入。',
   'migration.timeLeft': '剩余 {duration}',
   'migration.quarantinedRows': '隔离 {count} 行',
   'migration.verdict': '校验{verdict}',

@@ -10,6 +10,7 @@ import type { Jobs } from '@perennial/domain/migration/job/rules';
 import { parsePlan } from '@perennial/domain/migration/plan/read';
 import type { Plan, Source } from '@perennial/domain/migration/plan/rules';
 import type { Measured } from '@perennial/domain/migration/report/rules';
+import { openRun } from '@perennial/domain/migration/run/open';
 import { selectionOf } from '@perennial/domain/migration/target/selection';
 import { statementsOf } from '@perennial/domain/migration/target/statements';
 import { jobHandlers } from '../../migration-job/handlers.ts';
@@ -77,7 +78,10 @@ export type DraftedRun = {
     job: { tenant: string; id: string };
   };
   step: (...steps: Step[]) => Promise<string[]>;
-  stepWith: (step: Step, input: { deadlineAt?: number; rollbackFence?: number }) => Promise<string[]>;
+  stepWith: (
+    step: Step,
+    input: { deadlineAt?: number; rollbackFence?: number; load?: string; reloads?: number },
+  ) => Promise<string[]>;
   /** `afterTable` runs after each table was copied. */
   rehearse: (afterTable?: (name: string) => Promise<unknown>) => Promise<string[]>;
   load: (afterTable?: (name: string) => Promise<unknown>) => Promise<string[]>;
@@ -86,6 +90,8 @@ export type DraftedRun = {
   /** `migrate prove --deep`; `inService` is for a run that has been cut over. */
   prove: (inService?: boolean) => Promise<Jobs['prove']['answers']>;
 };
+
+const runs = new Map<string, DraftedRun>();
 
 /** Drafts as `migrate init` does, with `--create-target` if the target has no tables. `written` replaces the draft. */
 export const draftedRun = async (
@@ -100,7 +106,31 @@ export const draftedRun = async (
     reports: {
       note: async (_tenant, _no, measured) => void run.measured.push(...measured),
       measured: async () => run.measured,
-      sources: () => Promise.reject(new Error('no report in this test')),
+      sources: async (_scope, no) => {
+        const plan = runs.get(no)?.plan;
+        if (!plan) return undefined;
+        const { record } = openRun(
+          {
+            ...ref,
+            no,
+            plan,
+            customer: 'acme',
+            author: { id: 'ann', name: 'Ann' },
+            workflowId: no,
+            requestId: no,
+          },
+          0,
+        );
+        return {
+          run: record,
+          plans: new Map([[ref.planHash, plan]]),
+          events: [],
+          approvals: [],
+          measured: [],
+          issues: [],
+          faults: [],
+        };
+      },
       seal: () => Promise.reject(new Error('no report in this test')),
     },
   };
@@ -173,5 +203,6 @@ export const draftedRun = async (
         frozen: true,
       }),
   };
+  runs.set(ref.no, run);
   return run;
 };

@@ -83,14 +83,16 @@ export const openWholeRun = async (
     ask,
     of,
     until,
-    /** QA and the customer's owner sign. */
+    /** QA and the customer's owner sign; a reconciliation is the owner's alone. */
     sign: async (gate: MigrationRecord['approvals'][number]['gate']): Promise<void> => {
       await until(`an approval at ${gate}`, ({ approvals }) =>
         approvals.some((one) => one.gate === gate && one.state === 'pending'),
       );
       const asked = (await record()).approvals.findLast((one) => one.gate === gate);
       const approval = await approvalNamed({ plain: client, store }, scope, asked?.no ?? '');
-      await signByBoth(approval);
+      await (gate === 'reconciliation'
+        ? approval.sign({ by: 'owen', role: 'customer-owner' })
+        : signByBoth(approval));
       await until(`${asked?.no} to be heard of`, ({ approvals }) =>
         approvals.some((one) => one.no === asked?.no && one.state !== 'pending'),
       );

@@ -1,0 +1,95 @@
+import type { Plan } from '@perennial/domain/migration/plan/rules';
+import { aBarePlan } from '@perennial/domain/migration/testing/a-bare-plan';
+import { expect, test } from 'vitest';
+import { nextCommands } from './next.ts';
+import { aPlan, hash, lead, play, type Script } from './testing/play.ts';
+
+const staging = { connection: 'built-in' } as const;
+const delivered: Plan = aBarePlan({
+  version: 3,
+  loadOnly: true,
+  approvals: { load: 'change' },
+  target: { kind: 'mysql', connection: 'env:NEW' },
+  staging,
+});
+const failing =
+  (name: string, id = ''): Script =>
+  ({ step }) =>
+    step === name
+      ? { verdict: 'failed', findings: [{ id, verdict: 'failed', evidence: 'wrong' }] }
+      : undefined;
+const loaded = (script?: Script) => play(delivered).through('go-no-go', script);
+const stepsOf = (game: ReturnType<typeof play>, script?: Script): string[] => {
+  const before = game.asked.length;
+  game.settle(script);
+  return game.asked.slice(before);
+};
+
+test('a load closes only after the customer has signed and the files are still the same', () => {
+  const game = loaded();
+  expect(game.asked.slice(-3)).toEqual(['stopDelta', 'deliver', 'reconcile']);
+  expect(game.record().approvals.at(-1)).toMatchObject({
+    gate: 'reconciliation',
+    policy: 'customer',
+    state: 'pending',
+  });
+  game.approve('reconciliation');
+  expect(stepsOf(game, failing('checkFiles'))).toEqual(['checkFiles']);
+  expect(game.blockers()).toMatchObject([{ waivable: false }]);
+  game.say('retry', {});
+  expect(stepsOf(game)).toEqual(['checkFiles', 'clearStaging']);
+  expect(game.record().outcome).toBe('closed');
+  expect(nextCommands(game.record(), lead)).toEqual(['reload']);
+});
+
+test('a rejected reconciliation blocks, and a retry measures before it asks again', () => {
+  const game = loaded();
+  game.outcome('M-1.reconciliation.1', 'rejected');
+  expect(game.blockers()[0]?.reason).toMatch(/Reload.*retry.*abort/);
+  game.say('retry', {});
+  expect(game.record().approvals).toHaveLength(2);
+  expect(stepsOf(game)).toEqual(['reconcile']);
+  expect(game.record().approvals.at(-1)?.no).toBe('M-1.reconciliation.2');
+});
+
+test('the customer is asked only once the findings of the reconciliation are accepted', () => {
+  const game = loaded(failing('reconcile', 'total'));
+  expect(game.record().approvals).toHaveLength(1);
+  game.say('accept-risk', { finding: 'total', approval: 'A-1' });
+  game.feed({ type: 'risk', id: game.state().risks[0]?.id ?? '', verdict: { by: 'qiu' } });
+  expect(game.record().approvals).toHaveLength(2);
+});
+
+test.each([
+  ['abort', ['stopDelta', 'discardLoad', 'clearStaging']],
+  ['reload', ['stopDelta', 'clearStaging']],
+] as const)('%s ends a loaded run with %j', (name, steps) => {
+  const game = loaded();
+  game.say(name, { reason: 'wrong file' });
+  expect(stepsOf(game)).toEqual(steps);
+  expect(game.record()).toMatchObject({ outcome: 'aborted', approvals: [{}, { state: 'withdrawn' }] });
+});
+
+test.each([
+  ['finish-hypercare', 'closed', []],
+  ['rollback', 'rolled-back', ['reload']],
+] as const)('a run in service is not reloaded, and clears its staging after %s', (name, outcome, next) => {
+  const game = play(aPlan({ version: 3, staging })).through('hypercare');
+  expect(game.say('reload', { reason: 'late' })).toBe('phase.flipped');
+  game.say(name, { reason: 'done' });
+  expect(stepsOf(game).at(-1)).toBe('clearStaging');
+  expect(game.record()).toMatchObject({ outcome, approvals: [{ gate: 'load' }, { gate: 'go-no-go' }] });
+  expect(nextCommands(game.record(), lead)).toEqual(next);
+});
+
+test('before the load, a reload rehearses the same plan again and voids its approval', () => {
+  const game = play().through('approval');
+  const body = { reason: 'source corrected', restart: { planHash: hash, terms: game.record().terms } };
+  game.say('reload', body);
+  expect(stepsOf(game).slice(0, 3)).toEqual(['probe', 'profile', 'prepareRehearsal']);
+  expect(game.record()).toMatchObject({
+    reloads: 1,
+    approvals: [{ state: 'withdrawn' }, { state: 'pending' }],
+  });
+  expect(game.through('go-no-go').say('reload', body)).toBe('phase.loaded');
+});
