@@ -259,6 +259,7 @@ test('a reload restarts a run before its load, and afterwards opens one successo
     abort: { keepsRows: true },
   });
   expect(await post('ann', no, 'reload', { plan: aPlan() })).toMatchObject(refusal('state.replaced'));
+  expect((await post('lei', no, 'prove')).json.why).toContain(`Prove ${next}`);
 
   await m.flow.become(m.workflowOf(next), { state: 'aborted', outcome: 'aborted' });
   const { json: third } = await post('ann', next, 'reload', { plan: aPlan() });

@@ -1,3 +1,4 @@
+import { accounting } from './accounting.ts';
 import { approval } from './approval.ts';
 import { capture } from './capture.ts';
 import { cast } from './cast.ts';
@@ -65,6 +66,7 @@ export const findings = {
   ...loadOnly,
   ...reload,
   ...lookup,
+  ...accounting,
   ...mapping,
   ...plan,
   ...probe,

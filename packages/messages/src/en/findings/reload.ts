@@ -20,6 +20,8 @@ export const reload = {
   'reload.notLoaded':
     '{table} is not loaded yet, and the rows of a rehearsal cannot be fixed or retried. Correct the source or the plan, then reload the migration.',
   'reload.replaced': '{no} was already reloaded as {by}. Reload that migration instead.',
+  'reload.proveSuccessor':
+    '{no} was reloaded as {by}, so its rows can no longer be measured. Prove {by} instead.',
   'reload.otherTarget':
     'A reload writes to the same target as {no}. For another target, start a new migration.',
   'reload.setByReload': 'Only a reload sets `replaces`. Remove it, or reload the earlier migration.',

@@ -18,6 +18,7 @@ export const reload = {
   'reload.parentMissing': '{column} 引用的旧键 {key} 不在 {parent} 已载入的数据中。',
   'reload.notLoaded': '{table} 尚未正式载入，演练中的隔离行不能修正或重试。请更正源数据或方案后重新载入。',
   'reload.replaced': '{no} 已由 {by} 重新载入，请改为对 {by} 操作。',
+  'reload.proveSuccessor': '{no} 已由 {by} 重新载入，其数据无法再核验。请改为核验 {by}。',
   'reload.otherTarget': '重新载入的目标库必须与 {no} 相同。如需更换目标库，请新建迁移。',
   'reload.setByReload': '`replaces` 只能由重新载入操作设置。请删除该项，或对此前的迁移执行重新载入。',
 } satisfies Translation<typeof en>;

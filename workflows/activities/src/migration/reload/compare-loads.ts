@@ -16,7 +16,7 @@ import type { ColumnPlan, Plan } from '@perennial/domain/migration/plan/rules';
 import { plansWriting } from '@perennial/domain/migration/plan/shared-tables';
 import type { ReplacedRows } from '@perennial/domain/migration/reconciliation/rules';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
-import { checkId } from '../mapping/checks.ts';
+import { checkId } from '@perennial/domain/migration/verdict/rules';
 import type { OpenRun } from '../run-context.ts';
 import { writtenTables } from '../written-tables.ts';
 import { numberOf, otherLoads, replacedLoads } from './earlier-loads.ts';
