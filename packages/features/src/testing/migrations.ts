@@ -46,7 +46,7 @@ export const migrationDouble = (store: Store, now: () => number) => {
     if (!record) throw new Error(`nothing is stored behind ${workflowId}`);
     return record;
   };
-  const command: MigrationDeps['command'] = async (workflowId, given) => {
+  const handle: MigrationDeps['command'] = async (workflowId, given) => {
     if (outside.away) throw unavailable();
     const known = states.get(workflowId);
     const state = known ?? begin({ record: await stored(workflowId) }, { id: workflowId, runId: 'run' });
@@ -59,6 +59,13 @@ export const migrationDouble = (store: Store, now: () => number) => {
     const { record, events } = next;
     await store.migrations.flush({ workflowId, runId: 'run', record, events, deliveries: [] });
     states.set(workflowId, apply(next, { type: 'flushed', seq: record.seq }, now()));
+  };
+  let previous: Promise<unknown> = Promise.resolve();
+  /** One at a time, as in a workflow. */
+  const command: MigrationDeps['command'] = (workflowId, given) => {
+    const handled = previous.then(() => handle(workflowId, given));
+    previous = Promise.allSettled([handled]);
+    return handled;
   };
   const runJob: MigrationDeps['runJob'] = async ({ tenant, id }) => {
     if (outside.away) throw unavailable();

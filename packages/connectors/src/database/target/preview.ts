@@ -1,6 +1,7 @@
 /** What a target will look like after its DDL, found by running the DDL in a transaction that is rolled back. */
 
 import { columnKey } from '@perennial/domain/migration/coverage/sequences';
+import { explained } from '@perennial/domain/migration/message';
 import type { DatabaseObject, SchemaInfo, TableInfo } from '@perennial/domain/migration/schema-info/rules';
 import type { CreateTarget, DdlStage } from '@perennial/domain/migration/target/rules';
 import { createdTable, isAllowed, statementsOf } from '@perennial/domain/migration/target/statements';
@@ -8,6 +9,7 @@ import type pg from 'pg';
 import { introspect } from '../postgres/introspect.ts';
 import { rolesAndGrants } from '../postgres/roles.ts';
 import { oneStatement } from '../postgres/session.ts';
+import { setupFault } from '../source-error.ts';
 import { dropCreated } from './drop-created.ts';
 import { isRefusal, prepareDdl } from './run-ddl.ts';
 
@@ -63,19 +65,12 @@ const partsOf = (script: string, schema: string): { prelude: string[]; batches: 
 };
 
 /** Within `inTrial`: makes room as a reload will. */
-const tryDropping = async (
-  client: pg.Client,
-  runs: readonly string[],
-): Promise<Preview['planned']['faults']> => {
-  if (runs.length === 0) return [];
-  await client.query('SAVEPOINT dropping');
+const tryDropping = async (client: pg.Client, runs: readonly string[]): Promise<void> => {
   try {
     for (const run of runs) await dropCreated(client, run);
-    return [];
   } catch (error) {
     if (!isRefusal(error)) throw error;
-    await client.query('ROLLBACK TO dropping');
-    return [{ stage: 'beforeLoad', statement: 'DROP', reason: error.detail ?? error.message }];
+    throw setupFault(explained('reload.refused', { reason: error.detail ?? error.message }));
   }
 };
 
@@ -87,7 +82,8 @@ export const previewTarget = (
   replacedRuns: readonly string[] = [],
 ): Promise<Preview> =>
   inTrial(client, schema, async () => {
-    const faults: Preview['planned']['faults'] = await tryDropping(client, replacedRuns);
+    const faults: Preview['planned']['faults'] = [];
+    await tryDropping(client, replacedRuns);
     const tryAll = async (stage: DdlStage, statements: readonly string[]): Promise<void> => {
       for (const statement of statements) {
         const reason = await tryStatement(client, statement);

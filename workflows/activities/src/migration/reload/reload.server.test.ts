@@ -175,7 +175,7 @@ test('a reload creates the tables again, as its own plan defines them', async ()
   await finish(first);
   await old.sql('INSERT INTO item (parent) VALUES (1)');
   await fresh.sql('CREATE VIEW items AS SELECT * FROM item');
-  expect(await refusal(second.step('probe'))).toContain('view items depends');
+  await expect(second.step('probe')).rejects.toThrow('view items depends');
   await fresh.sql('DROP VIEW items');
   expect([...(await second.step('probe', 'profile')), ...(await second.rehearse())]).toEqual([]);
   await finish(second);
