@@ -17,6 +17,7 @@ import {
 import { mappingSection, rehearsalsSection, requirementsSection } from './planned-sections.ts';
 import { profileSections } from './profile-section.ts';
 import { replacedSections, sourceFileSections } from './reload-sections.ts';
+import { accountingSections } from './reconciliation.ts';
 import { ruleSections } from './rules-section.ts';
 import { scopeSections } from './scope-section.ts';
 import { approvalsSection } from './signed-sections.ts';
@@ -27,6 +28,7 @@ type SectionOf = (report: MigrationReport, fmt: Formatter) => Section | Section[
 
 const sections: readonly SectionOf[] = [
   requirementsSection,
+  accountingSections,
   totalsSections,
   replacedSections,
   cutoverSection,
