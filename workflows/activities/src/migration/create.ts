@@ -2,6 +2,7 @@ import type { CopyActivities, MigrationStepActivities } from '@perennial/definit
 import { reconcile } from './accounting/reconcile.ts';
 import { barrier } from './barrier.ts';
 import { checkLoad } from './check-load.ts';
+import { clearStaging } from './clear-staging.ts';
 import { compareAll } from './compare-all.ts';
 import { copyLane } from './copy-lane.ts';
 import { copyTables } from './copy-tables.ts';
@@ -49,6 +50,7 @@ const engineSteps = (deps: StepDeps): MigrationStepActivities =>
     verifyTouched: verifyTouched(deps),
     barrier: barrier(deps),
     discardLoad: discardLoad(deps),
+    clearStaging: clearStaging(deps),
     findLiveSystem: findLiveSystem(deps),
     watchSlot: watchSlot(deps),
     ...deltaSteps(deps),

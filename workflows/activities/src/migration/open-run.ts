@@ -4,6 +4,7 @@ import type { CatalogPart } from '@perennial/connectors/database/ports';
 import { introspect } from '@perennial/connectors/database/postgres/introspect';
 import { openSession } from '@perennial/connectors/database/postgres/session';
 import { openNamed } from '@perennial/connectors/database/resolve-connection';
+import { stagingArea } from '@perennial/connectors/database/staging/area';
 import { tablesRead, tablesWritten } from '@perennial/domain/migration/check/reads';
 import type { ConnectionName, Plan } from '@perennial/domain/migration/plan/rules';
 import { msg } from '@perennial/messages/message';
@@ -57,7 +58,7 @@ const once = <T>(make: () => Promise<T>): (() => Promise<T>) => {
   };
 };
 
-const storedPlan = async (deps: StepDeps, ref: RunRef): Promise<Plan> => {
+export const storedPlan = async (deps: StepDeps, ref: RunRef): Promise<Plan> => {
   const plan = await deps.planOf(ref.tenant, ref.planHash);
   if (plan === undefined)
     throw ApplicationFailure.nonRetryable(
@@ -120,7 +121,9 @@ export const withPlan = <T>(
 
 /** Opens the source as well, and closes it however the work ends. */
 export const withSource = async <T>(target: OpenTarget, work: (run: OpenRun) => Promise<T>): Promise<T> => {
-  const source = preparing(await openSource(target.plan.source, target.resolve, target.plan.queries));
+  const source = preparing(
+    await openSource(target.plan.source, target.resolve, target.plan.queries, { staging: target.staging }),
+  );
   try {
     const only = target.only?.flatMap((table) => [...tablesRead(table)]);
     return await work(
@@ -150,6 +153,12 @@ const withTarget = async <T>(
     deps.resolveSecret(name, tenant, as);
   const schema = schemaOf(plan, load);
   const only = tables && plan.tables.filter(({ name }) => tables.includes(name));
+  const staging =
+    plan.staging &&
+    stagingArea(plan.staging, (name) => deps.resolveSecret(name, tenant), {
+      tenant,
+      no: no === 'check' ? undefined : no,
+    });
   const closing: (() => Promise<unknown>)[] = [];
   try {
     const connect = (): Promise<Session> =>
@@ -164,6 +173,7 @@ const withTarget = async <T>(
       plan,
       run,
       resolve,
+      staging,
       target,
       connect,
       schema,
@@ -179,5 +189,7 @@ const withTarget = async <T>(
     });
   } finally {
     await Promise.allSettled(closing.map((close) => close()));
+    // A failure must not mask the result. The next temporary database's creation drops what is left.
+    await staging?.close().catch(() => undefined);
   }
 };
