@@ -46,8 +46,10 @@ const dataLines = (
     const name = labelOrId(locale, 'databaseObject', kind);
     return names.length === 0 ? name : t('migration.objects', { kind: name, count: names.length });
   };
-  const counted = (code: 'merged' | 'quarantined' | 'existingRows' | 'limited', count = 0): string | false =>
-    count > 0 && t(`migration.${code}`, { count });
+  const counted = (
+    code: 'merged' | 'quarantined' | 'existingRows' | 'limited' | 'paths',
+    count = 0,
+  ): string | false => count > 0 && t(`migration.${code}`, { count });
   const differing = differingTotals(totals).map(
     (id) => plan.verify.totals?.find((one) => one.id === id)?.title[locale === 'en' ? 'en' : 'zh'] ?? id,
   );
@@ -76,6 +78,10 @@ const dataLines = (
     unchecked: [
       counted('limited', coverage?.limits?.length),
       ...linesOf(gapsIn),
+      counted(
+        'paths',
+        coverage?.notices.filter(({ evidenceCode }) => evidenceCode === 'values.paths').length,
+      ),
       !reconciliation &&
         !plan.verify.totals?.length &&
         !plan.verify.invariants?.length &&

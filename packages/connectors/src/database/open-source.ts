@@ -14,6 +14,8 @@ type Options = {
   staging?: StagingArea;
   /** Reads exported sheets as a draft would, where the source's settings leave that open. */
   drafting?: boolean;
+  /** For a run that an earlier release began. */
+  readsAsBefore?: boolean | undefined;
 };
 
 type Open = (source: Source, value: string, options: Options) => Promise<SourcePort>;
@@ -23,13 +25,20 @@ const encodingOf = ({ encoding }: Source) => (encoding === undefined ? {} : { en
 const schemaOf = (source: Source) =>
   isFileSource(source) || source.schema === undefined ? {} : { schema: source.schema };
 
+const clientOf = (source: Source, { readsAsBefore }: Options) => (readsAsBefore ? undefined : zoneOf(source));
+
 const kinds: Record<Source['kind'], Open> = {
   postgres: (source, value) =>
     withoutAddress(value, (connectionString) =>
       postgresSource({ connectionString, ...schemaOf(source), ...textSettingsOf(source), ...zoneOf(source) }),
     ),
-  mysql: (source, connectionString) =>
-    mysqlSource({ connectionString, ...schemaOf(source), ...textSettingsOf(source) }),
+  mysql: (source, connectionString, options) =>
+    mysqlSource({
+      connectionString,
+      ...schemaOf(source),
+      ...textSettingsOf(source),
+      asClient: clientOf(source, options),
+    }),
   files: async (source, folder, { drafting }) =>
     (await import('./files/source.ts')).fileSource({
       folder,
@@ -52,7 +61,8 @@ export const openSource = (
     isFileSource(source) ? (name) => resolveSecret(name, 'folder') : resolveSecret,
     async (value) => {
       const port = await kinds[source.kind](source, value, options);
-      if (!options.staging || !isFileSource(source)) return withQueries(port, source, value, queries);
+      if (!options.staging || !isFileSource(source))
+        return withQueries(port, source, value, queries, clientOf(source, options));
       const { stagedSource } = await import('./staging/source.ts');
       return withQueries(
         stagedSource({ port, source, path: value }, options.staging),

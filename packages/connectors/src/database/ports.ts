@@ -22,6 +22,8 @@ export type ReadSpec = {
   /** Empty: read by physical row position. */
   key: readonly string[];
   where?: string;
+  /** It runs a plan's filter or a view, which must see the source as its own clients do. */
+  hasUserSql?: boolean;
   /** `money` as the server prints it, which is how a target's rows are compared; otherwise as a plain number. */
   printed?: true;
   /** The mapper's `prepare`. A run's source awaits it for each batch before handing the batch on. */
@@ -76,6 +78,8 @@ export type SourcePort = {
   ask?: (sql: string, limit: number, timeoutMs: number) => Promise<(string | null)[][]>;
   /** How `ask` names a staged file's table, quoted. */
   relation?: (table: string) => string;
+  /** Absent where text is compared exactly. */
+  collationOf?: (table: string, column: string) => Promise<string | undefined>;
   /** Privileges, indexes and change capture support. Absent for files. */
   inspect?: (tables: readonly string[]) => Promise<SourceFacts>;
   /** Server load metrics, for throttling. Absent for files. */

@@ -46,7 +46,9 @@ const fieldRows = (table: TablePlan, fields: TableFields | undefined, fmt: Forma
         name,
         type,
         required ? fmt.t('field.yes') : '',
-        conversionOf(column),
+        [conversionOf(column), column?.onMerge && fmt.t(`field.merge.${column.onMerge}`)]
+          .filter(Boolean)
+          .join('\n'),
         rulesText(column?.rules, fmt),
         column?.lossy ?? '',
       ];

@@ -34,6 +34,7 @@ export const proveCoverage = async (
   // Granting a privilege after the run does not widen what the run has compared.
   const found = new Set(coverage.limits.map(({ evidence }) => evidence));
   coverage.limits.push(...(scope?.coverage?.limits ?? []).filter(({ evidence }) => !found.has(evidence)));
+  coverage.notices.unshift(...((await lastMeasured(deps, of, 'paths'))?.checked?.notices ?? []));
   const results = [
     ...(deep || scope ? accountingChecks(items, coverage) : []),
     ...(await checkPositions(run, positions, { inUse: true })),

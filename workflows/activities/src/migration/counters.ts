@@ -1,7 +1,10 @@
 /** Carries the numbers that one system has issued over to the other, so that neither issues one a second time. */
+
 import { type Issued, readCounters, setSequences } from '@perennial/connectors/database/cutover/sequences';
 import { postgresSequences } from '@perennial/connectors/database/cutover/standalone-sequences';
 import type { Counter } from '@perennial/connectors/database/ports';
+import { ident, qualified } from '@perennial/connectors/database/postgres/identifier';
+import { textRows } from '@perennial/connectors/database/postgres/session';
 import { columnKey, copiedColumns } from '@perennial/domain/migration/coverage/sequences';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
 import type { OpenRun } from './run-context.ts';
@@ -19,10 +22,25 @@ const carried = (plan: Plan, counters: readonly Counter[], into: 'source' | 'tar
 /** Where the source's sequences are. `own` has the counters under the source's names. */
 export type SourcePositions = Required<Issued> & { own: Counter[] };
 
-export const sourcePositions = async ({ plan, source }: OpenRun): Promise<SourcePositions> => {
+export const sourcePositions = async ({
+  plan,
+  source,
+  target,
+  schema,
+}: OpenRun): Promise<SourcePositions> => {
   const own = (await source.counters?.read(plan.tables.map(({ from }) => from))) ?? [];
   const named = (await source.sequences?.read(plan.sequences ?? [])) ?? new Map();
-  return { own, named, counters: carried(plan, own, 'target') };
+  const counters = carried(plan, own, 'target');
+  for (const pair of plan.targetSequences ?? []) {
+    const issued = counters.find((one) => columnKey(one) === columnKey(pair));
+    const [row] = await textRows(
+      target,
+      `SELECT greatest(max(${ident(pair.column)})::bigint, $1, $2) FROM ${qualified(schema, pair.table)}`,
+      [issued?.last ?? null, named.get(pair.name)?.last ?? null],
+    );
+    if (row?.[0]) named.set(pair.name, { last: row[0], step: issued?.step });
+  }
+  return { own, named, counters };
 };
 
 /** Before the cutover. */

@@ -1,4 +1,5 @@
 import type { SourcePort } from '@perennial/connectors/database/ports';
+import { CollatedMap, foldOf } from '@perennial/domain/migration/expression/collation';
 import { addLookupEntry, type Lookup, lookupKey } from '@perennial/domain/migration/expression/lookup';
 import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
 import { msg } from '@perennial/messages/message';
@@ -14,12 +15,22 @@ export const loadLookups = async (
   source: SourcePort,
   { tables }: SchemaInfo,
   lookups: readonly Lookup[],
+  exactKeys = false,
 ): Promise<Map<string, Map<string, string | null>>> => {
   const maps = new Map<string, Map<string, string | null>>();
   for (const { id, table, by, value } of lookups) {
-    const key = by ?? tables.find((one) => one.name === table)?.primaryKey ?? [];
+    const info = tables.find((one) => one.name === table);
+    const key = by ?? info?.primaryKey ?? [];
     if (key.length === 0) throw permanentFailure(msg('run.lookupKey', { table, value }), 'migration.plan');
-    const map = new Map<string, string | null>();
+    const folds = await Promise.all(
+      (exactKeys ? [] : key).map(async (name) =>
+        foldOf(
+          info?.columns.find((one) => one.name === name),
+          info?.query ? undefined : await source.collationOf?.(table, name),
+        ),
+      ),
+    );
+    const map = new CollatedMap(folds);
     const spec = { table, columns: [...key, value], key: [] };
     for await (const batch of source.read(spec, {}, never)) {
       batch.each((row) => {

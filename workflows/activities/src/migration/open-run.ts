@@ -13,6 +13,7 @@ import type { StepDeps } from './deps.ts';
 import { expandRun } from './expand-run.ts';
 import { type Heartbeat, withHeartbeat } from './heartbeat.ts';
 import { preparing } from './mapping/new-ids.ts';
+import { readsAsBefore } from './reads-as-before.ts';
 import { retryThroughOutage } from './retry-through-outage.ts';
 import type { OpenRun, OpenTarget, Session } from './run-context.ts';
 import { plannedTarget } from './target-info.ts';
@@ -121,9 +122,7 @@ export const withPlan = <T>(
 
 /** Opens the source as well, and closes it however the work ends. */
 export const withSource = async <T>(target: OpenTarget, work: (run: OpenRun) => Promise<T>): Promise<T> => {
-  const source = preparing(
-    await openSource(target.plan.source, target.resolve, target.plan.queries, { staging: target.staging }),
-  );
+  const source = preparing(await openSource(target.plan.source, target.resolve, target.plan.queries, target));
   try {
     const only = target.only?.flatMap((table) => [...tablesRead(table)]);
     return await work(
@@ -178,6 +177,7 @@ const withTarget = async <T>(
       connect,
       schema,
       liveSchema,
+      readsAsBefore: await readsAsBefore(deps, { tenant, no }, plan),
       namesOnly,
       skip,
       targetInfo: once(

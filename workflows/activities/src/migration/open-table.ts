@@ -5,11 +5,13 @@ import { indexedBy } from '@perennial/domain/migration/indexed';
 import { modeOf } from '@perennial/domain/migration/plan/keyless';
 import type { Plan, TablePlan } from '@perennial/domain/migration/plan/rules';
 import { mapperOf, type TableMapper, type Writes } from '@perennial/domain/migration/row/mapper';
+import { mergeGroups } from '@perennial/domain/migration/row/merge-groups';
 import type { TableInfo } from '@perennial/domain/migration/schema-info/rules';
 import { tableNamed } from '@perennial/domain/migration/schema-info/table-named';
 import { msg } from '@perennial/messages/message';
 import { permanentFailure } from '../flow/failure.ts';
 import { loadLookups } from './load-lookups.ts';
+import { merging } from './mapping/merging.ts';
 import { openNewIds } from './mapping/new-ids.ts';
 import { shareOf } from './mapping/shared-tables.ts';
 import { loadTargetLookups } from './mapping/target-lookups.ts';
@@ -66,7 +68,7 @@ export const openTable = async (run: OpenRun, name: string): Promise<OpenTable> 
   const table = tablePlanOf(run.plan, name);
   const [source, target] = await Promise.all([run.sourceInfo(), run.targetInfo()]);
   const sourceTable = infoOf(source.tables, table.from, 'source');
-  const lookups = await loadLookups(run.source, source, lookupsOf(table));
+  const lookups = await loadLookups(run.source, source, lookupsOf(table), run.readsAsBefore);
   const ids = await openNewIds(run, table);
   const shared = {
     source: sourceTable,
@@ -78,6 +80,7 @@ export const openTable = async (run: OpenRun, name: string): Promise<OpenTable> 
     lookups,
     targetLookups: await loadTargetLookups(run, table),
     ids: ids?.resolve,
+    isExact: run.plan.version >= 3,
     ...(run.plan.source.timeZone === undefined ? {} : { timeZone: run.plan.source.timeZone }),
   };
   const mapper = fitting({ ...shared, table });
@@ -95,17 +98,24 @@ export const openTable = async (run: OpenRun, name: string): Promise<OpenTable> 
     const ofKey = fitting({ ...shared, table: keyPlan(table, main.upsertKey) });
     return ofKey.sourceColumns.every((column) => key.includes(column)) ? ofKey : undefined;
   };
-  return {
-    table,
+  const reading = {
     spec: {
       table: table.from,
       columns: [...mapper.sourceColumns, ...key.filter((column) => !mapper.sourceColumns.includes(column))],
       key,
       ...(table.merge === undefined ? {} : { merge: table.merge }),
       ...(table.where === undefined ? {} : { where: table.where }),
+      ...((table.where || sourceTable.view) && { hasUserSql: true }),
       ...(prepare && { prepare }),
     },
     mapper: prepare ? { ...mapper, prepare } : mapper,
+  };
+  const resolvesMerges =
+    table.mergeOn && (run.plan.version >= 3 || table.columns.some(({ onMerge }) => onMerge));
+  const groups = resolvesMerges && mergeGroups(table, main, infoOf(target.tables, table.to, 'target'));
+  return {
+    table,
+    ...(groups ? merging(run.source, reading, groups) : reading),
     writes,
     collisions: table.mergeOn === undefined ? 'quarantine' : 'merge',
     sourceTable,

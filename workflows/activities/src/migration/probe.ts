@@ -21,6 +21,7 @@ import type { StepDeps } from './deps.ts';
 import { expressionFacts } from './expression-facts.ts';
 import type { Heartbeat } from './heartbeat.ts';
 import { stepOfRun } from './open-run.ts';
+import { markCurrentReads } from './reads-as-before.ts';
 import { loadFacts } from './reload/earlier-loads.ts';
 import type { OpenRun } from './run-context.ts';
 import { recordScope } from './scope.ts';
@@ -122,6 +123,7 @@ export const probe =
       );
       if (errors.length > 0) return { verdict: 'failed', findings: capped(findings) };
       await recordScope(deps, of, run, caveatsOf(checked));
+      await markCurrentReads(deps, of);
       const fields = fieldsOf(plan, source, target);
       await deps.reports.note(of.tenant, of.no, [
         { load: 'source', part: 'fields', table: '', at: Date.now(), checks: [], fields },

@@ -1,8 +1,10 @@
 /** Stores the source profile for the report. Minima and maxima are rounded outwards to hide actual values. */
+
 import type { ColumnFacts } from '@perennial/connectors/database/profile/column-profile';
 import type { TableFacts } from '@perennial/connectors/database/profile/profile-table';
 import type { Measured, ProfiledColumn } from '@perennial/domain/migration/report/rules';
 import type { ColumnInfo, ValueKind } from '@perennial/domain/migration/schema-info/rules';
+import { asEvidence, msg } from '@perennial/messages/message';
 import type { StepDeps } from './deps.ts';
 
 export type ProfiledTable = {
@@ -59,10 +61,13 @@ export const recordProfile = (
   tables: readonly ProfiledTable[],
 ): Promise<void> => {
   const at = Date.now();
-  return reports.note(
-    tenant,
-    no,
-    tables.map(({ facts, columns, orphans }): Measured => {
+  const notices = tables.flatMap(({ facts: { name, columns } }) =>
+    columns.flatMap(({ column, paths }) =>
+      paths ? asEvidence(msg('values.paths', { column: `${name}.${column}`, count: paths })) : [],
+    ),
+  );
+  return reports.note(tenant, no, [
+    ...tables.map(({ facts, columns, orphans }): Measured => {
       const { name: table, rows, rejectedRows: rejected, repeatedKeys } = facts;
       const each = facts.columns.map((one) => {
         const info = columns.find(({ name }) => name === one.column);
@@ -71,5 +76,6 @@ export const recordProfile = (
       const profile = { rows, rejected, repeatedKeys, orphans, columns: each };
       return { load: 'source', part: 'profile', table, at, checks: [], profile };
     }),
-  );
+    { load: 'source', part: 'paths', table: '', at, checks: [], checked: { limits: [], notices } },
+  ]);
 };

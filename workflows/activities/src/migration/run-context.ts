@@ -30,6 +30,8 @@ export type OpenTarget = {
   namesOnly?: true | undefined;
   /** May be missing from `sourceInfo` and `targetInfo`. */
   skip?: readonly CatalogPart[] | undefined;
+  /** See reads-as-before.ts. */
+  readsAsBefore?: boolean;
   /** Set by `migrate prove`, which allocates no ids and, once in service, looks values up as of the cutover. */
   proving?: { inService: boolean };
 };

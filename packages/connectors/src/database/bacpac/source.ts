@@ -44,6 +44,9 @@ export const bacpacSource = async (path: string): Promise<SourcePort> => {
       return reading.upperBound(spec);
     },
     count: async (spec) => BigInt((await counts()).get(spec.table) ?? (await reading.count(spec))),
+    collationOf: async (table, column) =>
+      tables.find(({ name }) => name === table)?.columns.find(({ name }) => name === column)?.properties
+        .Collation ?? bacpac.collation,
     sequences: bacpacSequences(bacpac),
     close: async () => undefined,
   };

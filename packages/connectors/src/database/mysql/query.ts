@@ -1,7 +1,8 @@
+import { type AsClient, actAsClient, refuseWarnings } from './as-client.ts';
 import { ident } from './identifier.ts';
 import { endSession, openSession, textRows } from './session.ts';
 
-export type QueryOptions = { sql: string; limit: number; timeoutMs: number };
+export type QueryOptions = { sql: string; limit: number; timeoutMs: number; asClient?: AsClient | undefined };
 
 /** MariaDB counts in seconds, MySQL in milliseconds; each knows only its own. */
 const timeouts = (ms: number): string[] => [
@@ -15,7 +16,7 @@ const timeouts = (ms: number): string[] => [
 export const queryMysql = async (
   connectionString: string,
   database: string,
-  { sql, limit, timeoutMs }: QueryOptions,
+  { sql, limit, timeoutMs, asClient }: QueryOptions,
 ): Promise<(string | null)[][]> => {
   const { client } = await openSession(connectionString);
   try {
@@ -23,7 +24,10 @@ export const queryMysql = async (
     await textRows(client, `USE ${ident(database)}`);
     await textRows(client, `SET character_set_results = utf8mb4, sql_select_limit = ${Math.trunc(limit)}`);
     await textRows(client, 'START TRANSACTION READ ONLY');
-    return await textRows(client, sql);
+    if (asClient) await actAsClient(client, asClient);
+    const rows = await textRows(client, sql);
+    if (asClient) await refuseWarnings(client);
+    return rows;
   } finally {
     await endSession(client);
   }

@@ -6,6 +6,7 @@ import type { Field } from '@perennial/domain/migration/row/rules';
 import { columnDecoder } from '../encoding/codec.ts';
 import { floatText } from '../float-text.ts';
 import { decoderOf, type StrictDecoder } from '../text-decoder.ts';
+import { inUtc } from './as-client.ts';
 import { ident } from './identifier.ts';
 import { type CatalogColumn, isAddressType, kindOf } from './kinds.ts';
 import type { FieldReader } from './row-block.ts';
@@ -50,7 +51,7 @@ const bits =
 const float: FieldReader<Field> = (bytes, start, end) =>
   floatText(Number(bytes.toString('latin1', start, end)));
 
-/** The session's zone is UTC. A zero date is no instant and stays as it is. */
+/** It is selected in UTC. A zero date is no instant and stays as it is. */
 const instant: FieldReader<Field> = (_, start, end, text) => {
   const value = text.slice(start, end);
   return value.startsWith('0000-00-00') ? value : `${value}+00`;
@@ -84,10 +85,21 @@ const textColumn = (select: string, charset: string, encoding: ColumnEncoding | 
   return { select: `CONVERT(${select} USING utf8mb4)`, read: utf8 };
 };
 
+export type ReadOptions = {
+  /** Selected in place of the column. */
+  select?: string | undefined;
+  /** The session's zone is not UTC. */
+  isZoned?: boolean;
+  /** A `float(10,2)` gives the decimals that its users see, not the shortest text of its bits. */
+  showsScale?: boolean;
+};
+
+const shownFloat: FieldReader<Field> = (_, start, end, text) => `${Number(text.slice(start, end))}`;
+
 export const readColumn = (
   column: CatalogColumn,
   encoding: ColumnEncoding | undefined,
-  select = ident(column.name),
+  { select = ident(column.name), isZoned, showsScale }: ReadOptions = {},
 ): ReadColumn => {
   const { dataType, charset, precision } = column;
   if (charset !== undefined && charset !== 'binary') return textColumn(select, charset, encoding);
@@ -98,9 +110,10 @@ export const readColumn = (
     case 'bits':
       return { select, read: bits(precision ?? 1) };
     case 'float':
+      if (showsScale && /^float\(\d+,/.test(column.type)) return { select, read: shownFloat };
       return dataType === 'float' ? { select: `(${select}+0e0)`, read: float } : { select, read: ascii };
     case 'timestamptz':
-      return { select, read: instant };
+      return { select: isZoned ? inUtc(select) : select, read: instant };
     case 'json':
       return { select, read: utf8 };
     case 'other':

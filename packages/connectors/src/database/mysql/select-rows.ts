@@ -3,12 +3,12 @@ import type { Field } from '@perennial/domain/migration/row/rules';
 import type { ReadSpec } from '../ports.ts';
 import { ident, qualified } from './identifier.ts';
 import type { CatalogColumn } from './kinds.ts';
-import { readColumn } from './read-column.ts';
+import { type ReadOptions, readColumn } from './read-column.ts';
 import type { FieldReader } from './row-block.ts';
 
 export type Columns = ReadonlyMap<string, CatalogColumn>;
 
-export type SelectRows = {
+export type SelectRows = Omit<ReadOptions, 'select'> & {
   database: string;
   columnsOf: (table: string) => Promise<Columns>;
   encodingOf: EncodingOfColumn;
@@ -25,7 +25,7 @@ export const columnIn = (table: string, all: Columns, name: string): CatalogColu
 /** `SELECT … FROM …` of a table and what is merged with it, and what reads each of its fields. */
 export const selectRows = async (
   { table, columns, merge = [] }: ReadSpec,
-  { database, columnsOf, encodingOf, spellingOf }: SelectRows,
+  { database, columnsOf, encodingOf, spellingOf, ...options }: SelectRows,
 ): Promise<{ select: string; readers: FieldReader<Field>[] }> => {
   const own = await columnsOf(table);
   // Alias the joined columns, so that names stay unambiguous, including in the plan's `where`.
@@ -38,11 +38,10 @@ export const selectRows = async (
       other === undefined
         ? columnIn(table, own, name)
         : columnIn(other.table, await columnsOf(other.table), name.slice(other.table.length + 1));
-    const { select, read } = readColumn(
-      column,
-      encodingOf(column.table, column.name),
-      await spellingOf(column.table, column.name),
-    );
+    const { select, read } = readColumn(column, encodingOf(column.table, column.name), {
+      ...options,
+      select: await spellingOf(column.table, column.name),
+    });
     readers.push(read);
     if (other === undefined) list.push(select);
     else {

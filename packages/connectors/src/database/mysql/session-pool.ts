@@ -1,11 +1,14 @@
+import { type AsClient, actAsClient } from './as-client.ts';
 import { endSession, type MysqlSession, openSession } from './session.ts';
 
 /** Sessions are opened as they are needed and kept for the next use; one that was lost is not given out again. */
 export class SessionPool {
   readonly #connectionString: string;
+  readonly #asClient: AsClient | undefined;
   readonly #idle = new Set<MysqlSession>();
 
-  constructor(connectionString: string) {
+  constructor(connectionString: string, asClient?: AsClient) {
+    this.#asClient = asClient;
     this.#connectionString = connectionString;
   }
 
@@ -46,6 +49,12 @@ export class SessionPool {
     const drop = () => void this.#idle.delete(client);
     client.on('error', drop);
     client.on('end', drop);
+    try {
+      if (this.#asClient) await actAsClient(client, this.#asClient);
+    } catch (error) {
+      client.destroy();
+      throw error;
+    }
     return client;
   }
 }

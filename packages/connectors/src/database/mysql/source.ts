@@ -9,6 +9,7 @@ import type { ReadSpec, RowBatch, SourcePort } from '../ports.ts';
 import { inspectMysql } from '../probe/inspect-mysql.ts';
 import { setupFault } from '../source-error.ts';
 import { addressOf } from './address.ts';
+import { type AsClient, refuseWarnings } from './as-client.ts';
 import { linesOf } from './block-lines.ts';
 import { catalogColumns } from './catalog.ts';
 import { readCounters } from './counters.ts';
@@ -33,6 +34,8 @@ export type MysqlSourceOptions = TextSettings & {
   schema?: string;
   /** Actual encoding of latin1 and ascii columns. Defaults to latin1. */
   encoding?: Encoding;
+  /** Absent in a run that an earlier release began: its SQL runs in UTC, and its floats ignore their scale. */
+  asClient?: AsClient | undefined;
 };
 
 export const batchOf = ({ bytes, ends }: RowBlock, readers: readonly FieldReader<Field>[]): RowBatch => {
@@ -57,7 +60,7 @@ export const batchOf = ({ bytes, ends }: RowBlock, readers: readonly FieldReader
  * transaction, with no upper bound to exclude concurrent inserts.
  */
 export const mysqlSource = async (options: MysqlSourceOptions): Promise<SourcePort> => {
-  const { connectionString } = options;
+  const { connectionString, asClient } = options;
   const database = options.schema ?? addressOf(connectionString).database;
   if (database === undefined) throw setupFault(msg('source.databaseRequired'));
   const pool = new SessionPool(connectionString);
@@ -84,7 +87,10 @@ export const mysqlSource = async (options: MysqlSourceOptions): Promise<SourcePo
     return spec.key.map((name) => keyColumn(columnIn(spec.table, all, name)));
   };
   const from = ({ table }: Pick<ReadSpec, 'table'>): string => ` FROM ${qualified(database, table)}`;
-  const rowsOf = (sql: string) => pool.use((client) => textRows(client, sql));
+  const clientPool = new SessionPool(connectionString, asClient);
+  const isZoned = (spec?: ReadSpec): boolean => Boolean(asClient && spec?.hasUserSql);
+  const poolOf = (spec?: ReadSpec): SessionPool => (isZoned(spec) ? clientPool : pool);
+  const rowsOf = (sql: string, spec?: ReadSpec) => poolOf(spec).use((client) => textRows(client, sql));
   const listOf = (key: readonly KeyColumn[]): string => key.map((column) => column.select).join(', ');
   const values = (row: readonly (string | null)[] | undefined) => row?.map((value) => value ?? '');
 
@@ -95,6 +101,7 @@ export const mysqlSource = async (options: MysqlSourceOptions): Promise<SourcePo
       const list = key.length === 0 ? '1' : listOf(key);
       const [row] = await rowsOf(
         `SELECT ${list}${from(spec)}${conditionsOf(key, {}, spec.where)}${orderOf(key, 'DESC')} LIMIT 1`,
+        spec,
       );
       return row === undefined || key.length > 0 ? values(row) : [];
     },
@@ -105,33 +112,44 @@ export const mysqlSource = async (options: MysqlSourceOptions): Promise<SourcePo
       // The offset counts from the chunk's beginning, so that no chunk looks at more than its own rows.
       const found = await rowsOf(
         `SELECT ${listOf(key)}${from(spec)}${conditionsOf(key, range, spec.where)}${orderOf(key)} LIMIT 2 OFFSET ${rows - 1}`,
+        spec,
       );
       return found.length < 2 ? undefined : values(found[0]);
     },
     read: async function* (spec, range, signal): AsyncGenerator<RowBatch> {
       const key = await keyOf(spec);
-      const { select, readers } = await selectRows(spec, { database, columnsOf, encodingOf, spellingOf });
+      const { select, readers } = await selectRows(spec, {
+        database,
+        columnsOf,
+        encodingOf,
+        spellingOf,
+        isZoned: isZoned(spec),
+        showsScale: asClient !== undefined,
+      });
       const sql = `${select}${conditionsOf(key, range, spec.where)}${orderOf(key)}`;
-      const { client, giveBack } = await pool.take();
+      const { client, giveBack } = await poolOf(spec).take();
       let whole = false;
       try {
         for await (const block of streamRows(client, sql, signal)) yield batchOf(block, readers);
+        if (isZoned(spec)) await refuseWarnings(client);
         whole = true;
       } finally {
         giveBack(whole);
       }
     },
     count: async (spec) => {
-      const [row] = await rowsOf(`SELECT COUNT(*)${from(spec)}${conditionsOf([], {}, spec.where)}`);
+      const [row] = await rowsOf(`SELECT COUNT(*)${from(spec)}${conditionsOf([], {}, spec.where)}`, spec);
       return BigInt(row?.[0] ?? 0);
     },
     countTables: (tables) => countTables(tables, (table) => from({ table }), rowsOf),
-    ask: (sql, limit, timeoutMs) => queryMysql(connectionString, database, { sql, limit, timeoutMs }),
+    ask: (sql, limit, timeoutMs) =>
+      queryMysql(connectionString, database, { sql, limit, timeoutMs, asClient }),
+    collationOf: async (table, column) => (await columnsOf(table)).get(column)?.collation,
     inspect: (tables) => pool.use((client) => inspectMysql(client, database, tables)),
     server: mysqlServer(pool),
     freezing: mysqlFreezing(connectionString, database),
     sequences: mariadbSequences(pool, database),
     counters: { read: (tables) => pool.use((client) => readCounters(client, database, tables)) },
-    close: () => pool.close(),
+    close: async () => void (await Promise.all([pool.close(), clientPool.close()])),
   };
 };

@@ -15,10 +15,16 @@ export type ColumnFacts = {
   high?: number;
   /** Values with NUL or other control characters but tab and line ends. */
   control: number;
+  /** Values that name a file. */
+  paths?: number;
 };
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what is looked for
 const controls = /[\0-\x08\x0b\x0c\x0e-\x1f\x7f]/;
+
+const fileName =
+  /\.(pdf|ofd|jpe?g|png|gif|bmp|tiff?|webp|docx?|xlsx?|pptx?|wps|txt|csv|xml|zip|rar|7z|dwg|dcm|mp4)(?:$|[,;|"?])/i;
+const folder = /^(?:[a-z]:[\\/]|\\\\\w|file:|\/?(?:uploads?|attachments?|files)\/)/i;
 
 /** Kept short: a profile shows what kind of values there are, not whole texts. */
 const shown = 40;
@@ -31,6 +37,7 @@ export class ColumnProfile {
   #longest = 0;
   #undecodable = 0;
   #control = 0;
+  #paths = 0;
   #least: string | undefined;
   #greatest: string | undefined;
 
@@ -58,6 +65,7 @@ export class ColumnProfile {
     if (this.#least === undefined || field < this.#least) this.#least = field;
     if (this.#greatest === undefined || field > this.#greatest) this.#greatest = field;
     if (this.#isNumber) this.#addNumber(Number(field));
+    else if (fileName.test(field) || folder.test(field)) this.#paths += 1;
   }
 
   /** Ignores Infinity and NaN. */
@@ -75,6 +83,7 @@ export class ColumnProfile {
       longest: this.#longest,
       undecodable: this.#undecodable,
       control: this.#control,
+      ...(this.#paths > 0 && { paths: this.#paths }),
       ...(this.#least === undefined ? {} : { least: this.#least.slice(0, shown) }),
       ...(this.#greatest === undefined ? {} : { greatest: this.#greatest.slice(0, shown) }),
       ...(this.#low <= this.#high ? { low: this.#low, high: this.#high } : {}),

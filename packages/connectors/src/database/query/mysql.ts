@@ -3,6 +3,7 @@
 import { encodingsOf } from '@perennial/domain/migration/plan/encoding-of';
 import type { DatabaseSource } from '@perennial/domain/migration/plan/rules';
 import type { FieldPacket } from 'mysql2';
+import { type AsClient, actAsClient, refuseWarnings } from '../mysql/as-client.ts';
 import { ident, literal } from '../mysql/identifier.ts';
 import { columnOf } from '../mysql/introspect.ts';
 import type { CatalogColumn } from '../mysql/kinds.ts';
@@ -43,7 +44,8 @@ const catalogColumnOf = (field: FieldPacket, charset: string): CatalogColumn => 
   // The length of a decimal includes its sign and its point.
   const precision = isDecimal ? columnLength - Number(!isUnsigned) - Number(decimals > 0) : columnLength;
   let type = dataType;
-  if (isDecimal) type += `(${precision},${decimals})`;
+  // 31 decimals mean that a float has no fixed scale.
+  if (isDecimal || (dataType === 'float' && decimals < 31)) type += `(${precision},${decimals})`;
   else if (dataType === 'bit' || dataType === 'tinyint') type += `(${columnLength})`;
   else if (dataType.includes('time') && decimals > 0) type += `(${Math.min(decimals, 6)})`;
   if (isUnsigned && dataType.endsWith('int')) type += ' unsigned';
@@ -77,6 +79,7 @@ export const mysqlQuery = (
   connectionString: string,
   sql: string,
   table: string,
+  asClient?: AsClient,
 ): QueryResult => {
   const derived = `(${sql}\n) AS q`;
 
@@ -107,12 +110,15 @@ export const mysqlQuery = (
       let isComplete = false;
       try {
         const all = new Map((await describe(client)).map((column) => [column.name, column]));
+        if (asClient) await actAsClient(client, asClient);
+        const options = asClient && { isZoned: true, showsScale: true };
         const wanted = columns.map((name) =>
-          readColumn(columnIn('The query', all, name), encodingsOf(settings, 'latin1')(table, name)),
+          readColumn(columnIn('The query', all, name), encodingsOf(settings, 'latin1')(table, name), options),
         );
         const select = `SELECT ${wanted.map((one) => one.select).join(', ') || 'NULL'} FROM ${derived}`;
         const readers = wanted.map(({ read }) => read);
         for await (const block of streamRows(client, select, signal)) yield batchOf(block, readers);
+        if (asClient) await refuseWarnings(client);
         isComplete = true;
       } finally {
         if (isComplete) await endSession(client);

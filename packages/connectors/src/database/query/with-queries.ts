@@ -6,6 +6,7 @@ import { splitTableName } from '@perennial/domain/migration/schema-info/table-na
 import { english, msg } from '@perennial/messages/message';
 import { mentionsIn } from '../cutover/user-triggers.ts';
 import { isUnavailable } from '../is-unavailable.ts';
+import type { AsClient } from '../mysql/as-client.ts';
 import type { SourcePort } from '../ports.ts';
 import { setupFault } from '../source-error.ts';
 import { aggregateQuery } from './aggregate.ts';
@@ -47,6 +48,7 @@ export const withQueries = (
   source: Source,
   connectionString: string,
   queries: readonly SourceQuery[],
+  asClient?: AsClient,
 ): SourcePort => {
   if (queries.length === 0) return port;
   const byName = new Map(queries.map((query) => [query.name, query]));
@@ -68,6 +70,7 @@ export const withQueries = (
         connectionString,
         sql,
         query.name,
+        asClient,
       );
     throw setupFault(msg('staging.noSql'));
   };

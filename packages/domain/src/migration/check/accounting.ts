@@ -1,6 +1,8 @@
 /** Everything that holds data in the source is either migrated or excluded by name. */
+
 import { excluder, featureName, hiddenObjects, schemaOfObject } from '../coverage/exclusions.ts';
 import { findingsOf, type Item, listSource } from '../coverage/list.ts';
+import { targetSequenceFindings } from '../coverage/target-sequences.ts';
 import { planFinding } from '../message.ts';
 import { exclusionKinds, type Plan } from '../plan/rules.ts';
 import type { DatabaseObject, SchemaInfo } from '../schema-info/rules.ts';
@@ -73,6 +75,7 @@ export const accountingFindings = (plan: Plan, source: SchemaInfo, target: Schem
   ...findingsOf(listSource(plan, source, target)),
   ...exclusionFindings(plan, source),
   ...sequenceFindings(plan, source, target),
+  ...targetSequenceFindings(plan, target),
   ...largeObjectFindings(plan),
 ];
 

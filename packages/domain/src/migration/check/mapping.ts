@@ -7,6 +7,7 @@ import { isKeyless } from '../plan/keyless.ts';
 import { parentColumns } from '../plan/parent-columns.ts';
 import type { Plan, TablePlan } from '../plan/rules.ts';
 import { plansWriting } from '../plan/shared-tables.ts';
+import { isNumeric } from '../reconciliation/amount-names.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';
 import { columnOf, tableOf } from './find.ts';
 import { upsertKeyOf } from './keys.ts';
@@ -100,6 +101,18 @@ const lookupFindings = (of: TablePlan, plan: Plan, { rights }: PlanFacts, path: 
       : [];
   });
 
+const onMergeFindings = (table: TablePlan, target: SchemaInfo, path: string): Finding[] => {
+  const to = tableOf(target, table.to);
+  return table.columns.flatMap(({ to: name, onMerge }, i) => {
+    const column = onMerge && to && columnOf(to, name);
+    if (!column) return [];
+    const canSum = isNumeric(column) && !upsertKeyOf(table, to).includes(name);
+    return table.mergeOn && (onMerge === 'first' || canSum)
+      ? []
+      : planFinding('error', `${path}/columns/${i}`, 'values.onMerge', { column: name });
+  });
+};
+
 export const mappingFindings = (
   plan: Plan,
   source: SchemaInfo,
@@ -111,6 +124,7 @@ export const mappingFindings = (
   ...sharedKeyFindings(plan, target),
   ...plan.tables.flatMap((table, i) => [
     ...idFindings(table, plan, target, `/tables/${i}`),
+    ...onMergeFindings(table, target, `/tables/${i}`),
     ...lookupFindings(table, plan, facts, `/tables/${i}`),
     ...(table.mergeOn && table.splits?.length && plan.cutover
       ? [

@@ -30,17 +30,21 @@ const byColumn = (schema: SchemaInfo) =>
 
 /** `plan` is expanded. Each pair is listed once. A column with several sequences links none: they need their names. */
 export const sequencePairs = (
-  plan: Pick<Plan, 'tables' | 'sequences'>,
+  plan: Pick<Plan, 'tables' | 'sequences' | 'targetSequences'>,
   source: SchemaInfo,
   target: SchemaInfo,
 ): SequencePair[] => {
   const [inSource, inTarget] = [byColumn(source), byColumn(target)];
+  const byName = [source, target].map((side) => new Map(sequencesOf(side).map((one) => [one.name, one])));
+  const named = new Map(plan.targetSequences?.map((one) => [columnKey(one), byName[1]?.get(one.name)]));
   const linked = copiedColumns(plan).flatMap(({ source: column, target: into }): SequencePair[] => {
     const [from, otherFrom] = inSource.get(columnKey(column)) ?? [];
     const [to, otherTo] = inTarget.get(columnKey(into)) ?? [];
+    const free = named.get(columnKey(into));
+    if (from && free && !to && free.step === from.sequence.step)
+      return [{ from: from.sequence, to: free, column }];
     return from && to && !otherFrom && !otherTo ? [{ from: from.sequence, to: to.sequence, column }] : [];
   });
-  const byName = [source, target].map((side) => new Map(sequencesOf(side).map((one) => [one.name, one])));
   const listed = (plan.sequences ?? []).flatMap((name): SequencePair[] => {
     const [from, to] = byName.map((side) => side.get(name));
     return from && to ? [{ from, to }] : [];

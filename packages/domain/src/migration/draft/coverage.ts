@@ -22,7 +22,7 @@ export const draftSequences = (tables: TablePlan[], source: SchemaInfo, target: 
 
 /** Excludes, for the signers to see, the sequences of drafted columns that no sequence of the target continues. */
 export const sequenceExclusions = (
-  plan: Pick<Plan, 'source' | 'tables' | 'sequences' | 'exclude'>,
+  plan: Pick<Plan, 'source' | 'tables' | 'sequences' | 'targetSequences' | 'exclude'>,
   source: SchemaInfo,
   target: SchemaInfo,
 ): Exclusion[] => {
@@ -36,7 +36,7 @@ export const sequenceExclusions = (
   const sequences = sequencesOf(source)
     .filter((one) => isDrafted(one) && !paired.has(one.name) && !isExcluded('sequences', one.name))
     .map(({ name }) => name);
-  return sequences.length === 0 ? [] : [{ reason: english('scope.sequenceUnpaired.reason'), sequences }];
+  return sequences.length === 0 ? [] : [{ reason: english('scope.sequenceOwn.reason'), sequences }];
 };
 
 /** A column of type `oid` may get its first large object during the run. */

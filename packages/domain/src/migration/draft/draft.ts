@@ -5,6 +5,7 @@ import { isComputedOnBothSides, reverseFindings } from '../check/back.ts';
 import { isComputed } from '../check/find.ts';
 import { orderOf } from '../check/order.ts';
 import { featureName } from '../coverage/exclusions.ts';
+import { draftTargetSequences } from '../coverage/target-sequences.ts';
 import type { Plan, TablePlan } from '../plan/rules.ts';
 import { proposeTotals } from '../reconciliation/propose.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';
@@ -121,10 +122,11 @@ export const draftPlan = (source: SchemaInfo, target: SchemaInfo, options: Draft
       .map((column) => `${to}.${column.to}`);
   });
   const sequences = draftSequences(tables, source, target);
+  const paired = draftTargetSequences({ tables, sequences }, target);
   const frame = frameOf(options, source, sides.zone);
   const exclude = [...(options.exclude ?? [])];
   exclude.push(...featureExclusions(openFeatures({ ...frame, exclude }, source)));
-  exclude.push(...sequenceExclusions({ ...frame, tables, sequences, exclude }, source, target));
+  exclude.push(...sequenceExclusions({ ...frame, ...paired, tables, sequences, exclude }, source, target));
   const application = draftApplication(tables, sides, options.appRole);
   const existing = draftExistingRows(tables, target);
   const outline: Plan = {
@@ -134,6 +136,7 @@ export const draftPlan = (source: SchemaInfo, target: SchemaInfo, options: Draft
     ...(existing.tables.length > 0 && { existingRows: existing.tables }),
     ...(tables.some(hasZeroDates) && { zeroDatesAsNull: true }),
     ...(sequences.length > 0 && { sequences }),
+    ...paired,
     ...(usesLargeObjects(source) && { largeObjects: true }),
     ...(exclude.length > 0 && { exclude }),
     ...(application && { application }),

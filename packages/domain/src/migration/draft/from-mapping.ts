@@ -9,6 +9,7 @@ import type { FieldFault } from '../../errors.ts';
 import { faultsOf } from '../../input/faults.ts';
 import { parseFile } from '../../input/yaml/parse.ts';
 import { withLines } from '../../input/yaml/with-lines.ts';
+import { draftTargetSequences } from '../coverage/target-sequences.ts';
 import { expandPlan } from '../plan/expand.ts';
 import { readPlan } from '../plan/read.ts';
 import { sheets } from '../plan/sheet-schema.ts';
@@ -109,8 +110,9 @@ export const draftFromMapping = (
     outline.plan.application && role
       ? { ...outline.plan.application, role }
       : draftApplication(tables, { source, target }, role);
+  const paired = draftTargetSequences(outline.plan, target);
   const excluded = [...exclude, ...(options.exclude ?? [])];
-  excluded.push(...unmappedExclusions({ ...outline.plan, exclude: excluded }, source, target));
+  excluded.push(...unmappedExclusions({ ...outline.plan, ...paired, exclude: excluded }, source, target));
   excluded.push(...featureExclusions(openFeatures({ ...outline.plan, exclude: excluded }, source)));
   // Few mappings between products can be reversed, so one that can says so itself.
   const gates = loadOnly
@@ -118,6 +120,7 @@ export const draftFromMapping = (
     : { ...cutoverGates(readableTables(tables, application), source), rollback: { strategy: 'truncate' } };
   const existing = draftExistingRows(tables, target);
   const additions = {
+    ...paired,
     ...missingStaging(outline.plan),
     ...(options.appRole && { application: draftApplication(tables, { source, target }, options.appRole) }),
     ...(existing.tables.length > 0 && { existingRows: [...new Set([...existingRows, ...existing.tables])] }),

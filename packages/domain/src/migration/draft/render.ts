@@ -24,6 +24,7 @@ const heads: Partial<Record<keyof Plan | 'plainTables', string>> = {
   plainTables: 'copied with the same table and column names',
   tables: 'tables that need more than their name',
   sequences: 'sequences that no column uses: the target continues where the source stops',
+  targetSequences: 'guessed by name: each continues after the values of this column',
   existingRows: 'target tables whose present rows are kept, also after an abort or a rollback',
   largeObjects: 'copied under the same OIDs, and compared',
   application: "the application's role in the target: it gets these grants, and runs the smoke checks",

@@ -39,6 +39,8 @@ export type Scope = {
     by: readonly string[] | undefined,
     value: string,
   ) => ReadonlyMap<string, string | null>;
+  /** Set for a column's value, whose changes are counted. `exact` refuses a conversion that would round. */
+  changes?: 'counted' | 'exact' | undefined;
   /** Absent in a reverse mapping, as is `id`. */
   targetLookup?: Scope['lookup'];
   /** `table` is undefined for the table's own id map. */

@@ -2,10 +2,11 @@
 
 import { msg } from '@perennial/messages/message';
 import type { Expression } from '../plan/rules.ts';
+import { changeRules } from '../reconciliation/rules.ts';
 import { readNumber } from '../value/number-text.ts';
 import { type Evaluate, type Scope, UnusablePlan } from './cell.ts';
 import { compileCondition } from './condition.ts';
-import { converter } from './convert.ts';
+import { converter, isRounded } from './convert.ts';
 import { compileDate } from './date.ts';
 import { ambiguous, lookupKey } from './lookup.ts';
 import { compilePattern } from './pattern.ts';
@@ -26,15 +27,22 @@ const concat = ({ separator = '' }: Of<'concat'>, parts: readonly Evaluate[]): E
   };
 };
 
-const coalesce =
-  (parts: readonly Evaluate[]): Evaluate =>
-  (row, cell) => {
+const coalesce = (
+  { coalesce: written }: Of<'coalesce'>,
+  parts: readonly Evaluate[],
+  { changes }: Scope,
+): Evaluate => {
+  const fallback = changes && parts[written.findIndex((one) => 'constant' in one)];
+  return (row, cell) => {
     for (const part of parts) {
       const text = part(row, cell);
-      if (text !== null) return text;
+      if (text === null) continue;
+      if (part === fallback) cell.fixed.push(changeRules.defaulted);
+      return text;
     }
     return null;
   };
+};
 
 const part = ({ part: { separator, index } }: Of<'part'>, of: Evaluate): Evaluate => {
   return (row, cell) => of(row, cell)?.split(separator, index)[index - 1] ?? null;
@@ -54,6 +62,7 @@ const lookup = (
   { lookup: { table, by, value, else: otherwise } }: Of<'lookup'>,
   key: readonly Evaluate[],
   mapOf: Scope['targetLookup'],
+  { changes }: Scope,
 ): Evaluate => {
   if (mapOf === undefined) throw new UnusablePlan(msg('mapping.forwardOnly'));
   const map = mapOf(table, by, value);
@@ -70,10 +79,14 @@ const lookup = (
         'lookup.missing',
         msg('mapping.ambiguous', { table, key: parts.map(shown).join(', ') }),
       );
-    if (found === undefined && otherwise === 'null') return null;
-    return found === undefined
-      ? cell.refuse('lookup.missing', msg('row.lookupMissing', { table, key: parts.map(shown).join(', ') }))
-      : found;
+    if (found !== undefined) return found;
+    if (otherwise !== 'null')
+      return cell.refuse(
+        'lookup.missing',
+        msg('row.lookupMissing', { table, key: parts.map(shown).join(', ') }),
+      );
+    if (changes) cell.fixed.push(changeRules.lookupMissed);
+    return null;
   };
 };
 
@@ -90,13 +103,18 @@ const newId = (table: string | undefined, key: readonly Evaluate[], { id }: Scop
   };
 };
 
-const codes = ({ codes: { map, else: otherwise = 'reject' } }: Of<'codes'>, of: Evaluate): Evaluate => {
+const codes = (
+  { codes: { map, else: otherwise = 'reject' } }: Of<'codes'>,
+  of: Evaluate,
+  { changes }: Scope,
+): Evaluate => {
   const known = new Map(Object.entries(map));
   return (row, cell) => {
     const text = of(row, cell);
     if (text === null) return null;
     const found = known.get(text);
     if (found !== undefined) return found;
+    if (changes) cell.fixed.push(changeRules.codeUnmapped);
     if (otherwise === 'keep') return text;
     return otherwise === 'null'
       ? null
@@ -104,13 +122,22 @@ const codes = ({ codes: { map, else: otherwise = 'reject' } }: Of<'codes'>, of: 
   };
 };
 
-const convert = ({ convert: { factor, scale } }: Of<'convert'>, of: Evaluate): Evaluate => {
+const convert = (
+  { convert: { factor, scale } }: Of<'convert'>,
+  of: Evaluate,
+  { changes }: Scope,
+): Evaluate => {
   const by = readNumber(factor);
   if (by === undefined) throw new UnusablePlan(msg('plan.badFactor', { factor }));
   const times = converter(by, scale);
   return (row, cell) => {
     const text = of(row, cell);
-    return text === null ? null : (times(text) ?? cell.refuse('convert.number', msg('row.notDecimal')));
+    if (text === null) return null;
+    if (changes && isRounded(text, by, scale)) {
+      if (changes === 'exact') return cell.refuse('convert.rounds', msg('values.rounds', { factor, scale }));
+      cell.lost = true;
+    }
+    return times(text) ?? cell.refuse('convert.number', msg('row.notDecimal'));
   };
 };
 
@@ -120,20 +147,22 @@ export const compileExpression = (expression: Expression, scope: Scope): Evaluat
   if ('from' in expression) return scope.column(expression.from);
   if ('constant' in expression) return () => expression.constant;
   if ('concat' in expression) return concat(expression, expression.concat.map(operand));
-  if ('coalesce' in expression) return coalesce(expression.coalesce.map(operand));
+  if ('coalesce' in expression) return coalesce(expression, expression.coalesce.map(operand), scope);
   if ('part' in expression) return part(expression, operand(expression.part.of));
   if ('replace' in expression) return replace(expression, operand(expression.replace.in));
-  if ('lookup' in expression) return lookup(expression, expression.lookup.key.map(operand), scope.lookup);
+  if ('lookup' in expression)
+    return lookup(expression, expression.lookup.key.map(operand), scope.lookup, scope);
   if ('targetLookup' in expression)
     return lookup(
       { lookup: expression.targetLookup },
       expression.targetLookup.key.map(operand),
       scope.targetLookup,
+      scope,
     );
   if ('newId' in expression) return newId(undefined, expression.newId.map(operand), scope);
   if ('idOf' in expression) return newId(expression.idOf.table, expression.idOf.key.map(operand), scope);
-  if ('codes' in expression) return codes(expression, operand(expression.codes.of));
-  if ('convert' in expression) return convert(expression, operand(expression.convert.of));
+  if ('codes' in expression) return codes(expression, operand(expression.codes.of), scope);
+  if ('convert' in expression) return convert(expression, operand(expression.convert.of), scope);
   if ('date' in expression) return compileDate(expression.date, operand(expression.date.of));
   const { is, then, else: otherwise } = expression.when;
   const holds = compileCondition(is, operand);

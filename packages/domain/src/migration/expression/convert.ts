@@ -5,6 +5,13 @@ const big = ({ negative, digits }: NumberText): bigint => {
   return negative ? -size : size;
 };
 
+export const isRounded = (text: string, factor: NumberText, scale: number): boolean => {
+  const number = readNumber(text);
+  if (number === undefined) return false;
+  const drop = number.scale + factor.scale - scale;
+  return drop > 0 && (big(number) * big(factor)) % 10n ** BigInt(drop) !== 0n;
+};
+
 /** `text` times `factor`, rounded half away from zero to `scale` decimals; undefined where `text` is no number. */
 export const converter = (factor: NumberText, scale: number): ((text: string) => string | undefined) => {
   const by = big(factor);

@@ -177,6 +177,8 @@ export type ColumnPlan = {
    * day truncated. Each loss is counted. Without it, such a value quarantines its row.
    */
   lossy?: string;
+  /** What `mergeOn` does with this column's values. Without it, a row that disagrees with the first is quarantined. */
+  onMerge?: 'sum' | 'first';
 };
 
 /**
@@ -215,7 +217,7 @@ export type TablePlan = {
   splits?: Split[];
   /** Table-level rules; see `Rule`. */
   rules?: Rule[];
-  /** Rows that are equal in these columns of the target are taken for one: first wins, the others count as merged. */
+  /** Rows that are equal in these columns of the target are taken for one; see `onMerge`. */
   mergeOn?: string[];
   /** Change capture method: replication log, a last-modified column, or none. */
   delta?: { by: 'log' } | { by: 'updatedAt'; column: string } | { by: 'none' };
@@ -324,6 +326,8 @@ export type Plan = {
   zeroDatesAsNull?: boolean;
   /** Sequences that no column uses. The target's sequence of the same name continues where the source's stops. */
   sequences?: string[];
+  /** Sequences of the target that no column owns, with the column that the application fills from each. */
+  targetSequences?: { name: string; table: string; column: string }[];
   /** PostgreSQL's large objects are copied under the same OIDs. */
   largeObjects?: true;
   exclude?: Exclusion[];

@@ -145,6 +145,10 @@ export const planFile = closed({
   zeroDatesAsNull: z.boolean().optional(),
   sequences: names.optional(),
   largeObjects: z.literal(true).optional(),
+  targetSequences: z
+    .array(closed({ name: identifier, table: identifier, column: identifier }))
+    .max(maxPlanTables)
+    .optional(),
   application: application.optional(),
   exclude: z.array(exclusion).max(2_000).optional(),
   chunk: closed({

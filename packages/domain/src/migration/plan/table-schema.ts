@@ -51,6 +51,7 @@ export const columnPlan = closed({
   value: expression,
   rules: rules.optional(),
   lossy: text.optional(),
+  onMerge: z.enum(['sum', 'first']).optional(),
 });
 
 const someColumns = z.array(columnPlan).max(1_600);

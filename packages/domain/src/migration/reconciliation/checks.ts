@@ -1,4 +1,5 @@
 /** Decides which gaps in the accounting stop a run, and which limit its proof. */
+
 import { asEvidence, evidenceIn, type Message, msg } from '@perennial/messages/message';
 import { isOneOf } from '../../sql/tokens.ts';
 import { isColumnTotal, type Plan, type Total } from '../plan/rules.ts';
@@ -6,6 +7,7 @@ import { tablesIn, tokensIn } from '../query/tables.ts';
 import type { ReportTotal } from '../report/rules.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';
 import { type CheckResult, checkId } from '../verdict/rules.ts';
+import { earlierReadLimits, unallowedChanges } from './released.ts';
 import type { Accounting, RowAccount } from './rules.ts';
 
 export type MeasuredTotal = { total: Total; result: ReportTotal };
@@ -27,17 +29,33 @@ const joinFaults = ({ role, table, entry, allowed, ...counts }: RowAccount) =>
       fault: msg(`accounting.${kind}`, { table, entry, count: counts[kind] ?? 0, rows: counts.rows }),
     }));
 
-type Facts = Pick<Accounting, 'rows' | 'isSourceLive'> & {
+type Facts = Pick<Accounting, 'rows' | 'values' | 'isSourceLive'> & {
+  readsAsBefore?: boolean | undefined;
   totals: readonly MeasuredTotal[];
   source: SchemaInfo;
 };
 
 export const judgeAccounting = (
-  { version }: Plan,
-  { rows, totals, source, isSourceLive }: Facts,
+  plan: Plan,
+  { rows, values, totals, source, isSourceLive, readsAsBefore }: Facts,
 ): { checks: CheckResult[]; limits: Accounting['limits'] } => {
   const checks: CheckResult[] = [];
-  const limits: Message[] = [];
+  const limits: Message[] = readsAsBefore ? earlierReadLimits(plan, source) : [];
+  const { version } = plan;
+  for (const { table, column, kind, rows: count } of unallowedChanges(plan, values)) {
+    const fault =
+      kind === 'rounded'
+        ? msg('accounting.rounded', { table, column, count })
+        : msg('accounting.disagreed', { table, count });
+    if (version < 3) limits.push(fault);
+    else if (!isSourceLive)
+      checks.push({
+        level: 'L3',
+        id: checkId('values', table, kind),
+        verdict: 'failed',
+        ...asEvidence(fault),
+      });
+  }
   for (const { role, table, entry } of rows) {
     const covers = ({ total, result }: MeasuredTotal): boolean =>
       result.verdict === 'passed' &&

@@ -6,7 +6,7 @@ import { newest, scopeOf } from '../report/scope.ts';
 import { iso } from '../report/trail.ts';
 
 /** The measurements that a reconciliation is made from. */
-export const reconciledParts = ['scope', 'accounting', 'totals', 'files', 'replaced'] as const;
+export const reconciledParts = ['scope', 'paths', 'accounting', 'totals', 'files', 'replaced'] as const;
 
 /** Undefined until a rehearsal or the load has been accounted for. */
 export const reconciliationOf = (plan: Plan, measured: readonly Measured[]): Reconciliation | undefined => {

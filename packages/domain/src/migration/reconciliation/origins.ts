@@ -16,6 +16,7 @@ export type Origin = {
   column: string;
   isPlain: boolean;
   isSum?: boolean;
+  isMergedBySum?: boolean;
   read?: string;
   factor?: string;
 };
@@ -86,13 +87,13 @@ const originsIn = (sources: Sources, entry: TablePlan, value: Expression): Origi
 export const originsOf = (
   sources: Sources,
   entry: TablePlan,
-  { value, rules = [] }: ColumnPlan,
+  { value, rules = [], onMerge }: ColumnPlan,
 ): Origin[] => {
   const addsAmounts = rules.some((rule) => 'default' in rule && !isZeroText(rule.default));
   const origins = originsIn(sources, entry, value)
     .filter(({ table, column }) =>
       tableOf(sources.source, table)?.columns.some(({ name }) => name === column),
     )
-    .map((one) => (addsAmounts ? byFormula(one) : one));
+    .map((one) => ({ ...(addsAmounts ? byFormula(one) : one), isMergedBySum: onMerge === 'sum' }));
   return [...new Map(origins.map((one) => [`${one.table}.${one.column}`, one])).values()];
 };

@@ -46,7 +46,7 @@ export const proposeTotals = (
       const origins = originsOf({ plan, source }, entry, mapping);
       const names = [column.name, ...origins.map((one) => one.column)];
       const isAmount =
-        origins.some(({ isSum, factor }) => isSum || factor) ||
+        origins.some(({ isSum, isMergedBySum, factor }) => isSum || isMergedBySum || factor) ||
         names.some(isAmountName) ||
         (isMapped && isFractional(column) && !names.some(isNotAdditive));
       const [origin] = origins;

@@ -21,6 +21,15 @@ export const valueChangeKinds = [
   'mergeDisagreed',
 ] as const;
 
+/** The built-in rules under which the ledger counts them. */
+export const changeRules = {
+  rounded: 'lossy',
+  defaulted: 'coalesce.default',
+  lookupMissed: 'lookup.null',
+  codeUnmapped: 'codes.other',
+  mergeDisagreed: 'merge.first',
+} as const;
+
 /** Values of one target column that differ from the source's. `table` is the plan's name. */
 export type ValueChange = {
   table: string;

@@ -120,6 +120,8 @@ export const measuredParts = [
   'files',
   'replaced',
   'delivery',
+  'reads',
+  'paths',
   'accounting',
   'reconciliation',
 ] as const;
@@ -153,7 +155,7 @@ export type Measured = {
   /** Of part `scope`. */
   notCarried?: DatabaseObject[];
   coverage?: Coverage;
-  /** The caveats of `coverage` that came from the plan's check, which runs only once. */
+  /** The caveats of `coverage` that came from the plan's check or the profile, which run only once. */
   checked?: Caveats;
   /** Of part `sequences`. */
   positions?: SequencePosition[];

@@ -40,7 +40,11 @@ export const scopeOf = (plan: Plan, measured: readonly Measured[]): ReportScope 
       .map((kind) => ({ kind, names: objects.filter((one) => one.kind === kind).map(nameOf) }))
       .filter(({ names }) => names.length > 0),
     ...(coverage && {
-      coverage: { ...coverage, limits: [...(accounting?.limits ?? []), ...coverage.limits] },
+      coverage: {
+        ...coverage,
+        limits: [...(accounting?.limits ?? []), ...coverage.limits],
+        notices: [...(newest(measured, 'paths')?.checked?.notices ?? []), ...coverage.notices],
+      },
     }),
   };
 };

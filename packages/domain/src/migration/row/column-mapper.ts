@@ -84,6 +84,7 @@ export const compileColumn = (
   const ownValue: Evaluate = (_, cell) => cell.value;
   const ownScope = {
     ...scope,
+    changes: undefined,
     column: (name: string) => (name === '$value' ? ownValue : scope.column(name)),
   };
   const judgements = compileConditions(rules, (e) => compileExpression(e, ownScope));

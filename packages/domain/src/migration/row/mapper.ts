@@ -28,6 +28,8 @@ export type MapperSpec = {
   lookups?: ReadonlyMap<string, ReadonlyMap<string, string | null>>;
   targetLookups?: MapperSpec['lookups'];
   ids?: IdResolver;
+  /** `convert` may round only where the column is `lossy`. */
+  isExact?: boolean;
   /** Zone of timestamps that carry none. */
   timeZone?: string | undefined;
   /** The source's engine. Enables copying compatible columns without mapping them. */
@@ -116,6 +118,7 @@ export const mapperOf = ({
   lookups,
   targetLookups,
   ids,
+  isExact,
   timeZone,
   engine,
 }: MapperSpec): TableMapper => {
@@ -148,8 +151,9 @@ export const mapperOf = ({
     const { from, printed, untouched } = passingOf(plan, column, known) ?? {};
     const origin = 'from' in plan.value ? columns.infoOf(plan.value.from) : undefined;
     const convert = origin && conversionOf(origin, column)?.forward;
+    const changes = isExact && plan.lossy === undefined ? 'exact' : 'counted';
     const { made, needs } = columns.during(() =>
-      compileColumn(plan, column, within, clock, printed, convert),
+      compileColumn(plan, column, { ...within, changes }, clock, printed, convert),
     );
     const of: ColumnSource = {
       needs,

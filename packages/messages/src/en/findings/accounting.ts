@@ -19,4 +19,28 @@ export const accounting = {
   'accounting.totalTarget.remedy': 'Correct the names, or remove the total.',
   'accounting.absent':
     'The rows behind the query "{name}" were not accounted for. Rows may be missing or counted twice.',
+  'accounting.earlierReads':
+    'This run began before an update. In these tables, filters and queries may have run in UTC, floats may have other decimals, and lookups may have missed keys that differ in case: {tables}.',
+  'accounting.rounded':
+    '{count} values of {table}.{column} were rounded, which the plan does not declare with lossy.',
+  'accounting.disagreed':
+    '{count} rows of "{table}" were merged into a row with other values, and their own are lost. To allow that, set onMerge to first.',
+  'values.rounds':
+    'Multiplying by {factor} gives more than {scale} decimals. Raise scale, or allow the rounding with lossy.',
+  'values.mergeConflict':
+    'An earlier row with the same key has another {column}. Correct the data, or set the column’s onMerge to sum or first.',
+  'values.onMerge':
+    'The column {column} has onMerge, which needs mergeOn in its entry, and for sum a numeric column outside the key.',
+  'values.onMerge.remedy': 'Add mergeOn, or remove onMerge.',
+  'values.warning': 'The source warned about a value, so the result may be wrong: {detail}',
+  'values.unknownZone':
+    'The MySQL server does not know the time zone {timeZone}. Load its time zone tables, or correct source.timeZone.',
+  'values.paths': '{count} values of {column} are paths of files. The files themselves are not migrated.',
+  'values.freeSequences':
+    'These sequences of the target are not moved, so they may issue numbers that were migrated: {names}.',
+  'values.freeSequences.remedy':
+    'If the application fills a migrated column from one, pair them in targetSequences.',
+  'values.targetSequence':
+    'The sequence {name} must exist in the target, the user must be allowed to read and set it, and {table}.{column} must be a numeric column there.',
+  'values.targetSequence.remedy': 'Correct the names, or grant SELECT and UPDATE on the sequence.',
 } as const;

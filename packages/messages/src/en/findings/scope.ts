@@ -13,6 +13,9 @@ export const scope = {
   'scope.sequenceUnpaired': 'No sequence of the target continues source sequence {sequence}.',
   'scope.sequenceUnpaired.remedy':
     'Copy its column unchanged to one that has a sequence, or add the sequence to `exclude` with a reason.',
+  'scope.sequenceOwn.reason':
+    'The target does not continue these counters. A column’s own sequence starts after the migrated values',
+  // Stored in plans of version 2.
   'scope.sequenceUnpaired.reason':
     'The target does not continue these counters. Any that it has start after the migrated values',
   'scope.sequenceMissing': 'Sequence {sequence} must exist in both the source and the target.',

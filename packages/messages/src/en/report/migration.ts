@@ -255,4 +255,6 @@ export const migration = {
   'summary.unassessed': 'A person must still assess: {title}',
   'summary.openTicket': 'Ticket {ticket} is not closed yet: {title}',
   'coverage.derived': 'Derived',
+  'field.merge.sum': 'Merged rows are summed',
+  'field.merge.first': 'Merged rows keep the first value',
 } as const;

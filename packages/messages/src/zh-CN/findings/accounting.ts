@@ -18,4 +18,22 @@ export const accounting = {
   'accounting.totalTarget': '合计“{id}”要求方案中有条目“{table}”，且其目标表有数值字段 {column}。',
   'accounting.totalTarget.remedy': '请更正名称，或删除此项合计。',
   'accounting.absent': '查询“{name}”所读各行的去向未经核对，可能存在遗漏或重复。',
+  'accounting.earlierReads':
+    '本次迁移始于系统更新之前。以下表的筛选和查询可能按 UTC 执行，浮点金额的小数可能有出入，查找也可能漏掉仅大小写不同的键：{tables}。',
+  'accounting.rounded': '{table}.{column} 有 {count} 个值被舍入，而方案未用 lossy 声明。',
+  'accounting.disagreed':
+    '“{table}”有 {count} 行并入了取值不同的记录，其原值已丢失。如确属有意，请将 onMerge 设为 first。',
+  'values.rounds': '乘以 {factor} 后超过 {scale} 位小数。请增大 scale，或用 lossy 允许舍入。',
+  'values.mergeConflict':
+    '此前有一行的键相同而 {column} 不同。请更正数据，或将该字段的 onMerge 设为 sum（求和）或 first（取第一个）。',
+  'values.onMerge': '字段 {column} 设置了 onMerge：所在条目须有 mergeOn，求和的字段还须是键以外的数值字段。',
+  'values.onMerge.remedy': '请添加 mergeOn，或删除 onMerge。',
+  'values.warning': '源库对某个取值发出警告，结果可能有误：{detail}',
+  'values.unknownZone': 'MySQL 服务器无法识别时区 {timeZone}。请导入时区表，或更正 source.timeZone。',
+  'values.paths': '{column} 中有 {count} 个值是文件路径，文件本身不会迁移。',
+  'values.freeSequences': '目标库的以下序列不会调整，可能发出与已迁移数据重复的编号：{names}。',
+  'values.freeSequences.remedy': '如果应用用其中的序列为已迁移的字段取号，请在 targetSequences 中配对。',
+  'values.targetSequence':
+    '目标库中须存在序列 {name} 且当前用户可读取和设置，{table}.{column} 须是数值字段。',
+  'values.targetSequence.remedy': '请更正名称，或授予该序列的 SELECT 和 UPDATE 权限。',
 } satisfies Translation<typeof en>;

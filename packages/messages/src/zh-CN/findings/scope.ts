@@ -14,6 +14,7 @@ export const scope = {
   'scope.notInSource.remedy': '请更正名称或删除该项。',
   'scope.sequenceUnpaired': '目标库中没有可接续源序列 {sequence} 的序列。',
   'scope.sequenceUnpaired.remedy': '请将该列原样迁移到带序列的目标列，或将该序列加入 `exclude` 并写明原因。',
+  'scope.sequenceOwn.reason': '目标库不接续这些序列；目标列自带的序列将从已迁移的值之后继续编号',
   'scope.sequenceUnpaired.reason': '目标库不接续这些序列；目标列如有自己的序列，将从已迁移的值之后继续编号',
   'scope.sequenceMissing': '序列 {sequence} 必须同时存在于源库和目标库。',
   'scope.sequenceMissing.remedy': '请在目标库创建该序列，或更正名称。',

@@ -244,4 +244,6 @@ export const migration = {
   'summary.unassessed': '仍须人工确认：{title}',
   'summary.openTicket': '工单 {ticket} 尚未关闭：{title}',
   'coverage.derived': '经查询迁移',
+  'field.merge.sum': '合并时求和',
+  'field.merge.first': '合并时取第一个值',
 } satisfies Translation<typeof en>;

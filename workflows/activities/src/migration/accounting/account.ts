@@ -1,4 +1,5 @@
 /** Accounts for the rows and amounts of a load, for its checks and its reconciliation. */
+
 import { sourceSql } from '@perennial/connectors/database/accounting/source';
 import { isFileSource } from '@perennial/domain/migration/plan/source-kind';
 import { judgeAccounting, type MeasuredTotal } from '@perennial/domain/migration/reconciliation/checks';
@@ -12,6 +13,7 @@ import type { OpenRun } from '../run-context.ts';
 import type { AccountedRun } from './context.ts';
 import { accountRows } from './rows.ts';
 import { measureTotal } from './totals.ts';
+import { valueChanges } from './value-changes.ts';
 
 const contextOf = async (opened: OpenRun): Promise<AccountedRun> => {
   const run = opened.namesOnly ? await expandRun({ ...opened, namesOnly: undefined }) : opened;
@@ -37,6 +39,7 @@ export const accountLoad = async (
   const { run, plan, source } = context;
   const isSourceLive = !frozen && !run.proving && !plan.loadOnly && run.source.freezing !== undefined;
   const rows = await accountRows(context, frozen);
+  const values = await valueChanges(context);
   // Columns that were mapped after the draft get their totals too.
   const { totals: wanted, untotalled } =
     plan.version < 3
@@ -44,13 +47,20 @@ export const accountLoad = async (
       : proposeTotals(plan, source, await run.targetInfo());
   const totals: MeasuredTotal[] = [];
   for (const total of wanted) totals.push({ total, result: await measureTotal(context, total) });
-  const { checks, limits } = judgeAccounting(plan, { rows, totals, source, isSourceLive });
+  const { checks, limits } = judgeAccounting(plan, {
+    rows,
+    values,
+    totals,
+    source,
+    isSourceLive,
+    readsAsBefore: run.readsAsBefore,
+  });
   const head = { load, table: '', at: Date.now(), checks: [] };
   return {
     checks,
     measured: [
       { ...head, part: 'totals', totals: totals.map(({ result }) => result) },
-      { ...head, part: 'accounting', accounting: { rows, values: [], untotalled, limits, isSourceLive } },
+      { ...head, part: 'accounting', accounting: { rows, values, untotalled, limits, isSourceLive } },
     ],
   };
 };

@@ -45,7 +45,7 @@ const causesOf = async (
   const held = read
     ? await sumsInQuarantine(run.target, { run: run.run, name: entry.name, column: read })
     : {};
-  const plain = ledger(entry.name).merged > 0 ? 'merged' : 'unexplained';
+  const plain = ledger(entry.name).merged > 0 && !origin.isMergedBySum ? 'merged' : 'unexplained';
   return {
     measured: { ...measured, ...held },
     factor: origin.factor,

@@ -13,7 +13,7 @@ import type { AccountedRun } from './context.ts';
 type Counts = Partial<RowAccount>;
 
 const countRows = async ({ run }: AccountedRun, table: string, where?: string): Promise<number> =>
-  Number(await run.source.count({ table, columns: [], key: [], where }));
+  Number(await run.source.count({ table, columns: [], key: [], where, hasUserSql: true }));
 
 const fromLedger = ({ written, merged, quarantined }: RowCounts): Counts => ({
   moved: written,

@@ -10,6 +10,8 @@ import type { OpenRun, Session } from '../run-context.ts';
 export const preparing = (source: SourcePort): SourcePort => ({
   ...source,
   read: async function* (spec, range, signal) {
+    // It may read the source itself, which a session cannot do in the middle of a result.
+    await spec.prepare?.([]);
     for await (const batch of source.read(spec, range, signal)) {
       if (spec.prepare) {
         const rows: SourceRow[] = [];

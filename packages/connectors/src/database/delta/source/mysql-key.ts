@@ -51,7 +51,10 @@ export const loggedColumn = (column: CatalogColumn): LoggedColumn => {
       return {
         note: (row) =>
           `IF(UNIX_TIMESTAMP(${of(row)}) > 0, CONCAT(TIMESTAMP'1970-01-01 00:00:00' + INTERVAL UNIX_TIMESTAMP(${of(row)}) SECOND, '+00'), ${plain(row)})`,
-        literal: (value) => literal(value.replace(/\+00$/, '')),
+        literal: (value) =>
+          value.endsWith('+00')
+            ? `CONVERT_TZ(${literal(value.slice(0, -3))}, '+00:00', @@session.time_zone)`
+            : literal(value),
       };
     case 'bits':
       return {

@@ -7,7 +7,7 @@ export const oldSystem = (pick: (n: number) => number): string => {
   const oneOf = (...values: string[]): string => values[pick(values.length)] ?? 'null';
   const money = (): string => `${pick(9_000)}.${pick(90) + 10}`;
   return `
-    create table t_unit (fcode varchar(9) primary key, fname varchar(9));
+    create table t_unit (fcode varchar(9) primary key, fname varchar(9) unique);
     insert into t_unit values ('PCS', '支'), ('BOX', '盒');
     create table t_item (fid int primary key, funit varchar(9), fgrams int, fdeleted char(1));
     insert into t_item values ${rows(12, (id) => `${id}, ${oneOf("'PCS'", "'BOX'")}, ${pick(5_000) + 1}, ${oneOf("'0'", "'0'", 'null')}`)};

@@ -1,0 +1,86 @@
+/** Collects the roundings, defaults, failed lookups and disagreeing merges of a load, with examples. */
+import { firstRangeOf, ruleTotals } from '@perennial/connectors/database/ledger/rule-totals';
+import { compareGroups } from '@perennial/connectors/database/verify/compare-groups';
+import { allExpressions } from '@perennial/domain/migration/expression/lookup';
+import type { ColumnPlan, TablePlan } from '@perennial/domain/migration/plan/rules';
+import { isShared } from '@perennial/domain/migration/plan/shared-tables';
+import {
+  changeRules,
+  type ValueChange,
+  valueChangeKinds,
+} from '@perennial/domain/migration/reconciliation/rules';
+import { oneLine } from '@perennial/domain/text/rules';
+import { openTable } from '../open-table.ts';
+import type { OpenRun } from '../run-context.ts';
+import { verifyJobOf } from '../verify-table.ts';
+import type { AccountedRun } from './context.ts';
+
+const maxExamples = 3;
+const maxLength = 40;
+const { signal } = new AbortController();
+
+const shown = (value: unknown): string | null =>
+  typeof value === 'string' ? oneLine(value, maxLength) : null;
+
+/** The ledger holds no values, so the first chunk that had such a change is mapped again. */
+const examplesOf = async (
+  run: OpenRun,
+  name: string,
+  { to, value }: ColumnPlan,
+  rule: string,
+): Promise<ValueChange['examples']> => {
+  const range = await firstRangeOf(run.target, { run: run.run, name, rule, column: to });
+  if (!range) return [];
+  const { spec, mapper } = await openTable(run, name);
+  const inputs = new Set(
+    allExpressions([value]).flatMap((one) => ('from' in one ? spec.columns.indexOf(one.from) : [])),
+  );
+  const found = new Map<string | null, string | null>();
+  for await (const batch of run.source.read(spec, range, signal))
+    batch.each((row) => {
+      const outcome = found.size < maxExamples ? mapper.map(row) : undefined;
+      if (
+        outcome?.kind !== 'written' ||
+        !outcome.notices.some((one) => one.rule === rule && one.column === to)
+      )
+        return;
+      const from = [...inputs].flatMap((at) => shown(row[at]) ?? []).join(', ');
+      found.set(from || null, shown(outcome.row[mapper.targetColumns.indexOf(to)]));
+    });
+  return [...found].map(([from, result]) => ({ from, to: result }));
+};
+
+/** Rows that disagree with an existing row or another entry's, and in earlier plan versions with each other. */
+const unresolvedMerges = async (
+  { run, plan, ledger }: AccountedRun,
+  { name, to }: TablePlan,
+): Promise<ValueChange[]> => {
+  if (ledger(name).merged === 0 || (plan.version >= 3 && !isShared(plan, to))) return [];
+  const { conflicting: rows } = await compareGroups(await verifyJobOf(run, name, { signal }));
+  return rows === 0 ? [] : [{ table: name, column: '*', kind: 'mergeDisagreed', rows, examples: [] }];
+};
+
+export const valueChanges = async (context: AccountedRun): Promise<ValueChange[]> => {
+  const { run, plan } = context;
+  const counts = Map.groupBy(await ruleTotals(run.target, run.run), ({ name }) => name);
+  const changes: ValueChange[] = [];
+  for (const entry of plan.tables) {
+    const { name: table, columns, splits = [] } = entry;
+    const rules = [...columns, ...splits.flatMap((split) => split.columns)].flatMap((one) => one.rules ?? []);
+    for (const { rule, column, fixed: rows } of counts.get(table) ?? []) {
+      const isDefault = rules.some((one) => one.id === rule && 'default' in one);
+      const kind = isDefault ? 'defaulted' : valueChangeKinds.find((one) => changeRules[one] === rule);
+      if (!kind || rows === 0) continue;
+      const mapping = columns.find(({ to }) => to === column);
+      changes.push({
+        table,
+        column,
+        kind,
+        rows,
+        examples: mapping ? await examplesOf(run, table, mapping, rule) : [],
+      });
+    }
+    changes.push(...(await unresolvedMerges(context, entry)));
+  }
+  return changes;
+};
