@@ -16,6 +16,7 @@ import {
 } from './measured-sections.ts';
 import { mappingSection, rehearsalsSection, requirementsSection } from './planned-sections.ts';
 import { profileSections } from './profile-section.ts';
+import { replacedSections, sourceFileSections } from './reload-sections.ts';
 import { accountingSections } from './reconciliation.ts';
 import { ruleSections } from './rules-section.ts';
 import { scopeSections } from './scope-section.ts';
@@ -29,6 +30,7 @@ const sections: readonly SectionOf[] = [
   requirementsSection,
   accountingSections,
   totalsSections,
+  replacedSections,
   cutoverSection,
   quarantineSection,
   risksSection,
@@ -40,6 +42,7 @@ const sections: readonly SectionOf[] = [
 const evidence: readonly SectionOf[] = [
   coverageSections,
   scopeSections,
+  sourceFileSections,
   ledgerSection,
   verificationSection,
   mappingSection,

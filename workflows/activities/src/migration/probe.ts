@@ -20,8 +20,9 @@ import { captureFacts } from './capture-facts.ts';
 import type { StepDeps } from './deps.ts';
 import { expressionFacts } from './expression-facts.ts';
 import type { Heartbeat } from './heartbeat.ts';
-import { earlierLoads } from './mapping/shared-tables.ts';
 import { stepOfRun } from './open-run.ts';
+import { markCurrentReads } from './reads-as-before.ts';
+import { loadFacts } from './reload/earlier-loads.ts';
 import type { OpenRun } from './run-context.ts';
 import { recordScope } from './scope.ts';
 import { stagingFacts } from './staging-facts.ts';
@@ -83,8 +84,7 @@ export const factsOf = async (run: OpenRun, beats?: Heartbeat): Promise<PlanFact
     ...(await textsOf(run, beats)),
     ...(await expressionFacts(run, beats)),
     policed: { source: source?.policed ?? [], target: target.policed },
-    targetRows: target.rows,
-    loadedBy: await earlierLoads(run, target.rows),
+    ...(await loadFacts(run, target.rows)),
     seesLag: target.seesLag,
     ...(source && { sourceSees: source.sees }),
     targetRoles: target.roles,
@@ -123,6 +123,7 @@ export const probe =
       );
       if (errors.length > 0) return { verdict: 'failed', findings: capped(findings) };
       await recordScope(deps, of, run, caveatsOf(checked));
+      await markCurrentReads(deps, of);
       const fields = fieldsOf(plan, source, target);
       await deps.reports.note(of.tenant, of.no, [
         { load: 'source', part: 'fields', table: '', at: Date.now(), checks: [], fields },

@@ -1,6 +1,7 @@
 import { notFound } from '@perennial/domain/errors';
 import { proveReport } from '@perennial/domain/migration/report/prove';
 import type { MigrationReport } from '@perennial/domain/migration/report/rules';
+import { hasBegunLoad } from '@perennial/domain/migration/run/load/rules';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { type Verdict, verdictOf } from '@perennial/domain/migration/verdict/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -18,7 +19,14 @@ const body = z.strictObject({
 });
 
 /** Why the databases say nothing any more, and what is left to do. */
-const gone = ({ no, outcome }: MigrationRecord): Text | undefined => {
+const gone = async ({ store }: IntakeDeps, record: MigrationRecord): Promise<Text | undefined> => {
+  const { no, outcome, abort } = record;
+  for (
+    let next = await store.migrations.successorOf(record);
+    next;
+    next = await store.migrations.successorOf(next)
+  )
+    if (abort?.keepsRows || hasBegunLoad(next)) return msg('reload.proveSuccessor', { no, by: next.no });
   const rest = msg('proof.trailOnly', { no });
   if (outcome === 'rolled-back') return msg('proof.rolledBack', { remedy: rest });
   return outcome === 'aborted' ? msg('proof.aborted', { remedy: rest }) : undefined;
@@ -35,7 +43,6 @@ const measure = async (
   deep: boolean | undefined,
 ) => {
   const { no, customer, planHash } = record;
-  if (gone(record) !== undefined) return { results: [], measured: [] };
   const question = {
     kind: 'prove',
     asks: { no, planHash, ...inServiceSince(record), ...(deep && { deep }) },
@@ -105,9 +112,11 @@ export const proveRoute: Routes = (app, deps) => {
       const record = await findRun(deps.store, scope, c.req.param('no'));
       const key = idempotencyKey(c);
       const { deep } = await readBody();
-      const { measured, ...proof } = await measure(deps, scope, record, key, deep);
+      const why = await gone(deps, record);
+      const { measured, ...proof } = why
+        ? { results: [], measured: [] }
+        : await measure(deps, scope, record, key, deep);
       const { hash, report, differences, faults } = await compare(deps, scope, record.no, measured);
-      const why = gone(record);
       const databases: Verdict = why === undefined ? judge(proof.results, report) : 'inconclusive';
       const verdict = differences.length + faults.length > 0 ? 'failed' : databases;
       const { no, planHash } = record;
