@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { openSource } from '@perennial/connectors/database/open-source';
 import { openSession, textRows } from '@perennial/connectors/database/postgres/session';
 import { stagingArea } from '@perennial/connectors/database/staging/area';
+import { clearStagedValues } from '@perennial/connectors/database/staging/clear';
 import { startPostgres } from '@perennial/connectors/testing/postgres';
 import { checkPlan } from '@perennial/domain/migration/check/check';
 import { draftFromMapping } from '@perennial/domain/migration/draft/from-mapping';
@@ -195,4 +196,20 @@ test('malformed rows pass a filter and a query as faults, and a changed file is 
   );
   writeFileSync(join(folder, 'a.csv'), 'k,qty\nx,7\n');
   expect(await read('q')).toEqual(['7']);
+});
+
+test('an empty cell for a NOT NULL column is quarantined, and clearing removes the row’s values', async () => {
+  const { to, run } = await drafted(
+    folderOf({ 'a.csv': 'code,name\nx,导丝\n,球囊\n' }),
+    'CREATE TABLE a (code text PRIMARY KEY, name text)',
+    'name: a\nverify: { level: L2 }\nplainTables: [a]',
+  );
+  expect(await run.step('probe')).toEqual([]);
+  await run.load();
+  const held = () =>
+    to.sql("SELECT decoded->>'name', raw <> '', reasons->0->>'column' FROM perennial.quarantine");
+  expect(await held()).toEqual(['球囊|t|code']);
+  // With a MySQL target, the ledger is in the staging database.
+  await clearStagedValues({ ...areaOf(), url: async () => to.url });
+  expect(await held()).toEqual(['NULL|f|code']);
 });

@@ -4,7 +4,14 @@ import { textRows } from '../postgres/session.ts';
 /** Checks whether a ledger table exists, without creating it. */
 export const hasLedgerTable = async (
   client: pg.Client,
-  table: 'quarantine' | 'later_write' | 'correction' | 'lookup_snapshot' | 'large_object' | 'replaced_row',
+  table:
+    | 'quarantine'
+    | 'later_write'
+    | 'correction'
+    | 'lookup_snapshot'
+    | 'large_object'
+    | 'discarded_row'
+    | 'replaced_row',
 ): Promise<boolean> => {
   const [row] = await textRows(client, 'SELECT to_regclass($1)', [`perennial.${table}`]);
   return row?.[0] != null;

@@ -30,9 +30,9 @@ export const clearStagedValues = async (area: StagingArea): Promise<void> => {
     await client.query(
       'DROP SCHEMA IF EXISTS source, source_filtered, source_state CASCADE; CREATE SCHEMA IF NOT EXISTS source_cleared; COMMIT',
     );
-    for (const [table, sql] of Object.entries(ledgerValues)) {
+    for (const table of Object.keys(ledgerValues) as (keyof typeof ledgerValues)[]) {
       if (!(await hasLedgerTable(client, table))) continue;
-      await client.query(sql);
+      await client.query(ledgerValues[table]);
       // The old versions of the rows would stay in the table's file.
       await client.query(`VACUUM FULL perennial.${table}`);
     }

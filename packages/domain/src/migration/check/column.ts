@@ -75,7 +75,7 @@ const castFinding = (cast: Cast, column: ColumnPlan, path: string): Finding[] =>
 const nullFinding = (
   { type, nulledByFix }: Fixed,
   column: ColumnPlan,
-  { rowRules }: ColumnContext,
+  { rowRules, scope }: ColumnContext,
   path: string,
 ): Finding[] => {
   if (!type.nullable) return [];
@@ -91,7 +91,11 @@ const nullFinding = (
   const meant = nulledByFix ? { from: '$value' } : column.value;
   const rules = nulledByFix ? (column.rules ?? []) : [...(column.rules ?? []), ...rowRules];
   if (rules.some((rule) => rejectsRow(rule) && failsOnNull(rule.unless, meant))) return [];
-  return [error(path, 'not-null', msg('column.mayBeNull', { column: column.to }), msg('remedy.nullRule'))];
+  // A file cannot declare a column NOT NULL. An empty cell that the target refuses quarantines its row.
+  const level = scope.source.engine === 'files' ? 'warning' : 'error';
+  return [
+    finding(level, path, 'not-null', msg('column.mayBeNull', { column: column.to }), msg('remedy.nullRule')),
+  ];
 };
 
 /** Deduplicates findings across a value's possible types. */
