@@ -60,10 +60,21 @@ const cutoverFields = (t: Translate, p: PlanFormTranslate): Field[] => {
   ];
 };
 
-const toFile = (model: Json): Json =>
+/** Totals whose source is no query are kept out of the form. */
+const toModel = (file: Json): Json => {
+  const { summed, totals } = Object.groupBy(listAt(file, 'verify.totals'), ({ source }) =>
+    typeof source === 'object' ? 'summed' : 'totals',
+  );
+  return summed ? { ...file, summed, verify: { ...Object(file.verify), totals } } : file;
+};
+
+const toFile = ({ summed, ...model }: Json): Json =>
   withIdsAt(
     {
       ...model,
+      ...(Array.isArray(summed) && {
+        verify: { ...Object(model.verify), totals: [...listAt(model, 'verify.totals'), ...summed] },
+      }),
       ...(model.source ? missingStaging(model as WrittenPlan) : {}),
       cutover: model.cutover && { checklist: [], ...Object(model.cutover) },
     },
@@ -117,8 +128,11 @@ export const MigrationEditor = ({
       name: 'verify.totals',
       label: p('totals'),
       add: p('addTotal'),
-      // The totals of files are not queries.
-      when: () => listAt(file, 'verify.totals').every(({ source }) => typeof source !== 'object'),
+      // An edit is applied by position, so the totals in SQL must come first.
+      when: () =>
+        listAt(file, 'verify.totals').every(
+          ({ source }, i, all) => typeof source === 'object' || typeof all[i - 1]?.source !== 'object',
+        ),
       columns: [
         { kind: 'line', name: 'title.zh', label: d('title.zh') },
         { kind: 'line', name: 'title.en', label: d('title.en') },
@@ -132,7 +146,7 @@ export const MigrationEditor = ({
     <DocumentEditor
       {...props}
       label={p('plan.migration')}
-      form={{ fieldsOf, toFile }}
+      form={{ fieldsOf, toModel, toFile }}
       childrenPlace={{ name: 'tables', label: p('mapping') }}
     >
       {/* The tables of typed YAML can have any shape. */}

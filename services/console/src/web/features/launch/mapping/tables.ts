@@ -3,7 +3,13 @@ import type { DatabaseTable } from '@perennial/client/client';
 import { isSameValue } from '@perennial/domain/input/yaml/edit';
 import { planName } from '@perennial/domain/migration/draft/plan-name';
 import { sameNameColumns } from '@perennial/domain/migration/plan/expand';
-import type { ColumnPlan, Plan, TablePlan } from '@perennial/domain/migration/plan/rules';
+import {
+  type ColumnPlan,
+  type ColumnTotal,
+  isColumnTotal,
+  type Plan,
+  type TablePlan,
+} from '@perennial/domain/migration/plan/rules';
 import { type ColumnRow, columnOf, columnsRead, rowOf } from './columns.ts';
 
 export type WrittenPlan = Omit<Plan, 'tables'> & { tables?: TablePlan[]; plainTables?: string[] };
@@ -129,6 +135,12 @@ const withSmokeTable = (cutover: Plan['cutover'], table: string): Plan['cutover'
   return cutover && { ...cutover, smoke };
 };
 
+/** A column total whose column is mapped differently no longer applies. The run proposes another. */
+const withoutTotals = ({ verify }: WrittenPlan, isStale: (total: ColumnTotal) => boolean): Plan['verify'] =>
+  verify?.totals
+    ? { ...verify, totals: orNone(verify.totals.filter((one) => !(isColumnTotal(one) && isStale(one)))) }
+    : verify;
+
 export const withMapping = (pair: Pair, model: TableModel): WrittenPlan => {
   const { plan, entry, from, to } = pair;
   const { lossy = [], lossyReason, unusedReason, keepRows } = model;
@@ -159,6 +171,15 @@ export const withMapping = (pair: Pair, model: TableModel): WrittenPlan => {
       keepRows ? [...existingRows, to.name] : existingRows.filter((name) => name !== to.name),
     ),
     irreversible: orNone([...irreversible.filter((name) => !exact.includes(name)), ...inTarget(lossy)]),
+    verify: withoutTotals(
+      plan,
+      ({ source, target }) =>
+        target.table === entry?.name &&
+        source.from === from.name &&
+        !columns.some(
+          (one) => one.to === target.column && columnsRead(one.value).includes(source.sum[0] ?? ''),
+        ),
+    ),
     cutover: withSmokeTable(plan.cutover, to.name),
   };
 };
@@ -176,6 +197,7 @@ export const withoutTable = (
     ...plan,
     plainTables: orNone(plan.plainTables?.filter((one) => one !== name)),
     tables: orNone(plan.tables?.filter(({ from }) => from !== name)),
+    verify: withoutTotals(plan, ({ source }) => source.from === name),
     existingRows: orNone(plan.existingRows?.filter((table) => !dropped.includes(table))),
     irreversible: orNone(
       plan.irreversible?.filter((column) => !dropped.some((table) => column.startsWith(`${table}.`))),
