@@ -16,8 +16,8 @@ import {
 } from './measured-sections.ts';
 import { mappingSection, rehearsalsSection, requirementsSection } from './planned-sections.ts';
 import { profileSections } from './profile-section.ts';
-import { replacedSections, sourceFileSections } from './reload-sections.ts';
 import { accountingSections } from './reconciliation.ts';
+import { replacedSections, sourceFileSections } from './reload-sections.ts';
 import { ruleSections } from './rules-section.ts';
 import { scopeSections } from './scope-section.ts';
 import { approvalsSection } from './signed-sections.ts';

@@ -7,9 +7,16 @@ import type { StepDeps } from '../deps.ts';
 import type { OpenTarget } from '../run-context.ts';
 import { numberOf, replacedRuns } from './earlier-loads.ts';
 
-const tablesOfRun = async ({ reports }: StepDeps, tenant: string, no: string): Promise<TablePlan[]> => {
+/** Of the run's last plan that has entries with all of these `names`. */
+const tablesOfRun = async (
+  { reports }: StepDeps,
+  tenant: string,
+  no: string,
+  names: readonly string[],
+): Promise<TablePlan[]> => {
   const sources = await reports.sources({ tenant, actor: systemActor, requestId: no }, no);
-  return sources?.plans.get(sources.run.planHash)?.tables ?? [];
+  const versions = [...(sources?.plans.values() ?? [])].map(({ tables }) => tables);
+  return versions.findLast((tables) => names.every((name) => tables.some((one) => one.name === name))) ?? [];
 };
 
 const likenesses: ((table: TablePlan) => string)[] = [
@@ -36,8 +43,9 @@ export const inheritEarlierIds = async (deps: StepDeps, tenant: string, open: Op
   // Each map contains the one that it has inherited.
   const earlier = runs.find((one) => one !== run && maps.has(one));
   if (earlier === undefined) return;
-  const added = tables.filter(({ name }) => !maps.get(earlier)?.includes(name));
-  const before = added.length === 0 ? [] : await tablesOfRun(deps, tenant, numberOf(earlier));
+  const names = maps.get(earlier) ?? [];
+  const added = tables.filter(({ name }) => !names.includes(name));
+  const before = added.length === 0 ? [] : await tablesOfRun(deps, tenant, numberOf(earlier), names);
   const gone = before.filter((one) => newIdOf(one) && tables.every(({ name }) => name !== one.name));
   for (const table of tables) {
     const name = added.includes(table) ? formerName(table, added, gone) : table.name;

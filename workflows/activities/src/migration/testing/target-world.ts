@@ -10,7 +10,6 @@ import type { Jobs } from '@perennial/domain/migration/job/rules';
 import { parsePlan } from '@perennial/domain/migration/plan/read';
 import type { Plan, Source } from '@perennial/domain/migration/plan/rules';
 import type { Measured } from '@perennial/domain/migration/report/rules';
-import { openRun } from '@perennial/domain/migration/run/open';
 import { selectionOf } from '@perennial/domain/migration/target/selection';
 import { statementsOf } from '@perennial/domain/migration/target/statements';
 import { jobHandlers } from '../../migration-job/handlers.ts';
@@ -109,20 +108,8 @@ export const draftedRun = async (
       sources: async (_scope, no) => {
         const plan = runs.get(no)?.plan;
         if (!plan) return undefined;
-        const { record } = openRun(
-          {
-            ...ref,
-            no,
-            plan,
-            customer: 'acme',
-            author: { id: 'ann', name: 'Ann' },
-            workflowId: no,
-            requestId: no,
-          },
-          0,
-        );
         return {
-          run: record,
+          run: { no, customer: 'acme', author: { id: 'ann', name: 'Ann' } },
           plans: new Map([[ref.planHash, plan]]),
           events: [],
           approvals: [],

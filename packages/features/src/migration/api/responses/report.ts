@@ -33,6 +33,7 @@ import {
   emergencyApprovalSchema,
   retrospectiveSchema,
 } from '../../../approval/api/index.ts';
+import { businessTotalSchema, caveats, excludedSchema, reconciliationSchema } from './reconciliation.ts';
 import {
   cleanUpSchema,
   migrationSchema,
@@ -40,7 +41,6 @@ import {
   replacedTableSchema,
   ruleCountSchema,
 } from './run.ts';
-import { businessTotalSchema, caveats, excludedSchema, reconciliationSchema } from './reconciliation.ts';
 
 export const tableCheckSchema = model('TableCheck', {
   id: z.string(),
