@@ -21,9 +21,11 @@ import type { StepDeps } from './deps.ts';
 import { expressionFacts } from './expression-facts.ts';
 import type { Heartbeat } from './heartbeat.ts';
 import { stepOfRun } from './open-run.ts';
+import { markCurrentReads } from './reads-as-before.ts';
 import { loadFacts } from './reload/earlier-loads.ts';
 import type { OpenRun } from './run-context.ts';
 import { recordScope } from './scope.ts';
+import { stagingFacts } from './staging-facts.ts';
 import { withTargetFacts } from './target-info.ts';
 import { textsOf } from './texts-of.ts';
 import { writtenTables } from './written-tables.ts';
@@ -76,6 +78,7 @@ export const factsOf = async (run: OpenRun, beats?: Heartbeat): Promise<PlanFact
   ]);
   return withTargetFacts(run, {
     refusedQueries: await refusedQueries(run, target.roles),
+    ...(await stagingFacts(run)),
     capture: await captureFacts(run, source),
     ...((await usesTunnel(run)) && { tunnelled: true }),
     ...(await textsOf(run, beats)),
@@ -120,6 +123,7 @@ export const probe =
       );
       if (errors.length > 0) return { verdict: 'failed', findings: capped(findings) };
       await recordScope(deps, of, run, caveatsOf(checked));
+      await markCurrentReads(deps, of);
       const fields = fieldsOf(plan, source, target);
       await deps.reports.note(of.tenant, of.no, [
         { load: 'source', part: 'fields', table: '', at: Date.now(), checks: [], fields },

@@ -6,6 +6,7 @@ import { splitTableName } from '@perennial/domain/migration/schema-info/table-na
 import { english, msg } from '@perennial/messages/message';
 import { mentionsIn } from '../cutover/user-triggers.ts';
 import { isUnavailable } from '../is-unavailable.ts';
+import type { AsClient } from '../mysql/as-client.ts';
 import type { SourcePort } from '../ports.ts';
 import { setupFault } from '../source-error.ts';
 import { aggregateQuery } from './aggregate.ts';
@@ -43,10 +44,11 @@ const describeQuery = async (name: string, open: () => QueryResult): Promise<Tab
 };
 
 export const withQueries = (
-  port: SourcePort,
+  port: SourcePort & { stagedQuery?: (name: string, sql: string) => QueryResult },
   source: Source,
   connectionString: string,
   queries: readonly SourceQuery[],
+  asClient?: AsClient,
 ): SourcePort => {
   if (queries.length === 0) return port;
   const byName = new Map(queries.map((query) => [query.name, query]));
@@ -54,6 +56,7 @@ export const withQueries = (
   const resultOf = (query: SourceQuery): QueryResult => {
     if ('from' in query) return aggregateQuery(port, query);
     const sql = query.sql.replace(/;$/, '');
+    if (port.stagedQuery) return port.stagedQuery(query.name, sql);
     if (source.kind === 'postgres')
       return postgresQuery(
         { ...source, ...queryTextSettings(source, query) },
@@ -67,8 +70,9 @@ export const withQueries = (
         connectionString,
         sql,
         query.name,
+        asClient,
       );
-    throw setupFault(msg('mapping.noSql'));
+    throw setupFault(msg('staging.noSql'));
   };
 
   /** Replaces each query by the tables that it names, which need the same privileges and the same freeze. */

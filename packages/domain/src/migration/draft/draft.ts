@@ -5,6 +5,7 @@ import { isComputedOnBothSides, reverseFindings } from '../check/back.ts';
 import { isComputed } from '../check/find.ts';
 import { orderOf } from '../check/order.ts';
 import { featureName } from '../coverage/exclusions.ts';
+import { draftTargetSequences } from '../coverage/target-sequences.ts';
 import type { Plan, TablePlan } from '../plan/rules.ts';
 import { proposeTotals } from '../reconciliation/propose.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';
@@ -22,6 +23,7 @@ import { cutoverGates, type DraftOptions, frameOf, loadGates } from './frame.ts'
 import { exactMatches, matchNames, tablePrefix } from './names.ts';
 import { planName } from './plan-name.ts';
 import { renderDraft } from './render.ts';
+import { sheetNotes } from './sheets.ts';
 import { type DraftTable, draftTable, guesses } from './table.ts';
 
 export type Draft = {
@@ -120,10 +122,11 @@ export const draftPlan = (source: SchemaInfo, target: SchemaInfo, options: Draft
       .map((column) => `${to}.${column.to}`);
   });
   const sequences = draftSequences(tables, source, target);
+  const paired = draftTargetSequences({ tables, sequences }, target);
   const frame = frameOf(options, source, sides.zone);
   const exclude = [...(options.exclude ?? [])];
   exclude.push(...featureExclusions(openFeatures({ ...frame, exclude }, source)));
-  exclude.push(...sequenceExclusions({ ...frame, tables, sequences, exclude }, source, target));
+  exclude.push(...sequenceExclusions({ ...frame, ...paired, tables, sequences, exclude }, source, target));
   const application = draftApplication(tables, sides, options.appRole);
   const existing = draftExistingRows(tables, target);
   const outline: Plan = {
@@ -133,6 +136,7 @@ export const draftPlan = (source: SchemaInfo, target: SchemaInfo, options: Draft
     ...(existing.tables.length > 0 && { existingRows: existing.tables }),
     ...(tables.some(hasZeroDates) && { zeroDatesAsNull: true }),
     ...(sequences.length > 0 && { sequences }),
+    ...paired,
     ...(usesLargeObjects(source) && { largeObjects: true }),
     ...(exclude.length > 0 && { exclude }),
     ...(application && { application }),
@@ -157,7 +161,7 @@ export const draftPlan = (source: SchemaInfo, target: SchemaInfo, options: Draft
   if (unpaired.tables.length > 0) open.push(`not migrated from the source: ${unpaired.tables.join(', ')}`);
   if (unpaired.tables.length > 0 && open.length > 1)
     open.push('say which table becomes which, and it is drafted, too: perennial migrate init --pair OLD=NEW');
-  open.push(...existing.notes);
+  open.push(...existing.notes, ...sheetNotes(source.tables));
   if (source.partial)
     open.push('The source user cannot see the whole database, so tables and columns may be missing here.');
   if (options.created && !application)

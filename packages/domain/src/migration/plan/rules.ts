@@ -39,12 +39,29 @@ export type DatabaseSource = TextSettings & {
   timeZone?: string;
 };
 
+/** How an exported sheet or text file is read. It names no data row, so it also fits a longer export. */
+export type SheetSettings = {
+  /** Title rows above the header. */
+  skip?: number;
+  headerRows?: number;
+  /** Totals, subtotals and footers. `check` leaves them out and compares their sums; `omit` only leaves them out. */
+  summaryRows?: 'check' | 'omit' | 'data';
+  /** Whether a cell that is merged over rows gives its value to each of them. */
+  merged?: 'fill' | 'first';
+  /** Exceptions to `fill`: amounts, which would be multiplied. */
+  mergedOnce?: string[];
+  /** By column: whether 101 in the format `000000` is read as 000101. */
+  codes?: Record<string, 'displayed' | 'stored'>;
+};
+
 export type FileSource = {
   kind: 'files' | 'bacpac';
   /** Names an upload, or a path on the worker's host: a folder for `files`, the file for `bacpac`. */
   connection: ConnectionName;
   encoding?: Encoding;
   timeZone?: string;
+  /** By table. */
+  sheets?: Record<string, SheetSettings>;
 };
 
 export type Source = DatabaseSource | FileSource;
@@ -160,6 +177,8 @@ export type ColumnPlan = {
    * day truncated. Each loss is counted. Without it, such a value quarantines its row.
    */
   lossy?: string;
+  /** What `mergeOn` does with this column's values. Without it, a row that disagrees with the first is quarantined. */
+  onMerge?: 'sum' | 'first';
 };
 
 /**
@@ -198,7 +217,7 @@ export type TablePlan = {
   splits?: Split[];
   /** Table-level rules; see `Rule`. */
   rules?: Rule[];
-  /** Rows that are equal in these columns of the target are taken for one: first wins, the others count as merged. */
+  /** Rows that are equal in these columns of the target are taken for one; see `onMerge`. */
   mergeOn?: string[];
   /** Change capture method: replication log, a last-modified column, or none. */
   delta?: { by: 'log' } | { by: 'updatedAt'; column: string } | { by: 'none' };
@@ -307,6 +326,8 @@ export type Plan = {
   zeroDatesAsNull?: boolean;
   /** Sequences that no column uses. The target's sequence of the same name continues where the source's stops. */
   sequences?: string[];
+  /** Sequences of the target that no column owns, with the column that the application fills from each. */
+  targetSequences?: { name: string; table: string; column: string }[];
   /** PostgreSQL's large objects are copied under the same OIDs. */
   largeObjects?: true;
   exclude?: Exclusion[];
