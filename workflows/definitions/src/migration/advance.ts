@@ -1,6 +1,6 @@
 /** Phase transitions. A phase ends when all its steps have passed and there are no blockers. */
 import { beginPhase } from '@perennial/domain/flow/phase-clock/rules';
-import type { Phase } from '@perennial/domain/migration/plan/rules';
+import { type Phase, phases } from '@perennial/domain/migration/plan/rules';
 import type { MigrationRecord, Outcome } from '@perennial/domain/migration/run/rules';
 import { phasesUnder } from '@perennial/domain/migration/run/terms/rules';
 import { gateOf } from '../flow/gates.ts';
@@ -87,8 +87,8 @@ const isComplete = (draft: Draft): boolean => {
 /** Skips the rehearsal if the plan has none; approvers sign that plan. */
 const following = ({ phase, terms, rehearsals }: MigrationRecord): Phase | undefined => {
   if (phase === 'rehearsal' && rehearsals.length < terms.rehearsals) return 'rehearsal';
-  const phases = phasesUnder(terms);
-  const next = phases[phases.indexOf(phase) + 1];
+  const own = phasesUnder(phases, terms);
+  const next = own[own.indexOf(phase) + 1];
   return next === 'rehearsal' && terms.rehearsals === 0 ? 'approval' : next;
 };
 

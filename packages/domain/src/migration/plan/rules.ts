@@ -296,7 +296,6 @@ export const phases = [
   'approval',
   'load',
   'verify',
-  // Only in a load-only run, which ends with it.
   'reconciliation',
   'delta',
   'go-no-go',

@@ -1,7 +1,7 @@
 /** The progress of a migration or upgrade: fetched once, then updated by server-sent events. */
 import { pathOf, type Result } from '@perennial/client/client';
 import { type QueryClient, type QueryKey, useQuery, useQueryClient } from '@tanstack/react-query';
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { useLocale } from '../i18n/hooks.ts';
 import { api } from './client.ts';
 
@@ -33,12 +33,11 @@ export const useFollowed = <P extends ProgressPath, T extends Result<'get', P> =
 ): Followed<T> => {
   // EventSource cannot set headers. The console's host turns `lang` into Accept-Language.
   const path = pathOf(route, { params: { no }, query: { lang: useLocale() } });
-  const key = ['progress', route, no];
+  const key = useMemo(() => ['progress', route, no], [route, no]);
   const client = useQueryClient();
   const [live, setLive] = useState(false);
   const latest = useRef(onChange);
   latest.current = onChange;
-  const at = useRef(key);
   const { data, error } = useQuery({
     queryKey: key,
     queryFn: ({ signal }) =>
@@ -58,7 +57,7 @@ export const useFollowed = <P extends ProgressPath, T extends Result<'get', P> =
       });
       source.addEventListener('progress', (event) => {
         const progress: T = JSON.parse(event.data);
-        client.setQueryData(at.current, progress);
+        client.setQueryData(key, progress);
         latest.current(progress, last);
         last = progress;
       });
@@ -69,6 +68,6 @@ export const useFollowed = <P extends ProgressPath, T extends Result<'get', P> =
       clearTimeout(again);
       source.close();
     };
-  }, [client, path]);
+  }, [client, path, key]);
   return { data, error, live };
 };

@@ -1,6 +1,6 @@
 /** What a plan says about the run itself; all the workflow knows of it besides its hash. */
 import type { PhaseHours } from '../../../flow/phase-plan/rules.ts';
-import { type Phase, type Plan, phases } from '../../plan/rules.ts';
+import type { Phase, Plan } from '../../plan/rules.ts';
 
 export type RunTerms = {
   plannedMs: Record<Phase, number>;
@@ -90,11 +90,14 @@ export const termsOf = (plan: Plan): RunTerms => {
   };
 };
 
-/** The phases of a run, in order. */
-export const phasesUnder = (terms: {
-  loadOnly?: true | undefined;
-  policies: { load: string; reconciliation?: string | undefined };
-}): Phase[] => {
+/** Those of `phases` that a run with these terms goes through. */
+export const phasesUnder = (
+  phases: readonly Phase[],
+  terms: {
+    loadOnly?: true | undefined;
+    policies: { load: string; reconciliation?: string | undefined };
+  },
+): Phase[] => {
   if (!terms.loadOnly) return phases.filter((phase) => phase !== 'reconciliation');
   return phases.slice(0, phases.indexOf(terms.policies.reconciliation ? 'reconciliation' : 'verify') + 1);
 };

@@ -1,6 +1,7 @@
 /** The page of one migration, updated live. */
 
 import { Alert, Anchor, Badge, Grid, Group, Paper, Stack, Tabs, Text } from '@mantine/core';
+import { phases } from '@perennial/domain/migration/plan/rules';
 import { phasesUnder } from '@perennial/domain/migration/run/terms/rules';
 import { cleanUpText } from '@perennial/messages/abort';
 import { useQuery } from '@tanstack/react-query';
@@ -98,7 +99,7 @@ export const MigrationPage = () => {
       ) : null}
       <Blockers run={run} />
       <PhaseLine
-        phases={phasesUnder(run.terms)}
+        phases={phasesUnder(phases, run.terms)}
         nameOf={(phase) => t(`migrationPhase.${phase}`)}
         progress={progress}
       />
