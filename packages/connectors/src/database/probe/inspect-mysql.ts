@@ -18,7 +18,7 @@ const linesOf = async (client: MysqlSession, sql: string): Promise<string[]> =>
   (await textRows(client, sql)).map(([line]) => line ?? '');
 
 /** MariaDB lists the current role's grants separately; other servers reject that statement. */
-const allGrants = async (client: MysqlSession): Promise<Allows> => {
+export const allGrants = async (client: MysqlSession): Promise<Allows> => {
   const own = await linesOf(client, 'SHOW GRANTS');
   const byRole = await linesOf(client, 'SHOW GRANTS FOR CURRENT_ROLE').catch(() => []);
   return grantsOf([...own, ...byRole]);

@@ -12,7 +12,7 @@ import type { Lines } from './row-reader.ts';
 const unescapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', b: '\b', f: '\f', v: '\v' };
 
 /** `\x41` and `\101` are read, too: the format allows them, though no server writes them. */
-const unescapeText = (text: string): string =>
+export const unescapeText = (text: string): string =>
   text.replace(/\\(?:x([0-9a-fA-F]{1,2})|([0-7]{1,3})|(.))/gs, (_, hex, octal, one) => {
     if (hex !== undefined) return String.fromCharCode(Number.parseInt(hex, 16));
     if (octal !== undefined) return String.fromCharCode(Number.parseInt(octal, 8) & 0xff);

@@ -1,0 +1,83 @@
+/**
+ * The list of delivered rows is kept in the database that has them. It commits with them, is restored with them, and is
+ * found under any name of the connection.
+ */
+import { loadHash } from '../../checksum/bucket-sums.ts';
+import type { Batch, Part } from '../port.ts';
+import { unlessDenied } from './describe.ts';
+import { keyOf, type Layout } from './rows.ts';
+import { hasCode, type Session } from './session.ts';
+import { quoted } from './values.ts';
+
+type Details = Layout &
+  Pick<Part, 'entry' | 'origin' | 'references'> & {
+    /** AUTO_INCREMENT before the delivery. */
+    counter?: string;
+    /** Before the delivery: rows that referred to nothing in this table, by the reference's name. */
+    dangling: Record<string, number>;
+  };
+
+/** `removedBy`: the run that replaced it, or its own run after an undo. */
+export type Delivery = Details & { id: number; run: string; rows: number; removedBy: string | null };
+
+const definitions = {
+  perennial_delivery: `id int AUTO_INCREMENT PRIMARY KEY, run varchar(255) NOT NULL, table_name varchar(64) NOT NULL,
+    row_count bigint NOT NULL DEFAULT 0, removed_by varchar(255), details longtext NOT NULL`,
+  perennial_delivered_rows: 'delivery int, first_row bigint, row_keys longblob NOT NULL, hashes longblob NOT NULL, PRIMARY KEY (delivery, first_row)',
+  perennial_removed_rows: 'delivery int, first_row bigint, column_names text NOT NULL, content longtext NOT NULL, PRIMARY KEY (delivery, first_row)',
+};
+
+export const ledgerTables = Object.keys(definitions);
+
+export const createLedger = async ({ query }: Session): Promise<void> => {
+  for (const [name, columns] of Object.entries(definitions))
+    await query(`CREATE TABLE IF NOT EXISTS ${name} (${columns}) ENGINE=InnoDB CHARSET=utf8mb4 COLLATE=utf8mb4_bin`);
+};
+
+export const deliveries = async ({ query }: Session): Promise<Delivery[]> => {
+  const sql = 'SELECT id, run, row_count, removed_by, details FROM perennial_delivery ORDER BY id';
+  const found = await unlessDenied(query(sql), []).catch((error: unknown) => {
+    if (hasCode(error, 'ER_NO_SUCH_TABLE')) return [];
+    throw error;
+  });
+  return found.map(([id, run, rows, removedBy, details]) => ({ ...JSON.parse(details ?? ''), id: Number(id), run, rows: Number(rows), removedBy }));
+};
+
+export const liveDeliveries = async (session: Session, runs?: readonly string[]): Promise<Delivery[]> =>
+  (await deliveries(session)).filter(({ run, removedBy }) => removedBy === null && (runs?.includes(run) ?? true));
+
+export const beginDelivery = async ({ query, number }: Session, run: string, details: Details): Promise<Delivery> => {
+  const values = [run, details.table, JSON.stringify(details)].map(quoted).join();
+  await query(`INSERT INTO perennial_delivery (run, table_name, details) VALUES (${values})`);
+  return { ...details, id: await number('SELECT LAST_INSERT_ID()'), run, rows: 0, removedBy: null };
+};
+
+/** Call it in the transaction that inserts the rows, with the rows as they were read back. */
+export const recordBatch = async ({ query }: Session, delivery: Delivery, rows: Batch): Promise<void> => {
+  const { h64 } = await loadHash();
+  const hashes = new DataView(new ArrayBuffer(rows.length * 8));
+  for (const [i, row] of rows.entries()) hashes.setBigUint64(i * 8, h64(row));
+  const keys = quoted(rows.map((row) => keyOf(delivery, row)).join('\n'));
+  await query(`INSERT INTO perennial_delivered_rows VALUES (${delivery.id}, ${delivery.rows}, ${keys}, x'${Buffer.from(hashes.buffer).toString('hex')}')`);
+  await query(`UPDATE perennial_delivery SET row_count = row_count + ${rows.length} WHERE id = ${delivery.id}`);
+};
+
+/** By key. Only a table without a key has a row more than once. */
+export type Listed = Map<string, { hash: bigint; copies: number }>;
+
+/** One list for each batch. A table without a key has to be scanned, so it gets a single list. */
+export async function* listedRows({ query }: Session, { id, rows, keys, table }: Delivery): AsyncGenerator<Listed> {
+  let listed: Listed = new Map();
+  for (let first = 0; first < rows; ) {
+    const [batch] = await query(`SELECT row_keys, HEX(hashes) FROM perennial_delivered_rows WHERE delivery = ${id} AND first_row = ${first}`);
+    if (!batch) throw new Error(`perennial_delivered_rows lacks the rows of ${table} from number ${first}. Restore it from a backup.`);
+    const hashes = Buffer.from(batch[1] ?? '', 'hex');
+    for (const [i, key] of (batch[0] ?? '').split('\n').entries()) {
+      listed.set(key, { hash: hashes.readBigUInt64BE(i * 8), copies: (listed.get(key)?.copies ?? 0) + 1 });
+      first += 1;
+    }
+    if (keys === 0 && first < rows) continue;
+    yield listed;
+    listed = new Map();
+  }
+}

@@ -1,0 +1,60 @@
+import { explained } from '@perennial/domain/migration/message';
+import { SourceError } from '../../source-error.ts';
+import type { DeliveryPort, Part } from '../port.ts';
+import { nextNumber, readTables, type Table } from './describe.ts';
+import { insertAll } from './insert-all.ts';
+import { layoutOf } from './insert-batch.ts';
+import { beginDelivery, createLedger, type Delivery, liveDeliveries, recordBatch } from './ledger.ts';
+import { isCounter } from './mirror-column.ts';
+import { readBack } from './read-back.ts';
+import { countDangling, orphans, referenceFinder } from './references.ts';
+import type { Session } from './session.ts';
+
+export const tableNamed = (tables: readonly Table[], name: string): Table => {
+  const table = tables.find((one) => one.name === name);
+  if (!table) throw new SourceError(explained('deliver.gone', { name }), 'ER_NO_SUCH_TABLE');
+  return table;
+};
+
+/** Records all tables as they are before the first row is written. */
+const begin = async (session: Session, run: string, parts: readonly Part[], tables: readonly Table[]) => {
+  await createLedger(session);
+  const begun = await liveDeliveries(session, [run]);
+  const referencesTo = referenceFinder(tables, parts.flatMap(({ references }) => references));
+  const work: { part: Part; table: Table; delivery: Delivery }[] = [];
+  for (const part of parts) {
+    const { entry, origin, references } = part;
+    const table = tableNamed(tables, part.table);
+    const delivery =
+      begun.find((one) => one.table === table.name && one.entry === entry) ??
+      (await beginDelivery(session, run, {
+        ...layoutOf(table, part.columns),
+        entry,
+        origin,
+        references,
+        ...(table.catalog.some(isCounter) && { counter: await nextNumber(session, table.name) }),
+        dangling: await countDangling(session, table, referencesTo(table)),
+      }));
+    work.push({ part, table, delivery });
+  }
+  return work;
+};
+
+export const write = async (session: Session, run: string, parts: readonly Part[]): ReturnType<DeliveryPort['write']> => {
+  const { tables } = await readTables(session);
+  const work = await begin(session, run, parts, tables);
+  const deliveries = work.map(({ delivery }) => delivery);
+  // An earlier attempt's rows may have changed since, and rows without a key are compared before they reach their table.
+  const verified = deliveries.filter(({ rows, keys }) => rows === 0 && keys > 0);
+  for (const { part, table, delivery } of work)
+    for await (const { stored, problems } of insertAll({ session, table, layout: delivery }, part.batches(delivery.rows))) {
+      if (problems.length > 0) {
+        await session.query('ROLLBACK');
+        return { problems, tables: [] };
+      }
+      await recordBatch(session, delivery, stored);
+      await session.query('COMMIT');
+      delivery.rows += stored.length;
+    }
+  return { problems: await orphans(session, tables, deliveries), tables: await readBack(session, deliveries, { verified }) };
+};
