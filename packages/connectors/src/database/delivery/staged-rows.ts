@@ -1,0 +1,91 @@
+/** Queries over the rows that a run has loaded into the mirror. */
+import type pg from 'pg';
+import { ownRows, rowsFromBefore } from '../mapping/ownership.ts';
+import type { Shared } from '../ports.ts';
+import { copyOut } from '../postgres/copy-text/copy-out.ts';
+import { ident, qualified } from '../postgres/identifier.ts';
+import { textRows } from '../postgres/session.ts';
+import { replacedSchema, rowText } from './mirror.ts';
+import type { Batch, MirrorTable } from './port.ts';
+
+/** One entry's rows in one table. */
+export type Staged = {
+  schema: string;
+  table: MirrorTable;
+  shared: Shared | undefined;
+  /** The columns that the plan writes. */
+  mapped: string[];
+  /** Those of them by which a row is recognised in another load. */
+  identity: string[];
+  /** Holds this entry's rows of the replaced load, if there is one. The alias is `t`. */
+  earlier?: string;
+};
+
+const ownSql = ({ schema, table, shared }: Staged): string => `${qualified(schema, table.name)} t WHERE ${ownRows(shared)}`;
+
+/** Joins the loaded rows `t` with the replaced ones `o`. Equal rows of a table without a key are paired one to one. */
+const pairedSql = (staged: Staged): string => {
+  const identity = rowText('t', staged.identity);
+  const numbered = (from: string): string =>
+    `(SELECT t.*, ${identity} AS perennial_key, row_number() OVER (PARTITION BY ${identity} ORDER BY t.ctid) AS perennial_copy FROM ${from})`;
+  return `${numbered(ownSql(staged))} t LEFT JOIN ${numbered(`${qualified(replacedSchema, staged.table.name)} t`)} o USING (perennial_key, perennial_copy)`;
+};
+
+export const deliveredColumns = ({ table: { key, counter }, mapped }: Staged): string[] => [
+  ...new Set([...key, ...(counter ? [counter.column] : []), ...mapped]),
+];
+
+const selectSql = (staged: Staged): string => {
+  const { table, mapped, replaces } = staged;
+  const counter = table.counter?.column;
+  const keptId = replaces && counter && table.key.length > 0 && !mapped.includes(counter) ? counter : undefined;
+  const fields = deliveredColumns(staged).map((name) => {
+    const [value, kind] = [`t.${ident(name)}`, table.columns.find((column) => column.name === name)?.kind];
+    if (name === keptId) return `coalesce(o.${ident(name)}, ${value})`;
+    if (kind === 'bytes') return `encode(${value}, 'hex')`;
+    if (kind === 'boolean') return `${value}::int`;
+    return kind === 'timestamptz' ? `${value} AT TIME ZONE 'UTC'` : value;
+  });
+  const order = table.key.map((_, i) => i + 1).join(', ') || 't.ctid';
+  return `SELECT ${fields.join(', ')} FROM ${keptId ? pairedSql(staged) : ownSql(staged)} ORDER BY ${order}`;
+};
+
+/** Uses a session of its own, because a COPY that is left early makes it unusable. */
+export async function* readStaged(connect: () => Promise<pg.Client>, staged: Staged, skip: number, signal: AbortSignal): AsyncGenerator<Batch> {
+  const client = await connect();
+  try {
+    for await (const { bytes } of copyOut(client, `${selectSql(staged)} OFFSET ${skip}`, signal)) yield bytes.toString().slice(0, -1).split('\n');
+  } finally {
+    await client.end();
+  }
+}
+
+const numbers = async (client: pg.Client, sql: string): Promise<number[]> => (await textRows(client, sql)).flat().map(Number);
+
+export const countStaged = async (client: pg.Client, staged: Staged): Promise<number> =>
+  (await numbers(client, `SELECT count(*) FROM ${ownSql(staged)}`))[0] ?? 0;
+
+/** Like `rowText`, whatever the layout of JSON values. */
+export const contentText = ({ columns }: MirrorTable, alias: string, names: readonly string[]): string =>
+  `ROW(${columns.flatMap(({ name, kind }) => (names.includes(name) ? `${alias}.${ident(name)}${kind === 'json' ? '::jsonb' : ''}` : [])).join(', ')})`;
+
+export const compareWithReplaced = async (client: pg.Client, staged: Staged): Promise<{ added: number; changed: number; unchanged: number }> => {
+  const [now, before] = ['t', 'o'].map((alias) => contentText(staged.table, alias, staged.mapped));
+  const [rows = 0, paired = 0, unchanged = 0] = await numbers(
+    client,
+    `SELECT count(*), count(o.perennial_copy), count(o.perennial_copy) FILTER (WHERE ${now} IS NOT DISTINCT FROM ${before}) FROM ${pairedSql(staged)}`,
+  );
+  return { added: rows - paired, changed: paired - unchanged, unchanged };
+};
+
+/** Counts the loaded rows that equal, in `columns`, a row from before the run. */
+export const countRepeated = async (client: pg.Client, staged: Staged, columns: readonly string[]): Promise<number> => {
+  const { schema, table, shared } = staged;
+  if (!shared || columns.length === 0) return 0;
+  const content = `SELECT ${contentText(table, 't', columns)} FROM`;
+  const [rows = 0] = await numbers(
+    client,
+    `SELECT count(*) FROM (${content} ${ownSql(staged)} INTERSECT ALL ${content} ${qualified(schema, table.name)} t WHERE ${rowsFromBefore(shared)}) repeated`,
+  );
+  return rows;
+};
