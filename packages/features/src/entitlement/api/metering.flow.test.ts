@@ -1,4 +1,5 @@
 import { allServices } from '@perennial/domain/contract/testing/files';
+import { termsOf } from '@perennial/domain/migration/run/terms/rules';
 import { requestKinds } from '@perennial/domain/ticket/rules';
 import { aPlan } from '@perennial/testkit/flow/a-migration';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -77,4 +78,17 @@ test('a regulation update draws once, and a refused one opens no change', async 
   const unlimited = await contractWith('acme-f', {});
   await add('udi-4');
   expect((await unlimited()).compliance).toBe(1);
+});
+
+test('a migration and its reloads use one unit', async () => {
+  const used = await contractWith('acme-g', { migration: one });
+  const terms = termsOf(aPlan({ loadOnly: true }));
+  const phases = [{ phase: 'load', plannedMs: 1, startedAt: 0, pausedMs: 0 } as const];
+  let { no } = (await migrate()).json;
+  for (const end of [{}, { outcome: 'closed' }, {}] as const) {
+    await m.flow.become(m.workflowOf(no), { terms, phases, phase: 'load', state: 'running', ...end });
+    const { status, json } = await m.say('ann', 'POST', `/v1/migrations/${no}/reload`, {});
+    expect([status, (await used()).migration]).toEqual([200, 1]);
+    no = json.no;
+  }
 });
