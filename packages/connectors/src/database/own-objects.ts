@@ -2,9 +2,11 @@
 import { type DatabaseObject, objectKinds } from '@perennial/domain/migration/schema-info/rules';
 import { names } from './postgres/names.ts';
 
-/** Change logs, the fence of reverse replication, and their triggers, functions and sequences. */
+/** Change logs, a delivery's ledger, the fence of reverse replication, and their triggers, functions and sequences. */
 export const isOwnObject = (name: string): boolean =>
-  /(^|\.)perennial_(change_|reverse$|frozen|freeze|\w+_[0-9a-f]{10}_)/.test(name);
+  /(^|\.)perennial_(change_|delivery$|delivered_rows$|removed_rows$|reverse$|frozen|freeze|\w+_[0-9a-f]{10}_)/.test(
+    name,
+  );
 
 /** Rows of kind, name, a JSON list of tables, and whether access is denied. */
 export const objectsOf = (rows: readonly (string | null)[][]): DatabaseObject[] =>

@@ -1,8 +1,10 @@
+import { describeMysqlTarget } from '@perennial/connectors/database/delivery/mysql/open';
 import { isUnavailable } from '@perennial/connectors/database/is-unavailable';
 import { bucketsOf } from '@perennial/connectors/database/ledger/buckets';
 import { hasLedgerTable } from '@perennial/connectors/database/ledger/has-table';
 import { totalsOf } from '@perennial/connectors/database/ledger/totals';
 import { withExistingKeys } from '@perennial/connectors/database/mapping/existing-keys';
+import { isMysqlAddress } from '@perennial/connectors/database/mysql/address';
 import { openSource } from '@perennial/connectors/database/open-source';
 import { openTarget } from '@perennial/connectors/database/open-target';
 import { listQuarantine } from '@perennial/connectors/database/quarantine/list';
@@ -88,7 +90,16 @@ const describe = async (deps: StepDeps, database: Source | Target, tenant: strin
   }
 };
 
+/** A draft takes the target's kind from its URL, so that nobody has to state it. */
+const isMysqlTarget = async (
+  deps: StepDeps,
+  { kind, connection }: Target,
+  tenant: string,
+): Promise<boolean> => kind === 'mysql' || isMysqlAddress(await deps.resolveSecret(connection, tenant));
+
 const describeTarget = async (deps: StepDeps, database: Target, tenant: string) => {
+  if (await isMysqlTarget(deps, database, tenant))
+    return describeMysqlTarget(database, (name) => deps.resolveSecret(name, tenant));
   const info = await describe(deps, database, tenant);
   const target = await openTarget(database, (name) => deps.resolveSecret(name, tenant));
   try {
@@ -163,14 +174,22 @@ const fixerOf = async (run: OpenRun, table: string, settling: Settlement) => {
 export const jobHandlers = (deps: StepDeps): JobHandlers => ({
   'introspect': ({ database, asTarget }, { tenant }) =>
     withConnectionErrors('/connection', () =>
-      asTarget && database.kind === 'postgres'
-        ? describeTarget(deps, { ...database, kind: 'postgres' }, tenant)
+      asTarget && (database.kind === 'postgres' || database.kind === 'mysql')
+        ? describeTarget(deps, { ...database, kind: database.kind }, tenant)
         : describeSource(deps, database, tenant),
     ),
   'draft-target': (asks, { tenant }) =>
-    withConnectionErrors('/target', () =>
-      draftTarget(asks, (name, as) => deps.resolveSecret(name, tenant, as)),
-    ),
+    withConnectionErrors('/target', async () => {
+      if (await isMysqlTarget(deps, asks.target, tenant))
+        throw invalid([
+          {
+            path: '/createTarget',
+            code: 'unsupported',
+            ...msg('deliver.unsupported', { setting: 'createTarget' }),
+          },
+        ]);
+      return draftTarget(asks, (name, as) => deps.resolveSecret(name, tenant, as));
+    }),
   'sample-rows': (asks, { tenant }) =>
     withConnectionErrors('/source/connection', () =>
       sampleRows(asks, (name, as) => deps.resolveSecret(name, tenant, as)),

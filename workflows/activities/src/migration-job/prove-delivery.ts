@@ -9,7 +9,6 @@ import type { StepDeps } from '../migration/deps.ts';
 import { loadName } from '../migration/open-run.ts';
 import { reportCheck } from '../migration/record-measured.ts';
 import type { OpenRun } from '../migration/run-context.ts';
-import { proveCoverage } from './prove-coverage.ts';
 
 type Proof = Jobs['prove']['answers'];
 type Asked = Jobs['prove']['asks'] & { tenant: string };
@@ -18,25 +17,32 @@ const fixedRows = async ({ reports }: StepDeps, { tenant, no }: Asked): Promise<
   new Map(
     (await reports.measured(tenant, no, 'table'))
       .filter(({ load, part }) => load === loadName && part === 'table')
-      .map(({ table, held = [] }) => [table, held.reduce((sum, one) => sum + (one.state === 'fixed' ? one.rows : 0), 0)]),
+      .map(({ table, held = [] }) => [
+        table,
+        held.reduce((sum, one) => sum + (one.state === 'fixed' ? one.rows : 0), 0),
+      ]),
   );
 
-/** `proveMirror` is the ordinary proof, which needs the staged rows. */
-export const proveDelivery = async (deps: StepDeps, run: OpenRun, asked: Asked, proveMirror: () => Promise<Proof>): Promise<Proof> => {
+export const proveDelivery = async (deps: StepDeps, run: OpenRun, asked: Asked): Promise<Proof> => {
   const { stage, delivered, tables } = await mirrorState(run.target);
-  const proof: Proof = stage === 'cleared' ? { ...(await proveCoverage(deps, run, asked)), measured: [] } : await proveMirror();
   return withPort(run, async (port): Promise<Proof> => {
     const successor = await port.successor(run.run);
     if (!delivered || successor) {
-      const why = successor ? evidenceOf('deliver.replaced', { no: numberOf(successor) }) : evidenceOf('deliver.pending', {});
-      return { ...proof, results: [...proof.results, { level: 'L2', id: 'delivery', verdict: 'inconclusive', ...why }] };
+      const why = successor
+        ? evidenceOf('deliver.replaced', { no: numberOf(successor) })
+        : evidenceOf('deliver.pending', {});
+      return { measured: [], results: [{ level: 'L2', id: 'delivery', verdict: 'inconclusive', ...why }] };
     }
     const checks = deliveryChecks(delivered, await port.readBack(run.run));
-    const compared = asked.deep && stage === 'cleared' ? await compareSource(run, port, tables, await fixedRows(deps, asked)) : [];
+    const compared =
+      asked.deep && stage === 'cleared'
+        ? await compareSource(run, port, tables, await fixedRows(deps, asked))
+        : [];
     return {
-      ...proof,
-      results: [...proof.results, ...checks, ...compared],
-      measured: [...proof.measured, { load: loadName, part: 'delivery', table: '', at: Date.now(), checks: checks.map(reportCheck) }],
+      results: [...checks, ...compared],
+      measured: [
+        { load: loadName, part: 'delivery', table: '', at: Date.now(), checks: checks.map(reportCheck) },
+      ],
     };
   });
 };

@@ -1,5 +1,6 @@
 /** Re-measures the row-level claims of a report. */
 
+import { mirrorState } from '@perennial/connectors/database/delivery/mirror-state';
 import { verifyCount } from '@perennial/connectors/database/verify/verify-count';
 import { verifySince } from '@perennial/connectors/database/verify/verify-since';
 import type { Jobs } from '@perennial/domain/migration/job/rules';
@@ -18,6 +19,7 @@ import { invariantsOf } from '../migration/verify-invariants.ts';
 import { checksOf } from '../migration/verify-table.ts';
 import { proveCoverage } from './prove-coverage.ts';
 import { proveDeep } from './prove-deep.ts';
+import { proveDelivery } from './prove-delivery.ts';
 import { jobsOf } from './prove-jobs.ts';
 
 type Proof = Jobs['prove']['answers'];
@@ -80,7 +82,13 @@ export const prove = async (
   run: OpenRun,
   { inService, deep, ...of }: Jobs['prove']['asks'] & { tenant: string },
 ): Promise<Proof> => {
-  const { results, measured } = await (inService ? proveSealed(run, inService.ended) : proveLoad(run));
+  const isMirrored = run.plan.target.kind === 'mysql';
+  const hasRows = !isMirrored || (await mirrorState(run.target)).stage !== 'cleared';
+  const proofs = [
+    ...(hasRows ? [await (inService ? proveSealed(run, inService.ended) : proveLoad(run))] : []),
+    ...(isMirrored ? [await proveDelivery(deps, run, { ...of, deep })] : []),
+  ];
+  const [results, measured] = [proofs.flatMap((one) => one.results), proofs.flatMap((one) => one.measured)];
   const { results: covered, coverage } = await proveCoverage(deps, run, { ...of, inService, deep });
   const stored = await deps.reports.measured(of.tenant, of.no, 'accounting');
   const accounting = newest([...stored, ...measured], 'accounting')?.accounting;
@@ -88,6 +96,6 @@ export const prove = async (
     asEvidence(msg('accounting.absent', { name })),
   );
   coverage.limits.unshift(...(accounting?.limits ?? unaccounted));
-  const compared = deep ? await proveDeep(run, inService) : [];
+  const compared = deep && hasRows ? await proveDeep(run, inService) : [];
   return { results: [...results, ...covered, ...compared], measured, coverage };
 };

@@ -6,6 +6,7 @@ import { compareAll } from './compare-all.ts';
 import { copyLane } from './copy-lane.ts';
 import { copyTables } from './copy-tables.ts';
 import { cutoverSteps } from './cutover-steps.ts';
+import { deliver, withDelivery } from './delivery/steps.ts';
 import { deltaSteps } from './delta-steps.ts';
 import type { StepDeps } from './deps.ts';
 import { discardLoad } from './discard-load.ts';
@@ -47,6 +48,7 @@ const engineSteps = (deps: StepDeps): MigrationStepActivities =>
     verifyInvariants: verifyInvariants(deps),
     verifyTouched: verifyTouched(deps),
     barrier: barrier(deps),
+    deliver: deliver(deps),
     discardLoad: discardLoad(deps),
     clearStaging: clearStaging(deps),
     findLiveSystem: findLiveSystem(deps),
@@ -58,4 +60,4 @@ const engineSteps = (deps: StepDeps): MigrationStepActivities =>
   });
 
 export const migrationSteps = (deps: StepDeps): MigrationStepActivities =>
-  withFileChecks(deps, withReload(deps, engineSteps(deps)));
+  withFileChecks(deps, withReload(deps, withDelivery(deps, engineSteps(deps))));

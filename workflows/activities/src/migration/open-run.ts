@@ -9,6 +9,7 @@ import { tablesRead, tablesWritten } from '@perennial/domain/migration/check/rea
 import type { ConnectionName, Plan } from '@perennial/domain/migration/plan/rules';
 import { msg } from '@perennial/messages/message';
 import { ApplicationFailure } from '@temporalio/activity';
+import { mirrorUrl, refreshMirror } from './delivery/mirror.ts';
 import type { StepDeps } from './deps.ts';
 import { expandRun } from './expand-run.ts';
 import { type Heartbeat, withHeartbeat } from './heartbeat.ts';
@@ -43,7 +44,8 @@ export const loadName = 'load';
 
 /** Rehearsals write beside the real schema, or wherever the plan says. */
 export const schemaOf = (plan: Plan, load: string): string => {
-  const schema = plan.target.schema ?? 'public';
+  // A MySQL target's `schema` is its database there.
+  const schema = (plan.target.kind === 'postgres' && plan.target.schema) || 'public';
   return load === loadName ? schema : `${schema}_${load.replaceAll('-', '_')}`;
 };
 
@@ -159,16 +161,22 @@ const withTarget = async <T>(
       tenant,
       no: no === 'check' ? undefined : no,
     });
+  const isMirrored = plan.target.kind === 'mysql';
+  const connection = (isMirrored && plan.staging?.connection) || connectionOf(plan, load);
+  const urlOf = (): Promise<string> =>
+    isMirrored ? mirrorUrl(plan, staging) : resolve(connectionOf(plan, load));
   const closing: (() => Promise<unknown>)[] = [];
   try {
     const connect = (): Promise<Session> =>
-      openNamed(connectionOf(plan, load), resolve, async (connectionString) => {
+      openNamed(connection, urlOf, async (connectionString) => {
         const session = await openSession({ connectionString, name: `perennial ${no}`, schema });
         closing.push(() => session.end());
         return session;
       });
     const target = await connect();
-    const [run, liveSchema] = [runName({ tenant, no, load }), plan.target.schema ?? 'public'];
+    const [run, liveSchema] = [runName({ tenant, no, load }), schemaOf(plan, loadName)];
+    // A run's steps refresh the mirror themselves.
+    if (isMirrored && no === 'check') await refreshMirror({ plan, run, resolve, target, staging });
     return await work({
       plan,
       run,

@@ -17,6 +17,7 @@ import type { Finding } from '@perennial/domain/migration/run/rules';
 import { msg } from '@perennial/messages/message';
 import { capped, clippedEvidence } from '../flow/capped.ts';
 import { captureFacts } from './capture-facts.ts';
+import { targetFacts } from './delivery/earlier.ts';
 import type { StepDeps } from './deps.ts';
 import { expressionFacts } from './expression-facts.ts';
 import type { Heartbeat } from './heartbeat.ts';
@@ -81,7 +82,8 @@ export const factsOf = async (run: OpenRun, beats?: Heartbeat): Promise<PlanFact
     capture: await captureFacts(run, source),
     ...((await usesTunnel(run)) && { tunnelled: true }),
     ...(await textsOf(run, beats)),
-    ...(await expressionFacts(run, beats)),
+    // The mirror has neither MySQL's checks nor its expressions.
+    ...(await (run.plan.target.kind === 'mysql' ? targetFacts(run) : expressionFacts(run, beats))),
     policed: { source: source?.policed ?? [], target: target.policed },
     ...(await loadFacts(run, target.rows)),
     seesLag: target.seesLag,

@@ -1,8 +1,8 @@
 /** What a staging database knows about its mirror. It holds no row values, and stays after they are removed. */
 import type pg from 'pg';
+import { inTransaction } from '../ledger/transaction.ts';
 import { copyIn } from '../load/copy-in.ts';
 import { createMappingLedger, hasMappingLedger } from '../mapping/ledger.ts';
-import { inTransaction } from '../ledger/transaction.ts';
 import { copyOut } from '../postgres/copy-text/copy-out.ts';
 import { literal } from '../postgres/identifier.ts';
 import { textRows } from '../postgres/session.ts';
@@ -13,8 +13,6 @@ export type MirrorState = {
   stage: 'open' | 'loading' | 'undone' | 'cleared';
   /** The run that this one replaces, then the one that it replaced, and so on. */
   replaces: string[];
-  /** The hash of the plan for which it was built. */
-  builtFor?: string | undefined;
   tables: MirrorTable[];
   /** Whether the rows of a replaced load were found. */
   hasReplaced?: boolean;
@@ -26,12 +24,19 @@ export type MirrorState = {
 
 export const mirrorState = async (client: pg.Client): Promise<MirrorState> => {
   const [table] = await textRows(client, "SELECT to_regclass('mirror.state')");
-  const rows = table?.[0] ? await textRows(client, 'SELECT name, value FROM mirror.state WHERE value IS NOT NULL') : [];
-  return { stage: 'open', replaces: [], tables: [], ...Object.fromEntries(rows.map(([name, value]) => [name, JSON.parse(value ?? '')])) };
+  const rows = table?.[0] ? await textRows(client, 'SELECT name, value FROM mirror.state') : [];
+  return {
+    stage: 'open',
+    replaces: [],
+    tables: [],
+    ...Object.fromEntries(rows.map(([name, value]) => [name, JSON.parse(value ?? '')])),
+  };
 };
 
 export const updateMirror = async (client: pg.Client, changes: Partial<MirrorState>): Promise<void> => {
-  const values = Object.entries(changes).map(([name, value]) => `(${literal(name)}, ${value === undefined ? 'NULL' : literal(JSON.stringify(value))})`);
+  const values = Object.entries(changes).map(
+    ([name, value]) => `(${literal(name)}, ${literal(JSON.stringify(value))})`,
+  );
   await client.query(
     `SELECT pg_advisory_xact_lock(7213, 60); CREATE SCHEMA IF NOT EXISTS mirror;
      CREATE TABLE IF NOT EXISTS mirror.state (name text PRIMARY KEY, value text);
@@ -39,14 +44,19 @@ export const updateMirror = async (client: pg.Client, changes: Partial<MirrorSta
   );
 };
 
-/** Copies the ids of `run` from its staging database, under the name `as`. Ids that are already there stay. */
-export const copyIds = async (from: pg.Client, to: pg.Client, { run, as }: { run: string; as: string }): Promise<void> => {
-  if (!(await hasMappingLedger(from))) return;
+/** Copies the ids of `run` from its staging database. Returns false if it has none. */
+export const copyIds = async (from: pg.Client, to: pg.Client, run: string): Promise<boolean> => {
+  if (!(await hasMappingLedger(from))) return false;
+  if ((await textRows(from, 'SELECT FROM perennial.id_map WHERE run = $1 LIMIT 1', [run])).length === 0)
+    return false;
   await createMappingLedger(to);
-  for (const [table, columns] of Object.entries({ id_counter: 'target_table, last_id', id_map: 'name, old_key, new_id' }))
+  for (const [table, columns] of Object.entries({
+    id_counter: 'target_table, last_id',
+    id_map: 'name, old_key, new_id',
+  }))
     await inTransaction(to, async () => {
       await to.query(`CREATE TEMPORARY TABLE inherited (LIKE perennial.${table}) ON COMMIT DROP`);
-      const sql = `SELECT ${literal(as)}, ${columns} FROM perennial.${table} WHERE run = ${literal(run)}`;
+      const sql = `SELECT run, ${columns} FROM perennial.${table} WHERE run = ${literal(run)}`;
       for await (const { bytes } of copyOut(from, sql, new AbortController().signal)) {
         const copy = copyIn(to, `pg_temp.inherited (run, ${columns})`);
         await copy.write(bytes);
@@ -54,4 +64,5 @@ export const copyIds = async (from: pg.Client, to: pg.Client, { run, as }: { run
       }
       await to.query(`INSERT INTO perennial.${table} SELECT * FROM pg_temp.inherited ON CONFLICT DO NOTHING`);
     });
+  return true;
 };

@@ -9,7 +9,7 @@ import type { Batch, DeliveredPart, DeliveryPort, MirrorColumn, MirrorTable } fr
 export const replacedSchema = 'replaced';
 
 /** Tells the installer's rows from loaded ones in a table without a key. It is not delivered. */
-export const rowNumber = 'perennial_row';
+const rowNumber = 'perennial_row';
 
 const isDate = (field: string): boolean => {
   const day = field.slice(0, 10);
@@ -21,13 +21,24 @@ const fieldOf = (column: MirrorColumn | undefined, field: string): string => {
   if (field === '\\N') return field;
   if (column?.kind === 'bytes') return `\\\\x${field}`;
   if (column?.kind === 'time') return /^([01]\d|2[0-3]):/.test(field) ? field : '24:00:00';
-  if (column?.kind === 'date' || column?.kind.startsWith('timestamp')) return isDate(field) ? field : '-infinity';
+  if (column?.kind === 'date' || column?.kind.startsWith('timestamp'))
+    return isDate(field) ? field : '-infinity';
   return field.replaceAll('\0', '\uFFFD');
 };
 
-const fill = async (client: pg.Client, relation: string, table: MirrorTable, names: readonly string[], batches: AsyncIterable<Batch>): Promise<void> => {
+const fill = async (
+  client: pg.Client,
+  relation: string,
+  table: MirrorTable,
+  names: readonly string[],
+  batches: AsyncIterable<Batch>,
+): Promise<void> => {
   const columns = names.map((name) => table.columns.find((column) => column.name === name));
-  const lineOf = (row: string): string => `${row.split('\t').map((field, i) => fieldOf(columns[i], field)).join('\t')}\n`;
+  const lineOf = (row: string): string =>
+    `${row
+      .split('\t')
+      .map((field, i) => fieldOf(columns[i], field))
+      .join('\t')}\n`;
   // One COPY for each batch, so that a failure of the target leaves this session usable.
   for await (const rows of batches) {
     const copy = copyIn(client, `${relation} (${identList(names)})`);
@@ -38,10 +49,17 @@ const fill = async (client: pg.Client, relation: string, table: MirrorTable, nam
 
 /** Without constraints or defaults. */
 export const createBare = (client: pg.Client, relation: string, { columns }: MirrorTable): Promise<unknown> =>
-  client.query(`DROP TABLE IF EXISTS ${relation}; CREATE TABLE ${relation} (${columns.map(({ name, type }) => `${ident(name)} ${type}`).join(', ')})`);
+  client.query(
+    `DROP TABLE IF EXISTS ${relation}; CREATE TABLE ${relation} (${columns.map(({ name, type }) => `${ident(name)} ${type}`).join(', ')})`,
+  );
 
 /** Creates `relation` with the rows of these parts as the target has them now. */
-export const copyDelivered = async (client: pg.Client, relation: string, table: MirrorTable, parts: readonly DeliveredPart[]): Promise<void> => {
+export const copyDelivered = async (
+  client: pg.Client,
+  relation: string,
+  table: MirrorTable,
+  parts: readonly DeliveredPart[],
+): Promise<void> => {
   await createBare(client, relation, table);
   for (const part of parts) await fill(client, relation, table, part.columns, part.read());
   await client.query(`ANALYZE ${relation}`);
@@ -61,7 +79,10 @@ export const copyExisting = async (
   const names = table.columns.map(({ name }) => name);
   await fill(client, into, table, names, port.read(table.name, limit));
   const key = table.key.length > 0 ? table.key : names;
-  if (without) await client.query(`DELETE FROM ${into} t USING ${without} o WHERE ${rowText('t', key)} = ${rowText('o', key)}`);
+  if (without)
+    await client.query(
+      `DELETE FROM ${into} t USING ${without} o WHERE ${rowText('t', key)} = ${rowText('o', key)}`,
+    );
 };
 
 const createSql = ({ name, columns, key, uniques, counter }: MirrorTable): string => {
@@ -74,7 +95,10 @@ const createSql = ({ name, columns, key, uniques, counter }: MirrorTable): strin
       column.check ? `CHECK (${column.check})` : '',
     ].join(' '),
   );
-  const primary = key.length > 0 ? `PRIMARY KEY (${identList(key)})` : `${rowNumber} uuid DEFAULT gen_random_uuid() PRIMARY KEY`;
+  const primary =
+    key.length > 0
+      ? `PRIMARY KEY (${identList(key)})`
+      : `${rowNumber} uuid DEFAULT gen_random_uuid() PRIMARY KEY`;
   return `CREATE TABLE ${qualified('public', name)} (${[...definitions, primary, ...uniques.map((one) => `UNIQUE (${identList(one)})`)].join(', ')})`;
 };
 
@@ -82,22 +106,39 @@ const createSql = ({ name, columns, key, uniques, counter }: MirrorTable): strin
 const unenforceable = ['23503', '42830', '42804'];
 
 /** A key that PostgreSQL cannot enforce is left out. The delivery checks all of them in the target. */
-const addForeignKeys = async (client: pg.Client, table: MirrorTable, mirrored: ReadonlySet<string>): Promise<void> => {
-  for (const { columns, table: parent, references } of table.foreignKeys.filter((key) => mirrored.has(key.table)))
+const addForeignKeys = async (
+  client: pg.Client,
+  table: MirrorTable,
+  mirrored: ReadonlySet<string>,
+): Promise<void> => {
+  for (const { columns, table: parent, references } of table.foreignKeys.filter((key) =>
+    mirrored.has(key.table),
+  ))
     await client
-      .query(`ALTER TABLE ${qualified('public', table.name)} ADD FOREIGN KEY (${identList(columns)}) REFERENCES ${qualified('public', parent)} (${identList(references)})`)
+      .query(
+        `ALTER TABLE ${qualified('public', table.name)} ADD FOREIGN KEY (${identList(columns)}) REFERENCES ${qualified('public', parent)} (${identList(references)})`,
+      )
       .catch((error: unknown) => {
         if (!isRefusal(error) || !unenforceable.includes(error.code ?? '')) throw error;
       });
 };
 
 /** `sample`: only whether a table has rows matters. */
-type Mirror = { tables: readonly MirrorTable[]; written: readonly string[]; replaced: readonly DeliveredPart[]; sample: boolean };
+type Mirror = {
+  tables: readonly MirrorTable[];
+  written: readonly string[];
+  replaced: readonly DeliveredPart[];
+  sample: boolean;
+};
 
 const sampleRows = 1_000;
 
 /** Starts over. It uses no transaction, which would need more locks than a server has for hundreds of tables. */
-export const buildMirror = async (client: pg.Client, port: DeliveryPort, { tables, written, replaced, sample }: Mirror): Promise<void> => {
+export const buildMirror = async (
+  client: pg.Client,
+  port: DeliveryPort,
+  { tables, written, replaced, sample }: Mirror,
+): Promise<void> => {
   await client.query(`DROP SCHEMA IF EXISTS ${replacedSchema} CASCADE; CREATE SCHEMA ${replacedSchema}`);
   for (const table of tables) {
     const into = qualified('public', table.name);
@@ -105,7 +146,8 @@ export const buildMirror = async (client: pg.Client, port: DeliveryPort, { table
     const parts = replaced.filter((part) => part.table === table.name);
     const rows = await port.count(table.name);
     if (sample) {
-      if (rows > parts.reduce((sum, part) => sum + part.rows, 0)) await copyExisting(client, port, table, { into, limit: sampleRows });
+      if (rows > parts.reduce((sum, part) => sum + part.rows, 0))
+        await copyExisting(client, port, table, { into, limit: sampleRows });
       continue;
     }
     const without = replaced.length > 0 ? qualified(replacedSchema, table.name) : undefined;

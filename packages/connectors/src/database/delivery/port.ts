@@ -40,7 +40,7 @@ export type ReadBack = { table: string; rows: number; changed: number; missing: 
 
 export type Problem = { table: string; kind: string; text: Text };
 
-export type DeliveredPart = Pick<Part, 'table' | 'origin' | 'columns'> & {
+export type DeliveredPart = Pick<Part, 'table' | 'entry' | 'origin' | 'columns'> & {
   run: string;
   rows: number;
   /** The rows that are still there, as they are now. */

@@ -1,12 +1,12 @@
 /** Queries over the rows that a run has loaded into the mirror. */
 import type pg from 'pg';
-import { ownRows, rowsFromBefore } from '../mapping/ownership.ts';
+import { ownRows } from '../mapping/ownership.ts';
 import type { Shared } from '../ports.ts';
 import { copyOut } from '../postgres/copy-text/copy-out.ts';
 import { ident, qualified } from '../postgres/identifier.ts';
 import { textRows } from '../postgres/session.ts';
-import { replacedSchema, rowText } from './mirror.ts';
-import type { Batch, MirrorTable } from './port.ts';
+import { copyDelivered, replacedSchema, rowText } from './mirror.ts';
+import type { Batch, DeliveredPart, MirrorTable } from './port.ts';
 
 /** One entry's rows in one table. */
 export type Staged = {
@@ -17,11 +17,12 @@ export type Staged = {
   mapped: string[];
   /** Those of them by which a row is recognised in another load. */
   identity: string[];
-  /** Holds this entry's rows of the replaced load, if there is one. The alias is `t`. */
-  earlier?: string;
+  /** Whether the mirror has the rows of a replaced load. */
+  replaces: boolean;
 };
 
-const ownSql = ({ schema, table, shared }: Staged): string => `${qualified(schema, table.name)} t WHERE ${ownRows(shared)}`;
+const ownSql = ({ schema, table, shared }: Staged): string =>
+  `${qualified(schema, table.name)} t WHERE ${ownRows(shared)}`;
 
 /** Joins the loaded rows `t` with the replaced ones `o`. Equal rows of a table without a key are paired one to one. */
 const pairedSql = (staged: Staged): string => {
@@ -38,7 +39,8 @@ export const deliveredColumns = ({ table: { key, counter }, mapped }: Staged): s
 const selectSql = (staged: Staged): string => {
   const { table, mapped, replaces } = staged;
   const counter = table.counter?.column;
-  const keptId = replaces && counter && table.key.length > 0 && !mapped.includes(counter) ? counter : undefined;
+  const keptId =
+    replaces && counter && table.key.length > 0 && !mapped.includes(counter) ? counter : undefined;
   const fields = deliveredColumns(staged).map((name) => {
     const [value, kind] = [`t.${ident(name)}`, table.columns.find((column) => column.name === name)?.kind];
     if (name === keptId) return `coalesce(o.${ident(name)}, ${value})`;
@@ -51,16 +53,23 @@ const selectSql = (staged: Staged): string => {
 };
 
 /** Uses a session of its own, because a COPY that is left early makes it unusable. */
-export async function* readStaged(connect: () => Promise<pg.Client>, staged: Staged, skip: number, signal: AbortSignal): AsyncGenerator<Batch> {
+export async function* readStaged(
+  connect: () => Promise<pg.Client>,
+  staged: Staged,
+  skip: number,
+  signal: AbortSignal,
+): AsyncGenerator<Batch> {
   const client = await connect();
   try {
-    for await (const { bytes } of copyOut(client, `${selectSql(staged)} OFFSET ${skip}`, signal)) yield bytes.toString().slice(0, -1).split('\n');
+    for await (const { bytes } of copyOut(client, `${selectSql(staged)} OFFSET ${skip}`, signal))
+      yield bytes.toString().slice(0, -1).split('\n');
   } finally {
     await client.end();
   }
 }
 
-const numbers = async (client: pg.Client, sql: string): Promise<number[]> => (await textRows(client, sql)).flat().map(Number);
+const numbers = async (client: pg.Client, sql: string): Promise<number[]> =>
+  (await textRows(client, sql)).flat().map(Number);
 
 export const countStaged = async (client: pg.Client, staged: Staged): Promise<number> =>
   (await numbers(client, `SELECT count(*) FROM ${ownSql(staged)}`))[0] ?? 0;
@@ -69,7 +78,10 @@ export const countStaged = async (client: pg.Client, staged: Staged): Promise<nu
 export const contentText = ({ columns }: MirrorTable, alias: string, names: readonly string[]): string =>
   `ROW(${columns.flatMap(({ name, kind }) => (names.includes(name) ? `${alias}.${ident(name)}${kind === 'json' ? '::jsonb' : ''}` : [])).join(', ')})`;
 
-export const compareWithReplaced = async (client: pg.Client, staged: Staged): Promise<{ added: number; changed: number; unchanged: number }> => {
+export const compareWithReplaced = async (
+  client: pg.Client,
+  staged: Staged,
+): Promise<{ added: number; changed: number; unchanged: number }> => {
   const [now, before] = ['t', 'o'].map((alias) => contentText(staged.table, alias, staged.mapped));
   const [rows = 0, paired = 0, unchanged = 0] = await numbers(
     client,
@@ -78,14 +90,20 @@ export const compareWithReplaced = async (client: pg.Client, staged: Staged): Pr
   return { added: rows - paired, changed: paired - unchanged, unchanged };
 };
 
-/** Counts the loaded rows that equal, in `columns`, a row from before the run. */
-export const countRepeated = async (client: pg.Client, staged: Staged, columns: readonly string[]): Promise<number> => {
-  const { schema, table, shared } = staged;
-  if (!shared || columns.length === 0) return 0;
+/** Counts the loaded rows that equal, in `columns`, a row that another run has delivered. */
+export const countRepeated = async (
+  client: pg.Client,
+  staged: Staged,
+  columns: readonly string[],
+  earlier: DeliveredPart,
+): Promise<number> => {
+  const { table } = staged;
+  if (columns.length === 0) return 0;
+  await copyDelivered(client, 'pg_temp.perennial_earlier', table, [earlier]);
   const content = `SELECT ${contentText(table, 't', columns)} FROM`;
   const [rows = 0] = await numbers(
     client,
-    `SELECT count(*) FROM (${content} ${ownSql(staged)} INTERSECT ALL ${content} ${qualified(schema, table.name)} t WHERE ${rowsFromBefore(shared)}) repeated`,
+    `SELECT count(*) FROM (${content} ${ownSql(staged)} INTERSECT ALL ${content} pg_temp.perennial_earlier t) repeated`,
   );
   return rows;
 };

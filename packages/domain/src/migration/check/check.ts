@@ -9,6 +9,7 @@ import { accountingFindings } from './accounting.ts';
 import { applicationFindings } from './application.ts';
 import { reverseFindings } from './back.ts';
 import { behaviourFindings } from './behaviour.ts';
+import { deliveryFindings } from './delivery.ts';
 import { deltaFindings } from './delta.ts';
 import { error } from './find.ts';
 import { gateFindings } from './gates.ts';
@@ -35,7 +36,8 @@ const engineFindings = (plan: Plan, source: SchemaInfo, target: SchemaInfo): Fin
           msg('remedy.kindOrConnection'),
         ),
       ]),
-  ...(plan.target.kind === target.engine
+  // A MySQL target is seen through its mirror in PostgreSQL.
+  ...(plan.target.kind === target.engine || target.engine === 'postgres'
     ? []
     : [
         error(
@@ -97,6 +99,7 @@ export const checkPlan = (
     ...(plan.loadOnly ? [] : deltaFindings(plan, source, target, facts)),
     ...stateFindings(plan, source, target, facts),
     ...behaviourFindings(plan, source, target, facts),
+    ...deliveryFindings(plan, facts),
     ...applicationFindings(plan, withViews, facts),
     ...gateFindings(plan, target),
     ...(plan.loadOnly ? [] : reverseFindings(plan, source, target)),

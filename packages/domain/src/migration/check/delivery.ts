@@ -6,11 +6,18 @@ import type { DeliveryFacts, Finding, PlanFacts } from './rules.ts';
 const listed = (names: readonly string[]): string => [...new Set(names)].join(', ');
 
 /** What keeps a delivery from being written or undone exactly. */
-export const hazardFindings = ({ database, missing, engines, triggers }: Omit<DeliveryFacts, 'repeated'>): Finding[] => {
+export const hazardFindings = ({
+  database,
+  missing,
+  engines,
+  triggers,
+}: Omit<DeliveryFacts, 'repeated'>): Finding[] => {
   const privileges = listed(missing.map(({ privilege }) => privilege));
   const tables = listed(missing.flatMap(({ privilege, table }) => (privilege === 'TRIGGER' ? table : [])));
   return [
-    ...(privileges ? [planFinding('error', '/target/connection', 'deliver.privileges', { privileges, database })] : []),
+    ...(privileges
+      ? [planFinding('error', '/target/connection', 'deliver.privileges', { privileges, database })]
+      : []),
     ...(tables ? [planFinding('error', '/target/connection', 'deliver.triggersUnknown', { tables })] : []),
     ...engines.map((params) => planFinding('error', '/target', 'deliver.engine', params)),
     ...triggers.map(({ name, undoable }) =>
@@ -25,12 +32,20 @@ export const hazardFindings = ({ database, missing, engines, triggers }: Omit<De
 export const deliverySettingFindings = (plan: Plan): Finding[] => {
   if (plan.target.kind !== 'mysql') return [];
   const { loadOnly, staging, createTarget, application, largeObjects, sequences, rehearsals } = plan;
-  const unsupported = { createTarget, application, largeObjects, sequences: sequences?.length, 'rehearsals/connection': rehearsals?.connection };
+  const unsupported = {
+    createTarget,
+    application,
+    largeObjects,
+    sequences: sequences?.length,
+    'rehearsals/connection': rehearsals?.connection,
+  };
   return [
     ...(loadOnly ? [] : [planFinding('error', '/target/kind', 'deliver.loadOnly', {})]),
     ...(staging ? [] : [planFinding('error', '/target/kind', 'deliver.staging', {})]),
     ...Object.entries(unsupported).flatMap(([path, value]) =>
-      value ? planFinding('error', `/${path}`, 'deliver.unsupported', { setting: path.replace('/', '.') }) : [],
+      value
+        ? planFinding('error', `/${path}`, 'deliver.unsupported', { setting: path.replace('/', '.') })
+        : [],
     ),
   ];
 };
@@ -40,7 +55,11 @@ export const deliveryFindings = (plan: Plan, { delivery }: PlanFacts): Finding[]
     ? [
         ...deliverySettingFindings(plan),
         planFinding('warning', '/target', 'deliver.stopped', {}, 'notice'),
-        ...(delivery ? hazardFindings(delivery) : [planFinding('warning', '/target', 'deliver.unchecked', {})]),
-        ...(delivery?.repeated ?? []).map((params) => planFinding('error', '/target', 'deliver.repeated', params, 'not-empty')),
+        ...(delivery
+          ? hazardFindings(delivery)
+          : [planFinding('warning', '/target', 'deliver.unchecked', {})]),
+        ...(delivery?.repeated ?? []).map((params) =>
+          planFinding('error', '/target', 'deliver.repeated', params, 'not-empty'),
+        ),
       ]
     : [];

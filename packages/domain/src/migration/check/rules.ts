@@ -86,6 +86,18 @@ export type ExpressionDifference = {
   example?: { input: string; source: string; target: string };
 };
 
+/** Of a MySQL or MariaDB target. */
+export type DeliveryFacts = {
+  database: string;
+  /** `*` stands for the whole database. */
+  missing: readonly { privilege: string; table: string }[];
+  /** Written tables without transactions, or with row history. */
+  engines: readonly { table: string; engine: string }[];
+  triggers: readonly { name: string; undoable: boolean }[];
+  /** Runs that have delivered what this plan would deliver again. */
+  repeated: readonly { table: string; no: string }[];
+};
+
 /** Facts measured on both databases. An absent fact is reported as unknown, never assumed to be fine. */
 export type PlanFacts = {
   /** The source or the target is reached through a site agent or SSH. */
@@ -132,4 +144,5 @@ export type PlanFacts = {
   /** Whether capture triggers, the fallback for `changeLog`, can be created on every table that is read. */
   changeTriggers?: boolean;
   capture?: CaptureFacts;
+  delivery?: DeliveryFacts;
 };

@@ -17,7 +17,7 @@ import {
   usesLargeObjects,
 } from './coverage.ts';
 import { draftExistingRows } from './existing-rows.ts';
-import { cutoverGates, type DraftOptions, frameOf, loadGates } from './frame.ts';
+import { cutoverGates, type DraftOptions, forTarget, frameOf, loadGates } from './frame.ts';
 import { exactMatches, matchNames, tablePrefix } from './names.ts';
 import { planName } from './plan-name.ts';
 import { renderDraft } from './render.ts';
@@ -106,7 +106,8 @@ const hasZeroDates = ({ columns }: TablePlan): boolean =>
   columns.some(({ rules }) => rules?.some(({ id }) => id === 'zero-date'));
 
 /** Matches tables and columns by name. Uncertain matches are left unmapped, with a comment. */
-export const draftPlan = (source: SchemaInfo, target: SchemaInfo, options: DraftOptions = {}): Draft => {
+export const draftPlan = (source: SchemaInfo, target: SchemaInfo, asked: DraftOptions = {}): Draft => {
+  const options = forTarget(asked, target);
   const sides = { source, target, zone: options.timeZone ?? 'Asia/Shanghai' };
   const { drafted, open } = draftTables(sides, options);
   const sorted = inLoadOrder(drafted, target);

@@ -22,7 +22,7 @@ export type DraftOptions = {
     encoding?: Encoding;
     sheets?: Record<string, SheetSettings>;
   };
-  target?: { connection?: ConnectionName; schema?: string };
+  target?: { kind?: Plan['target']['kind']; connection?: ConnectionName; schema?: string };
   /** Zone of times that carry none. Default: `Asia/Shanghai`. */
   timeZone?: string;
   /** Explicit pairs of existing tables: source name by target name. */
@@ -37,11 +37,15 @@ export type DraftOptions = {
   appRole?: string;
 };
 
+/** A MySQL target is loaded through staging, without a cutover. */
+export const forTarget = (options: DraftOptions, { engine }: SchemaInfo): DraftOptions =>
+  engine === 'mysql' ? { ...options, target: { ...options.target, kind: engine }, loadOnly: true } : options;
+
 export const frameOf = (
   options: DraftOptions,
   source: SchemaInfo,
   zone: string,
-): Pick<Plan, 'version' | 'name' | 'site' | 'source' | 'target'> => ({
+): Pick<Plan, 'version' | 'name' | 'site' | 'source' | 'target' | 'staging'> => ({
   version: 3,
   name: options.name ?? defaultPlanName,
   site: options.site ?? 'site',
@@ -56,10 +60,11 @@ export const frameOf = (
     ...draftSheets(source.tables, options.source?.sheets),
   },
   target: {
-    kind: 'postgres',
+    kind: options.target?.kind ?? 'postgres',
     connection: options.target?.connection ?? 'secret:TARGET',
     ...(options.target?.schema === undefined ? {} : { schema: options.target.schema }),
   },
+  ...(options.target?.kind === 'mysql' && { staging: { connection: 'built-in' } }),
 });
 
 type Gates = Omit<Plan, keyof ReturnType<typeof frameOf> | 'tables'>;

@@ -17,7 +17,7 @@ import { draftApplication, readableTables } from './application.ts';
 import { featureExclusions, openFeatures } from './coverage.ts';
 import type { Draft } from './draft.ts';
 import { draftExistingRows } from './existing-rows.ts';
-import { cutoverGates, type DraftOptions, frameOf, loadGates } from './frame.ts';
+import { cutoverGates, type DraftOptions, forTarget, frameOf, loadGates } from './frame.ts';
 import { sheetNotes } from './sheets.ts';
 import { unmappedExclusions } from './unmapped.ts';
 
@@ -69,9 +69,10 @@ const cutoverSettings = ['cutover', 'rollback', 'hypercareMs'];
 export const draftFromMapping = (
   source: SchemaInfo,
   target: SchemaInfo,
-  options: DraftOptions,
+  asked: DraftOptions,
   { text, parameters }: MappingFile,
 ): Draft | { faults: FieldFault[] } => {
+  const options = forTarget(asked, target);
   const parsed = parseFile(text, false);
   if ('errors' in parsed) return { faults: parsed.errors };
   const refused = (faults: FieldFault[]) => ({ faults: withLines(faults, parsed.lineOf) });

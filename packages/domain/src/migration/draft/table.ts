@@ -28,17 +28,18 @@ const notNullKeys = (table: TableInfo): string[][] =>
 
 /**
  * Chooses an upsert key among the mapped columns, since target-generated IDs match nothing in the source. The
- * table is keyless if the target has no key, or only a generated one while the source has none.
+ * table is keyless if the target has no key, or only a generated one while the source has none or no change will follow.
  */
 const keysOf = (
   from: TableInfo,
   to: TableInfo,
   mapped: ReadonlySet<string>,
+  isLoadedOnce: boolean,
 ): Pick<TablePlan, 'key' | 'upsertKey'> => {
   const key = from.primaryKey.length === 0 ? notNullKeys(from)[0] : undefined;
   const late = (one: string[]) => to.deferrable?.some((key) => sameSet(key, one)) === true;
   const written = notNullKeys(to).find((one) => one.every((name) => mapped.has(name)) && !late(one));
-  const isUnnamed = notNullKeys(from).length === 0;
+  const isUnnamed = isLoadedOnce || notNullKeys(from).length === 0;
   const isOwn = (name: string) => isUnnamed && !mapped.has(name) && columnOf(to, name)?.hasDefault === true;
   const none = notNullKeys(to).every((one) => one.some(isOwn)) ? [] : undefined;
   const upsertKey = written === to.primaryKey ? undefined : (written ?? none);
@@ -69,7 +70,7 @@ export const draftTable = (
   from: TableInfo,
   to: TableInfo,
   { name, tables, renamed }: Pairing,
-  { source, zone }: { source: SchemaInfo; zone: string },
+  { source, target, zone }: { source: SchemaInfo; target: SchemaInfo; zone: string },
 ): DraftTable => {
   const names = (table: TableInfo) => table.columns.map((column) => column.name);
   const side = (table: TableInfo) => ({
@@ -113,7 +114,7 @@ export const draftTable = (
   if (left.length > 0) open.push(`not read of ${from.name}: ${left.join(', ')}`);
   const ordered = {
     ...viewKey(from, to, pairs),
-    ...keysOf(from, to, new Set(columns.map((column) => column.to))),
+    ...keysOf(from, to, new Set(columns.map((column) => column.to)), target.engine === 'mysql'),
   };
   const keyless = from.primaryKey.length === 0 && ordered.key === undefined;
   const isCapturable = !(

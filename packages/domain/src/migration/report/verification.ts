@@ -27,7 +27,7 @@ export const databasesOf = (
   );
   const checksOf = (part: Measured['part']) =>
     measured.filter((one) => loads(one) && one.part === part).flatMap(({ checks }) => checks);
-  const objects = (['sequences', 'large-objects', 'privileges'] as const).flatMap(checksOf);
+  const objects = (['delivery', 'sequences', 'large-objects', 'privileges'] as const).flatMap(checksOf);
   const rules = ruleCountsOf(tables);
   const totals = measured
     .filter(loads)

@@ -7,6 +7,7 @@ import { comparison } from './comparison.ts';
 import { compatibility } from './compatibility.ts';
 import { coverage } from './coverage.ts';
 import { data } from './data.ts';
+import { deliver } from './deliver.ts';
 import { delta } from './delta.ts';
 import { edit } from './edit.ts';
 import { encoding } from './encoding.ts';
@@ -67,6 +68,7 @@ export const findings = {
   ...reload,
   ...lookup,
   ...accounting,
+  ...deliver,
   ...mapping,
   ...plan,
   ...probe,

@@ -13,19 +13,26 @@ export const deliver = {
   'deliver.engine': '写入 {table}（{engine}）的数据无法准确撤销。请先将其转换为不保留行历史的 InnoDB 表。',
   'deliver.trigger': '触发器 {name} 产生的改动无法准确撤销。请在载入前删除，载入后重建。',
   'deliver.triggerStays': '触发器 {name} 保持启用，演练不会触发它。如果它改动了迁移的值，写入将停止。',
-  'deliver.repeated': '{no} 已向 {table} 写入过这些数据。如需替换，请对该迁移重新载入，或设置 `replaces: {no}`。',
+  'deliver.repeated':
+    '{no} 已向 {table} 写入过这些数据。如需替换，请对该迁移重新载入，或设置 `replaces: {no}`。',
   'deliver.gone': 'MySQL 目标库中已不存在 {name}。请恢复该对象，或重新载入。',
-  'deliver.collision': '{column}：按目标库的排序规则（{collation}），“{value}”与“{other}”是同一个键。请修改或合并其中一个。',
+  'deliver.collision':
+    '{column}：按目标库的排序规则（{collation}），“{value}”与“{other}”是同一个键。请修改或合并其中一个。',
   'deliver.refused': 'MySQL 拒绝写入 {table} 中键为 {key} 的行的值“{value}”：{reason}。请修正数据或映射。',
   'deliver.altered': 'MySQL 会把 {column} 的值“{value}”存为“{stored}”（键为 {key}）。请修正数据或映射。',
   'deliver.keyAltered': 'MySQL 保存时会改动 {table} 的键“{key}”。请修正数据或映射。',
-  'deliver.orphans': '已写入的数据中，有 {rows} 行的 {column} 在 {parent} 中不存在。请补齐数据，或修正映射后重新载入。',
-  'deliver.referred': '无法删除已写入 {table} 的数据：另有 {rows} 行通过 {column} 引用了它们。请先处理这些行。',
-  'deliver.inUse': '无法删除已写入 {table} 的数据：用户已修改 {changed} 行、删除 {missing} 行（键：{keys}）。请先还原这些改动。',
+  'deliver.orphans':
+    '已写入的数据中，有 {rows} 行的 {column} 在 {parent} 中不存在。请补齐数据，或修正映射后重新载入。',
+  'deliver.referred':
+    '无法删除已写入 {table} 的数据：另有 {rows} 行通过 {column} 引用了它们。请先处理这些行。',
+  'deliver.inUse':
+    '无法删除已写入 {table} 的数据：用户已修改 {changed} 行、删除 {missing} 行（键：{keys}）。请先还原这些改动。',
   'deliver.ended': '本次载入已中止、被替换或已关闭，不再写入目标库。',
   'deliver.equal': '已向 {table} 写入 {rows} 行，并从 MySQL 回读核对，所有值一致。',
-  'deliver.differs': 'MySQL 中的 {table} 与写入时不一致：写入 {rows} 行，被修改 {changed} 行，缺失 {missing} 行（键：{keys}）。',
-  'deliver.deep': '源数据现有 {rows} 行，载入时为 {read} 行。已写入的数据中有 {unmatched} 行与源数据不符；隔离区中人工修正过 {fixed} 行。',
+  'deliver.differs':
+    'MySQL 中的 {table} 与写入时不一致：写入 {rows} 行，被修改 {changed} 行，缺失 {missing} 行（键：{keys}）。',
+  'deliver.deep':
+    '源数据现有 {rows} 行，载入时为 {read} 行。已写入的数据中有 {unmatched} 行与源数据不符；隔离区中人工修正过 {fixed} 行。',
   'deliver.pending': '数据尚未全部写入 MySQL。',
   'deliver.replaced': '本次迁移写入 MySQL 的数据已被 {no} 替换，请改为验证该迁移。',
 } satisfies Translation<typeof en>;

@@ -18,7 +18,10 @@ const delivered = 'pg_temp.perennial_delivered';
 const mappedOf = (write: number): string => `pg_temp.perennial_mapped_${write}`;
 
 /** Returns the number of source rows. */
-const mapSource = async ({ source, target }: OpenRun, { spec, mapper, writes }: Awaited<ReturnType<typeof openTable>>): Promise<number> => {
+const mapSource = async (
+  { source, target }: OpenRun,
+  { spec, mapper, writes }: Awaited<ReturnType<typeof openTable>>,
+): Promise<number> => {
   let read = 0;
   for await (const batch of source.read(spec, {}, signal)) {
     const lines = new Map(writes.map(({ table }): [string, string[]] => [table, []]));
@@ -39,13 +42,23 @@ const mapSource = async ({ source, target }: OpenRun, { spec, mapper, writes }: 
 };
 
 /** Every delivered row must come from a source row, and the source must have as many rows as the load accounted for. */
-export const compareSource = async (open: OpenRun, port: DeliveryPort, tables: readonly MirrorTable[], fixed: ReadonlyMap<string, number>): Promise<TableCheck[]> => {
+export const compareSource = async (
+  open: OpenRun,
+  port: DeliveryPort,
+  tables: readonly MirrorTable[],
+  fixed: ReadonlyMap<string, number>,
+): Promise<TableCheck[]> => {
   const { target, plan } = open;
   const parts = (await port.delivered()).filter(({ run }) => run === open.run);
   const lookedUp = plan.tables.flatMap(targetLookupsOf).map(({ table }) => table);
   for (const table of tables.filter(({ name }) => lookedUp.includes(name))) {
     const into = qualified('pg_temp', table.name);
-    await copyDelivered(target, delivered, table, parts.filter((part) => part.table === table.name));
+    await copyDelivered(
+      target,
+      delivered,
+      table,
+      parts.filter((part) => part.table === table.name),
+    );
     await createBare(target, into, table);
     await copyExisting(target, port, table, { into, without: delivered });
   }
@@ -53,14 +66,24 @@ export const compareSource = async (open: OpenRun, port: DeliveryPort, tables: r
   const results: TableCheck[] = [];
   for (const { name, read } of await totalsOf(target, run.run)) {
     const opened = await openTable(run, name);
-    const writes = opened.writes.flatMap((write) => tables.filter((table) => table.name === write.table).map((table) => ({ ...write, table })));
+    const writes = opened.writes.flatMap((write) =>
+      tables.filter((table) => table.name === write.table).map((table) => ({ ...write, table })),
+    );
     for (const [i, { table }] of writes.entries()) await createBare(target, mappedOf(i), table);
     const rows = await mapSource(run, opened);
     let unmatched = 0;
     for (const [i, { table, columns }] of writes.entries()) {
-      await copyDelivered(target, delivered, table, parts.filter((part) => part.table === table.name && part.entry === name));
+      await copyDelivered(
+        target,
+        delivered,
+        table,
+        parts.filter((part) => part.table === table.name && part.entry === name),
+      );
       const content = `SELECT ${contentText(table, 't', columns)} FROM`;
-      const [count] = await textRows(target, `SELECT count(*) FROM (${content} ${delivered} t EXCEPT ALL ${content} ${mappedOf(i)} t) unmatched`);
+      const [count] = await textRows(
+        target,
+        `SELECT count(*) FROM (${content} ${delivered} t EXCEPT ALL ${content} ${mappedOf(i)} t) unmatched`,
+      );
       unmatched = Math.max(unmatched, Number(count?.[0]));
     }
     // Corrections of quarantined rows were removed with the other staged values.

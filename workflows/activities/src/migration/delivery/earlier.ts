@@ -1,7 +1,11 @@
 /** Keeps a run from delivering again what another one has delivered, and measures what it replaces. */
 import { mirrorState } from '@perennial/connectors/database/delivery/mirror-state';
 import type { DeliveredPart, DeliveryPort, Problem } from '@perennial/connectors/database/delivery/port';
-import { compareWithReplaced, countRepeated, countStaged } from '@perennial/connectors/database/delivery/staged-rows';
+import {
+  compareWithReplaced,
+  countRepeated,
+  countStaged,
+} from '@perennial/connectors/database/delivery/staged-rows';
 import type { DeliveryFacts, PlanFacts } from '@perennial/domain/migration/check/rules';
 import { explained } from '@perennial/domain/migration/message';
 import { plansWriting } from '@perennial/domain/migration/plan/shared-tables';
@@ -21,7 +25,8 @@ const keptParts = async (run: OpenTarget, port: DeliveryPort): Promise<Delivered
   const own = [loadOf(run), ...replacedLoads(run, await mirrorState(run.target))];
   const kept: DeliveredPart[] = [];
   for (const part of await port.delivered())
-    if (!own.includes(part.run) && plansWriting(run.plan, part.table).length > 0 && (await hasRows(part))) kept.push(part);
+    if (!own.includes(part.run) && plansWriting(run.plan, part.table).length > 0 && (await hasRows(part)))
+      kept.push(part);
   return kept;
 };
 
@@ -30,9 +35,14 @@ export const deliveryFacts = async (run: OpenTarget, port: DeliveryPort): Promis
   const repeated = (await keptParts(run, port)).filter(
     ({ table, origin }) =>
       !plan.existingRows?.includes(table) ||
-      plansWriting(plan, table).map((entry) => originOf(plan, entry)).some(({ from, where }) => from === origin.from && where === origin.where),
+      plansWriting(plan, table)
+        .map((entry) => originOf(plan, entry))
+        .some(({ from, where }) => from === origin.from && where === origin.where),
   );
-  return { ...(await port.inspect(writtenTables(plan))), repeated: repeated.map(({ table, run: by }) => ({ table, no: numberOf(by) })) };
+  return {
+    ...(await port.inspect(writtenTables(plan))),
+    repeated: repeated.map(({ table, run: by }) => ({ table, no: numberOf(by) })),
+  };
 };
 
 export const targetFacts = async (run: OpenTarget): Promise<Pick<PlanFacts, 'delivery'>> => ({
@@ -40,19 +50,34 @@ export const targetFacts = async (run: OpenTarget): Promise<Pick<PlanFacts, 'del
 });
 
 /** Finds the same data under another name or filter. A few equal rows from another table are chance, as with a customer who is also a supplier. */
-export const repeatedRows = async (run: OpenTarget, port: DeliveryPort, parts: readonly StagedPart[]): Promise<Problem[]> => {
+export const repeatedRows = async (
+  run: OpenTarget,
+  port: DeliveryPort,
+  parts: readonly StagedPart[],
+): Promise<Problem[]> => {
   const problems: Problem[] = [];
   for (const earlier of await keptParts(run, port))
     for (const { table, origin, staged, content } of parts.filter((part) => part.table === earlier.table)) {
       const rows = await countRepeated(run.target, staged, content, earlier);
       if (rows === 0) continue;
-      if (origin.from === earlier.origin.from || rows * 2 >= Math.min(earlier.rows, await countStaged(run.target, staged)))
-        problems.push({ table, kind: 'repeated', text: explained('deliver.repeated', { table, no: numberOf(earlier.run) }) });
+      if (
+        origin.from === earlier.origin.from ||
+        rows * 2 >= Math.min(earlier.rows, await countStaged(run.target, staged))
+      )
+        problems.push({
+          table,
+          kind: 'repeated',
+          text: explained('deliver.repeated', { table, no: numberOf(earlier.run) }),
+        });
     }
   return problems;
 };
 
-export const replacedRows = async ({ target }: OpenTarget, parts: readonly StagedPart[], earlier: readonly DeliveredPart[]): Promise<ReplacedRows[]> => {
+export const replacedRows = async (
+  { target }: OpenTarget,
+  parts: readonly StagedPart[],
+  earlier: readonly DeliveredPart[],
+): Promise<ReplacedRows[]> => {
   const results: ReplacedRows[] = [];
   for (const table of new Set([...parts, ...earlier].map((part) => part.table))) {
     const removed = earlier.reduce((sum, part) => sum + (part.table === table ? part.rows : 0), 0);

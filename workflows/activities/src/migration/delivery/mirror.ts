@@ -1,10 +1,20 @@
 /** Keeps a run's staging database in step with its MySQL target until the load begins. */
+
 import { buildMirror, replacedSchema } from '@perennial/connectors/database/delivery/mirror';
-import { copyIds, type MirrorState, mirrorState, updateMirror } from '@perennial/connectors/database/delivery/mirror-state';
+import {
+  copyIds,
+  type MirrorState,
+  mirrorState,
+  updateMirror,
+} from '@perennial/connectors/database/delivery/mirror-state';
 import { withMysqlTarget } from '@perennial/connectors/database/delivery/mysql/open';
 import type { DeliveryPort, MirrorTable } from '@perennial/connectors/database/delivery/port';
 import { runName } from '@perennial/connectors/database/ledger/run-name';
+import { hasMappingLedger } from '@perennial/connectors/database/mapping/ledger';
 import { openSession, textRows } from '@perennial/connectors/database/postgres/session';
+import { invalid } from '@perennial/domain/errors';
+import { withRemedy } from '@perennial/domain/input/advice';
+import { deliverySettingFindings } from '@perennial/domain/migration/check/delivery';
 import { targetLookupsOf } from '@perennial/domain/migration/expression/lookup';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
 import { escapeRegExp } from '@perennial/domain/text/escape-regexp';
@@ -13,17 +23,34 @@ import { writtenTables } from '../written-tables.ts';
 
 type Mirrored = Pick<OpenTarget, 'plan' | 'run' | 'resolve' | 'target' | 'staging'>;
 
-export const withPort = <T>({ plan, resolve }: Mirrored, work: (port: DeliveryPort) => Promise<T>, signal?: AbortSignal): Promise<T> =>
-  withMysqlTarget(plan.target, resolve, work, signal);
+export const withPort = <T>(
+  { plan, resolve }: Mirrored,
+  work: (port: DeliveryPort) => Promise<T>,
+  signal?: AbortSignal,
+): Promise<T> => withMysqlTarget(plan.target, resolve, work, signal);
 
 export const numberOf = (run: string): string => run.split('/')[1] ?? run;
 
 /** The ledger's name for the real load of this run, or of another one of its tenant. */
-export const loadOf = ({ run }: Mirrored, no = numberOf(run)): string => runName({ tenant: run.split('/')[0] ?? '', no });
+export const loadOf = ({ run }: Mirrored, no = numberOf(run)): string =>
+  runName({ tenant: run.split('/')[0] ?? '', no });
 
-export const replacedLoads = (open: Mirrored, { replaces }: Pick<MirrorState, 'replaces'>): string[] => replaces.map((no) => loadOf(open, no));
+export const replacedLoads = (open: Mirrored, { replaces }: Pick<MirrorState, 'replaces'>): string[] =>
+  replaces.map((no) => loadOf(open, no));
 
-const inStagingOf = async <T>({ staging }: Mirrored, no: string, work: (client: Session) => Promise<T>): Promise<T | undefined> => {
+/** Where the engine writes instead of MySQL. Rejects a plan that cannot be delivered. */
+export const mirrorUrl = async (plan: Plan, staging: OpenTarget['staging']): Promise<string> => {
+  const faults = deliverySettingFindings(plan);
+  if (!staging || faults.length > 0)
+    throw invalid(faults.map((fault) => ({ path: fault.path, code: 'unsupported', ...withRemedy(fault) })));
+  return staging.url();
+};
+
+const inStagingOf = async <T>(
+  { staging }: Mirrored,
+  no: string,
+  work: (client: Session) => Promise<T>,
+): Promise<T | undefined> => {
   const connectionString = await staging?.urlOf(no);
   if (connectionString === undefined) return undefined;
   const client = await openSession({ connectionString, name: `perennial ${no}` });
@@ -46,9 +73,15 @@ const tablesFor = async (plan: Plan, port: DeliveryPort): Promise<MirrorTable[]>
   const others = new Set([
     ...written.flatMap(({ foreignKeys }) => foreignKeys.map(({ table }) => table)),
     ...plan.tables.flatMap(targetLookupsOf).map(({ table }) => table),
-    ...(await port.tableNames()).filter((name) => new RegExp(`(?<!\\w)${escapeRegExp(name)}(?!\\w)`, 'i').test(sql)),
+    ...(await port.tableNames()).filter((name) =>
+      new RegExp(`(?<!\\w)${escapeRegExp(name)}(?!\\w)`, 'i').test(sql),
+    ),
   ]);
-  return [...new Map([...written, ...(await port.describe([...others]))].map((table) => [table.name, table])).values()];
+  return [
+    ...new Map(
+      [...written, ...(await port.describe([...others]))].map((table) => [table.name, table]),
+    ).values(),
+  ];
 };
 
 const rebuild = async (open: Mirrored): Promise<void> => {
@@ -57,8 +90,9 @@ const rebuild = async (open: Mirrored): Promise<void> => {
   const replaces = await predecessors(open);
   await updateMirror(target, { replaces });
   const loads = replacedLoads(open, { replaces });
+  // Each map contains the one that it has inherited.
   for (const no of sample ? [] : replaces)
-    await inStagingOf(open, no, (from) => copyIds(from, target, { run: loadOf(open, no), as: loadOf(open, plan.replaces) }));
+    if (await inStagingOf(open, no, (from) => copyIds(from, target, loadOf(open, no)))) break;
   await withPort(open, async (port) => {
     const tables = await tablesFor(plan, port);
     const replaced = (await port.delivered()).filter(({ run }) => loads.includes(run));
@@ -68,7 +102,10 @@ const rebuild = async (open: Mirrored): Promise<void> => {
 };
 
 /** After a failure, the lock ends with the activity's session. */
-const exclusively = async ({ target }: Mirrored, work: (state: MirrorState) => Promise<void>): Promise<void> => {
+const exclusively = async (
+  { target }: Mirrored,
+  work: (state: MirrorState) => Promise<void>,
+): Promise<void> => {
   await target.query('SELECT pg_advisory_lock(7213, 61)');
   await work(await mirrorState(target));
   await target.query('SELECT pg_advisory_unlock(7213, 61)');
@@ -88,6 +125,11 @@ export const clearMirror = (open: Mirrored): Promise<void> =>
     const { target } = open;
     await updateMirror(target, { stage: 'cleared', replaces: await predecessors(open) });
     await target.query(`DROP SCHEMA IF EXISTS ${replacedSchema} CASCADE`);
-    const tables = await textRows(target, "SELECT format('public.%I', tablename) FROM pg_tables WHERE schemaname = 'public'");
+    const tables = await textRows(
+      target,
+      "SELECT format('public.%I', tablename) FROM pg_tables WHERE schemaname = 'public'",
+    );
     for (const [table] of tables) await target.query(`TRUNCATE ${table} CASCADE`);
+    // Its keys are row values.
+    if (await hasMappingLedger(target)) await target.query('TRUNCATE perennial.row_owner');
   });

@@ -2,7 +2,11 @@
 import { inBatches } from '@perennial/connectors/database/delivery/batches';
 import type { MirrorState } from '@perennial/connectors/database/delivery/mirror-state';
 import type { Part, Reference } from '@perennial/connectors/database/delivery/port';
-import { deliveredColumns, readStaged, type Staged } from '@perennial/connectors/database/delivery/staged-rows';
+import {
+  deliveredColumns,
+  readStaged,
+  type Staged,
+} from '@perennial/connectors/database/delivery/staged-rows';
 import { newIdOf } from '@perennial/domain/migration/expression/ids';
 import type { ColumnPlan, Plan, TablePlan } from '@perennial/domain/migration/plan/rules';
 import { openTable } from '../open-table.ts';
@@ -28,7 +32,11 @@ const referencesOf = (plan: Plan, child: string, columns: readonly ColumnPlan[])
     return parent && id ? { child, columns: [to], table: parent.to, references: [id.column] } : [];
   });
 
-export const partsOf = async (run: OpenRun, { tables, hasReplaced = false }: MirrorState, signal: AbortSignal): Promise<StagedPart[]> => {
+export const partsOf = async (
+  run: OpenRun,
+  { tables, hasReplaced = false }: MirrorState,
+  signal: AbortSignal,
+): Promise<StagedPart[]> => {
   const parts: StagedPart[] = [];
   for (const entry of run.plan.tables)
     for (const write of (await openTable(run, entry.name)).writes) {
@@ -36,8 +44,18 @@ export const partsOf = async (run: OpenRun, { tables, hasReplaced = false }: Mir
       if (!table) throw new Error(`The staging database has no mirror of ${write.table}.`);
       const mapped = [...write.columns];
       const identity = write.upsertKey.length > 0 ? [...write.upsertKey] : mapped;
-      const staged = { schema: run.schema, table, shared: write.shared, mapped, identity, replaces: hasReplaced };
-      const columns = write.table === entry.to ? entry.columns : (entry.splits ?? []).flatMap((split) => (split.into === write.table ? split.columns : []));
+      const staged = {
+        schema: run.schema,
+        table,
+        shared: write.shared,
+        mapped,
+        identity,
+        replaces: hasReplaced,
+      };
+      const columns =
+        write.table === entry.to
+          ? entry.columns
+          : (entry.splits ?? []).flatMap((split) => (split.into === write.table ? split.columns : []));
       const ids = columns.flatMap(({ to, value }) => ('newId' in value || 'idOf' in value ? to : []));
       parts.push({
         table: table.name,
@@ -48,7 +66,9 @@ export const partsOf = async (run: OpenRun, { tables, hasReplaced = false }: Mir
         batches: (skip) => inBatches(readStaged(run.connect, staged, skip, signal)),
         staged,
         // A row that only refers to new rows may well equal an older one in its other columns.
-        content: columns.some(({ value }) => 'idOf' in value) ? [] : mapped.filter((name) => !ids.includes(name)),
+        content: columns.some(({ value }) => 'idOf' in value)
+          ? []
+          : mapped.filter((name) => !ids.includes(name)),
       });
     }
   return parts;

@@ -22,7 +22,8 @@ import { partsOf } from './parts.ts';
 
 type Step = { deps: StepDeps; of: RunRef; run: OpenRun; port: DeliveryPort; signal: AbortSignal };
 
-const resultOf = (problems: readonly Problem[]): StepResult => (problems.length === 0 ? passed() : stepResultOf(problemChecks(problems)));
+const resultOf = (problems: readonly Problem[]): StepResult =>
+  problems.length === 0 ? passed() : stepResultOf(problemChecks(problems));
 
 /** Checks the target again, since it may have changed, and records what this load replaces. */
 const prepare = async ({ deps, of, run, port, signal }: Step) => {
@@ -35,7 +36,14 @@ const prepare = async ({ deps, of, run, port, signal }: Step) => {
   // Once they are removed, the first attempt's figures stay.
   if (state.hasReplaced && earlier.length > 0)
     await deps.reports.note(of.tenant, of.no, [
-      { load: of.load ?? loadName, part: 'replaced', table: '', at: Date.now(), checks: [], replaced: await replacedRows(run, parts, earlier) },
+      {
+        load: of.load ?? loadName,
+        part: 'replaced',
+        table: '',
+        at: Date.now(),
+        checks: [],
+        replaced: await replacedRows(run, parts, earlier),
+      },
     ]);
   return { parts, replaced, problems: errors.length > 0 ? errors : await repeatedRows(run, port, parts) };
 };
@@ -43,15 +51,17 @@ const prepare = async ({ deps, of, run, port, signal }: Step) => {
 const rehearse = async (step: Step): Promise<StepResult> => {
   const { run, port } = step;
   // A plan that is corrected while its rehearsal ends finds the copy gone.
-  if ((await run.target.query('SELECT FROM pg_namespace WHERE nspname = $1', [run.schema])).rowCount === 0) return passed();
+  if ((await run.target.query('SELECT FROM pg_namespace WHERE nspname = $1', [run.schema])).rowCount === 0)
+    return passed();
   const { parts, replaced, problems } = await prepare(step);
   if (problems.length > 0) return resultOf(problems);
   problems.push(...(await port.obstacles(replaced)));
-  for (const [table, own] of Map.groupBy(parts, (part) => part.table)) problems.push(...(await port.rehearse(table, own, replaced)));
+  for (const [table, own] of Map.groupBy(parts, (part) => part.table))
+    problems.push(...(await port.rehearse(table, own, replaced)));
   return resultOf(problems);
 };
 
-const deliver = async (step: Step): Promise<StepResult> => {
+const deliverRows = async (step: Step): Promise<StepResult> => {
   const { deps, of, run, port } = step;
   const isWanted = async (): Promise<boolean> => (await mirrorState(run.target)).stage === 'loading';
   const ended = resultOf([{ table: '', kind: 'ended', text: explained('deliver.ended', {}) }]);
@@ -65,9 +75,11 @@ const deliver = async (step: Step): Promise<StepResult> => {
   if (problems.length > 0) return resultOf(problems);
   const written = await port.write(run.run, parts);
   if (written.problems.length > 0) return resultOf(written.problems);
-  for (const { table, last } of await readCounters(run.target, run.schema, writtenTables(run.plan))) await port.advance(table, BigInt(last) + 1n);
+  for (const { table, last } of await readCounters(run.target, run.schema, writtenTables(run.plan)))
+    await port.advance(table, BigInt(last) + 1n);
   const counts = new Map<string, number>();
-  for (const { table, staged } of parts) counts.set(table, (counts.get(table) ?? 0) + (await countStaged(run.target, staged)));
+  for (const { table, staged } of parts)
+    counts.set(table, (counts.get(table) ?? 0) + (await countStaged(run.target, staged)));
   const delivered = Object.fromEntries(counts);
   await updateMirror(run.target, { delivered });
   const checks = deliveryChecks(delivered, written.tables);
@@ -77,31 +89,52 @@ const deliver = async (step: Step): Promise<StepResult> => {
 
 /** The staged rows are left to `clearStaging`, and the ids to a run that replaces this one. */
 const undo = async (open: OpenTarget, signal: AbortSignal): Promise<StepResult> => {
-  if ((await mirrorState(open.target)).stage !== 'cleared') await updateMirror(open.target, { stage: 'undone' });
+  if ((await mirrorState(open.target)).stage !== 'cleared')
+    await updateMirror(open.target, { stage: 'undone' });
   if (!(await mirrorState(open.target)).touched) return passed({ counts: { savedRows: 0 } });
   const work = (port: DeliveryPort) => port.lock(loadOf(open)).then(() => port.undo(loadOf(open)));
   const { problems, savedRows } = await withPort(open, work, signal);
   return problems.length > 0 ? resultOf(problems) : passed({ counts: { savedRows } });
 };
 
-export const withDelivery = (deps: StepDeps, steps: Omit<MigrationStepActivities, 'deliver'>): MigrationStepActivities => {
-  const delivers = async ({ tenant, planHash }: RunRef): Promise<boolean> => (await deps.planOf(tenant, planHash))?.target.kind === 'mysql';
-  // `reached` is not called: MySQL is connected later, and its outage must not renew the step's patience.
-  const inStaging = <T>(of: RunRef, work: (open: OpenTarget, signal: AbortSignal) => Promise<T>): Promise<T> =>
-    stepOfTarget(deps, of, (open, { signal }) => work(open, signal));
-  const withBoth = (of: RunRef, work: (step: Step) => Promise<StepResult>): Promise<StepResult> =>
-    failOnPermanentError(
-      stepOfTarget(deps, of, (open, { signal }, reached) =>
-        withSource(open, (run) =>
-          withPort(run, (port) => {
+const withBoth = (
+  deps: StepDeps,
+  of: RunRef,
+  work: (step: Step) => Promise<StepResult>,
+): Promise<StepResult> =>
+  failOnPermanentError(
+    stepOfTarget(deps, of, (open, { signal }, reached) =>
+      withSource(open, (run) =>
+        withPort(
+          run,
+          (port) => {
             reached();
             return work({ deps, of, run, port, signal });
-          }, signal),
+          },
+          signal,
         ),
       ),
-    );
+    ),
+  );
+
+export const deliver =
+  (deps: StepDeps): MigrationStepActivities['deliver'] =>
+  (of) =>
+    withBoth(deps, of, deliverRows);
+
+export const withDelivery = (deps: StepDeps, steps: MigrationStepActivities): MigrationStepActivities => {
+  const delivers = async ({ tenant, planHash }: RunRef): Promise<boolean> =>
+    (await deps.planOf(tenant, planHash))?.target.kind === 'mysql';
+  // `reached` is not called: MySQL is connected later, and its outage must not renew the step's patience.
+  const inStaging = <T>(
+    of: RunRef,
+    work: (open: OpenTarget, signal: AbortSignal) => Promise<T>,
+  ): Promise<T> => stepOfTarget(deps, of, (open, { signal }) => work(open, signal));
   const after =
-    <Ref extends RunRef, Result>(work: (open: OpenTarget) => Promise<void>, step: (of: Ref) => Promise<Result>) =>
+    <Ref extends RunRef, Result>(
+      work: (open: OpenTarget) => Promise<void>,
+      step: (of: Ref) => Promise<Result>,
+    ) =>
     async (of: Ref): Promise<Result> => {
       if (await delivers(of)) await inStaging(of, (open) => work(open));
       return step(of);
@@ -115,10 +148,11 @@ export const withDelivery = (deps: StepDeps, steps: Omit<MigrationStepActivities
     checkLoad: async (of) => {
       const result = await steps.checkLoad(of);
       if (of.load === loadName || !(await delivers(of))) return result;
-      const { findings } = await withBoth(of, rehearse);
-      return findings.length === 0 ? result : { ...result, verdict: 'failed', findings: capped([...findings, ...result.findings]) };
+      const { findings } = await withBoth(deps, of, rehearse);
+      return findings.length === 0
+        ? result
+        : { ...result, verdict: 'failed', findings: capped([...findings, ...result.findings]) };
     },
-    deliver: (of) => withBoth(of, deliver),
     discardLoad: async (of) => ((await delivers(of)) ? inStaging(of, undo) : steps.discardLoad(of)),
   };
 };

@@ -18,12 +18,21 @@ export const createSql = async ({ query }: Session, table: string): Promise<stri
 export const nextNumber = async (session: Session, table: string): Promise<string> =>
   /^\) [^'\n]*AUTO_INCREMENT=(\d+)/m.exec(await createSql(session, table))?.[1] ?? '1';
 
-const tableOf = ({ name, primaryKey, uniques, foreignKeys }: TableInfo, catalog: CatalogColumn[], isMariadb: boolean): Table => {
+const tableOf = (
+  { name, primaryKey, uniques, foreignKeys }: TableInfo,
+  catalog: CatalogColumn[],
+  isMariadb: boolean,
+): Table => {
   const columns = catalog.map((column) => mirrorColumn(column, isMariadb));
   const required = columns.flatMap((column) => (column.nullable ? [] : column.name));
-  const key = [primaryKey, ...uniques].find((one) => one.length > 0 && one.every((column) => required.includes(column))) ?? [];
+  const key =
+    [primaryKey, ...uniques].find(
+      (one) => one.length > 0 && one.every((column) => required.includes(column)),
+    ) ?? [];
   // Placeholders would collide where MySQL's own defaults do not.
-  const inexact = catalog.flatMap((column, i) => (columns[i]?.default && !exactDefault(column, isMariadb) ? column.name : []));
+  const inexact = catalog.flatMap((column, i) =>
+    columns[i]?.default && !exactDefault(column, isMariadb) ? column.name : [],
+  );
   const mirrored = uniques.filter((one) => one !== key && !one.some((column) => inexact.includes(column)));
   return { name, columns, key, uniques: mirrored, foreignKeys, catalog };
 };
@@ -60,7 +69,8 @@ export const describeForDraft = async (session: Session): Promise<SchemaInfo> =>
   const estimates = new Map(info.tables.map(({ name, rows }) => [name, rows]));
   const described: TableInfo[] = [];
   for (const { name, columns, key, uniques, foreignKeys, catalog } of tables) {
-    const shown = key.length > 0 ? catalog.filter((column) => key.includes(column.name)) : catalog.slice(0, 1);
+    const shown =
+      key.length > 0 ? catalog.filter((column) => key.includes(column.name)) : catalog.slice(0, 1);
     const order = key.map(ident).join(', ') || 'NULL';
     const sql = `SELECT ${shown.map(selectSql).join(', ')} FROM ${ident(name)} t ORDER BY ${order} LIMIT ${maxExistingKeys + 1}`;
     const first = await unlessDenied(session.query(sql), []);
@@ -71,7 +81,9 @@ export const describeForDraft = async (session: Session): Promise<SchemaInfo> =>
       uniques,
       foreignKeys,
       rows: estimates.get(name) ?? -1,
-      ...(first.length > 0 && { existingKeys: first.map((row) => row.join('/').slice(0, 40).toWellFormed()) }),
+      ...(first.length > 0 && {
+        existingKeys: first.map((row) => row.join('/').slice(0, 40).toWellFormed()),
+      }),
     });
   }
   return { ...info, tables: described };

@@ -38,8 +38,13 @@ export async function* insertAll(into: Into, batches: AsyncIterable<Batch>): Asy
     const { stored, problems } = await insertBatch(first, batch);
     if (isKeyless) {
       // With the defaults that MySQL has filled in, so that the rows keep their digests.
-      const whole = { table, session: { ...session, offsetMinutes: 0 }, layout: { ...layout, sent: layout.columns.length } };
-      for await (const rows of inBatches([stored.map((row) => withoutDigest(layout, row))])) await insertRows(whole, rows, problems);
+      const whole = {
+        table,
+        session: { ...session, offsetMinutes: 0 },
+        layout: { ...layout, sent: layout.columns.length },
+      };
+      for await (const rows of inBatches([stored.map((row) => withoutDigest(layout, row))]))
+        await insertRows(whole, rows, problems);
     }
     yield { stored, problems };
   }

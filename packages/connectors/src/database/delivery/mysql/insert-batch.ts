@@ -18,27 +18,52 @@ export type Into = { session: Session; table: Table; layout: Layout };
 export const layoutOf = ({ name, catalog, key }: Table, sent: readonly string[]): Layout => {
   const given = sent.map((wanted) => {
     const column = catalog.find((one) => one.name === wanted);
-    if (!column) throw new SourceError(explained('deliver.gone', { name: `${name}.${wanted}` }), 'ER_BAD_FIELD_ERROR');
+    if (!column)
+      throw new SourceError(explained('deliver.gone', { name: `${name}.${wanted}` }), 'ER_BAD_FIELD_ERROR');
     return column;
   });
-  return { table: name, columns: [...given, ...catalog.filter((one) => !given.includes(one))], keys: key.length, sent: sent.length };
+  return {
+    table: name,
+    columns: [...given, ...catalog.filter((one) => !given.includes(one))],
+    keys: key.length,
+    sent: sent.length,
+  };
 };
 
-const shown = (fields: string): string => (fields === nullField ? 'NULL' : fields.replaceAll('\t', '/').slice(0, 40).toWellFormed());
+const shown = (fields: string): string =>
+  fields === nullField ? 'NULL' : fields.replaceAll('\t', '/').slice(0, 40).toWellFormed();
 
 const isAboutRow = (error: unknown): error is SourceError =>
   error instanceof SourceError &&
   !isUnavailable(error) &&
   !isPermanentError(error) &&
-  !hasCode(error, 'ER_LOCK_DEADLOCK', 'ER_LOCK_WAIT_TIMEOUT', 'ER_QUERY_INTERRUPTED', 'ER_RECORD_FILE_FULL', 'ER_NET_PACKET_TOO_LARGE');
+  !hasCode(
+    error,
+    'ER_LOCK_DEADLOCK',
+    'ER_LOCK_WAIT_TIMEOUT',
+    'ER_QUERY_INTERRUPTED',
+    'ER_RECORD_FILE_FULL',
+    'ER_NET_PACKET_TOO_LARGE',
+  );
 
 /** The server's own message does not name the value that was there first. */
-const collision = async ({ session, table, layout }: Into, fields: readonly string[]): Promise<Problem | undefined> => {
+const collision = async (
+  { session, table, layout }: Into,
+  fields: readonly string[],
+): Promise<Problem | undefined> => {
   for (const key of [table.key, ...table.uniques]) {
-    const values = layout.columns.flatMap((column, i) => (key.includes(column.name) ? { column, field: fields[i] ?? nullField } : []));
+    const values = layout.columns.flatMap((column, i) =>
+      key.includes(column.name) ? { column, field: fields[i] ?? nullField } : [],
+    );
     if (values.length === 0 || values.some(({ field }) => field === nullField)) continue;
-    const where = values.map(({ column, field }) => `${ident(column.name)} = ${literalOf(column)(field)}`).join(' AND ');
-    const found = select(session, values.map(({ column }) => selectSql(column)), `${ident(layout.table)} t WHERE ${where} LIMIT 1`);
+    const where = values
+      .map(({ column, field }) => `${ident(column.name)} = ${literalOf(column)(field)}`)
+      .join(' AND ');
+    const found = select(
+      session,
+      values.map(({ column }) => selectSql(column)),
+      `${ident(layout.table)} t WHERE ${where} LIMIT 1`,
+    );
     const [other] = (await Array.fromAsync(found)).flat();
     if (other === undefined) continue;
     const text = explained('deliver.collision', {
@@ -53,17 +78,27 @@ const collision = async ({ session, table, layout }: Into, fields: readonly stri
 };
 
 const refusal = async (into: Into, row: string, error: SourceError): Promise<Problem> => {
-  const { table: { name: table }, layout } = into;
+  const {
+    table: { name: table },
+    layout,
+  } = into;
   const fields = row.split('\t');
   const collided = hasCode(error, 'ER_DUP_ENTRY') ? await collision(into, fields) : undefined;
   const reason = error.message.replace(/^[^:]*: | at row \d+$/g, '').replaceAll(layout.table, () => table);
-  const named = layout.columns.findIndex(({ name }) => reason.endsWith(`'${name}'`) || reason.endsWith(ident(name)));
+  const named = layout.columns.findIndex(
+    ({ name }) => reason.endsWith(`'${name}'`) || reason.endsWith(ident(name)),
+  );
   const params = { table, key: shown(keyOf(layout, row)), value: shown(fields[named] ?? row), reason };
   return collided ?? { table, kind: 'refused', text: explained('deliver.refused', params) };
 };
 
 /** Returns the accepted rows. A refused statement inserts nothing, so halving it finds the rows at fault. */
-export const insertRows = async (into: Into, rows: Batch, problems: Problem[], sql?: string): Promise<Batch> => {
+export const insertRows = async (
+  into: Into,
+  rows: Batch,
+  problems: Problem[],
+  sql?: string,
+): Promise<Batch> => {
   if (problems.length >= maxProblems) return [];
   try {
     await into.session.query(sql ?? insertSql(into.layout, rows, into.session.offsetMinutes));
@@ -75,7 +110,10 @@ export const insertRows = async (into: Into, rows: Batch, problems: Problem[], s
       return [];
     }
     const half = rows.length >> 1;
-    return [...(await insertRows(into, rows.slice(0, half), problems)), ...(await insertRows(into, rows.slice(half), problems))];
+    return [
+      ...(await insertRows(into, rows.slice(0, half), problems)),
+      ...(await insertRows(into, rows.slice(half), problems)),
+    ];
   }
 };
 
@@ -83,7 +121,9 @@ export const insertRows = async (into: Into, rows: Batch, problems: Problem[], s
 const inServerZone = async <T>({ query, offsetMinutes }: Session, work: () => Promise<T>): Promise<T> => {
   if (offsetMinutes === 0) return work();
   const minutes = Math.abs(offsetMinutes);
-  await query(`SET time_zone = '${offsetMinutes < 0 ? '-' : '+'}${Math.floor(minutes / 60)}:${`${minutes % 60}`.padStart(2, '0')}'`);
+  await query(
+    `SET time_zone = '${offsetMinutes < 0 ? '-' : '+'}${Math.floor(minutes / 60)}:${`${minutes % 60}`.padStart(2, '0')}'`,
+  );
   const result = await work();
   await query("SET time_zone = '+00:00'");
   return result;
@@ -93,7 +133,11 @@ const inServerZone = async <T>({ query, offsetMinutes }: Session, work: () => Pr
 const storedRows = async ({ session, layout }: Into, sent: Batch): Promise<(string | undefined)[]> => {
   if (layout.keys === 0) return (await Array.fromAsync(selectRows(session, layout, 'TRUE'))).flat();
   const normals = layout.columns.slice(0, layout.keys).map(normalOf);
-  const normal = (key: string): string => key.split('\t').map((field, i) => normals[i]?.(field) ?? field).join('\t');
+  const normal = (key: string): string =>
+    key
+      .split('\t')
+      .map((field, i) => normals[i]?.(field) ?? field)
+      .join('\t');
   const keys = sent.map((row) => keyOf(layout, row));
   const stored = new Array<string | undefined>(sent.length);
   let places: Map<string, number> | undefined;
@@ -116,13 +160,21 @@ const comparer = ({ table: { name: table }, layout }: Into) => {
   const normals = layout.columns.map(normalOf);
   const isEqual = (sent: string, stored: string, i: number): boolean => {
     const normal = normals[i];
-    return sent === stored || (normal !== undefined && sent !== nullField && stored !== nullField && normal(sent) === normal(stored));
+    return (
+      sent === stored ||
+      (normal !== undefined && sent !== nullField && stored !== nullField && normal(sent) === normal(stored))
+    );
   };
   return (sent: string, found: string | undefined): Problem | undefined => {
     if (found === undefined)
-      return { table, kind: 'altered', text: explained('deliver.keyAltered', { table, key: shown(keyOf(layout, sent)) }) };
+      return {
+        table,
+        kind: 'altered',
+        text: explained('deliver.keyAltered', { table, key: shown(keyOf(layout, sent)) }),
+      };
     const stored = withoutDigest(layout, found);
-    if (stored === sent || (stored[sent.length] === '\t' && stored.slice(0, sent.length) === sent)) return undefined;
+    if (stored === sent || (stored[sent.length] === '\t' && stored.slice(0, sent.length) === sent))
+      return undefined;
     const [before, after] = [sent.split('\t'), stored.split('\t')];
     const i = before.findIndex((field, at) => !isEqual(field, after[at] ?? '', at));
     if (i === -1) return undefined;

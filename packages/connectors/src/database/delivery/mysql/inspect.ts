@@ -8,7 +8,8 @@ import { ledgerTables } from './ledger.ts';
 import { isCounter } from './mirror-column.ts';
 import type { Session } from './session.ts';
 
-const harmlessCalls = /^(if|elseif|and|or|not|in|then|when|ifnull|nullif|coalesce|concat|upper|lower|trim|round|now|current_timestamp|curdate|uuid)$/i;
+const harmlessCalls =
+  /^(if|elseif|and|or|not|in|then|when|ifnull|nullif|coalesce|concat|upper|lower|trim|round|now|current_timestamp|curdate|uuid)$/i;
 
 /** Any function that is not known to be built in might write. */
 const mayWrite = (body: string): boolean =>
@@ -22,14 +23,22 @@ const missingGrants = async ({ client, database }: Session, tables: readonly Tab
     [undefined, ['SELECT', 'CREATE TEMPORARY TABLES']],
     ...ledgerTables.map((name): [string, string[]] => [name, ['CREATE', 'INSERT', 'UPDATE', 'DELETE']]),
     // Without TRIGGER the server hides a table's triggers.
-    ...tables.map(({ name, catalog }): [string, string[]] => [name, ['INSERT', 'DELETE', 'TRIGGER', ...(catalog.some(isCounter) ? ['ALTER'] : [])]]),
+    ...tables.map(({ name, catalog }): [string, string[]] => [
+      name,
+      ['INSERT', 'DELETE', 'TRIGGER', ...(catalog.some(isCounter) ? ['ALTER'] : [])],
+    ]),
   ];
   return needs.flatMap(([table, privileges]) =>
-    privileges.filter((privilege) => !allows(privilege, database, table)).map((privilege) => ({ privilege, table: table ?? '*' })),
+    privileges
+      .filter((privilege) => !allows(privilege, database, table))
+      .map((privilege) => ({ privilege, table: table ?? '*' })),
   );
 };
 
-export const inspect = async (session: Session, written: readonly string[]): ReturnType<DeliveryPort['inspect']> => {
+export const inspect = async (
+  session: Session,
+  written: readonly string[],
+): ReturnType<DeliveryPort['inspect']> => {
   const { query, database } = session;
   const { tables } = await readTables(session, written);
   const engines = await query(

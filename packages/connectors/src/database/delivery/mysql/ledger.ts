@@ -23,15 +23,19 @@ export type Delivery = Details & { id: number; run: string; rows: number; remove
 const definitions = {
   perennial_delivery: `id int AUTO_INCREMENT PRIMARY KEY, run varchar(255) NOT NULL, table_name varchar(64) NOT NULL,
     row_count bigint NOT NULL DEFAULT 0, removed_by varchar(255), details longtext NOT NULL`,
-  perennial_delivered_rows: 'delivery int, first_row bigint, row_keys longblob NOT NULL, hashes longblob NOT NULL, PRIMARY KEY (delivery, first_row)',
-  perennial_removed_rows: 'delivery int, first_row bigint, column_names text NOT NULL, content longtext NOT NULL, PRIMARY KEY (delivery, first_row)',
+  perennial_delivered_rows:
+    'delivery int, first_row bigint, row_keys longblob NOT NULL, hashes longblob NOT NULL, PRIMARY KEY (delivery, first_row)',
+  perennial_removed_rows:
+    'delivery int, first_row bigint, column_names text NOT NULL, content longtext NOT NULL, PRIMARY KEY (delivery, first_row)',
 };
 
 export const ledgerTables = Object.keys(definitions);
 
 export const createLedger = async ({ query }: Session): Promise<void> => {
   for (const [name, columns] of Object.entries(definitions))
-    await query(`CREATE TABLE IF NOT EXISTS ${name} (${columns}) ENGINE=InnoDB CHARSET=utf8mb4 COLLATE=utf8mb4_bin`);
+    await query(
+      `CREATE TABLE IF NOT EXISTS ${name} (${columns}) ENGINE=InnoDB CHARSET=utf8mb4 COLLATE=utf8mb4_bin`,
+    );
 };
 
 export const deliveries = async ({ query }: Session): Promise<Delivery[]> => {
@@ -40,13 +44,25 @@ export const deliveries = async ({ query }: Session): Promise<Delivery[]> => {
     if (hasCode(error, 'ER_NO_SUCH_TABLE')) return [];
     throw error;
   });
-  return found.map(([id, run, rows, removedBy, details]) => ({ ...JSON.parse(details ?? ''), id: Number(id), run, rows: Number(rows), removedBy }));
+  return found.map(([id, run, rows, removedBy, details]) => ({
+    ...JSON.parse(details ?? ''),
+    id: Number(id),
+    run,
+    rows: Number(rows),
+    removedBy,
+  }));
 };
 
 export const liveDeliveries = async (session: Session, runs?: readonly string[]): Promise<Delivery[]> =>
-  (await deliveries(session)).filter(({ run, removedBy }) => removedBy === null && (runs?.includes(run) ?? true));
+  (await deliveries(session)).filter(
+    ({ run, removedBy }) => removedBy === null && (runs?.includes(run) ?? true),
+  );
 
-export const beginDelivery = async ({ query, number }: Session, run: string, details: Details): Promise<Delivery> => {
+export const beginDelivery = async (
+  { query, number }: Session,
+  run: string,
+  details: Details,
+): Promise<Delivery> => {
   const values = [run, details.table, JSON.stringify(details)].map(quoted).join();
   await query(`INSERT INTO perennial_delivery (run, table_name, details) VALUES (${values})`);
   return { ...details, id: await number('SELECT LAST_INSERT_ID()'), run, rows: 0, removedBy: null };
@@ -58,19 +74,31 @@ export const recordBatch = async ({ query }: Session, delivery: Delivery, rows: 
   const hashes = new DataView(new ArrayBuffer(rows.length * 8));
   for (const [i, row] of rows.entries()) hashes.setBigUint64(i * 8, h64(row));
   const keys = quoted(rows.map((row) => keyOf(delivery, row)).join('\n'));
-  await query(`INSERT INTO perennial_delivered_rows VALUES (${delivery.id}, ${delivery.rows}, ${keys}, x'${Buffer.from(hashes.buffer).toString('hex')}')`);
-  await query(`UPDATE perennial_delivery SET row_count = row_count + ${rows.length} WHERE id = ${delivery.id}`);
+  await query(
+    `INSERT INTO perennial_delivered_rows VALUES (${delivery.id}, ${delivery.rows}, ${keys}, x'${Buffer.from(hashes.buffer).toString('hex')}')`,
+  );
+  await query(
+    `UPDATE perennial_delivery SET row_count = row_count + ${rows.length} WHERE id = ${delivery.id}`,
+  );
 };
 
 /** By key. Only a table without a key has a row more than once. */
 export type Listed = Map<string, { hash: bigint; copies: number }>;
 
 /** One list for each batch. A table without a key has to be scanned, so it gets a single list. */
-export async function* listedRows({ query }: Session, { id, rows, keys, table }: Delivery): AsyncGenerator<Listed> {
+export async function* listedRows(
+  { query }: Session,
+  { id, rows, keys, table }: Delivery,
+): AsyncGenerator<Listed> {
   let listed: Listed = new Map();
   for (let first = 0; first < rows; ) {
-    const [batch] = await query(`SELECT row_keys, HEX(hashes) FROM perennial_delivered_rows WHERE delivery = ${id} AND first_row = ${first}`);
-    if (!batch) throw new Error(`perennial_delivered_rows lacks the rows of ${table} from number ${first}. Restore it from a backup.`);
+    const [batch] = await query(
+      `SELECT row_keys, HEX(hashes) FROM perennial_delivered_rows WHERE delivery = ${id} AND first_row = ${first}`,
+    );
+    if (!batch)
+      throw new Error(
+        `perennial_delivered_rows lacks the rows of ${table} from number ${first}. Restore it from a backup.`,
+      );
     const hashes = Buffer.from(batch[1] ?? '', 'hex');
     for (const [i, key] of (batch[0] ?? '').split('\n').entries()) {
       listed.set(key, { hash: hashes.readBigUInt64BE(i * 8), copies: (listed.get(key)?.copies ?? 0) + 1 });

@@ -7,7 +7,13 @@ import type { MirrorColumn } from '../port.ts';
 
 type Type = Pick<ColumnInfo, 'type' | 'kind' | 'length' | 'precision' | 'scale'> & { check?: string };
 
-const integerBits: Readonly<Record<string, number>> = { tinyint: 8, smallint: 16, year: 16, mediumint: 24, int: 32 };
+const integerBits: Readonly<Record<string, number>> = {
+  tinyint: 8,
+  smallint: 16,
+  year: 16,
+  mediumint: 24,
+  int: 32,
+};
 
 const numeric = (precision: number, scale: number): Type => ({
   kind: 'decimal',
@@ -32,7 +38,11 @@ const text = (column: CatalogColumn): Type => {
   const { labels, length } = columnOf(column);
   // Outside strict mode, an installer may have stored the empty string in any enum.
   if (labels)
-    return { kind: 'text', type: 'text', check: `${ident(column.name)} IN (${[...labels, ''].map(literal).join(', ')})` };
+    return {
+      kind: 'text',
+      type: 'text',
+      check: `${ident(column.name)} IN (${[...labels, ''].map(literal).join(', ')})`,
+    };
   return column.dataType.endsWith('char') && length
     ? { kind: 'text', type: `character varying(${length})`, length }
     : { kind: 'text', type: 'text' };
@@ -112,6 +122,7 @@ export const mirrorColumn = (column: CatalogColumn, isMariadb: boolean): MirrorC
     hasDefault,
     // If the plan maps a generated column, the value is compared with MySQL's result instead of being written.
     generated: false,
-    ...(hasDefault && !isCounter(column) && { default: exactDefault(column, isMariadb) ?? placeholders[type.kind] ?? "'0'" }),
+    ...(hasDefault &&
+      !isCounter(column) && { default: exactDefault(column, isMariadb) ?? placeholders[type.kind] ?? "'0'" }),
   };
 };

@@ -19,7 +19,12 @@ import { tableNamed, write } from './write.ts';
 type Place = Pick<Target, 'connection' | 'schema'>;
 
 /** After an error the session may be inside a result or a transaction; dropping the connection ends both. */
-const inSession = async <T>({ connection, schema }: Place, resolve: ResolveSecret, work: (session: Session) => Promise<T>, signal = new AbortController().signal): Promise<T> => {
+const inSession = async <T>(
+  { connection, schema }: Place,
+  resolve: ResolveSecret,
+  work: (session: Session) => Promise<T>,
+  signal = new AbortController().signal,
+): Promise<T> => {
   const session = await openNamed(connection, resolve, (url) => connect(url, schema, signal));
   try {
     const result = await work(session);
@@ -34,7 +39,8 @@ const partOf = (session: Session, delivery: Delivery): DeliveredPart => ({
   ...delivery,
   columns: delivery.columns.map(({ name }) => name),
   read: async function* () {
-    for await (const { rows } of presentRows(session, delivery)) yield rows.map((row) => withoutDigest(delivery, row));
+    for await (const { rows } of presentRows(session, delivery))
+      yield rows.map((row) => withoutDigest(delivery, row));
   },
 });
 
@@ -48,12 +54,16 @@ const portOf = (session: Session): DeliveryPort => ({
     yield* select(session, columns.map(selectSql), `${ident(table)}${limit ? ` LIMIT ${limit}` : ''}`);
   },
   delivered: async () => (await liveDeliveries(session)).map((delivery) => partOf(session, delivery)),
-  successor: async (run) => (await deliveries(session)).find((one) => one.run === run && one.removedBy !== run)?.removedBy ?? undefined,
-  rehearse: async (table, parts, replaced) => rehearse(session, tableNamed(await describe(session, [table]), table), parts, replaced),
+  successor: async (run) =>
+    (await deliveries(session)).find((one) => one.run === run && one.removedBy !== run)?.removedBy ??
+    undefined,
+  rehearse: async (table, parts, replaced) =>
+    rehearse(session, tableNamed(await describe(session, [table]), table), parts, replaced),
   lock: (run) => lock(session, run),
   write: (run, parts) => write(session, run, parts),
   advance: async (table, next) => {
-    if (next > BigInt(await nextNumber(session, table))) await session.query(`ALTER TABLE ${ident(table)} AUTO_INCREMENT = ${next}`);
+    if (next > BigInt(await nextNumber(session, table)))
+      await session.query(`ALTER TABLE ${ident(table)} AUTO_INCREMENT = ${next}`);
   },
   readBack: async (run) => readBack(session, await liveDeliveries(session, [run])),
   obstacles: (runs) => obstacles(session, runs),
@@ -61,7 +71,12 @@ const portOf = (session: Session): DeliveryPort => ({
   undo: (run) => undo(session, run),
 });
 
-export const withMysqlTarget = <T>(target: Place, resolve: ResolveSecret, work: (port: DeliveryPort) => Promise<T>, signal?: AbortSignal): Promise<T> =>
-  inSession(target, resolve, (session) => work(portOf(session)), signal);
+export const withMysqlTarget = <T>(
+  target: Place,
+  resolve: ResolveSecret,
+  work: (port: DeliveryPort) => Promise<T>,
+  signal?: AbortSignal,
+): Promise<T> => inSession(target, resolve, (session) => work(portOf(session)), signal);
 
-export const describeMysqlTarget = (target: Place, resolve: ResolveSecret): Promise<SchemaInfo> => inSession(target, resolve, describeForDraft);
+export const describeMysqlTarget = (target: Place, resolve: ResolveSecret): Promise<SchemaInfo> =>
+  inSession(target, resolve, describeForDraft);

@@ -9,7 +9,11 @@ import type { Session } from './session.ts';
 export type Present = { listed: Listed; rows: Batch; found: Map<string, number> };
 
 /** The session is free between batches. `filter` follows the condition on the keys. */
-export async function* presentRows(session: Session, delivery: Delivery, filter = ''): AsyncGenerator<Present> {
+export async function* presentRows(
+  session: Session,
+  delivery: Delivery,
+  filter = '',
+): AsyncGenerator<Present> {
   for await (const listed of listedRows(session, delivery)) {
     const present: Present = { listed, rows: [], found: new Map() };
     for (const where of covering(delivery, [...listed.keys()]))
@@ -26,9 +30,14 @@ export async function* presentRows(session: Session, delivery: Delivery, filter 
   }
 }
 
-export const countDelivered = async (session: Session, deliveries: readonly Delivery[], condition: string): Promise<number> => {
+export const countDelivered = async (
+  session: Session,
+  deliveries: readonly Delivery[],
+  condition: string,
+): Promise<number> => {
   let count = 0;
-  for (const delivery of deliveries) for await (const { rows } of presentRows(session, delivery, `AND ${condition}`)) count += rows.length;
+  for (const delivery of deliveries)
+    for await (const { rows } of presentRows(session, delivery, `AND ${condition}`)) count += rows.length;
   return count;
 };
 
@@ -52,7 +61,11 @@ export const readBack = async (
       result[kind] += count;
       if (delivery.keys > 0 && result.keys.length < maxKeys) result.keys.push(key.replaceAll('\t', '/'));
     };
-    for await (const { listed, rows, found } of presentRows(session, delivery, locking ? 'LOCK IN SHARE MODE' : '')) {
+    for await (const { listed, rows, found } of presentRows(
+      session,
+      delivery,
+      locking ? 'LOCK IN SHARE MODE' : '',
+    )) {
       for (const row of rows) {
         const key = keyOf(delivery, row);
         if (listed.get(key)?.hash !== h64(row)) note('changed', key, 1);

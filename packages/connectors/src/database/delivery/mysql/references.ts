@@ -12,12 +12,18 @@ import type { Session } from './session.ts';
 /** `database`: the child's, if it is another one. */
 type Link = Reference & { database?: string };
 
-const wordsOf = (name: string): string[] => name.replace(/([a-z])([A-Z])/g, '$1_$2').toLowerCase().split(/[_ ]+/);
+const wordsOf = (name: string): string[] =>
+  name
+    .replace(/([a-z])([A-Z])/g, '$1_$2')
+    .toLowerCase()
+    .split(/[_ ]+/);
 
 /** For `jsh_material.id`: material, material_id, fk_material, and so on, without separators. */
 const namesFor = (parent: Table, column: string): Set<string> => {
   const words = wordsOf(parent.name);
-  const stems = words.map((_, i) => words.slice(i).join('')).flatMap((stem) => [stem, stem.replace(/ies$/, 'y').replace(/s$/, '')]);
+  const stems = words
+    .map((_, i) => words.slice(i).join(''))
+    .flatMap((stem) => [stem, stem.replace(/ies$/, 'y').replace(/s$/, '')]);
   const own = wordsOf(column).join('');
   const endings = parent.key.includes(column) ? ['', 'id', 'code', 'no', own] : [own];
   const names = stems.flatMap((stem) => endings.map((ending) => stem + ending));
@@ -33,7 +39,10 @@ const byName = (parent: Table, columns: readonly (CatalogColumn & { words: strin
       .filter((column) => {
         const { table, name, words } = column;
         if (kindOf(column) !== kindOf(key) || column.extra.includes('auto_increment')) return false;
-        if (table === parent.name) return references === parent.key && name !== key.name && (words.includes('parent') || name === 'pid');
+        if (table === parent.name)
+          return (
+            references === parent.key && name !== key.name && (words.includes('parent') || name === 'pid')
+          );
         // default_material_id is a reference, but is_material is not.
         const mayHavePrefix = words[0] === 'fk' || words.at(-1) === 'id';
         return words.some((_, i) => (i === 0 || mayHavePrefix) && names.has(words.slice(i).join('')));
@@ -55,17 +64,25 @@ const fromOtherDatabases = async ({ query, database }: Session): Promise<Link[]>
   }));
 };
 
-const nameOf = ({ database, child, columns }: Link): string => `${database ? `${database}.` : ''}${child}.${columns.join('/')}`;
+const nameOf = ({ database, child, columns }: Link): string =>
+  `${database ? `${database}.` : ''}${child}.${columns.join('/')}`;
 
 /** Returns a function that lists what may refer to a table. `mapped`: references that plans have shown. */
 export const referenceFinder = (tables: readonly Table[], mapped: readonly Reference[]) => {
-  const declared = tables.flatMap(({ name, foreignKeys }) => foreignKeys.map((key) => ({ ...key, child: name })));
-  const columns = tables.flatMap(({ catalog }) => catalog.map((column) => ({ ...column, words: wordsOf(column.name) })));
+  const declared = tables.flatMap(({ name, foreignKeys }) =>
+    foreignKeys.map((key) => ({ ...key, child: name })),
+  );
+  const columns = tables.flatMap(({ catalog }) =>
+    catalog.map((column) => ({ ...column, words: wordsOf(column.name) })),
+  );
   const existing = new Set(columns.map(({ table, name }) => `${table}.${name}`));
   const known = [...declared, ...mapped.filter((one) => existing.has(nameOf(one)))];
   const taken = new Set(known.map(nameOf));
   return (parent: Table): Reference[] => {
-    const all = [...byName(parent, columns).filter((one) => !taken.has(nameOf(one))), ...known.filter(({ table }) => table === parent.name)];
+    const all = [
+      ...byName(parent, columns).filter((one) => !taken.has(nameOf(one))),
+      ...known.filter(({ table }) => table === parent.name),
+    ];
     return [...new Map(all.map((one) => [nameOf(one), one])).values()];
   };
 };
@@ -84,13 +101,31 @@ const isDangling = (reference: Reference, parent: Table): string =>
   `${reference.columns.map((name) => `t.${ident(name)} IS NOT NULL`).join(' AND ')} AND NOT ${hasParent(reference, parent)}`;
 
 /** Counts the child's rows that meet a condition: those of these deliveries, and the others. */
-const countRows = async (session: Session, { database, child }: Link, condition: string, of: readonly Delivery[] = []) => {
-  const all = await session.number(`SELECT COUNT(*) FROM ${qualified(database ?? session.database, child)} t WHERE ${condition}`);
-  const own = all === 0 || database ? 0 : await countDelivered(session, of.filter(({ table }) => table === child), condition);
+const countRows = async (
+  session: Session,
+  { database, child }: Link,
+  condition: string,
+  of: readonly Delivery[] = [],
+) => {
+  const all = await session.number(
+    `SELECT COUNT(*) FROM ${qualified(database ?? session.database, child)} t WHERE ${condition}`,
+  );
+  const own =
+    all === 0 || database
+      ? 0
+      : await countDelivered(
+          session,
+          of.filter(({ table }) => table === child),
+          condition,
+        );
   return { own, others: all - own };
 };
 
-export const countDangling = async (session: Session, parent: Table, references: readonly Reference[]): Promise<Record<string, number>> => {
+export const countDangling = async (
+  session: Session,
+  parent: Table,
+  references: readonly Reference[],
+): Promise<Record<string, number>> => {
   const counts: Record<string, number> = {};
   for (const reference of references) {
     const { others } = await countRows(session, reference, isDangling(reference, parent));
@@ -100,35 +135,53 @@ export const countDangling = async (session: Session, parent: Table, references:
 };
 
 /** Delivered rows that violate a declared foreign key. */
-export const orphans = async (session: Session, tables: readonly Table[], of: readonly Delivery[]): Promise<Problem[]> => {
+export const orphans = async (
+  session: Session,
+  tables: readonly Table[],
+  of: readonly Delivery[],
+): Promise<Problem[]> => {
   const problems: Problem[] = [];
-  for (const { name: child, foreignKeys } of tables.filter(({ name }) => of.some(({ table }) => table === name)))
+  for (const { name: child, foreignKeys } of tables.filter(({ name }) =>
+    of.some(({ table }) => table === name),
+  ))
     for (const key of foreignKeys) {
       const [reference, parent] = [{ ...key, child }, tables.find(({ name }) => name === key.table)];
       const rows = parent ? (await countRows(session, reference, isDangling(reference, parent), of)).own : 0;
       if (rows > 0)
-        problems.push({ table: child, kind: 'orphans', text: explained('deliver.orphans', { column: nameOf(reference), parent: key.table, rows }) });
+        problems.push({
+          table: child,
+          kind: 'orphans',
+          text: explained('deliver.orphans', { column: nameOf(reference), parent: key.table, rows }),
+        });
     }
   return problems;
 };
 
 const referred = 'perennial_referred';
 
-const collectReferred = async (session: Session, { table, references }: Reference, of: readonly Delivery[]): Promise<void> => {
+const collectReferred = async (
+  session: Session,
+  { table, references }: Reference,
+  of: readonly Delivery[],
+): Promise<void> => {
   const columns = references.map(ident).join(', ');
   const rows = `SELECT ${columns} FROM ${ident(table)} t WHERE`;
   await session.query(`DROP TEMPORARY TABLE IF EXISTS ${referred}`);
   await session.query(`CREATE TEMPORARY TABLE ${referred} (KEY (${columns})) ${rows} FALSE`);
   for (const delivery of of)
     for await (const listed of listedRows(session, delivery))
-      for (const where of exactly(delivery, [...listed.keys()])) await session.query(`INSERT INTO ${referred} ${rows} ${where}`);
+      for (const where of exactly(delivery, [...listed.keys()]))
+        await session.query(`INSERT INTO ${referred} ${rows} ${where}`);
 };
 
 /** Other rows that would lose their parent if these deliveries were removed. */
 export const referrers = async (session: Session, of: readonly Delivery[]): Promise<Problem[]> => {
   if (of.length === 0) return [];
   const { tables } = await readTables(session);
-  const referencesTo = referenceFinder(tables, (await deliveries(session)).flatMap(({ references }) => references));
+  const referencesTo = referenceFinder(
+    tables,
+    (await deliveries(session)).flatMap(({ references }) => references),
+  );
   const foreign = await fromOtherDatabases(session);
   const problems: Problem[] = [];
   for (const parent of tables) {

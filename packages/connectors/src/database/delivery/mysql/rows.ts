@@ -16,11 +16,17 @@ export type Layout = { table: string; columns: CatalogColumn[]; keys: number; se
 const utf8: FieldReader<string> = (bytes, start, end) => bytes.toString('utf8', start, end);
 
 /** Must be read to its end before the session is used again. */
-export async function* select({ client, signal }: Session, fields: readonly string[], from: string): AsyncGenerator<Batch> {
+export async function* select(
+  { client, signal }: Session,
+  fields: readonly string[],
+  from: string,
+): AsyncGenerator<Batch> {
   const readers = fields.map(() => utf8);
   for await (const block of streamRows(client, `SELECT ${fields.join(', ')} FROM ${from}`, signal))
     yield linesOf(block)?.bytes.toString().slice(0, -1).split('\n') ??
-      block.ends.map((_, i) => encodeLine(readRow(block.bytes, block.ends[i - 1] ?? 0, readers, '')).slice(0, -1));
+      block.ends.map((_, i) =>
+        encodeLine(readRow(block.bytes, block.ends[i - 1] ?? 0, readers, '')).slice(0, -1),
+      );
 }
 
 /** Stands in for the key of a table that has none. */
@@ -29,9 +35,14 @@ const digestSql = ({ columns }: Layout): string =>
 
 /** Each row starts with its key, or with an extra field for its digest. */
 export const selectRows = (session: Session, layout: Layout, where: string): AsyncGenerator<Batch> =>
-  select(session, [...(layout.keys === 0 ? [digestSql(layout)] : []), ...layout.columns.map(selectSql)], `${ident(layout.table)} t WHERE ${where}`);
+  select(
+    session,
+    [...(layout.keys === 0 ? [digestSql(layout)] : []), ...layout.columns.map(selectSql)],
+    `${ident(layout.table)} t WHERE ${where}`,
+  );
 
-export const withoutDigest = ({ keys }: Layout, row: string): string => (keys === 0 ? row.slice(row.indexOf('\t') + 1) : row);
+export const withoutDigest = ({ keys }: Layout, row: string): string =>
+  keys === 0 ? row.slice(row.indexOf('\t') + 1) : row;
 
 export const keyOf = ({ keys }: Layout, row: string): string => {
   let end = row.indexOf('\t');
@@ -44,9 +55,12 @@ export const slices = <T>(all: readonly T[], size: number): T[][] =>
 
 /** Conditions that together match exactly these keys. Longer lists would make the optimizer give up the index. */
 export const exactly = (layout: Layout, keys: readonly string[]): string[] => {
-  const columns = layout.columns.slice(0, layout.keys).map((column) => ({ name: ident(column.name), literal: literalOf(column) }));
+  const columns = layout.columns
+    .slice(0, layout.keys)
+    .map((column) => ({ name: ident(column.name), literal: literalOf(column) }));
   const [first, second] = columns;
-  if (!first) return slices(keys, 30_000).map((some) => `${digestSql(layout)} IN (${some.map(quoted).join()})`);
+  if (!first)
+    return slices(keys, 30_000).map((some) => `${digestSql(layout)} IN (${some.map(quoted).join()})`);
   if (!second) return slices(keys, 900).map((some) => `${first.name} IN (${some.map(first.literal).join()})`);
   const one = (key: string): string => {
     const fields = key.split('\t');
@@ -59,7 +73,8 @@ export const exactly = (layout: Layout, keys: readonly string[]): string[] => {
 export const covering = (layout: Layout, keys: readonly string[]): string[] => {
   const [column] = layout.columns;
   if (layout.keys === 0) return ['TRUE'];
-  if (layout.keys > 1 || !column || kindOf(column) !== 'integer' || keys.length === 0) return exactly(layout, keys);
+  if (layout.keys > 1 || !column || kindOf(column) !== 'integer' || keys.length === 0)
+    return exactly(layout, keys);
   const literal = literalOf(column);
   return [`${ident(column.name)} BETWEEN ${literal(keys[0] ?? '')} AND ${literal(keys.at(-1) ?? '')}`];
 };
@@ -69,7 +84,9 @@ export const storedNames = (columns: readonly CatalogColumn[]): string =>
 
 export const insertSql = ({ table, columns, sent }: Layout, rows: Batch, offsetMinutes = 0): string => {
   const given = columns.slice(0, sent);
-  const literals = given.map((column) => (column.generation === '' ? literalOf(column, offsetMinutes) : () => 'DEFAULT'));
+  const literals = given.map((column) =>
+    column.generation === '' ? literalOf(column, offsetMinutes) : () => 'DEFAULT',
+  );
   const tuples = rows.map((row) => {
     const fields = row.split('\t');
     for (let i = 0; i < sent; i++) {

@@ -25,7 +25,11 @@ const settings = [
      sql_quote_show_create = 1, lock_wait_timeout = 60, time_zone = @@global.time_zone`,
 ];
 
-export const connect = async (url: string, schema: string | undefined, signal: AbortSignal): Promise<Session> => {
+export const connect = async (
+  url: string,
+  schema: string | undefined,
+  signal: AbortSignal,
+): Promise<Session> => {
   const { client, address } = await openSession(url);
   const query: Session['query'] = (sql) => {
     signal.throwIfAborted();

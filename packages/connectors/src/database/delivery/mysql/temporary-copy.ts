@@ -12,12 +12,22 @@ export const createCopy = async (session: Session, table: string, name: string):
   const end = lines.findIndex((line) => line.startsWith(')'));
   const indexes = name === batchTable ? 'FULLTEXT|SPATIAL|VECTOR|UNIQUE' : 'FULLTEXT|SPATIAL|VECTOR';
   const omitted = new RegExp(`^ +((${indexes}) KEY|CONSTRAINT .* FOREIGN KEY) `);
-  const definitions = lines.slice(1, end).flatMap((line) => (omitted.test(line) ? [] : line.replace(/,$/, '')));
+  const definitions = lines
+    .slice(1, end)
+    .flatMap((line) => (omitted.test(line) ? [] : line.replace(/,$/, '')));
   const charset = /DEFAULT CHARSET=\w+( COLLATE=\w+)?/.exec(lines[end] ?? '')?.[0] ?? '';
   await session.query(`DROP TEMPORARY TABLE IF EXISTS ${name}`);
-  await session.query(`CREATE TEMPORARY TABLE ${name} (${definitions.join(',\n')}) ENGINE=InnoDB ROW_FORMAT=DYNAMIC ${charset}`);
+  await session.query(
+    `CREATE TEMPORARY TABLE ${name} (${definitions.join(',\n')}) ENGINE=InnoDB ROW_FORMAT=DYNAMIC ${charset}`,
+  );
 };
 
-export const copyRows = ({ query }: Session, { catalog }: Table, from: string, to: string): Promise<unknown> =>
-  query(`INSERT INTO ${ident(to)} (${storedNames(catalog)}) SELECT ${storedNames(catalog)} FROM ${ident(from)}`);
-
+export const copyRows = (
+  { query }: Session,
+  { catalog }: Table,
+  from: string,
+  to: string,
+): Promise<unknown> =>
+  query(
+    `INSERT INTO ${ident(to)} (${storedNames(catalog)}) SELECT ${storedNames(catalog)} FROM ${ident(from)}`,
+  );

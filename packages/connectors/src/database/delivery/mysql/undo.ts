@@ -1,6 +1,7 @@
 /** Removes delivered rows in one transaction, after saving them. */
-import { hazardFindings } from '@perennial/domain/migration/check/delivery';
+
 import { withRemedy } from '@perennial/domain/input/advice';
+import { hazardFindings } from '@perennial/domain/migration/check/delivery';
 import { explained } from '@perennial/domain/migration/message';
 import { ident } from '../../mysql/identifier.ts';
 import { inBatches } from '../batches.ts';
@@ -21,7 +22,11 @@ export const leniently = async ({ query }: Session, work: () => Promise<unknown>
   await query('SET sql_mode = @strict');
 };
 
-export const deleteRows = async ({ query }: Session, layout: Layout, { listed, found }: Present): Promise<void> => {
+export const deleteRows = async (
+  { query }: Session,
+  layout: Layout,
+  { listed, found }: Present,
+): Promise<void> => {
   const from = `DELETE FROM ${ident(layout.table)} WHERE`;
   const keys: string[] = [];
   for (const [key, count] of found) {
@@ -38,8 +43,15 @@ const changes = async (session: Session, of: readonly Delivery[], locking: boole
   for (const { table, rows, changed, missing, keys } of await readBack(session, of, { locking })) {
     if (changed + missing === 0) continue;
     // If all rows are gone, as after a reinstallation, nothing can be lost. Without a key, a changed row looks deleted.
-    const isGone = missing === rows && (keys.length > 0 || (await session.number(`SELECT COUNT(*) FROM ${ident(table)}`)) < rows);
-    if (!isGone) problems.push({ table, kind: 'changed', text: explained('deliver.inUse', { table, changed, missing, keys: keys.join(', ') || '-' }) });
+    const isGone =
+      missing === rows &&
+      (keys.length > 0 || (await session.number(`SELECT COUNT(*) FROM ${ident(table)}`)) < rows);
+    if (!isGone)
+      problems.push({
+        table,
+        kind: 'changed',
+        text: explained('deliver.inUse', { table, changed, missing, keys: keys.join(', ') || '-' }),
+      });
   }
   return problems;
 };
@@ -49,7 +61,9 @@ const sideEffects = async (session: Session, of: readonly Delivery[]): Promise<P
   if (of.length === 0) return [];
   const hazards = hazardFindings(await inspect(session, [...new Set(of.map(({ table }) => table))]));
   const errors = hazards.filter(({ level }) => level === 'error');
-  return errors.length > 0 ? errors.map((finding) => ({ table: '', kind: 'unsafe', text: withRemedy(finding) })) : referrers(session, of);
+  return errors.length > 0
+    ? errors.map((finding) => ({ table: '', kind: 'unsafe', text: withRemedy(finding) }))
+    : referrers(session, of);
 };
 
 export const obstacles = async (session: Session, runs: readonly string[]): Promise<Problem[]> => {
@@ -62,7 +76,9 @@ const saveAndDelete = async (session: Session, delivery: Delivery, by: string): 
   let first = 0;
   for await (const present of presentRows(session, delivery)) {
     for await (const rows of inBatches([present.rows.map((row) => withoutDigest(delivery, row))])) {
-      await session.query(`INSERT INTO perennial_removed_rows VALUES (${delivery.id}, ${first}, ${names}, ${quoted(rows.join('\n'))})`);
+      await session.query(
+        `INSERT INTO perennial_removed_rows VALUES (${delivery.id}, ${first}, ${names}, ${quoted(rows.join('\n'))})`,
+      );
       first += rows.length;
     }
     await deleteRows(session, delivery, present);
@@ -80,7 +96,12 @@ const restore = async ({ query }: Session, delivery: Delivery): Promise<void> =>
   await query(`UPDATE perennial_delivery SET removed_by = NULL WHERE id = ${delivery.id}`);
 };
 
-export const remove = async (session: Session, runs: readonly string[], by: string, restored: readonly Delivery[] = []): Promise<Problem[]> => {
+export const remove = async (
+  session: Session,
+  runs: readonly string[],
+  by: string,
+  restored: readonly Delivery[] = [],
+): Promise<Problem[]> => {
   const of = await liveDeliveries(session, runs);
   // This creates temporary tables, which MySQL 5.7 with GTIDs refuses inside a transaction.
   const problems = await sideEffects(session, of);
@@ -98,12 +119,14 @@ export const undo = async (session: Session, run: string): ReturnType<DeliveryPo
   const all = await deliveries(session);
   const own = all.filter((one) => one.run === run);
   // Restoring this run's predecessor beside its successor would double the rows.
-  if (own.some(({ removedBy }) => removedBy !== null && removedBy !== run)) return { problems: [], savedRows: 0 };
+  if (own.some(({ removedBy }) => removedBy !== null && removedBy !== run))
+    return { problems: [], savedRows: 0 };
   const replaced = all.filter((one) => one.run !== run && one.removedBy === run);
   const problems = await remove(session, [run], run, replaced);
   if (problems.length > 0) return { problems, savedRows: 0 };
   // The server raises a counter that would be below the remaining rows.
   for (const { table, counter } of own)
-    if (counter && counter !== (await nextNumber(session, table))) await session.query(`ALTER TABLE ${ident(table)} AUTO_INCREMENT = ${BigInt(counter)}`);
+    if (counter && counter !== (await nextNumber(session, table)))
+      await session.query(`ALTER TABLE ${ident(table)} AUTO_INCREMENT = ${BigInt(counter)}`);
   return { problems, savedRows: own.reduce((sum, { rows }) => sum + rows, 0) };
 };

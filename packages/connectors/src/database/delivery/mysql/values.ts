@@ -12,7 +12,9 @@ export const selectSql = (column: CatalogColumn): string => {
   if (kind === 'bytes') return `LOWER(HEX(${name}))`;
   // A FLOAT prints only six digits.
   if (kind === 'float') return `${name} + 0e0`;
-  return column.dataType === 'bit' || column.dataType === 'year' || column.type.endsWith('zerofill') ? `${name} + 0` : name;
+  return column.dataType === 'bit' || column.dataType === 'year' || column.type.endsWith('zerofill')
+    ? `${name} + 0`
+    : name;
 };
 
 const special = /['\\]/;
@@ -27,8 +29,10 @@ const textSql = (field: string): string => (special.test(field) ? quoted(unescap
 export const literalOf = (column: CatalogColumn, offsetMinutes = 0): ((field: string) => string) => {
   const { kind } = mirrorType(column);
   if (kind === 'bytes') return (field) => `x${textSql(field)}`;
-  if (kind === 'timestamptz' && offsetMinutes !== 0) return (field) => `${textSql(field)} + INTERVAL ${offsetMinutes} MINUTE`;
-  if (['integer', 'decimal', 'float', 'boolean'].includes(kind)) return (field) => (plainNumber.test(field) ? field : textSql(field));
+  if (kind === 'timestamptz' && offsetMinutes !== 0)
+    return (field) => `${textSql(field)} + INTERVAL ${offsetMinutes} MINUTE`;
+  if (['integer', 'decimal', 'float', 'boolean'].includes(kind))
+    return (field) => (plainNumber.test(field) ? field : textSql(field));
   return textSql;
 };
 
@@ -53,5 +57,7 @@ export const normalOf = (column: CatalogColumn): ((field: string) => string) | u
   if (column.dataType === 'double') return (field) => `${Number(field)}`;
   if (column.dataType === 'json') return normalJson;
   if (column.dataType === 'set') return (field) => field.split(',').sort().join();
-  return kind.startsWith('time') ? (field) => (field.includes('.') ? field.replace(/\.?0*$/, '') : field) : undefined;
+  return kind.startsWith('time')
+    ? (field) => (field.includes('.') ? field.replace(/\.?0*$/, '') : field)
+    : undefined;
 };

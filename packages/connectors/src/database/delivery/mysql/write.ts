@@ -20,7 +20,10 @@ export const tableNamed = (tables: readonly Table[], name: string): Table => {
 const begin = async (session: Session, run: string, parts: readonly Part[], tables: readonly Table[]) => {
   await createLedger(session);
   const begun = await liveDeliveries(session, [run]);
-  const referencesTo = referenceFinder(tables, parts.flatMap(({ references }) => references));
+  const referencesTo = referenceFinder(
+    tables,
+    parts.flatMap(({ references }) => references),
+  );
   const work: { part: Part; table: Table; delivery: Delivery }[] = [];
   for (const part of parts) {
     const { entry, origin, references } = part;
@@ -40,14 +43,21 @@ const begin = async (session: Session, run: string, parts: readonly Part[], tabl
   return work;
 };
 
-export const write = async (session: Session, run: string, parts: readonly Part[]): ReturnType<DeliveryPort['write']> => {
+export const write = async (
+  session: Session,
+  run: string,
+  parts: readonly Part[],
+): ReturnType<DeliveryPort['write']> => {
   const { tables } = await readTables(session);
   const work = await begin(session, run, parts, tables);
   const deliveries = work.map(({ delivery }) => delivery);
   // An earlier attempt's rows may have changed since, and rows without a key are compared before they reach their table.
   const verified = deliveries.filter(({ rows, keys }) => rows === 0 && keys > 0);
   for (const { part, table, delivery } of work)
-    for await (const { stored, problems } of insertAll({ session, table, layout: delivery }, part.batches(delivery.rows))) {
+    for await (const { stored, problems } of insertAll(
+      { session, table, layout: delivery },
+      part.batches(delivery.rows),
+    )) {
       if (problems.length > 0) {
         await session.query('ROLLBACK');
         return { problems, tables: [] };
@@ -56,5 +66,8 @@ export const write = async (session: Session, run: string, parts: readonly Part[
       await session.query('COMMIT');
       delivery.rows += stored.length;
     }
-  return { problems: await orphans(session, tables, deliveries), tables: await readBack(session, deliveries, { verified }) };
+  return {
+    problems: await orphans(session, tables, deliveries),
+    tables: await readBack(session, deliveries, { verified }),
+  };
 };
