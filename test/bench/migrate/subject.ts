@@ -8,6 +8,7 @@ import { fromMariadb } from './from-mariadb.ts';
 import { manyTables } from './many-tables.ts';
 import { behindFreeze, findDigit } from './ours.ts';
 import { throughAgent } from './through-agent.ts';
+import { toMariadb } from './to-mariadb.ts';
 import { downtime, memory } from './whole-runs.ts';
 import { startWorld, type World } from './world.ts';
 
@@ -95,6 +96,7 @@ export const migrateCases: Record<string, Part<Sizes>> = {
   copy: inWorld(against),
   digit: inWorld(oneDigit),
   pgloader: ({ rows }, reps, say) => fromMariadb(rows, reps, say),
+  deliver: ({ rows }, reps, say) => toMariadb(rows, reps, say),
   agent: inWorld(throughAgent),
   memory: inWorld(memory),
   downtime: inWorld(downtime),
