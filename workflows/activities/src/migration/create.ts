@@ -1,4 +1,5 @@
 import type { CopyActivities, MigrationStepActivities } from '@perennial/definitions/migration/activities';
+import { reconcile } from './accounting/reconcile.ts';
 import { barrier } from './barrier.ts';
 import { checkLoad } from './check-load.ts';
 import { clearStaging } from './clear-staging.ts';
@@ -43,6 +44,7 @@ const engineSteps = (deps: StepDeps): MigrationStepActivities =>
     verifyTables: verifyTables(deps),
     checkLoad: checkLoad(deps),
     checkFiles: checkFiles(deps),
+    reconcile: reconcile(deps),
     compareAll: compareAll(deps),
     verifyTable: verifyTable(deps),
     verifyInvariants: verifyInvariants(deps),
