@@ -101,7 +101,7 @@ export const migration = {
   'coverage.limited': 'Limited: {count, plural, one {# limit} other {# limits}}',
   'scopeLeadLimited':
     'The limits above apply in addition. Views, routines and triggers do not move with the data.',
-  'otherObjects': 'Sequences, large objects and privileges',
+  'otherObjects': 'Delivery, sequences, large objects and privileges',
   'scopeLead':
     'Every other table, column and sequence of the source is migrated. Views, routines and triggers do not move with the data.',
   'nothingLeft': 'Nothing is excluded.',

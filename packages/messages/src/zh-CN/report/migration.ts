@@ -97,7 +97,7 @@ export const migration = {
   'coverage.notices': '说明',
   'coverage.limited': '不完整：有 {count} 项局限',
   'scopeLeadLimited': '另请注意上一节所列的局限。视图、例程和触发器不随数据迁移。',
-  'otherObjects': '序列、大对象和权限',
+  'otherObjects': '写入回读、序列、大对象和权限',
   'scopeLead': '源库的其余表、列和序列均已迁移。视图、例程和触发器不随数据迁移。',
   'nothingLeft': '没有排除任何内容。',
   'objectKind': '类型',
