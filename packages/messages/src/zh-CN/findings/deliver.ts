@@ -27,6 +27,7 @@ export const deliver = {
     '无法删除已写入 {table} 的数据：另有 {rows} 行通过 {column} 引用了它们。请先处理这些行。',
   'deliver.inUse':
     '无法删除已写入 {table} 的数据：用户已修改 {changed} 行、删除 {missing} 行（键：{keys}）。请先还原这些改动。',
+  'deliver.keyTaken': '无法恢复 {table} 中被替换的数据：其唯一键已被新增的行占用。请先修改或删除该行。',
   'deliver.ended': '本次载入已中止、被替换或已关闭，不再写入目标库。',
   'deliver.equal': '已向 {table} 写入 {rows} 行，并从 MySQL 回读核对，所有值一致。',
   'deliver.differs':

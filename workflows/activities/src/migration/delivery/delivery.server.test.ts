@@ -202,6 +202,9 @@ describe.skipIf(mariadbMissing)(mariadbTitle('a delivery into MariaDB'), { timeo
       unchanged: 1,
     });
     expect(await first.prove()).toEqual(saying(`${third.no} has replaced`));
+    await sql("INSERT INTO erp_party VALUES (2, 'new', 1)");
+    expect(await third.abort()).toEqual(saying('cannot be restored'));
+    await sql('DELETE FROM erp_party WHERE id = 2');
     expect(await third.abort()).toEqual([]);
     expect(await rows()).toEqual(before);
   });

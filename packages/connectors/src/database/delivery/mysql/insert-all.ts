@@ -1,8 +1,9 @@
+import { insertSql } from './insert-sql.ts';
 import { setTimeout } from 'node:timers/promises';
 import { inBatches } from '../batches.ts';
 import type { Batch } from '../port.ts';
 import { type Inserted, type Into, insertBatch, insertRows, type Prepared } from './insert-batch.ts';
-import { insertSql, withoutDigest } from './rows.ts';
+import { withoutDigest } from './rows.ts';
 import { batchTable, createCopy } from './temporary-copy.ts';
 
 /** Builds each batch's statement while the server is busy with the previous one. */

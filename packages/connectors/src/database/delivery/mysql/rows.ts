@@ -8,7 +8,7 @@ import { streamRows } from '../../mysql/stream-rows.ts';
 import { encodeLine } from '../../postgres/copy-text/encode.ts';
 import type { Batch } from '../port.ts';
 import type { Session } from './session.ts';
-import { literalOf, nullField, quoted, selectSql } from './values.ts';
+import { literalOf, quoted, selectSql } from './values.ts';
 
 /** All columns of a table. The first `keys` are its key, and the first `sent` come from staging. */
 export type Layout = { table: string; columns: CatalogColumn[]; keys: number; sent: number };
@@ -81,19 +81,3 @@ export const covering = (layout: Layout, keys: readonly string[]): string[] => {
 
 export const storedNames = (columns: readonly CatalogColumn[]): string =>
   columns.flatMap(({ name, generation }) => (generation === '' ? ident(name) : [])).join(', ');
-
-export const insertSql = ({ table, columns, sent }: Layout, rows: Batch, offsetMinutes = 0): string => {
-  const given = columns.slice(0, sent);
-  const literals = given.map((column) =>
-    column.generation === '' ? literalOf(column, offsetMinutes) : () => 'DEFAULT',
-  );
-  const tuples = rows.map((row) => {
-    const fields = row.split('\t');
-    for (let i = 0; i < sent; i++) {
-      const field = fields[i] ?? nullField;
-      fields[i] = field === nullField && given[i]?.generation === '' ? 'NULL' : (literals[i]?.(field) ?? '');
-    }
-    return fields.join();
-  });
-  return `INSERT INTO ${ident(table)} (${given.map(({ name }) => ident(name)).join()}) VALUES (${tuples.join('),(')})`;
-};

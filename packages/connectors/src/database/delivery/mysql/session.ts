@@ -31,6 +31,8 @@ export const connect = async (
   signal: AbortSignal,
 ): Promise<Session> => {
   const { client, address } = await openSession(url);
+  // Otherwise the driver scans each statement for placeholders.
+  client.config.queryFormat = (sql: string) => sql;
   const query: Session['query'] = (sql) => {
     signal.throwIfAborted();
     return textRows(client, sql);

@@ -1,5 +1,6 @@
 /** Removes delivered rows in one transaction, after saving them. */
 
+import { insertSql } from './insert-sql.ts';
 import { withRemedy } from '@perennial/domain/input/advice';
 import { hazardFindings } from '@perennial/domain/migration/check/delivery';
 import { explained } from '@perennial/domain/migration/message';
@@ -11,8 +12,8 @@ import { inspect } from './inspect.ts';
 import { type Delivery, deliveries, liveDeliveries } from './ledger.ts';
 import { type Present, presentRows, readBack } from './read-back.ts';
 import { referrers } from './references.ts';
-import { exactly, insertSql, type Layout, withoutDigest } from './rows.ts';
-import type { Session } from './session.ts';
+import { exactly, type Layout, withoutDigest } from './rows.ts';
+import { hasCode, type Session } from './session.ts';
 import { quoted } from './values.ts';
 
 /** For copying rows that MySQL already holds, which strict mode might refuse. */
@@ -109,9 +110,14 @@ export const remove = async (
   problems.push(...(await changes(session, of, true)));
   if (problems.length === 0) {
     for (const delivery of of) await saveAndDelete(session, delivery, by);
-    for (const delivery of restored) await restore(session, delivery);
+    for (const delivery of restored)
+      await restore(session, delivery).catch((error: unknown) => {
+        if (!hasCode(error, 'ER_DUP_ENTRY')) throw error;
+        const { table } = delivery;
+        problems.push({ table, kind: 'taken', text: explained('deliver.keyTaken', { table }) });
+      });
   }
-  await session.query('COMMIT');
+  await session.query(problems.length === 0 ? 'COMMIT' : 'ROLLBACK');
   return problems;
 };
 

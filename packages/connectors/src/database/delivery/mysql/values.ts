@@ -25,12 +25,10 @@ export const quoted = (text: string): string => `'${text.replace(/['\\]/g, '\\$&
 
 const textSql = (field: string): string => (special.test(field) ? quoted(unescapeText(field)) : `'${field}'`);
 
-/** For fields that are not NULL. `offsetMinutes`: of the session's time zone. */
-export const literalOf = (column: CatalogColumn, offsetMinutes = 0): ((field: string) => string) => {
+/** For conditions on keys. Numbers are not quoted, which would compare them as floats. */
+export const literalOf = (column: CatalogColumn): ((field: string) => string) => {
   const { kind } = mirrorType(column);
   if (kind === 'bytes') return (field) => `x${textSql(field)}`;
-  if (kind === 'timestamptz' && offsetMinutes !== 0)
-    return (field) => `${textSql(field)} + INTERVAL ${offsetMinutes} MINUTE`;
   if (['integer', 'decimal', 'float', 'boolean'].includes(kind))
     return (field) => (plainNumber.test(field) ? field : textSql(field));
   return textSql;
