@@ -8,14 +8,14 @@ import { queriedTables } from '@perennial/domain/migration/query/tables';
 import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
 import { planFormMessages } from '@perennial/messages/plan-form';
 import { useQuery } from '@tanstack/react-query';
-import { useMemo, useState } from 'react';
+import { lazy, Suspense, useMemo, useState } from 'react';
 import { postForm } from '../../../api/client.ts';
 import { useMessages, useT } from '../../../i18n/hooks.ts';
 import { Dialog } from '../../../parts/dialog.tsx';
 import { DialogButton } from '../../../parts/form/dialog-button.tsx';
 import { Rows, Section } from '../../../parts/report-table.tsx';
 import { Failed, Loading } from '../../../parts/state.tsx';
-import { ExcludeRest } from './exclude-rest.tsx';
+import { joining } from '../joining.ts';
 import { TableForm } from './table-form.tsx';
 import {
   columnsOf,
@@ -27,11 +27,17 @@ import {
   withoutTable,
 } from './tables.ts';
 
+// It brings the texts of all findings with it.
+const ExcludeRest = lazy(async () => ({ default: (await import('./exclude-rest.tsx')).ExcludeRest }));
+
 const pageSize = 20;
 const colors = { mapped: 'teal', derived: 'teal', open: 'orange', unmapped: 'orange', excluded: 'gray' };
 
 type Schemas = Record<'source' | 'target', SchemaInfo>;
 type Line = Pick<Pair, 'from' | 'entry'> & { status: keyof typeof colors; n: number };
+
+const introspect = (body: object) =>
+  joining(body, (idempotencyKey) => postForm('/v1/migrations/introspect', { body, idempotencyKey }));
 
 /** Tables that the run creates do not exist yet, so only the plan's check can describe them. */
 const fetchSchemas = async (
@@ -39,10 +45,12 @@ const fetchSchemas = async (
   plan: string,
 ): Promise<Schemas> => {
   const [from, to] = await Promise.all([
-    postForm('/v1/migrations/introspect', { body: { source } }),
+    introspect({ source }),
     createTarget
-      ? postForm('/v1/migrations/check', { body: { plan } }).then((check) => check.target)
-      : postForm('/v1/migrations/introspect', { body: { target } }),
+      ? joining(plan, (idempotencyKey) =>
+          postForm('/v1/migrations/check', { body: { plan }, idempotencyKey }),
+        ).then((check) => check.target)
+      : introspect({ target }),
   ]);
   return { source: { ...from, tables: [...from.tables, ...(from.views ?? [])] }, target: to };
 };
@@ -143,7 +151,9 @@ export const TableList = ({ text, onChange }: { text: string; onChange: (text: s
       title={p('mapping')}
       actions={
         <Group gap="sm">
-          <ExcludeRest plan={plan} {...data} onDone={save} />
+          <Suspense>
+            <ExcludeRest plan={plan} {...data} onDone={save} />
+          </Suspense>
           <Checkbox
             size="xs"
             label={p('onlyOpen')}
