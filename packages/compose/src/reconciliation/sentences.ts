@@ -73,9 +73,8 @@ export const examplesOf = ({ examples }: ValueChange, locale: Locale): string[] 
 const valueLine = (change: ValueChange, locale: Locale): string => {
   const t = reconciliationMessages(locale);
   const [kind, [example]] = [t(`value.${change.kind}`), examplesOf(change, locale)];
-  const column = `${change.table}.${change.column}`;
   return t('value.line', {
-    column,
+    column: change.source,
     count: change.rows,
     kind: example ? t('value.example', { kind, example }) : kind,
   });

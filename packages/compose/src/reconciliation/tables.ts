@@ -83,7 +83,7 @@ export const reconciliationTables = (of: Reconciliation, reader: Reader): Reconc
       'values',
       [t('column'), t('change'), t('rows.all'), t('examples')],
       of.values.map((one) => [
-        `${one.table}.${one.column}`,
+        `${one.source} → ${one.column}`,
         t(`value.${one.kind}`),
         count(one.rows),
         examplesOf(one, locale).join(t('semicolon')),

@@ -4,6 +4,7 @@ import { reconciliationTables } from '@perennial/compose/reconciliation/tables';
 import { notFound } from '@perennial/domain/errors';
 import { reconciliationHash } from '@perennial/domain/migration/reconciliation/compose';
 import { newest } from '@perennial/domain/migration/report/scope';
+import { hasBegunLoad } from '@perennial/domain/migration/run/load/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { loadLetterhead } from '@perennial/feature-kit/report/letterhead';
@@ -48,12 +49,15 @@ const findIssued = async (
   const asked = approval ? all.find(({ table }) => table === approval) : newest(all, 'reconciliation');
   const reconciliation = asked?.reconciliation ?? (approval ? undefined : report.reconciliation);
   if (!reconciliation) throw notFound(msg('migration.noReconciliation', { no: run }));
+  const record = await store.migrations.get(scope, run);
+  const successor = record && (await store.migrations.successorOf(record));
+  const isReplaced = successor !== undefined && hasBegunLoad(successor);
   return {
     report,
     reconciliation,
     hash: reconciliationHash(reconciliation),
     approval: report.approvals.find(({ no }) => no === asked?.table),
-    isSuperseded: report.state === 'aborted' || report.state === 'rolled-back',
+    isSuperseded: isReplaced || report.state === 'aborted' || report.state === 'rolled-back',
   };
 };
 

@@ -122,7 +122,7 @@ export const memoryStore = () => {
     },
     ...upgradeRecords,
     approvals: { get: async () => undefined, list: async () => ({ items: [] }) },
-    migrations: { plan: async () => ({ plan: requiringPlan() }) },
+    migrations: { get: async () => undefined, plan: async () => ({ plan: requiringPlan() }) },
     migrationReports: {
       measured: async () => [],
       read: async (scope, no) => {

@@ -34,6 +34,8 @@ export const changeRules = {
 export type ValueChange = {
   table: string;
   column: string;
+  /** The table and columns that the value is made from, which are the names that the customer knows. */
+  source: string;
   kind: (typeof valueChangeKinds)[number];
   rows: number;
   examples: { from: string | null; to: string | null }[];

@@ -22,19 +22,22 @@ const { signal } = new AbortController();
 const shown = (value: unknown): string | null =>
   typeof value === 'string' ? oneLine(value, maxLength) : null;
 
+const inputsOf = ({ value }: ColumnPlan): string[] => [
+  ...new Set(allExpressions([value]).flatMap((one) => ('from' in one ? one.from : []))),
+];
+
 /** The ledger holds no values, so the first chunk that had such a change is mapped again. */
 const examplesOf = async (
   run: OpenRun,
   name: string,
-  { to, value }: ColumnPlan,
+  mapping: ColumnPlan,
   rule: string,
 ): Promise<ValueChange['examples']> => {
+  const { to } = mapping;
   const range = await firstRangeOf(run.target, { run: run.run, name, rule, column: to });
   if (!range) return [];
   const { spec, mapper } = await openTable(run, name);
-  const inputs = new Set(
-    allExpressions([value]).flatMap((one) => ('from' in one ? spec.columns.indexOf(one.from) : [])),
-  );
+  const inputs = inputsOf(mapping).map((column) => spec.columns.indexOf(column));
   const found = new Map<string | null, string | null>();
   for await (const batch of run.source.read(spec, range, signal))
     batch.each((row) => {
@@ -44,7 +47,7 @@ const examplesOf = async (
         !outcome.notices.some((one) => one.rule === rule && one.column === to)
       )
         return;
-      const from = [...inputs].flatMap((at) => shown(row[at]) ?? []).join(', ');
+      const from = inputs.flatMap((at) => shown(row[at]) ?? []).join(', ');
       found.set(from || null, shown(outcome.row[mapper.targetColumns.indexOf(to)]));
     });
   return [...found].map(([from, result]) => ({ from, to: result }));
@@ -53,11 +56,13 @@ const examplesOf = async (
 /** Rows that disagree with an existing row or another entry's, and in earlier plan versions with each other. */
 const unresolvedMerges = async (
   { run, plan, ledger }: AccountedRun,
-  { name, to }: TablePlan,
+  { name, from, to }: TablePlan,
 ): Promise<ValueChange[]> => {
   if (ledger(name).merged === 0 || (plan.version >= 3 && !isShared(plan, to))) return [];
   const { conflicting: rows } = await compareGroups(await verifyJobOf(run, name, { signal }));
-  return rows === 0 ? [] : [{ table: name, column: '*', kind: 'mergeDisagreed', rows, examples: [] }];
+  return rows === 0
+    ? []
+    : [{ table: name, column: '*', source: from, kind: 'mergeDisagreed', rows, examples: [] }];
 };
 
 export const valueChanges = async (context: AccountedRun): Promise<ValueChange[]> => {
@@ -75,6 +80,7 @@ export const valueChanges = async (context: AccountedRun): Promise<ValueChange[]
       changes.push({
         table,
         column,
+        source: `${entry.from} ${mapping ? inputsOf(mapping).join(', ') : column}`,
         kind,
         rows,
         examples: mapping ? await examplesOf(run, table, mapping, rule) : [],

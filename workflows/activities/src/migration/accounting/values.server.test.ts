@@ -59,7 +59,7 @@ describe.skipIf(mariadbMissing)('from MariaDB', () => {
       'merge.conflict',
     ]);
     expect(await to.sql('select id, unit from item')).toEqual(['2|支']);
-    expect(leading).toContain('items.storage: 1 value missing from the code table, such as C → (empty).');
+    expect(leading).toContain('t_item fstore: 1 value missing from the code table, such as C → (empty).');
   });
 
   test.each([

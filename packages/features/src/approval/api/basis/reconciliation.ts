@@ -29,7 +29,7 @@ export const reconciliationFacts = async (
         label: t('title'),
         lines: capped(d, [...differencesIn(shown, reader), ...equalTotalsIn(shown, reader)]),
         files: ['pdf', 'xlsx'].map((type) => ({
-          name: `${t('title')}.${type}`,
+          name: `${t('title')} ${type.toUpperCase()}`,
           path: `/exports/reconciliation.${type}?${query}`,
         })),
       },

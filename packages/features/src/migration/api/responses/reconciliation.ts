@@ -73,6 +73,7 @@ export const reconciliationSchema = model('OpeningBalances', {
     z.object({
       table: z.string(),
       column: z.string(),
+      source: z.string(),
       kind: z.enum(valueChangeKinds),
       rows: z.number(),
       examples: z.array(z.object({ from: z.string().nullable(), to: z.string().nullable() })),

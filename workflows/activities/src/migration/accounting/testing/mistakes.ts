@@ -85,7 +85,7 @@ export const mistakes = {
     ['sum(i.famount)', 'sum(i.famount) * 100', 't_invoice'],
   ],
   lookup: [
-    ['table: t_unit,', 'table: t_unit, by: [fname],', 'items.unit'],
-    ['[{ from: funit }]', '[{ concat: [{ from: funit }, { from: fid }] }]', 'items.unit'],
+    ['table: t_unit,', 'table: t_unit, by: [fname],', 't_item funit'],
+    ['[{ from: funit }]', '[{ concat: [{ from: funit }, { from: fid }] }]', 't_item funit'],
   ],
 } satisfies Record<string, [right: string, wrong: string, names: string][]>;
