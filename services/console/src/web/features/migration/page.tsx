@@ -1,6 +1,7 @@
 /** The page of one migration, updated live. */
 
 import { Alert, Anchor, Badge, Grid, Group, Paper, Stack, Tabs, Text } from '@mantine/core';
+import { phases } from '@perennial/domain/migration/plan/rules';
 import { phasesUnder } from '@perennial/domain/migration/run/terms/rules';
 import { cleanUpText } from '@perennial/messages/abort';
 import { useQuery } from '@tanstack/react-query';
@@ -22,8 +23,8 @@ import { Coverage } from './coverage.tsx';
 import { CutoverCard } from './cutover.tsx';
 import { HeldRows } from './quarantine.tsx';
 import { runQuery, useProgress } from './queries.ts';
-import { ReloadLinks, ReplacedRows } from './reload.tsx';
 import { ReconciliationTab } from './reconciliation.tsx';
+import { ReloadLinks, ReplacedRows } from './reload.tsx';
 import { AcceptedRisks } from './risks.tsx';
 import { RuleCounts } from './rule-counts.tsx';
 import { tabs } from './search.ts';
@@ -98,7 +99,7 @@ export const MigrationPage = () => {
       ) : null}
       <Blockers run={run} />
       <PhaseLine
-        phases={phasesUnder(run.terms)}
+        phases={phasesUnder(phases, run.terms)}
         nameOf={(phase) => t(`migrationPhase.${phase}`)}
         progress={progress}
       />
