@@ -9,13 +9,14 @@ import { promisify } from 'node:util';
 import { deliveryRun, type Ends } from '@perennial/activities/migration/delivery/testing/delivery-run';
 import { mariadbMissing } from '@perennial/connectors/testing/mariadb';
 import { startPostgres } from '@perennial/connectors/testing/postgres';
-import { copyArgs } from '@perennial/devstack/services';
+import { services } from '@perennial/devstack/services';
 import { type Result, resultOf } from '@perennial/testkit/bench/statistics';
 import type { Say } from '../part.ts';
 import { startMariadbItems } from './mariadb.ts';
 
 const self = fileURLToPath(import.meta.url);
 const run = promisify(execFile);
+const workerArgs = services.find(({ name }) => name === 'worker')?.nodeArgs ?? [];
 const maxReps = 3;
 
 const secondsOf = async (work: () => Promise<unknown>): Promise<number> => {
@@ -42,7 +43,7 @@ const measure = async (ends: Ends, dump: string, rows: number, reps: number, say
     await emptyTarget();
     const theirs = await secondsOf(() => shell(`mariadb ${login} fresh < '${dump}'`));
     await emptyTarget();
-    const { seconds, peakMb } = JSON.parse((await run(execPath, [...copyArgs, self, JSON.stringify(ends)])).stdout);
+    const { seconds, peakMb } = JSON.parse((await run(execPath, [...workerArgs, self, JSON.stringify(ends)])).stdout);
     rates.push(rows / seconds);
     ratios.push(theirs / seconds);
     peaks.push(peakMb);

@@ -1,4 +1,5 @@
 /** The proof of a run whose target is MySQL. The delivered rows are read there, and compared with their hashes. */
+import { copyCounters } from '@perennial/connectors/database/delivery/mirror';
 import { mirrorState } from '@perennial/connectors/database/delivery/mirror-state';
 import type { Jobs } from '@perennial/domain/migration/job/rules';
 import { evidenceOf } from '@perennial/domain/migration/message';
@@ -33,6 +34,8 @@ export const proveDelivery = async (deps: StepDeps, run: OpenRun, asked: Asked):
         : evidenceOf('deliver.pending', {});
       return { measured: [], results: [{ level: 'L2', id: 'delivery', verdict: 'inconclusive', ...why }] };
     }
+    // The proof of the sequences reads the mirror.
+    await copyCounters(run.target, await port.describe(Object.keys(delivered)));
     const checks = deliveryChecks(delivered, await port.readBack(run.run));
     const compared =
       asked.deep && stage === 'cleared'

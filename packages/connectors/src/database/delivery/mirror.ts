@@ -1,4 +1,5 @@
 /** The staging database's copy of the target's tables, on which the engine runs. */
+import { textRows } from '../postgres/session.ts';
 import type pg from 'pg';
 import { copyIn } from '../load/copy-in.ts';
 import { ident, identList, qualified } from '../postgres/identifier.ts';
@@ -156,4 +157,26 @@ export const buildMirror = async (
   }
   const mirrored = new Set(tables.map(({ name }) => name));
   for (const table of tables) if (written.includes(table.name)) await addForeignKeys(client, table, mirrored);
+};
+
+/** Setting a column's type also removes its planner statistics, which contain sample values. */
+export const emptyMirror = async (client: pg.Client): Promise<void> => {
+  await client.query(`DROP SCHEMA IF EXISTS ${replacedSchema} CASCADE`);
+  const statements = await textRows(
+    client,
+    `SELECT format('TRUNCATE public.%I CASCADE', tablename), 1 FROM pg_tables WHERE schemaname = 'public'
+     UNION ALL
+     SELECT format('ALTER TABLE public.%I %s', s.tablename, string_agg(format('ALTER %I TYPE %s', a.attname, format_type(atttypid, atttypmod)), ', ')), 2
+     FROM pg_stats s JOIN pg_class c ON c.relname = s.tablename AND c.relnamespace = 'public'::regnamespace
+     JOIN pg_attribute a ON a.attrelid = c.oid AND a.attname = s.attname
+     WHERE s.schemaname = 'public' GROUP BY s.tablename ORDER BY 2`,
+  );
+  for (const [sql] of statements) await client.query(sql ?? '');
+};
+
+/** Gives the mirror's sequences the target's current positions. */
+export const copyCounters = async (client: pg.Client, tables: readonly MirrorTable[]): Promise<void> => {
+  for (const { name, counter } of tables)
+    if (counter)
+      await client.query('SELECT setval(pg_get_serial_sequence($1, $2), $3, false)', [qualified('public', name), counter.column, counter.next]);
 };

@@ -1,3 +1,5 @@
+import { stagingArea } from '@perennial/connectors/database/staging/area';
+import { openSession, textRows } from '@perennial/connectors/database/postgres/session';
 import { withMysqlTarget } from '@perennial/connectors/database/delivery/mysql/open';
 import {
   mariadbMissing,
@@ -22,6 +24,12 @@ afterAll(() => postgres?.stop());
 
 const least = 'SELECT, INSERT, UPDATE, DELETE, CREATE, ALTER, TRIGGER, CREATE TEMPORARY TABLES';
 const saying = (...texts: string[]) => texts.map((text) => expect.stringContaining(text));
+
+const inStaging = async (no: string, sql: string) => {
+  const area = stagingArea({ connection: 'built-in' }, async () => postgres.url, { tenant: 'test', no });
+  const client = await openSession({ connectionString: await area.url(), name: 'test', schema: 'public' });
+  return textRows(client, sql).finally(() => client.end());
+};
 
 const into = async (from: Database, script: string, privileges = least) => {
   const { sql, url } = await aMariadb(server, script);
@@ -86,7 +94,10 @@ const onEveryServer = (): void => {
     expect(await one.probe()).toEqual([]);
     expect(await one.rehearse()).toEqual([]);
     expect(await state()).toEqual(before);
-    expect(await one.load()).toEqual([]);
+    expect([...(await one.stage()), ...(await one.deliver())]).toEqual([]);
+    await inStaging(one.no, 'ANALYZE "tab Item", lot');
+    expect(await one.clear()).toEqual([]);
+    expect(await inStaging(one.no, "SELECT FROM lot UNION SELECT FROM pg_stats WHERE schemaname = 'public'")).toEqual([]);
     const rows = `SELECT ${written}, HEX(bytes), HEX(chinese), small + 0e0 FROM \`tab Item\` WHERE id <> 8`;
     expect(await sql(rows)).toEqual(await old.sql(rows));
     expect(
@@ -98,7 +109,8 @@ const onEveryServer = (): void => {
     expect(await one.prove()).toEqual([]);
 
     await sql('UPDATE `tab Item` SET exact = 1.6, touched = touched WHERE id = 7');
-    expect(await one.prove()).toEqual(saying('changed: 1, missing: 0 (keys: 7)', 'match no source row: 1'));
+    await sql('ALTER TABLE `tab Item` AUTO_INCREMENT = 400');
+    expect(await one.prove()).toEqual(saying('changed: 1, missing: 0 (keys: 7)', 'match no source row: 1', '400'));
     expect(await one.abort()).toEqual(saying('users have changed 1'));
     await sql('UPDATE `tab Item` SET exact = 1.5, touched = touched WHERE id = 7');
     expect(await one.abort()).toEqual([]);

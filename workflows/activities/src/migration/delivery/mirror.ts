@@ -1,6 +1,6 @@
 /** Keeps a run's staging database in step with its MySQL target until the load begins. */
 
-import { buildMirror, replacedSchema } from '@perennial/connectors/database/delivery/mirror';
+import { buildMirror, emptyMirror } from '@perennial/connectors/database/delivery/mirror';
 import {
   copyIds,
   type MirrorState,
@@ -11,7 +11,7 @@ import { withMysqlTarget } from '@perennial/connectors/database/delivery/mysql/o
 import type { DeliveryPort, MirrorTable } from '@perennial/connectors/database/delivery/port';
 import { runName } from '@perennial/connectors/database/ledger/run-name';
 import { hasMappingLedger } from '@perennial/connectors/database/mapping/ledger';
-import { openSession, textRows } from '@perennial/connectors/database/postgres/session';
+import { openSession } from '@perennial/connectors/database/postgres/session';
 import { invalid } from '@perennial/domain/errors';
 import { withRemedy } from '@perennial/domain/input/advice';
 import { deliverySettingFindings } from '@perennial/domain/migration/check/delivery';
@@ -124,12 +124,7 @@ export const clearMirror = (open: Mirrored): Promise<void> =>
   exclusively(open, async () => {
     const { target } = open;
     await updateMirror(target, { stage: 'cleared', replaces: await predecessors(open) });
-    await target.query(`DROP SCHEMA IF EXISTS ${replacedSchema} CASCADE`);
-    const tables = await textRows(
-      target,
-      "SELECT format('public.%I', tablename) FROM pg_tables WHERE schemaname = 'public'",
-    );
-    for (const [table] of tables) await target.query(`TRUNCATE ${table} CASCADE`);
+    await emptyMirror(target);
     // Its keys are row values.
     if (await hasMappingLedger(target)) await target.query('TRUNCATE perennial.row_owner');
   });

@@ -91,7 +91,9 @@ const deliverRows = async (step: Step): Promise<StepResult> => {
 const undo = async (open: OpenTarget, signal: AbortSignal): Promise<StepResult> => {
   if ((await mirrorState(open.target)).stage !== 'cleared')
     await updateMirror(open.target, { stage: 'undone' });
-  if (!(await mirrorState(open.target)).touched) return passed({ counts: { savedRows: 0 } });
+  const { touched, tables } = await mirrorState(open.target);
+  // Without a mirror, the staging database may have been lost after a delivery.
+  if (!touched && tables.length > 0) return passed({ counts: { savedRows: 0 } });
   const work = (port: DeliveryPort) => port.lock(loadOf(open)).then(() => port.undo(loadOf(open)));
   const { problems, savedRows } = await withPort(open, work, signal);
   return problems.length > 0 ? resultOf(problems) : passed({ counts: { savedRows } });
