@@ -33,7 +33,10 @@ const measure = async (ends: Ends, dump: string, rows: number, reps: number, say
   const { hostname, port, username, password, pathname } = new URL(ends.source);
   const login = `--no-defaults -h${hostname} -P${port} -u${username} --password=${password} --skip-ssl --default-character-set=utf8mb4`;
   const shell = (command: string) => run('sh', ['-c', command]);
-  const emptyTarget = () => shell(`mariadb ${login} -e 'DROP DATABASE IF EXISTS fresh; CREATE DATABASE fresh' && mariadb ${login} fresh < '${dump}.schema'`);
+  const emptyTarget = () =>
+    shell(
+      `mariadb ${login} -e 'DROP DATABASE IF EXISTS fresh; CREATE DATABASE fresh' && mariadb ${login} fresh < '${dump}.schema'`,
+    );
   await shell(`mariadb-dump ${login} --no-data ${pathname.slice(1)} > '${dump}.schema'`);
   await shell(`mariadb-dump ${login} --no-create-info ${pathname.slice(1)} > '${dump}'`);
   await emptyTarget();
@@ -43,7 +46,9 @@ const measure = async (ends: Ends, dump: string, rows: number, reps: number, say
     await emptyTarget();
     const theirs = await secondsOf(() => shell(`mariadb ${login} fresh < '${dump}'`));
     await emptyTarget();
-    const { seconds, peakMb } = JSON.parse((await run(execPath, [...workerArgs, self, JSON.stringify(ends)])).stdout);
+    const { seconds, peakMb } = JSON.parse(
+      (await run(execPath, [...workerArgs, self, JSON.stringify(ends)])).stdout,
+    );
     rates.push(rows / seconds);
     ratios.push(theirs / seconds);
     peaks.push(peakMb);
@@ -68,7 +73,13 @@ export const toMariadb = async (rows: number, reps: number, say: Say): Promise<R
     closing.push(mariadb.stop);
     const staging = await startPostgres(['-c', 'max_wal_size=8GB']);
     closing.push(staging.stop);
-    const ends: Ends = { no: 'M-1', kind: 'mysql', source: mariadb.url, target: new URL('/fresh', mariadb.url).href, staging: staging.url };
+    const ends: Ends = {
+      no: 'M-1',
+      kind: 'mysql',
+      source: mariadb.url,
+      target: new URL('/fresh', mariadb.url).href,
+      staging: staging.url,
+    };
     return await measure(ends, join(folder, 'dump.sql'), rows, reps, say);
   } finally {
     for (const close of closing.reverse()) await close();

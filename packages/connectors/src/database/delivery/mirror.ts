@@ -1,8 +1,9 @@
 /** The staging database's copy of the target's tables, on which the engine runs. */
-import { textRows } from '../postgres/session.ts';
+
 import type pg from 'pg';
 import { copyIn } from '../load/copy-in.ts';
 import { ident, identList, qualified } from '../postgres/identifier.ts';
+import { textRows } from '../postgres/session.ts';
 import { isRefusal } from '../target/run-ddl.ts';
 import type { Batch, DeliveredPart, DeliveryPort, MirrorColumn, MirrorTable } from './port.ts';
 
@@ -178,5 +179,9 @@ export const emptyMirror = async (client: pg.Client): Promise<void> => {
 export const copyCounters = async (client: pg.Client, tables: readonly MirrorTable[]): Promise<void> => {
   for (const { name, counter } of tables)
     if (counter)
-      await client.query('SELECT setval(pg_get_serial_sequence($1, $2), $3, false)', [qualified('public', name), counter.column, counter.next]);
+      await client.query('SELECT setval(pg_get_serial_sequence($1, $2), $3, false)', [
+        qualified('public', name),
+        counter.column,
+        counter.next,
+      ]);
 };

@@ -1,6 +1,6 @@
-import { stagingArea } from '@perennial/connectors/database/staging/area';
-import { openSession, textRows } from '@perennial/connectors/database/postgres/session';
 import { withMysqlTarget } from '@perennial/connectors/database/delivery/mysql/open';
+import { openSession, textRows } from '@perennial/connectors/database/postgres/session';
+import { stagingArea } from '@perennial/connectors/database/staging/area';
 import {
   mariadbMissing,
   mariadbTitle,
@@ -97,7 +97,9 @@ const onEveryServer = (): void => {
     expect([...(await one.stage()), ...(await one.deliver())]).toEqual([]);
     await inStaging(one.no, 'ANALYZE "tab Item", lot');
     expect(await one.clear()).toEqual([]);
-    expect(await inStaging(one.no, "SELECT FROM lot UNION SELECT FROM pg_stats WHERE schemaname = 'public'")).toEqual([]);
+    expect(
+      await inStaging(one.no, "SELECT FROM lot UNION SELECT FROM pg_stats WHERE schemaname = 'public'"),
+    ).toEqual([]);
     const rows = `SELECT ${written}, HEX(bytes), HEX(chinese), small + 0e0 FROM \`tab Item\` WHERE id <> 8`;
     expect(await sql(rows)).toEqual(await old.sql(rows));
     expect(
@@ -110,7 +112,9 @@ const onEveryServer = (): void => {
 
     await sql('UPDATE `tab Item` SET exact = 1.6, touched = touched WHERE id = 7');
     await sql('ALTER TABLE `tab Item` AUTO_INCREMENT = 400');
-    expect(await one.prove()).toEqual(saying('changed: 1, missing: 0 (keys: 7)', 'match no source row: 1', '400'));
+    expect(await one.prove()).toEqual(
+      saying('changed: 1, missing: 0 (keys: 7)', 'match no source row: 1', '400'),
+    );
     expect(await one.abort()).toEqual(saying('users have changed 1'));
     await sql('UPDATE `tab Item` SET exact = 1.5, touched = touched WHERE id = 7');
     expect(await one.abort()).toEqual([]);

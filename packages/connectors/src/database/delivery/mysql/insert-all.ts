@@ -1,8 +1,8 @@
-import { insertSql } from './insert-sql.ts';
 import { setTimeout } from 'node:timers/promises';
 import { inBatches } from '../batches.ts';
 import type { Batch } from '../port.ts';
 import { type Inserted, type Into, insertBatch, insertRows, type Prepared } from './insert-batch.ts';
+import { insertSql } from './insert-sql.ts';
 import { withoutDigest } from './rows.ts';
 import { batchTable, createCopy } from './temporary-copy.ts';
 

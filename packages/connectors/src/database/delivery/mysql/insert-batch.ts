@@ -1,5 +1,5 @@
 /** Inserts rows, reads them back, and names each row that MySQL has refused or altered. */
-import { insertSql } from './insert-sql.ts';
+
 import { explained } from '@perennial/domain/migration/message';
 import { isPermanentError } from '../../is-permanent-error.ts';
 import { isUnavailable } from '../../is-unavailable.ts';
@@ -7,6 +7,7 @@ import { ident } from '../../mysql/identifier.ts';
 import { SourceError } from '../../source-error.ts';
 import type { Batch, Problem } from '../port.ts';
 import type { Table } from './describe.ts';
+import { insertSql } from './insert-sql.ts';
 import { covering, keyOf, type Layout, select, selectRows, withoutDigest } from './rows.ts';
 import { hasCode, type Session } from './session.ts';
 import { literalOf, normalOf, nullField, selectSql } from './values.ts';

@@ -35,7 +35,10 @@ export const insertSql = ({ table, columns, sent }: Layout, rows: Batch, offsetM
   });
   const head = `INSERT INTO ${ident(table)} (${given.map(({ name }) => ident(name)).join()}) VALUES `;
   const text = Buffer.from(rows.join('\n'));
-  const perRow = fields.reduce((sum, { before, after }) => sum + before.length + after.length + 'DEFAULT'.length, 3);
+  const perRow = fields.reduce(
+    (sum, { before, after }) => sum + before.length + after.length + 'DEFAULT'.length,
+    3,
+  );
   const room = Buffer.byteLength(head) + 2 * text.length + rows.length * perRow;
   const out = room <= scratch.length ? scratch : Buffer.allocUnsafe(room);
   let to = out.write(head);

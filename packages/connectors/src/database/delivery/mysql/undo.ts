@@ -1,6 +1,5 @@
 /** Removes delivered rows in one transaction, after saving them. */
 
-import { insertSql } from './insert-sql.ts';
 import { withRemedy } from '@perennial/domain/input/advice';
 import { hazardFindings } from '@perennial/domain/migration/check/delivery';
 import { explained } from '@perennial/domain/migration/message';
@@ -8,6 +7,7 @@ import { ident } from '../../mysql/identifier.ts';
 import { inBatches } from '../batches.ts';
 import type { DeliveryPort, Problem } from '../port.ts';
 import { nextNumber } from './describe.ts';
+import { insertSql } from './insert-sql.ts';
 import { inspect } from './inspect.ts';
 import { type Delivery, deliveries, liveDeliveries } from './ledger.ts';
 import { type Present, presentRows, readBack } from './read-back.ts';
