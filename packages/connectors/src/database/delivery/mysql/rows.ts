@@ -50,7 +50,7 @@ export const keyOf = ({ keys }: Layout, row: string): string => {
   return end === -1 ? row : row.slice(0, end);
 };
 
-export const slices = <T>(all: readonly T[], size: number): T[][] =>
+const slices = <T>(all: readonly T[], size: number): T[][] =>
   Array.from({ length: Math.ceil(all.length / size) }, (_, i) => all.slice(i * size, (i + 1) * size));
 
 /** Conditions that together match exactly these keys. Longer lists would make the optimizer give up the index. */
