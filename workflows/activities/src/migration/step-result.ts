@@ -37,3 +37,9 @@ export const stopped = (why: Text): StepResult => ({
   verdict: 'failed',
   findings: [{ id: '', verdict: 'failed', ...clippedEvidence(why) }],
 });
+
+/** Adds the findings of further checks to a step's result, in front of its own. */
+export const withFindingsOf = ({ findings }: StepResult, result: StepResult): StepResult =>
+  findings.length === 0
+    ? result
+    : { ...result, verdict: 'failed', findings: capped([...findings, ...result.findings]) };

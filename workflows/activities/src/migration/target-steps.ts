@@ -4,13 +4,12 @@ import { createDdlLedger, hasDdlLedger } from '@perennial/connectors/database/ta
 import { pendingOf, runScript } from '@perennial/connectors/database/target/run-ddl';
 import type { MigrationStepActivities } from '@perennial/definitions/migration/activities';
 import { statementsOf } from '@perennial/domain/migration/target/statements';
-import { capped } from '../flow/capped.ts';
 import { completeTarget, prepareTarget, unlessDdlRefused } from './complete-target.ts';
 import type { StepDeps } from './deps.ts';
 import { type RunRef, stepOfRun, stepOfTarget, withoutSchemas } from './open-run.ts';
 import { recordChecks } from './record-measured.ts';
 import type { OpenTarget } from './run-context.ts';
-import { passed, stepResultOf } from './step-result.ts';
+import { passed, stepResultOf, withFindingsOf } from './step-result.ts';
 
 export const withTargetSchema = (deps: StepDeps, steps: MigrationStepActivities): MigrationStepActivities => {
   const inTarget = <T>(of: RunRef, work: (target: OpenTarget) => Promise<T>): Promise<T> =>
@@ -49,10 +48,7 @@ export const withTargetSchema = (deps: StepDeps, steps: MigrationStepActivities)
         return completeTarget(run, { final: of.frozen === true || isLast, signal });
       });
       await recordChecks(deps, { ...of, part: 'constraints', checks });
-      const invariants = await steps.verifyInvariants(of);
-      if (checks.every(({ verdict }) => verdict === 'passed')) return invariants;
-      const { findings } = stepResultOf(checks);
-      return { ...invariants, verdict: 'failed', findings: capped([...findings, ...invariants.findings]) };
+      return withFindingsOf(stepResultOf(checks), await steps.verifyInvariants(of));
     },
   };
 };

@@ -26,6 +26,7 @@ export const builtInRules = [
   'lookup.missing',
   'codes.unknown',
   'convert.number',
+  'convert.rounds',
   'date.format',
   'lossy',
 ] as const;

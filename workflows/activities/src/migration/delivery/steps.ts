@@ -7,13 +7,12 @@ import type { MigrationStepActivities, StepResult } from '@perennial/definitions
 import { withRemedy } from '@perennial/domain/input/advice';
 import { deliveryFindings } from '@perennial/domain/migration/check/delivery';
 import { explained } from '@perennial/domain/migration/message';
-import { capped } from '../../flow/capped.ts';
 import type { StepDeps } from '../deps.ts';
 import { failOnPermanentError } from '../fail-on-permanent-error.ts';
 import { loadName, type RunRef, stepOfTarget, withSource } from '../open-run.ts';
 import { recordChecks } from '../record-measured.ts';
 import type { OpenRun, OpenTarget } from '../run-context.ts';
-import { passed, stepResultOf } from '../step-result.ts';
+import { passed, stepResultOf, withFindingsOf } from '../step-result.ts';
 import { writtenTables } from '../written-tables.ts';
 import { deliveryChecks, problemChecks } from './checks.ts';
 import { deliveryFacts, repeatedRows, replacedRows } from './earlier.ts';
@@ -61,6 +60,22 @@ const rehearse = async (step: Step): Promise<StepResult> => {
   return resultOf(problems);
 };
 
+const stagedCounts = async (
+  run: OpenRun,
+  parts: Awaited<ReturnType<typeof partsOf>>,
+): Promise<Record<string, number>> => {
+  const counts = new Map<string, number>();
+  for (const { table, staged } of parts)
+    counts.set(table, (counts.get(table) ?? 0) + (await countStaged(run.target, staged)));
+  return Object.fromEntries(counts);
+};
+
+/** The reconciliation is measured in staging, so it is true only while MySQL holds the same rows. */
+const stillDelivered = async ({ run, port, signal }: Step): Promise<StepResult> => {
+  const parts = await partsOf(run, await mirrorState(run.target), signal);
+  return stepResultOf(deliveryChecks(await stagedCounts(run, parts), await port.readBack(run.run)));
+};
+
 const deliverRows = async (step: Step): Promise<StepResult> => {
   const { deps, of, run, port } = step;
   const isWanted = async (): Promise<boolean> => (await mirrorState(run.target)).stage === 'loading';
@@ -77,10 +92,7 @@ const deliverRows = async (step: Step): Promise<StepResult> => {
   if (written.problems.length > 0) return resultOf(written.problems);
   for (const { table, last } of await readCounters(run.target, run.schema, writtenTables(run.plan)))
     await port.advance(table, BigInt(last) + 1n);
-  const counts = new Map<string, number>();
-  for (const { table, staged } of parts)
-    counts.set(table, (counts.get(table) ?? 0) + (await countStaged(run.target, staged)));
-  const delivered = Object.fromEntries(counts);
+  const delivered = await stagedCounts(run, parts);
   await updateMirror(run.target, { delivered });
   const checks = deliveryChecks(delivered, written.tables);
   await recordChecks(deps, { ...of, load: loadName, part: 'delivery', checks });
@@ -150,10 +162,11 @@ export const withDelivery = (deps: StepDeps, steps: MigrationStepActivities): Mi
     checkLoad: async (of) => {
       const result = await steps.checkLoad(of);
       if (of.load === loadName || !(await delivers(of))) return result;
-      const { findings } = await withBoth(deps, of, rehearse);
-      return findings.length === 0
-        ? result
-        : { ...result, verdict: 'failed', findings: capped([...findings, ...result.findings]) };
+      return withFindingsOf(await withBoth(deps, of, rehearse), result);
+    },
+    reconcile: async (of) => {
+      const result = await steps.reconcile(of);
+      return (await delivers(of)) ? withFindingsOf(await withBoth(deps, of, stillDelivered), result) : result;
     },
     discardLoad: async (of) => ((await delivers(of)) ? inStaging(of, undo) : steps.discardLoad(of)),
   };

@@ -15,11 +15,10 @@ import type { MigrationStepActivities, StepResult } from '@perennial/definitions
 import { explained } from '@perennial/domain/migration/message';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
 import type { Text } from '@perennial/messages/message';
-import { capped } from '../../flow/capped.ts';
 import type { StepDeps } from '../deps.ts';
 import { loadName, type RunRef, stepOfRun, stepOfTarget } from '../open-run.ts';
 import type { OpenTarget } from '../run-context.ts';
-import { stepResultOf, stopped } from '../step-result.ts';
+import { stepResultOf, stopped, withFindingsOf } from '../step-result.ts';
 import { alteringTargetTriggers } from '../target-triggers.ts';
 import { measureReplaced, repeatedLoadChecks } from './compare-loads.ts';
 import {
@@ -128,7 +127,7 @@ export const withReload = (deps: StepDeps, steps: MigrationStepActivities): Migr
       const result = await steps.verifyInvariants(of);
       const plan = await deps.planOf(of.tenant, of.planHash);
       if (of.frozen || !plan || !isPostgres(plan) || !(plan.replaces || plan.existingRows)) return result;
-      const { findings } = await stepOfRun(deps, of, async (run) => {
+      const repeated = await stepOfRun(deps, of, async (run) => {
         if (plan.replaces) {
           const replaced = await measureReplaced(run);
           await deps.reports.note(of.tenant, of.no, [
@@ -137,8 +136,7 @@ export const withReload = (deps: StepDeps, steps: MigrationStepActivities): Migr
         }
         return stepResultOf(await repeatedLoadChecks(run));
       });
-      if (findings.length === 0) return result;
-      return { ...result, verdict: 'failed', findings: capped([...findings, ...result.findings]) };
+      return withFindingsOf(repeated, result);
     },
     // In a load-only run, this step directly follows the full comparison.
     setSequences: async (of) => {
