@@ -11,8 +11,8 @@ import { fillIn, submit } from '../console/setup.ts';
 import { addCustomer } from '../small-team/daily-work.ts';
 import { customers, mapping, materials, schema, stock } from '../small-team/go-live-data.ts';
 import { enrolOwner, signFromMail } from '../small-team/owner.ts';
-import { button, longWait, openForm, pick, sign } from '../small-team/steps.ts';
-import { setUpWorld, sites } from '../small-team/world.ts';
+import { button, longWait, openForm, pick, sign, startWork } from '../small-team/steps.ts';
+import { setUpWorld } from '../small-team/world.ts';
 
 const its = setUpWorld();
 const timeout = 600_000;
@@ -62,10 +62,12 @@ const reloadWith = async (file) => {
 
 test('the unedited draft loads the sheets beside the installer’s rows', { timeout }, async () => {
   await its().visits.become('lead');
-  const page = await its().visits.open('/inbox');
+  await its().visits.open('/inbox');
   await addCustomer(its());
   await enrolOwner(its());
-  await its().visits.open(`/migrations/new?forSite=${sites.production.id}`);
+  await its().visits.become('lead');
+  const page = await its().visits.open('/inbox');
+  await startWork(its(), '数据迁移');
   const form = await openForm(page, '新增凭据');
   await fillIn(form, {
     名称: 'NEW_ERP',

@@ -35,7 +35,8 @@ export const deliver = {
     'The rows delivered into {table} cannot be removed. Other rows that refer to them through {column}: {rows}. Remove those first.',
   'deliver.inUse':
     'The rows delivered into {table} cannot be removed: users have changed {changed} and deleted {missing} (keys: {keys}). Revert those edits first.',
-  'deliver.keyTaken': 'The replaced rows of {table} cannot be restored, because a newer row has one of their unique keys. Change or remove that row.',
+  'deliver.keyTaken':
+    'The replaced rows of {table} cannot be restored, because a newer row has one of their unique keys. Change or remove that row.',
   'deliver.ended': 'Nothing is delivered, because this load was aborted, replaced or closed.',
   'deliver.equal': 'Rows delivered into {table} and read back from MySQL with every value equal: {rows}.',
   'deliver.differs':
