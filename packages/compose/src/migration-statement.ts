@@ -1,5 +1,7 @@
 /** The facts that follow the sentence of a migration's approval: row counts, what is compared and what is not. */
+
 import type { Caveats } from '@perennial/domain/migration/coverage/rules';
+import { reasonIn } from '@perennial/domain/migration/draft/reasons';
 import type { ReportScope } from '@perennial/domain/migration/report/rules';
 import type { RowCounts } from '@perennial/domain/migration/run/rules';
 import { labelOrId } from '@perennial/messages/labels';
@@ -15,6 +17,10 @@ export type StatementFacts = {
   rehearsed: boolean;
   scope?: ReportScope | undefined;
 };
+
+/** Translates the reasons that a draft writes. */
+export const exclusionReason = (lang: Locale, kind: string, reason: string): string =>
+  reasonIn(lang, kind === 'features' || kind === 'sequences' ? storedIn(lang, reason) : reason);
 
 const maxLength = 1_100;
 /** One long sentence must not crowd out the exclusions. */
@@ -42,8 +48,7 @@ export const statementFacts = (lang: Locale, { rows, rehearsed, scope }: Stateme
     const group = (kind: string, names: readonly string[]): string =>
       `${labelOrId(lang, 'databaseObject', kind)} ${cut(names).join(t('format.listComma'))}`.trimEnd();
     const excluded = (scope?.excluded ?? []).map(
-      ({ kind, names, reason }) =>
-        `${group(kind, names)} (${kind === 'features' ? storedIn(lang, reason) : reason})`,
+      ({ kind, names, reason }) => `${group(kind, names)} (${exclusionReason(lang, kind, reason)})`,
     );
     const notCarried = (scope?.notCarried ?? []).map(({ kind, names }) => group(kind, names));
     const brief = (text: string): string =>

@@ -1,4 +1,5 @@
 /** A reconciliation in sentences, for the signers' summary and the first page. */
+import { isAmountName } from '@perennial/domain/migration/reconciliation/amount-names';
 import type { RowAccount, ValueChange } from '@perennial/domain/migration/reconciliation/rules';
 import type { Reconciliation, ReportTotal } from '@perennial/domain/migration/report/rules';
 import { groupedDigits } from '@perennial/domain/migration/value/amount';
@@ -82,7 +83,7 @@ const valueLine = (change: ValueChange, locale: Locale): string => {
 
 /** Whatever makes the new system differ from the old, beginning with what is least likely to be intended. */
 export const differencesIn = (
-  { totals, rows, values, limits, isSourceLive }: Reconciliation,
+  { totals, rows, values, limits, excluded, isSourceLive }: Reconciliation,
   reader: Reader,
 ): string[] => {
   const { locale, evidence } = reader;
@@ -95,6 +96,9 @@ export const differencesIn = (
     if (one.dropped || one.repeated || one.filteredNull || (one.unaccounted && !isSourceLive)) return 'odd';
     return one.filtered || one.held || one.merged ? 'usual' : 'none';
   });
+  const amountsLeft = excluded
+    .flatMap(({ kind, names }) => (kind === 'columns' ? names : []))
+    .filter((name) => isAmountName(name.split('.').at(-1) ?? ''));
   const differing = totals
     .filter((one) => one.differing > 0)
     .sort((a, b) => Number(a.verdict === 'passed') - Number(b.verdict === 'passed'));
@@ -102,6 +106,7 @@ export const differencesIn = (
     ...limits.filter(({ evidenceCode }) => evidenceCode?.startsWith('accounting.')).map(evidence),
     ...differing.map((one) => totalLine(one, reader)),
     ...odd.map(rowLine),
+    ...(amountsLeft.length > 0 ? [t('amountsLeft', { list: amountsLeft.join(t('comma')) })] : []),
     ...values.map((one) => valueLine(one, locale)),
     ...usual.map(rowLine),
   ];

@@ -1,4 +1,5 @@
 /** A reconciliation as tables, which the PDF, the workbook and the console all show. */
+import { reasonIn } from '@perennial/domain/migration/draft/reasons';
 import { type RowAccount, rowOutcomes } from '@perennial/domain/migration/reconciliation/rules';
 import type { Reconciliation, TotalLine } from '@perennial/domain/migration/report/rules';
 import { groupedDigits } from '@perennial/domain/migration/value/amount';
@@ -104,7 +105,7 @@ export const reconciliationTables = (of: Reconciliation, reader: Reader): Reconc
       [t('item'), t('reason')],
       of.excluded.map(({ kind, names, reason }) => [
         names.join(', ') || kind,
-        evidence({ evidence: reason }),
+        evidence({ evidence: reasonIn(locale, reason) }),
       ]),
     ),
     table(

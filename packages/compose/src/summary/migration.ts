@@ -4,6 +4,7 @@ import type { ApprovalPolicy } from '@perennial/domain/approval/rules';
 import { summarize } from '@perennial/domain/approval/summary';
 import { listedBecause } from '@perennial/domain/migration/back/listed';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
+import { isFileSource } from '@perennial/domain/migration/plan/source-kind';
 import type { Measured, Reconciliation, ReportScope } from '@perennial/domain/migration/report/rules';
 import type { MigrationRecord, RowCounts } from '@perennial/domain/migration/run/rules';
 import type { Summary } from '@perennial/domain/signature/rules';
@@ -12,10 +13,10 @@ import type { Text } from '@perennial/messages/message';
 import { reconciliationMessages } from '@perennial/messages/reconciliation';
 import { runSummaryMessages } from '@perennial/messages/run-summary';
 import { findingIn } from '@perennial/messages/stored/finding';
-import { storedIn } from '@perennial/messages/stored/read';
 import type { Locale } from '@perennial/messages/translate';
 import { formatDuration } from '../duration.ts';
 import { differingTotals } from '../mapping-statement.ts';
+import { exclusionReason } from '../migration-statement.ts';
 import { readerOf } from '../reconciliation/reader.ts';
 import { differencesIn, equalTotalsIn, gapsIn, replacementIn } from '../reconciliation/sentences.ts';
 import { type Cost, costLines, listOf, startWithin } from './words.ts';
@@ -60,12 +61,15 @@ const dataLines = (
     equalTotals: linesOf(equalTotalsIn),
     changes: [
       rows && t('migration.rows', { ...rows, source, tables: plan.tables.length }),
-      ...excluded.map(({ reason, ...what }) =>
-        t('migration.excluded', {
-          what: objects(what),
-          reason: what.kind === 'features' ? storedIn(locale, reason) : reason,
-        }),
-      ),
+      // The reconciliation counts filtered rows, which says more than their condition.
+      ...excluded
+        .filter(({ kind }) => kind !== 'rows' || !reconciliation)
+        .map(({ reason, ...what }) =>
+          t('migration.excluded', {
+            what: objects(what),
+            reason: exclusionReason(locale, what.kind, reason),
+          }),
+        ),
       notCarried.length > 0 && t('migration.notCarried', { list: listOf(notCarried.map(objects), locale) }),
       counted('merged', rows?.merged),
       counted('existingRows', plan.existingRows?.length),
@@ -101,7 +105,12 @@ export const loadSummary = (facts: MigrationFacts): Summary =>
       changes: [...data.differences, t(plan.loadOnly ? 'load.only' : 'load.thenCutover'), ...data.changes],
       money: costLines(cost, locale),
       time: [t('load.time')],
-      risk: [...data.risk, t('load.risk')],
+      risk: [
+        ...data.risk,
+        plan.target.kind === 'mysql' && t('load.stopped'),
+        plan.staging && t(plan.staging.connection === 'built-in' ? 'load.staged' : 'load.stagedElsewhere'),
+        t(isFileSource(plan.source) ? 'load.exported' : 'load.risk'),
+      ],
       unchecked: [!rows && t('load.unrehearsed'), ...data.unchecked],
       refusal: [t('load.refusal')],
     };

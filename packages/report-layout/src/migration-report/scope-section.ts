@@ -1,5 +1,5 @@
+import { exclusionReason } from '@perennial/compose/migration-statement';
 import type { MigrationReport } from '@perennial/domain/migration/report/rules';
-import { storedIn } from '@perennial/messages/stored/read';
 import type { Section } from '../page/model.ts';
 import type { Formatter } from './format.ts';
 
@@ -28,8 +28,7 @@ export const scopeSections = ({ scope }: MigrationReport, fmt: Formatter): Secti
               rows: rows.map(({ kind, names, reason }) => [
                 fmt.name('databaseObject', kind),
                 { text: names.join(', ') || '–', code: true },
-                // The draft writes these reasons.
-                kind === 'features' ? storedIn(fmt.lang, reason) : reason,
+                exclusionReason(fmt.lang, kind, reason),
               ]),
             },
       ],

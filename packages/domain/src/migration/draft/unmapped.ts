@@ -1,15 +1,10 @@
 /** Drafts the exclusions for whatever a mapping leaves behind. */
+
 import { listSource } from '../coverage/list.ts';
 import { expandPlan } from '../plan/expand.ts';
 import type { Exclusion, Plan } from '../plan/rules.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';
-
-/** A reason is part of the signed plan, so it cannot follow its reader's language. */
-const reasons = {
-  tables: '映射未涉及这些表，其数据不迁入新系统 / The mapping does not use these tables',
-  columns: '映射未涉及这些字段，其内容不迁入新系统 / The mapping does not use these columns',
-  sequences: '新系统不沿用这些自增编号 / The new system does not continue these sequences',
-};
+import { unmappedReasons } from './reasons.ts';
 
 const openFindings = ['scope.table', 'scope.columns', 'scope.sequence', 'scope.sequenceUnpaired'];
 
@@ -22,7 +17,7 @@ export const unmappedExclusions = (written: Plan, source: SchemaInfo, target: Sc
       .filter((item) => item.kind === kind)
       .filter(({ outcome }) => typeof outcome !== 'string' && openFindings.includes(outcome.text?.code ?? ''))
       .map(({ name }) => name);
-    if (names.length > 0) drafted.push({ reason: reasons[kind], [kind]: names });
+    if (names.length > 0) drafted.push({ reason: unmappedReasons[kind], [kind]: names });
   }
   return drafted;
 };

@@ -100,4 +100,5 @@ export const reconciliation = {
   'sign.risk': 'Once people work with this data, it can no longer be replaced as a whole.',
   'sign.refusal': 'The data stays unaccepted. The vendor corrects it and loads it again, or removes it.',
   'unmeasured': 'These totals are empty or could not be measured: {list}.',
+  'amountsLeft': 'These quantities or amounts are not migrated: {list}.',
 } as const;

@@ -113,4 +113,10 @@ export const runSummary = {
     '{hold, select, builtIn {Other database accounts and scheduled jobs are paused during the downtime, where possible} own {Only the writers that the plan names are paused during the downtime} other {Other programs can keep writing during the downtime}}; a session that blocks a rollback {sessions, select, ended {is ended} other {must be ended by a person}}.',
   'migration.paths':
     '{count, plural, one {# column points} other {# columns point}} to files, such as attachments. The files are not migrated.',
+  'load.stopped':
+    'The new system must be stopped during the load. Nothing entered there is copied back to the old one.',
+  'load.staged': 'A copy of the data stays on the vendor’s service platform until the migration ends.',
+  'load.stagedElsewhere':
+    'A copy of the data stays on the staging server named in the details until the migration ends.',
+  'load.exported': 'This approval covers the exported files as they are now.',
 } as const;

@@ -101,4 +101,5 @@ export const reconciliation = {
   'sign.risk': '期初数据投入使用后，将无法再整体替换。',
   'sign.refusal': '期初数据不予确认，由服务商更正后重新载入，或予以撤销。',
   'unmeasured': '以下合计没有数值或未能取数，无法得出结论：{list}。',
+  'amountsLeft': '以下数量或金额字段不迁移：{list}。',
 } satisfies Translation<typeof en>;

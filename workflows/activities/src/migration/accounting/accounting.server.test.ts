@@ -149,3 +149,8 @@ test('an amount that changes before the sign-off is unexplained', async () => {
     expect.stringContaining('0.01 is unexplained'),
   ]);
 });
+
+test('an amount that the mapping forgets leads the summary, although the draft excludes it', async () => {
+  const { leading } = await load({ tables: [{ ...stock, from: 't_move', columns: columns.slice(0, 1) }] });
+  expect(leading).toEqual(['These quantities or amounts are not migrated: t_move.fqty.']);
+});
