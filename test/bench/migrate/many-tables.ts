@@ -42,7 +42,7 @@ const measure = async (product: Product, index: number, tables: number, say: Say
   say(`${tables} tables: init and validate ${draftS.toFixed(1)} s`);
   const no = await product.start(withoutCountdown(await product.draft(...ends)));
   const inService = await product.cutOver(no);
-  say(`${tables} tables, downtime: ${secondsLine(await product.freezeSeconds(inService))}`);
+  say(`${tables} tables, downtime: ${secondsLine(await product.stepSeconds(inService))}`);
   const run = await product.finish(no);
   if (run.tables.filter(({ written }) => written === rowsEach).length !== tables)
     throw new Error(`${no} has not written every row`);

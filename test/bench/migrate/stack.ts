@@ -129,19 +129,21 @@ export const startProduct = async (connections: Record<string, string>) => {
         longest = Math.max(longest, historyLength);
       return longest;
     },
-    /** Seconds of each activity during the downtime, from its scheduling to its result, and of the slow workflow tasks. */
-    freezeSeconds: async ({ workflow, cutover }: MigrationRecord): Promise<[string, number][]> => {
-      const { frozenAt = 0, downtimeMs = 0 } = cutover ?? {};
+    /** Seconds of each activity during the downtime, or of a whole load-only run, from its scheduling to its result, and of the slow workflow tasks. */
+    stepSeconds: async ({ workflow, cutover }: MigrationRecord): Promise<[string, number][]> => {
+      const { frozenAt = 0, downtimeMs = Number.POSITIVE_INFINITY } = cutover ?? {};
       const runs = (await historiesOf(aside.temporal.client, workflow.id)).map(({ events }) => events ?? []);
-      const events = runs.findLast(([first]) => (optionalTsToMs(first?.eventTime) ?? 0) <= frozenAt) ?? [];
-      const byId = new Map(events.map((event) => [`${event.eventId}`, event]));
-      return events.flatMap((event) => {
-        const done = event.activityTaskCompletedEventAttributes ?? event.workflowTaskCompletedEventAttributes;
-        const scheduled = byId.get(`${done?.scheduledEventId}`);
-        const name = scheduled?.activityTaskScheduledEventAttributes?.activityType?.name;
-        const [from, to] = [optionalTsToMs(scheduled?.eventTime), optionalTsToMs(event.eventTime)];
-        if (!from || !to || to < frozenAt || to > frozenAt + downtimeMs) return [];
-        return name || to - from >= slowTaskMs ? [[name ?? 'workflow task', (to - from) / 1_000]] : [];
+      return runs.flatMap((events) => {
+        const byId = new Map(events.map((event) => [`${event.eventId}`, event]));
+        return events.flatMap((event) => {
+          const done =
+            event.activityTaskCompletedEventAttributes ?? event.workflowTaskCompletedEventAttributes;
+          const scheduled = byId.get(`${done?.scheduledEventId}`);
+          const name = scheduled?.activityTaskScheduledEventAttributes?.activityType?.name;
+          const [from, to] = [optionalTsToMs(scheduled?.eventTime), optionalTsToMs(event.eventTime)];
+          if (!from || !to || to < frozenAt || to > frozenAt + downtimeMs) return [];
+          return name || to - from >= slowTaskMs ? [[name ?? 'workflow task', (to - from) / 1_000]] : [];
+        });
       });
     },
     /** Peak resident memory of the copy worker since it started, in MB. Linux only. */

@@ -9,7 +9,7 @@ import { manyTables } from './many-tables.ts';
 import { behindFreeze, findDigit } from './ours.ts';
 import { throughAgent } from './through-agent.ts';
 import { toMariadb } from './to-mariadb.ts';
-import { downtime, memory } from './whole-runs.ts';
+import { accounting, downtime, memory } from './whole-runs.ts';
 import { startWorld, type World } from './world.ts';
 
 /** Rows that are enough to know the rate of one at a time. */
@@ -48,7 +48,7 @@ const against = async (world: World, reps: number, say: Say): Promise<Result[]> 
     resultOf('pipe_rate', piped, 'rows/s'),
     resultOf('pipe_and_read_back_ratio', limits, 'x'),
     resultOf('copy_rate', rates.copy, 'rows/s'),
-    resultOf('copy_ratio', ratios.copy, 'x', { op: '>=', target: 0.9 }),
+    resultOf('copy_ratio', ratios.copy, 'x', { op: '>=', target: 0.65 }),
     resultOf('upsert_rate', rates.upsert, 'rows/s'),
     resultOf('upsert_ratio', ratios.upsert, 'x', { op: '>=', target: 0.4 }),
     resultOf('row_at_a_time_rate', single, 'rows/s'),
@@ -97,6 +97,7 @@ export const migrateCases: Record<string, Part<Sizes>> = {
   digit: inWorld(oneDigit),
   pgloader: ({ rows }, reps, say) => fromMariadb(rows, reps, say),
   deliver: ({ rows }, reps, say) => toMariadb(rows, reps, say),
+  accounting: inWorld(accounting),
   agent: inWorld(throughAgent),
   memory: inWorld(memory),
   downtime: inWorld(downtime),

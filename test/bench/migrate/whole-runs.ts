@@ -2,7 +2,14 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Result, resultOf } from '@perennial/testkit/bench/statistics';
 import type { Part } from '../part.ts';
-import { type Product, phaseLine, startProduct, withoutCountdown } from './stack.ts';
+import {
+  type Product,
+  phaseLine,
+  phaseSeconds,
+  secondsLine,
+  startProduct,
+  withoutCountdown,
+} from './stack.ts';
 import type { World } from './world.ts';
 
 const withProduct = async (
@@ -33,6 +40,42 @@ export const memory: Part<World> = (world, _, say) =>
         target: 250,
       }),
     ];
+  });
+
+/** These steps do nothing else in a plan without invariants. */
+const accountingSteps = ['verifyInvariants', 'reconcile'];
+
+/** What the accounting adds to a rehearsed load-only run: of a filtered table, and of a query that joins it. */
+export const accounting: Part<World> = (world, _, say) =>
+  withProduct(world, async (product) => {
+    const plan = await product.draft('OLD', 'NEW', '--load-only');
+    await world.source.query('CREATE TABLE shelf AS SELECT n FROM generate_series(0, 99) n; ANALYZE shelf');
+    const plans = {
+      filter: {
+        ...plan,
+        tables: plan.tables.map((table) => ({ ...table, where: 'id % 100 > 0' })),
+        exclude: [{ reason: 'Not read', tables: ['shelf'] }],
+      },
+      join: {
+        ...plan,
+        queries: [{ name: 'shelved', sql: 'SELECT i.* FROM item i JOIN shelf s ON s.n = i.id % 100' }],
+        tables: plan.tables.map((table) => ({ ...table, from: 'shelved' })),
+      },
+    };
+    const results: Result[] = [];
+    for (const [name, mapped] of Object.entries(plans)) {
+      await world.fresh();
+      const run = await product.until(await product.start(mapped), ({ outcome }) => outcome !== undefined);
+      const steps = (await product.stepSeconds(run)).filter(([step]) => accountingSteps.includes(step));
+      const [added = 0, whole = 0] = [steps, phaseSeconds(run)].map((parts) =>
+        parts.reduce((sum, [, seconds]) => sum + seconds, 0),
+      );
+      // The phase of the last step is not in `whole`, because it waits for a person.
+      const rest = whole - added + (steps.at(-1)?.[1] ?? 0);
+      say(`${name}: ${phaseLine(run)}; ${secondsLine(steps)}`);
+      results.push(resultOf(`accounting_${name}`, [(100 * added) / rest], '%', { op: '<=', target: 15 }));
+    }
+    return results;
   });
 
 const writesPerSecond = 50;

@@ -46,7 +46,7 @@ export const accountLoad = async (
       ? { totals: plan.verify.totals ?? [], untotalled: [] }
       : proposeTotals(plan, source, await run.targetInfo());
   const totals: MeasuredTotal[] = [];
-  for (const total of wanted) totals.push({ total, result: await measureTotal(context, total) });
+  for (const total of wanted) totals.push({ total, result: await measureTotal({ ...context, rows }, total) });
   const { checks, limits } = judgeAccounting(plan, {
     rows,
     values,

@@ -15,7 +15,7 @@ import { CodedError } from '@perennial/messages/coded-error';
 import { msg } from '@perennial/messages/message';
 import { shareOf } from '../mapping/shared-tables.ts';
 import { infoOf, tablePlanOf } from '../open-table.ts';
-import type { AccountedRun } from './context.ts';
+import type { CountedRun } from './context.ts';
 
 const columnIn = (table: TableInfo, name = ''): ColumnInfo => {
   const column = columnOf(table, name);
@@ -24,18 +24,21 @@ const columnIn = (table: TableInfo, name = ''): ColumnInfo => {
 };
 
 const causesOf = async (
-  context: AccountedRun,
+  context: CountedRun,
   entry: TablePlan,
   origin: Origin,
   column: ColumnInfo,
 ): Promise<Pick<TotalFacts, 'measured' | 'otherwise' | 'factor'>> => {
-  const { run, sql, ledger } = context;
+  const { run, sql, ledger, rows } = context;
   const uses = usesOf(entry, context, sql).filter(
     ({ table, traced, role }) => table === origin.table && (traced || role !== 'reference'),
   );
   const [use, twin] = uses;
   if (!use || twin || use.role === 'untraced') return { measured: {}, otherwise: 'computed' };
-  const found = use.traced ? Object.entries(await deviationsOf(sql, use.traced, column)) : [];
+  const account = rows.find((one) => one.entry === entry.name && one.table === use.table);
+  // Tracing is the costly part, and most tables have no row to explain.
+  const deviates = account?.filtered || account?.dropped || account?.repeated || use.mayRepeat;
+  const found = use.traced && deviates ? Object.entries(await deviationsOf(sql, use.traced, column)) : [];
   const measured = Object.fromEntries(
     found
       .filter(([cause]) => origin.isPlain || cause !== 'repeated')
@@ -56,7 +59,7 @@ const causesOf = async (
 /** The relative precision of a single-precision float's text. */
 const floatError = 1e-6;
 
-export const measureColumnTotal = async (context: AccountedRun, total: ColumnTotal): Promise<ReportTotal> => {
+export const measureColumnTotal = async (context: CountedRun, total: ColumnTotal): Promise<ReportTotal> => {
   const { run, sql, ledger } = context;
   const entry = tablePlanOf(run.plan, total.target.table);
   const table = infoOf(context.source.tables, total.source.from, 'source');

@@ -1,4 +1,5 @@
 import type { SourceSql } from '@perennial/connectors/database/accounting/source';
+import type { RowAccount } from '@perennial/domain/migration/reconciliation/rules';
 import type { RowCounts } from '@perennial/domain/migration/run/rules';
 import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
 import type { OpenRun } from '../run-context.ts';
@@ -12,3 +13,5 @@ export type AccountedRun = {
   /** By the entry's name. */
   ledger: (entry: string) => RowCounts;
 };
+
+export type CountedRun = AccountedRun & { rows: readonly RowAccount[] };

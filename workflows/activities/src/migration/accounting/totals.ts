@@ -17,7 +17,7 @@ import { clippedEvidence } from '../../flow/capped.ts';
 import { querySource, queryTarget } from '../query-sides.ts';
 import type { OpenRun } from '../run-context.ts';
 import { measureColumnTotal } from './column-total.ts';
-import type { AccountedRun } from './context.ts';
+import type { CountedRun } from './context.ts';
 
 const { signal } = new AbortController();
 
@@ -29,7 +29,7 @@ const sourceRows = async (run: OpenRun, { source }: Total): Promise<TotalRows> =
   );
 };
 
-export const measureTotal = async (context: AccountedRun, total: Total): Promise<ReportTotal> => {
+export const measureTotal = async (context: CountedRun, total: Total): Promise<ReportTotal> => {
   const { run } = context;
   try {
     if (isColumnTotal(total)) return await measureColumnTotal(context, total);
