@@ -1,8 +1,7 @@
 /** A reconciliation in sentences, for the signers' summary and the first page. */
-import { isAmountName } from '@perennial/domain/migration/reconciliation/amount-names';
-import type { RowAccount, ValueChange } from '@perennial/domain/migration/reconciliation/rules';
+import { isPart, type RowAccount, type ValueChange } from '@perennial/domain/migration/reconciliation/rules';
 import type { Reconciliation, ReportTotal } from '@perennial/domain/migration/report/rules';
-import { groupedDigits } from '@perennial/domain/migration/value/amount';
+import { groupedDigits, moneyText } from '@perennial/domain/migration/value/amount';
 import type { Coded } from '@perennial/messages/plain';
 import { reconciliationMessages } from '@perennial/messages/reconciliation';
 import type { Locale } from '@perennial/messages/translate';
@@ -10,15 +9,17 @@ import type { Locale } from '@perennial/messages/translate';
 /** `evidence` translates stored findings. The console gets them translated, and does not load their catalogue. */
 export type Reader = { locale: Locale; evidence: (stored: Coded<'evidence'>) => string };
 
+const money = (amount: string | null): string => groupedDigits(amount && moneyText(amount));
+
 export const titleOf = ({ zh, en }: ReportTotal, { locale }: Reader): string => (locale === 'en' ? en : zh);
 
 export const explanationOf = (total: ReportTotal, { locale, evidence }: Reader): string => {
   const t = reconciliationMessages(locale);
   const { sum, explained, groups, differing } = total;
   if (!sum) return evidence(total);
-  if (differing === 0) return t('equal');
+  if (differing === 0) return groups > 1 && !explained ? t('groupsEqual', { groups }) : t('equal');
   if (!explained) return t('total.groupsDiffer', { differing, groups });
-  const signed = (amount: string): string => groupedDigits(amount.startsWith('-') ? amount : `+${amount}`);
+  const signed = (amount: string): string => money(amount.startsWith('-') ? amount : `+${amount}`);
   return explained
     .map(({ cause, amount, factor = '' }) => t(`cause.${cause}`, { amount: signed(amount), factor }))
     .join(t('semicolon'));
@@ -28,7 +29,7 @@ const totalLine = (total: ReportTotal, reader: Reader): string => {
   const t = reconciliationMessages(reader.locale);
   const named = { title: titleOf(total, reader), why: explanationOf(total, reader) };
   const { source = null, target = null } = total.sum ?? {};
-  return t('total.line', { ...named, source: groupedDigits(source), target: groupedDigits(target) });
+  return t('total.line', { ...named, source: money(source), target: money(target) });
 };
 
 /** Names the entry only where several read the table. */
@@ -83,7 +84,7 @@ const valueLine = (change: ValueChange, locale: Locale): string => {
 
 /** Whatever makes the new system differ from the old, beginning with what is least likely to be intended. */
 export const differencesIn = (
-  { totals, rows, values, limits, excluded, isSourceLive }: Reconciliation,
+  { totals, rows, values, limits, leftOut, untotalled, isSourceLive }: Reconciliation,
   reader: Reader,
 ): string[] => {
   const { locale, evidence } = reader;
@@ -93,12 +94,12 @@ export const differencesIn = (
     t('row.line', { table: nameOf(one), rows: one.rows, list: countedParts(one, locale).join(t('comma')) });
   const { odd = [], usual = [] } = Object.groupBy(rows, (one) => {
     if (one.role === 'reference' || one.role === 'untraced') return 'none';
-    if (one.dropped || one.repeated || one.filteredNull || (one.unaccounted && !isSourceLive)) return 'odd';
-    return one.filtered || one.held || one.merged ? 'usual' : 'none';
+    const losesRows = one.filtered && !(one.filtered === one.elsewhere && isPart(one, rows));
+    if (one.dropped || one.repeated || (losesRows && one.filteredNull) || (one.unaccounted && !isSourceLive))
+      return 'odd';
+    return losesRows || one.held || one.merged ? 'usual' : 'none';
   });
-  const amountsLeft = excluded
-    .flatMap(({ kind, names }) => (kind === 'columns' ? names : []))
-    .filter((name) => isAmountName(name.split('.').at(-1) ?? ''));
+  const amountsLeft = leftOut.map(({ table, column, amount }) => `${table} ${column} ${money(amount)}`);
   const differing = totals
     .filter((one) => one.differing > 0)
     .sort((a, b) => Number(a.verdict === 'passed') - Number(b.verdict === 'passed'));
@@ -109,6 +110,7 @@ export const differencesIn = (
     ...(amountsLeft.length > 0 ? [t('amountsLeft', { list: amountsLeft.join(t('comma')) })] : []),
     ...values.map((one) => valueLine(one, locale)),
     ...usual.map(rowLine),
+    ...(untotalled.length > 0 ? [t('untotalled', { list: untotalled.join(t('comma')) })] : []),
   ];
 };
 
@@ -123,13 +125,12 @@ export const replacementIn = ({ replaced }: Reconciliation, { locale }: Reader):
 };
 
 /** What the totals do not show. */
-export const gapsIn = ({ totals, untotalled, isSourceLive }: Reconciliation, reader: Reader): string[] => {
+export const gapsIn = ({ totals, isSourceLive }: Reconciliation, reader: Reader): string[] => {
   const t = reconciliationMessages(reader.locale);
   const unmeasured = totals.filter(({ sum }) => !sum).map((one) => titleOf(one, reader));
   return [
     ...(totals.length === 0 ? [t('noTotals')] : []),
     ...(unmeasured.length > 0 ? [t('unmeasured', { list: unmeasured.join(t('comma')) })] : []),
-    ...(untotalled.length > 0 ? [t('untotalled', { list: untotalled.join(t('comma')) })] : []),
     ...(isSourceLive && totals.length > 0 ? [t('live')] : []),
   ];
 };

@@ -2,7 +2,7 @@
 import { reasonIn } from '@perennial/domain/migration/draft/reasons';
 import { type RowAccount, rowOutcomes } from '@perennial/domain/migration/reconciliation/rules';
 import type { Reconciliation, TotalLine } from '@perennial/domain/migration/report/rules';
-import { groupedDigits } from '@perennial/domain/migration/value/amount';
+import { groupedDigits, moneyText } from '@perennial/domain/migration/value/amount';
 import { reconciliationMessages } from '@perennial/messages/reconciliation';
 import {
   accountNamer,
@@ -27,7 +27,7 @@ export type ReconciliationTable = { id: TableId; title: string; headings: string
 const count = (value = 0): Entry => ({ number: `${value}` });
 const sides = ['source', 'target', 'difference'] as const;
 const amounts = (line: TotalLine | undefined): Entry[] =>
-  sides.map((side) => ({ number: line?.[side] ?? null }));
+  sides.map((side) => ({ number: line?.[side] ? moneyText(line[side]) : null }));
 const changes = ['added', 'changed', 'removed', 'unchanged'] as const;
 
 const notesOf = (account: RowAccount, { locale }: Reader): string => {

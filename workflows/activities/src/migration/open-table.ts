@@ -80,7 +80,7 @@ export const openTable = async (run: OpenRun, name: string): Promise<OpenTable> 
     lookups,
     targetLookups: await loadTargetLookups(run, table),
     ids: ids?.resolve,
-    isExact: run.plan.version >= 3,
+    isVersion3: run.plan.version >= 3,
     ...(run.plan.source.timeZone === undefined ? {} : { timeZone: run.plan.source.timeZone }),
   };
   const mapper = fitting({ ...shared, table });

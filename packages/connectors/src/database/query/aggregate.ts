@@ -7,7 +7,7 @@ import {
   type Amount,
   addAmounts,
   amountText,
-  parseAmount,
+  parseDisplayedAmount,
   zeroAmount,
 } from '@perennial/domain/migration/value/amount';
 import { msg } from '@perennial/messages/message';
@@ -22,7 +22,7 @@ type Sum = { amount?: Amount; invalid?: Field };
 
 const add = (sum: Sum, field: Field): void => {
   if (field === null || field === '') return;
-  const amount = typeof field === 'string' ? parseAmount(field) : undefined;
+  const amount = typeof field === 'string' ? parseDisplayedAmount(field) : undefined;
   if (amount) sum.amount = addAmounts(sum.amount ?? zeroAmount, amount);
   else sum.invalid ??= field;
 };

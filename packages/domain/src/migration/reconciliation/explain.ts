@@ -9,6 +9,7 @@ import {
   amountText,
   multiplyAmounts,
   parseAmount,
+  roundAmount,
   subtractAmounts,
   zeroAmount,
 } from '../value/amount.ts';
@@ -21,6 +22,8 @@ export type TotalFacts = {
   /** What each cause adds to the source's sum, in the source's unit. */
   measured: Partial<Record<Cause, Amount>>;
   factor?: string | undefined;
+  /** Its values are floats, or a sheet's, whose last digits mean nothing. */
+  isInexact?: boolean;
   /** The most that rounding can have changed the sum by. */
   rounding: number;
   /** What the plan does to this column that cannot be measured apart from it. */
@@ -33,7 +36,21 @@ const shortText = ({ units, scale }: Amount, decimals: number): string =>
     ? shortText({ units: units / 10n, scale: scale - 1 }, decimals)
     : amountText(addAmounts({ units, scale }, { units: 0n, scale: decimals }));
 
-export const explainTotal = (total: ColumnTotal, facts: TotalFacts): ReportTotal => {
+const significantDecimals = 8;
+
+const withoutNoise = ({ source, target, measured, rounding, ...facts }: TotalFacts): TotalFacts => {
+  const round = (amount: Amount): Amount => roundAmount(amount, significantDecimals);
+  return {
+    ...facts,
+    source: source && round(source),
+    target: target && round(target),
+    measured: Object.fromEntries(Object.entries(measured).map(([cause, amount]) => [cause, round(amount)])),
+    rounding: rounding + causes.length / 10 ** significantDecimals,
+  };
+};
+
+export const explainTotal = (total: ColumnTotal, given: TotalFacts): ReportTotal => {
+  const facts = given.isInexact ? withoutNoise(given) : given;
   if (!facts.source && !facts.target) return unmeasuredTotal(total, asEvidence(msg('accounting.nothing')));
   const { source = zeroAmount, target = zeroAmount, factor = '1', rounding, otherwise } = facts;
   const kept = Object.values(facts.measured).reduce(addAmounts, source);

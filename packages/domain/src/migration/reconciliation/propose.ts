@@ -1,4 +1,5 @@
 /** Proposes a total for each column of quantities or money. Its source side reads one table, without the mapping. */
+import { tokensOf } from '../../sql/tokens.ts';
 import { columnOf, tableOf } from '../check/find.ts';
 import { planName } from '../draft/plan-name.ts';
 import {
@@ -9,6 +10,7 @@ import {
   type TablePlan,
   type Total,
 } from '../plan/rules.ts';
+import { tablesIn, tokensIn } from '../query/tables.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';
 import { isAmountName, isFractional, isNotAdditive, isNumeric } from './amount-names.ts';
 import { originsOf } from './origins.ts';
@@ -22,6 +24,17 @@ export const isWholeCopy = (
 ): boolean =>
   !(where || merge || mergeOn || queries.some(({ name }) => name === from)) &&
   columns.every(({ value }) => 'from' in value);
+
+/** Whether a total in SQL compares this column with one source table. */
+const coversColumn = (
+  { source: from, target: to }: Total,
+  names: readonly string[],
+  source: SchemaInfo,
+): boolean => {
+  const named = typeof to === 'string' ? tokensOf('postgresql', to).flatMap(({ path }) => path) : [];
+  if (!names.every((name) => named.includes(name.split('.').at(-1) ?? ''))) return false;
+  return typeof from !== 'string' || tablesIn(source, tokensIn(source, from)).length === 1;
+};
 
 /** Each total costs a scan on both sides, also inside the freeze. */
 const maxOfWholeCopies = 20;
@@ -53,7 +66,8 @@ export const proposeTotals = (
       const isQueried = 'from' in mapping.value;
       if (!isAmount || table.primaryKey.includes(column.name) || !(origin || isQueried)) continue;
       if (!origin || origins.length > 1 || totals.length >= (isMapped ? maxTotals : maxOfWholeCopies)) {
-        if (isMapped) untotalled.push(`${entry.to}.${column.name}`);
+        if (isMapped && !totals.some((one) => coversColumn(one, [entry.to, column.name], source)))
+          untotalled.push(`${entry.to}.${column.name}`);
         continue;
       }
       const name = `${origin.table} ${origin.column}`;

@@ -83,6 +83,16 @@ export type RowAccount = Partial<Record<(typeof rowOutcomes)[number], number>> &
   allowed?: { dropped?: string; repeated?: string };
 };
 
+const selected = ({ rows, filtered = 0 }: RowAccount): number => rows - filtered;
+
+/** Whether other entries take rows of its table, and none of its own. */
+export const isPart = (account: RowAccount, all: readonly RowAccount[]): boolean =>
+  account.elsewhere !== undefined &&
+  account.elsewhere ===
+    all
+      .filter((one) => one !== account && one.table === account.table && one.role !== 'reference')
+      .reduce((sum, one) => sum + selected(one), 0);
+
 export const causes = [
   'filtered',
   'filteredNull',
@@ -106,6 +116,8 @@ export type Accounting = {
   values: ValueChange[];
   /** `table.column` of the target: amounts that no total of a single source column covers. */
   untotalled: string[];
+  /** Quantities and money in the source's tables that reach no column of the target. */
+  leftOut: { table: string; column: string; amount: string }[];
   limits: Caveats['limits'];
   /** Users could still write to the source, so both sides are of slightly different moments. */
   isSourceLive: boolean;

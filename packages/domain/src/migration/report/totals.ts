@@ -6,7 +6,7 @@ import {
   type Amount,
   addAmounts,
   amountText,
-  parseAmount,
+  parseSum,
   subtractAmounts,
   zeroAmount,
 } from '../value/amount.ts';
@@ -54,7 +54,7 @@ export const compareTotal = (total: Total, results: Record<keyof Sides, TotalRow
     if (results[side].length > maxTotalRows)
       return unmeasuredTotal(total, asEvidence(msg('verify.tooManyRows', { limit: maxTotalRows })));
     for (const row of results[side]) {
-      const amount = parseAmount(row.at(-1) ?? '0');
+      const amount = parseSum(row.at(-1) ?? '0');
       if (amount === undefined || row.length !== width)
         return unmeasuredTotal(total, asEvidence(msg('mapping.totalShape')));
       const group = row.slice(0, -1);

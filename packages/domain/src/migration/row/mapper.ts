@@ -8,10 +8,11 @@ import { clockOf } from '../expression/date.ts';
 import type { IdResolver } from '../expression/ids.ts';
 import { lookupId } from '../expression/lookup.ts';
 import type { ColumnPlan, Split, TablePlan } from '../plan/rules.ts';
+import { isNumeric } from '../reconciliation/amount-names.ts';
 import { compileConditions, compileTableFixes } from '../rule/compile.ts';
 import type { SchemaInfo, TableInfo } from '../schema-info/rules.ts';
 import { tableNamed } from '../schema-info/table-named.ts';
-import { conversionOf } from '../value/conversion.ts';
+import { conversionOf, fromDisplayed } from '../value/conversion.ts';
 import { compileColumn, type MapColumn, Verdicts, validate } from './column-mapper.ts';
 import { passingOf } from './passing.ts';
 import type { ColumnSource, Notice, RowMapper, RowOutcome, SourceRow, TargetRow } from './rules.ts';
@@ -28,8 +29,8 @@ export type MapperSpec = {
   lookups?: ReadonlyMap<string, ReadonlyMap<string, string | null>>;
   targetLookups?: MapperSpec['lookups'];
   ids?: IdResolver;
-  /** `convert` may round only where the column is `lossy`. */
-  isExact?: boolean;
+  /** `convert` may round only where the column is `lossy`, and a file's amounts may have separators. */
+  isVersion3?: boolean;
   /** Zone of timestamps that carry none. */
   timeZone?: string | undefined;
   /** The source's engine. Enables copying compatible columns without mapping them. */
@@ -118,7 +119,7 @@ export const mapperOf = ({
   lookups,
   targetLookups,
   ids,
-  isExact,
+  isVersion3,
   timeZone,
   engine,
 }: MapperSpec): TableMapper => {
@@ -150,8 +151,9 @@ export const mapperOf = ({
       throw new UnusablePlan(msg('plan.noColumn', { table: info.name, column: plan.to }));
     const { from, printed, untouched } = passingOf(plan, column, known) ?? {};
     const origin = 'from' in plan.value ? columns.infoOf(plan.value.from) : undefined;
-    const convert = origin && conversionOf(origin, column)?.forward;
-    const changes = isExact && plan.lossy === undefined ? 'exact' : 'counted';
+    const isDisplayed = isVersion3 && engine === 'files' && isNumeric(column);
+    const convert = isDisplayed ? fromDisplayed : origin && conversionOf(origin, column)?.forward;
+    const changes = isVersion3 && plan.lossy === undefined ? 'exact' : 'counted';
     const { made, needs } = columns.during(() =>
       compileColumn(plan, column, { ...within, changes }, clock, printed, convert),
     );

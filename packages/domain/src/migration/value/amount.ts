@@ -43,12 +43,36 @@ export const multiplyAmounts = (a: Amount, b: Amount): Amount => ({
   scale: a.scale + b.scale,
 });
 
+const displayed = /^([-(]?) ?\p{Sc}? ?(-?)((?:\d{1,3}(?:,\d{3})+|\d+)(?:\.\d+)?) ?元?([-)]?)$/u;
+
 /** Also reads an amount as a sheet displays it, such as `¥1,200.00`, `（300）` or `300-`. */
-export const parseDisplayedAmount = (text: string): Amount | undefined =>
-  parseAmount(text) ??
-  parseAmount(
-    text
-      .normalize('NFKC')
-      .replace(/[\s\p{Sc}元]|,(?=\d{3}\b)/gu, '')
-      .replace(/^\((.*)\)$|^(.*)-$/, '-$1$2'),
-  );
+export const parseDisplayedAmount = (text: string): Amount | undefined => {
+  const plain = parseAmount(text);
+  if (plain) return plain;
+  const [, before = '', inner = '', digits = '', after = ''] =
+    displayed.exec(text.normalize('NFKC').trim()) ?? [];
+  const sign = before + inner + after;
+  return ['', '-', '()'].includes(sign) ? parseAmount((sign && '-') + digits.replaceAll(',', '')) : undefined;
+};
+
+/** Half away from zero. */
+export const roundAmount = (amount: Amount, scale: number): Amount => {
+  if (amount.scale <= scale) return amount;
+  const unit = 10n ** BigInt(amount.scale - scale);
+  return { units: (amount.units + (amount.units < 0n ? -unit : unit) / 2n) / unit, scale };
+};
+
+/** Reads 7476.299999999999, which a server gets by adding floats, as 7476.3. */
+export const parseSum = (text: string): Amount | undefined => {
+  const amount = parseAmount(text);
+  if (!amount || /^-?\d(\.\d+)?e-(1\d|[2-9]\d)$/.test(text)) return amount && zeroAmount;
+  const [, decimals] = /\.(\d*?)(?:0{5,}|9{5,})\d{0,4}[1-9]$/.exec(text) ?? [];
+  const isFloat = `${amount.units}`.length >= 15 && `${Number(text)}` === text;
+  return isFloat && decimals !== undefined ? roundAmount(amount, decimals.length) : amount;
+};
+
+/** With two decimals, and further ones only if they are not zero. */
+export const moneyText = (text: string): string => {
+  const [whole, fraction = ''] = text.split('.');
+  return `${whole}.${fraction.replace(/0+$/, '').padEnd(2, '0')}`;
+};

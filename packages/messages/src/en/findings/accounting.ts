@@ -43,4 +43,5 @@ export const accounting = {
   'values.targetSequence':
     'The sequence {name} must exist in the target, the user must be allowed to read and set it, and {table}.{column} must be a numeric column there.',
   'values.targetSequence.remedy': 'Correct the names, or grant SELECT and UPDATE on the sequence.',
+  'accounting.parts': 'The table is divided between {count} entries, whose totals are added up.',
 } as const;

@@ -61,7 +61,8 @@ export const reconciliation = {
   'row.referenced': '{count, number} only looked up',
   'row.unaccounted': '{count, number} not accounted for',
   'row.repeated': '{count, number} counted more than once',
-  'row.totalRows': '{count, plural, one {# total row} other {# total rows}} of the sheet not counted',
+  'row.totalRows':
+    '{count, plural, one {# total or footer row} other {# total or footer rows}} of the sheet not counted',
   'row.filter': 'condition: {text}',
   'row.allowed': 'allowed by the plan: {text}',
   'values': 'Changed values',
@@ -101,4 +102,5 @@ export const reconciliation = {
   'sign.refusal': 'The data stays unaccepted. The vendor corrects it and loads it again, or removes it.',
   'unmeasured': 'These totals are empty or could not be measured: {list}.',
   'amountsLeft': 'These quantities or amounts are not migrated: {list}.',
+  'groupsEqual': 'Equal in each of {groups, number} groups',
 } as const;

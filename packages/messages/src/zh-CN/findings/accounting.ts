@@ -36,4 +36,5 @@ export const accounting = {
   'values.targetSequence':
     '目标库中须存在序列 {name} 且当前用户可读取和设置，{table}.{column} 须是数值字段。',
   'values.targetSequence.remedy': '请更正名称，或授予该序列的 SELECT 和 UPDATE 权限。',
+  'accounting.parts': '该表由 {count} 个条目分别迁入，此处为其合计。',
 } satisfies Translation<typeof en>;

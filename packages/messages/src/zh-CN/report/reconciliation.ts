@@ -63,7 +63,7 @@ export const reconciliation = {
   'row.referenced': '{count, number} 条仅供引用',
   'row.unaccounted': '{count, number} 条去向不明',
   'row.repeated': '{count, number} 条被重复计算',
-  'row.totalRows': '另有小计、合计行 {count, number} 行，不作为数据',
+  'row.totalRows': '另有合计行或表尾 {count, number} 行，不作为数据',
   'row.filter': '保留条件：{text}',
   'row.allowed': '方案允许的理由：{text}',
   'values': '取值变化',
@@ -102,4 +102,5 @@ export const reconciliation = {
   'sign.refusal': '期初数据不予确认，由服务商更正后重新载入，或予以撤销。',
   'unmeasured': '以下合计没有数值或未能取数，无法得出结论：{list}。',
   'amountsLeft': '以下数量或金额字段不迁移：{list}。',
+  'groupsEqual': '{groups, number} 组逐一核对一致',
 } satisfies Translation<typeof en>;

@@ -3,6 +3,7 @@
 import { sourceSql } from '@perennial/connectors/database/accounting/source';
 import { isFileSource } from '@perennial/domain/migration/plan/source-kind';
 import { judgeAccounting, type MeasuredTotal } from '@perennial/domain/migration/reconciliation/checks';
+import { combineParts } from '@perennial/domain/migration/reconciliation/parts';
 import { proposeTotals } from '@perennial/domain/migration/reconciliation/propose';
 import type { Measured } from '@perennial/domain/migration/report/rules';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
@@ -11,6 +12,7 @@ import { expandRun } from '../expand-run.ts';
 import { querySource } from '../query-sides.ts';
 import type { OpenRun } from '../run-context.ts';
 import type { AccountedRun } from './context.ts';
+import { amountsLeftOut } from './left-out.ts';
 import { accountRows } from './rows.ts';
 import { measureTotal } from './totals.ts';
 import { valueChanges } from './value-changes.ts';
@@ -55,12 +57,18 @@ export const accountLoad = async (
     isSourceLive,
     readsAsBefore: run.readsAsBefore,
   });
+  // An earlier plan's account may lack the privilege to read a column that it excludes.
+  const leftOut = plan.version < 3 ? [] : await amountsLeftOut({ ...context, rows });
   const head = { load, table: '', at: Date.now(), checks: [] };
   return {
     checks,
     measured: [
-      { ...head, part: 'totals', totals: totals.map(({ result }) => result) },
-      { ...head, part: 'accounting', accounting: { rows, values, untotalled, limits, isSourceLive } },
+      { ...head, part: 'totals', totals: combineParts(totals, rows) },
+      {
+        ...head,
+        part: 'accounting',
+        accounting: { rows, values, untotalled, leftOut, limits, isSourceLive },
+      },
     ],
   };
 };

@@ -152,5 +152,60 @@ test('an amount that changes before the sign-off is unexplained', async () => {
 
 test('an amount that the mapping forgets leads the summary, although the draft excludes it', async () => {
   const { leading } = await load({ tables: [{ ...stock, from: 't_move', columns: columns.slice(0, 1) }] });
-  expect(leading).toEqual(['These quantities or amounts are not migrated: t_move.fqty.']);
+  expect(leading).toEqual(['These quantities or amounts are not migrated: t_move fqty 63.00.']);
+});
+
+test('so does one that a query only tests', async () => {
+  const { leading } = await load(
+    querying('SELECT fitem FROM t_move WHERE fqty <> 0', { columns: columns.slice(0, 1) }),
+  );
+  expect(leading).toEqual(['These quantities or amounts are not migrated: t_move fqty 63.00.']);
+});
+
+test.each([
+  ['fid > 1', undefined],
+  ['fid > 2', 'old system 700.00, new system 500.00 (filtered out -200.00)'],
+  ['fid > 0', '1 counted more than once'],
+])('a table is divided between fid = 1 and %s', async (where, difference) => {
+  const from = await aPostgres(
+    postgres,
+    'create table t (fid int primary key, fqty int); insert into t values (1,100),(2,200),(3,400)',
+  );
+  const part = {
+    from: 't',
+    to: 'stock',
+    columns: [{ to: 'id', value: { newId: [{ from: 'fid' }] } }, columns[1]],
+  };
+  const { stops, leading } = await accountedRun(
+    from,
+    await emptied('create table stock (id int primary key, qty int)'),
+    {
+      tables: [
+        { ...part, name: 'a', where: 'fid = 1' },
+        { ...part, name: 'b', where },
+      ],
+    },
+  );
+  expect(stops).toEqual([]);
+  expect(leading.join()).toEqual(difference ? expect.stringContaining(difference) : '');
+});
+
+test('a computed amount is named until a total in SQL covers it', async () => {
+  const from = await aPostgres(
+    postgres,
+    'create table t (fitem int, debit int, credit int); insert into t values (1,5,2)',
+  );
+  const mapping = querying('SELECT fitem, debit - credit AS fqty FROM t');
+  const total = {
+    id: 'net',
+    title: { zh: '净额', en: 'Net' },
+    source: 'SELECT sum(debit) - sum(credit) FROM t',
+    target: 'SELECT sum(qty) FROM stock',
+  };
+  expect((await accountedRun(from, await emptied(), mapping)).leading).toEqual([
+    expect.stringContaining('stock.qty'),
+  ]);
+  expect(
+    (await accountedRun(from, await emptied(), { ...mapping, verify: { totals: [total] } })).leading,
+  ).toEqual([]);
 });

@@ -87,6 +87,7 @@ export const measureColumnTotal = async (context: CountedRun, total: ColumnTotal
   return explainTotal(total, {
     source,
     target,
+    isInexact: context.source.engine === 'files' || [from.kind, to.kind].includes('float'),
     rounding:
       perRow * ledger(entry.name).read + ([from.kind, to.kind].includes('float') ? size * floatError : 0),
     ...(origin ? await causesOf(context, entry, origin, from) : { measured: {}, otherwise: 'unexplained' }),

@@ -23,6 +23,7 @@ export const aReconciliation = (): Reconciliation => ({
   ],
   files: [{ name: '客户.xlsx', bytes: 5_065, sha256: 'ab'.repeat(32) }],
   values: [],
+  leftOut: [],
   untotalled: [],
   replaced: [],
   excluded: [],

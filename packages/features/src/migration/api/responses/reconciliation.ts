@@ -68,6 +68,7 @@ export const reconciliationSchema = model('OpeningBalances', {
   isSourceLive: z.boolean(),
   totals: z.array(businessTotalSchema.omit({ at: true })),
   untotalled: z.array(z.string()),
+  leftOut: z.array(z.object({ table: z.string(), column: z.string(), amount: z.string() })),
   rows: z.array(sourceRowsSchema),
   values: z.array(
     z.object({
