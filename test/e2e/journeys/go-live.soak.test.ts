@@ -43,6 +43,11 @@ const approveLoad = async () => {
     .waitFor(longWait);
 };
 
+const openAsLead = async (path) => {
+  await its().visits.become('lead');
+  return its().visits.open(path);
+};
+
 const upload = async (root, files) => {
   await root.locator('input[type=file][multiple]').setInputFiles(files);
   const hashes = async () => JSON.stringify(await its().call('GET', '/v1/migration-uploads'));
@@ -61,12 +66,10 @@ const reloadWith = async (file) => {
 };
 
 test('the unedited draft loads the sheets beside the installer’s rows', { timeout }, async () => {
-  await its().visits.become('lead');
-  await its().visits.open('/inbox');
+  await openAsLead('/inbox');
   await addCustomer(its());
   await enrolOwner(its());
-  await its().visits.become('lead');
-  const page = await its().visits.open('/inbox');
+  const page = await openAsLead('/inbox');
   await startWork(its(), '数据迁移');
   const form = await openForm(page, '新增凭据');
   await fillIn(form, {
@@ -93,6 +96,7 @@ test('the unedited draft loads the sheets beside the installer’s rows', { time
 });
 
 test('two corrected exports replace the load, and keep its ids', { timeout }, async () => {
+  await openAsLead('/migrations/M-1001');
   await reloadWith(final[1]);
   await reloadWith(final[2]);
   expect(await partners()).toEqual(['1|零售客户|7.00', '2|市第一医院|12000.00', '3|合计医疗|800.50']);
@@ -104,7 +108,8 @@ test('two corrected exports replace the load, and keep its ids', { timeout }, as
 });
 
 test('the owner signs a reconciliation that plain SQL confirms', { timeout }, async () => {
-  const { page, call, inspect } = its();
+  const { call, inspect } = its();
+  const page = await openAsLead('/migrations/M-1003');
   const no = runOf(page);
   await signFromMail(
     its(),
