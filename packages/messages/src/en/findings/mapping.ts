@@ -53,7 +53,11 @@ export const mapping = {
   'mapping.idsResolve': 'Every new id in {column} has its row in {parent}.',
   'mapping.idsDangle': 'New ids in {column} without a row in {parent}: {rows}.',
   'mapping.idsDangle.remedy':
-    'Find their old keys in perennial.id_map, and correct the source or the quarantined parents.',
+    'Check whether the referenced rows are missing in the source, quarantined, or changed in the target.',
+  'mapping.keysUnknown':
+    '{from} refers to keys that were not loaded from {parentFrom}, such as {keys}. Rows of {column} without a row in {parent}: {rows}.',
+  'mapping.keysUnknown.remedy':
+    'Correct them in {from}, or add them to {parentFrom}. If they are there, check its filter and the quarantine.',
   'mapping.groupsCompared':
     'Compared by the target’s key. Source rows: {rows}; accounted for: {read}; differences: {differing}.',
   'mapping.totalShape':

@@ -48,7 +48,11 @@ export const mapping = {
   'mapping.existingChanged.remedy': '请恢复这些行；如属有意修改，可签署接受该风险。',
   'mapping.idsResolve': '{column} 中的新 ID 在 {parent} 中均有对应行。',
   'mapping.idsDangle': '{column} 中有 {rows} 个新 ID 在 {parent} 中没有对应行。',
-  'mapping.idsDangle.remedy': '请在 perennial.id_map 中查出旧键，再更正源数据或被隔离的父行。',
+  'mapping.idsDangle.remedy': '请检查被引用的行是否在源数据中缺失、已被隔离，或在目标库中被改动。',
+  'mapping.keysUnknown':
+    '{from} 引用了未从 {parentFrom} 载入的编码，如 {keys}。{column} 共有 {rows} 行在 {parent} 中没有对应记录。',
+  'mapping.keysUnknown.remedy':
+    '请在 {from} 中更正，或在 {parentFrom} 中补录；如已存在，请检查其筛选条件和隔离区。',
   'mapping.groupsCompared': '已按目标表的键比对：源库 {rows} 行，已入账 {read} 行，差异 {differing} 处。',
   'mapping.totalShape': '业务合计的两个查询必须返回相同的列数，且最后一列为数值。',
   'mapping.totalCompared': '共核对 {groups} 组，其中 {differing} 组有差额。',

@@ -203,7 +203,9 @@ test('files are summed and renumbered, and what cannot be mapped is reported', a
     fresh,
     mapping('from: invoice, groupBy: [customer], sum: [amount]'),
   );
-  expect((await run.toGo()).join()).toContain('New ids in balance.party without a row in party: 1');
+  expect((await run.toGo()).join()).toContain(
+    'owed refers to keys that were not loaded from customer, such as "B". Rows of balance.party without a row in party: 1',
+  );
 
   const { jobs, of, job } = run.asking;
   const { rows } = await jobs['list-held']({ ...of, load: 'load', query: { limit: 9 } }, job);
