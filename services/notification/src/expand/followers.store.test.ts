@@ -24,7 +24,14 @@ beforeAll(async () => {
   await store.registers.put(
     scope,
     'customers',
-    [registers.customers.parse({ id: 'acme', name: 'Acme' })],
+    [
+      registers.customers.parse({ id: 'acme', name: 'Acme' }),
+      registers.customers.parse({
+        id: 'migrating',
+        name: 'Migrating',
+        contacts: [{ name: 'User', email: 'user@m.example' }],
+      }),
+    ],
     undefined,
   );
   const people = [person('watcher'), person('expert'), person('moved', { customer: 'acme' })];
@@ -34,8 +41,11 @@ beforeAll(async () => {
 });
 afterAll(() => store.close());
 
-const sentFor = async (event: Pick<TicketEvent, 'kind' | 'visibility' | 'data'>) => {
-  const { _id: id, ...row } = noticeRowOf(record, { ...ticket.event, ...event }, 'ticket', 0);
+const sentFor = async (
+  event: Pick<TicketEvent, 'kind' | 'visibility' | 'data'>,
+  over: Partial<typeof record> = {},
+) => {
+  const { _id: id, ...row } = noticeRowOf({ ...record, ...over }, { ...ticket.event, ...event }, 'ticket', 0);
   const deliveries = await expandNotice(
     { store, now: () => 0, intakeUrl: '', consoleUrl: '' },
     { id, ...row },
@@ -65,3 +75,27 @@ test('a public update reaches the CC addresses, and names its files', async () =
 test("a link to another customer's ticket is sent to nobody", async () => {
   expect(await sentFor({ kind: 'linked', visibility: 'internal', data: { linked: 'T-2001' } })).toEqual({});
 });
+
+test.each([
+  ['opened', {}, false],
+  ['cancelled', {}, false],
+  ['update-posted', {}, true],
+  ['held', {}, true],
+  ['opened', { impact: 'site' }, true],
+  ['opened', { fingerprint: 'monitor/erp' }, true],
+] as const)(
+  "a migration's finding, %s with %j, is mailed to the customer: %s",
+  async (kind, over, isMailed) => {
+    const sent = await sentFor(
+      { kind, visibility: 'public', data: { text: 'Who is 000999?', on: 'customer' } },
+      {
+        customer: 'migrating',
+        type: 'alert',
+        impact: 'module',
+        fingerprint: 'migration/M-7/finding/L0',
+        ...over,
+      },
+    );
+    expect('user@m.example' in sent).toBe(isMailed);
+  },
+);

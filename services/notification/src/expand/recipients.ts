@@ -57,6 +57,14 @@ const replyRoute = async (
   return chatWorthy.has(kind) && !isConfirmed ? replyTo : undefined;
 };
 
+/** A migration's findings and delays are the vendor's work, except in the cutover, when they affect the whole site. */
+const isVendorWork = ({ type, fingerprint, impact }: TicketRecord): boolean =>
+  type === 'alert' && fingerprint?.startsWith('migration/') === true && impact !== 'site';
+
+const addressesCustomer = (event: TicketEvent): boolean =>
+  ['update-posted', 'responded'].includes(event.kind) ||
+  (event.kind === 'held' && event.data.on === 'customer');
+
 export const recipientsOf = async (
   store: Registers,
   scope: Scope,
@@ -77,6 +85,7 @@ export const recipientsOf = async (
         },
       ];
     case 'customerContact':
+      if (isVendorWork(record) && !addressesCustomer(event)) return [];
       return (customer?.contacts ?? []).map((contacts, i) => ({ id: `contact-${i}`, contacts, locale }));
     case 'assignee': {
       const assignee = await people(store, scope, [record.assignee]);

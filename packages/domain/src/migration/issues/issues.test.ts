@@ -52,3 +52,18 @@ test('each requirement of the plan is one, in the words of both languages', () =
   expect(items?.description).toContain('shown by items, balance');
   expect(trained?.description).toContain('For a person to judge');
 });
+
+test.each([
+  [
+    { finding: 'L3.new-ids.ar.debtor_no' },
+    '引用的记录不存在 / Rehearsal blocked: referenced records are missing (ar.debtor_no)',
+  ],
+  [
+    { finding: 'L0.held-back', table: 'items' },
+    '有数据被隔离 / Rehearsal blocked: rows are quarantined (items)',
+  ],
+  [{}, '步骤执行失败 / Rehearsal blocked: a step failed'],
+])('the title of %j names the phase and the cause', (over, title) => {
+  const [issue] = issuesIn(run({ phase: 'rehearsal', blockers: [blocker(over)] }));
+  expect(issue?.title).toBe(`M-7 演练受阻：${title}`);
+});

@@ -44,7 +44,7 @@ export const endIssue = async (deps: UseCaseDeps, scope: Scope, task: IssueTask)
   if (ticket === undefined) return;
   await endSystemTicket(deps, scope, ticket, {
     id: `gone:${no}/${issue.kind}/${issue.about}/${time}`,
-    reason: `${no}: 问题已消除 / it is gone`,
+    reason: `${no}: 问题已消除 / The problem no longer blocks or delays the migration`,
     ...(issue.kind === 'requirement' ? { update: runIsOver(no) } : {}),
   });
 };
