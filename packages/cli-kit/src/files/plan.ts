@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import type { Command } from '@commander-js/extra-typings';
 import type { MigrationFinding, UpgradeFinding } from '@perennial/client/client';
 import type { ParsedPlan } from '@perennial/domain/input/plan-file';
+import { foldFindings } from '@perennial/domain/migration/check/fold';
 import type { Cli } from '../cli.ts';
 import { usage } from '../failure.ts';
 import { faultLine, faultsIn } from '../http/problem.ts';
@@ -20,6 +21,12 @@ const findingLine = (name: string, finding: Finding): string =>
     ...finding,
     message: labelled(`${named('severity', finding.level)} ${finding.code}`, adviceOf(finding)),
   });
+
+const folded = (findings: readonly Finding[]): Finding[] =>
+  foldFindings(findings, (params) => ({
+    message: t('plan.routine', params),
+    remedy: t('plan.routineRemedy'),
+  }));
 
 export const adviceOf = ({ message, remedy }: Pick<Finding, 'message' | 'remedy'>): string =>
   /[.。?？]$/.test(message)
@@ -60,7 +67,7 @@ export const planFiles = <Check extends { findings: Finding[] }>(cli: Cli, kind:
     const reply = await kind.check(planUpload(await read(name)));
     const { findings } = reply.body;
     await cli.print(reply, (result) =>
-      render(result, lines(...findings.map((one) => findingLine(name, one)))),
+      render(result, lines(...folded(findings).map((one) => findingLine(name, one)))),
     );
     const errors = findings.filter(({ level }) => level === 'error').length;
     if (errors > 0) throw fileErrors(name, errors);
@@ -99,7 +106,7 @@ export const planFiles = <Check extends { findings: Finding[] }>(cli: Cli, kind:
       option === undefined ? planUpload(file) : wrapped(file, links),
       idempotencyKey,
     );
-    for (const finding of body.findings)
+    for (const finding of folded(body.findings))
       if (finding.level === 'warning') cli.err(`${findingLine(plan, finding)}\n`);
     return { no: body.no, idempotencyKey };
   };

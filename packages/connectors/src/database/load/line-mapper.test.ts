@@ -1,11 +1,6 @@
 /** The byte-level fast path must give each row the same outcome as the full mapper. */
-import {
-  type ColumnPlan,
-  type Expression,
-  fixes,
-  type Rule,
-  type TablePlan,
-} from '@perennial/domain/migration/plan/rules';
+import { fixes } from '@perennial/domain/migration/plan/column/rules';
+import type { ColumnPlan, Expression, Rule, TablePlan } from '@perennial/domain/migration/plan/rules';
 import { mapperOf } from '@perennial/domain/migration/row/mapper';
 import { aColumn, aTable } from '@perennial/domain/migration/testing/columns';
 import fc from 'fast-check';

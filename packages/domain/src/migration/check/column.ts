@@ -139,6 +139,11 @@ const fits = (
   ];
 };
 
+const routineCodes = ['parse', 'unbounded', 'not-null'];
+
+const isRoutine = ({ level, code }: Finding, { source }: Scope): boolean =>
+  source.engine === 'files' && level === 'warning' && routineCodes.includes(code);
+
 export const columnFindings = (column: ColumnPlan, context: ColumnContext, path: string): Finding[] => {
   const { scope, target } = context;
   const { type, findings } = infer(column.value, scope, `${path}/value`);
@@ -151,7 +156,11 @@ export const columnFindings = (column: ColumnPlan, context: ColumnContext, path:
   const names = target.columns.map((one) => one.name);
   if (!to)
     return [unknownColumn('target', target.name, column.to, names, `${path}/to`), ...findings, ...tests];
-  return [...findings, ...tests, ...fits(fixed, column, to, context, path)];
+  const routine = { table: target.name, column: to.name };
+  const misfits = fits(fixed, column, to, context, path).map((one) =>
+    isRoutine(one, scope) ? { ...one, routine } : one,
+  );
+  return [...findings, ...tests, ...misfits];
 };
 
 /** Columns that must be written and are not. */

@@ -14,6 +14,8 @@ export type Finding = Advice & {
 
   /** What `message` and `remedy` were rendered from. */
   text?: CodedText;
+  /** Set on a warning that arises only because files declare no types. Names the target's column. */
+  routine?: { table: string; column: string };
   line?: number;
 };
 

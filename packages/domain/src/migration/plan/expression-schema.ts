@@ -6,7 +6,8 @@ import { oneOf } from '../../input/one-of.ts';
 import { rule } from '../../input/rule.ts';
 import { compileDateFormat } from '../expression/date-format.ts';
 import { compilePattern } from '../expression/pattern.ts';
-import { type Condition, checks, type Expression } from './rules.ts';
+import { checks } from './column/rules.ts';
+import type { Condition, Expression } from './rules.ts';
 
 /** A name as the database has it; quoting is the adapters' matter. */
 export const identifier = z

@@ -3,8 +3,9 @@ import { z } from 'zod';
 import { closed } from '../../input/closed.ts';
 import { isObject } from '../../input/is-object.ts';
 import { rule } from '../../input/rule.ts';
+import { fixes } from './column/rules.ts';
 import { condition, expression, identifier } from './expression-schema.ts';
-import { fixes, type Rule } from './rules.ts';
+import type { Rule } from './rules.ts';
 
 const id = z.string().regex(/^[\p{L}\p{N}][\p{L}\p{N}._-]{0,62}$/u, rule('input.idWithDots'));
 export const planId = id;

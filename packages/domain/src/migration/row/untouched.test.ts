@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { fixes, type Rule } from '../plan/rules.ts';
+import { fixes } from '../plan/column/rules.ts';
+import type { Rule } from '../plan/rules.ts';
 import { fixOf } from '../rule/fix/fixes.ts';
 import { untouchedBy } from './untouched.ts';
 

@@ -1,7 +1,8 @@
 import { TextDecoder } from 'node:util';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { type Fix, fixes } from '../plan/rules.ts';
+import { fixes } from '../plan/column/rules.ts';
+import type { Fix } from '../plan/rules.ts';
 import { checkers } from './check/checkers.ts';
 import { hasCheckDigit } from './check/gs1.ts';
 import { fixOf, trimZeroBytes } from './fix/fixes.ts';

@@ -61,6 +61,9 @@ export const common = {
   'file.unwritable': 'Cannot write {name}: {cause}',
   'file.written': 'Wrote {file} ({bytes} bytes)',
   'file.reportSaved': 'Saved the report as {file}',
+  'plan.routine':
+    '{table}: a row is quarantined if its value does not fit the type, length or NOT NULL constraint of {columns}.',
+  'plan.routineRemedy': 'This is normal for files. The rehearsal lists any such rows.',
   'plan.valid': 'No problems found.',
   'plan.linkNeedsFile': '--{option} can be used only with a plan file, not with an existing run.',
   'live.lost': 'Connection lost. Reconnecting…',

@@ -251,6 +251,9 @@ export const delivery = {
   'plan.level.warning': 'Warning',
   'plan.level.info': 'Note',
   'plan.showInYaml': 'Show in YAML',
+  'plan.routine':
+    '{table}: a row is quarantined if its value does not fit the type, length or NOT NULL constraint of {columns}.',
+  'plan.routineRemedy': 'This is normal for files. The rehearsal lists any such rows.',
   'plan.line': 'Line {line}',
   'plan.earliest': 'Earliest start: {time}',
   'plan.rows': 'Rows (estimated)',

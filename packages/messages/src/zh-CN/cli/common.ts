@@ -61,6 +61,8 @@ export const common = {
   'file.unwritable': '无法写入 {name}：{cause}',
   'file.written': '已写入 {file}（{bytes} 字节）',
   'file.reportSaved': '报告已保存至 {file}',
+  'plan.routine': '{table}：{columns} 有类型、长度或必填要求，不符合的行将被隔离。',
+  'plan.routineRemedy': '这是文件导入的常规提示，演练会列出不符合的行。',
   'plan.valid': '未发现问题。',
   'plan.linkNeedsFile': '--{option} 只能与方案文件一起使用，不能用于已创建的任务。',
   'live.lost': '连接已断开，正在重连…',

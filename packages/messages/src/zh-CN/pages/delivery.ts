@@ -241,6 +241,8 @@ export const delivery = {
   'plan.level.warning': '警告',
   'plan.level.info': '提示',
   'plan.showInYaml': '在 YAML 中查看',
+  'plan.routine': '{table}：{columns} 有类型、长度或必填要求，不符合的行将被隔离。',
+  'plan.routineRemedy': '这是文件导入的常规提示，演练会列出不符合的行。',
   'plan.line': '第 {line} 行',
   'plan.earliest': '最早开始时间：{time}',
   'plan.rows': '预计行数',

@@ -1,4 +1,4 @@
-import { ruleActions } from '@perennial/domain/migration/plan/rules';
+import { ruleActions } from '@perennial/domain/migration/plan/column/rules';
 import { sourceKinds } from '@perennial/domain/migration/plan/source-kind';
 import { textSettings } from '@perennial/domain/migration/plan/text-schema';
 import {
@@ -19,6 +19,7 @@ export const migrationFindingSchema = model('MigrationFinding', {
   remedy: z.string(),
   ...adviceFields,
   text: messageSchema.optional(),
+  routine: z.object({ table: z.string(), column: z.string() }).optional(),
   line: z.number().optional(),
 });
 

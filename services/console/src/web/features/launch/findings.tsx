@@ -1,4 +1,4 @@
-/** The result of checking a plan: its findings, most severe first, and what it would do. */
+/** The result of checking a plan: its findings, and what it would do. */
 
 import { Anchor, Badge, Group, Stack, Text } from '@mantine/core';
 import type { MigrationCheck, UpgradeCheck } from '@perennial/client/client';
@@ -56,30 +56,26 @@ export const Findings = ({ findings, editor }: { findings: readonly Finding[]; e
   const t = useT();
   const d = useMessages(deliveryMessages);
   const explain = useExplain();
-  const rank = ({ level }: Finding): number => Object.keys(colors).indexOf(level);
   return (
     <Stack gap="sm" mah={420} tabIndex={0} style={{ overflowY: 'auto', overflowWrap: 'anywhere' }}>
-      {findings
-        .toSorted((a, b) => rank(a) - rank(b))
-        .slice(0, maxShown)
-        .map((finding) => (
-          <Stack key={`${finding.path} ${finding.message}`} gap={2}>
-            <Group gap="xs">
-              <Badge size="sm" variant="light" color={colors[finding.level]}>
-                {d(`plan.level.${finding.level}`)}
-              </Badge>
-              <Location finding={finding} editor={editor} />
-            </Group>
-            <Text size="sm">
-              <FindingText text={explain(finding.message)} editor={editor} />
+      {findings.slice(0, maxShown).map((finding) => (
+        <Stack key={`${finding.path} ${finding.message}`} gap={2}>
+          <Group gap="xs">
+            <Badge size="sm" variant="light" color={colors[finding.level]}>
+              {d(`plan.level.${finding.level}`)}
+            </Badge>
+            <Location finding={finding} editor={editor} />
+          </Group>
+          <Text size="sm">
+            <FindingText text={explain(finding.message)} editor={editor} />
+          </Text>
+          {finding.remedy ? (
+            <Text size="sm" c="dimmed">
+              <FindingText text={explain(finding.remedy)} editor={editor} />
             </Text>
-            {finding.remedy ? (
-              <Text size="sm" c="dimmed">
-                <FindingText text={explain(finding.remedy)} editor={editor} />
-              </Text>
-            ) : null}
-          </Stack>
-        ))}
+          ) : null}
+        </Stack>
+      ))}
       {findings.length > maxShown ? (
         <Text size="sm">{t('planWarnings.more', { count: findings.length - maxShown })}</Text>
       ) : null}

@@ -2,6 +2,7 @@
 import { Alert, Button, FileButton, Grid, Group, Stack, Text } from '@mantine/core';
 import { useSessionStorage } from '@mantine/hooks';
 import { ApiError } from '@perennial/client/client';
+import { foldFindings } from '@perennial/domain/migration/check/fold';
 import { deliveryMessages } from '@perennial/messages/delivery';
 import { planFormMessages } from '@perennial/messages/plan-form';
 import { IconDownload, IconUpload, IconWand } from '@tabler/icons-react';
@@ -80,7 +81,11 @@ const Launch = ({ kind }: { kind: Kind }) => {
 
   const result = checking.data;
   const isCurrent = result?.plan === plan;
-  const errors = result?.findings.filter(({ level }) => level === 'error').length ?? 0;
+  const findings = foldFindings<Finding>(result?.findings ?? [], (params) => ({
+    message: d('plan.routine', params),
+    remedy: d('plan.routineRemedy'),
+  }));
+  const errors = findings.filter(({ level }) => level === 'error').length;
   const isReady = isCurrent && errors === 0;
   const Draft = kind === 'migration' ? DraftMigration : DraftUpgrade;
   const empty = (
@@ -168,7 +173,7 @@ const Launch = ({ kind }: { kind: Kind }) => {
                   {isCurrent
                     ? d('plan.result', {
                         errors,
-                        warnings: result.findings.filter(({ level }) => level === 'warning').length,
+                        warnings: findings.filter(({ level }) => level === 'warning').length,
                       })
                     : d('plan.edited')}
                 </Alert>
@@ -177,9 +182,7 @@ const Launch = ({ kind }: { kind: Kind }) => {
                   {d(`plan.checkHint.${kind}`)}
                 </Text>
               )}
-              {editor && result?.findings.length ? (
-                <Findings findings={result.findings} editor={editor} />
-              ) : null}
+              {editor && findings.length > 0 ? <Findings findings={findings} editor={editor} /> : null}
             </Section>
             <Section title={d('plan.step3')}>
               {isReady && result.check ? <Summary check={result.check} /> : null}

@@ -2,12 +2,26 @@
 import { isSameValue } from '@perennial/domain/input/yaml/edit';
 import type { ColumnPlan, Expression, Fix, Rule } from '@perennial/domain/migration/plan/rules';
 
-export const valueKinds = ['from', 'constant', 'codes', 'date', 'newId', 'idOf', 'other'] as const;
+export const valueKinds = [
+  'from',
+  'constant',
+  'codes',
+  'date',
+  'newId',
+  'idOf',
+  'targetLookup',
+  'other',
+] as const;
 
 export type ColumnRow = {
   to: string;
   how: (typeof valueKinds)[number];
   from?: string;
+  /** The rest of a key of several columns. */
+  moreFrom?: string[];
+  lookupTable?: string;
+  lookupBy?: string[];
+  lookupValue?: string;
   constant?: string;
   format?: string;
   table?: string;
@@ -29,6 +43,10 @@ export const columnsRead = (value: unknown): string[] =>
 const expressionOf = ({
   how,
   from,
+  moreFrom = [],
+  lookupTable = '',
+  lookupBy = [],
+  lookupValue = '',
   constant = '',
   format = '',
   table = '',
@@ -40,13 +58,18 @@ const expressionOf = ({
   if (how === 'constant') return { constant };
   if (from === undefined) return undefined;
   const of = { from };
+  const key = [of, ...moreFrom.map((name) => ({ from: name }))];
   switch (how) {
     case 'from':
       return of;
     case 'newId':
-      return { newId: [of] };
+      return { newId: key };
     case 'idOf':
-      return { idOf: { table, key: [of] } };
+      return { idOf: { table, key } };
+    case 'targetLookup': {
+      const kept = old && 'targetLookup' in old && old.targetLookup;
+      return { targetLookup: { ...kept, table: lookupTable, by: lookupBy, key, value: lookupValue } };
+    }
     case 'date':
       return { date: { ...(old && 'date' in old && old.date), of, format } };
     case 'codes': {
@@ -61,10 +84,17 @@ const fixesIn = (rules: readonly Rule[]): Fix[] => rules.flatMap((rule) => ('fix
 export const rowOf = (planned: ColumnPlan): ColumnRow => {
   const { to, value, rules = [] } = planned;
   const other: ColumnRow = { to, how: 'other', fixes: fixesIn(rules), planned };
+  const [from, ...moreFrom] = new Set(columnsRead(value));
   const row: ColumnRow = {
     ...other,
     how: valueKinds.find((kind) => kind in value) ?? 'other',
-    from: columnsRead(value)[0],
+    from,
+    moreFrom,
+    ...('targetLookup' in value && {
+      lookupTable: value.targetLookup.table,
+      lookupBy: value.targetLookup.by,
+      lookupValue: value.targetLookup.value,
+    }),
     ...('constant' in value && { constant: value.constant ?? '' }),
     ...('date' in value && { format: value.date.format }),
     ...('idOf' in value && { table: value.idOf.table }),

@@ -1,7 +1,7 @@
 /** Maps the columns of one source table, beside its first rows. */
 import { Alert, Select, Stack } from '@mantine/core';
 import type { DatabaseTable } from '@perennial/client/client';
-import { fixes } from '@perennial/domain/migration/plan/rules';
+import { fixes } from '@perennial/domain/migration/plan/column/rules';
 import { type PlanFormTranslate, planFormMessages } from '@perennial/messages/plan-form';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -15,6 +15,7 @@ import { FieldsForm } from '../../../parts/form/form.tsx';
 import { Rows, Section } from '../../../parts/report-table.tsx';
 import { Failed, Loading } from '../../../parts/state.tsx';
 import { valueKinds } from './columns.ts';
+import { codeColumns } from './sheet-codes.ts';
 import {
   entriesOf,
   type Pair,
@@ -49,11 +50,54 @@ const Sample = (body: { source: object; table: string }) => {
 
 const namesIn = ({ columns }: DatabaseTable) => choicesOf(columns.map(({ name }) => name));
 
+/** Each table has its own two fields, which offer its columns once it is chosen. */
+const lookupFields = (p: PlanFormTranslate, tables: readonly DatabaseTable[]): Field[] => {
+  const isLookup = ({ how }: Values): boolean => how === 'targetLookup';
+  return [
+    {
+      kind: 'pick',
+      name: 'lookupTable',
+      label: p('lookupTable'),
+      choices: choicesOf(tables.map(({ name }) => name)),
+      when: isLookup,
+    },
+    ...tables.flatMap((table): Field[] => {
+      const choices = namesIn(table);
+      const when = (row: Values): boolean => isLookup(row) && row.lookupTable === table.name;
+      return [
+        { kind: 'many', name: 'lookupBy', label: p('lookupBy'), choices, when },
+        { kind: 'pick', name: 'lookupValue', label: p('lookupValue'), choices, when },
+      ];
+    }),
+  ];
+};
+
+const keyFields = (p: PlanFormTranslate, to: DatabaseTable): Field[] => {
+  const list = { kind: 'many', choices: namesIn(to), optional, half } as const;
+  const merges = ({ mergeOn }: Values): boolean => Boolean(mergeOn);
+  return [
+    { ...list, name: 'mergeOn', label: p('mergeOn'), hint: p('mergeOnHint') },
+    { ...list, name: 'summed', label: p('summed'), hint: p('summedHint'), when: merges },
+    {
+      ...list,
+      name: 'upsertKey',
+      label: p('upsertKey'),
+      hint: p('upsertKeyHint'),
+      when: (values) => merges(values) || !values.keyless,
+    },
+    { kind: 'flag', name: 'keyless', label: p('keyless'), when: (values) => !merges(values) },
+  ];
+};
+
 const columnsField = (
   p: PlanFormTranslate,
   { plan, from, to }: Pair,
   { columns = [] }: TableModel,
+  targets: readonly DatabaseTable[],
 ): Field => {
+  const searchable = targets.filter(
+    ({ name, existingKeys }) => existingKeys || columns.some(({ lookupTable }) => lookupTable === name),
+  );
   const is =
     (...kinds: string[]) =>
     ({ how = '' }: Values): boolean =>
@@ -82,8 +126,17 @@ const columnsField = (
         label: p('sourceColumn'),
         choices: namesIn(from),
         optional: (row) => !isRequired(row),
-        when: is('from', 'codes', 'date', 'newId', 'idOf'),
+        when: is('from', 'codes', 'date', 'newId', 'idOf', 'targetLookup'),
       },
+      {
+        kind: 'many',
+        name: 'moreFrom',
+        label: p('moreFrom'),
+        choices: namesIn(from),
+        optional,
+        when: is('newId', 'idOf', 'targetLookup'),
+      },
+      ...lookupFields(p, searchable),
       { kind: 'line', name: 'constant', label: p('how.constant'), optional, when: is('constant') },
       {
         kind: 'many',
@@ -115,10 +168,11 @@ const columnsField = (
   };
 };
 
-const formOf = (p: PlanFormTranslate, pair: Pair) => {
-  const { plan, to } = pair;
+const formOf = (p: PlanFormTranslate, pair: Pair, targets: readonly DatabaseTable[]) => {
+  const { plan, from, to } = pair;
+  const codes = codeColumns(plan.source, from.name);
   const model = tableModel(pair);
-  const columns = columnsField(p, pair, model);
+  const columns = columnsField(p, pair, model, targets);
   const unusedIn = (values: Values): string[] =>
     unusedColumns(pair, writtenColumns(bind([columns], model).bodyOf(values)));
   const hasUnused = (values: Values): boolean => unusedIn(values).length > 0;
@@ -147,6 +201,16 @@ const formOf = (p: PlanFormTranslate, pair: Pair) => {
       { kind: 'script', name: 'where', label: p('where'), optional, half },
       { kind: 'many', name: 'lossy', label: p('lossy'), choices: namesIn(to), optional, half },
       { kind: 'line', name: 'lossyReason', label: p('lossyReason'), when: ({ lossy }) => Boolean(lossy) },
+      ...keyFields(p, to),
+      {
+        kind: 'many',
+        name: 'storedCodes',
+        label: p('storedCodes'),
+        hint: p('storedCodesHint'),
+        choices: choicesOf(codes),
+        optional,
+        when: () => codes.length > 0,
+      },
       {
         kind: 'flag',
         name: 'keepRows',
@@ -194,9 +258,9 @@ export const TableForm = ({ plan, entry, from, targets, onDone, onBack }: Props)
       {pair ? (
         <FieldsForm
           key={target}
-          draftName={JSON.stringify(initialValues(formOf(p, pair).fields))}
+          draftName={JSON.stringify(initialValues(formOf(p, pair, targets).fields))}
           sticky
-          form={formOf(p, pair)}
+          form={formOf(p, pair, targets)}
           button={p('apply')}
           send={async (model) => withMapping(pair, model)}
           onDone={onDone}

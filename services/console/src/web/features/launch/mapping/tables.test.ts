@@ -27,6 +27,9 @@ test.each([
   ['date', { date: { of, format: 'YYYYMMDD', zone: 'UTC' } }],
   ['newId', { newId: [of] }],
   ['idOf', { idOf: { table: 'lot', key: [of] } }],
+  ['newId', { newId: [of, { from: 'id' }] }],
+  ['idOf', { idOf: { table: 'lot', key: [of, { from: 'id' }] } }],
+  ['targetLookup', { targetLookup: { table: 'unit', by: ['code'], key: [of], value: 'id', else: 'null' } }],
   ['other', { constant: null }],
   ['other', { newId: [of, of] }],
   ['other', { date: { of: { concat: [of, of] }, format: 'YYYY' } }],
@@ -78,5 +81,29 @@ test('an excluded table can be mapped again', () => {
   expect(edit(excluded, {})).toMatchObject({
     exclude: undefined,
     tables: [{ columns: [{ to: 'id' }, { to: 'name' }] }],
+  });
+});
+
+test('rows are summed until the merge is removed', () => {
+  const merged = edit(plain, {}, { mergeOn: ['id'], summed: ['name'] });
+  expect(merged.tables).toMatchObject([{ mergeOn: ['id'], columns: [{ to: 'name', onMerge: 'sum' }] }]);
+  expect(edit(merged, {})).toEqual(merged);
+  expect(JSON.stringify(edit(merged, {}, { mergeOn: undefined }))).not.toMatch(/merge/i);
+});
+
+test('a table is keyless until it is given a key', () => {
+  const keyless = edit(plain, {}, { keyless: true });
+  expect(edit(keyless, {}).tables[0].upsertKey).toEqual([]);
+  expect(edit(keyless, {}, { keyless: false }).tables[0].upsertKey).toBeUndefined();
+  expect(edit(keyless, {}, { keyless: false, upsertKey: ['name'] }).tables[0].upsertKey).toEqual(['name']);
+});
+
+test('choosing stored codes keeps the other settings of the sheets', () => {
+  const sheets = { item: { skip: 2, codes: { id: 'displayed', name: 'stored' } }, lot: { skip: 1 } };
+  const plan = { ...plain, source: { kind: 'files', sheets } };
+  expect(edit(plan, {})).toEqual(plan);
+  expect(edit(plan, {}, { storedCodes: ['id'] }).source.sheets).toEqual({
+    ...sheets,
+    item: { skip: 2, codes: { id: 'stored', name: 'displayed' } },
   });
 });

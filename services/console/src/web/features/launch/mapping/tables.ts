@@ -11,6 +11,7 @@ import {
   type TablePlan,
 } from '@perennial/domain/migration/plan/rules';
 import { type ColumnRow, columnOf, columnsRead, rowOf } from './columns.ts';
+import { storedCodes, withStoredCodes } from './sheet-codes.ts';
 
 export type WrittenPlan = Omit<Plan, 'tables'> & { tables?: TablePlan[]; plainTables?: string[] };
 
@@ -25,6 +26,11 @@ export type Pair = {
 export type TableModel = {
   columns?: ColumnRow[];
   where?: string;
+  mergeOn?: string[];
+  summed?: string[];
+  upsertKey?: string[];
+  keyless?: boolean;
+  storedCodes?: string[];
   lossy?: string[];
   lossyReason?: string;
   unusedReason?: string;
@@ -69,7 +75,8 @@ export const unusedColumns = ({ plan, entry, from }: Pair, columns: readonly Col
 };
 
 export const tableModel = (pair: Pair): TableModel => {
-  const { plan, entry, to } = pair;
+  const { plan, entry, from, to } = pair;
+  const kept = entry?.to === to.name ? entry : undefined;
   const columns = columnsOf(pair);
   const open = to.columns.filter(
     ({ name, generated }) => !generated && columns.every((one) => one.to !== name),
@@ -77,6 +84,11 @@ export const tableModel = (pair: Pair): TableModel => {
   return {
     columns: [...columns.map(rowOf), ...open.map(({ name }): ColumnRow => ({ to: name, how: 'from' }))],
     where: entry?.where,
+    mergeOn: kept?.mergeOn,
+    summed: columns.filter(({ onMerge }) => onMerge === 'sum').map((column) => column.to),
+    upsertKey: kept?.upsertKey,
+    keyless: kept?.upsertKey?.length === 0,
+    storedCodes: storedCodes(plan.source, from.name),
     lossy: columns.filter(({ lossy }) => lossy).map((column) => column.to),
     lossyReason: columns.find(({ lossy }) => lossy)?.lossy,
     keepRows: plan.existingRows?.includes(to.name),
@@ -116,6 +128,8 @@ const entryOf = (pair: Pair, model: TableModel, columns: readonly ColumnPlan[]):
     from: from.name,
     to: to.name,
     where: model.where,
+    mergeOn: orNone(model.mergeOn),
+    upsertKey: model.keyless ? [] : orNone(model.upsertKey),
     columns: columns.filter((column) => !(otherColumns && isImplied(column))),
     otherColumns,
     back: model.listed ? 'listed' : ownBack,
@@ -141,6 +155,15 @@ const withoutTotals = ({ verify }: WrittenPlan, isStale: (total: ColumnTotal) =>
     ? { ...verify, totals: orNone(verify.totals.filter((one) => !(isColumnTotal(one) && isStale(one)))) }
     : verify;
 
+const onMergeOf = (
+  { to, onMerge }: ColumnPlan,
+  { mergeOn = [], summed = [] }: TableModel,
+): ColumnPlan['onMerge'] => {
+  if (mergeOn.length === 0) return undefined;
+  if (summed.includes(to)) return 'sum';
+  return onMerge === 'first' ? onMerge : undefined;
+};
+
 export const withMapping = (pair: Pair, model: TableModel): WrittenPlan => {
   const { plan, entry, from, to } = pair;
   const { lossy = [], lossyReason, unusedReason, keepRows } = model;
@@ -150,6 +173,7 @@ export const withMapping = (pair: Pair, model: TableModel): WrittenPlan => {
   const columns = writtenColumns(model).map((column) => ({
     ...column,
     lossy: lossy.includes(column.to) ? reasonOf(column) : undefined,
+    onMerge: onMergeOf(column, model),
   }));
   const next = entryOf(pair, model, columns);
   const { tables = [], existingRows = [], irreversible = [] } = plan;
@@ -159,6 +183,7 @@ export const withMapping = (pair: Pair, model: TableModel): WrittenPlan => {
   const exact = inTarget(before.lossy?.filter((name) => !lossy.includes(name)));
   return {
     ...plan,
+    source: withStoredCodes(plan.source, from.name, model.storedCodes),
     ...(!isSameValue(next, entry) && {
       plainTables: orNone(plan.plainTables?.filter((name) => name !== entry?.name)),
       tables: place === -1 ? [...tables, next] : tables.with(place, next),
