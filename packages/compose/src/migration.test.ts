@@ -37,4 +37,8 @@ test('an abort says what it removed, saved and left', () => {
   expect(migrationText(event({ kind: 'aborted' }), aborted, 'en').text).toMatch(
     /was removed.*2 rows were saved.*perennial\.discarded_row.*capture stays in the old system/,
   );
+  const inMysql = { ...record, abort: { savedRows: 2, savedInMysql: true } };
+  expect(migrationText(event({ kind: 'aborted' }), inMysql, 'zh-CN').text).toContain(
+    'perennial_removed_rows',
+  );
 });

@@ -6,16 +6,21 @@ export const abortMessages = defineMessages(en, zhCN);
 
 type CleanUp = {
   savedRows?: number | undefined;
+  savedInMysql?: true | undefined;
   skipped?: readonly ('endRehearsal' | 'stopDelta' | 'discardLoad' | 'clearStaging')[] | undefined;
   keepsRows?: true | undefined;
 };
 
 /** What a migration's abort has removed, saved and left. Empty if there is nothing to say. */
-export const cleanUpText = (locale: Locale, { savedRows, keepsRows, skipped = [] }: CleanUp = {}): string => {
+export const cleanUpText = (
+  locale: Locale,
+  { savedRows, savedInMysql, keepsRows, skipped = [] }: CleanUp = {},
+): string => {
   const t = abortMessages(locale);
+  const table = savedInMysql ? 'perennial_removed_rows' : 'perennial.discarded_row';
   return [
     ...(savedRows === undefined ? [] : [t('removed')]),
-    ...(savedRows ? [t('saved', { rows: savedRows })] : []),
+    ...(savedRows ? [t('saved', { rows: savedRows, table })] : []),
     ...(keepsRows ? [t('kept')] : []),
     ...skipped.map((step) => t(`left.${step}`)),
   ].join(locale === 'en' ? ' ' : '');

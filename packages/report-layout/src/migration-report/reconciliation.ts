@@ -1,4 +1,5 @@
 /** The opening balance reconciliation (期初对账单) as a document. */
+
 import { readerOf } from '@perennial/compose/reconciliation/reader';
 import { differencesIn } from '@perennial/compose/reconciliation/sentences';
 import {
@@ -11,6 +12,7 @@ import type {
   Reconciliation,
   ReportApproval,
 } from '@perennial/domain/migration/report/rules';
+import type { SignOffCaveat } from '@perennial/domain/migration/run/sign-off';
 import { reconciliationMessages } from '@perennial/messages/reconciliation';
 import type { Locale } from '@perennial/messages/translate';
 import { zoneName } from '@perennial/messages/zone';
@@ -28,6 +30,7 @@ export type IssuedReconciliation = {
   approval: ReportApproval | undefined;
   /** Its rows are no longer the ones in the new system. */
   isSuperseded: boolean;
+  signOff: SignOffCaveat | undefined;
 };
 
 const sectionOf = ({ id, title, headings, rows }: ReconciliationTable): Section => {
@@ -51,14 +54,17 @@ export const accountingSections = ({ reconciliation }: MigrationReport, { lang }
         .map(sectionOf)
     : [];
 
-const statusOf = ({ reconciliation, approval, isSuperseded }: IssuedReconciliation, fmt: Formatter): Rich => {
+const statusOf = (
+  { reconciliation, approval, isSuperseded, signOff }: IssuedReconciliation,
+  fmt: Formatter,
+): Rich => {
   const t = reconciliationMessages(fmt.lang);
   if (reconciliation.load !== 'load') return { ...caveat(t('unsigned')), note: t('rehearsed') };
   if (isSuperseded) return failure(t('superseded'));
   if (!approval) return caveat(t('unsigned'));
-  return ['approved', 'executing'].includes(approval.state)
-    ? { text: t('signed'), tone: 'good' }
-    : fmt.state('approvalState', approval.state);
+  if (!['approved', 'executing'].includes(approval.state)) return fmt.state('approvalState', approval.state);
+  if (!signOff || approval.gate !== 'reconciliation') return { text: t('signed'), tone: 'good' };
+  return (signOff === 'changed' ? failure : caveat)(t(`signed.${signOff}`));
 };
 
 export const reconciliationDocument = (
@@ -66,9 +72,12 @@ export const reconciliationDocument = (
   lang: Locale,
   { nameOf }: Letterhead,
 ): PrintedDocument => {
-  const { report, reconciliation, hash, approval } = issued;
+  const { report, reconciliation, hash, approval, signOff } = issued;
   const [t, fmt, reader] = [reconciliationMessages(lang), formatter(lang, nameOf), readerOf(lang)];
-  const differences = differencesIn(reconciliation, reader);
+  const differences = [
+    ...(signOff && signOff !== 'unchecked' ? [t(`signed.${signOff}`)] : []),
+    ...differencesIn(reconciliation, reader),
+  ];
   const signed = approval ? [{ ...approval, title: fmt.name('gate', approval.gate) }] : [];
   return {
     lang,

@@ -5,6 +5,7 @@ import { notFound } from '@perennial/domain/errors';
 import { reconciliationHash } from '@perennial/domain/migration/reconciliation/compose';
 import { newest } from '@perennial/domain/migration/report/scope';
 import { hasBegunLoad } from '@perennial/domain/migration/run/load/rules';
+import { signOffCaveat } from '@perennial/domain/migration/run/sign-off';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { loadLetterhead } from '@perennial/feature-kit/report/letterhead';
@@ -57,6 +58,7 @@ const findIssued = async (
     reconciliation,
     hash: reconciliationHash(reconciliation),
     approval: report.approvals.find(({ no }) => no === asked?.table),
+    signOff: record && signOffCaveat(record),
     isSuperseded: isReplaced || report.state === 'aborted' || report.state === 'rolled-back',
   };
 };

@@ -2,6 +2,7 @@ import type { CopyActivities, MigrationStepActivities } from '@perennial/definit
 import { reconcile } from './accounting/reconcile.ts';
 import { barrier } from './barrier.ts';
 import { checkLoad } from './check-load.ts';
+import { checkTarget } from './check-target.ts';
 import { clearStaging } from './clear-staging.ts';
 import { compareAll } from './compare-all.ts';
 import { copyLane } from './copy-lane.ts';
@@ -44,6 +45,7 @@ const engineSteps = (deps: StepDeps): MigrationStepActivities =>
     verifyTables: verifyTables(deps),
     checkLoad: checkLoad(deps),
     checkFiles: checkFiles(deps),
+    checkTarget: checkTarget(deps),
     reconcile: reconcile(deps),
     compareAll: compareAll(deps),
     verifyTable: verifyTable(deps),

@@ -130,6 +130,8 @@ export type MigrationStepActivities = {
   reconcile(of: RunRef): Promise<StepResult>;
   /** Fails if a source file was changed, added or removed since the run began. */
   checkFiles(of: RunRef): Promise<StepResult>;
+  /** After the sign-off, fails for each table whose loaded rows have changed. Its findings can be accepted as risks. */
+  checkTarget(of: RunRef): Promise<StepResult>;
   /** Removes the run's staged values. The last step, however the run ends. */
   clearStaging(of: RunRef): Promise<StepResult>;
   /** After an abort, restores the target to its state before the load. */

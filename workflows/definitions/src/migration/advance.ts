@@ -95,8 +95,11 @@ const following = ({ phase, terms, rehearsals }: MigrationRecord): Phase | undef
 export const end = (draft: Draft, outcome: Outcome): void => {
   endPhase(draft);
   draft.state.record.outcome = outcome;
-  const { savedRows } = draft.state.record.abort ?? {};
-  draft.emit({ kind: outcome, ...(savedRows !== undefined && { data: { savedRows } }) });
+  const { savedRows, savedInMysql } = draft.state.record.abort ?? {};
+  draft.emit({
+    kind: outcome,
+    ...(savedRows !== undefined && { data: { savedRows, ...(savedInMysql && { savedIn: 'mysql' }) } }),
+  });
 };
 
 const conclude = (draft: Draft): boolean => {

@@ -96,6 +96,7 @@ export const passStep = (draft: Draft, work: Work, counts: Record<string, number
       return;
     case 'discardLoad':
       if (record.abort && counts.savedRows !== undefined) record.abort.savedRows = counts.savedRows;
+      if (record.abort?.savedRows && record.terms.delivers) record.abort.savedInMysql = true;
       return;
     case 'stopReverse':
       if (reverse) reverse.stoppedAt = now;

@@ -1,4 +1,5 @@
 import type { Plan } from '@perennial/domain/migration/plan/rules';
+import { signOffCaveat } from '@perennial/domain/migration/run/sign-off';
 import { aBarePlan } from '@perennial/domain/migration/testing/a-bare-plan';
 import { expect, test } from 'vitest';
 import { nextCommands } from './next.ts';
@@ -37,9 +38,33 @@ test('a load closes only after the customer has signed and the files are still t
   expect(stepsOf(game, failing('checkFiles'))).toEqual(['checkFiles']);
   expect(game.blockers()).toMatchObject([{ waivable: false }]);
   game.say('retry', {});
-  expect(stepsOf(game)).toEqual(['checkFiles', 'clearStaging']);
+  expect(stepsOf(game)).toEqual(['checkFiles', 'checkTarget', 'clearStaging']);
   expect(game.record().outcome).toBe('closed');
   expect(nextCommands(game.record(), lead)).toEqual(['reload']);
+});
+
+test.each(['retry', 'accept-risk'] as const)(
+  'a target that changed before the signature blocks until %s',
+  (name) => {
+    const finding = 'L2.signed-rows.debt';
+    const game = loaded();
+    game.approve('reconciliation');
+    expect(signOffCaveat(game.record())).toBe('unchecked');
+    game.settle(failing('checkTarget', finding));
+    expect([game.record().state, signOffCaveat(game.record())]).toEqual(['blocked', 'changed']);
+    game.say(name, { finding, approval: 'A-1' });
+    for (const { id } of game.state().risks) game.feed({ type: 'risk', id, verdict: { by: 'qiu' } });
+    expect(stepsOf(game)).toEqual(name === 'retry' ? ['checkTarget', 'clearStaging'] : ['clearStaging']);
+    expect(game.record().outcome).toBe('closed');
+    expect(signOffCaveat(game.record())).toBe(name === 'retry' ? undefined : 'accepted');
+  },
+);
+
+test('an abort records that MySQL has the saved rows', () => {
+  const game = loaded();
+  game.say('abort', { reason: 'wrong file' });
+  game.settle(() => ({ verdict: 'passed', findings: [], counts: { savedRows: 3 } }));
+  expect(game.record().abort).toMatchObject({ savedRows: 3, savedInMysql: true });
 });
 
 test('a rejected reconciliation blocks, and a retry measures before it asks again', () => {

@@ -68,6 +68,7 @@ const calls: Record<StepName, (steps: Steps, of: Of) => Promise<StepResult>> = {
     s.findLiveSystem({ ...run(record), rollbackFence: record.rollback?.seq }),
   deliver: (s, of) => s.deliver(run(of.record)),
   reconcile: (s, of) => s.reconcile(run(of.record)),
+  checkTarget: (s, of) => s.checkTarget(run(of.record)),
   checkFiles: (s, of) => s.checkFiles(run(of.record)),
   clearStaging: (s, of) => s.clearStaging(run(of.record)),
   discardLoad: (s, of) => s.discardLoad(run(of.record)),
@@ -103,6 +104,7 @@ const longSteps: readonly StepName[] = [
   'verifyReverse',
   'reconcile',
   'checkFiles',
+  'checkTarget',
   'clearStaging',
 ];
 const roundSteps: readonly StepName[] = ['applyDelta', 'applyReverse', 'closeReverse', 'returnWrites'];

@@ -35,6 +35,7 @@ const rollbackChecks: readonly StepName[] = ['checkReverse', 'verifyReverse'];
  * Steps whose findings describe the data and can be accepted as risks. Other findings mean unfinished work.
  */
 const waivable: readonly StepName[] = [
+  'checkTarget',
   'compareAll',
   'profile',
   'reconcile',
@@ -190,7 +191,7 @@ export const passAccepted = (draft: Draft, step: string, table: string | undefin
   const { blockers } = state.record;
   if (blockers.some((b) => b.step === step && (step !== 'verifyTable' || b.table === table))) return;
   // Other work may be running by now, so `workOf` may not list the accepted check.
-  if (step === 'compareAll' || step === 'reconcile') {
+  if (step === 'compareAll' || step === 'reconcile' || step === 'checkTarget') {
     passStep(draft, workFor(state, step));
     return;
   }

@@ -139,6 +139,9 @@ const afterChecks = ({ terms }: MigrationRecord): StepName[] =>
 export const isLoadComplete = (state: WorkflowState): boolean =>
   allVerified(state.record) && isChecked(state) && first(state, afterChecks(state.record)).length === 0;
 
+/** Either side may have changed while the signature was awaited. */
+const afterSignOff: StepName[] = ['checkFiles', 'checkTarget'];
+
 const isSignedOff = (record: MigrationRecord): boolean =>
   gateOf(record, 'reconciliation')?.state === 'approved';
 
@@ -159,7 +162,7 @@ export const dueOutcome = (state: WorkflowState): Outcome | undefined => {
   if (record.abort || record.blockers.length > 0) return undefined;
   if (record.rollback && nextRollbackStep(record) === undefined) return 'rolled-back';
   const isAccepted = record.terms.policies.reconciliation
-    ? isSignedOff(record) && isDone(state, 'checkFiles')
+    ? isSignedOff(record) && afterSignOff.every((step) => isDone(state, step))
     : record.terms.loadOnly && isLoadComplete(state);
   return isAccepted || mayClose(record) ? 'closed' : undefined;
 };
@@ -190,7 +193,7 @@ const wanted = (state: WorkflowState, now: number): Work[] => {
         ...(followsFirst(record) ? roundsDue(state, now) : verifying(state)),
       ];
     case 'reconciliation':
-      return first(state, [isSignedOff(record) ? 'checkFiles' : 'reconcile']);
+      return first(state, isSignedOff(record) ? afterSignOff : ['reconcile']);
     case 'delta':
       return catchingUp(state, now);
     case 'go-no-go':

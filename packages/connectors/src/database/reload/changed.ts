@@ -31,6 +31,22 @@ export const recordDigest = async (client: pg.Client, load: TableLoad): Promise<
   );
 };
 
+type Digest = { columns: string[]; digest: string };
+
+const emptyDigest = '0 ';
+
+const recordedDigest = async (
+  client: pg.Client,
+  { run, table }: Pick<TableLoad, 'run' | 'table'>,
+): Promise<Digest | undefined> => {
+  const sql = 'SELECT columns, digest FROM perennial.load_digest WHERE run = $1 AND target_table = $2';
+  const [[columns, digest] = []] = await textRows(client, sql, [run, table]);
+  return digest ? { columns: names(columns), digest } : undefined;
+};
+
+const matches = async (client: pg.Client, load: TableLoad, { columns, digest }: Digest): Promise<boolean> =>
+  (await textRows(client, digestSql(load, columns)))[0]?.[0] === digest;
+
 const differsFromChecksums = async (
   client: pg.Client,
   { run, table, shared }: TableLoad,
@@ -72,12 +88,28 @@ export const isChanged = async (client: pg.Client, load: TableLoad, reading: Rea
   if (!(await hasRows(client, load))) return false;
   if (load.origins.length === 0) return isWrittenSinceVerified(client, load);
   const present = await columnsOf(client, load);
-  const [[columns, digest] = []] = await textRows(
-    client,
-    'SELECT columns, digest FROM perennial.load_digest WHERE run = $1 AND target_table = $2',
-    [load.run, load.table],
-  );
-  if (!columns || names(columns).some((name) => !present.includes(name)))
+  const recorded = await recordedDigest(client, load);
+  if (!recorded || recorded.columns.some((name) => !present.includes(name)))
     return differsFromChecksums(client, load, present, reading);
-  return (await textRows(client, digestSql(load, names(columns))))[0]?.[0] !== digest;
+  return !(await matches(client, load, recorded));
+};
+
+/** The tables that no longer match a run's digests, including those that were emptied or dropped. `loads` are that run's. */
+export const tablesChanged = async (
+  client: pg.Client,
+  run: string,
+  loads: readonly TableLoad[],
+  tables: readonly string[],
+): Promise<string[]> => {
+  const changed: string[] = [];
+  for (const table of tables) {
+    const recorded = await recordedDigest(client, { run, table });
+    const load = loads.find((one) => one.table === table);
+    const present = load ? await columnsOf(client, load) : [];
+    const isSame = load
+      ? recorded?.columns.every((name) => present.includes(name)) && (await matches(client, load, recorded))
+      : recorded?.digest === emptyDigest;
+    if (!isSame) changed.push(table);
+  }
+  return changed;
 };

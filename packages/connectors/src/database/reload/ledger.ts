@@ -1,5 +1,7 @@
 /** Ledger tables that let a later run recognize, check and replace a load. */
+
 import type pg from 'pg';
+import type { Reference } from '../delivery/port.ts';
 import { hasLedgerTable } from '../ledger/has-table.ts';
 import { createLedger } from '../ledger/tables.ts';
 import type { WriteSpec } from '../ports.ts';
@@ -16,6 +18,8 @@ CREATE TABLE IF NOT EXISTS perennial.load_entry (
   target_schema text NOT NULL,
   -- Identifies the source rows, whatever the entry is called.
   origin text NOT NULL,
+  -- The references that its mapping reveals.
+  refs jsonb NOT NULL,
   -- What the checksums in perennial.chunk cover, the key first.
   columns jsonb,
   key_length integer,
@@ -61,7 +65,7 @@ export const chainFrom = async (client: pg.Client, run: string): Promise<string[
   return [...chain];
 };
 
-export type LoadEntry = { name: string; table: string; origin: string };
+export type LoadEntry = { name: string; table: string; origin: string; refs: Reference[] };
 
 export const recordEntries = async (
   client: pg.Client,
@@ -69,10 +73,15 @@ export const recordEntries = async (
   entries: readonly LoadEntry[],
 ): Promise<void> => {
   await client.query(
-    `INSERT INTO perennial.load_entry SELECT $1, name, "table", $2, origin
-     FROM json_to_recordset($3) AS e (name text, "table" text, origin text) ON CONFLICT DO NOTHING`,
+    `INSERT INTO perennial.load_entry SELECT $1, name, "table", $2, origin, refs
+     FROM json_to_recordset($3) AS e (name text, "table" text, origin text, refs jsonb) ON CONFLICT DO NOTHING`,
     [run, schema, JSON.stringify(entries)],
   );
+};
+
+export const recordedReferences = async (client: pg.Client, schema: string): Promise<Reference[]> => {
+  const sql = 'SELECT DISTINCT jsonb_array_elements(refs) FROM perennial.load_entry WHERE target_schema = $1';
+  return (await textRows(client, sql, [schema])).map(([json]): Reference => JSON.parse(json ?? ''));
 };
 
 export const recordWrites = async (

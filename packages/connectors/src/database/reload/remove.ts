@@ -1,4 +1,5 @@
 /** Saves and removes the rows of the loads that a run replaces. */
+
 import type pg from 'pg';
 import { cascadedTables } from '../cutover/cascades.ts';
 import { empty, forgetCopies, restoreSuspended } from '../cutover/discard-load.ts';
@@ -9,6 +10,7 @@ import { dropCreated } from '../target/drop-created.ts';
 import { hasDdlLedger } from '../target/ledger.ts';
 import { isChanged } from './changed.ts';
 import { hasRows, rowsOf, type TableLoad } from './loads.ts';
+import { undeclaredReferrers } from './referrers.ts';
 
 export type Obstacle = { kind: 'inService' | 'changed' | 'referred' | 'notDeleted'; table: string };
 
@@ -30,7 +32,10 @@ export const obstaclesTo = async (
     if (side !== 'source' && (await isChanged(client, load, reading)))
       found.push({ kind: 'changed', table: load.table });
   }
-  const referring = await cascadedTables(client, conditionsOf(loads), { anyKey: true });
+  const referring = [
+    ...(await cascadedTables(client, conditionsOf(loads), { anyKey: true })),
+    ...(await undeclaredReferrers(client, loads, reading.schema)),
+  ];
   return [...found, ...referring.map((table): Obstacle => ({ kind: 'referred', table }))];
 };
 

@@ -50,6 +50,11 @@ export const deliverySettingFindings = (plan: Plan): Finding[] => {
   ];
 };
 
+export const repeatedFindings = (repeated: DeliveryFacts['repeated']): Finding[] =>
+  repeated.map(({ isOther, ...params }) =>
+    planFinding('error', '/target', isOther ? 'load.otherRows' : 'deliver.repeated', params, 'not-empty'),
+  );
+
 export const deliveryFindings = (plan: Plan, { delivery }: PlanFacts): Finding[] =>
   plan.target.kind === 'mysql'
     ? [
@@ -58,8 +63,6 @@ export const deliveryFindings = (plan: Plan, { delivery }: PlanFacts): Finding[]
         ...(delivery
           ? hazardFindings(delivery)
           : [planFinding('warning', '/target', 'deliver.unchecked', {})]),
-        ...(delivery?.repeated ?? []).map((params) =>
-          planFinding('error', '/target', 'deliver.repeated', params, 'not-empty'),
-        ),
+        ...repeatedFindings(delivery?.repeated ?? []),
       ]
     : [];

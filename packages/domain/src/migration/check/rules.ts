@@ -94,8 +94,8 @@ export type DeliveryFacts = {
   /** Written tables without transactions, or with row history. */
   engines: readonly { table: string; engine: string }[];
   triggers: readonly { name: string; undoable: boolean }[];
-  /** Runs that have delivered what this plan would deliver again. */
-  repeated: readonly { table: string; no: string }[];
+  /** Runs that have delivered what this plan would deliver again, or (`isOther`) other rows into a table that `existingRows` lacks. */
+  repeated: readonly { table: string; no: string; isOther?: boolean }[];
 };
 
 /** Facts measured on both databases. An absent fact is reported as unknown, never assumed to be fine. */

@@ -15,10 +15,17 @@ import { textFindings } from './texts.ts';
 import { throttleFindings } from './throttle.ts';
 
 /** By target table, the run whose ledger says that it has loaded rows there. */
-export type LoadFacts = { loadedBy?: Record<string, string> };
+export type LoadFacts = {
+  loadedBy?: Record<string, string>;
+  /** Those of these tables whose rows the plan would not load again. */
+  otherData?: string[];
+};
 
 /** Existing rows would collide with the load, distort its counts, and be deleted by an abort. */
-const rowFindings = (plan: Plan, { targetRows, loadedBy = {} }: PlanFacts & LoadFacts): Finding[] => {
+const rowFindings = (
+  plan: Plan,
+  { targetRows, loadedBy = {}, otherData = [] }: PlanFacts & LoadFacts,
+): Finding[] => {
   if (!targetRows) return [unmeasured(msg('unchecked.targetRows'), 'targetRows')];
   const writers = new Map<string, number>();
   return plan.tables.flatMap((table, i) =>
@@ -34,8 +41,9 @@ const rowFindings = (plan: Plan, { targetRows, loadedBy = {} }: PlanFacts & Load
       if (rows === undefined) return [unmeasured(msg('unchecked.tableRows', { name }), 'targetRows')];
       if (rows === 0) return [];
       const no = Object.hasOwn(loadedBy, name) ? loadedBy[name] : undefined;
+      const code = otherData.includes(name) ? 'load.otherRows' : 'load.ownRows';
       if (no !== undefined)
-        return [planFinding('error', `/tables/${i}/to`, 'load.ownRows', { table: name, no }, 'not-empty')];
+        return [planFinding('error', `/tables/${i}/to`, code, { table: name, no }, 'not-empty')];
       if (plan.existingRows?.includes(name)) return [];
       const message = msg('target.notEmpty', { name });
       return [error(`/tables/${i}/to`, 'not-empty', message, msg('mapping.keepOrEmpty'))];

@@ -31,10 +31,11 @@ export const rehearsalHolds = (record: Progress, before: Plan, after: Plan): boo
   return record.phase !== 'approval' || thresholdFindings(after, record.tables).length === 0;
 };
 
+export const placeOf = ({ kind, connection, schema = 'public' }: Plan['target']): string =>
+  [kind, connection, schema].join();
+
 /** The rows that a plan replaces are in the target of the plan before it. */
 export const requireSameTarget = ({ target: before }: Plan, { target, replaces }: Plan): void => {
-  const placeOf = ({ kind, connection, schema = 'public' }: Plan['target']): string =>
-    [kind, connection, schema].join();
   if (replaces !== undefined && placeOf(before) !== placeOf(target))
     throw invalidField('/target', 'other', msg('reload.otherTarget', { no: replaces }));
 };

@@ -239,3 +239,38 @@ test('a draft that is sent again with its key uses the first attempt’s jobs', 
   m.flow.outside.away = true;
   expect([await draft('first-draft'), await draft('second-draft')]).toEqual([200, 503]);
 });
+
+test('a second run of the same rows is refused until the first has ended; an older plan is warned', async () => {
+  const target = { kind: 'postgres', connection: 'secret:TWICE' } as const;
+  const plan = aPlan({ version: 3, target });
+  const { no } = (await open({ plan }, 'first-of-two')).json;
+  const naming = expect.objectContaining({ code: 'load.openRun', message: expect.stringContaining(no) });
+  expect((await open({ plan }, 'first-of-two')).json.no).toBe(no);
+  expect((await open({ plan })).json.errors).toEqual([naming]);
+  const older = (await open({ plan: aPlan({ target }) })).json;
+  expect(older.findings).toContainEqual(naming);
+  for (const one of [no, older.no])
+    await m.say('ann', 'POST', `/v1/migrations/${one}/abort`, { reason: 'opened twice' });
+  expect((await open({ plan })).status).toBe(201);
+});
+
+test('a reload lists the tables that another run has added to under existingRows', async () => {
+  const no = await m.started();
+  const { to } = aPlan().tables[0];
+  const shared = {
+    ...facts(),
+    targetRows: { ...facts().targetRows, [to]: 1 },
+    loadedBy: { [to]: 'M-5' },
+    otherData: [to],
+  };
+  const answers = [shared];
+  m.flow.outside.answers = {
+    ...m.flow.outside.answers,
+    get 'inspect-plan'() {
+      return { ok: { source: legacy(), target: fresh(), facts: answers.shift() ?? facts() } };
+    },
+  };
+  const { json } = await m.say('ann', 'POST', `/v1/migrations/${no}/reload`, {}, { key: 'reload-beside' });
+  expect(json).toMatchObject({ no });
+  expect((await m.say('lei', 'GET', `/v1/migrations/${no}/plan`)).json.plan.existingRows).toEqual([to]);
+});

@@ -14,6 +14,7 @@ import type { Routes } from '../../api-deps.ts';
 import { meteringOf, withinContracts } from '../../entitlement/api/index.ts';
 import { authorOf, tag } from './find.ts';
 import { faultsAmong, inspectPlan, judgeOf } from './inspect.ts';
+import { openRunFindings } from './open-runs.ts';
 import { planBody, readPlanBody } from './plan-body.ts';
 import { openedMigrationSchema } from './responses/run.ts';
 import { linksOf } from './view.ts';
@@ -45,9 +46,11 @@ export const openRoute: Routes = (app, deps) => {
       const { given, body: json } = await readPlanBody(c, body, judgeOf(deps, scope));
       const { hash, plan, text } = given;
       if (plan.replaces !== undefined) throw invalidField('/replaces', 'other', msg('reload.setByReload'));
+      const { customer, findings: checked } = await inspectPlan(deps, scope, given, key);
+      // Read after the inspection, during which an earlier attempt of this request may have opened its run.
       const known =
         key === undefined ? undefined : await store.tickets.findRequest(scope, `migration:${key}`);
-      const { customer, findings } = await inspectPlan(deps, scope, given, key);
+      const findings = [...(await openRunFindings(store, scope, plan, known?.no)), ...checked];
       const faults = faultsAmong(findings);
       // What was opened under this key stays opened, whatever the databases hold by now.
       if (customer === undefined || (faults.length > 0 && !known)) throw invalid(faults);

@@ -1,6 +1,6 @@
 import { reloadRefusal } from '@perennial/definitions/migration/contract';
 import { invalidField, refusedBy } from '@perennial/domain/errors';
-import { withReplaces } from '@perennial/domain/migration/plan/with-replaces';
+import { withExistingRows, withReplaces } from '@perennial/domain/migration/plan/with-replaces';
 import { hasBegunLoad } from '@perennial/domain/migration/run/load/rules';
 import { openRun } from '@perennial/domain/migration/run/open';
 import { isOver, type MigrationRecord, usesAllowance } from '@perennial/domain/migration/run/rules';
@@ -51,15 +51,25 @@ const headOf = ({ scope: { actor, requestId }, receivedAt }: Reload, id: string)
 const hoursOf = ({ store }: IntakeDeps, { scope, record, receivedAt }: Reload) =>
   knownHours(store, scope, record.customer, receivedAt, record.site);
 
-const requireValid = async (deps: IntakeDeps, { scope, given, key }: Reload): Promise<void> => {
-  const faults = faultsAmong((await inspectPlan(deps, scope, given, key)).findings);
+/** Returns the plan to run: a reload keeps what other runs have added to its tables since. */
+const validPlan = async (deps: IntakeDeps, reload: Reload): Promise<GivenPlan> => {
+  const { scope, given, key } = reload;
+  const { findings } = await inspectPlan(deps, scope, given, key);
+  const shared = findings.flatMap(({ text }) =>
+    text?.code === 'load.otherRows' ? `${text.params?.table}` : [],
+  );
+  // `createTarget` would drop those tables.
+  const keeping = given.plan.createTarget ? given : withExistingRows(given, shared);
+  if (keeping !== given)
+    return validPlan(deps, { ...reload, given: keeping, key: key && `${key} ${keeping.hash}` });
+  const faults = faultsAmong(findings);
   if (faults.length > 0) throw invalid(faults);
+  return given;
 };
 
 const rehearseAgain = async (deps: IntakeDeps, reload: Reload): Promise<MigrationRecord> => {
   const { scope, record, key, reason } = reload;
-  const { hash, plan, text } = reload.given;
-  await requireValid(deps, reload);
+  const { hash, plan, text } = await validPlan(deps, reload);
   return keyed(deps.store, scope, record, { name: 'reload', key, body: { hash, reason } }, async (id) => {
     await deps.store.migrations.putPlan(scope, { hash, plan, text }, { no: record.no, reason });
     const restart = { planHash: hash, terms: runTermsOf(plan, await hoursOf(deps, reload)) };
@@ -87,8 +97,7 @@ const endEarlier = async (deps: IntakeDeps, reload: Reload): Promise<MigrationRe
 
 const openSuccessor = async (deps: IntakeDeps, reload: Reload): Promise<MigrationRecord> => {
   const { scope, receivedAt, author } = reload;
-  const { hash, plan, text } = reload.given;
-  await requireValid(deps, reload);
+  const { hash, plan, text } = await validPlan(deps, reload);
   const earlier = await endEarlier(deps, reload);
   const { tenant, customer, title, metered, serviceRequest } = earlier;
   const no = await deps.store.migrations.nextNumber(tenant);
@@ -127,7 +136,9 @@ const openSuccessor = async (deps: IntakeDeps, reload: Reload): Promise<Migratio
 const replaceLoad = async (deps: IntakeDeps, reload: Reload): Promise<MigrationRecord> => {
   const { scope, record, given } = reload;
   const next = (await deps.store.migrations.successorOf(record)) ?? (await openSuccessor(deps, reload));
-  if (isOver(next) || hasBegunLoad(next) || next.planHash !== given.hash)
+  const stored = await deps.store.migrations.plan(scope.tenant, next.planHash);
+  const { hash } = withExistingRows(given, stored?.plan.existingRows ?? []);
+  if (isOver(next) || hasBegunLoad(next) || next.planHash !== hash)
     throw refusedBy(
       'migration.refused',
       'state.replaced',

@@ -18,8 +18,7 @@ export const deliver = {
     'The effects of the trigger {name} cannot be undone exactly. Drop it for the load, and create it again afterwards.',
   'deliver.triggerStays':
     'The trigger {name} stays active and is not rehearsed. The delivery stops if it changes a migrated value.',
-  'deliver.repeated':
-    '{no} has already delivered such rows into {table}. To replace them, reload that run or set `replaces: {no}`.',
+  'deliver.repeated': '{no} has already delivered such rows into {table}. To replace them, reload that run.',
   'deliver.gone': '{name} no longer exists in the MySQL target. Restore it, or reload the run.',
   'deliver.collision':
     '{column}: "{value}" and "{other}" are the same key under the target’s collation ({collation}). Change or merge one of them.',

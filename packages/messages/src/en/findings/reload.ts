@@ -16,6 +16,10 @@ export const reload = {
   'reload.filesDiffer': 'Source files were changed, added or removed after the run began: {files}.',
   'reload.approvalVoid':
     '{why} Approvals do not cover them. Reload {no} to use them, or restore the files and retry.',
+  'reload.rowsDiffer': 'Rows of {table} were changed, added or deleted after the load.',
+  'reload.notAsSigned': '{why} The signed reconciliation does not cover this.',
+  'reload.notAsSigned.remedy':
+    'Revert the changes and retry, or accept the risk if users have begun to work in the new system.',
   'reload.parentMissing': '{column} refers to the old key {key}, which {parent} has not loaded.',
   'reload.notLoaded':
     '{table} is not loaded yet, and the rows of a rehearsal cannot be fixed or retried. Correct the source or the plan, then reload the migration.',

@@ -31,6 +31,7 @@ export const migration = {
   'migrationStep.verifyReverse': 'Comparison before rollback',
   'migrationStep.deliver': 'Delivery to the target',
   'migrationStep.reconcile': 'Reconciliation',
+  'migrationStep.checkTarget': 'Check of the signed data',
   'migrationStep.checkFiles': 'Check of the source files',
   'migrationStep.clearStaging': 'Removal of staged data',
   'migrationStep.discardLoad': 'Removal of loaded data',

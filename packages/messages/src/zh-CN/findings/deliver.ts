@@ -13,8 +13,7 @@ export const deliver = {
   'deliver.engine': '写入 {table}（{engine}）的数据无法准确撤销。请先将其转换为不保留行历史的 InnoDB 表。',
   'deliver.trigger': '触发器 {name} 产生的改动无法准确撤销。请在载入前删除，载入后重建。',
   'deliver.triggerStays': '触发器 {name} 保持启用，演练不会触发它。如果它改动了迁移的值，写入将停止。',
-  'deliver.repeated':
-    '{no} 已向 {table} 写入过这些数据。如需替换，请对该迁移重新载入，或设置 `replaces: {no}`。',
+  'deliver.repeated': '{no} 已向 {table} 写入过这些数据。如需替换，请对该迁移重新载入。',
   'deliver.gone': 'MySQL 目标库中已不存在 {name}。请恢复该对象，或重新载入。',
   'deliver.collision':
     '{column}：按目标库的排序规则（{collation}），“{value}”与“{other}”是同一个键。请修改或合并其中一个。',

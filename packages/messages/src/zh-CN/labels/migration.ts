@@ -34,6 +34,7 @@ export const migration = {
   'migrationStep.verifyReverse': '回退前比对',
   'migrationStep.deliver': '写入目标库',
   'migrationStep.reconcile': '期初对账',
+  'migrationStep.checkTarget': '签署后复核',
   'migrationStep.checkFiles': '核对源文件',
   'migrationStep.clearStaging': '清除暂存数据',
   'migrationStep.discardLoad': '清除已载入数据',

@@ -225,11 +225,30 @@ describe.skipIf(mariadbMissing)(mariadbTitle('a delivery into MariaDB'), { timeo
     expect(await rows()).toEqual(before);
   });
 
+  it('finds a change around the signature, and reloads beside a later run', async () => {
+    const { sql, run, rows } = await parties();
+    const first = await run(customers());
+    expect([...(await first.stage()), ...(await first.deliver())]).toEqual([]);
+    await sql('UPDATE debt SET amount = 7 WHERE amount = 1');
+    expect(await first.reconcile()).toEqual(saying('changed: 1'));
+    expect(await first.checkTarget()).toEqual([expect.stringMatching(/debt.*changed: 1.*Revert/)]);
+    await sql('UPDATE debt SET amount = 1 WHERE amount = 7');
+    expect(await (await run(customers('suppliers', 'supp'))).load()).toEqual([]);
+    expect(await first.checkTarget()).toEqual([]);
+    const before = await rows();
+    const second = await run(customers(), { replaces: first.no, existingRows: ['erp_party'] });
+    expect((await second.validate()).join()).toMatch(/"debt" holds .* from another source/);
+    second.plan.existingRows = ['erp_party', 'debt'];
+    expect(await second.load()).toEqual([]);
+    expect(await rows()).toEqual(before);
+  });
+
   it('never doubles rows, whatever the order of runs and the names in their plans', async () => {
     const { run, rows } = await parties();
-    const [first, rival] = [await run(customers()), await run(customers())];
+    const [first, rival, late] = [await run(customers()), await run(customers()), await run(customers())];
     expect([...(await rival.stage()), ...(await first.load())]).toEqual([]);
     const [refusal] = saying(`${first.no} has already delivered`);
+    expect(await late.stage()).toEqual([refusal]);
     expect(await rival.deliver()).toContainEqual(refusal);
     expect(await (await run(customers('suppliers', 'supp'))).load()).toEqual([]);
     expect(await (await run(customers('clients'))).validate()).toContainEqual(refusal);

@@ -30,20 +30,23 @@ const keptParts = async (run: OpenTarget, port: DeliveryPort): Promise<Delivered
   return kept;
 };
 
-export const deliveryFacts = async (run: OpenTarget, port: DeliveryPort): Promise<DeliveryFacts> => {
+export const conflictingParts = async (
+  run: OpenTarget,
+  port: DeliveryPort,
+): Promise<DeliveryFacts['repeated']> => {
   const { plan } = run;
-  const repeated = (await keptParts(run, port)).filter(
-    ({ table, origin }) =>
-      !plan.existingRows?.includes(table) ||
-      plansWriting(plan, table)
-        .map((entry) => originOf(plan, entry))
-        .some(({ from, where }) => from === origin.from && where === origin.where),
-  );
-  return {
-    ...(await port.inspect(writtenTables(plan))),
-    repeated: repeated.map(({ table, run: by }) => ({ table, no: numberOf(by) })),
-  };
+  return (await keptParts(run, port)).flatMap(({ table, origin, run: by }) => {
+    const isOther = !plansWriting(plan, table)
+      .map((entry) => originOf(plan, entry))
+      .some(({ from, where }) => from === origin.from && where === origin.where);
+    return isOther && plan.existingRows?.includes(table) ? [] : { table, no: numberOf(by), isOther };
+  });
 };
+
+export const deliveryFacts = async (run: OpenTarget, port: DeliveryPort): Promise<DeliveryFacts> => ({
+  ...(await port.inspect(writtenTables(run.plan))),
+  repeated: await conflictingParts(run, port),
+});
 
 export const targetFacts = async (run: OpenTarget): Promise<Pick<PlanFacts, 'delivery'>> => ({
   delivery: await withPort(run, (port) => deliveryFacts(run, port)),

@@ -58,7 +58,7 @@ const inStagingOf = async <T>(
 };
 
 /** A replaced run may have ended before it delivered, and left its predecessor's rows in place. */
-const predecessors = async (open: Mirrored): Promise<string[]> => {
+export const predecessors = async (open: Mirrored): Promise<string[]> => {
   const { replaces } = open.plan;
   if (replaces === undefined) return [];
   const all = new Set([replaces, ...((await inStagingOf(open, replaces, mirrorState))?.replaces ?? [])]);

@@ -1,14 +1,14 @@
 /** Divides a loaded mirror into what each entry of the plan has written to each table. */
 import { inBatches } from '@perennial/connectors/database/delivery/batches';
 import type { MirrorState } from '@perennial/connectors/database/delivery/mirror-state';
-import type { Part, Reference } from '@perennial/connectors/database/delivery/port';
+import type { Part } from '@perennial/connectors/database/delivery/port';
 import {
   deliveredColumns,
   readStaged,
   type Staged,
 } from '@perennial/connectors/database/delivery/staged-rows';
-import { newIdOf } from '@perennial/domain/migration/expression/ids';
-import type { ColumnPlan, Plan, TablePlan } from '@perennial/domain/migration/plan/rules';
+import type { Plan, TablePlan } from '@perennial/domain/migration/plan/rules';
+import { mappedReferences } from '../mapping/references.ts';
 import { openTable } from '../open-table.ts';
 import type { OpenRun } from '../run-context.ts';
 
@@ -20,17 +20,6 @@ export const originOf = ({ queries }: Plan, { from, where = '' }: TablePlan): Pa
   const query = queries?.find(({ name }) => name === from);
   return { from: query ? JSON.stringify({ ...query, name: '' }) : from, where };
 };
-
-const referencesOf = (plan: Plan, child: string, columns: readonly ColumnPlan[]): Reference[] =>
-  columns.flatMap(({ to, value }) => {
-    if ('targetLookup' in value) {
-      const { table, value: column } = value.targetLookup;
-      return { child, columns: [to], table, references: [column] };
-    }
-    const parent = 'idOf' in value ? plan.tables.find(({ name }) => name === value.idOf.table) : undefined;
-    const id = parent && newIdOf(parent);
-    return parent && id ? { child, columns: [to], table: parent.to, references: [id.column] } : [];
-  });
 
 export const partsOf = async (
   run: OpenRun,
@@ -62,7 +51,7 @@ export const partsOf = async (
         entry: entry.name,
         origin: originOf(run.plan, entry),
         columns: deliveredColumns(staged),
-        references: referencesOf(run.plan, table.name, columns),
+        references: mappedReferences(run.plan, entry, table.name),
         batches: (skip) => inBatches(readStaged(run.connect, staged, skip, signal)),
         staged,
         // A row that only refers to new rows may well equal an older one in its other columns.

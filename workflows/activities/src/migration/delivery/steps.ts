@@ -5,18 +5,18 @@ import type { DeliveryPort, Problem } from '@perennial/connectors/database/deliv
 import { countStaged } from '@perennial/connectors/database/delivery/staged-rows';
 import type { MigrationStepActivities, StepResult } from '@perennial/definitions/migration/activities';
 import { withRemedy } from '@perennial/domain/input/advice';
-import { deliveryFindings } from '@perennial/domain/migration/check/delivery';
+import { deliveryFindings, repeatedFindings } from '@perennial/domain/migration/check/delivery';
 import { explained } from '@perennial/domain/migration/message';
 import type { StepDeps } from '../deps.ts';
 import { failOnPermanentError } from '../fail-on-permanent-error.ts';
 import { loadName, type RunRef, stepOfTarget, withSource } from '../open-run.ts';
 import { recordChecks } from '../record-measured.ts';
 import type { OpenRun, OpenTarget } from '../run-context.ts';
-import { passed, stepResultOf, withFindingsOf } from '../step-result.ts';
+import { passed, stepResultOf, stopped, withFindingsOf } from '../step-result.ts';
 import { writtenTables } from '../written-tables.ts';
 import { deliveryChecks, problemChecks } from './checks.ts';
-import { deliveryFacts, repeatedRows, replacedRows } from './earlier.ts';
-import { clearMirror, loadOf, refreshMirror, replacedLoads, withPort } from './mirror.ts';
+import { conflictingParts, deliveryFacts, repeatedRows, replacedRows } from './earlier.ts';
+import { clearMirror, loadOf, predecessors, refreshMirror, replacedLoads, withPort } from './mirror.ts';
 import { partsOf } from './parts.ts';
 
 type Step = { deps: StepDeps; of: RunRef; run: OpenRun; port: DeliveryPort; signal: AbortSignal };
@@ -58,6 +58,16 @@ const rehearse = async (step: Step): Promise<StepResult> => {
   for (const [table, own] of Map.groupBy(parts, (part) => part.table))
     problems.push(...(await port.rehearse(table, own, replaced)));
   return resultOf(problems);
+};
+
+/** Returns a result only if another run has delivered since the rehearsal. The mirror then stays open for a retry. */
+const beginLoad = async (open: OpenTarget, signal: AbortSignal): Promise<StepResult | undefined> => {
+  if ((await mirrorState(open.target)).stage !== 'open') return undefined;
+  await updateMirror(open.target, { replaces: await predecessors(open) });
+  const [conflict] = repeatedFindings(await withPort(open, (port) => conflictingParts(open, port), signal));
+  if (conflict) return stopped(withRemedy(conflict));
+  await refreshMirror(open, 'loading');
+  return undefined;
 };
 
 const stagedCounts = async (
@@ -157,7 +167,8 @@ export const withDelivery = (deps: StepDeps, steps: MigrationStepActivities): Mi
     ...steps,
     probe: after(refreshMirror, steps.probe),
     prepareRehearsal: after(refreshMirror, steps.prepareRehearsal),
-    startDelta: after((open) => refreshMirror(open, 'loading'), steps.startDelta),
+    startDelta: async (of) =>
+      ((await delivers(of)) ? await inStaging(of, beginLoad) : undefined) ?? steps.startDelta(of),
     clearStaging: after(clearMirror, steps.clearStaging),
     checkLoad: async (of) => {
       const result = await steps.checkLoad(of);

@@ -1,4 +1,5 @@
 /** What other runs have loaded into a run's target: the loads that it replaces, and those that it would repeat. */
+
 import { createHash } from 'node:crypto';
 import { runName } from '@perennial/connectors/database/ledger/run-name';
 import { chainFrom, type LoadEntry } from '@perennial/connectors/database/reload/ledger';
@@ -10,8 +11,10 @@ import {
   type TableLoad,
 } from '@perennial/connectors/database/reload/loads';
 import { tablesWritten } from '@perennial/domain/migration/check/reads';
+import type { LoadFacts } from '@perennial/domain/migration/check/state';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
 import { canonicalize } from '@perennial/domain/signature/canonicalize';
+import { mappedReferences } from '../mapping/references.ts';
 import type { OpenTarget } from '../run-context.ts';
 
 const tenantOf = (run: string): string => run.split('/')[0] ?? '';
@@ -42,8 +45,9 @@ export const otherLoads = async (open: OpenTarget): Promise<TableLoad[]> => {
   return (await allLoads(open)).filter(({ run }) => !own.includes(run));
 };
 
-export const entriesOf = ({ source, tables, queries = [] }: Plan): LoadEntry[] =>
-  tables.flatMap((entry) => {
+export const entriesOf = (plan: Plan): LoadEntry[] =>
+  plan.tables.flatMap((entry) => {
+    const { source, queries = [] } = plan;
     const query = queries.find(({ name }) => name === entry.from);
     const schema = 'schema' in source ? source.schema : undefined;
     const rows = [
@@ -53,31 +57,39 @@ export const entriesOf = ({ source, tables, queries = [] }: Plan): LoadEntry[] =
       entry.where ?? '',
     ];
     const origin = createHash('sha256').update(canonicalize(rows)).digest('base64url');
-    return tablesWritten(entry).map((table) => ({ name: entry.name, table, origin }));
+    return tablesWritten(entry).map((table) => ({
+      name: entry.name,
+      table,
+      origin,
+      refs: mappedReferences(plan, entry, table),
+    }));
   });
 
+/** `isOther`: it is other data, which `existingRows` would keep. Such conflicts are listed last. */
+type Conflict = TableLoad & { isOther: boolean };
+
 /** `existingRows` may keep another run's rows, but not load them again. An unfinished copy counts even without rows. */
-export const conflictingLoads = async (open: OpenTarget): Promise<TableLoad[]> => {
+export const conflictingLoads = async (open: OpenTarget): Promise<Conflict[]> => {
   const { plan, target } = open;
   const entries = Map.groupBy(entriesOf(plan), ({ table }) => table);
-  const found: TableLoad[] = [];
+  const found: Conflict[] = [];
   for (const load of await otherLoads(open)) {
-    const conflicts = entries
-      .get(load.table)
-      ?.some(
-        ({ name, table, origin }) =>
-          !plan.existingRows?.includes(table) || load.writers.includes(name) || load.origins.includes(origin),
-      );
-    if (conflicts && (!load.isCopied || (await hasRows(target, load)))) found.push(load);
+    const own = entries.get(load.table);
+    if (!own) continue;
+    const isOther = !own.some(
+      ({ name, origin }) => load.writers.includes(name) || load.origins.includes(origin),
+    );
+    if (isOther && plan.existingRows?.includes(load.table)) continue;
+    if (!load.isCopied || (await hasRows(target, load))) found.push({ ...load, isOther });
   }
-  return found;
+  return found.toSorted((a, b) => Number(a.isOther) - Number(b.isOther));
 };
 
 /** For the plan's checks, to which the replaced rows are already gone. */
 export const loadFacts = async (
   open: OpenTarget,
   rows: Readonly<Record<string, number>>,
-): Promise<{ targetRows: Record<string, number>; loadedBy: Record<string, string> }> => {
+): Promise<{ targetRows: Record<string, number> } & LoadFacts> => {
   const targetRows = { ...rows };
   const replaced = await replacedLoads(open);
   for (const { table, relation } of replaced)
@@ -85,9 +97,12 @@ export const loadFacts = async (
       targetRows[table] = Number(
         await hasRows(open.target, { relation, rows: `NOT (${rowsOf(replaced, table)})` }),
       );
-  const conflicts = (await conflictingLoads(open)).toReversed();
+  const conflicts = [...Map.groupBy(await conflictingLoads(open), ({ table }) => table).values()].flatMap(
+    (all) => all.slice(0, 1),
+  );
   return {
     targetRows,
     loadedBy: Object.fromEntries(conflicts.map(({ table, run }) => [table, numberOf(run)])),
+    otherData: conflicts.flatMap(({ table, isOther }) => (isOther ? table : [])),
   };
 };

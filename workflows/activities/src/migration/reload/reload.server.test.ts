@@ -44,7 +44,8 @@ const world = async () => {
     `CREATE TABLE party (id serial PRIMARY KEY, name text, note text, created timestamptz DEFAULT now());
      INSERT INTO party (name) VALUES ('Seed');
      CREATE TABLE debt (party int PRIMARY KEY REFERENCES party, amount int);
-     CREATE TABLE visit (party int REFERENCES party)`,
+     CREATE TABLE visit (party int REFERENCES party);
+     CREATE TABLE sale (party_id bigint); INSERT INTO sale VALUES (3)`,
   );
   const open = async (entries = withDebts(), earlier?: DraftedRun): Promise<DraftedRun> => {
     const unused = ['customer', 'supplier', 'owed'].filter((name) => !entries.includes(`from: ${name}\n`));
@@ -120,6 +121,7 @@ test('a reload stops while users have changed the rows or refer to them', async 
     ["UPDATE party SET note = 'VIP' WHERE id = 2", 'UPDATE party SET note = NULL', 'party were changed'],
     ['DELETE FROM debt WHERE party = 2', 'INSERT INTO debt VALUES (2, 10)', 'debt were changed'],
     ['INSERT INTO visit VALUES (2)', 'DELETE FROM visit', 'visit refer to'],
+    ['INSERT INTO sale VALUES (2)', 'DELETE FROM sale WHERE party_id = 2', 'sale.party_id refer to'],
     [
       `INSERT INTO perennial.alias VALUES ('erp', 'target', 'test/${second.plan.replaces}/load', 1)`,
       'DELETE FROM perennial.alias',
@@ -144,6 +146,43 @@ test('a reload stops while users have changed the rows or refer to them', async 
   expect(await refusal(third.step('probe'))).toContain('of debt were changed');
   await fresh.sql('DELETE FROM perennial.load_entry');
   expect(await refusal(third.step('probe'))).toContain('of debt were changed');
+});
+
+test('the check after the signature finds changed, deleted and dropped rows', async () => {
+  const { fresh, open } = await world();
+  const run = await finish(await open());
+  for (const [change, undo] of [
+    ['UPDATE debt SET amount = amount + 1', 'UPDATE debt SET amount = amount - 1'],
+    ['DELETE FROM debt', 'INSERT INTO debt VALUES (2, 10), (3, 20)'],
+    ['ALTER TABLE debt RENAME TO gone', 'ALTER TABLE gone RENAME TO debt'],
+  ] as const) {
+    await fresh.sql(change);
+    expect(await refusal(run.step('checkTarget'))).toMatch(/Rows of debt were changed.*Revert/);
+    await fresh.sql(undo);
+    expect(await run.step('checkTarget')).toEqual([]);
+  }
+});
+
+test('a reload keeps a later run’s rows in a table that it had to itself, and sees references that a mapping shows', async () => {
+  const { fresh, open } = await world();
+  await fresh.sql(
+    'ALTER TABLE debt DROP CONSTRAINT debt_party_fkey; ALTER TABLE debt RENAME party TO owner; DELETE FROM party',
+  );
+  const entries = withDebts().replace('{ to: party,', '{ to: owner,');
+  const keeping = (run: DraftedRun, ...existingRows: string[]) =>
+    Object.assign(run, { plan: { ...run.plan, existingRows } });
+  const first = await finish(keeping(await open(entries), 'debt'));
+  const suppliers = await finish(await open(partyEntry('suppliers', 'supplier')));
+  expect(await first.step('checkTarget')).toEqual([]);
+  const before = await parties(fresh);
+  const second = keeping(await open(entries, first), 'debt');
+  expect(await refusal(second.step('probe'))).toMatch(/another source.*existingRows/);
+  await finish(keeping(second, 'debt', 'party'));
+  expect(await parties(fresh)).toEqual(before);
+
+  await fresh.sql("INSERT INTO debt SELECT id, 1 FROM party WHERE name = 'Steel'");
+  const third = await open(partyEntry('suppliers', 'supplier'), suppliers);
+  expect(await refusal(third.step('probe'))).toContain('debt.owner refer to');
 });
 
 test('of two runs approved together one loads, and the same data under other names is found', async () => {

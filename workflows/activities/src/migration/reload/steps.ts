@@ -64,7 +64,12 @@ const claimTables = async (open: OpenTarget, signal: AbortSignal): Promise<void>
       await target.query('SELECT pg_advisory_xact_lock(7213, 60)');
       const [conflict] = await conflictingLoads(open);
       if (conflict)
-        throw new Refused(explained('load.ownRows', { table: conflict.table, no: numberOf(conflict.run) }));
+        throw new Refused(
+          explained(conflict.isOther ? 'load.otherRows' : 'load.ownRows', {
+            table: conflict.table,
+            no: numberOf(conflict.run),
+          }),
+        );
       refuse(await removeLoads(target, await replacedLoads(open), { run, schema, signal, triggers }));
       await recordEntries(target, open, entriesOf(plan));
     });

@@ -108,6 +108,7 @@ export const scriptedMigration = () => {
     deliver: answer('deliver'),
     reconcile: answer('reconcile'),
     checkFiles: answer('checkFiles'),
+    checkTarget: answer('checkTarget'),
     clearStaging: answer('clearStaging'),
     discardLoad: answer('discardLoad'),
   };

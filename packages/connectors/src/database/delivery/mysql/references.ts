@@ -1,7 +1,9 @@
-/** Finds rows that refer to delivered ones. Most ERPs on MySQL declare no foreign keys, so columns are also matched by name. */
+/** Finds rows that refer to delivered ones. */
+
 import { explained } from '@perennial/domain/migration/message';
 import { ident, literal, qualified } from '../../mysql/identifier.ts';
-import { type CatalogColumn, kindOf } from '../../mysql/kinds.ts';
+import { kindOf } from '../../mysql/kinds.ts';
+import { findReferences, referenceName, type TableShape } from '../../reload/find-references.ts';
 import type { Problem, Reference } from '../port.ts';
 import { readTables, type Table } from './describe.ts';
 import { type Delivery, deliveries, listedRows } from './ledger.ts';
@@ -11,44 +13,6 @@ import type { Session } from './session.ts';
 
 /** `database`: the child's, if it is another one. */
 type Link = Reference & { database?: string };
-
-const wordsOf = (name: string): string[] =>
-  name
-    .replace(/([a-z])([A-Z])/g, '$1_$2')
-    .toLowerCase()
-    .split(/[_ ]+/);
-
-/** For `jsh_material.id`: material, material_id, fk_material, and so on, without separators. */
-const namesFor = (parent: Table, column: string): Set<string> => {
-  const words = wordsOf(parent.name);
-  const stems = words
-    .map((_, i) => words.slice(i).join(''))
-    .flatMap((stem) => [stem, stem.replace(/ies$/, 'y').replace(/s$/, '')]);
-  const own = wordsOf(column).join('');
-  const endings = parent.key.includes(column) ? ['', 'id', 'code', 'no', own] : [own];
-  const names = stems.flatMap((stem) => endings.map((ending) => stem + ending));
-  return new Set([...names, ...(stems.some((stem) => own.startsWith(stem)) ? [own] : [])]);
-};
-
-const byName = (parent: Table, columns: readonly (CatalogColumn & { words: string[] })[]): Reference[] =>
-  [parent.key, ...parent.uniques].flatMap((references) => {
-    const key = parent.catalog.find(({ name }) => name === references[0]);
-    if (!key || references.length > 1) return [];
-    const names = namesFor(parent, key.name);
-    return columns
-      .filter((column) => {
-        const { table, name, words } = column;
-        if (kindOf(column) !== kindOf(key) || column.extra.includes('auto_increment')) return false;
-        if (table === parent.name)
-          return (
-            references === parent.key && name !== key.name && (words.includes('parent') || name === 'pid')
-          );
-        // default_material_id is a reference, but is_material is not.
-        const mayHavePrefix = words[0] === 'fk' || words.at(-1) === 'id';
-        return words.some((_, i) => (i === 0 || mayHavePrefix) && names.has(words.slice(i).join('')));
-      })
-      .map(({ table, name }) => ({ child: table, columns: [name], table: parent.name, references }));
-  });
 
 const fromOtherDatabases = async ({ query, database }: Session): Promise<Link[]> => {
   const rows = await query(
@@ -64,27 +28,21 @@ const fromOtherDatabases = async ({ query, database }: Session): Promise<Link[]>
   }));
 };
 
-const nameOf = ({ database, child, columns }: Link): string =>
-  `${database ? `${database}.` : ''}${child}.${columns.join('/')}`;
+const nameOf = ({ database, ...link }: Link): string =>
+  `${database ? `${database}.` : ''}${referenceName(link)}`;
 
-/** Returns a function that lists what may refer to a table. `mapped`: references that plans have shown. */
+const shapeOf = (table: Table): TableShape => ({
+  ...table,
+  columns: table.catalog.map((column) => ({
+    name: column.name,
+    kind: kindOf(column),
+    isCounter: column.extra.includes('auto_increment'),
+  })),
+});
+
 export const referenceFinder = (tables: readonly Table[], mapped: readonly Reference[]) => {
-  const declared = tables.flatMap(({ name, foreignKeys }) =>
-    foreignKeys.map((key) => ({ ...key, child: name })),
-  );
-  const columns = tables.flatMap(({ catalog }) =>
-    catalog.map((column) => ({ ...column, words: wordsOf(column.name) })),
-  );
-  const existing = new Set(columns.map(({ table, name }) => `${table}.${name}`));
-  const known = [...declared, ...mapped.filter((one) => existing.has(nameOf(one)))];
-  const taken = new Set(known.map(nameOf));
-  return (parent: Table): Reference[] => {
-    const all = [
-      ...byName(parent, columns).filter((one) => !taken.has(nameOf(one))),
-      ...known.filter(({ table }) => table === parent.name),
-    ];
-    return [...new Map(all.map((one) => [nameOf(one), one])).values()];
-  };
+  const find = findReferences(tables.map(shapeOf), mapped);
+  return (parent: Table): Reference[] => find(shapeOf(parent));
 };
 
 /** Compares in the parent's collation, which an undeclared reference need not share. */

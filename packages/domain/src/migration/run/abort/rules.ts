@@ -6,6 +6,8 @@ export type CleanUpStep = (typeof cleanUpSteps)[number];
 export type CleanUp = {
   /** Set once the loaded data is removed: the rows that were saved first. */
   savedRows?: number;
+  /** They are in a MySQL target's ledger. */
+  savedInMysql?: true;
   /** The loaded rows stay until the run that `reload` opened replaces them. */
   keepsRows?: true;
   skipped?: CleanUpStep[];

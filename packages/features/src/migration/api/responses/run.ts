@@ -31,6 +31,7 @@ export const cleanUpSchema = z.object({
     .number()
     .optional()
     .describe('Set once the loaded data is removed: the rows in perennial.discarded_row'),
+  savedInMysql: z.literal(true).optional().describe('The saved rows are in perennial_removed_rows instead'),
   keepsRows: z.literal(true).optional().describe('Ended by a reload, which replaces the loaded data'),
   skipped: z.array(z.enum(cleanUpSteps)).optional(),
 });
