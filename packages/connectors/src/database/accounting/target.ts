@@ -11,9 +11,11 @@ import {
 } from '@perennial/domain/migration/value/amount';
 import type pg from 'pg';
 import { ownRows } from '../mapping/ownership.ts';
-import type { Shared } from '../ports.ts';
+import type { Shared, SourcePort } from '../ports.ts';
 import { ident, qualified } from '../postgres/identifier.ts';
 import { textRows } from '../postgres/session.ts';
+import { correctionsOf, type OfTable } from '../quarantine/corrections.ts';
+import { settledRows } from '../quarantine/settled-rows.ts';
 
 type Written = { schema: string; table: string; column: ColumnInfo; shared: Shared | undefined };
 
@@ -30,23 +32,40 @@ export const sumOfWritten = async (
   return parseAmount(row?.[0] ?? '');
 };
 
-const amountOf = (text?: string | null): Amount => parseDisplayedAmount(text ?? '') ?? zeroAmount;
+const amountOf = (field: unknown): Amount =>
+  parseDisplayedAmount(typeof field === 'string' ? field : '') ?? zeroAmount;
 
-/** What the entry's quarantined rows, and people's corrections of them, add to the total of a source column. */
+/** What the entry's quarantined rows add to the total of a source column, and whether people have corrected any value of it. */
 export const sumsInQuarantine = async (
   client: pg.Client,
   { run, name, column }: { run: string; name: string; column: string },
-): Promise<{ held: Amount; corrected: Amount }> => {
+): Promise<{ held: Amount; isCorrected: boolean }> => {
   const rows = await textRows(
     client,
     `SELECT q.state, q.decoded ->> $3, coalesce(c.decoded, q.decoded) ->> $3
      FROM perennial.quarantine q LEFT JOIN perennial.correction c USING (run, name, chunk, ordinal) WHERE run = $1 AND name = $2`,
     [run, name, column],
   );
-  const sums = { held: zeroAmount, corrected: zeroAmount };
-  for (const [state, before, after] of rows)
-    if (state === 'fixed')
-      sums.corrected = addAmounts(sums.corrected, subtractAmounts(amountOf(after), amountOf(before)));
-    else sums.held = subtractAmounts(sums.held, amountOf(before));
-  return sums;
+  return {
+    held: rows
+      .filter(([state]) => state !== 'fixed')
+      .reduce((sum, [, value]) => subtractAmounts(sum, amountOf(value)), zeroAmount),
+    isCorrected: rows.some(([, before, after]) => before !== after),
+  };
+};
+
+/** What those corrections add. It reads the source, because a later change of a row there replaces its correction. */
+export const sumOfCorrections = async (
+  job: OfTable & { source: SourcePort },
+  column: string,
+): Promise<Amount> => {
+  const settled = settledRows(await correctionsOf(job), []);
+  const at = job.spec.columns.indexOf(column);
+  let sum = zeroAmount;
+  for await (const batch of job.source.read(job.spec, {}, new AbortController().signal))
+    batch.each((row) => {
+      const written = settled.asWritten(row) ?? row;
+      if (written !== row) sum = addAmounts(sum, subtractAmounts(amountOf(written[at]), amountOf(row[at])));
+    });
+  return sum;
 };

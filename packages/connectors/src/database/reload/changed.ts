@@ -76,7 +76,7 @@ const differsFromChecksums = async (
   return false;
 };
 
-/** All that can be told of an earlier release's load. */
+/** All that is known of an earlier release's load. */
 const isWrittenSinceVerified = async (client: pg.Client, load: TableLoad): Promise<boolean> => {
   const sql = `SELECT FROM ${load.relation} t WHERE ${load.rows}
     AND age(t.xmin) <= (SELECT age((max(since) % 4294967296)::text::xid) FROM perennial.verified WHERE run = $1) LIMIT 1`;

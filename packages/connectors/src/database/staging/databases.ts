@@ -40,7 +40,7 @@ export const createDatabase = async (server: pg.Client, url: string): Promise<vo
     await server.query(
       `CREATE DATABASE ${id} OWNER ${id} TEMPLATE template0 ENCODING 'UTF8' LC_COLLATE 'C' LC_CTYPE 'C'`,
     );
-  // The login comes last: whoever can connect finds the database complete.
+  // The login comes last: a database that accepts it is complete.
   await server.query(
     `REVOKE ALL ON DATABASE ${id} FROM PUBLIC; ALTER ROLE ${id} LOGIN PASSWORD ${literal(password)}`,
   );

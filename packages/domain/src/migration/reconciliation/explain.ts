@@ -27,7 +27,7 @@ export type TotalFacts = {
   /** The most that rounding can have changed the sum by. */
   rounding: number;
   /** What the plan does to this column that cannot be measured apart from it. */
-  otherwise: 'merged' | 'computed' | 'unexplained';
+  otherwise: 'merged' | 'computed' | 'live' | 'unexplained';
 };
 
 /** Without the zeros that a factor adds beyond `decimals`. */
@@ -75,6 +75,7 @@ export const explainTotal = (total: ColumnTotal, given: TotalFacts): ReportTotal
     rounded: ['passed', msg('accounting.explained', figures)],
     merged: ['passed', msg('accounting.explained', figures)],
     computed: ['inconclusive', msg('accounting.computed', figures)],
+    live: ['inconclusive', msg('accounting.live', figures)],
     unexplained: ['failed', msg('accounting.unexplained', { name, ...figures })],
   } as const;
   const [verdict, evidence] = outcomes[last];

@@ -104,6 +104,7 @@ export const causes = [
   'rounded',
   'merged',
   'computed',
+  'live',
   'unexplained',
 ] as const;
 export type Cause = (typeof causes)[number];

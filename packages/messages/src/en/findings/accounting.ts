@@ -44,4 +44,6 @@ export const accounting = {
     'The sequence {name} must exist in the target, the user must be allowed to read and set it, and {table}.{column} must be a numeric column there.',
   'values.targetSequence.remedy': 'Correct the names, or grant SELECT and UPDATE on the sequence.',
   'accounting.parts': 'The table is divided between {count} entries, whose totals are added up.',
+  'accounting.live':
+    'Old total {source}, new total {target}. The source is in use; a difference of {rest} must be gone inside the freeze.',
 } as const;

@@ -106,4 +106,5 @@ export const reconciliation = {
   'unmeasured': 'These totals are empty or could not be measured: {list}.',
   'amountsLeft': 'These quantities or amounts are not migrated: {list}.',
   'groupsEqual': 'Equal in each of {groups, number} groups',
+  'cause.live': 'still open while the old system is in use, and checked at the cutover {amount}',
 } as const;

@@ -37,4 +37,6 @@ export const accounting = {
     '目标库中须存在序列 {name} 且当前用户可读取和设置，{table}.{column} 须是数值字段。',
   'values.targetSequence.remedy': '请更正名称，或授予该序列的 SELECT 和 UPDATE 权限。',
   'accounting.parts': '该表由 {count} 个条目分别迁入，此处为其合计。',
+  'accounting.live':
+    '旧系统合计 {source}，新系统合计 {target}。旧系统仍在使用，差额 {rest} 须在冻结期间消除。',
 } satisfies Translation<typeof en>;

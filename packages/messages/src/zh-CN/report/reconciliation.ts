@@ -106,4 +106,5 @@ export const reconciliation = {
   'unmeasured': '以下合计没有数值或未能取数，无法得出结论：{list}。',
   'amountsLeft': '以下数量或金额字段不迁移：{list}。',
   'groupsEqual': '{groups, number} 组逐一核对一致',
+  'cause.live': '旧系统仍在使用，待割接时核对 {amount}',
 } satisfies Translation<typeof en>;

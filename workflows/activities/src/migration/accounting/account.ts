@@ -39,8 +39,11 @@ export const accountLoad = async (
 ): Promise<{ checks: CheckResult[]; measured: Measured[] }> => {
   const context = await contextOf(opened);
   const { run, plan, source } = context;
-  const isSourceLive = !frozen && !run.proving && !plan.loadOnly && run.source.freezing !== undefined;
+  const mayDrift = !frozen && !run.proving?.inService && !plan.loadOnly && run.source.freezing !== undefined;
+  // A proof reports pending changes as differences.
+  const isSourceLive = mayDrift && !run.proving;
   const rows = await accountRows(context, frozen);
+  const counted = { ...context, rows, mayDrift };
   const values = await valueChanges(context);
   // Columns that were mapped after the draft get their totals too.
   const { totals: wanted, untotalled } =
@@ -48,7 +51,7 @@ export const accountLoad = async (
       ? { totals: plan.verify.totals ?? [], untotalled: [] }
       : proposeTotals(plan, source, await run.targetInfo());
   const totals: MeasuredTotal[] = [];
-  for (const total of wanted) totals.push({ total, result: await measureTotal({ ...context, rows }, total) });
+  for (const total of wanted) totals.push({ total, result: await measureTotal(counted, total) });
   const { checks, limits } = judgeAccounting(plan, {
     rows,
     values,
@@ -58,7 +61,7 @@ export const accountLoad = async (
     readsAsBefore: run.readsAsBefore,
   });
   // An earlier plan's account may lack the privilege to read a column that it excludes.
-  const leftOut = plan.version < 3 ? [] : await amountsLeftOut({ ...context, rows });
+  const leftOut = plan.version < 3 ? [] : await amountsLeftOut(counted);
   const head = { load, table: '', at: Date.now(), checks: [] };
   return {
     checks,

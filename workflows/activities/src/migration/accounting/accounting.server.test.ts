@@ -1,7 +1,7 @@
 import { mariadbMissing, startMariadb } from '@perennial/connectors/testing/mariadb';
 import { startPostgres } from '@perennial/connectors/testing/postgres';
 import { afterAll, describe, expect, test } from 'vitest';
-import { aMariadb, aPostgres } from '../testing/target-world.ts';
+import { aMariadb, aPostgres, draftedRun } from '../testing/target-world.ts';
 import { accountedRun } from './testing/accounted-run.ts';
 
 const [postgres, mariadb] = await Promise.all([startPostgres(), mariadbMissing ? undefined : startMariadb()]);
@@ -208,4 +208,27 @@ test('a computed amount is named until a total in SQL covers it', async () => {
   expect(
     (await accountedRun(from, await emptied(), { ...mapping, verify: { totals: [total] } })).leading,
   ).toEqual([]);
+});
+
+test('a correction counts until the source replaces it, and only the freeze decides about a source in use', async () => {
+  const from = await aPostgres(
+    postgres,
+    'create table stock (id int primary key, qty int); insert into stock values (1,10),(2,-5)',
+  );
+  const run = await draftedRun(
+    from,
+    await emptied('create table stock (id int primary key, qty int check (qty > 0))'),
+  );
+  const { jobs, of, job } = run.asking;
+  const causes = async () => {
+    expect(await run.step('verifyInvariants')).toEqual([]);
+    return causesOf(run.measured.findLast(({ totals }) => totals));
+  };
+  await run.load();
+  const { rows } = await jobs['list-held']({ ...of, load: 'load', query: { limit: 1 } }, job);
+  await jobs['fix-held']({ ...of, row: rows[0], values: { qty: '5' }, by: 'ada', why: 'Wrong sign' }, job);
+  expect(await causes()).toEqual({ corrected: 10 });
+  await from.sql('update stock set qty = 7 where id = 2');
+  expect(await causes()).toEqual({ live: -2 });
+  expect(await run.cutOver()).toEqual([]);
 });

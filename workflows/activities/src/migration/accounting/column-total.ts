@@ -1,7 +1,11 @@
 /** Measures a column total, and each cause of its difference. */
 
 import { deviationsOf, sumOfTable } from '@perennial/connectors/database/accounting/source';
-import { sumOfWritten, sumsInQuarantine } from '@perennial/connectors/database/accounting/target';
+import {
+  sumOfCorrections,
+  sumOfWritten,
+  sumsInQuarantine,
+} from '@perennial/connectors/database/accounting/target';
 import { columnOf } from '@perennial/domain/migration/check/find';
 import { allExpressions } from '@perennial/domain/migration/expression/lookup';
 import type { ColumnTotal, TablePlan } from '@perennial/domain/migration/plan/rules';
@@ -14,13 +18,24 @@ import { amountText, zeroAmount } from '@perennial/domain/migration/value/amount
 import { CodedError } from '@perennial/messages/coded-error';
 import { msg } from '@perennial/messages/message';
 import { shareOf } from '../mapping/shared-tables.ts';
-import { infoOf, tablePlanOf } from '../open-table.ts';
+import { infoOf, openTable, tablePlanOf } from '../open-table.ts';
 import type { CountedRun } from './context.ts';
 
 const columnIn = (table: TableInfo, name = ''): ColumnInfo => {
   const column = columnOf(table, name);
   if (!column) throw new CodedError(msg('plan.noColumn', { table: table.name, column: name }));
   return column;
+};
+
+const quarantineCauses = async (
+  run: CountedRun['run'],
+  name: string,
+  column: string,
+): Promise<TotalFacts['measured']> => {
+  const { held, isCorrected } = await sumsInQuarantine(run.target, { run: run.run, name, column });
+  if (!isCorrected) return { held };
+  const { spec } = await openTable(run, name);
+  return { held, corrected: await sumOfCorrections({ ...run, name, spec }, column) };
 };
 
 const causesOf = async (
@@ -45,10 +60,9 @@ const causesOf = async (
       .map(([cause, { amount }]) => [cause, amount]),
   );
   const read = use.outcome === 'copied' ? origin.column : origin.read;
-  const held = read
-    ? await sumsInQuarantine(run.target, { run: run.run, name: entry.name, column: read })
-    : {};
-  const plain = ledger(entry.name).merged > 0 && !origin.isMergedBySum ? 'merged' : 'unexplained';
+  const held = read ? await quarantineCauses(run, entry.name, read) : {};
+  const unknown = context.mayDrift ? 'live' : 'unexplained';
+  const plain = ledger(entry.name).merged > 0 && !origin.isMergedBySum ? 'merged' : unknown;
   return {
     measured: { ...measured, ...held },
     factor: origin.factor,

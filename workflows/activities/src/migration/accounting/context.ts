@@ -14,4 +14,5 @@ export type AccountedRun = {
   ledger: (entry: string) => RowCounts;
 };
 
-export type CountedRun = AccountedRun & { rows: readonly RowAccount[] };
+/** `mayDrift`: users still write to the source, so the target is always a little behind. */
+export type CountedRun = AccountedRun & { rows: readonly RowAccount[]; mayDrift: boolean };
