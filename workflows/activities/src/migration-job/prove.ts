@@ -7,7 +7,7 @@ import type { Jobs } from '@perennial/domain/migration/job/rules';
 import { newest } from '@perennial/domain/migration/report/scope';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
 import { asEvidence, msg } from '@perennial/messages/message';
-import { accountLoad } from '../migration/accounting/account.ts';
+import { accountLoad, remeasureSqlTotals } from '../migration/accounting/account.ts';
 import type { StepDeps } from '../migration/deps.ts';
 import { loadName } from '../migration/open-run.ts';
 import { openTable } from '../migration/open-table.ts';
@@ -64,7 +64,7 @@ const proveSealed = async (run: OpenRun, ended: boolean): Promise<Proof> => {
     written += sealed.written;
     results.push(...sealed.results.map((check) => ({ ...check, table: job.name })));
   }
-  const accounted = written === 0 ? await accountLoad(run, { load: loadName }) : { checks: [], measured: [] };
+  const accounted = written === 0 ? await remeasureSqlTotals(run, loadName) : { checks: [], measured: [] };
   const invariants = written === 0 ? [...(await invariantsOf(run)), ...accounted.checks] : [];
   return {
     results: [...results, ...invariants, ...(ended ? await stalledChecks(run) : await reverseStalls(run))],

@@ -24,7 +24,8 @@ const inPlaceOf = (known: readonly Measured[], fresh: readonly Measured[]): Meas
       return again && substanceOf(again) !== substanceOf(check) ? again : check;
     });
     const { rules: _, ...rest } = now;
-    return { ...(one.rules ? now : rest), at: one.at, checks };
+    const totals = one.totals?.map((total) => now.totals?.find(({ id }) => id === total.id) ?? total);
+    return { ...(one.rules ? now : rest), at: one.at, checks, ...(totals && { totals }) };
   });
 
 /** Erasure can remove text from the audit trail that the report still has. No figure depends on it. */

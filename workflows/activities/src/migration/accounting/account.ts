@@ -1,8 +1,9 @@
 /** Accounts for the rows and amounts of a load, for its checks and its reconciliation. */
 
 import { sourceSql } from '@perennial/connectors/database/accounting/source';
+import { isColumnTotal } from '@perennial/domain/migration/plan/rules';
 import { isFileSource } from '@perennial/domain/migration/plan/source-kind';
-import { judgeAccounting, type MeasuredTotal } from '@perennial/domain/migration/reconciliation/checks';
+import { judgeAccounting } from '@perennial/domain/migration/reconciliation/checks';
 import { combineParts } from '@perennial/domain/migration/reconciliation/parts';
 import { proposeTotals } from '@perennial/domain/migration/reconciliation/propose';
 import type { Measured } from '@perennial/domain/migration/report/rules';
@@ -14,7 +15,7 @@ import type { OpenRun } from '../run-context.ts';
 import type { AccountedRun } from './context.ts';
 import { amountsLeftOut } from './left-out.ts';
 import { accountRows } from './rows.ts';
-import { measureTotal } from './totals.ts';
+import { measureTotals } from './totals.ts';
 import { valueChanges } from './value-changes.ts';
 
 const contextOf = async (opened: OpenRun): Promise<AccountedRun> => {
@@ -39,7 +40,7 @@ export const accountLoad = async (
 ): Promise<{ checks: CheckResult[]; measured: Measured[] }> => {
   const context = await contextOf(opened);
   const { run, plan, source } = context;
-  const mayDrift = !frozen && !run.proving?.inService && !plan.loadOnly && run.source.freezing !== undefined;
+  const mayDrift = !frozen && !plan.loadOnly && run.source.freezing !== undefined;
   // A proof reports pending changes as differences.
   const isSourceLive = mayDrift && !run.proving;
   const rows = await accountRows(context, frozen);
@@ -50,8 +51,7 @@ export const accountLoad = async (
     plan.version < 3
       ? { totals: plan.verify.totals ?? [], untotalled: [] }
       : proposeTotals(plan, source, await run.targetInfo());
-  const totals: MeasuredTotal[] = [];
-  for (const total of wanted) totals.push({ total, result: await measureTotal(counted, total) });
+  const totals = await measureTotals(counted, wanted);
   const { checks, limits } = judgeAccounting(plan, {
     rows,
     values,
@@ -73,5 +73,23 @@ export const accountLoad = async (
         accounting: { rows, values, untotalled, leftOut, limits, isSourceLive },
       },
     ],
+  };
+};
+
+/**
+ * For a proof after the cutover. Only the plan's totals in SQL are measured again: the rest was counted in a frozen source,
+ * which may be in use again since.
+ */
+export const remeasureSqlTotals = async (run: OpenRun, load: string): ReturnType<typeof accountLoad> => {
+  const context = { ...(await contextOf(run)), rows: [], mayDrift: false };
+  const totals = await measureTotals(
+    context,
+    (run.plan.verify.totals ?? []).filter((total) => !isColumnTotal(total)),
+  );
+  const { checks } = judgeAccounting(run.plan, { ...context, values: [], totals, isSourceLive: false });
+  const results = totals.map(({ result }) => result);
+  return {
+    checks,
+    measured: [{ load, part: 'totals', table: '', at: Date.now(), checks: [], totals: results }],
   };
 };

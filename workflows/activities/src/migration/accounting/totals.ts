@@ -4,6 +4,7 @@ import { isUnavailable } from '@perennial/connectors/database/is-unavailable';
 import { aggregateRows } from '@perennial/connectors/database/query/aggregate';
 import { reasonOf } from '@perennial/connectors/errors';
 import { isColumnTotal, type Total } from '@perennial/domain/migration/plan/rules';
+import type { MeasuredTotal } from '@perennial/domain/migration/reconciliation/checks';
 import type { ReportTotal } from '@perennial/domain/migration/report/rules';
 import {
   compareTotal,
@@ -29,7 +30,7 @@ const sourceRows = async (run: OpenRun, { source }: Total): Promise<TotalRows> =
   );
 };
 
-export const measureTotal = async (context: CountedRun, total: Total): Promise<ReportTotal> => {
+const measureTotal = async (context: CountedRun, total: Total): Promise<ReportTotal> => {
   const { run } = context;
   try {
     if (isColumnTotal(total)) return await measureColumnTotal(context, total);
@@ -42,4 +43,13 @@ export const measureTotal = async (context: CountedRun, total: Total): Promise<R
     if (isUnavailable(error)) throw error;
     return unmeasuredTotal(total, clippedEvidence(msg('verify.queryFailed', { detail: reasonOf(error) })));
   }
+};
+
+export const measureTotals = async (
+  context: CountedRun,
+  totals: readonly Total[],
+): Promise<MeasuredTotal[]> => {
+  const measured: MeasuredTotal[] = [];
+  for (const total of totals) measured.push({ total, result: await measureTotal(context, total) });
+  return measured;
 };
