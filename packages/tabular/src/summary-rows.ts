@@ -54,7 +54,11 @@ export const totalLikelihood = (cells: Cells, above: Cells): 'certain' | 'possib
   if (isLabel && addsNothing) return 'certain';
   // A name may begin with 合计, but hardly ends in it.
   const endsInTotal = /(?:[合总小]\s*计|汇总|total)[\s:)]*$/i.test(label);
-  if (!(isLabel || endsInTotal) || !own.some((text, i) => text === '' && previous[i])) return undefined;
+  if (!(isLabel || endsInTotal)) return undefined;
+  const hasGap = own.some((text, i) => text === '' && previous[i]);
+  if (!hasGap && isLabel) return undefined;
+  // In a narrow sheet, a total fills every cell. An English name may end in Total.
+  if (!hasGap && /total/i.test(label)) return 'possible';
   const isBare = isLabel && own.every((text, i) => i === at || text === '' || isAmount(text));
   return addsNothing || isBare ? 'certain' : 'possible';
 };

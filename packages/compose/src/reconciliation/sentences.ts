@@ -84,7 +84,7 @@ const valueLine = (change: ValueChange, locale: Locale): string => {
 
 /** Whatever makes the new system differ from the old, beginning with what is least likely to be intended. */
 export const differencesIn = (
-  { totals, rows, values, limits, leftOut, untotalled, isSourceLive }: Reconciliation,
+  { totals, rows, values, limits, notices, leftOut, untotalled, isSourceLive }: Reconciliation,
   reader: Reader,
 ): string[] => {
   const { locale, evidence } = reader;
@@ -99,7 +99,12 @@ export const differencesIn = (
       return 'odd';
     return losesRows || one.held || one.merged ? 'usual' : 'none';
   });
-  const amountsLeft = leftOut.map(({ table, column, amount }) => `${table} ${column} ${money(amount)}`);
+  const listed = (code: 'amountsLeft' | 'untotalled', sums: typeof leftOut): string[] => {
+    const list = sums
+      .map(({ table, column, amount }) => `${table} ${column} ${money(amount)}`)
+      .join(t('comma'));
+    return list === '' ? [] : [t(code, { list })];
+  };
   const differing = totals
     .filter((one) => one.differing > 0)
     .sort((a, b) => Number(a.verdict === 'passed') - Number(b.verdict === 'passed'));
@@ -107,10 +112,13 @@ export const differencesIn = (
     ...limits.filter(({ evidenceCode }) => evidenceCode?.startsWith('accounting.')).map(evidence),
     ...differing.map((one) => totalLine(one, reader)),
     ...odd.map(rowLine),
-    ...(amountsLeft.length > 0 ? [t('amountsLeft', { list: amountsLeft.join(t('comma')) })] : []),
+    ...notices
+      .filter(({ evidenceCode }) => /^sheet\.(reading|totalsAsData)/.test(evidenceCode ?? ''))
+      .map(evidence),
+    ...listed('amountsLeft', leftOut),
     ...values.map((one) => valueLine(one, locale)),
     ...usual.map(rowLine),
-    ...(untotalled.length > 0 ? [t('untotalled', { list: untotalled.join(t('comma')) })] : []),
+    ...listed('untotalled', untotalled),
   ];
 };
 
@@ -129,7 +137,7 @@ export const gapsIn = ({ totals, isSourceLive }: Reconciliation, reader: Reader)
   const t = reconciliationMessages(reader.locale);
   const unmeasured = totals.filter(({ sum }) => !sum).map((one) => titleOf(one, reader));
   return [
-    ...(totals.length === 0 ? [t('noTotals')] : []),
+    t(totals.length === 0 ? 'noTotals' : 'meaning'),
     ...(unmeasured.length > 0 ? [t('unmeasured', { list: unmeasured.join(t('comma')) })] : []),
     ...(isSourceLive && totals.length > 0 ? [t('live')] : []),
   ];

@@ -67,8 +67,13 @@ export const reconciliationTables = (of: Reconciliation, reader: Reader): Reconc
   return [
     table(
       'totals',
-      [t('item'), ...sides.map((side) => t(side)), t('explanation')],
-      of.totals.map((one) => [titleOf(one, reader), ...amounts(one.sum), explanationOf(one, reader)]),
+      [t('item'), ...sides.map((side) => t(side)), t('explanation'), t('into')],
+      of.totals.map((one) => [
+        titleOf(one, reader),
+        ...amounts(one.sum),
+        explanationOf(one, reader),
+        one.into ?? '',
+      ]),
     ),
     table(
       'rows',

@@ -33,6 +33,7 @@ test('the workbook has numbers, except where Excel would round them', async () =
     '1,234,567,890,122,256.28',
     -1200.5,
     'filtered out -1,200.50',
+    'party.owed',
   ]);
 });
 

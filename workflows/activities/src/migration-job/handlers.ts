@@ -18,7 +18,7 @@ import type { ConnectionName, Plan, Source, Target } from '@perennial/domain/mig
 import { type Message, msg } from '@perennial/messages/message';
 import type { StepDeps } from '../migration/deps.ts';
 import { withOldKeys } from '../migration/mapping/old-keys.ts';
-import { loadName, withPlan, withRun } from '../migration/open-run.ts';
+import { loadName, withLedger, withPlan, withRun } from '../migration/open-run.ts';
 import { openTable } from '../migration/open-table.ts';
 import { factsOf } from '../migration/probe.ts';
 import type { OpenRun } from '../migration/run-context.ts';
@@ -196,7 +196,7 @@ export const jobHandlers = (deps: StepDeps): JobHandlers => ({
     ),
   'inspect-plan': ({ plan }, { tenant }) => inspectPlan(deps, plan, tenant),
   'list-held': ({ no, planHash, load, query }, { tenant }) =>
-    withRun(deps, { tenant, no, planHash, load }, async (open) => {
+    withLedger(deps, { tenant, no, planHash, load }, async (open) => {
       const { target, run } = open;
       if (!(await hasLedgerTable(target, 'quarantine'))) return { rows: [] };
       const { table, after, ...rest } = query;

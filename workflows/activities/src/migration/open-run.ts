@@ -78,6 +78,13 @@ export const withRun = async <T>(
   work: (run: OpenRun) => Promise<T>,
 ): Promise<T> => withPlan(deps, ref, await storedPlan(deps, ref), work);
 
+/** Opens only the target, and reads no schema: the ledger outlasts a rehearsal's copy. */
+export const withLedger = async <T>(
+  deps: StepDeps,
+  ref: RunRef,
+  work: (target: OpenTarget) => Promise<T>,
+): Promise<T> => withTarget(deps, ref, await storedPlan(deps, ref), work);
+
 /**
  * Runs a step with heartbeats and retries it through outages, so `work` must be idempotent. `work` opens the
  * source with `withSource` and calls `reached` once all connections are up.

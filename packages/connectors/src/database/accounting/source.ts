@@ -95,6 +95,23 @@ const deviatingRows = (
     GROUP BY ${identity.map((_, i) => `k${i}`).join(', ')}, v HAVING sum(present) > 0 AND sum(kept) <> sum(present)`;
 };
 
+/** Whether a join without filters keeps every row, and each only once unless it `mayRepeat`. Much cheaper than `deviationsOf`. */
+export const keepsEveryRow = async (
+  sql: SourceSql,
+  traced: TracedTable,
+  mayRepeat = false,
+): Promise<boolean> => {
+  const { table, relation, alias, joined, filters, having } = traced;
+  const [key] =
+    table.primaryKey.length === 1 ? table.primaryKey.map(sql.ident) : identityOf(sql, table).slice(-1);
+  if (joined === undefined || filters.length > 0 || having) return false;
+  const [[arrived, distinct, rows] = []] = await sql.ask(
+    `SELECT count(${alias}.${key}), count(DISTINCT ${alias}.${key}), (SELECT count(*) FROM ${relation}) FROM ${joined}`,
+    1,
+  );
+  return distinct === rows && (mayRepeat || arrived === rows);
+};
+
 const maxValues = 1_000_000;
 
 /** The rows in the groups that HAVING rejects. The query's own columns stay, because GROUP BY may refer to them. */

@@ -1,5 +1,5 @@
 /** What a heading says about a column of digits. */
-import { type Amount, parseAmount } from '@perennial/domain/migration/value/amount';
+import { isAmountName } from '@perennial/domain/migration/reconciliation/amount-names';
 
 export const isCodeColumn = (name: string): boolean =>
   /(?:码|(?<!序|行)号|电话|手机|邮编|code|phone|zip)$/i.test(name);
@@ -11,12 +11,13 @@ export const isRatioColumn = (name: string): boolean =>
 export const isAmountColumn = (name: string): boolean =>
   !isCodeColumn(name) &&
   !isRatioColumn(name) &&
-  /额|量|数$|[合总小]计|费|款|成本|应[收付]|[借贷]方|[库结]存|amount|amt|total|qty|quantity|balance|cost|freight/i.test(
-    name,
-  );
+  (isAmountName(name) || /额|量|数$|小计|费|款|成本|库存|cost/i.test(name));
 
-/** Also reads `¥1,200.50`, as a report prints it. */
-export const printedAmount = (text: string): Amount | undefined => {
-  const bare = text.trim().replace(/^(-?)[¥￥$]\s*/, '$1');
-  return parseAmount(/^-?[1-9]\d{0,2}(,\d{3})+(\.\d+)?$/.test(bare) ? bare.replaceAll(',', '') : bare);
-};
+/** Numbers under an unknown heading may be money, which must not be repeated for each row of a merged cell. */
+export const mayBeAmountColumn = (name: string): boolean =>
+  isAmountColumn(name) ||
+  !(
+    isCodeColumn(name) ||
+    isRatioColumn(name) ||
+    /[号期间年月日级类别位次]$|年度|月份|仓库|科目|部门|(id|no|year|month|date|lot)$/i.test(name)
+  );

@@ -28,7 +28,11 @@ const read = async (exports: string[], merged?: string[]) => {
   for await (const batch of source.read(spec, {}, new AbortController().signal))
     batch.each((row) => void lines.push(row.join()));
   expect(await source.count(spec)).toBe(BigInt(lines.length - 1));
-  return { text: lines.join('/'), wrong: table?.sheet?.wrongTotals.map(({ row }) => row) ?? [] };
+  return {
+    text: lines.join('/'),
+    unit: table?.sheet?.unit,
+    wrong: table?.sheet?.wrongTotals.map(({ row }) => row) ?? [],
+  };
 };
 
 const plain = '仓库,名称,数量/甲,导丝,1/甲,球囊,2/乙,导管,4';
@@ -54,6 +58,8 @@ test.each([
   '编码,名称,应收/1,甲,1/2,乙,2/3,合计,3',
   '名称,地区,应收/甲,沪,1/*ST医疗,,/Printed labels,,',
   '名称,地区,应收/甲,沪,1/审核,,',
+  '名称,单号,应收/甲,260101,500/乙,260102,500/,260103,1000/丙,260104,70',
+  'name,owed/Ada,1/Bo,2/Acme Total,9',
 ])('every row is data in %s', async (text) => {
   expect(await read([text])).toEqual({ text, wrong: [] });
 });
@@ -73,4 +79,16 @@ test('repeated headings get their group, and a merged amount counts once', async
     text: '单号,期初_数量,金额,期末_数量,运费/A,1,2,3,9/A,1,2,3,',
     wrong: [],
   });
+});
+
+test('a narrow sheet has its total found, with negative amounts in brackets and a unit in its title', async () => {
+  const text = '账户,余额/甲,100/乙,(300)/丙,850';
+  expect(await read([`单位：万元/${text}/银行存款合计,650`])).toEqual({ text, unit: '万元', wrong: [] });
+  expect((await read([`${text}/银行存款合计,651`])).wrong).toEqual([5]);
+});
+
+test('a merged number under an unknown heading counts once, and a merged year is filled in', async () => {
+  expect((await read(['合同,年度,质保/甲,2026,5000/乙,,'], ['B2:B3', 'C2:C3'])).text).toBe(
+    '合同,年度,质保/甲,2026,5000/乙,2026,',
+  );
 });

@@ -29,6 +29,8 @@ export type ReportOptions = {
 const searchedBytes = 2_000_000;
 const summaries = perFileVersion<Summary>();
 
+const largeUnit = /[十百千万亿]+[美港欧日]?元|in (?:thousands|millions)/i;
+
 const summaryOf = ({ path, name }: Report, table: FileTable, settings: Description): Promise<Summary> =>
   summaries(path, [name, table.encoding, settings], async () => {
     const isSearched =
@@ -57,7 +59,12 @@ const openWith = async (report: Report, given: SheetSettings, drafting: boolean)
   }
   const summary = await summaryOf(report, table, drafting ? detected : settings);
   const { summaryRows, wrongTotals } = summary;
+  const titles = report.top
+    .filter(({ number }) => number <= (detected.skip ?? 0))
+    .flatMap(({ cells }) => cells);
+  const unit = largeUnit.exec([...titles, ...table.columns].join(' '))?.[0];
   const sheet: SheetFacts = {
+    ...(unit && { unit }),
     ...header,
     summaryRows,
     wrongTotals,
@@ -65,7 +72,7 @@ const openWith = async (report: Report, given: SheetSettings, drafting: boolean)
     codes: [],
     ...table.formatting,
   };
-  const isReport = [Object.keys(header), summaryRows, sheet.merged, sheet.codes].some(
+  const isReport = [Object.keys(header), summaryRows, sheet.merged, sheet.codes, unit ?? ''].some(
     (list) => list.length > 0,
   );
   const isLeftOut = settings.summaryRows === 'check' || settings.summaryRows === 'omit';

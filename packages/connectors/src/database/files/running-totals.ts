@@ -3,10 +3,11 @@ import {
   type Amount,
   addAmounts,
   amountText,
+  parseDisplayedAmount,
   subtractAmounts,
   zeroAmount,
 } from '@perennial/domain/migration/value/amount';
-import { isAmountColumn, isCodeColumn, isRatioColumn, printedAmount } from './column-meaning.ts';
+import { isAmountColumn, isCodeColumn, isRatioColumn } from './column-meaning.ts';
 
 type Cells = readonly (string | null)[];
 /** The sums of the first `rows` rows. */
@@ -37,10 +38,10 @@ export const runningTotals = (columns: readonly string[]) => {
 
   const since = (start: Sums, cells: Cells): Comparison => {
     const result: Comparison = { rows: now.rows - start.rows, confirmed: 0, differences: [] };
-    const label = cells.findIndex((text) => text && !printedAmount(text));
+    const label = cells.findIndex((text) => text && !parseDisplayedAmount(text));
     for (const [i, column] of columns.entries()) {
       const text = cells[i] ?? '';
-      const stated = printedAmount(text);
+      const stated = parseDisplayedAmount(text);
       const isFigure =
         stated !== undefined || (i > label && /\d|^#|formula/.test(text) && isAmountColumn(column));
       if (!isSummed[i] || (i < label && !isAmountColumn(column)) || !isFigure) continue;
@@ -57,7 +58,7 @@ export const runningTotals = (columns: readonly string[]) => {
     add: (cells: Cells): void => {
       const amounts = cells.map((text, i) => {
         if (text && text !== above[i]) groups[i] = now;
-        const amount = isSummed[i] && text ? printedAmount(text) : undefined;
+        const amount = isSummed[i] && text ? parseDisplayedAmount(text) : undefined;
         return amount ? addAmounts(now.amounts[i] ?? zeroAmount, amount) : now.amounts[i];
       });
       now = { rows: now.rows + 1, amounts };

@@ -1,8 +1,10 @@
 /** Where a sheet displays other values than it stores: merged cells, and codes padded with zeros. */
+
 import type { SheetSettings } from '@perennial/domain/migration/plan/rules';
 import type { SheetFacts } from '@perennial/domain/migration/schema-info/rules';
+import { parseDisplayedAmount } from '@perennial/domain/migration/value/amount';
 import type { MergedRange } from '@perennial/tabular/workbook/sheet';
-import { isAmountColumn, printedAmount } from './column-meaning.ts';
+import { mayBeAmountColumn } from './column-meaning.ts';
 import { cellsOf, type StoredRow } from './stored-sheets.ts';
 
 type Formatting = {
@@ -41,7 +43,10 @@ export const sheetFormatting = (
       .filter(({ number }) => number <= lastRow);
     const [name, value] = [names[column], first && ownCells(first)[column]];
     if (name === undefined || !value || below.length === 0) continue;
-    merged.set(name, merged.get(name) || (isAmountColumn(name) && printedAmount(value) !== undefined));
+    merged.set(
+      name,
+      merged.get(name) || (mayBeAmountColumn(name) && parseDisplayedAmount(value) !== undefined),
+    );
     if (settings.merged === 'fill' && !settings.mergedOnce?.includes(name))
       for (const row of below) fills.set(row, [...(fills.get(row) ?? []), [column, value]]);
   }

@@ -1,8 +1,10 @@
 /** Finds the totals, subtotals, footers and repeated headers among a file's rows. */
+
 import type { SourceRow } from '@perennial/domain/migration/row/rules';
-import type { SheetFacts } from '@perennial/domain/migration/schema-info/rules';
+import { type SheetFacts, unlabelled } from '@perennial/domain/migration/schema-info/rules';
 import { shorten } from '@perennial/domain/text/rules';
 import { isReportFooter, totalLikelihood } from '@perennial/tabular/summary-rows';
+import { isCodeColumn } from './column-meaning.ts';
 import type { FileTable } from './file-table.ts';
 import { pickRows } from './pick-rows.ts';
 import { runningTotals } from './running-totals.ts';
@@ -27,7 +29,7 @@ export const endsInSummary = async ({ read, columns, bytes }: FileTable): Promis
 
 const labelOf = ({ cells }: Row): string => {
   const words = cells.filter((text) => text && /\p{L}/u.test(text));
-  return shorten(words.slice(0, 2).join(' ') || '∑', 30);
+  return shorten(words.slice(0, 2).join(' ') || unlabelled, 30);
 };
 
 export const findSummary = async ({ columns, read, linesAbove }: FileTable): Promise<Summary> => {
@@ -41,6 +43,10 @@ export const findSummary = async ({ columns, read, linesAbove }: FileTable): Pro
   const takeTotal = (one: Row, isCertain: boolean): boolean => {
     const { rows, confirmed, differences } = totals.compare(one.cells);
     if (!isCertain && (rows < 2 || confirmed === 0 || differences.length > 0)) return false;
+    const hasOwnCode = one.cells.some(
+      (text, i) => text && isCodeColumn(columns[i] ?? '') && text !== totals.above()[i] && text !== `${rows}`,
+    );
+    if (labelOf(one) === unlabelled && hasOwnCode) return false;
     wrongTotals.push(...differences.map((difference) => ({ row: one.row, ...difference })));
     found.push(one);
     totals.endGroup();

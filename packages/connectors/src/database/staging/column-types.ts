@@ -1,8 +1,9 @@
 /** Chooses the SQL type of a staged column from all of its values. No type may change a value. */
+
 import type { ColumnInfo } from '@perennial/domain/migration/schema-info/rules';
-import { amountText } from '@perennial/domain/migration/value/amount';
+import { amountText, parseDisplayedAmount } from '@perennial/domain/migration/value/amount';
 import { storedType } from '../bacpac/types.ts';
-import { isAmountColumn, isCodeColumn, isRatioColumn, printedAmount } from '../files/column-meaning.ts';
+import { isAmountColumn, isCodeColumn, isRatioColumn } from '../files/column-meaning.ts';
 import { exactTypes } from '../target/define-files.ts';
 
 export type StagedColumn = {
@@ -20,7 +21,8 @@ const candidates = exactTypes.filter(([type]) => type !== 'bigint');
 
 export const fileColumn = ({ name }: ColumnInfo): StagedColumn => {
   const isFigure = isAmountColumn(name) || isRatioColumn(name);
-  const figureOf = (text: string) => (isFigure && !/^0\d/.test(text) ? printedAmount(text) : undefined);
+  const figureOf = (text: string) =>
+    isFigure && !/^0\d/.test(text) ? parseDisplayedAmount(text) : undefined;
   let left = isCodeColumn(name) ? [] : candidates;
   let isEmpty = true;
   let stray: number | undefined;

@@ -4,7 +4,7 @@ import { excluder } from '../coverage/exclusions.ts';
 import { draftSheet, summaryRowList } from '../draft/sheets.ts';
 import type { Plan, SheetSettings } from '../plan/rules.ts';
 import { queriedTables } from '../query/tables.ts';
-import type { SchemaInfo, SheetFacts } from '../schema-info/rules.ts';
+import { type SchemaInfo, type SheetFacts, unlabelled } from '../schema-info/rules.ts';
 import { error, finding, tableOf, warning } from './find.ts';
 import { tablesRead } from './reads.ts';
 import type { Finding } from './rules.ts';
@@ -39,6 +39,27 @@ const summaryFindings = (table: string, sheet: SheetFacts, { summaryRows }: Shee
   );
 };
 
+/** Both sides of a total are read this way, so only a person can tell whether it is right. These lead the signers' summary. */
+const readings = (
+  table: string,
+  sheet: SheetFacts,
+  { summaryRows = 'data', merged, mergedOnce }: SheetSettings,
+): Message[] => {
+  const rows = sheet.summaryRows.flatMap(({ row, label }) => (label === unlabelled ? row : [])).join(', ');
+  return [
+    ...(sheet.unit ? [msg('sheet.reading.unit', { table, unit: sheet.unit })] : []),
+    ...(rows && summaryRows !== 'data' ? [msg('sheet.reading.total', { table, rows })] : []),
+    ...sheet.merged
+      .filter(({ isAmount }) => isAmount)
+      .map(({ column }) =>
+        msg(
+          merged === 'fill' && !mergedOnce?.includes(column) ? 'sheet.reading.filled' : 'sheet.reading.once',
+          { table, column },
+        ),
+      ),
+  ];
+};
+
 const findingsOf = (
   { version }: Plan,
   table: string,
@@ -53,6 +74,9 @@ const findingsOf = (
       version >= 3 ? error(path, 'sheet', message, remedy) : warning(path, 'limit', message, remedy),
     ),
     ...summaryFindings(table, sheet, given),
+    ...readings(table, sheet, given).map((message) =>
+      warning(path, 'notice', message, msg('sheet.checkReading')),
+    ),
     ...sheet.codes.flatMap((code) => {
       const choice = given.codes?.[code.column];
       if (!choice) return [];

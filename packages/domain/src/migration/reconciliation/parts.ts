@@ -32,7 +32,8 @@ const combined = (first: ReportTotal, parts: readonly MeasuredTotal[], title: st
   const source = sumOf([first.sum?.source]);
   const gap = subtractAmounts(sumOf(rows.map((row) => row.source)), source);
   const explained = results.flatMap((one) => one.explained ?? []).filter((one) => !isFilter(one));
-  if (gap.units !== 0n) explained.unshift({ cause: 'filtered', amount: amountText(gap) });
+  if (gap.units !== 0n)
+    explained.unshift({ cause: gap.units > 0n ? 'repeated' : 'filtered', amount: amountText(gap) });
   const counts = { groups: rows.length, differing: Number(explained.length > 0) };
   return {
     id: first.id,
@@ -44,6 +45,7 @@ const combined = (first: ReportTotal, parts: readonly MeasuredTotal[], title: st
     rows,
     sum: lineOf({ source, target: sumOf(rows.map((row) => row.target)) }),
     explained,
+    into: [...new Set(results.map(({ into }) => into))].join(', '),
   };
 };
 
@@ -55,7 +57,9 @@ export const combineParts = (
     if (!isColumnTotal(total) || !result.sum) return total;
     const { source, target } = total;
     const account = rows.find(({ entry, table }) => entry === target.table && table === source.from);
-    return account && isPart(account, rows) ? `${source.from} ${source.sum[0]}` : total;
+    return account && ((account.repeated && account.filter) || isPart(account, rows))
+      ? `${source.from} ${source.sum[0]}`
+      : total;
   });
   return [...groups].flatMap(([title, parts]) => {
     const [first, second] = parts;

@@ -44,10 +44,10 @@ export const proposeTotals = (
   plan: Mapping,
   source: SchemaInfo,
   target: SchemaInfo,
-): { totals: Total[]; untotalled: string[] } => {
+): { totals: Total[]; untotalled: ColumnTotal['target'][] } => {
   const totals = [...(plan.verify.totals ?? [])];
   const written = new Set(totals.filter(isColumnTotal).map(({ target: to }) => `${to.table}.${to.column}`));
-  const untotalled: string[] = [];
+  const untotalled: ColumnTotal['target'][] = [];
   const { whole = [], mapped = [] } = Object.groupBy(plan.tables, (one) =>
     isWholeCopy(plan, one) ? 'whole' : 'mapped',
   );
@@ -67,7 +67,7 @@ export const proposeTotals = (
       if (!isAmount || table.primaryKey.includes(column.name) || !(origin || isQueried)) continue;
       if (!origin || origins.length > 1 || totals.length >= (isMapped ? maxTotals : maxOfWholeCopies)) {
         if (isMapped && !totals.some((one) => coversColumn(one, [entry.to, column.name], source)))
-          untotalled.push(`${entry.to}.${column.name}`);
+          untotalled.push({ table: entry.name, column: column.name });
         continue;
       }
       const name = `${origin.table} ${origin.column}`;

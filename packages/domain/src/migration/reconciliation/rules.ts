@@ -69,7 +69,7 @@ export type RowAccount = Partial<Record<(typeof rowOutcomes)[number], number>> &
   isResult?: true;
   /** Of `filtered`: the condition is neither true nor false. */
   filteredNull?: number;
-  /** Of `filtered`: another entry takes them. */
+  /** Of `filtered`: another entry's filter selects them. */
   elsewhere?: number;
   /** Of `summed`: `mergeOn` has made them part of another row. */
   merged?: number;
@@ -90,7 +90,7 @@ export const isPart = (account: RowAccount, all: readonly RowAccount[]): boolean
   account.elsewhere !== undefined &&
   account.elsewhere ===
     all
-      .filter((one) => one !== account && one.table === account.table && one.role !== 'reference')
+      .filter((one) => one !== account && one.table === account.table && one.filter !== undefined)
       .reduce((sum, one) => sum + selected(one), 0);
 
 export const causes = [
@@ -112,13 +112,15 @@ export type Cause = (typeof causes)[number];
 /** A part of a total's difference. The parts add up to it. */
 export type Explanation = { cause: Cause; amount: string; factor?: string };
 
+export type ColumnSum = { table: string; column: string; amount: string };
+
 export type Accounting = {
   rows: RowAccount[];
   values: ValueChange[];
-  /** `table.column` of the target: amounts that no total of a single source column covers. */
-  untotalled: string[];
+  /** Amounts in the target that no total of a single source column covers. */
+  untotalled: ColumnSum[];
   /** Quantities and money in the source's tables that reach no column of the target. */
-  leftOut: { table: string; column: string; amount: string }[];
+  leftOut: ColumnSum[];
   limits: Caveats['limits'];
   /** Users could still write to the source, so both sides are of slightly different moments. */
   isSourceLive: boolean;

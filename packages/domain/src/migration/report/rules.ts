@@ -86,8 +86,9 @@ export type ReportTotal = LocalizedText &
     differing: number;
     rows: (TotalLine & { group: (string | null)[] })[];
     sum?: TotalLine;
-    /** Of a column total. */
+    /** Of a column total, as is `into`: the target's `table.column`. */
     explained?: Explanation[];
+    into?: string;
   };
 
 /** A tuple, because one document holds the columns of all tables. */

@@ -53,6 +53,8 @@ export type SheetFacts = {
   /** Set if the header is not simply the first row. */
   skip?: number;
   headerRows?: number;
+  /** What a title says about the amounts, such as 单位：万元. */
+  unit?: string;
   /** The last few totals, subtotals and footers. */
   summaryRows: { row: number; label: string }[];
   /** The first few totals that are not the sum of their rows. */
@@ -62,6 +64,9 @@ export type SheetFacts = {
   /** Columns with numbers that are displayed with leading zeros, each with an example. */
   codes: { column: string; stored: string; displayed: string }[];
 };
+
+/** The label of a total row that has none. */
+export const unlabelled = '∑';
 
 export type TableInfo = {
   /** Of PostgreSQL, as in `table-name.ts`. */

@@ -7,8 +7,9 @@ export const accounting = {
   'accounting.unexplained':
     'The total of {name} is {source} in the source and {target} in the target. A difference of {rest} is unexplained.',
   'accounting.dropped': 'The join of "{entry}" drops {count} of the {rows} rows of {table}.',
-  'accounting.repeated': 'The join of "{entry}" counts {count} of the {rows} rows of {table} more than once.',
-  'accounting.joinFault': '{why} Correct the join, or give the reason in the entry’s allow.{setting}.',
+  'accounting.repeated':
+    'A join or an overlapping filter of "{entry}" counts {count} of the {rows} rows of {table} more than once.',
+  'accounting.joinFault': '{why} Correct the condition, or give the reason in the entry’s allow.{setting}.',
   'accounting.untraced':
     'The rows of {table} could not be traced into "{entry}", and no total from that table alone confirms them. Rows may be missing or counted twice.',
   'accounting.totalSource':

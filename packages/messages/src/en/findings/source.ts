@@ -110,4 +110,13 @@ export const source = {
   'link.noSshLogin': 'The connection string names site {site}, which does not exist or has no `target.ssh`.',
   'link.sshFailed': 'Cannot reach the database through SSH: {detail}',
   'freeze.expired': 'The freeze reached its limit, and the system has accepted writes again.',
+  'sheet.reading.unit':
+    '{table} states amounts in "{unit}". They are migrated as written, unless a conversion is listed.',
+  'sheet.reading.total':
+    'These rows of {table} have no label and equal the sum above them, so they are left out as totals: {rows}.',
+  'sheet.reading.once':
+    'A number in {table} {column} that is merged over several rows goes to the first row only.',
+  'sheet.reading.filled':
+    'A number in {table} {column} that is merged over several rows is counted for each of them.',
+  'sheet.checkReading': 'If that is wrong, correct the file, source.sheets or the column’s conversion.',
 } as const;

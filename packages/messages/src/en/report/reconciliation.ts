@@ -58,7 +58,7 @@ export const reconciliation = {
   'row.summed': '{count, number} summed or merged',
   'row.filtered': '{count, number} filtered',
   'row.filteredNull': '{count, number} of them because the condition is NULL',
-  'row.elsewhere': '{count, number} of them moved by another entry',
+  'row.elsewhere': '{count, number} of them selected by another entry',
   'row.held': '{count, number} held',
   'row.dropped': '{count, number} dropped for lack of a matching row',
   'row.referenced': '{count, number} only looked up',
@@ -107,4 +107,7 @@ export const reconciliation = {
   'amountsLeft': 'These quantities or amounts are not migrated: {list}.',
   'groupsEqual': 'Equal in each of {groups, number} groups',
   'cause.live': 'still open while the old system is in use, and checked at the cutover {amount}',
+  'meaning':
+    'Equal totals do not show that an amount is in the right field. The reconciliation names each field; please check them in the new system.',
+  'into': 'Written to',
 } as const;

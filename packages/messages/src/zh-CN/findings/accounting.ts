@@ -9,8 +9,8 @@ export const accounting = {
     '旧系统合计 {source}，新系统合计 {target}。其中差额 {rest} 来自公式或查询，无法独立核对。',
   'accounting.unexplained': '{name} 在旧系统合计 {source}，在新系统合计 {target}，有 {rest} 的差额无法解释。',
   'accounting.dropped': '“{entry}”的关联使 {table} 的 {rows} 行中有 {count} 行丢失。',
-  'accounting.repeated': '“{entry}”的关联使 {table} 的 {rows} 行中有 {count} 行被重复计算。',
-  'accounting.joinFault': '{why}请修正关联条件；如确属有意，请在该条目的 allow.{setting} 中写明理由。',
+  'accounting.repeated': '“{entry}”的关联或重叠的筛选使 {table} 的 {rows} 行中有 {count} 行被重复计算。',
+  'accounting.joinFault': '{why}请修正条件；如确属有意，请在该条目的 allow.{setting} 中写明理由。',
   'accounting.untraced':
     '无法追踪 {table} 的各行在“{entry}”中的去向，也没有单独取自该表的合计可以佐证，可能存在遗漏或重复。',
   'accounting.totalSource': '合计“{id}”的目标是单个字段，其来源必须是整张源表的合计。',

@@ -65,7 +65,7 @@ export const source = {
     '内置暂存库启动失败：{why}。请联系运维人员处理或设置 PERENNIAL_STAGING_URL，也可在 `staging.connection` 中指定凭据。',
   'sheet.header': '{table} 带有标题行或多行表头，但方案中未作说明。',
   'sheet.totalsAsData': '{table} 的以下行疑似合计行或表尾，却被当作数据读取：{rows}。',
-  'sheet.totalsChecked': '{table} 的以下行是合计行或表尾，不迁移：{rows}。合计与明细核对无差异。',
+  'sheet.totalsChecked': '{table} 的以下行是合计行或表尾，不迁移：{rows}。其中如有合计数，均与明细一致。',
   'sheet.totalsUnchecked': '{table} 的以下行不迁移，其合计数未与明细核对：{rows}。',
   'sheet.summaryChoices': '`summaryRows` 可设为 `check`（核对）、`omit`（不核对）或 `data`（作为数据）。',
   'sheet.wrongTotal': '{table} 第 {row} 行的{column}合计为 {stated}，但明细之和为 {summed}。',
@@ -93,4 +93,9 @@ export const source = {
   'link.noSshLogin': '连接串指定的站点 {site} 不存在，或未配置 `target.ssh`',
   'link.sshFailed': '无法通过 SSH 连接数据库：{detail}',
   'freeze.expired': '冻结已达时限，系统已恢复写入',
+  'sheet.reading.unit': '{table} 注明金额单位为“{unit}”。除已列明换算的项目外，均按表中数字原样迁入。',
+  'sheet.reading.total': '{table} 第 {rows} 行没有名称且恰好等于上方各行之和，已视为合计行，不迁移。',
+  'sheet.reading.once': '{table} {column} 中跨行合并的数值只计入第一行。',
+  'sheet.reading.filled': '{table} {column} 中跨行合并的数值在每一行各计一次。',
+  'sheet.checkReading': '如与实际不符，请修改文件、source.sheets 或该字段的换算。',
 } satisfies Translation<typeof en>;

@@ -60,7 +60,7 @@ export const reconciliation = {
   'row.summed': '汇总或合并 {count, number} 条',
   'row.filtered': '筛除 {count, number} 条',
   'row.filteredNull': '其中 {count, number} 条因条件字段为空被筛除',
-  'row.elsewhere': '筛除的记录中有 {count, number} 条由其他条目迁入',
+  'row.elsewhere': '筛除的记录中有 {count, number} 条符合其他条目的条件',
   'row.held': '隔离 {count, number} 条',
   'row.dropped': '{count, number} 条关联不上而未迁移',
   'row.referenced': '{count, number} 条仅供引用',
@@ -107,4 +107,6 @@ export const reconciliation = {
   'amountsLeft': '以下数量或金额字段不迁移：{list}。',
   'groupsEqual': '{groups, number} 组逐一核对一致',
   'cause.live': '旧系统仍在使用，待割接时核对 {amount}',
+  'meaning': '合计一致不代表记入了正确的栏目。对账单列有各项写入的字段，请在新系统中查看确认。',
+  'into': '写入字段',
 } satisfies Translation<typeof en>;

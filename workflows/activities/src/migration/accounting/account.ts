@@ -12,6 +12,7 @@ import { accountsOf } from '../counts-of.ts';
 import { expandRun } from '../expand-run.ts';
 import { querySource } from '../query-sides.ts';
 import type { OpenRun } from '../run-context.ts';
+import { sumsWritten } from './column-total.ts';
 import type { AccountedRun } from './context.ts';
 import { amountsLeftOut } from './left-out.ts';
 import { accountRows } from './rows.ts';
@@ -47,7 +48,7 @@ export const accountLoad = async (
   const counted = { ...context, rows, mayDrift };
   const values = await valueChanges(context);
   // Columns that were mapped after the draft get their totals too.
-  const { totals: wanted, untotalled } =
+  const { totals: wanted, untotalled: computed } =
     plan.version < 3
       ? { totals: plan.verify.totals ?? [], untotalled: [] }
       : proposeTotals(plan, source, await run.targetInfo());
@@ -62,6 +63,7 @@ export const accountLoad = async (
   });
   // An earlier plan's account may lack the privilege to read a column that it excludes.
   const leftOut = plan.version < 3 ? [] : await amountsLeftOut(counted);
+  const untotalled = await sumsWritten(counted, computed);
   const head = { load, table: '', at: Date.now(), checks: [] };
   return {
     checks,

@@ -165,7 +165,7 @@ test('so does one that a query only tests', async () => {
 test.each([
   ['fid > 1', undefined],
   ['fid > 2', 'old system 700.00, new system 500.00 (filtered out -200.00)'],
-  ['fid > 0', '1 counted more than once'],
+  ['fid > 0', 'old system 700.00, new system 800.00 (counted more than once +100.00)'],
 ])('a table is divided between fid = 1 and %s', async (where, difference) => {
   const from = await aPostgres(
     postgres,
@@ -186,7 +186,7 @@ test.each([
       ],
     },
   );
-  expect(stops).toEqual([]);
+  expect(stops.length > 0).toBe(where === 'fid > 0');
   expect(leading.join()).toEqual(difference ? expect.stringContaining(difference) : '');
 });
 
@@ -203,7 +203,7 @@ test('a computed amount is named until a total in SQL covers it', async () => {
     target: 'SELECT sum(qty) FROM stock',
   };
   expect((await accountedRun(from, await emptied(), mapping)).leading).toEqual([
-    expect.stringContaining('stock.qty'),
+    expect.stringContaining('stock qty 3.00'),
   ]);
   expect(
     (await accountedRun(from, await emptied(), { ...mapping, verify: { totals: [total] } })).leading,
@@ -224,6 +224,10 @@ test('a correction counts until the source replaces it, and only the freeze deci
     expect(await run.step('verifyInvariants')).toEqual([]);
     return causesOf(run.measured.findLast(({ totals }) => totals));
   };
+  await run.rehearse();
+  expect(
+    (await jobs['list-held']({ ...of, load: 'rehearsal-1', query: { limit: 9 } }, job)).rows,
+  ).toHaveLength(1);
   await run.load();
   const { rows } = await jobs['list-held']({ ...of, load: 'load', query: { limit: 1 } }, job);
   await jobs['fix-held']({ ...of, row: rows[0], values: { qty: '5' }, by: 'ada', why: 'Wrong sign' }, job);

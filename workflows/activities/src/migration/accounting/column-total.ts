@@ -11,10 +11,11 @@ import { allExpressions } from '@perennial/domain/migration/expression/lookup';
 import type { ColumnTotal, TablePlan } from '@perennial/domain/migration/plan/rules';
 import { explainTotal, type TotalFacts } from '@perennial/domain/migration/reconciliation/explain';
 import { type Origin, originsOf } from '@perennial/domain/migration/reconciliation/origins';
+import type { ColumnSum } from '@perennial/domain/migration/reconciliation/rules';
 import { usesOf } from '@perennial/domain/migration/reconciliation/uses';
 import type { ReportTotal } from '@perennial/domain/migration/report/rules';
 import type { ColumnInfo, TableInfo } from '@perennial/domain/migration/schema-info/rules';
-import { amountText, zeroAmount } from '@perennial/domain/migration/value/amount';
+import { amountText, roundAmount, zeroAmount } from '@perennial/domain/migration/value/amount';
 import { CodedError } from '@perennial/messages/coded-error';
 import { msg } from '@perennial/messages/message';
 import { shareOf } from '../mapping/shared-tables.ts';
@@ -70,18 +71,38 @@ const causesOf = async (
   };
 };
 
+const writtenTo = async ({ run }: CountedRun, { table, column }: ColumnTotal['target']) => {
+  const entry = tablePlanOf(run.plan, table);
+  const to = columnIn(infoOf((await run.targetInfo()).tables, entry.to, 'target'), column);
+  const shared = await shareOf(run, entry.name, entry.to);
+  return {
+    entry,
+    to,
+    sum: await sumOfWritten(run.target, { schema: run.schema, table: entry.to, column: to, shared }),
+  };
+};
+
+export const sumsWritten = async (
+  context: CountedRun,
+  columns: readonly ColumnTotal['target'][],
+): Promise<ColumnSum[]> => {
+  const sums: ColumnSum[] = [];
+  for (const column of columns) {
+    const { entry, to, sum = zeroAmount } = await writtenTo(context, column);
+    sums.push({ table: entry.to, column: to.name, amount: amountText(roundAmount(sum, 8)) });
+  }
+  return sums;
+};
+
 /** The relative precision of a single-precision float's text. */
 const floatError = 1e-6;
 
 export const measureColumnTotal = async (context: CountedRun, total: ColumnTotal): Promise<ReportTotal> => {
-  const { run, sql, ledger } = context;
-  const entry = tablePlanOf(run.plan, total.target.table);
+  const { sql, ledger } = context;
+  const { entry, to, sum: target } = await writtenTo(context, total.target);
   const table = infoOf(context.source.tables, total.source.from, 'source');
   const from = columnIn(table, total.source.sum[0]);
-  const to = columnIn(infoOf((await run.targetInfo()).tables, entry.to, 'target'), total.target.column);
-  const shared = await shareOf(run, entry.name, entry.to);
   const source = await sumOfTable(sql, table, from);
-  const target = await sumOfWritten(run.target, { schema: run.schema, table: entry.to, column: to, shared });
 
   const mapping = entry.columns.find((one) => one.to === to.name);
   const origin = (mapping ? originsOf(context, entry, mapping) : []).find(
@@ -98,7 +119,7 @@ export const measureColumnTotal = async (context: CountedRun, total: ColumnTotal
     0,
   );
   const size = Math.abs(Number(amountText(source ?? zeroAmount))) + 1;
-  return explainTotal(total, {
+  const result = explainTotal(total, {
     source,
     target,
     isInexact: context.source.engine === 'files' || [from.kind, to.kind].includes('float'),
@@ -106,4 +127,5 @@ export const measureColumnTotal = async (context: CountedRun, total: ColumnTotal
       perRow * ledger(entry.name).read + ([from.kind, to.kind].includes('float') ? size * floatError : 0),
     ...(origin ? await causesOf(context, entry, origin, from) : { measured: {}, otherwise: 'unexplained' }),
   });
+  return { ...result, into: `${entry.to}.${to.name}` };
 };

@@ -1,9 +1,12 @@
 /** Accounts for every row of each source table, starting from a count of the table alone. */
-import { deviationsOf } from '@perennial/connectors/database/accounting/source';
+
+import { deviationsOf, keepsEveryRow } from '@perennial/connectors/database/accounting/source';
 import { isUnavailable } from '@perennial/connectors/database/is-unavailable';
 import { reasonOf } from '@perennial/connectors/errors';
 import { tableOf } from '@perennial/domain/migration/check/find';
 import type { TablePlan } from '@perennial/domain/migration/plan/rules';
+import { isAmountName } from '@perennial/domain/migration/reconciliation/amount-names';
+import { originsOf } from '@perennial/domain/migration/reconciliation/origins';
 import type { RowAccount } from '@perennial/domain/migration/reconciliation/rules';
 import { type Use, usesOf } from '@perennial/domain/migration/reconciliation/uses';
 import type { RowCounts } from '@perennial/domain/migration/run/rules';
@@ -22,6 +25,13 @@ const fromLedger = ({ written, merged, quarantined }: RowCounts): Counts => ({
   held: quarantined,
 });
 
+const amountsOf = (context: AccountedRun, entry: TablePlan): string[] =>
+  entry.columns.flatMap((mapping) =>
+    originsOf(context, entry, mapping).flatMap(({ column }) =>
+      [column, mapping.to].some(isAmountName) ? `${column}\0${mapping.to}` : [],
+    ),
+  );
+
 /** Entries that divide one table between them may leave a gap, or overlap. */
 const sharedRows = async (context: AccountedRun, entry: TablePlan): Promise<Counts> => {
   const { from, to, where } = entry;
@@ -32,11 +42,19 @@ const sharedRows = async (context: AccountedRun, entry: TablePlan): Promise<Coun
     return taken === '' ? 0 : countRows(context, from, `(${where}\n) ${test} AND (${taken})`);
   };
   const rivals = others.filter((one) => one.to === to && one.where !== where);
-  return { elsewhere: await takenBy(others, 'IS NOT TRUE'), repeated: await takenBy(rivals, 'IS TRUE') };
+  const repeated = await takenBy(rivals, 'IS TRUE');
+  const doublesMoney =
+    repeated > 0 &&
+    rivals.some((rival) => amountsOf(context, rival).some((one) => amountsOf(context, entry).includes(one)));
+  const elsewhere = await takenBy(
+    others.filter((one) => one.where),
+    'IS NOT TRUE',
+  );
+  return { elsewhere, repeated, ...(doublesMoney && { role: 'strict' }) };
 };
 
 const leftOutOf = async ({ sql }: AccountedRun, { traced, mayRepeat, outcome }: Use): Promise<Counts> => {
-  if (!traced) return {};
+  if (!traced || (await keepsEveryRow(sql, traced, mayRepeat))) return {};
   const { filtered, filteredNull, dropped, repeated } = await deviationsOf(sql, traced);
   const conditions = outcome === 'copied' || !traced.joined ? traced.filters : traced.own;
   return {

@@ -15,6 +15,7 @@ export const aReconciliation = (): Reconciliation => ({
       differing: 1,
       rows: [],
       sum: { source: '1234567890123456.78', target: '1234567890122256.28', difference: '-1200.50' },
+      into: 'party.owed',
       explained: [{ cause: 'filtered', amount: '-1200.50' }],
     },
   ],

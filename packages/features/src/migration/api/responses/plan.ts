@@ -72,6 +72,7 @@ export const databaseTableSchema = model('DatabaseTable', {
     .object({
       skip: z.number().optional(),
       headerRows: z.number().optional(),
+      unit: z.string().optional(),
       summaryRows: z.array(z.object({ row: z.number(), label: z.string() })),
       wrongTotals: z.array(
         z.object({ row: z.number(), column: z.string(), stated: z.string(), summed: z.string() }),

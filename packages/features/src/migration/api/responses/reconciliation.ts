@@ -30,12 +30,14 @@ export const businessTotalSchema = model('BusinessTotal', {
   differing: z.number(),
   rows: z.array(totalLineSchema.extend({ group: z.array(z.string().nullable()) })),
   sum: totalLineSchema.optional(),
+  into: z.string().optional().describe('The target column of a column total'),
   explained: z
     .array(z.object({ cause: z.enum(causes), amount: z.string(), factor: z.string().optional() }))
     .optional()
     .describe('The parts of a column total’s difference'),
 });
 
+const columnSums = z.array(z.object({ table: z.string(), column: z.string(), amount: z.string() }));
 const count = z.number().optional();
 const text = z.string().optional();
 
@@ -67,8 +69,8 @@ export const reconciliationSchema = model('OpeningBalances', {
   at: instant,
   isSourceLive: z.boolean(),
   totals: z.array(businessTotalSchema.omit({ at: true })),
-  untotalled: z.array(z.string()),
-  leftOut: z.array(z.object({ table: z.string(), column: z.string(), amount: z.string() })),
+  untotalled: columnSums,
+  leftOut: columnSums,
   rows: z.array(sourceRowsSchema),
   values: z.array(
     z.object({
