@@ -15,8 +15,10 @@ import type { AccountedRun } from './context.ts';
 
 type Counts = Partial<RowAccount>;
 
-const countRows = async ({ run }: AccountedRun, table: string, where?: string): Promise<number> =>
-  Number(await run.source.count({ table, columns: [], key: [], where, hasUserSql: true }));
+const countRows = async ({ run, source }: AccountedRun, table: string, where?: string): Promise<number> => {
+  const hasUserSql = where !== undefined || tableOf(source, table)?.view;
+  return Number(await run.source.count({ table, columns: [], key: [], where, hasUserSql }));
+};
 
 const fromLedger = ({ written, merged, quarantined }: RowCounts): Counts => ({
   moved: written,

@@ -113,6 +113,17 @@ describe.skipIf(mariadbMissing)('from MariaDB', () => {
     );
   });
 
+  test('a plain copy needs no time zone tables on the server', async () => {
+    const run = await draftedRun(
+      ...(await databases(
+        'create table t (id int primary key); insert into t select seq from seq_1_to_15000; analyze table t',
+        'create table t (id int primary key)',
+      )),
+    );
+    run.plan.source.timeZone = 'Europe/Berlin';
+    expect(await run.load()).toEqual([]);
+  });
+
   test('a free sequence of the target is paired or named, and so are paths of files', async () => {
     const [from, to] = await ofCase('free-sequence', 'create sequence voucher_no');
     const run = await draftedRun(from, to);
