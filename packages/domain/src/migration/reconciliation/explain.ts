@@ -36,7 +36,7 @@ const shortText = ({ units, scale }: Amount, decimals: number): string =>
     ? shortText({ units: units / 10n, scale: scale - 1 }, decimals)
     : amountText(addAmounts({ units, scale }, { units: 0n, scale: decimals }));
 
-const significantDecimals = 8;
+export const significantDecimals = 8;
 
 const withoutNoise = ({ source, target, measured, rounding, ...facts }: TotalFacts): TotalFacts => {
   const round = (amount: Amount): Amount => roundAmount(amount, significantDecimals);

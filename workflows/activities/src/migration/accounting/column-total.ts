@@ -9,7 +9,11 @@ import {
 import { columnOf } from '@perennial/domain/migration/check/find';
 import { allExpressions } from '@perennial/domain/migration/expression/lookup';
 import type { ColumnTotal, TablePlan } from '@perennial/domain/migration/plan/rules';
-import { explainTotal, type TotalFacts } from '@perennial/domain/migration/reconciliation/explain';
+import {
+  explainTotal,
+  significantDecimals,
+  type TotalFacts,
+} from '@perennial/domain/migration/reconciliation/explain';
 import { type Origin, originsOf } from '@perennial/domain/migration/reconciliation/origins';
 import type { ColumnSum } from '@perennial/domain/migration/reconciliation/rules';
 import { usesOf } from '@perennial/domain/migration/reconciliation/uses';
@@ -89,7 +93,11 @@ export const sumsWritten = async (
   const sums: ColumnSum[] = [];
   for (const column of columns) {
     const { entry, to, sum = zeroAmount } = await writtenTo(context, column);
-    sums.push({ table: entry.to, column: to.name, amount: amountText(roundAmount(sum, 8)) });
+    sums.push({
+      table: entry.to,
+      column: to.name,
+      amount: amountText(roundAmount(sum, significantDecimals)),
+    });
   }
   return sums;
 };
@@ -118,13 +126,13 @@ export const measureColumnTotal = async (context: CountedRun, total: ColumnTotal
     (sum, scale) => sum + (scale === undefined ? 0 : 0.5 / 10 ** scale),
     0,
   );
+  const isFloat = [from.kind, to.kind].includes('float');
   const size = Math.abs(Number(amountText(source ?? zeroAmount))) + 1;
   const result = explainTotal(total, {
     source,
     target,
-    isInexact: context.source.engine === 'files' || [from.kind, to.kind].includes('float'),
-    rounding:
-      perRow * ledger(entry.name).read + ([from.kind, to.kind].includes('float') ? size * floatError : 0),
+    isInexact: context.source.engine === 'files' || isFloat,
+    rounding: perRow * ledger(entry.name).read + (isFloat ? size * floatError : 0),
     ...(origin ? await causesOf(context, entry, origin, from) : { measured: {}, otherwise: 'unexplained' }),
   });
   return { ...result, into: `${entry.to}.${to.name}` };

@@ -1,7 +1,9 @@
 /** Finds the money that a mapping forgets. Its column is excluded, or no query reads it, so no other total would show it. */
+
 import { sumOfTable } from '@perennial/connectors/database/accounting/source';
 import { tableOf } from '@perennial/domain/migration/check/find';
 import { isAmountName, isNumeric } from '@perennial/domain/migration/reconciliation/amount-names';
+import { significantDecimals } from '@perennial/domain/migration/reconciliation/explain';
 import { originsOf } from '@perennial/domain/migration/reconciliation/origins';
 import type { Accounting } from '@perennial/domain/migration/reconciliation/rules';
 import { amountText, roundAmount } from '@perennial/domain/migration/value/amount';
@@ -29,7 +31,11 @@ export const amountsLeftOut = async (context: CountedRun): Promise<Accounting['l
       if (origins.some((one) => one.table === name && one.column === column.name)) continue;
       const sum = await sumOfTable(sql, table, column);
       if (sum?.units)
-        found.push({ table: name, column: column.name, amount: amountText(roundAmount(sum, 8)) });
+        found.push({
+          table: name,
+          column: column.name,
+          amount: amountText(roundAmount(sum, significantDecimals)),
+        });
     }
   }
   return found;

@@ -1,4 +1,4 @@
-/** The PostgreSQL column that stands in for a MySQL one. What it fails to refuse, the rehearsal finds in MySQL itself. */
+/** The PostgreSQL column that mirrors a MySQL one. What it fails to refuse, the rehearsal finds in MySQL itself. */
 import type { ColumnInfo, ValueKind } from '@perennial/domain/migration/schema-info/rules';
 import { columnOf } from '../../mysql/introspect.ts';
 import { type CatalogColumn, isAddressType, kindOf } from '../../mysql/kinds.ts';

@@ -29,7 +29,7 @@ export async function* select(
       );
 }
 
-/** Stands in for the key of a table that has none. */
+/** Serves as the key of a table that has none. */
 const digestSql = ({ columns }: Layout): string =>
   `LEFT(SHA2(CONCAT_WS(',', ${columns.map((column) => `IFNULL(SHA2(${selectSql(column)}, 256), '')`).join(', ')}), 256), 24)`;
 
