@@ -31,3 +31,22 @@ export type TicketContext = {
   /** Automated rollback steps the module offers, by name. */
   rollbackSteps: string[];
 };
+
+export const sourcedFields = ['site', 'module', 'impact', 'dataScope'] as const;
+export type SourcedField = (typeof sourcedFields)[number];
+
+/**
+ * `stated`: a person or the calling program chose the value, or no other is possible. `inferred`: read from the text or
+ * from the sender's record. `unknown`: the field holds a default.
+ */
+export const fieldSources = ['stated', 'inferred', 'unknown'] as const;
+export type FieldSource = (typeof fieldSources)[number];
+export type FieldSources = Partial<Record<SourcedField, FieldSource>>;
+
+type Sourced = { sources?: FieldSources; needsTriage?: true; context: { dataScope?: string } };
+
+/** Tickets of earlier releases have only `needsTriage`, which does not say which values were guessed. */
+export const sourceOf = ({ sources, needsTriage, context }: Sourced, field: SourcedField): FieldSource => {
+  if (field === 'dataScope') return sources?.dataScope ?? (context.dataScope ? 'stated' : 'unknown');
+  return sources?.[field] ?? (needsTriage ? 'inferred' : 'stated');
+};

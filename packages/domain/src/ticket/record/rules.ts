@@ -6,7 +6,7 @@ import type { NoticeChannel } from '../../notice/rules.ts';
 import type { CustomValues } from '../../request-type/rules.ts';
 import type { Clock } from '../../sla/rules.ts';
 import type { ChangeRecord, Estimate, NextStep, Rollback } from '../commands/rules.ts';
-import type { TicketContext } from '../context/rules.ts';
+import type { FieldSources, TicketContext } from '../context/rules.ts';
 import type {
   CheckKind,
   CommandName,
@@ -80,6 +80,8 @@ export type TicketOrigin = {
   enteredAt?: number;
   /** Its site, module or priority are the customer's defaults. Removed by triage. */
   needsTriage?: true;
+  /** Where its context came from. Read it with `sourceOf`. */
+  sources?: FieldSources;
   /** When the customer reported or confirmed that the whole system is down. */
   outageAt?: number;
   /** The ended ticket that it continues. */
