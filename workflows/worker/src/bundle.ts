@@ -1,8 +1,20 @@
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { builtOnce } from '@perennial/service-kit/built-once';
+import type { BundleOptions } from '@temporalio/worker';
 
 const root = fileURLToPath(new URL('../../../', import.meta.url));
+
+type WebpackConfig = Parameters<NonNullable<BundleOptions['webpackConfigHook']>>[0];
+type Rule = NonNullable<NonNullable<WebpackConfig['module']>['rules']>[number];
+
+/** The SDK compiles to ES2017, which copies a slow replacement for object spread into every module that uses it. */
+const withModernTarget = (rule: Rule): Rule => {
+  if (!rule || rule === '...' || typeof rule.use !== 'object' || Array.isArray(rule.use)) return rule;
+  if (!rule.use.loader?.includes('swc-loader')) return rule;
+  const options = { sourceMap: true, jsc: { target: 'es2021', parser: { syntax: 'typescript' } } };
+  return { ...rule, use: { ...rule.use, options } };
+};
 
 const bundle = async (): Promise<{ code: string }> => {
   // On demand, so that `prebuild.ts` ends quickly when the bundle is current.
@@ -24,6 +36,7 @@ const bundle = async (): Promise<{ code: string }> => {
     webpackConfigHook: (config) => ({
       ...config,
       devtool: 'inline-nosources-cheap-module-source-map',
+      module: { ...config.module, rules: config.module?.rules?.map(withModernTarget) },
       // Webpack's comments would only repeat each module's path.
       output: { ...config.output, pathinfo: false },
     }),
