@@ -20,10 +20,17 @@ const fairQueue = { state: 1, tenant: 1, dueAt: 1, _id: 1 } as const;
 /** For the watchdog, which reads all tenants. */
 const openRows: Index = [{ open: 1, _id: 1 }];
 
+/** For a site's history. */
+const appliedFixes: Index = [
+  { tenant: 1, site: 1, 'record.fix.appliedAt': -1 },
+  { partialFilterExpression: { 'record.fix.appliedAt': { $exists: true } } },
+];
+
 const indexes: Record<keyof Rows, Index[]> = {
   storeInfo: [],
   counters: [],
   tickets: [
+    appliedFixes,
     [{ tenant: 1, state: 1, number: -1 }],
     [{ tenant: 1, number: -1 }],
     [{ tenant: 1, site: 1, number: -1 }],
@@ -33,6 +40,7 @@ const indexes: Record<keyof Rows, Index[]> = {
     [{ 'record.followUpOf': 1 }, { sparse: true }],
   ],
   archive: [
+    appliedFixes,
     [
       { tenant: 1, 'record.requestType.no': 1, number: -1 },
       { partialFilterExpression: { 'record.requestType.no': { $exists: true } } },
@@ -67,7 +75,7 @@ const indexes: Record<keyof Rows, Index[]> = {
     [{ tenant: 1, state: 1 }],
     [{ tenant: 1, createdAt: -1 }],
   ],
-  registers: [[{ tenant: 1, register: 1, id: 1 }]],
+  registers: [[{ tenant: 1, register: 1, id: 1 }], [{ site: 1 }, { sparse: true }]],
   contracts: [[{ tenant: 1, customer: 1 }], [{ tenant: 1, id: 1, version: -1 }]],
   calendars: [[{ tenant: 1, id: 1, version: -1 }]],
   holidays: [[{ tenant: 1, set: 1 }]],
@@ -82,7 +90,12 @@ const indexes: Record<keyof Rows, Index[]> = {
   breaches: [[{ tenant: 1, contract: 1, year: 1 }], [{ tenant: 1, ticket: 1 }]],
   credits: [[{ tenant: 1, contract: 1, year: 1 }], [{ tenant: 1, customer: 1 }]],
   approvals: [openRows, [{ tenant: 1, open: 1, position: 1 }], [{ tenant: 1, subject: 1, gate: 1 }]],
-  migrations: [openRows, [{ tenant: 1, open: 1, position: -1 }], [{ tenant: 1, position: -1 }]],
+  migrations: [
+    openRows,
+    [{ tenant: 1, site: 1 }],
+    [{ tenant: 1, open: 1, position: -1 }],
+    [{ tenant: 1, position: -1 }],
+  ],
   migrationPlans: [[{ tenant: 1 }]],
   migrationJobs: [[{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
   migrationIssues: [[{ tenant: 1, no: 1 }], [{ state: 1, dueAt: 1 }]],

@@ -71,3 +71,40 @@ test('the runs at a site are those that are open and have reached it', async () 
   expect(await store.tickets.runsAt(tenant, 'busy')).toEqual([]);
   expect(await store.tickets.runsAt('south', site)).toEqual([]);
 });
+
+test('a site has one history, newest first, of whatever changed it', async () => {
+  const rows = collectionsOf(client.db());
+  const site = 'plant';
+  const hour = (n) => Date.UTC(2026, 0, 1, n);
+  const entry = (id, at) => ({ tenant, site, register: 'changes', id, row: { what: id, at } });
+  await rows.registers.insertMany([
+    ...numbers(1, 205, 1).map((n) => entry(`c-${n}`, new Date(hour(n)).toISOString())),
+    entry('east', '2026-01-09T20:30:00.123456+08:00'),
+    entry('planned', '2027-01-01T00:00:00Z'),
+  ]);
+  const fixed = (number, more, checks = []) => {
+    const fix = { summary: 'a fix', appliedAt: hour(number), checks };
+    return rowOf({ ...record, tenant, site, no: `T-${number}`, number, fix, ...more }, number);
+  };
+  await rows.archive.insertOne(fixed(206, { changeRecord: { what: 'Rule 12' } }));
+  await rows.tickets.insertMany([
+    fixed(207, { module: 'payroll' }),
+    fixed(208, { changeRecord: { noChange: 'advice' } }),
+    fixed(209, {}, [{ result: 'fail' }]),
+  ]);
+  const stages = [{ stage: 'apply', startedAt: hour(210) }];
+  await rows.siteUpgrades.insertMany([
+    { tenant, site, upgrade: 'U-1', record: { from: '1', to: '2', stages } },
+    { tenant, site, upgrade: 'U-2', record: { from: '2', to: '3', stages: [] } },
+  ]);
+  await rows.migrations.insertMany([
+    { tenant, site, record: { no: 'M-1', title: 'Go-live', phases: [], cutover: { flippedAt: hour(211) } } },
+    { tenant, site, record: { no: 'M-2', title: 'Not begun', phases: [] } },
+  ]);
+  const history = async (query) => {
+    const found = await store.tickets.changesAt(tenant, site, { before: hour(300), ...query });
+    return found.map(({ what }) => what);
+  };
+  expect(await history({ limit: 6 })).toEqual(['Go-live', '1 → 2', 'a fix', 'Rule 12', 'c-205', 'east']);
+  expect(await history({ limit: 1, before: hour(209), module: record.module })).toEqual(['Rule 12']);
+});

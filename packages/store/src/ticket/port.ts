@@ -2,6 +2,7 @@ import type { TicketEvent } from '@perennial/domain/audit/rules';
 import type { FieldFilter } from '@perennial/domain/request-type/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { ClockState } from '@perennial/domain/sla/rules';
+import type { SiteChange } from '@perennial/domain/ticket/context/rules';
 import type { MessageAttachment } from '@perennial/domain/ticket/message/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Level, TicketStateName } from '@perennial/domain/ticket/rules';
@@ -10,6 +11,7 @@ import type { Traced } from '@perennial/domain/trace/context';
 import type { Page } from '../core/page.ts';
 import type { Delivery } from '../delivery/port.ts';
 import type { EntitlementRefusal, TicketEntitlement } from '../entitlement/port.ts';
+import type { HistoryQuery } from '../site/history.ts';
 
 export type TicketFilter = {
   state?: readonly TicketStateName[];
@@ -100,6 +102,8 @@ export interface TicketRepository {
   openAt(scope: Scope, site: string, limit: number): Promise<string[]>;
   /** Numbers of the migrations and upgrades that are under way at a site. */
   runsAt(tenant: string, site: string): Promise<string[]>;
+  /** Scope-free. The site's changes, upgrades, migrations and tickets' fixes, newest first. */
+  changesAt(tenant: string, site: string, query: HistoryQuery): Promise<SiteChange[]>;
   timeline(scope: Scope, no: string, page: { limit: number; cursor?: string }): Promise<Page<TicketEvent>>;
   /** A file on one of the ticket's messages that the scope may read. */
   attachment(scope: Scope, no: string, sha256: string): Promise<MessageAttachment | undefined>;

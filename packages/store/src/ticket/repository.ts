@@ -8,6 +8,7 @@ import { numberCursor } from '../core/cursor.ts';
 import { asIs, inPeriod } from '../core/reach.ts';
 import { readPage } from '../core/read-page.ts';
 import type { TicketRepository } from '../ports.ts';
+import { readSiteHistory } from '../site/history.ts';
 import { claimKey, releaseKey } from './claim-key.ts';
 import { flushTicket } from './flush.ts';
 import { listTickets } from './list.ts';
@@ -65,6 +66,7 @@ export const ticketRepository = (store: StoreContext, deps: TicketDeps): TicketR
     list: listTickets(store),
     openAt: openAt(store),
     runsAt: runsAt(store),
+    changesAt: (tenant, site, query) => readSiteHistory(rows, { tenant, site }, query),
     async timeline(scope, no, { limit, cursor }) {
       return readPage(rows.events, {
         filter: { ...eventsOf(scope, no), seq: { $gt: numberCursor(cursor) ?? 0 } },

@@ -50,3 +50,13 @@ export const sourceOf = ({ sources, needsTriage, context }: Sourced, field: Sour
   if (field === 'dataScope') return sources?.dataScope ?? (context.dataScope ? 'stated' : 'unknown');
   return sources?.[field] ?? (needsTriage ? 'inferred' : 'stated');
 };
+
+/** An upgrade that has ended is a `change`, because it has an entry in that register. */
+export const siteChangeKinds = ['change', 'upgrade', 'migration', 'fix'] as const;
+export type SiteChange = {
+  kind: (typeof siteChangeKinds)[number];
+  no: string;
+  what: string;
+  at: number;
+  module?: string;
+};

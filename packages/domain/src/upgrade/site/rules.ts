@@ -288,3 +288,14 @@ export const isBackOnOldVersion = ({ rollback, steps, begun }: SiteUpgrade): boo
   const check = steps.find(({ id, stage }) => id === versionCheck && stage === 'rollback');
   return check?.verdict === 'passed' && check.at >= rollback.calledAt;
 };
+
+/** The stages in which users are off the system. */
+export const offlineStages: readonly StageRun['stage'][] = [
+  'drain',
+  'snapshot',
+  'apply',
+  'migrate',
+  'verify',
+  'restore-service',
+  'rollback',
+];

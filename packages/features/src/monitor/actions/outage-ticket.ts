@@ -1,4 +1,5 @@
 /** The ticket of an outage: opening it once, and keeping it informed. */
+
 import { priorityOf } from '@perennial/domain/alert/priority';
 import type { Monitor, Outage } from '@perennial/domain/availability/rules';
 import { DomainError } from '@perennial/domain/errors';
@@ -15,6 +16,7 @@ import { envelopeOf } from '../../ticket/actions/envelope.ts';
 import { giveCommand } from '../../ticket/actions/give-command.ts';
 import { moduleOf } from '../../ticket/actions/module-of.ts';
 import { openTicket } from '../../ticket/actions/open-ticket.ts';
+import { siteHistory } from '../../ticket/queries/site-history.ts';
 import { outageTexts } from './outage-text.ts';
 
 type Context = {
@@ -58,13 +60,10 @@ const open = async (context: Context, outage: Outage, key: string): Promise<stri
   const settings = monitors.find(({ id }) => id === outage.cause)?.settings;
   const [texts, all, watched] = await Promise.all([
     textsOf(context, outage),
-    everyItem((page) => store.registers.list(scope, 'changes', { ...page, where: { site: site.id } })),
+    siteHistory(store, scope, site.id, { before: deps.now(), limit: 50 }),
     settings?.interface && store.registers.get(scope, 'interfaces', settings.interface.id),
   ]);
-  const upgrades = await store.monitors.upgradesAt(scope.tenant, site.id, outage.from - recentMs);
-  const changes = [...all.map(({ id, what, at }) => ({ no: id, what, at: Date.parse(at) })), ...upgrades]
-    .filter(({ at }) => at > outage.from - recentMs && at <= deps.now())
-    .sort((a, b) => b.at - a.at);
+  const changes = all.filter(({ at }) => at > outage.from - recentMs);
   const isRun =
     settings?.module !== undefined && (site.modules.length === 0 || site.modules.includes(settings.module));
   const module = (isRun && settings.module) || (await moduleOf(store, scope, site.id));

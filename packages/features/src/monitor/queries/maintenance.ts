@@ -3,20 +3,10 @@
 import { mergeIntervals } from '@perennial/domain/calendar/intervals';
 import type { Span } from '@perennial/domain/freeze/rules';
 import type { Site } from '@perennial/domain/register/schema';
-import type { StageRun } from '@perennial/domain/upgrade/site/rules';
+import { offlineStages } from '@perennial/domain/upgrade/site/rules';
 import { windowsOf, withCurrent } from '@perennial/store/availability/site-history';
 import type { StoreContext } from '@perennial/store/core/context';
 import { clip, windowSpans } from '../rules/intervals.ts';
-
-const offline: readonly StageRun['stage'][] = [
-  'drain',
-  'snapshot',
-  'apply',
-  'migrate',
-  'verify',
-  'restore-service',
-  'rollback',
-];
 
 export const siteMaintenance = ({ rows, now }: StoreContext) => {
   const versionsOf = async (tenant: string, sites: readonly Site[]) => {
@@ -26,20 +16,6 @@ export const siteMaintenance = ({ rows, now }: StoreContext) => {
     return new Map(found.map(({ site, windows }) => [site, windows]));
   };
   return {
-    /** The upgrades that have touched the site since then, as recent changes. */
-    async upgradesAt(
-      tenant: string,
-      site: string,
-      since: number,
-    ): Promise<{ no: string; what: string; at: number }[]> {
-      const found = await rows.siteUpgrades
-        .find({ tenant, site, 'record.updatedAt': { $gte: since } })
-        .toArray();
-      return found.flatMap(({ record: { upgrade, from, to, stages } }) => {
-        const last = stages.findLast(({ stage }) => offline.includes(stage));
-        return last ? { no: upgrade, what: `${from} → ${to}`, at: last.endedAt ?? last.startedAt } : [];
-      });
-    },
     async maintenance(
       tenant: string,
       sites: readonly Site[],
@@ -76,7 +52,7 @@ export const siteMaintenance = ({ rows, now }: StoreContext) => {
         expanded.set(key, windows);
         const stages = (upgradesAt.get(site.id) ?? []).flatMap(({ open, record }) =>
           record.stages
-            .filter(({ stage }) => offline.includes(stage))
+            .filter(({ stage }) => offlineStages.includes(stage))
             .map(({ startedAt, endedAt }) => ({
               from: startedAt,
               to: endedAt ?? (open ? range.to : record.updatedAt),

@@ -1,0 +1,19 @@
+import type { Scope } from '@perennial/domain/scope/rules';
+import { oneLine } from '@perennial/domain/text/rules';
+import type { SiteChange } from '@perennial/domain/ticket/context/rules';
+import type { HistoryQuery } from '@perennial/store/site/history';
+import type { Store } from '../../store.ts';
+
+/** As long as an entry of the register can be. A ticket's change record may be longer. */
+const maxLength = 2_000;
+
+/** A site's changes, newest first and each on one line. The caller must check read access to the site. */
+export const siteHistory = async (
+  { tickets }: Pick<Store, 'tickets'>,
+  { tenant }: Pick<Scope, 'tenant'>,
+  site: string,
+  query: HistoryQuery,
+): Promise<SiteChange[]> => {
+  const changes = await tickets.changesAt(tenant, site, query);
+  return changes.map((change) => ({ ...change, what: oneLine(change.what, maxLength) }));
+};
