@@ -1,4 +1,5 @@
 /** The text of a ticket event, for emails and the console's timeline. */
+
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import type { EventKind } from '@perennial/domain/notice/rules';
 import { isRule } from '@perennial/domain/scope/rules';
@@ -11,6 +12,7 @@ import type { Locale } from '@perennial/messages/translate';
 import { formatDuration } from './duration.ts';
 import { formatDeadline, formatInstant } from './format.ts';
 import { lines } from './lines.ts';
+import { conflictText, correctionText, linkOffer, placeName } from './ticket-context.ts';
 
 export type NoticeText = { subject: string; text: string };
 
@@ -183,6 +185,7 @@ const details: Partial<Record<ReturnType<typeof headlineOf>, readonly Detail[]>>
   'answered': ['words', 'files'],
   'retyped': ['types', 'reason'],
   'fields-changed': ['fields'],
+  'corrected': ['reason'],
   'resolved': ['words'],
   'accepted': ['words'],
   'clock-stopped': ['words'],
@@ -215,6 +218,7 @@ export const eventText = (event: EventFacts, record: TicketFacts, locale: Locale
   const headline = headlineOf(kind, f);
   return lines(
     kind === 'held' && event.data.unagreed === true ? t('ticket.heldUnagreed') : t(`ticket.${headline}`, f),
+    kind === 'corrected' && correctionText(event.data, locale, (id) => nameOf('modules', id) ?? id),
     ...(details[headline] ?? []).map((name) => f[name] && t(`detail.${name}`, { value: f[name] })),
     kind === 'opened' &&
       f.due &&
@@ -222,6 +226,7 @@ export const eventText = (event: EventFacts, record: TicketFacts, locale: Locale
         ? t('ticket.asSoonAsPossible')
         : t('ticket.firstDeadline', { ...f, due: f.deadline })),
     kind === 'assigned' && isRule(event.actor) && t('ticket.byRule', f),
+    kind === 'merged' && conflictText(event.data, locale),
     kind === 'resolved' && t('ticket.pleaseAccept'),
     kind === 'message-received' &&
       event.data.afterResolution === true &&
@@ -242,11 +247,12 @@ export const noticeText = (
 ): NoticeText => {
   // Openings queued by an earlier release name no deadline; their `record` is the ticket as it was opened.
   const data = event.kind === 'opened' ? { ...firstDeadline(record.clocks), ...event.data } : event.data;
-  const module = nameOf('modules', record.module) ?? record.module;
-  const footer = `${record.context.siteName} · ${module} · ${text(data.level) || record.level}\n${link}`;
+  const site = placeName(record, 'site', record.context.siteName, locale);
+  const module = placeName(record, 'module', nameOf('modules', record.module) ?? record.module, locale);
+  const footer = `${site} · ${module} · ${text(data.level) || record.level}\n${link}`;
   const actor = actorName(event, locale, nameOf);
   const lead = mentioned ? `${mailMessages(locale)('ticket.mentioned', { actor })}\n\n` : '';
-  const offer = outageLink ? `\n${mailMessages(locale)('outageLink.offer')}\n${outageLink}\n` : '';
+  const offer = outageLink ? `\n${linkOffer(record, outageLink, locale)}\n` : '';
   return {
     subject: `[${record.no}] ${record.title.replace(/\s+/g, ' ')}`,
     text: `${lead}${eventText({ ...event, data }, record, locale, nameOf)}\n\n${footer}\n${offer}`,

@@ -38,6 +38,7 @@ export const mayCommand: Record<CommandName, readonly Role[]> = {
   'answer': staff,
   'retype': staff,
   'set-fields': staff,
+  'correct': requesters,
   'start': staff,
   'workaround': staff,
   'updates': staff,

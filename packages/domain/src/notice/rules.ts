@@ -91,6 +91,7 @@ export const eventKinds = [
   'delivery-failed',
   'retyped',
   'fields-changed',
+  'corrected',
 ] as const;
 export type EventKind = (typeof eventKinds)[number];
 
@@ -153,6 +154,7 @@ export const noticeTable: NoticeTable = {
   'delivery-failed': { assignee: 'email' },
   'retyped': { ...customer, ...staff },
   'fields-changed': hook,
+  'corrected': { assignee: 'email', webhook: 'webhook' },
 };
 
 /**

@@ -25,6 +25,7 @@ export const factKinds: TicketEvent['kind'][] = [
   'clock-breached',
   'breach-withdrawn',
   'retyped',
+  'corrected',
 ];
 export const factData = [
   'channel',
@@ -39,6 +40,7 @@ export const factData = [
   'answered',
   'type',
   'oldType',
+  'oldModule',
 ];
 
 const oneOf = <T extends string>(all: readonly T[], value: unknown): T | undefined =>
@@ -112,11 +114,13 @@ export type Told = Pick<
 
 /** `undefined` for a ticket that was not there yet. `until` is not included. */
 export const ticketFact = (ticket: Told, until: number): TicketFact | undefined => {
-  const { no, module, group, openedAt, events } = ticket;
+  const { no, group, openedAt, events } = ticket;
   if (openedAt >= until) return undefined;
   const first = events.find((event) => event.kind === 'opened');
   const channel = oneOf(ticketChannels, first?.data.channel);
   const type = oneOf(ticketTypes, events.find(({ kind }) => kind === 'retyped')?.data.oldType) ?? ticket.type;
+  const movedLater = events.find(({ at, data }) => at >= until && data.oldModule !== undefined);
+  const module = String(movedLater?.data.oldModule ?? ticket.module);
   const fact: TicketFact = {
     no,
     type,

@@ -15,7 +15,7 @@ import { checkKinds, faultClasses, impacts, levels, urgencies } from '../ticket/
 import { alertSeverityRow } from './alert-severity.ts';
 import { contactList } from './contact.ts';
 import { registerId } from './id.ts';
-import { siteRow } from './site.ts';
+import { shortNames, siteRow } from './site.ts';
 import { versionPlanRow } from './version-plan.ts';
 
 export { registerId } from './id.ts';
@@ -99,6 +99,17 @@ export const moduleRow = closed({
   groupByClass: z.partialRecord(z.enum(faultClasses), registerId).default({}),
   checks: z.array(automatedCheck).max(50).default([]),
   rollbackSteps: z.array(rollbackStep).max(50).default([]),
+  shortNames,
+  /** Its lot and document numbers: `#` is a digit, `@` a letter and `?` either. */
+  numberPatterns: z
+    .array(
+      z
+        .string()
+        .trim()
+        .regex(/^(?=.*[#@?])[^\\*[{]{4,40}$/, rule('ticket.numberPattern')),
+    )
+    .max(20)
+    .optional(),
 });
 
 export const interfaceRow = closed({

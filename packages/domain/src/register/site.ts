@@ -33,6 +33,9 @@ const listOf = <T extends z.ZodType>(item: T, key: string) =>
       });
     });
 
+/** Other names by which messages refer to it. */
+export const shortNames = z.array(z.string().trim().min(2).max(40)).max(20).optional();
+
 export const siteRow = closed({
   id: registerId,
   name: text(200),
@@ -84,4 +87,5 @@ export const siteRow = closed({
   contacts: contactList.optional(),
   /** Person who is told when the customer is silent. */
   accountManager: registerId.optional(),
+  shortNames,
 });

@@ -14,6 +14,7 @@ export const ruleTriggers = [
   'releveled',
   'retyped',
   'fields-changed',
+  'corrected',
   'assigned',
   'tagged',
   'held',

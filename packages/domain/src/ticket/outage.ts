@@ -1,4 +1,5 @@
 /** Tickets that report that a site's whole system is down. */
+import { sourceOf } from './context/rules.ts';
 import type { TicketRecord } from './record/rules.ts';
 import { unresolvedStates } from './rules.ts';
 
@@ -15,3 +16,9 @@ export const takesOutageConfirmation = (ticket: TicketRecord): boolean =>
   !ticket.uncovered &&
   ticket.run === undefined &&
   ticket.type !== 'alert';
+
+/** What the acknowledgement asks the requester to supply or check. */
+export const questionsForRequester = (ticket: TicketRecord): ('site' | 'module' | 'impact')[] =>
+  isUnresolved(ticket) && ticket.type !== 'alert'
+    ? (['site', 'module', 'impact'] as const).filter((field) => sourceOf(ticket, field) !== 'stated')
+    : [];

@@ -10,7 +10,7 @@ export type TicketType = (typeof ticketTypes)[number];
 export const selectableTypes = ['incident', 'request', 'question', 'change'] as const satisfies TicketType[];
 export type SelectableType = (typeof selectableTypes)[number];
 
-/** As an `assignee` filter, selects the open tickets that have none. No person's id starts with a hyphen. */
+/** No assignee, in a filter or in `assign`. No person's id starts with a hyphen. */
 export const nobody = '-';
 
 export const unresolvedStates = [
@@ -35,6 +35,9 @@ export const isEnded = (state: string): boolean => endedStates.some((one) => one
 export const requiredLevels = ['P1', 'P2', 'P3'] as const;
 export const levels = [...requiredLevels, 'P4'] as const;
 export type Level = (typeof levels)[number];
+
+export const isStricter = (level: Level, than: Level): boolean =>
+  levels.indexOf(level) < levels.indexOf(than);
 
 export const impacts = ['site', 'module', 'department', 'user'] as const;
 export type Impact = (typeof impacts)[number];
@@ -126,6 +129,7 @@ export const commandNames = [
   'answer',
   'retype',
   'set-fields',
+  'correct',
 ] as const;
 export type CommandName = (typeof commandNames)[number];
 
@@ -153,6 +157,7 @@ const auxiliaryCommands: ReadonlySet<CommandName> = new Set<CommandName>([
   'delivery-failed',
   'retype',
   'set-fields',
+  'correct',
 ]);
 
 export const maxBulkTickets = 100;
@@ -201,6 +206,7 @@ export const legalFrom: Record<CommandName, readonly TicketStateName[]> = {
   'answer': ['new', 'triaged', 'responded', 'in-progress', 'waiting'],
   'retype': ['new', 'triaged', 'responded', 'in-progress'],
   'set-fields': ticketStates,
+  'correct': ticketStates,
 };
 
 /** The fields of a ticket that decide which commands it takes. */

@@ -6,6 +6,7 @@ import { registerId } from '../register/schema.ts';
 import { fieldValues, requestTypeNumber } from '../request-type/schema.ts';
 import { isoInstant } from '../time/schema.ts';
 import type { CommandBodies } from './commands/rules.ts';
+import { maxDataScope } from './context/rules.ts';
 import { maxAttachments } from './message/rules.ts';
 import { planFault } from './plan-statement.ts';
 import {
@@ -46,6 +47,12 @@ export const assigneeFilter = registerId
   .or(z.literal(nobody))
   .describe('A person’s id, or `-` for open tickets without an assignee');
 
+const requester = z.strictObject({
+  name: line(100),
+  email: z.email().max(254).optional(),
+  phone: line(40).optional(),
+});
+
 export const openTicket = z
   .strictObject({
     type: z.enum(ticketTypes).optional().describe('Default: request if requestKind is given, else incident'),
@@ -58,17 +65,18 @@ export const openTicket = z
     level: z.enum(levels).optional(),
     levelReason: line(500).optional(),
     channel: z.enum(ticketChannels).default('api'),
-    requester: z.strictObject({
-      name: line(100),
-      email: z.email().max(254).optional(),
-      phone: line(40).optional(),
-    }),
+    requester,
     reportedAt: isoInstant
       .optional()
       .describe(
         `Staff only: when the customer reported it, at most ${maxReportAgeDays} days ago. The clocks start then`,
       ),
-    dataScope: line(500).optional(),
+    dataScope: line(maxDataScope).optional(),
+    unknown: z
+      .array(z.enum(['site', 'module', 'impact']))
+      .max(3)
+      .optional()
+      .describe('The fields that hold only a default. They are shown as questions'),
     requestKind: z.enum(requestKinds).optional(),
     estimate: z.strictObject({ hours: z.int().min(1).max(10_000), note: line(500).optional() }).optional(),
     attachments: z.array(sha256).max(maxAttachments).default([]),
@@ -88,6 +96,19 @@ export const openTicket = z
     ...ticket,
   }));
 export type OpenTicket = z.infer<typeof openTicket>;
+
+export const refileBody = z.strictObject({
+  site: registerId.describe('A site of the right customer'),
+  module: registerId.optional(),
+  title: line(200).optional(),
+  requester: requester.optional(),
+  reportedAt: isoInstant.optional().describe('Default: the ticket’s time of report'),
+  messages: z
+    .array(z.int().min(1))
+    .max(100)
+    .describe('The `seq` of each message to copy. 1 is the description, with its files and fields'),
+});
+export type RefileBody = z.infer<typeof refileBody>;
 
 const changeRecord = z.union([
   z.strictObject({ what: statement, impact: statement, prevention: statement }),
@@ -167,7 +188,13 @@ export const commandBodies = {
       ...rule('ticket.classOrKind'),
     }),
   'assign': z
-    .strictObject({ assignee: registerId.optional(), group: registerId.optional() })
+    .strictObject({
+      assignee: z
+        .preprocess((id) => (id === null ? nobody : id), assigneeFilter)
+        .optional()
+        .describe('A person’s id, or `-` to return the ticket to its group'),
+      group: registerId.optional(),
+    })
     .refine((a) => a.assignee !== undefined || a.group !== undefined, {
       path: ['assignee'],
       ...rule('ticket.assigneeOrGroup'),
@@ -201,6 +228,21 @@ export const commandBodies = {
     requestType: requestTypeNumber.optional().describe('Default: the ticket’s. It does not change `type`'),
     fields: fieldValues.default({}),
   }),
+  'correct': z
+    .strictObject({
+      title: line(200),
+      description: text(20_000),
+      requester,
+      channel: z.enum(ticketChannels),
+      site: registerId.describe('Another site of the same customer and contract'),
+      module: registerId,
+      impact: z.enum(impacts),
+      urgency: z.enum(urgencies),
+      dataScope: z.string().trim().max(maxDataScope).describe('Empty: no data is affected'),
+      reason: line(500),
+    })
+    .partial()
+    .refine(({ reason: _, ...fields }) => Object.keys(fields).length > 0, rule('ticket.nothingToCorrect')),
   'start': z.strictObject({}),
   'workaround': z.strictObject({ what: statement, confirmedBy: line(120) }),
   'updates': message(8000, {

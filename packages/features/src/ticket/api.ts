@@ -3,10 +3,12 @@ import { applyReplyRoute } from './api/apply-reply.ts';
 import { bulkRoutes } from './api/bulk.ts';
 import { clocksRoute } from './api/clocks.ts';
 import { commandRoutes } from './api/command.ts';
+import { contextRoutes } from './api/context.ts';
 import { explainRoute } from './api/explain.ts';
 import { exportTableRoute } from './api/export-table.ts';
 import { listRoute } from './api/list.ts';
 import { openRoute } from './api/open.ts';
+import { refileRoute } from './api/refile.ts';
 import { showRoute } from './api/show.ts';
 import { timelineRoute } from './api/timeline.ts';
 
@@ -18,6 +20,8 @@ export const routes: Routes[] = [
   clocksRoute,
   explainRoute,
   commandRoutes,
+  refileRoute,
+  contextRoutes,
   bulkRoutes,
   applyReplyRoute,
   exportTableRoute,

@@ -1,7 +1,9 @@
 /** Starts and ends a ticket's paging in the transaction of its events, so that neither can be lost. */
+
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import type { EventKind } from '@perennial/domain/notice/rules';
 import { type PageEnding, pageChannelKinds } from '@perennial/domain/paging/rules';
+import { isUnresolved } from '@perennial/domain/ticket/outage';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
@@ -38,13 +40,25 @@ const hasOnCall = async ({ rows }: StoreContext, session: Session, tenant: strin
   );
 };
 
+/** A report that was taken for a known outage may be the first one at the site that it is moved to. */
+const isMovedUnpaged = async (
+  { rows }: StoreContext,
+  session: Session,
+  { record, event }: TicketChange,
+): Promise<boolean> => {
+  const { tenant, no, level, milestones } = record;
+  if (level !== 'P1' || milestones.acknowledgedAt !== undefined || !isUnresolved(record)) return false;
+  if (!event.changes.some(({ path }) => path === '/site')) return false;
+  return !(await rows.pagings.findOne(ofSubject(tenant, { kind: 'ticket', id: no }), { session }));
+};
+
 export const followTickets = async (
   store: StoreContext,
   session: Session,
   changes: readonly TicketChange[],
 ): Promise<void> => {
   for (const change of changes) {
-    const effect = effectOf(change);
+    const effect = (await isMovedUnpaged(store, session, change)) ? 'start' : effectOf(change);
     if (effect === undefined) continue;
     const { record, event } = change;
     const { tenant, no, title } = record;

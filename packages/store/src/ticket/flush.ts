@@ -176,7 +176,13 @@ const writeAll = (
         .map(({ flush, row, openRev }) => ({ row, archive: flush.archive, openRev })),
     );
     const events = done.flatMap(({ flush: { record, workflowId, untold, trace }, missing }) =>
-      missing.map(({ commandId: _, ...event }) => ({ record, event, workflowId, untold, trace })),
+      missing.map(({ commandId: _, ...event }) => ({
+        record,
+        event,
+        workflowId,
+        untold: untold || event.data.copied === true,
+        trace,
+      })),
     );
     if (events.length > 0) {
       const eventRows = events.map(({ record, event, workflowId }) => eventRowOf(record, event, workflowId));

@@ -12,6 +12,7 @@ import type { Page } from '../core/page.ts';
 import type { Delivery } from '../delivery/port.ts';
 import type { EntitlementRefusal, TicketEntitlement } from '../entitlement/port.ts';
 import type { HistoryQuery } from '../site/history.ts';
+import type { GuessCount } from './count-guesses.ts';
 
 export type TicketFilter = {
   state?: readonly TicketStateName[];
@@ -104,6 +105,8 @@ export interface TicketRepository {
   runsAt(tenant: string, site: string): Promise<string[]>;
   /** Scope-free. The site's changes, upgrades, migrations and tickets' fixes, newest first. */
   changesAt(tenant: string, site: string, query: HistoryQuery): Promise<SiteChange[]>;
+  /** Scope-free. What became of the guesses about the tickets that were opened since then. */
+  countGuesses(tenant: string, since: number): Promise<GuessCount[]>;
   timeline(scope: Scope, no: string, page: { limit: number; cursor?: string }): Promise<Page<TicketEvent>>;
   /** A file on one of the ticket's messages that the scope may read. */
   attachment(scope: Scope, no: string, sha256: string): Promise<MessageAttachment | undefined>;

@@ -10,6 +10,7 @@ import { readPage } from '../core/read-page.ts';
 import type { TicketRepository } from '../ports.ts';
 import { readSiteHistory } from '../site/history.ts';
 import { claimKey, releaseKey } from './claim-key.ts';
+import { countGuesses } from './count-guesses.ts';
 import { flushTicket } from './flush.ts';
 import { listTickets } from './list.ts';
 import { numberAllocator } from './number.ts';
@@ -67,6 +68,7 @@ export const ticketRepository = (store: StoreContext, deps: TicketDeps): TicketR
     openAt: openAt(store),
     runsAt: runsAt(store),
     changesAt: (tenant, site, query) => readSiteHistory(rows, { tenant, site }, query),
+    countGuesses: (tenant, since) => countGuesses(rows, tenant, since),
     async timeline(scope, no, { limit, cursor }) {
       return readPage(rows.events, {
         filter: { ...eventsOf(scope, no), seq: { $gt: numberCursor(cursor) ?? 0 } },

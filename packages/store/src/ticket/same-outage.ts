@@ -1,3 +1,4 @@
+import { sourceOf } from '@perennial/domain/ticket/context/rules';
 import { sameOutageMs } from '@perennial/domain/ticket/outage';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { unresolvedStates } from '@perennial/domain/ticket/rules';
@@ -6,13 +7,17 @@ import type { Session } from '../core/transaction.ts';
 
 const maxReports = 100;
 
+const hasSite = (ticket: TicketRecord): boolean => sourceOf(ticket, 'site') !== 'unknown';
+
 /** The site's other unresolved tickets that reported an outage around `at`, oldest first. */
 export const sameOutage = async (
   rows: Collections,
-  { tenant, site, number }: TicketRecord,
+  ticket: TicketRecord,
   at: number,
   session?: Session,
 ): Promise<TicketRecord[]> => {
+  if (!hasSite(ticket)) return [];
+  const { tenant, site, number } = ticket;
   const recent = { $gt: at - sameOutageMs };
   const filter = {
     tenant,
@@ -22,5 +27,5 @@ export const sameOutage = async (
     $or: [{ 'record.outageAt': recent }, { 'level': 'P1', 'record.impact': 'site', 'openedAt': recent }],
   };
   const found = await rows.tickets.find(filter, { session }).sort({ number: 1 }).limit(maxReports).toArray();
-  return found.map((row) => row.record);
+  return found.map((row) => row.record).filter(hasSite);
 };

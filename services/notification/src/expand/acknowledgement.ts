@@ -1,7 +1,7 @@
 /** What sets the acknowledgement of a new ticket apart from other notifications. */
 import { outageToken } from '@perennial/channels/email/trace';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { takesOutageConfirmation } from '@perennial/domain/ticket/outage';
+import { questionsForRequester, takesOutageConfirmation } from '@perennial/domain/ticket/outage';
 import type { Store } from '@perennial/features/store';
 import { type MasterKey, ringOf } from '@perennial/store/master-key/ring';
 import type { NoticeRow } from '@perennial/store/ports';
@@ -21,6 +21,8 @@ export const outageLinkOf = (
   { master, consoleUrl }: { master?: MasterKey; consoleUrl: string },
   { tenant, event, record }: NoticeRow,
 ): string | undefined =>
-  master && (event.kind === 'opened' || event.kind === 'acknowledged') && takesOutageConfirmation(record)
+  master &&
+  (event.kind === 'opened' || event.kind === 'acknowledged') &&
+  (takesOutageConfirmation(record) || questionsForRequester(record).length > 0)
     ? `${consoleUrl}/hooks/outage/${tenant}/${outageToken(ringOf(master).active, tenant, record.no)}`
     : undefined;

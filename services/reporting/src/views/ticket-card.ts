@@ -66,6 +66,7 @@ export const ticketCard = (record: TicketRecord, now: number, calendars?: Calend
     customer: record.customer,
     site: record.site,
     module: record.module,
+    ...(record.sources?.module === 'unknown' && { isModuleUnknown: true }),
     ...(record.assignee === undefined ? {} : { assignee: record.assignee }),
     ...(record.group === undefined ? {} : { group: record.group }),
     ...(record.tags === undefined ? {} : { tags: record.tags }),

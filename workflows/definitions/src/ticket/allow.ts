@@ -2,13 +2,16 @@
  * Decides whether a command is allowed now, and gives the remedy if not. Synchronous, so that update validators can
  * reject.
  */
+
 import { termsOfLevel } from '@perennial/domain/contract/rules';
 import type { ErrorCode, ErrorDetails } from '@perennial/domain/errors';
 import { type Actor, isRule } from '@perennial/domain/scope/rules';
-import type { AnyEnvelope, ListChange } from '@perennial/domain/ticket/commands/rules';
+import type { AnyEnvelope, CommandBodies, ListChange } from '@perennial/domain/ticket/commands/rules';
+import { isOpenToRequester, sourcedFields } from '@perennial/domain/ticket/context/rules';
 import { lacksChangeRecord } from '@perennial/domain/ticket/record/rules';
 import {
   isAnswerable,
+  isEnded,
   legalFrom,
   listLimits,
   nextCommands,
@@ -107,6 +110,24 @@ const ofLevel = ({ terms, record }: TicketState, level = record.level): Refusal 
   level === record.level || terms.levels[level]
     ? undefined
     : invalid('/level', 'unknown', msg('ticket.noFourthLevel'));
+
+const ofCorrection = (
+  { record }: TicketState,
+  { move, byRequester, reason: _, ...values }: CommandBodies['correct'],
+): Refusal | undefined => {
+  if (move && (move.from.site !== record.site || move.from.module !== record.module))
+    return { code: 'revision.conflict', ...msg('ticket.changedMeanwhile'), details: {} };
+  const open: string[] = isEnded(record.state)
+    ? []
+    : sourcedFields.filter((field) => isOpenToRequester(record, field));
+  // The urgency is part of the answer to "Who is affected?".
+  const isAnswer = Object.keys(values).every((field) =>
+    open.includes(field === 'urgency' ? 'impact' : field),
+  );
+  return byRequester && !isAnswer
+    ? { code: 'auth.forbidden', ...msg('ticket.staffCorrect'), details: {} }
+    : undefined;
+};
 
 /** Preconditions of individual commands, besides the ticket's state. */
 const ofCommand = (state: TicketState, command: AnyEnvelope): Refusal | undefined => {
@@ -244,6 +265,8 @@ const ofCommand = (state: TicketState, command: AnyEnvelope): Refusal | undefine
       return (command.body.expectedSeq ?? record.seq) === record.seq
         ? undefined
         : { code: 'revision.conflict', ...msg('ticket.changedMeanwhile'), details: {} };
+    case 'correct':
+      return ofCorrection(state, command.body);
     case 'unlink':
     case 'major-incident':
     case 'absorb':

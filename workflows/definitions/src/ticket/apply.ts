@@ -53,6 +53,7 @@ const command = (draft: Draft, envelope: AnyEnvelope, beforePatch = false): void
   else handle({ ...draft, beforePatch }, envelope, at);
   if (envelope.selfAssign && state.record.assignee === undefined)
     assign(draft, { assignee: envelope.actor.id }, at);
+  if (envelope.copied) for (const event of state.events.slice(written)) event.data.copied = true;
   const writers = lastWritersAfter(state.lastWriters ?? [], state.events.slice(written));
   if (writers.length > 0) state.lastWriters = writers;
   syncClocks(state);

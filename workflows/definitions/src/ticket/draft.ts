@@ -49,6 +49,7 @@ const publicKinds: ReadonlySet<EventKind> = new Set<EventKind>([
   'merged',
   'retyped',
   'fields-changed',
+  'corrected',
 ]);
 
 const present = (data: Emission['data']): TicketEvent['data'] =>

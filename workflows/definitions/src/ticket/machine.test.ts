@@ -16,6 +16,7 @@ const bodies: { [N in CommandName]: CommandBodies[N] } = {
   'respond': aPlan,
   'answer': { text: 'Use Export' },
   'retype': { type: 'question', reason: 'nothing is broken' },
+  'correct': { title: 'Another title' },
   'set-fields': { fields: {} },
   'start': {},
   'workaround': { what: 'batch screen', confirmedBy: 'Sun Lei' },

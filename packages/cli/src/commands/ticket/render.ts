@@ -10,6 +10,11 @@ import {
 import { facts, wideTable } from '@perennial/cli-kit/output/table';
 import type { Clock, Ticket, TimelineEvent } from '@perennial/client/client';
 import { oneLine } from '@perennial/domain/text/rules';
+import type { FieldSources } from '@perennial/domain/ticket/context/rules';
+
+/** A guess ends with a question mark, and a default is only one. */
+const marked = (ticket: { site: string; module: string; sources?: FieldSources }, field: 'site' | 'module'): string =>
+  ({ stated: ticket[field], inferred: `${ticket[field]}?`, unknown: '?' })[ticket.sources?.[field] ?? 'stated'];
 
 /** Negative once the clock is breached. */
 const timeLeft = ({ overrunMs, remainingMs }: Clock): string =>
@@ -42,7 +47,7 @@ const mostUrgent = (clocks: Clock[]): Clock | undefined =>
 
 export const ticketsTable = (tickets: Ticket[]): string =>
   wideTable(
-    tickets.map(({ no, level, state, clocks, site, module, assignee, group, title }) => {
+    tickets.map(({ no, level, state, clocks, site, module, sources, assignee, group, title }) => {
       const clock = mostUrgent(clocks);
       return {
         no,
@@ -50,8 +55,8 @@ export const ticketsTable = (tickets: Ticket[]): string =>
         state: named('ticketState', state),
         sla: clock && `${named('clock', clock.name)} ${named('clockState', clock.state)}`,
         remaining: clock && timeLeft(clock),
-        site,
-        module,
+        marked({ site, module, sources }, 'site'),
+        marked({ site, module, sources }, 'module'),
         assignee: assignee ?? group,
         title,
       };
@@ -63,8 +68,8 @@ export const ticketSheet = (ticket: Ticket): string =>
     joined('  ', ticket.no, ticket.level, named('ticketState', ticket.state), oneLine(ticket.title)),
     facts({
       customer: ticket.customer,
-      site: ticket.site,
-      module: ticket.module,
+      site: marked(ticket, 'site'),
+      module: marked(ticket, 'module'),
       assignee: ticket.assignee,
       group: ticket.group,
       tags: ticket.tags?.join(', '),

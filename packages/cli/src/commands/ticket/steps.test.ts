@@ -66,6 +66,11 @@ const table: [name: (typeof postedCommands)[number], argv: string[], body: objec
     { text: '还是空的', from: '王芳' },
   ],
   ['answer', ['answer', '--text', 'Use Export'], { text: 'Use Export' }],
+  [
+    'correct',
+    ['correct', '--requester', 'Li', '--data-scope', ''],
+    { requester: { name: 'Li' }, dataScope: '' },
+  ],
   ['retype', ['retype', '--type', 'question', '--reason', 'usage'], { type: 'question', reason: 'usage' }],
   [
     'set-fields',

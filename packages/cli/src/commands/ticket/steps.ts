@@ -8,11 +8,14 @@ import { parseFieldFilter } from '@perennial/domain/request-type/rules';
 import {
   faultClasses,
   holdTargets,
+  impacts,
   levels,
   messageChannels,
   type PostedCommand,
   requestKinds,
   selectableTypes,
+  ticketChannels,
+  urgencies,
 } from '@perennial/domain/ticket/rules';
 import { ticketSheet } from './render.ts';
 
@@ -53,6 +56,14 @@ const changeRecord = {
   'changeRecord.noChange': '--unchanged <why>',
 };
 
+const identity = {
+  'title': '--title <text>',
+  'requester.name': '--requester <name>',
+  'requester.email': '--email <address>',
+  'requester.phone': '--phone <number>',
+  'module': '--module <id>',
+};
+
 /** Every command that a ticket accepts. A missing one is a compile error. */
 export const ticketSteps: { [Name in PostedCommand]: BodyOptions<BodyOf<`/v1/tickets/{no}/${Name}`>> } = {
   'acknowledge': {},
@@ -78,6 +89,16 @@ export const ticketSteps: { [Name in PostedCommand]: BodyOptions<BodyOf<`/v1/tic
   'answer': { ...message, seenSeq: { flags: '--seen <seq>', parse: wholeNumber } },
   'retype': { type: required('--type <type>', { choices: selectableTypes }), reason },
   'set-fields': customFieldOptions,
+  'correct': {
+    ...identity,
+    site: '--site <id>',
+    description: '--description <text>',
+    channel: { flags: '--channel <channel>', choices: ticketChannels },
+    impact: { flags: '--impact <impact>', choices: impacts },
+    urgency: { flags: '--urgency <urgency>', choices: urgencies },
+    dataScope: '--data-scope <text>',
+    reason: '--reason <text>',
+  },
   'start': {},
   'workaround': { what: required('--what <text>'), confirmedBy: required('--confirmed-by <name>') },
   'updates': {
@@ -134,4 +155,13 @@ export const addTicketSteps: AddCommands = (ticket, cli) => {
     const body = bodyOptions<BodyOf<typeof path>>(command, cli, ticketSteps[name]);
     command.action((no) => cli.print(cli.intake.post(path, { no, body: body() }), ticketSheet));
   }
+  const path = '/v1/tickets/{no}/refile';
+  const refile = ticket.command('refile').argument('<no>');
+  const body = bodyOptions<BodyOf<typeof path>>(refile, cli, {
+    ...identity,
+    site: required('--site <id>'),
+    messages: required('--message <seq>', { repeat: true, parse: wholeNumber }),
+    reportedAt: { flags: '--reported-at <instant>', parse: instant },
+  });
+  refile.action((no) => cli.print(cli.intake.post(path, { no, body: body() }), ticketSheet));
 };

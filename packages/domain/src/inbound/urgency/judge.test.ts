@@ -35,6 +35,25 @@ test.each(readExamples('hard.tsv'))('$text is not misread', ({ text, isOutage })
   expect(judgeOutage(text)).not.toBe(isOutage ? 'none' : 'outage');
 });
 
+test('a plain statement is at least unsure, whatever follows it', () => {
+  const statements = ['The system is down', 'Our ERP is still down', '系统挂了', 'ERP又登不上了'];
+  const wishes = [
+    'I hope it is back soon, thanks',
+    'and I would like to add a field to my report',
+    '希望尽快恢复正常了，谢谢',
+    '想问下合同里的流程是怎么规定的，另外帮我改一下密码',
+  ];
+  for (const statement of statements)
+    for (const text of wishes.flatMap((wish) => [' ', ', ', '。'].map((gap) => statement + gap + wish)))
+      expect(judgeOutage(text), text).not.toBe('none');
+});
+
+test.each([
+  'Saving a delivery note did not work. An error appears on every step.',
+  'Our ERP system does not allow two lots on one line. All users want this changed.',
+  '打完补丁以后提示502，这个怎么解决',
+])('%s is left to a person', (text) => expect(judgeOutage(text)).toBe('unsure'));
+
 test('an outage is found anywhere in a long mail, unless it is struck out', () => {
   const filler = Array.from({ length: 900 }, (_, i) => `请把第 ${i} 行的单价改一下。`).join('\n');
   expect(judgeOutage(filler)).toBe('none');

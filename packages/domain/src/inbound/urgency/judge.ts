@@ -1,4 +1,5 @@
 /** Judges whether a message reports that the whole system is down now. */
+import { onlySoundsWide, reportsCrash, saysSystemIsDown } from './bounds.ts';
 import { clausesOf, plainText } from './clauses.ts';
 import { isTrouble, type OutageVerdict, verdictOf } from './grammar.ts';
 import { featuresOf, likelihoodOf } from './likelihood.ts';
@@ -29,7 +30,8 @@ export const mentionsTrouble = (text: string): boolean =>
   clausesOf(plainText(text)).some((clause) => isTrouble(clause) || clause.has('urgent'));
 
 export const judgeOutage = (text: string): OutageVerdict => {
-  const passages = passagesOf(plainText(text)).map((passage) => {
+  const plain = plainText(text);
+  const passages = passagesOf(plain).map((passage) => {
     const clauses = clausesOf(passage);
     return { clauses, likelihood: likelihoodOf(featuresOf(passage, clauses), weights) };
   });
@@ -39,8 +41,8 @@ export const judgeOutage = (text: string): OutageVerdict => {
   const isLong = passages.length > 1;
   const isOnlySupposed = clauses.some((clause) => clause.has('supposed')) && !clauses.some(isTrouble);
   // Another passage may say that it is over.
-  if (likelihood >= pagesFrom[stated] && !(isLong && stated === 'none')) return 'outage';
-  return stated === 'outage' || likelihood >= (isLong || isOnlySupposed ? weakUnsureFrom : unsureFrom)
-    ? 'unsure'
-    : 'none';
+  if (likelihood >= pagesFrom[stated] && !(isLong && stated === 'none') && !onlySoundsWide(plain))
+    return 'outage';
+  if (stated === 'outage' || saysSystemIsDown(plain) || reportsCrash(clauses)) return 'unsure';
+  return likelihood >= (isLong || isOnlySupposed ? weakUnsureFrom : unsureFrom) ? 'unsure' : 'none';
 };

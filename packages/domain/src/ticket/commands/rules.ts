@@ -4,7 +4,7 @@ import type { ContractTerms } from '../../contract/rules.ts';
 import type { Targeted } from '../../flow/identity/rules.ts';
 import type { InboundChannel } from '../../inbound/rules.ts';
 import type { NoticeChannel } from '../../notice/rules.ts';
-import type { FieldValue } from '../../request-type/rules.ts';
+import type { CustomValues, FieldValue } from '../../request-type/rules.ts';
 import type { Actor } from '../../scope/rules.ts';
 import type { Clock } from '../../sla/rules.ts';
 import type { TicketContext } from '../context/rules.ts';
@@ -14,10 +14,13 @@ import type {
   CommandName,
   FaultClass,
   HoldTarget,
+  Impact,
   Level,
   MessageChannel,
   RequestKind,
   SelectableType,
+  TicketChannel,
+  Urgency,
 } from '../rules.ts';
 
 export type NextStep = { what: string; owner: string; by: number };
@@ -44,6 +47,24 @@ export type Inbound = {
 /** The last event that the author has seen. The command is refused if somebody else has written since. */
 type Seen = { seenSeq?: number };
 
+export type Place = { site: string; module: string; context: TicketContext; terms: ContractTerms };
+
+/** A level, and its SLA clocks that are due before the ticket's own. */
+export type StricterSla = { level: Level; openedAt: number; clocks: Clock[] };
+
+/** A value that equals the ticket's confirms it. An empty `dataScope` states that no data is affected. */
+export type Correction = {
+  title?: string;
+  description?: string;
+  requester?: { name: string; email?: string; phone?: string };
+  channel?: TicketChannel;
+  site?: string;
+  module?: string;
+  impact?: Impact;
+  urgency?: Urgency;
+  dataScope?: string;
+};
+
 /** Instants are epoch milliseconds. */
 export type CommandBodies = {
   'acknowledge': Record<never, never>;
@@ -57,7 +78,7 @@ export type CommandBodies = {
     site?: string;
     module?: string;
     /** Added by intake if the site or module changes. */
-    place?: { site: string; module: string; context: TicketContext; terms: ContractTerms };
+    place?: Place;
   };
   'assign': { assignee?: string; group?: string };
   'respond': {
@@ -78,6 +99,13 @@ export type CommandBodies = {
     /** Added by intake. An empty text removes a value. `keys`: all fields of the request type. */
     validated?: { requestType: { no: string; name: string }; values: FieldValue[]; keys: string[] };
   };
+  'correct': Correction & {
+    reason?: string;
+    /** Added by intake. `from`: the site and module that the ticket had when `place` was looked up. */
+    move?: { place: Place; from: Pick<Place, 'site' | 'module'> };
+    /** Added by intake unless an agent gives the command. */
+    byRequester?: { sla?: StricterSla };
+  };
   'start': Record<never, never>;
   'workaround': { what: string; confirmedBy: string };
   'updates': Message & Seen & { visibility: 'public' | 'internal'; mentions?: string[] };
@@ -97,7 +125,7 @@ export type CommandBodies = {
   'accept': { note?: string; rating?: number };
   'close': { changeRecord?: ChangeRecord; note?: string };
   'reopen': { reason: string };
-  'cancel': { reason: string };
+  'cancel': { reason: string; refiledAs?: string };
   'alert-ended': { endedAt: number };
   /** A notification about the ticket bounced. */
   'delivery-failed': { recipient: string; error: string };
@@ -130,8 +158,9 @@ export type CommandBodies = {
     tags: string[];
     watchers: string[];
     cc: string[];
-    /** `clocks`: its running SLA clocks that are due before the target's. Commands of earlier releases lack this. */
-    sla?: { level: Level; openedAt: number; clocks: Clock[] };
+    /** Commands of earlier releases lack these two. */
+    sla?: StricterSla;
+    details?: CustomValues & { dataScope?: string };
   };
 };
 
@@ -162,6 +191,8 @@ export type Envelope<N extends CommandName = CommandName> = Targeted & {
   requestId: string;
   /** Assigns the ticket to the actor if it has no assignee. Commands of earlier releases lack it, and replay unchanged. */
   selfAssign?: true;
+  /** It repeats a step of a refiled ticket, so its events notify nobody and trigger no rule. */
+  copied?: true;
   /** Without it, as in earlier releases, the workflow stores the result before it responds. */
   handover?: Handover;
   body: CommandBodies[N];

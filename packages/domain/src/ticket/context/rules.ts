@@ -43,13 +43,46 @@ export const fieldSources = ['stated', 'inferred', 'unknown'] as const;
 export type FieldSource = (typeof fieldSources)[number];
 export type FieldSources = Partial<Record<SourcedField, FieldSource>>;
 
-type Sourced = { sources?: FieldSources; needsTriage?: true; context: { dataScope?: string } };
+export const correctableFields = [
+  'title',
+  'description',
+  'requester',
+  'channel',
+  ...sourcedFields,
+  'urgency',
+] as const;
+
+export const maxDataScope = 500;
+
+type Sourced = { sources?: FieldSources; needsTriage?: boolean; context: { dataScope?: string } };
 
 /** Tickets of earlier releases have only `needsTriage`, which does not say which values were guessed. */
 export const sourceOf = ({ sources, needsTriage, context }: Sourced, field: SourcedField): FieldSource => {
   if (field === 'dataScope') return sources?.dataScope ?? (context.dataScope ? 'stated' : 'unknown');
   return sources?.[field] ?? (needsTriage ? 'inferred' : 'stated');
 };
+
+/** A requester may set what nobody has stated, and change their own answer until staff correct it. */
+export const isOpenToRequester = (
+  ticket: Sourced & { answered?: SourcedField[] },
+  field: SourcedField,
+): boolean => sourceOf(ticket, field) !== 'stated' || (ticket.answered ?? []).includes(field);
+
+/** The answers to "Who is affected?". The last two say that work has stopped. */
+export const impactAnswers = [
+  { impact: 'user' },
+  { impact: 'department' },
+  { impact: 'module', urgency: 'critical' },
+  { impact: 'site', urgency: 'critical' },
+] as const;
+
+/** How the first message was judged. */
+export const outageGuesses = ['outage', 'unsure', 'noOutage'] as const;
+export const guessKinds = [...sourcedFields, ...outageGuesses] as const;
+export type GuessKind = (typeof guessKinds)[number];
+export const guessOutcomes = ['correctedByStaff', 'correctedByRequester', 'confirmed', 'unchecked'] as const;
+export type GuessOutcome = (typeof guessOutcomes)[number];
+export type Guesses = Partial<Record<GuessKind, GuessOutcome>>;
 
 /** An upgrade that has ended is a `change`, because it has an entry in that register. */
 export const siteChangeKinds = ['change', 'upgrade', 'migration', 'fix'] as const;

@@ -6,7 +6,7 @@ import type { NoticeChannel } from '../../notice/rules.ts';
 import type { CustomValues } from '../../request-type/rules.ts';
 import type { Clock } from '../../sla/rules.ts';
 import type { ChangeRecord, Estimate, NextStep, Rollback } from '../commands/rules.ts';
-import type { FieldSources, TicketContext } from '../context/rules.ts';
+import type { FieldSources, Guesses, SourcedField, TicketContext } from '../context/rules.ts';
 import type {
   CheckKind,
   CommandName,
@@ -82,6 +82,10 @@ export type TicketOrigin = {
   needsTriage?: true;
   /** Where its context came from. Read it with `sourceOf`. */
   sources?: FieldSources;
+  /** What was inferred at the opening, and what became of each guess. For staff only. */
+  guesses?: Guesses;
+  /** The cancelled ticket that it replaces. For staff only. */
+  refiledFrom?: string;
   /** When the customer reported or confirmed that the whole system is down. */
   outageAt?: number;
   /** The ended ticket that it continues. */
@@ -183,6 +187,12 @@ export type TicketRecord = TicketOrigin &
       clocks?: string[];
     };
     mergedFrom?: string[];
+    /** The ticket that replaces this cancelled one, usually another customer's. For staff only. */
+    refiledAs?: string;
+    /** The fields that were last set by an answer of the requester. */
+    answered?: SourcedField[];
+    /** When such an answer raised the level. The stricter clocks count from then. */
+    raisedAt?: number;
     /** The person who opened it, if it was one. */
     openedBy?: string;
     /** Where an imported ticket comes from: its old numbers, when it was opened there, and when it was imported. */

@@ -32,7 +32,7 @@ const requestOf = async (batch: Batch, { alerts, priority, previous }: Opening):
   if (site === '') throw invalid([{ path: '/labels/site', code: 'required', ...msg('input.required') }]);
   const [first] = alerts;
   const named = await namedModule(batch, first);
-  const module = named ?? (await moduleOf(deps.store, scope, site));
+  const { module, sources } = await moduleOf(deps.store, scope, site, named);
   const { impact, urgency, level } = priority;
   const severities = alerts.flatMap(({ labels }) => labels.severity || []);
   const unmapped = severities.length > 0 ? alertRemarks.unknownSeverity(severities) : alertRemarks.noSeverity;
@@ -48,6 +48,7 @@ const requestOf = async (batch: Batch, { alerts, priority, previous }: Opening):
     channel: 'alert',
     site,
     module,
+    sources,
     impact,
     urgency,
     ...(level && { level, levelReason: shorten(`severity=${first.labels.severity}`, 500) }),

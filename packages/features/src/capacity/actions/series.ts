@@ -83,7 +83,7 @@ const openAlarm = async (
         level: 'P2',
         levelReason: inBothLanguages(capacityMessages, ' / ', (t) => t('note.full')),
       } as const)),
-    module: await moduleOf(deps.store, scope, site),
+    ...(await moduleOf(deps.store, scope, site)),
     // `run` leaves out the SLA clocks: the customer has reported nothing.
     site,
     requester: { name: 'Perennial' },

@@ -50,7 +50,7 @@ export const openDriftTicket = async (
     impact: 'user' as const,
     urgency: 'normal' as const,
     channel: 'alert' as const,
-    module: await moduleOf(deps.store, scope, site),
+    ...(await moduleOf(deps.store, scope, site)),
     site,
     requester: { name: planned.plan },
     attachments: [],

@@ -70,7 +70,7 @@ export const actOnFinding = async (
       attachments: [],
       fingerprint,
       run: no,
-      module: await moduleOf(store, scope, site),
+      ...(await moduleOf(store, scope, site)),
       requester: { name: await nameOf(store, scope, scope.actor.id) },
     };
     return (await openTicket(deps, scope, ticket, now(), fingerprint)).record.no;

@@ -82,7 +82,8 @@ export const adoptionOf = async (
   const { ticket, title, text, site, module, impact, urgency } = body;
   const sender = await senderOf(store, scope, from, body);
   const own = { ...scope, customer: sender.customer };
-  if (site) await placeOf(store, own, { site, module: module ?? (await moduleOf(store, scope, site)) });
+  if (site)
+    await placeOf(store, own, { site, module: module ?? (await moduleOf(store, scope, site)).module });
   const intent: Adoption['intent'] = ticket
     ? { kind: 'append', ticket }
     : { kind: 'open', site, module, impact, urgency };

@@ -1,15 +1,14 @@
 /** Raises a ticket whose outage was confirmed, and links the reports of one outage. */
+
 import type { InboundMessage } from '@perennial/domain/inbound/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { firstClocks } from '@perennial/domain/sla/first-clocks';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { listLimits } from '@perennial/domain/ticket/rules';
 import { mailMessages } from '@perennial/messages/mail';
 import type { UseCaseDeps } from '../../deps.ts';
-import { earlierClocks } from '../../ticket/actions/earlier-clocks.ts';
 import { giveCommand } from '../../ticket/actions/give-command.ts';
-import { hoursIn, termsAt } from '../../ticket/actions/open-ticket.ts';
 import { linkTickets } from '../../ticket/actions/relate.ts';
+import { slaFrom } from '../../ticket/actions/stricter-sla.ts';
 import { isRefusal, vendorScope } from './deps.ts';
 
 /** The P1 clocks start when the message arrived. A target that is due sooner, or was missed, stays. */
@@ -22,19 +21,8 @@ export const raiseToP1 = async (
   const { store } = deps;
   const scope = vendorScope(message);
   const at = message.receivedAt;
-  const contract = await store.contracts.get(scope, ticket.contract.id, ticket.contract.version);
   const customer = await store.registers.get(scope, 'customers', ticket.customer);
-  const hasSla = contract && !ticket.uncovered && ticket.run === undefined;
-  const terms = hasSla ? await termsAt(deps, scope, contract, ticket.module, ticket.openedAt) : undefined;
-  const opening = { level: 'P1', openedAt: at, group: ticket.group } as const;
-  const fresh = terms
-    ? firstClocks(terms, opening, await store.calendars.lookup(ticket.tenant, hoursIn(terms)))
-    : [];
-  const clocks = await earlierClocks(
-    deps,
-    fresh.filter(({ kind }) => kind === 'sla'),
-    ticket,
-  );
+  const { clocks = [] } = (await slaFrom(deps, scope, ticket, at, () => 'P1')) ?? {};
   return giveCommand(deps, ticket, {
     name: 'priority',
     id: `outage:${message.id}`,

@@ -41,10 +41,21 @@ const chainFrom = async (
   // On a second attempt, the follow-up that this message opened is not one to add it to.
   while (record && record.inbound !== message.id && chain.length < maxChain) {
     chain.push(record);
-    if (!isEnded(record.state)) break;
+    if (!isEnded(record.state) || record.refiledAs) break;
     record = await (record.merged ? get(record.merged.into) : followUpOf(record));
   }
   return chain;
+};
+
+/** A refiled ticket's replacement comes first. It has a chain of its own, because other people may see it. */
+const chainsFrom = async (
+  deps: InboundDeps,
+  message: InboundMessage,
+  no: string,
+): Promise<TicketRecord[][]> => {
+  const chain = await chainFrom(deps, message, no);
+  const replacement = chain.at(-1)?.refiledAs;
+  return replacement ? [...(await chainsFrom(deps, message, replacement)), chain] : [chain];
 };
 
 const sendersOf = async (
@@ -117,11 +128,12 @@ export const findThread = async (deps: InboundDeps, message: InboundMessage): Pr
     similar: [],
   };
   for (const no of numbers) {
-    const tickets = await chainFrom(deps, message, no);
-    const sender =
-      senders.find(({ customer }) => customer === tickets[0]?.customer) ??
-      (isStaff ? undefined : tickets.flatMap((ticket) => participant(message, ticket) ?? [])[0]);
-    if (sender || (isStaff && tickets.length > 0)) return { ...thread, sender, tickets };
+    for (const tickets of await chainsFrom(deps, message, no)) {
+      const sender =
+        senders.find(({ customer }) => customer === tickets[0]?.customer) ??
+        (isStaff ? undefined : tickets.flatMap((ticket) => participant(message, ticket) ?? [])[0]);
+      if (sender || (isStaff && tickets.length > 0)) return { ...thread, sender, tickets };
+    }
   }
   if (!thread.sender || message.adoption || message.intent) return thread;
   return { ...thread, ...(await bySubject(deps, message, thread.sender)) };

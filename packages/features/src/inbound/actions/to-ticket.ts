@@ -1,26 +1,23 @@
 /** Turns an inbound message into a new ticket, or into a message on one. Both are safe to repeat. */
-import { invalidField } from '@perennial/domain/errors';
-import type { InboundMessage, TicketFacts } from '@perennial/domain/inbound/rules';
+
+import type { InboundMessage } from '@perennial/domain/inbound/rules';
 import { bareSubject } from '@perennial/domain/inbound/subject';
 import type { Customer } from '@perennial/domain/register/schema';
-import type { Scope } from '@perennial/domain/scope/rules';
 import { oneLine, shorten } from '@perennial/domain/text/rules';
 import type { Inbound } from '@perennial/domain/ticket/commands/rules';
+import type { Guesses } from '@perennial/domain/ticket/context/rules';
 import { maxAttachments } from '@perennial/domain/ticket/message/rules';
 import { takesOutageConfirmation } from '@perennial/domain/ticket/outage';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { listLimits } from '@perennial/domain/ticket/rules';
 import { mailMessages } from '@perennial/messages/mail';
-import { msg } from '@perennial/messages/message';
 import type { Locale } from '@perennial/messages/translate';
-import { everyItem } from '@perennial/store/every-item';
-import type { Store } from '../../store.ts';
 import { giveCommand } from '../../ticket/actions/give-command.ts';
-import { moduleOf } from '../../ticket/actions/module-of.ts';
 import { type OpenRequest, openTicket } from '../../ticket/actions/open-ticket.ts';
 import { bodyOf } from './body.ts';
 import type { Decision } from './decide.ts';
-import { type InboundDeps, recorderOf, senderScope, vendorScope } from './deps.ts';
+import { type InboundDeps, recorderOf, senderScope } from './deps.ts';
+import { inferContext } from './infer-context.ts';
 import { raiseToP1 } from './outage.ts';
 import { addNote, noteForward, noteStaffMail } from './staff-message.ts';
 import { followUpKey } from './thread.ts';
@@ -44,44 +41,9 @@ const trustOf = (message: InboundMessage): Pick<Inbound, 'unverified' | 'replyTo
   return from.verified || recorderOf(message) ? { ...(replyTo && { replyTo }) } : { unverified: true };
 };
 
-/** The only row that the text names. */
-const namedIn = <Row extends { id: string; name: string; nameZh?: string | undefined }>(
-  text: string,
-  rows: Row[],
-): Row | undefined => {
-  const named = rows.filter(({ name, nameZh }) =>
-    [name, nameZh].some((one) => one && text.includes(one.toLowerCase())),
-  );
-  return named.length === 1 ? named[0] : undefined;
-};
-
-/** What the message does not state comes from the names in its text, the sender's site and the customer's defaults. */
-const placeOf = async (
-  store: Store,
-  scope: Scope,
-  text: string,
-  customer: Customer,
-  given: TicketFacts,
-  ownSite: string | undefined,
-): Promise<{ site: string; module: string }> => {
-  const { site: usualSite, module: usualModule } = customer.ticketDefaults ?? {};
-  if (given.site && given.module) return { site: given.site, module: given.module };
-  const sites = await everyItem((page) =>
-    store.registers.list(scope, 'sites', { ...page, where: { customer: customer.id } }),
-  );
-  const withId = (id: string | undefined) => sites.find((one) => one.id === id);
-  const site =
-    withId(given.site) ??
-    namedIn(text, sites) ??
-    withId(ownSite) ??
-    withId(usualSite) ??
-    sites.find((one) => !one.staging) ??
-    sites[0];
-  if (!site) throw invalidField('/site', 'required', msg('inbound.noSite', { customer: customer.id }));
-  const all = await everyItem((page) => store.registers.list(scope, 'modules', page));
-  const modules = all.filter(({ id }) => site.modules.length === 0 || site.modules.includes(id));
-  const module = given.module ?? (namedIn(text, modules) ?? modules.find(({ id }) => id === usualModule))?.id;
-  return { site: given.site ?? site.id, module: module ?? (await moduleOf(store, scope, site.id)) };
+const outageGuessOf = ({ emergency, unsure }: InboundMessage): Guesses => {
+  if (emergency) return { outage: 'unchecked' };
+  return unsure ? { unsure: 'unchecked' } : { noOutage: 'unchecked' };
 };
 
 type Opening = Extract<Decision, { action: 'open' }>;
@@ -103,10 +65,10 @@ const open = async (
   const { locale, ticketDefaults } = customer;
   const t = mailMessages(locale);
   const { id, channel, from, subject = '', text, emergency, adoption, receivedAt } = message;
-  const given = { ...(followUp && { site: followUp.site, module: followUp.module }), ...facts };
-  const words = `${subject}\n${text.slice(0, 2_000)}`.toLowerCase();
-  const place = await placeOf(store, vendorScope(message), words, customer, given, sender.site);
-  const isOutage = emergency && (from.verified || adoption) && facts.urgency === undefined;
+  const isOutage = Boolean(emergency && (from.verified || adoption)) && facts.urgency === undefined;
+  const context = await inferContext(store, { message, sender, customer, facts, followUp }, isOutage);
+  const isSiteDown =
+    emergency && (facts.impact ?? 'site') === 'site' && !(isOutage && context.impact === 'module');
   const isComplete = facts.site && facts.module && facts.impact && facts.urgency;
   const title = adoption?.title ?? (bareSubject(subject) || text.trim().split('\n')[0]);
   // Without an earlier ticket, `quoted` is a chat's transcript or a diagnosis.
@@ -119,10 +81,10 @@ const open = async (
       bodyOf(whole, locale, ...(followUp ? [t('inbound.followUp', { no: followUp.no })] : [])) ||
       subject.trim() ||
       t('inbound.filesOnly'),
-    ...place,
-    impact: facts.impact ?? ticketDefaults?.impact ?? 'user',
-    urgency: facts.urgency ?? ticketDefaults?.urgency ?? 'normal',
-    ...(isOutage && { impact: 'site', urgency: 'critical', level: 'P1', levelReason: t('inbound.outage') }),
+    ...context,
+    urgency: isOutage ? 'critical' : (facts.urgency ?? ticketDefaults?.urgency ?? 'normal'),
+    ...(isOutage && isSiteDown && { level: 'P1', levelReason: t('inbound.outage') }),
+    ...(context.sources.impact !== 'stated' && { guesses: outageGuessOf(message) }),
     channel,
     requester: {
       name: sender.name,
@@ -133,7 +95,7 @@ const open = async (
     ...(cc.length > 0 && { cc }),
     inbound: id,
     ...(followUp && { followUpOf: followUp.no }),
-    ...(emergency && (facts.impact ?? 'site') === 'site' && { outageAt: receivedAt }),
+    ...(isSiteDown && { outageAt: receivedAt }),
     ...(!isComplete && { needsTriage: true }),
     ...trustOf(message),
     // An agent who chooses the priority vouches for it.

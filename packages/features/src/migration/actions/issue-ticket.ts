@@ -19,7 +19,7 @@ export const openIssue = async (deps: UseCaseDeps, scope: Scope, task: IssueTask
       type: issue.kind === 'requirement' ? 'request' : 'alert',
       title: shorten(issue.title, 200),
       description: issue.description,
-      module: await moduleOf(deps.store, scope, site),
+      ...(await moduleOf(deps.store, scope, site)),
       site,
       impact: issue.urgent ? 'site' : 'module',
       urgency: issue.urgent ? 'high' : 'normal',

@@ -64,14 +64,11 @@ const open = async (context: Context, outage: Outage, key: string): Promise<stri
     settings?.interface && store.registers.get(scope, 'interfaces', settings.interface.id),
   ]);
   const changes = all.filter(({ at }) => at > outage.from - recentMs);
-  const isRun =
-    settings?.module !== undefined && (site.modules.length === 0 || site.modules.includes(settings.module));
-  const module = (isRun && settings.module) || (await moduleOf(store, scope, site.id));
   const { impact, urgency } = priorityOf(outage.level, []);
   const request = {
     ...texts.ticket(changes, watched),
     site: site.id,
-    module,
+    ...(await moduleOf(store, scope, site.id, settings?.module)),
     impact,
     urgency,
     level: outage.level,

@@ -63,7 +63,7 @@ export const openFindingTicket = async (
     run: source,
     title: bilingual(title).slice(0, 200).toWellFormed(),
     description: withLines(text, lines),
-    module: await moduleOf(deps.store, scope, site),
+    ...(await moduleOf(deps.store, scope, site)),
     requester: { name: source },
     attachments: [],
   };

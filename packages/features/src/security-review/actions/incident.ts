@@ -27,7 +27,7 @@ export const reportIncident = async (
   if (detectedAt > now + clockSkewMs) throw invalidField('/detectedAt', 'future', msg('recovery.future'));
   const contract = await store.contracts.inForce(scope, customer, now, site.id);
   if (!contract) throw invalidField('/site', 'noContract', msg('contract.noneInForce', { customer }));
-  const module = await moduleOf(store, scope, site.id);
+  const { module, sources } = await moduleOf(store, scope, site.id);
   const offered = termsOfLevel(await termsAt(deps, scope, contract, module, now), level)
     .clocks.filter(({ kind, startsOn }) => kind === 'regulatory' && startsOn === 'attached')
     .map(({ name }) => name);
@@ -39,6 +39,7 @@ export const reportIncident = async (
   const reason = bilingual((t) => t('incident.reason'));
   const request = {
     type: 'incident' as const,
+    sources,
     impact: 'user' as const,
     urgency: 'normal' as const,
     channel: 'api' as const,

@@ -1,11 +1,14 @@
 /** Collects a new ticket's context from the master data of its site and module. */
+
 import { type DomainError, invalidField } from '@perennial/domain/errors';
 import type { Module, Site } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import type { FieldSources } from '@perennial/domain/ticket/context/rules';
 import type { GroupRef, TicketContext } from '@perennial/domain/ticket/record/rules';
 import { faultClasses } from '@perennial/domain/ticket/rules';
 import { type Message, msg } from '@perennial/messages/message';
 import type { Store } from '../../store.ts';
+import { siteHistory } from '../queries/site-history.ts';
 
 type Registers = Pick<Store, 'registers' | 'tickets'>;
 
@@ -76,27 +79,29 @@ export const gatherContext = async (
   store: Registers,
   { tenant, requestId }: Scope,
   { site, module }: { site: Site; module: Module },
-  dataScope: string | undefined,
+  { dataScope, openedAt, sources }: { dataScope?: string; openedAt: number; sources?: FieldSources },
 ): Promise<TicketContext> => {
   const scope: Scope = { tenant, actor: systemActor, requestId };
-  const at = { limit: 200, where: { site: site.id } };
-  const [changes, interfaces, open, runningWork, routing] = await Promise.all([
-    store.registers.list(scope, 'changes', at),
-    store.registers.list(scope, 'interfaces', at),
+  // A guess must not hide another module's change.
+  const history = {
+    before: openedAt,
+    limit: 1,
+    ...((sources?.module ?? 'stated') === 'stated' && { module: module.id }),
+  };
+  const [[last], interfaces, open, runningWork, routing] = await Promise.all([
+    siteHistory(store, scope, site.id, history),
+    store.registers.list(scope, 'interfaces', { limit: 200, where: { site: site.id } }),
     store.tickets.openAt(scope, site.id, shown),
     store.tickets.runsAt(tenant, site.id),
     routingOf(store, scope, module),
   ]);
-  const last = changes.items
-    .filter((c) => c.module === undefined || c.module === module.id)
-    .sort((a, b) => Date.parse(b.at) - Date.parse(a.at))[0];
   return {
     siteName: site.name,
     timeZone: site.timeZone,
     ...(site.installedVersion === undefined ? {} : { installedVersion: site.installedVersion }),
     ...(site.database === undefined ? {} : { database: site.database }),
     modules: site.modules,
-    ...(last ? { lastChange: { no: last.id, what: last.what, at: Date.parse(last.at) } } : {}),
+    ...(last ? { lastChange: { no: last.no, what: last.what, at: last.at } } : {}),
     interfaces: interfaces.items.map(({ id, kind, owner, lastChange }) => ({
       id,
       kind,

@@ -1,17 +1,21 @@
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import type { FieldSource } from '@perennial/domain/ticket/context/rules';
 import { msg } from '@perennial/messages/message';
 import type { Store } from '../../store.ts';
 
-/** The module for a ticket about a whole site: its first one, whose group then gets the ticket. */
+/** The given module if the site runs it. Otherwise the site's first one as a default, whose group then gets the ticket. */
 export const moduleOf = async (
   { registers }: Pick<Store, 'registers'>,
   scope: Scope,
   site: string,
-): Promise<string> => {
-  const own = (await registers.get(scope, 'sites', site))?.modules[0];
-  if (own !== undefined) return own;
-  const [first] = (await registers.list(scope, 'modules', { limit: 1 })).items;
-  if (!first) throw new DomainError('request.invalid', msg('site.noModules'));
-  return first.id;
+  given?: string,
+): Promise<{ module: string; sources: { module: FieldSource } }> => {
+  const own = (await registers.get(scope, 'sites', site))?.modules ?? [];
+  if (given && (own.length === 0 || own.includes(given)))
+    return { module: given, sources: { module: 'stated' } };
+  const [module, other] =
+    own.length > 0 ? own : (await registers.list(scope, 'modules', { limit: 2 })).items.map(({ id }) => id);
+  if (!module) throw new DomainError('request.invalid', msg('site.noModules'));
+  return { module, sources: { module: other ? 'unknown' : 'stated' } };
 };

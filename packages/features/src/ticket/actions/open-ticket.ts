@@ -27,6 +27,7 @@ import { askOverdraw } from '../../entitlement/actions/ask-overdraw.ts';
 import { exhausted } from '../../entitlement/actions/exhausted.ts';
 import { withRequestType } from './custom-fields.ts';
 import { gatherContext, placeOf } from './gather-context.ts';
+import { provenanceOf } from './provenance.ts';
 import { clockStart } from './reported-at.ts';
 import { nearestContract, uncoveredNotices } from './uncovered.ts';
 
@@ -87,7 +88,9 @@ export const openTicket = async (
   key?: string,
 ): Promise<{ record: TicketRecord; repeated: boolean; entitlement?: TicketEntitlement }> => {
   const { store } = deps;
-  const hash = bodyHash(request);
+  // Without the sources, so that a request that an earlier release began has the same hash.
+  const { sources: _sources, ...asked } = request;
+  const hash = bodyHash(asked);
   const first = key === undefined ? undefined : await store.tickets.findRequest(scope, key);
   const conflict = () => new DomainError('idempotency.conflict', msg('request.idempotencyKeyReused'));
   if (first && first.bodyHash !== hash) throw conflict();
@@ -97,8 +100,8 @@ export const openTicket = async (
     return { record: known.record, repeated: true, ...(entitlement ? { entitlement } : {}) };
   }
 
-  const { reportedAt, ...content } = request;
-  const openedAt = clockStart(scope, reportedAt, receivedAt);
+  const { reportedAt, unknown: _unknown, ...content } = request;
+  const openedAt = request.refiledFrom && reportedAt ? reportedAt : clockStart(scope, reportedAt, receivedAt);
   const place = await placeOf(store, scope, request);
   const { customer } = place.site;
   const inForce = await store.contracts.inForce(scope, customer, openedAt, place.site.id);
@@ -121,12 +124,12 @@ export const openTicket = async (
     throw invalidField('/level', 'unknown', msg('ticket.noFourthLevel'));
   // Anybody can forge a sender's address, so an unverified message never makes a P1.
   const level = chosen ?? (request.unverified && !request.confirmed && byMatrix === 'P1' ? 'P2' : byMatrix);
-  const typed = await withRequestType(store, scope, content);
+  const typed = await withRequestType(store, scope, { ...content, ...provenanceOf(request, place.module) });
   const number = await store.tickets.nextNumber(scope.tenant);
   const no = ticketNo(number);
   const { dataScope, level: _, confirmed: __, levelReason, requestKind, estimate, ...facts } = typed;
   const [context, calendars] = await Promise.all([
-    gatherContext(store, scope, place, dataScope),
+    gatherContext(store, scope, place, { dataScope, openedAt, sources: facts.sources }),
     store.calendars.lookup(scope.tenant, hoursIn(terms)),
   ]);
   const counterpart = counterpartOf(contract, place.module.id);

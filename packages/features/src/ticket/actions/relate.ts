@@ -92,6 +92,11 @@ export const mergeTickets = async (
       tags,
       watchers,
       cc: addresses.filter((address) => address !== own),
+      details: {
+        requestType: merged.requestType,
+        fields: merged.fields,
+        dataScope: merged.context.dataScope,
+      },
       sla: { level, openedAt, clocks: await earlierClocks(deps, running, target) },
     },
   });

@@ -1,6 +1,8 @@
 /** People and groups that a command names must be in the registers, or nobody would be notified. */
+
 import { DomainError, type FieldFault } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { nobody } from '@perennial/domain/ticket/rules';
 import { msg } from '@perennial/messages/message';
 import type { Store } from '../../store.ts';
 import type { Posted } from './posted.ts';
@@ -13,7 +15,8 @@ const unknown = (path: string, what: string, id: string, register: string): Fiel
 
 /** The staff that a command names, each with its JSON pointer. */
 const staffIn = ({ name, body }: Posted): [path: string, id: string][] => {
-  if (name === 'assign') return body.assignee === undefined ? [] : [['/assignee', body.assignee]];
+  if (name === 'assign')
+    return body.assignee === undefined || body.assignee === nobody ? [] : [['/assignee', body.assignee]];
   if (name === 'updates' || name === 'answer')
     return (body.mentions ?? []).map((id, i) => [`/mentions/${i}`, id]);
   return name === 'watch' ? (body.add ?? []).map((id, i) => [`/add/${i}`, id]) : [];

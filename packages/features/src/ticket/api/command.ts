@@ -28,6 +28,7 @@ const summaries: Record<PostedCommand, string> = {
   'answer': 'Answer a question and resolve it',
   'retype': 'Change a ticket’s type. The customer is notified',
   'set-fields': 'Set a ticket’s request type or custom fields. An empty value removes one',
+  'correct': 'Correct or confirm a ticket’s details. A requester can only answer its open questions',
   'start': 'Start work on a ticket',
   'workaround': 'Record a workaround',
   'updates': 'Add a public update or an internal note',

@@ -2,6 +2,7 @@ import { policyIds } from '@perennial/domain/approval/rules';
 import { eventKinds } from '@perennial/domain/notice/rules';
 import { clockGoals, clockKinds, pauseReasons, stepAudiences } from '@perennial/domain/sla/policy/rules';
 import { clockRevisionReasons, clockStates } from '@perennial/domain/sla/rules';
+import { fieldSources, sourcedFields } from '@perennial/domain/ticket/context/rules';
 import {
   checkKinds,
   commandNames,
@@ -219,6 +220,11 @@ export const ticketSchema = model('Ticket', {
   majorIncident: z.string().optional().describe('Staff only'),
   inbound: z.string().optional().describe('The id of the inbound message that opened it. Staff only'),
   needsTriage: z.boolean().optional().describe('Site, module or priority are defaults. Staff only'),
+  sources: z
+    .record(z.enum(sourcedFields), z.enum(fieldSources))
+    .describe('Where each value came from. A field whose source is `unknown` holds a default'),
+  refiledFrom: z.string().optional().describe('The cancelled ticket that it replaces. Staff only'),
+  refiledAs: z.string().optional().describe('The ticket that replaces it. Staff only'),
   replyChannel: z.string().optional().describe('Where answers go, if not by email. Staff only'),
   uncovered: z.boolean().optional().describe('Opened after the contract had ended, so it has no SLA'),
   unverified: z.boolean().optional().describe('The channel could not prove who opened it'),

@@ -6,11 +6,13 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { msg } from '@perennial/messages/message';
 import { bodyHash } from '@perennial/service-kit/idempotency';
 import type { IntakeDeps } from '../../api-deps.ts';
+import { correctTicket } from '../actions/correct.ts';
 import { withValidatedFields } from '../actions/custom-fields.ts';
 import { envelopeOf } from '../actions/envelope.ts';
 import { giveCommand } from '../actions/give-command.ts';
-import { withPlace } from '../actions/move.ts';
+import { newPlaceOf } from '../actions/move.ts';
 import { linkTickets, mergeTickets } from '../actions/relate.ts';
+import { withTransfer } from '../actions/transfer.ts';
 import { withAgreement } from '../actions/window-hold.ts';
 import type { Caller, Posted } from './posted.ts';
 import type { Prepared } from './prepare.ts';
@@ -38,7 +40,11 @@ export const sendCommand = async (
     if (envelope.name === 'merge') return await mergeTickets(deps, scope, record, envelope);
     if (envelope.name === 'link' || envelope.name === 'unlink')
       return await linkTickets(deps, scope, record, envelope);
-    if (envelope.name === 'triage') envelope.body = await withPlace(deps.store, scope, record, envelope.body);
+    if (envelope.name === 'correct') return await correctTicket(deps, scope, record, envelope);
+    if (envelope.name === 'assign')
+      envelope.body = await withTransfer(deps.store, scope, record, envelope.body);
+    if (envelope.name === 'triage')
+      envelope.body = { ...envelope.body, place: await newPlaceOf(deps.store, scope, record, envelope.body) };
     if (envelope.name === 'hold') envelope.body = await withAgreement(deps, scope, record, envelope.body);
     if (envelope.name === 'set-fields')
       envelope.body = await withValidatedFields(deps.store, scope, record, { ...envelope.body, expectedSeq });

@@ -10,6 +10,26 @@ export const tenancyRows: TenancyRow[] = [
     bohai: [403],
     other: [404],
   },
+  {
+    route: 'POST /v1/tickets/:no/refile',
+    path: ({ no }) => `/v1/tickets/${no}/refile`,
+    call: { body: { site: 'elsewhere', messages: [1] } },
+    bohai: [403],
+    other: [404],
+  },
+  {
+    route: 'GET /v1/tickets/:no/site-changes',
+    path: ({ no }) => `/v1/tickets/${no}/site-changes`,
+    bohai: [404],
+    other: [404],
+  },
+  { route: 'GET /v1/ticket-guesses', path: () => '/v1/ticket-guesses', bohai: [403], other: [200] },
+  {
+    route: 'GET /v1/ticket-level',
+    path: () => '/v1/ticket-level?site=acme-shanghai&module=inventory&impact=user&urgency=low',
+    bohai: [422],
+    other: [422],
+  },
   { route: 'GET /v1/ticket-tags', path: () => '/v1/ticket-tags', bohai: [200], other: [200] },
   {
     route: 'POST /v1/tickets/bulk',
@@ -28,5 +48,6 @@ export const tenancyRows: TenancyRow[] = [
 ];
 
 export const reasons = {
+  'POST /v1/tickets/:no/refile': { none: 'the cancellation states a fixed reason' },
   'POST /v1/tickets/:no/apply-reply': { none: 'it only sends ordinary ticket commands' },
 };

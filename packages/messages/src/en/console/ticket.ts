@@ -95,7 +95,6 @@ export const ticket = {
 
   'inbound.unverified': 'Sender not verified',
   'inbound.original': 'Original message',
-  'inbound.needsTriage': 'Site, module or priority were filled in automatically. Check them when you triage.',
   'inbound.replyChannel': 'Answers go to the customer’s chat.',
   'timeline.internal': 'Internal',
   'timeline.title': 'Timeline',
@@ -271,6 +270,8 @@ export const ticket = {
   'ticketList.moreFilters': 'More filters',
   'ticketPending.uncovered':
     'No contract covered the site when this ticket was opened, so it has no SLA. The account manager has been notified.',
+  'ticketCommand.correct': 'Correct details',
+  'ticketCommand.refile': 'Refile (wrong customer)',
   'ticketCommand.retype': 'Change type',
   'ticketForm.retypeHint': 'The customer is notified. Unless it is a question now, QA reviews the change.',
   'newTicket.requestType': 'What is it about?',

@@ -117,6 +117,7 @@ export const ticket = {
   'ticketEvent.merged': 'Merged',
   'channel.chatbot': 'Chatbot',
   'channel.self-diagnosis': 'Self-diagnosis',
+  'ticketEvent.corrected': 'Details corrected',
   'ticketEvent.retyped': 'Type changed',
   'ticketEvent.fields-changed': 'Fields changed',
 } as const;

@@ -95,6 +95,7 @@ export const ticket = {
   'detail.other': 'Ticket: {value}',
   'detail.files': 'Attachments: {value}',
   'ticket.answered': '{actor} answered the question.',
+  'ticket.corrected': '{actor} updated the ticket’s details.',
   'ticket.retyped': '{actor} changed the type of the ticket.',
   'ticket.fields-changed': '{actor} changed the request details.',
   'ticket.ruleActor': 'Rule “{name}”',

@@ -2,6 +2,7 @@ export const inbound = {
   'tab.waiting': 'Waiting',
   'tab.calls': 'Calls',
   'tab.log': 'All messages',
+  'tab.guesses': 'Guesses',
   'tab.senders': 'Linked senders',
   'waiting.none': 'Nothing is waiting',
   'waiting.how': 'Messages from unknown senders and missed calls appear here.',

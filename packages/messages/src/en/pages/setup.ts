@@ -297,6 +297,11 @@ export const setup = {
 
   'modules.add': 'Add module',
   'modules.none': 'No modules',
+  'field.shortNames': 'Short names',
+  'field.shortNamesHint': 'What customers call it in their messages, separated by commas',
+  'modules.numberPatterns': 'Lot and document numbers',
+  'modules.numberPatternsHint':
+    '# is a digit, @ a letter and ? either, such as AP-####-####. Separate several with commas',
   'modules.core': 'Core module',
   'modules.coreHint': 'Core modules come first in a phased SLA.',
   'modules.routing': 'Routing by category',

@@ -42,6 +42,19 @@ export const ticket = {
   'ticket.notAnswerable':
     'Only a question with no proposed fix and no confirmed outage can be resolved by an answer. Propose a fix and verify it.',
   'ticket.typeUnchanged': 'The ticket already has this type.',
+  'ticket.nothingToCorrect': 'Change at least one field.',
+  'ticket.staffCorrect': 'Only the service desk can change this now. Write the correction in a message.',
+  'ticket.siteOfOtherCustomer':
+    '{site} belongs to another customer. Refile the ticket to open it again there.',
+  'ticket.siteOfOtherContract':
+    '{site} is not under this ticket’s contract. The service desk can refile the ticket there.',
+  'ticket.notRefilable':
+    'Only an unresolved ticket that a person reported can be refiled, and not while a regulatory clock runs.',
+  'ticket.refileUnchanged': 'Choose another site, or give another time of report.',
+  'ticket.alreadyRefiled': 'The ticket has already been opened again as {no}.',
+  'ticket.noSuchMessage': 'Event {seq} is not a message of this ticket.',
+  'ticket.numberPattern':
+    'Write 4 to 40 characters, with # for a digit, @ for a letter and ? for either, such as AP-####-####.',
   'ticket.retypeSystem': 'The type of an alert, or of a ticket that the system opened, cannot be changed.',
   'ticket.retypeApproval':
     'The contract requires approval for this ticket, and the new type would avoid it. Complete or cancel the ticket instead.',

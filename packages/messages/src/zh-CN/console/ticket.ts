@@ -98,7 +98,6 @@ export const ticket = {
 
   'inbound.unverified': '发件人未验证',
   'inbound.original': '原始邮件',
-  'inbound.needsTriage': '站点、模块或优先级由系统自动填写，请在分类时核对。',
   'inbound.replyChannel': '回复将发送到客户的微信会话。',
   'timeline.internal': '内部',
   'timeline.title': '处理记录',
@@ -269,6 +268,8 @@ export const ticket = {
   'savedReply.search': '搜索快捷回复',
   'ticketList.moreFilters': '更多筛选',
   'ticketPending.uncovered': '提交时该站点没有生效的合同，本工单不计 SLA。已通知客户经理。',
+  'ticketCommand.correct': '更正信息',
+  'ticketCommand.refile': '重新建单（客户有误）',
   'ticketCommand.retype': '更改类型',
   'ticketForm.retypeHint': '客户会收到通知。原类型不是咨询的，还将列入质量复核。',
   'newTicket.requestType': '请求类型',

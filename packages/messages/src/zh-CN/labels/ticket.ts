@@ -120,6 +120,7 @@ export const ticket = {
   'ticketEvent.merged': '合并工单',
   'channel.chatbot': '智能客服',
   'channel.self-diagnosis': '自助诊断',
+  'ticketEvent.corrected': '信息更正',
   'ticketEvent.retyped': '类型变更',
   'ticketEvent.fields-changed': '字段变更',
 } satisfies Translation<typeof en>;

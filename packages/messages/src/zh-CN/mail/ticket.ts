@@ -94,6 +94,7 @@ export const ticket = {
   'detail.other': '工单：{value}',
   'detail.files': '附件：{value}',
   'ticket.answered': '{actor} 已答复您的咨询。',
+  'ticket.corrected': '{actor} 更新了工单信息。',
   'ticket.retyped': '{actor} 更改了工单类型。',
   'ticket.fields-changed': '{actor} 修改了请求信息。',
   'ticket.ruleActor': '规则“{name}”',

@@ -5,6 +5,7 @@ export const inbound = {
   'tab.waiting': '待处理',
   'tab.calls': '通话',
   'tab.log': '全部消息',
+  'tab.guesses': '自动识别',
   'tab.senders': '已关联的发件人',
   'waiting.none': '没有待分拣的消息',
   'waiting.how': '陌生发件人的消息和未接来电会显示在这里。',

@@ -289,6 +289,11 @@ export const setup = {
 
   'modules.add': '新增模块',
   'modules.none': '暂无模块',
+  'field.shortNames': '简称',
+  'field.shortNamesHint': '客户来信中的常用叫法，用逗号或顿号分隔',
+  'modules.numberPatterns': '批号和单号规则',
+  'modules.numberPatternsHint':
+    '# 表示数字，@ 表示字母，? 表示两者之一，例如 AP-####-####；多个规则用逗号分隔',
   'modules.core': '核心模块',
   'modules.coreHint': '分阶段 SLA 优先覆盖核心模块。',
   'modules.routing': '按问题分类分派',

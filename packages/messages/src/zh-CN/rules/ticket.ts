@@ -37,6 +37,16 @@ export const ticket = {
   'ticket.notAnswerable':
     '只有未提交过修复方案、也未确认系统中断的咨询工单才能直接答复解决。请提交修复方案并验证。',
   'ticket.typeUnchanged': '工单已是该类型。',
+  'ticket.nothingToCorrect': '请至少修改一项内容。',
+  'ticket.staffCorrect': '该信息现在只能由服务台更正，请在留言中说明。',
+  'ticket.siteOfOtherCustomer': '{site} 属于其他客户，请使用“重新建单”。',
+  'ticket.siteOfOtherContract': '{site} 不在本工单的合同范围内，需由服务台“重新建单”。',
+  'ticket.notRefilable': '只有人工报修且尚未解决的工单才能重新建单；法规时限计时期间不能重新建单。',
+  'ticket.refileUnchanged': '请选择其他站点，或填写正确的报修时间。',
+  'ticket.alreadyRefiled': '该工单已重新建为 {no}。',
+  'ticket.noSuchMessage': '第 {seq} 条记录不是本工单的留言。',
+  'ticket.numberPattern':
+    '请输入 4 至 40 个字符，# 表示数字，@ 表示字母，? 表示两者之一，例如 AP-####-####。',
   'ticket.retypeSystem': '告警工单和系统创建的工单不能更改类型。',
   'ticket.retypeApproval': '按照合同，该工单须经审批，不能通过更改类型免除。请按原流程处理或取消工单。',
   'ticket.retypeFault': 'P1 工单以及已有临时措施或修复方案的工单不能改为咨询。',

@@ -20,7 +20,8 @@ export const endAsCancelled = (draft: Draft, why: string, at: number): void => {
   cancelClocks(state);
 };
 
-export const cancel: Handler<'cancel'> = (draft, { reason }, at) => {
+export const cancel: Handler<'cancel'> = (draft, { reason, refiledAs }, at) => {
+  if (refiledAs) draft.state.record.refiledAs = refiledAs;
   if (!draft.beforePatch) {
     // The timer of a breach may not have fired yet, as after an outage.
     for (const clock of draft.state.record.clocks)

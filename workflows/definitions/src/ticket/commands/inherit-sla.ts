@@ -5,13 +5,11 @@ import { beginClock, type Cause, resumed } from '@perennial/domain/sla/clock/rul
 import { stopOf } from '@perennial/domain/sla/course/rules';
 import { policyRefOf, startsWith } from '@perennial/domain/sla/policy/start/rules';
 import type { Clock } from '@perennial/domain/sla/rules';
-import type { CommandBodies } from '@perennial/domain/ticket/commands/rules';
-import { levels } from '@perennial/domain/ticket/rules';
+import type { StricterSla } from '@perennial/domain/ticket/commands/rules';
+import { isStricter } from '@perennial/domain/ticket/rules';
 import { clockNamed, isLive, isMissed, markClock, putClock } from '../clocks.ts';
 import type { Draft } from '../draft.ts';
 import { relevel } from './relevel.ts';
-
-type Sla = NonNullable<CommandBodies['absorb']['sla']>;
 
 const inherit = (draft: Draft, clock: Clock, cause: Cause): void => {
   const { state } = draft;
@@ -33,7 +31,7 @@ const inherit = (draft: Draft, clock: Clock, cause: Cause): void => {
 };
 
 /** Counting the stricter targets from this ticket's opening would create breaches that neither ticket had. */
-const pinClocks = ({ state }: Draft, { level, openedAt }: Sla): void => {
+const pinClocks = ({ state }: Draft, { level, openedAt }: StricterSla): void => {
   const { terms, record } = state;
   for (const policy of termsOfLevel(terms, level).clocks)
     if (policy.kind === 'sla' && startsWith(policy, record.group) && !clockNamed(state, policy.name))
@@ -41,9 +39,9 @@ const pinClocks = ({ state }: Draft, { level, openedAt }: Sla): void => {
   for (const clock of record.clocks) if (clock.kind === 'sla') clock.pinned = true;
 };
 
-export const inheritSla = (draft: Draft, sla: Sla, reason: string, cause: Cause): void => {
+export const inheritSla = (draft: Draft, sla: StricterSla, reason: string, cause: Cause): void => {
   for (const clock of sla.clocks) inherit(draft, clock, cause);
-  if (levels.indexOf(sla.level) >= levels.indexOf(draft.state.record.level)) return;
+  if (!isStricter(sla.level, draft.state.record.level)) return;
   pinClocks(draft, sla);
   relevel(draft, sla.level, reason, cause.at);
 };

@@ -1,6 +1,9 @@
+import type { CommandBodies } from '@perennial/domain/ticket/commands/rules';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { isEnded, listLimits } from '@perennial/domain/ticket/rules';
 import { causeOf, isLive } from '../clocks.ts';
 import { fireBreaches } from '../deadlines.ts';
+import type { Emission } from '../draft.ts';
 import { endAsCancelled } from './cancel.ts';
 import type { Handler } from './handler.ts';
 import { inheritSla } from './inherit-sla.ts';
@@ -18,6 +21,26 @@ export const merge: Handler<'merge'> = (draft, { into }, at) => {
   draft.emit({ kind: 'cancelled', at, data: { mergedInto: into } });
 };
 
+/** Fills the target's empty fields. Returns the duplicate's values that differ from the target's. */
+const takeDetails = (
+  record: TicketRecord,
+  { requestType, fields = [], dataScope }: CommandBodies['absorb']['details'] = {},
+): Emission['data'] => {
+  const own = new Map(record.fields?.map(({ key, text }) => [key, text]));
+  const missing = fields.filter(({ key }) => !own.has(key));
+  if (missing.length > 0) record.fields = [...(record.fields ?? []), ...missing];
+  if (requestType) record.requestType ??= requestType;
+  if (dataScope && !record.context.dataScope) {
+    record.context.dataScope = dataScope;
+    record.sources = { ...record.sources, dataScope: 'inferred' };
+  }
+  const conflicts = fields.filter(({ key, text }) => (own.get(key) ?? text) !== text);
+  return {
+    fields: conflicts.length > 0 ? conflicts : undefined,
+    dataScope: dataScope === record.context.dataScope ? undefined : dataScope,
+  };
+};
+
 /** The target takes over the duplicate's SLA, and its tags and followers as far as its lists have room. */
 export const absorb: Handler<'absorb'> = (draft, body, at) => {
   const { record } = draft.state;
@@ -29,7 +52,7 @@ export const absorb: Handler<'absorb'> = (draft, body, at) => {
     const add = body[name].filter((one) => !have.includes(one)).slice(0, listLimits[name] - have.length);
     changeList(record, name, { add });
   }
-  draft.emit({ kind: 'merged', at, data: { ticket, title } });
+  draft.emit({ kind: 'merged', at, data: { ticket, title, ...takeDetails(record, body.details) } });
   if (sla && !isEnded(record.state))
     inheritSla(draft, sla, `${ticket} ${title}`, causeOf(draft, 'merged', at));
 };

@@ -1,4 +1,5 @@
 import { causeOf } from '../clocks.ts';
+import { settleGuess } from './guesses.ts';
 import type { Handler } from './handler.ts';
 import { inheritSla } from './inherit-sla.ts';
 import { setLevel } from './relevel.ts';
@@ -8,7 +9,15 @@ export const priority: Handler<'priority'> = (draft, { level, reason, outage }, 
     setLevel(draft, level, reason, at);
     return;
   }
-  draft.state.record.outageAt = outage.at;
+  const { record } = draft.state;
+  record.outageAt = outage.at;
+  // Tickets of earlier releases have no sources, and must replay unchanged.
+  if (record.sources) {
+    settleGuess(draft, 'impact', record.impact === 'site');
+    record.impact = 'site';
+    record.urgency = 'critical';
+    record.sources.impact = 'stated';
+  }
   inheritSla(
     draft,
     { level, openedAt: outage.at, clocks: outage.clocks },

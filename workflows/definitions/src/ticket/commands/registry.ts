@@ -10,6 +10,7 @@ import { assign } from './assign.ts';
 import { attachClock } from './attach-clock.ts';
 import { cancel } from './cancel.ts';
 import { close } from './close.ts';
+import { correct } from './correct.ts';
 import type { Handler } from './handler.ts';
 import { hold } from './hold.ts';
 import { cc, link, majorIncident, tag, unlink, watch } from './lists.ts';
@@ -40,6 +41,7 @@ const handlers: { [N in CommandName]: Handler<N> } = {
   'answer': answer,
   'retype': retype,
   'set-fields': setFields,
+  'correct': correct,
   'start': start,
   'workaround': workaround,
   'updates': updates,

@@ -1,12 +1,16 @@
+import { outageGuesses } from '@perennial/domain/ticket/context/rules';
 import type { Level } from '@perennial/domain/ticket/rules';
 import { causeOf, isMissed } from '../clocks.ts';
 import type { Draft } from '../draft.ts';
 import { retargetClocks } from '../retarget.ts';
+import { settleGuess } from './guesses.ts';
 
 /** Pinned clocks keep their targets. */
 export const relevel = (draft: Draft, level: Level, reason: string, at: number): void => {
   const { record } = draft.state;
   const old = record.level;
+  if (old === 'P1' || level === 'P1')
+    for (const guess of outageGuesses) settleGuess(draft, guess, guess === 'outage' && level === 'P1');
   record.level = level;
   record.levelReason = reason;
   draft.emit({ kind: 'releveled', at, data: { old, level }, reason });
@@ -17,7 +21,11 @@ export const setLevel: typeof relevel = (draft, level, reason, at) => {
   const { record } = draft.state;
   for (const clock of record.clocks) {
     // Otherwise a confirmed outage that is lowered again would have postponed the ticket's own targets.
-    if (clock.pinned && clock.startedAt === record.outageAt && !isMissed(draft.state, clock, at)) {
+    if (
+      clock.pinned &&
+      [record.outageAt, record.raisedAt].includes(clock.startedAt) &&
+      !isMissed(draft.state, clock, at)
+    ) {
       if (clock.goal !== 'next-response') clock.startedAt = record.openedAt;
       delete clock.inherited;
     }

@@ -1,26 +1,12 @@
-import type { CommandBodies } from '@perennial/domain/ticket/commands/rules';
-import { causeOf } from '../clocks.ts';
-import type { Draft } from '../draft.ts';
-import { regroupClocks, retargetClocks } from '../retarget.ts';
+import { regroupClocks } from '../retarget.ts';
+import { move, noteCorrection } from './correct.ts';
 import type { Handler } from './handler.ts';
 import { setLevel } from './relevel.ts';
 
-/** The clocks keep their start, and continue with the targets of the new module. */
-const move = (
-  draft: Draft,
-  { terms, ...place }: NonNullable<CommandBodies['triage']['place']>,
-  at: number,
-): void => {
-  const { state } = draft;
-  const isRetargeted = JSON.stringify(terms.levels) !== JSON.stringify(state.terms.levels);
-  Object.assign(state.record, place);
-  if (!isRetargeted) return;
-  state.terms = terms;
-  retargetClocks(draft, causeOf(draft, 'contract-changed', at));
-};
-
 export const triage: Handler<'triage'> = (draft, body, at) => {
   const { record } = draft.state;
+  // Tickets of earlier releases have no sources, and must replay without this event.
+  if (record.sources) noteCorrection(draft, { site: body.site, module: body.module }, body.place, at);
   if (body.place) move(draft, body.place, at);
   const { routing } = record.context;
   if (body.class) record.class = body.class;

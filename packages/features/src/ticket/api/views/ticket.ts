@@ -9,6 +9,7 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { clockAt } from '@perennial/domain/sla/clock-at';
 import type { Clock } from '@perennial/domain/sla/rules';
 import { mayCommandOn } from '@perennial/domain/ticket/access';
+import { sourcedFields, sourceOf } from '@perennial/domain/ticket/context/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { nextCommands } from '@perennial/domain/ticket/rules';
 import type { Urls } from '../../../api-deps.ts';
@@ -144,6 +145,8 @@ export const ticketView = (
       majorIncident: record.majorIncident,
       inbound: record.inbound,
       needsTriage: record.needsTriage,
+      refiledFrom: record.refiledFrom,
+      refiledAs: record.refiledAs,
       replyChannel: record.replyTo?.channel,
     }),
     uncovered: record.uncovered,
@@ -162,6 +165,7 @@ export const ticketView = (
     assignee: record.assignee,
     group: record.group,
     context: contextView(record, staff, iso),
+    sources: Object.fromEntries(sourcedFields.map((field) => [field, sourceOf(record, field)])),
     contract: record.contract,
     imported: record.imported && {
       ...record.imported,
@@ -210,6 +214,9 @@ const staffFields: ReadonlySet<string> = new Set([
   '/links',
   '/majorIncident',
   '/replyTo',
+  '/context',
+  '/guesses',
+  '/refiledAs',
 ]);
 
 /** `name`: of who did it, where it is a person somebody has entered. */

@@ -1,4 +1,5 @@
 /** The triage inbox, the calls, and everything that has arrived. */
+
 import { Stack } from '@mantine/core';
 import { inboundMessages } from '@perennial/messages/inbound';
 import { getRouteApi } from '@tanstack/react-router';
@@ -6,6 +7,7 @@ import { useMessages, useT } from '../../i18n/hooks.ts';
 import { PageTabs } from '../../parts/page-tabs.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Calls } from './calls.tsx';
+import { Guesses } from './guesses.tsx';
 import { Log, Waiting } from './messages.tsx';
 import { Senders } from './senders.tsx';
 
@@ -15,8 +17,9 @@ const parts = {
   calls: { needs, content: Calls },
   log: { needs, content: Log },
   senders: { needs, content: Senders },
+  guesses: { needs, content: Guesses },
 } as const;
-const tabs = ['waiting', 'calls', 'log', 'senders'] as const;
+const tabs = ['waiting', 'calls', 'log', 'senders', 'guesses'] as const;
 
 const { useSearch, useNavigate } = getRouteApi('/triage');
 

@@ -1,6 +1,8 @@
 /** The forms and columns of customers, modules and interfaces. */
+
 import { faultClasses, impacts, urgencies } from '@perennial/domain/ticket/rules';
 import { choicesOf, languages } from '../../parts/form/choices.ts';
+import { commaList } from '../../parts/form/codecs.ts';
 import type { Field } from '../../parts/form/fields.ts';
 import { type Context, type Description, someNames } from './description.ts';
 
@@ -99,6 +101,22 @@ export const modules = ({ t, s, nameOf, locale }: Context): Description<'modules
     { kind: 'line', name: 'nameZh', label: s('field.nameZh'), optional, half },
     { kind: 'entry', of: 'groups', name: 'ownerGroup', label: t('common.supportGroup') },
     { kind: 'flag', name: 'core', label: s('modules.core'), hint: s('modules.coreHint') },
+    {
+      kind: 'line',
+      name: 'shortNames',
+      label: s('field.shortNames'),
+      hint: s('field.shortNamesHint'),
+      codec: commaList,
+      optional: true,
+    },
+    {
+      kind: 'line',
+      name: 'numberPatterns',
+      label: s('modules.numberPatterns'),
+      hint: s('modules.numberPatternsHint'),
+      codec: commaList,
+      optional,
+    },
     { kind: 'heading', name: 'routing', label: s('modules.routing'), hint: s('modules.routingHint') },
     ...faultClasses.map(
       (one): Field => ({

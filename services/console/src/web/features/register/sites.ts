@@ -1,6 +1,8 @@
 /** The form and columns of sites. */
+
 import { type Json, valueAt } from '../../parts/form/bind.ts';
 import { choicesOf, timeZones, weekdayChoices } from '../../parts/form/choices.ts';
+import { commaList } from '../../parts/form/codecs.ts';
 import type { Field, Values } from '../../parts/form/fields.ts';
 import { contactsField } from './customers.ts';
 import { type Context, type Description, someNames } from './description.ts';
@@ -146,6 +148,14 @@ export const sites = (context: Context): Description<'sites'> => {
     fields: [
       { kind: 'line', name: 'name', label: t('common.name'), half },
       { kind: 'entry', of: 'customers', name: 'customer', label: t('common.customer'), half },
+      {
+        kind: 'line',
+        name: 'shortNames',
+        label: s('field.shortNames'),
+        hint: s('field.shortNamesHint'),
+        codec: commaList,
+        optional: true,
+      },
       {
         kind: 'pick',
         name: 'timeZone',

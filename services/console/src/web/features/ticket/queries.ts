@@ -31,13 +31,10 @@ export const explanationQuery = (no: string, clock: string) =>
       api.get('/v1/tickets/{no}/explain', { params: { no }, query: { clock }, signal }),
   });
 
-export const siteChangesQuery = (site: string) =>
+export const siteChangesQuery = ({ no, site }: TicketDetail) =>
   queryOptions({
-    queryKey: ['site-changes', site],
-    queryFn: ({ signal }) =>
-      api
-        .get('/v1/registers/{name}', { params: { name: 'changes' }, query: { site, limit: 100 }, signal })
-        .then(({ items }) => items.filter((row) => 'what' in row)),
+    queryKey: ['site-changes', no, site],
+    queryFn: ({ signal }) => api.get('/v1/tickets/{no}/site-changes', { params: { no }, signal }),
   });
 
 export const tagsQuery = queryOptions({

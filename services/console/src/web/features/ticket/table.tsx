@@ -59,7 +59,7 @@ const Cell = ({ column, ticket }: { column: Column; ticket: Ticket }) => {
               <ClockChip ticket={ticket} />
             </Box>
             <Text size="xs" c="dimmed">
-              {nameOf('modules', ticket.module)}
+              {ticket.isModuleUnknown ? null : nameOf('modules', ticket.module)}
             </Text>
             {ticket.tags?.slice(0, shownTags).map((tag) => (
               <Badge key={tag} size="xs" variant="default" fw={450} translate="no">

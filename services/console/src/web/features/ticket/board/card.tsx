@@ -15,7 +15,8 @@ export type TicketCard = Answers['tickets']['board']['columns'][number]['cards']
 export const BoardCard = memo(({ ticket }: { ticket: TicketCard }) => {
   const nameOf = useNameOf();
   const { no, title, assignee, majorIncident } = ticket;
-  const place = [nameOf('customers', ticket.customer), nameOf('modules', ticket.module)].join(' · ');
+  const module = ticket.isModuleUnknown ? [] : [nameOf('modules', ticket.module)];
+  const place = [nameOf('customers', ticket.customer), ...module].join(' · ');
   return (
     <article
       className={classes.card}

@@ -2,10 +2,12 @@
 
 import { Button } from '@mantine/core';
 import { eventText } from '@perennial/compose/notice';
+import { conflictText } from '@perennial/compose/ticket-context';
 import { isRule } from '@perennial/domain/scope/rules';
 import { attachmentsOf, isAnswer, isMessage } from '@perennial/domain/ticket/message/rules';
 import { messageChannels, ticketChannels } from '@perennial/domain/ticket/rules';
 import { automationPages } from '@perennial/features/automation/messages';
+import { contextMessages } from '@perennial/messages/ticket-context';
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { useMe } from '../../../api/me.ts';
@@ -102,6 +104,7 @@ export const Conversation = ({ ticket }: { ticket: TicketDetail }) => {
       return (
         <Message key={seq} {...head} caption={t('ticketEvent.merged')}>
           <LinkedText text={`${textIn(event, 'ticket')} ${textIn(event, 'title')}`} />
+          <LinkedText text={conflictText(event.data, locale)} />
           <Merged no={textIn(event, 'ticket')} />
         </Message>
       );
@@ -144,7 +147,15 @@ export const Conversation = ({ ticket }: { ticket: TicketDetail }) => {
         isUnverified={ticket.unverified}
       >
         <LinkedText text={ticket.description} />
-        <Details rows={[[t('ticket.affectedData'), context.dataScope]]} />
+        <Details
+          rows={[
+            [
+              t('ticket.affectedData'),
+              context.dataScope &&
+                contextMessages(locale)(`value.${ticket.sources.dataScope}`, { value: context.dataScope }),
+            ],
+          ]}
+        />
         <Files no={no} files={ticket.files ?? []} />
         {inbound && ticket.channel === 'email' && seesOriginals ? <Original id={inbound} /> : null}
       </Message>

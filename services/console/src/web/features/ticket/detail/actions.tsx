@@ -20,9 +20,18 @@ const isDirect = (command: Command): command is Direct => direct.some((one) => o
 
 const menu: readonly (readonly Command[])[] = [
   ['acknowledge', 'triage', 'respond', 'workaround', 'propose-fix', 'hold', 'accept', 'close', 'reopen'],
-  ['assign', 'priority', 'retype', 'record-customer-message', 'log-work', 'attach-clock', 'stop-clock'],
+  [
+    'assign',
+    'correct',
+    'priority',
+    'retype',
+    'record-customer-message',
+    'log-work',
+    'attach-clock',
+    'stop-clock',
+  ],
   ['link', 'major-incident', 'merge'],
-  ['cancel'],
+  ['refile', 'cancel'],
 ];
 
 /** These do not move a ticket on, so `next` does not list them. */
@@ -41,7 +50,7 @@ export const Actions = ({ ticket }: { ticket: TicketDetail }) => {
   const { can } = useMe();
   const [open, setOpen] = useState<DialogCommand>();
   const { mutate, isPending, error, reset } = useTicketCommand(ticket.no);
-  const send = (command: Command, body: object = {}): void =>
+  const send = (command: Exclude<Command, 'refile'>, body: object = {}): void =>
     mutate({ command, body, key: crypto.randomUUID() });
   const start = (command: Command): void => {
     reset();
@@ -50,6 +59,9 @@ export const Actions = ({ ticket }: { ticket: TicketDetail }) => {
   };
   const isOffered = (command: Command): boolean => {
     if (command === 'retype' && ticket.type === 'alert') return false;
+    if (command === 'refile') return ticket.next.includes('cancel') && ticket.type !== 'alert';
+    // Requesters only answer the ticket's questions.
+    if (command === 'correct') return can('command:triage') && !ticket.milestones.archivedAt;
     if (!asides.includes(command)) return ticket.next.includes(command);
     if (
       command === 'stop-clock' &&

@@ -13,11 +13,12 @@ import { FieldsForm } from '../../../parts/form/form.tsx';
 import { contractQuery } from '../../contract/index.ts';
 import { useIncidentForm } from '../incident-form.ts';
 import { type TicketDetail, useTicketCommand } from '../queries.ts';
+import { CorrectionForm, RefileForm } from './corrections.tsx';
 import { type FormCommand, formsFor } from './forms.ts';
 
-export type DialogCommand = FormCommand | 'major-incident';
+export type DialogCommand = FormCommand | 'major-incident' | 'correct' | 'refile';
 
-type Props = { ticket: TicketDetail; command: DialogCommand; onClose: () => void };
+type Props = { ticket: TicketDetail; command: FormCommand | 'major-incident'; onClose: () => void };
 
 /** The dialog focuses the element with this attribute, so that typing can begin at once. */
 const markFirstField = (element: HTMLElement | null): void => {
@@ -100,7 +101,11 @@ export const CommandDialog = ({
       size="lg"
       closeOnClickOutside={false}
     >
-      {command ? <CommandForm key={command} command={command} {...props} /> : null}
+      {command === 'correct' ? <CorrectionForm {...props} /> : null}
+      {command === 'refile' ? <RefileForm {...props} /> : null}
+      {command && command !== 'correct' && command !== 'refile' ? (
+        <CommandForm key={command} command={command} {...props} />
+      ) : null}
     </Dialog>
   );
 };

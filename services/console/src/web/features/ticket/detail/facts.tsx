@@ -1,10 +1,11 @@
 /** The ticket's properties. */
 
 import { Anchor } from '@mantine/core';
+import { contextMessages } from '@perennial/messages/ticket-context';
 import { useQuery } from '@tanstack/react-query';
 import { useNameOf } from '../../../api/directory.ts';
 import { useMe } from '../../../api/me.ts';
-import { useT } from '../../../i18n/hooks.ts';
+import { useMessages, useT } from '../../../i18n/hooks.ts';
 import { useDuration } from '../../../parts/duration.ts';
 import { Facts } from '../../../parts/facts.tsx';
 import { Instant } from '../../../parts/instant.tsx';
@@ -30,6 +31,7 @@ const Drawn = ({ entitlement }: { entitlement: NonNullable<TicketDetail['entitle
 
 export const Properties = ({ ticket }: { ticket: TicketDetail }) => {
   const t = useT();
+  const s = useMessages(contextMessages);
   const me = useMe();
   const nameOf = useNameOf();
   const duration = useDuration();
@@ -69,7 +71,7 @@ export const Properties = ({ ticket }: { ticket: TicketDetail }) => {
           [t('ticket.rating'), rating !== undefined && <Stars key="rating" rating={rating} />],
           [t('newTicket.type'), t(`ticketType.${ticket.type}`)],
           [t('ticketForm.category'), category && t(`category.${category}`)],
-          [t('ticket.impact'), t(`impact.${ticket.impact}`)],
+          [t('ticket.impact'), s(`value.${ticket.sources.impact}`, { value: t(`impact.${ticket.impact}`) })],
           [t('ticket.urgency'), t(`urgency.${ticket.urgency}`)],
           [t('ticket.levelReason'), ticket.levelReason],
           [t('common.channel'), t(`channel.${ticket.channel}`)],

@@ -1,5 +1,6 @@
 /** The forms of ticket commands. */
 
+import type { FieldSources } from '@perennial/domain/ticket/context/rules';
 import { lacksChangeRecord } from '@perennial/domain/ticket/record/rules';
 import {
   checkKinds,
@@ -7,6 +8,7 @@ import {
   holdTargets,
   levels,
   messageChannels,
+  nobody,
   type PostedCommand,
   requestKinds,
   requiredLevels,
@@ -20,8 +22,17 @@ import type { TicketDetail } from '../queries.ts';
 export type FormContext = {
   ticket: Pick<
     TicketDetail,
-    'type' | 'site' | 'module' | 'clocks' | 'changeRecord' | 'milestones' | 'assignee' | 'group' | 'level'
-  >;
+    | 'type'
+    | 'site'
+    | 'module'
+    | 'clocks'
+    | 'changeRecord'
+    | 'milestones'
+    | 'assignee'
+    | 'group'
+    | 'level'
+    | 'impact'
+  > & { sources?: FieldSources };
   /** Whether the ticket's contract has a fourth level. */
   hasP4?: boolean;
   /** The user's name. */
@@ -34,6 +45,13 @@ export type FormContext = {
 const choicesOf = <V extends string>(values: readonly V[], labelOf: (value: V) => string): Choice[] =>
   values.map((value) => ({ value, label: labelOf(value) }));
 const levelChoices = (hasP4 = false): Choice[] => choicesOf(hasP4 ? levels : requiredLevels, String);
+
+/** A default is left blank, so that sending the form does not make it a fact. */
+export const knownValue = (
+  ticket: FormContext['ticket'],
+  field: 'site' | 'module' | 'impact',
+): Pick<Field, 'initially' | 'optional'> =>
+  ticket.sources?.[field] === 'unknown' ? { optional: true } : { initially: ticket[field] };
 
 /** The change record. `later` postpones it until closing. */
 const changeFields = (t: Translate, later: boolean): Field[] => {
@@ -134,8 +152,8 @@ const verify = (t: Translate): Form => {
 };
 
 /** Service requests are classified by request type, other tickets by defect category. */
-const triage = (t: Translate, { type, site, module }: FormContext['ticket'], hasP4?: boolean): Form => {
-  const isRequest = type === 'request';
+const triage = (t: Translate, ticket: FormContext['ticket'], hasP4?: boolean): Form => {
+  const isRequest = ticket.type === 'request';
   const kind = isRequest ? 'requestKind' : 'class';
   return {
     fields: [
@@ -159,13 +177,20 @@ const triage = (t: Translate, { type, site, module }: FormContext['ticket'], has
         when: ({ level = '' }) => level !== '',
       },
       { kind: 'entry', of: 'groups', name: 'group', label: t('common.supportGroup'), optional: true },
-      { kind: 'entry', of: 'sites', name: 'site', label: t('common.site'), initially: site, half: true },
+      {
+        kind: 'entry',
+        of: 'sites',
+        name: 'site',
+        label: t('common.site'),
+        ...knownValue(ticket, 'site'),
+        half: true,
+      },
       {
         kind: 'entry',
         of: 'modules',
         name: 'module',
         label: t('common.module'),
-        initially: module,
+        ...knownValue(ticket, 'module'),
         half: true,
       },
     ],
@@ -189,7 +214,11 @@ export const formsFor = (t: Translate, { ticket, me, clockName, siblings, hasP4 
         },
         { kind: 'entry', of: 'groups', name: 'group', label: t('common.supportGroup'), optional: true },
       ],
-      bodyOf: (values) => given(values, 'assignee', 'group'),
+      // With a new group alone, the server decides whether the assignee stays.
+      bodyOf: ({ assignee, group }) => ({
+        ...(group && { group }),
+        ...((!group || (assignee || undefined) !== ticket.assignee) && { assignee: assignee || nobody }),
+      }),
     },
     'respond': respond(t, ticket, me),
     'workaround': {

@@ -2,13 +2,14 @@
 
 import { Group, Stack, Text, Title } from '@mantine/core';
 import { useDocumentTitle } from '@mantine/hooks';
+import { placeName } from '@perennial/compose/ticket-context';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useEffect, useRef } from 'react';
 import { useNameOf } from '../../../api/directory.ts';
 import { useMe } from '../../../api/me.ts';
 import { readAgain } from '../../../api/refetch.ts';
-import { useT } from '../../../i18n/hooks.ts';
+import { useLocale, useT } from '../../../i18n/hooks.ts';
 import { LevelBadge } from '../../../parts/level-badge.tsx';
 import { Failed, Loading } from '../../../parts/state.tsx';
 import { Composer } from '../composer/composer.tsx';
@@ -21,6 +22,7 @@ import { NextDeadline } from './clocks.tsx';
 import classes from './page.module.css';
 import { PagingBanner } from './paging.tsx';
 import { Waits } from './pending.tsx';
+import { Questions } from './questions.tsx';
 import { SidePanel } from './side-panel.tsx';
 import { Steps } from './steps.tsx';
 
@@ -28,6 +30,7 @@ const { useParams } = getRouteApi('/tickets/$no');
 
 const Workspace = ({ ticket }: { ticket: TicketDetail }) => {
   const t = useT();
+  const locale = useLocale();
   const nameOf = useNameOf();
   const { no, title, context } = ticket;
   const { data: events } = useQuery(timelineQuery(no));
@@ -55,7 +58,8 @@ const Workspace = ({ ticket }: { ticket: TicketDetail }) => {
               <StateBadge ticket={ticket} />
               <NextDeadline ticket={ticket} />
               <Text size="xs" c="dimmed" ml={4} translate="no">
-                {[context.siteName, nameOf('modules', ticket.module)].join(' · ')}
+                {placeName(ticket, 'site', context.siteName, locale)} ·{' '}
+                {placeName(ticket, 'module', nameOf('modules', ticket.module) ?? '', locale)}
               </Text>
             </Group>
           </Stack>
@@ -66,6 +70,7 @@ const Workspace = ({ ticket }: { ticket: TicketDetail }) => {
       <div className={classes.main}>
         <PagingBanner ticket={ticket} />
         <Waits ticket={ticket} />
+        <Questions ticket={ticket} />
         <section
           ref={scroller}
           className={classes.conversation}

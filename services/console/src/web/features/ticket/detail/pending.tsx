@@ -3,9 +3,10 @@
 import { Alert, Stack } from '@mantine/core';
 import { lacksChangeRecord } from '@perennial/domain/ticket/record/rules';
 import { checkKinds } from '@perennial/domain/ticket/rules';
+import { contextMessages } from '@perennial/messages/ticket-context';
 import type { ReactNode } from 'react';
 import { useMe } from '../../../api/me.ts';
-import { useT } from '../../../i18n/hooks.ts';
+import { useMessages, useT } from '../../../i18n/hooks.ts';
 import { Instant } from '../../../parts/instant.tsx';
 import { TextLink } from '../../../parts/links.tsx';
 import { noticeBackground } from '../look.ts';
@@ -29,22 +30,28 @@ const ApprovalWait = ({ approval }: { approval: NonNullable<TicketDetail['pendin
 
 export const Waits = ({ ticket }: { ticket: TicketDetail }) => {
   const t = useT();
+  const s = useMessages(contextMessages);
   const isCustomer = useMe().customer !== undefined;
   const { state, hold, pendingApproval, pendingRollback, fix, next } = ticket;
   const passed = fix?.checks.filter(({ result }) => result === 'pass').map(({ kind }) => kind) ?? [];
   const open = checkKinds.filter((kind) => !passed.includes(kind));
   const lines: [string, ReactNode][] = [];
-  if (ticket.mergedInto)
-    lines.push([
-      'merged',
-      <>
-        {t('ticketPending.merged')}{' '}
-        <TextLink to="/tickets/$no" params={{ no: ticket.mergedInto }} size="sm" underline="always">
-          {ticket.mergedInto}
-        </TextLink>
-      </>,
-    ]);
-  if (ticket.needsTriage && next.includes('triage')) lines.push(['triage', t('inbound.needsTriage')]);
+  const others = [
+    [ticket.mergedInto, t('ticketPending.merged')],
+    [ticket.refiledAs, s('refile.as')],
+    [ticket.refiledFrom, s('refile.from')],
+  ];
+  for (const [no, text] of others)
+    if (no)
+      lines.push([
+        no,
+        <>
+          {text}{' '}
+          <TextLink to="/tickets/$no" params={{ no }} size="sm" underline="always">
+            {no}
+          </TextLink>
+        </>,
+      ]);
   if (ticket.uncovered) lines.push(['uncovered', t('ticketPending.uncovered')]);
   if (ticket.replyChannel) lines.push(['chat', t('inbound.replyChannel')]);
   if (hold)

@@ -3,7 +3,6 @@
 import { Group, Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { useMe } from '../../../api/me.ts';
 import { useT } from '../../../i18n/hooks.ts';
 import { Facts } from '../../../parts/facts.tsx';
 import { SubjectLink } from '../../../parts/subject-link.tsx';
@@ -14,27 +13,18 @@ import { Section } from './section.tsx';
 
 const shownChanges = 3;
 
-const Changes = ({ ticket: { site, context } }: { ticket: TicketDetail }) => {
-  const { can } = useMe();
-  const { data } = useQuery({ ...siteChangesQuery(site), enabled: can('register.read') });
-  const last = context.lastChange && { ...context.lastChange, id: context.lastChange.no };
-  const known = data ?? (last ? [last] : []);
-  return (
-    <Stack gap={4}>
-      {known
-        .toSorted((a, b) => Date.parse(b.at) - Date.parse(a.at))
-        .slice(0, shownChanges)
-        .map(({ id, what, at }) => (
-          <Text key={id} size="sm">
-            {what}
-            <Text span display="block" size="xs" c="dimmed">
-              <When at={at} />
-            </Text>
-          </Text>
-        ))}
-    </Stack>
-  );
-};
+const Changes = ({ changes }: { changes: readonly { no: string; what: string; at: string }[] }) => (
+  <Stack gap={4}>
+    {changes.map(({ no, what, at }) => (
+      <Text key={no} size="sm">
+        {what}
+        <Text span display="block" size="xs" c="dimmed">
+          <When at={at} /> {no.startsWith('T-') ? <SubjectLink type="ticket" id={no} /> : null}
+        </Text>
+      </Text>
+    ))}
+  </Stack>
+);
 
 const links = (type: 'ticket' | 'migration' | 'upgrade', numbers: readonly string[]): ReactNode[] =>
   numbers.map((no) => <SubjectLink key={no} type={type} id={no} />);
@@ -43,15 +33,17 @@ export const Surroundings = ({ ticket }: { ticket: TicketDetail }) => {
   const t = useT();
   const nameOf = useNamesOn(ticket.no);
   const { openTickets, runningWork, interfaces, counterpart, lastChange } = ticket.context;
+  const { data: history } = useQuery(siteChangesQuery(ticket));
+  const changes = history?.items.slice(0, shownChanges) ?? (lastChange ? [lastChange] : []);
   const answers = counterpart && 'person' in counterpart.vendor ? counterpart.vendor.person : undefined;
   const others = counterpart?.customer;
-  if (!lastChange && !counterpart && openTickets.length + runningWork.length + interfaces.length === 0)
+  if (!counterpart && changes.length + openTickets.length + runningWork.length + interfaces.length === 0)
     return null;
   return (
     <Section title={t('related.title')}>
       <Facts
         rows={[
-          [t('related.changes'), lastChange && <Changes key="changes" ticket={ticket} />],
+          [t('related.changes'), changes.length > 0 && <Changes key="changes" changes={changes} />],
           [
             t('related.openTickets'),
             openTickets.length > 0 && <Group gap="xs">{links('ticket', openTickets)}</Group>,

@@ -24,6 +24,7 @@ test.each([true, false])('what is filled in is what intake takes (customer: %s)'
     channel: isCustomer ? 'portal' : 'phone',
     requester: isCustomer ? requester : { name: 'Wang Fang' },
     impact: 'user',
+    unknown: ['impact'],
   });
 });
 

@@ -18,6 +18,7 @@ type Options = {
   types?: readonly RequestType[];
   /** Shown below the description. */
   files: ReactNode;
+  preview?: (values: Values) => ReactNode;
   suggest?: (text: string) => ReactNode;
 };
 
@@ -26,6 +27,9 @@ const choices = (...pairs: [value: string, label: string][]): Choice[] =>
 
 const general = 'general';
 const isGeneral = ({ requestType = general }: Values): boolean => requestType === general;
+
+/** The level of an urgent ticket depends on its impact, so that must then be answered. */
+export const isUrgent = ({ urgency }: Values): boolean => urgency === 'critical' || urgency === 'high';
 
 /** More would push the form off a phone's screen. */
 const maxRadios = 5;
@@ -51,7 +55,7 @@ const requestTypeFields = (t: Translate, types: readonly RequestType[]): Field[]
 
 export const newTicketForm = (
   t: Translate,
-  { requester, site, module, files, suggest, types = [] }: Options,
+  { requester, site, module, files, suggest, preview, types = [] }: Options,
 ): Form => ({
   fields: [
     ...requestTypeFields(t, types),
@@ -104,7 +108,7 @@ export const newTicketForm = (
         ['module', t('impact.module')],
         ['site', t('impact.site')],
       ),
-      initially: 'user',
+      optional: (values) => !isUrgent(values),
     },
     {
       kind: 'choice',
@@ -118,6 +122,7 @@ export const newTicketForm = (
       ),
       initially: 'normal',
     },
+    { kind: 'slot', name: 'preview', label: '', render: (values) => preview?.(values) },
     { kind: 'line', name: 'dataScope', label: t('newTicket.dataScope'), optional: true, when: isGeneral },
     {
       kind: 'choice',
@@ -172,6 +177,7 @@ export const newTicketForm = (
     ),
     ...(customValues(types, values) ??
       given(values, 'type', ...(values.type === 'request' ? ['requestKind'] : []))),
+    ...(!values.impact && { impact: 'user', unknown: ['impact'] }),
     ...(values.reportedAt && { reportedAt: instantOf(values.reportedAt) }),
     requester: { name: (values.name ?? '').trim(), ...given(values, 'email', 'phone') },
   }),

@@ -16,6 +16,7 @@ import { AttachButton, PendingFiles } from '../files/attach.tsx';
 import fileClasses from '../files/files.module.css';
 import { useUploads, withFile } from '../files/use-uploads.ts';
 import { newTicketForm } from './form.ts';
+import { LevelPreview } from './level-preview.tsx';
 
 const onlyOne = <T,>(all: readonly T[]): T | undefined => (all.length === 1 ? all[0] : undefined);
 
@@ -38,6 +39,7 @@ export const NewTicketPage = () => {
     site: site?.id,
     module: onlyOne(site?.modules ?? []) ?? onlyOne(directory.modules)?.id,
     suggest: (text) => <SuggestedArticles text={text} />,
+    preview: (values) => <LevelPreview values={values} />,
     files: (
       <Stack gap="xs">
         <Group gap="xs">

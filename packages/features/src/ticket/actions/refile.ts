@@ -1,0 +1,154 @@
+/**
+ * Replaces a ticket that was filed under the wrong customer, contract or time. The new one is opened first, so that a
+ * refusal loses nothing. Every step is idempotent, so repeating the request completes an interrupted one.
+ */
+import type { TicketEvent } from '@perennial/domain/audit/rules';
+import { DomainError, invalidField } from '@perennial/domain/errors';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { CommandBodies } from '@perennial/domain/ticket/commands/rules';
+import { sourceOf } from '@perennial/domain/ticket/context/rules';
+import { attachmentsOf, isCopyable } from '@perennial/domain/ticket/message/rules';
+import { isUnresolved } from '@perennial/domain/ticket/outage';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { type CommandName, messageChannels } from '@perennial/domain/ticket/rules';
+import type { RefileBody } from '@perennial/domain/ticket/schema';
+import { msg } from '@perennial/messages/message';
+import { contextMessages } from '@perennial/messages/ticket-context';
+import { everyItem } from '@perennial/store/every-item';
+import type { UseCaseDeps } from '../../deps.ts';
+import { envelopeOf } from './envelope.ts';
+import { giveCommand } from './give-command.ts';
+import { moduleOf } from './module-of.ts';
+import { type OpenRequest, openTicket } from './open-ticket.ts';
+import { clockStart } from './reported-at.ts';
+
+type Refiling = { deps: UseCaseDeps; scope: Scope; old: TicketRecord; body: RefileBody };
+
+const checkRefilable = ({ old, body }: Refiling): void => {
+  const hasDuty = old.clocks.some(
+    ({ kind, state, stoppedAt }) => kind === 'regulatory' && state !== 'cancelled' && stoppedAt === undefined,
+  );
+  if (!isUnresolved(old) || old.run !== undefined || old.type === 'alert' || hasDuty)
+    throw new DomainError('ticket.illegalTransition', msg('ticket.notRefilable'), { allowed: [] });
+  if (body.site === old.site && body.reportedAt === undefined)
+    throw invalidField('/site', 'unchanged', msg('ticket.refileUnchanged'));
+};
+
+const pickedEvents = async ({ deps, scope, old, body }: Refiling): Promise<TicketEvent[]> => {
+  const events = await everyItem((page) => deps.store.tickets.timeline(scope, old.no, page));
+  const picked = events.filter(({ seq, kind }) => body.messages.includes(seq) && isCopyable(kind));
+  const seq = body.messages.find((one) => !picked.some((event) => event.seq === one));
+  if (seq !== undefined) throw invalidField('/messages', 'unknown', msg('ticket.noSuchMessage', { seq }));
+  return events.filter((event) => picked.includes(event) || event.kind === 'acknowledged');
+};
+
+const requestOf = async ({ deps, scope, old, body }: Refiling): Promise<OpenRequest> => {
+  const { site, title = old.title, requester = old.requester } = body;
+  const { type, channel, impact, urgency, requestKind } = old;
+  const usable = await moduleOf(deps.store, scope, site, old.module);
+  const moduleSource = usable.module === old.module ? sourceOf(old, 'module') : usable.sources.module;
+  const hasDescription = body.messages.includes(1);
+  const dataScope = hasDescription ? old.context.dataScope : undefined;
+  return {
+    type,
+    title,
+    description: hasDescription ? old.description : title,
+    attachments: hasDescription ? old.attachments : [],
+    site,
+    module: body.module ?? usable.module,
+    impact,
+    urgency,
+    channel,
+    requester,
+    requestKind,
+    ...(dataScope && { dataScope }),
+    // Otherwise the new contract's matrix decides. The old reason may name the other customer.
+    ...(old.levelReason !== undefined && old.level !== 'P4' && { level: old.level }),
+    ...(old.unverified && { unverified: true }),
+    sources: {
+      module: body.module ? 'stated' : moduleSource,
+      impact: sourceOf(old, 'impact'),
+      ...(dataScope && { dataScope: sourceOf(old, 'dataScope') }),
+    },
+    reportedAt: body.reportedAt === undefined ? old.openedAt : clockStart(scope, body.reportedAt, deps.now()),
+    refiledFrom: old.no,
+  };
+};
+
+/** Each step keeps its time, so a response that was in time still is. */
+const copySteps = async (
+  { deps, scope, old }: Refiling,
+  ticket: TicketRecord,
+  events: TicketEvent[],
+): Promise<TicketRecord> => {
+  let current = ticket;
+  const give = async <N extends CommandName>(
+    name: N,
+    { seq, at, actor }: Pick<TicketEvent, 'seq' | 'at' | 'actor'>,
+    body: CommandBodies[N],
+  ): Promise<void> => {
+    const head = {
+      id: `refile/${seq}`,
+      actor,
+      receivedAt: at,
+      requestId: scope.requestId,
+      copied: true,
+    } as const;
+    current = await giveCommand(deps, current, envelopeOf(name, head, body));
+  };
+  for (const event of events) {
+    const { kind, data, visibility } = event;
+    const message = { text: String(data.text ?? ''), attachments: attachmentsOf(event) };
+    const asAgent = { ...event, actor: scope.actor };
+    if (kind === 'opened' && old.requestType?.no && old.fields) {
+      const { no, name } = old.requestType;
+      const validated = { requestType: { no, name }, values: old.fields, keys: [] };
+      await give('set-fields', asAgent, { fields: {}, validated });
+    } else if (kind === 'acknowledged' && current.next.includes('acknowledge')) {
+      await give('acknowledge', event, {});
+    } else if (kind === 'responded' && old.plan && current.next.includes('respond')) {
+      const { at: _at, by: _by, ...plan } = old.plan;
+      await give('respond', event, plan);
+    } else if (kind === 'message-received') {
+      const channel = messageChannels.find((one) => one === (data.channel ?? data.via)) ?? 'email';
+      const from = String(
+        data.from ??
+          (event.actor.kind === 'customer' ? event.actor.name : undefined) ??
+          ticket.requester.name,
+      );
+      await give('record-customer-message', asAgent, { ...message, channel, from });
+    } else if (kind === 'update-posted' || kind === 'note-added') {
+      await give('updates', event, { ...message, visibility });
+    }
+  }
+  if (old.assignee)
+    await give('assign', { seq: 0, at: deps.now(), actor: scope.actor }, { assignee: old.assignee });
+  return current;
+};
+
+/** Returns the new ticket. */
+export const refileTicket = async (refiling: Refiling): Promise<TicketRecord> => {
+  const { deps, scope, old, body } = refiling;
+  const { store, now } = deps;
+  const key = `refile/${old.no}`;
+  const no = old.refiledAs ?? (await store.tickets.findRequest(scope, key))?.no;
+  const begun = no === undefined ? undefined : (await store.tickets.get(scope, no))?.record;
+  if (begun && begun.site !== body.site)
+    throw invalidField('/site', 'refiled', msg('ticket.alreadyRefiled', { no: begun.no }));
+  if (begun && old.refiledAs) return begun;
+  checkRefilable(refiling);
+  const events = await pickedEvents(refiling);
+  const opened = begun ?? (await openTicket(deps, scope, await requestOf(refiling), now(), key)).record;
+  const ticket = await copySteps(refiling, opened, events);
+  // The old customer reads this, so it names neither the new ticket nor its customer.
+  const { locale = 'zh-CN' } = (await store.registers.get(scope, 'customers', old.customer)) ?? {};
+  await giveCommand(deps, old, {
+    name: 'cancel',
+    id: key,
+    actor: scope.actor,
+    receivedAt: now(),
+    requestId: scope.requestId,
+    body: { reason: contextMessages(locale)('refile.reason'), refiledAs: ticket.no },
+  });
+  return ticket;
+};
