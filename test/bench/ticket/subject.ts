@@ -1,6 +1,7 @@
 import { fairness } from '../clocks/fairness.ts';
 import { chosen, type Measured, type Part, runParts, type Say } from '../part.ts';
 import { bundleSize } from './bundle-size.ts';
+import { cpuTime } from './cpu.ts';
 import { intakeRates } from './intake-rates.ts';
 import { lifecycle } from './lifecycle.ts';
 import { projectionLag } from './projection-lag.ts';
@@ -12,6 +13,7 @@ import { startWorld, type World } from './world.ts';
 export const ticketCases = (against?: string): Record<string, Part<World>> => ({
   bundle: bundleSize,
   reply: replyLatency(against),
+  cpu: cpuTime(against),
   intake: intakeRates,
   lifecycle,
   projection: projectionLag,

@@ -74,3 +74,18 @@ export const post = async (
   const { no }: { no: string } = JSON.parse(text);
   return ticketWorkflowId('demo-vendor', no);
 };
+
+export const reply = async (world: World, workflowId: string, message: string): Promise<void> => {
+  const no = workflowId.split('/').at(-1);
+  const response = await fetch(`${world.intake}/v1/tickets/${no}/updates`, {
+    method: 'POST',
+    headers: {
+      'Authorization': `Bearer ${world.key}`,
+      'Content-Type': 'application/json',
+      'Idempotency-Key': randomUUID(),
+    },
+    body: JSON.stringify({ text: message }),
+  });
+  const text = await response.text();
+  if (!response.ok) throw new Error(`A reply returned ${response.status}: ${text}`);
+};

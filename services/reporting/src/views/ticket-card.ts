@@ -20,6 +20,8 @@ export type TicketCard = {
   customer: string;
   site: string;
   module: string;
+  /** `module` holds only a default. */
+  isModuleUnknown?: boolean;
   assignee?: string;
   group?: string;
   tags?: string[];

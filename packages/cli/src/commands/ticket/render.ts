@@ -13,8 +13,13 @@ import { oneLine } from '@perennial/domain/text/rules';
 import type { FieldSources } from '@perennial/domain/ticket/context/rules';
 
 /** A guess ends with a question mark, and a default is only one. */
-const marked = (ticket: { site: string; module: string; sources?: FieldSources }, field: 'site' | 'module'): string =>
-  ({ stated: ticket[field], inferred: `${ticket[field]}?`, unknown: '?' })[ticket.sources?.[field] ?? 'stated'];
+const marked = (
+  ticket: { site: string; module: string; sources?: FieldSources },
+  field: 'site' | 'module',
+): string =>
+  ({ stated: ticket[field], inferred: `${ticket[field]}?`, unknown: '?' })[
+    ticket.sources?.[field] ?? 'stated'
+  ];
 
 /** Negative once the clock is breached. */
 const timeLeft = ({ overrunMs, remainingMs }: Clock): string =>
@@ -55,8 +60,8 @@ export const ticketsTable = (tickets: Ticket[]): string =>
         state: named('ticketState', state),
         sla: clock && `${named('clock', clock.name)} ${named('clockState', clock.state)}`,
         remaining: clock && timeLeft(clock),
-        marked({ site, module, sources }, 'site'),
-        marked({ site, module, sources }, 'module'),
+        site: marked({ site, module, sources }, 'site'),
+        module: marked({ site, module, sources }, 'module'),
         assignee: assignee ?? group,
         title,
       };

@@ -36,7 +36,8 @@ const pages = async ({ no }) => (await store.pagings.list(lead, { kind: 'ticket'
 const command = ({ no }, name, body) => box.li.post(`/tickets/${no}/${name}`, body);
 const click = ({ no }, body) =>
   app.request(`/hooks/outage/north/${outageToken(master, 'north', no)}`, { method: 'POST', body });
-const response = async ({ no }) => (await box.ticket(no)).clocks.find(({ name }) => name === 'response');
+const firstClock = async ({ no }) =>
+  (await box.ticket(no)).clocks.find(({ kind, state }) => kind === 'sla' && state !== 'cancelled');
 
 test('each value says where it came from, and corrections of guesses are counted', async () => {
   const blocked = await mailed(
@@ -94,7 +95,7 @@ test('the requester answers by the link and can change an answer, until staff co
     level: 'P1',
     sources: { site: 'stated' },
   });
-  expect([Date.parse((await response(ticket)).dueAt), await pages(ticket)]).toEqual([clock.now + hour, 1]);
+  expect([Date.parse((await firstClock(ticket)).dueAt), await pages(ticket)]).toEqual([clock.now + hour, 1]);
   expect((await click(ticket, `site=${bohai.id}`)).status).toBe(422);
 
   await command(ticket, 'correct', { site: first.id });
@@ -104,17 +105,17 @@ test('the requester answers by the link and can change an answer, until staff co
       403,
     );
   await command(ticket, 'priority', { level: 'P3', reason: 'one printer' });
-  expect(Date.parse((await response(ticket)).dueAt)).toBe(Date.parse(ticket.openedAt) + 24 * hour);
+  expect(Date.parse((await firstClock(ticket)).dueAt)).toBe(Date.parse(ticket.openedAt) + 24 * hour);
 });
 
 test('a correction is recorded with the old values, and keeps the level and a breach', async () => {
-  const ticket = await mailed('系统挂了', '批号 B261201');
+  const ticket = await mailed('系统挂了', '所有人都登不上，批号 B261201');
   clock.now += 2 * hour;
   const requester = { name: '李静', email: 'li.jing@acme.example' };
   const values = { title: '密码过期', requester, module: 'finance', impact: 'user', urgency: 'low' };
   const { json } = await command(ticket, 'correct', { ...values, dataScope: '' });
   expect(json).toMatchObject({ ...values, level: 'P1' });
-  expect([json.context.dataScope, (await response(ticket)).state]).toEqual([undefined, 'breached']);
+  expect([json.context.dataScope, (await firstClock(ticket)).state]).toEqual([undefined, 'breached']);
   const event = (await box.timeline(ticket.no)).find(({ kind }) => kind === 'corrected');
   expect(event.changes).toContainEqual({ path: '/title', old: '系统挂了', new: '密码过期' });
   expect((await command(ticket, 'correct', { reason: 'nothing' })).status).toBe(422);
@@ -139,7 +140,7 @@ test('a merge fills what is empty, and shows what differs', async () => {
 });
 
 test('a refiled ticket keeps its time, its response and only the picked messages', async () => {
-  const old = await mailed('标签是空白的', '从今早开始');
+  const old = await mailed('系统挂了', '从今早开始');
   const nextSteps = [{ what: 'Check', owner: 'Li', by: new Date(clock.now + 99 * hour).toISOString() }];
   await command(old, 'respond', { plan: 'We restore the label template', none: 'No risk', nextSteps });
   await command(old, 'updates', { text: 'Acme had this in May' });
@@ -157,7 +158,7 @@ test('a refiled ticket keeps its time, its response and only the picked messages
 
   const { json: ticket } = await refile();
   expect(ticket).toMatchObject({ customer: 'bohai', description: '从今早开始', assignee: 'li.wei' });
-  expect([Date.parse(ticket.openedAt), (await response(ticket)).state]).toEqual([
+  expect([Date.parse(ticket.openedAt), (await firstClock(ticket)).state]).toEqual([
     Date.parse(old.openedAt),
     'met',
   ]);
