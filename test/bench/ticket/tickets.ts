@@ -1,4 +1,5 @@
 /** Tickets as intake stores and starts them, without HTTP, and the seven commands of a typical one. */
+import { randomUUID } from 'node:crypto';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { ticketCommander } from '@perennial/features/ticket/actions/commander';

@@ -112,9 +112,13 @@ const ofLevel = ({ terms, record }: TicketState, level = record.level): Refusal 
     : invalid('/level', 'unknown', msg('ticket.noFourthLevel'));
 
 const ofCorrection = (
-  { record }: TicketState,
+  state: TicketState,
   { move, byRequester, reason: _, ...values }: CommandBodies['correct'],
 ): Refusal | undefined => {
+  const { record } = state;
+  // The fix's checks and its rollback must run where it was applied.
+  if (move && (record.state === 'approving' || record.state === 'verifying'))
+    return illegal(state, msg('ticket.moveDuringFix'));
   if (move && (move.from.site !== record.site || move.from.module !== record.module))
     return { code: 'revision.conflict', ...msg('ticket.changedMeanwhile'), details: {} };
   const open: string[] = isEnded(record.state)

@@ -38,6 +38,7 @@ export const ticket = {
     '只有未提交过修复方案、也未确认系统中断的咨询工单才能直接答复解决。请提交修复方案并验证。',
   'ticket.typeUnchanged': '工单已是该类型。',
   'ticket.nothingToCorrect': '请至少修改一项内容。',
+  'ticket.moveDuringFix': '修复方案审批或验证期间不能更改站点和模块，请在结束后更正。',
   'ticket.staffCorrect': '该信息现在只能由服务台更正，请在留言中说明。',
   'ticket.siteOfOtherCustomer': '{site} 属于其他客户，请使用“重新建单”。',
   'ticket.siteOfOtherContract': '{site} 不在本工单的合同范围内，需由服务台“重新建单”。',

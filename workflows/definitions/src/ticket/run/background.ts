@@ -25,8 +25,12 @@ const inconclusive = ({ context }: TicketRecord, e: unknown) =>
   }));
 
 export const backgroundTasks = (machine: Machine, activities: Activities, display: Display) => {
-  const { tenant, site, module } = machine.state.record;
-  const place = { tenant, site, module, workflowId: workflowInfo().workflowId };
+  const { tenant } = machine.state.record;
+  /** Read for each task, because triage or a correction may have moved the ticket. */
+  const place = () => {
+    const { site, module } = machine.state.record;
+    return { tenant, site, module, workflowId: workflowInfo().workflowId };
+  };
   const started = new Set<string>();
   let running = 0;
   let openingApprovals = 0;
@@ -63,7 +67,7 @@ export const backgroundTasks = (machine: Machine, activities: Activities, displa
     type: 'checked',
     attempt,
     results: await activities
-      .runChecks({ ...place, attempt })
+      .runChecks({ ...place(), attempt })
       .catch((e: unknown) => inconclusive(machine.state.record, e)),
   });
 
@@ -71,7 +75,7 @@ export const backgroundTasks = (machine: Machine, activities: Activities, displa
     type: 'rolledBack',
     attempt,
     outcome: await activities
-      .runRollback({ ...place, attempt, step })
+      .runRollback({ ...place(), attempt, step })
       .catch((e: unknown) => ({ failed: reasonOf(e) })),
   });
 
