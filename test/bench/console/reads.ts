@@ -57,6 +57,22 @@ export const listPages: Part<World> = async (world, reps, say): Promise<Result[]
   return [percentileOf('list_page_p95_ms', runs, 95, 'ms', { op: '<=', target: 150 })];
 };
 
+/** The first page of `GET /v1/tickets`, which has whole tickets. */
+export const restListPage: Part<World> = async ({ ready, key }, reps): Promise<Result[]> => {
+  const runs: number[][] = Array.from({ length: reps }, () => []);
+  for (const took of runs)
+    for (let i = 0; i < 40; i += 1) {
+      const began = performance.now();
+      const response = await fetch(`${ready.intake}/v1/tickets?limit=50`, {
+        headers: { Authorization: `Bearer ${key}` },
+      });
+      const text = await response.text();
+      if (!response.ok) throw new Error(`/v1/tickets returned ${response.status}: ${text.slice(0, 400)}`);
+      took.push(performance.now() - began);
+    }
+  return [percentileOf('rest_list_page_p50_ms', runs, 50, 'ms')];
+};
+
 const year = 365 * 86_400_000;
 
 export const yearOfAttainment: Part<World> = async (world, reps, say): Promise<Result[]> => {

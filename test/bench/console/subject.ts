@@ -3,7 +3,7 @@ import { search } from '../search/subject.ts';
 import { boardChange } from './board-change.ts';
 import { customerPages } from './customers.ts';
 import { firstLoad } from './first-load.ts';
-import { listPages, quarterReports, yearOfAttainment } from './reads.ts';
+import { listPages, quarterReports, restListPage, yearOfAttainment } from './reads.ts';
 import { reportPdf } from './report-pdf.ts';
 import { startWorld } from './world.ts';
 
@@ -12,7 +12,7 @@ const pages = async (reps: number, say: Say, tickets: number): Promise<Measured>
   const world = await startWorld(tickets, say);
   try {
     return await runParts(
-      { firstLoad, listPages, yearOfAttainment, quarterReports, reportPdf, boardChange },
+      { firstLoad, listPages, restListPage, yearOfAttainment, quarterReports, reportPdf, boardChange },
       world,
       reps,
       say,

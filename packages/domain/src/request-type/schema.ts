@@ -16,5 +16,5 @@ export const fieldFilter = z
   .string()
   .max(250)
   .regex(/^[^=]+=.+$/, rule('requestType.filterFormat'))
-  .describe('`key=value`: tickets whose custom field has exactly this value')
+  .describe('`key=value`: tickets whose custom field has this value, in any case and width')
   .transform(parseFieldFilter);

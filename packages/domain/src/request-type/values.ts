@@ -1,7 +1,15 @@
 import { type Message, msg } from '@perennial/messages/message';
 import { dayOf } from '../calendar/dates.ts';
 import { DomainError, type FieldFault } from '../errors.ts';
+import { fieldPattern, narrowed } from './match.ts';
 import type { CustomField, FieldValue, RequestType } from './rules.ts';
+
+/** Chinese input methods type full-width digits and signs. Free text stays as it was typed. */
+const normalized = ({ kind, choices = [] }: CustomField, text: string): string => {
+  if (kind === 'text' || choices.includes(text)) return text;
+  if (kind === 'choice') return choices.find((one) => fieldPattern(text).test(one)) ?? text;
+  return narrowed(text).replace('。', '.');
+};
 
 const errorOf = ({ label, kind, required, choices = [] }: CustomField, text: string): Message | undefined => {
   if (text === '') return required ? msg('requestType.required', { label }) : undefined;
@@ -33,7 +41,7 @@ export const validateValues = (
   for (const field of fields.filter(({ key }) => which === 'all' || texts.has(key))) {
     const { key, label } = field;
     // Barcode scanners separate the parts of a UDI with a control character.
-    const text = (texts.get(key) ?? '').replaceAll(/\p{Cc}+/gu, ' ').trim();
+    const text = normalized(field, (texts.get(key) ?? '').replaceAll(/\p{Cc}+/gu, ' ').trim());
     const error = errorOf(field, text);
     if (error) errors.push({ path: `/fields/${key}`, code: text === '' ? 'required' : 'invalid', ...error });
     values.push({ key, label, text });

@@ -27,7 +27,7 @@ export const clockAt = (clock: Clock, now: number, calendars?: CalendarLookup): 
       remainingMs: Math.max(0, clock.targetMs - clock.elapsedMs),
     };
   const { dueAt, elapsedMs, overrunMs } = planClock(
-    planRequestOf(clock, Math.max(now, clock.asOf)),
+    { ...planRequestOf(clock, Math.max(now, clock.asOf)), warnAtPct: [], steps: [] },
     calendars,
   );
   const late = dueAt !== null && (clock.stoppedAt === undefined ? now >= dueAt : clock.stoppedAt > dueAt);

@@ -1,17 +1,22 @@
 import { type ArchiveIndexRow, bytesOf, type Column, columnOf, pageSize, type Words, wordAt } from './row.ts';
 
 /** A condition on one word of a ticket; where the ticket has none, it does not hold. */
-export type Test = { of: Column; holds: (word: string) => boolean };
+export type Test = {
+  of: Column;
+  holds: (word: string) => boolean;
+  /** All the words for which it holds, if they are known. */
+  words?: readonly string[];
+};
 
 /** Openings in [from, to), epoch ms. */
 export type Opened = { from: number; to: number };
 
 /** That the word is one of these; no condition without them. */
 export const among = (of: Column, wanted: readonly string[] | undefined): Test[] =>
-  wanted === undefined ? [] : [{ of, holds: (word) => wanted.includes(word) }];
+  wanted === undefined ? [] : [{ of, words: wanted, holds: (word) => wanted.includes(word) }];
 
 export const equal = (of: Column, wanted: string | undefined): Test[] =>
-  wanted === undefined ? [] : [{ of, holds: (word) => word === wanted }];
+  wanted === undefined ? [] : [{ of, words: [wanted], holds: (word) => word === wanted }];
 
 export const isWithin = (at: number, opened: Opened | undefined): boolean =>
   opened === undefined || (opened.from <= at && at < opened.to);

@@ -70,12 +70,12 @@ export const wordAt = ({ places }: ColumnRow, place: number): number => places.c
 export const bytesOf = (bytes: Buffer | mongo.Binary): Buffer =>
   Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer);
 
-export type Asked = Pick<
+type Asked = Pick<
   TicketRow,
   'customer' | 'site' | 'module' | 'assignee' | 'state' | 'level' | 'sla' | 'tags' | 'majorIncident'
 >;
 
-export const wordsOf = ({
+const wordsOf = ({
   customer,
   site,
   module,

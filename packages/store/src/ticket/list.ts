@@ -1,170 +1,153 @@
+import { fieldPattern } from '@perennial/domain/request-type/match';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import { isEnded, nobody } from '@perennial/domain/ticket/rules';
-import { among, equal, isWithin, meets, type Opened, placesOf, type Test } from '../archive-index/find.ts';
-import {
-  type ArchiveIndexRow,
-  type Asked,
-  pageOf as indexPageOf,
-  pageSize,
-  wordsOf,
-} from '../archive-index/row.ts';
+import { isEnded, nobody, openStates } from '@perennial/domain/ticket/rules';
+import type { mongo } from 'mongoose';
+import { among, equal, type Opened, placesOf, type Test } from '../archive-index/find.ts';
+import { type ArchiveIndexRow, pageOf as indexPageOf, pageSize } from '../archive-index/row.ts';
 import type { StoreContext } from '../core/context.ts';
 import { numberCursor, pageOf } from '../core/cursor.ts';
 import { cachedByVersion } from '../core/lru-cache.ts';
 import { reach } from '../core/reach.ts';
 import type { TicketFilter } from '../ports.ts';
-import { counterOf, firstNumber, ticketNo } from './number.ts';
+import { ticketNo } from './number.ts';
 import { type TicketRow, ticketKey } from './row.ts';
 
 type Query = {
   tenant: string;
-  /** Narrows the read of open tickets. `tests` has it too. */
-  customer: string | undefined;
-  tests: Test[];
+  /** For ticket rows, open or archived. */
+  filter: mongo.Filter<TicketRow>;
+  /** The same for the archive index. Absent if a custom value is tested: those may be personal data, so it has none. */
+  tests: Test[] | undefined;
   opened: Opened | undefined;
-  states: readonly string[] | undefined;
-  /** Conditions on the record itself. Custom values may be personal data, so the archive index has none. */
-  custom: Record<string, unknown>;
 };
 
-/** Customers get only their own tickets. Filtering by another customer returns nothing. */
-const queryOf = (scope: Scope, f: TicketFilter): Query | undefined => {
-  const own = reach(scope, 'ticket.read');
-  if (!own) return undefined;
-  const { sla, tag, majorIncident } = f;
-  // Customers do not see these, and must not learn them by filtering.
-  if (own.customer !== undefined && (tag ?? majorIncident) !== undefined) return undefined;
+const filterOf = (f: TicketFilter, opened: Opened | undefined): mongo.Filter<TicketRow> => {
+  const { customer, site, module, assignee, majorIncident, tag, sla, requestType } = f;
+  const equalTo = {
+    customer,
+    site,
+    module,
+    assignee,
+    majorIncident,
+    sla,
+    tags: tag,
+    'record.requestType.no': requestType,
+  };
+  const field = f.field && { key: f.field.key, text: fieldPattern(f.field.text) };
   return {
-    tenant: own.tenant,
-    customer: own.customer ?? f.customer,
-    opened: scope.period,
-    states: f.state,
-    custom: {
-      ...(f.requestType && { 'record.requestType.no': f.requestType }),
-      ...(f.field && { 'record.fields.text': f.field.text, 'record.fields': { $elemMatch: f.field } }),
-    },
-    tests: [
-      ...equal('customer', own.customer),
-      ...equal('customer', f.customer),
-      ...equal('site', f.site),
-      ...equal('module', f.module),
-      ...equal('assignee', f.assignee),
-      ...equal('majorIncident', majorIncident),
-      ...(tag === undefined
-        ? []
-        : [{ of: 'tags', holds: (word) => word.split(',').includes(tag) } satisfies Test]),
-      ...among('state', f.state),
-      ...among('level', f.level),
-      ...(sla === undefined
-        ? []
-        : [{ of: 'sla', holds: (word) => word.split(' ').includes(sla) } satisfies Test]),
-    ],
+    ...Object.fromEntries(Object.entries(equalTo).filter(([, value]) => value !== undefined)),
+    ...(assignee === nobody && { assignee: { $exists: false }, $and: [{ state: { $in: openStates } }] }),
+    ...(f.state && { state: { $in: f.state } }),
+    ...(f.level && { level: { $in: f.level } }),
+    ...(opened && { openedAt: { $gte: opened.from, $lt: opened.to } }),
+    ...(field && { 'record.fields.text': field.text, 'record.fields': { $elemMatch: field } }),
   };
 };
 
-/** Numbers in [from, to). */
-type Window = { from: number; to: number };
+const containing = (of: Test['of'], separator: string, wanted: string | undefined): Test[] =>
+  wanted === undefined ? [] : [{ of, holds: (word) => word.split(separator).includes(wanted) }];
 
-const filterFields = {
-  _id: 0,
-  number: 1,
-  customer: 1,
-  site: 1,
-  module: 1,
-  state: 1,
-  level: 1,
-  assignee: 1,
-  sla: 1,
-  openedAt: 1,
-  position: 1,
-  tags: 1,
-  majorIncident: 1,
-} as const;
+const testsOf = (f: TicketFilter): Test[] => [
+  ...(['customer', 'site', 'module', 'assignee', 'majorIncident'] as const).flatMap((name) =>
+    equal(name, f[name]),
+  ),
+  ...among('state', f.state),
+  ...among('level', f.level),
+  ...containing('tags', ',', f.tag),
+  ...containing('sla', ' ', f.sla),
+];
+
+/** Customers get only their own tickets. Filtering by another customer returns nothing. */
+const queryOf = (scope: Scope, given: TicketFilter): Query | undefined => {
+  const own = reach(scope, 'ticket.read');
+  if (!own) return undefined;
+  // Customers do not see these, and must not learn them by filtering.
+  if (own.customer !== undefined && (given.tag ?? given.majorIncident) !== undefined) return undefined;
+  const { tenant, customer = given.customer } = own;
+  if ((given.customer ?? customer) !== customer) return undefined;
+  const wanted = { ...given, customer };
+  return {
+    tenant,
+    opened: scope.period,
+    filter: { ...filterOf(wanted, scope.period), tenant },
+    tests: given.requestType || given.field ? undefined : testsOf(wanted),
+  };
+};
+
+/** The `want` highest numbers in [from, to). */
+type Window = { from: number; to: number; want: number };
 
 type Found = { number: number /** Of its last change; none once it is archived. */; position?: number };
 
-/** The range of numbers bounds the scan. */
-const openIn = async (
-  { tickets }: StoreContext['rows'],
-  { tenant, customer, tests, opened, states, custom }: Query,
-  { from, to }: Window,
-): Promise<Found[]> => {
-  const found = await tickets
-    .find({
-      tenant,
-      ...(customer && { customer }),
-      ...custom,
-      ...(states ? { state: { $in: states } } : {}),
-      number: { $gte: from, $lt: to },
-    })
-    .project<Asked & Pick<TicketRow, 'number' | 'openedAt' | 'position'>>(filterFields)
-    .toArray();
-  return found
-    .filter(
-      (row) =>
-        isWithin(row.openedAt, opened) &&
-        meets({ ...(!isEnded(row.state) && { assignee: nobody }), ...wordsOf(row) }, tests),
+const newestIn = (
+  collection: mongo.Collection<TicketRow>,
+  { filter }: Query,
+  { from, to, want }: Window,
+): Promise<Found[]> =>
+  collection
+    .find(
+      { ...filter, number: { $gte: from, $lt: to } },
+      { sort: { number: -1 }, limit: want, batchSize: want + 1 },
     )
-    .map(({ number, position }) => ({ number, position }));
-};
+    .project<Found>({ _id: 0, number: 1, position: 1 })
+    .toArray();
 
-/** Stops at the page on which it has found the `want` newest. Reads only the columns that the query tests. */
+/** Most pages of the list lie within two rows of the index. Each further read takes this many times more. */
+const growth = 8;
+
+/** Reads only the index rows that have the wanted words, and only the columns that the query tests. */
 const archivedIn = async (
   { archive, archiveIndex }: StoreContext['rows'],
-  { tenant, tests, opened, custom }: Query,
-  { from, to }: Window,
-  want: number,
+  query: Query,
+  window: Window,
 ): Promise<number[]> => {
-  const matching =
-    Object.keys(custom).length === 0
-      ? undefined
-      : new Set(await archive.distinct('number', { tenant, ...custom, number: { $gte: from, $lt: to } }));
+  const { tenant, tests, opened } = query;
+  if (!tests) return (await newestIn(archive, query, window)).map(({ number }) => number);
+  const { from, to, want } = window;
   const isTested = { $in: ['$$this.name', ['state', ...tests.map(({ of }) => of)]] };
-  const pages = archiveIndex
-    .find(
-      { tenant, page: { $gte: indexPageOf(from), $lte: indexPageOf(to - 1) } },
-      { sort: { page: -1 }, batchSize: 16 },
-    )
-    .project<ArchiveIndexRow>({
-      page: 1,
-      openedAt: 1,
-      columns: { $filter: { input: '$columns', cond: isTested } },
-    });
+  const hasWords = tests.flatMap(({ of, words }) =>
+    words ? [{ columns: { $elemMatch: { name: of, words: { $in: words } } } }] : [],
+  );
   const found: number[] = [];
-  for await (const page of pages) {
-    const numbers = placesOf(page, tests, opened).map((place) => page.page * pageSize + place);
-    found.push(
-      ...numbers.filter((number) => from <= number && number < to && (matching?.has(number) ?? true)),
-    );
-    if (found.length >= want) break;
+  for (let limit = 2, last = indexPageOf(to - 1); ; limit *= growth) {
+    const pages = await archiveIndex
+      .find(
+        { $and: [{ tenant, page: { $gte: indexPageOf(from), $lte: last } }, ...hasWords] },
+        { sort: { page: -1 }, limit },
+      )
+      .project<ArchiveIndexRow>({
+        page: 1,
+        openedAt: 1,
+        columns: { $filter: { input: '$columns', cond: isTested } },
+      })
+      .toArray();
+    for (const page of pages) {
+      const numbers = placesOf(page, tests, opened).map((place) => page.page * pageSize + place);
+      found.push(...numbers.filter((number) => from <= number && number < to));
+      if (found.length >= want) return found;
+      last = page.page - 1;
+    }
+    if (pages.length < limit) return found;
   }
-  return found;
 };
-
-/** Searches the newest numbers first, widening the range by this factor each time. */
-const growth = 8;
 
 const search = async (
   rows: StoreContext['rows'],
   query: Query,
-  { below, want, openOnly }: { below: number | undefined; want: number; openOnly: boolean },
+  {
+    below = Number.MAX_SAFE_INTEGER,
+    want,
+    openOnly,
+  }: { below: number | undefined; want: number; openOnly: boolean },
 ): Promise<Found[]> => {
-  const found: Found[] = [];
-  let to = below ?? Number.MAX_SAFE_INTEGER;
-  let from = indexPageOf(below === undefined ? await counterOf(rows, query.tenant) : below - 1) * pageSize;
-  for (let width = pageSize; ; width *= growth) {
-    const window = { from, to };
-    // Open tickets first, so that one archived between the two queries is not missed.
-    const open = await openIn(rows, query, window);
-    const old = openOnly ? [] : await archivedIn(rows, query, window, want - found.length);
-    const seen = new Set(open.map(({ number }) => number));
-    const rest = old.filter((number) => !seen.has(number)).map((number) => ({ number }));
-    found.push(...[...open, ...rest].sort((a, b) => b.number - a.number));
-    if (found.length >= want || from <= firstNumber) return found.slice(0, want);
-    to = from;
-    from = Math.max(0, from - width);
-  }
+  // Open tickets first, so that one archived between the two queries is not missed.
+  const open = await newestIn(rows.tickets, query, { from: 0, to: below, want });
+  if (openOnly) return open;
+  const old = await archivedIn(rows, query, { from: open[want - 1]?.number ?? 0, to: below, want });
+  const seen = new Set(open.map(({ number }) => number));
+  const rest = old.filter((number) => !seen.has(number)).map((number) => ({ number }));
+  return [...open, ...rest].sort((a, b) => b.number - a.number).slice(0, want);
 };
 
 /** Size of the record cache, keyed by id and change position. A refreshed board reads only changed tickets. */
