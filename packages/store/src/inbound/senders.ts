@@ -1,5 +1,5 @@
 /** Finds who has an address: in the registers, and among the addresses that agents have linked. */
-import { addressKey } from '@perennial/domain/inbound/address';
+import { addressKey, listsPhone } from '@perennial/domain/inbound/address';
 import type { InboundChannel, Sender } from '@perennial/domain/inbound/rules';
 import type { Customer, Person, Site } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -49,8 +49,9 @@ export const senderRepository = ({ rows, transact, now }: StoreContext): SenderR
     tenant: string,
     field: 'email' | 'phone' | 'wecom',
     key: string,
+    matches = (entry: string): boolean => addressKey(field, entry) === key,
   ): Promise<Known> => {
-    const has = (contact: Omit<Contact, 'name'>): boolean => addressKey(field, contact[field] ?? '') === key;
+    const has = (contact: Omit<Contact, 'name'>): boolean => matches(contact[field] ?? '');
     const found = await rows.registers
       .find<Found>({
         tenant,
@@ -116,9 +117,10 @@ export const senderRepository = ({ rows, transact, now }: StoreContext): SenderR
       if (key === '' || channel === 'chatbot' || channel === 'self-diagnosis')
         return { senders: [], isStaff: false };
       const known = await inRegisters(tenant, channel, key);
-      return known.senders.length > 0
-        ? known
-        : { ...known, senders: await linked(tenant, linkId(channel, address)) };
+      if (known.senders.length > 0) return known;
+      const senders = await linked(tenant, linkId(channel, address));
+      if (senders.length > 0 || known.isStaff || channel !== 'phone') return { ...known, senders };
+      return inRegisters(tenant, channel, key, (entry) => listsPhone(entry, address));
     },
     link: (scope, channel, address, sender) =>
       transact(async (session) => {

@@ -93,6 +93,38 @@ test('a missed call becomes a call-back task with a clock, which logging the cal
   expect((await waiting()).map(({ id }) => id)).not.toContain(tasks[0].id);
 });
 
+test('a number that is missed twice has one task, which an answered call ends; withheld numbers stay apart', async () => {
+  const before = (await waiting()).length;
+  for (const from of ['13700000001', '+8613700000001', 'anonymous', 'anonymous'])
+    await aCall(from)('hangup', { cause: 'noAnswer' });
+  expect(await waiting()).toHaveLength(before + 3);
+  for (const from of ['13700000001', 'anonymous']) await aCall(from)('answer');
+  expect(await waiting()).toHaveLength(before + 2);
+});
+
+test.each([
+  ['0512-66660001-802', '051266660001', 1],
+  ['(0512)6666 0002 分机 12', '051266660002', 1],
+  ['13800002222/13800003333', '13800003333', 1],
+  ['手机 13800002222 座机 0512-66660005', '+8651266660005', 1],
+  ['0512-66660003', '66660003', 1],
+  ['66660004', '051266660004', 1],
+  ['0512-66660003', '02866660003', 0],
+  ['13866660003', '66660003', 0],
+  ['0512-66660001-802', '802', 0],
+])('the entry %s and a call from %s suggest %i caller', async (phone, from, count) => {
+  const { store, scopeOf } = box.world;
+  const customer = await store.registers.get(scopeOf('lead'), 'customers', 'bohai');
+  await store.registers.put(
+    scopeOf('lead'),
+    'customers',
+    [{ ...customer, contacts: [{ name: '李娜', phone }] }],
+    'new number',
+  );
+  await aCall(from)('newCall');
+  expect((await newest()).callers).toHaveLength(count);
+});
+
 test('a wrong token or vendor is refused, and a malformed event shows in the channel’s health', async () => {
   const body = { event: 'ringing' };
   for (const path of ['north/pbx/wrong', `south/pbx/${ctiToken}`])

@@ -1,4 +1,5 @@
 /** Calls as agents see them: who is calling, their open tickets, and logging the call. */
+
 import { callStates, remoteNumber, stateOf } from '@perennial/domain/call/rules';
 import { DomainError, invalidField, notFound } from '@perennial/domain/errors';
 import type { InboundDraft } from '@perennial/domain/inbound/rules';
@@ -13,6 +14,7 @@ import { adoptInbound, adoptionOf, concludeAdoption } from '../../inbound/action
 import { receiveInbound } from '../../inbound/actions/receive.ts';
 import { ticketStatuses } from '../../inbound/actions/status.ts';
 import { inboundSchema, senderSchema } from '../../inbound/api/index.ts';
+import { endCallBacks } from './call-backs.ts';
 import { draftOf } from './draft.ts';
 
 const tag = 'Calls';
@@ -112,6 +114,7 @@ export const callRoutes: Routes = (app, deps) => {
       };
       const message = await (earlier ? adoptInbound(deps, scope, earlier.id, body) : logNew());
       if (message.ticket) await store.calls.logged(call, message.ticket);
+      await endCallBacks(store, scope, call);
       return respond(message);
     },
   });

@@ -1,10 +1,11 @@
 /** The webhook of a phone system, in the shape of Zammad's generic CTI. */
+
 import { hash, timingSafeEqual } from 'node:crypto';
 import { isMissed } from '@perennial/domain/call/rules';
 import { callEvent } from '@perennial/domain/call/schema';
 import { DomainError } from '@perennial/domain/errors';
 import { systemActor } from '@perennial/domain/scope/rules';
-import { english, msg } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import { parseJson, readText } from '@perennial/service-kit/body';
 import { limitRefused } from '@perennial/service-kit/rate-limit';
 import { route } from '@perennial/service-kit/route';
@@ -12,6 +13,7 @@ import type { Context } from 'hono';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { receiveInbound } from '../../inbound/actions/receive.ts';
+import { endCallBacks, joinCallBacks } from './call-backs.ts';
 import { draftOf } from './draft.ts';
 
 const isSame = (a: string, b: string): boolean =>
@@ -49,17 +51,13 @@ export const callWebhook: Routes = (app, deps) => {
           throw e;
         });
       const call = await store.calls.record(channel, event, c.var.receivedAt);
-      if (isMissed(call)) await receiveInbound(deps, tenant, draftOf(call, 'missed'));
-      else if (call.endedAt !== undefined && event.event === 'answer') {
-        // The hang-up overtook the answer, so the call looked missed.
-        const scope = { tenant, actor: systemActor, requestId: c.var.requestId };
-        const task = await store.inbound.find(tenant, draftOf(call, 'missed'));
-        if (task?.outcome === 'triage')
-          await store.inbound.dismiss(scope, task.id, {
-            reason: english('call.wasAnswered'),
-            sameSender: false,
-          });
+      const scope = { tenant, actor: systemActor, requestId: c.var.requestId };
+      if (isMissed(call)) {
+        await receiveInbound(deps, tenant, draftOf(call, 'missed'));
+        await joinCallBacks(store, scope, call);
       }
+      // Also the call's own task, if its hang-up overtook its answer.
+      if (call.answeredAt !== undefined) await endCallBacks(store, scope, call);
       await store.channels.report(channel);
       return c.json({});
     },

@@ -15,6 +15,7 @@ export const inbound = {
   'call.badToken': 'The token in the URL is wrong, or the phone channel is switched off.',
   'call.badForm': 'The form data could not be read.',
   'call.tokenFormat': 'Use 24 to 128 letters, digits, hyphens or underscores.',
+  'call.missedAgain': 'This number already has a call-back task',
   'call.wasAnswered': 'The call was answered',
 
   'channel.notFound': 'Channel {id} does not exist.',

@@ -18,6 +18,7 @@ export const inbound = {
   'call.badToken': 'URL 中的令牌有误，或该电话渠道已停用。',
   'call.badForm': '无法解析表单数据。',
   'call.tokenFormat': '请使用 24 至 128 位字母、数字、连字符或下划线。',
+  'call.missedAgain': '该号码已有回拨任务',
   'call.wasAnswered': '该来电已接听',
 
   'channel.notFound': '渠道 {id} 不存在。',
