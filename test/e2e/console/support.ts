@@ -31,7 +31,7 @@ export const supportJourneys = (its: Its): void => {
     await say('The finance ledger shows last year', /no reliable answer/);
     await press(page, button(page, 'Open a ticket'));
     await press(page, button(page, 'Acme 苏州仓库'));
-    await button(page, 'Critical work is blocked').waitFor();
+    await button(page, 'One module is blocked').waitFor();
     const no = numberIn(await say('3', /I have opened ticket/));
     expect(await ticket(no)).toMatchObject({
       channel: 'chatbot',

@@ -24,6 +24,7 @@ export type Purpose = 'ticket' | 'emergency' | 'handover' | 'addition' | 'messag
 export type Action =
   | { kind: 'search'; question: string }
   | { kind: 'read'; no: string }
+  | { kind: 'locate'; ticket: string; site: string }
   | { kind: 'status'; no?: string | undefined }
   | { kind: 'open'; purpose: Purpose; draft: Draft; facts: TicketFacts }
   /** Without `ticket`, the message joins the one that waits in the triage inbox. */
@@ -40,9 +41,21 @@ export type DialogueEvent =
   | { kind: 'articles'; articles: Citation[] }
   /** `open` is the ticket that was asked for, if it takes messages. */
   | { kind: 'statuses'; text: string; open?: string | undefined }
-  | { kind: 'delivered'; purpose: Purpose; inbound: string; ticket?: { no: string; status: string } };
+  | {
+      kind: 'delivered';
+      purpose: Purpose;
+      inbound: string;
+      ticket?: { no: string; status: string; lacksSite?: boolean };
+    }
+  | { kind: 'located'; no: string; site: string };
 
-export type Move = { state: ChatState; replies: Reply[]; action?: Action };
+export type Move = {
+  state: ChatState;
+  replies: Reply[];
+  action?: Action;
+  /** The user said that the draft needs nobody. */
+  isSettled?: boolean;
+};
 
 export const choicesOf = (
   t: ChatTranslate,
@@ -60,3 +73,8 @@ export const withPerson = (about: Pick<ChatState, 'ticket' | 'waiting'>, t: Chat
   choices: [{ id: 'menu', label: t('choice.leave') }],
   ...about,
 });
+
+export const asksForSite = ({ choices }: ChatState): boolean =>
+  choices.some(({ id }) => id.startsWith('site:'));
+
+export const isDrafting = ({ step }: ChatState): boolean => step !== 'idle' && step !== 'person';

@@ -14,23 +14,50 @@ const fold = (text: string): string => text.normalize('NFKC').toLowerCase().trim
 const namedIn = <P extends Place>(text: string, places: P[]): P | undefined =>
   only(places.filter(({ names }) => names.some((name) => fold(text).includes(fold(name)))));
 
+/** The Latin words of a text, and its pairs of Chinese characters. */
+const partsOf = (text: string): string[] =>
+  [...fold(text).matchAll(/(?=(\p{sc=Han}{2}))|[a-z]{3,}/gu)].map(([word, pair]) => pair ?? word);
+
+/** The places of which the text has a part that no other name has, as 成都 in 成都这边. */
+const hintedAt = <P extends Place>(text: string, places: P[]): P[] => {
+  const named = places.map((place) => ({ place, parts: place.names.flatMap(partsOf) }));
+  return [
+    ...new Set(
+      partsOf(text).flatMap((part) => only(named.filter(({ parts }) => parts.includes(part)))?.place ?? []),
+    ),
+  ];
+};
+
+const filler = /^(?:我们?)?[是在]?|(?:[这那][边里儿]|模块)?的?[。.!]?$/g;
+
 /** An answer to the question may also be a part of the name. */
-export const typedAs = <P extends Place>(text: string, places: P[]): P | undefined =>
-  places.find(({ id, names }) => [id, ...names].some((name) => fold(name) === fold(text))) ??
-  namedIn(text, places) ??
-  (fold(text).length < 2
-    ? undefined
-    : only(places.filter(({ names }) => names.some((name) => fold(name).includes(fold(text))))));
+export const typedAs = <P extends Place>(text: string, places: P[]): P | undefined => {
+  const exact = places.find(({ id, names }) => [id, ...names].some((name) => fold(name) === fold(text)));
+  if (exact || /不是|不在|正常|没问题|\b(?:not|fine)\b/i.test(text)) return exact;
+  const part = fold(text)
+    .replace(/^(?:(?:it's|it is|we are|in|at|the) )+/, '')
+    .replaceAll(filler, '');
+  return (
+    namedIn(text, places) ??
+    (part.length < 2
+      ? undefined
+      : only(places.filter(({ names }) => names.some((name) => fold(name).includes(part)))))
+  );
+};
+
+export const offer = (kind: string, places: Place[]): Choice[] =>
+  places.slice(0, maxOffered).map(({ id, label }) => ({ id: `${kind}:${id}`, label }));
 
 /** Adds the site and module that are known without asking. */
 export const inferred = (draft: Draft, { sites, known }: DialogueContext): Draft => {
   const withId = <P extends Place>(places: P[], id: string | undefined) =>
     places.find((one) => one.id === id);
-  const site =
-    withId(sites, draft.site) ?? namedIn(draft.text, sites) ?? withId(sites, known.site) ?? only(sites);
-  const modules = site?.modules ?? [];
-  const module = withId(modules, known.module) ?? namedIn(draft.text, modules) ?? only(modules);
-  return { ...draft, site: site?.id, module: draft.module ?? module?.id };
+  const isElsewhere = hintedAt(draft.text, sites).some(({ id }) => id !== known.site);
+  const site = draft.site ?? (withId(sites, isElsewhere ? undefined : known.site) ?? only(sites))?.id;
+  const modules = withId(sites, site)?.modules ?? [];
+  const module = draft.module ?? (withId(modules, known.module) ?? only(modules))?.id;
+  const guess = module === undefined ? namedIn(draft.text, modules) : undefined;
+  return guess ? { ...draft, site, module: guess.id, isModuleGuessed: true } : { ...draft, site, module };
 };
 
 export const open = (
@@ -42,7 +69,7 @@ export const open = (
 ): Move => {
   const draft = inferred(given, context);
   const { site, module } = draft;
-  const place = { ...(site && { site }), ...(module && { module }) };
+  const place = { ...(site && { site }), ...(module && !draft.isModuleGuessed && { module }) };
   return { state, replies: [], action: { kind: 'open', purpose, draft, facts: { ...place, ...facts } } };
 };
 
@@ -59,8 +86,6 @@ export const askNext = ({ ticket }: ChatState, given: Draft, context: DialogueCo
     },
     replies: [{ text }],
   });
-  const offer = (kind: string, places: Place[]): Choice[] =>
-    places.slice(0, maxOffered).map(({ id, label }) => ({ id: `${kind}:${id}`, label }));
   const modules = sites.find(({ id }) => id === draft.site)?.modules ?? [];
   if (draft.text === '')
     return ask('describe', t(draft.files.length > 0 ? 'gotFiles' : 'askDescription'), []);

@@ -174,3 +174,39 @@ test('the acknowledgement of a ticket offers to confirm an outage', () => {
     ticket: 'T-1001',
   });
 });
+
+test.each([
+  ['就我一个人', 'user'],
+  ['不止我一个人，我们部门都这样', 'department'],
+  ['财务模块进不去，其他模块正常', 'module'],
+  ['不是所有人，两个人', 'user'],
+  ['全公司', 'site'],
+  ['Just me.', 'user'],
+  ['not only me', undefined],
+  ['二十三个人', undefined],
+  ['不清楚', undefined],
+  ['快点吧', undefined],
+])('the typed impact "%s" opens the ticket as %s', (text, impact) => {
+  const { action } = play(['1', '单据保存不了', '苏州这边', '财务模块', text]);
+  expect(action).toMatchObject({ kind: 'open', facts: { site: 'sz', module: 'finance' } });
+  expect(action.facts.impact).toBe(impact);
+});
+
+test('no question is asked a third time, and a guess is not passed on as a fact', () => {
+  expect(play(['1', 'It hangs', '不是苏州', 'hm', 'hm']).action.facts).toEqual({});
+  expect(play(['1', '库存单据打不开', '1', 'hm']).action.facts).toEqual({ site: 'sh' });
+  expect(play(['苏州这边系统挂了，所有人都登不上'], { known: { site: 'sh' } }).action.facts).toEqual({});
+});
+
+test('an outage is opened first, and its site asked for afterwards', () => {
+  const ticket = { no: 'T-1001', status: '', lacksSite: true };
+  const { state, replies } = reduce(
+    idle({}, t),
+    { kind: 'delivered', purpose: 'emergency', inbound: 'm', ticket },
+    usual,
+  );
+  expect(replies[0].text).toContain(t('askSite'));
+  for (const text of ['2', '是苏州这边'])
+    expect(play([text], {}, state).action).toEqual({ kind: 'locate', ticket: 'T-1001', site: 'sz' });
+  expect(play(['请快点'], {}, state).action).toMatchObject({ kind: 'append' });
+});

@@ -1,18 +1,21 @@
 /** The dialogue, as a pure reducer. It reads and writes nothing: it returns an action and waits for its result. */
+
 import { asksForStatus, isCourtesy, ticketNumbersIn } from '../inbound/read-text.ts';
-import { judgeOutage } from '../inbound/urgency/judge.ts';
+import { judgeOutage, mentionsTrouble } from '../inbound/urgency/judge.ts';
 import { shorten } from '../text/rules.ts';
 import { type MessageAttachment, maxAttachments } from '../ticket/message/rules.ts';
 import { commandIn, isGreeting, positionIn, yesOrNo } from './commands.ts';
 import {
+  asksForSite,
   choicesOf,
   type DialogueContext,
   type DialogueEvent,
   idle,
+  isDrafting,
   type Move,
   withPerson,
 } from './dialogue.ts';
-import { askNext, open, typedAs } from './draft.ts';
+import { askNext, offer, open, typedAs } from './draft.ts';
 import {
   type ChatInput,
   type ChatState,
@@ -21,6 +24,7 @@ import {
   severities,
   severityNames,
 } from './rules.ts';
+import { impactIn } from './typed-impact.ts';
 
 const maxDescription = 8_000;
 const alwaysOffered: readonly string[] = ['open', 'status', 'person', 'menu'];
@@ -36,15 +40,14 @@ const extended = (draft: Draft, text: string, files: MessageAttachment[] = []): 
   files: [...draft.files, ...files].slice(0, maxAttachments),
 });
 
-const isDrafting = ({ step }: ChatState): boolean => step !== 'idle' && step !== 'person';
-
 /** The choice that the input picks, by its id, its number or its label. */
-export const choiceIn = ({ step, choices }: ChatState, input: ChatInput): Choice | undefined => {
+export const choiceIn = (state: ChatState, input: ChatInput): Choice | undefined => {
+  const { step, choices } = state;
   if ('choice' in input) return choices.find(({ id }) => id === input.choice);
   const answer = choices.some(({ id }) => id === 'notDown') ? yesOrNo(input.text) : undefined;
   if (answer !== undefined) return choices.find(({ id }) => id === (answer ? 'down' : 'notDown'));
   // A number may be the answer to an agent's question.
-  const position = step === 'person' ? undefined : positionIn(input.text);
+  const position = step === 'person' && !asksForSite(state) ? undefined : positionIn(input.text);
   const typed = input.text.trim().toLowerCase();
   return position === undefined
     ? choices.find(({ label }) => label.toLowerCase() === typed)
@@ -77,6 +80,8 @@ const choose = (state: ChatState, id: string, context: DialogueContext): Move =>
       return handOver(state, context);
     case 'site':
     case 'module':
+      if (state.step === 'person' && state.ticket)
+        return { state, replies: [], action: { kind: 'locate', ticket: state.ticket, site: value } };
       return askNext(state, { ...draft, [kind]: value }, context);
     case 'impact': {
       const name = severityNames.find((one) => one === value) ?? 'user';
@@ -104,8 +109,16 @@ const choose = (state: ChatState, id: string, context: DialogueContext): Move =>
     case 'talk':
       return say(withPerson({ ticket: value }, t), t('talking', { no: value }));
     default:
-      return say(idle(state, t), t('anythingElse'));
+      return { ...say(idle(state, t), t('anythingElse')), isSettled: id !== 'menu' || isDrafting(state) };
   }
+};
+
+/** A question that gets no answer is asked once more, and then left open. */
+const withAnswer = (draft: Draft, step: ChatState['step'], id: string | undefined): Draft => {
+  if (step !== 'site' && step !== 'module') return draft;
+  return id !== undefined || draft.repeated === step
+    ? { ...draft, [step]: id ?? '' }
+    : { ...draft, repeated: step };
 };
 
 /** Free text while a ticket is being drafted: a name that was asked for, or more of the description. */
@@ -117,12 +130,18 @@ const continueDraft = (
 ): Move => {
   const { sites, t } = context;
   const draft = extended(draftOf(state, context), '', files);
+  if (state.step === 'impact' && text !== '')
+    return open(state, 'ticket', extended(draft, text), impactIn(text), context);
   const modules = sites.find(({ id }) => id === draft.site)?.modules ?? [];
   const place = typedAs(text, state.step === 'site' ? sites : state.step === 'module' ? modules : []);
   // A sentence that also names the place belongs to the description.
   const isOnlyName = place?.names.some((name) => text.length <= name.length + 4);
   const described = isOnlyName ? draft : extended(draft, text);
-  const move = askNext(state, place ? { ...described, [state.step]: place.id } : described, context);
+  const move = askNext(
+    state,
+    text === '' ? described : withAnswer(described, state.step, place?.id),
+    context,
+  );
   const keptFiles = files.length > 0 && move.state.step !== 'describe';
   return keptFiles ? { ...move, replies: [{ text: t('keptFiles') }, ...move.replies] } : move;
 };
@@ -173,7 +192,13 @@ const read = (state: ChatState, input: ChatInput, context: DialogueContext): Mov
     replies: [],
     action: { kind: 'append', purpose: 'message', ticket, text, files },
   };
-  const verdict = judgeOutage(text);
+  const site =
+    step === 'person' && asksForSite(state) && files.length === 0 ? typedAs(text, context.sites) : undefined;
+  // A longer message is for the engineer to read.
+  if (site && text.length <= site.label.length + 4) return choose(state, `site:${site.id}`, context);
+  // On its own, "all of our department" reads like an outage.
+  const isOnlyImpact = step === 'impact' && impactIn(text).urgency !== undefined && !mentionsTrouble(text);
+  const verdict = isOnlyImpact ? 'none' : judgeOutage(text);
   if (verdict === 'outage') {
     if (context.hasEmergency)
       return step === 'person'
@@ -181,7 +206,12 @@ const read = (state: ChatState, input: ChatInput, context: DialogueContext): Mov
         : { ...pass, action: { kind: 'append', purpose: 'handover', ticket, text, files } };
     const before = isDrafting(state) ? state.draft : undefined;
     // No urgency: the inbound port then makes it a P1, whatever the contract's matrix says.
-    const draft = { ...before, id: context.key, text, files: [...(before?.files ?? []), ...files] };
+    const draft = {
+      ...before,
+      id: context.key,
+      text: before && step === 'impact' ? extended(before, text).text : text,
+      files: [...(before?.files ?? []), ...files],
+    };
     return open(state, 'emergency', draft, {}, context);
   }
   const command = files.length > 0 ? undefined : commandIn(text);
@@ -200,7 +230,7 @@ const read = (state: ChatState, input: ChatInput, context: DialogueContext): Mov
 const delivered = (
   state: ChatState,
   { purpose, inbound, ticket }: Extract<DialogueEvent, { kind: 'delivered' }>,
-  { t }: DialogueContext,
+  { t, sites }: DialogueContext,
 ): Move => {
   if (purpose === 'message') return { state: { ...state, ticket: ticket?.no ?? state.ticket }, replies: [] };
   if (!ticket) return say(withPerson({ waiting: state.waiting ?? inbound }, t), t('waiting'));
@@ -213,8 +243,15 @@ const delivered = (
     }
     case 'addition':
       return say(idle(about, t), t('added', ticket));
-    case 'emergency':
-      return say(withPerson(about, t), t('emergency', ticket));
+    case 'emergency': {
+      const next = withPerson(about, t);
+      if (!ticket.lacksSite || sites.length < 2) return say(next, t('emergency', ticket));
+      // Asked only now, so that the page does not wait for the answer.
+      return say(
+        { ...next, choices: [...offer('site', sites), ...next.choices] },
+        `${t('emergency', ticket)}\n${t('askSite')}`,
+      );
+    }
     case 'handover':
       return say(withPerson(about, t), t('handedOver', ticket));
   }
@@ -252,6 +289,8 @@ export const reduce = (state: ChatState, event: DialogueEvent, context: Dialogue
       const choices = [...(state.draft ? addTo(no) : talk), ...idle(state, t).choices];
       return say({ ...state, choices }, text);
     }
+    case 'located':
+      return say(withPerson({ ticket: event.no }, t), t('located', event));
     case 'delivered':
       return delivered(state, event, context);
   }

@@ -20,6 +20,8 @@ export const chatLimits = {
   questionMs: 30 * minute,
   draftMs: day,
   handoverMs: 3 * day,
+  /** After this long without a message, a report that is not on a ticket goes to the triage inbox. */
+  unfinishedMs: 3 * minute,
 } as const;
 
 /** The one question that stands for impact and urgency. */
@@ -41,9 +43,13 @@ export type Draft = {
   id: string;
   text: string;
   files: MessageAttachment[];
+  /** These two are empty if the user does not know. */
   site?: string | undefined;
-  /** Empty if the user does not know. */
   module?: string | undefined;
+  /** The module was read from the text, not chosen. */
+  isModuleGuessed?: true;
+  /** The question that was asked twice. It is not asked a third time. */
+  repeated?: ChatState['step'];
 };
 
 export type ChatState = {
@@ -59,6 +65,9 @@ export type ChatState = {
 };
 
 export type ChatInput = { text: string; files?: MessageAttachment[] } | { choice: string };
+
+/** A report that is not on a ticket yet. `draft` began it, and `inbound` is the message that takes it to a person. */
+export type Unfinished = { draft: string; inbound: string };
 
 export type Turn = {
   tenant: string;
@@ -77,4 +86,5 @@ export type Turn = {
   state: ChatState;
   /** Set if the transcript up to this turn is on a ticket. */
   delivered?: true;
+  unfinished?: Unfinished | undefined;
 };

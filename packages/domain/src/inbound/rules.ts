@@ -94,6 +94,7 @@ export const triageReasons = [
   'failed',
   'missedCall',
   'wantsPerson',
+  'leftChat',
   'afterClosing',
   'maybeOutage',
 ] as const;

@@ -34,6 +34,10 @@ export interface InboundRepository {
   ): Promise<InboundMessage[]>;
   /** As `accept`, but leased to the caller, who processes it at once. */
   acceptLeased(tenant: string, draft: InboundDraft): Promise<InboundMessage>;
+  /** Stores a message to be processed at `dueAt`. A repeat postpones it and replaces its content, until an agent has handled it. */
+  defer(tenant: string, draft: InboundDraft, dueAt: number): Promise<InboundMessage>;
+  /** Deletes a deferred message, unless an agent has handled it or somebody was paged for it. */
+  withdraw(message: InboundMessage): Promise<void>;
   /** Messages that wait to be processed, of every vendor, oldest first. */
   lease(limit: number): Promise<{ message: InboundMessage; attempts: number }[]>;
   retry(message: InboundMessage, at: number): Promise<void>;

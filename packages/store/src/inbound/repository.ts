@@ -15,6 +15,8 @@ import { triageInbox } from './triage.ts';
 
 const latestMails = 50;
 
+const unhandled = { state: { $ne: 'done' }, 'message.adoption': { $exists: false } } as const;
+
 export const inboundRepository = (context: StoreContext): InboundRepository => {
   const { rows, transact, now } = context;
   const insert = async (
@@ -45,6 +47,23 @@ export const inboundRepository = (context: StoreContext): InboundRepository => {
         return messages;
       }),
     acceptLeased: (tenant, draft) => transact((session) => insert(session, tenant, draft, now() + leaseMs)),
+    defer: (tenant, draft, dueAt) =>
+      transact(async (session) => {
+        const stored = await insert(session, tenant, draft, dueAt);
+        const { _id, message } = newRow(tenant, draft, now(), dueAt);
+        const $set = { message: { ...stored, ...message }, ...(!stored.outcome && { dueAt }) };
+        await rows.inbound.updateOne({ _id, ...unhandled }, { $set }, { session, ignoreUndefined: true });
+        return stored;
+      }),
+
+    async withdraw(message) {
+      await rows.inbound.deleteOne({
+        _id: rowId(message),
+        ...unhandled,
+        'message.pagedAt': { $exists: false },
+      });
+    },
+
     find: async (tenant, draft) =>
       (await rows.inbound.findOne({ _id: newRow(tenant, draft, 0, 0)._id }))?.message,
     lease: (limit) => leaseRows(rows.inbound, transact, now(), leaseMs, limit),

@@ -1,17 +1,20 @@
 /** Carries out what the dialogue asks for. Everything that writes goes through the inbound port, and is safe to repeat. */
+
 import type { Action, DialogueEvent } from '@perennial/domain/chat/dialogue';
 import type { Turn } from '@perennial/domain/chat/rules';
 import type { InboundDraft } from '@perennial/domain/inbound/rules';
 import { oneLine, shorten } from '@perennial/domain/text/rules';
+import { sourceOf } from '@perennial/domain/ticket/context/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { isEnded, openStates } from '@perennial/domain/ticket/rules';
 import { chatMessages } from '@perennial/messages/chat';
-import type { InboundDeps } from '../../inbound/actions/deps.ts';
+import { type InboundDeps, isRefusal } from '../../inbound/actions/deps.ts';
 import { receiveInbound } from '../../inbound/actions/receive.ts';
 import { statusOf, statusText } from '../../inbound/actions/status.ts';
 import { agentReplies } from './agent-replies.ts';
-import { addressOf, type Chat, refOf, scopeOf } from './chat.ts';
+import { type Chat, originOf, refOf, scopeOf } from './chat.ts';
 import { findAnswer, quoteArticle } from './find-answer.ts';
+import { locate } from './locate.ts';
 
 /** The turn that is being taken, and those before it. */
 export type Taking = { key: string; at: number; said: string; before: Turn[] };
@@ -20,7 +23,7 @@ const maxTranscript = 11_000;
 const transcriptMs = 86_400_000;
 
 /** The last day's turns that are not on a ticket yet. If they are too long, the end is kept. */
-const transcriptOf = ({ sender, locale, screen }: Chat, { at, said, before }: Taking): string => {
+export const transcriptOf = ({ sender, locale, screen }: Chat, { at, said, before }: Taking): string => {
   const t = chatMessages(locale);
   const unsent = before.slice(before.findLastIndex(({ delivered }) => delivered) + 1);
   // Indented, so that a user cannot forge another speaker's line.
@@ -70,22 +73,23 @@ const deliver = async (
   taking: Taking,
   action: Extract<Action, { purpose: string }>,
 ): Promise<DialogueEvent> => {
-  const { tenant, surface, source, sender, replyTo, locale } = chat;
-  const { name, ...identity } = sender;
+  const { tenant, replyTo, locale } = chat;
   const content = contentOf(chat, taking, action);
   const message = await receiveInbound(deps, tenant, {
     ...content,
-    channel: surface === 'wecom' ? 'wecom' : 'chatbot',
+    ...originOf(chat),
     receivedAt: taking.at,
-    from: { address: addressOf(chat), name, verified: true, identity },
-    ...(source && { source }),
     ...(action.purpose === 'emergency' && { confirmsOutage: true }),
     // The port would confirm a message for triage, and the assistant is silent by then.
     ...(replyTo && content.intent?.kind !== 'triage' && { replyTo }),
   });
   const no = message.outcome === 'triage' ? undefined : message.ticket;
   const record = no && (await deps.store.tickets.get(scopeOf(chat), no))?.record;
-  const ticket = record && { no: record.no, status: statusText([statusOf(record)], locale) };
+  const ticket = record && {
+    no: record.no,
+    status: statusText([statusOf(record)], locale),
+    lacksSite: sourceOf(record, 'site') !== 'stated',
+  };
   return { kind: 'delivered', purpose: action.purpose, inbound: message.id, ...(ticket && { ticket }) };
 };
 
@@ -127,6 +131,18 @@ export const act = async (
         await deps.store.searchMisses.record(scopeOf(chat), action.question);
       return { kind: 'articles', articles };
     }
+    case 'locate':
+      return locate(deps, chat, taking, action).catch((e: unknown) => {
+        if (!isRefusal(e)) throw e;
+        // The ticket cannot move there, as under another contract. The engineer must still learn the answer.
+        return deliver(deps, chat, taking, {
+          kind: 'append',
+          purpose: 'handover',
+          ticket: action.ticket,
+          text: '',
+          files: [],
+        });
+      });
     case 'read':
       return { kind: 'articles', articles: await quoteArticle(deps.store, scopeOf(chat), action.no) };
     case 'status':

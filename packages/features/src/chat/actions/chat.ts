@@ -36,3 +36,14 @@ export const scopeOf = (chat: Chat): Scope => {
 /** Erasure recognises a person by this. */
 export const addressOf = ({ surface, sender, userId }: Chat): string =>
   surface === 'wecom' ? userId : (sender.email ?? userId);
+
+/** The inbound port takes an identity's site as stated, so it gets only one that the dialogue has settled. */
+export const originOf = (chat: Chat, site?: string): Pick<InboundDraft, 'channel' | 'source' | 'from'> => {
+  const { name, site: _, ...rest } = chat.sender;
+  const identity = { ...rest, ...(site && { site }) };
+  return {
+    channel: chat.surface === 'wecom' ? 'wecom' : 'chatbot',
+    from: { address: addressOf(chat), name, verified: true, identity },
+    ...(chat.source && { source: chat.source }),
+  };
+};

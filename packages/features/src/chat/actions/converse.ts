@@ -1,4 +1,5 @@
 /** The chat behind WeCom: plain text with numbered choices, and at most one message for each turn. */
+import { asksForSite } from '@perennial/domain/chat/dialogue';
 import type { Turn } from '@perennial/domain/chat/rules';
 import type { InboundMessage, Sender } from '@perennial/domain/inbound/rules';
 import { withoutControls } from '@perennial/domain/text/rules';
@@ -25,7 +26,10 @@ export const asText = ({ replies, state }: Pick<Turn, 'replies' | 'state'>, t: C
     ),
   ]);
   const numbered = state.choices.map(({ label }, i) => `${i + 1}. ${withinBytes(label, 90)}`);
-  const end = state.step === 'person' ? t('howToLeave') : [t('replyWithNumber'), ...numbered].join('\n');
+  const end =
+    state.step === 'person' && !asksForSite(state)
+      ? t('howToLeave')
+      : [t('replyWithNumber'), ...numbered].join('\n');
   return [`${withinBytes(body.join('\n'), maxBytes - Buffer.byteLength(end) - 2)}\n\n${end}`];
 };
 

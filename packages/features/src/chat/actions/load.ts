@@ -1,6 +1,9 @@
 /** Reads a chat: its turns, the agents' replies, and its state after what has happened since the last turn. */
-import { idle, withPerson } from '@perennial/domain/chat/dialogue';
+
+import { asksForSite, idle, withPerson } from '@perennial/domain/chat/dialogue';
 import { type ChatState, chatLimits, type Turn } from '@perennial/domain/chat/rules';
+import type { InboundMessage } from '@perennial/domain/inbound/rules';
+import { sourceOf } from '@perennial/domain/ticket/context/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { isEnded } from '@perennial/domain/ticket/rules';
 import { chatMessages } from '@perennial/messages/chat';
@@ -16,6 +19,8 @@ export type Loaded = {
   replies: AgentReply[];
   state: ChatState;
   ticket?: TicketRecord | undefined;
+  /** A report that is not on a ticket, and that no agent has handled. */
+  unfinished?: { draft: string; message: InboundMessage } | undefined;
 };
 
 /** Replies are shown for this many of the chat's most recent tickets. */
@@ -33,13 +38,28 @@ const currentTicket = async ({ store }: Deps, chat: Chat, { ticket, waiting }: C
   };
 };
 
+/** Once an agent has made a ticket of an unfinished report, the chat goes on with that ticket. */
+const followUnfinished = async (
+  { store }: Deps,
+  chat: Chat,
+  { state, unfinished }: Turn,
+): Promise<Pick<Loaded, 'state' | 'unfinished'>> => {
+  const message =
+    unfinished && (await store.inbound.get(vendorScope({ ...chat, id: 'chat' }), unfinished.inbound));
+  if (!message) return { state };
+  if (!message.triage?.handled) return { state, unfinished: { draft: unfinished.draft, message } };
+  const isAdopted = message.adoption && message.ticket && state.step !== 'person';
+  return { state: isAdopted ? withPerson({ ticket: message.ticket }, chatMessages(chat.locale)) : state };
+};
+
 export const loadChat = async (deps: Deps, chat: Chat): Promise<Loaded> => {
   const t = chatMessages(chat.locale);
   const turns = await deps.store.chats.recent(refOf(chat));
   const last = turns.at(-1);
   if (!last) return { turns, replies: [], state: idle({}, t) };
 
-  const { record, isWaiting } = await currentTicket(deps, chat, last.state);
+  const { state: left, unfinished } = await followUnfinished(deps, chat, last);
+  const { record, isWaiting } = await currentTicket(deps, chat, left);
   const since = new Map<string, number>();
   for (const { state, at } of turns)
     if (state.ticket && !since.has(state.ticket)) since.set(state.ticket, at);
@@ -55,11 +75,13 @@ export const loadChat = async (deps: Deps, chat: Chat): Promise<Loaded> => {
   const ticket = record && !isEnded(record.state) ? record : undefined;
   const answeredAt = (ticket && perTicket.at(-1)?.at(-1)?.at) ?? 0;
   const quietMs = deps.now() - Math.max(last.at, answeredAt);
-  const { step } = last.state;
+  const { step } = left;
   const stateNow = (): ChatState => {
     // Once an agent has written, the next message is an answer to them and not a question for the assistant.
     const isWithPerson = step === 'person' || (step === 'idle' && answeredAt > last.at);
     if (isWithPerson && quietMs < chatLimits.handoverMs) {
+      if (ticket && asksForSite(left) && answeredAt <= last.at && sourceOf(ticket, 'site') !== 'stated')
+        return { ...left, ticket: ticket.no };
       if (ticket) return withPerson({ ticket: ticket.no }, t);
       if (isWaiting) return withPerson({ waiting: last.state.waiting }, t);
     }
@@ -68,5 +90,5 @@ export const loadChat = async (deps: Deps, chat: Chat): Promise<Loaded> => {
     return isWithPerson ? idle({}, t) : { ...last.state, ticket: ticket?.no };
   };
   const state = stateNow();
-  return { turns, replies: perTicket.flat(), state, ticket: state.ticket ? ticket : undefined };
+  return { turns, replies: perTicket.flat(), state, unfinished, ticket: state.ticket ? ticket : undefined };
 };

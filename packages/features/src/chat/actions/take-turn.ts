@@ -1,4 +1,5 @@
 /** One turn of a chat: the user's input, the dialogue's actions, and the stored replies. */
+
 import type { DialogueContext } from '@perennial/domain/chat/dialogue';
 import { choiceIn, reduce } from '@perennial/domain/chat/reduce';
 import { type ChatInput, type ChatState, chatLimits, type Turn } from '@perennial/domain/chat/rules';
@@ -12,6 +13,7 @@ import { type InboundDeps, vendorScope } from '../../inbound/actions/deps.ts';
 import { act } from './act.ts';
 import { addressOf, type Chat, refOf, scopeOf } from './chat.ts';
 import { loadChat } from './load.ts';
+import { trackUnfinished } from './unfinished.ts';
 
 const sitesOf = async (
   { store: { registers } }: InboundDeps,
@@ -70,7 +72,8 @@ export const takeTurn = async (
   const sites = await sitesOf(deps, chat);
   // Another turn may take the same position meanwhile. This one then starts again from that turn's state.
   for (;;) {
-    const { turns, state, ticket } = await loadChat(deps, chat);
+    const loaded = await loadChat(deps, chat);
+    const { turns, state, ticket } = loaded;
     const first = await chats.withKey(ref, key);
     if (first?.inputHash === inputHash) return first;
     if (first) throw new DomainError('idempotency.conflict', msg('request.idempotencyKeyReused'));
@@ -79,11 +82,13 @@ export const takeTurn = async (
       'text' in input && !hasEmergency && !state.waiting && judgeOutage(input.text) === 'outage';
     if (!isNewOutage) await requireRate(deps, chat);
 
-    const known = { site: chat.sender.site, module: chat.module };
+    // The ERP knows where its user works. A contact's entry only suggests it.
+    const known = { site: chat.surface === 'widget' ? chat.sender.site : undefined, module: chat.module };
     const context: DialogueContext = { t: chatMessages(chat.locale), key, sites, known, hasEmergency };
     const said = saidIn(state, input, context);
+    const taking = { key, at, said, before: turns };
     const begun = reduce(state, { kind: 'input', ...input }, context);
-    const result = begun.action && (await act(deps, chat, { key, at, said, before: turns }, begun.action));
+    const result = begun.action && (await act(deps, chat, taking, begun.action));
     const move = result ? reduce(begun.state, result, context) : begun;
     const turn: Turn = {
       ...ref,
@@ -95,6 +100,7 @@ export const takeTurn = async (
       user: { ...chat.sender, address: addressOf(chat) },
       replies: move.replies,
       state: move.state,
+      unfinished: await trackUnfinished(deps, chat, taking, { loaded, move, action: begun.action }),
       ...(result?.kind === 'delivered' && { delivered: true }),
     };
     if (await chats.add(scopeOf(chat), turn)) return turn;

@@ -3,6 +3,7 @@ import { createLogger } from '@perennial/service-kit/logger';
 import { inboundContract } from '@perennial/testkit/channels/inbound-contract';
 import { SignJWT, UnsecuredJWT } from 'jose';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { processInbound } from '../../inbound/actions/process.ts';
 import { type Desk, openDesk } from '../../ticket/api/testing/desk.ts';
 import { converse } from '../actions/converse.ts';
 
@@ -293,3 +294,60 @@ inboundContract(
   }),
   { authenticates: true },
 );
+
+/** Processes what is due after the pause, and returns the user's entries in the triage inbox. */
+const triageAfter = async (seconds: number, sub: string) => {
+  const { store, clock } = desk.world;
+  pass(seconds);
+  for (const { message } of await store.inbound.lease(50))
+    await processInbound({ store, now: () => clock.now }, message);
+  return (await desk.li.get('/inbound?outcome=triage')).json.items.filter(({ from }) => from.address === sub);
+};
+
+test.each([
+  [['金额算得不对'], 1],
+  [['金额算得不对', '单号是 7', '谢谢'], 1],
+  [['系统好像有点不对劲'], 1],
+  [['1', '金额算得不对', '1'], 1],
+  [['1', '金额算得不对', '1', '就我一个人'], 0],
+  [['1', '金额算得不对', '取消'], 0],
+  [['How do I reprint a label?'], 0],
+  [['hello', '1'], 0],
+])('leaving after %j puts %i report into the triage inbox', async (texts, count) => {
+  const sub = randomUUID();
+  const chat = await aChat({ sub });
+  for (const text of texts) await chat.say(text);
+  expect(await triageAfter(170, sub)).toEqual([]);
+  expect((await triageAfter(11, sub)).map(({ text }) => text)).toEqual(
+    Array(count).fill(expect.stringContaining('不对')),
+  );
+});
+
+test('a user who returns finishes the report, or finds the ticket that an agent made of it', async () => {
+  const [slow, gone] = [await aChat({ sub: 'slow' }), await aChat({ sub: 'gone' })];
+  for (const chat of [slow, gone]) for (const text of ['1', 'It hangs', '1']) await chat.say(text);
+  const [{ id, triage }] = await triageAfter(181, 'gone');
+  expect(triage.reason).toBe('leftChat');
+  expect((await slow.say('just me')).ticket).toMatch(/^T-/);
+  expect(await triageAfter(1, 'slow')).toEqual([]);
+  const { ticket: no } = (await desk.li.post(`/inbound/${id}/adopt`, { customer: 'acme' })).json;
+  expect((await ticket(no)).description).toContain('Chat transcript');
+  expect(await gone.say('just me')).toMatchObject({ ticket: no, withPerson: true });
+});
+
+test('an outage of a customer with two sites is a P1 before the site is chosen', async () => {
+  const { store, scopeOf } = desk.world;
+  const first = await store.registers.get(scopeOf('lead'), 'sites', 'acme-shanghai');
+  await store.registers.put(
+    scopeOf('lead'),
+    'sites',
+    [{ ...first, id: 'acme-west', name: '成都仓库' }],
+    undefined,
+  );
+  const chat = await aChat();
+  const { ticket: no } = await chat.say('系统挂了');
+  expect((await ticket(no)).level).toBe('P1');
+  const { lines, choices } = await chat.say('成都这边');
+  expect([lines.at(-1).text, choices.length]).toEqual([`Ticket ${no} is filed for 成都仓库.`, 1]);
+  expect(await ticket(no)).toMatchObject({ site: 'acme-west', level: 'P1', sources: { site: 'stated' } });
+});

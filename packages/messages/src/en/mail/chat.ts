@@ -17,6 +17,7 @@ export const chat = {
   'opened': 'I have opened ticket {no}.\n{status}',
   'emergency':
     'I have opened emergency ticket {no} and alerted the service desk. What you write here now goes straight to them.\n{status}',
+  'located': 'Ticket {no} is filed for {site}.',
   'handedOver':
     'A person takes over on ticket {no}, and has this conversation. Their replies will appear here.',
   'talking': 'What you write now goes to the people who work on {no}.',
@@ -46,7 +47,7 @@ export const chat = {
   'choice.unsure': 'I am not sure',
   'impact.user': 'Only me, or a few people',
   'impact.department': 'A department, but we can keep working',
-  'impact.blocked': 'Critical work is blocked',
+  'impact.blocked': 'One module is blocked',
   'impact.down': 'The whole system is down',
 
   'ticket.wantsPerson': '{name} asks for a person in the chat',

@@ -41,6 +41,7 @@ export const inbound = {
   'reason.unreadable': 'Unreadable',
   'reason.failed': 'Processing failed',
   'reason.missedCall': 'Missed call',
+  'reason.leftChat': 'Unfinished chat',
   'reason.wantsPerson': 'Asked for a person',
   'why.unknownSender': 'No customer has a contact with this address.',
   'why.severalCustomers': 'This address belongs to contacts of several customers. Choose one.',
@@ -52,6 +53,7 @@ export const inbound = {
   'why.unreadable': 'The message could not be read. Download the original.',
   'why.failed': 'Processing failed three times. The log of intake has the cause.',
   'why.missedCall': 'Nobody answered this call. Call back, then log the call here.',
+  'why.leftChat': 'The customer described a problem in the chat, and left before a ticket was opened.',
   'why.wantsPerson': 'The customer asked for a person.',
 
   'adopt.target': 'What should happen',

@@ -17,6 +17,7 @@ export const chat = {
   'askImpact': '对工作的影响有多大？',
   'opened': '已为您提交工单 {no}。\n{status}',
   'emergency': '已提交紧急工单 {no} 并通知服务台。您接下来发送的消息会直接转给工程师。\n{status}',
+  'located': '工单 {no} 的站点已记为{site}。',
   'handedOver': '已转人工，工单号 {no}。客服可以看到本次对话，回复会显示在这里。',
   'talking': '您接下来发送的消息会转给处理 {no} 的工程师。',
   'added': '已补充到工单 {no}。',
@@ -43,7 +44,7 @@ export const chat = {
   'choice.unsure': '不确定',
   'impact.user': '只影响我或少数人',
   'impact.department': '影响一个部门，但还能继续工作',
-  'impact.blocked': '关键业务无法进行',
+  'impact.blocked': '一个模块无法使用',
   'impact.down': '整个系统不可用',
 
   'ticket.wantsPerson': '{name} 在在线客服中请求人工服务',

@@ -44,6 +44,7 @@ export const inbound = {
   'reason.unreadable': '无法解析',
   'reason.failed': '处理失败',
   'reason.missedCall': '未接来电',
+  'reason.leftChat': '对话未完成',
   'reason.wantsPerson': '请求人工服务',
   'why.unknownSender': '没有任何客户的联系人使用该地址。',
   'why.severalCustomers': '该地址对应多个客户的联系人，请选择客户。',
@@ -55,6 +56,7 @@ export const inbound = {
   'why.unreadable': '无法解析这条消息，请下载原件查看。',
   'why.failed': '连续三次处理失败，原因见 intake 服务日志。',
   'why.missedCall': '该来电无人接听。请回拨后在此登记。',
+  'why.leftChat': '客户在对话中描述了问题，但未提交工单就离开了。',
   'why.wantsPerson': '客户请求人工服务。',
 
   'adopt.target': '处理方式',
