@@ -134,6 +134,47 @@ export const automationJourneys = (its: Its): void => {
       );
     });
 
+    test('on a phone, a P1 is taken and answered in the inbox, and a failed reply keeps its text', async () => {
+      const no = await createTicket(its(), {
+        type: 'incident',
+        impact: 'site',
+        urgency: 'critical',
+        title: '过账一直转圈',
+      });
+      await openAs('agent', '/inbox');
+      await page().setViewportSize({ width: 390, height: 844 });
+      const row = page().getByRole('article', { name: no });
+      await row.getByText('待服务台回复').waitFor();
+      await row.getByRole('button', { name: '认领' }).click();
+      await row.getByRole('button', { name: '处理', exact: true }).click();
+      const text = '正在重启财务服务，请先用纸质单据登记，二十分钟内恢复。';
+      await fill('回复客户', text);
+      const seen = Promise.withResolvers<void>();
+      await page().route('**/updates', (route) =>
+        seen.promise.then(() =>
+          route.fulfill({
+            status: 409,
+            json: { status: 409, code: 'ticket.illegalTransition', title: '未发送' },
+          }),
+        ),
+      );
+      await button('发送回复').click();
+      const sending = page().getByRole('dialog').getByRole('article').filter({ hasText: '发送中' });
+      await sending.getByText(text).waitFor();
+      seen.resolve();
+      await expect.poll(() => page().getByRole('textbox', { name: '回复客户' }).inputValue()).toBe(text);
+      await expect.poll(() => sending.count()).toBe(0);
+      await checkScreen();
+      await button('用作首次响应').click();
+      const form = page().getByRole('dialog', { name: '给出初步方案' });
+      await form.getByLabel('措施说明').fill('先用纸质单据登记，恢复后补录。');
+      await form.getByLabel('后续步骤').fill('重启财务服务');
+      await form.getByRole('button', { name: '给出初步方案' }).click();
+      await form.waitFor({ state: 'detached' });
+      expect(await its().ticket(no)).toMatchObject({ assignee: 'li-wei', plan: { plan: text } });
+      await expect.poll(() => page().getByRole('textbox', { name: '回复客户' }).inputValue()).toBe('');
+    });
+
     test('a view that an earlier release kept in the browser moves to the account', async () => {
       await openAs('agent', '/saved-replies');
       await page().evaluate(() =>

@@ -68,7 +68,7 @@ export const screensOf = ({
       ...pages('/', '/?lanes=customer', '/?wall=true', '/tickets', '/tickets?closed=true', '/tickets/new'),
       ...pages('/tickets/T-1005', '/tickets/T-1006', '/inbox', '/work?show=all'),
       ...pages('/customers', '/customers/acme', '/sites/acme-shanghai'),
-      above('/inbox', '#content article button'),
+      above('/inbox', '#content article button[aria-haspopup]'),
       ...['healthChecks', 'capacity', 'customizations', 'backups', 'drills', 'reviews', 'advisories'].map(
         (tab) => ({ at: `/prevention?tab=${tab}` }),
       ),

@@ -1,7 +1,6 @@
 /** Ticket rules (自动规则): when a ticket opens or changes and meets the conditions, assign it, tag it or notify staff. */
 import type { EventKind } from '../notice/rules.ts';
 import type { FieldFilter } from '../request-type/rules.ts';
-import type { TicketRecord } from '../ticket/record/rules.ts';
 import type { Level, TicketChannel, TicketType } from '../ticket/rules.ts';
 
 export const ruleLimits = { rules: 50, listEntries: 20, actionsPerTicket: 100, previewTickets: 500 } as const;
@@ -33,13 +32,25 @@ export type RuleConditions = {
   modules?: string[];
   requestTypes?: string[];
   tags?: string[];
-  /** In the title, the description or a custom field, ignoring case. */
+  /** Case and width are ignored. */
   keywords?: string[];
   field?: FieldFilter;
   unassigned?: boolean;
 };
 
-export type TicketRule = {
+/** `event`: keywords, channels, tags and the field are read from the triggering event, if it has them. */
+export const ruleSubjects = ['event', 'ticket'] as const;
+
+export type Matching = { subject: (typeof ruleSubjects)[number]; wholeWords: boolean };
+export const newRuleMatching: Matching = { subject: 'event', wholeWords: true };
+
+/** The defaults are those of rules that were stored without these settings. */
+export const matchingOf = ({ subject = 'ticket', wholeWords = false }: Partial<Matching>): Matching => ({
+  subject,
+  wholeWords,
+});
+
+export type TicketRule = Partial<Matching> & {
   no: string;
   name: string;
   on: (typeof ruleTriggers)[number][];
@@ -47,28 +58,3 @@ export type TicketRule = {
   actions: { assignee?: string; group?: string; tags?: string[]; notify?: string[] };
   active: boolean;
 };
-
-const anyOf = (wanted: readonly string[] | undefined, ...values: (string | undefined)[]): boolean =>
-  wanted?.some((one) => values.includes(one)) ?? true;
-
-const folded = (text: string): string => text.normalize('NFKC').toLowerCase();
-
-const hasKeyword = ({ title, description, fields = [] }: TicketRecord, keywords: string[]): boolean => {
-  const text = folded([title, description, ...fields.map((one) => one.text)].join('\n'));
-  return keywords.some((word) => text.includes(folded(word)));
-};
-
-export const meetsConditions = (
-  ticket: TicketRecord,
-  { field, keywords, ...wanted }: RuleConditions,
-): boolean =>
-  anyOf(wanted.types, ticket.type) &&
-  anyOf(wanted.levels, ticket.level) &&
-  anyOf(wanted.channels, ticket.channel) &&
-  anyOf(wanted.customers, ticket.customer) &&
-  anyOf(wanted.modules, ticket.module) &&
-  anyOf(wanted.requestTypes, ticket.requestType?.no) &&
-  anyOf(wanted.tags, ...(ticket.tags ?? [])) &&
-  (!wanted.unassigned || ticket.assignee === undefined) &&
-  (!field || (ticket.fields ?? []).some(({ key, text }) => key === field.key && text === field.text)) &&
-  (!keywords || hasKeyword(ticket, keywords));

@@ -1,7 +1,8 @@
 import type { TicketEvent } from '../audit/rules.ts';
 import { isRule } from '../scope/rules.ts';
 import type { TicketRecord } from '../ticket/record/rules.ts';
-import { meetsConditions, type TicketRule } from './rules.ts';
+import { meetsConditions } from './match.ts';
+import type { TicketRule } from './rules.ts';
 
 export type RuleRun = {
   ticket: string;
@@ -33,9 +34,12 @@ export const runsFor = (
   const originOf = ({ actor, requestId }: TicketEvent): number =>
     isRule(actor) ? parseRunId(requestId).origin : record.seq;
   const runs: RuleRun[] = [];
-  for (const { no, on, conditions, actions } of rules) {
-    const triggers = events.filter(({ kind }) => on.some((one) => one === kind));
-    if (triggers.length === 0 || !meetsConditions(record, conditions)) continue;
+  for (const rule of rules) {
+    const { no, on, actions } = rule;
+    const triggers = events.filter(
+      (event) => on.some((one) => one === event.kind) && meetsConditions(record, rule, event),
+    );
+    if (triggers.length === 0) continue;
     const assigns = (actions.assignee ?? actions.group) !== undefined && !runs.some((run) => run.assigns);
     runs.push({ ticket: record.no, origin: Math.max(...triggers.map(originOf)), rule: no, assigns });
   }

@@ -1,8 +1,10 @@
 /** One shape for records of any type, as the inbox, the command palette and the timeline list them. */
+
 import { fieldValue, idOf, type RecordType, type StoredRecord } from '@perennial/domain/record/define';
 import type { Task } from '@perennial/domain/record/task';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Level } from '@perennial/domain/ticket/rules';
+import type { TicketTurn } from '@perennial/domain/ticket/turn/rules';
 import type { Locale } from '@perennial/messages/translate';
 
 export type Entry = {
@@ -23,6 +25,9 @@ export type Work = Entry &
     part?: string;
     level?: Level;
     summary?: string;
+    turn?: TicketTurn;
+    /** The event that holds a ticket's last public message. */
+    lastSeq?: number;
     /** For work that neither an owner nor a permission assigns. */
     isMine?: boolean;
     isForCustomer?: boolean;

@@ -11,7 +11,7 @@ import {
   ticketTypes,
 } from '@perennial/domain/ticket/rules';
 import { tag } from '@perennial/domain/ticket/schema';
-import { ruleLimits, ruleTriggers } from '@perennial/domain/ticket-rule/rules';
+import { ruleLimits, ruleSubjects, ruleTriggers } from '@perennial/domain/ticket-rule/rules';
 import { z } from 'zod';
 
 const line = (max: number): z.ZodString => text(max).regex(/^\P{Cc}*$/u, rule('automation.oneLine'));
@@ -65,6 +65,14 @@ export const ruleBody = z.strictObject({
   name,
   on: z.array(z.enum(ruleTriggers)).min(1).max(ruleTriggers.length),
   conditions: ruleConditions.default({}),
+  subject: z
+    .enum(ruleSubjects)
+    .optional()
+    .describe('What the conditions read. Default: `event` for a new rule, otherwise unchanged'),
+  wholeWords: z
+    .boolean()
+    .optional()
+    .describe('Latin keywords match only whole words. Default: true for a new rule, otherwise unchanged'),
   actions: ruleActions.default({}),
   active,
 });

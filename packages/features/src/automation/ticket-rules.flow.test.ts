@@ -105,6 +105,64 @@ test.each([{}, { hold: 'customer' }, { assignee: 'nobody' }, { notify: ['nobody'
   },
 );
 
+test('a new rule reads the message and whole words; an older one keeps its matching when it is saved again', async () => {
+  const rule = {
+    on: ['message-received'],
+    actions: { notify: ['li.wei'] },
+    conditions: { keywords: ['不良事件', 'MES'] },
+  };
+  await post('/ticket-rules', { ...rule, name: 'New' });
+  const old = await world.store.ticketRules.create(world.scopeOf('lead'), {
+    ...rule,
+    name: 'Old',
+    active: true,
+    openedAt: now(),
+  });
+  await post(`/ticket-rules/${old.no}/replace`, { ...rule, name: 'Old', reason: 'saved again' });
+  for (const [title, text, fired] of [
+    ['标签', '医院反馈了一起不良事件', 'New'],
+    ['不良事件', '好的谢谢', 'Old'],
+    ['Error message', 'The message comes three times', 'Old'],
+    ['标签', '是ｍｅｓ接口', 'New'],
+  ]) {
+    const no = await open({ title, description: '见标题' });
+    await world.as('acme', 'POST', `/v1/tickets/${no}/messages`, { body: { text } });
+    await runJobs();
+    expect(await actionsOn(no), text).toEqual([`${fired} note-added`]);
+  }
+  expect((await post('/ticket-rules/preview', rule)).json.items.map(({ title }) => title)).toEqual([
+    '标签',
+    '标签',
+  ]);
+});
+
+test('a rule acts when its tag or value is set, and renaming that choice names the rule', async () => {
+  const type = (choice) => ({
+    name: '追溯',
+    type: 'incident',
+    fields: [{ label: 'lot' }, { label: 'stage', kind: 'choice', choices: [choice] }],
+  });
+  const { no: requestType } = (await post('/request-types', type('入库'))).json;
+  const { json } = await addRule(
+    'Stage',
+    ['fields-changed'],
+    { notify: ['li.wei'] },
+    { field: { key: 'stage', text: '入库' } },
+  );
+  await addRule('Tag', ['tagged'], { notify: ['li.wei'] }, { tags: ['vip'] });
+  const no = await open();
+  for (const fields of [{ stage: '入库' }, { lot: '7' }])
+    await post(`/tickets/${no}/set-fields`, { requestType, fields });
+  for (const tag of ['vip', 'other']) await post(`/tickets/${no}/tag`, { add: [tag] });
+  await runJobs();
+  expect((await actionsOn(no)).sort()).toEqual(['Stage note-added', 'Tag note-added']);
+  const rename = async (choice) =>
+    (await post(`/request-types/${requestType}/replace`, { ...type(choice), reason: 'renamed' })).json
+      .warnings;
+  expect(await rename('收货')).toEqual([{ rule: json.no, name: 'Stage', field: 'stage', value: '入库' }]);
+  expect(await rename('入库')).toBeUndefined();
+});
+
 test('the 51st enabled rule is refused with the limit', async () => {
   for (let i = 0; i < 50; i += 1) await addRule(`Rule ${i}`, ['opened'], { tags: ['many'] });
   const { status, json } = await addRule('One more', ['opened'], { tags: ['many'] });

@@ -165,6 +165,28 @@ test('a snooze is personal, changes no clock, and ends before the deadline', asy
   expect(await about('ann', no)).toMatchObject([{ urgency: 'urgent' }]);
 });
 
+test('a customer’s message wakes a snoozed ticket, also if only its timeline says who wrote last', async () => {
+  const { no, write, description } = await storedTicket(t, 'P3', { assignee: 'ann', clocks: [] });
+  const post = (kind, text, visibility = 'public') =>
+    write({}, { kind, visibility, data: { text }, actor: { id: 'mei', kind: 'person', role: 'agent' } });
+  expect(await about('ann', no)).toMatchObject([{ turn: 'reply', lastMessage: { text: description } }]);
+  await post('update-posted', '正在排查');
+  expect(await about('ann', no)).toMatchObject([{ turn: 'staff', action: 'handle' }]);
+  for (const text of ['情况变严重了', '请马上回电话']) {
+    await t.create('ann', 'inbox/snooze', { key: (await about('ann', no))[0].key, until: inDays(1) });
+    await post('note-added', '内部', 'internal');
+    expect(await about('ann', no)).toEqual([]);
+    await post('message-received', text);
+    await post('note-added', '内部', 'internal');
+    expect(await about('ann', no)).toMatchObject([
+      { turn: 'reply', action: 'reply', lastMessage: { from: 'customer', text } },
+    ]);
+  }
+  expect((await t.get('ada', `tickets/${no}`)).json.turn).toBe('reply');
+  await post('update-posted', '已回电');
+  expect((await t.get('ada', `tickets/${no}`)).json.turn).toBe('staff');
+});
+
 test('an obligation has a named owner, and links to its prefilled form when its date is near', async () => {
   const { version: _, ...contract } = await t.store.contracts.get(t.system, 'acme-2026');
   const obligations = { schedule: { 'version-plan': { dates: ['2026-03-01'] } } };

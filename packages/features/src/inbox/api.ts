@@ -5,6 +5,7 @@ import { closed } from '@perennial/domain/input/closed';
 import { taskActions } from '@perennial/domain/record/task';
 import { registerId } from '@perennial/domain/register/id';
 import { levels } from '@perennial/domain/ticket/rules';
+import { turns } from '@perennial/domain/ticket/turn/rules';
 import { msg } from '@perennial/messages/message';
 import { localeOf } from '@perennial/service-kit/language';
 import { instant, list, model } from '@perennial/service-kit/response';
@@ -43,6 +44,17 @@ const itemSchema = model('InboxItem', {
     .string()
     .optional()
     .describe('Of an approval that the caller can sign: what it asks for, and the money'),
+  turn: z.enum(turns).optional().describe('Of a ticket'),
+  lastMessage: z
+    .object({
+      from: z.enum(['customer', 'staff']),
+      by: z.string().optional().describe('The id of its author'),
+      name: z.string().optional(),
+      text: z.string(),
+      at: instant,
+    })
+    .optional()
+    .describe('Of a ticket: the start of its last public message, or of its description'),
   key: z.string(),
   action: z.enum(taskActions),
   urgency: z.enum(urgencies),
@@ -78,7 +90,15 @@ export const routes: Routes = (app, { store, now }) => {
       if (['team', 'open'].includes(filter.view) && !may(c.var.scope, 'inbox.team'))
         throw new DomainError('auth.forbidden', refusalOf(c.var.scope, 'inbox.team'));
       const page = firstPage(await inboxItems(readingOf(c), filter), filter.view, limit);
-      return respond({ ...page, items: page.items.map(itemView) });
+      const messages = await store.inboxReads.lastMessages(
+        c.var.scope.tenant,
+        page.items.map(({ work }) => work),
+      );
+      const items = page.items.map((item) => ({
+        ...itemView(item),
+        lastMessage: item.work.kind === 'ticket' ? messages.get(item.work.no) : undefined,
+      }));
+      return respond({ ...page, items });
     },
   });
   route(app, {
@@ -87,7 +107,7 @@ export const routes: Routes = (app, { store, now }) => {
     path: '/v1/inbox/snooze',
     summary: 'Hide an item from your own inbox for a while',
     description:
-      'Its clocks keep running, and it returns before its deadline. `until: null` ends the snooze.',
+      'Its clocks keep running, and it returns before its deadline or when the customer writes. `until: null` ends the snooze.',
     body: closed({ key, until: z.iso.datetime({ offset: true }).nullable() }),
     response: itemSchema,
     handle: async (c, { readBody, respond }) => {

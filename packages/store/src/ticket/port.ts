@@ -13,6 +13,7 @@ import type { Delivery } from '../delivery/port.ts';
 import type { EntitlementRefusal, TicketEntitlement } from '../entitlement/port.ts';
 import type { HistoryQuery } from '../site/history.ts';
 import type { GuessCount } from './count-guesses.ts';
+import type { ReadExchanges } from './exchanges.ts';
 
 export type TicketFilter = {
   state?: readonly TicketStateName[];
@@ -108,6 +109,13 @@ export interface TicketRepository {
   /** Scope-free. What became of the guesses about the tickets that were opened since then. */
   countGuesses(tenant: string, since: number): Promise<GuessCount[]>;
   timeline(scope: Scope, no: string, page: { limit: number; cursor?: string }): Promise<Page<TicketEvent>>;
+  exchanges: ReadExchanges;
+  /** The events of these kinds, by ticket number. */
+  eventsOf(
+    scope: Scope,
+    numbers: string[],
+    kinds: TicketEvent['kind'][],
+  ): Promise<Map<string, TicketEvent[]>>;
   /** A file on one of the ticket's messages that the scope may read. */
   attachment(scope: Scope, no: string, sha256: string): Promise<MessageAttachment | undefined>;
   /** The tags of tickets that are not archived, sorted. None for a customer. */

@@ -11,6 +11,7 @@ import type { TicketRepository } from '../ports.ts';
 import { readSiteHistory } from '../site/history.ts';
 import { claimKey, releaseKey } from './claim-key.ts';
 import { countGuesses } from './count-guesses.ts';
+import { exchangeReader } from './exchanges.ts';
 import { flushTicket } from './flush.ts';
 import { listTickets } from './list.ts';
 import { numberAllocator } from './number.ts';
@@ -29,7 +30,7 @@ const visible = (scope: Scope, row: TicketRow | null): TicketRow | undefined =>
     ? row
     : undefined;
 
-const eventsOf = ({ tenant, customer }: Scope, no: string) => ({
+const eventsOf = ({ tenant, customer }: Scope, no: string | { $in: string[] }) => ({
   tenant,
   no,
   ...(customer === undefined ? {} : { customer, visibility: 'public' as const }),
@@ -78,6 +79,17 @@ export const ticketRepository = (store: StoreContext, deps: TicketDeps): TicketR
         cursorKey: (r) => r.seq,
       });
     },
+    exchanges: exchangeReader(rows),
+
+    async eventsOf(scope, numbers, kinds) {
+      const found = await rows.events
+        .find({ ...eventsOf(scope, { $in: numbers }), 'event.kind': { $in: kinds } })
+        .toArray();
+      return new Map(
+        [...Map.groupBy(found, ({ no }) => no)].map(([no, own]) => [no, own.map(({ event }) => event)]),
+      );
+    },
+
     async attachment(scope, no, sha256) {
       const row = await rows.events.findOne({
         ...eventsOf(scope, no),

@@ -59,6 +59,7 @@ export const memoryStore = () => {
   const notes = new Map<string, string>();
   const store: Store = {
     tickets: {
+      exchanges: async () => new Map(),
       get: async (scope, no) => {
         const row = within(scope).find(({ record }) => record.no === no);
         return row && { record: row.record, archived: false };

@@ -1,6 +1,7 @@
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Store } from '@perennial/features/store';
+import { lastWritersOf } from '@perennial/store/ticket/last-writers';
 import { type TicketCard, ticketCard } from './ticket-card.ts';
 
 const forCustomer = ({ tags: _, majorIncident: __, ...record }: TicketRecord): TicketRecord => ({
@@ -10,7 +11,7 @@ const forCustomer = ({ tags: _, majorIncident: __, ...record }: TicketRecord): T
 
 /** Tickets as this reader may see them now: a customer sees what it was promised, not what the vendor agreed inside. */
 export const cardsOf = async (
-  { calendars }: Pick<Store, 'calendars'>,
+  { calendars, tickets }: Pick<Store, 'calendars' | 'tickets'>,
   { tenant, customer }: Scope,
   records: TicketRecord[],
   now: number,
@@ -20,7 +21,8 @@ export const cardsOf = async (
     tenant,
     clocks.map((clock) => clock.hours),
   );
+  const lastWriterOf = await lastWritersOf(tickets, tenant, records);
   return records.map((record) =>
-    ticketCard(customer === undefined ? record : forCustomer(record), now, lookup),
+    ticketCard(customer === undefined ? record : forCustomer(record), now, lookup, lastWriterOf(record)),
   );
 };

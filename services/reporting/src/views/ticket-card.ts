@@ -7,6 +7,7 @@ import {
   type TicketStateName,
   type TicketType,
 } from '@perennial/domain/ticket/rules';
+import { type TicketTurn, turnOf } from '@perennial/domain/ticket/turn/rules';
 import { type ClockChip, clockChip } from './clock-chip.ts';
 import { iso } from './instant.ts';
 
@@ -15,6 +16,7 @@ export type TicketCard = {
   no: string;
   type: TicketType;
   state: TicketStateName;
+  turn: TicketTurn;
   level: Level;
   title: string;
   customer: string;
@@ -56,13 +58,19 @@ const pendingOf = ({
   since: iso(since),
 });
 
-export const ticketCard = (record: TicketRecord, now: number, calendars?: CalendarLookup): TicketCard => {
+export const ticketCard = (
+  record: TicketRecord,
+  now: number,
+  calendars?: CalendarLookup,
+  lastWriter = record.lastWriter,
+): TicketCard => {
   const clocks = record.clocks.map((clock) => clockChip(clock, now, calendars));
   const urgent = urgentOf(clocks, now);
   return {
     no: record.no,
     type: record.type,
     state: record.state,
+    turn: turnOf(record, lastWriter),
     level: record.level,
     title: record.title,
     customer: record.customer,

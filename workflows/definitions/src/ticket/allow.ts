@@ -133,6 +133,11 @@ const ofCorrection = (
     : undefined;
 };
 
+const ofUnseen = ({ lastWriters = [] }: TicketState, actor: Actor, seenSeq?: number): Refusal | undefined =>
+  seenSeq !== undefined && hasOthersAfter(lastWriters, actor.id, seenSeq)
+    ? { code: 'ticket.writtenMeanwhile', ...msg('ticket.writtenMeanwhile'), details: {} }
+    : undefined;
+
 /** Preconditions of individual commands, besides the ticket's state. */
 const ofCommand = (state: TicketState, command: AnyEnvelope): Refusal | undefined => {
   const { record } = state;
@@ -240,16 +245,13 @@ const ofCommand = (state: TicketState, command: AnyEnvelope): Refusal | undefine
         ? undefined
         : invalid('/from', 'tooMany', msg('ticket.tooMuchWork', { max: maxWorkEntries }));
     case 'retype':
-      return ofRetype(state, command.body.type);
+      return ofRetype(state, command.body.type) ?? ofUnseen(state, command.actor, command.body.seenSeq);
     case 'answer':
     case 'respond':
     case 'updates': {
       if (command.name === 'answer' && !isAnswerable(record))
         return illegal(state, msg('ticket.notAnswerable'));
-      const { seenSeq } = command.body;
-      return seenSeq !== undefined && hasOthersAfter(state.lastWriters ?? [], command.actor.id, seenSeq)
-        ? { code: 'ticket.writtenMeanwhile', ...msg('ticket.writtenMeanwhile'), details: {} }
-        : undefined;
+      return ofUnseen(state, command.actor, command.body.seenSeq);
     }
     case 'tag':
       return overLimit(state, 'tags', command.body);
@@ -300,7 +302,13 @@ export const refusal = (state: TicketState, command: AnyEnvelope): Refusal | und
   // The customer may accept the solution while the engineer is still on site.
   const isLateWork =
     command.name === 'log-work' && command.body.source !== undefined && record.state === 'closed';
-  if (!legalFrom[command.name].includes(record.state) && !isLateWork)
+  // The cause may be unknown until the customer answers, so a ticket can wait for that before its triage.
+  const hasAskedBack =
+    command.name === 'hold' &&
+    command.body.on === 'customer' &&
+    record.state === 'new' &&
+    record.lastWriter === 'staff';
+  if (!legalFrom[command.name].includes(record.state) && !isLateWork && !hasAskedBack)
     return illegal(state, msg('ticket.notAllowedNow', { command: command.name, ticketState: record.state }));
   return (isRule(command.actor) ? ofRule(state, command) : undefined) ?? ofCommand(state, command);
 };

@@ -9,6 +9,7 @@ const derived: ReadonlySet<string> = new Set<keyof TicketRecord>([
   'updatedAt',
   'next',
   'nextDeadline',
+  'lastWriter',
   'clocks',
 ]);
 

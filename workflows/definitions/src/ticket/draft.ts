@@ -1,7 +1,9 @@
 /** A mutable copy of the state, made by `apply`. Handlers change it and emit events. */
+
 import type { JsonValue, TicketEvent } from '@perennial/domain/audit/rules';
 import type { EventKind } from '@perennial/domain/notice/rules';
 import type { Actor } from '@perennial/domain/scope/rules';
+import { writerOf } from '@perennial/domain/ticket/turn/rules';
 import type { TicketState } from './state.ts';
 
 export type Emission = {
@@ -65,6 +67,8 @@ export const draftOf = (state: TicketState, now: number, actor: Actor, requestId
     actor,
     ...(requestId === undefined ? {} : { requestId }),
     emit: (e) => {
+      const writer = writerOf({ kind: e.kind, actor });
+      if (writer || state.record.seq === 1) state.record.lastWriter = writer ?? 'nobody';
       state.record.seq += 1;
       state.record.updatedAt = now;
       state.events.push({

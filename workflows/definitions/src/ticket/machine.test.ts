@@ -75,7 +75,9 @@ test('random commands at random times preserve the state machine invariants', ()
         if (no) {
           expect(game.state()).toEqual(before);
           if (no.code === 'ticket.illegalTransition') expect(no.details.allowed).toEqual(before.record.next);
-        } else expect(legalFrom[name]).toContain(before.record.state);
+        } else if (name === 'hold' && before.record.state === 'new')
+          expect(before.events.map(({ kind }) => kind)).toContain('update-posted');
+        else expect(legalFrom[name]).toContain(before.record.state);
       }
       const { record, events } = game.state();
       expect(events.map((e) => e.seq)).toEqual(events.map((_, i) => i + 2));

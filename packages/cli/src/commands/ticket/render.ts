@@ -98,6 +98,7 @@ export const ticketSheet = (ticket: Ticket): string =>
           named('holdTarget', ticket.hold.on),
           joined(' · ', ticket.hold.reason, ticket.hold.unagreed && t('ticket.holdUnagreed')),
         ),
+      turn: ticket.turn && ticket.turn !== 'nobody' ? named('turn', ticket.turn) : undefined,
       unreadMessage: formatTime(ticket.unreadSince),
       accepted: formatTime(ticket.milestones.acceptedAt),
       nextSteps: ticket.next.join(' '),

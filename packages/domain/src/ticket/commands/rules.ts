@@ -90,7 +90,7 @@ export type CommandBodies = {
   } & Seen;
   /** Replies to a question and resolves it. */
   'answer': Message & Seen & { mentions?: string[] };
-  'retype': { type: SelectableType; reason: string };
+  'retype': { type: SelectableType; reason: string } & Seen;
   'set-fields': {
     requestType?: string;
     fields: Record<string, string>;

@@ -20,6 +20,7 @@ import type {
   TicketType,
   Urgency,
 } from '../rules.ts';
+import type { Writer } from '../turn/rules.ts';
 
 export type Requester = { name: string; email?: string; phone?: string };
 
@@ -213,6 +214,8 @@ export type TicketRecord = TicketOrigin &
     pendingRollback?: { instructions: string; since: number };
     /** When the first unread customer message on the resolved ticket arrived. Automatic closing is suspended meanwhile. */
     unreadSince?: number;
+    /** Absent on new and imported tickets and those of earlier releases, so read it with `lastWritersOf`. */
+    lastWriter?: Writer;
     /** How long automatic closing has been suspended since the ticket was resolved. */
     autoCloseSuspendedMs?: number;
     /** Hours spent, as they were logged. */

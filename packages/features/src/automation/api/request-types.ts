@@ -2,6 +2,7 @@ import { invalidField } from '@perennial/domain/errors';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { fieldKinds, type RequestType, requestTypeLimits } from '@perennial/domain/request-type/rules';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
+import { staleRules } from '@perennial/domain/ticket-rule/match';
 import { addAction } from '@perennial/feature-kit/record/actions';
 import { tagOf } from '@perennial/feature-kit/record/read-routes';
 import { msg } from '@perennial/messages/message';
@@ -21,6 +22,13 @@ const schema = model('RequestType', {
     z.object({ ...customField.shape, key: z.string(), kind: z.enum(fieldKinds), required: z.boolean() }),
   ),
   active: z.boolean(),
+});
+
+const replacedSchema = schema.extend({
+  warnings: z
+    .array(z.object({ rule: z.string(), name: z.string(), field: z.string(), value: z.string() }))
+    .optional()
+    .describe('Enabled rules that test a choice or field which is no longer offered'),
 });
 
 const keyOf = (label: string): string =>
@@ -85,9 +93,20 @@ export const requestTypeRoutes: Routes = (app, { store, now }) => {
       return respond(await records.create(scope, { ...definition, openedAt: now() }), 201);
     },
   });
+  const withWarnings = async (
+    record: RequestType,
+    scope: Scope,
+  ): Promise<z.output<typeof replacedSchema>> => {
+    const [rules, types] = await Promise.all([
+      store.ticketRules.list(scope, { active: true }),
+      records.list(scope, { active: true }),
+    ]);
+    const warnings = staleRules(rules.items, types.items);
+    return warnings.length > 0 ? { ...record, warnings } : record;
+  };
   addAction(
     app,
-    { type: requestType, records, view: { schema, of: (record) => record } },
+    { type: requestType, records, view: { schema: replacedSchema, of: withWarnings } },
     {
       name: 'replace',
       summary: 'Replace a request type. Existing tickets keep their values',

@@ -2,7 +2,13 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { invalidField } from '@perennial/domain/errors';
 import { reasonText } from '@perennial/domain/reason/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { meetsConditions, ruleLimits, type TicketRule } from '@perennial/domain/ticket-rule/rules';
+import { meetsConditions } from '@perennial/domain/ticket-rule/match';
+import {
+  matchingOf,
+  newRuleMatching,
+  ruleLimits,
+  type TicketRule,
+} from '@perennial/domain/ticket-rule/rules';
 import { addAction } from '@perennial/feature-kit/record/actions';
 import { addReadRoutes, tagOf } from '@perennial/feature-kit/record/read-routes';
 import { msg } from '@perennial/messages/message';
@@ -68,7 +74,7 @@ const validate = async (
 
 export const ruleRoutes: Routes = (app, { store, now }) => {
   const records = store.ticketRules;
-  const view = { schema, of: (record: TicketRule) => record };
+  const view = { schema, of: (record: TicketRule) => ({ ...record, ...matchingOf(record) }) };
   const shared = { method: 'post', permission: 'automation.write', tag: tagOf(ticketRule) } as const;
   /** Other processes may have cached that the vendor has no rules. Waits, so that the rule applies once it is confirmed. */
   const around = async <R extends TicketRule>(scope: Scope, save: () => Promise<R>): Promise<R> => {
@@ -87,7 +93,7 @@ export const ruleRoutes: Routes = (app, { store, now }) => {
     statuses: { 201: 'The rule' },
     handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
-      const rule = await readBody();
+      const rule = { ...newRuleMatching, ...(await readBody()) };
       await validate(store, scope, rule);
       return respond(await around(scope, () => records.create(scope, { ...rule, openedAt: now() })), 201);
     },
@@ -101,7 +107,7 @@ export const ruleRoutes: Routes = (app, { store, now }) => {
       body: ruleBody.extend({ reason: reasonText }),
       apply: async (old, { reason, ...rule }, scope) => {
         await validate(store, scope, rule, old.no);
-        return replacement(old, rule, reason);
+        return replacement(old, { ...matchingOf(old), ...rule }, reason);
       },
     },
   );
@@ -109,15 +115,28 @@ export const ruleRoutes: Routes = (app, { store, now }) => {
     ...shared,
     path: '/v1/ticket-rules/preview',
     summary: `List those of the newest ${ruleLimits.previewTickets} tickets that meet a rule’s conditions`,
-    description: 'Tickets are compared as they are now, whatever the triggers. Nothing is changed.',
+    description:
+      'Tickets are compared as they are now. A rule that reads events is tried on their past events in `on`. Nothing is changed.',
     body: ruleBody.partial({ name: true, on: true }),
     response: previewSchema,
     handle: async (c, { readBody, respond }) => {
-      const { conditions } = await readBody();
+      const rule = { ...newRuleMatching, ...(await readBody()) };
       const { items } = await store.tickets.list(c.var.scope, { limit: ruleLimits.previewTickets });
+      const events =
+        rule.on && rule.subject === 'event'
+          ? await store.tickets.eventsOf(
+              c.var.scope,
+              items.map(({ no }) => no),
+              rule.on,
+            )
+          : undefined;
       return respond({
         examined: items.length,
-        items: items.filter((ticket) => meetsConditions(ticket, conditions)),
+        items: items.filter((ticket) =>
+          events
+            ? events.get(ticket.no)?.some((event) => meetsConditions(ticket, rule, event))
+            : meetsConditions(ticket, rule),
+        ),
       });
     },
   });

@@ -97,6 +97,12 @@ export const pages = {
   'rule.then': 'Then',
   'rule.always': 'Every ticket',
   'rule.keywords': 'Keywords',
+  'rule.subject': 'Conditions read',
+  'rule.subject.event': 'The triggering message or change',
+  'rule.subject.ticket': 'The ticket’s title, description and fields',
+  'rule.wholeWords': 'Match whole Latin words only',
+  'rule.stale':
+    'Rule “{name}” ({rule}) tests {field} for “{value}”, which is no longer offered. Edit the rule, or it will miss new tickets.',
   'rule.hasTags': 'Has a tag',
   'rule.unassigned': 'Has no assignee',
   'rule.preview': 'Preview on past tickets',

@@ -98,6 +98,12 @@ export const pages = {
   'rule.then': '执行',
   'rule.always': '所有工单',
   'rule.keywords': '关键词',
+  'rule.subject': '匹配范围',
+  'rule.subject.event': '本次留言或变更',
+  'rule.subject.ticket': '工单的标题、描述和字段',
+  'rule.wholeWords': '英文按整词匹配',
+  'rule.stale':
+    '规则“{name}”（{rule}）的条件是{field}为“{value}”，但该选项已不存在。请修改规则，否则新工单不会触发。',
   'rule.hasTags': '带有标签',
   'rule.unassigned': '尚无处理人',
   'rule.preview': '用历史工单预览',

@@ -5,7 +5,7 @@ import type { Action } from '@perennial/domain/access/matrix';
 import { may } from '@perennial/domain/access/policy';
 import { awaitsReview, waitsFor } from '@perennial/domain/approval/quorum/rules';
 import { dayMs } from '@perennial/domain/calendar/dates';
-import type { Task, TaskAction } from '@perennial/domain/record/task';
+import type { Task } from '@perennial/domain/record/task';
 import { isCustomerRole, rolesOf } from '@perennial/domain/scope/rules';
 import { oneLine } from '@perennial/domain/text/rules';
 import { inLocale, type Work } from '@perennial/feature-kit/record/entry';
@@ -13,55 +13,11 @@ import type { WorkQuery } from '../../hooks.ts';
 import { lookupMessages } from '../../lookup/messages.ts';
 import { platformEntry } from '../../lookup/queries/platform-entry.ts';
 import { stallText } from '../../recovery/stall-text.ts';
-import { mentionDays, requesterAmong } from '../rules.ts';
-import type { RunHead, TicketHead } from './reads.ts';
+import { mentionDays } from '../rules.ts';
+import type { RunHead } from './reads.ts';
+import { ticketWork } from './ticket-work.ts';
 
 type Source = (query: WorkQuery) => Promise<Work[]>;
-
-const staffTask = (ticket: TicketHead): Task => {
-  const { state, assignee: owner, pendingApproval, unreadSince, acceptedAt } = ticket;
-  const permission = 'command:updates';
-  if (state === 'resolved') {
-    if (unreadSince) return { owner, permission, action: 'reply' };
-    return { owner, permission, action: acceptedAt ? 'close' : 'wait' };
-  }
-  const dueAt = ticket.dueAt ?? undefined;
-  if (state === 'approving' && !pendingApproval?.no)
-    return { dueAt, action: 'approve', permission: 'command:approve' };
-  if (state === 'waiting' && dueAt === undefined) return { owner, permission, action: 'wait' };
-  return { owner, permission, dueAt, action: owner ? 'handle' : 'take' };
-};
-
-const customerAction = ({ state, heldOn, acceptedAt }: TicketHead): TaskAction | undefined => {
-  if (state === 'resolved') return acceptedAt ? undefined : 'confirm';
-  return state === 'waiting' && heldOn === 'customer' ? 'reply' : undefined;
-};
-
-const tickets: Source = async (query) => {
-  const { store, scope, customer } = query;
-  const [found, people] = await Promise.all([
-    store.inboxReads.tickets(query),
-    customer === undefined ? [] : store.inboxReads.people(scope.tenant, customer),
-  ]);
-  return found.flatMap((ticket): Work[] => {
-    const entry = platformEntry('ticket', ticket, query.locale);
-    const action = customerAction(ticket);
-    // If the requester is not known, all of the customer's users are asked.
-    const owner = ticket.requester && requesterAmong(people, ticket.requester);
-    const theirs: Work[] = action ? [{ ...entry, action, owner, permission: 'self-service.use' }] : [];
-    const task = staffTask(ticket);
-    // The deadlines include internal ones.
-    if (query.scope.customer !== undefined || (task.action === 'wait' && action)) return theirs;
-    return [
-      Object.assign(
-        entry,
-        task,
-        { part: ticket.level },
-        ticket.state !== 'resolved' && { level: ticket.level },
-      ),
-    ];
-  });
-};
 
 const mentions: Source = async (query) => {
   const { store, person: owner, now, locale } = query;
@@ -184,7 +140,7 @@ const stalls: Source = async ({ store, scope, customer, locale }) =>
   });
 
 const forEverybody: [Action, Source][] = [
-  ['ticket.read', tickets],
+  ['ticket.read', ticketWork],
   ['approval.read', approvals],
   ['change.read', notices],
 ];

@@ -7,23 +7,14 @@ import { reportedState } from '@perennial/domain/credit/dispute';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { oneLine } from '@perennial/domain/text/rules';
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { openStates } from '@perennial/domain/ticket/rules';
 import type { StoreContext } from '@perennial/store/core/context';
 import type { Head } from '../../lookup/queries/platform-entry.ts';
 import type { Contact } from '../rules.ts';
+import { lastMessageReader } from './last-messages.ts';
+import { type TicketHead, ticketHeadReader } from './ticket-heads.ts';
 
 type Query = { scope: Scope; person: string | undefined; customer: string | undefined };
-
-export type TicketHead = Head &
-  Pick<TicketRecord, 'state' | 'level' | 'assignee' | 'pendingApproval' | 'unreadSince'> & {
-    heldOn?: string;
-    /** Only while it may wait for the customer. */
-    requester?: TicketRecord['requester'];
-    acceptedAt?: number;
-    /** The first deadline of the clocks that still run. */
-    dueAt: number | null;
-  };
 
 export type RunHead = Head & Pick<MigrationRecord, 'state' | 'author' | 'approvals'> & { phase: string };
 
@@ -34,20 +25,13 @@ const fields = (...names: string[]): Record<string, string | 0> => ({
   ),
 });
 
-const isTicking = {
-  $and: [{ $not: ['$$this.stoppedAt'] }, { $in: ['$$this.state', ['running', 'breached']] }],
-};
-const firstDue = {
-  $min: { $map: { input: { $filter: { input: '$record.clocks', cond: isTicking } }, in: '$$this.dueAt' } },
-};
-
 /** A customer's user reads only that customer's rows, whatever the query says. */
 const within = ({ scope: { tenant, customer: own }, customer }: Query) => ({
   tenant,
   ...((own ?? customer) && { customer: own ?? customer }),
 });
 
-export const inboxReads = ({ rows }: StoreContext) => ({
+export const inboxReads = ({ rows }: StoreContext, ticketHeads = ticketHeadReader(rows)) => ({
   async tickets(query: Query): Promise<TicketHead[]> {
     const { person, scope } = query;
     const open = { ...within(query), state: { $in: [...openStates] } };
@@ -63,17 +47,10 @@ export const inboxReads = ({ rows }: StoreContext) => ({
       scope.customer === undefined && {
         $or: [{ assignee: { $nin: await colleagues() } }, { state: 'approving' }],
       };
-    return rows.tickets
-      .find({ ...open, ...mine })
-      .project<TicketHead>({
-        ...fields('state', 'level', 'assignee', 'pendingApproval', 'unreadSince'),
-        heldOn: '$record.hold.on',
-        requester: { $cond: [{ $in: ['$state', ['waiting', 'resolved']] }, '$record.requester', '$$REMOVE'] },
-        acceptedAt: '$record.milestones.acceptedAt',
-        dueAt: firstDue,
-      })
-      .toArray();
+    return ticketHeads({ ...open, ...mine });
   },
+
+  lastMessages: lastMessageReader(rows),
 
   /** The active people of one customer. */
   people: (tenant: string, customer: string): Promise<Contact[]> =>

@@ -72,7 +72,10 @@ const actionsOf = (
   if (add.length > 0) actions.push(postedOf('tag', { add }));
   if (assignee && assignee !== ticket.assignee) actions.push(postedOf('assign', { assignee }));
   if (action !== 'hold' || ticket.hold?.on === 'customer') return actions;
-  if (!legalFrom.hold.includes(ticket.state))
+  // A ticket on hold cannot be acknowledged, and its paging would go on.
+  if (ticket.state === 'new' && ticket.milestones.acknowledgedAt === undefined)
+    actions.push(postedOf('acknowledge', {}));
+  if (ticket.state !== 'new' && !legalFrom.hold.includes(ticket.state))
     throw new DomainError(
       'ticket.illegalTransition',
       msg('ticket.replyCannotHold', { title, ticketState: ticket.state }),
@@ -116,6 +119,14 @@ export const applyReplyRoute: Routes = (app, deps) => {
         commands.map(async (posted) => ({ posted, prepared: await prepare(store, scope, posted) })),
       );
       const caller = { scope, receivedAt, key: idempotencyKey(c) };
+      // Mail and chat open every ticket as an incident. The workflow refuses to make a question of a P1.
+      if (reply.action === 'answer' && record.type === 'incident' && record.state === 'new') {
+        const retype = { type: 'question', reason: mailMessages(locale)('ticket.answeredDirectly') } as const;
+        steps.unshift({
+          posted: postedOf('retype', retype),
+          prepared: { name: 'retype', body: { ...retype, seenSeq: given.seenSeq } },
+        });
+      }
       let after = record;
       for (const { posted, prepared } of steps)
         after = await sendCommand(deps, caller, record, posted, prepared);

@@ -161,15 +161,48 @@ test('a macro answers, tags and assigns once, however often it is retried', asyn
 });
 
 test('a macro sends nothing unless all of its actions are possible', async () => {
-  const no = await desk.acme.open();
+  const no = await desk.acme.open({ impact: 'site', urgency: 'critical' });
   const apply = async (actions: object) =>
     desk.li.post(`/tickets/${no}/apply-reply`, { reply: await macro(actions) });
   expect((await apply({ action: 'answer', tags: 'faq' })).status).toBe(409);
-  expect((await apply({ action: 'hold' })).status).toBe(409);
+
   expect((await apply({ tags: 'x'.repeat(41) })).status).toBe(422);
   expect(await kindsOf(no)).toEqual(['opened']);
   await desk.li.post(`/tickets/${no}/triage`, { class: 'code' });
   expect((await apply({ action: 'hold' })).json.hold.on).toBe('customer');
+});
+
+test('a macro holds a new ticket and later answers it, without a cause class', async () => {
+  const path = `/tickets/${await desk.acme.open({ impact: 'user', urgency: 'normal' })}`;
+  const apply = async (action: string, seenSeq?: number) =>
+    (await desk.li.post(`${path}/apply-reply`, { reply: await macro({ action }), seenSeq })).json;
+  expect((await desk.li.post(`${path}/hold`, { on: 'customer', reason: 'Nothing was asked' })).status).toBe(
+    409,
+  );
+  expect(await apply('hold')).toMatchObject({ state: 'waiting', turn: 'customer', assignee: 'li.wei' });
+  expect((await desk.acme.post(`${path}/messages`, { text: '截图' })).json).toMatchObject({
+    state: 'new',
+    turn: 'reply',
+  });
+  expect((await apply('answer', 1)).code).toBe('ticket.writtenMeanwhile');
+  expect((await desk.li.get(path)).json.type).toBe('incident');
+  const answered = await apply('answer');
+  expect(answered).toMatchObject({ state: 'resolved', type: 'question', turn: 'customer' });
+  expect(answered.class).toBeUndefined();
+  expect((await desk.acme.post(`${path}/reopen`, { reason: '还是不行' })).json.turn).toBe('reply');
+  expect((await desk.li.post(`${path}/hold`, { on: 'vendor', reason: '等补丁' })).json.turn).toBe('external');
+  expect((await apply('hold')).code).toBe('ticket.illegalTransition');
+});
+
+test('case and width matter neither in a filter nor in a number or date', async () => {
+  const no = await desk.acme.open({
+    requestType,
+    fields: { lot: 'ＬT8.1', 数量: '１２。５', expiry: '２０２７－０１－０２' },
+  });
+  for (const filter of ['lot=lt8.1', 'lot=ｌｔ８．１', '数量=12.5', 'expiry=2027-01-02'])
+    expect(await itemsOf(lead, `/tickets?field=${encodeURIComponent(filter)}`)).toEqual([no]);
+  for (const filter of ['lot=lt8', 'lot=l...1'])
+    expect(await itemsOf(lead, `/tickets?field=${filter}`)).toEqual([]);
 });
 
 test('a view is private until it is shared, and customers never see the team’s', async () => {

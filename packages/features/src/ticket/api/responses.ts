@@ -16,6 +16,7 @@ import {
   ticketTypes,
   urgencies,
 } from '@perennial/domain/ticket/rules';
+import { turns } from '@perennial/domain/ticket/turn/rules';
 import {
   contactSchema,
   entitlementDrawSchema,
@@ -189,6 +190,7 @@ export const ticketSchema = model('Ticket', {
   title: z.string(),
   type: z.enum(ticketTypes),
   state: z.enum(ticketStates),
+  turn: z.enum(turns).describe('Who must act next. `reply`: the customer waits for a reply from staff'),
   level: z.enum(levels),
   site: z.string(),
   customer: z.string(),

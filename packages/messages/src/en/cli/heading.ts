@@ -62,6 +62,7 @@ export const heading = {
   'heading.revision': 'Revision',
   'heading.preliminaryPlan': 'Plan',
   'heading.onHold': 'On hold',
+  'heading.turn': 'Turn',
   'heading.unreadMessage': 'Unread message',
   'heading.accepted': 'Accepted',
   'heading.workflow': 'Workflow',

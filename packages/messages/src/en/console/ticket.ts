@@ -203,6 +203,12 @@ export const ticket = {
   'composer.shortcut': 'Ctrl+Enter to send',
   'composer.draftSaved': 'Draft saved',
   'composer.writtenMeanwhile': '{names} wrote while you were typing. Read the new message above first.',
+  'ticket.yourTurn': 'Your turn',
+  'composer.sending': 'Sending…',
+  'composer.responseOwed':
+    'A reply alone does not stop the response clock. That needs an interim measure and a next step.',
+  'composer.useDraft': 'Make this the first response',
+  'composer.useLast': 'Make the last reply the first response',
   'composer.sendAnyway': 'Send anyway',
   'composer.ended': 'The ticket has ended, so this draft cannot be sent.',
   'files.title': 'Attachments',

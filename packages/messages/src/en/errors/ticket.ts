@@ -56,7 +56,7 @@ export const ticket = {
   'ticket.replyTags':
     'Nothing was sent: the tags of “{title}” do not fit. A ticket holds {max} tags of up to 40 characters.',
   'ticket.replyCannotHold':
-    'Nothing was sent: “{title}” puts the ticket on hold, which is not possible while it is {ticketState}. Triage a new ticket first, or send the text without the actions.',
+    'Nothing was sent: “{title}” puts the ticket on hold, which is not possible while it is {ticketState}. Send the text without the actions.',
   'ticket.reportedAtStaffOnly': 'Only the service desk can enter an earlier time of report. Leave it out.',
   'ticket.reportedAtRange': 'The time of report must be within the last {days} days, and not in the future.',
 } as const;

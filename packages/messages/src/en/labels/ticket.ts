@@ -1,4 +1,8 @@
 export const ticket = {
+  'turn.reply': 'Awaiting support’s reply',
+  'turn.staff': 'With support',
+  'turn.customer': 'With the customer',
+  'turn.external': 'Awaiting supplier or window',
   'ticketState.new': 'New',
   'ticketState.triaged': 'Triaged',
   'ticketState.responded': 'Responded',

@@ -100,6 +100,7 @@ export const ticket = {
   'ticket.fields-changed': '{actor} changed the request details.',
   'ticket.ruleActor': 'Rule “{name}”',
   'ticket.byRule': '{actor} made this change.',
+  'ticket.answeredDirectly': 'It can be answered without a change to the system.',
   'ticket.awaitingReply': 'Please reply to our last message.',
   'detail.types': '{value}',
   'detail.fields': '{value}',

@@ -65,6 +65,7 @@ export const heading = {
   'heading.revision': '修订',
   'heading.preliminaryPlan': '初步方案',
   'heading.onHold': '挂起',
+  'heading.turn': '当前轮到',
   'heading.unreadMessage': '未读客户留言',
   'heading.accepted': '客户确认',
   'heading.workflow': '工作流',

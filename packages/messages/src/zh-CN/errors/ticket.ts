@@ -49,7 +49,7 @@ export const ticket = {
   'ticket.replyUnavailable': '快捷回复 {no} 不存在或已停用。',
   'ticket.replyTags': '回复未发送：无法添加“{title}”的标签。每张工单最多 {max} 个标签，每个最多 40 个字符。',
   'ticket.replyCannotHold':
-    '回复未发送：“{title}”会挂起工单，但“{ticketState}”状态不能挂起。新工单请先分类，或取消附带操作后发送。',
+    '回复未发送：“{title}”会挂起工单，但“{ticketState}”状态不能挂起。请取消附带操作后发送。',
   'ticket.reportedAtStaffOnly': '只有服务台人员可以补录报障时间，请不要填写此项。',
   'ticket.reportedAtRange': '报障时间须在最近 {days} 天内，且不能晚于当前时间。',
 } satisfies Translation<typeof en>;

@@ -2,6 +2,10 @@ import type { ticket as en } from '../../en/labels/ticket.ts';
 import type { Translation } from '../../translate.ts';
 
 export const ticket = {
+  'turn.reply': '待服务台回复',
+  'turn.staff': '服务台跟进',
+  'turn.customer': '待客户反馈',
+  'turn.external': '待第三方或维护窗口',
   'ticketState.new': '新建',
   'ticketState.triaged': '已分类',
   'ticketState.responded': '已响应',

@@ -99,6 +99,7 @@ export const ticket = {
   'ticket.fields-changed': '{actor} 修改了请求信息。',
   'ticket.ruleActor': '规则“{name}”',
   'ticket.byRule': '由{actor}执行。',
+  'ticket.answeredDirectly': '可直接答复，无需变更系统。',
   'ticket.awaitingReply': '请回复我们的上一条消息。',
   'detail.types': '{value}',
   'detail.fields': '{value}',

@@ -12,6 +12,8 @@ import { mayCommandOn } from '@perennial/domain/ticket/access';
 import { sourcedFields, sourceOf } from '@perennial/domain/ticket/context/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { nextCommands } from '@perennial/domain/ticket/rules';
+import { turnOf } from '@perennial/domain/ticket/turn/rules';
+import type { LastWriterOf } from '@perennial/store/ticket/last-writers';
 import type { Urls } from '../../../api-deps.ts';
 import { pendingApprovalView } from './pending-approval.ts';
 
@@ -26,6 +28,8 @@ export type Reader = {
   calendars: CalendarLookup;
   iso: (at: number) => string;
 };
+
+export type TicketReader = Omit<Reader, 'iso'> & { lastWriterOf: LastWriterOf };
 
 export const clockView = (clock: Clock, { now, calendars, iso }: Reader) => {
   const { state, dueAt, elapsedMs, remainingMs, breachedAt, overrunMs } = clockAt(clock, now, calendars);
@@ -112,7 +116,7 @@ const contextView = ({ context }: TicketRecord, staff: boolean, iso: (at: number
 export const ticketView = (
   record: TicketRecord,
   scope: Scope,
-  { now, calendars, approval }: Pick<Reader, 'now' | 'calendars'> & { approval?: ApprovalRecord },
+  { now, calendars, lastWriterOf, approval }: TicketReader & { approval?: ApprovalRecord },
   urls: Urls,
 ) => {
   const iso = isoIn(record.context.timeZone);
@@ -126,6 +130,7 @@ export const ticketView = (
     no: record.no,
     type: record.type,
     state: record.state,
+    turn: turnOf(record, lastWriterOf(record)),
     level: record.level,
     levelReason: record.levelReason,
     title: record.title,

@@ -11,6 +11,7 @@ import { type Column, DataTable } from '../../parts/data-table.tsx';
 import { bind, type Json } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Field } from '../../parts/form/fields.ts';
+import { StaleRules } from './stale-rules.tsx';
 
 export const TabHead = ({ intro, children }: { intro: string; children: ReactNode }) => (
   <Group justify="space-between" gap="xs">
@@ -89,6 +90,7 @@ export const Definitions = <D extends Definition>({
   return (
     <Stack>
       <TabHead intro={intro}>{mayWrite ? <EditButton {...editor} /> : null}</TabHead>
+      <StaleRules />
       <DataTable
         query={{ data: query.data && { items: query.data }, error: query.error, refetch: query.refetch }}
         keyOf={({ no }) => no}

@@ -1,7 +1,7 @@
 import type { TicketRule } from '@perennial/client/client';
 import { commaSeparated } from '@perennial/domain/saved-reply/fill';
 import { levels, ticketChannels, ticketTypes } from '@perennial/domain/ticket/rules';
-import { ruleLimits, ruleTriggers } from '@perennial/domain/ticket-rule/rules';
+import { ruleLimits, ruleSubjects, ruleTriggers } from '@perennial/domain/ticket-rule/rules';
 import { automationPages } from '@perennial/features/automation/messages';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
@@ -90,21 +90,33 @@ export const TicketRules = () => {
     { kind: 'line', name: 'actions.tags', label: s('addTags'), hint: s('commas'), codec },
     { kind: 'entries', of: 'people', name: 'actions.notify', label: s('notify') },
   ];
+  const matching: Field[] = [
+    {
+      kind: 'pick',
+      name: 'subject',
+      label: s('rule.subject'),
+      choices: choicesOf(ruleSubjects, (one) => s(`rule.subject.${one}`)),
+      initially: 'event',
+    },
+    { kind: 'flag', name: 'wholeWords', label: s('rule.wholeWords'), initially: 'true', optional: true },
+  ];
+  const on: Field = {
+    kind: 'many',
+    name: 'on',
+    label: s('rule.when'),
+    choices: choicesOf(ruleTriggers, triggerName),
+    initially: 'opened',
+  };
   const preview = (values: Values): ReactNode => {
-    const body = bind(conditions, undefined).bodyOf(values);
+    const body = bind([on, ...conditions, ...matching], undefined).bodyOf(values);
     // The key discards a result when the conditions change.
     return <RulePreview key={JSON.stringify(body)} body={body} />;
   };
   const fields: Field[] = [
-    {
-      kind: 'many',
-      name: 'on',
-      label: s('rule.when'),
-      choices: choicesOf(ruleTriggers, triggerName),
-      initially: 'opened',
-    },
+    on,
     { kind: 'heading', name: 'if', label: s('rule.if'), hint: s('rule.ifHint') },
     ...conditions,
+    ...matching,
     { kind: 'slot', name: 'preview', label: '', render: preview },
     { kind: 'heading', name: 'then', label: s('rule.then') },
     ...actions.map(optionalHalf),

@@ -26,15 +26,19 @@ const Items = ({ view, owner }: { view: (typeof views)[number]; owner: string | 
   const [limit, setLimit] = useState(firstItems);
   const { data, error, refetch } = useInbox({ view, owner, limit });
   const marking = useMark();
-  if (error) return <Failed error={error} retry={() => void refetch()} />;
-  if (!data) return <Loading />;
+  // A failed refetch must not unmount an open dialog.
+  const failure = error && <Failed error={error} retry={() => void refetch()} />;
+  if (!data) return failure ?? <Loading />;
   const { items, total } = data;
   if (total === 0)
-    return <Empty title={s(`empty.${view}`)}>{view === 'snoozed' ? undefined : s('emptyHint')}</Empty>;
+    return (
+      failure ?? <Empty title={s(`empty.${view}`)}>{view === 'snoozed' ? undefined : s('emptyHint')}</Empty>
+    );
   const tools =
     view === 'team' ? undefined : (item: InboxItem) => <SnoozeMenu item={item} mark={marking.mutate} />;
   return (
     <Stack gap="xs">
+      {failure}
       {marking.error ? <Refusal error={marking.error} /> : null}
       {[...Map.groupBy(items, ({ urgency }) => urgency)].map(([urgency, own]) => (
         <section key={urgency}>

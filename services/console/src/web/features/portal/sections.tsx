@@ -1,4 +1,4 @@
-import { Anchor, Box, Group, Text } from '@mantine/core';
+import { Anchor, Group, Text } from '@mantine/core';
 import { customerMessages } from '@perennial/features/customer/messages';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
@@ -11,7 +11,7 @@ import { Failed } from '../../parts/state.tsx';
 import { useFieldRequests } from '../field-work/index.ts';
 import { Rows, useInbox } from '../inbox/index.ts';
 import { Incidents, StateBadge, useStatus } from '../monitor/index.ts';
-import { StateBadge as TicketState, useLiveTickets, When } from '../ticket/index.ts';
+import { StateBadge as TicketState, TurnBadge, useLiveTickets, When } from '../ticket/index.ts';
 
 export const SystemStatus = () => {
   const s = useMessages(customerMessages);
@@ -141,9 +141,10 @@ export const OpenTickets = () => {
             </Text>{' '}
             {ticket.title}
           </TextLink>
-          <Box flex="none">
+          <Group flex="none" gap={4} maw="45%" justify="flex-end">
+            <TurnBadge turn={ticket.turn} />
             <TicketState ticket={ticket} />
-          </Box>
+          </Group>
         </Group>
       ))}
     </Section>

@@ -1,3 +1,6 @@
 export { useLiveTickets } from './live.ts';
+export { QuickView } from './quick-view/button.tsx';
 export { StateBadge } from './state-badge.tsx';
+
+export { TurnBadge } from './turn-badge.tsx';
 export { When } from './when.tsx';

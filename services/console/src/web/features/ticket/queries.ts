@@ -1,7 +1,7 @@
 /** Queries and commands of one ticket. */
 import type { ClockExplanation, TicketDetail, TimelineEvent } from '@perennial/client/client';
 import type { PostedCommand } from '@perennial/domain/ticket/rules';
-import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query';
+import { queryOptions, useMutation, useMutationState, useQueryClient } from '@tanstack/react-query';
 import { api, fetchAllPages, postForm } from '../../api/client.ts';
 import { queries } from '../../api/reporting.ts';
 
@@ -42,17 +42,36 @@ export const tagsQuery = queryOptions({
   queryFn: ({ signal }) => api.get('/v1/ticket-tags', { signal }).then(({ items }) => items),
 });
 
-type Command = { command: PostedCommand | 'apply-reply'; body: object; key: string; ifMatch?: string };
+/** A message on its way. `afterSeq` is the last event that was on the page when it was sent. */
+type Outgoing = { text: string; isNote: boolean; at: string; afterSeq: number };
+
+type Command = {
+  command: PostedCommand | 'apply-reply';
+  body: object;
+  key: string;
+  ifMatch?: string;
+  outgoing?: Outgoing;
+};
 
 export const useTicketCommand = (no: string) => {
   const client = useQueryClient();
   return useMutation({
+    mutationKey: keyOf(no),
     mutationFn: ({ command, body, key, ifMatch }: Command) =>
       postForm(`/v1/tickets/{no}/${command}`, { params: { no }, body, idempotencyKey: key, ifMatch }),
-    onSettled: () =>
-      Promise.all([
+    onSettled: (_, error) => {
+      const refetched = Promise.all([
         client.invalidateQueries({ queryKey: ['ticket'] }),
         client.invalidateQueries({ queryKey: queries.tickets.pathKey() }),
-      ]),
+      ]);
+      // A failure is shown at once, because the refetch may hang for the same reason.
+      return error ? undefined : refetched;
+    },
   });
 };
+
+export const useOutgoing = (no: string): Outgoing | undefined =>
+  useMutationState({
+    filters: { mutationKey: keyOf(no), status: 'pending' },
+    select: ({ state }) => (state.variables as Command).outgoing,
+  }).find(Boolean);

@@ -8,6 +8,7 @@ import { LevelBadge } from '../../parts/level-badge.tsx';
 import { Assignee } from './assignee.tsx';
 import { ClockChip } from './clock-chip.tsx';
 import { StateBadge } from './state-badge.tsx';
+import { TurnBadge } from './turn-badge.tsx';
 import { When } from './when.tsx';
 
 type Ticket = Answers['tickets']['due']['items'][number];
@@ -58,6 +59,7 @@ const Cell = ({ column, ticket }: { column: Column; ticket: Ticket }) => {
             <Box hiddenFrom="sm" lh={1}>
               <ClockChip ticket={ticket} />
             </Box>
+            <TurnBadge turn={ticket.turn} />
             <Text size="xs" c="dimmed">
               {ticket.isModuleUnknown ? null : nameOf('modules', ticket.module)}
             </Text>

@@ -7,6 +7,7 @@ import type { Answers } from '../../../api/reporting.ts';
 import { LevelBadge } from '../../../parts/level-badge.tsx';
 import { Assignee } from '../assignee.tsx';
 import { ClockChip } from '../clock-chip.tsx';
+import { TurnBadge } from '../turn-badge.tsx';
 import classes from './lane.module.css';
 
 export type TicketCard = Answers['tickets']['board']['columns'][number]['cards'][number];
@@ -56,6 +57,7 @@ export const BoardCard = memo(({ ticket }: { ticket: TicketCard }) => {
       </Text>
       <Group justify="space-between" gap={5} mt={2}>
         <ClockChip ticket={ticket} />
+        {ticket.turn === 'reply' && ticket.state !== 'new' ? <TurnBadge turn={ticket.turn} /> : null}
         <Assignee id={assignee} size="xs" />
       </Group>
     </article>

@@ -1,4 +1,5 @@
 /** Writes a reply, an internal note or, for the requester, a message. */
+
 import { Alert, Button, CloseButton, Group, SegmentedControl, Text } from '@mantine/core';
 import type { SavedReply } from '@perennial/client/client';
 import { isRule } from '@perennial/domain/scope/rules';
@@ -24,6 +25,7 @@ import classes from './composer.module.css';
 import { mentionsIn } from './mentions.ts';
 import { MessageInput } from './message-input.tsx';
 import { ReplyPicker } from './reply-picker.tsx';
+import { ResponseOffer } from './response-offer.tsx';
 import { isBlank, useDraft } from './use-draft.ts';
 
 export const Composer = ({ ticket, events }: { ticket: TicketDetail; events: readonly TimelineEvent[] }) => {
@@ -69,8 +71,10 @@ export const Composer = ({ ticket, events }: { ticket: TicketDetail; events: rea
     const request = isAgent
       ? { command, body: { ...message, ...extra[command], mentions, seenSeq: seen } }
       : ({ command: 'messages', body: message } as const);
+    const shown = [text, ...files.map(({ name }) => name)].join('\n').trim();
+    const outgoing = { text: shown, isNote, at: new Date().toISOString(), afterSeq: lastSeq };
     // Not `mutate`'s callback, which is dropped if the user leaves the page meanwhile. A failure is shown from `error`.
-    mutateAsync({ ...request, key }).then(
+    mutateAsync({ ...request, key, outgoing }).then(
       () =>
         edit((now) => ({
           text: '',
@@ -136,7 +140,8 @@ export const Composer = ({ ticket, events }: { ticket: TicketDetail; events: rea
           aria-label={t(`composer.${mode}`)}
           placeholder={t(`composer.${mode}Placeholder`)}
           readOnly={isPending}
-          value={text}
+          // The draft stays stored until the server has the message, so a failure or a reload brings it back.
+          value={isPending ? '' : text}
           people={people}
           onSend={() => send(seenSeq)}
           onChange={(next, picked) => {
@@ -166,6 +171,14 @@ export const Composer = ({ ticket, events }: { ticket: TicketDetail; events: rea
           <Text size="xs" c="red" px={4} role="alert">
             {error ? (problemOf(error)?.errors?.[0]?.message ?? errorText(error, t)) : t('composer.ended')}
           </Text>
+        ) : null}
+        {mode === 'reply' && !macro && !isPending ? (
+          <ResponseOffer
+            ticket={ticket}
+            events={events}
+            text={text}
+            onSent={() => edit(() => ({ text: '', picked: [] }))}
+          />
         ) : null}
         <Group gap={2}>
           <AttachButton uploads={uploads} />

@@ -21,6 +21,7 @@ import classes from './conversation.module.css';
 import { EventLines } from './event-lines.tsx';
 import { LinkedText } from './linked-text.tsx';
 import { Details, Message } from './message.tsx';
+import { OutgoingMessage } from './outgoing.tsx';
 import { stepOf, textIn } from './step.tsx';
 
 /** What their emails add to the headline is on the page already. */
@@ -160,6 +161,7 @@ export const Conversation = ({ ticket }: { ticket: TicketDetail }) => {
         {inbound && ticket.channel === 'email' && seesOriginals ? <Original id={inbound} /> : null}
       </Message>
       {items}
+      <OutgoingMessage no={no} events={events} />
     </ol>
   );
 };

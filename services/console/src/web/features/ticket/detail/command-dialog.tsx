@@ -18,7 +18,14 @@ import { type FormCommand, formsFor } from './forms.ts';
 
 export type DialogCommand = FormCommand | 'major-incident' | 'correct' | 'refile';
 
-type Props = { ticket: TicketDetail; command: FormCommand | 'major-incident'; onClose: () => void };
+type Props = {
+  ticket: TicketDetail;
+  command: FormCommand | 'major-incident';
+  onClose: () => void;
+  /** The text with which the first response starts. */
+  plan?: string | undefined;
+  onSent?: () => void;
+};
 
 /** The dialog focuses the element with this attribute, so that typing can begin at once. */
 const markFirstField = (element: HTMLElement | null): void => {
@@ -26,7 +33,7 @@ const markFirstField = (element: HTMLElement | null): void => {
   if (first?.matches('textarea, [type=text]:not([role=combobox])')) first.setAttribute('data-autofocus', '');
 };
 
-const CommandForm = ({ ticket, command, onClose }: Props) => {
+const CommandForm = ({ ticket, command, onClose, plan, onSent }: Props) => {
   const t = useT();
   const me = useMe();
   const clockName = useClockName();
@@ -49,6 +56,7 @@ const CommandForm = ({ ticket, command, onClose }: Props) => {
     ticket,
     hasP4: contract?.levels.P4 !== undefined,
     me: me.name,
+    plan,
     clockName,
     siblings: (siblings?.items ?? []).filter(({ no }) => no !== ticket.no),
   });
@@ -81,7 +89,12 @@ const CommandForm = ({ ticket, command, onClose }: Props) => {
         }
         button={t(`ticketCommand.${command}`)}
         send={send}
-        onDone={onClose}
+        // Forms can be opened for several tickets on one page, and for another text each time.
+        draftName={`${ticket.no} ${plan ?? ''}`}
+        onDone={() => {
+          onSent?.();
+          onClose();
+        }}
         onBack={onClose}
       />
     </div>

@@ -37,6 +37,7 @@ export type FormContext = {
   hasP4?: boolean;
   /** The user's name. */
   me: string;
+  plan?: string | undefined;
   clockName: (name: string) => string;
   /** The customer's other unresolved tickets. */
   siblings: readonly { no: string; level: string; title: string }[];
@@ -98,9 +99,9 @@ const nextDue = ({ clocks }: FormContext['ticket']): string | undefined => {
   return due.length === 0 ? undefined : localTimeOf(Math.min(...due));
 };
 
-const respond = (t: Translate, ticket: FormContext['ticket'], me: string): Form => ({
+const respond = (t: Translate, ticket: FormContext['ticket'], me: string, reply?: string): Form => ({
   fields: [
-    { kind: 'text', name: 'plan', label: t('ticketForm.plan') },
+    { kind: 'text', name: 'plan', label: t('ticketForm.plan'), initially: reply },
     {
       kind: 'choice',
       name: 'way',
@@ -199,7 +200,7 @@ const triage = (t: Translate, ticket: FormContext['ticket'], hasP4?: boolean): F
 };
 
 /** The others have no fields, or are given in the composer or the side panel. */
-export const formsFor = (t: Translate, { ticket, me, clockName, siblings, hasP4 }: FormContext) =>
+export const formsFor = (t: Translate, { ticket, me, clockName, siblings, hasP4, plan }: FormContext) =>
   ({
     'triage': triage(t, ticket, hasP4),
     'assign': {
@@ -220,7 +221,7 @@ export const formsFor = (t: Translate, { ticket, me, clockName, siblings, hasP4 
         ...((!group || (assignee || undefined) !== ticket.assignee) && { assignee: assignee || nobody }),
       }),
     },
-    'respond': respond(t, ticket, me),
+    'respond': respond(t, ticket, me, plan),
     'workaround': {
       fields: [
         { kind: 'text', name: 'what', label: t('ticketForm.description') },

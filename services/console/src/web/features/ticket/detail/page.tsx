@@ -17,6 +17,7 @@ import { Conversation } from '../conversation/conversation.tsx';
 import { clockMs, useTicketChanges } from '../live.ts';
 import { type TicketDetail, ticketQuery, timelineQuery } from '../queries.ts';
 import { StateBadge } from '../state-badge.tsx';
+import { TurnBadge } from '../turn-badge.tsx';
 import { Actions } from './actions.tsx';
 import { NextDeadline } from './clocks.tsx';
 import classes from './page.module.css';
@@ -56,6 +57,7 @@ const Workspace = ({ ticket }: { ticket: TicketDetail }) => {
             <Group gap={6}>
               <LevelBadge level={ticket.level} />
               <StateBadge ticket={ticket} />
+              <TurnBadge turn={ticket.turn} />
               <NextDeadline ticket={ticket} />
               <Text size="xs" c="dimmed" ml={4} translate="no">
                 {placeName(ticket, 'site', context.siteName, locale)} ·{' '}

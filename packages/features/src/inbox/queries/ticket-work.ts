@@ -1,0 +1,67 @@
+import type { Task, TaskAction } from '@perennial/domain/record/task';
+import { type TicketTurn, turnOf } from '@perennial/domain/ticket/turn/rules';
+import type { Work } from '@perennial/feature-kit/record/entry';
+import type { Locale } from '@perennial/messages/translate';
+import type { WorkQuery } from '../../hooks.ts';
+import { platformEntry } from '../../lookup/queries/platform-entry.ts';
+import { requesterAmong } from '../rules.ts';
+import type { TicketHead } from './ticket-heads.ts';
+
+const staffTasks = (ticket: TicketHead, turn: TicketTurn): Task[] => {
+  const { state, assignee: owner, pendingApproval, lastWriter } = ticket;
+  const permission = 'command:updates';
+  if (state === 'resolved')
+    return turn === 'customer' ? [] : [{ owner, permission, action: turn === 'reply' ? 'reply' : 'close' }];
+  const dueAt = ticket.dueAt ?? undefined;
+  const hasMessage = lastWriter === 'customer';
+  const next = hasMessage ? 'reply' : 'handle';
+  const task: Task = { owner, permission, dueAt, action: owner ? next : 'take' };
+  if (state === 'approving' && !pendingApproval?.no)
+    return [{ dueAt, action: 'approve', permission: 'command:approve' }, ...(hasMessage ? [task] : [])];
+  if (state !== 'waiting' || dueAt !== undefined || hasMessage) return [task];
+  return turn === 'customer' ? [] : [{ ...task, action: 'wait' }];
+};
+
+const customerAction = ({ state, milestones }: TicketHead, turn: TicketTurn): TaskAction | undefined => {
+  if (state === 'resolved') return milestones.acceptedAt ? undefined : 'confirm';
+  return turn === 'customer' ? 'reply' : undefined;
+};
+
+type Sides = { staff: Work[]; customer: Work | undefined };
+
+const sidesOf = (ticket: TicketHead, locale: Locale): Sides => {
+  const { level, state, lastSeq, lastCustomerSeq } = ticket;
+  const turn = turnOf(ticket, ticket.lastWriter);
+  const entry = { ...platformEntry('ticket', ticket, locale), turn, lastSeq };
+  // A new level or a customer's message makes it another item, which nobody has snoozed.
+  const part = lastCustomerSeq ? `${level}.${lastCustomerSeq}` : level;
+  const action = customerAction(ticket, turn);
+  return {
+    staff: staffTasks(ticket, turn).map((task) => ({
+      ...entry,
+      ...task,
+      part,
+      ...(state !== 'resolved' && { level }),
+    })),
+    customer: action && { ...entry, action, permission: 'self-service.use' },
+  };
+};
+
+/** An entry lasts as long as the store caches that version of its ticket. */
+const caches: Record<Locale, WeakMap<TicketHead, Sides>> = { en: new WeakMap(), 'zh-CN': new WeakMap() };
+
+export const ticketWork = async (query: WorkQuery): Promise<Work[]> => {
+  const { store, scope, customer, locale } = query;
+  const [found, people] = await Promise.all([
+    store.inboxReads.tickets(query),
+    customer === undefined ? [] : store.inboxReads.people(scope.tenant, customer),
+  ]);
+  return found.flatMap((ticket) => {
+    const sides = caches[locale].get(ticket) ?? sidesOf(ticket, locale);
+    caches[locale].set(ticket, sides);
+    // The staff's deadlines include internal ones.
+    if (scope.customer === undefined && sides.staff.length > 0) return sides.staff;
+    // If the requester is not known, all of the customer's users are asked.
+    return sides.customer ? { ...sides.customer, owner: requesterAmong(people, ticket.requester) } : [];
+  });
+};
