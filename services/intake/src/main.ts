@@ -95,7 +95,7 @@ const jobRelay = runJobRelay({
   logger,
 });
 const indexer = poll({
-  work: () => store.search.index(),
+  work: () => store.search.indexIfDue(),
   intervalMs: 500,
   onError: (err) => logger.warn({ err }, 'failed to update the search index; will retry'),
 });

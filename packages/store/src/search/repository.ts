@@ -1,3 +1,4 @@
+import { paced } from './paced.ts';
 import type { StoreContext } from '../core/context.ts';
 import { indexer } from './indexer.ts';
 import type { SearchRepository } from './port.ts';
@@ -8,10 +9,12 @@ import { readSynonyms } from './vocabulary.ts';
 export const searchRepository = (store: StoreContext): SearchRepository => {
   const { rows } = store;
   const stored = segmentRows(rows);
+  const index = indexer(store, stored);
   return {
     query: searchQuery(rows, stored),
     synonyms: (tenant) => readSynonyms(rows, tenant),
-    index: indexer(store, stored),
+    index,
+    indexIfDue: paced(rows, store.now, index),
     async isIndexing(tenant) {
       const [backfilling, imported] = await Promise.all([
         rows.searchIndexes.findOne({ _id: tenant, backfillBelow: { $gt: 0 } }, { projection: { _id: 1 } }),

@@ -1,3 +1,4 @@
+import { maxWaitMs, paced } from './paced.ts';
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import { personRow } from '@perennial/domain/register/schema';
 import type { Role, Scope } from '@perennial/domain/scope/rules';
@@ -301,4 +302,23 @@ test('synonyms rank below the typed word, and each vendor edits its own', async 
   const listed = await everyItem((page) => registers.list(as('lead'), 'synonyms', { ...page, limit: 7 }));
   expect(listed).toEqual(expect.arrayContaining(edited));
   expect(listed).toHaveLength((await store.search.synonyms(vendor().tenant)).length + 1);
+});
+
+test('a change waits for others to share its segment, but not for long, and an erasure does not wait', async () => {
+  await indexAll();
+  let now = 0;
+  const index = paced(rows, () => now, store.search.index);
+  const waitingAfterPass = async () => {
+    while (await index());
+    return rows.searchQueue.countDocuments();
+  };
+  await waitingAfterPass();
+  const { open } = vendor();
+  await open('标签空白');
+  expect(await waitingAfterPass()).toBe(1);
+  now += maxWaitMs;
+  expect(await waitingAfterPass()).toBe(0);
+  await open('标签错位');
+  await rows.searchQueue.updateMany({}, { $set: { purge: true } });
+  expect(await waitingAfterPass()).toBe(0);
 });

@@ -25,7 +25,7 @@ export const servicesAt = (store: Store, scope: Scope, now: number): ((place: Pl
     const tier = (await store.registers.get(scope, 'customers', customer))?.tier ?? 'standard';
     const terms = termsFor(contract, { module: module.id, tier, at: now });
     const [context, calendars] = await Promise.all([
-      gatherContext(store, scope, place, undefined),
+      gatherContext(store, scope, place, { openedAt: now }),
       store.calendars.lookup(scope.tenant, hoursIn(terms)),
     ]);
     const counterpart = counterpartOf(contract, module.id);

@@ -4,7 +4,7 @@
  */
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import { DomainError, invalidField } from '@perennial/domain/errors';
-import type { Scope } from '@perennial/domain/scope/rules';
+import { roles, type Scope } from '@perennial/domain/scope/rules';
 import type { CommandBodies } from '@perennial/domain/ticket/commands/rules';
 import { sourceOf } from '@perennial/domain/ticket/context/rules';
 import { attachmentsOf, isCopyable } from '@perennial/domain/ticket/message/rules';
@@ -87,9 +87,10 @@ const copySteps = async (
     { seq, at, actor }: Pick<TicketEvent, 'seq' | 'at' | 'actor'>,
     body: CommandBodies[N],
   ): Promise<void> => {
+    const role = roles.find((one) => one === actor.role) ?? scope.actor.role;
     const head = {
       id: `refile/${seq}`,
-      actor,
+      actor: { ...actor, role },
       receivedAt: at,
       requestId: scope.requestId,
       copied: true,

@@ -9,7 +9,7 @@ import type { Prepared } from './prepare.ts';
 /** What a command shows to the customer, and the field that holds it. */
 const publicTextOf = (command: Prepared): { path: string; text: string } | undefined => {
   if (command.name !== 'updates')
-    return 'reason' in command.body ? { path: '/reason', text: command.body.reason } : undefined;
+    return 'reason' in command.body ? { path: '/reason', text: command.body.reason ?? '' } : undefined;
   const { visibility, text, attachments = [] } = command.body;
   if (visibility === 'internal') return undefined;
   return { path: '/text', text: [text, ...attachments.map(({ name }) => name)].join('\n') };

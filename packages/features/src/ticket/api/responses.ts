@@ -2,7 +2,7 @@ import { policyIds } from '@perennial/domain/approval/rules';
 import { eventKinds } from '@perennial/domain/notice/rules';
 import { clockGoals, clockKinds, pauseReasons, stepAudiences } from '@perennial/domain/sla/policy/rules';
 import { clockRevisionReasons, clockStates } from '@perennial/domain/sla/rules';
-import { fieldSources, sourcedFields } from '@perennial/domain/ticket/context/rules';
+import { fieldSources } from '@perennial/domain/ticket/context/rules';
 import {
   checkKinds,
   commandNames,
@@ -185,6 +185,8 @@ export const pendingApprovalSchema = model('PendingApproval', {
   links: z.object({ self: z.string() }).optional(),
 });
 
+const source = z.enum(fieldSources);
+
 export const ticketSchema = model('Ticket', {
   no: z.string(),
   title: z.string(),
@@ -223,7 +225,7 @@ export const ticketSchema = model('Ticket', {
   inbound: z.string().optional().describe('The id of the inbound message that opened it. Staff only'),
   needsTriage: z.boolean().optional().describe('Site, module or priority are defaults. Staff only'),
   sources: z
-    .record(z.enum(sourcedFields), z.enum(fieldSources))
+    .object({ site: source, module: source, impact: source, dataScope: source })
     .describe('Where each value came from. A field whose source is `unknown` holds a default'),
   refiledFrom: z.string().optional().describe('The cancelled ticket that it replaces. Staff only'),
   refiledAs: z.string().optional().describe('The ticket that replaces it. Staff only'),

@@ -9,7 +9,7 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { clockAt } from '@perennial/domain/sla/clock-at';
 import type { Clock } from '@perennial/domain/sla/rules';
 import { mayCommandOn } from '@perennial/domain/ticket/access';
-import { sourcedFields, sourceOf } from '@perennial/domain/ticket/context/rules';
+import { sourceOf } from '@perennial/domain/ticket/context/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { nextCommands } from '@perennial/domain/ticket/rules';
 import { turnOf } from '@perennial/domain/ticket/turn/rules';
@@ -170,7 +170,7 @@ export const ticketView = (
     assignee: record.assignee,
     group: record.group,
     context: contextView(record, staff, iso),
-    sources: Object.fromEntries(sourcedFields.map((field) => [field, sourceOf(record, field)])),
+    sources: {site: sourceOf(record, 'site'),module: sourceOf(record, 'module'),impact: sourceOf(record, 'impact'),dataScope: sourceOf(record, 'dataScope')},
     contract: record.contract,
     imported: record.imported && {
       ...record.imported,
