@@ -20,6 +20,9 @@ const providerHosts = new Set([
   'dysmsapi.aliyuncs.com',
   'dyvmsapi.aliyuncs.com',
   'login.microsoftonline.com',
+  'login.partner.microsoftonline.cn',
+  'oapi.dingtalk.com',
+  'open.feishu.cn',
   'oauth2.googleapis.com',
 ]);
 

@@ -68,13 +68,15 @@ export const urlAt = (base: string, path: string, query: Record<string, string> 
 const rootCause = (e: unknown): unknown =>
   e instanceof Error && e.cause instanceof Error ? rootCause(e.cause) : e;
 
-/** Queries hold secrets, tokens and phone numbers, so they are cut from the error, and its cause is not kept. */
+/** Paths and queries hold secrets, tokens and phone numbers, so they are cut from the error, and its cause is not kept. */
 export const request = async (fetch: GuardedFetch, url: URL, asking?: Asking): Promise<Response> => {
   try {
     return await fetch(url.href, asking);
   } catch (e) {
     const cause = rootCause(e);
-    const reason = (cause instanceof Error ? cause.message : String(cause)).replaceAll(url.search || '?', '');
+    const reason = (cause instanceof Error ? cause.message : String(cause))
+      .replaceAll(url.href, url.origin)
+      .replaceAll(url.search || '?', '');
     throw accountFailure(msg('sender.request', { host: url.host, reason }), true);
   }
 };

@@ -1,7 +1,16 @@
 /** The servers of well-known mail providers. */
 
-export const mailProviders = ['microsoft365', 'gmail', 'tencent', 'netease', 'aliyun'] as const;
+export const mailProviders = [
+  'microsoft365',
+  'microsoft365-cn',
+  'gmail',
+  'tencent',
+  'netease',
+  'aliyun',
+] as const;
 export type MailProvider = (typeof mailProviders)[number];
+
+export const needsDirectory = (provider = ''): boolean => provider.startsWith('microsoft365');
 
 type Preset = {
   imapHost: string;
@@ -20,6 +29,15 @@ export const mailPresets: Record<MailProvider, Preset> = {
       smtpHost: 'smtp.office365.com',
       tokenUrl: 'https://login.microsoftonline.com/{directory}/oauth2/v2.0/token',
       scope: 'https://outlook.office365.com/.default',
+    },
+  },
+  'microsoft365-cn': {
+    imapHost: 'partner.outlook.cn',
+    trustedServers: ['unnamed'],
+    oauth: {
+      smtpHost: 'smtp.partner.outlook.cn',
+      tokenUrl: 'https://login.partner.microsoftonline.cn/{directory}/oauth2/v2.0/token',
+      scope: 'https://partner.outlook.cn/.default',
     },
   },
   gmail: {

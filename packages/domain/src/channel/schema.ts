@@ -1,11 +1,13 @@
 /** A channel that an administrator has set up: a mailbox, a WeCom app, a phone system. */
+
 import type { Coded } from '@perennial/messages/message';
 import { z } from 'zod';
 import { reasonIfChanged } from '../reason/schema.ts';
 import { aliyunSmsKind, aliyunVoiceKind } from './kinds/aliyun.ts';
 import { emailGatewayKind, imapKind } from './kinds/email.ts';
 import { ctiKind } from './kinds/phone.ts';
-import { wecomAppKind, wecomKfKind, wecomRobotKind } from './kinds/wecom.ts';
+import { dingtalkRobotKind, feishuRobotKind, wecomRobotKind } from './kinds/robot.ts';
+import { wecomAppKind, wecomKfKind } from './kinds/wecom.ts';
 import { widgetKind } from './kinds/widget.ts';
 
 export const channelKinds = {
@@ -14,6 +16,8 @@ export const channelKinds = {
   'wecom-app': wecomAppKind,
   'wecom-kf': wecomKfKind,
   'wecom-robot': wecomRobotKind,
+  'dingtalk-robot': dingtalkRobotKind,
+  'feishu-robot': feishuRobotKind,
   'aliyun-sms': aliyunSmsKind,
   'aliyun-voice': aliyunVoiceKind,
   'cti': ctiKind,

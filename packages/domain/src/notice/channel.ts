@@ -1,9 +1,16 @@
 /** Chooses the channels on which a recipient is notified. Features never choose them themselves. */
 import type { NoticeChannel, PreferredChannel } from './rules.ts';
 
+export const robotKinds = [
+  'wecom-robot',
+  'dingtalk-robot',
+  'feishu-robot',
+] as const satisfies NoticeChannel[];
+export type RobotKind = (typeof robotKinds)[number];
+
 /** A recipient's addresses. A webhook's address is its id. */
 export type Addresses = {
-  readonly [K in 'email' | 'phone' | 'wecom' | 'webhook' | 'wecom-kf' | 'wecom-robot']?: string | undefined;
+  readonly [K in 'email' | 'phone' | 'wecom' | 'webhook' | 'wecom-kf' | RobotKind]?: string | undefined;
 };
 
 export type Route = { channel: NoticeChannel; address: string };
@@ -17,13 +24,13 @@ export type Addressee = {
 
 /** Whether the channel reaches a person, so that its address and text are personal data. */
 export const isPersonalChannel = (channel: NoticeChannel): boolean =>
-  channel !== 'webhook' && channel !== 'wecom-robot';
+  channel !== 'webhook' && !robotKinds.some((kind) => kind === channel);
 
 export const addressOn = (contacts: Addresses, channel: NoticeChannel): string | undefined =>
   contacts[channel === 'sms' || channel === 'voice' ? 'phone' : channel];
 
 /** Used without being named. A phone number or a WeCom id alone does not mean that the vendor can send to it. */
-const defaultChannels = ['email', 'webhook', 'wecom-robot'] as const;
+const defaultChannels = ['email', 'webhook', ...robotKinds] as const;
 
 /**
  * The routes to try, in order: `replyTo`, the contract's channel, the recipient's preferred one, and the default.

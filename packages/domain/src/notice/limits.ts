@@ -18,6 +18,11 @@ export const sendLimits = {
     { count: 800, ms: hourMs },
   ],
   'robot': [{ count: 20, ms: minuteMs }],
+  'dingtalk-robot': [{ count: 20, ms: minuteMs }],
+  'feishu-robot': [
+    { count: 5, ms: 1_000 },
+    { count: 100, ms: minuteMs },
+  ],
   'sms-page': [
     { count: 1, ms: minuteMs },
     { count: 50, ms: dayMs },

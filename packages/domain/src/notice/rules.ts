@@ -21,13 +21,15 @@ export const customerAudiences: ReadonlySet<string> = new Set<Audience>([
   'cc',
 ]);
 
-/** `wecom` is the staff's app, `wecom-kf` WeChat customer service, and `wecom-robot` a group robot. */
+/** `wecom` is the staff's app, and `wecom-kf` WeChat customer service. */
 export const noticeChannels = [
   'email',
   'webhook',
   'wecom',
   'wecom-kf',
   'wecom-robot',
+  'dingtalk-robot',
+  'feishu-robot',
   'sms',
   'voice',
 ] as const;

@@ -1,4 +1,5 @@
 /** What the chat channels add to an event's notifications. */
+import { robotKinds } from '@perennial/domain/notice/channel';
 import type { EventKind } from '@perennial/domain/notice/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { levels } from '@perennial/domain/ticket/rules';
@@ -25,9 +26,9 @@ export const robotsOf = async (
   const group = record.group ?? record.context.routing.default?.id;
   // A robot that reported a P1 also reports that it was lowered.
   const rank = levels.findIndex((level) => level === record.level || level === event.data.old);
-  return (await channels.enabled('wecom-robot', tenant))
+  return (await channels.enabled(robotKinds, tenant))
     .filter(({ settings }) => rank <= levels.indexOf(settings.level) && (settings.group ?? group) === group)
-    .map(({ id, settings }) => ({ id, contacts: { 'wecom-robot': id }, locale: settings.locale }));
+    .map(({ id, kind, settings }) => ({ id, contacts: { [kind]: id }, locale: settings.locale }));
 };
 
 const callsForAction = new Set<EventKind>([

@@ -19,6 +19,14 @@ test.each([
   ],
   [{ provider: 'gmail', clientId: 'app' }, { tokenUrl: 'https://oauth2.googleapis.com/token' }],
   [
+    { provider: 'microsoft365-cn', clientId: 'app', directoryId: 'd' },
+    {
+      host: 'partner.outlook.cn',
+      tokenUrl: 'https://login.partner.microsoftonline.cn/d/oauth2/v2.0/token',
+      scope: 'https://partner.outlook.cn/.default',
+    },
+  ],
+  [
     { provider: 'microsoft365', clientId: 'app', directoryId: 'd' },
     {
       tokenUrl: 'https://login.microsoftonline.com/d/oauth2/v2.0/token',
@@ -32,6 +40,7 @@ test.each([
 test.each([
   [{}, 'host'],
   [{ provider: 'microsoft365' }, 'directoryId'],
+  [{ provider: 'microsoft365-cn' }, 'directoryId'],
 ])('%j lacks %s', (settings, field) => {
   expect(imapKind.settings.safeParse({ address, ...settings }).error?.issues).toMatchObject([
     { path: [field] },

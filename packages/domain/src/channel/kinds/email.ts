@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { rule } from '../../input/rule.ts';
 import { credential, defineKind } from '../kind.ts';
-import { mailPresets, mailProviders, presetTokenUrl } from '../mail-providers.ts';
+import { mailPresets, mailProviders, needsDirectory, presetTokenUrl } from '../mail-providers.ts';
 
 const hostName = z
   .string()
@@ -55,7 +55,7 @@ export const imapKind = {
   ...imapFields,
   settings: imapFields.settings
     .refine(({ provider, host }) => provider || host, { path: ['host'], ...rule('email.noHost') })
-    .refine(({ provider, directoryId, tokenUrl }) => provider !== 'microsoft365' || directoryId || tokenUrl, {
+    .refine(({ provider, directoryId, tokenUrl }) => !needsDirectory(provider) || directoryId || tokenUrl, {
       path: ['directoryId'],
       ...rule('email.noDirectory'),
     }),

@@ -1,6 +1,5 @@
 import { z } from 'zod';
 import { rule } from '../../input/rule.ts';
-import { levels } from '../../ticket/rules.ts';
 import { credential, defineKind } from '../kind.ts';
 import { ackWaitSeconds, baseUrl, word } from './provider.ts';
 
@@ -40,18 +39,4 @@ export const wecomKfKind = defineKind(
   'wecom-kf',
   { corpId: word(64), openKfId: word(64), apiUrl },
   credentials,
-);
-
-export const wecomRobotKind = defineKind(
-  'wecom-robot',
-  {
-    /** The lowest priority that the robot reports. */
-    level: z.enum(levels).default('P1'),
-    /** Only the tickets of this group. */
-    group: word(64).optional(),
-    locale: z.enum(['zh-CN', 'en']).default('zh-CN'),
-    apiUrl,
-  },
-  /** The robot's key, or its whole webhook URL. */
-  { key: credential },
 );

@@ -3,7 +3,6 @@
 import { randomUUID } from 'node:crypto';
 import { wecomApi } from '@perennial/channels/wecom/api';
 import { sendByApp } from '@perennial/channels/wecom/app';
-import { sendByRobot } from '@perennial/channels/wecom/robot';
 import type { OpenChannel } from '@perennial/domain/channel/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { CodedError } from '@perennial/messages/coded-error';
@@ -58,10 +57,4 @@ export const checkWecomKf = async (account: OpenChannel<'wecom-kf'>, deps: Intak
     return deps.store.wecomCallbacks.requestSync(account);
   const known = account_list.map(({ open_kfid, name }) => `${open_kfid} (${name})`).join(', ');
   throw new CodedError(msg('sender.wecom.noAccount', { id: openKfId, detail: known || '-' }));
-};
-
-export const checkWecomRobot = (robot: OpenChannel<'wecom-robot'>, deps: IntakeDeps): Promise<void> => {
-  const t = mailMessages(robot.settings.locale);
-  const message = { key: randomUUID(), subject: t('wecom.test.subject'), text: t('wecom.test.text') };
-  return sendByRobot(deps.store, apiOf(deps), robot, message);
 };

@@ -1,1 +1,1 @@
-export { checkWecomApp, checkWecomKf, checkWecomRobot } from './checks.ts';
+export { checkWecomApp, checkWecomKf } from './checks.ts';

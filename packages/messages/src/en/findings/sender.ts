@@ -17,6 +17,10 @@ export const sender = {
   'sender.wecom.userId': '{id} is not a WeCom user ID. Correct the person’s details.',
   'sender.wecom.disabled': 'The app is disabled in WeCom.',
   'sender.wecom.noAccount': 'No customer service account has the ID {id}. The accounts are: {detail}',
+  'sender.robot': 'Group robot error {code}: {reason}',
+  'sender.robot.key': 'The webhook URL is wrong, or the robot was disabled or removed.',
+  'sender.robot.security':
+    'The robot’s security settings refused the message. Check the signing secret, keywords, allowed IP addresses and this server’s clock.',
   'sender.wechat': 'WeChat did not deliver the message: {reason}',
   'sender.wechat.refused': 'The customer refuses messages.',
   'sender.aliyun': 'Aliyun error {code}: {reason}',

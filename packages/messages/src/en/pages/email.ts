@@ -9,6 +9,7 @@ export const email = {
   'mailbox.provider': 'Provider',
   'mailbox.providerHint': 'Supplies the server settings. Leave it empty for any other provider.',
   'mailbox.provider.microsoft365': 'Microsoft 365',
+  'mailbox.provider.microsoft365-cn': 'Microsoft 365 China (21Vianet)',
   'mailbox.provider.gmail': 'Gmail, Google Workspace',
   'mailbox.provider.tencent': 'Tencent Exmail, QQ Mail',
   'mailbox.provider.netease': 'NetEase (enterprise, 163, 126)',

@@ -9,6 +9,8 @@ export const paging = {
   'paging.channel.voice': 'Voice call',
   'paging.channel.email': 'Email',
   'paging.channel.wecom-kf': 'WeChat customer service',
+  'paging.channel.dingtalk-robot': 'DingTalk group robot',
+  'paging.channel.feishu-robot': 'Feishu group robot',
   'paging.channel.wecom-robot': 'WeCom group robot',
   'paging.channel.webhook': 'Webhook',
   'paging.result.limited': 'Not sent: rate limit',

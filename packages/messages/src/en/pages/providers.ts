@@ -20,6 +20,12 @@ export const providers = {
   'robot.kind': 'WeCom group robot',
   'robot.about':
     'Posts new, escalated, breached and resolved tickets to an internal group. It cannot receive messages, or join a group with customers.',
+  'robot.dingtalk': 'DingTalk group robot',
+  'robot.feishu': 'Feishu group robot',
+  'robot.signedAbout':
+    'Posts new, escalated, overdue and resolved tickets to a staff group. It receives no messages.',
+  'robot.secret': 'Signing secret',
+  'robot.secretHint': 'From the robot’s security settings. Leave it empty if signing is off.',
   'robot.key': 'Webhook URL',
   'robot.level': 'Priorities',
   'robot.group': 'Only tickets of this group',

@@ -20,6 +20,10 @@ export const sender = {
   'sender.wecom.userId': '{id} 不是有效的企业微信账号。请修改人员信息。',
   'sender.wecom.disabled': '应用已在企业微信中停用。',
   'sender.wecom.noAccount': '不存在 ID 为 {id} 的客服账号。现有账号：{detail}',
+  'sender.robot': '群机器人错误 {code}：{reason}',
+  'sender.robot.key': 'Webhook 地址错误，或机器人已被停用、移除。',
+  'sender.robot.security':
+    '消息未通过机器人的安全校验。请检查签名密钥、自定义关键词、IP 白名单和本服务器的时间。',
   'sender.wechat': '微信未能送达消息：{reason}',
   'sender.wechat.refused': '客户已拒收消息。',
   'sender.aliyun': '阿里云错误 {code}：{reason}',

@@ -11,6 +11,7 @@ export const email = {
   'mailbox.provider': '邮件服务商',
   'mailbox.providerHint': '选择后自动使用该服务商的服务器设置。其他服务商请留空。',
   'mailbox.provider.microsoft365': 'Microsoft 365',
+  'mailbox.provider.microsoft365-cn': 'Microsoft 365 中国版（世纪互联）',
   'mailbox.provider.gmail': 'Gmail、Google Workspace',
   'mailbox.provider.tencent': '腾讯企业邮箱、QQ 邮箱',
   'mailbox.provider.netease': '网易企业邮箱、163、126',

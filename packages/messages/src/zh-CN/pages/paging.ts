@@ -12,6 +12,8 @@ export const paging = {
   'paging.channel.voice': '语音电话',
   'paging.channel.email': '邮件',
   'paging.channel.wecom-kf': '微信客服',
+  'paging.channel.dingtalk-robot': '钉钉群机器人',
+  'paging.channel.feishu-robot': '飞书群机器人',
   'paging.channel.wecom-robot': '企业微信群机器人',
   'paging.channel.webhook': 'Webhook',
   'paging.result.limited': '未发送：已达频率上限',

@@ -1,5 +1,5 @@
 import { Group, Stack, Text } from '@mantine/core';
-import { mailProviders } from '@perennial/domain/channel/mail-providers';
+import { mailProviders, needsDirectory } from '@perennial/domain/channel/mail-providers';
 import { emailMessages } from '@perennial/messages/email';
 import { api } from '../../../api/client.ts';
 import { useMessages, useT } from '../../../i18n/hooks.ts';
@@ -17,7 +17,7 @@ const names: Codec = {
 };
 
 const providerOf = (values: Values): string => values['settings.provider'] ?? '';
-const isMicrosoft = (values: Values): boolean => providerOf(values) === 'microsoft365';
+const isMicrosoft = (values: Values): boolean => needsDirectory(providerOf(values));
 const needsOAuth = (values: Values): boolean => isMicrosoft(values) || Boolean(values['settings.tokenUrl']);
 const offersOAuth = (values: Values): boolean => needsOAuth(values) || providerOf(values) === 'gmail';
 

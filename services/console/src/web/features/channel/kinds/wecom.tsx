@@ -1,8 +1,6 @@
-import { levels } from '@perennial/domain/ticket/rules';
 import { providersMessages } from '@perennial/messages/providers';
 import { useMe } from '../../../api/me.ts';
 import { useMessages } from '../../../i18n/hooks.ts';
-import { languages } from '../../../parts/form/choices.ts';
 import type { Field } from '../../../parts/form/fields.ts';
 import { CopyField } from '../copy-field.tsx';
 import type { KindView } from '../kind.ts';
@@ -10,7 +8,7 @@ import { ackWait, advanced } from './provider.ts';
 
 const [half, optional] = [true, true] as const;
 
-export const useWecomKinds = (): Record<'wecom-app' | 'wecom-kf' | 'wecom-robot', KindView> => {
+export const useWecomKinds = (): Record<'wecom-app' | 'wecom-kf', KindView> => {
   const s = useMessages(providersMessages);
   const { tenant } = useMe();
   const corpId: Field = { kind: 'line', name: 'settings.corpId', label: s('wecom.corpId') };
@@ -68,30 +66,6 @@ export const useWecomKinds = (): Record<'wecom-app' | 'wecom-kf' | 'wecom-robot'
         ...advanced(s),
       ],
       extra: ({ id }) => callback(id),
-    },
-    'wecom-robot': {
-      label: s('robot.kind'),
-      about: s('robot.about'),
-      fields: () => [
-        { kind: 'secret', name: 'credentials.key', label: s('robot.key') },
-        {
-          kind: 'choice',
-          name: 'settings.level',
-          label: s('robot.level'),
-          choices: levels.map((value, i) => ({ value, label: i === 0 ? value : `P1–${value}` })),
-          initially: 'P1',
-        },
-        { kind: 'entry', of: 'groups', name: 'settings.group', label: s('robot.group'), optional, half },
-        {
-          kind: 'pick',
-          name: 'settings.locale',
-          label: s('robot.locale'),
-          choices: languages,
-          initially: 'zh-CN',
-          half,
-        },
-        ...advanced(s),
-      ],
     },
   };
 };
