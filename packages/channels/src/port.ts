@@ -30,6 +30,8 @@ export type Message = {
   page?: true;
   /** For chat channels: the console page that it is about, and the key of its Acknowledge button. */
   card?: { url: string; acknowledge?: string };
+  /** Set for a member of staff who may not answer on the ticket by mail. */
+  readOnly?: true;
   /** The body of a webhook. */
   json?: unknown;
 };

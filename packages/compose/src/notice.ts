@@ -37,7 +37,7 @@ export type EventFacts = Pick<TicketEvent, 'kind' | 'actor' | 'reason'> & {
   data: Readonly<Record<string, unknown>>;
 };
 
-const actorName = ({ actor }: EventFacts, locale: Locale, nameOf: NameOf): string => {
+export const actorName = ({ actor }: EventFacts, locale: Locale, nameOf: NameOf): string => {
   const name = actor.name ?? nameOf('people', actor.id) ?? actor.id;
   return isRule(actor) ? mailMessages(locale)('ticket.ruleActor', { name }) : name;
 };
@@ -211,13 +211,23 @@ const details: Partial<Record<ReturnType<typeof headlineOf>, readonly Detail[]>>
 const isOverdueOnEntry = ({ data: { dueAt, enteredAt } }: EventFacts): boolean =>
   typeof dueAt === 'number' && typeof enteredAt === 'number' && dueAt <= enteredAt;
 
-export const eventText = (event: EventFacts, record: TicketFacts, locale: Locale, nameOf: NameOf): string => {
+export const eventText = (
+  event: EventFacts,
+  record: TicketFacts,
+  locale: Locale,
+  nameOf: NameOf,
+  isForStaff = false,
+): string => {
   const t = mailMessages(locale);
   const { kind } = event;
   const f = factsOf(event, record, locale, nameOf);
   const headline = headlineOf(kind, f);
+  const code =
+    isForStaff && (headline === 'message-received' || headline === 'answered')
+      ? (`ticket.staff.${headline}` as const)
+      : (`ticket.${headline}` as const);
   return lines(
-    kind === 'held' && event.data.unagreed === true ? t('ticket.heldUnagreed') : t(`ticket.${headline}`, f),
+    kind === 'held' && event.data.unagreed === true ? t('ticket.heldUnagreed') : t(code, f),
     kind === 'corrected' && correctionText(event.data, locale, (id) => nameOf('modules', id) ?? id),
     ...(details[headline] ?? []).map((name) => f[name] && t(`detail.${name}`, { value: f[name] })),
     kind === 'opened' &&
@@ -227,7 +237,7 @@ export const eventText = (event: EventFacts, record: TicketFacts, locale: Locale
         : t('ticket.firstDeadline', { ...f, due: f.deadline })),
     kind === 'assigned' && isRule(event.actor) && t('ticket.byRule', f),
     kind === 'merged' && conflictText(event.data, locale),
-    kind === 'resolved' && t('ticket.pleaseAccept'),
+    kind === 'resolved' && !isForStaff && t('ticket.pleaseAccept'),
     kind === 'message-received' &&
       event.data.afterResolution === true &&
       `\n${t('ticket.messageAfterResolution')}`,
@@ -242,7 +252,6 @@ export const noticeText = (
   locale: Locale,
   link: string,
   nameOf: NameOf,
-  mentioned = false,
   outageLink?: string,
 ): NoticeText => {
   // Openings queued by an earlier release name no deadline; their `record` is the ticket as it was opened.
@@ -250,11 +259,9 @@ export const noticeText = (
   const site = placeName(record, 'site', record.context.siteName, locale);
   const module = placeName(record, 'module', nameOf('modules', record.module) ?? record.module, locale);
   const footer = `${site} · ${module} · ${text(data.level) || record.level}\n${link}`;
-  const actor = actorName(event, locale, nameOf);
-  const lead = mentioned ? `${mailMessages(locale)('ticket.mentioned', { actor })}\n\n` : '';
   const offer = outageLink ? `\n${linkOffer(record, outageLink, locale)}\n` : '';
   return {
     subject: `[${record.no}] ${record.title.replace(/\s+/g, ' ')}`,
-    text: `${lead}${eventText({ ...event, data }, record, locale, nameOf)}\n\n${footer}\n${offer}`,
+    text: `${eventText({ ...event, data }, record, locale, nameOf)}\n\n${footer}\n${offer}`,
   };
 };

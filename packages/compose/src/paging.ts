@@ -1,24 +1,44 @@
 import { oneLine } from '@perennial/domain/text/rules';
 import { mailMessages } from '@perennial/messages/mail';
+import { staffMailMessages } from '@perennial/messages/staff-mail';
 import type { Locale } from '@perennial/messages/translate';
+import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';
+import { reportText, type StaffView, staffText } from './staff-notice.ts';
 
-/** `ticket` is absent for a message in the triage inbox. `about` is all that an SMS or a call says. */
-export const pageText = (
-  { title, link, ticket }: { title: string; link: string; ticket: { no: string; site: string } | undefined },
+/** `about` is all that an SMS or a call says. */
+export type PageText = NoticeText & { about: string };
+
+/** `headline` is the ticket's title, or the message that caused the page. */
+export const ticketPageText = (headline: string, view: StaffView): PageText => {
+  const {
+    ticket: { no, level },
+    locale,
+    readers,
+  } = view;
+  const s = staffMailMessages(locale);
+  const title = oneLine(headline, 120);
+  const isP1 = level === 'P1';
+  const news = lines(isP1 ? s('page.p1') : s('page.maybe', { title }), readers && s('page.byReply'));
+  return {
+    about: no,
+    subject: isP1
+      ? mailMessages(locale)('paging.subject', { no, title })
+      : s('page.maybeSubject', { level, no, title }),
+    text: staffText(view, news, reportText(view)),
+  };
+};
+
+export const triagePageText = (
+  headline: string,
+  link: string,
   locale: Locale,
-): NoticeText & { about: string } => {
+  takesReply: boolean,
+): PageText => {
   const t = mailMessages(locale);
-  const line = { title: oneLine(title, 120) };
-  return ticket
-    ? {
-        about: ticket.no,
-        subject: t('paging.subject', { ...ticket, ...line }),
-        text: `${t('paging.text', ticket)}\n\n${link}\n`,
-      }
-    : {
-        about: t('paging.triage.about'),
-        subject: t('paging.triage.subject', line),
-        text: `${t('paging.triage.text')}\n\n${link}\n`,
-      };
+  return {
+    about: t('paging.triage.about'),
+    subject: t('paging.triage.subject', { title: oneLine(headline, 120) }),
+    text: `${lines(t('paging.triage.text'), takesReply && staffMailMessages(locale)('page.triageReply'))}\n\n${link}\n`,
+  };
 };

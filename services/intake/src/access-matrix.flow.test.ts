@@ -259,6 +259,8 @@ test('what is open to everybody says why, and is nothing under /v1', () => {
       '/hooks/survey/:tenant/:no/:token',
       '/hooks/outage/:tenant/:token',
       '/hooks/outage/:tenant/:token',
+      '/hooks/subscription/:tenant/:token',
+      '/hooks/subscription/:tenant/:token',
       '/hooks/on-call/:token/:file',
       '/hooks/heartbeat/:token',
       '/docs',

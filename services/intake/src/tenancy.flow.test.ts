@@ -478,6 +478,8 @@ const table: Row[] = [
 const open = [
   ...widgetRoutes,
   ...surveyLinkRoutes,
+  'GET /hooks/subscription/:tenant/:token',
+  'POST /hooks/subscription/:tenant/:token',
   'GET /hooks/outage/:tenant/:token',
   'POST /hooks/outage/:tenant/:token',
   'GET /healthz',

@@ -29,8 +29,11 @@ export const outageToken = (key: Uint8Array, tenant: string, ticket: string): st
 export const tokenIn = (text: string): string | undefined =>
   /t-\d{1,12}\.[\da-f]{20}(?=@)/.exec(text.toLowerCase())?.[0];
 
+/** The ticket that a token names, before it is verified. */
+export const claimedTicket = (token: string): string => token.split('.')[0]?.toUpperCase() ?? '';
+
 const ticketIfIssued = (token: string, issue: (ticket: string) => string): string | undefined => {
-  const ticket = token.split('.')[0]?.toUpperCase() ?? '';
+  const ticket = claimedTicket(token);
   const [given, expected] = [Buffer.from(token), Buffer.from(issue(ticket))];
   return given.length === expected.length && timingSafeEqual(given, expected) ? ticket : undefined;
 };
@@ -45,3 +48,14 @@ export const ticketOfToken = (
 
 export const ticketOfOutageToken = (key: Uint8Array, tenant: string, token: string): string | undefined =>
   ticketIfIssued(token, (ticket) => outageToken(key, tenant, ticket));
+
+/** The secret of the link with which the owner of an address chooses which tickets are mailed to it. */
+export const subscriptionToken = (key: Uint8Array, tenant: string, ticket: string, address: string): string =>
+  tokenFor(key, ticket, ['subscription-link', tenant, ticket, address.toLowerCase()]);
+
+export const ticketOfSubscriptionToken = (
+  key: Uint8Array,
+  tenant: string,
+  token: string,
+  address: string,
+): string | undefined => ticketIfIssued(token, (ticket) => subscriptionToken(key, tenant, ticket, address));

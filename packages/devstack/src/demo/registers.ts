@@ -45,14 +45,16 @@ export const demoRegisters = (siteUrl: string): Rows => ({
       name: 'Acme 医疗器械',
       tier: 'premium',
       locale: 'zh-CN',
-      contacts: [{ name: '王芳', email: 'wang.fang@acme.example', phone: '+86 21 5555 0101' }],
+      contacts: [
+        { name: '王芳', email: 'wang.fang@acme.example', phone: '+86 21 5555 0101', subscribed: true },
+      ],
     },
     {
       id: 'bohai',
       name: 'Bohai Medical',
       tier: 'standard',
       locale: 'en',
-      contacts: [{ name: 'Sun Lei', email: 'sun.lei@bohai.example' }],
+      contacts: [{ name: 'Sun Lei', email: 'sun.lei@bohai.example', subscribed: true }],
     },
   ],
   sites: [

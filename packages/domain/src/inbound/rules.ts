@@ -68,7 +68,7 @@ export type InboundDraft = {
   automatic?: (typeof automaticKinds)[number];
   /** The colleague who passed it on. Their remark becomes an internal note. */
   forwardedBy?: { name: string; remark: string };
-  /** It carries the sender's personal token for `thread`, which allows a message of this visibility. */
+  /** It carries the sender's personal token for `thread`, which allows at most this visibility. `cc` then has all other recipients. */
   staffReply?: 'public' | 'internal';
   /** The sender confirmed that the system is down, by a link or a button. */
   confirmsOutage?: true;
@@ -86,6 +86,7 @@ export const triageReasons = [
   'unknownSender',
   'severalCustomers',
   'fromStaff',
+  'maybeAutomatic',
   'unclear',
   'refused',
   'flood',

@@ -1,13 +1,17 @@
 import { z } from 'zod';
 import { closed } from '../input/closed.ts';
 
-/** People of a customer who are written to, and need no login for it. */
+/** Whether they are mailed about all tickets of their customer or site, and not only their own. */
+export const subscribed = z.boolean().optional();
+
+/** People of a customer who may write to the desk, and need no login for it. */
 export const contactList = z
   .array(
     closed({
       name: z.string().trim().min(1).max(100),
       email: z.email().optional(),
       phone: z.string().trim().min(1).max(40).optional(),
+      subscribed,
     }),
   )
-  .max(20);
+  .max(2_000);

@@ -13,7 +13,7 @@ import { preferredChannels } from '../notice/rules.ts';
 import { expectedStatus, httpRequestFields } from '../probe/http-schema.ts';
 import { checkKinds, faultClasses, impacts, levels, urgencies } from '../ticket/rules.ts';
 import { alertSeverityRow } from './alert-severity.ts';
-import { contactList } from './contact.ts';
+import { contactList, subscribed } from './contact.ts';
 import { registerId } from './id.ts';
 import { shortNames, siteRow } from './site.ts';
 import { versionPlanRow } from './version-plan.ts';
@@ -159,6 +159,8 @@ export const personRow = closed({
   }).optional(),
   /** The daily digest of leads; absent: daily. */
   digest: z.enum(['daily', 'off']).optional(),
+  /** For people of a customer. */
+  subscribed,
   /** Where notifications go first; email is the fallback. Absent: email. */
   preferredChannel: z.enum(preferredChannels).optional(),
   contacts: closed({

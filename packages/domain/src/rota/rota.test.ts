@@ -47,7 +47,7 @@ test('gaps are the time before the start and the shifts of people whom no page r
     { id: 'b', name: 'B', contacts: { email: 'b@vendor.example' }, deactivatedAt: iso(1) },
     { id: 'c', name: 'C' },
   ].map((row) => [row.id, personRow.parse(row)] as const);
-  expect(gapsIn(shiftsOf(rota, at(4), at(20)), new Map(people))).toEqual([
+  expect(gapsIn(shiftsOf(rota, at(4), at(20)), new Map(people), () => true)).toEqual([
     { from: at(4), to: at(5), reason: 'nobody' },
     { from: at(12), to: at(19), person: 'b', reason: 'deactivated' },
     { from: at(19), to: at(26), person: 'c', reason: 'unreachable' },

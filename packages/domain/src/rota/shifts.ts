@@ -13,7 +13,7 @@ export type Shift = {
   override?: Rota['swaps'][number];
 };
 
-export const gapReasons = ['nobody', 'deactivated', 'unreachable'] as const;
+export const gapReasons = ['nobody', 'deactivated', 'unreachable', 'noRole'] as const;
 export type GapReason = (typeof gapReasons)[number];
 export type Gap = Omit<Shift, 'override'> & { reason: GapReason };
 
@@ -57,17 +57,22 @@ export const shiftsOf = (rota: Rota, from: number, to: number): Shift[] => {
   return shifts.filter((shift) => shift.to > from && shift.from < to);
 };
 
-const gapReasonOf = (person: Person | undefined): GapReason | undefined => {
+const gapReasonOf = (person: Person | undefined, canWork: (id: string) => boolean): GapReason | undefined => {
   if (!person || person.customer !== undefined) return 'nobody';
   if (person.deactivatedAt !== undefined) return 'deactivated';
+  if (!canWork(person.id)) return 'noRole';
   return isReachable(person) || person.contacts.phone || person.contacts.wecom ? undefined : 'unreachable';
 };
 
 /** The periods without a person on call who can be reached. */
-export const gapsIn = (shifts: readonly Shift[], people: ReadonlyMap<string, Person>): Gap[] => {
+export const gapsIn = (
+  shifts: readonly Shift[],
+  people: ReadonlyMap<string, Person>,
+  canWork: (id: string) => boolean,
+): Gap[] => {
   const gaps: Gap[] = [];
   for (const { override: _, ...shift } of shifts) {
-    const reason = gapReasonOf(people.get(shift.person ?? ''));
+    const reason = gapReasonOf(people.get(shift.person ?? ''), canWork);
     const last = gaps.at(-1);
     if (reason && last?.to === shift.from && last.person === shift.person) last.to = shift.to;
     else if (reason) gaps.push({ ...shift, reason });

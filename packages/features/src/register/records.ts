@@ -24,7 +24,7 @@ export type ContractOrigin = {
   payments?: DatedPayment[];
 };
 
-export type Contact = { name: string; email?: string; phone?: string };
+export type Contact = { name: string; email?: string; phone?: string; subscribed?: boolean };
 
 /**
  * The plans of a customer's contracts, and what the last workbook said of the customer. The next import compares with

@@ -15,7 +15,7 @@ export interface ChannelRepository {
   list(scope: Scope): Promise<ChannelConfig[]>;
   remove(scope: Scope, id: string, reason: string): Promise<ChannelConfig | undefined>;
   /** The enabled channels of a kind; without a tenant, those of every vendor. */
-  enabled<K extends ChannelKind>(kind: K, tenant?: string): Promise<ChannelConfig<K>[]>;
+  enabled<K extends ChannelKind>(kind: K | readonly K[], tenant?: string): Promise<ChannelConfig<K>[]>;
   /** With its credentials, enabled or not. Undefined if it does not exist, or is of another kind than the one given. */
   open<K extends ChannelKind = ChannelKind>(ref: ChannelRef, kind?: K): Promise<OpenChannel<K> | undefined>;
   /** Records for the health display that the channel worked just now, or why it failed. */

@@ -98,10 +98,10 @@ export const channelRepository = (
         ]);
         return configOf(row);
       }),
-    async enabled<K extends ChannelKind>(kind: K, tenant?: string) {
+    async enabled<K extends ChannelKind>(kind: K | readonly K[], tenant?: string) {
       const filter = {
         ...(tenant !== undefined && { tenant }),
-        'channel.kind': kind,
+        'channel.kind': { $in: [kind].flat() },
         'channel.enabled': true,
       };
       return (await rows.channels.find(filter).sort({ _id: 1 }).toArray()).map((row) => configOf<K>(row));

@@ -63,6 +63,9 @@ export type Delivery = Traced & {
     html?: string;
     /** For chat channels; see `Message`. */
     card?: { url: string; acknowledge?: string };
+    /** A page of the console. Its URL is appended to the text when that is sent. */
+    path?: string;
+    readOnly?: true;
     json?: unknown;
     attachments?: MessageAttachment[];
     calendar?: Invitation;

@@ -1,8 +1,10 @@
 /** Finds the people who receive a notification. */
+
 import { isReachable } from '@perennial/domain/notice/channel';
 import { rolesAt } from '@perennial/domain/people/roles';
 import type { Person } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import type { TicketStaff } from '@perennial/domain/ticket/staff';
 import { everyItem } from '../every-item.ts';
 import type { PlatformStore } from '../ports.ts';
 import type { Recipient } from './notify.ts';
@@ -20,6 +22,18 @@ export const staffOrLeads = async (
   const people = (await everyItem((page) => registers.list(scope, 'people', page))).filter(reachable);
   const named = people.filter(({ id }) => ids.includes(id));
   return named.length > 0 ? named : people.filter(({ roles }) => roles.includes('lead'));
+};
+
+/** For what customers write: the assignee while they can work on tickets, or else the leads, or else all who can. */
+export const assigneeOrLeads = async (
+  { registers }: Registers,
+  scope: Scope,
+  assignee?: string,
+): Promise<TicketStaff[]> => {
+  const staff = [...(await registers.ticketStaff(scope)).values()].filter(isReachable);
+  const workers = staff.filter(({ canWork }) => canWork);
+  const leads = staff.filter(({ roles }) => roles.includes('lead'));
+  return [workers.filter(({ id }) => id === assignee), leads].find((some) => some.length > 0) ?? workers;
 };
 
 export const accountManagers = async (

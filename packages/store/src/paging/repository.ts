@@ -37,6 +37,8 @@ export interface PagingRepository {
   get(job: Job): Promise<Paging | undefined>;
   /** Oldest first. A customer has none. */
   list(scope: Scope, subject: PageSubject): Promise<Paging[]>;
+  /** Those about messages in the triage inbox that started since then. */
+  ofTriage(tenant: string, since: number): Promise<Paging[]>;
   /** Records a step that was taken from the state `before`, unless another process has recorded it. */
   advance(before: Paging, progress: PagingProgress): Promise<void>;
   /** Its workflow has finished. */
@@ -84,6 +86,10 @@ export const pagingRepository = (store: StoreContext): PagingRepository => {
         pagingOf,
       );
     },
+    ofTriage: async (tenant, since) =>
+      (
+        await rows.pagings.find({ tenant, 'subject.kind': 'triage', startedAt: { $gte: since } }).toArray()
+      ).map(pagingOf),
     advance: (before, { attempt, deliveries = [], ...progress }) =>
       transact(async (session) => {
         const _id = keyOf(before);

@@ -3,6 +3,7 @@ import type { FieldFault } from '@perennial/domain/errors';
 import type { RegisterName, RegisterRow } from '@perennial/domain/register/schema';
 import type { ShiftChange } from '@perennial/domain/rota/edit';
 import type { Scope } from '@perennial/domain/scope/rules';
+import type { TicketStaff } from '@perennial/domain/ticket/staff';
 import type { Page } from '../core/page.ts';
 
 /** What is over or was a mistake goes; the audit trail keeps it. */
@@ -32,6 +33,8 @@ export type ImportOptions = {
 export interface RegisterRepository {
   /** The vendor's staff and the people of the scope's customer. This is all that a customer may read of them. */
   names(scope: Scope): Promise<{ id: string; name: string }[]>;
+  /** Those of these people, or of all, who may be notified of tickets now, by id. Empty for a customer's scope. */
+  ticketStaff(scope: Scope, ids?: readonly string[]): Promise<Map<string, TicketStaff>>;
   get<N extends RegisterName>(scope: Scope, register: N, id: string): Promise<RegisterRow<N> | undefined>;
   /** By id; ids without a row are absent. */
   getMany<N extends RegisterName>(

@@ -22,6 +22,7 @@ import { keepHeld } from './held.ts';
 import { keepInstalled, olderThan } from './installed.ts';
 import type { FieldChange, ImportOptions, PutResult } from './port.ts';
 import { checkReferences, registerKey } from './references.ts';
+import { keepSubscriptions } from './subscriptions.ts';
 import { type RowWrite, writeRows } from './write-row.ts';
 
 /** Rows per round trip. */
@@ -103,7 +104,7 @@ export const importRows =
       const row =
         register === 'rotas' && found
           ? editedRota(rotaRow.parse(found.row), rotaRow.parse(one), now())
-          : [keepInstalled, keepDeactivated, keepHeld].reduce<unknown>(
+          : [keepInstalled, keepDeactivated, keepHeld, keepSubscriptions].reduce<unknown>(
               (kept, keep) => keep(register, kept, found?.row),
               withoutSecret(one),
             );

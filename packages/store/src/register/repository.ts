@@ -12,6 +12,7 @@ import { withoutSecret } from '../webhook/sealed.ts';
 import { importRows } from './put.ts';
 import { referenceFaults, registerKey } from './references.ts';
 import { removeRow } from './remove.ts';
+import { readTicketStaff } from './ticket-staff.ts';
 
 /** What a customer may read: what is its own, and the modules' names. */
 const forCustomers: Record<RegisterName, 'own' | 'all' | 'none'> = {
@@ -62,6 +63,7 @@ export const registerRepository = (store: StoreContext, wrapper: Wrapper | undef
         })
         .project<{ id: string; name: string }>({ _id: 0, id: 1, name: '$row.name' })
         .toArray(),
+    ticketStaff: (scope, ids) => readTicketStaff(store, scope, ids),
     async get(scope, register, id) {
       const found = await byId(registerKey(scope.tenant, register, id));
       if (!found) return scope.customer === undefined ? builtInRow(register, id) : undefined;

@@ -144,7 +144,8 @@ const sendOne = async (deps: DispatchDeps, pauses: Pauses, delivery: Delivery, s
       attempted: false,
     });
   }
-  const payload = letter ? letterText(locale, letter) : delivery.payload;
+  const { path, ...payload }: Delivery['payload'] = letter ? letterText(locale, letter) : delivery.payload;
+  if (path) payload.text += `\n${deps.consoleUrl}${path}\n`;
   try {
     const channel = channels[delivery.channel];
     if (!channel)

@@ -4,7 +4,7 @@ import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/features/store';
 import { mailMessages } from '@perennial/messages/mail';
 import { notify } from '@perennial/store/delivery/notify';
-import { staffOrLeads } from '@perennial/store/delivery/recipients';
+import { assigneeOrLeads } from '@perennial/store/delivery/recipients';
 import type { Delivery } from '@perennial/store/ports';
 
 export type ErasedStore = Pick<Store, 'erasures' | 'tickets' | 'registers' | 'deliveries'>;
@@ -25,7 +25,7 @@ export const reportUnsent = async (
       event: 'reminder',
       about: no,
       now: now(),
-      to: await staffOrLeads(store, scope, ticket.assignee ? [ticket.assignee] : []),
+      to: await assigneeOrLeads(store, scope, ticket.assignee),
       text: ({ locale }) => ({
         subject: mailMessages(locale)('erasedRecipient.subject', { no }),
         text: mailMessages(locale)('erasedRecipient.text', { no, link: `${consoleUrl}/tickets/${no}` }),

@@ -8,7 +8,7 @@ import { type MailChannel, mailChannels } from '@perennial/features/email/action
 import type { Store } from '@perennial/features/store';
 import { mailMessages } from '@perennial/messages/mail';
 import { type MasterKey, ringOf } from '@perennial/store/master-key/ring';
-import { customerThreadOf, staffGrantOf } from './conversation.ts';
+import { customerThreadOf, replyHint, staffGrantOf } from './conversation.ts';
 
 export type ComposeDeps = {
   store: Pick<Store, 'attachments' | 'channels' | 'erasures' | 'identity' | 'inbound' | 'tickets'>;
@@ -72,7 +72,7 @@ export const composeMail =
       leftOut.length > 0
         ? `\n${mailMessages(locale)('email.filesOnTicket', { names: leftOut.join(', ') })}\n`
         : '';
-    const hint = staff ? `\n${mailMessages(locale)(`email.replyIs.${staff.visibility}`)}\n` : '';
+    const hint = staff ? `\n${replyHint(staff, message)}\n` : '';
     const text = `${message.text}${note}${hint}`;
     return {
       ...(vendor && { senderName: vendor.name }),

@@ -1,16 +1,30 @@
 /** Places a notification in its ticket's mail thread: the customer's side, or that of one member of staff. */
+
 import type { Composed } from '@perennial/channels/email';
 import type { StaffGrant } from '@perennial/channels/email/trace';
 import type { Message } from '@perennial/channels/port';
 import { customerAudiences } from '@perennial/domain/notice/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/features/store';
+import { mailMessages } from '@perennial/messages/mail';
 
 /** Only an answer to the customer's own words goes to the customer. */
-export const staffGrantOf = ({ notice, to }: Message): StaffGrant | undefined => {
-  if (!notice || customerAudiences.has(notice.audience) || notice.audience === 'person') return undefined;
-  const isCustomers = notice.event === 'opened' || notice.event === 'message-received';
-  return { address: to, visibility: isCustomers ? 'public' : 'internal' };
+export const invitesPublicReply = (event: string): boolean =>
+  ['opened', 'message-received', 'page'].includes(event);
+
+export const staffGrantOf = ({ notice, to, readOnly }: Message): StaffGrant | undefined => {
+  if (!notice || customerAudiences.has(notice.audience)) return undefined;
+  if (notice.audience === 'person' && notice.event !== 'page') return undefined;
+  return { address: to, visibility: invitesPublicReply(notice.event) && !readOnly ? 'public' : 'internal' };
+};
+
+/** The last lines of a mail to staff, which say what its token allows. */
+export const replyHint = ({ visibility }: StaffGrant, { readOnly, locale = 'zh-CN' }: Message): string => {
+  const t = mailMessages(locale);
+  if (readOnly) return t('email.replyIs.held');
+  return visibility === 'public'
+    ? `${t('email.replyIs.public')}\n${t('email.replyIs.copied')}`
+    : t('email.replyIs.internal');
 };
 
 const messageId = /^[!-;=?-~]{1,250}@[!-;=?-~]{1,250}$/;

@@ -77,6 +77,15 @@ test('a robot gets the main events of its priorities and group, and no conversat
   expect(await robots({ kind: 'message-received' }, 'P1')).toEqual([]);
 });
 
+test.each(['dingtalk-robot', 'feishu-robot'])('a %s gets the same notice as WeCom’s', async (kind) => {
+  const robot = { id: kind, kind, name: kind, settings: { level: 'P1', locale: 'en' }, credentials: {} };
+  await store.channels.put(scope, { ...robot, enabled: true });
+  const sent = await expand({ kind: 'opened' }, { level: 'P1' });
+  await store.channels.put(scope, { ...robot, enabled: false }, 'test');
+  const payloadOn = (name) => sent.find(({ channel }) => channel === name).payload;
+  expect(payloadOn(kind)).toEqual(payloadOn('wecom-robot'));
+});
+
 test('an escalation is a card, but only an email to somebody who is being paged', async () => {
   const subject = { kind: 'ticket', id: ticket.record.no } as const;
   const paging = {

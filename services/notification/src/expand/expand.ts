@@ -1,26 +1,34 @@
 /** One event becomes the deliveries the notice table asks for. */
 
 import { noticeText } from '@perennial/compose/notice';
+import { type StaffView, staffNoticeText } from '@perennial/compose/staff-notice';
 import {
   audiences,
   customerAudiences,
+  type NoticeChannel,
   type NoticeTable,
   noticeTable,
   withFollowers,
 } from '@perennial/domain/notice/rules';
+import { replyReaders } from '@perennial/domain/notice/subscribers';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { attachmentsOf, isAnswer } from '@perennial/domain/ticket/message/rules';
 import type { Store } from '@perennial/features/store';
+import type { Locale } from '@perennial/messages/translate';
+import { contactRowsOf } from '@perennial/store/delivery/contact-rows';
 import { notify } from '@perennial/store/delivery/notify';
 import type { MasterKey } from '@perennial/store/master-key/ring';
 import type { Delivery, NoticeRow } from '@perennial/store/ports';
+import { invitesPublicReply } from '../email/conversation.ts';
 import { isUnanswered, outageLinkOf } from './acknowledgement.ts';
 import { cardOf, emailWhilePaged, robotsOf } from './chat.ts';
 import { namesOf } from './names-of.ts';
-import { recipientsOf } from './recipients.ts';
+import { outsideRecipients } from './recipients.ts';
+import { staffResolver } from './staff.ts';
+import { subscriptionOffers } from './subscription-offer.ts';
 
 export type ExpandDeps = {
-  store: Pick<Store, 'registers' | 'contracts' | 'channels' | 'pagings' | 'inbound'>;
+  store: Pick<Store, 'registers' | 'contracts' | 'channels' | 'pagings' | 'inbound' | 'identity'>;
   now: () => number;
   /** Where programs read a ticket, and where people do. */
   intakeUrl: string;
@@ -54,10 +62,21 @@ const webhookBody = ({ event, record, workflowId }: NoticeRow, link: string) => 
   },
 });
 
+/** A person in several audiences is notified once, as a member of the first. */
+const oncePerDestination = (deliveries: Delivery[]): Delivery[] => {
+  const taken = new Set<string>();
+  return deliveries.filter((delivery) => {
+    const routes = [delivery, ...(delivery.fallbacks ?? [])];
+    const destinations = routes.map(({ channel, address }) => `${channel}:${address.toLowerCase()}`);
+    if (destinations.some((destination) => taken.has(destination))) return false;
+    for (const destination of destinations) taken.add(destination);
+    return true;
+  });
+};
+
 export const expandNotice = async (deps: ExpandDeps, row: NoticeRow): Promise<Delivery[]> => {
   const { event, record, tenant, workflowId, customer } = row;
   const scope: Scope = { tenant, actor: systemActor, requestId: row.id };
-  const nameIn = await namesOf(deps.store, scope, event, record);
   const page = `${deps.consoleUrl}/tickets/${record.no}`;
   const outageLink = outageLinkOf(deps, row);
   const json = webhookBody(row, `${deps.intakeUrl}/v1/tickets/${record.no}`);
@@ -67,9 +86,6 @@ export const expandNotice = async (deps: ExpandDeps, row: NoticeRow): Promise<De
       ? attachmentsOf(event)
       : [];
   const table = withFollowers(event.kind, (await tableFor(deps, scope, row))[event.kind]);
-  // By destination: a person in several audiences is notified once, as a member of the first.
-  const deliveries: Delivery[] = [];
-  const taken = new Set<string>();
   const unlessPaged = await emailWhilePaged(deps.store, scope, row);
   const isForStaffOnly = event.visibility === 'internal' || (await isUnanswered(deps.store, scope, row));
   const about = {
@@ -81,45 +97,81 @@ export const expandNotice = async (deps: ExpandDeps, row: NoticeRow): Promise<De
     event: event.kind,
     now: deps.now(),
   };
-  for (const audience of audiences) {
-    const byContract = table[audience];
-    if (byContract === undefined) continue;
-    if (isForStaffOnly && customerAudiences.has(audience)) continue;
-    const recipients = await recipientsOf(deps.store, scope, audience, event, record);
-    for (const delivery of notify({
-      ...about,
-      audience,
-      byContract,
-      // Nobody is notified of their own action.
-      to: recipients
-        .filter(({ id }) => id !== event.actor.id)
-        .map((one) => (customerAudiences.has(audience) ? one : unlessPaged(one))),
-      text: ({ locale }, channel) => ({
-        ...noticeText(
+  const wanted = audiences.filter((one) => table[one] && !(isForStaffOnly && customerAudiences.has(one)));
+  const isAnswerable = invitesPublicReply(event.kind);
+  const [nameIn, customerRow, contacts] = await Promise.all([
+    namesOf(deps.store, scope, event, record),
+    deps.store.registers.get(scope, 'customers', record.customer),
+    isAnswerable || wanted.some((one) => customerAudiences.has(one))
+      ? contactRowsOf(deps.store, scope, record)
+      : undefined,
+  ]);
+  const readers = contacts && isAnswerable ? replyReaders(contacts, record) : undefined;
+  const offerTo = subscriptionOffers(deps, row, contacts);
+  const staffOf = staffResolver(deps.store.registers, scope, row);
+  const viewIn = (locale: Locale): StaffView => ({
+    ticket: record,
+    customerName: customerRow?.name ?? record.customer,
+    nameOf: nameIn(locale),
+    locale,
+    link: page,
+    now: about.now,
+  });
+  const extrasOn = (channel: NoticeChannel) => ({
+    ...(channel === 'webhook' ? { json } : attachments.length > 0 && { attachments }),
+    ...(channel !== 'email' && channel !== 'webhook' && { card: cardOf(row, page) }),
+  });
+  // Nobody is notified of their own action.
+  const isOther = ({ id }: { id: string }): boolean => id !== event.actor.id;
+  const deliveries: Delivery[] = [];
+  for (const audience of wanted) {
+    const head = { ...about, audience, byContract: table[audience] };
+    const outside = await outsideRecipients(deps.store, scope, audience, row, {
+      contacts,
+      mailsRequester: wanted.includes('requester'),
+    });
+    const toOutside = notify({
+      ...head,
+      to: outside.filter(isOther),
+      text: (recipient, channel) => {
+        const { locale } = recipient;
+        const { subject, text } = noticeText(
           event,
           record,
           locale,
           page,
           nameIn(locale),
-          audience === 'mentioned',
           audience === 'requester' ? outageLink : undefined,
+        );
+        return {
+          subject,
+          text: channel === 'email' ? text + offerTo(recipient) : text,
+          ...extrasOn(channel),
+        };
+      },
+    });
+    const toStaff = notify({
+      ...head,
+      to: (await staffOf(audience))
+        .filter(isOther)
+        .map((one) => ({ ...unlessPaged(one), canReply: one.canReplyByMail })),
+      text: ({ locale, canReply }, channel) => ({
+        ...staffNoticeText(
+          event,
+          { ...viewIn(locale), readers },
+          audience === 'mentioned' ? audience : 'staff',
         ),
-        ...(channel === 'webhook' ? { json } : attachments.length > 0 && { attachments }),
-        ...(channel !== 'email' && channel !== 'webhook' && { card: cardOf(row, page) }),
+        ...(!canReply && { readOnly: true }),
+        ...extrasOn(channel),
       }),
-    })) {
-      const routes = [delivery, ...(delivery.fallbacks ?? [])];
-      const destinations = routes.map(({ channel, address }) => `${channel}:${address.toLowerCase()}`);
-      if (destinations.some((destination) => taken.has(destination))) continue;
-      for (const destination of destinations) taken.add(destination);
-      deliveries.push(delivery);
-    }
+    });
+    deliveries.push(...toOutside, ...toStaff);
   }
   const toRobots = notify({
     ...about,
     audience: 'group',
     to: await robotsOf(deps.store, row),
-    text: ({ locale }) => noticeText(event, record, locale, page, nameIn(locale)),
+    text: ({ locale }) => staffNoticeText(event, viewIn(locale), 'robot'),
   });
-  return [...deliveries, ...toRobots];
+  return [...oncePerDestination(deliveries), ...toRobots];
 };

@@ -21,9 +21,13 @@ export const namesOf = async (
   { assignee, group, module }: TicketRecord,
 ): Promise<(locale: Locale) => NameOf> => {
   const ids = new Set([event.actor.id, ...(assignee ? [assignee] : []), ...ownersIn(event)]);
-  const people = await Promise.all([...ids].map((id) => registers.get(scope, 'people', id)));
-  const groups = [group === undefined ? undefined : await registers.get(scope, 'groups', group)];
-  const modules = [await registers.get(scope, 'modules', module)];
+  // Requested together, they are one query.
+  const [people, groupRow, moduleRow] = await Promise.all([
+    Promise.all([...ids].map((id) => registers.get(scope, 'people', id))),
+    group === undefined ? undefined : registers.get(scope, 'groups', group),
+    registers.get(scope, 'modules', module),
+  ]);
+  const [groups, modules] = [[groupRow], [moduleRow]];
   return (locale) => (kind, id) => {
     if (kind === 'modules') {
       const found = modules.find((one) => one?.id === id);

@@ -1,46 +1,23 @@
-/** Resolves an audience to its recipients, for one event of one ticket. */
+/** Resolves the audiences outside the vendor's staff, for one event of one ticket. */
 
 import type { TicketEvent } from '@perennial/domain/audit/rules';
-import { isReachable, type Route } from '@perennial/domain/notice/channel';
+import type { Route } from '@perennial/domain/notice/channel';
 import { type Audience, chatWorthy } from '@perennial/domain/notice/rules';
-import type { RegisterRow } from '@perennial/domain/register/schema';
+import { type ContactRows, contactsToNotify } from '@perennial/domain/notice/subscribers';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Store } from '@perennial/features/store';
 import type { Recipient } from '@perennial/store/delivery/notify';
+import type { NoticeRow } from '@perennial/store/ports';
+import { namedIn } from './staff.ts';
 
 export type Registers = Pick<Store, 'registers' | 'inbound'>;
-
-const groupOf = ({ group, context }: TicketRecord) =>
-  Object.values(context.routing).find((g) => g?.id === group) ?? context.routing.default;
-
-type Person = RegisterRow<'people'>;
-
-const people = async (store: Registers, scope: Scope, ids: (string | undefined)[]): Promise<Person[]> => {
-  const found: Person[] = [];
-  for (const id of new Set(ids)) {
-    const person = id === undefined ? undefined : await store.registers.get(scope, 'people', id);
-    if (person && isReachable(person)) found.push(person);
-  }
-  return found;
-};
-
-/** Checked again here, because a person may have moved to a customer since they were named. */
-const staff = async (store: Registers, scope: Scope, ids: unknown): Promise<Recipient[]> => {
-  const found = await people(store, scope, Array.isArray(ids) ? ids : []);
-  return found.filter(({ customer }) => customer === undefined);
-};
 
 const webhooks = async (store: Registers, scope: Scope, customer: string): Promise<Recipient[]> => {
   const { items } = await store.registers.list(scope, 'webhooks', { limit: 500 });
   return items
     .filter((w) => w.active && (w.customer === undefined || w.customer === customer))
     .map((w) => ({ id: w.id, contacts: { webhook: w.id }, locale: 'en' }));
-};
-
-const idIn = (event: TicketEvent, key: string): string | undefined => {
-  const value = event.data[key];
-  return typeof value === 'string' ? value : undefined;
 };
 
 const replyRoute = async (
@@ -65,15 +42,17 @@ const addressesCustomer = (event: TicketEvent): boolean =>
   ['update-posted', 'responded'].includes(event.kind) ||
   (event.kind === 'held' && event.data.on === 'customer');
 
-export const recipientsOf = async (
+type Outside = { contacts: ContactRows | undefined; mailsRequester: boolean };
+
+export const outsideRecipients = async (
   store: Registers,
   scope: Scope,
   audience: Audience,
-  event: TicketEvent,
-  record: TicketRecord,
+  row: NoticeRow,
+  { contacts, mailsRequester }: Outside,
 ): Promise<Recipient[]> => {
-  const customer = await store.registers.get(scope, 'customers', record.customer);
-  const locale = customer?.locale ?? 'zh-CN';
+  const { event, record } = row;
+  const locale = contacts?.customer?.locale ?? 'zh-CN';
   switch (audience) {
     case 'requester':
       return [
@@ -84,29 +63,24 @@ export const recipientsOf = async (
           locale,
         },
       ];
-    case 'customerContact':
-      if (isVendorWork(record) && !addressesCustomer(event)) return [];
-      return (customer?.contacts ?? []).map((contacts, i) => ({ id: `contact-${i}`, contacts, locale }));
-    case 'assignee': {
-      const assignee = await people(store, scope, [record.assignee]);
-      if (assignee.length > 0 || event.kind !== 'message-received') return assignee;
-      // A customer's message must reach somebody.
-      const group = groupOf(record);
-      return people(store, scope, [...(group?.members ?? []), group?.lead]);
+    case 'customerContact': {
+      if (!contacts || (isVendorWork(record) && !addressesCustomer(event))) return [];
+      return contactsToNotify(contacts, record, mailsRequester).map(({ id, email, phone }) => ({
+        id,
+        contacts: { email, phone },
+        locale,
+      }));
     }
-    case 'group':
-      return people(store, scope, groupOf(record)?.members ?? []);
-    case 'lead':
-      return people(store, scope, [groupOf(record)?.lead]);
-    case 'escalation':
-      return people(store, scope, [idIn(event, 'to') ?? record.escalation?.to]);
-    case 'mentioned':
-      return staff(store, scope, event.data.mentions);
-    case 'watchers':
-      return staff(store, scope, record.watchers);
     case 'cc':
       return (record.cc ?? []).map((email, i) => ({ id: `cc-${i}`, contacts: { email }, locale }));
+    case 'escalation': {
+      // A contract may escalate to a person of the customer.
+      const named = await store.registers.getMany(scope, 'people', namedIn(audience, row));
+      return [...named.values()].filter(({ customer }) => customer === record.customer);
+    }
     case 'webhook':
       return webhooks(store, scope, record.customer);
+    default:
+      return [];
   }
 };

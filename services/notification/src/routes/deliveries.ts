@@ -56,6 +56,8 @@ const deliverySchema = model('Delivery', {
     .optional(),
   locale: z.enum(locales),
   payload: z.object({
+    path: z.string().optional().describe('The console page that the message links to'),
+    readOnly: z.literal(true).optional().describe('The recipient may not answer on the ticket by mail'),
     subject: z.string(),
     text: z.string(),
     html: z.string().optional(),

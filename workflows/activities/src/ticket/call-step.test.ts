@@ -43,6 +43,12 @@ const deps = (given: Rows): CallDeps => {
     (given[name] ?? []).map((row) => registers[name].parse(row) as RegisterRow<N>);
   return {
     registers: {
+      ticketStaff: async () =>
+        new Map(
+          parsed('people')
+            .filter(({ id }) => id !== 'revoked')
+            .map((one) => [one.id, { ...one, canWork: true }]),
+        ),
       get: async (scope, name, id) => {
         expect(scope.tenant).toBe('north');
         return parsed(name).find((row) => row.id === id);
@@ -135,4 +141,11 @@ describe('a broken chain', () => {
     const answer = await call([{ group: 'wms' }], { at: night }, { ...rows, groups });
     expect(answer.passedOver).toEqual(['group wms: li-wei (quiet hours)']);
   });
+});
+
+test('somebody who has lost their role is passed over', async () => {
+  const step = callStep(deps({ people: [mail('revoked')] }));
+  expect(
+    await step({ tenant: 'north', to: ['assignee'], assignee: 'revoked', at: noon, level: 'P2' }),
+  ).toEqual({ called: [], passedOver: ['assignee: revoked (has no role)'] });
 });

@@ -11,7 +11,7 @@ import type { StepAudience } from '@perennial/domain/sla/policy/rules';
 import { everyItem } from '@perennial/store/every-item';
 import type { RegisterRepository } from '@perennial/store/ports';
 
-export type CallDeps = { registers: Pick<RegisterRepository, 'get' | 'list'> };
+export type CallDeps = { registers: Pick<RegisterRepository, 'get' | 'list' | 'ticketStaff'> };
 
 type Found = { audience: string; ids: string[] };
 
@@ -49,9 +49,14 @@ const idsOf = async (deps: CallDeps, scope: Scope, to: StepAudience, r: StepRequ
 };
 
 /** Why this person cannot be escalated to now, or undefined. */
-const obstacle = (person: Person | undefined, { at, level }: StepRequest): string | undefined => {
+const obstacle = (
+  person: Person | undefined,
+  hasRole: boolean,
+  { at, level }: StepRequest,
+): string | undefined => {
   if (!person) return 'not in the register';
   if (person.deactivatedAt !== undefined) return 'deactivated';
+  if (person.customer === undefined && !hasRole) return 'has no role';
   if (!isReachable(person)) return 'has no address';
   return isQuiet(person, level, at) ? 'quiet hours' : undefined;
 };
@@ -64,8 +69,12 @@ export const callStep =
     for (const to of request.to) {
       const { audience, ids } = await idsOf(deps, scope, to, request);
       if (ids.length === 0) passedOver.push(`${audience}: nobody`);
+      const staff = await deps.registers.ticketStaff(scope, ids);
+      // A manager need not work on tickets to be escalated to.
+      const mustWork = to === 'assignee' || (typeof to === 'object' && 'rota' in to);
       for (const id of new Set(ids)) {
-        const why = obstacle(await deps.registers.get(scope, 'people', id), request);
+        const hasRole = mustWork ? staff.get(id)?.canWork === true : staff.has(id);
+        const why = obstacle(await deps.registers.get(scope, 'people', id), hasRole, request);
         if (why === undefined) return { called: [id], passedOver };
         passedOver.push(`${audience}: ${id} (${why})`);
       }

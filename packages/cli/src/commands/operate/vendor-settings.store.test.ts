@@ -45,10 +45,12 @@ afterAll(async () => {
   rmSync(dir, { recursive: true });
 });
 
-test('only a new vendor hides the fee', async () => {
+test('only a new vendor hides the fee, and mails only subscribers', async () => {
+  expect((await cli('vendor', 'show')).out).toContain('The requester, CC and subscribers');
   expect((await cli('vendor', 'show')).out).toContain('The customer’s owner only');
   expect(await world.store.identity.vendors.settings('north')).toEqual({
     feeVisibleTo: 'everybody',
+    subscribeContacts: true,
     idleMinutes: 15,
     signInCodes: false,
     smallTeam: false,

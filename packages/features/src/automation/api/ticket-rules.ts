@@ -8,6 +8,7 @@ import { addReadRoutes, tagOf } from '@perennial/feature-kit/record/read-routes'
 import { msg } from '@perennial/messages/message';
 import { model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
+import { canWorkTickets } from '@perennial/store/register/ticket-staff';
 import { ruleCacheMs } from '@perennial/store/ticket/queue-rules';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
@@ -41,10 +42,7 @@ const validate = async (
   // A rule can always be disabled, even if it names somebody who has left.
   if (!rule.active) return;
   const { registers, requestTypes } = store;
-  const isStaff = async (id: string): Promise<boolean> => {
-    const person = await registers.get(scope, 'people', id);
-    return person !== undefined && person.customer === undefined && person.deactivatedAt === undefined;
-  };
+  const isStaff = async (id: string): Promise<boolean> => (await registers.ticketStaff(scope, [id])).has(id);
   const isField = async (key: string): Promise<boolean> =>
     (await requestTypes.list(scope)).items.some(({ fields }) => fields.some((field) => field.key === key));
   const references: [
@@ -57,7 +55,7 @@ const validate = async (
     ['/conditions/requestTypes', conditions.requestTypes, (id) => requestTypes.get(scope, id)],
     ['/conditions/field/key', conditions.field?.key, isField],
     ['/actions/group', actions.group, (id) => registers.get(scope, 'groups', id)],
-    ['/actions/assignee', actions.assignee, isStaff],
+    ['/actions/assignee', actions.assignee, (id) => canWorkTickets(registers, scope, id)],
     ['/actions/notify', actions.notify, isStaff],
   ];
   for (const [path, ids = [], find] of references)

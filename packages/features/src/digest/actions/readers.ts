@@ -3,14 +3,13 @@ import { isReachable } from '@perennial/domain/notice/channel';
 import { onCall } from '@perennial/domain/register/on-call';
 import type { Person } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { everyItem } from '@perennial/store/every-item';
 import type { Store } from '../../store.ts';
 
 type Registers = Pick<Store, 'registers'>;
 
 export const digestReaders = async (store: Registers, scope: Scope, now: number): Promise<Person[]> => {
-  const leads = (await everyItem((page) => store.registers.list(scope, 'people', page))).filter(
-    (person) => person.roles.includes('lead') && person.customer === undefined && isReachable(person),
+  const leads = [...(await store.registers.ticketStaff(scope)).values()].filter(
+    (person) => person.roles.includes('lead') && isReachable(person),
   );
   const { items } = await store.registers.list(scope, 'rotas', { limit: 500 });
   const onDuty = new Set(items.map((rota) => onCall(rota, now)));

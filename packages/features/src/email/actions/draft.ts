@@ -135,7 +135,7 @@ export const draftOfMail = async (deps: MailDeps, arrival: Arrival): Promise<Inb
     channel?.kind === 'email-gateway'
       ? receiptTime(received.headers, channel.settings.trustedServers, arrival.receivedAt)
       : arrival.receivedAt;
-  const byStaff = staffReplyOf(tracing, received);
+  const byStaff = staffReplyOf(tracing, received, own);
   const mail: Unwrapped =
     byStaff.staffReply || received.bounce ? received : await unwrapForward(deps, arrival, received);
   const { from, subject, references, automatic, forwardedBy } = mail;

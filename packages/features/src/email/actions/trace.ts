@@ -45,12 +45,25 @@ const marksOf = ({ references, to, cc, deliveredTo }: Mail): string[] => [
 export const threadOf = (tracing: Tracing, mail: Mail): string | undefined =>
   byToken(tracing, marksOf(mail)) ?? byThreadRoot(tracing, mail.references, wholeText(mail));
 
+const maxCopies = 50;
+
+/** If no recipient is known as the mailbox, the first is taken for an alias of it. */
+const otherRecipients = ({ from, to, cc, deliveredTo }: Mail, own: readonly string[]): string[] => {
+  const all = [...new Set([...to, ...cc])].filter((address) => address !== from.address);
+  const others = all.filter((address) => ![...own, ...deliveredTo].includes(address) && !tokenIn(address));
+  return others.length < all.length ? others : others.slice(1);
+};
+
 /**
- * Reads the sender's personal token. The mail is public only if it directly answers a notification that allows that, and
- * goes to nobody else: a discussion among colleagues carries the token along.
+ * Reads the sender's personal token. The mail can be public only if it directly answers a notification that allows that:
+ * a discussion among colleagues carries the token along.
  */
-export const staffReplyOf = (tracing: Tracing, mail: Mail): Pick<InboundDraft, 'thread' | 'staffReply'> => {
-  const { from, references, to, cc, subject } = mail;
+export const staffReplyOf = (
+  tracing: Tracing,
+  mail: Mail,
+  own: readonly string[],
+): Pick<InboundDraft, 'thread' | 'staffReply' | 'cc'> => {
+  const { from, references, to, subject } = mail;
   const granted = (visibility: StaffGrant['visibility'], marks: string[]): string | undefined =>
     byToken(tracing, marks, { address: from.address, visibility });
   const internal = granted('internal', marksOf(mail));
@@ -58,8 +71,9 @@ export const staffReplyOf = (tracing: Tracing, mail: Mail): Pick<InboundDraft, '
   if (!thread || !mail.oneAuthor) return {};
   const isDirect =
     granted('public', [...references.slice(0, 1), ...to]) === thread && !isForwardSubject(subject);
-  const others = [...to, ...cc].filter((address) => address !== from.address);
-  return { thread, staffReply: !internal && isDirect && others.length <= 1 ? 'public' : 'internal' };
+  const others = otherRecipients(mail, own);
+  const mayBePublic = !internal && isDirect && others.length <= maxCopies;
+  return { thread, staffReply: mayBePublic ? 'public' : 'internal', cc: others.slice(0, maxCopies) };
 };
 
 /** The latest notifications about a ticket. */

@@ -1,4 +1,5 @@
 /** Lists everything that a person owns, and reassigns it to a successor. */
+
 import type { Obstacle } from '@perennial/domain/erasure/rules';
 import { DomainError, invalidField } from '@perennial/domain/errors';
 import type { Person } from '@perennial/domain/register/schema';
@@ -8,6 +9,7 @@ import { hooks } from '../../registry/hooks.ts';
 import type { Store } from '../../store.ts';
 import { envelopeOf } from '../../ticket/actions/envelope.ts';
 import { giveCommand } from '../../ticket/actions/give-command.ts';
+import { checkNames } from '../../ticket/api/index.ts';
 import { contractDuties } from './contracts.ts';
 import type { Duty, Handover } from './duty.ts';
 import { recordDuties } from './records.ts';
@@ -19,6 +21,7 @@ const assignTicket = async (no: string, { deps, scope, to }: Handover): Promise<
   const { actor, requestId } = scope;
   const found = await deps.store.tickets.get(scope, no);
   const head = { id: `handover-${requestId}`, actor, receivedAt: deps.now(), requestId };
+  await checkNames(deps.store, scope, { name: 'assign', body: { assignee: to } });
   if (found) await giveCommand(deps, found.record, envelopeOf('assign', head, { assignee: to }));
 };
 

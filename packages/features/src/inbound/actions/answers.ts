@@ -8,7 +8,7 @@ import type { Locale } from '@perennial/messages/translate';
 import { sha256 } from '@perennial/store/core/hash';
 import { notify } from '@perennial/store/delivery/notify';
 import { notifyAdministrators } from '@perennial/store/delivery/notify-administrators';
-import { staffOrLeads } from '@perennial/store/delivery/recipients';
+import { assigneeOrLeads } from '@perennial/store/delivery/recipients';
 import type { Delivery } from '@perennial/store/ports';
 import type { UseCaseDeps } from '../../deps.ts';
 import { vendorScope } from './deps.ts';
@@ -74,7 +74,7 @@ export const remindOfTriage = async ({ store, now }: Deps): Promise<void> => {
       event: 'reminder',
       about: 'inbound',
       now: now(),
-      to: await staffOrLeads(store, vendorScope(first), []),
+      to: await assigneeOrLeads(store, vendorScope(first)),
       text: ({ locale }) => ({
         subject: mailMessages(locale)('inbound.overdueSubject', { count: messages.length }),
         text: [mailMessages(locale)('inbound.overdueText'), '', ...listed].join('\n'),

@@ -1,4 +1,5 @@
 /** The one place that decides what a message asks for. It changes nothing. */
+import { mayBeAutomatic } from '@perennial/domain/inbound/absence';
 import {
   asksForStatus,
   isCourtesy,
@@ -78,6 +79,12 @@ export const decide = (
     // A person checks that none of the colleague's words is in the part that the customer will see.
     if (forwardedBy) return { action: 'triage', reason: 'fromStaff', ...about };
   }
+  const isStaffAnswer = staff && ticket && message.thread !== undefined && !adoption;
+  if (
+    isStaffAnswer &&
+    (automatic || mayBeAutomatic(`${content.subject.replace(ticket.title, '')}\n${content.added}`))
+  )
+    return { action: 'triage', reason: 'maybeAutomatic', no: ticket.no };
   const isEmpty = content.added === '' && message.attachments.length === 0;
   if (staff && ticket && intent?.kind !== 'open' && ((staffReply && !isEmpty) || adoption))
     return { action: 'staff', staff, ticket };

@@ -2,7 +2,7 @@
 import type { InboundMessage } from '@perennial/domain/inbound/rules';
 import { mailMessages } from '@perennial/messages/mail';
 import { notify } from '@perennial/store/delivery/notify';
-import { staffOrLeads } from '@perennial/store/delivery/recipients';
+import { assigneeOrLeads } from '@perennial/store/delivery/recipients';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { type InboundDeps, vendorScope } from './deps.ts';
 import { findThread } from './thread.ts';
@@ -26,7 +26,7 @@ export const reportDelayed = async (
       event: 'reminder',
       about: no,
       now: now(),
-      to: await staffOrLeads(store, vendorScope(message), assignee ? [assignee] : []),
+      to: await assigneeOrLeads(store, vendorScope(message), assignee),
       text: ({ locale }) => ({
         subject: mailMessages(locale)('replyDelayed.subject', { no }),
         text: mailMessages(locale)('replyDelayed.text', {

@@ -11,7 +11,7 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { mailMessages } from '@perennial/messages/mail';
 import { msg } from '@perennial/messages/message';
 import { notify } from '@perennial/store/delivery/notify';
-import { staffOrLeads } from '@perennial/store/delivery/recipients';
+import { assigneeOrLeads } from '@perennial/store/delivery/recipients';
 import { everyItem } from '@perennial/store/every-item';
 import type { InboundResult } from '@perennial/store/inbound/port';
 import type { Delivery } from '@perennial/store/ports';
@@ -54,7 +54,7 @@ const askForReview = async (
     event: 'reminder',
     about: 'inbound',
     now: now(),
-    to: await staffOrLeads(store, vendorScope(message), ticket?.assignee ? [ticket.assignee] : []),
+    to: await assigneeOrLeads(store, vendorScope(message), ticket?.assignee),
     text: ({ locale }) => ({
       subject: mailMessages(locale)('inbound.reviewSubject', {
         title: `${ticket?.no ?? ''} ${headlineOf(message)}`.trim(),

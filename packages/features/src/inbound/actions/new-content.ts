@@ -20,7 +20,9 @@ const maxEvents = 5_000;
 /** These are added to a mail as it is sent. */
 const staffHints = (): string[] =>
   locales.flatMap((locale) => [
+    `${mailMessages(locale)('email.replyIs.public')}\n${mailMessages(locale)('email.replyIs.copied')}`,
     mailMessages(locale)('email.replyIs.public'),
+    mailMessages(locale)('email.replyIs.held'),
     mailMessages(locale)('email.replyIs.internal'),
   ]);
 

@@ -18,13 +18,16 @@ import { type Decision, decide } from './decide.ts';
 import { type InboundDeps, isRefusal, senderScope, vendorScope } from './deps.ts';
 import { escalate } from './escalate.ts';
 import { newContentOf } from './new-content.ts';
+import type { ReplyAudience } from './staff-audience.ts';
 import { noteStaffMail, postStaffReply } from './staff-message.ts';
+import { followUpStaffReply } from './staff-receipt.ts';
 import { statusText, ticketStatuses } from './status.ts';
 import { findThread } from './thread.ts';
 import { appendTo, openFrom } from './to-ticket.ts';
+import { answerTriagePage } from './triage-page-reply.ts';
 import { urgencyOf } from './urgency.ts';
 
-type Done = InboundResult & { answers?: Delivery[] };
+type Done = InboundResult & { answers?: Delivery[]; posted?: ReplyAudience };
 
 const outcomes = { open: 'opened', append: 'appended', status: 'answered', converse: 'answered' } as const;
 
@@ -56,11 +59,14 @@ const fromStaff = async (
   message: InboundMessage,
   { ticket, staff }: Extract<Decision, { action: 'staff' }>,
 ): Promise<Done> => {
-  if (message.adoption) await noteStaffMail(deps, message, ticket, staff);
-  else if (await isFlood(deps, message, 'appended')) return toTriage(message, 'flood');
-  else if (!(await postStaffReply(deps, message, ticket, staff)))
-    return { ...toTriage(message, 'fromStaff'), ticket: ticket.no };
-  return { outcome: 'appended', ticket: ticket.no };
+  const appended = { outcome: 'appended', ticket: ticket.no } as const;
+  if (message.adoption) {
+    await noteStaffMail(deps, message, ticket, staff);
+    return appended;
+  }
+  if (await isFlood(deps, message, 'appended')) return toTriage(message, 'flood');
+  const posted = await postStaffReply(deps, message, ticket, staff);
+  return posted ? { ...appended, posted } : { ...toTriage(message, 'fromStaff'), ticket: ticket.no };
 };
 
 const carryOut = async (deps: InboundDeps, message: InboundMessage, decision: Decision): Promise<Done> => {
@@ -105,11 +111,18 @@ const carryOut = async (deps: InboundDeps, message: InboundMessage, decision: De
 
 const handle = async (deps: InboundDeps, stored: InboundMessage): Promise<InboundMessage> => {
   const thread = await findThread(deps, stored);
+  const pageReceipts = thread.staff && !stored.thread && (await answerTriagePage(deps, stored, thread.staff));
+  // Its subject repeats the reported outage, which must not page again.
+  if (pageReceipts) return deps.store.inbound.finish(stored, toTriage(stored, 'fromStaff'), pageReceipts);
   const content = await newContentOf(deps.store, stored, thread.tickets);
   const whole = { ...stored, ...urgencyOf(stored, content, thread) };
   const folded = { ...whole, text: content.text, quoted: content.quoted };
   const decision = decide(folded, thread, content, deps.converse !== undefined);
-  const { answers = [], ...result } = await carryOut(deps, folded, decision).catch((e: unknown): Done => {
+  const {
+    answers = [],
+    posted,
+    ...result
+  } = await carryOut(deps, folded, decision).catch((e: unknown): Done => {
     if (!isRefusal(e)) throw e;
     return toTriage(folded, 'refused', e.message);
   });
@@ -117,10 +130,11 @@ const handle = async (deps: InboundDeps, stored: InboundMessage): Promise<Inboun
   const isOnTicket = result.outcome === 'opened' || result.outcome === 'appended';
   const message = isOnTicket || stored.adoption?.text ? folded : whole;
   const { notices = [], ...escalation } = await escalate(deps, { ...message, ...result });
+  const receipts = await followUpStaffReply(deps, { ...folded, ...result }, thread, posted);
   return deps.store.inbound.finish(
     message,
     { ...result, ...escalation, ...(decision.sender && { sender: decision.sender }) },
-    [...answers, ...notices],
+    [...answers, ...notices, ...receipts],
   );
 };
 

@@ -1,4 +1,5 @@
 /** Puts what colleagues write by mail on a ticket. Only a personal token for a public reply lets the customer read it. */
+
 import type { InboundMessage } from '@perennial/domain/inbound/rules';
 import type { Person } from '@perennial/domain/register/schema';
 import { systemActor } from '@perennial/domain/scope/rules';
@@ -12,6 +13,7 @@ import { staffActor } from '../../people/actions/staff-actor.ts';
 import { giveCommand } from '../../ticket/actions/give-command.ts';
 import { bodyOf } from './body.ts';
 import { vendorScope } from './deps.ts';
+import { audienceOf, type ReplyAudience } from './staff-audience.ts';
 
 /** The note's author is the agent who adopted the message, or else Perennial. */
 export const addNote = async (
@@ -56,16 +58,17 @@ export const noteStaffMail = (
   return addNote(deps, message, ticket, { ...message, text }, locale);
 };
 
-/** Returns false, and writes nothing, if the sender may no longer write on tickets. */
+/** Returns undefined, and writes nothing, if the sender may no longer write on tickets. */
 export const postStaffReply = async (
   deps: UseCaseDeps,
   message: InboundMessage,
   ticket: TicketRecord,
   staff: Person,
-): Promise<boolean> => {
+): Promise<ReplyAudience | undefined> => {
   const scope = vendorScope(message);
   const actor = await staffActor(deps, scope, staff.id);
-  if (!actor || !isAgent({ ...scope, actor })) return false;
+  if (!actor || !isAgent({ ...scope, actor })) return undefined;
+  const audience = await audienceOf(deps.store, message, ticket);
   await giveCommand(deps, ticket, {
     name: 'updates',
     id: `inbound:${message.id}`,
@@ -75,8 +78,8 @@ export const postStaffReply = async (
     body: {
       text: bodyOf(message, staff.locale),
       attachments: message.attachments.slice(0, maxAttachments),
-      visibility: message.staffReply ?? 'internal',
+      visibility: audience.visibility,
     },
   });
-  return true;
+  return audience;
 };

@@ -76,10 +76,13 @@ const assigner = async (
       permissions.add(permission);
     }
   const people = await store.registers.getMany(vendorOf(scope), 'people', [...owners]);
+  const staff = await store.registers.ticketStaff(vendorOf(scope), [...owners]);
   const held = new Set([...permissions].filter((permission) => permission && may(scope, permission)));
   return (work) => {
     const person = people.get(work.owner ?? '');
-    const owner = work.owner === me || (person && !person.deactivatedAt) ? work.owner : undefined;
+    const needsRole = work.kind === 'ticket' && person?.customer === undefined;
+    const isAvailable = person && (needsRole ? staff.get(person.id)?.canWork : !person.deactivatedAt);
+    const owner = work.owner === me || isAvailable ? work.owner : undefined;
     return {
       owner,
       isMine: work.isMine ?? (owner ? owner === me : held.has(work.permission)),

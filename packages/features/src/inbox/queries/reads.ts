@@ -10,6 +10,7 @@ import { oneLine } from '@perennial/domain/text/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { openStates } from '@perennial/domain/ticket/rules';
 import type { StoreContext } from '@perennial/store/core/context';
+import { readTicketStaff } from '@perennial/store/register/ticket-staff';
 import type { Head } from '../../lookup/queries/platform-entry.ts';
 import type { Contact } from '../rules.ts';
 
@@ -47,18 +48,15 @@ const within = ({ scope: { tenant, customer: own }, customer }: Query) => ({
   ...((own ?? customer) && { customer: own ?? customer }),
 });
 
-export const inboxReads = ({ rows }: StoreContext) => ({
+export const inboxReads = ({ rows, now }: StoreContext) => ({
   async tickets(query: Query): Promise<TicketHead[]> {
     const { person, scope } = query;
     const open = { ...within(query), state: { $in: [...openStates] } };
     // A ticket of somebody who has left is everybody's again.
-    const colleagues = async () =>
-      rows.registers.distinct('id', {
-        tenant: scope.tenant,
-        register: 'people',
-        id: { $ne: person, $in: (await rows.tickets.distinct('assignee', open)) as string[] },
-        'row.deactivatedAt': { $exists: false },
-      });
+    const colleagues = async (): Promise<string[]> =>
+      [...(await readTicketStaff({ rows, now }, scope)).values()].flatMap(({ id, canWork }) =>
+        canWork && id !== person ? id : [],
+      );
     const mine = person !== undefined &&
       scope.customer === undefined && {
         $or: [{ assignee: { $nin: await colleagues() } }, { state: 'approving' }],

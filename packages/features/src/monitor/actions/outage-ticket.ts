@@ -117,8 +117,8 @@ const ownerOf = async (
 ): Promise<CommandBodies['assign']> => {
   const owner = (await store.registers.get(scope, 'interfaces', id))?.owner;
   const isNamed = (one: { id: string; name: string }) => one.id === owner || one.name === owner;
-  const people = await everyItem((page) => store.registers.list(scope, 'people', page));
-  const person = people.find((one) => isNamed(one) && !one.customer && !one.deactivatedAt);
+  const staff = await store.registers.ticketStaff(scope);
+  const person = [...staff.values()].find((one) => isNamed(one) && one.canWork);
   if (person) return { assignee: person.id };
   const groups = await everyItem((page) => store.registers.list(scope, 'groups', page));
   const group = (groups.find(isNamed) ?? ticket.context.routing.interface)?.id;

@@ -15,9 +15,19 @@ export const chainOf = async (
   const groupId = ticket?.group ?? ticket?.context.routing.default?.id;
   const [rotas, people, group] = await Promise.all([
     everyItem((page) => registers.list(scope, 'rotas', page)),
-    everyItem((page) => registers.list(scope, 'people', page)),
+    registers.ticketStaff(scope),
     groupId === undefined ? undefined : registers.get(scope, 'groups', groupId),
   ]);
-  const staff = new Map(people.filter(canBePaged).map((person) => [person.id, person]));
-  return pagingChain({ rotas, staff, group, assignee: ticket?.assignee }, now());
+  const reachable = [...people.values()].filter(canBePaged);
+  const chainAmong = (some: Person[]): string[] => {
+    const staff = new Map(some.map((person) => [person.id, person]));
+    return pagingChain({ rotas, staff, group, assignee: ticket?.assignee }, now());
+  };
+  const workers = chainAmong(reachable.filter(({ canWork }) => canWork));
+  // Those who only read tickets can still find somebody: the lead's manager last, and the others if nobody else is left.
+  const readers = chainAmong(reachable);
+  const manager = people.get(group?.lead ?? '')?.manager;
+  return workers.length === 0
+    ? readers
+    : [...new Set([...workers, ...readers.filter((id) => id === manager)])];
 };

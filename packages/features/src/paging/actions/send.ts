@@ -1,13 +1,16 @@
 /** One attempt to page one person on one channel. */
 
 import { type Channel, RateLimited } from '@perennial/channels/port';
-import { pageText } from '@perennial/compose/paging';
+import { type PageText, ticketPageText, triagePageText } from '@perennial/compose/paging';
 import { addressOn } from '@perennial/domain/notice/channel';
+import { replyReaders } from '@perennial/domain/notice/subscribers';
 import type { PageAttempt, PageChannel, Paging } from '@perennial/domain/paging/rules';
-import type { Person } from '@perennial/domain/register/schema';
+import { vendorOf } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import type { TicketStaff } from '@perennial/domain/ticket/staff';
 import { errorText } from '@perennial/messages/coded-error';
 import { type Coded, toField } from '@perennial/messages/message';
+import { contactRowsOf } from '@perennial/store/delivery/contact-rows';
 import { notify } from '@perennial/store/delivery/notify';
 import type { Delivery } from '@perennial/store/ports';
 import type { UseCaseDeps } from '../../deps.ts';
@@ -17,7 +20,7 @@ export type PagingDeps = Omit<UseCaseDeps, 'wake'> & {
   consoleUrl: string;
 };
 
-type Step = { paging: Paging; ticket: TicketRecord | undefined; person: Person; channel: PageChannel };
+type Step = { paging: Paging; ticket: TicketRecord | undefined; person: TicketStaff; channel: PageChannel };
 
 /** `waits`: the person gets time to acknowledge before the next step. */
 type Sent = Pick<PageAttempt, 'result' | keyof Coded<'error'>> & { waits: boolean; deliveries?: Delivery[] };
@@ -25,16 +28,40 @@ type Sent = Pick<PageAttempt, 'result' | keyof Coded<'error'>> & { waits: boolea
 /** A limit that ends this soon is one per minute: the person has just been paged about something else. */
 const justPagedMs = 90_000;
 
+const textOf = async (
+  { store, now }: PagingDeps,
+  { paging, ticket, person, channel }: Step,
+  link: string,
+): Promise<PageText> => {
+  const { locale } = person;
+  const takesReply = channel === 'email' && person.canReplyByMail;
+  if (!ticket) return triagePageText(paging.title, link, locale, takesReply);
+  const scope = vendorOf({ tenant: paging.tenant, requestId: `paging/${paging.id}` });
+  const [customer, module, contacts] = await Promise.all([
+    store.registers.get(scope, 'customers', ticket.customer),
+    store.registers.get(scope, 'modules', ticket.module),
+    takesReply ? contactRowsOf(store, scope, ticket) : undefined,
+  ]);
+  return ticketPageText(paging.title, {
+    ticket,
+    locale,
+    link,
+    now: now(),
+    customerName: customer?.name ?? ticket.customer,
+    nameOf: () => (locale === 'zh-CN' && module?.nameZh) || module?.name,
+    readers: contacts && replyReaders(contacts, ticket),
+  });
+};
+
 /** Does not go through the delivery queue, except by email: a page must not wait behind a backlog, or be retried for days. */
 export const sendPage = async (
   deps: PagingDeps,
   { paging, ticket, person, channel }: Step,
 ): Promise<Sent> => {
-  const { tenant, id, subject, title, round, startedAt } = paging;
+  const { tenant, id, subject, round, startedAt } = paging;
   const path = ticket ? `/tickets/${ticket.no}` : `/triage?${new URLSearchParams({ message: subject.id })}`;
   const link = `${deps.consoleUrl}${path}`;
-  const facts = { title, link, ticket: ticket && { no: ticket.no, site: ticket.context.siteName } };
-  const { about, ...payload } = pageText(facts, person.locale);
+  const { about, ...payload } = await textOf(deps, { paging, ticket, person, channel }, link);
   // With the start time, because a restore can cause a ticket's number to be reused.
   const notification = `paging/${tenant}/${id}/${startedAt}-${round}`;
   if (channel === 'email') {
@@ -45,7 +72,7 @@ export const sendPage = async (
       about: subject.id,
       now: deps.now(),
       to: [{ id: person.id, locale: person.locale, contacts: { email: person.contacts.email } }],
-      text: () => payload,
+      text: () => ({ ...payload, ...(!person.canReplyByMail && { readOnly: true }) }),
     });
     return { result: 'sent', waits: true, deliveries };
   }

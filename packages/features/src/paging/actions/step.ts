@@ -50,15 +50,13 @@ const takeStep = async (
   if (now() >= paging.startedAt + maxPagingMs) return store.pagings.end(scope, id, 'expired');
   const waits = await waitsOf(store, scope.tenant);
   const channelsOf = (person: Person | undefined): PageChannel[] =>
-    person && person.customer === undefined && person.deactivatedAt === undefined
-      ? pageChannels.filter((channel) => waits.has(channel) && addressOn(person.contacts, channel))
-      : [];
+    person ? pageChannels.filter((channel) => waits.has(channel) && addressOn(person.contacts, channel)) : [];
   const people = paging.people ?? (await chainOf(deps, scope, ticket, (one) => channelsOf(one).length > 0));
   if (people.length === 0) {
     deps.logger.error({ tenant: scope.tenant, paging: id }, 'failed to page: nobody can be reached');
     return store.pagings.end(scope, id, 'nobody');
   }
-  const found = await store.registers.getMany(scope, 'people', people);
+  const found = await store.registers.ticketStaff(scope, people);
   const step = nextPageStep({ ...paging, people }, (one) => channelsOf(found.get(one)));
   const person = step && found.get(step.person);
   if (!step || !person)

@@ -84,12 +84,7 @@ export const reportOverdue = async (
   const { store, now, consoleUrl } = context;
   const { tenant, no, customer } = ticket;
   const scope = scopeOf(tenant);
-  const chain = await chainOf(
-    context,
-    scope,
-    ticket,
-    (person) => person.customer === undefined && isReachable(person),
-  );
+  const chain = await chainOf(context, scope, ticket, isReachable);
   const staff = await staffOrLeads(store, scope, chain);
   const when = localTime(await vendorDisplays(store)(tenant), missedAt);
   await store.deliveries.queue(

@@ -33,7 +33,7 @@ export const choiceOf = (text: string, choices: readonly string[]): string =>
     [choice, ...(synonyms[choice]?.split(' ') ?? [])].some((word) => plainName(word) === plainName(text)),
   ) ?? text;
 
-const flagOf = (text: string): boolean | string => {
+export const flagOf = (text: string): boolean | string => {
   if (/^(true|yes|y|1|on|是|启用|√|✓)$/i.test(text)) return true;
   return /^(false|no|n|0|off|否|停用|×)$/i.test(text) ? false : text;
 };

@@ -1,6 +1,8 @@
 /** The headings that people use for the registers' columns. A column's own name always works. */
 import type { RegisterName } from '@perennial/domain/register/schema';
 
+const subscribed = '订阅 是否订阅 工单订阅 订阅工单 订阅全部工单 subscribed';
+
 const common: Record<string, string> = {
   'id': '编号 编码 代码 标识 code',
   'name': '名称 姓名 名字 全称',
@@ -14,6 +16,8 @@ const common: Record<string, string> = {
   'url': '网址 访问地址 系统地址 回调地址 链接',
   'version': '版本 版本号',
   'contacts.name': '联系人 联系人姓名 contact contact-name',
+  'subscribed': subscribed,
+  'contacts.subscribed': subscribed,
   'contacts.email':
     '邮箱 电子邮箱 电子邮件 邮件 邮箱地址 邮件地址 联系邮箱 联系人邮箱 email mail email-address contact-email',
   'contacts.phone':

@@ -23,10 +23,12 @@ const mergeContact = (old: unknown, patch: Patch): unknown[] | undefined => {
     contacts.findIndex((one) => given.get(key) !== undefined && memberOf(one, key) === given.get(key));
   let at = [indexBy('name'), indexBy('email')].find((i) => i !== -1);
   if (at === undefined) {
-    const isFirst = !given.has('name') || (given.size === 3 && contacts.length === 1);
+    const isFirst = !given.has('name') || (given.has('email') && given.has('phone') && contacts.length === 1);
     at = isFirst ? 0 : contacts.length;
   }
-  const contact = patched(contacts[at], patch);
+  // A successor does not inherit a subscription. The store keeps that of an unchanged address.
+  const isReplaced = given.has('name') && indexBy('name') === -1;
+  const contact = patched(contacts[at], isReplaced ? [['subscribed', undefined], ...patch] : patch);
   const merged = contacts.toSpliced(at, 1, ...(isEmpty(contact) ? [] : [contact]));
   return merged.length === 0 && old === undefined ? undefined : merged;
 };

@@ -34,6 +34,7 @@ const headings = {
   ],
   email: ofRegister('contacts.email'),
   phone: [...ofRegister('contacts.phone'), ...words('联系方式 联系人手机 联系人手机号')],
+  subscribed: ofRegister('contacts.subscribed'),
   role: words('角色 身份 职务 职位 联系人类型 联系人角色 是否负责人 是否签署人 是否签字人'),
   owner: words(owner, '- 姓名 name'),
   ownerEmail: words(owner, '邮箱 电子邮箱 邮件 email'),

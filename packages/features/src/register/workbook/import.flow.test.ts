@@ -431,3 +431,26 @@ test('a debt under instalments says how it is read, and so does a number that co
   );
   expect((await load('客户,开始日期,合同编号\n乙川,2025/9/1,QY-7')).notes).toContain('titleKept');
 });
+
+test('a column subscribes contacts, of whom there may be more than twenty', async () => {
+  const others = Array.from({ length: 24 }, (_, i) => `订阅医疗,职员${i},u${i}@dy.example,,2026/6/30`);
+  const file = (choice) =>
+    [
+      '客户名称,联系人,邮箱,订阅,合同到期日',
+      `订阅医疗,丁一,ding@dy.example,${choice},2026/6/30`,
+      ...others,
+    ].join('\n');
+  for (const [choice, subscribed] of [
+    ['是', true],
+    ['否', false],
+    ['', false],
+  ]) {
+    const { contacts } = await store.registers.get(
+      scope,
+      'customers',
+      (await load(file(choice))).customer.id,
+    );
+    expect(contacts.map((one) => one.subscribed)).toEqual([subscribed, ...others.map(() => undefined)]);
+  }
+  expect((await send(file('也许'))).status).toBe(422);
+});

@@ -12,10 +12,11 @@ const ownerRole = 'customer-owner';
 /** Enough to tell one customer's people apart, and too short to recover a phone number from. */
 const shortHash = (text: string): string => sha256(text.toLowerCase()).slice(0, 6);
 
-export const hashed = ({ name, email, phone }: Contact): Contact => ({
+export const hashed = ({ name, email, phone, subscribed }: Contact): Contact => ({
   name: shortHash(name),
   email: email && shortHash(email),
   phone: phone && shortHash(phone),
+  ...(subscribed !== undefined && { subscribed }),
 });
 
 const samePerson: ((a: Contact, b: Contact) => boolean)[] = [
@@ -116,7 +117,14 @@ export const planOwners = (
       base ? id === base.id : bothAre(contacts.email?.toLowerCase(), one.contact.email),
     );
     if ((base && !old) || old?.deactivatedAt) continue;
-    const merged = mergeContact(planning, one, base, old ? { name: old.name, ...old.contacts } : one.contact);
+    // The subscription belongs to the owner's entry among the contacts.
+    const { subscribed: _, ...contact } = one.contact;
+    const merged = mergeContact(
+      planning,
+      { ...one, contact },
+      base,
+      old ? { name: old.name, ...old.contacts } : contact,
+    );
     const { name, ...contacts } = merged.contact;
     const id = old?.id ?? planning.newId.person(`${customer.id} owner`);
     const roles = base ? old?.roles : [...new Set([...(old?.roles ?? []), ownerRole])];

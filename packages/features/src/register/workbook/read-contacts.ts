@@ -2,7 +2,7 @@
 import { halfWidth } from '@perennial/domain/input/half-width';
 import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
-import { unguarded } from '../api/cell-value.ts';
+import { flagOf, unguarded } from '../api/cell-value.ts';
 import type { Contact } from '../records.ts';
 import type { Column } from './columns.ts';
 import type { Findings } from './findings.ts';
@@ -51,6 +51,9 @@ export const readContacts = (rows: Row[], findings: Findings): ContactEntry[] =>
   for (const row of rows) {
     const contact = contactIn(row, ['contact', 'email', 'phone'], findings);
     if (!contact) continue;
+    const subscribed = flagOf(halfWidth(row.values.subscribed ?? ''));
+    if (typeof subscribed === 'boolean') contact.subscribed = subscribed;
+    else if (subscribed) findings.fail(row.cell('subscribed'), msg('workbook.yesOrNo', { text: subscribed }));
     const isOwner = [row.values.role, row.values.owner].some((text) => ownerRole.test(text ?? ''));
     const known = entries.find((one) => isOnePerson(one.contact, contact));
     if (known)

@@ -2,6 +2,7 @@ import { DomainError, invalidField, notFound } from '@perennial/domain/errors';
 import type { Rota } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
+import { canWorkTickets } from '@perennial/store/register/ticket-staff';
 import type { UseCaseDeps } from '../../deps.ts';
 import { announceShifts } from './announce.ts';
 
@@ -25,8 +26,7 @@ export const changeRota = async (
   if (!before) throw notFound(msg('rota.notFound', { id }));
   const rota = apply(before, now);
   for (const { person, to } of rota.swaps.filter((one) => !before.swaps.includes(one))) {
-    const row = await registers.get(scope, 'people', person);
-    if (Date.parse(to) > now && (!row || row.customer !== undefined || row.deactivatedAt !== undefined))
+    if (Date.parse(to) > now && !(await canWorkTickets(registers, scope, person)))
       throw invalidField('/person', 'unknown', msg('rota.notStaff', { person }));
   }
   const { shifts } = await registers

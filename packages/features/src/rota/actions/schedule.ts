@@ -16,8 +16,10 @@ export const schedules = async (
   const rotas = await everyItem((page) => registers.list(scope, 'rotas', page));
   const ids = rotas.flatMap(({ people, swaps }) => [...people, ...swaps.map(({ person }) => person)]);
   const people = await registers.getMany(scope, 'people', [...new Set(ids)]);
+  const staff = await registers.ticketStaff(scope, [...people.keys()]);
+  const canWork = (id: string): boolean => staff.get(id)?.canWork === true;
   return rotas.map((rota) => {
     const shifts = shiftsOf(rota, from, to);
-    return { rota, shifts, gaps: gapsIn(shifts, people), people };
+    return { rota, shifts, gaps: gapsIn(shifts, people, canWork), people };
   });
 };

@@ -67,11 +67,12 @@ export const loadDirectory = async (
   scope: Scope,
   defaults: ImportDefaults,
 ) => {
-  const [customers, sites, modules, people] = await Promise.all([
+  const [customers, sites, modules, people, staff] = await Promise.all([
     everyItem((page) => registers.list(scope, 'customers', page)),
     everyItem((page) => registers.list(scope, 'sites', page)),
     everyItem((page) => registers.list(scope, 'modules', page)),
     everyItem((page) => registers.list(scope, 'people', page)),
+    registers.ticketStaff(scope),
   ]);
   const customersNamed = finder(customers, ({ name }) => [name]);
   const sitesNamed = finder(sites, ({ name }) => [name]);
@@ -133,6 +134,7 @@ export const loadDirectory = async (
   };
 
   return {
+    canWork: (id: string): boolean => staff.get(id)?.canWork === true,
     /** @throws DomainError `request.invalid` */
     placeOf: (ticket: ExchangeTicket, warn: Warn): Place => {
       const site = siteOf(ticket);

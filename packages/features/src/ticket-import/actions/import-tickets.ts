@@ -129,7 +129,7 @@ export const importTickets = async (
       );
     const service = isHistory(ticket) ? undefined : await serviceAt(place);
     const person = ticket.assignee === undefined ? undefined : directory.person(ticket.assignee);
-    const assignee = service && person?.deactivatedAt !== undefined ? undefined : person?.id;
+    const assignee = service && person && !directory.canWork(person.id) ? undefined : person?.id;
     const addNote = (text: string): void => {
       const at = isHistory(ticket) ? times.closedAt : times.openedAt;
       times.messages.push({ at: Math.max(at, times.messages.at(-1)?.at ?? 0), text, attachments: [] });

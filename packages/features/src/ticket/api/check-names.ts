@@ -35,7 +35,12 @@ export const checkNames = async (
       return [{ path, code: 'deactivated', ...msg('person.deactivated', { person: id }) }];
     const { customer } = person;
     const code = path === '/assignee' ? 'ticket.customerAssignee' : 'ticket.notStaff';
-    return customer === undefined ? [] : [{ path, code: 'notStaff', ...msg(code, { id, customer }) }];
+    if (customer !== undefined) return [{ path, code: 'notStaff', ...msg(code, { id, customer }) }];
+    const staff = (await registers.ticketStaff(scope, [id])).get(id);
+    const isEligible = path === '/assignee' ? staff?.canWork : staff;
+    return isEligible
+      ? []
+      : [{ path, code: 'noRole', ...msg('ticket.noWorkingRole', { name: person.name }) }];
   });
   const errors = (await Promise.all(faults)).flat();
   const group = 'group' in posted.body ? posted.body.group : undefined;

@@ -22,6 +22,7 @@ export const onboarding = {
   'workbook.badEmail': '"{text}" is not an email address.',
   'workbook.firstEmail': 'Only the first address is imported. Give each contact a row.',
   'workbook.tooLong': 'Shorten this to {max} characters.',
+  'workbook.yesOrNo': 'Write yes or no instead of "{text}".',
   'workbook.whichOwner': 'Several contacts are named {name}. Add the column "Owner email".',
   'workbook.ownerAssumed':
     'No owner is named, so this contact will sign for the customer. To choose another, add the columns "Owner" and "Owner email".',

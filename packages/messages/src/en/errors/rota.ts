@@ -10,7 +10,7 @@ export const rota = {
   'rota.samePerson': 'Choose the shifts of two different people.',
   'rota.notOnCall': '{person} is not on call for the whole period from {from} to {to}. Reload the schedule.',
   'rota.noOverride': 'This override does not exist any more. Reload the schedule.',
-  'rota.notStaff': '{person} is not an active member of staff.',
+  'rota.notStaff': '{person} is not an active member of staff who can work on tickets.',
   'rota.busy': 'The rota was changed at the same moment. Reload the schedule and try again.',
   'rota.feedNeedsPerson':
     'Only a person can have a calendar feed. Sign in, or use a key that acts as a person.',

@@ -15,6 +15,8 @@ export const ticket = {
   'ticket.workTooLong': 'One work entry covers at most 24 hours.',
   'ticket.unknownName':
     'The {what} {id} does not exist. Choose one from GET /v1/registers/{register}, or add it first.',
+  'ticket.noWorkingRole':
+    '{name} cannot work on tickets. Choose somebody else, or grant the role of agent, engineer or lead.',
   'ticket.customerAssignee':
     "{id} belongs to the customer {customer}. A ticket can be assigned only to the vendor's staff.",
   'ticket.asOfFuture': 'The time must not be later than now, {now}.',

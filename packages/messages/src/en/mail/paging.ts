@@ -1,6 +1,5 @@
 export const paging = {
   'paging.subject': 'P1 page: [{no}] {title}',
-  'paging.text': '{site} has a P1 that nobody has acknowledged. Acknowledge it to stop the paging.',
   'paging.triage.subject': 'Possible emergency: {title}',
   'paging.triage.text':
     'A message may report an outage. It is in the triage inbox; handle it to stop the paging.',

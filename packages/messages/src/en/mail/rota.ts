@@ -7,7 +7,7 @@ export const rota = {
   'rota.nobody': 'nobody',
   'rota.gap.subject': 'Gap in the on-call rota {rota}',
   'rota.gap.text':
-    'From {from} to {to}, {reason, select, deactivated {{person} is on call but is deactivated} unreachable {{person} is on call but has no contact details} other {nobody is on call}}. Add an override on the On-call page, or change the rota.',
+    'From {from} to {to}, {reason, select, deactivated {{person} is on call but is deactivated} noRole {{person} is on call but has no role that works on tickets} unreachable {{person} is on call but has no contact details} other {nobody is on call}}. Add an override on the On-call page, or change the rota.',
   'rota.calendar': 'On-call',
   'rota.event': 'On call: {person} ({rota})',
 } as const;

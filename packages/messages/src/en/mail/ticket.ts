@@ -88,6 +88,8 @@ export const ticket = {
   'ticket.merged': '{actor} merged another ticket into this one.',
   'ticket.mergedInto': 'Ticket {no} was merged into {into}. Work continues there.',
   'ticket.requesterWrote': '{actor} sent a message as the requester.',
+  'ticket.staff.message-received': '{actor} wrote:',
+  'ticket.staff.answered': '{actor} answered the customer’s question.',
   'ticket.mentioned': '{actor} mentioned you.',
   'detail.added': 'Added: {value}',
   'detail.removed': 'Removed: {value}',

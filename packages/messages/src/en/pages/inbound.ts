@@ -33,6 +33,7 @@ export const inbound = {
 
   'reason.unknownSender': 'Unknown sender',
   'reason.severalCustomers': 'Several customers',
+  'reason.maybeAutomatic': 'Possibly automatic',
   'reason.fromStaff': 'From a colleague',
   'reason.unclear': 'Unclear',
   'reason.refused': 'No ticket could be opened',
@@ -44,6 +45,8 @@ export const inbound = {
   'reason.wantsPerson': 'Asked for a person',
   'why.unknownSender': 'No customer has a contact with this address.',
   'why.severalCustomers': 'This address belongs to contacts of several customers. Choose one.',
+  'why.maybeAutomatic':
+    'A colleague’s reply looks automatic, so it was not sent to the customer. If it is a real answer, post it as a reply on the ticket.',
   'why.fromStaff': 'A colleague sent or forwarded this message.',
   'why.unclear': 'It is not clear what the sender wants.',
   'why.refused': 'No ticket could be opened.',

@@ -12,7 +12,7 @@ export const onCall = {
   'onCall.start': 'Start',
   'onCall.end': 'End',
   'onCall.gap':
-    '{reason, select, deactivated {{person} is deactivated} unreachable {{person} has no contact details} other {Nobody is on call}}',
+    '{reason, select, deactivated {{person} is deactivated} noRole {{person} has no role that works on tickets} unreachable {{person} has no contact details} other {Nobody is on call}}',
   'onCall.gapPeriod': 'From {from} to {to}',
   'onCall.cover': 'Cover the gap',
   'onCall.override': 'Add override',

@@ -34,6 +34,7 @@ export const onboarding = {
   'field.sites': 'Sites',
   'field.contacts': 'Contacts',
   'field.contacts.email': 'Email',
+  'field.contacts.subscribed': 'Subscription',
   'field.contacts.phone': 'Phone',
   'field.roles': 'Roles',
   'field.from': 'First day',

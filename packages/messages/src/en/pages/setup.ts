@@ -84,7 +84,11 @@ export const setup = {
   'field.yes': 'Yes',
   'field.other': 'Other',
   'field.contacts': 'Contacts',
-  'field.contactsHint': 'They receive notifications and need no account.',
+  'field.subscribed': 'Subscription',
+  'field.subscribed.false': 'Own tickets only',
+  'field.subscribed.true': 'All tickets',
+  'field.contactsHint':
+    'They can report by mail and get change notices, without an account. Subscribers are also mailed about their colleagues’ tickets.',
   'field.addContact': 'Add contact',
   'list.andMore': '{list} and {more} more',
 

@@ -24,6 +24,7 @@ export const onboarding = {
   'workbook.badEmail': '“{text}”不是有效的邮箱地址。',
   'workbook.firstEmail': '只导入第一个邮箱。多位联系人请分行填写。',
   'workbook.tooLong': '内容过长，最多 {max} 个字符。',
+  'workbook.yesOrNo': '无法识别“{text}”，请填写“是”或“否”。',
   'workbook.whichOwner': '有多位联系人名叫{name}，请增加“负责人邮箱”列加以区分。',
   'workbook.ownerAssumed':
     '未指定客户负责人，暂由该联系人代表客户签署。如需另行指定，请增加“负责人”和“负责人邮箱”列。',

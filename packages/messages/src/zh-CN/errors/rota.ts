@@ -11,7 +11,7 @@ export const rota = {
   'rota.samePerson': '请选择两位不同人员的班次。',
   'rota.notOnCall': '{person} 并非在 {from} 至 {to} 全程值班，请刷新排班后重试。',
   'rota.noOverride': '该替班已不存在，请刷新排班。',
-  'rota.notStaff': '{person} 不是在职的内部人员。',
+  'rota.notStaff': '{person} 不是在职的内部人员，或没有处理工单的权限。',
   'rota.busy': '值班表刚被他人修改，请刷新后重试。',
   'rota.feedNeedsPerson': '只有人员才能订阅值班日历。请登录，或使用关联了人员的密钥。',
   'rota.noFeed': '该日历地址无效，请在“值班”页面重新生成。',

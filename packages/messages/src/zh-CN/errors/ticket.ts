@@ -16,6 +16,7 @@ export const ticket = {
   'ticket.workTooLong': '每条工时最多登记 24 小时。',
   'ticket.unknownName':
     '未找到{what, select, person {人员} group {维护组} other {记录}} {id}，请先新增，或从 GET /v1/registers/{register} 中选择。',
+  'ticket.noWorkingRole': '{name} 没有处理工单的权限。请改选他人，或为其授予客服、工程师或组长角色。',
   'ticket.customerAssignee': '{id} 是客户 {customer} 的人员，工单只能指派给服务商人员。',
   'ticket.asOfFuture': '时间不能晚于当前时间 {now}。',
   'ticket.asOfEarly': '工单 {no} 创建于 {time}，请选择此后的时间。',

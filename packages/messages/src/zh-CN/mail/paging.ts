@@ -3,7 +3,6 @@ import type { Translation } from '../../translate.ts';
 
 export const paging = {
   'paging.subject': 'P1 呼叫：[{no}] {title}',
-  'paging.text': '{site} 有 P1 工单尚未确认。确认后将停止呼叫。',
   'paging.triage.subject': '疑似紧急故障：{title}',
   'paging.triage.text': '有消息疑似报告系统宕机，尚待核实。请到待分拣列表处理，处理后将停止呼叫。',
   'paging.triage.about': '待分拣消息',

@@ -10,7 +10,7 @@ export const rota = {
   'rota.nobody': '无人值班',
   'rota.gap.subject': '值班表“{rota}”存在空档',
   'rota.gap.text':
-    '{from} 至 {to}，{reason, select, deactivated {值班人 {person} 已停用} unreachable {值班人 {person} 没有联系方式} other {无人值班}}。请在“值班”页面安排替班，或修改值班表。',
+    '{from} 至 {to}，{reason, select, deactivated {值班人 {person} 已停用} noRole {值班人 {person} 没有处理工单的权限} unreachable {值班人 {person} 没有联系方式} other {无人值班}}。请在“值班”页面安排替班，或修改值班表。',
   'rota.calendar': '值班',
   'rota.event': '值班：{person}（{rota}）',
 } satisfies Translation<typeof en>;

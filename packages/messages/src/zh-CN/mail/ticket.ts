@@ -87,6 +87,8 @@ export const ticket = {
   'ticket.merged': '{actor} 将另一张工单合并到本工单。',
   'ticket.mergedInto': '工单 {no} 已合并到 {into}，后续进展请查看该工单。',
   'ticket.requesterWrote': '报告人 {actor} 发来留言。',
+  'ticket.staff.message-received': '{actor} 留言：',
+  'ticket.staff.answered': '{actor} 已答复客户的咨询。',
   'ticket.mentioned': '{actor} 提到了您。',
   'detail.added': '添加：{value}',
   'detail.removed': '移除：{value}',

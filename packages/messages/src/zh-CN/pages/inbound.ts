@@ -36,6 +36,7 @@ export const inbound = {
 
   'reason.unknownSender': '陌生发件人',
   'reason.severalCustomers': '对应多个客户',
+  'reason.maybeAutomatic': '疑似自动回复',
   'reason.fromStaff': '来自同事',
   'reason.unclear': '意图不明',
   'reason.refused': '未能创建工单',
@@ -47,6 +48,7 @@ export const inbound = {
   'reason.wantsPerson': '请求人工服务',
   'why.unknownSender': '没有任何客户的联系人使用该地址。',
   'why.severalCustomers': '该地址对应多个客户的联系人，请选择客户。',
+  'why.maybeAutomatic': '同事的回信疑似休假等自动回复，未发送给客户。如确为答复，请在工单中发送公开回复。',
   'why.fromStaff': '这条消息由同事发送或转发。',
   'why.unclear': '无法判断发件人的意图。',
   'why.refused': '未能创建工单。',

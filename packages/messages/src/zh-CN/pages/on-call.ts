@@ -15,7 +15,7 @@ export const onCall = {
   'onCall.start': '开始',
   'onCall.end': '结束',
   'onCall.gap':
-    '{reason, select, deactivated {{person} 已停用} unreachable {{person} 没有联系方式} other {无人值班}}',
+    '{reason, select, deactivated {{person} 已停用} noRole {{person} 没有处理工单的权限} unreachable {{person} 没有联系方式} other {无人值班}}',
   'onCall.gapPeriod': '{from} 至 {to}',
   'onCall.cover': '安排替班',
   'onCall.override': '替班',

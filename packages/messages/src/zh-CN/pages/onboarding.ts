@@ -37,6 +37,7 @@ export const onboarding = {
   'field.sites': '站点',
   'field.contacts': '联系人',
   'field.contacts.email': '邮箱',
+  'field.contacts.subscribed': '工单订阅',
   'field.contacts.phone': '电话',
   'field.roles': '角色',
   'field.from': '开始日期',

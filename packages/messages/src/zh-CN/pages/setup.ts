@@ -85,7 +85,11 @@ export const setup = {
   'field.yes': '是',
   'field.other': '其他',
   'field.contacts': '联系人',
-  'field.contactsHint': '联系人会收到通知，无需账号。',
+  'field.subscribed': '工单订阅',
+  'field.subscribed.false': '仅本人相关',
+  'field.subscribed.true': '全部工单',
+  'field.contactsHint':
+    '联系人无需账号，即可通过邮件报障并接收变更通知。订阅全部工单后，还会收到同事工单的邮件。',
   'field.addContact': '添加联系人',
   'list.andMore': '{list}，另有 {more} 项',
 

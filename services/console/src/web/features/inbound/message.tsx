@@ -83,7 +83,7 @@ const Review = ({ id }: InboundMessage) => {
 
 /** Written by a colleague, as opposed to a customer's mail that one forwarded. */
 const isColleagues = ({ triage, forwardedBy }: InboundMessage): boolean =>
-  triage?.reason === 'fromStaff' && !forwardedBy;
+  (triage?.reason === 'fromStaff' || triage?.reason === 'maybeAutomatic') && !forwardedBy;
 
 const Outcome = ({ message }: { message: InboundMessage }) => {
   const s = useMessages(inboundMessages);

@@ -9,6 +9,15 @@ import { type Context, type Description, someNames } from './description.ts';
 const optional = true;
 const half = true;
 
+export const subscribedField = (s: Context['s']): Field => ({
+  kind: 'pick',
+  name: 'subscribed',
+  label: s('field.subscribed'),
+  choices: choicesOf(['false', 'true'], (one) => s(`field.subscribed.${one}`)),
+  codec: { read: String, write: (text) => text === 'true' },
+  optional,
+});
+
 export const contactsField = ({ t, s }: Context): Field => ({
   kind: 'rows',
   name: 'contacts',
@@ -19,6 +28,7 @@ export const contactsField = ({ t, s }: Context): Field => ({
     { kind: 'line', name: 'name', label: s('person.name') },
     { kind: 'email', name: 'email', label: t('common.email'), optional },
     { kind: 'line', name: 'phone', label: s('field.phone'), optional },
+    subscribedField(s),
   ],
 });
 

@@ -1,4 +1,5 @@
 /** The forms and columns of people, groups and rotas. */
+
 import { preferredChannels } from '@perennial/domain/notice/rules';
 import { onCall } from '@perennial/domain/register/on-call';
 import { roles } from '@perennial/domain/scope/rules';
@@ -6,6 +7,7 @@ import { levels } from '@perennial/domain/ticket/rules';
 import { choicesOf, languages, timeZones } from '../../parts/form/choices.ts';
 import type { Values } from '../../parts/form/fields.ts';
 import { todayIn } from '../../parts/today.ts';
+import { subscribedField } from './customers.ts';
 import { type Context, type Description, type Editor, someNames } from './description.ts';
 
 const optional = true;
@@ -51,6 +53,7 @@ export const personEditor = ({ t, s }: Context, isStaff: boolean): Editor<'peopl
         choices: choicesOf(preferredChannels, (one) => s(`person.preferredChannel.${one}`)),
         optional,
       },
+      { ...subscribedField(s), when: () => !isStaff },
       { kind: 'entry', of: 'people', name: 'manager', label: s('person.manager'), optional, half, when },
       {
         kind: 'pick',

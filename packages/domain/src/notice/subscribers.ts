@@ -1,0 +1,95 @@
+/** Which of a customer's people are mailed about a ticket, besides its requester and CC. */
+import type { Customer, Person, Site } from '../register/schema.ts';
+import type { TicketRecord } from '../ticket/record/rules.ts';
+
+/** The rows that list the people of a ticket's customer. */
+export type ContactRows = {
+  customer: Customer | undefined;
+  site: Site | undefined;
+  people: Person[];
+  /** The vendor's default for the contacts of `customer`. */
+  subscribeContacts: boolean;
+};
+
+export type KnownContact = Customer['contacts'][number] & {
+  id: string;
+  register: 'customers' | 'sites' | 'people';
+  isOwner?: boolean;
+};
+
+export const sameAddress = (a: string | undefined, b: string | undefined): boolean =>
+  a !== undefined && a.toLowerCase() === b?.toLowerCase();
+
+/** One address may have several entries. Deactivating a person also ends the entries that list their address. */
+export const knownContacts = ({ customer, site, people }: ContactRows): KnownContact[] => {
+  const { active = [], left = [] } = Object.groupBy(people, (one) => (one.deactivatedAt ? 'left' : 'active'));
+  const listed = [
+    ...(customer?.contacts ?? []).map(
+      (one, i): KnownContact => ({ ...one, id: `contact-${i}`, register: 'customers' }),
+    ),
+    ...(site?.contacts ?? []).map(
+      (one, i): KnownContact => ({ ...one, id: `site-contact-${i}`, register: 'sites' }),
+    ),
+  ];
+  return [
+    ...listed.filter(({ email }) => !left.some(({ contacts }) => sameAddress(email, contacts.email))),
+    ...active.map(
+      ({ id, name, roles, subscribed, contacts: { email, phone } }): KnownContact => ({
+        id,
+        name,
+        email,
+        phone,
+        subscribed,
+        register: 'people',
+        isOwner: roles.includes('customer-owner'),
+      }),
+    ),
+  ];
+};
+
+export const subscribersIn = (rows: ContactRows): KnownContact[] =>
+  knownContacts(rows).filter(
+    ({ subscribed, register }) => subscribed ?? (register === 'customers' && rows.subscribeContacts),
+  );
+
+const maxStandIns = 20;
+
+/** Who is mailed if nobody else at the customer would be. Those who unsubscribed come last. */
+const standIns = (known: KnownContact[]): KnownContact[] => {
+  const contacts = known.filter(({ register }) => register === 'customers');
+  const undecided = contacts.filter(({ subscribed }) => subscribed === undefined);
+  if (undecided.length > 0 || contacts.length === 0) return undecided.slice(0, maxStandIns);
+  const owners = known.filter(({ isOwner }) => isOwner);
+  return owners.length > 0 ? owners : contacts.slice(0, 1);
+};
+
+/** `mailsRequester` is false if the contract sends this event to the contacts alone. */
+export const contactsToNotify = (
+  rows: ContactRows,
+  { requester, cc = [], replyTo, openedBy }: TicketRecord,
+  mailsRequester = true,
+): KnownContact[] => {
+  const subscribers = subscribersIn(rows);
+  if (mailsRequester && requester.email) return subscribers;
+  const known = knownContacts(rows).filter(({ email }) => email);
+  // A caller's address may be in the registers although it is not on the ticket.
+  const own = known.filter(({ id, name }) => mailsRequester && (id === openedBy || name === requester.name));
+  const chosen = [...own, ...subscribers];
+  const reachesSomebody = chosen.some(({ email }) => email) || (mailsRequester && (cc.length > 0 || replyTo));
+  return reachesSomebody ? chosen : [...chosen, ...standIns(known)];
+};
+
+export type Reader = { name: string; email?: string | undefined };
+
+/** Everybody at the customer who gets a public reply, each once. */
+export const replyReaders = (rows: ContactRows, ticket: TicketRecord): Reader[] => {
+  const { requester, replyTo, cc = [] } = ticket;
+  const all: Reader[] = [
+    ...(requester.email || replyTo ? [requester] : []),
+    ...contactsToNotify(rows, ticket).filter(({ email }) => email),
+    ...cc.map((email) => ({ name: email, email })),
+  ];
+  return [...Map.groupBy(all, ({ email }) => email?.toLowerCase()).values()].flatMap((same) =>
+    same.slice(0, 1),
+  );
+};

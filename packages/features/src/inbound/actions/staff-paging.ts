@@ -1,0 +1,43 @@
+import { minuteMs } from '@perennial/domain/calendar/dates';
+import type { InboundMessage } from '@perennial/domain/inbound/rules';
+import { isForwardSubject } from '@perennial/domain/inbound/subject';
+import type { Paging } from '@perennial/domain/paging/rules';
+import { isAgent } from '@perennial/domain/ticket/access';
+import type { UseCaseDeps } from '../../deps.ts';
+import { staffActor } from '../../people/actions/staff-actor.ts';
+import { vendorScope } from './deps.ts';
+
+export type PagingResult = 'stopped' | 'continues' | 'unverified';
+
+/** The mail server's clock may be behind ours. */
+const clockSkewMs = minuteMs;
+
+/** Until the first step, anybody may be among its people. */
+const isPaged = ({ people, attempts }: Paging, id: string): boolean =>
+  attempts.some(({ person }) => person === id) || (people?.includes(id) ?? attempts.length === 0);
+
+/** Takes a paged person's reply as their acknowledgement. Undefined if the paging was over. Safe to repeat. */
+export const acknowledgeByReply = async (
+  deps: UseCaseDeps,
+  message: InboundMessage,
+  paging: Paging,
+  person: string,
+): Promise<PagingResult | undefined> => {
+  const { pagings } = deps.store;
+  const { receivedAt, triage, from, subject = '' } = message;
+  const scope = vendorScope(message);
+  const { ended, startedAt } = paging;
+  if (ended)
+    return ended.how === 'acknowledged' && ended.by === person && ended.at >= receivedAt
+      ? 'stopped'
+      : undefined;
+  const isAnswer =
+    (!triage || triage.reason === 'fromStaff') &&
+    !isForwardSubject(subject) &&
+    receivedAt + clockSkewMs >= startedAt;
+  const actor = isAnswer && isPaged(paging, person) && (await staffActor(deps, scope, person));
+  if (!actor || !isAgent({ ...scope, actor })) return 'continues';
+  if (!from.verified) return 'unverified';
+  await pagings.end({ ...scope, actor }, paging.id);
+  return 'stopped';
+};

@@ -1,0 +1,47 @@
+export const staff = {
+  'subject': '[{level}] [{no}] {title} ({customer})',
+  'customer': 'Customer: {name}',
+  'site': 'Site: {source, select, unknown {not known yet} inferred {{name} (inferred)} other {{name}}}',
+  'module': 'Module: {source, select, unknown {not known yet} inferred {{name} (inferred)} other {{name}}}',
+  'lastChange': 'Last change: {no} {what} ({at})',
+  'left': '{clock}: {time} left, due {due}',
+  'overdue': '{clock}: overdue by {time}, was due {due}',
+  'paused': 'The SLA clocks are paused.',
+  'opened': 'New {level} ticket.',
+  'reported': '{name} reported:',
+  'unverified': 'The sender could not be verified.',
+  'files': '{count, plural, one {# attachment is} other {# attachments are}} on the ticket.',
+  'by': 'By: {name}',
+  'readers': 'Public replies go to: {names}{more, plural, =0 {} other { and # more}}',
+  'noReaders':
+    'Nobody at the customer has an address for this ticket. Public replies appear only in the portal.',
+  'page.maybeSubject': 'Possible outage: [{level}] [{no}] {title}',
+  'page.p1': 'Nobody has acknowledged this P1. Acknowledge it to stop the paging.',
+  'page.maybe': 'A message on this ticket may report an outage: “{title}”. Acknowledge the page to stop it.',
+  'page.byReply': 'You can also acknowledge by replying to this mail.',
+  'receipt.public': 'Your reply was sent to the customer',
+  'receipt.internal': 'Your reply became an internal note',
+  'receipt.held': 'Your reply was not sent to the customer',
+  'why.others': 'It also went to {addresses}, so it was taken for an internal discussion.',
+  'why.notPublic': 'Only a direct reply to a new ticket, a customer’s message or a page is public.',
+  'why.maybeAutomatic':
+    'It looks like an absence reply or another automatic reply, and waits in the triage inbox.',
+  'why.ended': 'The ticket has ended, so your mail waits in the triage inbox.',
+  'why.noRole': 'You have no role that may write on tickets, so your mail waits in the triage inbox.',
+  'why.other': 'It could not be posted in your name, and waits in the triage inbox.',
+  'resend':
+    'The customer does not see it on the ticket. If it was meant for them, post it as a reply on the ticket.',
+  'paging.stopped': 'Your reply has acknowledged the page, and the paging has stopped.',
+  'paging.continues': 'The paging continues. Acknowledge it on the ticket.',
+  'paging.unverified':
+    'The paging continues, because your mail server did not verify you as the sender. Acknowledge it on the ticket.',
+  'page.triageReply': 'You can also acknowledge by replying to this mail. Only staff read that reply.',
+  'triage.stopped':
+    'The paging has stopped. The reported message still waits in the triage inbox; please handle it there.',
+  'triage.continues':
+    'Your reply did not acknowledge the page. Handle the message in the triage inbox to stop the paging.',
+  'lacks': 'This does not count as the first response yet. Record that on the ticket, with:',
+  'lacks.plan': '- a preliminary plan',
+  'lacks.interim': '- a rollback or temporary replacement, or why none is needed',
+  'lacks.steps': '- the next steps, each with an owner and a time',
+} as const;

@@ -1,0 +1,19 @@
+import type { ContactRows } from '@perennial/domain/notice/subscribers';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { everyItem } from '../every-item.ts';
+import type { PlatformStore } from '../ports.ts';
+
+export const contactRowsOf = async (
+  { registers, identity }: Pick<PlatformStore, 'registers' | 'identity'>,
+  scope: Scope,
+  ticket: { customer: string; site: string },
+): Promise<ContactRows> => {
+  const [customer, site, people] = await Promise.all([
+    registers.get(scope, 'customers', ticket.customer),
+    registers.get(scope, 'sites', ticket.site),
+    everyItem((page) => registers.list(scope, 'people', { ...page, where: { customer: ticket.customer } })),
+  ]);
+  const needsDefault = customer?.contacts.some(({ subscribed }) => subscribed === undefined) ?? false;
+  const subscribeContacts = needsDefault && (await identity.vendors.settings(scope.tenant)).subscribeContacts;
+  return { customer, site, people, subscribeContacts };
+};

@@ -1,0 +1,52 @@
+/** Resolves the audiences among the vendor's staff. */
+
+import { isReachable } from '@perennial/domain/notice/channel';
+import type { Audience } from '@perennial/domain/notice/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import type { TicketStaff } from '@perennial/domain/ticket/staff';
+import { assigneeOrLeads } from '@perennial/store/delivery/recipients';
+import type { NoticeRow, RegisterRepository } from '@perennial/store/ports';
+
+const groupOf = ({ group, context }: TicketRecord) =>
+  Object.values(context.routing).find((g) => g?.id === group) ?? context.routing.default;
+
+export const namedIn = (audience: Audience, { event, record }: NoticeRow): string[] => {
+  const named: Partial<Record<Audience, unknown>> = {
+    assignee: record.assignee,
+    group: groupOf(record)?.members,
+    lead: groupOf(record)?.lead,
+    escalation: event.data.to ?? record.escalation?.to,
+    mentioned: event.data.mentions,
+    watchers: record.watchers,
+  };
+  return [named[audience]].flat().filter((id) => typeof id === 'string');
+};
+
+/** Returns a resolver for one event. Its audiences share one read of the ticket's people. */
+export const staffResolver = (registers: RegisterRepository, scope: Scope, row: NoticeRow) => {
+  const team = [...namedIn('group', row), ...namedIn('lead', row)];
+  const others = (['assignee', 'escalation', 'mentioned', 'watchers'] as const).flatMap((one) =>
+    namedIn(one, row),
+  );
+  let involved: Promise<Map<string, TicketStaff>> | undefined;
+  const reachable = async (ids: string[]): Promise<TicketStaff[]> => {
+    if (ids.length === 0) return [];
+    involved ??= registers.ticketStaff(scope, [...team, ...others]);
+    const staff = await involved;
+    return [...new Set(ids)].flatMap((id) => staff.get(id) ?? []).filter(isReachable);
+  };
+  const standIns = async (audience: Audience): Promise<TicketStaff[]> => {
+    const colleagues = audience === 'lead' ? [] : (await reachable(team)).filter(({ canWork }) => canWork);
+    return colleagues.length > 0 ? colleagues : assigneeOrLeads({ registers }, scope);
+  };
+  return async (audience: Audience): Promise<TicketStaff[]> => {
+    const ids = namedIn(audience, row);
+    const found = await reachable(ids);
+    if (audience !== 'assignee' && audience !== 'group' && audience !== 'lead') return found;
+    const able = found.filter(({ canWork }) => canWork || audience === 'lead');
+    // What was meant for somebody who has left must reach somebody else, and so must a customer's message.
+    const isNeeded = ids.length > 0 || (audience === 'assignee' && row.event.kind === 'message-received');
+    return able.length === 0 && isNeeded ? standIns(audience) : able;
+  };
+};
