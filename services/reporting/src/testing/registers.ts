@@ -24,6 +24,10 @@ export const registersOf = (ask: (scope: Scope) => unknown): Store['registers'] 
     ask(scope);
     return [];
   },
+  ticketStaff: async (scope) => {
+    ask(scope);
+    return new Map(rowsFor(scope).people?.map((one) => [one.id, { ...one, canWork: true }]));
+  },
   list: async (scope, name) => {
     ask(scope);
     return { items: rowsFor(scope)[name] ?? [] };

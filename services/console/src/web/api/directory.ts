@@ -9,7 +9,14 @@ import { type Answers, queries } from './reporting.ts';
 export type Directory = Answers['tickets']['directory'];
 export type Kind = Exclude<keyof Directory, 'names'>;
 
-type Entry = { id: string; name: string; nameZh?: string; customer?: string; deactivatedAt?: string };
+type Entry = {
+  id: string;
+  name: string;
+  nameZh?: string;
+  customer?: string;
+  deactivatedAt?: string;
+  cannotWork?: boolean;
+};
 const nameIn = ({ name, nameZh = name }: Entry, locale: Locale): string =>
   locale === 'zh-CN' ? nameZh : name;
 
@@ -45,7 +52,7 @@ const entriesOf = (directory: Directory, kind: Kind): readonly Entry[] => {
 };
 
 /** The entries of one kind with localized names. People are limited to the vendor's active staff. */
-export const useEntries = (kind: Kind): { id: string; name: string }[] => {
+export const useEntries = (kind: Kind, assignable = false): { id: string; name: string }[] => {
   const directory = useDirectory();
   const locale = useLocale();
   return useMemo(
@@ -54,8 +61,9 @@ export const useEntries = (kind: Kind): { id: string; name: string }[] => {
         .filter(
           ({ customer, deactivatedAt }) => kind !== 'people' || (customer ?? deactivatedAt) === undefined,
         )
+        .filter(({ cannotWork }) => !(assignable && cannotWork))
         .map((entry) => ({ id: entry.id, name: nameIn(entry, locale) })),
-    [directory, kind, locale],
+    [directory, kind, locale, assignable],
   );
 };
 

@@ -28,7 +28,7 @@ const allOf = async <N extends RegisterName>(
  * vendor's staff.
  */
 export const directory = procedureFor('ticket.read').query(async ({ ctx: { store, scope } }) => {
-  const [customers, sites, modules, people, groups, contracts, products, names] = await Promise.all([
+  const [customers, sites, modules, people, groups, contracts, products, names, staff] = await Promise.all([
     allOf(store, scope, 'customers'),
     allOf(store, scope, 'sites'),
     allOf(store, scope, 'modules'),
@@ -37,6 +37,7 @@ export const directory = procedureFor('ticket.read').query(async ({ ctx: { store
     store.contracts.list(scope),
     productsOf(store, scope),
     scope.customer === undefined ? [] : store.registers.names(scope),
+    store.registers.ticketStaff(scope),
   ]);
   const installed = new Set(sites.flatMap((site) => site.installed?.map(({ product }) => product) ?? []));
   return {
@@ -48,6 +49,7 @@ export const directory = procedureFor('ticket.read').query(async ({ ctx: { store
       name,
       ...(customer ? { customer } : {}),
       ...(deactivatedAt ? { deactivatedAt } : {}),
+      ...(customer || staff.get(id)?.canWork ? {} : { cannotWork: true }),
     })),
     groups: groups.map(({ id, name }) => ({ id, name })),
     contracts: contracts.map(({ id, customer, from, title, titleZh }) => {

@@ -58,6 +58,7 @@ const EditButton = ({ reply }: { reply?: SavedReply }) => {
           {
             kind: 'entry',
             of: 'people',
+            assignable: true,
             name: 'assignee',
             label: s('assignTo'),
             initially: reply?.assignee,

@@ -85,7 +85,7 @@ export const TicketRules = () => {
   const conditions = useConditionFields();
   const triggerName = (kind: TicketRule['on'][number]): string => t(`ticketEvent.${kind}`);
   const actions: Field[] = [
-    { kind: 'entry', of: 'people', name: 'actions.assignee', label: s('assignTo') },
+    { kind: 'entry', of: 'people', assignable: true, name: 'actions.assignee', label: s('assignTo') },
     { kind: 'entry', of: 'groups', name: 'actions.group', label: s('transferTo') },
     { kind: 'line', name: 'actions.tags', label: s('addTags'), hint: s('commas'), codec },
     { kind: 'entries', of: 'people', name: 'actions.notify', label: s('notify') },

@@ -26,7 +26,7 @@ export const OverrideButton = ({
   const s = useMessages(onCallMessages);
   const form = bind(
     [
-      { kind: 'entry', of: 'people', name: 'person', label: t('common.person') },
+      { kind: 'entry', of: 'people', assignable: true, name: 'person', label: t('common.person') },
       { kind: 'instant', name: 'from', label: s('onCall.start'), half: true },
       { kind: 'instant', name: 'to', label: s('onCall.end'), half: true },
       { kind: 'line', name: 'reason', label: t('common.reason'), optional: true },

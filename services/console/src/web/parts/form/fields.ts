@@ -48,7 +48,12 @@ export type Field = Common &
     /** `code` is the six digits of an authenticator app. A `secret` is hidden, and not the user's own password. */
     | { kind: 'password' | 'code' | 'secret' }
     /** Customers, sites, modules, people or groups: one, or several with an id per line. */
-    | { kind: 'entry' | 'entries'; of: Kind }
+    | {
+        kind: 'entry' | 'entries';
+        of: Kind;
+        /** Offers only people who can work on tickets. */
+        assignable?: true;
+      }
     /** Uploaded when chosen. The value is their hashes, one per line. */
     | { kind: 'files' }
     /** One file, which `onFile` gets; the value is its name. `accept`: endings, as `.csv,.json`. */

@@ -84,8 +84,11 @@ const PickInput = ({
   );
 };
 
-const EntryInput = ({ of, ...props }: Props & { of: Kind }) => (
-  <PickInput {...props} data={useEntries(of).map(({ id, name }) => ({ value: id, label: name }))} />
+const EntryInput = ({ of, assignable, ...props }: Props & { of: Kind; assignable?: boolean }) => (
+  <PickInput
+    {...props}
+    data={useEntries(of, assignable).map(({ id, name }) => ({ value: id, label: name }))}
+  />
 );
 
 /** If one upload fails, no file is attached. */
@@ -124,7 +127,8 @@ const leaveTabToBrowser = (event: KeyboardEvent): void => {
 export const FieldInput = (props: Props) => {
   const [t, id, locale] = [useT(), useId(), useLocale()];
   const { field, required, value, fault, onChange } = props;
-  if (field.kind === 'entry' || field.kind === 'entries') return <EntryInput {...props} of={field.of} />;
+  if (field.kind === 'entry' || field.kind === 'entries')
+    return <EntryInput {...props} of={field.of} assignable={field.assignable} />;
   if (field.kind === 'rows') return <RowsInput {...props} field={field} Cell={FieldInput} />;
   if (field.kind === 'document') return field.render(props);
   if (field.kind === 'heading')

@@ -19,7 +19,14 @@ const tagsIn = (text = ''): string[] => text.split(/[,，]/).filter((tag) => tag
 const formsFor = (t: Translate): Record<Exclude<Action, 'major-incident'>, Form> => ({
   assign: {
     fields: [
-      { kind: 'entry', of: 'people', name: 'assignee', label: t('common.assignee'), optional: true },
+      {
+        kind: 'entry',
+        of: 'people',
+        assignable: true,
+        name: 'assignee',
+        label: t('common.assignee'),
+        optional: true,
+      },
       { kind: 'entry', of: 'groups', name: 'group', label: t('common.supportGroup'), optional: true },
     ],
     bodyOf: (values) => given(values, 'assignee', 'group'),

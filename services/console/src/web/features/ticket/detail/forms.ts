@@ -207,6 +207,7 @@ export const formsFor = (t: Translate, { ticket, me, clockName, siblings, hasP4 
         {
           kind: 'entry',
           of: 'people',
+          assignable: true,
           name: 'assignee',
           label: t('common.assignee'),
           optional: true,
