@@ -135,6 +135,11 @@ test('losing the role ends mail, assignment, shifts and pages, and returns the t
   ]);
   expect(await inbox()).toContain(no);
   expect((await assign()).json.errors).toMatchObject([{ code: 'noRole' }]);
+  const refusal = async (path, body) => (await desk.world.as('lead', 'POST', path, { body })).json.errors;
+  const rule = { name: 'To Ann', on: ['opened'], conditions: {}, actions: { assignee: 'ann' } };
+  expect(await refusal('/v1/ticket-rules', rule)).toMatchObject([{ path: '/actions/assignee' }]);
+  const shift = { person: 'ann', from: '2026-01-07T00:00:00Z', to: '2026-01-08T00:00:00Z', reason: 'cover' };
+  expect(await refusal('/v1/on-call/night/overrides', shift)).toMatchObject([{ path: '/person' }]);
   expect((await desk.li.get('/on-call')).text).toContain('noRole');
   const { mails } = await open();
   expect(mails.map(({ to }) => to).sort()).toEqual([bob, bob, clerk]);

@@ -29,6 +29,17 @@ test('contacts and settings as earlier releases stored them stay subscribed, unt
     store.identity.vendors.changeSettings(scopeOf('administrator'), { ...settings, reason: 'test' });
   await list(contact('a'), contact('b'), contact('c'));
   expect(await mailed(contact('a'))).toEqual(['a', 'b', 'c']);
+  const row = { id: 'settings', feeVisibleTo: 'owner', idleMinutes: 15, signInCodes: false, smallTeam: true };
+  await world.db
+    .collection('registers')
+    .insertOne({
+      _id: 'north/vendor-settings/settings',
+      tenant: 'north',
+      register: 'vendor-settings',
+      id: row.id,
+      row,
+      rev: 1,
+    });
   await change({ idleMinutes: 30 });
   expect(await mailed(contact('a'))).toEqual(['a', 'b', 'c']);
   await change({ subscribeContacts: false });
