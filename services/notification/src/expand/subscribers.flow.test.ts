@@ -1,4 +1,5 @@
-import { afterAll, expect, test } from 'vitest';
+import { openAuthDatabase } from '@perennial/store/identity/auth-database';
+import { afterAll, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { openMailDesk } from '../testing/mail-desk.ts';
 
 const desk = await openMailDesk();
@@ -24,22 +25,21 @@ const choose = async (link, tickets) =>
     })
   ).status;
 
-test('contacts and settings as earlier releases stored them stay subscribed, until the vendor changes that', async () => {
-  const change = (settings) =>
-    store.identity.vendors.changeSettings(scopeOf('administrator'), { ...settings, reason: 'test' });
+const change = (settings) =>
+  store.identity.vendors.changeSettings(scopeOf('administrator'), { ...settings, reason: 'test' });
+beforeEach(async () => {
+  await change({ subscribeContacts: false });
+  await list();
   await list(contact('a'), contact('b'), contact('c'));
-  expect(await mailed(contact('a'))).toEqual(['a', 'b', 'c']);
-  const row = { id: 'settings', feeVisibleTo: 'owner', idleMinutes: 15, signInCodes: false, smallTeam: true };
-  await world.db
+});
+
+test('contacts and settings as earlier releases stored them stay subscribed, until the vendor changes that', async () => {
+  const { db, close } = openAuthDatabase(world.uri);
+  onTestFinished(close);
+  await db
     .collection('registers')
-    .insertOne({
-      _id: 'north/vendor-settings/settings',
-      tenant: 'north',
-      register: 'vendor-settings',
-      id: row.id,
-      row,
-      rev: 1,
-    });
+    .updateOne({ _id: 'north/vendor-settings/settings' }, { $unset: { 'row.subscribeContacts': '' } });
+  expect(await mailed(contact('a'))).toEqual(['a', 'b', 'c']);
   await change({ idleMinutes: 30 });
   expect(await mailed(contact('a'))).toEqual(['a', 'b', 'c']);
   await change({ subscribeContacts: false });
