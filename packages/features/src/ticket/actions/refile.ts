@@ -4,7 +4,7 @@
  */
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import { DomainError, invalidField } from '@perennial/domain/errors';
-import { roles, type Scope } from '@perennial/domain/scope/rules';
+import type { Actor, Scope } from '@perennial/domain/scope/rules';
 import type { CommandBodies } from '@perennial/domain/ticket/commands/rules';
 import { sourceOf } from '@perennial/domain/ticket/context/rules';
 import { attachmentsOf, isCopyable } from '@perennial/domain/ticket/message/rules';
@@ -87,10 +87,10 @@ const copySteps = async (
     { seq, at, actor }: Pick<TicketEvent, 'seq' | 'at' | 'actor'>,
     body: CommandBodies[N],
   ): Promise<void> => {
-    const role = roles.find((one) => one === actor.role) ?? scope.actor.role;
     const head = {
       id: `refile/${seq}`,
-      actor: { ...actor, role },
+      // An event's actor was copied from its command.
+actor: actor as Actor,
       receivedAt: at,
       requestId: scope.requestId,
       copied: true,
