@@ -8,7 +8,11 @@ export const maxWaitMs = 5_000;
  * Lets a few changes wait, so that they share a segment: writing one costs as much as the change itself. Queries find
  * them in the queue meanwhile. Imports and erasures do not wait.
  */
-export const paced = (rows: Collections, now: () => number, index: () => Promise<boolean>): (() => Promise<boolean>) => {
+export const paced = (
+  rows: Collections,
+  now: () => number,
+  index: () => Promise<boolean>,
+): (() => Promise<boolean>) => {
   let finishedAt = -Infinity;
   return async () => {
     if (Math.abs(now() - finishedAt) < maxWaitMs) {

@@ -1,6 +1,6 @@
-import { paced } from './paced.ts';
 import type { StoreContext } from '../core/context.ts';
 import { indexer } from './indexer.ts';
+import { paced } from './paced.ts';
 import type { SearchRepository } from './port.ts';
 import { searchQuery } from './query.ts';
 import { segmentRows } from './segments.ts';

@@ -1,4 +1,3 @@
-import { maxWaitMs, paced } from './paced.ts';
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import { personRow } from '@perennial/domain/register/schema';
 import type { Role, Scope } from '@perennial/domain/scope/rules';
@@ -10,6 +9,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { contextOf } from '../core/bulk-client.ts';
 import { openClient } from '../core/client.ts';
 import { everyItem } from '../every-item.ts';
+import { maxWaitMs, paced } from './paced.ts';
 import type { ArticleDocument, SearchQuery } from './port.ts';
 import { decodeTerm, hashOf } from './postings.ts';
 import { putArticleDocument, queueErased, removeArticleDocument } from './queue.ts';

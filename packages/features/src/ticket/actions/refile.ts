@@ -90,7 +90,7 @@ const copySteps = async (
     const head = {
       id: `refile/${seq}`,
       // An event's actor was copied from its command.
-actor: actor as Actor,
+      actor: actor as Actor,
       receivedAt: at,
       requestId: scope.requestId,
       copied: true,

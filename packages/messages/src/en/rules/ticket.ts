@@ -43,7 +43,8 @@ export const ticket = {
     'Only a question with no proposed fix and no confirmed outage can be resolved by an answer. Propose a fix and verify it.',
   'ticket.typeUnchanged': 'The ticket already has this type.',
   'ticket.nothingToCorrect': 'Change at least one field.',
-  'ticket.moveDuringFix': 'The site and module cannot change while a fix is being approved or verified. Correct them afterwards.',
+  'ticket.moveDuringFix':
+    'The site and module cannot change while a fix is being approved or verified. Correct them afterwards.',
   'ticket.staffCorrect': 'Only the service desk can change this now. Write the correction in a message.',
   'ticket.siteOfOtherCustomer':
     '{site} belongs to another customer. Refile the ticket to open it again there.',

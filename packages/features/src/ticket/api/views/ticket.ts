@@ -170,7 +170,12 @@ export const ticketView = (
     assignee: record.assignee,
     group: record.group,
     context: contextView(record, staff, iso),
-    sources: {site: sourceOf(record, 'site'),module: sourceOf(record, 'module'),impact: sourceOf(record, 'impact'),dataScope: sourceOf(record, 'dataScope')},
+    sources: {
+      site: sourceOf(record, 'site'),
+      module: sourceOf(record, 'module'),
+      impact: sourceOf(record, 'impact'),
+      dataScope: sourceOf(record, 'dataScope'),
+    },
     contract: record.contract,
     imported: record.imported && {
       ...record.imported,
