@@ -12,7 +12,7 @@ export const startAgent = (
   const seen = { env: { ...env, ...secrets }, secrets: Object.values(secrets) };
   const target = journalTarget(localShell(), { folder, facts, ...seen });
   log(`agent ${config.id} is polling ${config.url} for steps to run in ${folder}`);
-  const checks = own && agentChecks({ ...own, folder, secrets, ask: target.ask, log });
+  const checks = own && agentChecks({ ...own, folder, secrets, cover, target, log });
   const site = { siteUrl, env, secrets, checks: own, cover };
   return serveAgent({ config, fetch, now: Date.now, target, checks, site, databases, log });
 };

@@ -35,6 +35,9 @@ monitors:
 invariants:
   - { id: stock, probe: { how: sql, query: "SELECT lot, sum(quantity) FROM stock GROUP BY lot" } }
 
+# 现场信息采集 · Evidence for P1 and P2 tickets, once the customer has signed it. Logs may hold personal data.
+# collectors: { blocking: true, slowStatements: true, disk: true, version: true, logs: [logs/erp-*.log] }
+
 # 巡检项 · Added to the checklist of health checks
 checklist:
   - id: failed-jobs

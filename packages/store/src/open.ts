@@ -21,6 +21,7 @@ import { changeNoticeRepository } from './change-notice/repository.ts';
 import { channelRepository } from './channel/repository.ts';
 import { chatRepository } from './chat/repository.ts';
 import { checkSetRepository } from './check-set/repository.ts';
+import { collectorRunRepository } from './collector/repository.ts';
 import { concessionRepository } from './concession/repository.ts';
 import { contractRepository } from './contract/repository.ts';
 import { abandonedTransactions } from './core/abandoned.ts';
@@ -205,6 +206,7 @@ export const openPlatformStore = <Types extends AnyRecordTypes>(
     signatures: guarded(signatures),
     articles: guarded(articleRepository(context)),
     chats: guarded(chatRepository(context)),
+    collectorRuns: guarded(collectorRunRepository(context)),
     diagnoses: guarded(diagnosisRepository(context)),
     searchMisses: guarded(searchMissRepository(context)),
     sourceUploads: guarded(sourceUploadRepository(context)),

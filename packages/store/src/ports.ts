@@ -21,6 +21,7 @@ import type { ChangeNoticeRepository } from './change-notice/port.ts';
 import type { ChannelRepository } from './channel/port.ts';
 import type { ChatRepository } from './chat/repository.ts';
 import type { CheckSetRepository } from './check-set/repository.ts';
+import type { CollectorRunRepository } from './collector/repository.ts';
 import type { ConcessionRepository } from './concession/port.ts';
 import type { ContractRepository } from './contract/port.ts';
 import type { Page } from './core/page.ts';
@@ -197,6 +198,7 @@ export interface PlatformStore {
   articles: ArticleRepository;
   chats: ChatRepository;
   diagnoses: DiagnosisRepository;
+  collectorRuns: CollectorRunRepository;
   searchMisses: SearchMissRepository;
   sourceUploads: SourceUploadRepository;
   artefacts: ArtefactRepository;

@@ -1,10 +1,10 @@
 /** What a site's check is for, in a sentence. It follows from the check's id, so that signed sets keep their hashes. */
-import type { Probe } from '@perennial/domain/probe/rules';
+import type { AnyProbe } from '@perennial/domain/probe/rules';
 import { checkSummaryMessages } from '@perennial/messages/check-summary';
 import type { Locale } from '@perennial/messages/translate';
 
 /** `source` is the check's script, query or request. */
-export type ShownCheck = { id: string; name: string; how: Probe['how']; source: string };
+export type ShownCheck = { id: string; name: string; how: AnyProbe['how']; source: string };
 
 const purposes = [
   [/^monitor\//, 'monitor'],
@@ -12,8 +12,11 @@ const purposes = [
   [/^capacity\//, 'capacity'],
   [/^security\//, 'security'],
   [/^ticket\//, 'ticket'],
+  [/^collector\/(blocking|slow)$/, 'collectSessions'],
+  [/^collector\/log\//, 'collectLog'],
+  [/^collector\/disk$/, 'collectDisk'],
   [/^bi\//, 'bi'],
-  [/^product\/version$/, 'version'],
+  [/^(product|collector)\/version$/, 'version'],
   [/^product\/prerequisites$/, 'prerequisites'],
   [/^product\/check\//, 'upgradeCheck'],
   [/^product\/invariant\//, 'invariant'],
@@ -26,6 +29,7 @@ const purposes = [
 
 /** Perennial writes the backup prerequisites, and a drill's steps unless one wraps the vendor's restore script. */
 export const isVendorScript = ({ id, how, source }: ShownCheck): boolean => {
+  if (id === 'collector/version') return true;
   if (how !== 'command' || id === 'product/prerequisites') return false;
   return !id.startsWith('drill/') || /^export SCRIPT=/m.test(source);
 };

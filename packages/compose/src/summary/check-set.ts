@@ -1,4 +1,6 @@
 import { summarize } from '@perennial/domain/approval/summary';
+import { collectorLimits } from '@perennial/domain/collector/rules';
+import { checksIn } from '@perennial/domain/probe/check-set';
 import { type CheckSetContent, methodOf, sourceOf } from '@perennial/domain/probe/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import type { Summary } from '@perennial/domain/signature/rules';
@@ -7,9 +9,10 @@ import { isVendorScript, purposeOf } from './check-purpose.ts';
 
 const differenceOf = (
   signed: CheckSetContent,
-  { checks }: CheckSetContent,
+  content: CheckSetContent,
 ): Record<'added' | 'changed' | 'removed', number> => {
-  const before = new Map(signed.checks.map((one) => [one.id, canonicalText(one)]));
+  const checks = checksIn(content);
+  const before = new Map(checksIn(signed).map((one) => [one.id, canonicalText(one)]));
   const kept = checks.filter(({ id }) => before.has(id));
   return {
     added: checks.length - kept.length,
@@ -18,7 +21,8 @@ const differenceOf = (
   };
 };
 
-const addressesOf = (content: CheckSetContent): string => canonicalText({ ...content, checks: [] });
+const addressesOf = (content: CheckSetContent): string =>
+  canonicalText({ ...content, checks: [], collectors: [] });
 
 /** `site` is a name, and `signed` the set in force. */
 export const checkSetSummary = (
@@ -26,12 +30,12 @@ export const checkSetSummary = (
   content: CheckSetContent,
   signed: CheckSetContent | undefined,
 ): Summary => {
-  const checks = content.checks
+  const checks = checksIn(content)
     .map((check) => ({ ...check, how: check.probe.how, source: sourceOf(check.probe) }))
     .toSorted((a, b) => Number(isVendorScript(b)) - Number(isVendorScript(a)));
   const some = {
     scheduled: checks.filter(({ everyMs }) => everyMs !== undefined),
-    scripts: checks.filter(({ how }) => how === 'command'),
+    scripts: checks.filter(({ probe }) => 'script' in probe),
     ownScripts: checks.filter(isVendorScript),
     writes: checks.filter(
       ({ probe }) => probe.how === 'http' && !/^(GET|HEAD|OPTIONS)$/.test(methodOf(probe)),
@@ -53,7 +57,13 @@ export const checkSetSummary = (
       ],
       money: [common('noMoney')],
       time: [t('time'), counted('scheduled')],
-      risk: [counted('scripts'), counted('writes'), t('results')],
+      risk: [
+        content.collectors?.some(({ probe }) => probe.kind === 'log') &&
+          t('logs', { days: collectorLimits.outputDays }),
+        counted('scripts'),
+        counted('writes'),
+        t('results'),
+      ],
       unchecked: [counted('ownScripts'), t('load')],
       refusal: [t('refusal', { earlier: signed ? 'yes' : 'no' })],
     };

@@ -4,8 +4,9 @@ import { setMaxListeners } from 'node:events';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { textHash } from '@perennial/domain/hash/text';
-import { contentOf } from '@perennial/domain/probe/check-set';
+import { checksIn, contentOf } from '@perennial/domain/probe/check-set';
 import {
+  type AnyProbe,
   type CheckSetContent,
   type ProbeResult,
   probeLimits,
@@ -38,7 +39,8 @@ export type AgentChecks = {
 type Options = NonNullable<AgentConfig['checks']> & {
   folder: string;
   secrets?: AgentConfig['secrets'];
-  ask: UpgradeTarget['ask'];
+  cover?: AgentConfig['cover'];
+  target: UpgradeTarget;
   log: (line: string) => void;
 };
 
@@ -64,12 +66,22 @@ const hostsOf = ({ url, prometheus, checks }: CheckSetContent): string[] => {
   ];
 };
 
-export const agentChecks = ({ folder, database, onlySet, secrets, ask, log }: Options): AgentChecks => {
+export const agentChecks = ({
+  folder,
+  database,
+  onlySet,
+  secrets,
+  cover,
+  target,
+  log,
+}: Options): AgentChecks => {
   const home = join(folder, '.perennial', 'checks');
   mkdirSync(home, { recursive: true });
   const setFile = join(home, 'set.json');
   const buffer = resultBuffer(join(home, 'results.ndjson'));
-  let set: { hash: string; checks: SiteCheck[]; site: ProbeSite; ended: AbortController } | undefined;
+  let set:
+    | { hash: string; checks: SiteCheck<AnyProbe>[]; site: ProbeSite; ended: AbortController }
+    | undefined;
   let offered: string | undefined;
   let listener = (): void => undefined;
 
@@ -115,9 +127,12 @@ export const agentChecks = ({ folder, database, onlySet, secrets, ask, log }: Op
       secret: agentSecrets(secrets),
       allow: hostsOf(content),
       database: connect,
-      ask,
+      ask: target.ask,
+      openTarget: async () => ({ ...target, close: async () => undefined }),
+      secrets: database === undefined ? [] : [database],
+      ownDatabases: cover?.databases,
     };
-    set = { hash: offered, checks: content.checks, site, ended: new AbortController() };
+    set = { hash: offered, checks: checksIn(content), site, ended: new AbortController() };
     setMaxListeners(0, set.ended.signal);
     for (const check of content.checks) schedule(check, site, set.ended.signal);
     log(`running check set ${offered} with ${content.checks.length} checks`);

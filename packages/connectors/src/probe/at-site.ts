@@ -1,7 +1,7 @@
 /** Runs a check at a site, from the worker or through the site's agent. */
 
 import { isInSet, needsSignature } from '@perennial/domain/probe/check-set';
-import type { CheckSetContent, ProbeResult, SiteCheck } from '@perennial/domain/probe/rules';
+import type { AnyProbe, CheckSetContent, ProbeResult, SiteCheck } from '@perennial/domain/probe/rules';
 import type { Site } from '@perennial/domain/register/schema';
 import type { AgentWork } from '@perennial/domain/upgrade/agent/task';
 import { msg } from '@perennial/messages/message';
@@ -9,6 +9,7 @@ import { causeOf } from '../errors.ts';
 import type { ConnectorHost } from '../ports.ts';
 import { askAgent } from '../upgrade/agent/target.ts';
 import { openTarget, targetHostOf } from '../upgrade/open-target.ts';
+import type { UpgradeTarget } from '../upgrade/ports.ts';
 import type { ProbeSite } from './port.ts';
 import { type ProbeOptions, refusal, runProbe } from './run.ts';
 import { addressesOf, directSite } from './site.ts';
@@ -25,12 +26,16 @@ export const notSigned = 'The customer has not signed a check set that contains 
 const probeSiteOf = (connectors: ConnectorHost, { tenant, site }: CheckedSite): ProbeSite => {
   const host = targetHostOf(connectors, { tenant, site: site.id });
   const { target } = site;
+  const open = async (): Promise<UpgradeTarget> => {
+    if (!target || target.kind === 'agent')
+      throw new Error(`Site ${site.id} needs a checkAgent, or a script target, to run a script`);
+    return openTarget(target, host);
+  };
   return {
     ...directSite(addressesOf(site), host),
+    openTarget: open,
     ask: async (question, waiting) => {
-      if (!target || target.kind === 'agent')
-        throw new Error(`Site ${site.id} needs a checkAgent, or a script target, to run a script`);
-      const opened = await openTarget(target, host);
+      const opened = await open();
       return opened.ask(question, waiting).finally(opened.close);
     },
   };
@@ -40,7 +45,7 @@ const probeSiteOf = (connectors: ConnectorHost, { tenant, site }: CheckedSite): 
 export const runSiteCheck = async (
   connectors: ConnectorHost,
   of: CheckedSite,
-  check: Pick<SiteCheck, 'id' | 'probe'>,
+  check: Pick<SiteCheck<AnyProbe>, 'id' | 'probe'>,
   options: ProbeOptions = {},
 ): Promise<ProbeResult> => {
   const { tenant, site } = of;

@@ -17,6 +17,10 @@ export type ProbeSite = {
   fallbackDatabase?: ProbeSite['database'] | undefined;
   secret?: ((name: SecretName) => Promise<string>) | undefined;
   ask?: UpgradeTarget['ask'];
+  /** For collectors: the shell, more secrets to mask, and the databases that an agent's own file covers. */
+  openTarget?: (() => Promise<UpgradeTarget>) | undefined;
+  secrets?: readonly string[] | undefined;
+  ownDatabases?: readonly string[] | undefined;
 };
 
 export type Finding = Omit<ProbeResult, 'at' | 'tookMs'>;

@@ -1,8 +1,9 @@
-import type { Probe, ProbeResult } from '@perennial/domain/probe/rules';
+import type { AnyProbe, Probe, ProbeResult } from '@perennial/domain/probe/rules';
 import { asText, msg, type Text } from '@perennial/messages/message';
 import { causeOf } from '../errors.ts';
 import { codedEvidence } from '../evidence.ts';
 import type { Waiting } from '../upgrade/ports.ts';
+import { runCollector } from './collector/run.ts';
 import { probeHttp } from './http.ts';
 import { probePrometheus, probeSocket } from './network.ts';
 import { isOutage } from './outage.ts';
@@ -32,7 +33,7 @@ const runScript = async (
   };
 };
 
-const find = (probe: Probe, site: ProbeSite, options: ProbeOptions): Promise<Finding> => {
+const find = (probe: AnyProbe, site: ProbeSite, options: ProbeOptions): Promise<Finding> => {
   switch (probe.how) {
     case 'http':
       return probeHttp(probe, site);
@@ -43,6 +44,8 @@ const find = (probe: Probe, site: ProbeSite, options: ProbeOptions): Promise<Fin
       return probePrometheus(probe, site);
     case 'sql':
       return probeSql(probe, site, options);
+    case 'collector':
+      return runCollector(probe, site, options.inputs, options.signal);
     case 'command':
       return runScript(probe, site, options);
   }
@@ -57,7 +60,7 @@ export const refusal = (why: Text | string): ProbeResult => ({
 
 /** Runs a probe from this process. Rejects only if `signal` aborts. */
 export const runProbe = async (
-  probe: Probe,
+  probe: AnyProbe,
   site: ProbeSite,
   options: ProbeOptions = {},
 ): Promise<ProbeResult> => {

@@ -27,8 +27,10 @@ export const diagnosisLimits = {
 export const findingResults = ['pass', 'fail', 'inconclusive'] as const;
 
 export type Finding = {
-  /** Only a monitor that is down or degraded is a finding. */
-  source: 'check' | 'monitor';
+  /** A monitor that is up is a finding only for the symptom `slow`. */
+  source: 'check' | 'monitor' | 'collector';
+  /** What was measured, for every reader. */
+  summary?: Record<'en' | 'zh-CN', string>;
   id: string;
   /** Of a monitor: its name, the ticket that its outage has already, and whether it watches an interface. */
   monitor?: { name: string; ticket?: string | undefined; isInterface: boolean };
@@ -56,6 +58,8 @@ export type Diagnosis = {
   note?: string | undefined;
   /** Absent for a module without checks. */
   run?: { id: string; at: number };
+  /** Absent at a site without collectors. */
+  collectorRun?: string;
   /** Absent while the checks run. */
   result?: RunResult;
   /** The inbound message that asked for a ticket. */
@@ -83,7 +87,9 @@ const bySymptom: Partial<Record<Symptom, FaultClass>> = {
 };
 
 /** A hint for triage. A failed check of data or regression says more than the symptom does. */
-export const suggestedClass = (symptom: Symptom, { findings }: RunResult): FaultClass | undefined => {
+export const suggestedClass = (symptom: Symptom, run: RunResult): FaultClass | undefined => {
+  // A lock or a full disk suggests no class of defect.
+  const findings = run.findings.filter(({ source }) => source !== 'collector');
   const failed = findings.filter(({ result }) => result === 'fail').map(({ kind }) => kind);
   if (failed.includes('data')) return 'data';
   if (failed.length > 0 && findings.every(({ result, monitor }) => result !== 'fail' || monitor?.isInterface))

@@ -1,6 +1,7 @@
 /** One question to a customer's site. Tickets, upgrades, monitors, health checks, reviews, drills and BI all ask this way. */
 
 import type { Coded } from '@perennial/messages/plain';
+import type { Collected, CollectorProbe } from '../collector/rules.ts';
 
 export const httpMethods = ['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS'] as const;
 
@@ -64,12 +65,28 @@ const requestText = (request: ShownRequest): string => {
   ].join('\n');
 };
 
+const collectorSource = (probe: CollectorProbe): string => {
+  if (probe.kind === 'version') return probe.script;
+  if (probe.kind === 'log') return probe.path;
+  if (probe.kind === 'disk') return probe.paths.join('\n');
+  return ['{db}', ...probe.databases, ...probe.ifGranted, ...probe.excluded.map((name) => `!${name}`)].join(
+    '\n',
+  );
+};
+
 /** Its request, host and port, query or script. */
 export const sourceOf = (
-  probe: { host: string; port: number } | { query: string } | ShownRequest | { script: string },
+  probe:
+    | { host: string; port: number }
+    | { query: string }
+    | ShownRequest
+    | { script: string }
+    | CollectorProbe,
 ): string => {
   if ('host' in probe) return `${probe.host}:${probe.port}`;
-  return 'query' in probe ? probe.query : 'url' in probe ? requestText(probe) : probe.script;
+  if ('query' in probe) return probe.query;
+  if ('url' in probe) return requestText(probe);
+  return 'script' in probe ? probe.script : collectorSource(probe);
 };
 
 /** What an HTTP probe saw, for callers that judge and word it themselves. */
@@ -106,18 +123,21 @@ export type ProbeResult = Coded<'evidence'> & {
   truncated?: boolean | undefined;
   http?: HttpExchange | undefined;
   digest?: ResultDigest | undefined;
+  collected?: Collected | undefined;
   /** What a script printed. */
   output?: string | undefined;
   /** What was seen, or why it was refused. In English; it may name internal hosts. */
   evidence: string;
 };
 
-export type SiteCheck = {
+export type AnyProbe = Probe | CollectorProbe;
+
+export type SiteCheck<P = Probe> = {
   /** `{feature}/{its own id}`, such as `monitor/login`. */
   id: string;
   /** For the customer who signs it. */
   name: string;
-  probe: Probe;
+  probe: P;
   /** A site agent runs it at this interval by itself. Without one, it runs only on request. */
   everyMs?: number | undefined;
 };
@@ -131,6 +151,8 @@ export type CheckSetContent = {
   prometheus?: string | undefined;
   prometheusAuth?: HttpAuth | undefined;
   checks: SiteCheck[];
+  /** Apart from `checks`: an earlier agent ignores this field, but rejects a whole set for one unknown probe. */
+  collectors?: SiteCheck<CollectorProbe>[] | undefined;
 };
 
 export type CheckSet = {
@@ -149,7 +171,7 @@ export type CheckSet = {
 /** A result of a check that a site agent ran by itself. */
 export type ScheduledResult = Omit<
   ProbeResult,
-  'columns' | 'rows' | 'truncated' | 'output' | 'http' | 'digest'
+  'columns' | 'rows' | 'truncated' | 'output' | 'http' | 'digest' | 'collected'
 > & {
   check: string;
 };

@@ -1,5 +1,6 @@
 import type { MessageParams } from '@perennial/messages/plain';
 import { z } from 'zod';
+import { collected, collectorProbe } from '../collector/schema.ts';
 import { closed } from '../input/closed.ts';
 import { millisecondsIn } from '../input/milliseconds.ts';
 import { rule } from '../input/rule.ts';
@@ -55,6 +56,7 @@ export const checkSetContent: z.ZodType<CheckSetContent> = z.object({
   prometheus: z.string().optional(),
   prometheusAuth: httpAuth.optional(),
   checks: z.array(siteCheckSchema).max(probeLimits.checksPerSite),
+  collectors: z.array(z.object({ id: z.string(), name: z.string(), probe: collectorProbe })).optional(),
 });
 
 export const probeInputs = z
@@ -89,6 +91,7 @@ export const probeResult = z.object({
   rows: z.array(z.array(z.string().nullable())).max(probeLimits.rows).optional(),
   truncated: z.boolean().optional(),
   output: z.string().optional(),
+  collected: collected.optional(),
   http: z
     .object({
       request: z.string(),

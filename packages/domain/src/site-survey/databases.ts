@@ -5,6 +5,8 @@ import type { ListedItem, SiteSurvey } from './model.ts';
 
 export type Neighbour = Pick<SiteSurvey, 'site' | 'home' | 'claims'>;
 
+type Claimant = { home?: { database: string } | undefined; claims: readonly string[] };
+
 export const forDatabase = (patterns: readonly string[] = [], own = ''): string[] =>
   patterns.map((pattern) => pattern.split('{db}').join(own));
 
@@ -21,7 +23,7 @@ export const claimsOf = (
 };
 
 /** The more of a name a pattern spells out, the stronger its claim. */
-const strengthOf = ({ home, claims }: Omit<Neighbour, 'site'>, name: string): number => {
+const strengthOf = ({ home, claims }: Claimant, name: string): number => {
   if (name === home?.database) return Number.POSITIVE_INFINITY;
   const matching = claims.filter((pattern) => matches(pattern, name));
   return Math.max(0, ...matching.map((one) => one.replaceAll('*', '').length + (one === name ? 2 : 1)));
@@ -29,8 +31,8 @@ const strengthOf = ({ home, claims }: Omit<Neighbour, 'site'>, name: string): nu
 
 /** A database that two sites claim equally is covered by neither. */
 export const databaseState = (
-  site: Omit<Neighbour, 'site'>,
-  neighbours: readonly Neighbour[],
+  site: Claimant,
+  neighbours: readonly Claimant[],
   excluded: readonly string[] | undefined,
   name: string,
 ): ListedItem['state'] => {

@@ -36,7 +36,7 @@ export const writingChecks = ({ regression }: UpgradeParts): HealthCheck[] =>
   regression.filter((one) => !onlyReads(one));
 
 /** The site and its version are inputs, so that an upgrade does not void the signature. */
-const asPlanRunsIt = (script: string): string =>
+export const asPlanRunsIt = (script: string): string =>
   `export PERENNIAL_SITE="$PERENNIAL_INPUT_1" PERENNIAL_FROM="$PERENNIAL_INPUT_2" PERENNIAL_TO="$PERENNIAL_INPUT_2"
 exec bash --norc -eo pipefail -c ${quote(`shopt -s inherit_errexit 2>/dev/null || :; ${script}`)}`;
 

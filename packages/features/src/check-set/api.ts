@@ -1,7 +1,7 @@
 /** The checks that may run at a site, as the customer signs them. */
 import { approvalStates } from '@perennial/domain/approval/rules';
 import { notFound } from '@perennial/domain/errors';
-import { contentOf } from '@perennial/domain/probe/check-set';
+import { checksIn, contentOf } from '@perennial/domain/probe/check-set';
 import { probeKinds, sourceOf } from '@perennial/domain/probe/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
@@ -28,8 +28,8 @@ const checkSchema = z.object({
   id: z.string(),
   name: z.string(),
   everyMs: z.number().optional(),
-  how: z.enum(probeKinds),
-  source: z.string().describe('Its URL, host and port, query or script'),
+  how: z.enum([...probeKinds, 'collector']),
+  source: z.string().describe('Its URL, host and port, query or script; a collector’s paths or databases'),
   change: z
     .enum(['added', 'changed'])
     .optional()
@@ -101,10 +101,10 @@ export const routes: Routes = (app, deps) => {
         (one) => one.version < set.version && one.approval?.state === 'approved',
       );
       const before = new Map(
-        (previous ? contentOf(previous).checks : []).map((one) => [one.id, canonicalText(one)]),
+        (previous ? checksIn(contentOf(previous)) : []).map((one) => [one.id, canonicalText(one)]),
       );
       const content = contentOf(set);
-      const checks = content.checks.map((check): z.output<typeof checkSchema> => {
+      const checks = checksIn(content).map((check): z.output<typeof checkSchema> => {
         const { probe, id } = check;
         const change = before.has(id) ? 'changed' : 'added';
         return {

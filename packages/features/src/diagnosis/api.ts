@@ -14,9 +14,11 @@ import { list } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { IntakeDeps, Routes } from '../api-deps.ts';
+import { collectForDiagnosis } from '../collector/actions/start.ts';
 import { placeOf } from '../ticket/actions/gather-context.ts';
 import { findTicket } from '../ticket/api/index.ts';
-import { failingMonitors } from './api/monitors.ts';
+import { collectedFindings } from './api/collected.ts';
+import { monitorFindings } from './api/monitors.ts';
 import { report } from './api/report.ts';
 import { articlesFor, diagnosisSchema, diagnosisView } from './api/view.ts';
 
@@ -49,12 +51,13 @@ const resultOf = async (
   }
 };
 
-/** Waits a moment for the checks, and stores their result with what the monitors say. */
+/** Waits a moment for the checks, and stores their result with what the collectors and monitors say. */
 const checked = async (deps: IntakeDeps, scope: Scope, diagnosis: Diagnosis): Promise<Diagnosis> => {
   if (diagnosis.result) return diagnosis;
   const result = diagnosis.run ? await resultOf(deps, diagnosis, diagnosis.run) : { findings: [] };
-  if (!result) return diagnosis;
-  const findings = [...(await failingMonitors(deps, diagnosis)), ...result.findings];
+  const collected = result && (await collectedFindings(deps, diagnosis));
+  if (!result || !collected) return diagnosis;
+  const findings = [...collected, ...(await monitorFindings(deps, diagnosis)), ...result.findings];
   return deps.store.diagnoses.complete(scope, diagnosis, { result: { ...result, findings } });
 };
 
@@ -84,7 +87,16 @@ export const routes: Routes = (app, deps) => {
       const body = await readBody();
       const { site, module } = await placeOf(store, scope, body);
       const id = `D${bodyHash([actor.id, idempotencyKey(c) ?? crypto.randomUUID(), body]).slice(0, 24)}`;
-      const draft = { ...body, tenant, customer: site.customer, id, by: actor.id, at };
+      const collectorRun = await collectForDiagnosis(deps, scope, site);
+      const draft = {
+        ...body,
+        tenant,
+        customer: site.customer,
+        id,
+        by: actor.id,
+        at,
+        ...(collectorRun && { collectorRun }),
+      };
       const diagnosis = await store.diagnoses.start(scope, draft, module.checks.length > 0);
       return c.json(await show(scope, await checked(deps, scope, diagnosis)), 201);
     },

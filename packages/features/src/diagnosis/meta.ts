@@ -1,5 +1,5 @@
 import { defineFeature } from '@perennial/feature-kit/define';
 
 export const meta = defineFeature({
-  uses: ['monitor'],
+  uses: ['collector', 'monitor'],
 });

@@ -1,5 +1,6 @@
 /** The product file: a vendor's description of its ERP. It extends the monitor template and the metric mapping. */
 
+import { collectorSettings } from '@perennial/domain/collector/schema';
 import { closed } from '@perennial/domain/input/closed';
 import { milliseconds } from '@perennial/domain/input/milliseconds';
 import { registerId } from '@perennial/domain/register/id';
@@ -52,6 +53,7 @@ export const productFile = closed({
   regression: z.preprocess(withPlanProbes, sitePart.shape.regression).optional(),
   invariants: z.preprocess(withPlanProbes, sitePart.shape.invariants).optional(),
   checklist: planBody.in.shape.checklist.describe('Items for health checks'),
+  collectors: collectorSettings.optional(),
   writers: writerSettings.optional(),
   scratch: scratchSettings.optional(),
   drill: drillDefaults.optional(),

@@ -28,6 +28,7 @@ import type { ChangeNoticeRow } from '../change-notice/row.ts';
 import type { ChannelRow } from '../channel/row.ts';
 import type { ChatTurnRow } from '../chat/row.ts';
 import type { CheckSetRow } from '../check-set/row.ts';
+import type { CollectorOutputRow, CollectorRunRow } from '../collector/row.ts';
 import type { ConcessionRow } from '../concession/port.ts';
 import type { ContractVersion } from '../contract/port.ts';
 import type { BreachRow, CreditRow } from '../credit/stored.ts';
@@ -336,6 +337,8 @@ export type Rows = Record<RecordCollection, RecordRow> &
     };
     chatTurns: ChatTurnRow;
     diagnoses: DiagnosisRow;
+    collectorRuns: CollectorRunRow;
+    collectorOutputs: CollectorOutputRow;
     importedTickets: ImportedTicketRow;
     searchIndexes: SearchIndexRow;
     searchSegments: SearchSegmentRow;
@@ -450,6 +453,8 @@ export const collectionsOf = (db: mongo.Db): Collections => ({
   chunks: db.collection('chunks'),
   audit: db.collection('audit'),
   chatTurns: db.collection('chatTurns'),
+  collectorRuns: db.collection('collectorRuns'),
+  collectorOutputs: db.collection('collectorOutputs'),
   diagnoses: db.collection('diagnoses'),
   importedTickets: db.collection('importedTickets'),
   searchIndexes: db.collection('searchIndexes'),

@@ -121,6 +121,8 @@ const indexes: Record<keyof Rows, Index[]> = {
     [{ tenant: 1, customer: 1, 'turn.at': -1 }],
     [{ expiresAt: 1 }, { expireAfterSeconds: 0 }],
   ],
+  collectorRuns: [[{ tenant: 1, site: 1, number: -1 }], [{ tenant: 1, tickets: 1 }]],
+  collectorOutputs: [[{ tenant: 1, run: 1 }], [{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
   diagnoses: [
     [{ tenant: 1, customer: 1, 'diagnosis.at': -1 }],
     [{ tenant: 1, 'diagnosis.inbound': 1 }],

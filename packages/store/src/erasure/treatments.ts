@@ -78,6 +78,8 @@ export const treatmentsOf = (recordTypes: Record<RecordCollection, RecordType>):
   articleVotes: ids,
   chatTurns: ofChatTurn,
   diagnoses: texts,
+  collectorRuns: ids,
+  collectorOutputs: texts,
   ledgerEntries: ids,
   inboxMarks: ids,
   searchMisses: ofSearchMiss,

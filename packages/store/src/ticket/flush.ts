@@ -7,6 +7,7 @@ import { indexArchived } from '../archive-index/write.ts';
 import { appendAudit } from '../audit/append.ts';
 import type { Entry } from '../audit/entry.ts';
 import { type Heads, headId, readHeads } from '../audit/heads.ts';
+import { queueEvidence } from '../collector/queue.ts';
 import { batchedWrites, inRounds } from '../core/batch.ts';
 import type { StoreContext } from '../core/context.ts';
 import { isOutage } from '../core/outage.ts';
@@ -202,6 +203,7 @@ const writeAll = (
       if (notices.length > 0) await rows.notices.insertMany(notices, { session });
       await followTickets(store, session, events);
       await queueRules(store, session, events);
+      await queueEvidence(store, session, events);
       const entries = done.flatMap(({ flush: { record, workflowId, runId }, missing }) =>
         entriesOf(record, missing, { workflowId, runId }),
       );

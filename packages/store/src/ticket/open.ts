@@ -2,6 +2,7 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { type Traced, traced } from '@perennial/domain/trace/context';
 import { appendAudit } from '../audit/append.ts';
 import type { Entry } from '../audit/entry.ts';
+import { queueEvidence } from '../collector/queue.ts';
 import { batchedWrites } from '../core/batch.ts';
 import type { StoreContext } from '../core/context.ts';
 import { requestKeyExpiry } from '../core/expiry.ts';
@@ -145,6 +146,7 @@ const openFresh = async (
   const writes = accepted.map(({ write }) => write);
   await followTickets(store, session, writes);
   await queueRules(store, session, writes);
+  await queueEvidence(store, session, writes);
   return { reserved, opened };
 };
 

@@ -32,6 +32,8 @@ export const exempt: { readonly [name in Collection]?: string } = {
   kfChats: 'as sendSlots',
   kfSyncs: 'a queue: the messages that it fetches are in inbound',
   monitorResults: 'measurements, which expire',
+  collectorRuns: 'measurements; the start of a run is audited where it is written',
+  collectorOutputs: 'raw output, which expires and must stay out of the trail',
   monitorRollUps: 'as monitorResults',
   monitorStates: 'derived from monitorResults',
   monitoredSites: 'a queue, and a copy of the windows that are audited with the site',

@@ -15,7 +15,7 @@ export const signatureHeader = 'x-perennial-signature';
 
 /**
  * 2 adds `probe`, `tool` and `link` tasks, and version 2 plans. 3 adds `identity`. 4 adds a measurement's message code
- * and exit code. 5 adds `survey`, `data.cover`, the tool `remove` and exact readings.
+ * and exit code. 5 adds `survey`, `data.cover`, the tool `remove`, collectors and exact readings.
  * An agent that sends no header has protocol 1; the vendor sends it from protocol 4 on.
  */
 export const agentProtocol = 5;

@@ -1,8 +1,9 @@
 /** Asks the customer to sign the checks that their site needs now. */
+
 import { checkSetSummary } from '@perennial/compose/summary/check-set';
 import { policies } from '@perennial/domain/approval/policies';
 import { invalidField } from '@perennial/domain/errors';
-import { contentOf, needsSignature } from '@perennial/domain/probe/check-set';
+import { checksIn, contentOf, needsSignature } from '@perennial/domain/probe/check-set';
 import { type CheckSet, type CheckSetContent, probeLimits } from '@perennial/domain/probe/rules';
 import type { Site } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
@@ -13,6 +14,7 @@ import { statementOf } from '@perennial/messages/statement';
 import { checkSetSubject } from '@perennial/store/check-set/repository';
 import type { UseCaseDeps } from '../../deps.ts';
 import { authorOf } from '../../people/actions/name-of.ts';
+import { collectorsAt } from '../../product/queries/of-site.ts';
 import { checksAt as checkSources } from '../../registry/checks.ts';
 import type { Store } from '../../store.ts';
 
@@ -26,12 +28,14 @@ export const wantedChecks = async (
     checkSources.map((source) => source(store, { tenant, requestId, actor: systemActor }, site)),
   );
   const checks = all.flat().filter((check) => needsSignature(site, check));
+  const collectors = await collectorsAt(store, { tenant }, site);
   return {
     site: site.id,
     url: site.url,
     prometheus: site.prometheus,
     prometheusAuth: site.prometheusAuth,
     checks: checks.toSorted((a, b) => (a.id < b.id ? -1 : 1)),
+    ...(collectors.length > 0 && { collectors }),
   };
 };
 
@@ -42,7 +46,7 @@ export const proposeCheckSet = async (
   site: Site,
   content: CheckSetContent,
 ): Promise<CheckSet> => {
-  const n = content.checks.length;
+  const n = checksIn(content).length;
   if (n > probeLimits.checksPerSite)
     throw invalidField('', 'tooMany', msg('checkSet.tooMany', { max: probeLimits.checksPerSite }));
   const set = await store.checkSets.propose(scope, site, canonicalText(content));

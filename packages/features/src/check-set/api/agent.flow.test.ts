@@ -38,7 +38,7 @@ const setUp = async () => {
     give: (task) => store.agentTasks.give('north', { agent: agent.id, site: site.id }, task),
     look: (task) => store.agentTasks.look('north', task),
   };
-  const { ask } = journalTarget(localShell(), { folder: agent.folder, env: {}, secrets: [] });
+  const target = journalTarget(localShell(), { folder: agent.folder, env: {}, secrets: [] });
   const propose = (...checks) =>
     proposeCheckSet({ store, now: () => clock.now, wake: () => {} }, scope, site, { site: site.id, checks });
   return {
@@ -47,7 +47,7 @@ const setUp = async () => {
     folder: agent.folder,
     serve: ({ onlySet, ...over } = {}) =>
       agent.serve({
-        checks: agentChecks({ folder: agent.folder, onlySet, ask, log: () => {} }),
+        checks: agentChecks({ folder: agent.folder, onlySet, target, log: () => {} }),
         waitMs: 100,
         ...over,
       }),

@@ -1,3 +1,4 @@
+import { checksIn } from '@perennial/domain/probe/check-set';
 import type { Site } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
@@ -11,7 +12,7 @@ export const checkSetsOf = async (store: Store, scope: Scope, site: Site) => {
     store.checkSets.signed(scope.tenant, site.id),
     wantedChecks(store, scope, site),
   ]);
-  const [text, wanted] = [canonicalText(content), content.checks.length];
+  const [text, wanted] = [canonicalText(content), checksIn(content).length];
   const isPending = items[0]?.text === text && items[0].approval?.state === 'pending';
   const unsigned = isPending ? 'pending' : wanted === 0 && !signed ? 'notNeeded' : 'outdated';
   return {

@@ -40,11 +40,15 @@ export const report = async (
       at: formatDeadline(run?.at ?? diagnosis.at, site.timeZone, locale),
       verdict: names(`verdict.${verdictOf(known)}`),
     }),
-    ...known.findings.map(({ kind, result, monitor }) =>
-      t('diagnosis.finding', {
-        kind: monitor ? [monitor.name, monitor.ticket].filter(Boolean).join(' · ') : names(`kind.${kind}`),
-        result: names(`result.${result}`),
-      }),
+    ...known.findings.map(({ kind, result, monitor, summary: measured }) =>
+      measured
+        ? `- ${measured[locale]}`
+        : t('diagnosis.finding', {
+            kind: monitor
+              ? [monitor.name, monitor.ticket].filter(Boolean).join(' · ')
+              : names(`kind.${kind}`),
+            result: names(`result.${result}`),
+          }),
     ),
     ...(suggested ? [t('diagnosis.suggested', { class: label(locale, 'category', suggested) })] : []),
   ];
@@ -65,5 +69,7 @@ export const report = async (
     intent: { kind: 'open', site: site.id, module: module.id, ...severities[severity] },
   });
   const { ticket } = message;
+  if (ticket && diagnosis.collectorRun)
+    await store.collectorRuns.attach({ tenant: scope.tenant, id: diagnosis.collectorRun }, ticket);
   return store.diagnoses.complete(scope, diagnosis, { inbound: message.id, ...(ticket && { ticket }) });
 };

@@ -31,6 +31,10 @@ export const diagnosisSchema = model('Diagnosis', {
     z.object({
       kind: z.enum(checkKinds),
       result: z.enum(findingResults),
+      summary: z
+        .object({ en: z.string(), 'zh-CN': z.string() })
+        .optional()
+        .describe('What a collector or a monitor measured'),
       monitor: z
         .object({ name: z.string(), ticket: z.string().optional() })
         .optional()
@@ -92,7 +96,7 @@ export const diagnosisView = async (
   return toResponse(diagnosisSchema, {
     ...diagnosis,
     verdict: result && verdictOf(result),
-    checkedAt: run?.at,
+    checkedAt: run?.at ?? (result?.findings.some(({ summary }) => summary) ? diagnosis.at : undefined),
     // Even a check's id may name a host or a table.
     findings:
       result?.findings.map((one) => (isStaff ? one : { ...one, id: undefined, evidence: undefined })) ?? [],

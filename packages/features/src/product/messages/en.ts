@@ -12,6 +12,8 @@ export const errors = {
     'Someone else has just changed product {id}. Review their version and apply yours again.',
   'product.noCommands':
     'Product {product} has no product file with commands. Run "perennial product apply", or add recipe and checks to the plan.',
+  'product.versionRequired':
+    'Collecting the version needs a version command. Add the upgrade commands, or give this collector a script',
   'product.engineRequired': 'Metrics need the database type. Add "engine: postgresql" or "engine: mysql".',
   'product.checksRequired':
     'Upgrades need a check that the ERP works. Add checks, or an HTTP monitor with a URL such as "site:/login".',

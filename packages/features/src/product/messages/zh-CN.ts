@@ -14,6 +14,7 @@ export const errors = {
   'product.changed': '产品 {id} 刚被他人修改，请查看最新版本后重新提交',
   'product.noCommands':
     '产品 {product} 没有包含 commands 的产品文件。请执行 `perennial product apply`，或在方案中填写 recipe 和 checks',
+  'product.versionRequired': '采集版本需要版本命令，请填写升级命令，或为该采集项指定脚本',
   'product.engineRequired': '配置指标时须指定数据库类型，请添加 engine: postgresql 或 engine: mysql',
   'product.checksRequired':
     '升级后须检查 ERP 是否可用。请添加 checks，或添加一个 URL 形如 site:/login 的 HTTP 监控',

@@ -1,7 +1,10 @@
+import type { CollectorProbe } from '@perennial/domain/collector/rules';
+import type { SiteCheck } from '@perennial/domain/probe/rules';
 import type { Site } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { Store } from '../../store.ts';
 import type { Product } from '../records.ts';
+import { collectorsOf } from '../rules/collectors.ts';
 import { productAt, withDatabaseUrl } from '../rules/site.ts';
 
 type Products = Pick<Store, 'products'>;
@@ -21,3 +24,10 @@ export const productOfSite = async (
 /** The site as its scripts see it: with a product file, they get `DATABASE_URL`. */
 export const siteForScripts = async (store: Products, scope: Vendor, site: Site): Promise<Site> =>
   (await productOfSite(store, scope, site)) ? withDatabaseUrl(site) : site;
+
+export const collectorsAt = async (
+  store: Products,
+  scope: Vendor,
+  site: Site,
+): Promise<SiteCheck<CollectorProbe>[]> =>
+  collectorsOf((await productOfSite(store, scope, site))?.file, site);

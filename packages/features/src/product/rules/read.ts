@@ -64,5 +64,7 @@ export const readProduct = (value: unknown): { file: ProductFile } | { faults: F
   if (!parsed.success) return { faults: faultsOf(parsed.error) };
   const file = parsed.data;
   const faults = [...upgradeFaults(file), ...monitorFaults(file), ...metricFaults(file)];
+  if (file.collectors?.version === true && !file.commands)
+    faults.push(missing('/collectors/version', msg('product.versionRequired')));
   return faults.length > 0 ? { faults } : { file };
 };

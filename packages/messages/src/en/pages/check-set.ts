@@ -15,6 +15,7 @@ export const checkSet = {
   'how.sql': 'Read-only SQL',
   'how.promql': 'PromQL',
   'how.command': 'Script',
+  'how.collector': 'Collector',
   'state.signed': 'The customer has signed this site’s checks:',
   'state.pending': 'The site’s checks are waiting for the customer’s signature:',
   'state.outdated': 'Some checks are new or have changed, and run only after the customer signs them.',

@@ -18,6 +18,11 @@ export const checkSummary = {
     '{earlier, select, yes {The list that you signed before stays in force; new and changed checks do not run.} other {These checks do not run, so the services that need them get no results.}}',
   'byVendor': '{purpose} (the vendor’s script, as the vendor describes it)',
   'named': '{purpose}: {name}',
+  'logs':
+    'Logs may hold personal data, such as names and phone numbers, which the vendor will see. Passwords and the values in database statements are masked where they are recognised. The copies are deleted after {days} days.',
+  'for.collectSessions': 'During a fault, looks for blocked and slow work in this site’s databases',
+  'for.collectLog': 'During a fault, reads the end of a log',
+  'for.collectDisk': 'During a fault, reads how full the disks are',
   'for.monitor': 'Monitors whether the system works',
   'for.health': 'Reads the system’s condition for health checks',
   'for.capacity': 'Measures how much storage and other resources are used',

@@ -17,6 +17,7 @@ export const checkSet = {
   'how.sql': '只读 SQL',
   'how.promql': 'PromQL',
   'how.command': '脚本',
+  'how.collector': '现场信息采集',
   'state.signed': '客户已签署该站点的检查清单：',
   'state.pending': '检查清单等待客户签署：',
   'state.outdated': '部分检查为新增或已修改，客户签署后才会执行。',

@@ -18,6 +18,11 @@ export const checkSummary = {
     '{earlier, select, yes {此前签署的清单继续有效，新增和修改的检查不会执行。} other {这些检查不会执行，依赖它们的监控、巡检等服务将得不到结果。}}',
   'byVendor': '{purpose}（服务商自编脚本，据其说明）',
   'named': '{purpose}：{name}',
+  'logs':
+    '日志中可能含有姓名、电话等个人信息，服务商将能看到。可识别的密码和数据库语句中的值会被遮盖，采集的内容 {days} 天后删除。',
+  'for.collectSessions': '排查故障时查看本站点数据库中的阻塞和慢语句',
+  'for.collectLog': '排查故障时读取日志的末尾部分',
+  'for.collectDisk': '排查故障时查看磁盘用量',
   'for.monitor': '监控系统是否正常运行',
   'for.health': '巡检时读取系统的运行状况',
   'for.capacity': '统计存储等资源的用量',

@@ -25,6 +25,14 @@ const sitePath: Codec = {
   write: (text) => text.trim().replace(/^\//, 'site:/'),
 };
 
+const collectors = ['blocking', 'slowStatements', 'disk', 'version'] as const;
+
+/** In the file, a collector may also be switched on by its paths or script. */
+const switchedOn: Codec = {
+  read: (value) => (value ? 'true' : ''),
+  write: (text) => text === 'true' || undefined,
+};
+
 /** `stop: script` is short for `stop: { run: script }`. */
 const toModel = (file: Json): Json =>
   steps.reduce((model, step) => {
@@ -98,6 +106,26 @@ export const productForm = (t: Translate, c: ConnectTranslate, isNew: boolean): 
         { kind: 'line', name: 'probe.expectText', label: c('expectText'), optional, when: isPage },
         { kind: 'script', name: 'probe.query', label: c('query'), when: (row) => row['probe.how'] === 'sql' },
       ],
+    },
+    { kind: 'heading', name: 'evidence', label: c('collectors'), hint: c('collectorsHint') },
+    ...collectors.map(
+      (name): Field => ({
+        kind: 'flag',
+        name: `collectors.${name}`,
+        label: c(`collector.${name}`),
+        codec: switchedOn,
+        optional,
+        half,
+      }),
+    ),
+    {
+      kind: 'line',
+      name: 'collectors.logs',
+      label: c('collector.logs'),
+      hint: c('collector.logsHint'),
+      placeholder: 'logs/erp-*.log',
+      codec: commaList,
+      optional,
     },
     { kind: 'heading', name: 'upgrade', label: c('upgradeCommands'), hint: c('upgradeCommandsHint') },
     {

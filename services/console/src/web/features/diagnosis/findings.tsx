@@ -3,7 +3,7 @@ import type { Diagnosis } from '@perennial/client/client';
 import { diagnosisMessages } from '@perennial/features/diagnosis/messages';
 import { IconCircleCheck, IconCircleX, IconHelpCircle } from '@tabler/icons-react';
 import { Link } from '@tanstack/react-router';
-import { useMessages } from '../../i18n/hooks.ts';
+import { useLocale, useMessages } from '../../i18n/hooks.ts';
 
 export const verdictColors = { 'fault': 'red', 'no-fault': 'teal', 'inconclusive': 'yellow' } as const;
 
@@ -30,9 +30,10 @@ const Evidence = ({ text }: { text: string | undefined }) =>
 /** The API gives a check's id and evidence to staff only. */
 export const Findings = ({ diagnosis: { findings, failed } }: { diagnosis: Diagnosis }) => {
   const d = useMessages(diagnosisMessages);
+  const locale = useLocale();
   return (
     <Stack gap={6}>
-      {findings.map(({ kind, result, id, evidence, monitor }, i) => {
+      {findings.map(({ kind, result, id, evidence, monitor, summary }, i) => {
         const [Icon, color] = looks[result];
         return (
           // biome-ignore lint/suspicious/noArrayIndexKey: a result never changes
@@ -40,8 +41,8 @@ export const Findings = ({ diagnosis: { findings, failed } }: { diagnosis: Diagn
             <Group gap={6} wrap="nowrap">
               <Icon size={17} stroke={1.75} color={`var(--mantine-color-${color}-text)`} aria-hidden />
               <Text size="sm" flex={1}>
-                {d(monitor ? 'kind.monitor' : `kind.${kind}`)}{' '}
-                <span translate="no">{monitor?.name ?? id}</span>
+                {summary ? null : d(monitor ? 'kind.monitor' : `kind.${kind}`)}{' '}
+                <span translate="no">{summary?.[locale] ?? monitor?.name ?? id}</span>
               </Text>
               {monitor?.ticket ? (
                 <Anchor component={Link} to={`/tickets/${monitor.ticket}`} size="sm" underline="always">

@@ -12,6 +12,7 @@ import { readAgain } from '../../../api/refetch.ts';
 import { useLocale, useT } from '../../../i18n/hooks.ts';
 import { LevelBadge } from '../../../parts/level-badge.tsx';
 import { Failed, Loading } from '../../../parts/state.tsx';
+import { EvidencePanel } from '../../collector/index.ts';
 import { Composer } from '../composer/composer.tsx';
 import { Conversation } from '../conversation/conversation.tsx';
 import { clockMs, useTicketChanges } from '../live.ts';
@@ -73,6 +74,7 @@ const Workspace = ({ ticket }: { ticket: TicketDetail }) => {
         <PagingBanner ticket={ticket} />
         <Waits ticket={ticket} />
         <Questions ticket={ticket} />
+        <EvidencePanel ticket={ticket} />
         <section
           ref={scroller}
           className={classes.conversation}

@@ -1,0 +1,5 @@
+import { defineMessages } from '@perennial/messages/translate';
+import * as en from './messages/en.ts';
+import * as zhCN from './messages/zh-CN.ts';
+
+export const collectorMessages = defineMessages(en.texts, zhCN.texts);

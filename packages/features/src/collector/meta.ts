@@ -1,0 +1,11 @@
+import { staff } from '@perennial/domain/access/rules';
+import { defineFeature } from '@perennial/feature-kit/define';
+
+export const meta = defineFeature({
+  uses: ['monitor'],
+  permissions: {
+    'collector.run': staff,
+    'collector.output': [...staff, 'customer-owner'],
+  },
+  jobs: { 'ticket-evidence': {}, 'collector-run': {} },
+});

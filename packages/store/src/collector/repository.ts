@@ -1,0 +1,91 @@
+import { dayMs } from '@perennial/domain/calendar/dates';
+import { type CollectorResult, type CollectorRun, collectorLimits } from '@perennial/domain/collector/rules';
+import type { Site } from '@perennial/domain/register/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { appendAudit } from '../audit/append.ts';
+import { entryOf } from '../audit/entry.ts';
+import type { StoreContext } from '../core/context.ts';
+import { scheduleJob } from '../job/write.ts';
+
+type RunRef = Pick<CollectorRun, 'tenant' | 'id'>;
+
+/** Callers check access to the ticket or the site. */
+export interface CollectorRunRepository {
+  /** Queues the run that follows `previous`, and returns its id. Concurrent callers get the same one. */
+  start(scope: Scope, site: Site, previous: CollectorRun | undefined, tickets: string[]): Promise<string>;
+  attach(run: RunRef, ticket: string): Promise<void>;
+  get(run: RunRef): Promise<CollectorRun | undefined>;
+  latest(tenant: string, site: string): Promise<CollectorRun | undefined>;
+  /** The ten newest, newest first. */
+  ofTicket(tenant: string, no: string): Promise<CollectorRun[]>;
+  /** Keeps the first result of each collector. */
+  addResult(run: CollectorRun, result: CollectorResult): Promise<void>;
+  end(run: RunRef): Promise<void>;
+  /** The results with their raw output, until it expires. */
+  outputs(run: RunRef): Promise<CollectorResult[]>;
+}
+
+const keyOf = ({ tenant, id }: RunRef): { _id: string } => ({ _id: `${tenant}/${id}` });
+
+const withoutOutput = ({ id, kind, gap, anomalies }: CollectorResult): CollectorResult => ({
+  id,
+  kind,
+  gap,
+  anomalies: anomalies.map(({ detail: _, ...anomaly }) => anomaly),
+});
+
+export const collectorRunRepository = ({ rows, transact, now }: StoreContext): CollectorRunRepository => ({
+  start: (scope, { id: site, customer }, previous, tickets) =>
+    transact(async (session) => {
+      const number = (previous?.number ?? 0) + 1;
+      const ref = { tenant: scope.tenant, id: `${site}.${number}` };
+      const run = { ...ref, customer, site, number, at: now() };
+      const { upsertedCount } = await rows.collectorRuns.updateOne(
+        keyOf(ref),
+        { $setOnInsert: { ...run, results: [] }, $addToSet: { tickets: { $each: tickets } } },
+        { upsert: true, session },
+      );
+      if (upsertedCount === 0) return ref.id;
+      await scheduleJob(rows, session, 'collector-run', ref, run.at);
+      const event = {
+        type: 'collector-run',
+        id: ref.id,
+        customer,
+        action: 'collector-run.started',
+        at: run.at,
+        record: run,
+      };
+      await appendAudit(rows, session, [entryOf(scope, event)]);
+      return ref.id;
+    }),
+  async attach(run, ticket) {
+    await rows.collectorRuns.updateOne(keyOf(run), { $addToSet: { tickets: ticket } });
+  },
+  get: async (run) => (await rows.collectorRuns.findOne(keyOf(run))) ?? undefined,
+  latest: async (tenant, site) =>
+    (await rows.collectorRuns.findOne({ tenant, site }, { sort: { number: -1 } })) ?? undefined,
+  ofTicket: (tenant, no) =>
+    rows.collectorRuns.find({ tenant, tickets: no }).sort({ at: -1, number: -1 }).limit(10).toArray(),
+  addResult: (run, result) =>
+    transact(async (session) => {
+      const { tenant, customer, id } = run;
+      const options = { session, ignoreUndefined: true };
+      const { modifiedCount } = await rows.collectorRuns.updateOne(
+        { ...keyOf(run), 'results.id': { $ne: result.id } },
+        { $push: { results: withoutOutput(result) } },
+        options,
+      );
+      if (modifiedCount === 0) return;
+      // By the clock of MongoDB, which deletes it.
+      const expiresAt = new Date(Date.now() + collectorLimits.outputDays * dayMs);
+      await rows.collectorOutputs.insertOne(
+        { _id: `${tenant}/${id}/${result.id}`, tenant, customer, run: id, expiresAt, result },
+        options,
+      );
+    }),
+  async end(run) {
+    await rows.collectorRuns.updateOne(keyOf(run), { $min: { endedAt: now() } });
+  },
+  outputs: async ({ tenant, id }) =>
+    (await rows.collectorOutputs.find({ tenant, run: id }).toArray()).map(({ result }) => result),
+});

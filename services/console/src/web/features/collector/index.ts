@@ -1,0 +1,1 @@
+export { EvidencePanel } from './panel.tsx';
