@@ -2,6 +2,7 @@ import { fairness } from '../clocks/fairness.ts';
 import { chosen, type Measured, type Part, runParts, type Say } from '../part.ts';
 import { bundleSize } from './bundle-size.ts';
 import { cpuTime } from './cpu.ts';
+import { evidence } from './evidence.ts';
 import { intakeRates } from './intake-rates.ts';
 import { lifecycle } from './lifecycle.ts';
 import { projectionLag } from './projection-lag.ts';
@@ -17,6 +18,7 @@ export const ticketCases = (against?: string): Record<string, Part<World>> => ({
   intake: intakeRates,
   lifecycle,
   projection: projectionLag,
+  evidence,
   fairness: (world, reps, say) => fairness({ ...world, intakeFor: () => world.intake }, reps, say),
   timers: timerLateness,
 });

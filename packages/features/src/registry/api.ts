@@ -22,6 +22,7 @@ import { routes as channelRoutes } from '../channel/api.ts';
 import { routes as chatRoutes } from '../chat/api.ts';
 import { routes as checkSetRoutes } from '../check-set/api.ts';
 import { routes as codecRoutes } from '../codec/api.ts';
+import { routes as collectorRoutes } from '../collector/api.ts';
 import { routes as contractRoutes } from '../contract/api.ts';
 import { routes as contractYearRoutes } from '../contract-year/api.ts';
 import { routes as correctionRoutes } from '../correction/api.ts';
@@ -103,6 +104,7 @@ export const routes = [
   chatRoutes,
   checkSetRoutes,
   codecRoutes,
+  collectorRoutes,
   contractRoutes,
   contractYearRoutes,
   correctionRoutes,

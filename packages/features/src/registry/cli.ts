@@ -7,6 +7,7 @@ import { commands as automationCommands } from '../automation/cli.ts';
 import { commands as backupPolicyCommands } from '../backup-policy/cli.ts';
 import { commands as biCommands } from '../bi/cli.ts';
 import { commands as capacityCommands } from '../capacity/cli.ts';
+import { commands as collectorCommands } from '../collector/cli.ts';
 import { commands as contractYearCommands } from '../contract-year/cli.ts';
 import { commands as customizationCommands } from '../customization/cli.ts';
 import { commands as documentCommands } from '../document/cli.ts';
@@ -34,6 +35,7 @@ export const commands = [
   backupPolicyCommands,
   biCommands,
   capacityCommands,
+  collectorCommands,
   contractYearCommands,
   customizationCommands,
   documentCommands,

@@ -7,6 +7,7 @@ import { help as automationHelp } from '../automation/messages/en.ts';
 import { help as backupPolicyHelp } from '../backup-policy/messages/en.ts';
 import { help as biHelp } from '../bi/messages/en.ts';
 import { help as capacityHelp } from '../capacity/messages/en.ts';
+import { help as collectorHelp } from '../collector/messages/en.ts';
 import { help as contractYearHelp } from '../contract-year/messages/en.ts';
 import { help as customizationHelp } from '../customization/messages/en.ts';
 import { help as documentHelp } from '../document/messages/en.ts';
@@ -34,6 +35,7 @@ export const help = {
   ...backupPolicyHelp,
   ...biHelp,
   ...capacityHelp,
+  ...collectorHelp,
   ...contractYearHelp,
   ...customizationHelp,
   ...documentHelp,

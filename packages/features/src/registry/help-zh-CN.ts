@@ -7,6 +7,7 @@ import { help as automationHelp } from '../automation/messages/zh-CN.ts';
 import { help as backupPolicyHelp } from '../backup-policy/messages/zh-CN.ts';
 import { help as biHelp } from '../bi/messages/zh-CN.ts';
 import { help as capacityHelp } from '../capacity/messages/zh-CN.ts';
+import { help as collectorHelp } from '../collector/messages/zh-CN.ts';
 import { help as contractYearHelp } from '../contract-year/messages/zh-CN.ts';
 import { help as customizationHelp } from '../customization/messages/zh-CN.ts';
 import { help as documentHelp } from '../document/messages/zh-CN.ts';
@@ -34,6 +35,7 @@ export const help = {
   ...backupPolicyHelp,
   ...biHelp,
   ...capacityHelp,
+  ...collectorHelp,
   ...contractYearHelp,
   ...customizationHelp,
   ...documentHelp,

@@ -7,6 +7,7 @@ import { jobs as automationJobs } from '../automation/jobs.ts';
 import { jobs as backupPolicyJobs } from '../backup-policy/jobs.ts';
 import { jobs as biJobs } from '../bi/jobs.ts';
 import { jobs as capacityJobs } from '../capacity/jobs.ts';
+import { jobs as collectorJobs } from '../collector/jobs.ts';
 import { jobs as contractYearJobs } from '../contract-year/jobs.ts';
 import { jobs as customizationJobs } from '../customization/jobs.ts';
 import { jobs as drillJobs } from '../drill/jobs.ts';
@@ -31,6 +32,7 @@ export const jobs = [
   backupPolicyJobs,
   biJobs,
   capacityJobs,
+  collectorJobs,
   contractYearJobs,
   customizationJobs,
   drillJobs,

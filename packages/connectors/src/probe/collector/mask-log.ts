@@ -10,6 +10,9 @@ const assigned = /\\?["']?[ \t]{0,9}(?:=>|[:=：>])[ \t]{0,9}/.source;
 const value = /"(?:\\.|[^"\\])*"?|'(?:\\.|''|[^'\\])*'?|[^\s]+/.source;
 const sensitiveKey = new RegExp(`(?:${secretName}|${listName})$`, 'i');
 
+/** Masked before SQL is: a statement inside JSON would turn the quotes after it inside out. */
+const quotedSecret = new RegExp(`((?:${secretName})"${assigned})"(?:\\\\.|[^"\\\\])*"`, 'gi');
+
 /** The first group of each is kept. */
 const credentials = [
   /(:\/\/[^\s:/@]{0,200}:)\S{1,500}(?=@)/g,
@@ -33,7 +36,7 @@ const maskProse = (text: string): string =>
     .replace(/((?:for (?:type|enum) [\w ]{1,40}:|value|range:) )"[^\n]*/g, '$1?');
 
 const maskText = (text: string): string => {
-  const rest = text.replace(valueList, '$1***');
+  const rest = text.replace(valueList, '$1***').replace(quotedSecret, '$1"***"');
   const start = rest.search(sqlStart);
   const masked =
     start === -1 ? maskProse(rest) : maskProse(rest.slice(0, start)) + maskSql(rest.slice(start));

@@ -1,6 +1,8 @@
 import { openSession } from '@perennial/connectors/database/postgres/session';
 import { agentChecks } from '@perennial/connectors/probe/agent-checks';
 import { startPostgres } from '@perennial/connectors/testing/postgres';
+import { journalTarget } from '@perennial/connectors/upgrade/journal/open';
+import { localShell } from '@perennial/connectors/upgrade/shell/local';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { queryRunner } from '../../check-set/actions/run-queries.ts';
 import { openPreventive } from '../../testing/preventive.ts';
@@ -191,7 +193,11 @@ test('through an agent, metrics run only once the customer has signed their quer
     await changeSite({ checkAgent: undefined });
   });
   await changeSite({ checkAgent: agent.id });
-  agent.serve({ checks: agentChecks({ folder: agent.folder, database: url, log: () => {} }), waitMs: 100 });
+  const target = journalTarget(localShell(), { folder: agent.folder, env: {}, secrets: [] });
+  agent.serve({
+    checks: agentChecks({ folder: agent.folder, database: url, target, log: () => {} }),
+    waitMs: 100,
+  });
   const [[theirs], [ours]] = [await figures(), await figures('ann')];
   expect([theirs.state, theirs.cause, ours.cause]).toEqual([
     'unsigned',
