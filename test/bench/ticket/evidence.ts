@@ -8,6 +8,8 @@ import { resultOf } from '@perennial/testkit/bench/statistics';
 import type { Part } from '../part.ts';
 import type { World } from './world.ts';
 
+type Run = { endedAt?: string; gaps: object[]; findings: { kind: string }[] };
+
 const site = 'evidence';
 
 const writeGigabyte = async (path: string): Promise<void> => {
@@ -17,7 +19,7 @@ const writeGigabyte = async (path: string): Promise<void> => {
 };
 
 export const evidence: Part<World> = async ({ store, intake }, reps, say) => {
-  const scope = { tenant: 'demo', actor: systemActor, requestId: site };
+  const scope = { tenant: 'demo-vendor', actor: systemActor, requestId: site };
   await store.registers.put(
     scope,
     'sites',
@@ -34,7 +36,7 @@ export const evidence: Part<World> = async ({ store, intake }, reps, say) => {
     // Resets the peak.
     await writeFile(`/proc/${agentPid}/clear_refs`, '5');
     const began = performance.now();
-    const { no } = await call('POST', '/v1/tickets', {
+    const { no } = await call<{ no: string }>('POST', '/v1/tickets', {
       title: '过账一直转圈',
       description: '所有人都做不了',
       site,
@@ -44,7 +46,7 @@ export const evidence: Part<World> = async ({ store, intake }, reps, say) => {
       requester: { name: '王芳' },
     });
     const run = await until('the findings', async () =>
-      (await call('GET', `/v1/tickets/${no}/evidence`)).runs.find(({ endedAt }) => endedAt),
+      (await call<{ runs: Run[] }>('GET', `/v1/tickets/${no}/evidence`)).runs.find(({ endedAt }) => endedAt),
     );
     const seconds = (performance.now() - began) / 1_000;
     if (run.gaps.length > 0 || !run.findings.some(({ kind }) => kind === expected))

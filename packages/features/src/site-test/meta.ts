@@ -1,7 +1,7 @@
 import { defineFeature } from '@perennial/feature-kit/define';
 
 export const meta = defineFeature({
-  uses: ['bi', 'health-check', 'monitor', 'security-review', 'site-retention'],
+  uses: ['bi', 'collector', 'health-check', 'monitor', 'security-review', 'site-retention'],
   permissions: {
     'site.test': ['engineer', 'lead', 'administrator'],
     // Staff only: a server's databases may be those of several customers.

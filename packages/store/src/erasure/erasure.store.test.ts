@@ -403,3 +403,17 @@ test('what only the person holds has to be handed over first, each named', async
   });
   expect(await store.erasures.get(adm, person)).toBeUndefined();
 });
+
+test('a collected log is searched too', async () => {
+  const id = await store.collectorRuns.start(adm, { id: 'plant', customer: 'acme' }, undefined, []);
+  const run = await store.collectorRuns.get({ tenant, id });
+  const line = 'ERROR posting by 屈蕊娜 (13712345678) failed';
+  await store.collectorRuns.addResult(run, { id: 'collector/log/1', kind: 'log', output: line, anomalies: [{ kind: 'errors', detail: line }] });
+  await confirmed();
+  await finish();
+  expect((await foundIn(client.db())).join()).not.toContain('collector');
+  expect(await collectionsOf(client.db()).collectorOutputs.findOne()).toMatchObject({
+    expiresAt: expect.any(Date),
+    result: { output: expect.stringContaining('ERROR posting by') },
+  });
+});

@@ -60,6 +60,14 @@ test('a gigabyte in one line is left out, and what follows it is read', async ()
   expect((await log('huge.log')).output).toBe(`==> ./huge.log <==\n${stamp(now)} ERROR after`);
 });
 
+test('a log without times keeps its errors, whatever is masked before them', async () => {
+  write('plain.log', 'posting, args: PRIVATE\nposting: ERROR no stock\n');
+  expect(await log('plain.log')).toMatchObject({
+    anomalies: [{ count: 1 }],
+    output: expect.not.stringContaining('PRIVATE'),
+  });
+});
+
 test('a path is never run, and what is missing or fails says so', async () => {
   write('there.log', 'x');
   expect((await log('$(echo there).log')).gap).toBe('noFile');

@@ -25,7 +25,7 @@ done`;
 const stamp =
   /(\d{4})[-/](\d\d)[-/](\d\d)[T ](\d\d:\d\d:\d\d)(?:[.,]\d+)? ?(Z\b|UTC|GMT(?![+-])|[+-]\d\d(?::?\d\d)?\b)?/;
 const entryStart =
-  /^(?:\{"|\[?(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL|SEVERE)\b|(?:\S+ \S+ \S+ \[|\[|\w+="?)?[\w/ :-]{0,20}\d\d:\d\d:\d\d)/;
+  /^(?:\{"|\[?(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL|SEVERE)\b|(?:\w+=")?[^'"]{0,50}\d\d:\d\d:\d\d)/;
 const errorWord =
   /\b(?:ERROR|FATAL|SEVERE|PANIC|CRITICAL|Traceback)\b|(?:\[|level\W{1,4})(?:[Ee]rror|[Ff]atal|crit)|Exception\b|错误|严重/;
 const harmlessLevel = /^.{0,80}\b(?:TRACE|DEBUG|INFO)\b/;
@@ -50,7 +50,9 @@ const entriesOf = (bytes: Buffer, redact: Host['redact']): string[] => {
   const isCut = bytes.length >= limits.logBytes;
   const whole = isCut ? bytes.subarray(bytes.indexOf('\n') + 1 || bytes.length) : bytes;
   const lines = redact(stripVTControlCharacters(decodeLines(whole).join('\n'))).split('\n');
-  const starts = lines.flatMap((line, i) => (entryStart.test(line) ? i : []));
+  // In an unknown format, one entry's masking must not swallow the errors after it.
+  const head = lines.some((line) => entryStart.test(line)) ? entryStart : errorWord;
+  const starts = lines.flatMap((line, i) => (head.test(line) ? i : []));
   if (starts.length === 0) return maskLogEntry(lines.join('\n')).split('\n').filter(Boolean);
   // What precedes the first entry of a tail may begin inside a literal.
   if (!isCut && starts[0] !== 0) starts.unshift(0);
@@ -67,7 +69,7 @@ const entriesOf = (bytes: Buffer, redact: Host['redact']): string[] => {
 
 const timeOf = (entry: string, utcOffsetMs: number): number | undefined => {
   const [, year, month, day, time, zone] =
-    stamp.exec(entry.slice(0, entry.startsWith('{') ? undefined : 60)) ?? [];
+    stamp.exec(entry.slice(0, entry.startsWith('{') ? undefined : 80)) ?? [];
   const offset = zone && /^[+-]/.test(zone) ? zone.replace(':', '').padEnd(5, '0') : 'Z';
   const at = Date.parse(`${year}-${month}-${day}T${time}${offset}`) - (zone ? 0 : utcOffsetMs);
   return Number.isNaN(at) ? undefined : at;

@@ -18,7 +18,7 @@ const credentials = [
   /(:\/\/[^\s:/@]{0,200}:)\S{1,500}(?=@)/g,
   /(\b(?:Bearer|Basic) |--password |\b(?:mysql|mariadb)\w* [^\n]{0,200}?(?<= )-p)\S+/g,
   /()\beyJ[\w-]+\.[\w.-]+/g,
-  new RegExp(`((?:${secretName})${assigned})(?!\\?)(?:${value})`, 'gi'),
+  new RegExp(`((?:${secretName})${assigned})(?:${value})`, 'gi'),
 ];
 
 /** Values that drivers and servers print outside a statement, without reliable quoting. */

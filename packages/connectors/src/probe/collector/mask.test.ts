@@ -41,6 +41,7 @@ test.each([
   '{"password":"cut PRIVATE',
   'sql: select 1 {"password":"PRIVATE"}',
   'failed {"sql":"select 1","password":"PRIVATE"}',
+  'select 1 failed, password=12!PRIVATE',
   'Authorization: Basic PRIVATE',
   '登录失败，密码：PRIVATE',
   'mysqldump -uroot -pPRIVATE erp',

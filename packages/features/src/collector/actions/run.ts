@@ -15,9 +15,9 @@ import { probeInputs } from '@perennial/domain/probe/schema';
 import type { Site } from '@perennial/domain/register/schema';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { agentSilentMs } from '@perennial/domain/site-test/rules';
+import { utcOffsetAt } from '@perennial/domain/time/offset';
 import { matches } from '@perennial/domain/upgrade/data/names';
 import { evidenceIn } from '@perennial/messages/message';
-import { Temporal } from 'temporal-polyfill';
 import type { LoopDeps } from '../../background.ts';
 import { collectorsAt, productOfSite } from '../../product/queries/of-site.ts';
 import { withDatabaseUrl } from '../../product/rules/site.ts';
@@ -48,8 +48,7 @@ const contextOf = async ({ store, now }: Deps, tenant: string, site: Site): Prom
   return {
     site: site.id,
     version: site.installed?.find((one) => one.product === product?.id)?.version,
-    utcOffsetMs:
-      Temporal.Instant.fromEpochMilliseconds(now()).toZonedDateTimeISO(site.timeZone).offsetNanoseconds / 1e6,
+    utcOffsetMs: utcOffsetAt(site.timeZone, now()),
     neighbours: neighbours.flatMap(({ home, claims }) =>
       home && [home.database, ...claims].some(isClaimed) ? { database: home.database, claims } : [],
     ),

@@ -1,6 +1,7 @@
 import { dayMs } from '@perennial/domain/calendar/dates';
 import type { Site } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { shorten } from '@perennial/domain/text/rules';
 import { isUnresolved } from '@perennial/domain/ticket/outage';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Locale } from '@perennial/messages/translate';
@@ -54,6 +55,11 @@ export const siteEvents = async (
     ),
     ...history
       .filter(({ at }) => at > openedAt - recentChanges.ms)
-      .map(({ kind, no, what, at }) => ({ at, kind, no, text: t(`history.${kind}`, { no, what }) })),
+      .map(({ kind, no, what, at }) => ({
+        at,
+        kind,
+        no,
+        text: t(`history.${kind}`, { no, what: shorten(what, 120) }),
+      })),
   ];
 };

@@ -16,6 +16,7 @@ import { instant, model } from '@perennial/service-kit/response';
 import { z } from 'zod';
 import type { IntakeDeps } from '../../api-deps.ts';
 import { collectingSite } from '../actions/start.ts';
+import { collectorMessages } from '../messages.ts';
 import { describeResults } from '../rules/describe.ts';
 import { entryKinds, siteEvents, type TimelineEntry } from './timeline.ts';
 
@@ -100,8 +101,8 @@ export const evidenceOf = async (deps: IntakeDeps, scope: Scope, ticket: TicketR
   const [current, site] = [runs.find(isHere), sites.get(ticket.site)];
   if (!current || !site) return { ...head, runs, timeline: [] };
   const timeline = [
-    ...current.findings.flatMap(({ since, text }): TimelineEntry[] =>
-      since ? [{ at: since, kind: 'finding', text }] : [],
+    ...current.findings.flatMap(({ since, kind }): TimelineEntry[] =>
+      since ? [{ at: since, kind: 'finding', text: collectorMessages(locale)('began', { kind }) }] : [],
     ),
     ...(await siteEvents(
       deps,

@@ -57,6 +57,8 @@ export const texts = {
   'gap.noFile': 'the file is missing or unreadable',
   'gap.longLine': 'the last line is too long to be masked safely, and was left out',
   'notExamined': 'Database locks and slow statements were not examined',
+  'began':
+    '{kind, select, idle {A transaction went idle} slow {A slow statement began} errors {First recent error in the log} other {Sessions began to wait for a lock}}',
   'opened': 'Ticket opened',
   'monitor.down': 'Monitor {name} went down',
   'monitor.degraded': 'Monitor {name} became degraded',

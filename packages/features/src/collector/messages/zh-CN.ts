@@ -55,6 +55,8 @@ export const texts = {
   'gap.noFile': '文件不存在或无权读取',
   'gap.longLine': '最后一行过长，无法可靠脱敏，已略去',
   'notExamined': '未检查数据库阻塞和慢语句',
+  'began':
+    '{kind, select, idle {事务开始空闲} slow {慢语句开始执行} errors {日志开始报错} other {数据库开始阻塞}}',
   'opened': '工单创建',
   'monitor.down': '监控项“{name}”故障',
   'monitor.degraded': '监控项“{name}”降级',

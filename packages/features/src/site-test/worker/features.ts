@@ -1,6 +1,7 @@
-/** Tries the probes and queries of a site's monitors, health checks, security reviews and dashboards. */
+/** Tries the probes and queries of a site's monitors, health checks, security reviews, dashboards and collectors. */
 
 import { notSigned } from '@perennial/connectors/probe/at-site';
+import type { CollectorGap } from '@perennial/domain/collector/rules';
 import { builtInOf } from '@perennial/domain/probe/built-in-queries';
 import type { ProbeResult } from '@perennial/domain/probe/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
@@ -10,10 +11,12 @@ import { mappingsOf } from '../../bi/actions/query.ts';
 import { tryMapping } from '../../bi/actions/try-mapping.ts';
 import { boundMetrics, mappingAt } from '../../bi/rules/mapping.ts';
 import { queryRunner } from '../../check-set/actions/run-queries.ts';
+import { collectorRunner } from '../../collector/actions/run.ts';
 import { checksAt as healthChecksOf } from '../../health-check/checks.ts';
 import { defaultChecklist, probeOf } from '../../health-check/rules/checklist.ts';
 import { checkIdOf, hoursOf } from '../../monitor/actions/results.ts';
 import { judge } from '../../monitor/rules/judge.ts';
+import { collectorsAt } from '../../product/queries/of-site.ts';
 import { checksAt as securityChecks } from '../../security-review/checks.ts';
 import { byOutcome, failed, passed, type Tested, type Trial, tryCheck, unsigned, warned } from './trial.ts';
 
@@ -89,9 +92,34 @@ const metricTrials = async (tested: Tested): Promise<Trial[]> => {
   }));
 };
 
+const gapMessages: Partial<Record<CollectorGap, `probe.collector${'Privilege' | 'NoFile' | 'Agent'}`>> = {
+  privilege: 'probe.collectorPrivilege',
+  noFile: 'probe.collectorNoFile',
+  agentOffline: 'probe.collectorAgent',
+  agentOutdated: 'probe.collectorAgent',
+};
+
+/** A site test passes through Temporal, so it reports no output. */
+const collectorTrials = async (tested: Tested): Promise<Trial[]> => {
+  const { store, scope, site } = tested;
+  return (await collectorsAt(store, scope, site)).map((check) => ({
+    id: check.id,
+    run: async () => {
+      const collect = await collectorRunner(tested, scope.tenant, site);
+      const { gap, error } = await collect(check);
+      if (gap === 'unsigned') return unsigned(site);
+      return gap
+        ? warned(error ?? msg(gapMessages[gap] ?? 'probe.collectorFailed'))
+        : passed(msg('probe.collectorRan'));
+    },
+  }));
+};
+
 export const featureTrials = async (tested: Tested): Promise<Trial[]> =>
   (
     await Promise.all(
-      [monitorTrials, healthTrials, securityTrials, metricTrials].map((trialsOf) => trialsOf(tested)),
+      [monitorTrials, healthTrials, securityTrials, metricTrials, collectorTrials].map((trialsOf) =>
+        trialsOf(tested),
+      ),
     )
   ).flat();

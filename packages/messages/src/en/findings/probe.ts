@@ -12,6 +12,12 @@ export const probe = {
   'probe.tooLarge': 'The result exceeds the 900 kB that an agent can send.',
   'probe.noAgents': 'This process cannot reach site agents.',
   'probe.noResult': 'The agent returned no result.',
+  'probe.collectorRan': 'The collector ran.',
+  'probe.collectorFailed': 'The collector did not complete. Collect from a ticket to see its output.',
+  'probe.collectorPrivilege':
+    'The database account cannot see other sessions. Grant it PROCESS on MySQL, or pg_read_all_stats on PostgreSQL.',
+  'probe.collectorNoFile': 'The log file is missing or unreadable.',
+  'probe.collectorAgent': 'The site agent is offline, or too old for collectors.',
   'probe.busy': 'No result within {ms} ms: the site is busy with other queries',
   'probe.certificate': 'The certificate of {host} is valid until {until}',
   'probe.notDatabaseUrl': 'The connection must be a postgres:// or mysql:// URL',

@@ -13,6 +13,12 @@ export const probe = {
   'probe.tooLarge': '结果超过站点代理 900 kB 的发送上限。',
   'probe.noAgents': '当前进程无法连接站点代理。',
   'probe.noResult': '站点代理未返回结果。',
+  'probe.collectorRan': '采集正常。',
+  'probe.collectorFailed': '采集未完成，可在工单中采集一次并查看原始输出。',
+  'probe.collectorPrivilege':
+    '数据库账号看不到其他会话，请授予 PROCESS（MySQL）或 pg_read_all_stats（PostgreSQL）。',
+  'probe.collectorNoFile': '日志文件不存在或无权读取。',
+  'probe.collectorAgent': '站点代理离线，或版本过旧、不支持采集。',
   'probe.busy': '站点正在执行其他查询，{ms} 毫秒内未返回结果',
   'probe.certificate': '{host} 的证书有效期至 {until}',
   'probe.notDatabaseUrl': '连接串须以 postgres:// 或 mysql:// 开头',

@@ -1,8 +1,10 @@
 import { Alert, Badge, Button, Text } from '@mantine/core';
 import type { SiteTest } from '@perennial/client/client';
+import { collectorKinds } from '@perennial/domain/collector/rules';
 import { stateOf } from '@perennial/domain/site-test/rules';
 import { biMessages } from '@perennial/features/bi/messages';
 import { erpMetricIds } from '@perennial/features/bi/rules';
+import { collectorMessages } from '@perennial/features/collector/messages';
 import { itemName } from '@perennial/features/health-check/messages';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
@@ -43,6 +45,13 @@ const useItemName = (site: string): ((id: string) => string) => {
   return (id) => {
     const single = singles.find((one) => one === id);
     if (single) return c(`item.${single}`);
+    const collector = collectorKinds.find((one) => id.startsWith(`collector/${one}`));
+    if (collector)
+      return [
+        c('collectors'),
+        collectorMessages(locale)(`kind.${collector}`),
+        ...id.split('/').slice(2),
+      ].join(' · ');
     const group = groups.find((one) => id.startsWith(`${one}/`));
     const own = id.slice(id.lastIndexOf('/') + 1);
     const metric = erpMetricIds.find((one) => one === own);
