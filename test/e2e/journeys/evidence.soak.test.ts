@@ -67,32 +67,4 @@ test('the ticket names the blocking session, and shows when it has gone', { time
   await release();
   await button(panel, '重新采集').click();
   await panel.getByText(/^数据库阻塞.*未见异常/).waitFor(longWait);
-  //TMP
-  const { secret } = await store.keys.create(
-    { tenant: 'huaxin', actor: { id: 'system', kind: 'system', role: 'system' }, requestId: 'x' },
-    { role: 'lead', name: 'x', expiresAt: Date.now() + 86_400_000 },
-  );
-  await block(2);
-  const r = (await import('node:child_process')).spawnSync(
-    'node',
-    [
-      'packages/cli/bin/perennial.mjs',
-      '--intake',
-      stack.ready.intake,
-      '--key',
-      secret,
-      'evidence',
-      'collect',
-      no,
-      '--raw',
-    ],
-    { encoding: 'utf8' },
-  );
-  await appendFile('/tmp/w/files-cli.log', r.stdout + r.stderr);
-  await page.setViewportSize({ width: 1440, height: 1300 });
-  await visits.open(`/sites/${site}/connect`);
-  await button(page,'编辑产品').click(); await page.getByRole('checkbox',{name:'慢语句'}).uncheck();
-  await inspect('evidence-connect');
-  await page.getByRole('dialog').getByRole('textbox',{name:/原因/}).fill('x'); await page.getByRole('dialog').locator('button[type=submit]').click(); await page.getByRole('dialog').waitFor({state:'hidden'}); await appendFile('/tmp/w/files-cli.log', JSON.stringify(await call('GET','/v1/products/ledger')));
-  //END
 });

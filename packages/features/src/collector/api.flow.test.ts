@@ -28,7 +28,7 @@ const box = {
   give: (task) => store.agentTasks.give('north', { agent: agent.id, site: site.id }, task),
   look: (task) => store.agentTasks.look('north', task),
 };
-const deps = { store, now: () => clock.now, connectors: { agentBox: () => box } };
+const deps = { store, now: () => clock.now, connectors: { agentBox: () => box, siteAllow: [], siteFolders: [agent.folder] } };
 /** Returns how many jobs there were. */
 const work = async () => {
   let count = 0;
@@ -54,7 +54,8 @@ const apply = (collectors) =>
     body: { product: 'erp', collectors },
     headers: { 'x-reason': 'test' },
   });
-const propose = async () => (await world.as('lead', 'POST', `/v1/sites/${site.id}/check-sets`)).json;
+const propose = async (id = site.id) => (await world.as('lead', 'POST', `/v1/sites/${id}/check-sets`)).json;
+const sign = (record) => store.approvals.flush({ workflowId: 'w', runId: 'r', record: { ...record, state: 'approved', rev: record.rev + 1 }, events: [], deliveries: [] });
 const minor = { impact: 'user', urgency: 'normal' };
 
 beforeEach(() => {
@@ -81,13 +82,7 @@ test('collectors need the product file, a signature and a current agent, and eac
   expect([known, collectors.length]).toEqual([old, 3]);
   const record = await store.approvals.get(scope, after.approval.no);
   expect(JSON.stringify(record.summary)).toContain('个人信息');
-  await store.approvals.flush({
-    workflowId: 'w',
-    runId: 'r',
-    record: { ...record, state: 'approved', rev: record.rev + 1 },
-    events: [],
-    deliveries: [],
-  });
+  await sign(record);
   expect(await gapNow()).toBe('agentOffline');
   await seen(4);
   expect(await gapNow()).toBe('agentOutdated');
@@ -187,4 +182,12 @@ test('self-diagnosis of slowness waits for the findings, and hands them to its t
     await world.as('acme', 'POST', `/v1/diagnoses/${id}/ticket`, { body: { severity: 'user' } })
   ).json;
   expect(await runsOf(ticket.no)).toMatchObject([{ findings: [{ kind: 'errors' }] }]);
+});
+
+test('without an agent the worker collects, also only after a signature', async () => {
+  const { checkAgent: _, ...direct } = { ...site, id: 'acme-direct', target: { kind: 'script', folder: agent.folder } };
+  await store.registers.put(scope, 'sites', [direct], 'test');
+  expect(await runsOf(await open({ site: direct.id }))).toMatchObject([{ gaps: [{ reason: 'unsigned' }] }]);
+  await sign(await store.approvals.get(scope, (await propose(direct.id)).approval.no));
+  expect(await runsOf(await open({ site: direct.id }))).toMatchObject([{ findings: [{ kind: 'errors' }], sharedWith: [] }]);
 });

@@ -65,7 +65,7 @@ const rootsOf = (waiter: Session, byId: Map<number, Session>): number[] => {
   return [...reached].filter((id) => !byId.get(id)?.blockedBy.length);
 };
 
-/** Shorter waits are normal. */
+/** Shorter waits and statements are normal. */
 const briefMs = 1_000;
 
 export const findBlocking = (sessions: Session[], isOwn: IsOwn): Collected => {
@@ -115,7 +115,7 @@ export const findBlocking = (sessions: Session[], isOwn: IsOwn): Collected => {
 
 export const findSlow = (sessions: Session[], isOwn: IsOwn): Collected => {
   const running = longestFirst(sessions).filter(
-    ({ state, database }) => state === 'running' && isOwn(database),
+    ({ state, stateMs, database }) => state === 'running' && stateMs >= briefMs && isOwn(database),
   );
   const slow = running.filter(({ stateMs }) => stateMs >= limits.slowMs);
   return {

@@ -35,7 +35,7 @@ const Line = ({
           {text}
         </Text>
         {detail ? (
-          <Text size="xs" c="dimmed" ff="monospace" lineClamp={2}>
+          <Text size="xs" c="dimmed" lineClamp={2}>
             {detail}
           </Text>
         ) : null}
