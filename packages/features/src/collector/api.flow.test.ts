@@ -28,7 +28,11 @@ const box = {
   give: (task) => store.agentTasks.give('north', { agent: agent.id, site: site.id }, task),
   look: (task) => store.agentTasks.look('north', task),
 };
-const deps = { store, now: () => clock.now, connectors: { agentBox: () => box, siteAllow: [], siteFolders: [agent.folder] } };
+const deps = {
+  store,
+  now: () => clock.now,
+  connectors: { agentBox: () => box, siteAllow: [], siteFolders: [{ target: agent.folder }] },
+};
 /** Returns how many jobs there were. */
 const work = async () => {
   let count = 0;
@@ -55,7 +59,14 @@ const apply = (collectors) =>
     headers: { 'x-reason': 'test' },
   });
 const propose = async (id = site.id) => (await world.as('lead', 'POST', `/v1/sites/${id}/check-sets`)).json;
-const sign = (record) => store.approvals.flush({ workflowId: 'w', runId: 'r', record: { ...record, state: 'approved', rev: record.rev + 1 }, events: [], deliveries: [] });
+const sign = (record) =>
+  store.approvals.flush({
+    workflowId: 'w',
+    runId: 'r',
+    record: { ...record, state: 'approved', rev: record.rev + 1 },
+    events: [],
+    deliveries: [],
+  });
 const minor = { impact: 'user', urgency: 'normal' };
 
 beforeEach(() => {
@@ -185,9 +196,15 @@ test('self-diagnosis of slowness waits for the findings, and hands them to its t
 });
 
 test('without an agent the worker collects, also only after a signature', async () => {
-  const { checkAgent: _, ...direct } = { ...site, id: 'acme-direct', target: { kind: 'script', folder: agent.folder } };
+  const { checkAgent: _, ...direct } = {
+    ...site,
+    id: 'acme-direct',
+    target: { kind: 'script', folder: agent.folder },
+  };
   await store.registers.put(scope, 'sites', [direct], 'test');
   expect(await runsOf(await open({ site: direct.id }))).toMatchObject([{ gaps: [{ reason: 'unsigned' }] }]);
   await sign(await store.approvals.get(scope, (await propose(direct.id)).approval.no));
-  expect(await runsOf(await open({ site: direct.id }))).toMatchObject([{ findings: [{ kind: 'errors' }], sharedWith: [] }]);
+  expect(await runsOf(await open({ site: direct.id }))).toMatchObject([
+    { findings: [{ kind: 'errors' }], sharedWith: [] },
+  ]);
 });

@@ -408,7 +408,12 @@ test('a collected log is searched too', async () => {
   const id = await store.collectorRuns.start(adm, { id: 'plant', customer: 'acme' }, undefined, []);
   const run = await store.collectorRuns.get({ tenant, id });
   const line = 'ERROR posting by 屈蕊娜 (13712345678) failed';
-  await store.collectorRuns.addResult(run, { id: 'collector/log/1', kind: 'log', output: line, anomalies: [{ kind: 'errors', detail: line }] });
+  await store.collectorRuns.addResult(run, {
+    id: 'collector/log/1',
+    kind: 'log',
+    output: line,
+    anomalies: [{ kind: 'errors', detail: line }],
+  });
   await confirmed();
   await finish();
   expect((await foundIn(client.db())).join()).not.toContain('collector');

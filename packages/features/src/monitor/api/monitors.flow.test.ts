@@ -332,6 +332,25 @@ test('a self-diagnosis names the failing monitors and their ticket, without thei
   expect(text).not.toContain('ECONNREFUSED');
 });
 
+test('monitors are on the timeline of a ticket’s evidence, and in a diagnosis of slowness', async () => {
+  const { play, tickets, site } = await aSite({ web, spare: web }, { modules: ['quality'] });
+  await play({ web: '.xxx', spare: '....' });
+  const [{ no }] = await tickets();
+  await world.store.collectorRuns.start(world.scopeOf('lead'), { id: site, customer: 'acme' }, undefined, [
+    no,
+  ]);
+  const { timeline } = (await world.as('lead', 'GET', `/v1/tickets/${no}/evidence`)).json;
+  expect(timeline.map(({ text }) => text)).toEqual(['Ticket opened', 'Monitor Web went down']);
+  const { json } = await world.as('acme', 'POST', '/v1/diagnoses', {
+    body: { site, module: 'quality', symptom: 'slow' },
+  });
+  expect(json.findings).toMatchObject([
+    { result: 'inconclusive' },
+    { result: 'fail' },
+    { summary: { en: expect.stringContaining('responded in') } },
+  ]);
+});
+
 test('a customer without a contract gets no ticket, and the monitor says why', async () => {
   const { play, site } = await aSite({ web }, { customer: 'gamma' });
   await play({ web: '.xxx' });

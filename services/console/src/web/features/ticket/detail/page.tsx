@@ -73,8 +73,8 @@ const Workspace = ({ ticket }: { ticket: TicketDetail }) => {
       <div className={classes.main}>
         <PagingBanner ticket={ticket} />
         <Waits ticket={ticket} />
-        <Questions ticket={ticket} />
         <EvidencePanel ticket={ticket} />
+        <Questions ticket={ticket} />
         <section
           ref={scroller}
           className={classes.conversation}
