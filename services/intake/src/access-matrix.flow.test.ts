@@ -94,6 +94,8 @@ beforeAll(async () => {
   acme = await seedAcme(world, 'only-for-acme');
   const paper = { customer: 'acme', contract: 'acme-secret', version: 1, name: 'scan', openedAt: morning };
   await world.store.contractPapers.create(world.scopeOf('lead'), { ...paper, sha256: acme.sha256 });
+  const site = { id: 'acme-only', customer: 'acme' };
+  await world.store.collectorRuns.start(world.scopeOf('lead'), site, undefined, [acme.no]);
   // Both vendors have a customer named acme.
   await world.store.registers.put(
     world.scopeOf('lead'),
@@ -124,6 +126,7 @@ afterAll(() => world.close());
 const samples = (): Record<string, string> => ({
   '/v1/tickets/:no': acme.no,
   '/v1/customers/:id': 'north-only',
+  [`/v1/tickets/${acme.no}/evidence/:id`]: 'acme-only.1',
   '/v1/check-sets/:no': acme.checkSet,
   '/v1/inbound/:id': acme.inbound.message,
   '/v1/senders/:id': acme.inbound.sender,

@@ -417,7 +417,7 @@ test('a collected log is searched too', async () => {
   await confirmed();
   await finish();
   expect((await foundIn(client.db())).join()).not.toContain('collector');
-  expect(await collectionsOf(client.db()).collectorOutputs.findOne()).toMatchObject({
+  expect(await collectionsOf(client.db()).collectorOutputs.findOne({ run: id })).toMatchObject({
     expiresAt: expect.any(Date),
     result: { output: expect.stringContaining('ERROR posting by') },
   });
