@@ -48,7 +48,7 @@ const commandRows: Row[] = postedCommands.map((name) => ({
   path: ({ no }) => `/v1/tickets/${no}/${name}`,
   call: { body: bodies[name] },
   // A command that is not for customers at all is refused before anything is looked up.
-  bohai: ['messages', 'accept', 'reopen', 'cc'].includes(name) ? [404] : [403],
+  bohai: ['messages', 'accept', 'reopen', 'cc', 'correct'].includes(name) ? [404] : [403],
   other: [404],
 }));
 

@@ -28,7 +28,8 @@ export const tenancyRows: TenancyRow[] = [
     route: 'GET /v1/ticket-level',
     path: () => '/v1/ticket-level?site=acme-shanghai&module=inventory&impact=user&urgency=low',
     bohai: [422],
-    other: [422],
+    // The other vendor has a site of the same id.
+    other: [200],
   },
   { route: 'GET /v1/ticket-tags', path: () => '/v1/ticket-tags', bohai: [200], other: [200] },
   {
