@@ -25,7 +25,7 @@ test('every event names the level and the customer, ends with the link, and does
 test('a guess is not stated as a fact, and a robot gets no description', () => {
   const ticket = { ...record, description: '过账转圈', sources: { site: 'unknown', module: 'inferred' } };
   const textFor = (reader) => staffNoticeText(event, { ...view, ticket }, reader).text;
-  expect(textFor('staff')).toMatch(/站点：待确认\n模块：.*（推断）.*过账转圈/s);
+  expect(textFor('staff')).toMatch(/站点：待确认\n模块：.*（推测）.*过账转圈/s);
   expect(textFor('robot')).not.toContain('过账转圈');
 });
 
