@@ -28,10 +28,12 @@ export const placeName = (
 export const linkOffer = (ticket: TicketRecord, link: string, locale: Locale): string => {
   const t = contextMessages(locale);
   const questions = questionsForRequester(ticket).map((field) => `- ${t(`question.${field}`)}`);
+  if (questions.length === 0) return lines(mailMessages(locale)('outageLink.offer'), link);
   return lines(
-    questions.length > 0 && lines(t('mail.questions'), ...questions),
-    takesOutageConfirmation(ticket) && mailMessages(locale)('outageLink.offer'),
+    t('mail.questions'),
+    ...questions,
     link,
+    takesOutageConfirmation(ticket) && t('mail.orOutage'),
   );
 };
 

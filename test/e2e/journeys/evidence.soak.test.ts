@@ -159,6 +159,7 @@ test('the clerk confirms the plant from her mail, and the lead corrects and refi
   await submit(form);
   await page.getByText('标题改为：过账被阻塞').waitFor();
   await pick(await choose('重新建单'), '正确的客户站点', sites.production.name);
+  await form.getByRole('radio', { name: clerk.name }).check();
   await form.getByRole('checkbox').last().check();
   await inspect('context-refile');
   await submit(form);

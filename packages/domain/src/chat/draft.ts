@@ -1,5 +1,7 @@
 /** Collects what a new ticket needs, asking only for what neither the surface nor the text has said. */
+
 import type { TicketFacts } from '../inbound/rules.ts';
+import { sitesIn } from '../ticket/context/read-names.ts';
 import { choicesOf, type DialogueContext, type Move, type Place, type Purpose } from './dialogue.ts';
 import { type ChatState, type Choice, type Draft, severityNames } from './rules.ts';
 
@@ -14,18 +16,18 @@ const fold = (text: string): string => text.normalize('NFKC').toLowerCase().trim
 const namedIn = <P extends Place>(text: string, places: P[]): P | undefined =>
   only(places.filter(({ names }) => names.some((name) => fold(text).includes(fold(name)))));
 
-/** The Latin words of a text, and its pairs of Chinese characters. */
-const partsOf = (text: string): string[] =>
-  [...fold(text).matchAll(/(?=(\p{sc=Han}{2}))|[a-z]{3,}/gu)].map(([word, pair]) => pair ?? word);
+const sitesNamedIn = (text: string, sites: Place[]): { id: string }[] =>
+  sitesIn(
+    text,
+    sites.map(({ id, label, names }) => ({ id, name: label, shortNames: names })),
+  );
 
-/** The places of which the text has a part that no other name has, as 成都 in 成都这边. */
-const hintedAt = <P extends Place>(text: string, places: P[]): P[] => {
-  const named = places.map((place) => ({ place, parts: place.names.flatMap(partsOf) }));
-  return [
-    ...new Set(
-      partsOf(text).flatMap((part) => only(named.filter(({ parts }) => parts.includes(part)))?.place ?? []),
-    ),
-  ];
+const retraction = /[说选点写填弄]错|不对|不是|应该是|改[成为]|\b(?:sorry|wrong|actually|meant?|not)\b/i;
+
+/** The site that the user names in place of the one that they gave. */
+export const correctedSite = (text: string, { site }: Draft, sites: Place[]): string | undefined => {
+  const named = retraction.test(text) ? only(sitesNamedIn(text, sites)) : undefined;
+  return site === undefined || named?.id === site ? undefined : named?.id;
 };
 
 const filler = /^(?:我们?)?[是在]?|(?:[这那][边里儿]|模块)?的?[。.!]?$/g;
@@ -52,7 +54,7 @@ export const offer = (kind: string, places: Place[]): Choice[] =>
 export const inferred = (draft: Draft, { sites, known }: DialogueContext): Draft => {
   const withId = <P extends Place>(places: P[], id: string | undefined) =>
     places.find((one) => one.id === id);
-  const isElsewhere = hintedAt(draft.text, sites).some(({ id }) => id !== known.site);
+  const isElsewhere = sitesNamedIn(draft.text, sites).some(({ id }) => id !== known.site);
   const site = draft.site ?? (withId(sites, isElsewhere ? undefined : known.site) ?? only(sites))?.id;
   const modules = withId(sites, site)?.modules ?? [];
   const module = draft.module ?? (withId(modules, known.module) ?? only(modules))?.id;

@@ -45,6 +45,11 @@ test('what the surface, the text or the registers say is not asked', () => {
   expect(play(['open a ticket', 'It hangs'], { known: { site: 'theirs' } }).state.step).toBe('site');
 });
 
+test.each([[[]], [['财务']]])('a site can be corrected after the answers %j', (answers) => {
+  const { state } = play(['我要报修', '单据保存不了', '苏州', ...answers, '说错了，是上海']);
+  expect(state).toMatchObject({ step: 'module', draft: { site: 'sh' } });
+});
+
 test('text that answers no question is added to the description', () => {
   expect(play(['1', 'It hangs', 'since Monday']).state).toMatchObject({
     step: 'site',

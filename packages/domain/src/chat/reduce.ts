@@ -15,7 +15,7 @@ import {
   type Move,
   withPerson,
 } from './dialogue.ts';
-import { askNext, offer, open, typedAs } from './draft.ts';
+import { askNext, correctedSite, offer, open, typedAs } from './draft.ts';
 import {
   type ChatInput,
   type ChatState,
@@ -130,6 +130,13 @@ const continueDraft = (
 ): Move => {
   const { sites, t } = context;
   const draft = extended(draftOf(state, context), '', files);
+  const site = correctedSite(text, draft, sites);
+  if (site)
+    return askNext(
+      state,
+      { ...extended(draft, text), site, module: undefined, isModuleGuessed: undefined },
+      context,
+    );
   if (state.step === 'impact' && text !== '')
     return open(state, 'ticket', extended(draft, text), impactIn(text), context);
   const modules = sites.find(({ id }) => id === draft.site)?.modules ?? [];

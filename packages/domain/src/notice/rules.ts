@@ -156,7 +156,7 @@ export const noticeTable: NoticeTable = {
   'delivery-failed': { assignee: 'email' },
   'retyped': { ...customer, ...staff },
   'fields-changed': hook,
-  'corrected': { assignee: 'email', webhook: 'webhook' },
+  'corrected': { ...customer, assignee: 'email', group: 'email' },
 };
 
 /**

@@ -1,5 +1,7 @@
 /** Which of a customer's people are mailed about a ticket, besides its requester and CC. */
+
 import type { Customer, Person, Site } from '../register/schema.ts';
+import { sourceOf } from '../ticket/context/rules.ts';
 import type { TicketRecord } from '../ticket/record/rules.ts';
 
 /** The rows that list the people of a ticket's customer. */
@@ -55,28 +57,43 @@ export const subscribersIn = (rows: ContactRows): KnownContact[] =>
 const maxStandIns = 20;
 
 /** Who is mailed if nobody else at the customer would be. Those who unsubscribed come last. */
-const standIns = (known: KnownContact[]): KnownContact[] => {
-  const contacts = known.filter(({ register }) => register === 'customers');
+const standIns = (known: KnownContact[], { type }: TicketRecord): KnownContact[] => {
+  const { customers = [], sites = [] } = Object.groupBy(known, ({ register }) => register);
+  // A customer who lists no contacts has not asked for alerts.
+  if (customers.length === 0 && type === 'alert') return [];
+  const contacts = customers.length > 0 ? customers : sites;
   const undecided = contacts.filter(({ subscribed }) => subscribed === undefined);
-  if (undecided.length > 0 || contacts.length === 0) return undecided.slice(0, maxStandIns);
+  if (undecided.length > 0) return undecided.slice(0, maxStandIns);
   const owners = known.filter(({ isOwner }) => isOwner);
   return owners.length > 0 ? owners : contacts.slice(0, 1);
 };
 
+/** A caller's address may be in the registers although it is not on the ticket. Of two namesakes, neither is assumed. */
+const callerIn = (known: KnownContact[], { requester, openedBy }: TicketRecord): KnownContact[] => {
+  const named = known.filter(({ name }) => name === requester.name);
+  const candidates = [
+    known.filter(({ id }) => id === openedBy),
+    named.filter(({ phone }) => phone !== undefined && phone === requester.phone),
+    named,
+  ];
+  return candidates.find((all) => new Set(all.map(({ email }) => email?.toLowerCase())).size === 1) ?? [];
+};
+
 /** `mailsRequester` is false if the contract sends this event to the contacts alone. */
 export const contactsToNotify = (
-  rows: ContactRows,
-  { requester, cc = [], replyTo, openedBy }: TicketRecord,
+  listed: ContactRows,
+  ticket: TicketRecord,
   mailsRequester = true,
 ): KnownContact[] => {
+  const { requester, cc = [], replyTo } = ticket;
+  // A default is no reason to mail that site's people.
+  const rows = sourceOf(ticket, 'site') === 'unknown' ? { ...listed, site: undefined } : listed;
   const subscribers = subscribersIn(rows);
   if (mailsRequester && requester.email) return subscribers;
   const known = knownContacts(rows).filter(({ email }) => email);
-  // A caller's address may be in the registers although it is not on the ticket.
-  const own = known.filter(({ id, name }) => mailsRequester && (id === openedBy || name === requester.name));
-  const chosen = [...own, ...subscribers];
+  const chosen = [...(mailsRequester ? callerIn(known, ticket) : []), ...subscribers];
   const reachesSomebody = chosen.some(({ email }) => email) || (mailsRequester && (cc.length > 0 || replyTo));
-  return reachesSomebody ? chosen : [...chosen, ...standIns(known)];
+  return reachesSomebody ? chosen : [...chosen, ...standIns(known, ticket)];
 };
 
 export type Reader = { name: string; email?: string | undefined };

@@ -9,6 +9,7 @@ import { collectorMessages } from './messages.ts';
 
 const sheet = ({
   runs: [run],
+  site,
   siteStated,
   timeline,
   outputs = [],
@@ -16,6 +17,7 @@ const sheet = ({
   const t = collectorMessages(locale());
   if (!run) return t('none');
   return paragraphs(
+    run.site !== site && t('otherSite'),
     joined(
       ' · ',
       t('title', { site: run.siteName }),

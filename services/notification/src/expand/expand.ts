@@ -2,6 +2,7 @@
 
 import { noticeText } from '@perennial/compose/notice';
 import { type StaffView, staffNoticeText } from '@perennial/compose/staff-notice';
+import { hearsOfCorrection } from '@perennial/domain/notice/correction';
 import {
   audiences,
   customerAudiences,
@@ -97,7 +98,9 @@ export const expandNotice = async (deps: ExpandDeps, row: NoticeRow): Promise<De
     event: event.kind,
     now: deps.now(),
   };
-  const wanted = audiences.filter((one) => table[one] && !(isForStaffOnly && customerAudiences.has(one)));
+  const wanted = audiences
+    .filter((one) => table[one] && !(isForStaffOnly && customerAudiences.has(one)))
+    .filter((one) => event.kind !== 'corrected' || hearsOfCorrection(one, event, record));
   const isAnswerable = invitesPublicReply(event.kind);
   const [nameIn, customerRow, contacts] = await Promise.all([
     namesOf(deps.store, scope, event, record),

@@ -3,7 +3,7 @@
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import type { Route } from '@perennial/domain/notice/channel';
 import { type Audience, chatWorthy } from '@perennial/domain/notice/rules';
-import { type ContactRows, contactsToNotify } from '@perennial/domain/notice/subscribers';
+import { type ContactRows, contactsToNotify, subscribersIn } from '@perennial/domain/notice/subscribers';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Store } from '@perennial/features/store';
@@ -65,7 +65,12 @@ export const outsideRecipients = async (
       ];
     case 'customerContact': {
       if (!contacts || (isVendorWork(record) && !addressesCustomer(event))) return [];
-      return contactsToNotify(contacts, record, mailsRequester).map(({ id, email, phone }) => ({
+      // The ticket is news only to the subscribers of the site that it has moved to.
+      const notified =
+        event.kind === 'corrected'
+          ? subscribersIn(contacts).filter(({ register }) => register === 'sites')
+          : contactsToNotify(contacts, record, mailsRequester);
+      return notified.map(({ id, email, phone }) => ({
         id,
         contacts: { email, phone },
         locale,

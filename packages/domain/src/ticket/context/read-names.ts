@@ -58,6 +58,9 @@ const kindOfSite =
   /工厂|仓库|[分子]?公司|有限|生产|基地|园区|厂区|车间|办事处|中心|物流|研发|销售|系统|环境|正式|账套|站点|医疗|器械|科技|\b(?:plant|factory|warehouse|site|office|branch|main|new|the|of|production|medical|erp|co|ltd)\b/g;
 const numberedSite =
   /(?:第?[一二三四五六七八九\d]+号?|[新老东南西北总分])(?:工?厂|仓|园区)|\b(?:plant|factory|site|warehouse) \w\b/g;
+/** Where goods go or come from is not where the fault is. */
+const counterparty =
+  /(?:[发调运寄送转]|发货|调拨)[往到给至]\p{sc=Han}{2,4}|\p{sc=Han}{2,4}[发调运寄送]过?来|\b(?:transfers?|ship\w*|deliver\w*|sent) (?:to|from) \w+/gu;
 const testSystem = /测试(?:环境|系统|账套|库|服务器)|\b(?:test (?:system|server|site)|staging|uat)\b/;
 
 const sharedStart = (a: string, b: string): number => {
@@ -70,15 +73,15 @@ const sharedStart = (a: string, b: string): number => {
 export const sitesIn = <Site extends Named & { staging?: boolean | undefined }>(
   message: string,
   sites: readonly Site[],
-  company: string,
+  company = '',
 ): Site[] => {
   const companyName = plainText(company);
   const names = sites.flatMap(namesOf);
-  const trouble = troubleIn(message);
+  const trouble = troubleIn(message).replace(counterparty, ' ');
   const isInSiteName = names.some(
     (name) => name !== companyName && name.includes(companyName) && trouble.includes(name),
   );
-  const text = isInSiteName ? trouble : trouble.replaceAll(companyName, ' ');
+  const text = isInSiteName || companyName === '' ? trouble : trouble.replaceAll(companyName, ' ');
   const derived = (name: string): string[] => {
     const rest = name.slice(Math.min(...names.map((other) => sharedStart(name, other))));
     const cores = [name, rest].flatMap((one) => one.replace(kindOfSite, ' ').split(/[^\p{L}\d]+/u));

@@ -1,11 +1,13 @@
 /** Finds lot and document numbers in a text: after a label, or by the vendor's patterns. */
 import { maxDataScope } from './rules.ts';
 
-const code = String.raw`(?=[a-z/_-]{0,20}\d)[a-z\d][a-z\d/_-]{2,58}[a-z\d]`;
+const code = String.raw`(?:[记收付转]-?)?(?=[a-z/_-]{0,20}\d)[a-z\d][a-z\d/_-]{2,58}[a-z\d]`;
 const rangeEnd = String.raw`(?: ?(?:到|至|~|to) ?(?=[a-z/_-]{0,20}\d)[a-z\d][a-z\d/_-]{1,59})?`;
-const label = String.raw`批次?号|批次|单据编?号|单号|凭证号|发票号|序列号|\b(?:udi|(?:lot|batch|order|invoice|document|voucher|serial)(?: no\.?| number)?)`;
+const label = String.raw`批次?号|批次|单据编?号|单号?|凭证号?|发票号?|序列号|\b(?:udi|(?:lot|batch|order|invoice|document|voucher|serial)(?: no\.?| number)?)`;
+/** After a comma, digits alone may be a quantity, a date or a telephone number. */
+const separator = '(?: ?[、和] ?|(?:, ?| and )(?=[a-z]))';
 const labelled = new RegExp(
-  `(?:${label})[ :#为是]{0,3}(?!t-\\d)(${code}${rangeEnd}(?: ?[、和] ?${code}){0,20})`,
+  `(?:${label})[ :#为是]{0,3}(?!t-\\d|[\\d.]+[元万个件条张行年])(${code}${rangeEnd}(?:${separator}${code}){0,20})`,
   'gi',
 );
 
@@ -24,7 +26,9 @@ export const numbersLike = (text: string, patterns: readonly string[] = []): str
 
 /** Returns them as a ticket's affected data, or undefined. An ellipsis stands for those that do not fit. */
 export const affectedDataIn = (text: string, patterns?: readonly string[]): string | undefined => {
-  const byLabel = [...normal(text).matchAll(labelled)].flatMap(([, list = '']) => list.split(/ ?[、和] ?/));
+  const byLabel = [...normal(text).matchAll(labelled)].flatMap(([, list = '']) =>
+    list.split(new RegExp(separator, 'i')),
+  );
   const all = [...new Set([...byLabel, ...numbersLike(text, patterns)])].join(', ');
   if (all.length <= maxDataScope) return all || undefined;
   return `${all.slice(0, all.lastIndexOf(', ', maxDataScope - 3))}, …`;

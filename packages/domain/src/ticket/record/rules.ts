@@ -194,6 +194,8 @@ export type TicketRecord = TicketOrigin &
     answered?: SourcedField[];
     /** When such an answer raised the level. The stricter clocks count from then. */
     raisedAt?: number;
+    /** What that answer replaced, until the level changes again. */
+    beforeAnswer?: { level: Level; urgency: Urgency };
     /** The person who opened it, if it was one. */
     openedBy?: string;
     /** Where an imported ticket comes from: its old numbers, when it was opened there, and when it was imported. */

@@ -46,6 +46,7 @@ const runSchema = model('CollectorRun', {
 
 export const evidenceSchema = model('TicketEvidence', {
   collectable: z.boolean().describe('Whether the ticket’s site has collectors'),
+  site: z.string().describe('The ticket’s present site'),
   siteStated: z.boolean().describe('False if the ticket’s site is a guess'),
   runs: z.array(runSchema).describe('The ten newest; those of the ticket’s present site first'),
   timeline: z
@@ -73,7 +74,11 @@ export const evidenceOf = async (deps: IntakeDeps, scope: Scope, ticket: TicketR
     store.collectorRuns.ofTicket(scope.tenant, ticket.no),
     collectingSite(store, system, ticket),
   ]);
-  const head = { collectable: collecting !== undefined, siteStated: sourceOf(ticket, 'site') === 'stated' };
+  const head = {
+    collectable: collecting !== undefined,
+    site: ticket.site,
+    siteStated: sourceOf(ticket, 'site') === 'stated',
+  };
   if (stored.length === 0) return { ...head, runs: [], timeline: [] };
   const sites = await store.registers.getMany(
     system,

@@ -37,7 +37,9 @@ const command = ({ no }, name, body) => box.li.post(`/tickets/${no}/${name}`, bo
 const click = ({ no }, body) =>
   app.request(`/hooks/outage/north/${outageToken(master, 'north', no)}`, { method: 'POST', body });
 const firstClock = async ({ no }) =>
-  (await box.ticket(no)).clocks.find(({ kind, state }) => kind === 'sla' && state !== 'cancelled');
+  (await box.ticket(no)).clocks
+    .toSorted((a, b) => Date.parse(a.dueAt) - Date.parse(b.dueAt))
+    .find(({ kind, state }) => kind === 'sla' && state !== 'cancelled');
 
 test('each value says where it came from, and corrections of guesses are counted', async () => {
   const blocked = await mailed(
@@ -108,6 +110,17 @@ test('the requester answers by the link and can change an answer, until staff co
   expect(Date.parse((await firstClock(ticket)).dueAt)).toBe(Date.parse(ticket.openedAt) + 24 * hour);
 });
 
+test('a requester can take back the level that their answer gave, and no other', async () => {
+  for (const [subject, level] of [
+    ['标签是空白的', 'P3'],
+    ['系统挂了', 'P1'],
+  ]) {
+    const ticket = await mailed(subject);
+    for (const impact of ['module', 'user']) await click(ticket, `impact=${impact}`);
+    expect(await box.ticket(ticket.no)).toMatchObject({ level, urgency: ticket.urgency });
+  }
+});
+
 test('a correction is recorded with the old values, and keeps the level and a breach', async () => {
   const ticket = await mailed('系统挂了', '所有人都登不上，批号 B261201');
   clock.now += 2 * hour;
@@ -152,7 +165,7 @@ test('a refiled ticket keeps its time, its response and only the picked messages
     .map(({ seq }) => seq);
   const requester = { name: '赵强', email: 'zhao@bohai.example' };
   const refile = (over = {}) => command(old, 'refile', { site: bohai.id, requester, messages, ...over });
-  for (const over of [{ site: 'nowhere' }, { site: old.site }, { messages: [99] }])
+  for (const over of [{ site: 'nowhere' }, { site: old.site }, { messages: [99] }, { requester: undefined }])
     expect((await refile(over)).status).toBe(422);
   expect((await box.ticket(old.no)).state).toBe('responded');
 

@@ -34,6 +34,16 @@ const checkRefilable = ({ old, body }: Refiling): void => {
     throw invalidField('/site', 'unchanged', msg('ticket.refileUnchanged'));
 };
 
+/** The requester reads the new customer's mail, so only an agent's own choice makes a stranger one. */
+const checkRequester = async ({ deps: { store }, scope, old, body }: Refiling): Promise<void> => {
+  const { email } = old.requester;
+  const site = await store.registers.get(scope, 'sites', body.site);
+  if (body.requester || !email || !site || site.customer === old.customer) return;
+  const { senders } = await store.senders.find(scope.tenant, 'email', email);
+  if (!senders.some(({ customer }) => customer === site.customer))
+    throw invalidField('/requester', 'required', msg('ticket.refileRequester', { email }));
+};
+
 const pickedEvents = async ({ deps, scope, old, body }: Refiling): Promise<TicketEvent[]> => {
   const events = await everyItem((page) => deps.store.tickets.timeline(scope, old.no, page));
   const picked = events.filter(({ seq, kind }) => body.messages.includes(seq) && isCopyable(kind));
@@ -138,6 +148,7 @@ export const refileTicket = async (refiling: Refiling): Promise<TicketRecord> =>
     throw invalidField('/site', 'refiled', msg('ticket.alreadyRefiled', { no: begun.no }));
   if (begun && old.refiledAs) return begun;
   checkRefilable(refiling);
+  await checkRequester(refiling);
   const events = await pickedEvents(refiling);
   const opened = begun ?? (await openTicket(deps, scope, await requestOf(refiling), now(), key)).record;
   const ticket = await copySteps(refiling, opened, events);

@@ -60,4 +60,9 @@ export const ticketContext = {
   'guesses.confirmed': 'Confirmed',
   'guesses.unchecked': 'Not checked',
   'confirm': 'Confirm: {value}',
+  'refile.reader': 'Who gets the new ticket’s mail?',
+  'refile.same': 'The same requester: {requester}',
+  'refile.another': 'Somebody else',
+  'mail.orOutage':
+    'If the whole system is down, confirm that there too, and we will treat it as an emergency.',
 } as const;

@@ -45,6 +45,8 @@ export const ticket = {
   'ticket.nothingToCorrect': 'Change at least one field.',
   'ticket.moveDuringFix':
     'The site and module cannot change while a fix is being approved or verified. Correct them afterwards.',
+  'ticket.refileRequester':
+    '{email} is not a contact of the new customer, and would get its mail. Give the requester, even if it is the same person.',
   'ticket.staffCorrect': 'Only the service desk can change this now. Write the correction in a message.',
   'ticket.siteOfOtherCustomer':
     '{site} belongs to another customer. Refile the ticket to open it again there.',

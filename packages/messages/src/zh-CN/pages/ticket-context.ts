@@ -61,4 +61,8 @@ export const ticketContext = {
   'guesses.confirmed': '确认无误',
   'guesses.unchecked': '未核对',
   'confirm': '确认：{value}',
+  'refile.reader': '新工单的邮件发给谁？',
+  'refile.same': '仍发给原报告人：{requester}',
+  'refile.another': '改为其他人',
+  'mail.orOutage': '如果整个系统已无法使用，也请在该页面确认，我们将按紧急故障处理。',
 } satisfies Translation<typeof en>;

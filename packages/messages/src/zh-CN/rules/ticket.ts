@@ -39,6 +39,8 @@ export const ticket = {
   'ticket.typeUnchanged': '工单已是该类型。',
   'ticket.nothingToCorrect': '请至少修改一项内容。',
   'ticket.moveDuringFix': '修复方案审批或验证期间不能更改站点和模块，请在结束后更正。',
+  'ticket.refileRequester':
+    '{email} 不是新客户的联系人，却会收到新工单的邮件。请明确指定报告人（同一人也需指定）。',
   'ticket.staffCorrect': '该信息现在只能由服务台更正，请在留言中说明。',
   'ticket.siteOfOtherCustomer': '{site} 属于其他客户，请使用“重新建单”。',
   'ticket.siteOfOtherContract': '{site} 不在本工单的合同范围内，需由服务台“重新建单”。',

@@ -49,6 +49,8 @@ export const noteCorrection = (draft: Draft, body: Body, place: Place | undefine
     data: {
       values: Object.fromEntries([...changed, ...stated].map((field) => [field, body[field] ?? ''])),
       changed,
+      located:
+        changed.includes('site') || (stated.includes('site') && sourceOf(record, 'site') === 'unknown'),
       siteName: (place ?? record).context.siteName,
       oldModule: hasNewModule ? record.module : undefined,
     },
@@ -67,15 +69,24 @@ export const noteCorrection = (draft: Draft, body: Body, place: Place | undefine
   if (answered.length > 0 || record.answered) record.answered = answered;
 };
 
-/** A correction never lowers the level: that takes `priority`, with a reason and a QA review. */
-const raise = (draft: Draft, { byRequester, reason = '' }: Body, at: number): void => {
+/** Lowering the level takes `priority`, with a reason. Only a requester who corrects their own answer undoes its effect. */
+const followMatrix = (
+  draft: Draft,
+  { byRequester, reason = '' }: Body,
+  before: TicketRecord,
+  at: number,
+): void => {
   const { record, terms } = draft.state;
   const level = terms.matrix[record.impact][record.urgency];
-  if (!isStricter(level, record.level) || !isUnresolved(record)) return;
-  if (!byRequester) setLevel(draft, level, reason, at);
-  else if (byRequester.sla) {
+  if (!byRequester) {
+    if (isStricter(level, record.level)) setLevel(draft, level, reason, at);
+  } else if (byRequester.sla && isStricter(level, record.level)) {
     record.raisedAt = byRequester.sla.openedAt;
     inheritSla(draft, byRequester.sla, reason, causeOf(draft, 'releveled', at));
+    record.beforeAnswer = before.beforeAnswer ?? { level: before.level, urgency: before.urgency };
+  } else if (record.beforeAnswer) {
+    const restored = isStricter(level, record.beforeAnswer.level) ? level : record.beforeAnswer.level;
+    if (restored !== record.level) setLevel(draft, restored, reason, at);
   }
 };
 
@@ -92,7 +103,8 @@ export const correct: Handler<'correct'> = (draft, body, at) => {
   record.requester = body.requester ?? record.requester;
   record.channel = body.channel ?? record.channel;
   record.impact = body.impact ?? record.impact;
-  record.urgency = body.urgency ?? record.urgency;
+  const { urgency } = (body.byRequester && body.impact && record.beforeAnswer) || record;
+  record.urgency = body.urgency ?? urgency;
   const dataScope = body.dataScope ?? before.context.dataScope;
   if (dataScope) record.context.dataScope = dataScope;
   else delete record.context.dataScope;
@@ -106,5 +118,6 @@ export const correct: Handler<'correct'> = (draft, body, at) => {
   const isInQueue = isUnresolved(record) && !record.assignee && record.group === routedGroup(before);
   const group = routedGroup(record);
   if (isInQueue && group !== undefined && group !== record.group) assign(draft, { group }, at);
-  if (record.impact !== before.impact || record.urgency !== before.urgency) raise(draft, body, at);
+  const isReassessed = record.impact !== before.impact || record.urgency !== before.urgency;
+  if (isReassessed && isUnresolved(record)) followMatrix(draft, body, before, at);
 };

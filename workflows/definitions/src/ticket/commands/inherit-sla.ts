@@ -40,6 +40,8 @@ const pinClocks = ({ state }: Draft, { level, openedAt }: StricterSla): void => 
 };
 
 export const inheritSla = (draft: Draft, sla: StricterSla, reason: string, cause: Cause): void => {
+  // The level now has another reason than the requester's answer.
+  delete draft.state.record.beforeAnswer;
   for (const clock of sla.clocks) inherit(draft, clock, cause);
   if (!isStricter(sla.level, draft.state.record.level)) return;
   pinClocks(draft, sla);

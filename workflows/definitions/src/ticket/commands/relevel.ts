@@ -11,6 +11,7 @@ export const relevel = (draft: Draft, level: Level, reason: string, at: number):
   const old = record.level;
   if (old === 'P1' || level === 'P1')
     for (const guess of outageGuesses) settleGuess(draft, guess, guess === 'outage' && level === 'P1');
+  delete record.beforeAnswer;
   record.level = level;
   record.levelReason = reason;
   draft.emit({ kind: 'releveled', at, data: { old, level }, reason });

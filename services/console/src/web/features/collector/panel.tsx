@@ -47,7 +47,7 @@ export const EvidencePanel = ({ ticket }: { ticket: Ticket }) => {
     run && !data.siteStated && c('guessed'),
   ];
   return (
-    <Paper component="section" aria-label={title} tabIndex={0} withBorder p="sm" className={classes.panel}>
+    <Paper component="section" aria-label={title} withBorder p="sm" className={classes.panel}>
       <Stack gap={8}>
         <Group justify="space-between" align="flex-start" gap="xs" wrap="nowrap">
           <div>

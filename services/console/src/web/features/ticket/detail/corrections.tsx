@@ -23,7 +23,7 @@ type Props = { ticket: TicketDetail; onClose: () => void };
 const [optional, half] = [true, true] as const;
 const requesterKeys = ['name', 'email', 'phone'];
 
-const requesterFields = (t: Translate, { requester }: TicketDetail): Field[] => [
+const requesterFields = (t: Translate, requester: TicketDetail['requester']): Field[] => [
   { kind: 'line', name: 'name', label: t('common.requester'), initially: requester.name },
   { kind: 'email', name: 'email', label: t('newTicket.email'), initially: requester.email, optional, half },
   { kind: 'line', name: 'phone', label: t('newTicket.phone'), initially: requester.phone, optional, half },
@@ -68,7 +68,7 @@ export const CorrectionForm = ({ ticket: current, onClose }: Props) => {
       half,
       choices: choicesOf(ticketChannels, (one) => t(`channel.${one}`)),
     },
-    ...requesterFields(t, ticket),
+    ...requesterFields(t, ticket.requester),
     { kind: 'line', name: 'reason', label: t('common.reason'), optional },
   ];
   const bodyOf = (values: Values): object => {
@@ -132,7 +132,18 @@ export const RefileForm = ({ ticket, onClose }: Props) => {
       })),
     },
     { kind: 'line', name: 'title', label: t('common.title'), initially: ticket.title },
-    ...requesterFields(t, ticket),
+    {
+      kind: 'radios',
+      name: 'reader',
+      label: s('refile.reader'),
+      choices: [
+        { value: 'same', label: s('refile.same', { requester: Object.values(ticket.requester).join(' ') }) },
+        { value: 'another', label: s('refile.another') },
+      ],
+    },
+    ...requesterFields(t, { name: '' }).map(
+      (field): Field => ({ ...field, when: ({ reader }) => reader === 'another' }),
+    ),
     {
       kind: 'instant',
       name: 'reportedAt',
@@ -145,7 +156,7 @@ export const RefileForm = ({ ticket, onClose }: Props) => {
   ];
   const bodyOf = (values: Values): object => ({
     ...given(values, 'site', 'title'),
-    requester: given(values, ...requesterKeys),
+    requester: values.reader === 'same' ? ticket.requester : given(values, ...requesterKeys),
     ...(values.reportedAt && { reportedAt: instantOf(values.reportedAt) }),
     messages: messages.map(({ seq }) => seq).filter((seq) => values[`message${seq}`]),
   });
