@@ -195,3 +195,18 @@ test('without an agent nothing is acknowledged by the system', async () => {
   const event = (await t.timeline()).find((e) => e.kind === 'acknowledged');
   expect(event?.actor).toMatchObject({ id: 'li-wei', kind: 'person' });
 });
+
+test('a ticket that has moved runs its checks at the new site', async () => {
+  const ticket = await opened(temporal.client, { tenant: freshName('t'), openedAt: Date.now() });
+  const { module, context } = ticket.record;
+  const checked = { ...context, automatedChecks: [{ id: 'posting', kind: 'function' }] };
+  const place = { site: 'second-plant', module, context: checked, terms: aTicket().terms };
+  await ticket.say(aCommand('triage', { class: 'data', place }));
+  await ticket.say(aCommand('respond', aPlan));
+  await ticket.say(aCommand('start', {}));
+  await ticket.say(aCommand('propose-fix', { summary: 'Restore the rule' }));
+  // No site is registered here, so the result names the one that was looked up.
+  await until(async () =>
+    expect((await ticket.read()).record.fix.checks[0].evidence).toContain('second-plant'),
+  );
+});

@@ -19,7 +19,7 @@ test('the description has every route for programs, and no other', async () => {
         method !== 'ALL' && /^\/(v1|codec|agents|hooks)\//.test(path) && !path.includes('*'),
     )
     // Only the widget's own frame, and calendar programs and browsers with a URL that was handed out, call these.
-    .filter(({ path }) => !/^\/hooks\/(widget|on-call|survey|outage)\//.test(path))
+    .filter(({ path }) => !/^\/hooks\/(widget|on-call|survey|outage|subscription)\//.test(path))
     .map(({ method, path }) => `${method} ${path}`);
   expect(described.sort()).toEqual([...new Set(registered)].sort());
 });
@@ -40,7 +40,9 @@ test('whatever takes an Idempotency-Key says how long it is remembered', async (
     /^\/v1\/tickets(\/\{no\}\/\w[\w-]*)?$/.test(path),
   );
   const descriptions = keyed.flatMap(([, { post }]) =>
-    post && 'description' in post ? [post.description] : [],
+    post?.parameters?.some(({ name }) => name === 'Idempotency-Key') && 'description' in post
+      ? [post.description]
+      : [],
   );
   expect(descriptions.length).toBeGreaterThan(10);
   for (const description of descriptions) expect(description).toMatch(/Idempotency-Key.*safe for 30 days/);

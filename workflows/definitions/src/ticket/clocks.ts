@@ -79,3 +79,9 @@ export const cancelClocks = (state: TicketState, which: (clock: Clock) => boolea
     if ((clock.state === 'running' || clock.state === 'paused') && which(clock))
       putClock(state, { ...clock, state: 'cancelled' });
 };
+
+const copyingMs = 60_000;
+
+/** A refiled ticket is overdue until its earlier steps are copied, and must not announce a breach that they withdraw. */
+export const copyingUntil = ({ record: { refiledFrom, enteredAt } }: TicketState): number =>
+  refiledFrom && enteredAt ? enteredAt + copyingMs : 0;

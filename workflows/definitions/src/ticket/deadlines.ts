@@ -4,7 +4,7 @@ import type { Clock } from '@perennial/domain/sla/rules';
 import { lacksChangeRecord } from '@perennial/domain/ticket/record/rules';
 import { isEnded } from '@perennial/domain/ticket/rules';
 import { queueCall } from './calls.ts';
-import { openDuties } from './clocks.ts';
+import { copyingUntil, openDuties } from './clocks.ts';
 import type { Draft } from './draft.ts';
 import { clockDue } from './settle-clocks.ts';
 import type { TicketState } from './state.ts';
@@ -46,7 +46,9 @@ const ofClocks = (state: TicketState): Deadline[] =>
     ? []
     : state.record.clocks.flatMap((clock) => {
         const at = nextInstant(clock);
-        return at === undefined ? [] : [{ at, label: `${clock.name} ${labelOf(clock, at)}` }];
+        return at === undefined
+          ? []
+          : [{ at: Math.max(at, copyingUntil(state)), label: `${clock.name} ${labelOf(clock, at)}` }];
       });
 
 /** The next deadline; the label names the timer in Temporal UI. */

@@ -1,7 +1,7 @@
 /** Applies clock plans and emits what follows from them: breaches, withdrawn breaches and due updates. */
 import { type Cause, planned, planRequestOf, settleClock } from '@perennial/domain/sla/clock/rules';
 import type { Clock, PlanRequest, PlanResult } from '@perennial/domain/sla/rules';
-import { clockNamed, putClock } from './clocks.ts';
+import { clockNamed, copyingUntil, putClock } from './clocks.ts';
 import type { Draft } from './draft.ts';
 import { escalate } from './escalate.ts';
 
@@ -80,7 +80,8 @@ export const handlePlans = (draft: Draft, requests: PlanRequest[], plans: PlanRe
     const pending = state.toPlan.find((p) => p.name === plan.key);
     if (!clock || !pending || !matchesRequest(requests[i], clock)) continue;
     state.toPlan = state.toPlan.filter((p) => p !== pending);
-    report(draft, exchanged(clock, planned(clock, plan, now, pending.cause)), now, pending.cause);
+    const judgedAt = now < copyingUntil(state) ? state.lastCommandAt : now;
+    report(draft, exchanged(clock, planned(clock, plan, now, pending.cause)), judgedAt, pending.cause);
   }
 };
 

@@ -28,13 +28,13 @@ const sitesOf = async (
   return sites.map((site) => ({
     id: site.id,
     label: site.name,
-    names: [site.name],
+    names: [site.name, ...(site.shortNames ?? [])],
     modules: all
       .filter(({ id }) => site.modules.length === 0 || site.modules.includes(id))
-      .map(({ id, name, nameZh = name }) => ({
+      .map(({ id, name, nameZh = name, shortNames = [] }) => ({
         id,
         label: chat.locale === 'en' ? name : nameZh,
-        names: [name, nameZh],
+        names: [name, nameZh, ...shortNames],
       })),
   }));
 };

@@ -49,7 +49,9 @@ const pickedEvents = async ({ deps, scope, old, body }: Refiling): Promise<Ticke
   const picked = events.filter(({ seq, kind }) => body.messages.includes(seq) && isCopyable(kind));
   const seq = body.messages.find((one) => !picked.some((event) => event.seq === one));
   if (seq !== undefined) throw invalidField('/messages', 'unknown', msg('ticket.noSuchMessage', { seq }));
-  return events.filter((event) => picked.includes(event) || event.kind === 'acknowledged');
+  return events.filter(
+    (event) => picked.includes(event) || event.kind === 'acknowledged' || event.kind === 'triaged',
+  );
 };
 
 const requestOf = async ({ deps, scope, old, body }: Refiling): Promise<OpenRequest> => {
@@ -117,6 +119,8 @@ const copySteps = async (
       await give('set-fields', asAgent, { fields: {}, validated });
     } else if (kind === 'acknowledged' && current.next.includes('acknowledge')) {
       await give('acknowledge', event, {});
+    } else if (kind === 'triaged' && (old.type === 'request' ? old.requestKind : old.class)) {
+      await give('triage', event, { class: old.class, requestKind: old.requestKind });
     } else if (kind === 'responded' && old.plan && current.next.includes('respond')) {
       const { at: _at, by: _by, ...plan } = old.plan;
       await give('respond', event, plan);

@@ -14,7 +14,7 @@ export const refileRoute: Routes = (app, deps) => {
     permission: 'command:cancel',
     summary: 'Cancel a ticket of the wrong customer, and open it again for the right one',
     description: 'Returns the new ticket. If the request times out, repeat it.',
-    tag: 'Tickets',
+    tag: 'Ticket commands',
     body: refileBody,
     response: ticketSchema,
     handle: async (c, { readBody }) => {
