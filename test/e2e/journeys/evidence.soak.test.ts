@@ -124,6 +124,8 @@ test('the second plant’s outage pages, shows its cause, and is answered to its
     { ended: { how: 'acknowledged' } },
   ]);
 
+  await expect.poll(async () => (await call('GET', `/v1/tickets/${no}`)).assignee).toBe('li-wei');
+
   await release();
   await button(panel, '重新采集').click();
   await panel.getByText(/^数据库阻塞.*未见异常/).waitFor(longWait);

@@ -1,3 +1,5 @@
+import type { FieldSources } from '../ticket/context/rules.ts';
+
 export const replyVariables = [
   'requester',
   'agent',
@@ -29,3 +31,10 @@ export const commaSeparated = (text = ''): string[] =>
     .split(/[,，]/)
     .map((one) => one.trim())
     .filter(Boolean);
+
+/** The value of `{{site}}` or `{{module}}`. It is empty for a default, which the customer would read as a fact. */
+export const knownName = (
+  { sources }: { sources?: FieldSources },
+  field: 'site' | 'module',
+  name = '',
+): string => (sources?.[field] === 'unknown' ? '' : name);

@@ -2,13 +2,20 @@ import type { TicketEvent } from '../audit/rules.ts';
 import { fieldPattern } from '../request-type/match.ts';
 import type { FieldValue, RequestType } from '../request-type/rules.ts';
 import { escapeRegExp } from '../text/escape-regexp.ts';
+import type { Correction } from '../ticket/commands/rules.ts';
 import { attachmentsOf } from '../ticket/message/rules.ts';
 import type { TicketRecord } from '../ticket/record/rules.ts';
 import { exchangeKinds, wordsIn } from '../ticket/turn/rules.ts';
 import type { TicketRule } from './rules.ts';
 
 type Test = Pick<TicketRule, 'conditions' | 'subject' | 'wholeWords'>;
-type Content = { texts: string[]; channel: string; tags: string[]; fields: FieldValue[] };
+type Content = {
+  texts: string[];
+  channel: string;
+  module: string | undefined;
+  tags: string[];
+  fields: FieldValue[];
+};
 
 const anyOf = (wanted: readonly string[] | undefined, ...values: (string | undefined)[]): boolean =>
   wanted?.some((one) => values.includes(one)) ?? true;
@@ -28,9 +35,17 @@ const hasKeyword = (texts: string[], keywords: string[], wholeWords = false): bo
     .some((word) => (wholeWords ? wordPattern(word).test(text) : text.includes(word)));
 };
 
-const ofTicket = ({ title, description, channel, tags = [], fields = [] }: TicketRecord): Content => ({
+const ofTicket = ({
+  title,
+  description,
+  channel,
+  module,
+  tags = [],
+  fields = [],
+}: TicketRecord): Content => ({
   texts: [title, description, ...fields.map(({ text }) => text)],
   channel,
+  module,
   tags,
   fields,
 });
@@ -51,6 +66,10 @@ const ofEvent = (event: TicketEvent): Partial<Content> => {
     const fields = added<FieldValue>(event, '/fields');
     return { fields, texts: fields.map(({ text }) => text) };
   }
+  if (kind === 'corrected') {
+    const { title = '', description = '', dataScope = '', module }: Correction = Object(data.values);
+    return { texts: [title, description, dataScope], module };
+  }
   if (!exchangeKinds.includes(kind)) return {};
   const texts = [String(data.subject ?? ''), wordsIn(event), ...attachmentsOf(event).map(({ name }) => name)];
   return kind === 'message-received'
@@ -64,8 +83,10 @@ const isValue = ({ subject }: Test, wanted: string, text: string): boolean =>
 /** `ticket` is the ticket after the event. */
 export const meetsConditions = (ticket: TicketRecord, rule: Test, event?: TicketEvent): boolean => {
   const { field, keywords, ...wanted } = rule.conditions;
-  const { texts, channel, tags, fields } = {
+  const { texts, channel, module, tags, fields } = {
     ...ofTicket(ticket),
+    // A default is not the ticket's module.
+    ...(rule.subject === 'event' && ticket.sources?.module === 'unknown' && { module: undefined }),
     ...(event && rule.subject === 'event' && ofEvent(event)),
   };
   return (
@@ -73,7 +94,7 @@ export const meetsConditions = (ticket: TicketRecord, rule: Test, event?: Ticket
     anyOf(wanted.levels, ticket.level) &&
     anyOf(wanted.channels, channel) &&
     anyOf(wanted.customers, ticket.customer) &&
-    anyOf(wanted.modules, ticket.module) &&
+    anyOf(wanted.modules, module) &&
     anyOf(wanted.requestTypes, ticket.requestType?.no) &&
     anyOf(wanted.tags, ...tags) &&
     (!wanted.unassigned || ticket.assignee === undefined) &&

@@ -10,6 +10,7 @@ import { collectorMessages } from './messages.ts';
 const sheet = ({
   runs: [run],
   site,
+  timeZone,
   siteStated,
   timeline,
   outputs = [],
@@ -21,7 +22,9 @@ const sheet = ({
     joined(
       ' · ',
       t('title', { site: run.siteName }),
-      run.endedAt ? t('collectedAt', { at: formatTime(run.endedAt) }) : t('running'),
+      run.endedAt
+        ? t('collectedAt', { at: `${formatTime(run.endedAt, timeZone)} (${timeZone})` })
+        : t('running'),
       !siteStated && t('guessed'),
     ),
     lines(
@@ -30,7 +33,7 @@ const sheet = ({
       run.normal,
       run.output === 'expired' && t('expired', { days: collectorLimits.outputDays }),
     ),
-    lines(...timeline.map(({ at, text }) => `${formatTime(at)}  ${oneLine(text)}`)),
+    lines(...timeline.map(({ at, text }) => `${formatTime(at, timeZone)}  ${oneLine(text)}`)),
     ...outputs.map(({ kind, text }) => lines(t(`kind.${kind}`), text)),
   );
 };

@@ -7,6 +7,7 @@ import { isUnresolved } from '@perennial/domain/ticket/outage';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
+import { sameOutage } from '../ticket/same-outage.ts';
 import { isOutagePaged } from './paged-outage.ts';
 import { endPaging, ofSubject, startPaging } from './write.ts';
 
@@ -40,16 +41,48 @@ const hasOnCall = async ({ rows }: StoreContext, session: Session, tenant: strin
   );
 };
 
-/** A report that was taken for a known outage may be the first one at the site that it is moved to. */
-const isMovedUnpaged = async (
+const isUnattended = async (
   { rows }: StoreContext,
   session: Session,
-  { record, event }: TicketChange,
+  ticket: TicketRecord,
 ): Promise<boolean> => {
-  const { tenant, no, level, milestones } = record;
-  if (level !== 'P1' || milestones.acknowledgedAt !== undefined || !isUnresolved(record)) return false;
-  if (!event.changes.some(({ path }) => path === '/site')) return false;
+  const { tenant, no, level, milestones } = ticket;
+  if (level !== 'P1' || milestones.acknowledgedAt !== undefined || !isUnresolved(ticket)) return false;
   return !(await rows.pagings.findOne(ofSubject(tenant, { kind: 'ticket', id: no }), { session }));
+};
+
+const page = async (
+  store: StoreContext,
+  session: Session,
+  ticket: TicketRecord,
+  { seq, kind }: { seq: number; kind?: EventKind },
+): Promise<void> => {
+  const { tenant, no, title } = ticket;
+  if (!(await hasOnCall(store, session, tenant))) return;
+  const isReport = ticket.outageAt !== undefined && kind !== 'reopened';
+  if (isReport && (await isOutagePaged(store, session, ticket))) return;
+  await startPaging(store, session, {
+    tenant,
+    id: `${no}-${seq}`,
+    subject: { kind: 'ticket', id: no },
+    title,
+  });
+};
+
+/** One report pages for all of an outage. When one is moved, lowered or cancelled, these may have nobody paged for them. */
+const exposedBy = async (
+  store: StoreContext,
+  session: Session,
+  change: TicketChange,
+): Promise<TicketRecord[]> => {
+  const { record, event } = change;
+  const othersAt = (site: string) => sameOutage(store.rows, { ...record, site }, store.now(), session);
+  const oldSite = event.changes.find(({ path }) => path === '/site')?.old;
+  if (typeof oldSite === 'string') return [record, ...(await othersAt(oldSite))];
+  // Somebody who merges a report that they have acknowledged knows of the outage.
+  const isKnown = record.merged !== undefined && record.milestones.acknowledgedAt !== undefined;
+  const isCancelled = event.kind === 'cancelled' && record.level === 'P1' && !isKnown;
+  return isCancelled || effectOf(change) === 'lowered' ? othersAt(record.site) : [];
 };
 
 export const followTickets = async (
@@ -58,18 +91,15 @@ export const followTickets = async (
   changes: readonly TicketChange[],
 ): Promise<void> => {
   for (const change of changes) {
-    const effect = (await isMovedUnpaged(store, session, change)) ? 'start' : effectOf(change);
-    if (effect === undefined) continue;
-    const { record, event } = change;
-    const { tenant, no, title } = record;
-    const subject = { kind: 'ticket', id: no } as const;
-    if (effect !== 'start') {
+    const { record, event, untold } = change;
+    const effect = effectOf(change);
+    if (effect !== undefined && effect !== 'start') {
       const ended = { how: effect, at: event.at, by: event.actor.id };
-      await endPaging(store, session, ofSubject(tenant, subject), ended);
-    } else if (!change.untold && (await hasOnCall(store, session, tenant))) {
-      const isReport = record.outageAt !== undefined && event.kind !== 'reopened';
-      if (isReport && (await isOutagePaged(store, session, record))) continue;
-      await startPaging(store, session, { tenant, id: `${no}-${event.seq}`, subject, title });
+      await endPaging(store, session, ofSubject(record.tenant, { kind: 'ticket', id: record.no }), ended);
     }
+    if (untold) continue;
+    if (effect === 'start') await page(store, session, record, event);
+    for (const ticket of await exposedBy(store, session, change))
+      if (await isUnattended(store, session, ticket)) await page(store, session, ticket, { seq: ticket.seq });
   }
 };

@@ -47,6 +47,7 @@ const runSchema = model('CollectorRun', {
 export const evidenceSchema = model('TicketEvidence', {
   collectable: z.boolean().describe('Whether the ticket’s site has collectors'),
   site: z.string().describe('The ticket’s present site'),
+  timeZone: z.string().describe('Of that site. The findings state times in it'),
   siteStated: z.boolean().describe('False if the ticket’s site is a guess'),
   runs: z.array(runSchema).describe('The ten newest; those of the ticket’s present site first'),
   timeline: z
@@ -77,6 +78,7 @@ export const evidenceOf = async (deps: IntakeDeps, scope: Scope, ticket: TicketR
   const head = {
     collectable: collecting !== undefined,
     site: ticket.site,
+    timeZone: ticket.context.timeZone,
     siteStated: sourceOf(ticket, 'site') === 'stated',
   };
   if (stored.length === 0) return { ...head, runs: [], timeline: [] };

@@ -74,7 +74,14 @@ export const newContentOf = async (
   const text = adoption?.text ?? message.text;
   if (channel !== 'email' || tickets.length === 0 || adoption?.text)
     return { text, added: text, subject: bareSubject(subject), ...(quoted && { quoted }) };
-  const conversation = await conversationOf(store, message, tickets);
+  // A reply may quote our mail about the ticket that this one replaces.
+  const from = tickets[0]?.refiledFrom;
+  const replaced = from === undefined ? undefined : await store.tickets.get(vendorScope(message), from);
+  const conversation = await conversationOf(
+    store,
+    message,
+    replaced ? [replaced.record, ...tickets] : tickets,
+  );
   return {
     // Earlier releases folded a mail before they stored it.
     ...foldQuotes(quoted ? `${text}\n\n${quoted}` : text, conversation),

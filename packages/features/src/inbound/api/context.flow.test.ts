@@ -86,6 +86,42 @@ test('only stated sites suppress a page, and a report that is moved elsewhere pa
   expect(await pages(repeat)).toBe(1);
 });
 
+test.each([
+  ['merge', (into) => ({ into })],
+  ['cancel', () => ({ reason: 'a mistake' })],
+  ['priority', () => ({ level: 'P3', reason: 'one printer' })],
+  ['correct', () => ({ site: 'cd' })],
+])('after %s on the report that paged, the next one pages', async (name, bodyOf) => {
+  const report = () => mailed('系统挂了', '', { intent: { kind: 'open', site: first.id } });
+  const [paged, ...others] = [await report(), await report(), await report()];
+  await command(paged, name, bodyOf(others[0].no));
+  expect(await Promise.all(others.map(pages))).toEqual([1, 0]);
+});
+
+test('refiling ends the sender’s link to the wrong customer, and a quote of the old ticket is folded', async () => {
+  const address = 'stranger@example.org';
+  const text = '标签打印出来全是空白的，换了打印机也一样。';
+  const { id } = await box.receive({ address, text });
+  const { ticket: no } = (await box.li.post(`/inbound/${id}/adopt`, { customer: 'acme', remember: true }))
+    .json;
+  await command({ no }, 'refile', {
+    site: bohai.id,
+    requester: { name: '周', email: address },
+    messages: [],
+  });
+  expect((await box.receive({ address, subject: '查询', text: '' })).outcome).toBe('triage');
+  expect((await box.receive({ address, thread: no, text: `还是这样\n\n> ${text}` })).text).toBe('还是这样');
+});
+
+test('a merge keeps the other site’s subscribers among those who get a reply', async () => {
+  const contacts = [{ name: '经理', email: 'manager@acme.example', subscribed: true }];
+  await box.put('sites', { ...(await store.registers.get(lead, 'sites', 'cd')), contacts });
+  const [target, duplicate] = [await mailed('苏州的标签是空白的'), await mailed('成都的标签是空白的')];
+  expect([target, duplicate].map(({ replyReaders }) => replyReaders.includes('经理'))).toEqual([false, true]);
+  await command(duplicate, 'merge', { into: target.no });
+  expect((await box.ticket(target.no)).replyReaders).toContain(contacts[0].email);
+});
+
 test('the requester answers by the link and can change an answer, until staff correct it', async () => {
   const ticket = await mailed('标签是空白的');
   clock.now += 5 * hour;

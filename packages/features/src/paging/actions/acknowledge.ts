@@ -13,7 +13,13 @@ export const acknowledgeTicket = async (
   receivedAt: number,
 ): Promise<boolean> => {
   if (!ticket.next.includes('acknowledge')) return false;
-  const head = { id: `acknowledge:${actor.id}:${receivedAt}`, actor, receivedAt, requestId };
+  const head = {
+    id: `acknowledge:${actor.id}:${receivedAt}`,
+    actor,
+    receivedAt,
+    requestId,
+    ...(actor.kind === 'person' && { selfAssign: true as const }),
+  };
   try {
     await giveCommand(deps, ticket, envelopeOf('acknowledge', head, {}));
     return true;

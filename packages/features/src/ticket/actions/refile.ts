@@ -2,6 +2,7 @@
  * Replaces a ticket that was filed under the wrong customer, contract or time. The new one is opened first, so that a
  * refusal loses nothing. Every step is idempotent, so repeating the request completes an interrupted one.
  */
+
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import { DomainError, invalidField } from '@perennial/domain/errors';
 import type { Actor, Scope } from '@perennial/domain/scope/rules';
@@ -15,6 +16,7 @@ import type { RefileBody } from '@perennial/domain/ticket/schema';
 import { msg } from '@perennial/messages/message';
 import { contextMessages } from '@perennial/messages/ticket-context';
 import { everyItem } from '@perennial/store/every-item';
+import { linkId } from '@perennial/store/inbound/row';
 import type { UseCaseDeps } from '../../deps.ts';
 import { envelopeOf } from './envelope.ts';
 import { giveCommand } from './give-command.ts';
@@ -141,6 +143,16 @@ const copySteps = async (
   return current;
 };
 
+/** The link that filed this ticket wrongly would also let its sender read the status of the old customer's tickets. */
+const unlinkSender = async ({ deps: { store }, scope, old }: Refiling, reason: string): Promise<void> => {
+  const first = old.inbound === undefined ? undefined : await store.inbound.get(scope, old.inbound);
+  if (!first) return;
+  const id = linkId(first.channel, first.from.address);
+  const links = await store.senders.links(scope);
+  if (links.some((link) => link.id === id && link.sender.customer === old.customer))
+    await store.senders.unlink(scope, id, reason);
+};
+
 /** Returns the new ticket. */
 export const refileTicket = async (refiling: Refiling): Promise<TicketRecord> => {
   const { deps, scope, old, body } = refiling;
@@ -156,6 +168,7 @@ export const refileTicket = async (refiling: Refiling): Promise<TicketRecord> =>
   const events = await pickedEvents(refiling);
   const opened = begun ?? (await openTicket(deps, scope, await requestOf(refiling), now(), key)).record;
   const ticket = await copySteps(refiling, opened, events);
+  if (ticket.customer !== old.customer) await unlinkSender(refiling, `${old.no} → ${ticket.no}`);
   // The old customer reads this, so it names neither the new ticket nor its customer.
   const { locale = 'zh-CN' } = (await store.registers.get(scope, 'customers', old.customer)) ?? {};
   await giveCommand(deps, old, {

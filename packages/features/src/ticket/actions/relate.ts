@@ -1,12 +1,15 @@
 /** Commands that change two tickets. Each half is idempotent, so repeating the command completes an interrupted one. */
 
 import { DomainError, invalidField, isRefusal } from '@perennial/domain/errors';
+import { contactsToNotify } from '@perennial/domain/notice/subscribers';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Envelope } from '@perennial/domain/ticket/commands/rules';
+import { sourceOf } from '@perennial/domain/ticket/context/rules';
 import { isUnresolved } from '@perennial/domain/ticket/outage';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { listLimits } from '@perennial/domain/ticket/rules';
 import { msg } from '@perennial/messages/message';
+import { contactRowsOf } from '@perennial/store/delivery/contact-rows';
 import type { UseCaseDeps } from '../../deps.ts';
 import { earlierClocks } from './earlier-clocks.ts';
 import { giveCommand } from './give-command.ts';
@@ -60,6 +63,13 @@ const endDuplicate = async (deps: Deps, scope: Scope, source: TicketRecord, enve
   });
 };
 
+/** The subscribers of the duplicate's site, who are asked to follow a ticket at another. */
+const siteSubscribers = async ({ store }: Deps, scope: Scope, ticket: TicketRecord): Promise<string[]> =>
+  contactsToNotify(await contactRowsOf(store, scope, ticket), ticket).flatMap(
+    ({ register, subscribed, email }) =>
+      register === 'sites' && subscribed && email ? email.toLowerCase() : [],
+  );
+
 /** Returns the merged ticket. Its requester gets the target's mail from now on. */
 export const mergeTickets = async (
   deps: Deps,
@@ -79,7 +89,9 @@ export const mergeTickets = async (
     throw invalidField('/into', 'noSla', msg('ticket.mergeWithoutSla', { no: source.no, into }));
   const merged = isRepeat ? source : await endDuplicate(deps, scope, source, envelope);
   const { no, title, tags = [], watchers = [], cc = [], requester, level, openedAt } = merged;
-  const addresses = [requester.email?.toLowerCase() ?? [], cc].flat();
+  const isSameSite = merged.site === target.site && sourceOf(target, 'site') !== 'unknown';
+  const subscribers = isSameSite ? [] : await siteSubscribers(deps, scope, merged);
+  const addresses = [requester.email?.toLowerCase() ?? [], cc, subscribers].flat();
   const running = merged.clocks.filter(({ name }) => merged.merged?.clocks?.includes(name));
   const own = target.requester.email?.toLowerCase();
   await giveCommand(deps, target, {

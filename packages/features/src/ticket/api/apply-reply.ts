@@ -1,7 +1,7 @@
 /** Sends a saved reply and runs its actions, as ordinary commands of the caller. */
 import { DomainError, invalidField } from '@perennial/domain/errors';
 import type { RecordOf } from '@perennial/domain/record/define';
-import { commaSeparated, fillReply } from '@perennial/domain/saved-reply/fill';
+import { commaSeparated, fillReply, knownName } from '@perennial/domain/saved-reply/fill';
 import type { savedReply } from '@perennial/domain/saved-reply/record';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
@@ -53,8 +53,8 @@ const fill = async (
     ticket: ticket.no,
     title: ticket.title,
     customer: customer?.name ?? '',
-    site: ticket.context.siteName,
-    module: (locale === 'zh-CN' ? module?.nameZh : undefined) ?? module?.name ?? '',
+    site: knownName(ticket, 'site', ticket.context.siteName),
+    module: knownName(ticket, 'module', (locale === 'zh-CN' ? module?.nameZh : undefined) ?? module?.name),
   });
   return { text, locale };
 };

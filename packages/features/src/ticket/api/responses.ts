@@ -335,6 +335,10 @@ export const ticketSchema = model('Ticket', {
 
 export const ticketDetailSchema = model('TicketDetail', {
   ...ticketSchema.shape,
+  replyReaders: z
+    .array(z.string())
+    .optional()
+    .describe('Who is sent a public reply. For those who can write one'),
   entitlement: entitlementDrawSchema.optional(),
   files: z
     .array(z.object({ sha256: z.string(), name: z.string(), type: z.string(), bytes: z.number() }))

@@ -1,4 +1,7 @@
+import { replyReaders } from '@perennial/domain/notice/subscribers';
+import { isAgent } from '@perennial/domain/ticket/access';
 import { route } from '@perennial/service-kit/route';
+import { contactRowsOf } from '@perennial/store/delivery/contact-rows';
 import type { Routes } from '../../api-deps.ts';
 import { ticketEntitlementView } from '../../entitlement/api/index.ts';
 import { findTicket } from './find.ts';
@@ -21,7 +24,7 @@ export const showRoute: Routes = (app, { store, now, urls }) => {
       const { scope } = c.var;
       const { record } = await findTicket(store, scope, c.req.param('no'));
       const { assignee, plan, fix } = record;
-      const [reader, entitlement, approval, files, names] = await Promise.all([
+      const [reader, entitlement, approval, files, names, contacts] = await Promise.all([
         readerOf({ store, now }, scope, [record]),
         store.entitlements.ofTicket(scope, record.no),
         approvalOf(store, scope, record),
@@ -31,6 +34,7 @@ export const showRoute: Routes = (app, { store, now, urls }) => {
           ...(plan?.nextSteps.map(({ owner }) => owner) ?? []),
           ...(fix?.checks.map(({ by }) => by) ?? []),
         ]),
+        isAgent(scope) ? contactRowsOf(store, scope, record) : undefined,
       ]);
       return c.json({
         ...ticketView(record, scope, { ...reader, approval }, urls),
@@ -40,6 +44,7 @@ export const showRoute: Routes = (app, { store, now, urls }) => {
           type,
           bytes,
         })),
+        replyReaders: contacts && replyReaders(contacts, record).map(({ name }) => name),
         names: Object.fromEntries(names),
         ...(entitlement ? { entitlement: ticketEntitlementView(entitlement) } : {}),
       });

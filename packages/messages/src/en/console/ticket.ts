@@ -194,9 +194,8 @@ export const ticket = {
   'composer.replySend': 'Send reply',
   'composer.noteSend': 'Add note',
   'composer.messageSend': 'Send message',
-  'composer.noAddress':
-    'Not sent to {name}, who has no email address on this ticket. {cc, plural, =0 {It can reach only the customer’s contacts. Add the address to CC.} other {It goes to # in CC.}}',
-  'composer.replyAudience': '{cc, plural, =0 {To {name}} other {To {name} and # in CC}}',
+  'composer.replyAudience': 'To {names}{more, plural, =0 {} other { and # more}}',
+  'composer.noAddress': 'Not sent to {name}, who has no email address.',
   'composer.noteAudience': 'The customer cannot see this',
   'composer.colleagues': 'Colleagues',
   'composer.notifies': 'Notifies {names}',

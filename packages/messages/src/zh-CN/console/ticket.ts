@@ -195,9 +195,8 @@ export const ticket = {
   'composer.replySend': '发送回复',
   'composer.noteSend': '添加备注',
   'composer.messageSend': '发送留言',
-  'composer.noAddress':
-    '工单上没有 {name} 的邮箱，回复不会发给本人。{cc, plural, =0 {仅客户联系人可能收到，可将其邮箱加入抄送。} other {将抄送 # 人。}}',
-  'composer.replyAudience': '{cc, plural, =0 {发送给 {name}} other {发送给 {name}，抄送 # 人}}',
+  'composer.replyAudience': '发送给 {names}{more, plural, =0 {} other { 及另外 # 人}}',
+  'composer.noAddress': '{name} 没有邮箱，回复不会发给本人。',
   'composer.noteAudience': '客户不可见',
   'composer.colleagues': '同事',
   'composer.notifies': '将通知：{names}',

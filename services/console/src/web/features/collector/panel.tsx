@@ -44,7 +44,7 @@ export const EvidencePanel = ({ ticket }: { ticket: Ticket }) => {
   const notes = [
     run?.endedAt ? c('collectedAt', { at: instant(run.endedAt) }) : c(run ? 'running' : 'none'),
     run?.sharedWith.length && c('shared', { tickets: run.sharedWith.join(', ') }),
-    run && !data.siteStated && c('guessed'),
+    !data.siteStated && c('guessed'),
   ];
   return (
     <Paper component="section" aria-label={title} withBorder p="sm" className={classes.panel}>

@@ -6,10 +6,10 @@ const t = await loadConsoleMessages('en');
 const name = 'Gao';
 
 test.each([
-  [{ requester: { name, email: 'gao@acme.example' } }, /^To Gao$/],
-  [{ requester: { name }, replyChannel: 'wecom-kf' }, /^To Gao$/],
-  [{ requester: { name, phone: '138' } }, /^Not sent to Gao.*contacts\./],
-  [{ requester: { name }, cc: ['li@acme.example'] }, /^Not sent to Gao.*1 in CC/],
-])('the audience of a reply on %j', (ticket, text) => {
-  expect(replyAudience(t, ticket)).toMatch(text);
+  [[name], /^To Gao$/],
+  [[name, ...'ABCDEF'], /^To Gao, A, B, C, D and 2 more$/],
+  [[], /^Not sent to Gao.*address\.$/],
+  [['li@acme.example'], /^Not sent to Gao.*To li@/],
+])('the audience of a reply that %j get', (replyReaders, text) => {
+  expect(replyAudience(t, { requester: { name }, replyReaders })).toMatch(text);
 });

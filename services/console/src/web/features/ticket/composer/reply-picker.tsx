@@ -1,7 +1,7 @@
 /** Chooses a saved reply, and fills in its variables for this ticket. */
 import { Button, Combobox, Text, useCombobox } from '@mantine/core';
 import type { SavedReply } from '@perennial/client/client';
-import { fillReply } from '@perennial/domain/saved-reply/fill';
+import { fillReply, knownName } from '@perennial/domain/saved-reply/fill';
 import { IconMessageBolt } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
@@ -29,10 +29,14 @@ export const ReplyPicker = ({ ticket, onPick }: Props) => {
     onDropdownClose: () => setSearch(''),
   });
   const { data = [], error } = useQuery(savedRepliesQuery);
+  // The macro makes a question of a new incident.
+  const mayAnswer =
+    ticket.next.includes('answer') ||
+    (ticket.type === 'incident' && ticket.state === 'new' && ticket.level !== 'P1');
   const replies = data.filter(
     ({ state, title, text, action }) =>
       state === 'active' &&
-      (action !== 'answer' || ticket.next.includes('answer')) &&
+      (action !== 'answer' || mayAnswer) &&
       `${title} ${text}`.toLowerCase().includes(search.toLowerCase()),
   );
   const values = {
@@ -41,8 +45,8 @@ export const ReplyPicker = ({ ticket, onPick }: Props) => {
     ticket: ticket.no,
     title: ticket.title,
     customer: nameOf('customers', ticket.customer) ?? '',
-    site: ticket.context.siteName,
-    module: nameOf('modules', ticket.module) ?? '',
+    site: knownName(ticket, 'site', ticket.context.siteName),
+    module: knownName(ticket, 'module', nameOf('modules', ticket.module)),
   };
   const submit = (no: string): void => {
     combobox.closeDropdown();

@@ -34,7 +34,9 @@ export const Surroundings = ({ ticket }: { ticket: TicketDetail }) => {
   const nameOf = useNamesOn(ticket.no);
   const { openTickets, runningWork, interfaces, counterpart, lastChange } = ticket.context;
   const { data: history } = useQuery(siteChangesQuery(ticket));
-  const changes = history?.items.slice(0, shownChanges) ?? (lastChange ? [lastChange] : []);
+  const known = history?.items.slice(0, shownChanges) ?? (lastChange ? [lastChange] : []);
+  // The changes at a default site would point to the wrong cause.
+  const changes = ticket.sources.site === 'unknown' ? [] : known;
   const answers = counterpart && 'person' in counterpart.vendor ? counterpart.vendor.person : undefined;
   const others = counterpart?.customer;
   if (!counterpart && changes.length + openTickets.length + runningWork.length + interfaces.length === 0)
