@@ -86,6 +86,30 @@ test('only stated sites suppress a page, and a report that is moved elsewhere pa
   expect(await pages(repeat)).toBe(1);
 });
 
+test('the requester answers by the link and can change an answer, until staff correct it', async () => {
+  const ticket = await mailed('标签是空白的');
+  clock.now += 5 * hour;
+  for (const body of [`site=${first.id}`, 'site=cd', 'module=finance', 'impact=module'])
+    expect((await click(ticket, body)).status).toBe(200);
+  expect(await box.ticket(ticket.no)).toMatchObject({
+    site: 'cd',
+    group: 'accounts',
+    level: 'P1',
+    sources: { site: 'stated' },
+  });
+  expect([Date.parse((await firstClock(ticket)).dueAt), await pages(ticket)]).toEqual([clock.now + hour, 1]);
+  expect((await click(ticket, `site=${bohai.id}`)).status).toBe(422);
+
+  await command(ticket, 'correct', { site: first.id });
+  expect((await click(ticket, 'site=cd')).status).toBe(422);
+  for (const body of [{ site: 'cd' }, { title: 'Mine' }])
+    expect((await box.world.as('acme', 'POST', `/v1/tickets/${ticket.no}/correct`, { body })).status).toBe(
+      403,
+    );
+  await command(ticket, 'priority', { level: 'P3', reason: 'one printer' });
+  expect(Date.parse((await firstClock(ticket)).dueAt)).toBe(Date.parse(ticket.openedAt) + 24 * hour);
+});
+
 test.each([
   ['merge', (into) => ({ into })],
   ['cancel', () => ({ reason: 'a mistake' })],
@@ -120,30 +144,6 @@ test('a merge keeps the other site’s subscribers among those who get a reply',
   expect([target, duplicate].map(({ replyReaders }) => replyReaders.includes('经理'))).toEqual([false, true]);
   await command(duplicate, 'merge', { into: target.no });
   expect((await box.ticket(target.no)).replyReaders).toContain(contacts[0].email);
-});
-
-test('the requester answers by the link and can change an answer, until staff correct it', async () => {
-  const ticket = await mailed('标签是空白的');
-  clock.now += 5 * hour;
-  for (const body of [`site=${first.id}`, 'site=cd', 'module=finance', 'impact=module'])
-    expect((await click(ticket, body)).status).toBe(200);
-  expect(await box.ticket(ticket.no)).toMatchObject({
-    site: 'cd',
-    group: 'accounts',
-    level: 'P1',
-    sources: { site: 'stated' },
-  });
-  expect([Date.parse((await firstClock(ticket)).dueAt), await pages(ticket)]).toEqual([clock.now + hour, 1]);
-  expect((await click(ticket, `site=${bohai.id}`)).status).toBe(422);
-
-  await command(ticket, 'correct', { site: first.id });
-  expect((await click(ticket, 'site=cd')).status).toBe(422);
-  for (const body of [{ site: 'cd' }, { title: 'Mine' }])
-    expect((await box.world.as('acme', 'POST', `/v1/tickets/${ticket.no}/correct`, { body })).status).toBe(
-      403,
-    );
-  await command(ticket, 'priority', { level: 'P3', reason: 'one printer' });
-  expect(Date.parse((await firstClock(ticket)).dueAt)).toBe(Date.parse(ticket.openedAt) + 24 * hour);
 });
 
 test('a requester can take back the level that their answer gave, and no other', async () => {

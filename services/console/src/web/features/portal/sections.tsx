@@ -141,7 +141,7 @@ export const OpenTickets = () => {
             </Text>{' '}
             {ticket.title}
           </TextLink>
-          <Group flex="none" gap={4} maw="45%" justify="flex-end">
+          <Group flex="none" gap={4} maw="65%" justify="flex-end">
             <TurnBadge turn={ticket.turn} />
             <TicketState ticket={ticket} />
           </Group>
