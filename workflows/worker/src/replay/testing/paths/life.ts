@@ -28,6 +28,15 @@ export const life: Path[] = [
     },
   },
   {
+    name: 'corrected-and-raised',
+    shows: ['corrected', 'releveled'],
+    play: async (stage) => {
+      const ticket = await openTicket(stage, { level: 'P3' });
+      await ticket.say('correct', { title: 'Nobody can post', impact: 'site', urgency: 'high' });
+      return ticket;
+    },
+  },
+  {
     name: 'life-to-archive',
     shows: [
       'acknowledged',
