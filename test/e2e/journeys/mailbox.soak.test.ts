@@ -166,7 +166,7 @@ test.skipIf(!hasDovecot)('no request is dropped, hidden or misread', { timeout: 
 
   await page.goto(/http\S+\/hooks\/outage\/\S+/.exec(acknowledgement.text)[0]);
   await page.getByRole('checkbox').check();
-  await page.getByRole('button').click();
+  await page.getByRole('button', { name: '确认系统宕机' }).click();
   await page.getByText('已按 P1 处理').waitFor();
   expect((await api(`/tickets/${no}`)).level).toBe('P1');
   for (const name of requests) expect((await deliver(caseMail(name))).outcome, name).toBe('opened');

@@ -93,8 +93,8 @@ const newestIn = (
     .project<Found>({ _id: 0, number: 1, position: 1 })
     .toArray();
 
-/** Most pages of the list lie within two rows of the index. Each further read takes this many times more. */
-const growth = 8;
+/** Most pages of the list lie within two rows of the index. Further reads stay small, because the rows are large. */
+const rowsPerRead = 8;
 
 /** Reads only the index rows that have the wanted words, and only the columns that the query tests. */
 const archivedIn = async (
@@ -110,7 +110,7 @@ const archivedIn = async (
     words ? [{ columns: { $elemMatch: { name: of, words: { $in: words } } } }] : [],
   );
   const found: number[] = [];
-  for (let limit = 2, last = indexPageOf(to - 1); ; limit *= growth) {
+  for (let limit = 2, last = indexPageOf(to - 1); ; limit = rowsPerRead) {
     const pages = await archiveIndex
       .find(
         { $and: [{ tenant, page: { $gte: indexPageOf(from), $lte: last } }, ...hasWords] },
