@@ -1,13 +1,10 @@
 /** Tickets that report that a site's whole system is down. */
 import { sourceOf } from './context/rules.ts';
 import type { TicketRecord } from './record/rules.ts';
-import { unresolvedStates } from './rules.ts';
+import { isUnresolved } from './rules.ts';
 
 /** A later report pages again: by then it may be a new outage, or another person's shift. */
 export const sameOutageMs = 2 * 3_600_000;
-
-export const isUnresolved = ({ state }: Pick<TicketRecord, 'state'>): boolean =>
-  unresolvedStates.some((one) => one === state);
 
 /** Whether its requester is offered to confirm an outage. */
 export const takesOutageConfirmation = (ticket: TicketRecord): boolean =>

@@ -31,6 +31,9 @@ export type TicketStateName = (typeof ticketStates)[number];
 /** Accepts any string, for use on rows and API responses. */
 export const isEnded = (state: string): boolean => endedStates.some((one) => one === state);
 
+export const isUnresolved = ({ state }: { state: TicketStateName }): boolean =>
+  unresolvedStates.some((one) => one === state);
+
 /** Every contract has these. P4 exists only where a contract defines it. */
 export const requiredLevels = ['P1', 'P2', 'P3'] as const;
 export const levels = [...requiredLevels, 'P4'] as const;

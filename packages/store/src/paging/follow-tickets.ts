@@ -3,8 +3,8 @@
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import type { EventKind } from '@perennial/domain/notice/rules';
 import { type PageEnding, pageChannelKinds } from '@perennial/domain/paging/rules';
-import { isUnresolved } from '@perennial/domain/ticket/outage';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { isUnresolved } from '@perennial/domain/ticket/rules';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import { sameOutage } from '../ticket/same-outage.ts';

@@ -103,7 +103,7 @@ test.each([
   expect(await receipt()).toEqual(cause && expect.stringContaining(cause));
 });
 
-test('a mail that promised a note gives one, and an author who meant the customer is told', async () => {
+test('a reply that was announced as a note becomes one, and an author who meant the customer is notified', async () => {
   const { no, opened } = await open(false);
   await desk.li.post(`/tickets/${no}/assign`, { assignee: 'ann' });
   const assigned = find(await desk.mails(), ann, 'assigned');

@@ -6,8 +6,9 @@
 import { ticketOfOutageToken } from '@perennial/channels/email/trace';
 import type { InboundDraft } from '@perennial/domain/inbound/rules';
 import { sourceOf } from '@perennial/domain/ticket/context/rules';
-import { isUnresolved, takesOutageConfirmation } from '@perennial/domain/ticket/outage';
+import { takesOutageConfirmation } from '@perennial/domain/ticket/outage';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { isUnresolved } from '@perennial/domain/ticket/rules';
 import { type Markup, page, pageHeaders } from '@perennial/feature-kit/http/link-page';
 import { mailMessages } from '@perennial/messages/mail';
 import { contextMessages } from '@perennial/messages/ticket-context';

@@ -3,7 +3,7 @@ import type { JsonValue } from '@perennial/domain/audit/rules';
 import type { CommandBodies, Correction, Place } from '@perennial/domain/ticket/commands/rules';
 import { correctableFields, sourcedFields, sourceOf } from '@perennial/domain/ticket/context/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import { isStricter, unresolvedStates } from '@perennial/domain/ticket/rules';
+import { isStricter, isUnresolved } from '@perennial/domain/ticket/rules';
 import { causeOf } from '../clocks.ts';
 import type { Draft } from '../draft.ts';
 import { retargetClocks } from '../retarget.ts';
@@ -17,8 +17,6 @@ type Body = CommandBodies['correct'];
 
 const currentValue = (record: TicketRecord, field: keyof Correction): JsonValue =>
   field === 'dataScope' ? (record.context.dataScope ?? '') : record[field];
-
-const isUnresolved = ({ state }: TicketRecord): boolean => unresolvedStates.some((one) => one === state);
 
 /** The clocks keep their start and their breaches, and continue with the targets of the new module. */
 export const move = (draft: Draft, { terms, ...place }: Place, at: number): void => {
@@ -90,7 +88,7 @@ const followMatrix = (
   }
 };
 
-const routedGroup = ({ context: { routing }, class: cause }: TicketRecord): string | undefined =>
+export const routedGroup = ({ context: { routing }, class: cause }: TicketRecord): string | undefined =>
   ((cause && routing[cause]) ?? routing.default)?.id;
 
 export const correct: Handler<'correct'> = (draft, body, at) => {

@@ -1,5 +1,5 @@
 import { regroupClocks } from '../retarget.ts';
-import { move, noteCorrection } from './correct.ts';
+import { move, noteCorrection, routedGroup } from './correct.ts';
 import type { Handler } from './handler.ts';
 import { setLevel } from './relevel.ts';
 
@@ -8,15 +8,13 @@ export const triage: Handler<'triage'> = (draft, body, at) => {
   // Tickets of earlier releases have no sources, and must replay without this event.
   if (record.sources) noteCorrection(draft, { site: body.site, module: body.module }, body.place, at);
   if (body.place) move(draft, body.place, at);
-  const { routing } = record.context;
   if (body.class) record.class = body.class;
   if (body.requestKind) record.requestKind = body.requestKind;
   if (body.estimate) record.estimate = body.estimate;
   record.milestones.triagedAt ??= at;
   delete record.needsTriage;
   if (record.state === 'new') record.state = 'triaged';
-  const byClass = record.class ? routing[record.class] : undefined;
-  const group = body.group ?? (byClass ?? routing.default)?.id;
+  const group = body.group ?? routedGroup(record);
   draft.emit({
     kind: 'triaged',
     at,

@@ -2,7 +2,7 @@
 import { Button, Group, Menu, Paper, Stack, Text } from '@mantine/core';
 import type { Correction } from '@perennial/domain/ticket/commands/rules';
 import { impactAnswers, type SourcedField, sourcedFields } from '@perennial/domain/ticket/context/rules';
-import { unresolvedStates } from '@perennial/domain/ticket/rules';
+import { isUnresolved } from '@perennial/domain/ticket/rules';
 import { contextMessages } from '@perennial/messages/ticket-context';
 import { useDirectory, useEntries } from '../../../api/directory.ts';
 import { useMessages, useT } from '../../../i18n/hooks.ts';
@@ -38,11 +38,10 @@ export const Questions = ({ ticket }: { ticket: TicketDetail }) => {
   const s = useMessages(contextMessages);
   const answers = useAnswers(ticket);
   const { mutate, isPending, error } = useTicketCommand(ticket.no);
-  const { sources, state, next } = ticket;
+  const { sources, next } = ticket;
   const open = sourcedFields.filter((field) => sources[field] !== 'stated' && answers[field].length > 0);
   // Those who may write on the ticket may answer.
-  if (open.length === 0 || !next.includes('messages') || !unresolvedStates.some((one) => one === state))
-    return null;
+  if (open.length === 0 || !next.includes('messages') || !isUnresolved(ticket)) return null;
   const send = ({ body }: Answer): void => mutate({ command: 'correct', body, key: crypto.randomUUID() });
   const values = { ...ticket, dataScope: ticket.context.dataScope };
 
