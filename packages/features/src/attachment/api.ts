@@ -1,6 +1,6 @@
 import { isWithinPeriod } from '@perennial/domain/access/period';
 import { DomainError, notFound } from '@perennial/domain/errors';
-import { disposition } from '@perennial/feature-kit/http/disposition';
+import { sendDownload } from '@perennial/feature-kit/http/download';
 import { msg } from '@perennial/messages/message';
 import type { AppEnv } from '@perennial/service-kit/app-env';
 import { invalid } from '@perennial/service-kit/problem';
@@ -58,13 +58,7 @@ export const routes: Routes = (app, { store }) => {
     c: Context<AppEnv>,
     file: Awaited<ReturnType<typeof find>>,
     name = file.meta.name,
-  ): Response => {
-    return c.body(new Uint8Array(file.bytes), 200, {
-      'Content-Type': file.meta.type,
-      'Content-Disposition': disposition(name ?? file.meta.sha256),
-      'Content-Security-Policy': "default-src 'none'; sandbox",
-    });
-  };
+  ): Response => sendDownload(c, file.bytes, file.meta.type, name ?? file.meta.sha256);
   route(app, {
     method: 'get',
     path: '/v1/attachments/:sha256',

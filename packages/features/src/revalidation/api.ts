@@ -1,6 +1,6 @@
 import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { disposition } from '@perennial/feature-kit/http/disposition';
+import { sendDownload } from '@perennial/feature-kit/http/download';
 import { addAction } from '@perennial/feature-kit/record/actions';
 import { addReadRoutes, findRecord, tagOf } from '@perennial/feature-kit/record/read-routes';
 import { msg } from '@perennial/messages/message';
@@ -46,11 +46,7 @@ export const routes: Routes = (app, deps) => {
       const named = evidenceFiles(pack).find((one) => one.sha256 === sha256);
       const file = named && (await store.attachments.get(c.var.scope, sha256));
       if (!named || !file) throw notFound(msg('attachment.notFound'));
-      return c.body(new Uint8Array(file.bytes), 200, {
-        'Content-Type': file.meta.type,
-        'Content-Disposition': disposition(named.name),
-        'Content-Security-Policy': "default-src 'none'; sandbox",
-      });
+      return sendDownload(c, file.bytes, file.meta.type, named.name);
     },
   });
 };

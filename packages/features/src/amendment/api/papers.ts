@@ -1,7 +1,7 @@
 import { invalidField, notFound } from '@perennial/domain/errors';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { vendorOf } from '@perennial/domain/scope/rules';
-import { disposition } from '@perennial/feature-kit/http/disposition';
+import { sendDownload } from '@perennial/feature-kit/http/download';
 import { msg } from '@perennial/messages/message';
 import { instant, list, model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
@@ -69,11 +69,7 @@ export const paperRoutes: Routes = (app, { store, now }) => {
       const found = (await papersOf(store, scope, id)).find(({ sha256 }) => sha256 === c.req.param('sha256'));
       const file = found && (await store.attachments.get(vendorOf(scope), found.sha256));
       if (!found || !file) throw notFound(msg('attachment.notFound'));
-      return c.body(new Uint8Array(file.bytes), 200, {
-        'Content-Type': file.meta.type,
-        'Content-Disposition': disposition(found.name),
-        'Content-Security-Policy': "default-src 'none'; sandbox",
-      });
+      return sendDownload(c, file.bytes, file.meta.type, found.name);
     },
   });
   route(app, {

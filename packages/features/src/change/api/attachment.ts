@@ -1,4 +1,5 @@
 import { notFound } from '@perennial/domain/errors';
+import { sendDownload } from '@perennial/feature-kit/http/download';
 import { msg } from '@perennial/messages/message';
 import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../api-deps.ts';
@@ -20,12 +21,7 @@ export const changeAttachmentRoute: Routes = (app, { store }) => {
       const isEvidence = evidence.some(({ attachments }) => attachments.includes(sha256));
       const file = isEvidence ? await store.attachments.get(scope, sha256) : undefined;
       if (!file) throw notFound(msg('attachment.notFound'));
-      const name = encodeURIComponent(file.meta.name ?? `${no}-${sha256.slice(0, 8)}`).replaceAll("'", '%27');
-      return c.body(new Uint8Array(file.bytes), 200, {
-        'Content-Type': file.meta.type,
-        'Content-Disposition': `attachment; filename*=UTF-8''${name}`,
-        'Content-Security-Policy': "default-src 'none'; sandbox",
-      });
+      return sendDownload(c, file.bytes, file.meta.type, file.meta.name ?? `${no}-${sha256.slice(0, 8)}`);
     },
   });
 };

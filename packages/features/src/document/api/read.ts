@@ -1,6 +1,6 @@
 import { notFound } from '@perennial/domain/errors';
 import { vendorOf } from '@perennial/domain/scope/rules';
-import { disposition } from '@perennial/feature-kit/http/disposition';
+import { sendDownload } from '@perennial/feature-kit/http/download';
 import { msg } from '@perennial/messages/message';
 import { list } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
@@ -91,11 +91,7 @@ export const readRoutes: Routes = (app, deps) => {
       const bytes = file && (await bytesOf(store, scope, revision));
       if (!file || !bytes) throw notFound(msg('attachment.notFound'));
       const mark = revision.state === 'published' ? '' : `${stateOf(revision).toUpperCase()}-`;
-      return c.body(new Uint8Array(bytes), 200, {
-        'Content-Type': file.type,
-        'Content-Disposition': disposition(`${mark}${no}-r${revision.number}-${file.name}`),
-        'Content-Security-Policy': "default-src 'none'; sandbox",
-      });
+      return sendDownload(c, bytes, file.type, `${mark}${no}-r${revision.number}-${file.name}`);
     },
   });
   route(app, {

@@ -8,7 +8,7 @@ import { reportBody, resultFile } from '@perennial/domain/upgrade/manual/schema'
 import { isUpgradeOver } from '@perennial/domain/upgrade/run/rules';
 import { siteRefusals } from '@perennial/domain/upgrade/site/refusals/rules';
 import { taskNumbered } from '@perennial/domain/upgrade/site/rules';
-import { disposition } from '@perennial/feature-kit/http/disposition';
+import { sendDownload } from '@perennial/feature-kit/http/download';
 import { msg } from '@perennial/messages/message';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
@@ -113,11 +113,7 @@ export const taskRoutes: Routes = (app, deps) => {
         .find((one) => one.sha256 === sha256);
       const file = named && (await store.attachments.get(scope, sha256));
       if (!file) throw notFound(msg('attachment.notFound'));
-      return c.body(new Uint8Array(file.bytes), 200, {
-        'Content-Type': file.meta.type,
-        'Content-Disposition': disposition(named.name),
-        'Content-Security-Policy': "default-src 'none'; sandbox",
-      });
+      return sendDownload(c, file.bytes, file.meta.type, named.name);
     },
   });
 };
