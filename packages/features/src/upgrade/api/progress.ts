@@ -9,7 +9,7 @@ import { phaseCalendars } from '@perennial/store/calendar/of-phases';
 import type { Routes } from '../../api-deps.ts';
 import { findUpgrade, tag } from './find.ts';
 import { withLossView } from './loss.ts';
-import { upgradeProgressSchema } from './responses.ts';
+import { upgradeProgressSchema } from './progress-responses.ts';
 
 type Seen = { outcome?: string; rev: number; record: UpgradeRecord; sites: SiteUpgrade[] };
 

@@ -4,7 +4,7 @@ import type { Routes } from '../../api-deps.ts';
 import { loadUpgradeReport } from '../queries/report.ts';
 import { tag } from './find.ts';
 import { lossView } from './loss.ts';
-import { upgradeReportSchema } from './responses.ts';
+import { upgradeReportSchema } from './report-responses.ts';
 
 export const reportRoute: Routes = (app, { store }) => {
   route(app, {

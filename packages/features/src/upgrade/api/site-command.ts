@@ -18,7 +18,7 @@ import { keyed } from '../../migration/api/index.ts';
 import { withRemovals } from '../queries/removals.ts';
 import { findSite, findUpgrade, tag, upgradeDeps } from './find.ts';
 import { refuseNewerAt } from './newest.ts';
-import { siteUpgradeSchema } from './responses.ts';
+import { siteUpgradeSchema } from './site-responses.ts';
 import { siteView } from './view.ts';
 
 const summaries: Record<SiteCommandName, string> = {

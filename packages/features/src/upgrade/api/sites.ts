@@ -6,7 +6,7 @@ import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { withRemovals } from '../queries/removals.ts';
 import { findSite, findUpgrade, tag } from './find.ts';
-import { siteUpgradeDetailSchema, siteUpgradeSchema } from './responses.ts';
+import { siteUpgradeDetailSchema, siteUpgradeSchema } from './site-responses.ts';
 import { siteView } from './view.ts';
 
 const query = z.strictObject({
