@@ -9,6 +9,7 @@ import { hourFindings } from './hours.ts';
 import { manualFindings } from './manual.ts';
 import { probeFindings } from './probes.ts';
 import { releaseFindings, releaseOf } from './release.ts';
+import { requirementFindings } from './requirements.ts';
 import { rollbackFindings } from './rollback.ts';
 import { scratchFindings } from './scratch.ts';
 import { scriptFindings } from './scripts.ts';
@@ -39,6 +40,7 @@ export const checkUpgrade = (plan: ValidPlanFields, facts: UpgradeFacts, lineOf?
   const all = chosenSites(plan, facts);
   const chosen = all.filter(({ id }) => !facts.begun?.includes(id));
   const takingPart = new Set([plan.rehearsal?.site, ...chosen.map(({ id }) => id)]);
+  const withRehearsal = facts.sites.filter(({ id }) => takingPart.has(id));
   // All sites have begun and some still lack the release, so the plan is for retrying those.
   const isForRetries =
     chosen.length === 0 &&
@@ -49,25 +51,16 @@ export const checkUpgrade = (plan: ValidPlanFields, facts: UpgradeFacts, lineOf?
     ...chosen.flatMap((site) => partFindings(placeOf(plan, site.id), plan, site, release)),
     ...rehearsalFindings(plan, facts, release, chosen),
     ...scratchFindings(plan, facts, release, chosen),
-    ...probeFindings(
-      plan,
-      facts.sites.filter(({ id }) => takingPart.has(id)),
-    ),
+    ...probeFindings(plan, withRehearsal),
     ...(plan.select && plan.release && !isForRetries ? waveFindings(plan, chosen) : []),
-    ...manualFindings(
-      plan,
-      facts,
-      facts.sites.filter(({ id }) => takingPart.has(id)),
-    ),
+    ...manualFindings(plan, facts, withRehearsal),
     ...rollbackFindings(plan, release),
     ...scriptFindings(plan, release),
     ...approvalFindings(plan, facts, all),
+    ...requirementFindings(plan, facts, chosen),
     ...timeFindings(plan, facts, chosen),
     ...hourFindings(plan, facts),
-    ...windowsFindings(
-      plan,
-      facts.sites.filter(({ id }) => takingPart.has(id)),
-    ),
+    ...windowsFindings(plan, withRehearsal),
     ...changeFindings(plan, facts),
   ];
   return lineOf ? withLines(findings, lineOf) : findings;

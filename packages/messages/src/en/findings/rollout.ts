@@ -34,4 +34,5 @@ export const rollout = {
   'rollout.sitesLeft': 'Sites in no wave: {count} ({sites}).',
   'rollout.oneWay': '{release} has irreversible migrations: {migrations}.',
   'rollout.noCustomerHolder': 'Nobody at {customer} who may sign has this role.',
+  'rollout.noPackSigner': '{customer} has no owner who can sign the revalidation pack.',
 } as const;

@@ -33,4 +33,5 @@ export const rollout = {
   'rollout.sitesLeft': '有 {count} 个站点不属于任何批次（{sites}）。',
   'rollout.oneWay': '{release} 包含不可逆的数据变更：{migrations}。',
   'rollout.noCustomerHolder': '客户 {customer} 可签署的人员中没有人具有该角色。',
+  'rollout.noPackSigner': '客户 {customer} 没有可签署再验证报告的负责人。',
 } satisfies Translation<typeof en>;
