@@ -34,12 +34,19 @@ export const seedFleet = async (
     ...site,
   });
   await store.releases.put(scope, aRelease({ version: '1.1.0', from: '^1.0.0' }), undefined);
-  const grant = async (person: string, role: Role, customer?: string): Promise<void> => {
-    const course = { person, course: 'signing', version: '1', date: now - day, expiresAt: now + 365 * day };
-    await store.identity.training.add(scope, course);
-    const term = { from: now - day, expiresAt: now + 30 * day, reason: 'for the tests' };
-    await store.identity.grants.grant(scope, { person, role, ...term, ...(customer ? { customer } : {}) });
-  };
-  await grant('signer.qa', 'qa');
-  await grant('signer.owner', 'customer-owner', 'acme');
+  await grantRole(store, scope, now, { person: 'signer.qa', role: 'qa' });
+  await grantRole(store, scope, now, { person: 'signer.owner', role: 'customer-owner', customer: 'acme' });
+};
+
+/** With the training that a signer's role needs. */
+export const grantRole = async (
+  { identity }: Store,
+  scope: Scope,
+  now: number,
+  grant: { person: string; role: Role; customer?: string },
+): Promise<void> => {
+  const course = { course: 'signing', version: '1', date: now - day, expiresAt: now + 365 * day };
+  await identity.training.add(scope, { ...course, person: grant.person });
+  const term = { from: now - day, expiresAt: now + 30 * day, reason: 'for the tests' };
+  await identity.grants.grant(scope, { ...grant, ...term });
 };

@@ -1,4 +1,5 @@
 /** From a site's verification to its signed pack, with real scripts, the API and signatures. */
+
 import { existsSync } from 'node:fs';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -9,6 +10,7 @@ import { requirementStatusAt } from '@perennial/features/revalidation/queries/st
 import { aManualTest, aProbe, aSpec, upgraded } from '@perennial/features/revalidation/testing/facts';
 import { storedRevalidation } from '@perennial/features/revalidation/testing/stored';
 import { openPreventive } from '@perennial/features/testing/preventive';
+import { grantRole } from '@perennial/testkit/flow/fleet';
 import { freshName } from '@perennial/testkit/stack/fresh';
 import { afterAll, expect, test } from 'vitest';
 import { asActivity } from '../migration/testing/as-activity.ts';
@@ -194,6 +196,15 @@ test('a manual test reaches its role, and one that writes needs a test system wi
     progress: { conclusion: 'passed' },
     tests: [{ runs: [{ by: 'Printed owen' }] }],
   });
+});
+
+test('a manual test reaches a person who was granted its role later', async () => {
+  const pam = await store.registers.get(scope, 'people', 'pam');
+  await store.registers.put(scope, 'people', [{ ...pam, contacts: { email: 'pam@example.com' } }], 'test');
+  await grantRole(store, scope, t.clock.now, { person: 'pam', role: 'qa' });
+  const { no, end } = await open(aSpec('M', 'high', [aManualTest({ role: 'qa' })]));
+  await end();
+  expect((await t.mails(no)).map(({ recipient }) => recipient)).toContain('pam');
 });
 
 test('a later result stops the signature of a submitted pack, and leaves a signed one unchanged', async () => {
