@@ -46,9 +46,11 @@ export const checkAudit: Check<'audit'> = async (context, observe) => {
   });
   const files = new Map((await untar(await archive.bytes())).map(({ path, bytes }) => [path, bytes]));
   const key = verifierText((await context.store.seals.key(context.tenant, context.masterKey)).verifier);
+  const alteration = `${query.action} → ticket.resolved`;
   const verify = (step: 'offline' | 'altered'): void => {
     const found = verifyBundle((path) => files.get(path), { key, checkpoint });
-    observe(step, verdicts[found.verdict], 'why' in found ? found.why : undefined);
+    const why = 'why' in found ? found.why : undefined;
+    observe(step, verdicts[found.verdict], step === 'altered' && found.verdict === 'bad' ? alteration : why);
   };
   verify('offline');
   const events = Buffer.from(files.get(eventsPath(0)) ?? []).toString();
