@@ -47,7 +47,7 @@ processes:
       limits: { memory: 512Mi }
   intake:
     replicas: 2
-    tmpSize: 256Mi
+    tmpSize: 1Gi
     resources:
       requests: { cpu: 250m, memory: 512Mi }
       limits: { memory: 1536Mi }

@@ -10,6 +10,7 @@ import type { SiteTestRequest, TestItem } from '@perennial/domain/site-test/rule
 import type { UpgradeCommand } from '@perennial/domain/upgrade/run/commands/rules';
 import type { SiteCommand } from '@perennial/domain/upgrade/site/commands/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import type { Print } from '@perennial/feature-kit/report/report-file';
 import type { App } from '@perennial/service-kit/app';
 import type { Anchors } from '@perennial/store/audit/anchors';
 import type { MasterKey } from '@perennial/store/master-key/ring';
@@ -69,6 +70,8 @@ export type IntakeDeps = InboundDeps & {
   runDiagnosis?: (run: CheckRun, waitMs: number) => Promise<RunResult | undefined>;
   /** The master key, 32 bytes. Without it the audit log cannot be signed or fully verified. */
   master?: MasterKey;
+  /** Without it, a year's bundle has no PDFs. */
+  print?: Print;
   /** Looks up DKIM keys. Without it, no mail is verified by its signature. */
   resolveTxt?: ResolveTxt;
   /** The newest audit checkpoints that are kept outside the store. */

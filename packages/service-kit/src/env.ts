@@ -222,6 +222,13 @@ export const intakeUrl = addressSetting('http://localhost:4100').describe(
 export const consoleUrl = addressSetting('http://localhost:4000').describe(
   "Public URL of the console, used in mails. Requests that change data with a session cookie must come from this origin or from intake's.",
 );
+export const chromiumPath = z
+  .string()
+  .min(1)
+  .optional()
+  .describe(
+    'Chromium executable for printing PDFs. By default the bundled one, which runs on Linux x64 only.',
+  );
 export const temporalUiUrl = optionalAddress.describe(
   'URL of Temporal UI. Tickets link to it, and intake lets this origin decrypt payloads for signed-in staff.',
 );

@@ -1,6 +1,7 @@
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import {
+  chromiumPath,
   commonSettings,
   consoleUrl,
   defineEnv,
@@ -29,6 +30,7 @@ export const settings = {
   ...pollSettings,
   ...siteSetting,
   ...sealerSetting,
+  CHROMIUM_PATH: chromiumPath,
   INTAKE_URL: intakeUrl,
   CONSOLE_URL: consoleUrl,
   AUTH_SECRET: z

@@ -18,6 +18,7 @@ import { runWatchdog } from '@perennial/features/recovery/watchdog/watchdog';
 import { intakeWork } from '@perennial/features/registry/intake';
 import { ticketCommander } from '@perennial/features/ticket/actions/commander';
 import { kfSyncWork } from '@perennial/features/wecom/actions/kf-sync';
+import { openPrinter } from '@perennial/report-layout/page/printer';
 import { createLogger } from '@perennial/service-kit/logger';
 import { poll, setPollPause } from '@perennial/service-kit/poll';
 import { proxyTrustOf } from '@perennial/service-kit/proxy-settings';
@@ -117,6 +118,7 @@ const identity = createIdentity({
   origins: [env.CONSOLE_URL, env.INTAKE_URL].map((url) => new URL(url).origin),
 });
 const stopping = new AbortController();
+const printer = openPrinter(env.CHROMIUM_PATH);
 const deps: IntakeOptions = {
   store,
   identity,
@@ -148,6 +150,7 @@ const deps: IntakeOptions = {
   runQueries: (batch) => runErpQueries(client, batch),
   testSite: (request) => testSite(client, request),
   tryCheck: (request) => tryCheck(client, request),
+  print: printer.print,
   command,
   master,
   anchors,
@@ -221,6 +224,7 @@ serve({
     indexer.stop,
     async () => sealer?.stop(),
     () => connection.close(),
+    printer.close,
     database.close,
     closeAnchors,
     () => store.close(),

@@ -1,6 +1,7 @@
 /** Composition root of reporting: reads projections, writes nothing but what an auditor reads and what leaves as a file. */
 
 import { openStore } from '@perennial/features/open-store';
+import { openPrinter } from '@perennial/report-layout/page/printer';
 import { createApp } from '@perennial/service-kit/app';
 import { authenticate } from '@perennial/service-kit/auth';
 import { createLogger } from '@perennial/service-kit/logger';
@@ -12,7 +13,6 @@ import { serve } from '@perennial/service-kit/serve';
 import { checkAtStart, watchStore } from '@perennial/service-kit/start-checks';
 import { startTracing } from '@perennial/service-kit/tracing';
 import { createReporting } from './app.ts';
-import { openPrinter } from './document/pdf.ts';
 import { readSettings } from './env.ts';
 import { shareReads } from './live/share-reads.ts';
 

@@ -83,7 +83,7 @@ export const routes: Routes = (app, deps) => {
       // Posting comes first, so that it does not count as a change during the export.
       await postedLedger(store, scope, customer, year.now);
       const changedSince = await store.customerLog.watch({ tenant, customer });
-      const { entries, files, stored, manifestHash, streams } = await contentsOf(of);
+      const { entries, files, stored, manifestHash, streams } = await contentsOf(of, deps);
       const rows = files.length + stored.length;
       await store.exports.note(
         scope,

@@ -1,7 +1,7 @@
 /** The checks of this machine and of MongoDB's. */
 import { execFileSync } from 'node:child_process';
 import { release } from 'node:os';
-import { openPrinter } from '@perennial/reporting/document/pdf';
+import { openPrinter } from '@perennial/report-layout/page/printer';
 import type { ServerHost } from '@perennial/store/local/server-host';
 import { type Finding, failed, messageOf, ok, warning } from './finding.ts';
 

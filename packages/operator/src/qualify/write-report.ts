@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { environment } from '@perennial/devstack/env';
 import { locales } from '@perennial/messages/translate';
 import { documentPage } from '@perennial/report-layout/page/page';
-import { openPrinter } from '@perennial/reporting/document/pdf';
+import { openPrinter } from '@perennial/report-layout/page/printer';
 import { failedAs, type RunOptions } from '../backup/installation.ts';
 import { messageOf } from '../doctor/finding.ts';
 import { OperatorFailure } from '../failure.ts';

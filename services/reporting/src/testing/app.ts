@@ -25,7 +25,7 @@ export const routesFor = (scope: Scope, admit: Admission = async (admitted) => a
   );
   const routes = reportingRoutes({
     store: withRevalidation(withTraining(memory.store)),
-    // Paper is a matter of `document/pdf.test.ts`.
+    // The printer has its own test.
     print: async (page) => new TextEncoder().encode(`%PDF ${page.length}`),
     now: () => noon + 1_800_000,
     stopping: stop.signal,

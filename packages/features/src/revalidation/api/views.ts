@@ -33,7 +33,9 @@ const head = {
   state: z.enum(revalidationStates),
   isValidated: z
     .boolean()
-    .describe('A passing conclusion is signed, and the site has had this version ever since'),
+    .describe(
+      'A passing conclusion is signed, the site has this version, and no upgrade has changed it since',
+    ),
   progress: z.object({ conclusion, missing: z.int(), openDeviations: z.int() }).optional(),
   editions: z.array(
     z.object({

@@ -12,6 +12,7 @@ import type { StoredFile } from '../../audit/bundle/write.ts';
 import { indexDocument, type Listed } from './index-page.ts';
 import { type ExportedYear, type Item, workbookPath } from './item.ts';
 import { paperSources } from './papers.ts';
+import { type PrintDeps, pdfOf } from './pdfs.ts';
 import { signaturesOf } from './proofs.ts';
 import { yearRecords } from './records.ts';
 import { reportSources } from './reports.ts';
@@ -25,12 +26,13 @@ const openable = /^\.(pdf|png|jpe?g|gif|webp|txt|md|log|csv|json|docx|xlsx|pptx|
 /** These may have thousands of pages, which go without their own copy of the logo. */
 const numerous: readonly Item['folder'][] = ['changes', 'documents', 'certificates'];
 
-const listed = async (of: ExportedYear, item: Item): Promise<Listed> => {
+const listed = async (of: ExportedYear, item: Item, deps: PrintDeps): Promise<Listed> => {
   const base = `${item.folder}/${item.name}`;
   return {
     item,
     path: `${base}.json`,
     page: `${base}.html`,
+    pdf: await pdfOf(of, item, deps),
     signatures: await signaturesOf(of, item),
     // An uploaded name never becomes a path.
     attachments: (item.attachments ?? []).map(({ sha256, name = sha256 }) => ({
@@ -49,12 +51,12 @@ export type Contents = {
   streams: string[];
 };
 
-export const contentsOf = async (of: ExportedYear): Promise<Contents> => {
+export const contentsOf = async (of: ExportedYear, deps: PrintDeps): Promise<Contents> => {
   const { store, scope, year, period, until } = of;
   const { items, totals, streams } = await yearRecords(of);
   for (const source of [...paperSources, ...reportSources, revalidations]) items.push(...(await source(of)));
   const entries: Listed[] = [];
-  for (const item of items) entries.push(await listed(of, item));
+  for (const item of items) entries.push(await listed(of, item, deps));
 
   const totalsFile = fileOf('totals.json', JSON.stringify(totals, null, 2));
   const index = indexDocument(of, entries, totals, hash('sha256', totalsFile.bytes));
@@ -67,8 +69,9 @@ export const contentsOf = async (of: ExportedYear): Promise<Contents> => {
       bytes: await readFile(new URL('../../audit/bundle/verify_year.py', import.meta.url)),
     },
   ];
-  for (const { item, path, page } of entries) {
+  for (const { item, path, page, pdf } of entries) {
     files.push(fileOf(path, item.text));
+    if (pdf) files.push(pdf);
     if (item.workbook) files.push({ path: workbookPath(item), bytes: Buffer.from(item.workbook) });
     if (!item.document) continue;
     const printed = await withSummaries(item.document, (no) => store.approvals.get(scope, no));

@@ -2,8 +2,9 @@ import { coveredText } from '@perennial/compose/coverage';
 import { periodText } from '@perennial/compose/period';
 import { unmeasuredLines } from '@perennial/compose/unmeasured';
 import type { Block, Cell, PrintedDocument, Section } from '@perennial/report-layout/page/model';
-import { tableOr } from '@perennial/report-layout/page/sections';
+import { caveat, tableOr } from '@perennial/report-layout/page/sections';
 import { formatter } from '@perennial/report-layout/quarterly-report/format';
+import type { BundleFile } from '../../audit/bundle/tiles.ts';
 import { yearBundleMessages } from '../messages.ts';
 import { type ExportedYear, folders, type Item, workbookPath } from './item.ts';
 import type { ItemSignature } from './proofs.ts';
@@ -14,6 +15,7 @@ export type Listed = {
   path: string;
   /** Exists if the item has a document. */
   page: string;
+  pdf: BundleFile | undefined;
   signatures: ItemSignature[];
   attachments: { path: string; name: string; sha256: string }[];
 };
@@ -27,7 +29,7 @@ export const indexDocument = (
   const { contract, year, period, now, lang } = of;
   const [y, { t, at, money, zone }] = [yearBundleMessages(lang), formatter(lang, contract.timeZone)];
   const { nameOf } = of.letterhead;
-  const rowsOf = ({ item, path, page, signatures, attachments }: Listed): Cell[][] => {
+  const rowsOf = ({ item, path, page, pdf, signatures, attachments }: Listed): Cell[][] => {
     const { document, title = `${document?.kind} ${periodText(item.name, lang)}` } = item;
     const signers = new Map(signatures.map((one) => [one.name, `${one.name} (${at(one.at)})`]));
     return [
@@ -36,6 +38,9 @@ export const indexDocument = (
         [...signers.values()].join(', '),
         { text: y('data'), file: path },
       ],
+      ...(item.needsPdf
+        ? [['', '', pdf ? { text: `${item.name}.pdf`, file: pdf.path } : caveat(y('noPdf'))]]
+        : []),
       ...(item.workbook ? [['', '', { text: `${item.name}.xlsx`, file: workbookPath(item) }]] : []),
       ...attachments.map((one): Cell[] => ['', '', { text: one.name, file: one.path }]),
     ];

@@ -24,6 +24,8 @@ export type Item = {
   attachments?: { sha256: string; name?: string | undefined }[];
   /** Becomes `{folder}/{name}.xlsx`. */
   workbook?: Uint8Array;
+  /** The document is also printed, as `{folder}/{name}.pdf`. */
+  needsPdf?: true;
   /** The audit stream that recorded the hash of `text` when it was finalised. */
   stream?: string;
   /** Which version in the stream it is, if there are several. */

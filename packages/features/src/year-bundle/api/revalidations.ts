@@ -34,6 +34,7 @@ export const revalidations = async ({
         title: [`${document.kind} ${no}`, document.title, document.status.text].join(' · '),
         text,
         document,
+        needsPdf: true,
         workbook: await packWorkbook(of, lang, letterhead),
         attachments: evidenceFiles(pack),
         ...(number !== undefined && { subject: `${revalidationSubject}/${no}` }),

@@ -3,9 +3,10 @@ import { randomBytes } from 'node:crypto';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { openPrinter } from '@perennial/report-layout/page/printer';
 import { createLogger } from '@perennial/service-kit/logger';
 import { withClient } from '@perennial/store/core/bulk-client';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { submitReview } from '../../annual-review/actions/submit.ts';
 import { sealOnce } from '../../audit/actions/sealer.ts';
 import { reviewSite } from '../../monitor/actions/review.ts';
@@ -21,6 +22,9 @@ const scratch = mkdtempSync(join(tmpdir(), 'perennial-year-'));
 const quarter = '2026-02-15..2026-05-14';
 let t: Awaited<ReturnType<typeof openFebruary>>;
 let [bundle, scan] = ['', ''];
+
+// Only one export pays for a browser.
+const print = vi.fn(() => Promise.reject(new Error('no browser')));
 
 const ask = (as) =>
   t.world.app.request('/v1/contract-years/feb.2026/export?lang=en', {
@@ -47,6 +51,7 @@ const copy = () => {
 beforeAll(async () => {
   t = await openFebruary(() => ({
     master,
+    print,
     tryCheck: async () => ({ at: 0, tookMs: 1, outcome: 'ok', evidence: '' }),
   }));
   const { store, scope } = t;
@@ -132,6 +137,19 @@ test('a revalidation pack comes with its page and matrix, and its signature vouc
   expect(finalised).toContain('reports/RV-1001-e1.json');
   expect(Object.keys(files)).toContain('reports/RV-1001-e1.xlsx');
   expect(read(bundle, 'reports/RV-1001-e1.html')).toContain('Not passed: evidence is incomplete');
+});
+
+test('a pack has its PDF, which the verifier covers, or the index says that it is missing', async () => {
+  expect(read(bundle, 'index.html')).toContain('The PDF could not be made');
+  const printer = openPrinter();
+  onTestFinished(printer.close);
+  print.mockImplementationOnce(printer.print);
+  const [dir, path] = [await exported('owen'), 'reports/RV-1001-e1.pdf'];
+  expect(read(dir, path)).toMatch(/^%PDF.*NotoSansSC/s);
+  expect(read(dir, 'index.html')).toContain(`href="./${path}"`);
+  expect(verify(dir).status).toBe(0);
+  writeFileSync(join(dir, path), '%PDF');
+  expect(verify(dir)).toEqual({ status: 1, said: expect.stringContaining(path) });
 });
 
 test('the index links to each file, and users’ text stays text', () => {

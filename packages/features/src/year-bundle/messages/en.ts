@@ -79,4 +79,5 @@ export const texts = {
   'review.kind': 'Security review',
   'review.truncated': 'There were more findings than are listed.',
   'contract.effectiveFrom': 'This version applies from',
+  'noPdf': 'The PDF could not be made. Print the page instead.',
 } as const;

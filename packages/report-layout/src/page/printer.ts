@@ -1,4 +1,4 @@
-/** Pages on paper, by the browser that people read them with. */
+/** Prints HTML as PDF with Chromium. */
 import type { Browser } from 'playwright-core';
 
 export type Printer = {
@@ -6,15 +6,15 @@ export type Printer = {
   close: () => Promise<void>;
 };
 
-/** What the package switches off for crawlers in small containers stays on: a document is somebody's words. */
+/** The package disables these protections for crawlers. They stay on, because documents hold users' text. */
 const lax = /^--(disable-web-security|disable-site-isolation-trials|disable-features=|single-process)/;
 
 /** How long a browser that has nothing to print is kept. */
 const idleMs = 60_000;
 
 /**
- * Starts its browser with the first page and gives it back after a while. `executable`: a Chromium of the machine's own
- * instead of the package's, which is made for Linux. Scripts and the network are off.
+ * Starts the browser on first use, and closes it when idle. `executable` replaces the bundled Chromium, which needs Linux.
+ * Scripts and the network are off.
  */
 export const openPrinter = (executable?: string): Printer => {
   let open: Promise<Browser> | undefined;

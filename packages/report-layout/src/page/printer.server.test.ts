@@ -1,11 +1,11 @@
 import { aReport } from '@perennial/domain/migration/report/testing/a-run';
-import { migrationDocument } from '@perennial/report-layout/migration-report/document';
-import { documentPage } from '@perennial/report-layout/page/page';
 import { awkwardTexts } from '@perennial/testkit/awkward-text';
 import { afterAll, expect, test } from 'vitest';
-import { noLetterhead } from '../testing/letterhead.ts';
-import { openPrinter } from './pdf.ts';
+import { migrationDocument } from '../migration-report/document.ts';
+import { documentPage } from './page.ts';
+import { openPrinter } from './printer.ts';
 
+const noLetterhead = { issuer: {}, nameOf: (_, id) => id };
 const printer = openPrinter();
 afterAll(() => printer.close());
 
