@@ -36,7 +36,16 @@ const above: Record<string, Layer> = {
   'definitions': { packages: ['domain', 'compose', 'features'], types: ['activities'] },
   'worker': { packages: ['domain', ...shared, 'features', 'activities', 'definitions', 'tabular'] },
   'intake': {
-    packages: ['domain', 'store', 'temporal', 'channels', 'service-kit', 'features', 'definitions'],
+    packages: [
+      'domain',
+      'store',
+      'temporal',
+      'channels',
+      'service-kit',
+      'features',
+      'definitions',
+      'report-layout',
+    ],
   },
   'notification': {
     packages: [
