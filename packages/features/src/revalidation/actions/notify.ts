@@ -1,4 +1,3 @@
-import { eligible } from '@perennial/domain/approval/signers';
 import { dayMs } from '@perennial/domain/calendar/dates';
 import { isCustomerRole } from '@perennial/domain/scope/rules';
 import type { Person } from '@perennial/domain/signature/rules';
@@ -34,13 +33,9 @@ export const remind = async ({ store, now, consoleUrl }: Deps, record: Revalidat
   const { waitingFor, missing, openDeviations, conclusion } = progress;
   const ended = editions.at(-1)?.ended;
   const people = await everyItem((page) => store.registers.list(scope, 'people', page));
-  // A role that was granted later is not in the person's row.
-  const holders = await store.identity.grants.holders(tenant, now(), customer);
-  const granted = eligible(waitingFor, { holders, customer, excluded: [] });
   const testers = people.filter(
     (person) =>
-      granted.includes(person.id) ||
-      ((person.customer ?? customer) === customer && waitingFor.some((role) => person.roles.includes(role))),
+      (person.customer ?? customer) === customer && waitingFor.some((role) => person.roles.includes(role)),
   );
   const concernsOwners =
     waitingFor.some(isCustomerRole) || conclusion === 'failed' || ended?.how === 'withdrawn';
