@@ -109,6 +109,25 @@ test('its requirements are untested without a signed pack, and a customer sees n
   expect(JSON.stringify(requirements)).not.toContain('bohai');
 });
 
+test('a new change replaces a withdrawn one, at the sites that it names', async () => {
+  const id = 'replaced';
+  const [{ no }] = (await add({ id })).json.changes;
+  await t.say('ann', 'POST', `/v1/changes/${no}/withdraw`, { reason: 'a duplicate' });
+  const { json: next } = await t.say('ann', 'POST', '/v1/changes', {
+    ...body().change,
+    kind: 'configuration',
+    risk: 'normal',
+    title: 'UDI',
+    reason: 'again',
+    sites: ['acme-shanghai'],
+    source: { type: 'regulation', id },
+  });
+  const { sites } = (await t.say('owen', 'GET', `/v1/regulations/${id}`)).json;
+  expect(sites.filter(({ change }) => change !== 'withdrawn')).toMatchObject([
+    { site: 'acme-shanghai', change: 'open', replacement: next.no },
+  ]);
+});
+
 test('a customer sees what concerns it, and nobody else’s', async () => {
   expect((await t.say('bo', 'GET', '/v1/regulations')).json.items).toEqual([]);
   expect((await t.say('bo', 'GET', '/v1/regulations/udi-3')).status).toBe(404);

@@ -63,9 +63,9 @@ const traceSheet = (trace: RegulationDetail): string => {
       openItems: trace.open,
     }),
     table(
-      trace.sites.map(({ site, customer, change, release, adopted }) => ({
+      trace.sites.map(({ site, customer, change, replacement, release, adopted }) => ({
         site,
-        change: joined(' ', changeOf(customer), named('changeState', change)),
+        change: joined(' ', replacement ?? changeOf(customer), named('changeState', change)),
         release: named('installState', release),
         state: state(adopted),
       })),

@@ -46,6 +46,8 @@ export type SiteAdoption = {
   /** Absent where no release is needed there. */
   release?: 'installed' | 'missing';
   change: ChangeState | 'missing';
+  /** The number of that change, if it replaces the regulation's own. */
+  replacement?: string;
   adopted: boolean;
 };
 

@@ -48,6 +48,7 @@ export const regulationDetailSchema = model('RegulationDetail', {
       customer: z.string(),
       release: z.enum(['installed', 'missing']).optional(),
       change: z.enum([...changeStates, 'missing']),
+      replacement: z.string().optional().describe('The change that replaces the regulation’s own'),
       adopted: z.boolean(),
     }),
   ),

@@ -1,6 +1,6 @@
 /** How far the sites of a vendor are with a change of regulations, by the registers as they are now. */
 
-import type { ChangeState } from '@perennial/domain/change/rules';
+import type { ChangeRecord } from '@perennial/domain/change/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { everyItem } from '@perennial/store/every-item';
 import type { Store } from '../../store.ts';
@@ -17,22 +17,27 @@ export const regulationTrace = async (
 ): Promise<RegulationTrace> => {
   const { registers, changes, identity } = store;
   const concerned = new Set(regulation.changes.map(({ customer }) => customer));
-  const [sites, states, training] = await Promise.all([
+  const [sites, found, training] = await Promise.all([
     everyItem((page) => registers.list(scope, 'sites', page)),
-    Promise.all(
-      regulation.changes.map(async ({ no }): Promise<[string, ChangeState] | undefined> => {
-        const state = (await changes.get(scope, no))?.state;
-        return state && [no, state];
-      }),
-    ),
+    Promise.all(regulation.changes.map(({ no }) => changes.get(scope, no))),
     identity.training.list(scope),
   ]);
+  const own = found.filter((one) => one !== undefined);
+  const replacements: ChangeRecord[] = [];
+  for (const { customer, state } of own) {
+    if (state !== 'withdrawn' && state !== 'rolled-back') continue;
+    const all = await everyItem((page) => changes.list(scope, { ...page, customer }));
+    replacements.push(
+      ...all.filter(({ source }) => source?.type === 'regulation' && source.id === regulation.id),
+    );
+  }
   const { course } = regulation.reading;
   return traceRegulation(
     regulation,
     {
       sites: sites.filter(({ customer, staging }) => concerned.has(customer) && staging !== true),
-      changes: new Map(states.filter((one) => one !== undefined)),
+      changes: new Map(own.map(({ no, state }) => [no, state])),
+      replacements,
       affected: await affectedBy(store, scope, regulation, now),
       readers: new Set(
         training.flatMap((record) =>

@@ -1,4 +1,4 @@
-import type { ChangeState } from '@perennial/domain/change/rules';
+import type { ChangeRecord, ChangeState } from '@perennial/domain/change/rules';
 import type { AffectedItem } from '@perennial/domain/distribution/rules';
 import type { Site } from '@perennial/domain/register/schema';
 import { compareVersions } from '@perennial/domain/release/versions';
@@ -11,6 +11,8 @@ export type RegulationFacts = {
   sites: readonly Pick<Site, 'id' | 'customer' | 'installed'>[];
   /** By their numbers. */
   changes: ReadonlyMap<string, ChangeState>;
+  /** Changes that name the regulation as their source, where its own was abandoned. Newest first. */
+  replacements?: readonly Pick<ChangeRecord, 'no' | 'sites' | 'state'>[];
   /** Persons with a valid record of the course. */
   readers: ReadonlySet<string>;
   affected?: AffectedItem[];
@@ -23,10 +25,11 @@ export const dueAt = ({ effectiveOn }: Pick<Regulation, 'effectiveOn'>): number 
 const adoptionOf = (
   { release, changes }: Regulation,
   { id: site, customer, installed = [] }: RegulationFacts['sites'][number],
-  states: RegulationFacts['changes'],
+  { changes: states, replacements = [] }: RegulationFacts,
 ): SiteAdoption => {
   const no = changes.find((one) => one.customer === customer)?.no ?? '';
-  const change = states.get(no) ?? 'missing';
+  const replacement = replacements.find(({ sites, state }) => state !== 'withdrawn' && sites.includes(site));
+  const change = replacement?.state ?? states.get(no) ?? 'missing';
   const has = installed.find(({ product }) => product === release?.product)?.version;
   // A site without the product has nothing to install.
   const isBehind = release !== undefined && has !== undefined && compareVersions(has, release.version) < 0;
@@ -35,6 +38,7 @@ const adoptionOf = (
     customer,
     ...(release === undefined || has === undefined ? {} : { release: isBehind ? 'missing' : 'installed' }),
     change,
+    ...(replacement && replacement.no !== no && { replacement: replacement.no }),
     adopted: change === 'closed' && !isBehind,
   };
 };
@@ -48,10 +52,11 @@ const clockOf = (regulation: Regulation, isDone: boolean, now: number): Regulati
 
 export const traceRegulation = (
   regulation: Regulation,
-  { sites, changes, readers, affected = [] }: RegulationFacts,
+  facts: RegulationFacts,
   now: number,
 ): RegulationTrace => {
-  const adoptions = sites.map((site) => adoptionOf(regulation, site, changes));
+  const { sites, readers, affected = [] } = facts;
+  const adoptions = sites.map((site) => adoptionOf(regulation, site, facts));
   const reading = regulation.reading.people.map((person) => ({ person, read: readers.has(person) }));
   const open =
     adoptions.filter(({ adopted }) => !adopted).length +

@@ -167,12 +167,12 @@ export const RegulationPage = () => {
                   [t('common.site'), ({ site }) => nameOf('sites', site)],
                   [
                     t('changeNotice.change'),
-                    ({ customer, change }) => (
+                    ({ customer, change, replacement }) => (
                       <Group gap="xs">
                         {changes
                           .filter((one) => one.customer === customer)
                           .map(({ no }) => (
-                            <SubjectLink key={no} type="change" id={no} />
+                            <SubjectLink key={no} type="change" id={replacement ?? no} />
                           ))}
                         <ChangeStateBadge state={change} />
                       </Group>
