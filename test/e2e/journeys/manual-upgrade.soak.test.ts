@@ -215,4 +215,13 @@ test('a late rollback says that its loss is unknown, and the report keeps every 
   expect(losses).toMatchObject([{ backup: 'D:\\备份\\回退前' }]);
   expect(rollbacks).toMatchObject({ attempted: 1, verified: 0 });
   await owner.next('回退涉及');
+
+  // The plan has no regression test, and the rollback has its own signers.
+  const { items } = await call('GET', '/v1/changes?kind=upgrade');
+  const checks = ['function', 'data'].map((kind) => ({ kind, result: 'pass' }));
+  expect(items).toMatchObject([
+    { rollback: { approval: expect.stringContaining('rollback') } },
+    { checks },
+    { checks },
+  ]);
 });

@@ -67,8 +67,12 @@ const after = (record: ChangeRecord, step: ChangeStep, actor: string, at: number
     case 'verify':
       return { state: 'verifying', checks: [...record.checks, ...step.checks] };
     case 'rollback': {
-      const { result, reason } = step;
-      return { state: 'rolled-back', endedAt: at, rollback: { at, result, reason, by: actor } };
+      const { result, reason, approval } = step;
+      return {
+        state: 'rolled-back',
+        endedAt: at,
+        rollback: { at, result, reason, by: actor, ...(approval && { approval }) },
+      };
     }
     case 'close':
       return {

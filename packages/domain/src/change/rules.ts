@@ -85,7 +85,8 @@ export type ChangeRecord = ChangeContent & {
   executor?: Person;
   checks: ChangeCheck[];
   executedAt?: number;
-  rollback?: { at: number; result: RollbackResult; reason: string; by: Actor['id'] };
+  /** `approval` accepted the loss of users' writes. */
+  rollback?: { at: number; result: RollbackResult; reason: string; by: Actor['id']; approval?: string };
   /** Closed, rolled back or withdrawn. */
   endedAt?: number;
   /** Whether it did what it was for, looked at some time after it. */
@@ -114,7 +115,7 @@ export type ChangeStep =
   | { name: 'lapse' }
   | { name: 'execute'; executor: Person }
   | { name: 'verify'; checks: ChangeCheck[] }
-  | { name: 'rollback'; result: RollbackResult; reason: string }
+  | { name: 'rollback'; result: RollbackResult; reason: string; approval?: string }
   | { name: 'close' }
   | { name: 'withdraw' }
   | { name: 'assess'; result: 'effective' | 'not-effective'; note: string };

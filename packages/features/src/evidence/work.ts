@@ -4,6 +4,7 @@ import { periodOn } from '@perennial/domain/contract/periods';
 import { serviceOf } from '@perennial/domain/entitlement/service-of';
 import type { Evidence } from '@perennial/domain/obligation/rules';
 import { spanOf } from '@perennial/domain/time/dates';
+import { hasReports } from '@perennial/domain/upgrade/site/rules';
 import { inBoth } from '@perennial/messages/contract-year';
 import { monthsIn } from './months.ts';
 import { underOneContract } from './one-contract.ts';
@@ -50,10 +51,10 @@ const upgrades: EvidenceSource = async ({ store, scope }) => {
     'sites',
     upgraded.map(({ site }) => site),
   );
-  return upgraded.map(({ upgrade: no, site, to: version, updatedAt }) => ({
+  return upgraded.map(({ upgrade: no, site, to: version, updatedAt, steps }) => ({
     id: `upgrade/${no}/${site}`,
     service: 'maintenance',
-    basis: 'measured',
+    basis: hasReports({ steps }) ? 'recorded' : 'measured',
     at: updatedAt,
     site,
     title: inBoth((t) => t('evidence.upgrade', { no, site: sites.get(site)?.name ?? site, version })),

@@ -7,10 +7,10 @@ import { formatTime, paragraphs } from '@perennial/cli-kit/output/format';
 import { facts, table } from '@perennial/cli-kit/output/table';
 import type { Revalidation, RevalidationDetail } from '@perennial/client/client';
 import { validationMessages } from '@perennial/messages/validation';
-import { editionText, packMessages, packPages, performerText } from './messages.ts';
+import { conclusionText, editionText, packMessages, packPages, performerText } from './messages.ts';
 import { revalidationStates } from './rules.ts';
 
-const rowOf = ({ no, site, version, state, progress, isValidated, editions }: Revalidation) => {
+const rowOf = ({ no, site, version, state, progress, isValidated, isInstalled, editions }: Revalidation) => {
   const t = packMessages(locale());
   return {
     no,
@@ -20,7 +20,7 @@ const rowOf = ({ no, site, version, state, progress, isValidated, editions }: Re
     result:
       state === 'planned' || state === 'cancelled' || !progress
         ? undefined
-        : t(`conclusion.${progress.conclusion}`),
+        : conclusionText(t, { state, isInstalled }, progress.conclusion),
     approval: state === 'open' ? undefined : editions.at(-1)?.approval,
   };
 };

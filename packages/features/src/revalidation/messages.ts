@@ -2,7 +2,14 @@ import type { Bilingual } from '@perennial/domain/requirement/rules';
 import { defineMessages, type Locale } from '@perennial/messages/translate';
 import * as en from './messages/en.ts';
 import * as zhCN from './messages/zh-CN.ts';
-import type { Edition, Place, TestVerdict } from './rules.ts';
+import {
+  type Conclusion,
+  type Edition,
+  isPassing,
+  type Place,
+  type RevalidationState,
+  type TestVerdict,
+} from './rules.ts';
 
 export const packPages = defineMessages(en.pages, zhCN.pages);
 export const packMessages = defineMessages(en.texts, zhCN.texts);
@@ -44,4 +51,16 @@ export const editionText = <Time>(
   const unsigned = ended ? t(`ended.${ended.how}`) : t('unsigned');
   const state = signed ? t('signedBy', { name: signed.by, time: at(signed.at) }) : unsigned;
   return [t(`conclusion.${conclusion}`), state, ended?.reason].filter(Boolean).join(' · ');
+};
+
+/** Says if the conclusion may still change, or no longer describes the site. */
+export const conclusionText = (
+  t: ReturnType<typeof packMessages>,
+  { state, isInstalled }: { state: RevalidationState; isInstalled: boolean },
+  reached: Conclusion,
+): string => {
+  const conclusion = t(`conclusion.${reached}`);
+  if (!isPassing(reached)) return conclusion;
+  if (!isInstalled) return t('noLongerInstalled', { conclusion });
+  return state === 'open' ? t('soFar', { conclusion }) : conclusion;
 };

@@ -61,14 +61,14 @@ export const affectedAt = async (
 export type Numbered = { plan: StoredText<UpgradePlan>; no: string; affected: Affected };
 
 const entryOf = (
-  { tenant, customer, site, upgrade, planHash }: SiteUpgrade,
+  { tenant, customer, site, upgrade, planHash, rollback }: SiteUpgrade,
   run: UpgradeRecord,
   { no, plan: { plan }, affected }: Numbered,
   at: number,
 ): ChangeRecord => {
   const isItsOwn = (one: UpgradeRecord['approvals'][number]): boolean =>
     one.gate === 'plan' && one.state === 'executing' && one.planHash === planHash;
-  const approval = run.approvals.findLast(isItsOwn)?.no;
+  const approval = rollback?.approval ?? run.approvals.findLast(isItsOwn)?.no;
   return {
     ...contentOfUpgrade({ ...run, no: upgrade }, plan, { ...affected, sites: [site] }, true),
     tenant,
@@ -84,13 +84,14 @@ const entryOf = (
   };
 };
 
-/** `next`: used to create a change record if none is open. */
+/** `next`: used to create a change record if none is open. `plan` is passed once the site is done. */
 export const noteChange = async (
   rows: Collections,
   { session, missing, isNewest }: Flushing,
   record: SiteUpgrade,
   at: number,
   next: Numbered | undefined,
+  plan: UpgradePlan | undefined,
 ): Promise<void> => {
   const { tenant, upgrade, site, wave, workflow } = record;
   if (wave === 0 || !isNewest || !missing.some(isFollowed)) return;
@@ -103,7 +104,7 @@ export const noteChange = async (
   if (!row && next)
     row = await insertChange(rows, session, cause, entryOf(record, run.record, next, at), { of });
   if (!row) return;
-  for (const step of stepsAfterSite(row.record, record, run.record.author))
+  for (const step of stepsAfterSite(row.record, record, run.record.author, plan))
     row = await writeStep(rows, session, cause, row, {
       step,
       id: `${site}/${record.rev}/${step.name}`,

@@ -51,6 +51,10 @@ export const siteUpgradeRepository = (store: StoreContext, meter: Meter): SiteUp
       for (const { evidence } of withEvidence) if (evidence) await noteReport(store, record, evidence);
       const events = withEvidence.map(({ evidence: _, ...event }) => event);
       const next = mayNeedEntry(record, events) ? await nextEntry(record) : undefined;
+      const done =
+        record.outcome === 'done'
+          ? await readPlan(upgradePlans(rows), record.tenant, record.planHash)
+          : undefined;
       await write({
         row: rowOf(record),
         of: refOf(record),
@@ -62,7 +66,7 @@ export const siteUpgradeRepository = (store: StoreContext, meter: Meter): SiteUp
         also: async (flushing) => {
           await noteInstalled(rows, flushing, record, now());
           await noteCounts(rows, flushing, record, meter);
-          await noteChange(rows, flushing, record, now(), next);
+          await noteChange(rows, flushing, record, now(), next, done?.plan);
         },
       });
     },

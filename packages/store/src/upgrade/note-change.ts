@@ -1,10 +1,12 @@
 /** Creates the upgrade's change record and keeps it in sync. */
+
 import type { ChangeContent, ChangeRecord } from '@perennial/domain/change/rules';
 import { siteRow } from '@perennial/domain/register/site';
 import { systemActor } from '@perennial/domain/scope/rules';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import { contentOfUpgrade, stepAfterUpgrade } from '@perennial/domain/upgrade/run/change';
 import type { UpgradeEventKind, UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
+import { type CheckedStep, verifiedChecks } from '@perennial/domain/upgrade/site/verified';
 import { appendAudit } from '../audit/append.ts';
 import { type Cause, entryOf } from '../audit/entry.ts';
 import { insertChange } from '../change/insert.ts';
@@ -83,7 +85,20 @@ const rewrite = async (
   return next;
 };
 
-/** `plan` is passed when approval is requested. */
+const stepsOfUpgradedSites = async (
+  { siteUpgrades }: Collections,
+  session: Session,
+  { tenant, no }: UpgradeRecord,
+): Promise<CheckedStep[][]> => {
+  const steps = { id: 1, stage: 1, verdict: 1, warning: 1, reported: 1 };
+  const found = await siteUpgrades
+    .find({ tenant, 'upgrade': no, 'wave': { $gt: 0 }, 'record.outcome': 'done' }, { session })
+    .project<{ record: { steps: CheckedStep[] } }>({ record: { steps } })
+    .toArray();
+  return found.map(({ record }) => record.steps);
+};
+
+/** `plan` is passed when approval is requested, and when the upgrade has ended. */
 export const noteUpgrade = async (
   rows: Collections,
   { session, missing, isNewest }: Flushing,
@@ -96,7 +111,7 @@ export const noteUpgrade = async (
   let row = await rows.changeRecords.findOne({ _id: changeKey(tenant, change) }, { session });
   if (!row) return;
   const cause = { tenant, actor: systemActor, requestId: workflow.id };
-  if (plan && row.record.source?.id === no) {
+  if (plan && run.outcome === undefined && row.record.source?.id === no) {
     const planned = await rows.siteUpgrades
       .find({ tenant, upgrade: no, wave: { $gt: 0 } }, { session })
       .project<{ site: string }>({ _id: 0, site: 1 })
@@ -105,8 +120,10 @@ export const noteUpgrade = async (
     const affected = await affectedAt(rows, session, tenant, sites);
     row = await rewrite(rows, session, cause, row, contentOfUpgrade(run, plan, affected, true), at);
   }
+  const checks =
+    plan && run.outcome ? verifiedChecks(plan, await stepsOfUpgradedSites(rows, session, run)) : [];
   for (;;) {
-    const step = stepAfterUpgrade(row.record, run);
+    const step = stepAfterUpgrade(row.record, run, checks);
     if (!step) return;
     const id = `${no}/${rev}/${step.name}`;
     row = await writeStep(rows, session, cause, row, { step, id, at, atSites: false });

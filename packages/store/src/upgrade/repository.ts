@@ -55,7 +55,8 @@ export const upgradeRepository = (store: StoreContext, meter: Meter): UpgradeRep
     accepted: readAccepted(store),
     async flush({ workflowId, runId, record, events, deliveries, contiguous }) {
       const isAsked = events.some((event) => event.kind === 'approval-requested');
-      const stored = isAsked ? await readPlan(kind, record.tenant, record.planHash) : undefined;
+      const stored =
+        isAsked || record.outcome ? await readPlan(kind, record.tenant, record.planHash) : undefined;
       return flushFlow(store, {
         collection: rows.upgrades,
         row: rowOf(record),

@@ -38,5 +38,9 @@ export const upgradeRecords = {
     warnings: async () => [],
   },
   siteRetentions: { get: async () => undefined },
-  siteUpgrades: { list: async () => ({ items: sites }), coverage: { get: async () => undefined } },
+  siteUpgrades: {
+    get: async () => ({}),
+    list: async () => ({ items: sites }),
+    coverage: { get: async () => undefined },
+  },
 };

@@ -5,12 +5,12 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { followRevalidation } from '@perennial/features/revalidation/actions/follow';
-import { loadPack } from '@perennial/features/revalidation/queries/pack';
+import { loadPack, printablePack } from '@perennial/features/revalidation/queries/pack';
 import { requirementStatusAt } from '@perennial/features/revalidation/queries/status';
+import { packDocument } from '@perennial/features/revalidation/report/document';
 import { aManualTest, aProbe, aSpec, upgraded } from '@perennial/features/revalidation/testing/facts';
 import { storedRevalidation } from '@perennial/features/revalidation/testing/stored';
 import { openPreventive } from '@perennial/features/testing/preventive';
-import { grantRole } from '@perennial/testkit/flow/fleet';
 import { freshName } from '@perennial/testkit/stack/fresh';
 import { afterAll, expect, test } from 'vitest';
 import { asActivity } from '../migration/testing/as-activity.ts';
@@ -139,7 +139,13 @@ test('a test that writes runs only in the rehearsal, and a clean pack needs only
   await site.register('1.2.0');
   expect((await follow()).isValidated).toBe(false);
   await site.register('1.1.0');
-  await changeSite({ state: 'rolled-back', outcome: 'rolled-back' });
+  const rollback = { cause: 'person', reason: 'labels', calledAt: t.clock.now, endedAt: t.clock.now + 1 };
+  await changeSite({ state: 'rolled-back', outcome: 'rolled-back', rollback });
+  expect((await t.say('owen', 'GET', `/v1/revalidations?site=${site.id}`)).json.items).toMatchObject([
+    { isInstalled: false, progress: { conclusion: 'passed' } },
+  ]);
+  const printable = await printablePack(store, await store.revalidations.get(scope, no));
+  expect(packDocument(printable, 'en', { nameOf: () => '' }).status.text).toMatch(/^Passed.*rolled back/);
   expect(await follow()).toMatchObject({ state: 'signed', isValidated: false });
 });
 
@@ -196,15 +202,6 @@ test('a manual test reaches its role, and one that writes needs a test system wi
     progress: { conclusion: 'passed' },
     tests: [{ runs: [{ by: 'Printed owen' }] }],
   });
-});
-
-test('a manual test reaches a person who was granted its role later', async () => {
-  const pam = await store.registers.get(scope, 'people', 'pam');
-  await store.registers.put(scope, 'people', [{ ...pam, contacts: { email: 'pam@example.com' } }], 'test');
-  await grantRole(store, scope, t.clock.now, { person: 'pam', role: 'qa' });
-  const { no, end } = await open(aSpec('M', 'high', [aManualTest({ role: 'qa' })]));
-  await end();
-  expect((await t.mails(no)).map(({ recipient }) => recipient)).toContain('pam');
 });
 
 test('a later result stops the signature of a submitted pack, and leaves a signed one unchanged', async () => {

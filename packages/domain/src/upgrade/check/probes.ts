@@ -7,18 +7,18 @@ import type { KnownSite, PlanFinding, SiteAddress } from './facts.ts';
 import { error } from './find.ts';
 
 /** The site field that each probe kind needs. Commands run on the target, and webhooks have their own URL. */
-const needed: Partial<Record<PlanCheck['probe']['kind'], SiteAddress>> = {
+export const addressFor: Partial<Record<PlanCheck['probe']['kind'], SiteAddress>> = {
   http: 'url',
   sql: 'connection',
   prometheus: 'prometheus',
 };
-const maxNamedSites = 5;
+const maxNamed = 5;
 
-const namesOf = (sites: readonly KnownSite[]): string =>
-  sites
-    .slice(0, maxNamedSites)
+export const namesOf = (all: readonly { id: string }[]): string =>
+  all
+    .slice(0, maxNamed)
     .map(({ id }) => id)
-    .join(', ') + (sites.length > maxNamedSites ? ` (+${sites.length - maxNamedSites})` : '');
+    .join(', ') + (all.length > maxNamed ? ` (+${all.length - maxNamed})` : '');
 
 /** `sites` includes the rehearsal site. */
 export const probeFindings = (
@@ -27,7 +27,7 @@ export const probeFindings = (
 ): PlanFinding[] =>
   Object.entries({ checks, regression, invariants }).flatMap(([part, asked]) =>
     asked.flatMap(({ id, probe: { kind } }, i) => {
-      const field = needed[kind];
+      const field = addressFor[kind];
       const without = field === undefined ? [] : sites.filter(({ addresses }) => !addresses.includes(field));
       if (field === undefined || without.length === 0) return [];
       return [

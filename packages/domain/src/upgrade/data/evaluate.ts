@@ -118,7 +118,15 @@ export const evaluateData = (compared: Compared, expectation: Expectation): Eval
   // Summaries are cut off at the end, so declared changes come after the limits.
   if (unexpected.length > 0) return result('passed', unexpected, all('declared'));
   if (all('declared').length > 0 || files?.declared)
-    return result('passed', [msg('comparison.asDeclared', { files: files?.declared ?? 0 })], all('declared'));
+    return result(
+      'passed',
+      [
+        files?.declared
+          ? msg('comparison.asDeclared', { files: files.declared })
+          : msg('comparison.onlyDeclared'),
+      ],
+      all('declared'),
+    );
   return result('passed', [msg(isRestore ? 'data.equal' : 'data.unchanged')]);
 };
 

@@ -70,7 +70,11 @@ export const lossLines = ({
   warnings = [],
   messages,
 }: Omit<Loss, 'since' | 'countedAt'>): Text[] => [
-  ...tables.map(tableLine),
+  ...tables.map((one) =>
+    one.columns
+      ? sentences(tableLine(one), msg('comparison.onlyColumns', { columns: one.columns }))
+      : tableLine(one),
+  ),
   ...(moreTables ? [msg('data.moreTables', { count: moreTables })] : []),
   ...objects.map(objectLine),
   ...(moreObjects ? [msg('comparison.moreObjects', { count: moreObjects })] : []),

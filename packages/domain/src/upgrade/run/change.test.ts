@@ -131,6 +131,13 @@ test.each<[string, Partial<ChangeRecord>, Partial<UpgradeRecord>, string]>([
   expect(follow(from, over)).toBe(expected);
 });
 
+test('a rehearsal whose tests wrote does not claim unchanged data', () => {
+  const requirements = [{ tests: [{ kind: 'probe', writes: true }] }];
+  expect(contentOfUpgrade(run, { ...plan, requirements }, {}, true).evidence[0].result).toContain(
+    'may remain',
+  );
+});
+
 test('a site left for manual recovery has no verified rollback', () => {
   const sites = { ...one, failed: 1 };
   expect(stepAfterUpgrade({ state: 'executing' }, { ...run, outcome: 'aborted', sites })).toMatchObject({
@@ -143,6 +150,7 @@ test('passed checks say so if they cover only some of the sites', () => {
     stepAfterUpgrade(
       { state: 'executing' },
       { ...run, outcome: 'closed', sites: { ...noSites, total: 2, done } },
+      [{ kind: 'data', result: 'pass' }],
     ).checks[0].note;
   expect([noteFor(1), noteFor(2)]).toEqual([expect.stringContaining('Only at 1 of 2 sites'), undefined]);
 });

@@ -2,8 +2,7 @@
 
 import { inBothLanguages } from '@perennial/messages/translate';
 import { upgradeReportMessages } from '@perennial/messages/upgrade-report';
-import type { ChangeContent, ChangeRecord, ChangeStep } from '../../change/rules.ts';
-import { checkKinds } from '../../ticket/rules.ts';
+import type { ChangeCheck, ChangeContent, ChangeRecord, ChangeStep } from '../../change/rules.ts';
 import { hasInstructions, type PlanParts } from '../manual/scripted.ts';
 import type { UpgradePlan } from '../plan/rules.ts';
 import { rehearsalId } from '../rehearsal/rules.ts';
@@ -11,10 +10,20 @@ import type { UpgradeRecord } from './rules.ts';
 
 type Affected = Pick<ChangeContent, 'sites' | 'modules' | 'items'>;
 
+type Rehearsed = PlanParts & Pick<UpgradePlan, 'requirements'>;
+
+const rehearsalResult = (plan: Rehearsed): string => {
+  if (hasInstructions(plan)) return inBothLanguages(upgradeReportMessages, ' ', (t) => t('rehearsedByHand'));
+  const tests = plan.requirements?.flatMap((one) => one.tests) ?? [];
+  return tests.some(({ kind, writes }) => kind === 'probe' && writes)
+    ? inBothLanguages(upgradeReportMessages, ' ', (t) => t('rehearsedWithWrites'))
+    : 'Everything measured before was the same afterwards';
+};
+
 /** `isRehearsed`: true once approval is requested, which follows the rehearsal. */
 export const contentOfUpgrade = (
   { no, title, risk }: Pick<UpgradeRecord, 'no' | 'title' | 'risk'>,
-  { reason, impact, rehearsal, ...parts }: Pick<UpgradePlan, 'reason' | 'impact' | 'rehearsal'> & PlanParts,
+  { reason, impact, rehearsal, ...parts }: Pick<UpgradePlan, 'reason' | 'impact' | 'rehearsal'> & Rehearsed,
   affected: Affected,
   isRehearsed: boolean,
 ): ChangeContent => ({
@@ -29,9 +38,7 @@ export const contentOfUpgrade = (
       ? [
           {
             what: `Rehearsal at ${rehearsalId(rehearsal)}, there and back`,
-            result: hasInstructions(parts)
-              ? inBothLanguages(upgradeReportMessages, ' ', (t) => t('rehearsedByHand'))
-              : 'Everything measured before was the same afterwards',
+            result: rehearsalResult(parts),
             attachments: [],
           },
         ]
@@ -66,7 +73,10 @@ const whileApproving = (planApproval: PlanApproval): ChangeStep | undefined => {
   }
 };
 
-const lastStep = ({ outcome, sites, rollback, abort }: Run): ChangeStep | undefined => {
+const lastStep = (
+  { outcome, sites, rollback, abort }: Run,
+  checks: ChangeCheck[],
+): ChangeStep | undefined => {
   if (outcome === undefined) return undefined;
   if (outcome !== 'rolled-back' && sites.done > 0) {
     const { done, total } = sites;
@@ -74,7 +84,7 @@ const lastStep = ({ outcome, sites, rollback, abort }: Run): ChangeStep | undefi
       done < total && inBothLanguages(upgradeReportMessages, ' ', (t) => t('onlyUpgraded', { done, total }));
     return {
       name: 'verify',
-      checks: checkKinds.map((kind) => ({ kind, result: 'pass', ...(note && { note }) })),
+      checks: checks.map((one) => (note ? { ...one, note: `${note} ${one.note ?? ''}`.trim() } : one)),
     };
   }
   return {
@@ -91,6 +101,7 @@ const lastStep = ({ outcome, sites, rollback, abort }: Run): ChangeStep | undefi
 export const stepAfterUpgrade = (
   { state, approval }: Pick<ChangeRecord, 'state' | 'approval'>,
   run: Run,
+  checks: ChangeCheck[] = [],
 ): ChangeStep | undefined => {
   const { outcome, approvals, planHash, waves, author } = run;
   const hasBegun = waves.some(({ startedAt }) => startedAt !== undefined);
@@ -114,7 +125,7 @@ export const stepAfterUpgrade = (
         ? { name: 'lapse' }
         : undefined;
     case 'executing':
-      return lastStep(run);
+      return lastStep(run, checks);
     case 'verifying':
       return outcome === undefined ? undefined : { name: 'close' };
     case 'closed':

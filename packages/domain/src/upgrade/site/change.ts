@@ -1,13 +1,12 @@
 /** Maps a site upgrade to the customer's change record. */
 
 import { english } from '@perennial/messages/message';
-import { inBothLanguages } from '@perennial/messages/translate';
-import { upgradeReportMessages } from '@perennial/messages/upgrade-report';
 import type { ChangeRecord, ChangeStep, RollbackResult } from '../../change/rules.ts';
 import type { Person } from '../../signature/rules.ts';
-import { checkKinds } from '../../ticket/rules.ts';
 import { losesData } from '../loss/rules.ts';
+import type { PlanParts } from '../manual/scripted.ts';
 import type { SiteUpgrade } from './rules.ts';
+import { verifiedChecks } from './verified.ts';
 
 type Site = Pick<SiteUpgrade, 'outcome' | 'begun' | 'downSince' | 'rollback'> &
   Partial<Pick<SiteUpgrade, 'steps'>>;
@@ -18,21 +17,16 @@ const resultOf = ({ outcome, rollback }: Site): RollbackResult => {
   return verdict === 'failed' ? 'different' : 'unknown';
 };
 
-const lastSteps = (site: Site): ChangeStep[] => {
+const lastSteps = (site: Site, plan: PlanParts): ChangeStep[] => {
   const { outcome, rollback } = site;
   if (outcome === undefined) return [];
-  const note =
-    site.steps?.some(({ reported }) => reported) &&
-    inBothLanguages(upgradeReportMessages, ' ', (t) => t('includesReports'));
   if (outcome === 'done')
-    return [
-      { name: 'verify', checks: checkKinds.map((kind) => ({ kind, result: 'pass', ...(note && { note }) })) },
-      { name: 'close' },
-    ];
-  const { loss, reason = english('site.handedOver') } = rollback ?? {};
+    return [{ name: 'verify', checks: verifiedChecks(plan, [site.steps ?? []]) }, { name: 'close' }];
+  const { loss, approval, reason = english('site.handedOver') } = rollback ?? {};
   return [
     {
       name: 'rollback',
+      ...(approval && { approval }),
       result: resultOf(site),
       reason:
         loss && losesData(loss) ? english('data.discarded', { reason, backup: loss.backup ?? '-' }) : reason,
@@ -45,10 +39,11 @@ export const stepsAfterSite = (
   { state }: Pick<ChangeRecord, 'state'>,
   site: Site,
   executor: Person,
+  plan: PlanParts = {},
 ): ChangeStep[] => {
-  if (state !== 'approved') return state === 'executing' ? lastSteps(site) : [];
+  if (state !== 'approved') return state === 'executing' ? lastSteps(site, plan) : [];
   const { outcome, begun, downSince } = site;
   if (outcome === 'skipped') return [{ name: 'withdraw' }];
   const isTouched = outcome !== undefined || begun.length > 0 || downSince !== undefined;
-  return isTouched ? [{ name: 'execute', executor }, ...lastSteps(site)] : [];
+  return isTouched ? [{ name: 'execute', executor }, ...lastSteps(site, plan)] : [];
 };

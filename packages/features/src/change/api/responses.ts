@@ -21,7 +21,13 @@ export const changeSchema = model('Change', {
     })
     .optional(),
   rollback: z
-    .object({ at: instant, result: z.enum(rollbackResults), reason: z.string(), by: z.string() })
+    .object({
+      at: instant,
+      result: z.enum(rollbackResults),
+      reason: z.string(),
+      by: z.string(),
+      approval: z.string().optional().describe('It accepted the loss of users’ writes'),
+    })
     .optional(),
   openedAt: instant,
   updatedAt: instant,

@@ -151,11 +151,14 @@ export const yearReads = ({ rows, now }: StoreContext) => {
     },
 
     /** Wave 0 is the rehearsal. */
-    upgradedSites: (scope: Scope): Promise<Pick<SiteUpgrade, 'upgrade' | 'site' | 'to' | 'updatedAt'>[]> =>
+    upgradedSites: (
+      scope: Scope,
+    ): Promise<Pick<SiteUpgrade, 'upgrade' | 'site' | 'to' | 'steps' | 'updatedAt'>[]> =>
       recordsOf(rows.siteUpgrades, { ...ownedBy(scope), state: 'done', wave: { $gt: 0 } }, [
         'upgrade',
         'site',
         'to',
+        'steps',
         'updatedAt',
       ]),
 

@@ -25,6 +25,8 @@ export const refresh = async (store: Store, record: Revalidation): Promise<Reval
   // Nobody can test a version that the site no longer has.
   if ((await installedSince(store, record)) === undefined) progress.waitingFor = [];
   const state = stateOf(record, pack);
+  // A later rollback does not change what was signed.
+  if (state === 'signed') progress.conclusion = lastSigned(record)?.conclusion ?? progress.conclusion;
   const isNews =
     state !== record.state ||
     progress.openDeviations > (record.progress?.openDeviations ?? 0) ||

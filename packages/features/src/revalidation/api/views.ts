@@ -36,6 +36,7 @@ const head = {
     .describe(
       'A passing conclusion is signed, the site has this version, and no upgrade has changed it since',
     ),
+  isInstalled: z.boolean().describe('The site still has the version'),
   progress: z.object({ conclusion, missing: z.int(), openDeviations: z.int() }).optional(),
   editions: z.array(
     z.object({
@@ -93,7 +94,6 @@ const detailSchema = model('RevalidationDetail', {
   rev: z.int(),
   repeatAt: instant.optional().describe('Set while probes are being repeated'),
   mayRepeat: z.boolean(),
-  isInstalled: z.boolean().describe('The site still has the version'),
   isStale: z.boolean().describe('The records have changed since it was submitted, so it is being withdrawn'),
   tests: z.array(test),
   deviations: z.array(deviation),
@@ -101,7 +101,11 @@ const detailSchema = model('RevalidationDetail', {
 
 export const headView = (store: Store): View<Revalidation> => ({
   schema: headSchema,
-  of: async (record) => ({ ...record, isValidated: await isValidated(store, record) }),
+  of: async (record) => ({
+    ...record,
+    isInstalled: (await installedSince(store, record)) !== undefined,
+    isValidated: await isValidated(store, record),
+  }),
 });
 
 export const detailView = (store: Store): View<Revalidation> => ({

@@ -102,6 +102,9 @@ export const pages = {
 export const texts = {
   'kind': 'Revalidation pack',
   'kind.protocol': 'Revalidation protocol',
+  'soFar': 'So far: {conclusion}',
+  'noLongerInstalled': '{conclusion}; no longer installed',
+  'rolledBackSince': 'The site was rolled back afterwards, at {time}',
   'validatedAt': 'Validated at {version}',
   'state.planned': 'Awaiting the upgrade',
   'state.open': 'In progress',

@@ -96,6 +96,9 @@ export const pages = {
 export const texts = {
   'kind': '再验证报告',
   'kind.protocol': '再验证方案',
+  'soFar': '暂定：{conclusion}',
+  'noLongerInstalled': '{conclusion}（已不是站点当前版本）',
+  'rolledBackSince': '站点此后已于 {time} 回退',
   'validatedAt': '已验证：{version}',
   'state.planned': '待升级',
   'state.open': '进行中',

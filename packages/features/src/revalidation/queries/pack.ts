@@ -121,8 +121,12 @@ export const loadPack = (store: Store, record: Revalidation, number?: number): P
   return submittedPack(store, record, edition);
 };
 
-/** `isSuperseded`: a later edition has been signed. */
-export type PrintablePack = LoadedPack & { approval: ApprovalRecord | undefined; isSuperseded: boolean };
+/** `isSuperseded`: a later edition has been signed. `rolledBackAt`: the first rollback that the edition does not record. */
+export type PrintablePack = LoadedPack & {
+  approval: ApprovalRecord | undefined;
+  isSuperseded: boolean;
+  rolledBackAt?: number | undefined;
+};
 
 export const printablePack = async (
   store: Store,
@@ -131,8 +135,12 @@ export const printablePack = async (
 ): Promise<PrintablePack> => {
   const loaded = await loadPack(store, record, number);
   const no = loaded.edition?.approval;
+  const { rollbacks = [], rollback } = await siteUpgradeOf(store, record);
+  const { outcome, at = Infinity } = loaded.pack.installation;
+  const later = [...rollbacks, rollback].find((one) => (one?.endedAt ?? 0) > at);
   return {
     ...loaded,
+    rolledBackAt: outcome === 'done' ? later?.endedAt : undefined,
     approval: no === undefined ? undefined : await store.approvals.get(scopeOf(record), no),
     isSuperseded: loaded.pack.edition < (lastSigned(record)?.number ?? 0),
   };

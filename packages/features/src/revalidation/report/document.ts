@@ -20,9 +20,13 @@ export const signatureText = ({ edition, isSuperseded }: PrintablePack, { t, at 
     .join(' · ');
 };
 
-const statusOf = ({ pack: { conclusion }, edition }: PrintablePack, { t }: PackFormatter): Rich => {
+const statusOf = (
+  { pack: { conclusion }, edition, rolledBackAt }: PrintablePack,
+  { t, at }: PackFormatter,
+): Rich => {
   const text = t(`conclusion.${conclusion}`);
   if (!isPassing(conclusion)) return failure(text);
+  if (rolledBackAt) return caveat(`${text} · ${t('rolledBackSince', { time: at(rolledBackAt) })}`);
   return edition?.signed ? { text, tone: 'good' } : caveat(`${text} · ${t('unsigned')}`);
 };
 

@@ -142,6 +142,18 @@ test('an accepted finding and a repeated check of the installation are deviation
   });
 });
 
+test.each([{ what: 'pre-flight' }, { what: 'before site.version #4', task: { stage: 'pre-flight' } }])(
+  'a wrong version before the upgrade is no failure of the installation: $what',
+  (entry) => {
+    const results = [{ id: 'site.version', verdict: 'failed', evidence: '1.00' }];
+    const evidence = [{ ...entry, at: opening - 1, results }];
+    expect(packOf([high, low], passing, { evidence })).toMatchObject({
+      conclusion: 'passed',
+      deviations: [],
+    });
+  },
+);
+
 test('the signer reads a warning that the installer noted', () => {
   const { steps, ...done } = upgraded(opening);
   const reported = { by: { name: '吴涛' }, files: [] };

@@ -7,6 +7,7 @@ import {
   dataCheck,
   type PastRollback,
   requirementsCheck,
+  type SiteEvidence,
   type StepRun,
   versionCheck,
 } from '@perennial/domain/upgrade/site/rules';
@@ -91,19 +92,27 @@ const rollbackDeviation = (
   outcomes: [],
 });
 
+/** The checks also run on the old version, under the same ids. */
+const precedesInstallation = ({ what, task }: SiteEvidence): boolean =>
+  ['pre-flight', 'drain', 'invariants'].includes(task?.stage ?? what);
+
 export const installationOf = (facts: PackFacts): Pick<Pack, 'installation' | 'deviations'> => {
   const { record, plan, site, evidence, releases } = facts;
   const place: Place = { kind: 'site', name: record.siteName };
   const at = installedAt(site);
   const planned = plannedChecks(facts);
   const steps = site.steps.filter(({ stage }) => stage !== 'rollback');
-  const recorded = evidence.flatMap((one) => one.results.map((result) => ({ ...result, at: one.at })));
+  const recorded = evidence.flatMap((one) =>
+    one.results.map((result) => ({ ...result, at: one.at, isBefore: precedesInstallation(one) })),
+  );
   const checks = planned.map(({ isStep, ...check }): InstallationCheck => {
     const last = steps.find(
       (step) => step.id === check.id && (isStep || (step.stage === 'verify' && step.at >= (at ?? Infinity))),
     );
     // The site's record has only the last result, and the first 300 characters of it.
-    const earlier = last ? recorded.filter((one) => one.id === check.id && one.at <= last.at) : [];
+    const earlier = last
+      ? recorded.filter((one) => one.id === check.id && one.at <= last.at && (isStep || !one.isBefore))
+      : [];
     const whole = earlier.at(-1)?.verdict === last?.verdict ? earlier.pop() : undefined;
     // An uploaded comparison rests on its baseline too.
     const isInvariant = plan.invariants.some(({ id }) => id === check.id);

@@ -31,7 +31,9 @@ export const indexDocument = (
   const { nameOf } = of.letterhead;
   const rowsOf = ({ item, path, page, pdf, signatures, attachments }: Listed): Cell[][] => {
     const { document, title = `${document?.kind} ${periodText(item.name, lang)}` } = item;
-    const signers = new Map(signatures.map((one) => [one.name, `${one.name} (${at(one.at)})`]));
+    const signers = new Map(
+      (item.approvedBy ?? signatures).map((one) => [one.name, `${one.name} (${at(one.at)})`]),
+    );
     return [
       [
         document ? { text: title, file: page } : title,

@@ -32,6 +32,8 @@ export type Item = {
   version?: number;
   /** The subject of the approvals that signed `text`, as `{type}/{id}`. */
   subject?: string;
+  /** Who approved the work that `text` records. They did not sign `text` itself. */
+  approvedBy?: { name: string; at: number }[];
   /** Which of the subject's records it is, if there are several. */
   record?: string;
 };

@@ -1,4 +1,4 @@
-/** The contract, statements, changes, documents and certificates of a year, as the customer's owner may see them. */
+/** The contract, statements, documents and certificates of a year, as the customer's owner may see them. */
 
 import { isWithin } from '@perennial/domain/attainment/in-period';
 import { notFound } from '@perennial/domain/errors';
@@ -6,9 +6,7 @@ import { textHash } from '@perennial/domain/hash/text';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { canonicalize } from '@perennial/domain/signature/canonicalize';
 import { msg } from '@perennial/messages/message';
-import { everyItem } from '@perennial/store/every-item';
 import { papersOf } from '../../amendment/queries/papers.ts';
-import { changeView } from '../../change/api/index.ts';
 import { textOf } from '../../document/queries/content.ts';
 import { asOf } from '../../document/rules/steps.ts';
 import { statementSubject } from '../../statement/model.ts';
@@ -18,8 +16,8 @@ import { loadCertificate } from '../../training/queries/certificate.ts';
 import { trainingFacts } from '../../training/queries/facts.ts';
 import { visibilityOf } from '../../training/queries/visible.ts';
 import { certificateDocument, revisionDocument } from '../../training/report/printed.ts';
+import { changes } from './changes.ts';
 import type { ExportedYear, Item } from './item.ts';
-import { changePage } from './pages/change.ts';
 import { contractPage } from './pages/contract.ts';
 import { withPage } from './pages/page.ts';
 
@@ -69,30 +67,6 @@ const statements = async ({
           document: statementDocument(one, lang, letterhead),
         }
       : [],
-  );
-};
-
-const changes = async (of: ExportedYear): Promise<Item[]> => {
-  const { store, scope, period } = of;
-  const all = await everyItem((page) => store.changes.list(scope, page));
-  return Promise.all(
-    all
-      .filter(({ openedAt, endedAt = Infinity }) => openedAt < period.to && period.from <= endedAt)
-      .toReversed()
-      .map(async (change): Promise<Item> => {
-        const hashes = [...new Set(change.evidence.flatMap(({ attachments }) => attachments))];
-        const known = await store.attachments.describe(vendorOf(scope), hashes);
-        const approval =
-          change.approval === undefined ? undefined : await store.approvals.get(scope, change.approval);
-        const item: Item = {
-          folder: 'changes',
-          name: change.no,
-          title: `${change.no} ${change.title}`,
-          text: JSON.stringify(changeView(change), null, 2),
-          attachments: hashes.map((sha256) => known.find((one) => one.sha256 === sha256) ?? { sha256 }),
-        };
-        return withPage(of, item, (fmt) => changePage(change, approval, fmt));
-      }),
   );
 };
 

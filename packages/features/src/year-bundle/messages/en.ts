@@ -80,4 +80,5 @@ export const texts = {
   'review.truncated': 'There were more findings than are listed.',
   'contract.effectiveFrom': 'This version applies from',
   'noPdf': 'The PDF could not be made. Print the page instead.',
+  'change.noResult': 'Not checked, or no clear result',
 } as const;

@@ -81,4 +81,5 @@ export const texts = {
   'review.truncated': '问题较多，未全部列出。',
   'contract.effectiveFrom': '本版本生效时间',
   'noPdf': 'PDF 生成失败，请打开左侧页面自行打印。',
+  'change.noResult': '未检查或无明确结果',
 } satisfies Translation<typeof en.texts>;

@@ -20,6 +20,9 @@ export const comparison = {
     'Not restored: added or changed files behind a link that is not in `cover.links` stay as they are ({count}: {names}).',
   'comparison.lowered': '{object} went back, so it would issue numbers again.',
   'comparison.own': 'Only this customer has it. To allow this, add `{name}` to `mayChange.objects`.',
+  'comparison.onlyDeclared': 'Only declared data differs.',
+  'comparison.onlyColumns':
+    'Only the values in {columns} are lost. The rows stay, so do not enter them again.',
   'comparison.asDeclared': 'Only declared data differs. Changed files: {files}.',
   'comparison.moreObjects': 'Further changed objects: {count}.',
   'comparison.volatileLost': 'The plan calls this table volatile.',

@@ -35,4 +35,7 @@ export const rollout = {
   'rollout.oneWay': '{release} has irreversible migrations: {migrations}.',
   'rollout.noCustomerHolder': 'Nobody at {customer} who may sign has this role.',
   'rollout.noPackSigner': '{customer} has no owner who can sign the revalidation pack.',
+  'rollout.probesByHand': 'This plan may be unable to run these probes of requirements: {tests}.',
+  'rollout.probesByHandRemedy':
+    'An engineer must then report their results. One that writes needs a test system with the new version.',
 } as const;

@@ -72,7 +72,7 @@ export const upgrade = {
   'riskClass.major': 'Major',
   'riskClass.emergency': 'Emergency',
 
-  'rollbackResult.equal': 'Fully restored',
+  'rollbackResult.equal': 'Restored, as far as checked',
   'rollbackResult.different': 'Not fully restored',
   'rollbackResult.unknown': 'Unknown',
 

@@ -50,6 +50,8 @@ export const upgrade = {
   'onlyUpgraded': 'Only at {done} of {total} sites. The others were rolled back, failed or were skipped.',
   'rehearsedByHand':
     'The upgrade and its rollback were rehearsed. People reported the results of the manual steps.',
+  'rehearsedWithWrites':
+    'The upgrade and its rollback were rehearsed. What the tests wrote may remain on the test system.',
   'rollbackByHand':
     'By the plan’s rollback steps, once nobody is at work. People do and report the manual ones.',
   'includesReports': 'Includes results that people reported.',

@@ -22,6 +22,8 @@ export const comparison = {
     '不予恢复：{count} 个新增或修改的文件位于未列入 `cover.links` 的链接下，保持现状（{names}）。',
   'comparison.lowered': '{object} 的值变小，会重复分配已用过的编号。',
   'comparison.own': '该对象为客户自建。如确属预期，请在 `mayChange.objects` 中添加 `{name}`。',
+  'comparison.onlyDeclared': '仅已声明的数据有差异。',
+  'comparison.onlyColumns': '仅丢失 {columns} 列的值，记录本身保留，请勿重复录入。',
   'comparison.asDeclared': '仅已声明的数据有差异，其中文件 {files} 个。',
   'comparison.moreObjects': '另有 {count} 个对象有改动。',
   'comparison.volatileLost': '该表在方案中列为 volatile。',

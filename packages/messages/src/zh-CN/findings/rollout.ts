@@ -34,4 +34,6 @@ export const rollout = {
   'rollout.oneWay': '{release} 包含不可逆的数据变更：{migrations}。',
   'rollout.noCustomerHolder': '客户 {customer} 可签署的人员中没有人具有该角色。',
   'rollout.noPackSigner': '客户 {customer} 没有可签署再验证报告的负责人。',
+  'rollout.probesByHand': '本方案可能无法自动执行以下需求测试：{tests}。',
+  'rollout.probesByHandRemedy': '届时须由工程师填报结果；会写入数据的测试须在已安装新版本的测试系统上执行。',
 } satisfies Translation<typeof en>;

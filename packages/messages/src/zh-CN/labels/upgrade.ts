@@ -75,7 +75,7 @@ export const upgrade = {
   'riskClass.major': '重大',
   'riskClass.emergency': '紧急',
 
-  'rollbackResult.equal': '已完全恢复',
+  'rollbackResult.equal': '已恢复，核对项一致',
   'rollbackResult.different': '未完全恢复',
   'rollbackResult.unknown': '无法确认',
 

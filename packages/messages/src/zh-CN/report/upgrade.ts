@@ -49,6 +49,7 @@ export const upgrade = {
   'partly': '已结束，有站点未升级',
   'onlyUpgraded': '仅指 {total} 个站点中已升级的 {done} 个，其余已回退、失败或被跳过。',
   'rehearsedByHand': '已演练升级和回退，人工步骤的结果由操作人报告。',
+  'rehearsedWithWrites': '已演练升级和回退，测试写入的数据可能留在测试系统中。',
   'rollbackByHand': '无人操作后按方案的回退步骤执行，其中的人工步骤由操作人完成并报告。',
   'includesReports': '含人工报告的结果。',
 } satisfies Translation<typeof en>;

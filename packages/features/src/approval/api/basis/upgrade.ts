@@ -72,7 +72,7 @@ export const describeUpgrade: Describe = async (store, scope, { no, subject, rec
               id === recipe.stop?.id && stage === 'verify'
                 ? manualStepMessages(locale)('undo.stop')
                 : (titles.get(id) ?? id),
-              label(locale, 'verdict', verdict),
+              step.warning ? d('site.warning') : label(locale, 'verdict', verdict),
               inWords(evidenceIn(step)),
             ]
               .filter(Boolean)

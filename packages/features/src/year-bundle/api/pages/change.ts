@@ -1,19 +1,27 @@
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import type { ChangeRecord } from '@perennial/domain/change/rules';
+import { checkKinds } from '@perennial/domain/ticket/rules';
+import { deliveryMessages } from '@perennial/messages/delivery';
+import { explain } from '@perennial/messages/explain';
 import { storedIn } from '@perennial/messages/stored/read';
 import type { Cell, Section } from '@perennial/report-layout/page/model';
 import { emptyText, tableOr } from '@perennial/report-layout/page/sections';
 import { signaturesSection, signedItemOf } from '@perennial/report-layout/page/signatures';
 import { columnsOf, type Page, type PageFormatter } from './page.ts';
 
-/** `approval` is absent if there is none, or if it also concerns other customers. */
+/** `approvals` lacks one that also concerns other customers. `undoneBy` is the change of a later rollback. */
 export const changePage = (
   change: ChangeRecord,
-  approval: ApprovalRecord | undefined,
+  approvals: ApprovalRecord[],
+  undoneBy: ChangeRecord | undefined,
   fmt: PageFormatter,
 ): Page => {
-  const { no, title, kind, risk, state, author, executor, rollback, effectiveness } = change;
+  const { no, title, kind, risk, state, author, executor, effectiveness } = change;
+  const { rollback } = undoneBy ?? change;
   const { t, y, lang, time, list, nameOf } = fmt;
+  // An upgrade writes its texts in English.
+  const own = (text: string): string =>
+    change.source?.type === 'upgrade' ? explain(deliveryMessages(lang), text) : text;
   const prose = (heading: string, ...texts: (string | undefined)[]): Section => {
     const lines = texts.flatMap((text) => (text ? storedIn(lang, text).split(/\n+/) : []));
     return {
@@ -30,6 +38,12 @@ export const changePage = (
     t(`checkKind.${check.kind}`),
     { text: t(check.result === 'pass' ? 'verdict.passed' : 'verdict.failed'), note: check.note },
   ]);
+  const unchecked = checkKinds
+    .filter((one) => state === 'closed' && !change.checks.some((check) => check.kind === one))
+    .map((one): Cell[] => [t(`checkKind.${one}`), y('change.noResult')]);
+  const signed = approvals.map((one) =>
+    signedItemOf(one.no === rollback?.approval ? y('change.rollback') : title, one),
+  );
   return {
     no,
     title,
@@ -49,15 +63,16 @@ export const changePage = (
     sections: [
       prose(y('change.reason'), change.reason),
       prose(y('change.impact'), change.impact),
-      prose(y('change.rollbackPlan'), change.rollbackPlan),
+      prose(y('change.rollbackPlan'), own(change.rollbackPlan)),
       results(
         y('change.trials'),
-        change.evidence.map(({ what, result }) => [what, result]),
+        change.evidence.map(({ what, result }) => [own(what), own(result)]),
       ),
-      ...(approval ? [signaturesSection([signedItemOf(title, approval)], fmt)] : []),
-      results(y('change.checks'), checks),
+      ...(signed.length > 0 ? [signaturesSection(signed, fmt)] : []),
+      results(y('change.checks'), [...checks, ...unchecked]),
       prose(
         y('change.rollback'),
+        undoneBy?.no,
         rollback && `${time(rollback.at)} · ${t(`rollbackResult.${rollback.result}`)}`,
         rollback?.reason,
       ),

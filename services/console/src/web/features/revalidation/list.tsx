@@ -1,6 +1,6 @@
 import { Badge, Button, Group, Stack } from '@mantine/core';
 import type { Revalidation } from '@perennial/client/client';
-import { packMessages, packPages } from '@perennial/features/revalidation/messages';
+import { conclusionText, packMessages, packPages } from '@perennial/features/revalidation/messages';
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { api, background } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
@@ -29,7 +29,7 @@ const useRevalidations = (filter: Filter) =>
 
 const colors = { passed: 'teal', passedWithDeviations: 'yellow', incomplete: 'gray', failed: 'red' };
 
-export const Standing = ({ of: { state, progress } }: { of: Revalidation }) => {
+export const Standing = ({ of: { state, progress, isInstalled } }: { of: Revalidation }) => {
   const r = useMessages(packMessages);
   const hasConclusion = progress && state !== 'planned' && state !== 'cancelled';
   return (
@@ -39,7 +39,7 @@ export const Standing = ({ of: { state, progress } }: { of: Revalidation }) => {
       </Badge>
       {hasConclusion ? (
         <Badge variant="light" tt="none" color={colors[progress.conclusion]}>
-          {r(`conclusion.${progress.conclusion}`)}
+          {conclusionText(r, { state, isInstalled }, progress.conclusion)}
         </Badge>
       ) : null}
     </Group>

@@ -1,0 +1,33 @@
+import { inBothLanguages } from '@perennial/messages/translate';
+import { upgradeReportMessages } from '@perennial/messages/upgrade-report';
+import type { ChangeCheck } from '../../change/rules.ts';
+import { type CheckKind, checkKinds } from '../../ticket/rules.ts';
+import type { PlanParts } from '../manual/scripted.ts';
+import { dataCheck, type StepRun } from './rules.ts';
+
+export type CheckedStep = Pick<StepRun, 'id' | 'stage' | 'verdict' | 'warning' | 'reported'>;
+
+const partOf = { function: 'checks', data: 'invariants', regression: 'regression' } as const;
+
+/** Undefined stands for a missing result. */
+const resultsOf = (kind: CheckKind, plan: PlanParts, steps: CheckedStep[]): (CheckedStep | undefined)[] => {
+  const latest = (id: string): CheckedStep | undefined =>
+    steps.findLast((step) => step.id === id && (step.stage === 'verify' || step.stage === 'soak'));
+  const results = (plan[partOf[kind]] ?? []).map(({ id }) => latest(id));
+  const compared = kind === 'data' && latest(dataCheck);
+  // Its warning may say that nothing could be compared.
+  if (compared && !compared.warning) results.push(compared);
+  return results.length > 0 ? results : [undefined];
+};
+
+/** A change record's checks, from the steps of each upgraded site. A kind without a clear result at all of them is left out. */
+export const verifiedChecks = (plan: PlanParts, sites: CheckedStep[][]): ChangeCheck[] =>
+  checkKinds.flatMap((kind): ChangeCheck | [] => {
+    const results = sites.flatMap((steps) => resultsOf(kind, plan, steps));
+    if (results.some((one) => one?.verdict === 'failed')) return { kind, result: 'fail' };
+    if (results.length === 0 || results.some((one) => one?.verdict !== 'passed')) return [];
+    const note =
+      results.some((one) => one?.reported) &&
+      inBothLanguages(upgradeReportMessages, ' ', (t) => t('includesReports'));
+    return { kind, result: 'pass', ...(note && { note }) };
+  });
