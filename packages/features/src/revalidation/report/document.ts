@@ -27,6 +27,7 @@ const statusOf = (
   const text = t(`conclusion.${conclusion}`);
   if (!isPassing(conclusion)) return failure(text);
   if (rolledBackAt) return caveat(`${text} · ${t('rolledBackSince', { time: at(rolledBackAt) })}`);
+  if (edition?.isRefuted) return caveat(`${text} · ${t('refuted')}`);
   return edition?.signed ? { text, tone: 'good' } : caveat(`${text} · ${t('unsigned')}`);
 };
 

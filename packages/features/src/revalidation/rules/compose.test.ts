@@ -154,6 +154,12 @@ test.each([{ what: 'pre-flight' }, { what: 'before site.version #4', task: { sta
   },
 );
 
+test('a pass that a later failure has refuted is not headed as good', () => {
+  const edition = { signed: { by: 'Owen', at: opening }, isRefuted: true };
+  const of = { pack: packOf([high, low], passing), hash: '', edition };
+  expect(packDocument(of, 'en', { nameOf: () => '' }).status.tone).toBe('open');
+});
+
 test('the signer reads a warning that the installer noted', () => {
   const { steps, ...done } = upgraded(opening);
   const reported = { by: { name: '吴涛' }, files: [] };
