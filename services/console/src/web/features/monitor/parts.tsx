@@ -23,10 +23,19 @@ export const fillOf = (state: State): string =>
 
 export const worstFirst: readonly State[] = ['down', 'degraded', 'unknown', 'maintenance', 'up'];
 
+/** A monitor's name can be wider than its column. */
+const wrapping = { h: 'auto', styles: { label: { whiteSpace: 'normal' } } } as const;
+
 export const StateBadge = ({ state, label }: { state: State; label?: string | undefined }) => {
   const s = useMessages(monitorPages);
   return (
-    <Badge variant="dot" color={colors[state]} tt="none" fw={500} miw="max-content">
+    <Badge
+      variant="dot"
+      color={colors[state]}
+      tt="none"
+      fw={500}
+      {...(label ? wrapping : { miw: 'max-content' })}
+    >
       {label ?? s('state', { state })}
     </Badge>
   );
