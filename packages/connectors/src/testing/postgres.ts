@@ -7,7 +7,9 @@ import { basename, dirname, join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { ensureProgram } from '@perennial/devstack/programs';
+import { underVitest } from './env.ts';
 import { onFreePort } from './free-port.ts';
+import { quickVerifier } from './scram.ts';
 import { fromTemplate } from './template.ts';
 
 export type TestPostgres = {
@@ -26,11 +28,11 @@ const account = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : undefi
 const runIn = (home: string) => ({ ...account, cwd: home, env: { LC_ALL: 'C.UTF-8' } });
 
 const initialise = async (postgres: string, home: string): Promise<void> => {
-  await writeFile(join(home, 'password'), password);
+  await writeFile(join(home, 'password'), underVitest ? quickVerifier(password) : password);
   const login = ['--username=site', '--auth=password', '--pwfile=password'];
   const args = ['--pgdata=data', '--encoding=UTF8', '--no-sync', ...login];
   await fromTemplate(
-    `${basename(join(postgres, '..', '..'))}-${process.getuid?.()}`,
+    `${basename(join(postgres, '..', '..'))}-${process.getuid?.()}${underVitest ? '-quick' : ''}`,
     join(home, 'data'),
     () => promisify(execFile)(join(dirname(postgres), 'initdb'), args, runIn(home)),
   );
@@ -75,6 +77,8 @@ const startOn = async (
     await rm(home, { recursive: true, force: true });
   };
   const settings = ['listen_addresses=127.0.0.1', 'unix_socket_directories=', 'fsync=off'];
+  // For the roles that tests create. Another program may be older than this setting.
+  if (underVitest && program === undefined) settings.push('scram_iterations=1');
   const args = ['-D', 'data', '-p', `${port}`, ...settings.flatMap((one) => ['-c', one]), ...flags];
   const start = () => launch(postgres, home, args);
   let server = await (kept && existsSync(kept) ? move(kept, data) : initialise(postgres, home))
