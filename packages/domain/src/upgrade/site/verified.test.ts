@@ -14,3 +14,10 @@ test.each([
   const checks = verifiedChecks({ checks: [{ id: 'up' }] }, sites);
   expect(checks.map(({ kind, result }) => `${kind} ${result}`)).toEqual(expected);
 });
+
+test('a data check says so if it passes on its invariants alone', () => {
+  const noteAfter = (compared) =>
+    verifiedChecks({ invariants: [{ id: 'sum' }] }, [[step('sum'), compared]])[0].note;
+  expect(noteAfter(step('site.data'))).toBeUndefined();
+  expect(noteAfter(step('site.data', 'passed', { warning: true }))).toContain('invariants only');
+});

@@ -9,12 +9,13 @@ export type CheckedStep = Pick<StepRun, 'id' | 'stage' | 'verdict' | 'warning' |
 
 const partOf = { function: 'checks', data: 'invariants', regression: 'regression' } as const;
 
+const latest = (steps: CheckedStep[], id: string): CheckedStep | undefined =>
+  steps.findLast((step) => step.id === id && (step.stage === 'verify' || step.stage === 'soak'));
+
 /** Undefined stands for a missing result. */
 const resultsOf = (kind: CheckKind, plan: PlanParts, steps: CheckedStep[]): (CheckedStep | undefined)[] => {
-  const latest = (id: string): CheckedStep | undefined =>
-    steps.findLast((step) => step.id === id && (step.stage === 'verify' || step.stage === 'soak'));
-  const results = (plan[partOf[kind]] ?? []).map(({ id }) => latest(id));
-  const compared = kind === 'data' && latest(dataCheck);
+  const results = (plan[partOf[kind]] ?? []).map(({ id }) => latest(steps, id));
+  const compared = kind === 'data' && latest(steps, dataCheck);
   // Its warning may say that nothing could be compared.
   if (compared && !compared.warning) results.push(compared);
   return results.length > 0 ? results : [undefined];
@@ -26,8 +27,10 @@ export const verifiedChecks = (plan: PlanParts, sites: CheckedStep[][]): ChangeC
     const results = sites.flatMap((steps) => resultsOf(kind, plan, steps));
     if (results.some((one) => one?.verdict === 'failed')) return { kind, result: 'fail' };
     if (results.length === 0 || results.some((one) => one?.verdict !== 'passed')) return [];
-    const note =
-      results.some((one) => one?.reported) &&
-      inBothLanguages(upgradeReportMessages, ' ', (t) => t('includesReports'));
+    const caveats: ('includesReports' | 'invariantsOnly')[] = [];
+    if (results.some((one) => one?.reported)) caveats.push('includesReports');
+    if (kind === 'data' && sites.some((steps) => latest(steps, dataCheck)?.warning))
+      caveats.push('invariantsOnly');
+    const note = caveats.map((key) => inBothLanguages(upgradeReportMessages, ' ', (t) => t(key))).join(' ');
     return { kind, result: 'pass', ...(note && { note }) };
   });

@@ -54,5 +54,7 @@ export const upgrade = {
     'The upgrade and its rollback were rehearsed. What the tests wrote may remain on the test system.',
   'rollbackByHand':
     'By the plan’s rollback steps, once nobody is at work. People do and report the manual ones.',
+  'invariantsOnly':
+    'Covers the invariants only. The comparison of tables gave a warning; see the upgrade report.',
   'includesReports': 'Includes results that people reported.',
 } as const;

@@ -51,5 +51,6 @@ export const upgrade = {
   'rehearsedByHand': '已演练升级和回退，人工步骤的结果由操作人报告。',
   'rehearsedWithWrites': '已演练升级和回退，测试写入的数据可能留在测试系统中。',
   'rollbackByHand': '无人操作后按方案的回退步骤执行，其中的人工步骤由操作人完成并报告。',
+  'invariantsOnly': '仅涵盖一致性校验。数据表比对有警告，详见升级报告。',
   'includesReports': '含人工报告的结果。',
 } satisfies Translation<typeof en>;
