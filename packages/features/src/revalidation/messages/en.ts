@@ -104,6 +104,7 @@ export const texts = {
   'kind.protocol': 'Revalidation protocol',
   'soFar': 'So far: {conclusion}',
   'noLongerInstalled': '{conclusion}; no longer installed',
+  'rollbackTriedSince': 'A later rollback ended at {time} without passing its checks',
   'rolledBackSince': 'The site was rolled back afterwards, at {time}',
   'validatedAt': 'Validated at {version}',
   'state.planned': 'Awaiting the upgrade',

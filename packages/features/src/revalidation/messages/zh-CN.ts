@@ -98,6 +98,7 @@ export const texts = {
   'kind.protocol': '再验证方案',
   'soFar': '暂定：{conclusion}',
   'noLongerInstalled': '{conclusion}（已不是站点当前版本）',
+  'rollbackTriedSince': '此后的一次回退于 {time} 结束，但未通过核验',
   'rolledBackSince': '站点此后已于 {time} 回退',
   'validatedAt': '已验证：{version}',
   'state.planned': '待升级',

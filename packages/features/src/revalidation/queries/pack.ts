@@ -3,7 +3,7 @@ import { notFound } from '@perennial/domain/errors';
 import { textHash } from '@perennial/domain/hash/text';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
-import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import type { PastRollback, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { msg } from '@perennial/messages/message';
 import { requirementsInForce } from '../../requirement/queries/in-force.ts';
 import { vendorResults } from '../../requirement/queries/vendor-results.ts';
@@ -121,11 +121,11 @@ export const loadPack = (store: Store, record: Revalidation, number?: number): P
   return submittedPack(store, record, edition);
 };
 
-/** `isSuperseded`: a later edition has been signed. `rolledBackAt`: the first rollback that the edition does not record. */
+/** `isSuperseded`: a later edition has been signed. `laterRollback`: the first rollback that the edition does not record. */
 export type PrintablePack = LoadedPack & {
   approval: ApprovalRecord | undefined;
   isSuperseded: boolean;
-  rolledBackAt?: number | undefined;
+  laterRollback?: PastRollback | undefined;
 };
 
 export const printablePack = async (
@@ -140,7 +140,7 @@ export const printablePack = async (
   const later = [...rollbacks, rollback].find((one) => (one?.endedAt ?? 0) > at);
   return {
     ...loaded,
-    rolledBackAt: outcome === 'done' ? later?.endedAt : undefined,
+    laterRollback: outcome === 'done' ? later : undefined,
     approval: no === undefined ? undefined : await store.approvals.get(scopeOf(record), no),
     isSuperseded: loaded.pack.edition < (lastSigned(record)?.number ?? 0),
   };

@@ -21,12 +21,15 @@ export const signatureText = ({ edition, isSuperseded }: PrintablePack, { t, at 
 };
 
 const statusOf = (
-  { pack: { conclusion }, edition, rolledBackAt }: PrintablePack,
+  { pack: { conclusion }, edition, laterRollback }: PrintablePack,
   { t, at }: PackFormatter,
 ): Rich => {
   const text = t(`conclusion.${conclusion}`);
   if (!isPassing(conclusion)) return failure(text);
-  if (rolledBackAt) return caveat(`${text} · ${t('rolledBackSince', { time: at(rolledBackAt) })}`);
+  if (laterRollback?.endedAt) {
+    const key = laterRollback.verdict === 'passed' ? 'rolledBackSince' : 'rollbackTriedSince';
+    return caveat(`${text} · ${t(key, { time: at(laterRollback.endedAt) })}`);
+  }
   if (edition?.isRefuted) return caveat(`${text} · ${t('refuted')}`);
   return edition?.signed ? { text, tone: 'good' } : caveat(`${text} · ${t('unsigned')}`);
 };

@@ -174,3 +174,12 @@ test('the signer reads a warning that the installer noted', () => {
   const pack = packOf([high, low], passing, { site: aSite({ ...done, steps: [...steps, noted] }) });
   expect(packSummary(pack)['zh-CN'].risk.join()).toContain('模板被覆盖');
 });
+
+test.each([
+  ['passed', 'was rolled back'],
+  ['failed', 'without passing'],
+  ['inconclusive', 'without passing'],
+])('a later rollback whose verdict is %s is headed so', (verdict, words) => {
+  const of = { pack: packOf([high, low], passing), hash: '', laterRollback: { endedAt: opening, verdict } };
+  expect(packDocument(of, 'en', { nameOf: () => '' }).status.text).toContain(words);
+});
