@@ -1,10 +1,12 @@
 /** Builds the browser code with Vite when its sources have changed. */
+
 import { execFile } from 'node:child_process';
 import { chmod, mkdtemp, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 import { hashOfSources } from '@perennial/service-kit/built-once';
+import type { Rolldown } from 'vite';
 import { environment } from './env.ts';
 
 const workspace = join(import.meta.dirname, '..');
@@ -36,6 +38,15 @@ const compress = async (folder: string): Promise<void> => {
     }
 };
 
+/** By default almost every shared component gets a file of its own, and a ticket's page would load a hundred. */
+const groups: Rolldown.CodeSplittingGroup[] = [
+  { name: 'home', tags: ['$initial'], priority: 2 },
+  // The home page needs these too, but in one language only.
+  { name: 'labels-en', test: /messages.src.en.labels/, priority: 1 },
+  { name: 'labels-zh-CN', test: /messages.src.zh-CN.labels/, priority: 1 },
+  { name: 'shared', minShareCount: 10 },
+];
+
 /** Builds may run concurrently, as in tests, so each builds in a temporary folder and then swaps it in. */
 const build = async (hash: string): Promise<void> => {
   // Under NODE_ENV=test, Vite would include React's development checks, which double the bundle.
@@ -59,7 +70,8 @@ const build = async (hash: string): Promise<void> => {
         license: { fileName: 'licences.md' },
         assetsDir: 'static',
         assetsInlineLimit: 0,
-        chunkSizeWarningLimit: 700,
+        chunkSizeWarningLimit: 850,
+        rolldownOptions: { output: { codeSplitting: { groups } } },
       },
     });
     // The server may run as a different user.

@@ -1,13 +1,12 @@
 /** The home page: the board for the vendor's staff, the portal for customers. */
 import { Navigate } from '@tanstack/react-router';
-import { lazy, Suspense } from 'react';
+import { Suspense } from 'react';
 import { useMe } from '../api/me.ts';
 import { FirstRunGate } from '../features/first-run/gate.tsx';
+import { PortalPage } from '../features/portal/page.tsx';
+import { BoardPage } from '../features/ticket/board/page.tsx';
 import { Loading } from '../parts/state.tsx';
 import { menuFor } from './pages.ts';
-
-const Board = lazy(async () => ({ default: (await import('../features/ticket/board/page.tsx')).BoardPage }));
-const Portal = lazy(async () => ({ default: (await import('../features/portal/page.tsx')).PortalPage }));
 
 export const HomePage = () => {
   const me = useMe();
@@ -19,10 +18,10 @@ export const HomePage = () => {
     <Suspense fallback={<Loading />}>
       {customer === undefined ? (
         <FirstRunGate>
-          <Board />
+          <BoardPage />
         </FirstRunGate>
       ) : (
-        <Portal />
+        <PortalPage />
       )}
     </Suspense>
   );
