@@ -1,5 +1,6 @@
 /** Checks every screen of the console for untranslated text, clipped layout and WCAG violations. */
 
+import { soak } from '@perennial/testkit/env';
 import type { Page } from 'playwright-core';
 import { beforeAll, expect, test } from 'vitest';
 import { idsAndEnglishOn } from '../browser/chinese.ts';
@@ -86,15 +87,17 @@ test('every route of the console has a screen in screens.ts', async () => {
   expect(new Set(covered)).toEqual(new Set(await listRoutes(page)));
 });
 
-test('every word is translated, and nothing is cut off or too wide when words grow', {
-  timeout,
+// Two subjects share this round, because showing a screen costs more than checking it.
+test('every word is translated and fits when it grows, and the dark scheme meets WCAG', {
+  timeout: 2 * timeout,
 }, async () => {
-  const faults = await checkScreens('pseudo', async (page) => [
+  const check: Check = async (page, seen) => [
+    ...(await barriersOn(page, seen)),
     ...(await untranslatedOn(page)).map((text) => `untranslated: ${text}`),
     ...(await layoutOf(page)),
     ...(await crowdedOn(page)),
-  ]);
-  expect(faults).toEqual([]);
+  ];
+  expect(await checkScreens('pseudo', check, 'dark')).toEqual([]);
 });
 
 const asIntended = [
@@ -124,6 +127,7 @@ test('no Chinese screen violates WCAG, or shows an id or an English sentence', {
   expect(faults.filter((fault) => !asIntended.some((pattern) => pattern.test(fault)))).toEqual([]);
 });
 
-test('no English screen violates WCAG in the dark scheme', { timeout }, async () => {
+// The pseudo-language is made from the English texts, so this adds little.
+test.runIf(soak)('no English screen violates WCAG in the dark scheme', { timeout }, async () => {
   expect(await checkScreens('en', barriersOn, 'dark')).toEqual([]);
 });
