@@ -121,6 +121,8 @@ export default defineConfig(({ mode }) => {
           globalSetup: ['./test/e2e/global-setup.ts'],
           testTimeout: soak ? 600_000 : 120_000,
           hookTimeout: 180_000,
+          // Each look at a page takes CPU from the work that is waited for.
+          expect: { poll: { timeout: 60_000, interval: 200 } },
         }),
       ],
     },

@@ -1,6 +1,8 @@
 /** A real browser with an authenticator of its own, as a person at a desk has it. */
+
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { underVitest } from '@perennial/testkit/env';
 import { keepOnFailure } from '@perennial/testkit/failure/evidence';
 import chromium from '@sparticuz/chromium';
 import {
@@ -35,12 +37,24 @@ const addAuthenticator = async (session: CDPSession): Promise<string> => {
   return authenticatorId;
 };
 
+const savingCpu = [
+  // A test's page is closed before optimised code repays its compilation.
+  '--js-flags=--no-maglev',
+  '--in-process-gpu',
+];
+
 export const openBrowser = async (flags: readonly string[] = []): Promise<Browser> =>
   browsers.launch({
     executablePath: await chromium.executablePath(),
     // The package's own flags disable web security, and with it the Origin header.
     // Without a GPU, emulating one costs more than drawing in software.
-    args: ['--no-sandbox', '--disable-gpu', '--disable-software-rasterizer', ...flags],
+    args: [
+      '--no-sandbox',
+      '--disable-gpu',
+      '--disable-software-rasterizer',
+      ...(underVitest ? savingCpu : []),
+      ...flags,
+    ],
     headless: true,
   });
 
