@@ -40,10 +40,7 @@ const compress = async (folder: string): Promise<void> => {
 
 /** By default almost every shared component gets a file of its own, and a ticket's page would load a hundred. */
 const groups: Rolldown.CodeSplittingGroup[] = [
-  { name: 'home', tags: ['$initial'], priority: 2 },
-  // The home page needs these too, but in one language only.
-  { name: 'labels-en', test: /messages.src.en.labels/, priority: 1 },
-  { name: 'labels-zh-CN', test: /messages.src.zh-CN.labels/, priority: 1 },
+  { name: 'home', tags: ['$initial'], priority: 1 },
   { name: 'shared', minShareCount: 10 },
 ];
 

@@ -1,4 +1,4 @@
-/** The home page: the board for the vendor's staff, the portal for customers. */
+/** The home page: the board for the vendor's staff, the portal for customers. Not lazy, or they would wait for the shared chunk. */
 import { Navigate } from '@tanstack/react-router';
 import { Suspense } from 'react';
 import { useMe } from '../api/me.ts';
