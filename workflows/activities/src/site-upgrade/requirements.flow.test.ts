@@ -139,7 +139,13 @@ test('a test that writes runs only in the rehearsal, and a clean pack needs only
   await site.register('1.2.0');
   expect((await follow()).isValidated).toBe(false);
   await site.register('1.1.0');
-  const rollback = { cause: 'person', reason: 'labels', calledAt: t.clock.now, endedAt: t.clock.now + 1 };
+  const rollback = {
+    cause: 'person',
+    reason: 'labels',
+    calledAt: t.clock.now,
+    endedAt: t.clock.now + 1,
+    verdict: 'passed',
+  };
   await changeSite({ state: 'rolled-back', outcome: 'rolled-back', rollback });
   expect((await t.say('owen', 'GET', `/v1/revalidations?site=${site.id}`)).json.items).toMatchObject([
     { isInstalled: false, progress: { conclusion: 'passed' } },
