@@ -1,9 +1,6 @@
 /** In CI nothing is skipped: what is missing fails there. */
 export const inCi = (process.env.CI ?? '') !== '';
 
-/** False in benchmarks and demos, whose servers keep their defaults. */
-export const underVitest: boolean = process.env.VITEST === 'true';
-
 export const searchPath = process.env.PATH ?? '';
 
 /** What a server of ours inherits. */

@@ -7,7 +7,7 @@ import { basename, dirname, join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { ensureProgram } from '@perennial/devstack/programs';
-import { underVitest } from './env.ts';
+import { underVitest } from '@perennial/testkit/env';
 import { onFreePort } from './free-port.ts';
 import { quickVerifier } from './scram.ts';
 import { fromTemplate } from './template.ts';
