@@ -3,6 +3,7 @@ import { outside, termsOf } from '@perennial/domain/erasure/terms';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { appendAudit } from '../audit/append.ts';
 import { personalValues } from '../audit/personal-values.ts';
+import type { Collections } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import { jobOfRow } from '../job/row.ts';
 import { syncJob } from '../job/write.ts';
@@ -10,7 +11,7 @@ import { registerKey } from '../register/references.ts';
 import { unshared } from './gather.ts';
 import { keptIds } from './ids.ts';
 import { entryOf } from './note.ts';
-import type { ErasureRepository, Place } from './port.ts';
+import type { ErasureJob, ErasureRepository, Place } from './port.ts';
 import { type ErasureRow, erasureKey, jobOf, nextRound, placeOf } from './row.ts';
 import type { Done, Step } from './work.ts';
 
@@ -19,14 +20,25 @@ const isAt = (row: ErasureRow, place: Place): boolean => {
   return here.round === place.round && here.step === place.step && here.after === place.after;
 };
 
-const nextOf = (
+/**
+ * The job's step, or the first one after it that has rows. Call it before the page's transaction starts, so that its
+ * snapshot includes a row that has just moved from a skipped collection to this step's, as an archived ticket does.
+ */
+const firstStepWithRows = async (
   steps: Step[],
-  row: ErasureRow,
-  { after, set = {} }: Done,
-): Pick<ErasureRow, 'step' | 'after'> => {
-  if (after !== undefined) return { step: row.step, after };
-  const i = steps.findIndex(({ name }) => name === row.step);
-  return { step: set.step ?? steps[i + 1]?.name ?? row.step, after: '' };
+  rows: Collections,
+  { tenant, place }: ErasureJob,
+): Promise<Step | undefined> => {
+  const start = steps.findIndex(({ name }) => name === place.step);
+  if (start === -1 || place.after !== undefined) return steps[start];
+  for (const step of steps.slice(start)) if (!(await step.isEmpty?.(rows, tenant))) return step;
+  return undefined;
+};
+
+const nextOf = (steps: Step[], step: Step, { after, set = {} }: Done): Pick<ErasureRow, 'step' | 'after'> => {
+  if (after !== undefined) return { step: step.name, after };
+  const following = steps[steps.indexOf(step) + 1] ?? step;
+  return { step: set.step ?? following.name, after: '' };
 };
 
 const sum = (before: ErasureRow['counts'], more: NonNullable<Done['counts']>): ErasureRow['counts'] =>
@@ -53,12 +65,12 @@ export const takePage = (store: StoreContext, steps: Step[]): ErasureRepository[
   const { rows, transact, now } = store;
   const values = personalValues(store);
   const ids = keptIds();
-  return (job, leaseMs) =>
-    transact(async (session) => {
+  return async (job, leaseMs) => {
+    const step = await firstStepWithRows(steps, rows, job);
+    return transact(async (session) => {
       const { tenant, person } = job;
       const _id = erasureKey(tenant, person);
       const row = await rows.erasures.findOne({ _id }, { session });
-      const step = steps.find(({ name }) => name === row?.step);
       // Somebody else has taken this page, or its answer got lost.
       if (!row || !step || row.state !== 'queued' || !isAt(row, job.place) || row.identifiers === undefined)
         return undefined;
@@ -82,7 +94,7 @@ export const takePage = (store: StoreContext, steps: Step[]): ErasureRepository[
       };
       const done = await step.page({ rows, session, values, ids, row, ...subject, now: at });
       const { counts: taken = {}, entries = [], set = {} } = done;
-      const moved = { attempts: 0, error: '', dueAt: at + leaseMs, ...set, ...nextOf(steps, row, done) };
+      const moved = { attempts: 0, error: '', dueAt: at + leaseMs, ...set, ...nextOf(steps, step, done) };
       const counted = Object.values(taken).some((count) => count > 0);
       const change = counted ? { ...moved, counts: sum(row.counts, taken) } : moved;
       const next: ErasureRow = { ...row, ...change };
@@ -94,4 +106,5 @@ export const takePage = (store: StoreContext, steps: Step[]): ErasureRepository[
       const isOver = next.state !== 'queued' || next.dueAt > at + leaseMs;
       return isOver ? undefined : jobOf(next);
     });
+  };
 };

@@ -139,6 +139,22 @@ test('only the person changes; matches and entries are listed, and only ticked o
   expect(await store.erasures.earlierChanges(adm)).toEqual({ items: [] });
 });
 
+test('a collection in which the vendor has no row takes no page', async () => {
+  const { store, rows, confirm } = await openWorld();
+  await rows.credits.insertOne({ _id: 'south/C-1', tenant: 'south' });
+  await confirm();
+  let pages = 0;
+  for (
+    let job = await store.erasures.pending(tenant, 'gf');
+    job;
+    job = await store.erasures.page(job, 30_000)
+  )
+    pages += 1;
+  expect(await store.erasures.get(adm, 'gf')).toMatchObject({ state: 'done', review: { open: 10 } });
+  // The five steps that always run, and one page for each of the seven swept collections that have rows.
+  expect(pages).toBe(12);
+});
+
 test('a text that was edited after its tick is not changed, but listed again', async () => {
   const { store, put, sweep, confirm } = await openWorld();
   await confirm();

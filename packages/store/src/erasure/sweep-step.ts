@@ -116,4 +116,9 @@ const sweepPage = async (name: string, treatment: Treatment<Swept>, work: Work):
 export const sweepSteps = (treatments: Treatments): Step[] =>
   Object.keys(treatments)
     .filter((name) => !('none' in treatmentOf(treatments, name)))
-    .map((name) => ({ name, page: (work) => sweepPage(name, treatmentOf(treatments, name), work) }));
+    .map((name) => ({
+      name,
+      page: (work) => sweepPage(name, treatmentOf(treatments, name), work),
+      isEmpty: async (rows, tenant) =>
+        (await collectionNamed(rows, name).findOne({ tenant }, { projection: { _id: 1 } })) === null,
+    }));

@@ -28,4 +28,9 @@ export type Done = {
   set?: Partial<ErasureRow>;
 };
 
-export type Step = { name: string; page: (work: Work) => Promise<Done> };
+export type Step = {
+  name: string;
+  page: (work: Work) => Promise<Done>;
+  /** Whether the tenant has no row for this step, which then needs no transaction. */
+  isEmpty?: (rows: Collections, tenant: string) => Promise<boolean>;
+};
