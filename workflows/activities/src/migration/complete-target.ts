@@ -46,7 +46,10 @@ const recordConstraints = async (run: OpenRun): Promise<Constraint[]> => {
   const written = writtenOf(run);
   await createDdlLedger(run.target);
   const constraints = await listConstraints(run.target, written);
-  const { suspended } = orderOf(run.plan, await introspect(run.target, run.schema, written.tables));
+  const { suspended } = orderOf(
+    run.plan,
+    await introspect(run.target, run.schema, written.tables, ['sizes']),
+  );
   await markCycles(run.target, written, suspended);
   return constraints;
 };

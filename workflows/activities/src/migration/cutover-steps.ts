@@ -17,7 +17,7 @@ import { compareSequences } from './compare-sequences.ts';
 import { sourcePositions } from './counters.ts';
 import type { StepDeps } from './deps.ts';
 import { freezeLimitMs } from './freeze-limit.ts';
-import { loadName, skipping, stepOfRun, withoutSchemas } from './open-run.ts';
+import { loadName, stepOfRun, withoutSchemas, withoutSurvey } from './open-run.ts';
 import { recordChecks } from './record-measured.ts';
 import type { OpenRun } from './run-context.ts';
 import { passed, stepResultOf } from './step-result.ts';
@@ -52,7 +52,7 @@ export const cutoverSteps = (deps: StepDeps): CutoverSteps => {
         return passed();
       }),
     setSequences: (of) =>
-      step(skipping(of, 'sizes', 'features'), async (run) => {
+      step(withoutSurvey(of), async (run) => {
         const { target, schema, plan } = run;
         // The comparison needs both catalogues.
         await Promise.all([run.sourceInfo(), run.targetInfo()]);

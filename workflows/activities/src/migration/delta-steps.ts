@@ -5,6 +5,7 @@ import { CannotFollow } from '@perennial/connectors/database/delta/ports';
 import { createLedger } from '@perennial/connectors/database/ledger/tables';
 import { totalsOf } from '@perennial/connectors/database/ledger/totals';
 import { countQuarantine } from '@perennial/connectors/database/quarantine/list';
+import { suspendCycles } from '@perennial/connectors/database/target/constraints';
 import type { MigrationStepActivities, StepResult } from '@perennial/definitions/migration/activities';
 import { lookupsOf } from '@perennial/domain/migration/expression/lookup';
 import { isReadAgain } from '@perennial/domain/migration/plan/delta-method';
@@ -13,10 +14,19 @@ import { asEvidence, evidenceIn, msg, sentences } from '@perennial/messages/mess
 import { applyRound, miscountedTables, recordBaselines, tablesWithGaps } from './capture-gaps.ts';
 import { accountsOf } from './counts-of.ts';
 import type { StepDeps } from './deps.ts';
+import type { Heartbeat } from './heartbeat.ts';
 import { refreshDerived } from './mapping/refresh-derived.ts';
 import { snapshotTargetLookups } from './mapping/target-lookups.ts';
 import { applyCaptured, type Following, openChanges, withChanges } from './open-changes.ts';
-import { loadName, type RunRef, skipping, stepOfRun, stepOfTarget, withSource } from './open-run.ts';
+import {
+  loadName,
+  type RunRef,
+  skipping,
+  stepOfRun,
+  stepOfTarget,
+  withoutSurvey,
+  withSource,
+} from './open-run.ts';
 import { quarantineCheck } from './quarantine-check.ts';
 import { type Compared, changedOf, compareWithSource, type Watching } from './repair-tables.ts';
 import { reconcileTables, rereadTables } from './reread-tables.ts';
@@ -134,9 +144,23 @@ const follow = async (run: OpenRun, work: () => Promise<StepResult>): Promise<St
   }
 };
 
+/** A step that applies changes. Foreign keys that close a cycle are dropped first, before the target's schema is read. */
+const syncStep = (
+  deps: StepDeps,
+  of: RunRef,
+  work: (run: OpenRun, beats: Heartbeat) => Promise<StepResult>,
+): Promise<StepResult> =>
+  stepOfTarget(deps, skipping(of, 'sizes', 'objects'), async (target, beats, reached) => {
+    await suspendCycles(target.target, target);
+    return withSource(target, (run) => {
+      reached();
+      return follow(run, () => work(run, beats));
+    });
+  });
+
 export const deltaSteps = (deps: StepDeps): DeltaSteps => ({
   startDelta: (of) =>
-    stepOfRun(deps, of, async (run) => {
+    stepOfRun(deps, withoutSurvey(of), async (run) => {
       // An earlier run that was rolled back has left the target frozen.
       await unfreezeDatabase(run.target);
       await suspendTargetTriggers(run);
@@ -145,15 +169,11 @@ export const deltaSteps = (deps: StepDeps): DeltaSteps => ({
         : follow(run, () => withChanges(run, (following) => start(run, following)));
     }),
   applyDelta: (of) =>
-    stepOfRun(deps, skipping(of, 'sizes', 'objects'), (run, beats) =>
-      follow(run, async () => round(run, beats, await hasFailedInvariant(deps, of))),
-    ),
+    syncStep(deps, of, async (run, beats) => round(run, beats, await hasFailedInvariant(deps, of))),
   lastDelta: (of) =>
-    stepOfRun(deps, skipping(of, 'sizes', 'objects'), (run, beats) =>
-      follow(run, () => withChanges(run, (following) => lastRound(run, following, beats))),
-    ),
+    syncStep(deps, of, (run, beats) => withChanges(run, (following) => lastRound(run, following, beats))),
   stopDelta: (of) =>
-    stepOfTarget(deps, of, async (target, _, reached) => {
+    stepOfTarget(deps, withoutSurvey(of), async (target, _, reached) => {
       // First, so that the target is left in order even if the source is gone.
       await resumeTargetTriggers(target);
       if (target.plan.loadOnly) return passed();

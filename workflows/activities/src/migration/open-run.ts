@@ -41,6 +41,9 @@ export const withoutSchemas = <Ref extends RunRef>(ref: Ref): Ref => ({
 /** For a step that is frequent or inside the freeze. It still reads the current catalogues, but not the parts that it does not use. */
 export const skipping = <Ref extends RunRef>(ref: Ref, ...skip: CatalogPart[]): Ref => ({ ...ref, skip });
 
+/** For a step that neither estimates work nor lists what the plan covers. Unchanged table definitions then come from a cache. */
+export const withoutSurvey = <Ref extends RunRef>(ref: Ref): Ref => skipping(ref, 'sizes', 'features');
+
 export const loadName = 'load';
 
 /** Rehearsals write beside the real schema, or wherever the plan says. */

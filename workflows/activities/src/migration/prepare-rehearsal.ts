@@ -3,7 +3,7 @@ import { suspendCycles } from '@perennial/connectors/database/target/constraints
 import type { MigrationStepActivities } from '@perennial/definitions/migration/activities';
 import { prepareTarget, unlessDdlRefused } from './complete-target.ts';
 import type { StepDeps } from './deps.ts';
-import { stepOfTarget, withSource } from './open-run.ts';
+import { stepOfTarget, withoutSurvey, withSource } from './open-run.ts';
 import { replacedLoads } from './reload/earlier-loads.ts';
 import { passed } from './step-result.ts';
 
@@ -14,7 +14,7 @@ export const prepareRehearsal =
   (deps: StepDeps): MigrationStepActivities['prepareRehearsal'] =>
   (of) =>
     unlessDdlRefused(
-      stepOfTarget(deps, of, async (target, _, reached) => {
+      stepOfTarget(deps, withoutSurvey(of), async (target, _, reached) => {
         const { plan, liveSchema: from, schema: to, run } = target;
         const beforeLoad = plan.createTarget?.beforeLoad;
         await copySchema(target.target, {

@@ -23,7 +23,7 @@ import { permanentFailure } from '../flow/failure.ts';
 import type { StepDeps } from './deps.ts';
 import type { Heartbeat } from './heartbeat.ts';
 import { dialectOf } from './open-changes.ts';
-import { skipping, stepOfRun } from './open-run.ts';
+import { skipping, stepOfRun, withoutSurvey } from './open-run.ts';
 import { newChanges, oldSystem, openCapturePlan, openReversePlan, waitingWrites } from './reverse-plan.ts';
 import { reverseStalls, stalledChecks } from './reverse-stalls.ts';
 import type { OpenRun } from './run-context.ts';
@@ -128,14 +128,14 @@ export const reverseSteps = (deps: StepDeps): ReverseSteps => ({
       }
     }),
   applyReverse: (of) =>
-    stepOfRun(deps, of, async (run, beats) => {
+    stepOfRun(deps, withoutSurvey(of), async (run, beats) => {
       const answer = await reverseRound(run, of.late, beats);
       // After the window nothing is replicated, so nothing can stall.
       const { findings } = stepResultOf(of.late ? [] : await reverseStalls(run));
       return { ...answer, stalled: findings.map((finding) => ({ ...finding, id: 'reverse.stalled' })) };
     }),
   closeReverse: (of) =>
-    stepOfRun(deps, of, async (run, beats) => {
+    stepOfRun(deps, withoutSurvey(of), async (run, beats) => {
       await createLaterWrites(run.target);
       const until = await settledUpTo(run.target);
       const answer = await lastReverseRound(run, beats);
@@ -144,7 +144,7 @@ export const reverseSteps = (deps: StepDeps): ReverseSteps => ({
       return answer;
     }),
   stopReverse: (of) =>
-    stepOfRun(deps, of, async (run) => {
+    stepOfRun(deps, withoutSurvey(of), async (run) => {
       await createCutover(run.target);
       await undoAttempt(run.target, run.run, of.fence);
       const way = await openCapturePlan(run, of.late);

@@ -24,7 +24,7 @@ import type { StepDeps } from './deps.ts';
 import { freezeLimitMs } from './freeze-limit.ts';
 import { returnLargeObjects } from './large-objects.ts';
 import { dialectOf } from './open-changes.ts';
-import { stepOfRun } from './open-run.ts';
+import { stepOfRun, withoutSurvey } from './open-run.ts';
 import { openTable } from './open-table.ts';
 import { isCapturing, oldSystem, openReversePlan } from './reverse-plan.ts';
 import { lastReverseRound } from './reverse-steps.ts';
@@ -101,9 +101,9 @@ export const rollbackSteps = (deps: StepDeps): RollbackSteps => {
     waitForWriters(msg('run.newSystem'), () => writersOf(run.target), signal);
   return {
     checkReverse: (of) =>
-      stepOfRun(deps, of, async (run) => stepResultOf(await unreplicatedChecks(run, of.late))),
+      stepOfRun(deps, withoutSurvey(of), async (run) => stepResultOf(await unreplicatedChecks(run, of.late))),
     freezeTarget: (of) =>
-      stepOfRun(deps, of, async (run, { signal }) => {
+      stepOfRun(deps, withoutSurvey(of), async (run, { signal }) => {
         await createCutover(run.target);
         // Use a separate session: the freeze must commit before the fence's lock is released.
         const freezing = await run.connect();
@@ -112,7 +112,7 @@ export const rollbackSteps = (deps: StepDeps): RollbackSteps => {
         return waitForTargetWriters(run, signal);
       }),
     unfreezeTarget: (of) =>
-      stepOfRun(deps, of, async (run) => {
+      stepOfRun(deps, withoutSurvey(of), async (run) => {
         await createCutover(run.target);
         await undoAttempt(run.target, rollbackFenceName(run), of.fence);
         await unfreezeDatabase(run.target);
@@ -161,7 +161,7 @@ export const rollbackSteps = (deps: StepDeps): RollbackSteps => {
         }
       }),
     returnWrites: (of) =>
-      stepOfRun(deps, of, async (run, beats) => {
+      stepOfRun(deps, withoutSurvey(of), async (run, beats) => {
         // Users were never switched, or their writes have been returned already.
         if (of.interrupted && !(await isCapturing(run))) return passed({ counts: { caughtUp: 1 } });
         await freezeDatabase(run.target, [], scopeOf(run));
