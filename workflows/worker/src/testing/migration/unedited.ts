@@ -43,7 +43,8 @@ export const openDrafted = async (
   });
   const read = parsePlan(text.replace('countdownMs: 10m', 'countdownMs: 1'));
   if ('faults' in read) throw new Error(JSON.stringify(read.faults));
-  const run = await openWholeRun(world, edit(read.plan));
+  const plan = edit(read.plan);
+  const run = await openWholeRun(world, plan);
 
   /** The checks of `migrate prove --deep` that have not passed. */
   const disproofs = async (): Promise<string[]> => {
@@ -76,5 +77,5 @@ export const openDrafted = async (
   const statement = async (gate: Gate): Promise<string | undefined> =>
     (await world.store.approvals.get(scope, `${run.no}.${gate}.1`))?.statement.en;
   const report = async () => (await world.store.migrationReports.read(scope, run.no))?.report;
-  return { ...run, statement, report, disproofs, toGo, cutOver, rollBack };
+  return { ...run, plan, statement, report, disproofs, toGo, cutOver, rollBack };
 };
