@@ -36,7 +36,7 @@ export const layerTests: Record<string, string[]> = {
     'packages/operator/src/client-types.test.ts',
     'services/intake/src/*',
   ],
-  'services/console/src/web/**': ['test/e2e/journeys/console-screens.test.ts'],
+  'services/console/src/web/**': ['test/e2e/journeys/console-screens*.test.ts'],
   'workflows/definitions/src/**': [
     'workflows/worker/src/replay/**',
     'workflows/worker/src/bundle.slow.test.ts',
