@@ -10,7 +10,6 @@ import { type Acme, seedAcme } from '@perennial/features/testing/acme';
 import { auditGrant, morning, openWorld, type World } from '@perennial/features/testing/world';
 import { createLogger } from '@perennial/service-kit/logger';
 import { type Declared, declaredIn } from '@perennial/service-kit/may-declare';
-import { sized } from '@perennial/testkit/env';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
 /** Everything the paths name belongs to Acme, or to its vendor. */
@@ -212,13 +211,9 @@ const nameOf = ({ method, path }: Declared): string => `${method} ${path}`;
 
 type Outcome = 403 | 404 | 'through';
 
-const askerOf = (role: Role, side: Side): Asker => ({
-  ...bound(role, side),
-  actor: { id: 'li.wei', kind: 'person', role },
-});
-
 const expected = (route: Declared, action: Action, role: Role, side: Side): Outcome => {
-  if (!may(askerOf(role, side), action)) return 403;
+  const asker: Asker = { ...bound(role, side), actor: { id: 'li.wei', kind: 'person', role } };
+  if (!may(asker, action)) return 403;
   const name = nameOf(route);
   // Neither vendor has one.
   if (name === 'GET /v1/vendor/logo') return 404;
@@ -254,16 +249,6 @@ const askers = roles.flatMap((role) =>
   sides.filter((side) => side !== 'other customer' || isCustomerRole(role)).map((side) => ({ role, side })),
 );
 
-/**
- * A role that lacks the permission is refused before any record is read, and each refusal costs a transaction. It
- * therefore asks for its own side's record, which nothing else would protect. The soak run asks from all sides.
- */
-const askersFor = (action: Action) =>
-  sized(
-    askers.filter(({ role, side }) => side === 'own' || may(askerOf(role, side), action)),
-    askers,
-  );
-
 const parts = [1, 2, 3, 4, 5, 6];
 
 test.each(parts)(
@@ -276,13 +261,12 @@ test.each(parts)(
       const { permission } = route;
       if (typeof permission !== 'string') continue;
       const outcomes: string[] = [];
-      const asking = askersFor(permission);
-      for (const { role, side } of asking)
+      for (const { role, side } of askers)
         outcomes.push(`${role}, ${side}: ${await answered(route, role, side)}`);
       expect
         .soft(outcomes, nameOf(route))
         .toEqual(
-          asking.map(({ role, side }) => `${role}, ${side}: ${expected(route, permission, role, side)}`),
+          askers.map(({ role, side }) => `${role}, ${side}: ${expected(route, permission, role, side)}`),
         );
     }
   },
