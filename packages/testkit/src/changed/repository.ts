@@ -1,11 +1,13 @@
 /** Reads the changed files and the test files from the checkout. */
 import { execFileSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { workspacesOf } from '../house/check.ts';
 import { readModule } from '../house/module.ts';
-import { kindOf, usesServers } from '../house/test-kind.ts';
-import { readTimes } from '../house/times.ts';
+import { expectedSeconds, readLists } from '../suites/lists.ts';
+import { findTestFiles } from '../suites/test-files.ts';
+import { isSoakFile } from '../suites/test-kind.ts';
+import { readTimes } from '../suites/times.ts';
 import type { TestFile } from './select.ts';
 import { platformTopics } from './topics.ts';
 
@@ -27,16 +29,9 @@ export const featuresIn = (root: string): string[] => [
   ),
 ];
 
-/** For a file that has not run on this machine yet. */
-const estimateMs = (path: string, slowFiles: string[]): number => {
-  if (kindOf(path) === 'journey') return 300_000;
-  if (slowFiles.includes(path) || kindOf(path) === 'slow') return 60_000;
-  return usesServers(path) ? 8_000 : 1_000;
-};
-
 export const testFilesIn = (root: string): TestFile[] => {
   const read = (path: string): string => readFileSync(join(root, path), 'utf8');
-  const slowFiles = read('test/slow-files.txt').split('\n');
+  const { slow } = readLists(root);
   const times = readTimes(root);
   const workspaces = workspacesOf(root);
   const resolve = (importer: string, from: string): string[] => {
@@ -44,14 +39,14 @@ export const testFilesIn = (root: string): TestFile[] => {
     const [, name, module] = /^@perennial\/([^/]+)\/(.+)/.exec(from) ?? [];
     return workspaces.filter((one) => one.name === name).map(({ dir }) => `${dir}/src/${module}.ts`);
   };
-  return git(root, 'ls-files', '--cached', '--others', '--exclude-standard', '*.test.ts')
-    .filter((path) => !path.endsWith('.soak.test.ts') && existsSync(join(root, path)))
+  return findTestFiles(root)
+    .filter((path) => !isSoakFile(path))
     .map((path) => {
       const time = times[path];
       return {
         path,
         imports: readModule(read(path), 'ts').imports.flatMap(({ from }) => resolve(path, from)),
-        ms: time ? time.setUpMs + time.testMs : estimateMs(path, slowFiles),
+        ms: time ? time.setUpMs + time.testMs : 1_000 * expectedSeconds(path, slow),
       };
     });
 };

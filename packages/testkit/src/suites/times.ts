@@ -4,8 +4,9 @@ import { dirname, join } from 'node:path';
 import { z } from 'zod';
 
 const fileTime = z.object({
-  /** Imports and the hooks around the whole file. */
+  /** Mostly imports, which only a worker's first files pay for. */
   setUpMs: z.number(),
+  /** The tests and their hooks. */
   testMs: z.number(),
   /** Of the whole machine, while the file ran. */
   idleCpuPct: z.number(),

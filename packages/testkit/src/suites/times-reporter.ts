@@ -1,7 +1,7 @@
 /** Records each test file's set-up time, test time and idle CPU. */
 import { cpus } from 'node:os';
 import { relative } from 'node:path';
-import type { Reporter, TestCase, TestModule, Vitest } from 'vitest/node';
+import type { Reporter, TestModule, Vitest } from 'vitest/node';
 import { addTimes, type Times } from './times.ts';
 
 type Reading = { at: number; idleMs: number };
@@ -10,13 +10,6 @@ const readClocks = (): Reading => ({
   at: Date.now(),
   idleMs: cpus().reduce((sum, { times }) => sum + times.idle, 0) / cpus().length,
 });
-
-/** From the first start to the last end, because tests may run concurrently. */
-const spanOf = (tests: TestCase[]): number => {
-  const runs = tests.flatMap((test) => test.diagnostic() ?? []);
-  const ends = runs.map(({ startTime, duration }) => startTime + duration);
-  return runs.length === 0 ? 0 : Math.max(...ends) - Math.min(...runs.map(({ startTime }) => startTime));
-};
 
 export default class TimesReporter implements Reporter {
   readonly #started = new Map<string, Reading>();
@@ -38,7 +31,7 @@ export default class TimesReporter implements Reporter {
     if (!start || module.state() !== 'passed') return;
     const end = readClocks();
     const totalMs = Math.max(1, end.at - start.at);
-    const testMs = Math.round(spanOf([...module.children.allTests()]));
+    const testMs = Math.round(module.diagnostic().duration);
     this.#times[relative(this.#root, module.moduleId)] = {
       setUpMs: Math.max(0, totalMs - testMs),
       testMs,

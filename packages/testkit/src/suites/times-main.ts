@@ -1,11 +1,12 @@
 /** `npm run test:times -- [--write]`: shows where the recorded time went. `--write` renews `test/slow-files.txt` from it. */
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { rootOf } from '@perennial/devstack/here';
-import { testFilesIn } from '../changed/repository.ts';
+import { writeSlowList } from './lists.ts';
 import { slowFilesOf } from './slow-files.ts';
-import { kindOf } from './test-kind.ts';
+import { findTestFiles } from './test-files.ts';
+import { isSoakFile, kindOf } from './test-kind.ts';
 import { type FileTime, readTimes } from './times.ts';
 
 const { write } = parseArgs({ options: { write: { type: 'boolean', default: false } } }).values;
@@ -38,9 +39,8 @@ process.stdout.write(`${lines.join('\n')}\n`);
 
 if (write) {
   const times = Object.fromEntries(recorded);
-  const unknown = testFilesIn(root).filter(({ path }) => !(path in times));
+  const unknown = findTestFiles(root).filter((path) => !isSoakFile(path) && !(path in times));
   // A file whose tests were all skipped has no time either.
-  for (const { path } of unknown)
-    process.stdout.write(`No time is recorded, so it counts as quick: ${path}\n`);
-  writeFileSync(join(root, 'test/slow-files.txt'), `${slowFilesOf(times).join('\n')}\n`);
+  for (const path of unknown) process.stdout.write(`No time is recorded, so it is not listed: ${path}\n`);
+  writeSlowList(root, slowFilesOf(times));
 }

@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { slowFilesOf } from './slow-files.ts';
+
+const seconds = {
+  'packages/store/src/a.store.test.ts': 31,
+  'packages/store/src/b.store.test.ts': 30,
+  'packages/features/src/survey/api.flow.test.ts': 50,
+  'packages/features/src/survey/long.flow.test.ts': 60,
+  'packages/features/src/survey/rules.test.ts': 1,
+  'packages/operator/src/pack/bundle.slow.test.ts': 2,
+  'test/e2e/journeys/desk.test.ts': 826,
+};
+
+const slowFilesAt = (slowdown) => {
+  const times = Object.entries(seconds).map(([path, s]) => [
+    path,
+    { setUpMs: 30_000, testMs: s * slowdown * 1_000 },
+  ]);
+  return slowFilesOf(Object.fromEntries(times));
+};
+
+test('npm test keeps each feature’s quickest file on real servers, and the shortest files that fit', () => {
+  expect([...slowFilesAt(1)]).toEqual([
+    ['test/e2e/journeys/desk.test.ts', 826],
+    ['packages/features/src/survey/long.flow.test.ts', 60],
+    ['packages/store/src/a.store.test.ts', 31],
+    ['packages/operator/src/pack/bundle.slow.test.ts', 2],
+  ]);
+});
+
+test('a slower machine lists the same files', () => {
+  expect([...slowFilesAt(3).keys()]).toEqual([...slowFilesAt(1).keys()]);
+});
