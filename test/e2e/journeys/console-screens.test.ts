@@ -1,5 +1,6 @@
-/** Checks every screen of the console in Chinese, for untranslated text and WCAG violations. */
+/** Checks every screen of the console in Chinese, for failed requests, untranslated text and WCAG violations. */
 
+import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { idsAndEnglishOn } from '../browser/chinese.ts';
 import { barriersOn } from '../browser/look-over.ts';
@@ -20,6 +21,12 @@ test('every route of the console has a screen in screens.ts', async () => {
   expect(new Set(covered)).toEqual(new Set(await listRoutes(page)));
 });
 
+/** The console shows a failed request as a translated, accessible alert, which the other checks accept. */
+const failedRequestsOn = (page: Page): Promise<string[]> =>
+  page
+    .locator('[role=alert]', { hasText: '请求失败' })
+    .evaluateAll((alerts) => alerts.map((one) => `${one.textContent}`));
+
 const asIntended = [
   // A database's own error is shown as it is.
   /\/health-checks\/.* English: relation "[\w.]+" does not exist$/,
@@ -31,7 +38,7 @@ const asIntended = [
   /\/(annual-reviews|statements)\/.* id: (公式来源: )?acme-service(, 版本 \d+)?$/,
 ];
 
-test('no Chinese screen violates WCAG, or shows an id or an English sentence', {
+test('no Chinese screen violates WCAG, or shows a failed request, an id or an English sentence', {
   timeout: roundTimeout,
 }, async () => {
   const { visits, aside, scope } = its();
@@ -39,10 +46,12 @@ test('no Chinese screen violates WCAG, or shows an id or an English sentence', {
   const typed = typedText();
   const sample = await visits.become('visitor');
   await sample.setContent(
-    '<p>处理人：li-wei</p><p>Site has no readOnlyConnection</p><p>李伟 <code>li-wei</code></p>',
+    '<p>处理人：li-wei</p><p>Site has no readOnlyConnection</p><p role="alert">请求失败</p><p>李伟 <code>li-wei</code></p>',
   );
   expect(await idsAndEnglishOn(sample, ids, typed)).toHaveLength(2);
+  expect(await failedRequestsOn(sample)).toHaveLength(1);
   const faults = await checkScreens('zh-CN', async (page, seen) => [
+    ...(await failedRequestsOn(page)),
     ...(await barriersOn(page, seen)),
     ...(await idsAndEnglishOn(page, ids, typed)),
   ]);
