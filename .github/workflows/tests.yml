@@ -6,8 +6,8 @@ on:
   pull_request:
   schedule:
     # 02:00 in Beijing: every day, and on Sundays.
-    - cron: '0 18 * * *'
-    - cron: '0 18 * * 6'
+    - cron: "0 18 * * *"
+    - cron: "0 18 * * 6"
   workflow_dispatch:
 
 permissions:

@@ -7,8 +7,10 @@ import { divide, type TimedFile } from './shard.ts';
 
 type TimedSpecification = TimedFile & { specification: TestSpecification };
 
+const projectOrder: readonly string[] = projectNames;
+
 const projectRank = ({ specification }: TimedSpecification): number =>
-  projectNames.findIndex((name) => name === specification.project.name);
+  projectOrder.indexOf(specification.project.name);
 
 export class DurationSequencer extends BaseSequencer {
   #withDurations(specifications: TestSpecification[]): TimedSpecification[] {
