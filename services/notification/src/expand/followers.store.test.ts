@@ -41,17 +41,16 @@ beforeAll(async () => {
 });
 afterAll(() => store.close());
 
-const sentFor = async (
+const expand = (
   event: Pick<TicketEvent, 'kind' | 'visibility' | 'data'>,
   over: Partial<typeof record> = {},
 ) => {
   const { _id: id, ...row } = noticeRowOf({ ...record, ...over }, { ...ticket.event, ...event }, 'ticket', 0);
-  const deliveries = await expandNotice(
-    { store, now: () => 0, intakeUrl: '', consoleUrl: '' },
-    { id, ...row },
-  );
-  return Object.fromEntries(deliveries.map(({ address, payload }) => [address, payload.text]));
+  return expandNotice({ store, now: () => 0, intakeUrl: '', consoleUrl: '' }, { id, ...row });
 };
+
+const sentFor = async (...notice: Parameters<typeof expand>) =>
+  Object.fromEntries((await expand(...notice)).map(({ address, payload }) => [address, payload.text]));
 
 test("an internal note reaches the staff who are mentioned or watch, and none of the customer's people", async () => {
   const data = { text: 'their fault', mentions: ['expert', 'moved'] };
@@ -70,6 +69,17 @@ test('a public update reaches the CC addresses, and names its files', async () =
     data: { text: '', attachments },
   });
   expect(sent['boss@acme.example']).toContain('steps.pdf');
+});
+
+test('each of several CC addresses has a delivery of its own', async () => {
+  const cc = ['boss@acme.example', 'clerk@acme.example'];
+  const deliveries = await expand(
+    { kind: 'update-posted', visibility: 'public', data: { text: 'Fixed' } },
+    { cc },
+  );
+  // The store keeps one delivery for each id.
+  const addressById = new Map(deliveries.map(({ id, address }) => [id, address]));
+  expect([...addressById.values()]).toEqual(expect.arrayContaining(cc));
 });
 
 test("a link to another customer's ticket is sent to nobody", async () => {

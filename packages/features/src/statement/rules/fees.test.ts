@@ -61,6 +61,12 @@ test.each([
   ['the year, then quarters', {}, { '2026-07-01': { instalments: 'quarter' } }, '2026-03-01 1200'],
   ['an early end', {}, { '2026-07-01': { to: '2026-08-31' } }, '2026-03-01 1200, 2026-07-01 -600'],
   [
+    'tax on each share',
+    { ...halves, tax: { milliPct: 6_000 } },
+    {},
+    '2026-03-10 600, 2026-03-10 36, 2026-09-10 600, 2026-09-10 36',
+  ],
+  [
     'tax from the middle',
     {},
     { '2026-09-01': { tax: { milliPct: 6_000 } } },
