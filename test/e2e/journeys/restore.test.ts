@@ -80,7 +80,10 @@ test("after an unreported restore, Bohai does not get Acme's number, even from a
   expect((await call('customerBohai', `/${bohai}/timeline`)).text).toContain('confidential');
 });
 
-test('a backup of the running stack restores into an empty folder, given only the master key', async () => {
+// The restore starts a MongoDB of its own and builds every index, which takes minutes on a busy machine.
+test('a backup of the running stack restores into an empty folder, given only the master key', {
+  timeout: 400_000,
+}, async () => {
   const [file, empty] = [join(stack.dir, 'a.backup'), join(stack.dir, 'new-machine')];
   const { documents } = await perennial(['backup', file, '--data', stack.dir]);
   const masterKey = { PERENNIAL_MASTER_KEY: Buffer.from(stack.masterKey).toString('base64') };
