@@ -4,11 +4,11 @@ import { slowFilesOf } from './slow-files.ts';
 const seconds = {
   'packages/store/src/a.store.test.ts': 31,
   'packages/store/src/b.store.test.ts': 30,
-  'packages/features/src/survey/api.flow.test.ts': 50,
+  'packages/features/src/survey/api.flow.test.ts': 40,
   'packages/features/src/survey/long.flow.test.ts': 60,
   'packages/features/src/survey/rules.test.ts': 1,
   'packages/operator/src/pack/bundle.slow.test.ts': 2,
-  'test/e2e/journeys/desk.test.ts': 826,
+  'test/e2e/journeys/desk.test.ts': 836,
 };
 
 const slowFilesAt = (slowdown) => {
@@ -21,7 +21,7 @@ const slowFilesAt = (slowdown) => {
 
 test('npm test keeps each feature’s quickest file on real servers, and the shortest files that fit', () => {
   expect([...slowFilesAt(1)]).toEqual([
-    ['test/e2e/journeys/desk.test.ts', 826],
+    ['test/e2e/journeys/desk.test.ts', 836],
     ['packages/features/src/survey/long.flow.test.ts', 60],
     ['packages/store/src/a.store.test.ts', 31],
     ['packages/operator/src/pack/bundle.slow.test.ts', 2],

@@ -5,7 +5,7 @@ import { featureOf, isSlowByName, usesServers } from './test-kind.ts';
 import type { Times } from './times.ts';
 
 /** The part of the whole suite's time that `npm test` gets. A limit in seconds would depend on the machine. */
-const quickShare = 0.09;
+const quickShare = 0.08;
 
 /** `npm test` takes each feature's quickest file on real servers, and then the shortest files that fit. Longest first. */
 export const slowFilesOf = (times: Times): SlowFiles => {
