@@ -54,6 +54,19 @@ test.each([
   expect(match(pattern, all)).toMatchObject({ state, cases: { length } }),
 );
 
+test.each(['executionError', 'initializationError'])('Surefire’s %s fails the cases of its class', (name) => {
+  const xml = suite(aCase('erp.A', 'one'), aCase('erp.A', name, '<error/>'), aCase('erp.B', 'one'));
+  expect([match('A#one', xml).state, match('B#one', xml).state]).toEqual(['failed', 'passed']);
+});
+
+test('a case that pytest ran again has failed, but other tools may repeat a name', () => {
+  const twice = aCase('test_a', 'test_lot').repeat(2);
+  const states = ['pytest', 'a.test.ts'].map(
+    (name) => match('test_lot', `<testsuite name="${name}">${twice}</testsuite>`).state,
+  );
+  expect(states).toEqual(['failed', 'passed']);
+});
+
 test('only a later pass of the same case supersedes a failure, which is kept', () => {
   const again = (name: string) => match('test_trace', pytest, suite(aCase('tests.test_lots', name)));
   expect(again('test_trace[a]')).toMatchObject({

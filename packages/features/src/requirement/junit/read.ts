@@ -56,12 +56,15 @@ const outcomeOf = (element: unknown): TestCase['outcome'] => {
     : 'skipped';
 };
 
+/** Surefire's names for the failure of a whole class. */
+const classFailures = ['executionError', 'initializationError'];
+
 /** A failed hook is reported as a case that is named after its block, class or file. It fails the cases inside. */
 const withHookFailures = (cases: TestCase[]): TestCase[] => {
   const failed = new Set(
     cases
       .filter(({ outcome }) => outcome === 'failed')
-      .map(({ group, name }) => `${group}\0${name === group ? '' : name}`),
+      .map(({ group, name }) => `${group}\0${name === group || classFailures.includes(name) ? '' : name}`),
   );
   return cases.map((one) => {
     const parts = one.name.split(' > ', 20);
@@ -69,6 +72,12 @@ const withHookFailures = (cases: TestCase[]): TestCase[] => {
     return isInside && one.outcome === 'passed' ? { ...one, outcome: 'failed' } : one;
   });
 };
+
+/** pytest's names are unique. It writes a failed run that it then repeated as an empty case of the same name. */
+const withReruns = (cases: TestCase[]): TestCase[] =>
+  [...Map.groupBy(cases, ({ group, name }) => `${group}\0${name}`).values()].flatMap((runs) =>
+    runs.length === 1 ? runs : runs.slice(-1).map((last): TestCase => ({ ...last, outcome: 'failed' })),
+  );
 
 const maxKeysPerCase = 100;
 
@@ -94,7 +103,7 @@ const casesIn = (suite: unknown, inherited: string[], file: string): TestCase[] 
     return { group, name, outcome: outcomeOf(element), ...(keys.length > 0 && { keys: clipped }) };
   });
   const cases = [
-    ...withHookFailures(own),
+    ...withHookFailures(attribute(suite, 'name') === 'pytest' ? withReruns(own) : own),
     ...children(suite, 'testsuite', 'testsuites').flatMap((inner) => casesIn(inner, shared, file)),
   ];
   // The totals themselves are unreliable: after a rerun, Surefire counts only the last run.
