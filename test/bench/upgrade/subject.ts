@@ -1,5 +1,6 @@
 import { chosen, type Measured, runParts, type Say } from '../part.ts';
 import { backups } from './backup.ts';
+import { collector } from './collector.ts';
 import { comparison } from './comparison.ts';
 import { pack } from './pack.ts';
 import { rollout } from './rollout.ts';
@@ -11,6 +12,7 @@ export const upgradeCases = (sites: number, rows = 0) => ({
   rollout: rollout(sites),
   windows: windowCloses(Math.min(50, sites)),
   backup: backups(rows),
+  collector,
   survey,
   pack,
   comparison: comparison(rows),

@@ -21,6 +21,9 @@ export type CollectorProbe = { how: 'collector' } & (
 
 export const anomalyKinds = ['blocking', 'waiting', 'idle', 'slow', 'errors', 'disk', 'version'] as const;
 
+/** The id that PostgreSQL and MySQL give the holder of a prepared (XA) transaction whose session has ended. */
+export const noSession = 0;
+
 /** Something that differs from normal. */
 export type Anomaly = {
   kind: (typeof anomalyKinds)[number];

@@ -14,7 +14,7 @@ const mysqlUsers = [
   'GRANT SELECT ON set1.* TO watcher',
   'GRANT PROCESS ON *.* TO watcher',
 ];
-const lockViews = ['data_lock_waits', 'data_locks', 'metadata_locks', 'threads'];
+const lockViews = ['data_lock_waits', 'metadata_locks', 'threads'];
 const servers = [
   {
     name: 'PostgreSQL',
@@ -141,6 +141,19 @@ for (const { name, missing, start, users } of servers)
           { session: locker.id, count: 1 },
         ],
       });
+    });
+
+    test.skipIf(isPostgres)('a prepared XA transaction blocks without a session', async () => {
+      const { client } = await session('set2', "XA START 'x'", update(2), "XA END 'x'", "XA PREPARE 'x'");
+      await client.end();
+      open.pop();
+      await waiter('set2', update(2));
+      const scope = { databases: ['set2'] };
+      await eventually(scope).toMatchObject({
+        anomalies: [{ kind: 'blocking', session: 0 }],
+        output: expect.stringContaining('blocked by a prepared transaction'),
+      });
+      await session('', "XA ROLLBACK 'x'");
     });
 
     test('a running statement is listed without its values', async () => {

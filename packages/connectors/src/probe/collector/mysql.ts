@@ -16,17 +16,18 @@ WHERE p.id <> connection_id() ORDER BY p.info IS NULL AND t.trx_id IS NULL LIMIT
 /** A queue for one row has a pair for every two of its sessions, so those with its head come first. */
 const headsFirst = "ORDER BY b.trx_state = 'LOCK WAIT' LIMIT 10000";
 
-/** Waiter, holder and table: for MariaDB and MySQL 5.7, and for MySQL 8. */
+/**
+ * Waiter, holder and table: for MariaDB and MySQL 5.7, and for MySQL 8. Only `data_locks` has the table there, but
+ * reading it goes through every locked row, and stalls the server's other updates meanwhile.
+ */
 const rowWaits = [
   `SELECT r.trx_mysql_thread_id, b.trx_mysql_thread_id, l.lock_table FROM information_schema.innodb_lock_waits w
 JOIN information_schema.innodb_trx r ON r.trx_requested_lock_id = w.requested_lock_id
 JOIN information_schema.innodb_trx b ON b.trx_id = w.blocking_trx_id AND b.trx_lock_structs > 0
 JOIN information_schema.innodb_locks l ON l.lock_id = w.requested_lock_id ${headsFirst}`,
-  `SELECT r.trx_mysql_thread_id, b.trx_mysql_thread_id, concat('\`', l.object_schema, '\`.\`', l.object_name, '\`')
-FROM performance_schema.data_lock_waits w
+  `SELECT r.trx_mysql_thread_id, b.trx_mysql_thread_id, NULL FROM performance_schema.data_lock_waits w
 JOIN information_schema.innodb_trx r ON r.trx_id = w.requesting_engine_transaction_id
-JOIN information_schema.innodb_trx b ON b.trx_id = w.blocking_engine_transaction_id
-JOIN performance_schema.data_locks l ON l.engine_lock_id = w.requesting_engine_lock_id AND l.engine = w.engine ${headsFirst}`,
+JOIN information_schema.innodb_trx b ON b.trx_id = w.blocking_engine_transaction_id ${headsFirst}`,
 ];
 
 /** Session, database, table, mode and status. MariaDB's plugin lists only granted locks. */

@@ -1,5 +1,10 @@
 /** Finds blockers, idle transactions and slow statements among a database server's sessions. */
-import { type Anomaly, type Collected, collectorLimits as limits } from '@perennial/domain/collector/rules';
+import {
+  type Anomaly,
+  type Collected,
+  collectorLimits as limits,
+  noSession,
+} from '@perennial/domain/collector/rules';
 import type { Query } from '../../upgrade/data/catalogue.ts';
 
 export type Session = {
@@ -40,11 +45,13 @@ const tableOf = ({ lock }: Session): string | undefined => lock && `${lock.datab
 const identify = ({ id, account, database, statement }: Session, isOwn: IsOwn): string =>
   database === null || isOwn(database) ? joined(`#${id}`, account, database, statement) : `#${id}`;
 
+const holderName = (id: number): string => (id === noSession ? 'a prepared transaction' : `#${id}`);
+
 const lineOf = (session: Session, isOwn: IsOwn): string =>
   joined(
     `${session.state} ${seconds(session.stateMs)}`,
     session.transactionMs !== undefined && `transaction ${seconds(session.transactionMs)}`,
-    session.blockedBy.length > 0 && `blocked by #${session.blockedBy.slice(0, 5).join(', #')}`,
+    session.blockedBy.length > 0 && `blocked by ${session.blockedBy.slice(0, 5).map(holderName).join(', ')}`,
     identify(session, isOwn),
   );
 

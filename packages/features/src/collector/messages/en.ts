@@ -31,6 +31,8 @@ export const texts = {
   'kind.log': 'Log',
   'kind.disk': 'Disk',
   'kind.version': 'Version',
+  'anomaly.prepared':
+    'A prepared (XA) transaction without a session has blocked {count, plural, one {# session} other {# sessions}} since {since}',
   'anomaly.blocking':
     'Database session {session} has blocked {count, plural, one {# other} other {# others}} since {since}',
   'idleBlocker': '{text}. It is idle, in a transaction that began {at}',

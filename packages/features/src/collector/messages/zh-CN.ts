@@ -34,6 +34,7 @@ export const texts = {
   'kind.log': '日志',
   'kind.disk': '磁盘',
   'kind.version': '版本',
+  'anomaly.prepared': '一个已无会话的预备（XA）事务自 {since} 起阻塞了 {count} 个会话',
   'anomaly.blocking': '数据库会话 {session} 自 {since} 起阻塞了 {count} 个会话',
   'idleBlocker': '{text}；该会话处于空闲状态，{at} 开始的事务尚未提交',
   'anomaly.waiting': '{count} 个数据库会话正在等待锁，最早的始于 {since}',

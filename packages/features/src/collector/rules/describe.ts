@@ -5,6 +5,7 @@ import {
   type CollectorGap,
   type CollectorResult,
   collectorKinds,
+  noSession,
 } from '@perennial/domain/collector/rules';
 import type { Locale } from '@perennial/messages/translate';
 import { collectorMessages } from '../messages.ts';
@@ -17,7 +18,7 @@ const anomalyText = (
   const t = collectorMessages(locale);
   const time = (at: number): string => formatDeadline(at - (at % 1_000), timeZone, locale);
   if (kind === 'errors' && since === undefined) return t('undatedErrors', { count });
-  const text = t(`anomaly.${kind}`, {
+  const text = t(`anomaly.${session === noSession ? 'prepared' : kind}`, {
     count,
     session: String(session),
     since: since === undefined ? '' : time(since),
