@@ -170,12 +170,13 @@ test.skipIf(!systemPostgres)('restores two PostgreSQL databases together', { tim
   database.sql('CREATE DATABASE "Set 2" OWNER erp; SET ROLE erp; CREATE TABLE "批 次" ()');
   second(`CREATE TABLE book (id serial); CREATE TABLE child (note text) INHERITS (book); ALTER TABLE book ADD v real;
     INSERT INTO child (note, v) VALUES (E'\\\\T\\n', 123456.75); ALTER DATABASE "Set 2" SET extra_float_digits = -3`);
+  second(`CREATE TABLE note AS SELECT '客户😀' AS name; ALTER DATABASE "Set 2" SET client_encoding = GBK`);
   const data = { engine: 'postgresql' };
   const { backup, restoreCheck, snapshot } = builtInSteps(data);
   const before = database.state();
   for (const script of [builtInPrerequisites(data), backup.run, snapshot.run]) await site.must(script);
   database.sql('DELETE FROM lot');
-  expect(await site.must(restoreCheck.run)).toContain('Set 2 equals its backup in all 2 tables');
+  expect(await site.must(restoreCheck.run)).toContain('Set 2 equals its backup in all 3 tables');
   const afterSecondLoad = (command) =>
     `pg_restore() { command pg_restore "$@"; [[ $* != *' -j '*db-1* ]] || ${command}; }\n`;
   await expect(

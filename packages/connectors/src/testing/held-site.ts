@@ -21,7 +21,7 @@ type Env = Record<string, string>;
 export const heldSite = (engine: DatabaseEngine, url: string, databases: string[], commands: string) => {
   const folder = mkdtempSync(join(tmpdir(), 'held-site-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  const [step] = holdSteps({ builtIn: true }, engine, commands);
+  const [step, sessions] = holdSteps({ builtIn: true }, engine, commands);
   const bash = (script: string, env: Env = {}): string => {
     const { status, stdout, stderr } = spawnSync(
       'bash',
@@ -56,6 +56,7 @@ export const heldSite = (engine: DatabaseEngine, url: string, databases: string[
       step?.run.replace('replay 4 <<<"$lines"', '{ head -n 1 <<<"$$lines" | replay 4; kill -9 $$$$; }'),
     ),
     release: running(step?.undo),
+    endTransactions: running(sessions?.run),
     blockers: running([...connect, blockersScript[engine], 'db_blockers "$db"'].join('\n')),
     survey: async (): Promise<string[]> => {
       const reader = await readerFor(url)(url, new GuardedSocket({ trusted: true, allow: [] }), 30_000);

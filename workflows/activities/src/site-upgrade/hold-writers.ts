@@ -6,6 +6,7 @@ import {
   holdCheck,
   openHold,
   releaseCheck,
+  sessionsStep,
 } from '@perennial/domain/upgrade/writer-hold/rules';
 import { msg, toField } from '@perennial/messages/message';
 import { atSite } from './at-site.ts';
@@ -16,10 +17,16 @@ import { executeStep, observationOf } from './run-step.ts';
 
 type Request = Bounded & { phase?: HoldPhase; mayFail?: boolean };
 
+/** Before the snapshot, and before a rollback's safety copy. At other times the application itself may be running. */
+const endsSessions = ({ phase, mayFail }: Request): boolean =>
+  phase === 'baseline' || (phase === 'again' && mayFail === true);
+
 const runAll = (deps: SiteDeps, of: Request, direction: 'run' | 'undo'): Promise<SiteAnswer> =>
   atSite(deps, of, async (site) => {
     const holds = direction === 'run';
-    const { steps = [] } = site.plan.writers ?? {};
+    const steps = (site.plan.writers?.steps ?? []).filter(
+      ({ id }) => id !== sessionsStep || endsSessions(of),
+    );
     const env: Record<string, string> = of.phase ? { PERENNIAL_HOLD_PHASE: of.phase } : {};
     if (openHold(site.record)?.writers.some(({ state }) => state === 'held')) env.PERENNIAL_HAS_HELD = '1';
     const outcomes = [];

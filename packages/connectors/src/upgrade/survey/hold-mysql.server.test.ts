@@ -139,6 +139,27 @@ for (const [name, isMissing, start, kill] of [
       site.release();
     });
 
+    test.runIf(name === 'MySQL')('holds an account that writes through a mandatory role', async () => {
+      await sql(
+        "CREATE ROLE everyone; GRANT INSERT ON erp.* TO everyone; SET GLOBAL mandatory_roles = '`everyone`@`%`'",
+      );
+      onTestFinished(() => sql("SET GLOBAL mandatory_roles = ''; DROP ROLE everyone"));
+      const write = async () => {
+        const session = await connect('reader');
+        await session.query('SET ROLE ALL');
+        await session.query('INSERT INTO lot (id) VALUES (1)');
+      };
+      const site = siteOf();
+      // An account that cannot be held has the role too.
+      expect(site.hold()).toContain('unheld reader sharedRole');
+      site.release();
+      await sql('ALTER USER wild ACCOUNT LOCK');
+      expect(site.hold()).toContain('held reader');
+      await expect(write()).rejects.toThrow('denied');
+      site.release();
+      await write();
+    });
+
     test('without the privileges, says what is not held', async () => {
       const site = siteOf('plain');
       expect(await site.survey()).toEqual(
@@ -159,6 +180,10 @@ for (const [name, isMissing, start, kill] of [
       expect(() => siteOf('plain').blockers(allowed)).toThrow('lacks PROCESS');
       expect(site.blockers).toThrow('reader@');
       expect(site.blockers(allowed)).toEqual(['ended reader']);
+      const again = await connect('reader');
+      await again.query('BEGIN');
+      await again.query('SELECT * FROM lot');
+      expect(site.endTransactions(allowed)).toEqual(['ended reader']);
       const withoutDatabase = await connect('reader', '');
       await withoutDatabase.query('BEGIN');
       await withoutDatabase.query('SELECT * FROM erp.lot');

@@ -112,6 +112,25 @@ describe.skipIf(!systemPostgres)('PostgreSQL', () => {
     expect(await active()).toEqual(['theirs']);
     site.release();
     expect(await active()).toEqual(['close', 'theirs']);
+    // Everyone may delete from the log of pg_cron, in the database that has the extension.
+    const home = heldSite('postgresql', url('erp', 'postgres'), ['postgres'], '');
+    expect(await home.survey()).not.toContainEqual(expect.stringContaining('accounts reader'));
+  });
+
+  test('an open transaction and the statement that waits for it are ended, but no idle session', async () => {
+    const [site, reader, idle, migration] = [
+      siteOf(),
+      ...(await Promise.all(['reader', 'reader', 'erp'].map((user) => connect(user)))),
+    ];
+    onTestFinished(() => idle.end());
+    const allowed = { PERENNIAL_END_SESSIONS: '1' };
+    expect(site.endTransactions(allowed)).toEqual([]);
+    await reader.query('BEGIN; TABLE lot');
+    const altered = migration.query('ALTER TABLE lot ADD udi int').catch(({ code }) => code);
+    await expect.poll(() => as('admin', 'SELECT 1 FROM pg_locks WHERE NOT granted')).toHaveLength(1);
+    expect(site.endTransactions).toThrow(/Sessions: erp.*,reader/);
+    expect(site.endTransactions(allowed)).toEqual(['ended erp', 'ended reader']);
+    expect([await altered, (await idle.query('TABLE lot')).fields.length]).toEqual(['57P01', 1]);
   });
 
   test('a session that blocks a restore is named, and ended unless that is forbidden', async () => {

@@ -5,6 +5,9 @@ export const bash = ({ raw }: TemplateStringsArray): string =>
     .replaceAll(/\\(\$\{|`)/g, '$1')
     .trim();
 
+/** Drops comments and indentation. An agent accepts a script of at most 20,000 characters. */
+export const compact = (script: string): string => script.replaceAll(/^ *#.*\n|^ {2,}/gm, '');
+
 /** One shell word that stands for exactly this text. @throws TypeError for a NUL, which no shell can hold. */
 export const quote = (value: string | number): string => {
   const text = String(value);

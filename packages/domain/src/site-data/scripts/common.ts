@@ -139,9 +139,11 @@ digest() {
     { rows = 1; print | sum }
     END { if (NR) end() }'
 }
+differing() { sort "$1" "$2" | uniq -u | sed -E 's/( \(|\t).*//' | sort -u; }
+some_of() { sed -n '1,20p; 21s/.*/.../p' <<<"$1" | paste -sd ' '; }
 require_equal() {
   local tables
-  tables=$(sort "$work/saved" "$work/restored" | uniq -u | sed -E 's/( \(|\t).*//' | uniq | sed -n 1,20p | paste -sd ' ')
-  [ -z "$tables" ] || fail "The test restore of $db differs from its backup in these tables: $tables"
+  tables=$(differing "$work"/{saved,restored})
+  [ -z "$tables" ] || fail "The test restore of $db differs from its backup in these tables: $(some_of "$tables")"
   echo "The test restore of $db equals its backup in all $(wc -l <"$work/saved") tables."
 }`;

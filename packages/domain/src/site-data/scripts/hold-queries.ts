@@ -27,11 +27,23 @@ const writing = [
   'Execute',
 ];
 
+/**
+ * MySQL 8 gives every account the roles in `mandatory_roles`. One that may write to the database by itself does not
+ * depend on them.
+ */
+const mandatoryRoles = (
+  db: string,
+): string => `SELECT a.user, a.host, r.user, r.host FROM mysql.user a JOIN mysql.user r
+  ON find_in_set(if(r.host = '%', r.user, concat(r.user, '@', r.host)), regexp_replace(${utf8('@@mandatory_roles')}, '[^[:alnum:]_@%.,-]|@.?%[^,.]?', ''))
+  WHERE a.account_locked = 'N' AND NOT EXISTS (SELECT 1 FROM mysql.db d WHERE d.user = a.user AND d.host = a.host
+    AND ${db} LIKE d.db AND concat(d.insert_priv, d.update_priv, d.delete_priv) = 'YYY')`;
+
 /** Each account with itself and all its roles. MariaDB runs the comments with `M!`, and MySQL 8 the numbered ones. */
-const memberships = `/*M! WITH RECURSIVE m AS ( */ /*!80000 WITH RECURSIVE m AS ( */
+const memberships = (db: string): string => `/*M! WITH RECURSIVE m AS ( */ /*!80000 WITH RECURSIVE m AS ( */
   SELECT user u, host h, user ru, host rh FROM mysql.user WHERE (host <> '' OR user = 'PUBLIC') /*!50700 AND account_locked = 'N' */
   /*M! UNION SELECT u, h, role, '' FROM m JOIN mysql.roles_mapping ON user = ru AND host = rh) SELECT * FROM m */
-  /*!80000 UNION SELECT u, h, from_user, from_host FROM m JOIN mysql.role_edges ON to_user = ru AND to_host = rh) SELECT * FROM m */`;
+  /*!80000 UNION ${mandatoryRoles(db)}
+  UNION SELECT u, h, from_user, from_host FROM m JOIN mysql.role_edges ON to_user = ru AND to_host = rh) SELECT * FROM m */`;
 
 /** A definer counts as our own, because the migration may fire its triggers and call its routines. */
 export const mysqlAccounts = (db: string): string => `
@@ -55,7 +67,7 @@ FROM (SELECT a.*, concat(${id('user')}, if(host = '', '', concat('@', ${id('host
       elt('Y' IN (insert_priv, update_priv, delete_priv, drop_priv, alter_priv), 'Update')) FROM mysql.user) a
   WHERE if(object = '', ${db} LIKE db, ${db} = db)) g
 JOIN (${writing.map((name) => `SELECT '${name}' p`).join(' UNION ')}) w ON find_in_set(${utf8('p')}, privs)
-JOIN (${memberships}) r ON ru = user AND rh = host
+JOIN (${memberships(db)}) r ON ru = user AND rh = host
 WHERE p <> 'Execute' OR EXISTS (SELECT 1 FROM information_schema.routines WHERE routine_schema = ${db} AND security_type = 'DEFINER'
   AND lower(object) IN ('', lower(${utf8('routine_name')})) AND lower(coalesce(routine_definition, '')) RLIKE '^$|(insert|update|delete|replace|truncate|call|execute)[[:space:]]')`;
 
@@ -72,9 +84,13 @@ FROM (SELECT e.*, CASE cs WHEN 'gbk' THEN hex(CONVERT(s USING gbk)) WHEN 'latin1
 
 export const postgresMaySignal = "(pg_has_role(r.oid, 'USAGE') OR pg_has_role('pg_signal_backend', 'USAGE'))";
 
-/** For the connected database. A function that everyone may call does not make every reader a writer. */
+/**
+ * For the connected database. A reader does not become a writer by a function that everyone may call, or by an
+ * extension's table: pg_cron lets everyone delete from its log.
+ */
 export const postgresAccounts = `
-WITH tables AS (SELECT oid, relkind FROM pg_class WHERE relkind IN ('r', 'p', 'v', 'f') AND oid >= 16384 AND relpersistence <> 't'),
+WITH tables AS (SELECT oid, relkind FROM pg_class WHERE relkind IN ('r', 'p', 'v', 'f') AND oid >= 16384 AND relpersistence <> 't'
+  AND oid NOT IN (SELECT objid FROM pg_depend WHERE classid = 'pg_class'::regclass AND deptype = 'e')),
 writers AS MATERIALIZED (SELECT oid FROM pg_roles w
   WHERE EXISTS (SELECT FROM tables t WHERE has_table_privilege(w.oid, t.oid, 'DELETE, TRUNCATE') OR has_any_column_privilege(w.oid, t.oid, 'INSERT, UPDATE'))
     OR oid IN (SELECT grantee FROM pg_proc p, aclexplode(proacl) WHERE prosecdef AND provolatile = 'v' AND p.oid >= 16384))

@@ -28,7 +28,7 @@ db_blockers() {
     done <<<"$found"
   done
   [ -n "$found" ] || found=$(sql -D "$1" -e "$list $here")
-  fail "Other sessions lock database $1, so it was not restored. End them and retry. Sessions: \${found:-unknown; the account lacks PROCESS, or they use another database}"
+  fail "Other sessions lock database $1. End them and retry. Sessions: \${found:-unknown; the account lacks PROCESS, or they use another database}"
 }`;
 
 /** Any session prevents the renaming of a database. Plans that say nothing about sessions have always ended them. */

@@ -47,7 +47,7 @@ select_rows() {
  * to the file that the last `#file` line names. Warning 1301 means that the server has replaced a value with NULL.
  */
 export const writeRows = bash`
-loading="foreign_key_checks = 0, time_zone = '+00:00', sql_mode = 'NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES'
+loading="autocommit = 1, foreign_key_checks = 0, time_zone = '+00:00', sql_mode = 'NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES'
   /*M!101100 , system_versioning_insert_history = 1 */;"
 write_rows() (
   { echo "SET sql_mode = '', time_zone = '+00:00', sql_select_limit = ~0, net_write_timeout = 3600
@@ -83,15 +83,16 @@ write_rows() (
   END { end() }'
 )`;
 
-/** mysqldump takes about half the time, and is exact for a database that `is_plain`, if it converts no text. */
+/** mysqldump takes about half the time, and is exact if `is_plain`: its session converts no text, and no column needs care. */
 export const plainRows = bash`
 is_plain() {
+  [ -n "$dumper_sets" ] || keeps binary || return
   [ "$(sql -D "$db" -e "SELECT 1 FROM information_schema.columns WHERE table_schema = DATABASE() AND (extra RLIKE 'INVISIBLE|(L|D) GEN|ROW'
     OR data_type NOT RLIKE '^(tiny|small|medium|big)?int$|decimal|char|text|binary|blob|date|time') UNION SELECT 1 FROM information_schema.tables
     WHERE table_schema = DATABASE() AND table_type NOT IN ('BASE TABLE', 'VIEW') UNION SELECT 0")" = 0 ]
 }
 plain_rows() {
   echo "SET NAMES binary, $loading"
-  dump -t --compact --comments --quick --tz-utc --default-character-set=binary "$@"
+  dump_charset=binary dump -t --compact --comments --quick --tz-utc "$@"
   echo 'SET NAMES utf8mb4;'
 }`;

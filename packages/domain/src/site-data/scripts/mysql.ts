@@ -1,6 +1,8 @@
 /** MySQL cannot rename a database, so it is dropped and loaded again, after its dump and the privileges were checked. */
-import { bash, type EngineScripts } from './bash.ts';
+import { bash, compact, type EngineScripts } from './bash.ts';
 import { plainRows, selectRows, writeRows } from './mysql-rows.ts';
+import { requireExactDump, session, unsetSession, warnOfOlderCopies } from './mysql-session.ts';
+import { compareWithSource } from './mysql-source.ts';
 
 /** Part of the drill scripts that customers have signed. */
 export const mysqlClient = bash`
@@ -30,6 +32,8 @@ db_login() {
   login=()
   if [ -n "$url" ]; then login=(--no-defaults); read_url; fi
   login+=(--default-character-set=utf8mb4 --max-allowed-packet=1G)
+  bare_login=("\${login[@]}")
+  login+=("--init-command=$(session utf8mb4)")
   [ -n "$db" ] || fail 'No database is named. Set DATABASE_URL or MYSQL_DATABASE for this site.'
   name_spare
 }
@@ -42,6 +46,7 @@ db_connect() {
   db_login
   other=$(made_by MySQL mysql)
   if [[ $other && $client != mysql && $(maker sql -e 'SELECT VERSION()') = MySQL ]]; then client=$other; db_login; fi
+  require_session
 }
 # Prints the account's privileges on a database, between commas.
 privileges() {
@@ -89,7 +94,12 @@ help=$("$dumper" --help) || fail "$dumper is not installed, or not in PATH."
 options=(--no-tablespaces --comments --skip-{force,lock-tables,routines,triggers,events})
 [[ $help != *set-gtid-purged* ]] || options+=(--set-gtid-purged=OFF)
 [[ $help != *column-statistics* ]] || options+=(--column-statistics=0)
-dump() { "$dumper" "\${login[@]}" "\${options[@]}" \${ignored[@]+"\${ignored[@]}"} "$@" -- "$db"; }`;
+[[ $help = *--init-command* ]] && dumper_sets=1 || dumper_sets=
+dump() {
+  local in=\${dump_charset:-utf8mb4}
+  "$dumper" "\${bare_login[@]}" "--default-character-set=$in" \${dumper_sets:+"--init-command=$(session "$in")"} \
+    "\${options[@]}" \${ignored[@]+"\${ignored[@]}"} "$@" -- "$db"
+}`;
 
 const exists = bash`
 db_exists() { [[ $(sql -D "$db" -e 'DO 1' 2>&1) != *'ERROR 1049'* ]]; }`;
@@ -112,6 +122,7 @@ require_definers() {
 /**
  * One session reads the rows of all databases. Tables without transactions are consistent only under a lock, which
  * makes writers wait. Another account's routine cannot be read, which is no reason to go without a safety copy.
+ * Strict mode refuses a wide table that was created without it; MySQL 8 lets only some accounts turn it off.
  */
 const save = bash`
 dump_programs() {
@@ -129,7 +140,7 @@ save_schema() {
     ignored+=("--ignore-table=$db.\${broken[i]}")
     { sql -e "SET sql_mode = ''; SHOW CREATE VIEW $(identifier "$db").$(identifier "\${broken[i]}")" || echo "\${broken[i]}"; } | cat >>"$1/views.txt"
   done
-  dump -d >"$1/database.sql"
+  { sql -e 'SET innodb_strict_mode = 0' 2>/dev/null && echo 'SET innodb_strict_mode = 0;'; dump -d; } >"$1/database.sql"
   select_rows >"$1/queries"
   { echo "USE $(identifier "$db"); SELECT '#file \${1#"$work"}/database.sql';"; cat "$1/queries"; } >>"$work/.queries"
   tables+=$(sql -D "$db" -e 'SELECT transactions, table_schema, table_name FROM information_schema.tables
@@ -143,6 +154,7 @@ save_schema() {
 db_save() {
   local size mode=--single-transaction tables=$'\n' begin='START TRANSACTION WITH CONSISTENT SNAPSHOT'
   : >"$1/.queries"
+  session utf8mb4 >"$1/session"
   each_database save_schema "$1"
   [[ $tables != *$'\nNO'* ]] || mode=--lock-tables begin="LOCK TABLES $(sed -nE 's/\`/\`\`/g; s/.*\t(.*)\t(.*)/\`\1\`.\`\2\` READ/p' <<<"$tables" | paste -sd,)"
   if [[ \${#databases[@]} = 1 && -e $1/queries ]] && is_plain; then
@@ -178,20 +190,25 @@ rows_in() {
   sed -nE '/^-- Dump completed/,$ { s/^-- (Rows of|Dumping data for table) /T/p; s/^INSERT INTO (\`[^\`]*\`)+ VALUES //
     /^,?\(/ { s/^,?\(/R/; s/\)[,;]?$//; s/\),\(/\nR/g; p } }' "$1" | digest
 }
+dump_again() {
+  local db=$1
+  echo '-- Dump completed' >"$work/rows"
+  if [ -e "$queries" ]; then
+    { echo "USE $(identifier "$db"); SELECT '#file /rows';"; if [ "$db" = "$spare" ]; then cat "$queries"; else select_rows; fi; } | write_rows "$work"
+  else plain_rows >>"$work/rows"; fi
+  rows_in "$work/rows"
+}
 db_test() {
-  local as_own=
+  local as_own= queries=$1/queries
   # A safety copy is for getting rows back, so the test may load other accounts' objects as its own.
   if [ "$kind" = safety-copy ]; then as_own='s/^(CREATE|\/\*!50013) DEFINER=[^ ]+/\1/'; else db_stage "$1"; fi
   db_create "$1" "$spare"
   sed -E "/^ALTER DATABASE /d; $as_own" "$1/routines.sql" | sql -D "$spare"
   sed -E "$as_own" "$1/database.sql" | sql -D "$spare" >/dev/null
-  echo '-- Dump completed' >"$work/rows"
-  if [ -e "$1/queries" ]; then
-    { echo "USE $(identifier "$spare"); SELECT '#file /rows';"; cat "$1/queries"; } | write_rows "$work"
-  else db=$spare plain_rows >>"$work/rows"; fi
   rows_in "$1/database.sql" >"$work/saved"
-  rows_in "$work/rows" >"$work/restored"
+  dump_again "$spare" >"$work/restored"
   require_equal
+  require_source
   echo 'Triggers and events were not loaded; their checksum was verified.'
 }`;
 
@@ -257,6 +274,8 @@ db_prerequisites() {
   [[ ! $server =~ ^(5\.[0-6]|10\.[0-2])\. ]] || fail "Built-in backups need MySQL 5.7 or MariaDB 10.3, or newer; the server is $server."
   require_all "$db"
   require_all "$spare"
+  require_exact_dump
+  [ "$db" != "\${databases[0]}" ] || [ "$kind" = safety-copy ] || warn_of_older_copies
   find_broken_views
   found=$(sql -D "$db" -e "$needed")
   [ "$kind" = safety-copy ] || require_definers <<<"$found"
@@ -265,10 +284,22 @@ db_prerequisites() {
 }`;
 
 export const mysql: EngineScripts = {
-  connect: `${mysqlClient}\n${connect}`,
-  save: [requireAll, exists, inspect, dumping, selectRows, writeRows, plainRows, save].join('\n'),
+  connect: [mysqlClient, session, connect].join('\n'),
+  save: compact(
+    [requireAll, exists, inspect, dumping, unsetSession, selectRows, writeRows, plainRows, save].join('\n'),
+  ),
   load: [requireAll, requireDefiners, load].join('\n'),
-  test: [dumping, writeRows, plainRows, test].join('\n'),
+  test: [dumping, selectRows, writeRows, plainRows, compareWithSource, test].join('\n'),
   replace: [exists, dumpParts, replace].join('\n'),
-  prerequisites: [requireAll, requireDefiners, exists, inspect, dumping, prerequisites].join('\n'),
+  prerequisites: [
+    requireAll,
+    requireDefiners,
+    exists,
+    inspect,
+    dumping,
+    unsetSession,
+    requireExactDump,
+    warnOfOlderCopies,
+    prerequisites,
+  ].join('\n'),
 };

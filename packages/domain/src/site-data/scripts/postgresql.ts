@@ -70,7 +70,8 @@ SELECT format(CASE WHEN name ~ '^(search_path|temp_tablespaces|.*_preload_librar
 SQL
   # psql does not report every failed write.
   [ "$(tail -qn 1 "$1/create.sql" "$1/settings.sql")" = $'-- end\n-- end' ] || fail "Cannot write to $1. Is the disk full?"
-  pg_dump -w -Fc -Z1 --no-subscriptions -f "$1/database.dump" -d "$(conninfo "$db")"
+  # A role's or database's client_encoding may lack some of the stored characters.
+  pg_dump -w -Fc -Z1 -E "$(echo 'SHOW server_encoding' | sql "$db")" --no-subscriptions -f "$1/database.dump" -d "$(conninfo "$db")"
 }`;
 
 export const loadArchive = bash`

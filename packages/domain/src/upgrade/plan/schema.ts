@@ -171,7 +171,7 @@ export const upgradePlanFile = closed({
     onFailure: z.enum(copyFailureActions).optional(),
     rerunBackup: z.boolean().optional(),
   }).optional(),
-  writers: closed({ ...writerSettings.shape, steps: z.array(step).max(10).optional() }).optional(),
+  writers: closed({ ...writerSettings.shape, steps: z.array(step).max(11).optional() }).optional(),
   phases: z.partialRecord(z.enum(upgradePhases), phasePlan).optional(),
   stages: z.partialRecord(z.enum(siteStages), closed({ plannedMs: milliseconds })).optional(),
   approvals: closed({ plan: policy.optional(), passFreeze: policy.optional() }).optional(),

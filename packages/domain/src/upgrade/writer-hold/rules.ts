@@ -10,6 +10,9 @@ export type WriterSettings = {
 export const holdCheck = 'site.writers';
 export const releaseCheck = 'site.writersReleased';
 
+/** The step of the hold that ends open transactions. It has nothing to release. */
+export const sessionsStep = 'hold-sessions';
+
 export const writerKinds = ['account', 'job', 'command', 'session'] as const;
 
 /** `gone`: a job or a privilege could not be given back, because its object no longer exists. `ended`: a session. */

@@ -1,13 +1,14 @@
 /** The writer hold as steps of a plan. Each `run` holds, each `undo` releases, and both can be repeated. */
 import type { DatabaseEngine } from '../../site-data/rules.ts';
-import { quote } from '../../site-data/scripts/bash.ts';
+import { compact, quote } from '../../site-data/scripts/bash.ts';
 import { preamble, readUrl } from '../../site-data/scripts/common.ts';
 import * as scripts from '../../site-data/scripts/hold.ts';
 import { holdEngines } from '../../site-data/scripts/hold-engines.ts';
 import { mysql } from '../../site-data/scripts/mysql.ts';
+import { endOpenTransactions } from '../../site-data/scripts/open-transactions.ts';
 import { postgresql } from '../../site-data/scripts/postgresql.ts';
 import type { Step } from '../plan/rules.ts';
-import type { WriterSettings } from './rules.ts';
+import { sessionsStep, type WriterSettings } from './rules.ts';
 
 const stepOf = (id: string, lines: string[]): Step => ({
   id,
@@ -22,17 +23,18 @@ const matchesIn = (text: string, pattern: RegExp): string =>
 
 const configurationFile = /(?<![\w./-])[\w./-]*\.(cnf|conf|cfg|ini|env|properties|ya?ml|toml|json|xml|sh)\b/g;
 
-/** Drops comments and indentation, for the same limit. */
-const compact = (script: string): string => script.replaceAll(/^ *#.*\n|^ {2,}/gm, '');
+const connecting = (engine: DatabaseEngine): string[] => [
+  preamble,
+  readUrl,
+  { mysql, postgresql }[engine].connect,
+  'db_connect',
+];
 
 const builtInStep = (engine: DatabaseEngine, detects: boolean, commands: string): Step =>
   stepOf(
     'hold-database',
     [
-      preamble,
-      readUrl,
-      { mysql, postgresql }[engine].connect,
-      'db_connect',
+      ...connecting(engine),
       ...holdEngines[engine],
       scripts.ledger,
       `detect=${Number(detects)} known=${Number(/\b(DATABASE_URL|PERENNIAL_DB_USER)\b/.test(commands))}`,
@@ -43,6 +45,12 @@ const builtInStep = (engine: DatabaseEngine, detects: boolean, commands: string)
       scripts.hold,
     ].map(compact),
   );
+
+const sessionsStepOf = (engine: DatabaseEngine): Step => ({
+  id: sessionsStep,
+  run: [...connecting(engine), endOpenTransactions(engine)].join('\n'),
+  timeoutMs: 2 * 60_000,
+});
 
 /** `applicationCommands`: the vendor's scripts that run under the hold. The accounts that they use are spared. */
 export const holdSteps = (
@@ -58,5 +66,7 @@ export const holdSteps = (
       `echo; say held command ${id}`,
     ]),
   ),
-  ...(builtIn && engine ? [builtInStep(engine, detectApplication, applicationCommands)] : []),
+  ...(builtIn && engine
+    ? [builtInStep(engine, detectApplication, applicationCommands), sessionsStepOf(engine)]
+    : []),
 ];

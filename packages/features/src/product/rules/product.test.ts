@@ -46,7 +46,11 @@ test('a version 2 plan takes its steps, checks and data from the product file', 
 test.each(['postgresql', 'mariadb'])('a released agent accepts the default writer hold for %s', (engine) => {
   const migrate = Array.from({ length: 99 }, (_, i) => `client -u user${i} file${i}.cnf`).join('\n');
   const { plan } = resolve(fileWith({ migrate }, { engine }));
-  expect(plan.writers).toMatchObject({ builtIn: true, endSessions: true, steps: [{ id: 'hold-database' }] });
+  expect(plan.writers).toMatchObject({
+    builtIn: true,
+    endSessions: true,
+    steps: [{ id: 'hold-database' }, { id: 'hold-sessions' }],
+  });
   const shown = showPlan(plan);
   const order = { step: plan.writers.steps[0], planHash: planHash(plan), env: {} };
   expect(refusalOfTask({ work: { kind: 'execute', order } }, [shown])).toBeUndefined();

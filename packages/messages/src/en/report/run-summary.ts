@@ -116,7 +116,7 @@ export const runSummary = {
   'change.tested': 'Test “{what}”: {result}',
   'cutover.compared': 'The data of both systems has been compared, within the limits below.',
   'upgrade.writers':
-    '{hold, select, builtIn {Other database accounts and scheduled jobs are paused during the downtime, where possible} own {Only the writers that the plan names are paused during the downtime} other {Other programs can keep writing during the downtime}}; a session that blocks a rollback {sessions, select, ended {is ended} other {must be ended by a person}}.',
+    '{hold, select, builtIn {Other database accounts and scheduled jobs are paused during the downtime, where possible} own {Only the writers that the plan names are paused during the downtime} other {Other programs can keep writing during the downtime}}; a session that blocks the upgrade or a rollback {sessions, select, ended {is ended} other {must be ended by a person}}.',
   'migration.paths':
     '{count, plural, one {# column points} other {# columns point}} to files, such as attachments. The files are not migrated.',
   'load.stopped':
