@@ -9,9 +9,9 @@ import type { Scope } from '@perennial/domain/scope/rules';
 
 export interface ReleaseRepository {
   /**
-   * What is released never changes; a draft is replaced.
-   * @throws DomainError `register.conflict` where the version was released with another content, `request.invalid` where it
-   * would wait for itself, or a draft changes without a reason.
+   * Replaces a draft, or corrects a published release that no upgrade uses yet. Both need a reason.
+   * @throws DomainError `register.conflict` if a published release cannot be corrected or has no reason, `request.invalid`
+   * if it would wait for itself, or a draft changes without a reason.
    */
   put(
     scope: Scope,

@@ -3,17 +3,20 @@ import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
+import mongoose from 'mongoose';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
 const tenant = freshName('tenant');
 const staff: Scope = { tenant, actor: systemActor, requestId: 'test' };
 const acme: Scope = { ...staff, customer: 'acme' };
+const uri = freshDatabase();
+const raw = new mongoose.mongo.MongoClient(uri);
 let store: Store;
 beforeAll(async () => {
-  store = openStore({ uri: freshDatabase() });
+  store = openStore({ uri });
   await store.ensureIndexes();
 });
-afterAll(() => store.close());
+afterAll(() => Promise.all([store.close(), raw.close()]));
 
 test('a draft is written again with a reason, and hidden from customers until it is released', async () => {
   const draft = aRelease({ version: '1.0.0', state: 'draft' });
@@ -29,15 +32,32 @@ test('a draft is written again with a reason, and hidden from customers until it
   expect(await store.audit.verify(tenant, 'release/erp@1.0.0')).toEqual({ events: 2 });
 });
 
-test('what is released stays as it is, and putting it again changes nothing', async () => {
+test('a published release can be corrected with a reason, until an upgrade uses it', async () => {
   const release = aRelease({ version: '1.1.0' });
   await store.releases.put(staff, release, undefined);
   expect((await store.releases.put(staff, release, undefined)).outcome).toBe('unchanged');
-  const other = aRelease({ version: '1.1.0', from: '*' });
-  await expect(store.releases.put(staff, other, 'better')).rejects.toMatchObject({
-    code: 'register.conflict',
-  });
-  expect(await store.releases.get(staff, release)).toEqual(release);
+  const corrected = aRelease({ version: '1.1.0', from: '*' });
+  const conflict = { code: 'register.conflict' };
+  await expect(store.releases.put(staff, corrected, undefined)).rejects.toMatchObject(conflict);
+  await expect(store.releases.put(staff, { ...corrected, state: 'draft' }, 'no')).rejects.toMatchObject(
+    conflict,
+  );
+  const upgrade = (no, state) =>
+    raw
+      .db()
+      .collection('upgrades')
+      .insertOne({
+        _id: `${tenant}/${no}`,
+        tenant,
+        release: 'erp@1.1.0',
+        state,
+        record: { phase: 'rehearsal' },
+      });
+  await upgrade('U-1', 'aborted');
+  expect((await store.releases.put(staff, corrected, 'better')).outcome).toBe('updated');
+  await upgrade('U-2', 'running');
+  await expect(store.releases.put(staff, release, 'worse')).rejects.toMatchObject(conflict);
+  expect(await store.releases.get(staff, release)).toEqual(corrected);
 });
 
 test('a release that would wait for itself is refused, and nothing of it is kept', async () => {

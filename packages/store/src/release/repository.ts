@@ -57,17 +57,30 @@ export const releaseRepository = (context: StoreContext): ReleaseRepository => {
     const noted = { type: 'release', id: releaseId(release), action, at: now(), rev, changes, reason };
     await appendAudit(rows, session, [entryOf(scope, { ...noted, record: release })]);
   };
+  /** An upgrade that was aborted before its notice has installed nothing in production. */
+  const isUsed = async (session: Session, { tenant, release }: ReleaseRow): Promise<boolean> => {
+    const abortedEarly = { 'state': 'aborted', 'record.phase': { $in: ['impact', 'rehearsal', 'approval'] } };
+    const filter = { tenant, release: releaseId(release), $nor: [abortedEarly] };
+    return (await rows.upgrades.findOne(filter, { session })) !== null;
+  };
+  const requireCorrectable = async (
+    session: Session,
+    old: ReleaseRow,
+    release: Release,
+    reason: string | undefined,
+  ): Promise<void> => {
+    const id = releaseId(release);
+    if (old.state !== 'released' || release.state !== 'released' || (await isUsed(session, old)))
+      throw new DomainError('register.conflict', msg('release.immutable', { id, state: old.state }));
+    if (!reason) throw new DomainError('register.conflict', msg('release.correctionReason', { id }));
+  };
   return {
     put: (scope, release, reason) =>
       transact(async (session) => {
         const old = await rows.releases.findOne({ _id: keyOf(scope.tenant, release) }, { session });
         if (old && canonicalize(old.release) === canonicalize(release))
           return { outcome: 'unchanged', release };
-        if (old && old.state !== 'draft')
-          throw new DomainError(
-            'register.conflict',
-            msg('release.immutable', { id: releaseId(release), state: old.state }),
-          );
+        if (old && old.state !== 'draft') await requireCorrectable(session, old, release, reason);
         if (old) requireReason(reason, msg('reason.draftExists', { id: releaseId(release) }));
         const others = await rows.releases.find({ tenant: scope.tenant }, { session }).toArray();
         const same = others.find((row) => row._id !== old?._id && byVersion(row.release, release) === 0);

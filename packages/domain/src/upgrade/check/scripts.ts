@@ -1,4 +1,4 @@
-/** Warnings about what a plan's scripts cannot guarantee. */
+/** What a plan's scripts need but lack, and what they cannot guarantee. */
 import { msg } from '@perennial/messages/message';
 import type { Release } from '../../release/rules.ts';
 import { scriptedStep } from '../manual/scripted.ts';
@@ -6,13 +6,15 @@ import { isScriptless } from '../manual/scriptless.ts';
 import { recipeSteps } from '../plan/steps.ts';
 import type { ValidPlanFields } from '../plan/valid-fields.ts';
 import type { PlanFinding } from './facts.ts';
-import { warning } from './find.ts';
+import { error, warning } from './find.ts';
 
 /** Whether `sh` could continue after one of its commands has failed. */
 const hidesFailures = (script = ''): boolean => {
   const hasPipe = /(?<!\|)\|(?!\|)/.test(script) && !script.includes('pipefail');
   return hasPipe || (/[\n;`]|\$\(/.test(script) && !/^set -\w*e/.test(script));
 };
+
+const readsArtefact = /\$\{?PERENNIAL_ARTEFACTS\}?"?\//;
 
 export const scriptFindings = (
   { version, recipe, artefacts = [] }: ValidPlanFields,
@@ -27,6 +29,18 @@ export const scriptFindings = (
     findings.push(warning('/version', 'shell', msg('data.laxShell', { steps }), msg('data.laxShellRemedy')));
   if (!recipe.drain && !recipe.stop && recipe.snapshot)
     findings.push(warning('/recipe', 'drain', msg('data.noDrain'), msg('data.noDrainRemedy')));
+  const needFiles = recipeSteps(recipe)
+    .map(scriptedStep)
+    .flatMap(({ id, run }) => (readsArtefact.test(run) ? id : []));
+  if (version === 2 && release?.artefacts.length === 0 && needFiles.length > 0)
+    findings.push(
+      error(
+        '/release',
+        'artefacts',
+        msg('data.noArtefacts', { steps: needFiles }),
+        msg('data.noArtefactsRemedy'),
+      ),
+    );
   const names =
     release?.artefacts.flatMap(({ name }) => (artefacts.some((one) => one.name === name) ? [] : name)) ?? [];
   if (version === 2 && !isScriptless({ recipe }) && names.length > 0)

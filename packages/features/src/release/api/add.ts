@@ -31,12 +31,12 @@ export const addReleaseRoute: Routes = (app, { store }) => {
     permission: 'release.write',
     summary: 'Add a release (JSON or YAML)',
     description:
-      'A draft can be replaced; a published release cannot. `sbom` is the hash of an attachment in CycloneDX or SPDX 2 JSON.',
+      'A draft can be replaced, and a published release corrected until an upgrade uses it. `sbom` is the hash of an attachment in CycloneDX or SPDX 2 JSON.',
     tag,
     query,
     body: releaseFile,
     reason: 'if changed',
-    statuses: { 201: 'The release', 200: 'The release already existed, or a draft was replaced' },
+    statuses: { 201: 'The release', 200: 'The release already existed, or was replaced' },
     response: releaseSchema,
     handle: async (c, { readQuery }) => {
       const reason = readReason(c);

@@ -63,6 +63,9 @@ export const data = {
   'data.noDrainRemedy': 'Add `drain` or `stop` to the recipe.',
   'data.discarded': '{reason} (Users’ writes were discarded. Backup: {backup})',
   'data.oldAgent': 'The site agent is too old for this. Update it.',
+  'data.noArtefacts': 'These steps read a file of the release, but the release lists none: {steps}.',
+  'data.noArtefactsRemedy':
+    'List the file under `artefacts`, add the release again with a reason, and upload the file.',
   'data.notUploaded': 'These artefacts are not uploaded, so they will not be delivered or checked: {names}.',
   'data.notUploadedRemedy': 'Run `perennial release upload`, or let a step fetch and check them.',
   'data.delivered': 'The artefacts are at the site and have the release’s hashes: {names}.',

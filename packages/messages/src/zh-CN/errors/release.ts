@@ -4,6 +4,7 @@ import type { Translation } from '../../translate.ts';
 export const release = {
   'release.cycle': '以下版本循环依赖，无法确定安装顺序：{cycle}。请放宽版本范围，或删除一项依赖。',
   'release.immutable': '版本 {id} 的状态为 {state}，内容不可再修改，请使用新的版本号。',
+  'release.correctionReason': '版本 {id} 已发布，且内容不同。目前还没有升级使用它，填写原因即可更正。',
   'release.draftNotWithdrawn': '版本 {id} 仍是草稿，无需撤回。',
   'release.dependsOnItself': '版本不能依赖自身的产品，可升级的起始版本请写在 `from` 中。',
   'release.componentName': '请填写组件名称。',

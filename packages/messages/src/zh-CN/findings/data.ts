@@ -52,6 +52,8 @@ export const data = {
   'data.noDrainRemedy': '请在 recipe 中添加 `drain` 或 `stop`。',
   'data.discarded': '{reason}（已丢弃用户写入的数据。备份：{backup}）',
   'data.oldAgent': '站点代理版本过旧，不支持此操作，请先更新。',
+  'data.noArtefacts': '以下步骤要读取版本文件，但该版本未登记任何文件：{steps}。',
+  'data.noArtefactsRemedy': '请在 `artefacts` 中登记该文件，填写原因后重新添加版本，再上传文件。',
   'data.notUploaded': '以下发布文件尚未上传，不会下发和校验：{names}。',
   'data.notUploadedRemedy': '请运行 `perennial release upload`，或由步骤自行获取并校验。',
   'data.delivered': '发布文件已下发到站点，哈希校验一致：{names}。',
