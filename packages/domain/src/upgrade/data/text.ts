@@ -57,20 +57,26 @@ export const coverageOf = (
   ];
 };
 
+const losesRows = ({ kind, before, now, counts }: TableDifference): boolean =>
+  kind === 'dropped' || now < before || (counts?.deleted ?? 0) > 0;
+
+/** Tables that lost rows come first. */
 export const tableLines = (database: string | undefined, differences: readonly TableDifference[]): Text[] =>
-  differences.flatMap((one): Text[] => {
-    const { kind, before, now, counts } = one;
-    const table = qualified(database, one.name);
-    if (kind === 'created') return [msg('data.created', { table, now })];
-    if (kind === 'dropped') return [msg('data.dropped', { table, before })];
-    const columns = affectedColumns(one);
-    const lines = columns.length > 0 ? [msg('data.columns', { table, columns })] : [];
-    if (kind === 'columns' && !counts?.changed) return lines;
-    return [
-      counts ? countsLine(table, before, now, counts) : msg('data.rows', { table, before, now }),
-      ...lines,
-    ];
-  });
+  differences
+    .toSorted((a, b) => Number(losesRows(b)) - Number(losesRows(a)))
+    .flatMap((one): Text[] => {
+      const { kind, before, now, counts } = one;
+      const table = qualified(database, one.name);
+      if (kind === 'created') return [msg('data.created', { table, now })];
+      if (kind === 'dropped') return [msg('data.dropped', { table, before })];
+      const columns = affectedColumns(one);
+      const lines = columns.length > 0 ? [msg('data.columns', { table, columns })] : [];
+      if (kind === 'columns' && !counts?.changed) return lines;
+      return [
+        counts ? countsLine(table, before, now, counts) : msg('data.rows', { table, before, now }),
+        ...lines,
+      ];
+    });
 
 export const objectLines = (database: string | undefined, changes: readonly ObjectChange[] = []): Text[] =>
   changes.map((one) => objectLine({ ...one, name: qualified(database, one.name) }));

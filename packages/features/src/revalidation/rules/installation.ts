@@ -52,15 +52,11 @@ const runOf = (result: Result, place: Place, isStep?: boolean): PackRun => {
   const { verdict, warning, at, reported } = result;
   // A script's output is for engineers, and stays with the upgrade.
   const isOutput = isStep && verdict === 'passed' && !reported;
+  const maxLength = isStep && !reported ? 2_000 : Number.POSITIVE_INFINITY;
   return {
     verdict: verdict === 'skipped' || (warning && !isStep && !reported) ? 'inconclusive' : verdict,
     observed: inBoth((t, locale) =>
-      isOutput
-        ? t('stepDone')
-        : oneLine(
-            findingIn(locale, evidenceIn(result), 'console'),
-            verdict === 'passed' && !reported ? 240 : 2_000,
-          ),
+      isOutput ? t('stepDone') : oneLine(findingIn(locale, evidenceIn(result), 'console'), maxLength),
     ),
     at,
     place,
