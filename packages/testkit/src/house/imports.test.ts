@@ -166,3 +166,14 @@ test('every workspace of this checkout has its layer, and every layer a workspac
 test('this checkout keeps the rules', { timeout: 300_000 }, () => {
   expect(checkHouse(root)).toEqual([]);
 });
+
+test.each(['upgrade/agent/target', 'upgrade/open-target', 'gateway/gateway'])(
+  'a site is reached only through the gateway: %s',
+  (module) => {
+    const source = `import { one } from '@perennial/connectors/${module}';`;
+    const found = checkFile(aWorkspace('activities'), 'workflows/activities/src/one.ts', source);
+    expect(found.map(({ rule }) => rule)).toEqual(
+      module.startsWith('gateway') ? [] : ['reach a site through @perennial/connectors/gateway'],
+    );
+  },
+);

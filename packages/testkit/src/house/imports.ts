@@ -23,6 +23,10 @@ const plainMessages = '@perennial/messages/plain';
 /** The only caller of `store.approvals.request`. */
 const signatureRequest = 'packages/feature-kit/src/gate/request.ts';
 
+/** What reaches a site by one particular route. Only the gateway chooses among them. */
+const siteRoutes =
+  /^@perennial\/connectors\/upgrade\/(agent\/target|open-target|strict|scratch\/open|survey\/answer|identity\/read)$/;
+
 /** Plain data that imports nothing. */
 const generatedTables = /\/generated\/features(\.ts)?$/;
 
@@ -141,6 +145,13 @@ const checkSignatures = (ws: Workspace, path: string, module: Module, complain: 
     complain('requests an approval from the store', `call requestSignature of ${signatureRequest}`);
 };
 
+const checkSiteRoutes = (path: string, module: Module, complain: Complain): void => {
+  if (isTest(path)) return;
+  for (const { from } of module.imports)
+    if (siteRoutes.test(from))
+      complain(`imports ${from}`, 'reach a site through @perennial/connectors/gateway');
+};
+
 export const checkFile = (
   ws: Workspace,
   path: string,
@@ -157,6 +168,7 @@ export const checkFile = (
   checkRules(path, module, complain);
   checkReducer(ws, path, module, complain);
   checkSignatures(ws, path, module, complain);
+  checkSiteRoutes(path, module, complain);
   for (const one of module.imports) {
     const rule = isTest(path) ? undefined : featureRule(path, one.from, modules);
     if (rule) complain(`imports ${one.from}`, rule);

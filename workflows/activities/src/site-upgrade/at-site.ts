@@ -1,9 +1,8 @@
-import { addressesOf } from '@perennial/connectors/probe/site';
-import { OrderRefused, SiteUnavailable } from '@perennial/connectors/upgrade/errors';
+import { gatewayTo, openForPlan } from '@perennial/connectors/gateway/gateway';
+import { atScratch } from '@perennial/connectors/gateway/scratch';
+import { SiteUnavailable } from '@perennial/connectors/upgrade/errors';
 import type { ProbedSite } from '@perennial/connectors/upgrade/health/site';
-import { openTarget, type TargetHost, targetHostOf } from '@perennial/connectors/upgrade/open-target';
 import type { UpgradeTarget } from '@perennial/connectors/upgrade/ports';
-import { withShellOf } from '@perennial/connectors/upgrade/strict';
 import type { Bounded } from '@perennial/definitions/site-upgrade/activities';
 import type { Site } from '@perennial/domain/register/schema';
 import { systemActor } from '@perennial/domain/scope/rules';
@@ -18,10 +17,9 @@ import { asText, msg, type Text } from '@perennial/messages/message';
 import type { InvariantRows } from '@perennial/store/site-upgrade/port';
 import { permanentFailure } from '../flow/failure.ts';
 import { withHeartbeat } from '../migration/heartbeat.ts';
-import { atScratch } from './at-scratch.ts';
 import { fixCoverage } from './coverage.ts';
 import type { SiteDeps } from './deps.ts';
-import { reportingSilence, stallReporter } from './stall.ts';
+import { stallReporter } from './stall.ts';
 
 export type OpenSite = {
   /** Without its instructions, which are in `signedPlan`. */
@@ -54,27 +52,20 @@ export const withCoverage = (site: OpenSite, coverage: Coverage): OpenSite => {
 
 const missing = (what: Text | string): Error => permanentFailure(asText(what), 'notFound');
 
-const noTarget = (id: string): UpgradeTarget => {
-  const refuse = (): Promise<never> => Promise.reject(new OrderRefused(msg('rollout.noTarget', { id })));
-  return { execute: refuse, ask: refuse, facts: async () => ({}), close: async () => undefined };
-};
-
 /** Tests reachability. Any response counts, even an error. */
 const checkReachable = (target: UpgradeTarget, signal: AbortSignal): Promise<unknown> =>
   target.facts({ signal }).catch((error: unknown) => {
     if (signal.aborted || error instanceof SiteUnavailable) throw error;
   });
 
-const agentOf = (
-  { agents }: SiteDeps['store'],
-  { agentBox }: TargetHost,
-  tenant: string,
-  id: string,
-): ProbedSite['agent'] =>
-  agentBox && {
-    box: agentBox(id),
-    protocol: async () => (await agents.find(tenant, id))?.agent.protocol ?? 1,
-  };
+const inScratchCopy = async (live: OpenSite, upgrade: string): Promise<OpenSite> => {
+  const { probed, target, signal } = live;
+  const isTooOld = async (): Promise<boolean> => (await probed.agent?.protocol()) === 1;
+  // An agent's protocol is known once it has answered.
+  if (await isTooOld()) await target.facts({ signal });
+  if (await isTooOld()) throw permanentFailure(msg('siteTest.agentOld'), 'agent');
+  return { ...live, production: probed, ...(await atScratch(live, upgrade)) };
+};
 
 /**
  * Opens a site for one activity and always closes it. `mayBegin` rejects while the site must not be touched.
@@ -103,26 +94,20 @@ export const atSite = <T>(
     const hasShell = !isScriptless(stored.plan);
     if (hasShell && !site.target) throw missing(msg('rollout.noTarget', { id }));
     const stalls = stallReporter(key, record.heldUp);
-    const { agentBox } = connectors;
-    const host = targetHostOf(
-      agentBox ? { ...connectors, agentBox: (box) => reportingSilence(agentBox(box), stalls) } : connectors,
-      { tenant, site: site.id },
-    );
+    const gateway = gatewayTo({ store, connectors }, tenant, site, stalls.noteSilence);
     let target: UpgradeTarget | undefined;
     try {
       // Retried, because the store may learn of the signature a moment after the workflow.
       if (copied && !(await store.upgrades.mayFollow(tenant, planHash, copied)))
         throw new CodedError(msg('scratch.notAllowed'));
       await mayBegin?.();
-      target = site.target ? await openTarget(site.target, host) : noTarget(id);
-      // An agent chooses the shell itself, from the signed plan.
-      if (site.target?.kind !== 'agent') target = withShellOf(stored.plan, target);
+      const env = { PERENNIAL_SITE: id, PERENNIAL_FROM: record.from, PERENNIAL_TO: record.to };
+      const access = await openForPlan(gateway, { planHash, planVersion: stored.plan.version, env });
+      target = access.target;
       if (stalls.isRepeated) {
         await checkReachable(target, signal);
         await stalls.goesOn();
       }
-      const agent = site.target?.kind === 'agent' ? agentOf(store, host, tenant, site.target.id) : undefined;
-      const env = { PERENNIAL_SITE: id, PERENNIAL_FROM: record.from, PERENNIAL_TO: record.to };
       const opened: OpenSite = {
         plan: planAt(stored.plan, site),
         signedPlan: stored.plan,
@@ -130,17 +115,8 @@ export const atSite = <T>(
         record,
         registered: site,
         coverage: noCoverage,
-        target,
+        ...access,
         signal,
-        probed: {
-          ...addressesOf(site),
-          target,
-          planHash,
-          planVersion: stored.plan.version,
-          env,
-          deps: host,
-          agent,
-        },
         invariantRows: store.siteUpgrades.invariantRows,
         // Capped, because the workflow's clock may be ahead of ours.
         leftMs: () => Math.min(timeoutMs, Math.max(1, givenAt + timeoutMs - Date.now())),
@@ -149,9 +125,7 @@ export const atSite = <T>(
       const current =
         fixed?.planHash === planHash ? fixed : copied && (await fixCoverage({ store, connectors }, opened));
       const live = current ? withCoverage(opened, current.coverage) : opened;
-      return await work(
-        copied ? { ...live, production: live.probed, ...(await atScratch(live, upgrade)) } : live,
-      );
+      return await work(copied ? await inScratchCopy(live, upgrade) : live);
     } catch (error) {
       if (!signal.aborted) await stalls.fails(error);
       throw error;

@@ -13,6 +13,7 @@ import { deliverAll } from './deliver.ts';
 import type { SiteDeps } from './deps.ts';
 import { connectionsAgree, stagingIsSeparate } from './identity.ts';
 import { type Observation, recordObservations } from './observations.ts';
+import { olderStepsAreExact } from './older-steps.ts';
 import { outdatedAgent, testBeforeDowntime } from './site-test.ts';
 import { SiteTaken } from './stall.ts';
 
@@ -107,6 +108,7 @@ export const preflight =
           ...first,
           ...(await connectionsAgree(deps, site)),
           ...(fixed ? [coverageObservation(site, fixed)] : []),
+          ...(copiedSite(record.site) ? [] : await olderStepsAreExact(site)),
           ...health,
           ...(await testBeforeDowntime(site)),
         ];

@@ -11,6 +11,7 @@ import { asEvidence, msg, multiline, type Text, toField } from '@perennial/messa
 import { ApplicationFailure } from '@temporalio/activity';
 import { atSite, type OpenSite } from './at-site.ts';
 import type { SiteDeps } from './deps.ts';
+import { fullDisk } from './full-disk.ts';
 import { failOnErrorOutput, protectFirstBackup } from './loss-backup.ts';
 import { type Observation, recordObservations } from './observations.ts';
 import { orderKey } from './order-key.ts';
@@ -41,11 +42,13 @@ const outcomeTexts: Record<OrderOutcome['result'], (code: number | undefined) =>
   unknown: () => msg('site.stepInterrupted'),
 };
 
+/** `cause` says more than the exit code does. */
 export const observationOf = (
   id: string,
   { result, exitCode, output, tookMs }: OrderOutcome,
+  cause?: Text,
 ): Observation => {
-  const head = outcomeTexts[result](exitCode);
+  const head = cause ?? outcomeTexts[result](exitCode);
   const with_ = (message: string): Text => (message === '' ? head : multiline([head, { message }]));
   return {
     id,
@@ -108,7 +111,8 @@ export const runStep =
       const outcome = of.savesLoss
         ? failOnErrorOutput(site.plan, await protectFirstBackup(deps, site).then(execute, failIfRefused))
         : await execute();
-      const answer = await recordObservations(deps, of, `${direction} ${id}`, [observationOf(id, outcome)]);
+      const seen = observationOf(id, outcome, await fullDisk(site, outcome));
+      const answer = await recordObservations(deps, of, `${direction} ${id}`, [seen]);
       const { writers } = writersIn(outcome.output);
       return { ...answer, ...(writers.length > 0 && { writers }) };
     });

@@ -29,6 +29,7 @@ import { clip } from '../flow/capped.ts';
 import { atSite, type OpenSite } from './at-site.ts';
 import { changesInWindow } from './copy-contents.ts';
 import type { SiteDeps } from './deps.ts';
+import { fullDisk } from './full-disk.ts';
 import { failOnErrorOutput } from './loss-backup.ts';
 import { type Observation, recordObservations } from './observations.ts';
 import { orderKey } from './order-key.ts';
@@ -77,6 +78,7 @@ const runForCopy = async (
   return observationOf(
     copyCheck,
     isUnproven ? { ...outcome, result: 'unknown' } : failOnErrorOutput(site.plan, outcome),
+    await fullDisk(site, outcome),
   );
 };
 

@@ -1,7 +1,5 @@
 /** Signals stalls to the site's workflow, so that users see them long before the step times out. */
 
-import type { AgentBox } from '@perennial/connectors/upgrade/agent/port';
-import { agentSilent } from '@perennial/connectors/upgrade/agent/target';
 import { SiteUnavailable } from '@perennial/connectors/upgrade/errors';
 import type { heldUpSignal, StallReport } from '@perennial/definitions/site-upgrade/contract';
 import type { Stall } from '@perennial/domain/upgrade/site/rules';
@@ -60,29 +58,12 @@ export const stallReporter = (key: string, shown: Stall | undefined) => {
   return {
     isRepeated,
     goesOn: () => tell('nothing'),
+    /** Reports a silent agent before the wait for it times out. */
+    noteSilence: (isSilent: boolean): Promise<void> =>
+      tell(isSilent ? stallCauseOf(new SiteUnavailable(msg('site.agentSilent'))) : 'nothing'),
     /** Reports only retryable errors. */
     fails: async (error: unknown): Promise<void> => {
       if (!(error instanceof ApplicationFailure && error.nonRetryable)) await tell(stallCauseOf(error));
-    },
-  };
-};
-export type StallReporter = ReturnType<typeof stallReporter>;
-
-/** An agent asks for its tasks every 8 s, also while it works on one. */
-const quietMs = 12_000;
-
-/** Reports a silent agent as a stall before the wait times out. */
-export const reportingSilence = (box: AgentBox, { fails, goesOn }: StallReporter): AgentBox => {
-  let isQuiet = false;
-  return {
-    ...box,
-    look: async (task) => {
-      const seen = await box.look(task);
-      const was = isQuiet;
-      isQuiet = seen.answer === undefined && seen.silentMs > quietMs;
-      if (isQuiet) await fails(new SiteUnavailable(agentSilent));
-      else if (was) await goesOn();
-      return seen;
     },
   };
 };

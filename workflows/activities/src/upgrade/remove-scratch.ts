@@ -1,8 +1,7 @@
 import { reasonOf } from '@perennial/connectors/errors';
+import { gatewayTo, openForPlan } from '@perennial/connectors/gateway/gateway';
 import type { ConnectorHost } from '@perennial/connectors/ports';
-import { openTarget, targetHostOf } from '@perennial/connectors/upgrade/open-target';
 import type { Order } from '@perennial/connectors/upgrade/ports';
-import { withShellOf } from '@perennial/connectors/upgrade/strict';
 import type { UpgradeStepActivities } from '@perennial/definitions/upgrade/activities';
 import { CodedError } from '@perennial/messages/coded-error';
 import { msg } from '@perennial/messages/message';
@@ -23,10 +22,10 @@ const remove = async (
 ): Promise<void> => {
   const { site } = plan.rehearsal;
   const [step] = plan.recipe.scratch ?? [];
-  const { target: ref } = (await store.registers.get(scope, 'sites', site)) ?? {};
-  if (!ref || !step) throw new CodedError(msg('rollout.noTarget', { id: site }));
-  const opened = await openTarget(ref, targetHostOf(connectors, { tenant: scope.tenant, site }));
-  const target = ref.kind === 'agent' ? opened : withShellOf(plan, opened);
+  const registered = await store.registers.get(scope, 'sites', site);
+  if (!registered?.target || !step) throw new CodedError(msg('rollout.noTarget', { id: site }));
+  const gateway = gatewayTo({ store, connectors }, scope.tenant, registered);
+  const { target } = await openForPlan(gateway, { planHash, planVersion: plan.version, env: {} });
   const givenAt = now();
   // Removing twice is harmless, so each attempt is a new order.
   const key = `${record.no}/${site}/${givenAt}/${step.id}/undo`;

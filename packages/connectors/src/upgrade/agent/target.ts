@@ -10,8 +10,6 @@ import type { AgentBox } from './port.ts';
 /** Longer than an agent's poll interval. */
 const silentMs = 45_000;
 
-export const agentSilent = msg('site.agentSilent');
-
 /** Gives the agent a task and polls for its answer every `pollMs`. */
 export const askAgent = async (
   box: AgentBox,
@@ -25,7 +23,7 @@ export const askAgent = async (
   for (;;) {
     const { answer, silentMs: silence } = await box.look(id);
     if (answer) return answer;
-    if (silence > silentMs) throw new SiteUnavailable(agentSilent);
+    if (silence > silentMs) throw new SiteUnavailable(msg('site.agentSilent'));
     beat?.();
     await wait(pollMs, undefined, { signal }).catch(() => signal.throwIfAborted());
   }

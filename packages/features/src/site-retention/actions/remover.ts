@@ -1,5 +1,5 @@
 /** Reaches a site to remove what has expired there. */
-import { openTarget, targetHostOf } from '@perennial/connectors/upgrade/open-target';
+import { gatewayTo, openForPlan, upgradeAgent } from '@perennial/connectors/gateway/gateway';
 import { callTool } from '@perennial/connectors/upgrade/tools/call';
 import type { Site } from '@perennial/domain/register/schema';
 import type { RemoveCall } from '@perennial/domain/upgrade/agent/tool-call';
@@ -31,24 +31,14 @@ const whatOf = ({ kind, location, planHash }: Leftover): RemoveCall['what'] => {
   return kind === 'listings' ? { kind } : { kind: 'copy', location };
 };
 
-export const openRemover = async (
-  { store, connectors }: LoopDeps,
-  tenant: string,
-  { id, target: ref }: Site,
-): Promise<Remover> => {
-  if (!ref) throw new CodedError(msg('rollout.noTarget', { id }));
-  const host = targetHostOf(connectors, { tenant, site: id });
-  const agent =
-    ref.kind === 'agent' && host.agentBox
-      ? {
-          box: host.agentBox(ref.id),
-          protocol: async () => (await store.agents.find(tenant, ref.id))?.agent.protocol ?? 1,
-        }
-      : undefined;
-  if (agent && (await agent.protocol()) < firstProtocol) throw new CodedError(msg('siteRetention.oldAgent'));
-  const planHash = await signedPlanOf(store, tenant, id);
-  const target = await openTarget(ref, host);
-  const probed = { id, target, planHash, env: {}, deps: host, agent };
+export const openRemover = async (deps: LoopDeps, tenant: string, site: Site): Promise<Remover> => {
+  const { id } = site;
+  if (!site.target) throw new CodedError(msg('rollout.noTarget', { id }));
+  const gateway = gatewayTo(deps, tenant, site);
+  const protocol = await upgradeAgent(gateway)?.protocol();
+  if (protocol !== undefined && protocol < firstProtocol) throw new CodedError(msg('siteRetention.oldAgent'));
+  const planHash = await signedPlanOf(deps.store, tenant, id);
+  const { target, probed } = await openForPlan(gateway, { planHash, env: {} });
   const signal = AbortSignal.timeout(siteTimeoutMs);
   const call = async (item: Leftover, isDryRun: boolean): Promise<void> => {
     const { remove } = await callTool(

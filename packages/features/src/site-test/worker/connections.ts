@@ -1,20 +1,16 @@
 /** Tries each address that the register has for a site. */
 import { isMysqlAddress } from '@perennial/connectors/database/mysql/address';
+import { inspectFolder } from '@perennial/connectors/gateway/folder';
 import { runProbe } from '@perennial/connectors/probe/run';
 import { addressesOf, directSite } from '@perennial/connectors/probe/site';
-import { openTarget, shellOf, targetHostOf } from '@perennial/connectors/upgrade/open-target';
 import type { Probe } from '@perennial/domain/probe/rules';
 import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
-import { quote } from '@perennial/domain/site-data/scripts/bash';
 import { agentSilentMs, type TestResult } from '@perennial/domain/site-test/rules';
 import type { TargetRef } from '@perennial/domain/upgrade/target/rules';
 import { msg } from '@perennial/messages/message';
-import { byOutcome, failed, passed, type Tested, type Trial } from './trial.ts';
+import { byOutcome, failed, gatewayOf, passed, type Tested, type Trial } from './trial.ts';
 
 const timeoutMs = 10_000;
-
-export const hostOf = ({ connectors, scope, site }: Tested) =>
-  targetHostOf(connectors, { tenant: scope.tenant, site: site.id });
 
 const tryAgent = async (
   { store, scope, site, now }: Tested,
@@ -29,19 +25,14 @@ const tryAgent = async (
   return passed(msg('siteTest.agentPolls', { id }));
 };
 
-/** Logs in and looks at the folder. It runs none of the vendor's scripts, and creates no journal. */
 const tryTarget = async (tested: Tested, target: TargetRef, isStrict: boolean): Promise<TestResult> => {
   if (target.kind === 'agent') return tryAgent(tested, target.id, isStrict);
   const { folder } = target;
-  // Opening it resolves its secrets.
-  await (await openTarget(target, hostOf(tested))).close();
-  const shell = await shellOf(target, hostOf(tested));
-  const script = `cd ${quote(folder)} && test -w . || exit 3\ncommand -v bash || exit 4\n`;
-  const { exitCode } = await shell.run(script, { signal: tested.signal }).finally(shell.close);
-  if (exitCode === 4 && isStrict) return failed(msg('siteTest.noBash'));
-  return exitCode === 0 || exitCode === 4
-    ? passed(msg('siteTest.folderWritable', { folder }))
-    : failed(msg('siteTest.noFolder', { folder }));
+  const { isWritable, hasBash } = await inspectFolder(gatewayOf(tested), target, tested.signal);
+  if (!isWritable) return failed(msg('siteTest.noFolder', { folder }));
+  return isStrict && !hasBash
+    ? failed(msg('siteTest.noBash'))
+    : passed(msg('siteTest.folderWritable', { folder }));
 };
 
 /** `isStrict`: the site is to run version 2 plans. */
@@ -57,7 +48,7 @@ const tryDatabase = async (
   engine: DatabaseEngine | undefined,
 ): Promise<TestResult> => {
   const { site, signal } = tested;
-  const direct = directSite({ id: site.id, connection: site[field] }, hostOf(tested));
+  const direct = directSite({ id: site.id, connection: site[field] }, gatewayOf(tested).host);
   const probe: Probe = { how: 'sql', query: 'SELECT current_user', timeoutMs };
   const { outcome, rows, evidence } = await runProbe(probe, direct, {
     signal,
@@ -90,7 +81,7 @@ export const addressTrials = (tested: Tested): Trial[] => {
     };
   }
   if (prometheus) probes.prometheus = { how: 'promql', query: 'vector(1)', timeoutMs };
-  const direct = directSite(addressesOf(site), hostOf(tested));
+  const direct = directSite(addressesOf(site), gatewayOf(tested).host);
   return Object.entries(probes).map(([id, probe]) => ({
     id,
     run: () => runProbe(probe, direct, { signal }).then(byOutcome),

@@ -1,13 +1,6 @@
-/** Checks which database a site really reaches, by every route: from the worker, from its scripts and from its agents. */
+/** Checks that a site's routes all lead to one database, and that a staging site does not use a production one. */
 
-import { directSite } from '@perennial/connectors/probe/site';
-import { askAgent } from '@perennial/connectors/upgrade/agent/target';
-import {
-  identifyDirectly,
-  identifyFromScripts,
-  unreached,
-} from '@perennial/connectors/upgrade/identity/read';
-import { openTarget, type TargetHost, targetHostOf } from '@perennial/connectors/upgrade/open-target';
+import { oldAgent, reachedDatabases } from '@perennial/connectors/gateway/identity';
 import type { Site } from '@perennial/domain/register/schema';
 import {
   compareRoutes,
@@ -15,51 +8,20 @@ import {
   type ReachedDatabase,
   sharedRoute,
 } from '@perennial/domain/site-data/identity';
-import { agentSilentMs, type TestResult } from '@perennial/domain/site-test/rules';
+import type { TestResult } from '@perennial/domain/site-test/rules';
 import { shorten } from '@perennial/domain/text/rules';
-import { CodedError } from '@perennial/messages/coded-error';
-import { english, msg } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import { inParallel } from '@perennial/service-kit/in-parallel';
 import { everyItem } from '@perennial/store/every-item';
 import { withDatabaseUrl } from '../../product/rules/site.ts';
-import { failed, notTried, passed, type Tested, type Trial, warned } from './trial.ts';
+import { failed, gatewayOf, notTried, passed, type Tested, type Trial, warned } from './trial.ts';
 
 export type IdentityCheck = Omit<Tested, 'store'> & { store: Pick<Tested['store'], 'agents' | 'registers'> };
 
 const sitesAtOnce = 10;
 
-const oldAgent: ReachedDatabase = { route: 'scripts', failure: english('data.oldAgent') };
-
-const throughAgent = async (
-  { store, scope, now, signal }: IdentityCheck,
-  { agentBox }: TargetHost,
-  id: string,
-): Promise<ReachedDatabase[]> => {
-  const { seenAt = 0, protocol = 1 } = (await store.agents.find(scope.tenant, id))?.agent ?? {};
-  if (!agentBox || now() - seenAt > agentSilentMs) throw new CodedError(msg('siteTest.agentSilent', { id }));
-  if (protocol < 3) return [oldAgent];
-  const { databases, refused, unavailable } = await askAgent(agentBox(id), { kind: 'identity' }, { signal });
-  if (!databases) throw new Error(refused ?? unavailable);
-  return databases;
-};
-
-const databasesOf = async (check: IdentityCheck): Promise<ReachedDatabase[]> => {
-  const { connectors, scope, site, signal } = check;
-  if (signal.aborted) return [{ route: 'connection', failure: english('siteTest.noTime') }];
-  const { id, target, checkAgent } = site;
-  const host = targetHostOf(connectors, { tenant: scope.tenant, site: id });
-  const direct = (['connection', 'readOnlyConnection'] as const)
-    .filter((field) => site[field] && !checkAgent)
-    .map((field) => identifyDirectly(field, directSite({ id, connection: site[field] }, host), signal));
-  const agents = new Set([checkAgent, target?.kind === 'agent' ? target.id : undefined]);
-  const remote = [...agents].flatMap((agent) => (agent ? throughAgent(check, host, agent) : []));
-  if (target && target.kind !== 'agent')
-    remote.push(
-      openTarget(target, host).then((opened) => identifyFromScripts(opened, signal).finally(opened.close)),
-    );
-  const atSite = remote.map((reading) => reading.catch((error: unknown) => unreached('scripts', error)));
-  return (await Promise.all([...direct, ...atSite])).flat();
-};
+const databasesOf = (check: IdentityCheck): Promise<ReachedDatabase[]> =>
+  reachedDatabases(gatewayOf(check), check);
 
 /** Returns undefined if there is nothing to compare. */
 export const checkSameDatabase = async (check: IdentityCheck): Promise<TestResult | undefined> => {
@@ -93,7 +55,7 @@ export const checkNotProduction = async (check: IdentityCheck): Promise<TestResu
     site,
     found: await databasesOf({ ...check, site: withDatabaseUrl(site) }),
   }));
-  // The customer's people can read the result.
+  // The customer's people can read the result, so it neither names nor counts other customers' sites.
   const nameOf = ({ id, customer }: Site): string => (customer === staging.customer ? id : '***');
   for (const { site, found } of others) {
     const route = sharedRoute(own, found);
@@ -101,11 +63,12 @@ export const checkNotProduction = async (check: IdentityCheck): Promise<TestResu
   }
   const named = [{ site: staging, found: own }, ...others].filter(({ found }) => found.length > 0);
   const unread = named.filter(({ found }) => identified(found).length === 0);
-  if (unread.length === 0)
-    return passed(msg('identity.separate', { count: named.length - 1, total: production.length }));
-  const names = shorten([...new Set(unread.map(({ site }) => nameOf(site)))].join(', '), 150);
+  if (unread.length === 0) return passed(msg('identity.ownDatabase'));
+  const names = [...new Set(unread.map(({ site }) => nameOf(site)))];
   const matters = unread.some(({ site, found }) => isRelated(staging, site) && !found.includes(oldAgent));
-  return (matters ? notTried : warned)(msg('identity.notCompared', { count: unread.length, sites: names }));
+  return (matters ? notTried : warned)(
+    msg('identity.notCompared', { count: names.length, sites: shorten(names.join(', '), 150) }),
+  );
 };
 
 export const identityTrials = (tested: Tested): Trial[] => [

@@ -1,4 +1,5 @@
 /** Surveys a site and stores the result. It only reads, and opens no database that the site does not cover. */
+import { type Route, type SurveyOptions, surveyRoutes, unread } from '@perennial/connectors/gateway/survey';
 import { releaseId } from '@perennial/domain/release/rules';
 import { claimsOf } from '@perennial/domain/site-survey/databases';
 import { continued, type SiteSurvey } from '@perennial/domain/site-survey/model';
@@ -9,8 +10,10 @@ import { english, msg, multiline } from '@perennial/messages/message';
 import { inParallel } from '@perennial/service-kit/in-parallel';
 import { everyItem } from '@perennial/store/every-item';
 import { type Declarations, type Listed, listFor } from '../queries/coverage.ts';
-import { type Route, routesTo, type Surveying, unread } from './survey-route.ts';
-import { failed, passed, type Trial, warned } from './trial.ts';
+import { failed, gatewayOf, passed, type Tested, type Trial, warned } from './trial.ts';
+
+export type Surveying = Omit<Tested, 'store'> &
+  SurveyOptions & { store: Pick<Tested['store'], 'agents' | 'registers' | 'siteSurveys'> };
 
 export type SurveySubject = Declarations & { product?: string | undefined };
 
@@ -36,7 +39,7 @@ const outline = async (
   { data, product }: SurveySubject,
 ): Promise<{ survey: SiteSurvey; earlier: SiteSurvey | undefined; route: Route | undefined }> => {
   const { store, scope, site, now } = surveying;
-  const { machine, databases } = routesTo(surveying);
+  const { machine, databases } = surveyRoutes(gatewayOf(surveying), surveying);
   const registered = site.target?.kind === 'agent' ? undefined : (site.cover ?? {});
   const files = [...(data?.cover?.files ?? []), ...(registered?.files ?? [])];
   const [host, { route, home, ...server }, earlier] = await Promise.all([

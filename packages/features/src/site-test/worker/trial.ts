@@ -1,4 +1,5 @@
 import { causeOf } from '@perennial/connectors/errors';
+import { type Gateway, type GatewayDeps, gatewayTo } from '@perennial/connectors/gateway/gateway';
 import type { ConnectorHost } from '@perennial/connectors/ports';
 import { notSigned, runSiteCheck } from '@perennial/connectors/probe/at-site';
 import type { ProbeResult, SiteCheck } from '@perennial/domain/probe/rules';
@@ -14,6 +15,9 @@ export type TestDeps = { store: Store; connectors: ConnectorHost; now: () => num
 
 /** `signal` aborts when the test's time is up. */
 export type Tested = TestDeps & { scope: Scope; site: Site; signal: AbortSignal };
+
+export const gatewayOf = (tested: GatewayDeps & Pick<Tested, 'scope' | 'site'>): Gateway =>
+  gatewayTo(tested, tested.scope.tenant, tested.site);
 
 /** One item of a site test, not yet run. Without a result, it does not apply to the site. */
 export type Trial = { id: string; run: () => Promise<TestResult | undefined> | TestResult };

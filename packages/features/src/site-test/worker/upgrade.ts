@@ -15,10 +15,9 @@ import { siteTestMs, type TestResult } from '@perennial/domain/site-test/rules';
 import { evaluateHealth, type Measurement, withoutBaseline } from '@perennial/domain/upgrade/health/rules';
 import { evaluateVersion, printedVersion } from '@perennial/domain/upgrade/health/version';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
-import { asEvidence, evidenceIn, msg } from '@perennial/messages/message';
-import { hostOf } from './connections.ts';
+import { asEvidence, evidenceIn, msg, type Text } from '@perennial/messages/message';
 import { tryTables } from './tables.ts';
-import { failed, notTried, passed, type Tested, type Trial, tryCheck } from './trial.ts';
+import { failed, gatewayOf, notTried, passed, type Tested, type Trial, tryCheck, warned } from './trial.ts';
 
 type Subject = UpgradeParts & Pick<UpgradePlan, 'version'> & { product: string };
 
@@ -32,11 +31,18 @@ const measurementOf = ({ probe, part }: ReadingCheck, result: ProbeResult): Meas
   return value === undefined && part === 'check' ? evidence : { ...evidence, value: value ?? '' };
 };
 
+/** A warning is shown alone, so that a limit on the text's length cannot drop it. */
+const prerequisitesResult = (output: string, evidence: Text): TestResult => {
+  const warnings = output.match(/^WARNING: .*/gm);
+  return warnings ? warned(warnings.join('\n')) : passed(evidence);
+};
+
 const judge = (check: ReadingCheck, measured: Measurement, installed: string): TestResult => {
   const { value } = measured;
   const evidence = evidenceIn(measured);
   if (check.part !== 'check' && value === undefined) return failed(evidence);
-  if (check.part === 'invariant' || check.part === 'prerequisites') return passed(evidence);
+  if (check.part === 'invariant') return passed(evidence);
+  if (check.part === 'prerequisites') return prerequisitesResult(value ?? '', evidence);
   const result =
     check.part === 'version'
       ? evaluateVersion(printedVersion(value ?? ''), installed)
@@ -50,7 +56,7 @@ const fromWorker = (tested: Tested, planVersion: Subject['version'], installed =
   planHash: '',
   planVersion,
   env: { PERENNIAL_SITE: tested.site.id, PERENNIAL_FROM: installed, PERENNIAL_TO: installed },
-  deps: hostOf(tested),
+  deps: gatewayOf(tested).host,
 });
 
 const tablesTrial = (tested: Tested, plan: Subject): Trial => ({

@@ -10,6 +10,8 @@ export const siteTest = {
   'identity.unread': 'The database of {routes} could not be identified: {detail}',
   'identity.production':
     'This staging site reaches the database of the production site {site} through {route}. Give it a database of its own.',
+  'identity.ownDatabase': 'No production site shares this database.',
+  // Stored results have this code.
   'identity.separate':
     'No production site shares this database. Compared with all that name a database: {count} of {total}.',
   'identity.notCompared':

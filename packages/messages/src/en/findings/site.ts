@@ -22,6 +22,13 @@ export const site = {
   'site.wrongVersion': 'The site has version {version}, but {wanted} was expected.',
   'site.spaceUnknown': 'The free disk space is unknown.',
   'site.space': '{freeBytes} bytes are free, and {wanted} are required.',
+  'site.diskFull': 'The disk is full.',
+  'site.spaceNeeded': '{folder} has {free} MB free, and needs {needed} MB.',
+  'site.sessionsKept': 'The server keeps the character set that the plan’s backup steps ask for.',
+  'site.sessionsChanged':
+    'This server changes the character set of sessions, so the plan’s older backup steps would lose characters. Replan the upgrade with the current built-in steps.',
+  'site.sessionsUnknown':
+    'The plan’s older backup steps can lose characters. Replan the upgrade with the current built-in steps, or accept this if the server has no init_connect and its own version of the client.',
   'site.noIncidents': 'No P1 or P2 ticket is open.',
   'site.incidents': 'Open P1 or P2 tickets: {tickets}.',
   'site.planChanged':

@@ -10,6 +10,7 @@ export const siteTest = {
   'identity.replica': '{routes} 连接的是从库或只读库，无法确认其数据来源。请核实它同步的是 {main} 的数据库。',
   'identity.unread': '无法识别 {routes} 连接的数据库：{detail}',
   'identity.production': '此预演站点通过 {route} 连接到了生产站点 {site} 的数据库，请为其配置独立的数据库。',
+  'identity.ownDatabase': '没有生产站点使用此数据库。',
   'identity.separate': '没有生产站点使用此数据库。{total} 个生产站点中有 {count} 个配置了数据库，均已核对。',
   'identity.notCompared':
     '无法确认预演数据库与生产数据库相互独立。以下 {count} 个站点的数据库无法识别，请对其运行站点测试：{sites}',

@@ -24,6 +24,13 @@ export const site = {
   'site.wrongVersion': '站点的版本为 {version}，应为 {wanted}。',
   'site.spaceUnknown': '可用磁盘空间未知。',
   'site.space': '可用空间为 {freeBytes} 字节，需要 {wanted} 字节。',
+  'site.diskFull': '磁盘已满。',
+  'site.spaceNeeded': '{folder} 可用 {free} MB，需要 {needed} MB。',
+  'site.sessionsKept': '数据库服务器不会更改方案中备份步骤所用的字符集。',
+  'site.sessionsChanged':
+    '该数据库服务器会更改会话的字符集，方案中的旧版备份步骤会丢失字符。请改用当前的内置步骤重新规划升级。',
+  'site.sessionsUnknown':
+    '方案中的旧版备份步骤可能丢失字符。请改用当前的内置步骤重新规划升级；若服务器未设置 init_connect，且客户端与服务器版本一致，也可接受此问题。',
   'site.noIncidents': '没有未关闭的 P1 或 P2 工单。',
   'site.incidents': '未关闭的 P1 或 P2 工单：{tickets}。',
   'site.planChanged': '升级方案已变更，请跳过该站点，待新方案签署后重试。',

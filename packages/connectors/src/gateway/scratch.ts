@@ -1,17 +1,14 @@
-/** Redirects an activity's scripts, probes and comparisons from a site to its scratch copy. */
+/** Redirects scripts, probes and comparisons from a site to its scratch copy. */
 
-import type { AgentBox } from '@perennial/connectors/upgrade/agent/port';
-import { agentTarget } from '@perennial/connectors/upgrade/agent/target';
-import type { ProbedSite } from '@perennial/connectors/upgrade/health/site';
-import type { UpgradeTarget } from '@perennial/connectors/upgrade/ports';
-import { copyUrl, openScratchCopy } from '@perennial/connectors/upgrade/scratch/open';
-import { withShellOf } from '@perennial/connectors/upgrade/strict';
 import { type Coverage, coverageEnv } from '@perennial/domain/site-data/coverage';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
-import { msg } from '@perennial/messages/message';
-import { permanentFailure } from '../flow/failure.ts';
+import type { AgentBox } from '../upgrade/agent/port.ts';
+import { agentTarget } from '../upgrade/agent/target.ts';
+import { copyUrl, openScratchCopy } from '../upgrade/scratch/open.ts';
+import { withShellOf } from '../upgrade/strict.ts';
+import type { SiteAccess } from './gateway.ts';
 
-type Access = { target: UpgradeTarget; probed: ProbedSite; coverage: Coverage };
+type Access = SiteAccess & { coverage: Coverage };
 
 /** In lower case, so that no HTTP probe can name it. */
 const connection = 'env:scratch';
@@ -35,9 +32,6 @@ export const atScratch = async (
   const env = { ...others, ...coverageEnv(coverage) };
   const detached = { ...probed, env, connection: undefined, readOnlyConnection: undefined, isScratch: true };
   if (agent) {
-    // Its protocol is known once it has answered.
-    if ((await agent.protocol()) < 2) await live.facts({ signal });
-    if ((await agent.protocol()) < 2) throw permanentFailure(msg('siteTest.agentOld'), 'agent');
     const box: AgentBox = { ...agent.box, give: (task) => agent.box.give({ ...task, scratch: upgrade }) };
     const target = agentTarget(box);
     return { target, coverage, probed: { ...detached, target, agent: { ...agent, box } } };

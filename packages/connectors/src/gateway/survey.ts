@@ -1,21 +1,17 @@
 /** Sends a survey's requests to a site: to its agent, or from the worker. */
-import { reasonOf } from '@perennial/connectors/errors';
-import { directSite } from '@perennial/connectors/probe/site';
-import { askAgent } from '@perennial/connectors/upgrade/agent/target';
-import { openTarget, type TargetHost, targetHostOf } from '@perennial/connectors/upgrade/open-target';
-import { answerSurvey } from '@perennial/connectors/upgrade/survey/answer';
 import type { ItemKind, SurveyAnswer, SurveyRequest } from '@perennial/domain/site-survey/schema';
-import { agentSilentMs } from '@perennial/domain/site-test/rules';
 import { shorten } from '@perennial/domain/text/rules';
 import { CodedError } from '@perennial/messages/coded-error';
 import { msg } from '@perennial/messages/message';
-import type { Tested } from './trial.ts';
+import { reasonOf } from '../errors.ts';
+import { directSite } from '../probe/site.ts';
+import { askAgent } from '../upgrade/agent/target.ts';
+import { openTarget } from '../upgrade/open-target.ts';
+import { answerSurvey } from '../upgrade/survey/answer.ts';
+import { type Gateway, pollingAgent } from './gateway.ts';
 
 /** `planHash` is that of a plan which the site may follow. */
-export type Surveying = Omit<Tested, 'store'> & {
-  store: Pick<Tested['store'], 'agents' | 'registers' | 'siteSurveys'>;
-  planHash?: string | undefined;
-};
+export type SurveyOptions = { now: () => number; signal: AbortSignal; planHash?: string | undefined };
 
 /** A request that fails leaves its kinds unknown. */
 export type Route = (request: SurveyRequest) => Promise<SurveyAnswer>;
@@ -33,24 +29,22 @@ export const unread = (part: SurveyRequest['part'], error: string): SurveyAnswer
 });
 
 const throughAgent =
-  ({ store, scope, now, signal, planHash }: Surveying, { agentBox }: TargetHost, id: string): Route =>
+  (gateway: Gateway, { now, signal, planHash }: SurveyOptions, id: string): Route =>
   async (request) => {
-    const { seenAt = 0, protocol = 1 } = (await store.agents.find(scope.tenant, id))?.agent ?? {};
-    if (!agentBox || now() - seenAt > agentSilentMs)
-      throw new CodedError(msg('siteTest.agentSilent', { id }));
+    const { box, protocol } = await pollingAgent(gateway, id, now());
     if (protocol < 5) throw new CodedError(msg('coverage.oldAgent'));
     const work = {
       kind: 'survey',
       request,
       ...(request.part === 'host' && planHash && { planHash }),
     } as const;
-    const { surveyed, refused, unavailable } = await askAgent(agentBox(id), work, { signal });
+    const { surveyed, refused, unavailable } = await askAgent(box, work, { signal });
     if (!surveyed) throw new Error(refused ?? unavailable);
     return surveyed;
   };
 
 const fromWorker =
-  ({ site, signal }: Surveying, host: TargetHost): Route =>
+  ({ site, host }: Gateway, signal: AbortSignal): Route =>
   async (request) => {
     const { id, target, connection = site.readOnlyConnection } = site;
     if (!target && request.part === 'host') throw new CodedError(msg('rollout.noTarget', { id }));
@@ -66,13 +60,14 @@ const tolerant =
     route(request).catch((error: unknown) => unread(request.part, reasonOf(error)));
 
 /** `databases` in the order to try. Outside an upgrade, the worker makes no connection to a site with a `checkAgent`. */
-export const routesTo = (surveying: Surveying): { machine: Route; databases: Route[] } => {
-  const { connectors, scope, site, planHash } = surveying;
-  const { id, target, checkAgent } = site;
-  const host = targetHostOf(connectors, { tenant: scope.tenant, site: id });
-  const agent = (name: string): Route => tolerant(throughAgent(surveying, host, name));
-  const worker = tolerant(fromWorker(surveying, host));
-  const second = checkAgent && !planHash ? agent(checkAgent) : worker;
+export const surveyRoutes = (
+  gateway: Gateway,
+  options: SurveyOptions,
+): { machine: Route; databases: Route[] } => {
+  const { target, checkAgent } = gateway.site;
+  const agent = (id: string): Route => tolerant(throughAgent(gateway, options, id));
+  const worker = tolerant(fromWorker(gateway, options.signal));
+  const second = checkAgent && !options.planHash ? agent(checkAgent) : worker;
   if (target?.kind !== 'agent') return { machine: worker, databases: [second] };
   return { machine: agent(target.id), databases: [agent(target.id), second] };
 };
