@@ -3,8 +3,7 @@ import { pathToFileURL } from 'node:url';
 import type { Browser } from 'playwright-core';
 import { signIn } from '../browser/sign-in.ts';
 import { runDemo } from './demo.ts';
-import { detailsPage } from './details-page.ts';
-import { shoot } from './shoot.ts';
+import { shoot, workflowLink } from './shoot.ts';
 import { desk } from './stack.ts';
 
 /** A4 at 96 dots an inch. */
@@ -20,7 +19,7 @@ export const shootMigration = async (browser: Browser): Promise<void> => {
     const staff = await browser.newContext(desk);
     await signIn(staff, ready.console, ready.people.agent);
     await shoot(staff, [
-      { name: 'migration', url: await detailsPage(ready, `migration/demo-vendor/${no}`), frames: 3 },
+      { name: 'migration', url: workflowLink(ready, `migration/demo-vendor/${no}`), frames: 3 },
       { name: 'console-migration', url: `${ready.console}/migrations/${no}?lang=en`, shows: '医疗器械' },
     ]);
     await shoot(await browser.newContext(paper), [

@@ -1,6 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { rootOf } from '@perennial/devstack/here';
+import type { Ready } from '@perennial/devstack/ready';
 import type { BrowserContext } from 'playwright-core';
 
 export type Picture = {
@@ -13,6 +14,9 @@ export type Picture = {
 };
 
 export const images = join(rootOf(), 'docs', 'images');
+
+export const workflowLink = ({ temporalUi, namespace }: Ready, workflowId: string): string =>
+  `${temporalUi}/namespaces/${namespace}/workflows/${encodeURIComponent(workflowId)}`;
 
 /** Each as a PNG of the context's window. */
 export const shoot = async (context: BrowserContext, pictures: readonly Picture[]): Promise<void> => {

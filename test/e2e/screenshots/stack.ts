@@ -3,7 +3,7 @@ import { dirOf, rootOf } from '@perennial/devstack/here';
 import { type Ready, readReady } from '@perennial/devstack/ready';
 import type { Browser } from 'playwright-core';
 import { signIn } from '../browser/sign-in.ts';
-import { shoot } from './shoot.ts';
+import { shoot, workflowLink } from './shoot.ts';
 
 export const desk = {
   viewport: { width: 1440, height: 900 },
@@ -30,7 +30,6 @@ export const shootStack = async (browser: Browser): Promise<void> => {
   await signIn(context, ready.intake, ready.people.agent);
   const no = await ticketWith(ready, 'customer=bohai&state=in-progress');
   const waiting = await ticketWith(ready, 'customer=acme&state=waiting');
-  const run = encodeURIComponent(`ticket/demo-vendor/${no}`);
   await shoot(context, [
     { name: 'console', url: `${ready.console}/?lang=en`, shows: 'Unassigned' },
     { name: 'inbox', url: `${ready.console}/inbox?view=team&lang=en`, shows: 'Urgent' },
@@ -39,11 +38,6 @@ export const shootStack = async (browser: Browser): Promise<void> => {
     { name: 'ticket-zh', url: `${ready.console}/tickets/${waiting}?lang=zh-CN`, shows: '四位小数' },
     { name: 'search', url: `${ready.console}/search?q=拣货任务为空&lang=zh-CN`, shows: 'K-1001' },
     { name: 'report', url: `${ready.console}/reports?lang=en`, shows: 'Better' },
-    {
-      name: 'temporal',
-      url: `${ready.temporalUi}/namespaces/${ready.namespace}/workflows/${run}`,
-      // Its input, once it is decoded.
-      shows: '"urgency"',
-    },
+    { name: 'temporal', url: workflowLink(ready, `ticket/demo-vendor/${no}`), frames: 3 },
   ]);
 };

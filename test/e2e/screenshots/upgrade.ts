@@ -2,8 +2,7 @@
 import type { Browser } from 'playwright-core';
 import { signIn } from '../browser/sign-in.ts';
 import { runDemo } from './demo.ts';
-import { detailsPage } from './details-page.ts';
-import { shoot } from './shoot.ts';
+import { shoot, workflowLink } from './shoot.ts';
 import { desk } from './stack.ts';
 
 export const shootUpgrade = async (browser: Browser): Promise<void> => {
@@ -15,7 +14,7 @@ export const shootUpgrade = async (browser: Browser): Promise<void> => {
     // Not the lead: the demo has just used that one-time code.
     await signIn(staff, ready.console, ready.people.agent);
     await shoot(staff, [
-      { name: 'upgrade', url: await detailsPage(ready, `upgrade/demo-vendor/${no}`), frames: 3 },
+      { name: 'upgrade', url: workflowLink(ready, `upgrade/demo-vendor/${no}`), frames: 3 },
       { name: 'console-upgrade', url: `${ready.console}/upgrades/${no}?lang=en`, shows: 'canary' },
     ]);
   } finally {

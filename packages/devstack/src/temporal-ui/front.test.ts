@@ -137,3 +137,15 @@ test.each([
     (await (await before((_, res) => res.end('{}'), isWritable))(path, { method })).status;
   expect([await statusWith(false), await statusWith(true)]).toEqual([status, 200]);
 });
+
+test('the link of a workflow opens the summary of its latest run, unless it is unknown', async () => {
+  const runId = crypto.randomUUID();
+  const ask = await before((req, res) => {
+    if (!req.url?.startsWith('/api/')) return void res.end(`page ${req.url}`);
+    if (!req.url.endsWith('U-1')) return void res.writeHead(404).end();
+    res.end(JSON.stringify({ workflowExecutionInfo: { execution: { runId } } }));
+  });
+  const link = '/namespaces/default/workflows/upgrade%2Fnorth%2FU-';
+  expect(await (await ask(`${link}1`)).text()).toBe(`page ${link}1/${runId}/user-metadata`);
+  expect(await (await ask(`${link}2`)).text()).toBe(`page ${link}2`);
+});

@@ -1,11 +1,13 @@
 /**
  * Proxy in front of the UI of `temporal server start-dev`. It adds the codec settings that the command line lacks, and the
- * summaries that Temporal drops at continue-as-new, and refuses changes unless they are allowed.
+ * summaries that Temporal drops at continue-as-new, opens a workflow's link on its summary, and refuses changes unless
+ * they are allowed.
  */
 
 import { createServer, type IncomingMessage, request, type Server, type ServerResponse } from 'node:http';
 import { type SignIn, withSignIn } from './settings.ts';
 import { withSummary } from './summary.ts';
+import { summaryTab } from './summary-tab.ts';
 
 /** Browsers give cookies to every port of a host; a sign-in to Perennial is none of Temporal's business. */
 const ours = /^(__Secure-)?perennial\./;
@@ -70,34 +72,41 @@ const refuseChange = (res: ServerResponse): void => {
   res.writeHead(403, { 'content-type': 'application/json' }).end(JSON.stringify({ message }));
 };
 
+const forward = (req: IncomingMessage, res: ServerResponse, front: Front): void => {
+  const rewrite = rewriteOf(req, front);
+  const { cookie, 'accept-encoding': encoding, ...headers } = req.headers;
+  const kept = foreignCookies(cookie);
+  const asked = request({
+    host: '127.0.0.1',
+    port: front.behind,
+    method: req.method,
+    path: req.url,
+    headers: {
+      ...headers,
+      ...(kept === undefined ? {} : { cookie: kept }),
+      ...(encoding === undefined || rewrite ? {} : { 'accept-encoding': encoding }),
+    },
+  });
+  asked.once('response', (answer) => {
+    if (rewrite && answer.statusCode === 200) {
+      passRewritten(answer, res, rewrite).catch(() => away(res));
+      return;
+    }
+    res.writeHead(answer.statusCode ?? 502, answer.headers);
+    answer.pipe(res);
+    answer.once('error', () => res.destroy());
+  });
+  asked.once('error', () => away(res));
+  res.once('close', () => asked.destroy());
+  req.pipe(asked);
+};
+
 /** `behind`: port of the UI itself, on loopback. */
 export const temporalUiFront = (front: Front): Server =>
   createServer({ maxHeaderSize }, (req, res) => {
     if (!front.isWritable && !isRead(req)) return refuseChange(res);
-    const rewrite = rewriteOf(req, front);
-    const { cookie, 'accept-encoding': encoding, ...headers } = req.headers;
-    const kept = foreignCookies(cookie);
-    const asked = request({
-      host: '127.0.0.1',
-      port: front.behind,
-      method: req.method,
-      path: req.url,
-      headers: {
-        ...headers,
-        ...(kept === undefined ? {} : { cookie: kept }),
-        ...(encoding === undefined || rewrite ? {} : { 'accept-encoding': encoding }),
-      },
-    });
-    asked.once('response', (answer) => {
-      if (rewrite && answer.statusCode === 200) {
-        passRewritten(answer, res, rewrite).catch(() => away(res));
-        return;
-      }
-      res.writeHead(answer.statusCode ?? 502, answer.headers);
-      answer.pipe(res);
-      answer.once('error', () => res.destroy());
-    });
-    asked.once('error', () => away(res));
-    res.once('close', () => asked.destroy());
-    req.pipe(asked);
+    summaryTab(req, front.behind).then(
+      (location) => (location ? void res.writeHead(302, { location }).end() : forward(req, res, front)),
+      () => away(res),
+    );
   });
