@@ -3,8 +3,10 @@
 import type { ChangeNotice } from '@perennial/domain/change-notice/rules';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
+import { formatDuration } from './duration.ts';
 import { formatInstant } from './format.ts';
 import { inBoth } from './in-both.ts';
+import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';
 
 type Facts = { notice: ChangeNotice; timeZone: string };
@@ -12,7 +14,11 @@ type Facts = { notice: ChangeNotice; timeZone: string };
 const paramsOf = ({ notice, timeZone }: Facts, locale: Locale) => ({
   no: notice.no,
   customer: notice.customer,
-  impact: notice.impact,
+  impact: lines(
+    notice.impact,
+    notice.downtimeMs !== undefined &&
+      mailMessages(locale)('changeNotice.downtime', { time: formatDuration(notice.downtimeMs, locale) }),
+  ),
   title: locale === 'en' ? notice.title.en : notice.title.zh,
   sites: notice.sites.join(mailMessages(locale)('format.listComma')),
   start: formatInstant(notice.earliestStart, timeZone),

@@ -2,7 +2,7 @@ import { aSite } from '@perennial/domain/upgrade/testing/a-site';
 import { english, msg } from '@perennial/messages/message';
 import { expect, test } from 'vitest';
 import { customerOutcomeOf, siteOutcomeText } from './site-outcome.ts';
-import { siteText } from './upgrade.ts';
+import { isUrgentSiteEvent, siteText } from './upgrade.ts';
 
 const writers = [
   { state: 'held', kind: 'account', name: 'mes' },
@@ -19,7 +19,7 @@ const caveats = ['The view v_old is broken.', english('copy.notLoaded', { detail
 const back = {
   ...done,
   outcome: 'rolled-back',
-  rollback: { calledAt: 90_000, endedAt: 99_000, verdict: 'failed', reason: 'ERROR 1', loss },
+  rollback: { cause: 'gate', calledAt: 90_000, endedAt: 99_000, verdict: 'failed', reason: 'ERROR 1', loss },
   safetyCopies: [{ at: 95_000, location: '/srv/copy', caveats }],
 };
 
@@ -32,6 +32,9 @@ test.each([
   ['rollback-withdrawn', { approvals: [{ state: 'pending' }] }, undefined],
   ['blocked', {}, undefined],
   ['blocked', { downSince: 1 }, 'offline'],
+  ['downtime-overdue', { downSince: 1 }, 'offline'],
+  ['downtime-overdue', {}, undefined],
+  ['unreachable-offline', { downSince: 1 }, undefined],
   ['in-service', { rollback: { cause: 'window', endedAt: 5 } }, 'postponed'],
   ['in-service', { rollback: { cause: 'window', endedAt: 4 } }, undefined],
 ])('what a customer hears of: %s (%#)', (kind, site, outcome) => {
@@ -48,7 +51,7 @@ test('the customer and staff read who was held, and what was not given back', ()
 });
 
 test.each([
-  ['en', /rolled back to 1.0.0.*not verified.*57.*may differ.*A copy.*v_old.*test restore/s],
+  ['en', /rolled back to 1.0.0.*did not pass.*not verified.*57.*may differ.*A copy.*v_old.*test restore/s],
   ['zh-CN', /已回退至 1.0.0.*未通过验证.*57.*未能准确统计.*副本.*v_old.*恢复测试/s],
 ])('the final loss comes with its copy, and without commands or output: %s', (locale, expected) => {
   const { text } = siteOutcomeText('rolled-back', back, { locale, timeZone: 'UTC' });
@@ -65,4 +68,13 @@ test('an account set that was not rolled back is named, and casts no doubt on th
   const { text } = siteOutcomeText('rolled-back', { ...back, rollback }, { locale: 'en', timeZone: 'UTC' });
   expect(text).toContain('not rolled back: erp_003');
   expect(text).not.toContain('may differ');
+});
+
+test.each([
+  ['downtime-overdue', /still offline after its announced downtime.*"Rollback".*site.copy/s],
+  ['unreachable-offline', /offline and cannot be reached.*Start its agent/s],
+])('%s pages the leads, and names the step', (kind, expected) => {
+  const event = { kind, data: { step: 'site.copy' } };
+  expect(isUrgentSiteEvent(event)).toBe(true);
+  expect(siteText(event, aSite({ downSince: 1, rollback: { calledAt: 2 } }), 'en').text).toMatch(expected);
 });

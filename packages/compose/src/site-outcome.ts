@@ -33,7 +33,7 @@ export const customerOutcomeOf = (
   // While a rollback is only held, withdrawing its approval notifies the signers.
   if (kind === 'rollback-withdrawn' && record.approvals?.at(-1)?.state === 'executing') return 'kept';
   if (outcome) return kind === outcome ? outcome : undefined;
-  if (kind === 'blocked' && downSince !== undefined) return 'offline';
+  if ((kind === 'blocked' || kind === 'downtime-overdue') && downSince !== undefined) return 'offline';
   if (kind === 'blocked' && data.step === releaseCheck) return 'writers-held';
   return rollback?.cause === 'window' && rollback.endedAt === at ? 'postponed' : undefined;
 };
@@ -89,6 +89,7 @@ const statusParagraph = (outcome: Outcome, record: SiteUpgrade, { locale, timeZo
   const isBack = outcome === 'rolled-back' || outcome === 'postponed';
   return lines(
     t('outcome.upgrade', { no, from, to }),
+    outcome === 'rolled-back' && rollback && t('outcome.cause', { cause: rollback.cause }),
     outcome === 'failed' &&
       (isBackOnOldVersion(record) ? t('site.version', { version: from }) : t('outcome.versionUnknown')),
     hasReports(record) && manualStepMessages(locale)('byPeople'),

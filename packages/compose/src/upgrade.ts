@@ -59,9 +59,16 @@ export const isNotifiedRunEvent = (kind: UpgradeEventKind): kind is keyof typeof
 export const isNotifiedSiteEvent = (kind: SiteEventKind): kind is (typeof siteKinds)[number] =>
   siteKinds.some((one) => one === kind);
 
-/** The safety copy has failed or overrun, while users are offline. */
-export const isCopyAlert = ({ kind, data }: SiteEvent): boolean =>
+/** The safety copy has failed or overrun. */
+const isCopyAlert = ({ kind, data }: SiteEvent): boolean =>
   kind === 'copy-late' || kind === 'copy-escalated' || (kind === 'blocked' && data.step === copyCheck);
+
+const isOfflineAlert = (kind: string): kind is 'downtime-overdue' | 'unreachable-offline' =>
+  kind === 'downtime-overdue' || kind === 'unreachable-offline';
+
+/** Users are offline and may stay so, so the leads are paged. */
+export const isUrgentSiteEvent = (event: SiteEvent): boolean =>
+  isCopyAlert(event) || isOfflineAlert(event.kind);
 
 const textOf = (value: JsonValue | undefined): string => (typeof value === 'string' ? value : '');
 
@@ -74,7 +81,8 @@ const email = (
   { kind, data, reason }: UpgradeEvent | SiteEvent,
   locale: Locale,
 ): NoticeText => {
-  const hasCause = kind === 'blocked' || kind === 'wave-stopped' || kind === 'rollback-called';
+  const hasCause =
+    kind === 'blocked' || kind === 'wave-stopped' || kind === 'rollback-called' || isOfflineAlert(kind);
   const value = [data.step !== interruptedStep && textOf(data.step), reason && storedIn(locale, reason)]
     .filter(Boolean)
     .join(' · ');
@@ -116,8 +124,10 @@ export const upgradeText = (
 const siteSentence = ({ kind, data }: SiteEvent, record: SiteUpgrade, locale: Locale): string | false => {
   const t = mailMessages(locale);
   const { site, rollback, heldRollback, downSince } = record;
-  const stage = kind === 'blocked' && isRollingBack(record) ? 'rollback' : textOf(data.stage) || record.stage;
+  const isStuck = kind === 'blocked' || isOfflineAlert(kind);
+  const stage = isStuck && isRollingBack(record) ? 'rollback' : textOf(data.stage) || record.stage;
   const facts = { site, stage: labelOrId(locale, 'siteStage', stage) };
+  if (isOfflineAlert(kind)) return t(`site.${kind}`, facts);
   if (kind === 'blocked' && downSince !== undefined) return t('site.blockedOffline', facts);
   if (kind === 'blocked' && heldRollback) return t('site.rollbackHeld', facts);
   if (kind === 'done' && hasFindings(record)) return t('site.doneWithFindings', facts);

@@ -3,7 +3,7 @@ import { markdownText, summaryLine } from '@perennial/domain/text/rules';
 import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import type { Client } from '@temporalio/client';
 import { TypedSearchAttributes } from '@temporalio/common';
-import { runLinks } from './run-links.ts';
+import { runLinks, upgradeListLinks } from './run-links.ts';
 import { searchAttributes } from './search-attributes.ts';
 import { type Restart, startOnce } from './start-once.ts';
 import { taskQueues } from './task-queues.ts';
@@ -30,6 +30,7 @@ export const startUpgrade = async (
   const details = [
     markdownText(`${t('升级至', 'Upgrade to')} ${release.product} ${release.version}`),
     ...runLinks(t, link),
+    upgradeListLinks(t, client.options.namespace, tenant),
   ];
   await startOnce(
     client,

@@ -21,17 +21,20 @@ export const readAsProjectManager = async (world: World, no: string): Promise<vo
   // In a tab of its own: the console's page is watched for script errors, and Temporal UI's are not ours.
   const page = await console.context().newPage();
   await page.goto(link ?? '');
-  await eventually(async () => expect(await temporalUiText(page)).toContain(`"no": "${no}"`));
-
-  await page.getByRole('tab', { name: 'User Metadata' }).click();
   await eventually(async () => {
     const text = await temporalUiText(page);
     // As the summary, and as the heading of the current details.
     expect(text.split(`${no} · acme · `)).toHaveLength(3);
-    expect(text).toMatch(/升级至.*状态\s*进行中.*阶段\s*审批，开始于 [\d :-]+ \(UTC\+08:00\)/s);
+    expect(text).toMatch(
+      /升级至.*停机站点：无.*须由审批人签署.*状态：进行中.*阶段：审批，开始于 [\d :-]+ \(UTC\+08:00\)/s,
+    );
     expect(text).toContain(`${no}.plan.1：待签署`);
     expect(text).not.toMatch(/No summary available|Encrypted/);
   });
+  const summary = page.frames().map((frame) => frame.getByRole('link', { name: '待处理的升级' }));
+  const [waiting] = (await Promise.all(summary.map((one) => one.all()))).flat();
+  await page.goto(new URL((await waiting?.getAttribute('href')) ?? '', link ?? '').href);
+  await page.getByRole('link', { name: `upgrade/${scope.tenant}/${no}` }).waitFor();
   await page.close();
   const { items } = await aside.store.audit.stream(scope, `codec/${personOf['project-manager']}`, {
     limit: 1,

@@ -22,12 +22,13 @@ export const eventually = (read) => expect.poll(read, { timeout: 180_000, interv
 
 /** Each site has its folder in `home`. `agents` has the sites' additions to their agents' files. An id that ends in `stg` is staging. */
 export const openPlatform = async ({ home, rows, settings, agents = {} }, closing) => {
-  const { ready, stop } = await startStack({
+  const stack = await startStack({
     services: ['intake', 'worker'],
     disposable: true,
     serviceEnv: { ...settings, PERENNIAL_SITE_FOLDERS: home },
     seed: (addresses, dir) => seedDemo({ ...addresses, dir, stories: false }),
   });
+  const { ready, stop } = stack;
   closing.push(stop);
   const engineer = await signInAs(ready, 'engineer');
   const [lead, qa, owner] = await Promise.all(
@@ -50,14 +51,16 @@ export const openPlatform = async ({ home, rows, settings, agents = {} }, closin
     ...contract,
     changeNotice: { feature: '1s', emergency: '1s' },
   });
+  const startAgent = (id) => {
+    const agent = spawn(process.execPath, [siteAgentPath, join(home, `${id}.json`)], { stdio: 'ignore' });
+    closing.push(async () => agent.kill());
+    return agent;
+  };
+  const running = {};
   for (const [id, own] of Object.entries(agents)) {
     const { config } = await call('POST', '/v1/agents', { id, site: id, folder: join(home, id) });
-    const file = join(home, `${id}.json`);
-    await writeFile(file, JSON.stringify({ ...config, ...own }), { mode: 0o600 });
-    const agent = spawn(process.execPath, [siteAgentPath, file], {
-      stdio: 'ignore',
-    });
-    closing.push(async () => agent.kill());
+    await writeFile(join(home, `${id}.json`), JSON.stringify({ ...config, ...own }), { mode: 0o600 });
+    running[id] = startAgent(id);
   }
   const signAll = async (approval, ...signers) => {
     await vi.waitUntil(() => isThere(lead, approval), { timeout: 180_000, interval: 500 });
@@ -88,5 +91,19 @@ export const openPlatform = async ({ home, rows, settings, agents = {} }, closin
     const rollBack = (...options) => cli('upgrade', 'rollback', no, '--reason', 'too slow', ...options);
     return { no, findings, get, site, reaches, rollBack };
   };
-  return { ready, home, engineer, lead, qa, owner, call, cli, signAll, start };
+  return {
+    stack,
+    ready,
+    home,
+    engineer,
+    lead,
+    qa,
+    owner,
+    call,
+    cli,
+    signAll,
+    start,
+    agents: running,
+    startAgent,
+  };
 };

@@ -36,5 +36,5 @@ test('a ticket keeps its summary, language and time zone when it continues as ne
   expect((await handle.describe()).memo).toMatchObject({ summary });
   const { currentDetails } = await handle.query<{ currentDetails: string }>('__temporal_workflow_metadata');
   expect(currentDetails).toContain(`**${summary}**`);
-  expect(currentDetails).toMatch(/As of .* \(UTC\+05:30\)/);
+  expect(currentDetails).toMatch(/As of: .* \(UTC\+05:30\)/);
 }, 120_000);

@@ -39,6 +39,8 @@ export type ChangeNotice = GivenNotice & {
   kind: NoticeKind;
   title: { zh: string; en: string };
   impact: string;
+  /** Of an upgrade: the longest downtime to expect at each site. */
+  downtimeMs?: number;
   sites: string[];
   sentAt: number;
   acknowledgeBy: number;

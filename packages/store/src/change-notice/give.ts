@@ -32,7 +32,7 @@ export const noticeTermsFor = async (
   return { terms: all.reduce((a, b) => (endOf(b) > endOf(a) ? b : a)), calendar };
 };
 
-export type Announcement = Pick<NoticeDraft, 'subject' | 'content' | 'title' | 'impact'> & {
+export type Announcement = Pick<NoticeDraft, 'subject' | 'content' | 'title' | 'impact' | 'downtimeMs'> & {
   kind: NoticeKind;
   sites: readonly { id: string; customer: string }[];
   /** A longer notice than the contract's that was promised, in ms. */

@@ -1,4 +1,4 @@
-import { isCopyAlert, isNotifiedSiteEvent, siteText } from '@perennial/compose/upgrade';
+import { isNotifiedSiteEvent, isUrgentSiteEvent, siteText } from '@perennial/compose/upgrade';
 import type {
   OpenedSite,
   SiteRecordActivities,
@@ -103,10 +103,10 @@ const projectSite =
     const { record, events } = joined(projection, parts);
     const { store, origin, now } = deps;
     const { tenant, customer, upgrade, workflow } = record;
-    const alerts = events.filter(isCopyAlert);
+    const alerts = events.filter(isUrgentSiteEvent);
     // A rehearsal's rollback is expected, so only the loss of its workflow is notified.
     const notified = events
-      .filter((event) => !isCopyAlert(event))
+      .filter((event) => !isUrgentSiteEvent(event))
       .filter(({ kind, data }) =>
         record.wave === 0 ? data.step === interruptedStep : isNotifiedSiteEvent(kind),
       );

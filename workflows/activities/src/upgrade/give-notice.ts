@@ -1,6 +1,9 @@
 import type { UpgradeStepActivities } from '@perennial/definitions/upgrade/activities';
 import { noticeKindOf } from '@perennial/domain/change-notice/periods';
 import { releaseOf } from '@perennial/domain/upgrade/check/release';
+import { rehearsalId } from '@perennial/domain/upgrade/rehearsal/rules';
+import { announcedDowntimeMs } from '@perennial/domain/upgrade/site/downtime/rules';
+import { siteTermsOf } from '@perennial/domain/upgrade/site/terms/rules';
 import { giveNotice as announce } from '@perennial/store/change-notice/give';
 import type { UpgradeDeps } from './deps.ts';
 import { openUpgrade } from './open-upgrade.ts';
@@ -15,12 +18,15 @@ export const giveNotice =
     const { store } = deps;
     const now = deps.now();
     const release = releaseOf(plan, { releases: await store.releases.list(scope) });
+    const rehearsed = sites.find(({ site }) => site === rehearsalId(plan.rehearsal));
+    const downtimeMs = announcedDowntimeMs(siteTermsOf(plan, rehearsed));
     const { until } = await announce(store, scope, {
       subject: { type: 'upgrade', id: of.no },
       content: of.planHash,
       kind: noticeKindOf(plan.risk, release),
       title: release?.title ?? { zh: record.title, en: record.title },
       impact: plan.impact,
+      ...(downtimeMs !== undefined && { downtimeMs }),
       sites: sites
         .filter(({ wave, outcome }) => wave > 0 && outcome === undefined)
         .map(({ site, customer }) => ({ id: site, customer })),

@@ -1,8 +1,8 @@
 import type { UpgradeFinding, UpgradeStepActivities } from '@perennial/definitions/upgrade/activities';
-import { plannedDowntimeMs } from '@perennial/domain/upgrade/manual/downtime';
 import { hasInstructions } from '@perennial/domain/upgrade/manual/scripted';
 import { recipeSteps } from '@perennial/domain/upgrade/plan/steps';
 import { rehearsalId } from '@perennial/domain/upgrade/rehearsal/rules';
+import { plannedDowntimeMs } from '@perennial/domain/upgrade/site/downtime/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { assumedStepMs, siteTermsOf } from '@perennial/domain/upgrade/site/terms/rules';
 import { fromField, msg, trusted } from '@perennial/messages/message';

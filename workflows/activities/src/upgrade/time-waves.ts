@@ -2,9 +2,9 @@
 
 import type { UpgradeRecordActivities } from '@perennial/definitions/upgrade/activities';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { plannedDowntimeMs } from '@perennial/domain/upgrade/manual/downtime';
 import { hasInstructions } from '@perennial/domain/upgrade/manual/scripted';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
+import { plannedDowntimeMs } from '@perennial/domain/upgrade/site/downtime/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { siteTermsOf } from '@perennial/domain/upgrade/site/terms/rules';
 import {

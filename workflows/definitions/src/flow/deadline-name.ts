@@ -32,6 +32,8 @@ const endings: Record<string, string> = {
   'remind of the manual step': '催办人工步骤',
   'escalate the manual step': '人工步骤超时上报',
   'turn-back point': '最晚回退时点',
+  'announced downtime ends': '预告的停机时长结束',
+  'page staff': '站点失联，通知组长',
   'window opens': '维护窗口开启',
   'check for an earlier window': '查找更早的维护窗口',
   'too late for this window': '本窗口最晚开始时间',

@@ -20,7 +20,7 @@ import { detailsWriter } from './details.ts';
 const english: Display = { locale: 'en', offsets: [[0, 3_600_000]] };
 const rowsOf = (details: string): Record<string, string> =>
   Object.fromEntries(
-    [...details.matchAll(/^\| (.+?)\s+\| (.+) \|$/gm)].map(([, name, value]) => [name, value]),
+    [...details.matchAll(/^- ((?:时限：)?.+?)(?:: |：)(.+)$/gm)].map(([, name, value]) => [name, value]),
   );
 
 test("a ticket is described in the vendor's language and time zone", () => {
@@ -41,7 +41,7 @@ test('a rejected approval waits for nobody', () => {
   expect(Object.keys(rows).filter((name) => ['Awaiting', 'Next'].includes(name))).toEqual([]);
 });
 
-const unfinished = /executing|in progress|due |until|behind|since|\| Next|Blockers/;
+const unfinished = /executing|in progress|due |until|behind|since|- Next|Blockers|must/;
 
 test('a closed migration shows nothing as pending', () => {
   const game = playMigration().through('hypercare');
@@ -80,7 +80,7 @@ test("a closed upgrade counts a single site's rollback", () => {
   fleet.go(() => fleet.record().waves[0]?.state === 'soaking');
   fleet.sayTo('a', 'rollback', { reason: 'prices are wrong' });
   fleet.go();
-  expect(rowsOf(upgradeDetails(fleet.state(), fleet.now(), english)).Blockers).toContain(
+  expect(rowsOf(upgradeDetails(fleet.state(), fleet.now(), english))['An engineer must act']).toContain(
     'a: prices are wrong',
   );
   fleet.say('retry', { note: 'only this customer has such prices' });
@@ -88,7 +88,7 @@ test("a closed upgrade counts a single site's rollback", () => {
   const details = upgradeDetails(fleet.state(), fleet.now(), english);
   expect(rowsOf(details)).toMatchObject({
     State: 'Completed',
-    Sites: '2: 1 upgraded, 1 rolled back',
+    Sites: '1 of 2 upgraded, 1 rolled back',
     Rollback: '1 site rolled back',
     Approval: expect.stringMatching(/: Approved and executed$/),
   });
@@ -132,9 +132,8 @@ test.each([
   expect([deadlineName(label, defaultDisplay), deadlineName(label, english)]).toEqual([name, label]);
 });
 
-test.each(awkwardTexts)('$name adds no row or column to the details', ({ text }) => {
+test.each(awkwardTexts)('$name adds no line to the details', ({ text }) => {
   const details = detailsWriter(english).render([text], [[text, text]], 0);
   expect(controlsIn(details)).toEqual([]);
-  const pipes = details.split('\n').map((line) => line.replace(/\\./g, '').split('|').length - 1);
-  expect(pipes).toEqual([0, 0, 3, 3, 3]);
+  expect(details.split('\n').map((line) => line.slice(0, 2))).toEqual(['**', '', '- ', '- ']);
 });

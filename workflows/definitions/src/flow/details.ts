@@ -12,8 +12,6 @@ import { deadlineName } from './deadline-name.ts';
 export type Row = readonly [name: string, value: string | false | undefined, alert?: boolean];
 
 const maxValueLength = 600;
-/** Temporal UI gives table cells no padding. */
-const gap = '\u2003';
 
 export const detailsWriter = (display: Display) => {
   const t = translator(display);
@@ -53,21 +51,23 @@ export const detailsWriter = (display: Display) => {
   ];
 
   const next = (deadline: { at: number; label: string } | undefined): Row => [
-    t('下一时间点', 'Next'),
+    t('下一步', 'Next'),
     deadline && `${deadlineName(deadline.label, display)} ${time(deadline.at)}`,
   ];
 
-  /** The heading repeats the summary, which Temporal does not keep across continue-as-new. */
+  /**
+   * A list, because Temporal UI's column is too narrow for a table. Only the first few rows are on its first screen.
+   * The heading repeats the summary, which Temporal does not keep across continue-as-new.
+   */
   const render = (heading: readonly string[], rows: readonly Row[], updatedAt: number): string =>
     [
       `**${summaryLine(...heading)}**`,
       '',
-      `| ${t('更新时间', 'As of')} | ${time(updatedAt)} |`,
-      '|:--|:--|',
       ...rows.flatMap(([label, value, alert]) => {
-        const cell = value ? markdownText(value, maxValueLength) : '';
-        return cell === '' ? [] : [`| ${markdownText(label)}${gap} | ${alert ? `**${cell}**` : cell} |`];
+        const text = value ? markdownText(value, maxValueLength) : '';
+        return text === '' ? [] : `- ${labelled(markdownText(label), alert ? `**${text}**` : text)}`;
       }),
+      `- ${labelled(t('更新时间', 'As of'), time(updatedAt))}`,
     ].join('\n');
 
   return { t, time, name, list, labelled, sentences, duration, phase, approvals, next, render };

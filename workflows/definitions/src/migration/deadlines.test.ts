@@ -131,7 +131,7 @@ test('the details name a blocker, on one line', () => {
       : undefined,
   );
   expect(detailsOf(blocked.state(), blocked.now(), defaultDisplay)).toContain(
-    '| **源库分析：a \\| pipe and a line** |',
+    '：**源库分析：a \\| pipe and a line**\n',
   );
 });
 

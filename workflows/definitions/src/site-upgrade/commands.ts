@@ -1,5 +1,5 @@
 /** Applies validated commands and the wave's orders. */
-import type { SiteCommand } from '@perennial/domain/upgrade/site/commands/rules';
+import type { SiteCommand, SiteCommandBodies } from '@perennial/domain/upgrade/site/commands/rules';
 import { isRollingBack, type SiteEvent } from '@perennial/domain/upgrade/site/rules';
 import { msg } from '@perennial/messages/plain';
 import { remember } from '../flow/command-ids.ts';
@@ -15,6 +15,7 @@ import { archiveRollback, forgetChanges } from './rollback.ts';
 import { retryCopy, skipCopy } from './safety-copy.ts';
 import type { WorkflowState } from './state.ts';
 import { handleReport } from './task-report.ts';
+import { keepOrderKey } from './unknown-result.ts';
 import { releaseByPerson } from './writer-hold.ts';
 
 type EventMeta = Pick<SiteEvent, 'at' | 'actor' | 'requestId'>;
@@ -31,7 +32,11 @@ const renew = ({ state }: Draft): { plan?: string } => {
 };
 
 /** Restarts an ended site or resumes a blocked one. The new attempt number gives its steps new order keys. */
-const retry = (draft: Draft, about: EventMeta, note: string | undefined): void => {
+const retry = (
+  draft: Draft,
+  about: EventMeta,
+  { note, runAgain = false }: SiteCommandBodies['retry'],
+): void => {
   const { state, emit } = draft;
   const { record } = state;
   const { backup, restoreCheck } = state.terms;
@@ -39,6 +44,7 @@ const retry = (draft: Draft, about: EventMeta, note: string | undefined): void =
     withdrawRollback(draft, { ...about, ...(note && { reason: note }) });
     if (record.outcome !== undefined) return;
   }
+  keepOrderKey(state, runAgain);
   record.attempt += 1;
   retryCopy(draft);
   const steps = record.blockers.map((b) => b.step);
@@ -71,7 +77,7 @@ const retry = (draft: Draft, about: EventMeta, note: string | undefined): void =
   emit({
     ...about,
     kind: 'retried',
-    data: { attempt: record.attempt, steps, ...(isOver ? renew(draft) : {}) },
+    data: { attempt: record.attempt, steps, ...(runAgain && { runAgain }), ...(isOver ? renew(draft) : {}) },
     ...(note ? { reason: note } : {}),
   });
 };
@@ -112,7 +118,7 @@ export const handleCommand = (draft: Draft, command: SiteCommand): void => {
     case 'retry':
       if (isOnlyInterrupted(state) && !record.heldRollback)
         continueInterrupted(draft, { ...about, ...(command.body.note && { reason: command.body.note }) });
-      else retry(draft, about, command.body.note);
+      else retry(draft, about, command.body);
       return;
     case 'rollback':
       requestRollback(draft, { cause: 'person', by, requestId, ...command.body });
@@ -152,7 +158,7 @@ export const handleOrder = (draft: Draft, order: SiteOrder): void => {
   const { state, now, emit } = draft;
   const { record } = state;
   if (record.outcome !== undefined && order.name === 'again') {
-    retry(draft, { at: now, actor: system }, undefined);
+    retry(draft, { at: now, actor: system }, {});
     return;
   }
   if (record.outcome !== undefined && order.name !== 'rollback') return;

@@ -3,7 +3,7 @@
 import type { RollbackParty } from '@perennial/domain/entitlement/rules';
 import type { Actor } from '@perennial/domain/scope/rules';
 import type { SiteCommand } from '@perennial/domain/upgrade/site/commands/rules';
-import type { SiteOutcome, Stall } from '@perennial/domain/upgrade/site/rules';
+import type { SiteOutcome, StageRun, Stall } from '@perennial/domain/upgrade/site/rules';
 
 /** The workflow type. Its id is `site-upgrade/{tenant}/{upgrade}/{site}`. */
 export const siteUpgradeWorkflow = 'site-upgrade';
@@ -47,9 +47,13 @@ export type SiteStatusReport = {
   status: SiteStatus;
   reason?: string;
   blocked?: BlockedSite;
+  offline?: OfflineSite;
   /** Its last rollback was withdrawn. */
   kept?: true;
 };
+
+/** A production site whose users are offline. `dueAt`: the end of the announced downtime. */
+export type OfflineSite = { site: string; since: number; dueAt?: number };
 
 /** A site that waits for a person. */
 export type BlockedSite = {
@@ -59,6 +63,11 @@ export type BlockedSite = {
   downSince?: number;
   /** `engineer-or-lead`: a lead or QA may also accept the finding. */
   needs: 'engineer' | 'engineer-or-lead' | 'signatures';
+  /** The cause in brief, which can be shown in any language. Sites of an earlier release give neither. */
+  kind?: 'step' | 'unreachable' | 'overdue';
+  stage?: StageRun['stage'];
+  /** When it is rolled back if nobody has acted. */
+  rollsBackAt?: number;
 };
 
 /** The type of an activity failure whose first detail is the step's answer. */

@@ -13,8 +13,9 @@ import {
 import { nextAction } from './actions.ts';
 import type { Draft } from './draft.ts';
 import { requestRollback } from './hold.ts';
+import { offlineDeadlines, sendOfflineAlert } from './offline.ts';
 import { copyDeadlines, fireCopyDeadline } from './safety-copy.ts';
-import type { WorkflowState } from './state.ts';
+import type { OfflineAlert, WorkflowState } from './state.ts';
 import { mayBeAtWork, passTurnBack, remind, taskDeadlines, turnBackDeadline } from './task.ts';
 import { requestWindow, rollbackMs, windowNeededMs } from './time.ts';
 
@@ -34,7 +35,8 @@ type Kind =
   | 'look'
   | 'remind'
   | 'turn-back'
-  | 'copy';
+  | 'copy'
+  | OfflineAlert;
 export type Deadline = { at: number; kind: Kind; label: string };
 
 /** A freeze may be taken away, or a window added, while a site waits for the next one. */
@@ -80,6 +82,10 @@ const ofWindow = (state: WorkflowState): Deadline[] => {
     : [];
 };
 
+/** When a blocked site is rolled back if nobody has acted. */
+export const rollsBackAt = (state: WorkflowState): number | undefined =>
+  ofWindow(state).find(({ kind }) => kind === 'last-moment')?.at;
+
 /** In a tie, SLA deadlines fire first. */
 export const nextDeadline = (state: WorkflowState): Deadline | undefined =>
   earliest<Deadline>([
@@ -87,6 +93,7 @@ export const nextDeadline = (state: WorkflowState): Deadline | undefined =>
     ...ofWindow(state),
     ...copyDeadlines(state),
     ...taskDeadlines(state),
+    ...offlineDeadlines(state),
     ...(state.watch?.nextAt === undefined
       ? []
       : [{ at: state.watch.nextAt, kind: 'look', label: 'next health check' } as const]),
@@ -125,6 +132,10 @@ const fire = (draft: Draft, due: Deadline): void => {
       return;
     case 'copy':
       fireCopyDeadline(draft);
+      return;
+    case 'downtime-overdue':
+    case 'unreachable-offline':
+      sendOfflineAlert(draft, due.kind);
       return;
     case 'remind':
       remind(draft);

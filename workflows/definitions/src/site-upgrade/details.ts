@@ -5,8 +5,9 @@ import { losesData } from '@perennial/domain/upgrade/loss/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { workflowDisplay } from '../flow/describe.ts';
 import { type DetailsWriter, detailsWriter } from '../flow/details.ts';
-import { whoMustAct } from './blocked-rows.ts';
 import { nextDeadline } from './deadlines.ts';
+import { offlineOf } from './offline.ts';
+import { downtimeText, whoMustAct } from './site-rows.ts';
 import type { WorkflowState } from './state.ts';
 import { blockedOf } from './status.ts';
 
@@ -52,30 +53,30 @@ export const detailsOf = (
       : []),
   ];
   const blocked = blockedOf(state);
+  const offline = downSince !== undefined && { site, since: downSince, ...offlineOf(state) };
   const loss = record.rollback?.loss;
   const stage = record.stages.at(-1);
   return w.render(
     [upgrade, site, waveName(wave, display)],
     [
-      [t('状态', 'State'), w.name('siteState', record.state)],
-      w.phase(w.name('siteStage', stage?.stage ?? record.stage), stage, record),
-      [t('版本', 'Version'), `${record.from} → ${record.to}`],
-      [t('维护窗口', 'Window'), window && !outcome && `${time(window.from)} – ${time(window.to)}`],
-      [t('步骤与检查', 'Steps and checks'), steps(w, record)],
-      downSince === undefined
-        ? [t('停机时长', 'Downtime'), w.duration(record.downtimeMs)]
-        : [t('停机开始于', 'Down since'), time(downSince), true],
-      [t('回退', 'Rollback'), rollback(w, record)],
+      [t('停机中', 'Offline'), offline && downtimeText(w, offline), true],
+      [t('处理人', 'Waiting for'), blocked && whoMustAct(w, blocked), true],
       [t('阻塞项', 'Blockers'), !outcome && w.sentences(blockers), true],
       [
         t('等待人工操作', 'Waiting for a person'),
         task && w.labelled(w.name('role', task.role), task.action),
         true,
       ],
-      [t('处理人', 'Waiting for'), blocked && whoMustAct(w, blocked), true],
+      w.next(outcome ? undefined : nextDeadline(state)),
+      [t('状态', 'State'), w.name('siteState', record.state)],
+      w.phase(w.name('siteStage', stage?.stage ?? record.stage), stage, record),
+      [t('版本', 'Version'), `${record.from} → ${record.to}`],
+      [t('维护窗口', 'Window'), window && !outcome && `${time(window.from)} – ${time(window.to)}`],
+      [t('步骤与检查', 'Steps and checks'), steps(w, record)],
+      [t('停机时长', 'Downtime'), !offline && w.duration(record.downtimeMs)],
+      [t('回退', 'Rollback'), rollback(w, record)],
       [t('被丢弃数据的备份', 'Backup of discarded data'), loss && losesData(loss) && loss.backup, true],
       [t('回退前副本', 'Safety copy'), !loss?.backup && record.safetyCopies?.at(-1)?.location, true],
-      w.next(outcome ? undefined : nextDeadline(state)),
     ],
     record.updatedAt,
   );

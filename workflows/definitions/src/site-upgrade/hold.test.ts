@@ -45,6 +45,8 @@ describe('after users are back', () => {
     expect(statusReportOf(site.state()).blocked).toEqual({
       site: site.record().site,
       cause: expect.any(String),
+      kind: 'step',
+      stage: 'rollback',
       needs: 'signatures',
     });
     decide(site, 'executing');

@@ -76,8 +76,9 @@ const mustCopyFirst = (game: SiteDriver): void => {
 const mustHold = (game: SiteDriver): void => {
   const { record, events, current } = game.state();
   expect(events.at(-1)?.seq ?? 1).toBe(events.length + 1);
-  // Order keys must be unique, because the site's journal would skip a repeat.
-  const given = game.did.filter(isOrder).map((d) => `${d.attempt} ${d.name}`);
+  // Order keys must be unique, because the site's journal would skip a repeat. That is wanted for a change whose result is unknown.
+  const isAskedAgain = (d) => d.isUnknown && /install|schema/.test(d.name);
+  const given = game.did.filter((d) => isOrder(d) && !isAskedAgain(d)).map((d) => `${d.attempt} ${d.name}`);
   expect(given).toEqual([...new Set(given)]);
   const once = events.flatMap((event) => onceOf(event) ?? []);
   expect(once).toEqual([...new Set(once)]);

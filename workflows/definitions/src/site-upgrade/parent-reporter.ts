@@ -10,8 +10,8 @@ type ReporterOptions = {
   wake: () => void;
 };
 
-const reportKey = ({ status, blocked }: Pick<SiteStatusReport, 'status' | 'blocked'>): string =>
-  JSON.stringify([status, blocked]);
+const reportKey = ({ status, blocked, offline }: Omit<SiteStatusReport, 'site' | 'attempt'>): string =>
+  JSON.stringify([status, blocked, offline]);
 
 export const parentReporter = ({ parent, what, isFree, wake }: ReporterOptions) => {
   let lastSent = reportKey({ status: isFree ? 'working' : 'waiting' });

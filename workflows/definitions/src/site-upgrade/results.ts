@@ -23,6 +23,7 @@ import { endCopy, notePaged } from './safety-copy.ts';
 import { failureReason } from './stall.ts';
 import type { Current } from './state.ts';
 import { mayAutoRollBack } from './time.ts';
+import { mustNotRepeat } from './unknown-result.ts';
 import { noteWriters } from './writer-hold.ts';
 
 /** A check's finding can be waived; unfinished work cannot. */
@@ -149,7 +150,8 @@ export const handleResult = (draft: Draft, key: string, answer: SiteAnswer & Par
   const action = nextAction(state);
   if (current?.key !== key || !action) return;
   delete state.current;
-  if (state.interrupted?.name === action.name && state.interrupted.stage === action.stage)
+  const isStillUnknown = mustNotRepeat(state, action) && verdictOf(answer.results) === 'inconclusive';
+  if (state.interrupted?.name === action.name && state.interrupted.stage === action.stage && !isStillUnknown)
     delete state.interrupted;
   record.took[action.name] = now - current.since;
   for (const result of answer.results) writeResult(draft, action, result);

@@ -23,6 +23,8 @@ export type Current = {
   bound: 'step' | 'window';
 };
 
+export type OfflineAlert = Extract<SiteEvent['kind'], 'downtime-overdue' | 'unreachable-offline'>;
+
 export type WorkflowState = SiteCheckpoint & {
   record: SiteUpgrade;
   terms: SiteTerms;
@@ -62,6 +64,8 @@ export type WorkflowState = SiteCheckpoint & {
   renewal?: Renewal;
   /** The turn-back point that people were last notified of. */
   passedTurnBack?: number;
+  /** For each alert that was sent, the start of the downtime that it was about. */
+  offlineAlerts?: Partial<Record<OfflineAlert, number>>;
   /** Number of window overruns. */
   overran: number;
   /** Approvals to open, and signals to send to them. */

@@ -2,11 +2,14 @@
 
 import type { Blocker } from '@perennial/domain/flow/rules';
 import { oneLine } from '@perennial/domain/text/rules';
-import { isRollingBack } from '@perennial/domain/upgrade/site/rules';
+import { isRollingBack, type SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { english } from '@perennial/messages/plain';
 import { maxReasonLength } from '../flow/draft.ts';
 import { nextAction } from './actions.ts';
 import type { BlockedSite, SiteStatus, SiteStatusReport } from './contract.ts';
+import { rollsBackAt } from './deadlines.ts';
 import { awaitsSignatures } from './hold.ts';
+import { hasAlerted, offlineOf } from './offline.ts';
 import type { WorkflowState } from './state.ts';
 import { isRecheckingWindow, windowNeededMs } from './time.ts';
 
@@ -31,11 +34,34 @@ const statusOf = (state: WorkflowState): SiteStatus => {
   return needsSlot(state) ? 'asking' : 'waiting';
 };
 
-export const blockedOf = ({ record, terms }: WorkflowState): BlockedSite | undefined => {
+const kindOf = ({ blockers, heldUp }: SiteUpgrade): NonNullable<BlockedSite['kind']> => {
+  if (heldUp?.by === 'site' || blockers.some(({ reasonCode }) => reasonCode === 'site.agentSilent'))
+    return 'unreachable';
+  return heldUp || blockers.length > 0 ? 'step' : 'overdue';
+};
+
+/** The window of a site that may be upgraded at any time ends a year away, which is no deadline for people. */
+const weekMs = 7 * 86_400_000;
+
+const inBrief = (state: WorkflowState): Pick<BlockedSite, 'kind' | 'stage' | 'rollsBackAt'> => {
+  const { record, terms } = state;
+  if (!terms.watchesDowntime) return {};
+  const at = rollsBackAt(state);
+  return {
+    kind: kindOf(record),
+    stage: record.heldRollback || isRollingBack(record) ? 'rollback' : record.stage,
+    ...(at !== undefined && at < (record.downSince ?? 0) + weekMs && { rollsBackAt: at }),
+  };
+};
+
+export const blockedOf = (state: WorkflowState): BlockedSite | undefined => {
+  const { record, terms } = state;
   const { site, blockers, heldUp, downSince } = record;
+  const causes: Pick<Blocker, 'finding' | 'reason' | 'waivable'>[] = [...blockers];
   // A site that cannot be reached is retried for as long as its step may take, which can be hours.
-  const stalls = heldUp && heldUp.by !== 'upgrade' ? [{ reason: heldUp.what, waivable: false }] : [];
-  const causes: Pick<Blocker, 'finding' | 'reason' | 'waivable'>[] = [...blockers, ...stalls];
+  if (heldUp && heldUp.by !== 'upgrade') causes.push({ reason: heldUp.what, waivable: false });
+  if (causes.length === 0 && offlineOf(state) && hasAlerted(state, 'downtime-overdue'))
+    causes.push({ reason: english('site.downtimeOverdue'), waivable: false });
   if (causes.length === 0 || !terms.guarded) return undefined;
   const needs = causes.every(({ waivable }) => waivable) ? 'engineer-or-lead' : 'engineer';
   const texts = causes.map(({ finding, reason }) => (finding ? `${finding}: ${reason}` : reason));
@@ -44,19 +70,21 @@ export const blockedOf = ({ record, terms }: WorkflowState): BlockedSite | undef
     cause: oneLine(texts.join(' '), maxReasonLength),
     ...(downSince !== undefined && { downSince }),
     needs: awaitsSignatures(record) ? 'signatures' : needs,
+    ...inBrief(state),
   };
 };
 
 export const statusReportOf = (state: WorkflowState): SiteStatusReport => {
   const { site, attempt, heldRollback, rollback, blockers, task } = state.record;
   const reason = (heldRollback ?? task?.rollback ?? rollback ?? blockers[0])?.reason;
-  const blocked = blockedOf(state);
+  const [blocked, offline] = [blockedOf(state), offlineOf(state)];
   return {
     site,
     attempt,
     status: statusOf(state),
     ...(reason !== undefined && { reason }),
     ...(blocked && { blocked }),
+    ...(offline && { offline }),
     ...(state.kept && { kept: true }),
   };
 };

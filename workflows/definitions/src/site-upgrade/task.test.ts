@@ -1,4 +1,4 @@
-import { plannedDowntimeMs } from '@perennial/domain/upgrade/manual/downtime';
+import { plannedDowntimeMs } from '@perennial/domain/upgrade/site/downtime/rules';
 import { aManualPlan } from '@perennial/domain/upgrade/testing/a-manual-plan';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { aReport } from '@perennial/domain/upgrade/testing/a-report';

@@ -69,6 +69,14 @@ const endingByVersion = (state: WorkflowState): WorkflowState =>
     ? state
     : { ...state, terms: { ...state.terms, endsByVersion: true } };
 
+const watchingDowntime = (state: WorkflowState): WorkflowState =>
+  state.terms.watchesDowntime || !patched('watch-downtime')
+    ? state
+    : { ...state, terms: { ...state.terms, watchesDowntime: true } };
+
+const withPatches = (state: WorkflowState): WorkflowState =>
+  watchingDowntime(endingByVersion(withSafetyCopy(guarded(state))));
+
 export const siteUpgrade = (input: SiteUpgradeInput, ...parts: Part[]): Promise<SiteUpgradeResult> => {
   const outside = CancellationScope.current();
   // Cancellation is handled as an abort, so that users are not left offline.
@@ -102,8 +110,7 @@ const run = async (input: SiteUpgradeInput, outside: CancellationScope): Promise
       Date.now(),
     );
   const { state, feed, wake, runLoop } = eventLoop<WorkflowState, ReducerEvent>(begun, {
-    apply: (before, what, now) =>
-      apply(isFlush(what) ? before : endingByVersion(withSafetyCopy(guarded(before))), what, now),
+    apply: (before, what, now) => apply(isFlush(what) ? before : withPatches(before), what, now),
     nextDeadline,
     details: detailsOf,
     attributes: attributesOf,

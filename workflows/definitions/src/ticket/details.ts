@@ -51,10 +51,8 @@ export const detailsOf = (record: TicketRecord, display: Display): string => {
     [no, level, customer, title],
     [
       [t('状态', 'State'), w.name('ticketState', record.state)],
-      [t('分类', 'Class'), kind && w.name('category', kind)],
-      [t('站点', 'Site'), w.list([context.siteName, record.module, context.installedVersion])],
       [t('处理人', 'Assignee'), assignee],
-      [t('维护组', 'Group'), group],
+      [t('等待', 'Waiting for'), waitingFor(w, record)],
       ...record.clocks.map(
         (clock): Row => [
           w.labelled(t('时限', 'Clock'), w.name('clock', clock.name)),
@@ -62,7 +60,9 @@ export const detailsOf = (record: TicketRecord, display: Display): string => {
           clock.state === 'breached',
         ],
       ),
-      [t('等待', 'Waiting for'), waitingFor(w, record)],
+      [t('分类', 'Class'), kind && w.name('category', kind)],
+      [t('站点', 'Site'), w.list([context.siteName, record.module, context.installedVersion])],
+      [t('维护组', 'Group'), group],
     ],
     record.updatedAt,
   );

@@ -2,12 +2,12 @@
 
 import type { Display } from '@perennial/domain/flow/display/rules';
 import { dueOf } from '@perennial/domain/flow/phase-clock/rules';
+import { upgradePhases } from '@perennial/domain/upgrade/run/phases/rules';
 import type { UpgradeRecord, WaveRun } from '@perennial/domain/upgrade/run/rules';
 import { workflowDisplay } from '../flow/describe.ts';
-import { type DetailsWriter, detailsWriter } from '../flow/details.ts';
-import { blockedRows } from '../site-upgrade/blocked-rows.ts';
+import { type DetailsWriter, detailsWriter, type Row } from '../flow/details.ts';
+import { blockedRows, offlineAmong, offlineRows } from '../site-upgrade/site-rows.ts';
 import { siteCountsText } from '../wave/details.ts';
-import { nextDeadline } from './deadlines.ts';
 import { blockedSitesOf, shownState } from './draft.ts';
 import type { WorkflowState } from './state.ts';
 
@@ -49,6 +49,54 @@ const rollback = ({ t, labelled, sentences }: DetailsWriter, record: UpgradeReco
   ]);
 };
 
+/** What people must do for the upgrade as a whole. A finding is kept in English, so the Chinese text leaves it out. */
+const tasks = (w: DetailsWriter, { state, blockers, approvals, phases, outcome }: UpgradeRecord): Row[] => {
+  if (outcome) return [];
+  const { t } = w;
+  const clock = phases.at(-1);
+  const due = clock && clock.endedAt === undefined && clock.plannedMs > 0 ? dueOf(clock) : undefined;
+  const by = due && `${t('截止', 'due')} ${w.time(due.dueAt)}`;
+  const pending = approvals.filter((one) => one.state === 'pending').map(({ no }) => no);
+  const causes = blockers.map(({ step, reason }) => {
+    const name = /^wave \d+$/.test(step)
+      ? t(`第 ${step.slice(5)} 批已停止`, step)
+      : w.name('upgradeStep', step);
+    return t(name, w.labelled(name, reason));
+  });
+  return [
+    [
+      t('须由工程师启动', 'An engineer must start it'),
+      state === 'ready' && t('尚未启动', 'not started'),
+      true,
+    ],
+    [
+      t('须由工程师处理', 'An engineer must act'),
+      causes.length > 0 && w.list([w.sentences(causes), by]),
+      true,
+    ],
+    [t('须由审批人签署', 'Approvers must sign'), pending.length > 0 && w.list([...pending, by]), true],
+  ];
+};
+
+/** The next wave, or else the next phase. */
+const nextText = (w: DetailsWriter, record: UpgradeRecord): string | undefined => {
+  const { t, time } = w;
+  const { phase, waves: all, noticeUntil, outcome, abort, rollback: requested } = record;
+  if (outcome || abort || requested) return undefined;
+  const upcoming = all.find((wave) => wave.state === 'planned');
+  if (!upcoming || (phase !== 'notice' && phase !== 'rollout')) {
+    const following = upgradePhases[upgradePhases.indexOf(phase) + 1];
+    return following && w.name('upgradePhase', following);
+  }
+  const from = phase === 'notice' ? noticeUntil : all.find((wave) => wave.state === 'soaking')?.soakUntil;
+  const { number, name, sites } = upcoming;
+  return w.list([
+    t(`第 ${number} 批 ${name}（${sites.total} 个站点）`, `wave ${number} ${name} (sites: ${sites.total})`),
+    from !== undefined && t(`不早于 ${time(from)}`, `not before ${time(from)}`),
+  ]);
+};
+
+/** The first rows say whether anybody is offline, how many sites are done, who must act, and what comes next. */
 export const detailsOf = (
   state: WorkflowState,
   _now: number,
@@ -56,27 +104,34 @@ export const detailsOf = (
 ): string => {
   const w = detailsWriter(display);
   const { t } = w;
-  const { record } = state;
-  const { no, customer, title, release, outcome, noticeUntil, rehearsedMs } = record;
-  const blockers = record.blockers.map(({ step, reason }) => w.labelled(w.name('upgradeStep', step), reason));
+  const { record, offlineSites = {} } = state;
+  const { no, customer, title, release, sites, outcome, noticeUntil, rehearsedMs } = record;
+  const blocked = blockedSitesOf(state);
+  // Nobody works at the site of a rehearsal.
+  const inProduction = blocked.filter((one) => !state.blockedSites?.[0]?.includes(one));
+  const offline = offlineAmong(Object.values(offlineSites).flat(), inProduction);
   return w.render(
     [no, customer ?? t('多个客户', 'fleet'), title],
     [
+      ...(outcome ? [] : offlineRows(w, offline)),
+      [
+        t('站点', 'Sites'),
+        sites.total > 0 && siteCountsText(w, sites, outcome !== undefined, outcome ? 0 : offline.length),
+      ],
+      ...blockedRows(w, blocked),
+      ...tasks(w, record),
+      [t('下一步', 'Next'), nextText(w, record)],
       [t('状态', 'State'), w.name('runState', shownState(state))],
-      ...blockedRows(w, blockedSitesOf(state)),
-      [t('创建时间', 'Opened'), w.time(record.openedAt)],
       w.phase(w.name('upgradePhase', record.phase), record.phases.at(-1), record),
+      [t('批次', 'Waves'), record.waves.length > 0 && waves(w, record)],
+      [t('回退', 'Rollback'), rollback(w, record)],
+      [t('中止原因', 'Abort reason'), record.abort?.reason],
       [t('目标版本', 'Release'), `${release.product} ${release.version}`],
-      [t('方案', 'Plan'), `v${record.planVersion} ${record.planHash.slice(0, 12)}`],
       [t('演练停机时长', 'Rehearsed downtime'), rehearsedMs !== undefined && w.duration(rehearsedMs)],
       w.approvals(record.approvals),
       [t('预告期至', 'Notice period until'), noticeUntil !== undefined && w.time(noticeUntil)],
-      [t('批次', 'Waves'), waves(w, record)],
-      [t('站点', 'Sites'), siteCountsText(w, record.sites, outcome !== undefined)],
-      [t('回退', 'Rollback'), rollback(w, record)],
-      [t('中止原因', 'Abort reason'), record.abort?.reason],
-      [t('阻塞项', 'Blockers'), !outcome && w.sentences(blockers), true],
-      w.next(nextDeadline(state)),
+      [t('方案', 'Plan'), `v${record.planVersion} ${record.planHash.slice(0, 12)}`],
+      [t('创建时间', 'Opened'), w.time(record.openedAt)],
     ],
     record.updatedAt,
   );

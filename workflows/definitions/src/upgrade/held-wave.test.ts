@@ -1,3 +1,4 @@
+import { defaultDisplay } from '@perennial/domain/flow/display/rules';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { expect, test } from 'vitest';
 import { attributesOf } from './attributes.ts';
@@ -34,7 +35,7 @@ test('in a wave, only the site that would lose data waits', () => {
   const fleet = rollingBack();
   expect([fleet.siteOf('busy').state, fleet.siteOf('idle').state]).toEqual(['blocked', 'rolled-back']);
   expect(details(fleet)).toMatch(
-    /busy is blocked.*users are online.*a lead and the customer’s owner must sign/,
+    /Offline: no site.*busy is blocked: ..a lead and the customer’s owner must sign/s,
   );
   const outcome = { no: fleet.siteOf('busy').heldRollback.approval, state: 'executing', mayNotExecute: [] };
   fleet.feedSite('busy', { type: 'approval', outcome });
@@ -66,7 +67,10 @@ test('the upgrade names a site that is down, and is found as blocked', () => {
   });
   fleet.go();
   expect(details(fleet)).toMatch(
-    /busy is blocked.*users are offline since.*an engineer must act.*install: x/,
+    /^.*\n\n- busy is offline: ..since.*\n- Sites: .*1 offline.*\n- busy is blocked: ..an engineer must act.*install: x/,
+  );
+  expect(detailsOf(fleet.state(), 0, defaultDisplay)).toContain(
+    '- busy 受阻：**须由工程师处理；回退阶段未通过**',
   );
   expect(attributesOf(fleet.state()).Phase).toEqual(['blocked']);
 });

@@ -10,7 +10,7 @@ import type { FlushEvent } from '../flow/flush.ts';
 import type { OutgoingSignal } from '../flow/gates.ts';
 import type { PhasePlanned } from '../flow/plan-phase.ts';
 import type { Answered } from '../flow/work-tracker.ts';
-import type { BlockedSite, SiteStatusReport } from '../site-upgrade/contract.ts';
+import type { BlockedSite, OfflineSite, SiteStatusReport } from '../site-upgrade/contract.ts';
 import type { WaveOrder, WaveStatusReport } from '../wave/contract.ts';
 import type { UpgradeAnswer, UpgradeStepActivities } from './activities.ts';
 
@@ -47,6 +47,7 @@ export type WorkflowState = {
   rollbackOrder?: number;
   /** By wave; 0 is the rehearsal. */
   blockedSites?: Record<number, BlockedSite[]>;
+  offlineSites?: Record<number, OfflineSite[]>;
   asking: string[];
   tell: OutgoingSignal[];
   sending: PendingOrder[];

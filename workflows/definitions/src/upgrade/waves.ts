@@ -70,6 +70,7 @@ export const handleWaveReport = (draft: Draft, told: WaveStatusReport): void => 
   record.sites = record.waves.reduce((sum, { sites }) => addCounts(sum, sites), noSites);
   state.reflush = true;
   noteBlockedSites(draft, told.number, told.blocked);
+  state.offlineSites = { ...state.offlineSites, [told.number]: told.offline ?? [] };
   if (record.outcome !== undefined) return;
   stopRollback(draft, told);
   const { reason = english('upgrade.tooManyFailures') } = told;

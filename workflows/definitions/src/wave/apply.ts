@@ -102,7 +102,7 @@ const handleEvent = (state: WorkflowState, what: Exclude<ReducerEvent, FlushEven
   const memberOf = (site: string): Member | undefined => state.members.find((m) => m.site === site);
   switch (what.type) {
     case 'site': {
-      const { site, status, reason, blocked, kept } = what.told;
+      const { site, status, reason, blocked, offline, kept } = what.told;
       const member = memberOf(site);
       if (!member) return;
       state.count += 1;
@@ -110,6 +110,7 @@ const handleEvent = (state: WorkflowState, what: Exclude<ReducerEvent, FlushEven
       Object.assign(member, {
         status,
         blocked,
+        offline,
         kept,
         asked: state.count,
         ...(reason === undefined ? {} : { reason }),
@@ -198,12 +199,14 @@ const statusReportOf = (state: WorkflowState): WaveStatusReport => {
     ? english('upgrade.waveLost')
     : failed.map(({ site, reason = 'failed' }) => `${site}: ${reason}`).join('; ');
   const blocked = state.members.filter(isOpen).flatMap((member) => member.blocked ?? []);
+  const offline = state.members.filter(isOpen).flatMap((member) => member.offline ?? []);
   return {
     number: state.terms.number,
     state: now,
     sites: countsOf(state.members),
     ...(now === 'stopped' ? { reason: why.slice(0, 300) } : {}),
     ...(blocked.length > 0 && { blocked }),
+    ...(offline.length > 0 && { offline }),
     ...(state.kept && { kept: state.kept }),
   };
 };

@@ -1,6 +1,6 @@
 /** The wave workflow's interface. A wave tracks at most 50 sites until the upgrade ends. */
 import type { SiteCounts, WaveState } from '@perennial/domain/upgrade/run/rules';
-import type { BlockedSite, SiteOrder } from '../site-upgrade/contract.ts';
+import type { BlockedSite, OfflineSite, SiteOrder } from '../site-upgrade/contract.ts';
 
 /** The workflow type. Its id is `wave/{tenant}/{upgrade}/{number}`. */
 export const waveWorkflow = 'wave';
@@ -23,6 +23,7 @@ export type WaveStatusReport = {
   /** Why it has stopped. */
   reason?: string;
   blocked?: BlockedSite[];
+  offline?: OfflineSite[];
   /** The rollback of that order has ended, with these sites still on the new version. */
   kept?: { order?: number; sites: string[] };
 };

@@ -4,13 +4,21 @@ import { type Display, waveName } from '@perennial/domain/flow/display/rules';
 import type { SiteCounts } from '@perennial/domain/upgrade/run/rules';
 import { workflowDisplay } from '../flow/describe.ts';
 import { type DetailsWriter, detailsWriter } from '../flow/details.ts';
-import { blockedRows } from '../site-upgrade/blocked-rows.ts';
+import { blockedRows, offlineAmong, offlineRows } from '../site-upgrade/site-rows.ts';
 import type { Member, WorkflowState } from './state.ts';
 
-export const siteCountsText = ({ t, list }: DetailsWriter, sites: SiteCounts, isOver: boolean): string => {
-  const { total, done, open, skipped, failed, 'rolled-back': rolledBack } = sites;
+/** `offline`: how many of the open sites are. */
+export const siteCountsText = (
+  { t, list }: DetailsWriter,
+  sites: SiteCounts,
+  isOver: boolean,
+  offline: number,
+): string => {
+  const { total, done, skipped, failed, 'rolled-back': rolledBack } = sites;
+  const open = sites.open - offline;
   return list([
-    t(`共 ${total} 个，已升级 ${done}`, `${total}: ${done} upgraded`),
+    t(`共 ${total} 个，已升级 ${done}`, `${done} of ${total} upgraded`),
+    offline > 0 && t(`停机中 ${offline}`, `${offline} offline`),
     open > 0 && (isOver ? t(`未升级 ${open}`, `${open} not upgraded`) : t(`待完成 ${open}`, `${open} open`)),
     rolledBack > 0 && t(`已回退 ${rolledBack}`, `${rolledBack} rolled back`),
     skipped > 0 && t(`已跳过 ${skipped}`, `${skipped} skipped`),
@@ -25,7 +33,8 @@ export const detailsOf = (
 ): string => {
   const w = detailsWriter(display);
   const { t } = w;
-  const { sites, state, reason } = record.told;
+  const { sites, state, reason, blocked = [] } = record.told;
+  const offline = offlineAmong(record.told.offline ?? [], blocked);
   const sitesIn = (...statuses: Member['status'][]): string =>
     w.list(members.filter(({ status }) => statuses.includes(status)).map(({ site }) => site));
   const stateName = (): string => {
@@ -36,10 +45,11 @@ export const detailsOf = (
   return w.render(
     [upgrade, `${waveName(terms.number, display)} ${terms.name}`],
     [
+      ...offlineRows(w, offline),
+      [t('站点', 'Sites'), siteCountsText(w, sites, closed, offline.length)],
+      ...blockedRows(w, blocked),
       [t('状态', 'State'), stateName()],
-      ...blockedRows(w, record.told.blocked ?? []),
       [t('停止原因', 'Stopped because'), reason, true],
-      [t('站点', 'Sites'), siteCountsText(w, sites, closed)],
       [t('并行站点数', 'Sites at a time'), `${terms.parallel}`],
       [t('允许失败数', 'Failures allowed'), `${allowed}`],
       [t('升级中', 'In progress'), sitesIn('working')],

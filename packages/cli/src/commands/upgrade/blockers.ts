@@ -5,6 +5,7 @@ import { formatTime, joined, labelled, lines } from '@perennial/cli-kit/output/f
 import { awaitingApproval } from '@perennial/cli-kit/output/live';
 import type { HeldRollback, SiteBlocker, SiteProgress, SiteUpgrade, Upgrade } from '@perennial/client/client';
 import { oneLine } from '@perennial/domain/text/rules';
+import { hasUnknownResult } from '@perennial/domain/upgrade/site/rules';
 import { openHold } from '@perennial/domain/upgrade/writer-hold/rules';
 import { labelOrId } from '@perennial/messages/labels';
 import { manualStepMessages } from '@perennial/messages/manual-step';
@@ -41,6 +42,10 @@ export const blockedSiteText = (site: Site): string => {
   );
   return joined(' ', site.site, status && `(${status})`);
 };
+
+/** The production sites whose users are offline. Nobody works at the site of a rehearsal. */
+export const offlineLines = (sites: readonly SiteProgress[]): string[] =>
+  sites.flatMap((site) => (site.wave > 0 && site.downSince ? problem(blockedSiteText(site)) : []));
 
 /** The approval was rejected, has expired or could not be opened. */
 const isUnsignable = ({ reasonCode }: SiteBlocker): boolean =>
@@ -80,7 +85,7 @@ export const siteBlockersText = (no: string, site: Site): string => {
   const isUnchanged = site.stage === 'pre-flight' || site.stage === 'backup';
   return lines(
     ...problems,
-    retry(target),
+    hasUnknownResult(site) ? remedy(`retry ${target}`, t('upgrade.remedy.askSite')) : retry(target),
     ...site.blockers.map((one) => accept(target, one)),
     'writerHolds' in site &&
       openHold(site) &&
@@ -89,6 +94,7 @@ export const siteBlockersText = (no: string, site: Site): string => {
     isUnchanged && remedy(`skip ${target}`, t('upgrade.remedy.skip')),
     // During a rollback, `retry` is what restores the old version.
     !isUnchanged && !isRollingBack(site) && remedy(`rollback ${target}`, t('upgrade.remedy.rollback')),
+    hasUnknownResult(site) && remedy(`retry ${target} --run-again`, t('upgrade.remedy.runAgain')),
   );
 };
 

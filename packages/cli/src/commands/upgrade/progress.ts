@@ -47,7 +47,9 @@ const waveLine = ({ number, name, state, sites, dueAt }: WaveProgress): string =
   );
 
 export const renderUpgrade = (run: UpgradeProgress, view: LiveView): string => {
-  const { atWork: sites, waves } = run;
+  const { waves } = run;
+  // Offline sites come first, so that a small screen does not hide them.
+  const sites = run.atWork.toSorted((a, b) => Number(!a.downSince) - Number(!b.downSince));
   const width = Math.min(32, Math.max(0, ...sites.map(({ site }) => widthOf(site))));
   const notes = notesOf(run);
   const room = view.screen ? Math.max(0, view.screen.rows - 4 - notes.length - waves.length) : sites.length;

@@ -32,6 +32,7 @@ import {
   awaitedText,
   awaitedWindow,
   blockerLine,
+  offlineLines,
   siteBlockersText,
   stallLines,
   stallText,
@@ -74,6 +75,7 @@ export const upgradeSheet = (run: UpgradeDetail, active: readonly SiteProgress[]
   const stalls = lines(...stallLines(active));
   const blockers = lines(upgradeBlockersText(run), ...active.map((site) => siteBlockersText(run.no, site)));
   return paragraphs(
+    lines(...offlineLines(active)),
     facts({
       no: run.no,
       title: run.title,

@@ -53,6 +53,7 @@ export const addUpgradeSteps: AddCommands = (upgrade, cli) => {
   command('retry')
     .option('--site <id>')
     .option('--note <text>')
+    .option('--run-again')
     .action((no, { site, ...body }) =>
       site === undefined ? ofUpgrade('retry', no, body) : ofSite('retry', no, site, body),
     );

@@ -166,7 +166,7 @@ export type SiteCheckpoint = {
   isUnrepaired?: true;
   /** The workflow was lost or the writer hold released during this downtime, so others may have written. */
   wasUnattended?: true;
-  /** The step at which the workflow was lost. It keeps its order key, so that the site's journal does not run it twice. */
+  /** A step whose result is unknown. It keeps its order key, so that the site's journal does not run it twice. */
   interrupted?: { name: string; stage: StageRun['stage']; attempt: number };
 };
 
@@ -278,6 +278,8 @@ export const siteEventKinds = [
   'task-cancelled',
   'task-reported',
   'turn-back-escalated',
+  'downtime-overdue',
+  'unreachable-offline',
   'in-service',
   ...siteOutcomes,
 ] as const;
@@ -316,6 +318,20 @@ export const isSiteOver = ({ outcome }: Pick<SiteUpgrade, 'outcome'>): boolean =
 /** Also true while the rollback waits for a window or a person. Accepts the stored and the HTTP form. */
 export const isRollingBack = ({ rollback }: { rollback?: { endedAt?: number | string } }): boolean =>
   rollback !== undefined && rollback.endedAt === undefined;
+
+/** Whether the site is blocked by an installation, a migration or an undo that may or may not have taken effect. */
+export const hasUnknownResult = ({
+  stage,
+  blockers,
+}: {
+  stage: SiteStage;
+  blockers: readonly Pick<Blocker, 'step' | 'verdict'>[];
+}): boolean =>
+  blockers.some(
+    ({ step, verdict }) =>
+      verdict === 'inconclusive' &&
+      (step.startsWith('undo ') || (step.startsWith('run ') && (stage === 'apply' || stage === 'migrate'))),
+  );
 
 /** When users' writes began. */
 export const writtenSince = ({ reopenedAt, stages, openedAt }: SiteUpgrade): number =>

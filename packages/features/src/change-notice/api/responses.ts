@@ -18,6 +18,7 @@ export const changeNoticeSchema = model('ChangeNotice', {
   subject: z.object({ id: z.string(), type: z.enum(['change', 'upgrade']) }),
   content: z.string(),
   impact: z.string(),
+  downtimeMs: z.number().optional(),
   sites: z.array(z.string()),
   rev: z.number(),
 });

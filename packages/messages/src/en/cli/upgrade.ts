@@ -6,6 +6,8 @@ export const upgrade = {
   'upgrade.componentsSince': 'Component changes since {since}',
   'upgrade.wave': 'wave {wave}',
   'upgrade.remedy.retry': 'try again',
+  'upgrade.remedy.askSite': 'take the result from the site; a step that has run is not repeated',
+  'upgrade.remedy.runAgain': 'run the step again, although it may have changed data',
   'upgrade.remedy.accept': 'accept this finding',
   'upgrade.rollingBack': 'rolling back to the old version',
   'upgrade.downSince': 'down since {time}',

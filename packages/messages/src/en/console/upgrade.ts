@@ -19,6 +19,11 @@ export const upgrade = {
   'upgradeForm.when': 'When',
   'upgradeForm.inWindow': 'Next maintenance window',
   'upgradeForm.now': 'Now',
+  'upgradeForm.runAgain': 'Run the step again',
+  'upgradeForm.runAgainHint':
+    'It may already have changed data. Otherwise its result is read from the site, and nothing is repeated.',
+  'upgrade.offline': 'Users are offline',
+  'upgrade.sitesDone': '{done} of {all} sites upgraded',
   'upgradeForm.until': 'Extend until',
 
   'upgrade.awaitingApproval': 'Awaiting approval:',

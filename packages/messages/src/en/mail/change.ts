@@ -2,6 +2,7 @@ export const change = {
   'changeNotice.subject': '[{no}] Change notice: {title}',
   'changeNotice.text':
     'We plan to make the following change: {title}\nSites: {sites}\nImpact: {impact}\nEarliest start: {start}, within the maintenance window agreed for each site.\nPlease acknowledge by {acknowledgeBy}, through your account manager or here:\n{url}',
+  'changeNotice.downtime': 'Downtime: up to {time} at each site',
   'changeCancelled.subject': '[{no}] Change cancelled: {title}',
   'changeCancelled.text':
     'The change that we announced for {start} or later has been cancelled: {title}\nSites: {sites}\nIf it is rescheduled, we will send a new notice.',

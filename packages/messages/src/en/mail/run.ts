@@ -53,6 +53,8 @@ export const run = {
     'Interfaces and jobs of {site} may still be paused, and our engineers have been notified',
   'outcome.withLoss': '{headline}, and data was discarded',
   'outcome.upgrade': 'Upgrade {no}: version {from} to {to}',
+  'outcome.cause':
+    '{cause, select, person {The rollback was requested by our service team.} window {The upgrade did not finish within the maintenance window.} other {A step or a check of the upgrade did not pass.}}',
   'outcome.versionUnknown': 'Its current version is not confirmed.',
   'outcome.findings': 'Some checks ended with warnings or accepted findings. Ask us for the upgrade report.',
   'outcome.unverified':
@@ -72,6 +74,10 @@ export const run = {
   'site.copies': 'The data that it replaced, with any writes since the upgrade began, is in: {locations}',
   'site.failed': '{site} requires manual recovery.',
   'site.blockedOffline': 'Users of {site} are offline, and action is required in the stage "{stage}".',
+  'site.downtime-overdue':
+    '{site} is still offline after its announced downtime. It is in the stage "{stage}", and the customer has been told. Let it finish, or roll it back.',
+  'site.unreachable-offline':
+    '{site} is offline and cannot be reached. It is in the stage "{stage}". Start its agent or restore the connection; the upgrade then continues by itself.',
   'site.copyFailed': 'The safety copy of {site} failed, and its users are offline.',
   'site.copyLate': 'The safety copy of {site} is overdue, and its users are offline.',
   'site.copyWaits':

@@ -370,6 +370,7 @@ export const delivery = {
   'site.syntax': 'Script syntax',
   'site.prerequisites': 'Backup prerequisites',
   'site.tables': 'Access to tables',
+  'site.characterSet': 'Character set of backups',
   'site.agent': 'Site agent',
   'site.tickets': 'Open incidents',
   'draft.mapping': 'Mapping file',

@@ -7,6 +7,7 @@ export const site = {
   'site.noWindow': 'No window in the next year is {duration} long. Extend one, or agree on longer windows.',
   'site.workflowLost': 'Its workflow was lost in the stage {siteStage}. Roll the site back, or retry.',
   'site.lostInRollback': 'Its workflow was lost during the rollback. Retry to complete the rollback.',
+  'site.downtimeOverdue': 'The announced downtime has passed.',
   'site.undecided': 'Nobody decided in time. {why}',
   'site.rollbackHeld':
     'A rollback of this site is held. Sign its loss, fix forward with `retry`, or keep the new version with `keep`.',

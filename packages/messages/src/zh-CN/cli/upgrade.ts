@@ -9,6 +9,8 @@ export const upgrade = {
   'upgrade.componentsSince': '相对 {since} 的组件变化',
   'upgrade.wave': '第 {wave} 批',
   'upgrade.remedy.retry': '重试',
+  'upgrade.remedy.askSite': '从站点读取执行结果，已执行的步骤不会重复执行',
+  'upgrade.remedy.runAgain': '再次执行该步骤（它可能已修改过数据）',
   'upgrade.remedy.accept': '接受该发现项',
   'upgrade.rollingBack': '正在回退到原版本',
   'upgrade.downSince': '自 {time} 起停机',

@@ -5,6 +5,7 @@ export const change = {
   'changeNotice.subject': '[{no}] 变更预告：{title}',
   'changeNotice.text':
     '您好！我们计划对以下站点实施变更：{title}\n站点：{sites}\n影响：{impact}\n最早开始时间：{start}；实际时间在各站点约定的维护窗口内。\n请于 {acknowledgeBy} 前确认收到，可告知您的客户经理，或打开以下链接确认：\n{url}',
+  'changeNotice.downtime': '停机时长：每个站点不超过 {time}',
   'changeCancelled.subject': '[{no}] 变更取消：{title}',
   'changeCancelled.text':
     '您好！此前预告的变更（最早 {start} 开始）已取消：{title}\n站点：{sites}\n如另行安排，我们会重新预告。',

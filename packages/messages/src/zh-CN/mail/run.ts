@@ -54,6 +54,8 @@ export const run = {
   'outcome.writers-held': '{site} 的接口和定时任务可能仍处于暂停状态，已通知我方工程师处理',
   'outcome.withLoss': '{headline}，部分数据已丢弃',
   'outcome.upgrade': '升级单 {no}：由 {from} 升级至 {to}',
+  'outcome.cause':
+    '{cause, select, person {本次回退由我方服务人员发起。} window {升级未能在维护窗口内完成。} other {升级中有步骤或检查未通过，因此回退。}}',
   'outcome.versionUnknown': '当前版本尚未确认。',
   'outcome.findings': '部分检查项存在警告或已接受的问题，详情可向我方索取升级报告。',
   'outcome.unverified': '本次回退未通过验证：有检查项未通过或未能完成，请核对业务数据。',
@@ -69,6 +71,10 @@ export const run = {
   'site.copies': '被替换的数据（含升级开始后的写入）保存在：{locations}',
   'site.failed': '{site} 需人工恢复。',
   'site.blockedOffline': '{site} 仍处于停机状态，“{stage}”阶段需要人工处理。',
+  'site.downtime-overdue':
+    '{site} 已超过预告的停机时长，仍未恢复。当前处于“{stage}”阶段，已通知客户。请等待其完成，或执行回退。',
+  'site.unreachable-offline':
+    '{site} 正在停机，且已失联。当前处于“{stage}”阶段。请启动站点代理或恢复连接，升级随后会自动继续。',
   'site.copyFailed': '{site} 的回退前副本保存失败，用户仍处于停机状态。',
   'site.copyLate': '{site} 的回退前副本超时未完成，用户仍处于停机状态。',
   'site.copyWaits':

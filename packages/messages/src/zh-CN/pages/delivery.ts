@@ -354,6 +354,7 @@ export const delivery = {
   'site.syntax': '脚本语法',
   'site.prerequisites': '备份前提条件',
   'site.tables': '数据表读取权限',
+  'site.characterSet': '备份的字符集',
   'site.agent': '站点代理',
   'site.tickets': '未结故障工单',
   'draft.mapping': '映射文件',

@@ -9,6 +9,7 @@ export const site = {
   'site.noWindow': '未来一年内没有长达 {duration} 的维护窗口，请延长某个窗口，或约定更长的窗口。',
   'site.workflowLost': '其工作流在“{siteStage}”阶段丢失，请回退或重试。',
   'site.lostInRollback': '其工作流在回退过程中丢失，请重试以完成回退。',
+  'site.downtimeOverdue': '已超过预告的停机时长。',
   'site.undecided': '未及时作出决定。{why}',
   'site.rollbackHeld':
     '该站点的回退已挂起。请签署数据损失确认，或修复后用 `retry` 继续，或用 `keep` 保留新版本。',

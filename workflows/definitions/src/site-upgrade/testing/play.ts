@@ -41,7 +41,14 @@ export type Script = (
   record: SiteUpgrade,
 ) => ({ verdict?: Verdict; ms?: number } & Partial<Measurement>) | Error | undefined;
 
-export type Played = { name: string; attempt: number; from: number; to: number; back: boolean };
+export type Played = {
+  name: string;
+  attempt: number;
+  from: number;
+  to: number;
+  back: boolean;
+  isUnknown?: true;
+};
 
 type Options = {
   plan?: UpgradePlan;
@@ -108,7 +115,16 @@ export const play = (options: Options = {}) => {
     const isCut = current.since + ms > current.endsBy;
     const end = isCut ? current.endsBy : current.since + ms;
     const back = record.rollback !== undefined && record.rollback.endedAt === undefined;
-    did.push({ name: action.name, attempt: attemptOf(state, action), from: current.since, to: end, back });
+    const isUnknown = scripted instanceof Error || isCut || verdict === 'inconclusive';
+    const attempt = attemptOf(state, action);
+    did.push({
+      name: action.name,
+      attempt,
+      from: current.since,
+      to: end,
+      back,
+      ...(isUnknown && { isUnknown }),
+    });
     wait(end - now);
     if (state.current?.key !== current.key) return;
     if (scripted instanceof Error) {

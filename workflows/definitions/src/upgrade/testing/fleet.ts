@@ -264,7 +264,8 @@ export const playFleet = ({
       return true;
     }
     const told = statusReportOf(state);
-    const news = told.blocked ? JSON.stringify(told.blocked) : told.status;
+    const news =
+      told.blocked || told.offline ? JSON.stringify([told.status, told.blocked, told.offline]) : told.status;
     if (news === member.told) return false;
     member.told = news;
     if (wave === 0) feed({ type: 'site', told });

@@ -22,8 +22,11 @@ export type SiteCommandBodies = {
   'report': TaskReport;
   /** Before downtime, leaves the site on its version. A blocked site is left for manual handling. */
   'skip': { reason: string };
-  /** Retries the failed step, or restarts a site that has ended. */
-  'retry': { note?: string };
+  /**
+   * Retries the failed step, or restarts a site that has ended. An installation or migration whose result is unknown is
+   * only looked up at the site, unless `runAgain` is set.
+   */
+  'retry': { note?: string; runAgain?: boolean };
   /** Back to the version before. `now`: without waiting for the next window. */
   'rollback': { reason: string; now?: boolean; causedBy?: RollbackParty };
   /** Withdraws a held rollback, and accepts the open findings. */

@@ -9,7 +9,13 @@ const text = (max: number) => z.string().trim().min(1).max(max);
 
 export const siteBodies = {
   'skip': z.strictObject({ reason: reasonText }),
-  'retry': z.strictObject({ note: text(1_000).optional() }),
+  'retry': z.strictObject({
+    note: text(1_000).optional(),
+    runAgain: z
+      .boolean()
+      .optional()
+      .describe('Run an installation or migration again although it may have taken effect'),
+  }),
   'rollback': z.strictObject({
     reason: reasonText,
     causedBy,

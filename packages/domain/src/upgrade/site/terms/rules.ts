@@ -48,6 +48,10 @@ export type SiteTerms = {
   guarded?: true;
   /** A rollback with an accepted finding can end as `rolled-back`. Unset while an older history replays. */
   endsByVersion?: true;
+  /** Downtime is reported and timed, and a retry asks the site for an unknown result. Unset while an older history replays. */
+  watchesDowntime?: true;
+  /** The total of the times that the plan itself gives the stages in which users are offline. */
+  configuredDowntimeMs?: number;
   /** Unset while an older history replays. */
   safetyCopy?: CopyPolicy;
   /** A safety copy is likely to be possible, so windows must have time for it. */
@@ -141,6 +145,11 @@ export const assumedStepMs = ({ stepMs = 5 * minute }: UpgradePlan['rehearsal'])
 
 const longer = (ms: number): number => Math.ceil(1.5 * ms);
 
+const offlineMs = (stages: NonNullable<UpgradePlan['stages']>): number =>
+  Object.entries(stages)
+    .filter(([stage]) => !['pre-flight', 'backup', 'soak'].includes(stage))
+    .reduce((sum, [, { plannedMs }]) => sum + plannedMs, 0);
+
 /** `rehearsed`: the rehearsal's timings, from which planned durations are derived. */
 export const siteTermsOf = (
   {
@@ -198,6 +207,8 @@ export const siteTermsOf = (
     ...manualTermsOf({ recipe, checks, regression, invariants }),
     guarded: true,
     endsByVersion: true,
+    watchesDowntime: true,
+    ...(stages && { configuredDowntimeMs: offlineMs(stages) }),
     safetyCopy: { ...defaultCopyPolicy, ...safetyCopy },
     expectsCopy:
       typeof recipe.backup.run === 'object' ||

@@ -45,11 +45,27 @@ export const runForms = (t: Translate): Record<RunCommand, Form> => ({
   rollback: back(t),
 });
 
-export const siteForms = (t: Translate): Record<SiteAction, Form> => ({
+const siteRetry = (t: Translate, hasUnknownResult: boolean): Form => ({
+  fields: [
+    ...noted(t).fields,
+    {
+      kind: 'flag',
+      name: 'runAgain',
+      label: t('upgradeForm.runAgain'),
+      hint: t('upgradeForm.runAgainHint'),
+      optional: true,
+      when: () => hasUnknownResult,
+    },
+  ],
+  bodyOf: (values) => ({ ...given(values, 'note'), ...(values.runAgain ? { runAgain: true } : {}) }),
+});
+
+/** `hasUnknownResult`: the site is blocked by a step that may have taken effect. */
+export const siteForms = (t: Translate, hasUnknownResult = false): Record<SiteAction, Form> => ({
   'keep': reasoned(t),
   'release-writers': reasoned(t),
   'skip': reasoned(t),
-  'retry': noted(t),
+  'retry': siteRetry(t, hasUnknownResult),
   'rollback': back(t),
   'extend-window': {
     fields: [

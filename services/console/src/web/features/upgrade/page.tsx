@@ -31,6 +31,7 @@ import {
   useUpgradeProgress,
 } from './queries.ts';
 import { UpgradeRisks } from './risks.tsx';
+import { Standing } from './standing.tsx';
 import { Waves } from './waves.tsx';
 
 const Commands = ({ run }: { run: UpgradeDetail }) => {
@@ -86,6 +87,8 @@ export const UpgradePage = () => {
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!run) return <Loading />;
   const waiting = run.approvals.filter(({ state }) => state === 'pending');
+  const isSigned =
+    waiting.length === 0 && upgradePhases.indexOf(run.phase) > upgradePhases.indexOf('approval');
   return (
     <Stack>
       <BackLink to="/upgrades">{t('page.upgrades')}</BackLink>
@@ -125,6 +128,7 @@ export const UpgradePage = () => {
         </TextLink>
         {run.change === undefined ? null : <SubjectLink type="change" id={run.change} />}
       </PageTitle>
+      {progress ? <Standing progress={progress} /> : null}
       {can('upgrade.operate') ? <Commands run={run} /> : null}
       {progress ? (
         <PhaseLine
@@ -134,7 +138,7 @@ export const UpgradePage = () => {
         />
       ) : null}
       <Blockers no={no} blockers={run.blockers} accept={(body, key) => give('accept', body, key)} />
-      <PlanWarnings warnings={run.warnings} />
+      {isSigned ? null : <PlanWarnings warnings={run.warnings} />}
       {waiting.map((approval) => (
         <Text key={approval.no} size="sm">
           {t('upgrade.awaitingApproval')}{' '}
@@ -149,6 +153,7 @@ export const UpgradePage = () => {
         </Text>
       ) : null}
       <Waves run={run} />
+      {isSigned ? <PlanWarnings warnings={run.warnings} /> : null}
       <RevalidationsOf upgrade={no} />
       <UpgradeRisks no={no} />
     </Stack>

@@ -1,7 +1,7 @@
 /** A site's card in its wave, and the dialog with its steps and checks. */
 
 import { Anchor, Badge, Card, Group, Progress, Stack, Text, UnstyledButton } from '@mantine/core';
-import { isRollingBack, siteStages } from '@perennial/domain/upgrade/site/rules';
+import { hasUnknownResult, isRollingBack, siteStages } from '@perennial/domain/upgrade/site/rules';
 import { manualStepMessages } from '@perennial/messages/manual-step';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
@@ -112,7 +112,7 @@ const Whole = ({ no, id }: { no: string; id: string }) => {
   const offered = offeredAt(site).filter((name) =>
     can(name === 'keep' ? 'upgrade.accept' : 'upgrade.operate'),
   );
-  const forms = siteForms(t);
+  const forms = siteForms(t, hasUnknownResult(site));
   return (
     <Stack>
       <Blockers

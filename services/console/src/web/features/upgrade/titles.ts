@@ -22,6 +22,7 @@ const builtInChecks = [
   'site.prerequisites',
   'site.tables',
   'site.agent',
+  'site.characterSet',
 ] as const;
 
 /** The titles that an upgrade's plan gives its steps and checks, by id. */

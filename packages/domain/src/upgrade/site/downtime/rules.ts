@@ -1,6 +1,6 @@
-import type { SiteTerms, StepTerms } from '../site/terms/rules.ts';
+import type { SiteTerms, StepTerms } from '../terms/rules.ts';
 
-/** What a window must hold for a plan with manual steps: the downtime and a rollback. People count with their `timeoutMs`. */
+/** The downtime of an upgrade and its rollback. Scripts count with their estimates, and people with their `timeoutMs`. */
 export const plannedDowntimeMs = (terms: SiteTerms): number => {
   const { backup, drain, stop, snapshot, apply, migrate, manual, expectedMs, assumedMs = 0 } = terms;
   const estimate = (action: string): number => expectedMs[action] ?? assumedMs;
@@ -31,4 +31,13 @@ export const plannedDowntimeMs = (terms: SiteTerms): number => {
     ...times('undo', undone.length < changes.length ? [...undone, snapshot] : undone),
   ];
   return [upgrade, verification, rollback, verification].flat().reduce((sum, ms) => sum + ms, 0);
+};
+
+const minute = 60_000;
+
+/** The longest downtime that customers are told to expect. Undefined before a rehearsal has measured anything. */
+export const announcedDowntimeMs = (terms: SiteTerms): number | undefined => {
+  const { expectedMs, assumedMs, configuredDowntimeMs = 0 } = terms;
+  if (assumedMs === undefined && Object.keys(expectedMs).length === 0) return undefined;
+  return minute * Math.ceil(Math.max(5 * minute, configuredDowntimeMs, plannedDowntimeMs(terms)) / minute);
 };

@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest';
+import { play } from './testing/play.ts';
+
+const losing = (name) => (action) => (action.name === name ? new Error('the agent is silent') : undefined);
+const attemptsOf = (game, name) => game.did.filter((one) => one.name === name).map(({ attempt }) => attempt);
+const isBlocked = (game) => () => game.record().state === 'blocked';
+
+const blockedAt = (name, options) => {
+  const game = play(options);
+  game.start(losing(name), isBlocked(game));
+  return game;
+};
+
+test.each(['run install', 'run schema'])(
+  '%s keeps its order key for as long as its result is unknown',
+  (name) => {
+    const game = blockedAt(name);
+    game.say('retry', {});
+    game.run(losing(name), isBlocked(game));
+    game.say('retry', {});
+    game.run((action) => (action.name === name ? { verdict: 'inconclusive' } : undefined), isBlocked(game));
+    game.say('retry', {});
+    game.run();
+    expect([game.record().outcome, attemptsOf(game, name)]).toEqual(['done', [1, 1, 1, 1]]);
+  },
+);
+
+test('a person can choose to run it again', () => {
+  const game = blockedAt('run schema');
+  game.say('retry', {});
+  game.run(losing('run schema'), isBlocked(game));
+  game.say('retry', { runAgain: true });
+  game.run();
+  expect(attemptsOf(game, 'run schema')).toEqual([1, 1, 3]);
+  expect(game.state().events.findLast(({ kind }) => kind === 'retried').data.runAgain).toBe(true);
+});
+
+test('after a rollback it runs anew, and an undo whose result is unknown is not repeated either', () => {
+  const game = blockedAt('run schema');
+  game.say('retry', {});
+  game.run(losing('run schema'), isBlocked(game));
+  game.say('rollback', { reason: 'the plant needs its system' });
+  game.run(losing('undo install'), isBlocked(game));
+  game.say('retry', {});
+  game.run();
+  expect([game.record().outcome, attemptsOf(game, 'undo install')]).toEqual(['rolled-back', [3, 3]]);
+  game.say('retry', {});
+  game.run();
+  expect(attemptsOf(game, 'run schema').at(-1)).toBe(game.record().attempt);
+});
+
+test('a step that can be repeated gets a new key', () => {
+  const game = blockedAt('run backup');
+  game.say('retry', {});
+  game.run();
+  expect(attemptsOf(game, 'run backup')).toEqual([1, 2]);
+});
