@@ -63,8 +63,8 @@ export const mysqlReader = async (
           resolve([]);
         });
     });
-  // The server's init_connect may have replaced what the driver asked for.
-  await run('SET NAMES utf8mb4, autocommit = 1, sql_select_limit = 18446744073709551615');
+  // The server's init_connect may have replaced what the driver asked for. Users' queries rely on its collation.
+  await run('SET NAMES utf8mb4 COLLATE utf8mb4_unicode_ci, autocommit = 1, sql_select_limit = ~0');
   const isMariadb = (await run('SELECT VERSION()'))[0]?.[0]?.includes('MariaDB');
   await run(
     isMariadb ? `SET max_statement_time = ${timeoutMs / 1_000}` : `SET max_execution_time = ${timeoutMs}`,

@@ -327,11 +327,11 @@ export const hasUnknownResult = ({
   stage: SiteStage;
   blockers: readonly Pick<Blocker, 'step' | 'verdict'>[];
 }): boolean =>
-  blockers.some(
-    ({ step, verdict }) =>
-      verdict === 'inconclusive' &&
-      (step.startsWith('undo ') || (step.startsWith('run ') && (stage === 'apply' || stage === 'migrate'))),
-  );
+  blockers.some(({ step, verdict }) => {
+    if (verdict !== 'inconclusive') return false;
+    if (step.startsWith('run ')) return stage === 'apply' || stage === 'migrate';
+    return step.startsWith('undo ') && !['undo stop', 'undo drain', 'undo snapshot'].includes(step);
+  });
 
 /** When users' writes began. */
 export const writtenSince = ({ reopenedAt, stages, openedAt }: SiteUpgrade): number =>
