@@ -23,117 +23,121 @@ const withNewClient = async () => {
   return { ...(await startOtherMysql('oldestMysql')), bin: newest.bin };
 };
 
-describe.for([
+const servers = [
   { name: 'MariaDB', start: startMariadb, isMissing: mariadbMissing },
   { name: 'MySQL 5.7', start: () => startOtherMysql('oldestMysql'), isMissing: !soak },
   { name: 'MySQL 5.7 with a new client', start: withNewClient, isMissing: !soak, setsDump: true },
   { name: 'MySQL 9.6', start: () => startOtherMysql('newestMysql'), isMissing: !soak, setsDump: true },
-])('$name', ({ name, start, isMissing, setsDump }) => {
-  if (isMissing) return void test.skip('needs its server');
-  let server = {};
-  let admin = {};
-  const url = () => `mysql://erp:pw@127.0.0.1:${server.port}/erp`;
-  const sql = async (text) => (await admin.query(text))[0];
-  const bytes = () =>
-    sql(
-      'SELECT id, hex(name), hex(old), unix_timestamp(at) FROM customer; SHOW TABLES; SELECT hex(c1) FROM wide',
-    );
-  const aSite = async () => {
-    const site = await createScriptSite({
-      DATABASE_URL: url(),
-      ...(server.bin && { PATH: `${server.bin}:/usr/bin:/bin` }),
-    });
-    onTestFinished(site.remove);
-    return site;
-  };
+];
 
-  beforeAll(async () => {
-    server = await start();
-    admin = await createConnection({ uri: server.url(), multipleStatements: true, charset: 'utf8mb4' });
-    await sql(
-      "CREATE USER erp IDENTIFIED BY 'pw'; GRANT ALL ON erp.* TO erp; GRANT ALL ON erp_perennial.* TO erp",
-    );
-  }, 600_000);
-  afterAll(async () => {
-    admin.destroy();
-    await server.stop();
-  });
-  beforeEach(() =>
-    sql(`SET GLOBAL init_connect = '', GLOBAL autocommit = 1, GLOBAL sql_mode = DEFAULT, SESSION innodb_strict_mode = 0;
+for (const { name, start, isMissing, setsDump } of servers)
+  describe.skipIf(isMissing)(name, () => {
+    let server = {};
+    let admin = {};
+    const url = () => `mysql://erp:pw@127.0.0.1:${server.port}/erp`;
+    const sql = async (text) => (await admin.query(text))[0];
+    const bytes = () =>
+      sql(
+        'SELECT id, hex(name), hex(old), unix_timestamp(at) FROM customer; SHOW TABLES; SELECT hex(c1) FROM wide',
+      );
+    const aSite = async () => {
+      const site = await createScriptSite({
+        DATABASE_URL: url(),
+        ...(server.bin && { PATH: `${server.bin}:/usr/bin:/bin` }),
+      });
+      onTestFinished(site.remove);
+      return site;
+    };
+
+    beforeAll(async () => {
+      server = await start();
+      admin = await createConnection({ uri: server.url(), multipleStatements: true, charset: 'utf8mb4' });
+      await sql(
+        "CREATE USER erp IDENTIFIED BY 'pw'; GRANT ALL ON erp.* TO erp; GRANT ALL ON erp_perennial.* TO erp",
+      );
+    }, 600_000);
+    afterAll(async () => {
+      admin.destroy();
+      await server.stop();
+    });
+    beforeEach(() =>
+      sql(`SET GLOBAL init_connect = '', GLOBAL autocommit = 1, GLOBAL sql_mode = DEFAULT, SESSION innodb_strict_mode = 0;
       DROP DATABASE IF EXISTS erp; CREATE DATABASE erp CHARSET utf8mb4; USE erp;
       CREATE TABLE customer (id serial, name varchar(20), old varchar(20) CHARSET gbk, at timestamp NULL);
       INSERT INTO customer VALUES (1, '客户😀𠮷', '批次', '2025-10-26 02:30:00'), (2, 'a\\\\b', 0xaaa1, NULL);
       CREATE TABLE wide (id serial, ${name === 'MariaDB' ? wide : 'c1 text'}); INSERT INTO wide (c1) VALUES ('𠮷')`),
-  );
-
-  test.each([
-    "init_connect = 'SET NAMES utf8'",
-    "init_connect = 'SET NAMES utf8mb4'",
-    'autocommit = 0',
-    `init_connect = "SET NAMES gbk, autocommit = 0, time_zone = '+08:00', sql_mode = 'ANSI,NO_BACKSLASH_ESCAPES,TRADITIONAL'"`,
-  ])('every byte returns with %s', { timeout: 120_000 }, async (setting) => {
-    const site = await aSite();
-    await sql(`SET GLOBAL ${setting}`);
-    // JSON takes the other way of dumping rows.
-    for (const more of [
-      'DO 1',
-      `CREATE TABLE doc (v json, f float); INSERT INTO doc VALUES ('{"n": "客户😀"}', 1)`,
-    ]) {
-      await sql(more);
-      const before = await bytes();
-      await site.must(`${prerequisites}\n(${backup.run})\n${snapshot.run}`);
-      expect(await site.must(restoreCheck.run)).toContain('It also holds the same bytes as erp.');
-      await sql("UPDATE customer SET name = '', old = ''; INSERT INTO wide () VALUES ()");
-      await site.must(snapshot.undo, { PERENNIAL_KEEP_COUNTERS: '1' });
-      expect(await bytes()).toEqual(before);
-    }
-    expect(await sql("SELECT json_unquote(json_extract(v, '$.n')) AS n FROM doc")).toEqual([{ n: '客户😀' }]);
-    const reader = await readerFor(url())(url(), new GuardedSocket({ trusted: true, allow: [] }), 30_000);
-    expect(await reader.runOwn('SELECT name FROM customer WHERE id = 1').finally(reader.close)).toEqual([
-      ['客户😀𠮷'],
-    ]);
-  });
-
-  test('a dump that always loses the same characters fails its test, but later writes do not', async () => {
-    const site = await aSite();
-    await site.must(backup.run);
-    await sql("UPDATE customer SET name = 'new' WHERE id = 2");
-    expect(await site.must(restoreCheck.run)).toMatch(/written since the backup: `customer`$/m);
-    const lossy = (script) => script.replace('--tz-utc "$@"', () => '--tz-utc "$@" | sed s/😀/?/');
-    await site.must(lossy(backup.run));
-    await expect(site.must(lossy(restoreCheck.run))).rejects.toThrow(
-      /does not hold the bytes of these tables: `customer`$/,
     );
-  });
 
-  test('a session that does not take its settings stops the step', async () => {
-    const site = await aSite();
-    const ignoring = backup.run.replace("time_zone = '+00:00', autocommit = 1", 'autocommit = 0');
-    await expect(site.must(ignoring)).rejects.toThrow('did not take its settings');
-  });
-
-  test.skipIf(setsDump)(
-    'a server that mysqldump cannot read exactly is refused, with the remedy',
-    async () => {
+    test.each([
+      "init_connect = 'SET NAMES utf8'",
+      "init_connect = 'SET NAMES utf8mb4'",
+      'autocommit = 0',
+      `init_connect = "SET NAMES gbk, autocommit = 0, time_zone = '+08:00', sql_mode = 'ANSI,NO_BACKSLASH_ESCAPES,TRADITIONAL'"`,
+    ])('every byte returns with %s', { timeout: 120_000 }, async (setting) => {
       const site = await aSite();
-      await sql("SET GLOBAL init_connect = 'SET sql_select_limit = 1'");
-      await expect(site.must(prerequisites)).rejects.toThrow(/cannot save erp exactly. Remove/);
-      await sql("SET GLOBAL init_connect = 'SET NAMES latin1'");
-      await site.must(prerequisites);
-      await sql('CREATE TABLE 批次 (id int)');
-      await expect(site.must(prerequisites)).rejects.toThrow(/cannot save erp exactly. Remove/);
-    },
-  );
+      await sql(`SET GLOBAL ${setting}`);
+      // JSON takes the other way of dumping rows.
+      for (const more of [
+        'DO 1',
+        `CREATE TABLE doc (v json, f float); INSERT INTO doc VALUES ('{"n": "客户😀"}', 1)`,
+      ]) {
+        await sql(more);
+        const before = await bytes();
+        await site.must(`${prerequisites}\n(${backup.run})\n${snapshot.run}`);
+        expect(await site.must(restoreCheck.run)).toContain('It also holds the same bytes as erp.');
+        await sql("UPDATE customer SET name = '', old = ''; INSERT INTO wide () VALUES ()");
+        await site.must(snapshot.undo, { PERENNIAL_KEEP_COUNTERS: '1' });
+        expect(await bytes()).toEqual(before);
+      }
+      expect(await sql("SELECT json_unquote(json_extract(v, '$.n')) AS n FROM doc")).toEqual([
+        { n: '客户😀' },
+      ]);
+      const reader = await readerFor(url())(url(), new GuardedSocket({ trusted: true, allow: [] }), 30_000);
+      expect(await reader.runOwn('SELECT name FROM customer WHERE id = 1').finally(reader.close)).toEqual([
+        ['客户😀𠮷'],
+      ]);
+    });
 
-  test('the scripts and copies of an earlier release are reported only where they lose characters', async () => {
-    const site = await aSite();
-    await site.must(`(${backup.run})\n${snapshot.run}\nrm "$home/$name/session"`);
-    const reported = async () => [
-      await site.must(testOlderSessions),
-      (await site.must(prerequisites)).match(/WARNING.*/)?.[0],
-    ];
-    if (!name.includes('new client')) expect(await reported()).toEqual(['exact', undefined]);
-    await sql("SET GLOBAL init_connect = 'SET NAMES utf8'");
-    expect(await reported()).toEqual(['lossy', expect.stringMatching(/characters: \S+U-1\/snapshot-1$/)]);
+    test('a dump that always loses the same characters fails its test, but later writes do not', async () => {
+      const site = await aSite();
+      await site.must(backup.run);
+      await sql("UPDATE customer SET name = 'new' WHERE id = 2");
+      expect(await site.must(restoreCheck.run)).toMatch(/written since the backup: `customer`$/m);
+      const lossy = (script) => script.replace('--tz-utc "$@"', () => '--tz-utc "$@" | sed s/😀/?/');
+      await site.must(lossy(backup.run));
+      await expect(site.must(lossy(restoreCheck.run))).rejects.toThrow(
+        /does not hold the bytes of these tables: `customer`$/,
+      );
+    });
+
+    test('a session that does not take its settings stops the step', async () => {
+      const site = await aSite();
+      const ignoring = backup.run.replace("time_zone = '+00:00', autocommit = 1", 'autocommit = 0');
+      await expect(site.must(ignoring)).rejects.toThrow('did not take its settings');
+    });
+
+    test.skipIf(setsDump)(
+      'a server that mysqldump cannot read exactly is refused, with the remedy',
+      async () => {
+        const site = await aSite();
+        await sql("SET GLOBAL init_connect = 'SET sql_select_limit = 1'");
+        await expect(site.must(prerequisites)).rejects.toThrow(/cannot save erp exactly. Remove/);
+        await sql("SET GLOBAL init_connect = 'SET NAMES latin1'");
+        await site.must(prerequisites);
+        await sql('CREATE TABLE 批次 (id int)');
+        await expect(site.must(prerequisites)).rejects.toThrow(/cannot save erp exactly. Remove/);
+      },
+    );
+
+    test('the scripts and copies of an earlier release are reported only where they lose characters', async () => {
+      const site = await aSite();
+      await site.must(`(${backup.run})\n${snapshot.run}\nrm "$home/$name/session"`);
+      const reported = async () => [
+        await site.must(testOlderSessions),
+        (await site.must(prerequisites)).match(/WARNING.*/)?.[0],
+      ];
+      if (!name.includes('new client')) expect(await reported()).toEqual(['exact', undefined]);
+      await sql("SET GLOBAL init_connect = 'SET NAMES utf8'");
+      expect(await reported()).toEqual(['lossy', expect.stringMatching(/characters: \S+U-1\/snapshot-1$/)]);
+    });
   });
-});

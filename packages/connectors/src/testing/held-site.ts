@@ -4,12 +4,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
-import { preamble, readUrl } from '@perennial/domain/site-data/scripts/common';
 import { blockersScript } from '@perennial/domain/site-data/scripts/hold-sessions';
-import { mysql } from '@perennial/domain/site-data/scripts/mysql';
-import { postgresql } from '@perennial/domain/site-data/scripts/postgresql';
 import { writersIn } from '@perennial/domain/upgrade/writer-hold/output';
-import { holdSteps } from '@perennial/domain/upgrade/writer-hold/steps';
+import { connecting, holdSteps } from '@perennial/domain/upgrade/writer-hold/steps';
 import { onTestFinished } from 'vitest';
 import { readerFor } from '../probe/sql.ts';
 import { GuardedSocket } from '../sql/guarded-socket.ts';
@@ -47,7 +44,6 @@ export const heldSite = (engine: DatabaseEngine, url: string, databases: string[
       writersIn(bash(script, { ...usual, ...env })).writers.map(({ state, name, why = '' }) =>
         `${state} ${name.replace(/@\S*| #.*/g, '')} ${why}`.trim(),
       );
-  const connect = [preamble, readUrl, { mysql, postgresql }[engine].connect, 'db_connect'];
   return {
     bash,
     hold: running(step?.run),
@@ -57,7 +53,7 @@ export const heldSite = (engine: DatabaseEngine, url: string, databases: string[
     ),
     release: running(step?.undo),
     endTransactions: running(sessions?.run),
-    blockers: running([...connect, blockersScript[engine], 'db_blockers "$db"'].join('\n')),
+    blockers: running([...connecting(engine), blockersScript[engine], 'db_blockers "$db"'].join('\n')),
     survey: async (): Promise<string[]> => {
       const reader = await readerFor(url)(url, new GuardedSocket({ trusted: true, allow: [] }), 30_000);
       const { items, unknown } = await readWriters(reader.runOwn, engine, databases).finally(reader.close);

@@ -22,16 +22,13 @@ export const scriptFindings = (
 ): PlanFinding[] => {
   if (!recipe) return [];
   const findings: PlanFinding[] = [];
-  const steps = recipeSteps(recipe)
-    .map(scriptedStep)
-    .flatMap(({ id, run, undo }) => (hidesFailures(run) || hidesFailures(undo) ? id : []));
+  const scripts = recipeSteps(recipe).map(scriptedStep);
+  const steps = scripts.flatMap(({ id, run, undo }) => (hidesFailures(run) || hidesFailures(undo) ? id : []));
   if (version === 1 && steps.length > 0)
     findings.push(warning('/version', 'shell', msg('data.laxShell', { steps }), msg('data.laxShellRemedy')));
   if (!recipe.drain && !recipe.stop && recipe.snapshot)
     findings.push(warning('/recipe', 'drain', msg('data.noDrain'), msg('data.noDrainRemedy')));
-  const needFiles = recipeSteps(recipe)
-    .map(scriptedStep)
-    .flatMap(({ id, run }) => (readsArtefact.test(run) ? id : []));
+  const needFiles = scripts.flatMap(({ id, run }) => (readsArtefact.test(run) ? id : []));
   if (version === 2 && release?.artefacts.length === 0 && needFiles.length > 0)
     findings.push(
       error(

@@ -23,7 +23,8 @@ const matchesIn = (text: string, pattern: RegExp): string =>
 
 const configurationFile = /(?<![\w./-])[\w./-]*\.(cnf|conf|cfg|ini|env|properties|ya?ml|toml|json|xml|sh)\b/g;
 
-const connecting = (engine: DatabaseEngine): string[] => [
+/** The start of a script that uses the site's database. */
+export const connecting = (engine: DatabaseEngine): string[] => [
   preamble,
   readUrl,
   { mysql, postgresql }[engine].connect,

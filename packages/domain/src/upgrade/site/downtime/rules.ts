@@ -35,7 +35,7 @@ export const plannedDowntimeMs = (terms: SiteTerms): number => {
 
 const minute = 60_000;
 
-/** The longest downtime that customers are told to expect. Undefined before a rehearsal has measured anything. */
+/** The longest downtime announced to customers. Undefined before a rehearsal has measured anything. */
 export const announcedDowntimeMs = (terms: SiteTerms): number | undefined => {
   const { expectedMs, assumedMs, configuredDowntimeMs = 0 } = terms;
   if (assumedMs === undefined && Object.keys(expectedMs).length === 0) return undefined;
