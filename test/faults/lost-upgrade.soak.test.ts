@@ -148,7 +148,9 @@ describe.skipIf(!systemPostgres)('a lost workflow', { timeout: 900_000 }, () => 
       if (isWaveStopped)
         await reaches('', { state: 'blocked', blockers: [{ reason: `${site}: Cancelled in Temporal.` }] });
       else await reaches('', { state: isUpgraded ? 'closed' : 'aborted', sites: { open: 0 } });
-      expect([await log(site), await log(staging)]).toEqual([isUpgraded ? upgraded : undone, undone]);
+      expect([await log(site), await log(staging)]).toEqual(
+        isUpgraded ? [upgraded, [...undone, ...upgraded]] : [undone, undone],
+      );
       expect(await sh(site, `psql -Atc "SELECT to_regclass('by_qty')"`)).toBe(isUpgraded ? 'by_qty' : '');
     },
   );

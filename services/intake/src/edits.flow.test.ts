@@ -23,7 +23,7 @@ const commands = `
   approve assess assign attach-clock authorisation begin-execution break-glass bulk cancel cc challenge
   check check-in check-out checklist choose close confirm confirm-outage consent cutover deactivate decline
   delegate delete destroy discard dismiss dispute done draft draft-target edited effect email end erase
-  correct refile
+  correct refile postpone
   execute extend-window feed finish-hypercare fix handover hold import introspect invite keep link log
   log-work major-incident mark-read measure merge oversight pause preview priority propose-again propose-fix
   prove publish quarterly query reactivate read recall record-consent record-customer-message release remove

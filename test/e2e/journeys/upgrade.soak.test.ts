@@ -126,6 +126,7 @@ test('watched to its end, and reported', { timeout: 300_000 }, async () => {
   expect(report.state).toBe('closed');
   expect(report.phases.map(({ phase }) => phase)).toEqual(upgradePhases);
   expect(report.rehearsal?.rollback).toMatchObject({ cause: 'rehearsed', verdict: 'passed' });
+  expect(report.staging).toMatchObject({ state: 'done', version: '1.3.0' });
   expect(report.approvals).toMatchObject([
     { gate: 'plan', planHash: report.planHash, signatures: [{ role: 'qa' }, { role: 'lead' }] },
     { gate: 'pass-freeze', planHash: report.planHash, signatures: [{ role: 'qa' }, { role: 'lead' }] },

@@ -48,5 +48,5 @@ export const completeUpgrade = async (world: World): Promise<void> => {
   await expect
     .poll(() => world.call('GET', run), { ...longWait, interval: 1_000 })
     .toMatchObject({ state: 'closed' });
-  expect([await erp.versionOf('production'), await erp.versionOf('staging')]).toEqual([version, '8.1']);
+  expect([await erp.versionOf('production'), await erp.versionOf('staging')]).toEqual([version, version]);
 };

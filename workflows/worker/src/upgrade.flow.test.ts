@@ -105,6 +105,26 @@ test('a site that fails is turned back and stops its wave; taken up again it let
   expect(u.run()?.sites).toMatchObject({ 'done': 1, 'rolled-back': 1 });
 });
 
+test('staging follows while a site is postponed, and goes back with the whole upgrade', async () => {
+  const u = await world.open(
+    ['a', 'b'],
+    aPlan({ waves: [{ name: 'all', take: { rest: true }, parallel: 2 }] }),
+  );
+  world.script.letStagingFollow(u.no);
+  const postponed = Promise.withResolvers<undefined>();
+  world.script.on(({ no, site }) => (no === u.no && site === 'a' ? postponed.promise : undefined));
+  await u.say('start', {});
+  await u.sign();
+  await u.until('its site to begin', () => u.asked('a').length > 0);
+  await u.sayTo('a', 'postpone', { startsAt: Date.now() + 700 * day });
+  postponed.resolve(undefined);
+  await u.until('staging to follow', () => u.site('staging')?.outcome === 'done');
+  await u.say('rollback', { reason: 'prices are wrong', now: true });
+  expect(await u.handle.result()).toEqual({ no: u.no, outcome: 'rolled-back' });
+  await u.until('staging to go back', () => u.site('staging')?.outcome === 'rolled-back');
+  expect(u.asked('a')).toEqual(['pre-flight']);
+});
+
 test('a store that is away for a while costs a site nothing but time', async () => {
   const site = await world.openSite(aPlan({ soakMs: day }));
   await waitFor('the site to soak', () => site.record()?.stage === 'soak');

@@ -14,6 +14,7 @@ const site = z.looseObject({
 });
 const shape = z.looseObject({
   reported: z.array(site),
+  staging: site.optional(),
   rollbacks: z.object({ attempted: z.number(), verified: z.number(), successPct: z.number().nullable() }),
 });
 export type Report = z.output<typeof shape>;
@@ -56,8 +57,8 @@ export const fileReport = async (
   await writeFile(file, `${JSON.stringify(report, null, 2)}\n`);
   const differing: string[] = [];
   for (const place of places) {
-    const reported = report.reported.find((one) => one.site === place.id);
-    // The staging site is none of the waves: it was there and back.
+    const reported = [...report.reported, report.staging].find((one) => one?.site === place.id);
+    // A staging site that did not follow the rollout was only rehearsed.
     differing.push(...(await differencesAt(session, place, reported ? reported.version : '1.0.0')));
   }
   return { report, differing };

@@ -28,6 +28,7 @@ const reportedSite = z.object({
 });
 const reportSchema = z.object({
   rehearsal: reportedSite,
+  staging: reportedSite.optional(),
   reported: z.array(reportedSite),
   rollbacks: z.object({ verified: z.int() }),
   losses: z.array(lossSchema),
@@ -124,20 +125,22 @@ const confirmLoss = async (
 export const confirmUpgrade = async (world: World, no: string, original: Original): Promise<void> => {
   const { server, people, staging, suzhou, wuxi, ningbo } = world;
   await perennial(people.lead, 'upgrade', 'report', no);
-  const { rehearsal, reported, rollbacks, losses } = await people.lead.call(
-    'GET',
-    `/v1/upgrades/${no}/report`,
-    reportSchema,
-  );
+  const {
+    rehearsal,
+    staging: followed,
+    reported,
+    rollbacks,
+    losses,
+  } = await people.lead.call('GET', `/v1/upgrades/${no}/report`, reportSchema);
   const restored: TrytonSite[] = [];
   for (const site of [staging, suzhou, wuxi, ningbo]) {
     const { id, database } = site;
-    const outcome = [rehearsal, ...reported].find((one) => one.site === id);
+    const outcome = [followed ?? rehearsal, ...reported].find((one) => one.site === id);
     const { state, version } = outcome ?? {};
     const { evidence = '' } = (outcome?.rollback ?? outcome)?.comparison ?? {};
     const isOld = String(await server.sql(database, columns)) === original.columns;
     if (isOld && site !== staging) restored.push(site);
-    confirm(`${id}: outcome`, state, site === ningbo ? 'done' : 'rolled-back');
+    confirm(`${id}: outcome`, state, site === ningbo || site === staging ? 'done' : 'rolled-back');
     confirm(`${id}: running version`, version, await runningVersion(site));
     confirm(`${id}: version of the schema`, version, isOld ? oldVersion : newVersion);
     confirm(`${id}: stock moves by lot`, original.stock, await server.sql(database, stock));

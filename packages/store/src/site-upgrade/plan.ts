@@ -1,7 +1,7 @@
 import type { FlowEvent } from '@perennial/domain/flow/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { plannedSite } from '@perennial/domain/upgrade/site/planned';
-import type { SiteEventKind, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { isRehearsal, type SiteEventKind, type SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { appendAudit } from '../audit/append.ts';
 import type { StoreContext } from '../core/context.ts';
 import { flowEntries } from '../flow/entries.ts';
@@ -42,7 +42,7 @@ const changeOf = (
   const data = { wave: site?.wave ?? 0, plan: planHash };
   if (!old) return site && moved(plannedSite({ ...site, ...named }, at), 'planned', at, { data });
   // A finished rehearsal site is replanned, so that each rehearsal uses the current plan.
-  const isBound = old.state !== 'planned' && !(old.wave === 0 && old.outcome !== undefined);
+  const isBound = old.state !== 'planned' && !(isRehearsal(old) && old.outcome !== undefined);
   if (isBound) return undefined;
   if (!site) return moved({ ...old, state: 'skipped', outcome: 'skipped' }, 'skipped', at, { reason });
   const isSame = old.planHash === planHash && old.wave === site.wave && old.from === site.from;

@@ -62,7 +62,7 @@ export interface SiteUpgradeRepository {
   list(
     scope: Scope,
     upgrade: string,
-    filter: { wave?: number; state?: SiteState; limit: number; cursor?: string },
+    filter: { wave?: number; state?: SiteState; isPostponed?: true; limit: number; cursor?: string },
   ): Promise<Page<SiteUpgrade>>;
   /** Scope-free, for activities. Replaces evidence of the same action and attempt. */
   noteEvidence(of: SiteOf, evidence: SiteEvidence): Promise<void>;

@@ -79,7 +79,7 @@ export const siteUpgradeRepository = (store: StoreContext, meter: Meter): SiteUp
       const found = await rows.siteUpgrades.find({ tenant, site }).toArray();
       return found.map(({ record }) => record).sort((a, b) => b.openedAt - a.openedAt);
     },
-    async list(scope, upgrade, { wave, state, limit, cursor }) {
+    async list(scope, upgrade, { wave, state, isPostponed, limit, cursor }) {
       const own = reach(scope, 'upgrade.read');
       if (!own) return { items: [] };
       const after = textCursor(cursor);
@@ -89,6 +89,7 @@ export const siteUpgradeRepository = (store: StoreContext, meter: Meter): SiteUp
           upgrade,
           ...(wave === undefined ? {} : { wave }),
           ...(state === undefined ? {} : { state }),
+          ...(isPostponed && { open: true, 'record.postponedTo': { $exists: true } }),
           ...(after === undefined ? {} : { position: { $gt: after } }),
         },
         sort: { position: 1, _id: 1 },

@@ -1,6 +1,10 @@
+import type { NoticeText } from '@perennial/compose/notice';
 import { customerOutcomeOf, finalLossOf, siteOutcomeText } from '@perennial/compose/site-outcome';
+import { siteSlotText } from '@perennial/compose/site-slot';
 import { systemActor } from '@perennial/domain/scope/rules';
 import type { SiteEvent, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { nextSlot } from '@perennial/features/upgrade/queries/slot';
+import type { Locale } from '@perennial/messages/translate';
 import { notify, type Recipient } from '@perennial/store/delivery/notify';
 import { changeRecipients, ownersOf } from '@perennial/store/delivery/recipients';
 import type { Delivery } from '@perennial/store/ports';
@@ -8,17 +12,54 @@ import type { SiteDeps } from './deps.ts';
 
 const addressOf = ({ id, contacts }: Recipient): string => contacts?.email?.toLowerCase() ?? id;
 
-/** Notifies the recipients of change notices of an outcome at their production site, and the owners of a loss. */
+type Mail = {
+  key: string;
+  toOwners?: boolean;
+  text: (named: SiteUpgrade, reader: { locale: Locale; timeZone: string }) => NoticeText;
+};
+
+const outcomeMail = (record: SiteUpgrade, events: readonly SiteEvent[]): Mail | undefined => {
+  const outcomes = events.flatMap((event) => customerOutcomeOf(event, record) ?? []);
+  const outcome = outcomes.includes('kept') ? 'kept' : outcomes.at(-1);
+  return (
+    outcome && {
+      // Once for each downtime: a site can be blocked repeatedly, and ends again when a rollback is withdrawn.
+      key: `${outcome}-${record.downtimeMs}`,
+      toOwners: finalLossOf(record) !== undefined || outcome === 'kept',
+      text: (named, reader) => siteOutcomeText(outcome, named, reader),
+    }
+  );
+};
+
+const slotMail = async (
+  store: SiteDeps['store'],
+  record: SiteUpgrade,
+  events: readonly SiteEvent[],
+): Promise<Mail | undefined> => {
+  const event = events.findLast(
+    ({ kind, data }) => kind === 'postponed' || (kind === 'retried' && data.restarts),
+  );
+  if (!event || record.wave === 0 || record.outcome !== undefined) return undefined;
+  const { kind, data, at, seq } = event;
+  const cause = kind === 'postponed' ? kind : 'retried';
+  const slot = await nextSlot(store, record, at);
+  if (typeof data.startsAt === 'number') slot.startsAt = data.startsAt;
+  return {
+    key: `${cause}-slot-${seq}`,
+    text: (named, reader) => siteSlotText({ cause, ...slot }, named, reader),
+  };
+};
+
+/** Notifies the recipients of change notices of an outcome or a new start at their production site, and the owners of a loss. */
 export const customerMail = async (
   store: SiteDeps['store'],
   record: SiteUpgrade,
   events: readonly SiteEvent[],
   now: number,
 ): Promise<Delivery[]> => {
-  const outcomes = events.flatMap((event) => customerOutcomeOf(event, record) ?? []);
-  const outcome = outcomes.includes('kept') ? 'kept' : outcomes.at(-1);
-  if (!outcome) return [];
-  const { tenant, upgrade, workflow, downtimeMs, seq } = record;
+  const mail = (await slotMail(store, record, events)) ?? outcomeMail(record, events);
+  if (!mail) return [];
+  const { tenant, upgrade, workflow, seq } = record;
   const scope = { tenant, actor: systemActor, requestId: upgrade };
   const [customer, site] = await Promise.all([
     store.registers.get(scope, 'customers', record.customer),
@@ -27,11 +68,10 @@ export const customerMail = async (
   if (!customer || !site || site.staging) return [];
   const recipients = [
     ...(await changeRecipients(store, scope, customer, [site])),
-    ...(finalLossOf(record) || outcome === 'kept' ? await ownersOf(store, scope, customer.id) : []),
+    ...(mail.toOwners ? await ownersOf(store, scope, customer.id) : []),
   ];
   return notify({
-    // Once for each downtime: a site can be blocked repeatedly, and ends again when a rollback is withdrawn.
-    id: `${workflow.id}/${outcome}-${downtimeMs}`,
+    id: `${workflow.id}/${mail.key}`,
     tenant,
     customer: customer.id,
     about: upgrade,
@@ -39,7 +79,6 @@ export const customerMail = async (
     event: 'change-notice',
     now,
     to: [...new Map(recipients.map((one) => [addressOf(one), one])).values()],
-    text: ({ locale }) =>
-      siteOutcomeText(outcome, { ...record, site: site.name }, { locale, timeZone: site.timeZone }),
+    text: ({ locale }) => mail.text({ ...record, site: site.name }, { locale, timeZone: site.timeZone }),
   });
 };

@@ -55,6 +55,18 @@ const replaced = async (
   return [{ id: 'site.plan', verdict: 'failed', ...evidence, tookMs: 0, isBinding: true }];
 };
 
+/** A stopped wave holds back only the waves after it, so a postponed site must look itself. */
+const stoppedMeanwhile = async (
+  { store }: SiteDeps,
+  { tenant, upgrade }: Bounded,
+): Promise<Observation[]> => {
+  const run = await store.upgrades.get({ tenant, actor: systemActor, requestId: upgrade }, upgrade);
+  const wave = run?.waves.find(({ number }) => run.blockers.some(({ step }) => step === `wave ${number}`));
+  if (!wave) return [];
+  const evidence = asEvidence(msg('upgrade.laterWaveStopped', { wave: wave.name }));
+  return [{ id: 'site.plan', verdict: 'failed', ...evidence, tookMs: 0 }];
+};
+
 /** A withdrawn release must not be installed at further sites. */
 const withdrawn = async (
   { store }: SiteDeps,
@@ -105,6 +117,7 @@ export const preflight =
           ...(await deliverAll(deps, site)),
           ...(await withdrawn(deps, of, plan)),
           ...(record.wave === 0 ? [] : [await tickets(deps, of), ...(await replaced(deps, of))]),
+          ...(record.wasPostponed ? await stoppedMeanwhile(deps, of) : []),
           ...first,
           ...(await connectionsAgree(deps, site)),
           ...(fixed ? [coverageObservation(site, fixed)] : []),

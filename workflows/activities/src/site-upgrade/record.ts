@@ -11,8 +11,8 @@ import { systemActor } from '@perennial/domain/scope/rules';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import { copiedSite, rehearsalId } from '@perennial/domain/upgrade/rehearsal/rules';
 import { renewalOf } from '@perennial/domain/upgrade/site/renewal/renew';
-import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
-import { siteTermsOf, termsOf } from '@perennial/domain/upgrade/site/terms/rules';
+import { isRehearsal, type SiteEvent, type SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { followingTerms, siteTermsOf, termsOf } from '@perennial/domain/upgrade/site/terms/rules';
 import { outcomeOf, storedApprovals } from '@perennial/features/recovery/stored-approvals';
 import { refreshSite } from '@perennial/features/revalidation/actions/refresh';
 import { asText, msg, type Text } from '@perennial/messages/message';
@@ -43,14 +43,16 @@ const readSite =
     if (!stored) throw missing(`the plan ${record.planHash} of ${upgrade} is not in the store`);
     const rehearsedBy = async ({ rehearsal }: UpgradePlan): Promise<SiteUpgrade | undefined> =>
       record.wave === 0 ? undefined : store.siteUpgrades.get(scope, upgrade, rehearsalId(rehearsal));
-    const terms = siteTermsOf(stored.plan, await rehearsedBy(stored.plan));
+    let terms = siteTermsOf(stored.plan, await rehearsedBy(stored.plan));
     if (copiedSite(site)) terms.scratch = stored.plan.recipe.scratch?.map(termsOf) ?? [];
     if (record.wave === 0 && hasWritingProbes(stored.plan, record)) terms.testsWrite = true;
+    if (record.rehearsed) terms = followingTerms(terms);
     if (record.outcome === undefined)
       return { record, terms, approvals: (await storedApprovals(store, record)).map(outcomeOf) };
     const run = await store.upgrades.get(scope, upgrade);
     const now = run && (await store.upgrades.plan(tenant, run.planHash));
     if (!run || !now) throw missing(`${upgrade} or its plan is not in the store`);
+    if (record.wave === 0 && run.staging === 'stays' && !copiedSite(site)) terms.followsOnRetry = true;
     const { ring } = (await store.registers.get(scope, 'sites', site)) ?? {};
     const rehearsed = await rehearsedBy(now.plan);
     const renewal = renewalOf(record, {
@@ -96,6 +98,12 @@ const windowOf =
     return window ? { window } : {};
   };
 
+/** A rehearsal's rollback is expected, and so is the staging site's success afterwards. */
+const isNewsForStaff = ({ kind, data }: SiteEvent, record: SiteUpgrade): boolean =>
+  isRehearsal(record)
+    ? data.step === interruptedStep
+    : isNotifiedSiteEvent(kind) && (record.wave > 0 || kind !== 'done');
+
 /** Writes a site's read model, events and notifications. Retried through a store outage. */
 const projectSite =
   (deps: SiteRecordDeps): SiteRecordActivities['projectSite'] =>
@@ -104,12 +112,9 @@ const projectSite =
     const { store, origin, now } = deps;
     const { tenant, customer, upgrade, workflow } = record;
     const alerts = events.filter(isUrgentSiteEvent);
-    // A rehearsal's rollback is expected, so only the loss of its workflow is notified.
     const notified = events
       .filter((event) => !isUrgentSiteEvent(event))
-      .filter(({ kind, data }) =>
-        record.wave === 0 ? data.step === interruptedStep : isNotifiedSiteEvent(kind),
-      );
+      .filter((event) => isNewsForStaff(event, record));
     const scope = { tenant, actor: systemActor, requestId: upgrade };
     const run = notified.length + alerts.length === 0 ? undefined : await store.upgrades.get(scope, upgrade);
     const about = { tenant, customer, no: upgrade, workflowId: workflow.id, author: run?.author.id ?? '' };

@@ -139,7 +139,7 @@ const runProtocol = async (
 export const testRequirements = async (deps: SiteDeps, site: OpenSite): Promise<Observation[]> => {
   const since = Date.now();
   const planned = probesOf(site.plan, site.record).filter((one) => canRun(site, one));
-  if (planned.length === 0) return [];
+  if (planned.length === 0 || site.record.rehearsed) return [];
   const probed = await (site.record.wave === 0 ? rehearse : runProtocol)(deps, site, planned);
   return probed.length === 0 ? [] : [observationOf(probed, since)];
 };

@@ -1,4 +1,5 @@
 import type { UpgradeStepActivities } from '@perennial/definitions/upgrade/activities';
+import { checkStaging } from './check-staging.ts';
 import { giveNotice } from './give-notice.ts';
 import { judgeRehearsal } from './judge-rehearsal.ts';
 import { planSites } from './plan-sites.ts';
@@ -10,5 +11,6 @@ export const upgradeSteps = (deps: ScratchDeps): UpgradeStepActivities => ({
   judgeRehearsal: judgeRehearsal(deps),
   removeScratch: removeScratch(deps),
   giveNotice: giveNotice(deps),
+  checkStaging: checkStaging(deps),
   reviewUpgrade: reviewUpgrade(deps),
 });

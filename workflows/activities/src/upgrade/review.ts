@@ -1,5 +1,5 @@
 import type { UpgradeStepActivities } from '@perennial/definitions/upgrade/activities';
-import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { isRehearsal, type SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { fromField, labelled, msg, type Text } from '@perennial/messages/message';
 import { capped, clippedEvidence } from '../flow/capped.ts';
 import type { UpgradeDeps } from './deps.ts';
@@ -16,7 +16,7 @@ export const reviewUpgrade =
   (deps: UpgradeDeps): UpgradeStepActivities['reviewUpgrade'] =>
   async (of) => {
     const { sites: all } = await openUpgrade(deps, of);
-    const sites = all.filter(({ wave }) => wave > 0);
+    const sites = all.filter((site) => !isRehearsal(site));
     mustHaveEnded(sites);
     const left = sites.flatMap((site) => {
       const why = whyOpen(site);

@@ -4,6 +4,7 @@ import type { PlanWarnings } from '@perennial/domain/upgrade/check/warnings';
 import { allNames } from '@perennial/domain/upgrade/data/names';
 import { hasInstructions } from '@perennial/domain/upgrade/manual/scripted';
 import { plannedDowntimeMs } from '@perennial/domain/upgrade/site/downtime/rules';
+import { asRehearsed } from '@perennial/domain/upgrade/site/rules';
 import { siteTermsOf } from '@perennial/domain/upgrade/site/terms/rules';
 import { costOfWork } from '@perennial/features/entitlement/queries/cost-of-work';
 import { everyItem } from '@perennial/store/every-item';
@@ -42,7 +43,7 @@ export const upgradeFacts = async (
       ? plannedDowntimeMs(
           siteTermsOf(
             plan,
-            all.find(({ wave }) => wave === 0),
+            all.map(asRehearsed).find(({ wave }) => wave === 0),
           ),
         )
       : undefined,

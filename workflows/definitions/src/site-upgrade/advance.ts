@@ -7,6 +7,7 @@ import { type Action, isDown, letsUsersIn, nextAction, upgradeActions } from './
 import { block, type Draft } from './draft.ts';
 import { end } from './end.ts';
 import { endReopening, guardEarlierRollback, requestRollback } from './hold.ts';
+import { endPostponement } from './postpone.ts';
 import { endRollback, forgetChanges, startOver } from './rollback.ts';
 import { scheduleCopy } from './safety-copy.ts';
 import type { WorkflowState } from './state.ts';
@@ -71,6 +72,7 @@ const begin = (draft: Draft, action: Action): void => {
   // Holding again does not take the site back to an earlier stage.
   const keepsStage = action.does === 'hold' && action.stage === 'drain' && state.done.includes('invariants');
   if (action.does !== 'deliver' && !keepsStage) enter(draft, action);
+  if (action.does === 'preflight') endPostponement(draft);
   if (action.does === 'hold') beginHold(draft);
   if (isDown(action)) record.downSince ??= now;
   if (action.stage !== 'rollback' && letsUsersIn(state.terms, action)) record.reopenedAt ??= now;

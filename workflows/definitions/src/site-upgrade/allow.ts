@@ -7,6 +7,7 @@ import type { SiteRefusal } from '@perennial/domain/upgrade/site/refusals/rules'
 import { isRollingBack, type SiteOutcome, taskNumbered } from '@perennial/domain/upgrade/site/rules';
 import { openHold } from '@perennial/domain/upgrade/writer-hold/rules';
 import { countLoss } from './actions.ts';
+import { isUntouched } from './checkpoint.ts';
 import { awaitsFirstCopy } from './safety-copy.ts';
 import type { WorkflowState } from './state.ts';
 
@@ -72,6 +73,14 @@ const ofReport = (
   return (verdict === 'passed' ? mayPerform : mayGiveUp)(actor, task.role) ? undefined : 'task.role';
 };
 
+const ofPostpone = ({ record, done }: WorkflowState): SiteRefusal | undefined => {
+  if (record.wave === 0) return 'site.rehearsal';
+  if (record.outcome !== undefined) return record.outcome === 'done' ? 'site.done' : 'site.over';
+  if (isRollingBack(record) || record.heldRollback) return 'site.rollingBack';
+  if (isUntouched(record) && !openHold(record)) return undefined;
+  return record.downSince === undefined && done.includes('verify') ? 'site.soaking' : 'site.down';
+};
+
 const day = 86_400_000;
 
 export const refusalOf = (state: WorkflowState, command: SiteCommand): SiteRefusal | undefined => {
@@ -88,6 +97,8 @@ export const refusalOf = (state: WorkflowState, command: SiteCommand): SiteRefus
       return ofRelease(state, actor);
     case 'skip':
       return ofSkip(state);
+    case 'postpone':
+      return ofPostpone(state);
     case 'retry':
       return ofRetry(state);
     case 'rollback':
@@ -100,6 +111,7 @@ export const refusalOf = (state: WorkflowState, command: SiteCommand): SiteRefus
     case 'extend-window': {
       if (record.outcome !== undefined) return 'site.over';
       if (!state.called) return 'site.planned';
+      if (command.body.until <= (record.postponedTo ?? Number.NEGATIVE_INFINITY)) return 'site.postponed';
       const left = command.body.until - receivedAt;
       return left > 0 && left <= 7 * day ? undefined : 'window.past';
     }

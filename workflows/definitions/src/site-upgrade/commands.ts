@@ -1,6 +1,8 @@
 /** Applies validated commands and the wave's orders. */
+
 import type { SiteCommand, SiteCommandBodies } from '@perennial/domain/upgrade/site/commands/rules';
 import { isRollingBack, type SiteEvent } from '@perennial/domain/upgrade/site/rules';
+import { followingTerms } from '@perennial/domain/upgrade/site/terms/rules';
 import { msg } from '@perennial/messages/plain';
 import { remember } from '../flow/command-ids.ts';
 import { system } from '../flow/draft.ts';
@@ -10,6 +12,7 @@ import type { SiteOrder } from './contract.ts';
 import type { Draft } from './draft.ts';
 import { leave } from './end.ts';
 import { requestRollback, withdrawRollback } from './hold.ts';
+import { postpone } from './postpone.ts';
 import { completeAction } from './results.ts';
 import { archiveRollback, forgetChanges } from './rollback.ts';
 import { retryCopy, skipCopy } from './safety-copy.ts';
@@ -31,6 +34,14 @@ const renew = ({ state }: Draft): { plan?: string } => {
   return { plan: planHash };
 };
 
+const beginFollowing = ({ state }: Draft): void => {
+  const { record } = state;
+  const { attempt, outcome, stages, steps, begun, took, rollback, downtimeMs } = record;
+  const rehearsed = { attempt, state: record.state, outcome, stages, steps, begun, rollback, downtimeMs };
+  record.rehearsed ??= { ...rehearsed, took: { ...took } };
+  state.terms = followingTerms(state.terms);
+};
+
 /** Restarts an ended site or resumes a blocked one. The new attempt number gives its steps new order keys. */
 const retry = (
   draft: Draft,
@@ -44,6 +55,8 @@ const retry = (
     withdrawRollback(draft, { ...about, ...(note && { reason: note }) });
     if (record.outcome !== undefined) return;
   }
+  if (state.terms.followsOnRetry && record.outcome !== undefined) beginFollowing(draft);
+  delete record.wasPostponed;
   keepOrderKey(state, runAgain);
   record.attempt += 1;
   retryCopy(draft);
@@ -77,7 +90,12 @@ const retry = (
   emit({
     ...about,
     kind: 'retried',
-    data: { attempt: record.attempt, steps, ...(runAgain && { runAgain }), ...(isOver ? renew(draft) : {}) },
+    data: {
+      attempt: record.attempt,
+      steps,
+      ...(runAgain && { runAgain }),
+      ...(isOver && { restarts: true, ...renew(draft) }),
+    },
     ...(note ? { reason: note } : {}),
   });
 };
@@ -134,6 +152,9 @@ export const handleCommand = (draft: Draft, command: SiteCommand): void => {
     case 'accept':
       accept(draft, about, command.body.finding, command.body.reason);
       return;
+    case 'postpone':
+      postpone(draft, about, command.body);
+      return;
     case 'extend-window': {
       const { until, reason } = command.body;
       state.extra.push({ from: now, to: until });
@@ -157,7 +178,9 @@ const continuesOn = ({ name }: SiteOrder, { record, done }: WorkflowState): bool
 export const handleOrder = (draft: Draft, order: SiteOrder): void => {
   const { state, now, emit } = draft;
   const { record } = state;
-  if (record.outcome !== undefined && order.name === 'again') {
+  const follows = order.name === 'follow' && record.outcome === 'rolled-back' && !record.rehearsed;
+  if (follows) beginFollowing(draft);
+  if (follows || (record.outcome !== undefined && order.name === 'again')) {
     retry(draft, { at: now, actor: system }, {});
     return;
   }
@@ -167,11 +190,13 @@ export const handleOrder = (draft: Draft, order: SiteOrder): void => {
   switch (order.name) {
     case 'report':
     case 'go-on':
+    case 'follow':
       return;
     case 'begin':
     case 'again':
       if (state.called) return;
       state.called = true;
+      if ((record.postponedTo ?? 0) <= now) delete record.postponedTo;
       emit({ kind: 'begun', data: { attempt: record.attempt, wave: record.wave } });
       return;
     case 'go':

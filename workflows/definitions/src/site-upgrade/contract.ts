@@ -19,6 +19,8 @@ export type SiteOrder =
   | { name: 'begin' }
   /** Like `begin`, but also restarts an ended site. */
   | { name: 'again' }
+  /** Upgrades the staging site after its rehearsal, and leaves it on the new version. */
+  | { name: 'follow' }
   | { name: 'go' }
   /** Repeat the status report, for a parent that was restarted. */
   | { name: 'report' }
@@ -48,6 +50,7 @@ export type SiteStatusReport = {
   reason?: string;
   blocked?: BlockedSite;
   offline?: OfflineSite;
+  postponedTo?: number;
   /** Its last rollback was withdrawn. */
   kept?: true;
 };

@@ -10,8 +10,13 @@ type ReporterOptions = {
   wake: () => void;
 };
 
-const reportKey = ({ status, blocked, offline }: Omit<SiteStatusReport, 'site' | 'attempt'>): string =>
-  JSON.stringify([status, blocked, offline]);
+export const reportKey = ({
+  status,
+  blocked,
+  offline,
+  postponedTo,
+}: Omit<SiteStatusReport, 'site' | 'attempt'>): string =>
+  JSON.stringify([status, blocked, offline, postponedTo]);
 
 export const parentReporter = ({ parent, what, isFree, wake }: ReporterOptions) => {
   let lastSent = reportKey({ status: isFree ? 'working' : 'waiting' });

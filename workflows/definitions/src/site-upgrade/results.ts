@@ -2,7 +2,7 @@
 
 import { verdictOf } from '@perennial/domain/migration/verdict/rules';
 import { losesData } from '@perennial/domain/upgrade/loss/rules';
-import { isRollingBack, type StepRun } from '@perennial/domain/upgrade/site/rules';
+import { isRehearsal, isRollingBack, type StepRun } from '@perennial/domain/upgrade/site/rules';
 import {
   asEvidence,
   asReason,
@@ -18,6 +18,7 @@ import type { Measurement, SiteAnswer, SiteResult, WindowResult } from './activi
 import { leaveWindow, nextSoakCheck } from './advance.ts';
 import { block, type Draft } from './draft.ts';
 import { requestRollback } from './hold.ts';
+import { moveSlot } from './postpone.ts';
 import { mayRestore, restore, startRollback } from './rollback.ts';
 import { endCopy, notePaged } from './safety-copy.ts';
 import { failureReason } from './stall.ts';
@@ -81,7 +82,7 @@ export const completeAction = (draft: Draft, action: Action): void => {
   state.done.push(action.name);
   const run = record.stages.at(-1);
   if (run && run.endedAt === undefined && nextAction(state)?.stage !== run.stage) run.endedAt = now;
-  if (record.wave === 0 && action.stage === 'verify' && action.does === 'verify')
+  if (isRehearsal(record) && action.stage === 'verify' && action.does === 'verify')
     startRollback(draft, { cause: 'rehearsed', ...toField('reason', msg('site.rollbackRehearsed')) });
 };
 
@@ -203,6 +204,7 @@ export const handleWindow = (draft: Draft, key: string, { window }: WindowResult
     else state.foundAt = now;
     // Release the slot to other sites while waiting.
     if (state.ahead) state.turn = false;
+    if (state.ahead) moveSlot(draft, window.from);
     // Publish the window now: no event triggers a write before it opens.
     if (state.ahead && before?.from !== window.from) state.reflush = true;
   } else if (!partly && !isRollingBack(record)) state.partly = true;

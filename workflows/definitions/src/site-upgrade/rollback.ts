@@ -2,6 +2,7 @@
 
 import {
   isBackOnOldVersion,
+  isRehearsal,
   type SiteOutcome,
   type SiteRollback,
 } from '@perennial/domain/upgrade/site/rules';
@@ -98,12 +99,12 @@ export const startRollback = (draft: Draft, request: RollbackRequest): void => {
  * Never in a rehearsal, which must prove the undo steps alone.
  */
 export const mayRestore = ({ record, terms }: WorkflowState, { does }: Action): boolean => {
-  const { rollback, wave } = record;
+  const { rollback } = record;
   const { snapshot } = terms;
   const compares = terms.compareMs === undefined ? 'verify' : 'compare';
   if (!rollback || rollback.endedAt !== undefined || does !== compares) return false;
   if (terms.guarded && !terms.drain && !terms.stop) return false;
-  if (wave === 0 || rollback.fromService || rollback.restores || !snapshot?.hasUndo) return false;
+  if (isRehearsal(record) || rollback.fromService || rollback.restores || !snapshot?.hasUndo) return false;
   return rollback.begun.includes(snapshot.id) && !needsSnapshot(terms, rollback.begun);
 };
 
@@ -142,7 +143,9 @@ export const endRollback = (draft: Draft, rollback: SiteRollback): SiteOutcome |
   forgetChanges(draft);
   // A rehearsal exists to prove the rollback, so an accepted finding fails it.
   if (hasAcceptedFinding)
-    return terms.endsByVersion && record.wave > 0 && isBackOnOldVersion(record) ? 'rolled-back' : 'failed';
+    return terms.endsByVersion && !isRehearsal(record) && isBackOnOldVersion(record)
+      ? 'rolled-back'
+      : 'failed';
   if (rollback.cause !== 'window' || rollback.verdict === 'failed') return 'rolled-back';
   state.overran += 1;
   state.resumes = true;

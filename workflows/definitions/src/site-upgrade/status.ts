@@ -75,7 +75,7 @@ export const blockedOf = (state: WorkflowState): BlockedSite | undefined => {
 };
 
 export const statusReportOf = (state: WorkflowState): SiteStatusReport => {
-  const { site, attempt, heldRollback, rollback, blockers, task } = state.record;
+  const { site, attempt, heldRollback, rollback, blockers, task, postponedTo } = state.record;
   const reason = (heldRollback ?? task?.rollback ?? rollback ?? blockers[0])?.reason;
   const [blocked, offline] = [blockedOf(state), offlineOf(state)];
   return {
@@ -85,6 +85,7 @@ export const statusReportOf = (state: WorkflowState): SiteStatusReport => {
     ...(reason !== undefined && { reason }),
     ...(blocked && { blocked }),
     ...(offline && { offline }),
+    ...(state.called && postponedTo !== undefined && { postponedTo }),
     ...(state.kept && { kept: true }),
   };
 };

@@ -178,3 +178,11 @@ export const mayAutoRollBack = (site: Timed, { stage }: Action, now: number): bo
     now + sumOf(site, back) <= window.to
   );
 };
+
+/** The instant from which the site looks for a window. */
+export const earliestStart = ({ record }: Pick<Timed, 'record'>, now: number): number =>
+  Math.max(now, record.postponedTo ?? now);
+
+/** The window lengths that a site tries when it starts: for all its work, or else up to the backup. */
+export const startNeedsMs = (site: Pick<Timed, 'record' | 'terms'>): number[] =>
+  [false, true].map((partly) => openingMs({ ...site, done: [], partly, resumes: false }));

@@ -43,6 +43,7 @@ import { recordsOf } from './records.ts';
 import { answerIn, runAction, runRelease } from './run-action.ts';
 import type { Current, ReducerEvent, SiteUpgradeInput, WorkflowState } from './state.ts';
 import { statusReportOf } from './status.ts';
+import { earliestStart } from './time.ts';
 
 type Loop = ReturnType<typeof eventLoop<WorkflowState, ReducerEvent>>;
 
@@ -156,7 +157,15 @@ const run = async (input: SiteUpgradeInput, outside: CancellationScope): Promise
   const windows = workTracker(
     ({ needMs }: { key: string; needMs: number }) => {
       const { record, extra, terms } = state();
-      const of = { tenant, upgrade, site, at: Date.now(), needMs, extra, passFreeze: terms.passFreeze };
+      const of = {
+        tenant,
+        upgrade,
+        site,
+        at: earliestStart(state(), Date.now()),
+        needMs,
+        extra,
+        passFreeze: terms.passFreeze,
+      };
       return records.nextWindow({ ...of, rehearsal: record.wave === 0 });
     },
     (what) => feed(what.type === 'answered' ? { ...what, type: 'window' } : what),

@@ -39,6 +39,8 @@ export type UpgradeStepActivities = {
    * plan sets one.
    */
   giveNotice(of: UpgradeRef): Promise<UpgradeAnswer & { until: number; rolloutMs?: number }>;
+  /** Decides whether the staging site gets the release too. */
+  checkStaging(of: UpgradeRef): Promise<UpgradeAnswer & { follows: boolean }>;
   /** Reports sites that need manual recovery. */
   reviewUpgrade(of: UpgradeRef): Promise<UpgradeAnswer>;
 };

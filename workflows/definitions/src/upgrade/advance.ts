@@ -10,10 +10,10 @@ import {
 import { isSigned, type UpgradeOutcome, type UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import { msg, toField } from '@perennial/messages/plain';
 import { gateOf, requestApproval } from '../flow/gates.ts';
-import { block, type Draft, hasBegun, sendAll } from './draft.ts';
+import { block, type Draft, hasBegun, send, sendAll } from './draft.ts';
 import { beginRehearsal } from './rehearsal.ts';
 import type { StepName, WorkflowState } from './state.ts';
-import { beginWave, blockerOf, rollBackNext } from './waves.ts';
+import { beginWave, blockerOf, isFinished, rollBackNext } from './waves.ts';
 
 /** Each phase's automatic steps, in order. */
 const stepsOf: Record<UpgradePhase, StepName[]> = {
@@ -32,6 +32,9 @@ export const nextStep = ({ record, done, rehearsal, scratchCopy }: WorkflowState
   if (phases.length === 0 || outcome !== undefined || abort || rollback || blockers.length > 0)
     return undefined;
   if (phase === 'rehearsal' && rehearsal !== 'ended') return undefined;
+  const isRolledOut = (phase === 'rollout' || phase === 'review') && record.waves.every(isFinished);
+  if (record.staging === 'pending' && isRolledOut && record.sites.done > 0) return 'checkStaging';
+  if (record.staging === 'following' && phase === 'review') return undefined;
   return stepsOf[phase].find((step) => !done.includes(step));
 };
 
@@ -73,7 +76,7 @@ const isComplete = ({ state, now }: Draft): boolean => {
     case 'notice':
       return now >= (record.noticeUntil ?? Number.POSITIVE_INFINITY);
     case 'rollout':
-      return record.waves.every((wave) => wave.state === 'done' || wave.state === 'rolled-back');
+      return record.waves.every((wave) => isFinished(wave) && !wave.postponed?.length);
     default:
       return true;
   }
@@ -99,9 +102,11 @@ const advanceRollback = (draft: Draft): boolean => {
   const { state } = draft;
   const { record } = state;
   if (!record.rollback || !rollBackNext(draft)) return false;
-  const { wave } = record.rollback;
+  const { wave, by, reason, now } = record.rollback;
   delete state.turning;
   if (wave === undefined) {
+    if (record.staging === 'following' || record.staging === 'ended')
+      send(draft, 0, { name: 'rollback', by, reason, now });
     end(draft, 'rolled-back');
     return true;
   }
@@ -117,6 +122,7 @@ const advanceRollback = (draft: Draft): boolean => {
 const isQuiescent = ({ record, rehearsal, scratchCopy }: WorkflowState): boolean =>
   !scratchCopy &&
   rehearsal !== 'running' &&
+  record.staging !== 'following' &&
   record.waves.filter(hasBegun).every(({ sites }) => sites.open === 0);
 
 /** Returns whether another transition may follow. */

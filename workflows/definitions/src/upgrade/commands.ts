@@ -58,7 +58,10 @@ const retry = (draft: Draft, about: EventMeta, note: string | undefined): void =
   }
   if (record.phase === 'rehearsal' && state.rehearsal !== 'running' && !state.scratchCopy)
     beginRehearsal(draft);
-  else if (state.rehearsal === 'running' && steps.includes(interruptedStep))
+  else if (
+    (state.rehearsal === 'running' || record.staging === 'following') &&
+    steps.includes(interruptedStep)
+  )
     send(draft, 0, { name: 'go-on' });
   if (record.phase === 'approval') requestApprovals(draft);
   emit({ ...about, kind: 'retried', data: { steps }, ...(note ? { reason: note } : {}) });

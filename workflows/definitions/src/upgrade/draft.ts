@@ -27,10 +27,11 @@ export const send = ({ state }: Draft, wave: number, order: WaveOrder): void => 
   state.sending.push({ id: state.count, wave, order });
 };
 
-/** To every wave whose workflow runs, and to the rehearsal where it is under way. */
+/** To every wave whose workflow runs, and to the rehearsal site while it is at work. */
 export const sendAll = (draft: Draft, order: WaveOrder): void => {
   const { record, rehearsal } = draft.state;
-  if (rehearsal === 'running' && order.name !== 'close') send(draft, 0, order);
+  if ((rehearsal === 'running' || record.staging === 'following') && order.name !== 'close')
+    send(draft, 0, order);
   for (const wave of record.waves.filter(hasBegun)) send(draft, wave.number, order);
 };
 

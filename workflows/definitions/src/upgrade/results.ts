@@ -3,7 +3,7 @@
 import { systemActor } from '@perennial/domain/scope/rules';
 import { rehearsalGates } from '@perennial/domain/upgrade/rehearsal/rules';
 import type { UpgradeGate, UpgradePhase } from '@perennial/domain/upgrade/run/phases/rules';
-import { noSites, type WaveRun } from '@perennial/domain/upgrade/run/rules';
+import { noSites, type StagingState, type WaveRun } from '@perennial/domain/upgrade/run/rules';
 import { asReason, msg, type Text, toField } from '@perennial/messages/plain';
 import type { Outcome } from '../approval/contract.ts';
 import * as gates from '../flow/gates.ts';
@@ -21,6 +21,11 @@ const current = (state: WorkflowState, key: string): StepName | undefined => {
   return step !== undefined && keyOf(state, step) === key ? step : undefined;
 };
 
+const setStaging = ({ state }: Draft, staging: StagingState): void => {
+  state.record.staging = staging;
+  state.reflush = true;
+};
+
 const passStep = (draft: Draft, step: StepName, answer: StepAnswer): void => {
   const { state, now, emit } = draft;
   const { record } = state;
@@ -35,6 +40,7 @@ const passStep = (draft: Draft, step: StepName, answer: StepAnswer): void => {
     const total = record.waves.reduce((sum, { sites }) => sum + sites.total, 0);
     record.sites = { ...record.sites, total, open: total - (record.sites.total - record.sites.open) };
   }
+  if (step === 'checkStaging') setStaging(draft, answer.follows ? 'following' : 'stays');
   if (step === 'removeScratch') delete state.scratchCopy;
   if (step === 'judgeRehearsal' && record.terms.rehearsalGate !== 'waiver') {
     const { rehearsedMs = 0 } = answer;
@@ -82,11 +88,13 @@ export const handleSiteReport = (draft: Draft, { status, blocked }: SiteStatusRe
   noteBlockedSites(draft, 0, blocked && [blocked]);
   const ends: SiteStatusReport['status'][] = ['done', 'rolled-back', 'skipped', 'failed'];
   if (state.rehearsal === 'running' && ends.includes(status)) state.rehearsal = 'ended';
+  if (state.record.staging === 'following' && ends.includes(status)) setStaging(draft, 'ended');
 };
 
 export const handleLostChild = (draft: Draft, wave: number, reason: Text): void => {
   const { state } = draft;
   if (wave !== 0) block(draft, { step: `wave ${wave}`, ...toField('reason', reason), waivable: false });
+  else if (state.record.staging === 'following') setStaging(draft, 'ended');
   else if (state.rehearsal === 'running') {
     state.rehearsal = 'ended';
     block(draft, { step: 'judgeRehearsal', ...toField('reason', reason), waivable: false });

@@ -18,7 +18,7 @@ import { describedChild, workflowDisplay } from '../flow/describe.ts';
 import { isTerminated } from '../flow/is-terminated.ts';
 import { failureOf } from '../flow/reason.ts';
 import { workTracker } from '../flow/work-tracker.ts';
-import { orderSignal, siteUpgradeWorkflow } from '../site-upgrade/contract.ts';
+import { orderSignal, type SiteOrder, siteUpgradeWorkflow } from '../site-upgrade/contract.ts';
 import type { SiteUpgradeInput } from '../site-upgrade/state.ts';
 import { waveOrderSignal, waveWorkflow } from '../wave/contract.ts';
 import type { WaveInput } from '../wave/state.ts';
@@ -84,7 +84,7 @@ export const startWork = ({ state, feed, wake, records }: Deps) => {
   const steps = workTracker(runStep, feed);
 
   /** The child survives continue-as-new and signals whichever run is current. */
-  const rehearse = async (name: 'again' | 'begin' = 'again'): Promise<void> => {
+  const startStaging = async (order: SiteOrder): Promise<void> => {
     const { terms, abort } = state().record;
     const site = terms.rehearsal;
     const args: SiteUpgradeInput = {
@@ -93,7 +93,7 @@ export const startWork = ({ state, feed, wake, records }: Deps) => {
       site,
       parent: { workflowId },
       isFree: true,
-      order: abort ? { name: 'abort', by: abort.by, reason: abort.reason } : { name },
+      order: abort ? { name: 'abort', by: abort.by, reason: abort.reason } : order,
     };
     try {
       const handle = await startChild(siteUpgradeWorkflow, {
@@ -110,7 +110,8 @@ export const startWork = ({ state, feed, wake, records }: Deps) => {
         () => feed({ type: 'lost', wave: 0, ...toField('reason', msg('upgrade.rehearsalSilent')) }),
         async (e: unknown) => {
           // The new workflow finds the site under way, and blocks it for a person.
-          if (isTerminated(e) && patched('restart-lost-sites')) await open(0, () => rehearse('begin'));
+          if (isTerminated(e) && patched('restart-lost-sites'))
+            await open(0, () => startStaging({ name: 'begin' }));
           else feed({ type: 'lost', wave: 0, ...failureOf(e) });
         },
       );
@@ -172,6 +173,8 @@ export const startWork = ({ state, feed, wake, records }: Deps) => {
   };
 
   const send = async ({ id, wave, order }: PendingOrder): Promise<ReducerEvent> => {
+    // A staging site that has followed has no workflow. It ignores the repeated order.
+    if (wave === 0 && order.name === 'rollback') await startStaging(order);
     const [target, signal] =
       wave === 0 ? [siteId(state().record.terms.rehearsal), orderSignal] : [waveId(wave), waveOrderSignal];
     await getExternalWorkflowHandle(target)
@@ -199,7 +202,10 @@ export const startWork = ({ state, feed, wake, records }: Deps) => {
     const step = nextStep(now);
     const mayBegin = !leaving && record.pausedAt === undefined;
     steps.keep(step ? [{ key: keyOf(now, step), step }] : [], mayBegin);
-    if (rehearsal === 'running' && mayBegin) tasks.once(`rehearse/${epoch}`, () => open(0, rehearse));
+    if (rehearsal === 'running' && mayBegin)
+      tasks.once(`rehearse/${epoch}`, () => open(0, () => startStaging({ name: 'again' })));
+    if (record.staging === 'following' && record.outcome === undefined && mayBegin)
+      tasks.once('follow', () => open(0, () => startStaging({ name: 'follow' })));
     const begun = record.waves.filter(hasBegun);
     for (const { number, sites } of begun)
       if (sites.open > 0) tasks.once(`wave/${number}`, () => open(number, () => startWave(number)));

@@ -20,6 +20,7 @@ export type StepAnswer = UpgradeAnswer & {
   rehearsedMs?: number;
   until?: number;
   rolloutMs?: number;
+  follows?: boolean;
 };
 
 /** A pending order to a wave or to the rehearsal site (wave 0). */
@@ -48,6 +49,8 @@ export type WorkflowState = {
   /** By wave; 0 is the rehearsal. */
   blockedSites?: Record<number, BlockedSite[]>;
   offlineSites?: Record<number, OfflineSite[]>;
+  /** The rollout's clock excludes the time until this start of a postponed site. */
+  postponedTo?: number;
   asking: string[];
   tell: OutgoingSignal[];
   sending: PendingOrder[];

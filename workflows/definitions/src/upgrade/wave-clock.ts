@@ -1,6 +1,6 @@
 /** Deadlines for the start and end of waves. */
 import { dueOf } from '@perennial/domain/flow/phase-clock/rules';
-import type { UpgradeRecord, WaveRun } from '@perennial/domain/upgrade/run/rules';
+import type { PostponedSite, UpgradeRecord, WaveRun } from '@perennial/domain/upgrade/run/rules';
 import { leaveOut, markPhase, phaseDeadlines } from '../flow/phase-clock.ts';
 import type { Draft } from './draft.ts';
 
@@ -21,6 +21,17 @@ export const timeWave = ({ state: { record } }: Draft, of: { wave: number; endsA
 
 export const excludePause = (waves: readonly WaveRun[], from: number, to: number): void => {
   for (const { clock } of waves) if (clock && clock.endedAt === undefined) leaveOut(clock, from, to);
+};
+
+/** The wait for a postponed site does not count against the rollout. The other sites have their waves' clocks. */
+export const notePostponed = ({ state, now }: Draft, wave: WaveRun, sites: PostponedSite[] = []): void => {
+  if (sites.length === 0 && !wave.postponed) return;
+  wave.postponed = sites;
+  const run = state.record.phases.at(-1);
+  const from = Math.max(now, state.postponedTo ?? now);
+  const to = Math.max(from, ...sites.map(({ startsAt }) => startsAt));
+  if (run && to > from) leaveOut(run, from, to);
+  state.postponedTo = to;
 };
 
 /** The next planned wave's expected start, if known. */

@@ -1,10 +1,12 @@
 /** Starts waves in order, handles their reports and rolls them back. */
+
 import { addCounts, noSites, type UpgradeRecord, type WaveRun } from '@perennial/domain/upgrade/run/rules';
 import { english, msg, toField } from '@perennial/messages/plain';
 import type { WaveStatusReport } from '../wave/contract.ts';
 import { block, type Draft, hasBegun, noteBlockedSites, send } from './draft.ts';
+import { notePostponed } from './wave-clock.ts';
 
-const isFinished = ({ state }: WaveRun): boolean => state === 'done' || state === 'rolled-back';
+export const isFinished = ({ state }: WaveRun): boolean => state === 'done' || state === 'rolled-back';
 
 export const blockerOf = (wave: number): string => `wave ${wave}`;
 
@@ -64,14 +66,15 @@ export const handleWaveReport = (draft: Draft, told: WaveStatusReport): void => 
   const { record } = state;
   const wave = record.waves.find(({ number }) => number === told.number);
   if (!wave) return;
-  // Another upgraded site restarts the soak.
-  if (told.sites.done > wave.sites.done) delete wave.soakUntil;
+  // Another upgraded site restarts the soak, unless it was postponed.
+  if (told.sites.done > wave.sites.done && !wave.postponed) delete wave.soakUntil;
   wave.sites = told.sites;
   record.sites = record.waves.reduce((sum, { sites }) => addCounts(sum, sites), noSites);
   state.reflush = true;
   noteBlockedSites(draft, told.number, told.blocked);
   state.offlineSites = { ...state.offlineSites, [told.number]: told.offline ?? [] };
   if (record.outcome !== undefined) return;
+  notePostponed(draft, wave, told.postponed);
   stopRollback(draft, told);
   const { reason = english('upgrade.tooManyFailures') } = told;
   const isOver = wave.state === 'done' || wave.state === 'soaking';

@@ -102,7 +102,7 @@ const handleEvent = (state: WorkflowState, what: Exclude<ReducerEvent, FlushEven
   const memberOf = (site: string): Member | undefined => state.members.find((m) => m.site === site);
   switch (what.type) {
     case 'site': {
-      const { site, status, reason, blocked, offline, kept } = what.told;
+      const { site, status, reason, blocked, offline, postponedTo, kept } = what.told;
       const member = memberOf(site);
       if (!member) return;
       state.count += 1;
@@ -111,6 +111,7 @@ const handleEvent = (state: WorkflowState, what: Exclude<ReducerEvent, FlushEven
         status,
         blocked,
         offline,
+        postponedTo,
         kept,
         asked: state.count,
         ...(reason === undefined ? {} : { reason }),
@@ -177,7 +178,7 @@ const stateOf = ({
   if ((rollback || isBack) && isQuiescent && members.every((m) => m.status !== 'done')) return 'rolled-back';
   if (rollback) return 'running';
   if (members.filter(hasFailed).length > allowed || (isInterrupted && !isQuiescent)) return 'stopped';
-  return isQuiescent ? 'done' : 'running';
+  return members.every((m) => !isOpen(m) || m.postponedTo !== undefined) ? 'done' : 'running';
 };
 
 /** Ends a rollback once every site has either gone back or kept the new version. */
@@ -189,8 +190,8 @@ const endPartialRollback = (state: WorkflowState): void => {
   allowFailed(state);
 };
 
-const urgentReportKey = ({ state, blocked, kept }: WaveStatusReport): string =>
-  JSON.stringify([state, blocked, kept]);
+const urgentReportKey = ({ state, blocked, kept, postponed }: WaveStatusReport): string =>
+  JSON.stringify([state, blocked, kept, postponed]);
 
 const statusReportOf = (state: WorkflowState): WaveStatusReport => {
   const now = stateOf(state);
@@ -200,6 +201,9 @@ const statusReportOf = (state: WorkflowState): WaveStatusReport => {
     : failed.map(({ site, reason = 'failed' }) => `${site}: ${reason}`).join('; ');
   const blocked = state.members.filter(isOpen).flatMap((member) => member.blocked ?? []);
   const offline = state.members.filter(isOpen).flatMap((member) => member.offline ?? []);
+  const postponed = state.members
+    .filter(isOpen)
+    .flatMap(({ site, postponedTo: startsAt }) => (startsAt === undefined ? [] : { site, startsAt }));
   return {
     number: state.terms.number,
     state: now,
@@ -207,6 +211,7 @@ const statusReportOf = (state: WorkflowState): WaveStatusReport => {
     ...(now === 'stopped' ? { reason: why.slice(0, 300) } : {}),
     ...(blocked.length > 0 && { blocked }),
     ...(offline.length > 0 && { offline }),
+    ...(postponed.length > 0 && { postponed }),
     ...(state.kept && { kept: state.kept }),
   };
 };

@@ -115,6 +115,15 @@ const run = async (input: WaveInput, outside: CancellationScope): Promise<void> 
     else await tell().catch(() => undefined);
   };
 
+  /** A planned site has a workflow for the moment in which it handles a command, such as `postpone`. */
+  const beginSite = async (site: string): Promise<void> => {
+    const order = { name: 'begin' } as const;
+    if ((await start(site, order)) || !patched('begin-running-site')) return;
+    await getExternalWorkflowHandle(idOf(site))
+      .signal(orderSignal, order)
+      .catch(() => beginSite(site));
+  };
+
   const end = await runLoop({
     startDue: (leaving) => {
       const { members, sending, paused, calledOff, closed, record } = state();
@@ -127,7 +136,7 @@ const run = async (input: WaveInput, outside: CancellationScope): Promise<void> 
       for (const { site, status } of members)
         if (status === 'planned')
           tasks.once(`start ${site}`, async () => {
-            await start(site, { name: 'begin' });
+            await beginSite(site);
             return { type: 'started', site, status: isFree ? 'working' : 'waiting' };
           });
     },

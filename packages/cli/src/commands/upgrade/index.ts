@@ -84,7 +84,8 @@ export const addUpgrades: AddCommands = (program, cli) => {
       // Sites can still be rolled back after the upgrade has ended.
       const isIdle = cli.flags.json || (reply.body.outcome !== undefined && reply.body.sites.open === 0);
       const active = isIdle ? [] : (await intake.get('/v1/upgrades/{no}/progress', { no })).body.atWork;
-      await cli.print(reply, (run) => paragraphs(upgradeSheet(run, active), windowsText(active, cli.now())));
+      const waiting = active.filter((one) => !reply.body.postponed?.some((moved) => moved.site === one.site));
+      await cli.print(reply, (run) => paragraphs(upgradeSheet(run, active), windowsText(waiting, cli.now())));
     });
 
   addWatch(upgrade, cli, '/v1/upgrades/{no}/progress', { sheet: renderUpgrade, line: renderUpgradeLine });

@@ -45,6 +45,8 @@ import { writerHoldText } from './writer-hold.ts';
 
 const releaseText = ({ release }: Upgrade): string => `${release.product} ${release.version}`;
 
+const postponedText = (at: string): string => t('upgrade.postponedTo', { time: formatTime(at) });
+
 export const doneText = ({ done, total }: SiteCounts): string => `${done}/${total}`;
 
 export const upgradesTable = (runs: Upgrade[]): string =>
@@ -102,6 +104,9 @@ export const upgradeSheet = (run: UpgradeDetail, active: readonly SiteProgress[]
         failed: sites.failed,
       })),
     ),
+    lines(
+      ...(run.postponed ?? []).map(({ site, startsAt }) => `… ${labelled(site, postponedText(startsAt))}`),
+    ),
     warningsSheet(run.warnings),
     stalls && lines(heading('stalled'), stalls),
     blockers && lines(heading('actionRequired'), blockers),
@@ -128,6 +133,7 @@ const reasonOf = (site: SiteUpgrade): string | false | undefined => {
     site.blockers.map(blockerLine).join('; ') ||
     stallText(site) ||
     awaitedText(site) ||
+    (site.postponedTo && postponedText(site.postponedTo)) ||
     (window && windowText(window)) ||
     (site.outcome !== 'done' && site.rollback?.cause !== 'rehearsed' && site.rollback?.reason)
   );
@@ -292,8 +298,9 @@ export const upgradeReportSheet = (report: UpgradeReport): string => {
     ),
     ...report.warnings.map(warningsSheet),
     table(
-      [report.rehearsal ?? [], report.reported].flat().map((site) => ({
+      [report.rehearsal ?? [], report.reported, report.staging ?? []].flat().map((site) => ({
         ...siteRow(site),
+        ...(site === report.staging && { wave: t('upgrade.staging') }),
         version: site.version ?? t('upgrade.unknownVersion'),
         downtime: downtimeOf(site),
         rollback: site.rollback && labelled(named('verdict', site.rollback.verdict), site.rollback.reason),

@@ -3,6 +3,7 @@
 import type { AddCommands } from '@perennial/cli-kit/cli';
 import { type BodyOf, request } from '@perennial/cli-kit/http/api';
 import { causedBy, integer, time } from '@perennial/cli-kit/options/common';
+import { instant } from '@perennial/cli-kit/options/parse';
 import { withRequiredReason } from '@perennial/cli-kit/options/reason';
 import type { SiteUpgrade, Upgrade } from '@perennial/client/client';
 import type { PostedUpgradeCommand } from '@perennial/domain/upgrade/run/commands/schema';
@@ -75,6 +76,16 @@ export const addUpgradeSteps: AddCommands = (upgrade, cli) => {
       const body = await withRequiredReason(cli, options);
       await (site === undefined ? ofUpgrade('rollback', no, body) : ofSite('rollback', no, site, body));
     });
+
+  reasoned('postpone')
+    .requiredOption('--site <id>')
+    .requiredOption('--until <date>')
+    .action((no, { site, until, ...body }) =>
+      ofSite('postpone', no, site, {
+        ...body,
+        until: until.startsWith('+') ? instant(until, cli.now()) : until.replace(' ', 'T'),
+      }),
+    );
 
   reasoned('extend-window')
     .requiredOption('--site <id>')

@@ -97,6 +97,11 @@ export const rehearsalFindings = (
   if (!site || rehearsal?.waived) return [];
   const product = release?.product ?? '';
   const from = versionAt(site, product);
+  if (release && site.staging && from !== undefined && compareVersions(from, release.version) === 0) {
+    const installed = msg('compatibility.alreadyInstalled', { site: site.id, product, version: from });
+    // The rehearsal is not repeated once a wave has begun.
+    return facts.begun?.length ? [] : [error(path, 'installed', installed, msg('remedy.stagingBack'))];
+  }
   const others = [...new Set(chosen.flatMap((one) => versionAt(one, product) ?? []))]
     .filter((version) => version !== from)
     .toSorted(compareVersions);

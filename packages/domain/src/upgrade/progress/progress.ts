@@ -85,12 +85,13 @@ const siteProgress = (record: SiteUpgrade): SiteProgress => {
 const atWork: readonly WaveState[] = ['running', 'stopped'];
 
 /** Active waves; 0 is the rehearsal. A late site rollback makes a finished wave active again. */
-export const activeWaves = ({ phase, waves, outcome }: UpgradeRecord): number[] => {
+export const activeWaves = ({ phase, waves, outcome, staging }: UpgradeRecord): number[] => {
   if (outcome !== undefined) return waves.filter(({ sites }) => sites.open > 0).map(({ number }) => number);
   if (phase === 'rehearsal') return [0];
-  return waves
+  const active = waves
     .filter(({ state, sites }) => state !== 'planned' && (atWork.includes(state) || sites.open > 0))
     .map(({ number }) => number);
+  return staging === 'following' ? [0, ...active] : active;
 };
 
 const waveProgress = ({ number, name, state, sites, clock }: WaveRun): WaveProgress => {

@@ -22,6 +22,7 @@ import type { UpgradePhase } from '../run/phases/rules.ts';
 import type { UpgradeOutcome, UpgradeRecord, WaveRun } from '../run/rules.ts';
 import type { SafetyCopy } from '../safety-copy/rules.ts';
 import {
+  asRehearsed,
   type Comparison,
   dataCheck,
   isBackOnOldVersion,
@@ -73,6 +74,8 @@ export type UpgradeReport = Pick<
   /** `late`: it had not ended when it was due. */
   phases: { phase: UpgradePhase; startedAt: number; endedAt?: number; dueAt?: number; late: boolean }[];
   rehearsal?: ReportedSite;
+  /** The staging site's own upgrade, after the rollout. */
+  staging?: ReportedSite;
   approvals: {
     no: string;
     gate: string;
@@ -249,7 +252,8 @@ export const upgradeReport = (
       ...withDue(run),
       late: run.lateAt !== undefined && run.plannedMs > 0,
     })),
-    ...(rehearsal ? { rehearsal: reportSite(rehearsal) } : {}),
+    ...(rehearsal ? { rehearsal: reportSite(asRehearsed(rehearsal)) } : {}),
+    ...(rehearsal?.rehearsed && { staging: reportSite(rehearsal) }),
     approvals: reportApprovals(approvalsOf(record, sites), signed),
     warnings: [...warnings],
     waves: record.waves.map((wave) => ({

@@ -49,6 +49,7 @@ export const openUpgrade = (
     waves: [],
     sites: noSites,
     approvals: [],
+    staging: 'pending',
     blockers: [],
     openedAt: now,
     updatedAt: now,

@@ -25,6 +25,8 @@ export type SiteCounts = Record<SiteOutcome, number> & { total: number; open: nu
 export const waveStates = ['planned', 'running', 'stopped', 'soaking', 'done', 'rolled-back'] as const;
 export type WaveState = (typeof waveStates)[number];
 
+export type PostponedSite = { site: string; startsAt: number };
+
 /** At most 50 sites; a larger wave of the plan runs as several parts. */
 export type WaveRun = WaveTerms & {
   sites: SiteCounts;
@@ -38,6 +40,8 @@ export type WaveRun = WaveTerms & {
   clock?: PhaseClock;
   /** When the wave's start became overdue. */
   lateStartAt?: number;
+  /** Later waves do not wait for these sites. Empty once they have all begun. */
+  postponed?: PostponedSite[];
 };
 
 export type UpgradeRollback = {
@@ -50,6 +54,10 @@ export type UpgradeRollback = {
   /** Without waiting for the windows of the sites. */
   now: boolean;
 };
+
+/** `stays`: the staging site is not upgraded automatically. After `ended`, its own record has the outcome. */
+export const stagingStates = ['pending', 'following', 'stays', 'ended'] as const;
+export type StagingState = (typeof stagingStates)[number];
 
 export type UpgradeRecord = Metering & {
   tenant: string;
@@ -77,6 +85,8 @@ export type UpgradeRecord = Metering & {
   blockers: Blocker[];
   /** Downtime measured in the rehearsal. */
   rehearsedMs?: number;
+  /** Whether the staging site follows the rollout. Absent in runs that an earlier release opened. */
+  staging?: StagingState;
   pausedAt?: number;
   /** The plan's start has passed, and it was not signed. */
   startMissedAt?: number;

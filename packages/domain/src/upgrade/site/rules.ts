@@ -195,6 +195,12 @@ export type SiteUpgrade = {
   /** Durations by action name. The rehearsal's are used to schedule the other sites. */
   took: Record<string, number>;
   window?: OpenWindow;
+  /** The start that its customer was told when it was postponed. Removed once work begins. */
+  postponedTo?: number;
+  /** Later waves may have overtaken it. A retry clears it. */
+  wasPostponed?: true;
+  /** Set once a staging site follows the rollout: its rehearsal, which the other fields no longer describe. */
+  rehearsed?: Rehearsed;
   /** `accept` clears waivable blockers. */
   blockers: Blocker[];
   task?: ManualTask;
@@ -233,6 +239,17 @@ export type SiteUpgrade = {
   workflow: { id: string; runId?: string };
 };
 
+export type Rehearsed = Pick<
+  SiteUpgrade,
+  'attempt' | 'state' | 'outcome' | 'stages' | 'steps' | 'begun' | 'took' | 'rollback' | 'downtimeMs'
+>;
+
+/** The record of wave 0 as its rehearsal left it. */
+export const asRehearsed = (record: SiteUpgrade): SiteUpgrade =>
+  record.rehearsed ? { ...record, ...record.rehearsed, blockers: [], downSince: undefined } : record;
+
+export const isRehearsal = ({ wave, rehearsed }: SiteUpgrade): boolean => wave === 0 && !rehearsed;
+
 /** The full output of one action. The site's record has only excerpts. */
 export type SiteEvidence = {
   attempt: number;
@@ -253,6 +270,7 @@ export const siteEventKinds = [
   'stage-escalated',
   'window-missed',
   'window-extended',
+  'postponed',
   'parked',
   'paused',
   'resumed',

@@ -57,7 +57,7 @@ const needs: Record<string, Partial<SiteUpgrade>> = {
 
 const siteRows: [string, Row][] = siteCommands.map((name) => [
   `POST /v1/upgrades/:no/sites/:site/${name}`,
-  name === 'retry' || name === 'accept'
+  name === 'retry' || name === 'postpone' || name === 'accept'
     ? name === 'accept'
       ? found
       : work

@@ -3,6 +3,7 @@ import { upgradeStates } from '@perennial/domain/upgrade/run/rules';
 import { storedPlanSchema } from '@perennial/feature-kit/http/schemas';
 import { jsonObject, page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
+import { everyItem } from '@perennial/store/every-item';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { runEntitlements } from '../../entitlement/api/index.ts';
@@ -66,8 +67,15 @@ export const readRoutes: Routes = (app, { store, urls }) => {
       const record = await findUpgrade(store, c.var.scope, c.req.param('no'));
       const found = await store.upgrades.warnings(record);
       const warnings = found.find(({ planHash }) => planHash === record.planHash);
+      const moved = await everyItem((next) =>
+        store.siteUpgrades.list(c.var.scope, record.no, { ...next, isPostponed: true }),
+      );
+      const postponed = moved.flatMap(({ site, state, postponedTo: startsAt }) =>
+        startsAt === undefined || (record.outcome && state === 'planned') ? [] : { site, startsAt },
+      );
       return respond({
         ...upgradeView(record, urls),
+        ...(postponed.length > 0 && { postponed }),
         entitlements: await runEntitlements(store, c.var.scope, record.no),
         ...(warnings ? { warnings } : {}),
       });

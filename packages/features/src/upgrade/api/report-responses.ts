@@ -104,6 +104,7 @@ export const upgradeReportSchema = model('UpgradeReport', {
     }),
   ),
   rehearsal: siteOutcomeSchema.optional(),
+  staging: siteOutcomeSchema.optional().describe('The staging site’s own upgrade, after the rollout'),
   approvals: z.array(
     z.object({
       no: z.string(),

@@ -3,7 +3,7 @@ import { riskClasses } from '@perennial/domain/change/rules';
 import { rollbackParties } from '@perennial/domain/entitlement/rules';
 import { outcomes, runStates } from '@perennial/domain/migration/run/rules';
 import { upgradeGates, upgradePhases } from '@perennial/domain/upgrade/run/phases/rules';
-import { waveStates } from '@perennial/domain/upgrade/run/rules';
+import { stagingStates, waveStates } from '@perennial/domain/upgrade/run/rules';
 import {
   actorSchema,
   componentChangesSchema,
@@ -112,6 +112,7 @@ export const upgradeSchema = model('Upgrade', {
   noticeUntil: instant.optional(),
   blockers: z.array(siteBlockerSchema),
   rehearsedMs: z.number().optional(),
+  staging: z.enum(stagingStates).optional().describe('Whether the staging site follows the rollout'),
   pausedAt: instant.optional(),
   startMissedAt: instant.optional(),
   rollback: z
@@ -136,6 +137,7 @@ export const upgradeSchema = model('Upgrade', {
 
 export const upgradeDetailSchema = model('UpgradeDetail', {
   ...upgradeSchema.shape,
+  postponed: z.array(z.object({ site: z.string(), startsAt: instant })).optional(),
   warnings: upgradeWarningsSchema.optional(),
   entitlements: z.array(customerDrawSchema).optional(),
 });

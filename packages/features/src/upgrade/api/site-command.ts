@@ -18,6 +18,7 @@ import { keyed } from '../../migration/api/index.ts';
 import { withRemovals } from '../queries/removals.ts';
 import { findSite, findUpgrade, tag, upgradeDeps } from './find.ts';
 import { refuseNewerAt } from './newest.ts';
+import { resolvePostponement } from './postpone.ts';
 import { siteUpgradeSchema } from './site-responses.ts';
 import { siteView } from './view.ts';
 
@@ -31,6 +32,7 @@ const summaries: Record<SiteCommandName, string> = {
     'Let the held accounts and jobs of a blocked or failed site write again. A retry holds them again',
   'accept': 'Accept a finding at a site as a risk',
   'extend-window': 'Give a site an extra maintenance window, starting now',
+  'postpone': 'Move a site to its first maintenance window from a date on, and notify its customer',
 };
 
 const permissionOf = (name: SiteCommandName): Procedure =>
@@ -41,6 +43,9 @@ const envelopeOf = <N extends SiteCommandName>(
   head: Omit<SiteEnvelope, 'name' | 'body'>,
   body: SiteCommandBodies[N],
 ): SiteCommand => ({ ...head, name, body }) as SiteCommand;
+
+const isPostponement = (body: object): body is { until: string } =>
+  'until' in body && typeof body.until === 'string';
 
 const siteCommandRoute =
   (name: SiteCommandName): Routes =>
@@ -66,10 +71,14 @@ const siteCommandRoute =
         if (name === 'rollback') await refuseNewerAt(store, scope, run, record);
         const { actor, requestId } = scope;
         const about = { no: `${run.no}/${record.site}` };
-        await keyed(store, scope, about, { name, key, body }, (id) =>
+        await keyed(store, scope, about, { name, key, body }, async (id) =>
           upgradeDeps(deps).commandSite(
             { record, isFree: isUpgradeOver(run) },
-            envelopeOf(name, { id, actor, receivedAt, requestId, target: identityOf(record) }, body),
+            envelopeOf(
+              name,
+              { id, actor, receivedAt, requestId, target: identityOf(record) },
+              isPostponement(body) ? await resolvePostponement(store, c.var, { run, record }, body) : body,
+            ),
           ),
         );
         const after = await findSite(store, scope, run.no, record.site);

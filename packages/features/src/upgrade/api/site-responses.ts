@@ -84,6 +84,7 @@ export const siteUpgradeSchema = model('SiteUpgrade', {
   before: z.record(z.string(), z.string()).optional(),
   took: z.record(z.string(), z.number()),
   window: z.object({ from: instant, to: instant, endsWith: z.enum(['window', 'freeze']) }).optional(),
+  postponedTo: instant.optional().describe('The new start of a postponed site, until it begins'),
   blockers: z.array(siteBlockerSchema),
   heldUp: siteStallSchema.optional(),
   task: taskHeadSchema.optional(),

@@ -131,6 +131,38 @@ test('sites are read and commanded one by one; what is at work is in the progres
   expect((await say('ann', 'POST', `/${no}/sites/nowhere/skip`, { reason: 'r' })).status).toBe(404);
 });
 
+test('a site is postponed by its own time zone, and never into the notice period', async () => {
+  const { store, clock } = r.world;
+  const record = await openUpgrade(store, r.lead, { now: clock.now, name: freshName('plan') });
+  const { no, planHash } = record;
+  const inDays = (days: number) => new Date(clock.now + days * 86_400_000).toISOString().slice(0, 10);
+  const postpone = (until: string) => say('ann', 'POST', `/${no}/sites/fleet-one/postpone`, { until });
+  const startOf = async (until: string) => Date.parse((await postpone(until)).json.postponedTo);
+  expect(await postpone(inDays(20))).toMatchObject(refusal('notice.none'));
+  const noticeUntil = clock.now + 10 * 86_400_000;
+  const approvals = [
+    {
+      no: `${no}.plan.1`,
+      gate: 'plan',
+      attempt: 1,
+      policy: 'fleet',
+      state: 'executing',
+      planHash,
+      mayNotExecute: [],
+      at: clock.now,
+    },
+  ];
+  await r.upgrades.become(record, { phase: 'notice', noticeUntil, approvals });
+  const later = await startOf(inDays(30));
+  for (const time of ['T00:00', 'T00:00:00+08:00']) expect(await startOf(inDays(30) + time)).toBe(later);
+  const earlier = await startOf(inDays(1));
+  expect(earlier).toBeGreaterThanOrEqual(noticeUntil);
+  expect(earlier).toBeLessThan(later);
+  expect((await say('ann', 'GET', `/${no}`)).json.postponed).toMatchObject([{ site: 'fleet-one' }]);
+  expect(await postpone(inDays(-300))).toMatchObject(refusal('until.range'));
+  expect((await postpone('2026-02-30')).status).toBe(422);
+});
+
 test('whoever looks at the progress reads why a step at a site does not go on', async () => {
   const { store, clock } = r.world;
   const record = await openUpgrade(store, r.lead, { now: clock.now, name: freshName('plan') });

@@ -12,6 +12,7 @@ const bodies: Record<string, unknown> = {
   'keep': reason,
   'release-writers': reason,
   'accept': { finding: 'f', ...reason },
+  'postpone': { until: '2026-01-06' },
   'extend-window': { until: '2026-01-06T00:00:00Z', ...reason },
   'replan': { plan: 'version: 1', ...reason },
 };

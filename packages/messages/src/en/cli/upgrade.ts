@@ -45,4 +45,6 @@ export const upgrade = {
   'upgrade.remedy.requestAgain': 'count the loss again and request new signatures',
   'upgrade.remedy.signLoss': 'accept the loss and roll back; in an emergency, add --break-glass',
   'upgrade.remedy.releaseWriters': 'let other accounts and jobs write meanwhile',
+  'upgrade.postponedTo': 'postponed to {time}',
+  'upgrade.staging': 'staging',
 } as const;

@@ -87,4 +87,10 @@ export const upgrade = {
   'siteCommand.fixForward': 'Fix forward',
   'upgrade.reportPdf': 'Report (PDF)',
   'siteCommand.release-writers': 'Release other writers',
+  'siteCommand.postpone': 'Postpone',
+  'upgradeForm.notBefore': 'Earliest date',
+  'upgradeForm.notBeforeHint':
+    'The site takes its first window from this day on. Its customer is told the new time.',
+  'upgradeForm.internalReason': 'Reason (internal)',
+  'upgradeSite.postponedTo': 'Postponed to',
 } as const;

@@ -63,4 +63,5 @@ export const input = {
   'input.base64url': 'Use base64url without padding.',
   'input.timestampInQuery': 'Use ISO 8601 with an offset, such as 2026-02-24T10:00:00%2B08:00.',
   'input.invalidBecause': 'The value is not valid: {detail}',
+  'input.dateOrTime': 'Use a date such as 2026-01-05, or a time such as 2026-01-05T22:00.',
 } as const;

@@ -161,4 +161,6 @@ export const remedy = {
   'remedy.longerFreeze': 'Increase `freezeMs`.',
   'remedy.fewerRereads':
     'Increase `freezeMs`, or use `by: log` without lookups for {tables}, so that fewer rows are read again.',
+  'remedy.stagingBack':
+    'Roll this site back in the upgrade that installed the release, or rehearse at another site.',
 } as const;

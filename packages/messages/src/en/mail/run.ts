@@ -90,4 +90,12 @@ export const run = {
   'site.rolledBackUnverified': '{site} was rolled back, but its data is not verified.',
   'upgrade.closedInPart': 'The upgrade has ended with {done} of {total} sites upgraded.',
   'outcome.lossUncounted': 'The rollback affects what was entered from {from} to {to}:',
+  'slot.postponed': 'The upgrade of {site} has been moved to {at}',
+  'slot.retried': 'A new attempt to upgrade {site} is scheduled for {at}',
+  'slot.nextWindow': 'its next maintenance window',
+  'slot.downtime':
+    'Work starts no earlier than that. The system will be offline for up to {minutes} minutes, within a maintenance window.',
+  'slot.offline': 'Work starts no earlier than that. The system will be offline during the upgrade.',
+  'slot.todo':
+    'Please ask your users to save their work and sign out beforehand. If the time does not suit you, contact us.',
 } as const;

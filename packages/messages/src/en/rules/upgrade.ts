@@ -42,4 +42,9 @@ export const upgrade = {
   'upgrade.task.role': 'This step is for another role. A lead can only report it as failed.',
   'upgrade.task.open':
     'A person may still be working at the site. Wait for their report, or have a lead report the step as failed.',
+  'upgrade.site.rehearsal': 'The rehearsal site cannot be postponed. Pause the upgrade instead.',
+  'upgrade.site.postponed':
+    'The customer was told a later start. Postpone the site to an earlier time first.',
+  'upgrade.laterWaveStopped':
+    'The wave "{wave}" has stopped since this site was postponed. Check its failures, then retry or skip this site.',
 } as const;

@@ -45,4 +45,6 @@ export const upgrade = {
   'upgrade.remedy.requestAgain': '重新统计损失并再次发起审批',
   'upgrade.remedy.signLoss': '接受损失并回退；紧急情况可加 --break-glass',
   'upgrade.remedy.releaseWriters': '先恢复其他账号和定时任务的写入',
+  'upgrade.postponedTo': '已改期至 {time}',
+  'upgrade.staging': '预演站点',
 } satisfies Translation<typeof en>;

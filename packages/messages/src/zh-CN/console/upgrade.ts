@@ -88,4 +88,9 @@ export const upgrade = {
   'siteCommand.fixForward': '修复后继续',
   'upgrade.reportPdf': '升级报告（PDF）',
   'siteCommand.release-writers': '恢复其他写入方',
+  'siteCommand.postpone': '改期',
+  'upgradeForm.notBefore': '最早日期',
+  'upgradeForm.notBeforeHint': '站点将在该日起的第一个维护窗口升级，新时间会通知客户。',
+  'upgradeForm.internalReason': '原因（仅内部可见）',
+  'upgradeSite.postponedTo': '已改期至',
 } satisfies Translation<typeof en>;

@@ -66,4 +66,5 @@ export const input = {
   'input.base64url': '请使用不带填充的 base64url 编码。',
   'input.timestampInQuery': '请使用带时区偏移的 ISO 8601 时间，例如 2026-02-24T10:00:00%2B08:00。',
   'input.invalidBecause': '取值无效：{detail}',
+  'input.dateOrTime': '请填写日期（如 2026-01-05）或时间（如 2026-01-05T22:00）。',
 } satisfies Translation<typeof en>;

@@ -158,4 +158,5 @@ export const remedy = {
   'remedy.longerFreeze': '请调大 `freezeMs`。',
   'remedy.fewerRereads':
     '请调大 `freezeMs`；或对 {tables} 使用 `by: log` 且不使用查找，以减少重新读取的行数。',
+  'remedy.stagingBack': '请在安装该版本的升级单中回退此站点，或改用其他站点演练。',
 } satisfies Translation<typeof en>;

@@ -86,4 +86,10 @@ export const run = {
   'site.rolledBackUnverified': '{site} 已回退，但数据未通过验证。',
   'upgrade.closedInPart': '升级已结束，{total} 个站点中 {done} 个已升级。',
   'outcome.lossUncounted': '回退涉及 {from} 至 {to} 期间录入的数据：',
+  'slot.postponed': '{site} 的升级已改期至 {at}',
+  'slot.retried': '{site} 将重新升级，时间：{at}',
+  'slot.nextWindow': '下一个维护窗口',
+  'slot.downtime': '升级不会早于该时间开始，将在维护窗口内进行，预计停机不超过 {minutes} 分钟。',
+  'slot.offline': '升级不会早于该时间开始，升级期间系统停机。',
+  'slot.todo': '请提醒用户提前保存数据并退出系统。如时间不便，请联系我们。',
 } satisfies Translation<typeof en>;

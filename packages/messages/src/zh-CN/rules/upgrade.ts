@@ -38,4 +38,7 @@ export const upgrade = {
     '该步骤已有人提交结果或已不再需要，本次提交未记录。如您已做过操作，请告知负责的工程师。',
   'upgrade.task.role': '该步骤须由其他角色执行。组长只能代为报告失败。',
   'upgrade.task.open': '可能仍有人在该站点操作。请等待其提交结果，或由组长代为报告失败。',
+  'upgrade.site.rehearsal': '演练站点不能改期，请改为暂停升级。',
+  'upgrade.site.postponed': '已通知客户改期，请先将该站点改到更早的时间。',
+  'upgrade.laterWaveStopped': '该站点改期后，批次“{wave}”因故障停止。请先查明原因，再重试或跳过该站点。',
 } satisfies Translation<typeof en>;

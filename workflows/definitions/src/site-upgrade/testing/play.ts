@@ -19,6 +19,7 @@ import type { SiteOrder } from '../contract.ts';
 import { nextDeadline } from '../deadlines.ts';
 import type { ReducerEvent, WorkflowState } from '../state.ts';
 import { statusReportOf } from '../status.ts';
+import { earliestStart } from '../time.ts';
 
 export const lead: Actor = { id: 'lei', kind: 'person', role: 'lead', name: 'Lei' };
 export const minute = 60_000;
@@ -165,7 +166,7 @@ export const play = (options: Options = {}) => {
       ? options.quick
           .map((one) => ({ ...one, from: Math.max(one.from, now) }))
           .find(({ from, to }) => to - from >= needMs)
-      : nextWindow({ ...schedule, windows }, now, needMs, { emergency: of.passFreeze });
+      : nextWindow({ ...schedule, windows }, earliestStart(state, now), needMs, { emergency: of.passFreeze });
     feed({ type: 'window', key: asking.key, answer: window ? { window } : {} });
   };
   /** Runs until idle, until a person is awaited, or until `until` returns true. */

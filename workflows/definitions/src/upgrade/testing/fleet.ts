@@ -39,9 +39,11 @@ import { apply as applySite, begin as beginSite } from '../../site-upgrade/apply
 import type { SiteOrder } from '../../site-upgrade/contract.ts';
 import { nextDeadline as siteDeadline } from '../../site-upgrade/deadlines.ts';
 import { countKey } from '../../site-upgrade/hold.ts';
+import { reportKey } from '../../site-upgrade/parent-reporter.ts';
 import type { WorkflowState as Site, ReducerEvent as SiteHappening } from '../../site-upgrade/state.ts';
 import { statusReportOf } from '../../site-upgrade/status.ts';
 import { always, lead, minute, type Script } from '../../site-upgrade/testing/play.ts';
+import { earliestStart } from '../../site-upgrade/time.ts';
 import { apply as applyWave, begin as beginWave, nextDeadline as waveDeadline } from '../../wave/apply.ts';
 import type { WorkflowState as Wave, ReducerEvent as WaveHappening } from '../../wave/state.ts';
 import { nextStep } from '../advance.ts';
@@ -124,7 +126,7 @@ export const playFleet = ({
       { id: site, runId: 'r' },
       now,
     );
-    members.set(site, { state: begun, wave, told: isFree ? 'working' : 'waiting' });
+    members.set(site, { state: begun, wave, told: reportKey({ status: isFree ? 'working' : 'waiting' }) });
   };
   const orderSite = (site: string, wave: number, order: SiteOrder, isFree: boolean): void => {
     startSite(site, wave, isFree);
@@ -205,6 +207,10 @@ export const playFleet = ({
       orderSite(site, 0, { name: 'again' }, true);
       return true;
     }
+    if (run.record.staging === 'following' && !members.get(site)?.state.record.rehearsed) {
+      orderSite(site, 0, { name: 'follow' }, true);
+      return true;
+    }
     const begun = run.record.waves.find((wave) => hasBegun(wave) && !waves.has(wave.number));
     if (begun) {
       const of = planned.find(({ number }) => number === begun.number)?.sites ?? [];
@@ -251,7 +257,7 @@ export const playFleet = ({
     const { state, wave } = member;
     if (state.asking) {
       const schedule = sites.find(({ id }) => id === site)?.schedule ?? always;
-      const window = nextWindow(schedule, now, state.asking.needMs);
+      const window = nextWindow(schedule, earliestStart(state, now), state.asking.needMs);
       feedSite(site, { type: 'window', key: state.asking.key, answer: window ? { window } : {} });
       return true;
     }
@@ -264,8 +270,7 @@ export const playFleet = ({
       return true;
     }
     const told = statusReportOf(state);
-    const news =
-      told.blocked || told.offline ? JSON.stringify([told.status, told.blocked, told.offline]) : told.status;
+    const news = reportKey(told);
     if (news === member.told) return false;
     member.told = news;
     if (wave === 0) feed({ type: 'site', told });

@@ -30,6 +30,7 @@ export const scriptedUpgrade = () => {
   const asked: Asked[] = [];
   const closedMs = new Map<string, number>();
   const opens = new Map<string, number>();
+  const following = new Set<string>();
   const away = new Map<string, number>();
   let says: Says = () => undefined;
 
@@ -74,6 +75,7 @@ export const scriptedUpgrade = () => {
     judgeRehearsal: async () => ({ findings: [], rehearsedMs: 5 }),
     giveNotice: async () => ({ findings: [], until: Date.now() }),
     removeScratch: async () => ({ findings: [] }),
+    checkStaging: async ({ no }) => ({ findings: [], follows: following.has(no) }),
     reviewUpgrade: async () => ({ findings: [] }),
   };
   const records: Omit<SiteActivities & UpgradeActivities, keyof typeof steps> &
@@ -159,6 +161,9 @@ export const scriptedUpgrade = () => {
     /** The window of each of its sites opens so long after it was first asked for; at once, unless this is said. */
     keepClosed: (no: string, ms: number): void => {
       closedMs.set(no, ms);
+    },
+    letStagingFollow: (no: string): void => {
+      following.add(no);
     },
     /** So many times nothing can be written of its sites. */
     loseStore: (no: string, times: number): void => {

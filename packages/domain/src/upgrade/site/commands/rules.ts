@@ -37,6 +37,8 @@ export type SiteCommandBodies = {
   'accept': { finding: string; reason: string };
   /** Adds a maintenance window from now to `until` (epoch ms). */
   'extend-window': { until: number; reason: string };
+  /** Moves the site to the window that opens at `startsAt` (epoch ms). The reason is internal. */
+  'postpone': { startsAt: number; reason?: string };
 };
 /** The commands of operators. A `report` has a route of its own. */
 export type SiteCommandName = Exclude<keyof SiteCommandBodies, 'report'>;
@@ -49,6 +51,7 @@ export const siteCommands = [
   'release-writers',
   'accept',
   'extend-window',
+  'postpone',
 ] as const satisfies SiteCommandName[];
 
 type Head = Targeted & { id: string; actor: Actor; receivedAt: number; requestId: string };

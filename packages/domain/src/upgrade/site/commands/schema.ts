@@ -24,6 +24,12 @@ export const siteBodies = {
   'keep': z.strictObject({ reason: reasonText }),
   'release-writers': z.strictObject({ reason: reasonText }),
   'accept': z.strictObject({ finding: text(400), reason: reasonText }),
+  'postpone': z.strictObject({
+    until: z
+      .union([z.iso.date(), z.iso.datetime({ offset: true, local: true })], rule('input.dateOrTime'))
+      .describe('A date or a time. Without an offset, it is in the site’s time zone'),
+    reason: reasonText.optional().describe('Internal. The customer is told only the new time'),
+  }),
   'extend-window': z.strictObject({
     until: z.iso.datetime({ offset: true, ...rule('input.timestamp') }).transform((iso) => Date.parse(iso)),
     reason: reasonText,

@@ -15,6 +15,8 @@ export const siteRefusals = {
   'site.down': msg('upgrade.site.down'),
   'site.soaking': msg('upgrade.site.soaking'),
   'site.over': msg('upgrade.site.over'),
+  'site.rehearsal': msg('upgrade.site.rehearsal'),
+  'site.postponed': msg('upgrade.site.postponed'),
   'plan.unsigned': msg('upgrade.plan.unsigned'),
   'plan.leftOut': msg('upgrade.plan.leftOut'),
   'notice.running': msg('upgrade.site.noticeRunning'),

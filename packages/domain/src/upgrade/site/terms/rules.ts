@@ -40,6 +40,8 @@ export type SiteTerms = {
   passFreeze: boolean;
   /** Of a rehearsal: its verification runs tests that change data. */
   testsWrite?: true;
+  /** Of a staging site that stayed behind its rollout: a retry upgrades it, instead of rehearsing again. */
+  followsOnRetry?: true;
   /** The plan has artefacts, which are delivered before the window. */
   delivers?: true;
   /** Set if the data is compared in a step of its own: the time limit of reading all of it. */
@@ -150,7 +152,7 @@ const offlineMs = (stages: NonNullable<UpgradePlan['stages']>): number =>
     .filter(([stage]) => !['pre-flight', 'backup', 'soak'].includes(stage))
     .reduce((sum, [, { plannedMs }]) => sum + plannedMs, 0);
 
-/** `rehearsed`: the rehearsal's timings, from which planned durations are derived. */
+/** `staging`: has the rehearsal's timings, from which planned durations are derived. */
 export const siteTermsOf = (
   {
     version,
@@ -168,8 +170,10 @@ export const siteTermsOf = (
     safetyCopy,
     writers: { steps: holdSteps = [] } = {},
   }: UpgradePlan,
-  rehearsed?: Pick<SiteUpgrade, 'took' | 'stages' | 'safetyCopies'> & Partial<Pick<SiteUpgrade, 'steps'>>,
+  staging?: Pick<SiteUpgrade, 'took' | 'stages' | 'safetyCopies' | 'rehearsed'> &
+    Partial<Pick<SiteUpgrade, 'steps'>>,
 ): SiteTerms => {
+  const rehearsed = staging?.rehearsed ?? staging;
   const byHand = new Set(rehearsed?.steps?.flatMap(({ stage, reported }) => (reported ? stage : [])));
   const measured = (rehearsed?.stages ?? []).flatMap(({ stage, startedAt, endedAt, pausedMs }) =>
     endedAt === undefined || byHand.has(stage)
@@ -214,7 +218,7 @@ export const siteTermsOf = (
       typeof recipe.backup.run === 'object' ||
       [recipe.backup, recipe.snapshot].some((step) => isBuiltInSave(step?.run)) ||
       (safetyCopy?.rerunBackup ??
-        rehearsed?.safetyCopies?.some(({ location }) => location) ??
+        staging?.safetyCopies?.some(({ location }) => location) ??
         recipe.backup.run.includes('backup=')),
   };
 };
@@ -222,3 +226,9 @@ export const siteTermsOf = (
 /** Whether people install or uninstall. What that does to users' writes is unknown. */
 export const isChangedByHand = ({ apply, migrate }: SiteTerms, begun: readonly string[]): boolean =>
   [...apply, ...migrate].some(({ id, runBy, undoBy }) => begun.includes(id) && (runBy ?? undoBy));
+
+/** A staging site that follows a rollout needs no soak, and runs no tests that change data. */
+export const followingTerms = ({ testsWrite: _, ...terms }: SiteTerms): SiteTerms => ({
+  ...terms,
+  soakMs: 0,
+});

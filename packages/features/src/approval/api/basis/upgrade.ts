@@ -1,4 +1,5 @@
 import { lossRecordType } from '@perennial/domain/upgrade/loss/rules';
+import { asRehearsed } from '@perennial/domain/upgrade/site/rules';
 import { capped, fact, maxLines, siteName, superseded, timeText } from '@perennial/feature-kit/gate/facts';
 import { explain } from '@perennial/messages/explain';
 import { localizeFindings } from '@perennial/messages/findings';
@@ -27,6 +28,7 @@ export const describeUpgrade: Describe = async (store, scope, { no, subject, rec
   const rehearsals = await Promise.all(
     sites
       .filter(({ wave }) => wave === 0)
+      .map(asRehearsed)
       .map(async (one) => ({ ...one, site: await siteName(store, scope, one.site) })),
   );
   const risks = await Promise.all(

@@ -76,4 +76,7 @@ export const upgrade = {
   'upgrade submit --file': 'the query’s result, as CSV or Excel',
   'upgrade submit --fresh': 'confirm that a file identical to an earlier upload is a new export',
   'upgrade submit --attach': 'photos or other evidence',
+  'upgrade postpone': 'move a site to another window, and notify its customer',
+  'upgrade postpone --until': "earliest date or time in the site's time zone, or an offset such as +7d",
+  'upgrade postpone --reason': 'internal; not sent to the customer',
 } as const;

@@ -75,4 +75,7 @@ export const upgrade = {
   'upgrade submit --file': '查询结果（CSV 或 Excel）',
   'upgrade submit --fresh': '确认与先前上传完全相同的文件是重新导出的',
   'upgrade submit --attach': '照片或其他凭证',
+  'upgrade postpone': '将站点改期到另一个维护窗口，并通知客户',
+  'upgrade postpone --until': '最早的日期或时间（按站点时区），或 +7d 这样的时长',
+  'upgrade postpone --reason': '仅内部可见，不会发给客户',
 } satisfies Translation<typeof en>;

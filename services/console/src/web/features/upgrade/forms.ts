@@ -67,6 +67,18 @@ export const siteForms = (t: Translate, hasUnknownResult = false): Record<SiteAc
   'skip': reasoned(t),
   'retry': siteRetry(t, hasUnknownResult),
   'rollback': back(t),
+  'postpone': {
+    fields: [
+      {
+        kind: 'date',
+        name: 'until',
+        label: t('upgradeForm.notBefore'),
+        hint: t('upgradeForm.notBeforeHint'),
+      },
+      { kind: 'line', name: 'reason', label: t('upgradeForm.internalReason'), optional: true },
+    ],
+    bodyOf: (values) => ({ ...given(values, 'until'), ...given(values, 'reason') }),
+  },
   'extend-window': {
     fields: [
       { kind: 'instant', name: 'until', label: t('upgradeForm.until') },

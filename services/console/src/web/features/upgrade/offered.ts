@@ -51,7 +51,9 @@ export const offeredAt = (
     | 'writerHolds'
     | 'task'
     | 'steps'
+    | 'wave'
   >,
+  run?: Pick<UpgradeDetail, 'noticeUntil' | 'phase' | 'outcome'>,
 ): SiteAction[] => {
   const { outcome, state, blockers, begun, downSince } = site;
   const release: SiteAction[] = openHold(site) && (outcome || blockers.length > 0) ? ['release-writers'] : [];
@@ -59,12 +61,17 @@ export const offeredAt = (
   if (outcome === 'done') return ['rollback', ...release];
   if (outcome !== undefined) return ['retry', ...release];
   const isByHand = site.task !== undefined || site.steps?.some(({ reported }) => reported);
+  const isAnnounced =
+    state !== 'planned' || (run?.noticeUntil && !run.outcome && ['notice', 'rollout'].includes(run.phase));
+  const isUnchanged =
+    begun.length === 0 && downSince === undefined && !isRollingBack(site) && !openHold(site);
   return [
     ...(blockers.length > 0 ? (['retry'] as const) : []),
     ...(site.rollback?.approval && !site.rollback.loss && state !== 'rolling-back'
       ? (['keep'] as const)
       : []),
     ...release,
+    ...(site.wave > 0 && isAnnounced && isUnchanged ? (['postpone'] as const) : []),
     ...(state === 'waiting' || state === 'parked' || isByHand ? (['extend-window'] as const) : []),
     ...(begun.length > 0 && !isRollingBack(site) ? (['rollback'] as const) : []),
     ...(blockers.length > 0 || (downSince === undefined && !isRollingBack(site)) ? (['skip'] as const) : []),

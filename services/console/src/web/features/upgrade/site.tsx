@@ -22,7 +22,7 @@ import { siteForms } from './forms.ts';
 import { Loss } from './loss.tsx';
 import { offeredAt } from './offered.ts';
 import { Output } from './output.tsx';
-import { type SiteUpgrade, siteQuery, useSiteCommand } from './queries.ts';
+import { type SiteUpgrade, siteQuery, upgradeQuery, useSiteCommand } from './queries.ts';
 import { SafetyCopies } from './safety-copies.tsx';
 import { Steps } from './steps.tsx';
 import { useTitles } from './titles.ts';
@@ -62,16 +62,19 @@ const HeldUp = ({ site: { heldUp } }: { site: SiteUpgrade }) => {
 };
 
 /** The site's blocker or next window, if it is waiting. */
-const Waiting = ({ site: { upgrade, state, blockers, window } }: { site: SiteUpgrade }) => {
+const Waiting = ({ site: { upgrade, state, blockers, window, postponedTo } }: { site: SiteUpgrade }) => {
   const explain = useExplain(useTitles(upgrade));
   const t = useT();
   const [blocker] = blockers;
   const isParked = state === 'waiting' || state === 'parked';
-  const opensAt = isParked && window && Date.parse(window.from) > Date.now() ? window.from : undefined;
+  const opensAt =
+    postponedTo ?? (isParked && window && Date.parse(window.from) > Date.now() ? window.from : undefined);
   if (!blocker && opensAt === undefined) return null;
   return (
     <Text size="xs" span mt={4} lineClamp={3} style={{ overflowWrap: 'anywhere' }}>
-      {blocker ? explain(blocker.reason) : t('upgradeSite.windowOpens')}{' '}
+      {blocker
+        ? explain(blocker.reason)
+        : t(postponedTo ? 'upgradeSite.postponedTo' : 'upgradeSite.windowOpens')}{' '}
       {opensAt === undefined ? null : <Instant at={opensAt} />}
     </Text>
   );
@@ -106,10 +109,11 @@ const Whole = ({ no, id }: { no: string; id: string }) => {
   const titles = useTitles(no);
   const give = useSiteCommand(no, id);
   const { data: site, error, refetch } = useQuery(siteQuery(no, id));
+  const { data: run } = useQuery(upgradeQuery(no));
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!site) return <Loading />;
   const stage = stageOf(site);
-  const offered = offeredAt(site).filter((name) =>
+  const offered = offeredAt(site, run).filter((name) =>
     can(name === 'keep' ? 'upgrade.accept' : 'upgrade.operate'),
   );
   const forms = siteForms(t, hasUnknownResult(site));
@@ -146,6 +150,7 @@ const Whole = ({ no, id }: { no: string; id: string }) => {
               </>
             ),
           ],
+          [t('upgradeSite.postponedTo'), site.postponedTo && <Instant at={site.postponedTo} />],
           [t('common.downtime'), site.downtimeMs > 0 ? duration(site.downtimeMs) : undefined],
           [t('upgradeSite.downSince'), site.downSince && <Instant at={site.downSince} />],
           [t('upgradeSite.rollbackReason'), rollbackReason(site, t, titles)],

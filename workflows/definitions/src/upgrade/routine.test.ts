@@ -1,0 +1,82 @@
+/** Postponed sites, and the staging site that follows the rollout. */
+import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
+import { expect, test } from 'vitest';
+import { playFleet } from './testing/fleet.ts';
+
+const day = 86_400_000;
+const at = Date.UTC(2026, 10, 2, 1);
+const nextWeek = at + 7 * day;
+
+const announced = ({ parallel = 1, fails = (_site: string, _record): boolean => false } = {}) => {
+  const waves = [
+    { name: 'first', take: { count: 2 }, parallel, maxFailed: 2, soakMs: day },
+    { name: 'rest', take: { rest: true }, maxFailed: 1 },
+  ];
+  const fleet = playFleet({
+    plan: aPlan({ waves }),
+    sites: ['a', 'b', 'c'].map((id) => ({ id })),
+    at,
+    noticeMs: day,
+    step: (name) => (name === 'checkStaging' ? { follows: true } : undefined),
+    script: (site) => (action, record) =>
+      action.name === 'run schema' && fails(site, record) ? { verdict: 'failed' } : undefined,
+  });
+  fleet.say('start', {});
+  fleet.go(() => fleet.record().phase === 'notice');
+  fleet.enter('a', 1);
+  return fleet;
+};
+const drainedAt = (fleet, site: string): number =>
+  fleet.did.findLast((one) => one.site === site && one.name === 'run drain').from;
+
+test.each([
+  [1, 'planned'],
+  [2, 'planned'],
+  [1, 'backup'],
+])('nobody waits for a postponed site, and nothing is late (%i at once, %s)', (parallel, when) => {
+  const fleet = announced({ parallel });
+  if (when === 'backup') fleet.go(() => fleet.siteOf('a').stage === 'backup');
+  expect(fleet.sayTo('a', 'postpone', { startsAt: nextWeek })).toBeUndefined();
+  fleet.go();
+  expect(fleet.record()).toMatchObject({ outcome: 'closed', sites: { done: 3 } });
+  for (const site of ['b', 'c', 'staging']) expect(drainedAt(fleet, site)).toBeLessThan(at + 3 * day);
+  const own = fleet.did.filter(({ site, from }) => site === 'a' && from >= nextWeek);
+  expect(own.slice(0, 2)).toMatchObject([{ name: 'pre-flight', from: nextWeek }, { name: 'run backup' }]);
+  expect(fleet.kinds().filter((kind) => /late|warning/.test(kind))).toEqual([]);
+});
+
+test.each([
+  ['postpone', { startsAt: at + 4 * day }, 'done'],
+  ['skip', { reason: 'next year' }, 'skipped'],
+])('%s ends the wait for a postponed site early', (name, body, outcome) => {
+  const fleet = announced();
+  fleet.sayTo('a', 'postpone', { startsAt: nextWeek });
+  fleet.go(() => fleet.record().staging === 'ended');
+  expect(fleet.record().waves[0].postponed).toEqual([{ site: 'a', startsAt: nextWeek }]);
+  fleet.sayTo('a', name, body);
+  fleet.go();
+  expect([fleet.record().outcome, fleet.siteOf('a').outcome]).toEqual(['closed', outcome]);
+  expect(fleet.now()).toBeLessThan(at + 5 * day);
+});
+
+test('an offline site and the staging site cannot be postponed', () => {
+  const fleet = announced();
+  fleet.go(() => fleet.siteOf('a').stage === 'migrate');
+  expect(fleet.sayTo('a', 'postpone', { startsAt: nextWeek })).toBe('site.down');
+  expect(fleet.sayTo('staging', 'postpone', { startsAt: nextWeek })).toBe('site.rehearsal');
+});
+
+test.each([
+  [
+    'one site rolled back',
+    (site) => site === 'b',
+    { outcome: 'done', rehearsed: { outcome: 'rolled-back' } },
+  ],
+  ['no site was upgraded', (site) => site !== 'staging', { rollback: { cause: 'rehearsed' } }],
+  ['its own upgrade failed', (_, { rehearsed }) => Boolean(rehearsed), { rollback: { cause: 'gate' } }],
+])('the staging site after %s', (_, fails, expected) => {
+  const fleet = announced({ fails });
+  fleet.go();
+  expect(fleet.record().outcome).toBe('closed');
+  expect(fleet.siteOf('staging')).toMatchObject(expected);
+});
