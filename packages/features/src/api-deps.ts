@@ -76,6 +76,8 @@ export type IntakeDeps = InboundDeps & {
   resolveTxt?: ResolveTxt;
   /** The newest audit checkpoints that are kept outside the store. */
   anchors?: Pick<Anchors, 'newest'> | undefined;
+  /** The id of a workflow's latest run. Undefined if Temporal has no such workflow. */
+  latestRun?: (workflowId: string) => Promise<string | undefined>;
   /** The workers of each task queue. */
   workers?: () => Promise<QueueWorkers[]>;
   /** Hosts (`host:port`) that webhooks may have without TLS; by default none. */

@@ -1,9 +1,10 @@
 import type { Translate } from '@perennial/domain/flow/display/rules';
 
-/** The paragraph of links in the details of a migration or an upgrade; none without a URL. */
-export const runLinks = (t: Translate, link: string | undefined): string[] =>
+/** The paragraph of links in the details of a migration or an upgrade; none without a URL. `page` is in the console. */
+export const runLinks = (t: Translate, link: string | undefined, page?: string): string[] =>
   link
     ? [
+        ...(page ? [`[${t('在控制台中打开', 'Open in the console')}](${page})`] : []),
         `[${t('记录', 'Run')}](${link}) · [${t('进度', 'Progress')}](${link}/progress) · [${t('报告', 'Report')}](${link}/report)`,
       ]
     : [];

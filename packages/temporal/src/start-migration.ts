@@ -14,6 +14,8 @@ export type MigrationStart = Restart & {
   display?: Display | undefined;
   /** The record's URL, shown in Temporal UI. */
   link?: string;
+  /** The URL of its page in the console. */
+  page?: string;
   /** How long a worker may say nothing before another gets its work, in ms. Default 45,000. */
   heartbeatMs?: number;
   /** The state to continue from, for a restart. */
@@ -24,13 +26,13 @@ export type MigrationStart = Restart & {
 /** Starts a run's workflow, which waits for `start`. Starting it twice, even after it has ended, changes nothing. */
 export const startMigration = async (
   client: Client,
-  { record, carried, link, display, heartbeatMs, restart, taskQueue = taskQueues.flow }: MigrationStart,
+  { record, carried, link, page, display, heartbeatMs, restart, taskQueue = taskQueues.flow }: MigrationStart,
 ): Promise<void> => {
   const { no, tenant, customer, site, phase, title, author } = record;
   const t = translator(display);
   const details = [
     markdownText(t(`站点 ${site} 的数据迁移`, `Data migration of site ${site}`)),
-    ...runLinks(t, link),
+    ...runLinks(t, link, page),
   ];
   await startOnce(
     client,

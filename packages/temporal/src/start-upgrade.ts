@@ -14,6 +14,8 @@ export type UpgradeStart = Restart & {
   display?: Display | undefined;
   /** The record's URL, shown in Temporal UI. */
   link?: string;
+  /** The URL of its page in the console. */
+  page?: string;
   /** The state to continue from, for a restart. */
   carried?: object;
   taskQueue?: string;
@@ -22,14 +24,14 @@ export type UpgradeStart = Restart & {
 /** Starts an upgrade's workflow, which waits for `start`. Starting it twice, even after it has ended, changes nothing. */
 export const startUpgrade = async (
   client: Client,
-  { record, carried, link, display, restart, taskQueue = taskQueues.flow }: UpgradeStart,
+  { record, carried, link, page, display, restart, taskQueue = taskQueues.flow }: UpgradeStart,
 ): Promise<void> => {
   const { no, tenant, customer, phase, title, author, release } = record;
   const t = translator(display);
   const summary = summaryLine(no, customer ?? t('多个客户', 'fleet'), title);
   const details = [
     markdownText(`${t('升级至', 'Upgrade to')} ${release.product} ${release.version}`),
-    ...runLinks(t, link),
+    ...runLinks(t, link, page),
     upgradeListLinks(t, client.options.namespace, tenant),
   ];
   await startOnce(

@@ -4,6 +4,7 @@ import type { IntakeDeps, Routes } from '@perennial/features/api-deps';
 import { attachmentBytes } from '@perennial/features/attachment/api';
 import { addSealMetrics } from '@perennial/features/audit/api/seal-metrics';
 import { fromTemporalUi, temporalUiOrigins } from '@perennial/features/codec/api/cors';
+import { summaryRoute } from '@perennial/features/codec/api/summary';
 import { inboundEmailPath } from '@perennial/features/email/api';
 import { signInRoutes } from '@perennial/features/identity/api';
 import { demoRoutes } from '@perennial/features/identity/api/demo/routes';
@@ -25,7 +26,13 @@ import { demoPageRoute, pageRoutes } from './pages/routes.ts';
 import { widgetRoutes } from './pages/widget.ts';
 import { addOutboxMetrics } from './relay/metrics.ts';
 
-const authRoutes: AuthRoutes[] = [...signInRoutes, ...accountRoutes, wecomSignInRoutes, pageRoutes];
+const authRoutes: AuthRoutes[] = [
+  ...signInRoutes,
+  ...accountRoutes,
+  wecomSignInRoutes,
+  summaryRoute,
+  pageRoutes,
+];
 
 const routes: Routes[] = [widgetRoutes, ...featureRoutes];
 

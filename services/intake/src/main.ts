@@ -37,6 +37,7 @@ import { runErpQueries } from '@perennial/temporal/erp-query';
 import { isTransient } from '@perennial/temporal/failures';
 import { highestStarted } from '@perennial/temporal/highest-started';
 import { watchHoldUps } from '@perennial/temporal/hold-ups';
+import { inspectWorkflow } from '@perennial/temporal/inspect';
 import { runDiagnosis } from '@perennial/temporal/run-diagnosis';
 import { runMigrationJob } from '@perennial/temporal/run-migration-job';
 import { startJob } from '@perennial/temporal/start-job';
@@ -168,6 +169,7 @@ const deps: IntakeOptions = {
     ...(env.TEMPORAL_UI_URL ? { temporalUi: env.TEMPORAL_UI_URL } : {}),
   },
   wake: relay.wake,
+  latestRun: async (workflowId) => (await inspectWorkflow(client, workflowId))?.runId,
   workers: () => listWorkers({ connection, namespace }),
   softChecks: { temporal: temporalCheck({ connection, namespace }) },
 };

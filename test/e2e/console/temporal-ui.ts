@@ -20,20 +20,22 @@ export const readAsProjectManager = async (world: World, no: string): Promise<vo
   const link = await console.getByRole('link', { name: 'View in Temporal UI' }).getAttribute('href');
   // In a tab of its own: the console's page is watched for script errors, and Temporal UI's are not ours.
   const page = await console.context().newPage();
-  await page.goto(link ?? '');
+  // The link itself leads to the summary, so it needs no proxy in front of Temporal UI.
+  const redirected = (await page.goto(link ?? ''))?.request().redirectedFrom();
+  expect(redirected?.url()).toBe(link);
   await eventually(async () => {
     const text = await temporalUiText(page);
     // As the summary, and as the heading of the current details.
     expect(text.split(`${no} · acme · `)).toHaveLength(3);
     expect(text).toMatch(
-      /升级至.*停机站点：无.*须由审批人签署.*状态：进行中.*阶段：审批，开始于 [\d :-]+ \(UTC\+08:00\)/s,
+      /升级至.*停机站点：无.*须由审批人签署：截止.*下一步.*状态：进行中.*阶段：审批，开始于 [\d :-]+ \(UTC\+08:00\)/s,
     );
     expect(text).toContain(`${no}.plan.1：待签署`);
     expect(text).not.toMatch(/No summary available|Encrypted/);
   });
   const summary = page.frames().map((frame) => frame.getByRole('link', { name: '待处理的升级' }));
   const [waiting] = (await Promise.all(summary.map((one) => one.all()))).flat();
-  await page.goto(new URL((await waiting?.getAttribute('href')) ?? '', link ?? '').href);
+  await page.goto(new URL((await waiting?.getAttribute('href')) ?? '', page.url()).href);
   await page.getByRole('link', { name: `upgrade/${scope.tenant}/${no}` }).waitFor();
   await page.close();
   const { items } = await aside.store.audit.stream(scope, `codec/${personOf['project-manager']}`, {

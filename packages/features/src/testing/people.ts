@@ -109,6 +109,7 @@ export const openPeople = async (
       now,
       logger: createLogger('intake', 'silent'),
       urls: { self, namespace: 'default', temporalUi },
+      latestRun: async (workflowId) => (workflowId.endsWith('-1001') ? 'run-2' : undefined),
       wake: () => {},
       webhookAllow: allow,
       demoDir,

@@ -70,8 +70,9 @@ export const startRow =
       const { record } = input;
       const display = await displayOf?.(record.tenant);
       const link = `${consoleUrl}/v1/migrations/${record.no}`;
+      const page = `${consoleUrl}/migrations/${record.no}`;
       await client.withDeadline(Date.now() + withinMs, () =>
-        startMigration(client, { record, link, display, ...migrations }),
+        startMigration(client, { record, link, page, display, ...migrations }),
       );
       return;
     }
@@ -79,7 +80,10 @@ export const startRow =
       const { record } = input;
       const display = await displayOf?.(record.tenant);
       const link = `${consoleUrl}/v1/upgrades/${record.no}`;
-      await client.withDeadline(Date.now() + withinMs, () => startUpgrade(client, { record, link, display }));
+      const page = `${consoleUrl}/upgrades/${record.no}`;
+      await client.withDeadline(Date.now() + withinMs, () =>
+        startUpgrade(client, { record, link, page, display }),
+      );
       return;
     }
     if (isReport(input)) {

@@ -37,7 +37,7 @@ export const detailsOf = (
         paused && state === 'copying' ? w.name('runState', 'paused') : w.name('tableState', state),
       ],
       [w.t('行', 'Rows'), rowCountsText(w, counts)],
-      [w.t('原因', 'Reason'), reason, true],
+      [w.t('原因', 'Reason'), reason && w.finding(reason), true],
     ],
     now,
   );

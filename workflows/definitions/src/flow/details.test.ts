@@ -137,3 +137,20 @@ test.each(awkwardTexts)('$name adds no line to the details', ({ text }) => {
   expect(controlsIn(details)).toEqual([]);
   expect(details.split('\n').map((line) => line.slice(0, 2))).toEqual(['**', '', '- ', '- ']);
 });
+
+const firstRows = (details: string): string => details.split('\n').slice(2, 6).join('\n');
+
+test('a ticket leads with who must do what by when', () => {
+  expect(firstRows(ticketDetails(playTicket().record(), english))).toMatch(
+    /^- State: New\n- .* must act: ..due 2026-01-05 .*\n- Next: .*, due /,
+  );
+});
+
+test('a migration leads with downtime, progress, tasks and the next phase', () => {
+  const game = playMigration();
+  const seen: string[] = [];
+  game.through('hypercare', () => void seen.push(firstRows(migrationDetails(game.state(), 0, english))));
+  expect(seen[0]).toMatch(/^- Offline: no site\n- Tables: .*\n- To do: nothing\n- Next: /);
+  expect(seen).toContainEqual(expect.stringMatching(/^- \S+ is offline: ..since .*, due back by /));
+  expect(firstRows(migrationDetails(game.state(), 0, english))).toMatch(/^- Offline: no site/);
+});

@@ -11,6 +11,15 @@ import { deadlineName } from './deadline-name.ts';
 /** A row without a value is left out. `alert` shows the value in bold. */
 export type Row = readonly [name: string, value: string | false | undefined, alert?: boolean];
 
+/** The first screen of an upgrade, a wave, a site, a migration or a ticket. */
+type Overview = {
+  offline: readonly Row[];
+  progress: Row;
+  /** Who must do what by when. Absent once the run has ended. */
+  tasks: readonly Row[] | undefined;
+  next?: string | undefined;
+};
+
 const maxValueLength = 600;
 
 export const detailsWriter = (display: Display) => {
@@ -55,6 +64,23 @@ export const detailsWriter = (display: Display) => {
     deadline && `${deadlineName(deadline.label, display)} ${time(deadline.at)}`,
   ];
 
+  /** A finding is stored in English, and workflow code has no catalogue. The Chinese text gives its kind instead. */
+  const finding = (english: string, kind?: string): string => t(list([kind, '原因见控制台']), english);
+
+  /** The due time comes first, because a long text is cut at its end. */
+  const task = (who: string, what: string | false | undefined, dueAt?: number): Row => [
+    who,
+    what && list([dueAt !== undefined && `${t('截止', 'due')} ${time(dueAt)}`, what]),
+    true,
+  ];
+
+  const overview = ({ offline, progress, tasks, next: following }: Overview): Row[] => {
+    if (!tasks) return [progress];
+    const nothing: Row = [t('待办', 'To do'), t('无', 'nothing')];
+    const open = tasks.some(([, value]) => value) ? tasks : [nothing];
+    return [...offline, progress, ...open, [t('下一步', 'Next'), following]];
+  };
+
   /**
    * A list, because Temporal UI's column is too narrow for a table. Only the first few rows are on its first screen.
    * The heading repeats the summary, which Temporal does not keep across continue-as-new.
@@ -70,7 +96,22 @@ export const detailsWriter = (display: Display) => {
       `- ${labelled(t('更新时间', 'As of'), time(updatedAt))}`,
     ].join('\n');
 
-  return { t, time, name, list, labelled, sentences, duration, phase, approvals, next, render };
+  return {
+    t,
+    time,
+    name,
+    list,
+    labelled,
+    sentences,
+    duration,
+    phase,
+    approvals,
+    next,
+    finding,
+    task,
+    overview,
+    render,
+  };
 };
 
 export type DetailsWriter = ReturnType<typeof detailsWriter>;

@@ -85,7 +85,7 @@ const isComplete = (draft: Draft): boolean => {
 };
 
 /** Skips the rehearsal if the plan has none; approvers sign that plan. */
-const following = ({ phase, terms, rehearsals }: MigrationRecord): Phase | undefined => {
+export const following = ({ phase, terms, rehearsals }: MigrationRecord): Phase | undefined => {
   if (phase === 'rehearsal' && rehearsals.length < terms.rehearsals) return 'rehearsal';
   const own = phasesUnder(phases, terms);
   const next = own[own.indexOf(phase) + 1];

@@ -130,8 +130,11 @@ test('the details name a blocker, on one line', () => {
       ? { verdict: 'failed', findings: [{ id: 'x', verdict: 'failed', evidence: 'a | pipe\nand a line' }] }
       : undefined,
   );
-  expect(detailsOf(blocked.state(), blocked.now(), defaultDisplay)).toContain(
-    '：**源库分析：a \\| pipe and a line**\n',
+  expect(detailsOf(blocked.state(), blocked.now(), { ...defaultDisplay, locale: 'en' })).toContain(
+    ': a \\| pipe and a line**\n',
+  );
+  expect(detailsOf(blocked.state(), blocked.now(), defaultDisplay)).toMatch(
+    /须由工程师处理：..截止 .*，源库分析：原因见控制台..\n/,
   );
 });
 

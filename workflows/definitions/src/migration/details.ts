@@ -1,10 +1,15 @@
 /** A migration's current details in Temporal UI. */
+
 import type { Display } from '@perennial/domain/flow/display/rules';
 import type { MigrationRecord, TableRun, TableState } from '@perennial/domain/migration/run/rules';
 import { rowCountsText } from '../copy-table/details.ts';
 import { workflowDisplay } from '../flow/describe.ts';
-import { type DetailsWriter, detailsWriter } from '../flow/details.ts';
-import { nextDeadline } from './deadlines.ts';
+import { type DetailsWriter, detailsWriter, type Row } from '../flow/details.ts';
+import { gateOf } from '../flow/gates.ts';
+import { dueTimeOf, runTasks } from '../flow/run-tasks.ts';
+import type { OfflineSite } from '../site-upgrade/contract.ts';
+import { offlineRows } from '../site-upgrade/site-rows.ts';
+import { following } from './advance.ts';
 import type { WorkflowState } from './state.ts';
 
 type Text = (w: DetailsWriter, record: MigrationRecord) => string | undefined;
@@ -62,7 +67,10 @@ const changes: Text = ({ t, list, duration }, { delta, reverse, terms, outcome }
   ]);
 };
 
-const cutover: Text = ({ t, time, list, labelled, duration }, { cutover: attempt, reverse, outcome }) => {
+const cutover: Text = (
+  { t, time, list, labelled, duration, finding },
+  { cutover: attempt, reverse, outcome },
+) => {
   if (!attempt) return undefined;
   const { backOut, frozenAt, flippedAt, deadlineAt, downtimeMs } = attempt;
   if (backOut) {
@@ -71,7 +79,7 @@ const cutover: Text = ({ t, time, list, labelled, duration }, { cutover: attempt
       backOut.endedAt === undefined && !outcome
         ? t(`正在撤销第 ${n} 次割接`, `attempt ${n} is being undone`)
         : t(`第 ${n} 次割接已撤销`, `attempt ${n} was undone`);
-    return labelled(state, backOut.reason);
+    return labelled(state, finding(backOut.reason));
   }
   if (attempt.done.includes('smoke') && flippedAt !== undefined)
     return list([
@@ -90,16 +98,39 @@ const cutover: Text = ({ t, time, list, labelled, duration }, { cutover: attempt
   ]);
 };
 
-const rollback: Text = ({ t, labelled }, { rollback: called, outcome }) => {
+const rollback: Text = ({ t, labelled, finding }, { rollback: called, outcome }) => {
   if (!called) return undefined;
-  if (called.off) return labelled(t('已取消', 'cancelled'), called.off.reason);
+  if (called.off) return labelled(t('已取消', 'cancelled'), finding(called.off.reason));
   const ended = outcome === 'rolled-back' ? t('已完成', 'completed') : t('未执行', 'not carried out');
   return labelled(outcome ? ended : t('进行中', 'in progress'), called.reason);
 };
 
+/** Users cannot write while a cutover or a rollback has frozen their system. */
+const frozenSites = ({ site, cutover: attempt, rollback: called }: MigrationRecord): OfflineSite[] =>
+  [attempt, called].flatMap((one) =>
+    one?.frozenAt === undefined || one.downtimeMs !== undefined
+      ? []
+      : { site, since: one.frozenAt, dueAt: one.deadlineAt },
+  );
+
+const cutoverTask = ({ t, task }: DetailsWriter, record: MigrationRecord): Row =>
+  task(
+    t('须由工程师发起割接', 'An engineer must start the cutover'),
+    record.phase === 'go-no-go' &&
+      record.state === 'running' &&
+      gateOf(record, 'go-no-go')?.state === 'approved' &&
+      t('审批已通过', 'it is approved'),
+    dueTimeOf(record.phases.at(-1)),
+  );
+
+const nextPhase: Text = ({ name }, record) => {
+  const phase = record.abort || record.rollback ? undefined : following(record);
+  return phase && name('migrationPhase', phase);
+};
+
 export const detailsOf = (
   state: WorkflowState,
-  now: number,
+  _now: number,
   display: Display = workflowDisplay(),
 ): string => {
   const w = detailsWriter(display);
@@ -111,16 +142,22 @@ export const detailsOf = (
     w.labelled(t(`第 ${number} 次`, `${number}`), verdict ? w.name('verdict', verdict) : unfinished),
   );
   const blockers = record.blockers.map(({ step, table, reason }) =>
-    w.labelled(`${w.name('migrationStep', step)}${table === undefined ? '' : ` ${table}`}`, reason),
+    w.labelled(
+      `${w.name('migrationStep', step)}${table === undefined ? '' : ` ${table}`}`,
+      w.finding(reason),
+    ),
   );
   const risks = record.risks.map(({ table, finding, by }) => `${table ?? '*'}/${finding} (${by})`);
   return w.render(
     [no, customer, site, title],
     [
+      ...w.overview({
+        offline: offlineRows(w, frozenSites(record)),
+        progress: [t('表', 'Tables'), tables(w, record)],
+        tasks: outcome ? undefined : [...runTasks(w, record, blockers), cutoverTask(w, record)],
+        next: nextPhase(w, record),
+      }),
       [t('割接', 'Cutover'), cutover(w, record)],
-      [t('表', 'Tables'), tables(w, record)],
-      [t('阻塞项', 'Blockers'), !outcome && w.sentences(blockers), true],
-      w.next(outcome ? undefined : nextDeadline(state, now)),
       [t('状态', 'State'), w.name('runState', record.state)],
       w.phase(w.name('migrationPhase', record.phase), record.phases.at(-1), record),
       [t('回退', 'Rollback'), rollback(w, record)],
@@ -130,6 +167,7 @@ export const detailsOf = (
       [t('增量', 'Changes'), changes(w, record)],
       [t('演练', 'Rehearsals'), w.sentences(rehearsals)],
       [t('已接受的风险', 'Accepted risks'), w.list(risks)],
+      [t('负责人', 'Owner'), record.author.name],
       [t('方案', 'Plan'), `v${record.planVersion} ${record.planHash.slice(0, 12)}`],
       [t('创建时间', 'Opened'), w.time(record.openedAt)],
     ],

@@ -241,7 +241,7 @@ test('a rollback waits for its window but needs no slot', () => {
 test('the details of a site show its window only while it runs, and its rollback afterwards', () => {
   const details = (game: ReturnType<typeof play>): string => detailsOf(game.state(), 0, defaultDisplay);
   expect(details(until('run schema'))).toMatch(/停机中：.*状态：升级中.*维护窗口/s);
-  expect(details(rolledBack())).toMatch(/状态：已回退.*回退：已完成：/s);
+  expect(details(rolledBack())).toMatch(/状态：已回退.*回退：已完成：步骤或检查未通过，原因见控制台\n/s);
   for (const game of [done(), rolledBack(), skipped()])
     expect(details(game)).not.toMatch(/维护窗口|截止|下一步|进行中/);
 });

@@ -2,12 +2,14 @@
 
 import { type Display, waveName } from '@perennial/domain/flow/display/rules';
 import { losesData } from '@perennial/domain/upgrade/loss/rules';
-import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import type { SiteRollback, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { workflowDisplay } from '../flow/describe.ts';
 import { type DetailsWriter, detailsWriter } from '../flow/details.ts';
+import { dueTimeOf } from '../flow/run-tasks.ts';
+import { actionName } from './action-name.ts';
 import { nextDeadline } from './deadlines.ts';
 import { offlineOf } from './offline.ts';
-import { downtimeText, whoMustAct } from './site-rows.ts';
+import { blockedRows, offlineRows } from './site-rows.ts';
 import type { WorkflowState } from './state.ts';
 import { blockedOf } from './status.ts';
 
@@ -19,17 +21,28 @@ const steps = ({ name, list }: DetailsWriter, { steps: all }: SiteUpgrade): stri
     }),
   );
 
-const rollback = ({ t, labelled }: DetailsWriter, record: SiteUpgrade): string | undefined => {
-  if (record.heldRollback) return labelled(t('已挂起', 'held'), record.heldRollback.reason);
+const reasonText = (
+  { t, finding }: DetailsWriter,
+  { cause, reason }: Pick<SiteRollback, 'cause' | 'reason'>,
+): string =>
+  ({
+    person: reason,
+    rehearsed: t('回退演练', 'rehearsal'),
+    window: t('维护窗口剩余时间不足', reason),
+    gate: finding(reason, '步骤或检查未通过'),
+  })[cause];
+
+const rollback = (w: DetailsWriter, record: SiteUpgrade): string | undefined => {
+  const { t, labelled } = w;
+  if (record.heldRollback) return labelled(t('已挂起', 'held'), reasonText(w, record.heldRollback));
   if (record.task?.rollback)
-    return labelled(t('等待操作人停止', 'waits for the person to stop'), record.task.rollback.reason);
+    return labelled(t('等待操作人停止', 'waits for the person to stop'), reasonText(w, record.task.rollback));
   const last = record.rollback ?? record.rollbacks?.at(-1);
   if (!last) return undefined;
   const isRunning = last.endedAt === undefined && record.outcome === undefined;
   const result =
     last.verdict === 'passed' ? t('已完成', 'completed') : t('未能确认恢复', 'recovery not confirmed');
-  const reason = last.cause === 'rehearsed' ? t('回退演练', 'rehearsal') : last.reason;
-  return labelled(isRunning ? t('进行中', 'in progress') : result, reason);
+  return labelled(isRunning ? t('进行中', 'in progress') : result, reasonText(w, last));
 };
 
 export const detailsOf = (
@@ -42,12 +55,12 @@ export const detailsOf = (
   const { record } = state;
   const { upgrade, site, wave, window, downSince, heldUp, outcome, task } = record;
   const blockers = [
-    ...record.blockers.map(({ step, reason }) => w.labelled(step, reason)),
+    ...record.blockers.map(({ step, reason }) => w.labelled(actionName(step, display), w.finding(reason))),
     ...(heldUp
       ? [
           w.labelled(
             heldUp.by === 'upgrade' ? t('等待', 'waiting for') : t('正在重试', 'retrying'),
-            heldUp.what,
+            heldUp.by === 'upgrade' ? heldUp.what : w.finding(heldUp.what),
           ),
         ]
       : []),
@@ -59,16 +72,23 @@ export const detailsOf = (
   return w.render(
     [upgrade, site, waveName(wave, display)],
     [
-      [t('停机中', 'Offline'), offline && downtimeText(w, offline), true],
-      [t('处理人', 'Waiting for'), blocked && whoMustAct(w, blocked), true],
-      [t('阻塞项', 'Blockers'), !outcome && w.sentences(blockers), true],
-      [
-        t('等待人工操作', 'Waiting for a person'),
-        task && w.labelled(w.name('role', task.role), task.action),
-        true,
-      ],
+      ...w.overview({
+        offline: offlineRows(w, offline ? [offline] : []),
+        progress: [t('状态', 'State'), w.name('siteState', record.state)],
+        tasks:
+          outcome && !offline && !blocked
+            ? undefined
+            : [
+                ...blockedRows(w, blocked ? [blocked] : [], dueTimeOf(stage)),
+                w.task(t('阻塞项', 'Blockers'), !outcome && w.sentences(blockers)),
+                w.task(
+                  t('等待人工操作', 'Waiting for a person'),
+                  task && w.labelled(w.name('role', task.role), actionName(task.action, display)),
+                  task && task.since + task.timeoutMs,
+                ),
+              ],
+      }),
       w.next(outcome ? undefined : nextDeadline(state)),
-      [t('状态', 'State'), w.name('siteState', record.state)],
       w.phase(w.name('siteStage', stage?.stage ?? record.stage), stage, record),
       [t('版本', 'Version'), `${record.from} → ${record.to}`],
       [t('维护窗口', 'Window'), window && !outcome && `${time(window.from)} – ${time(window.to)}`],

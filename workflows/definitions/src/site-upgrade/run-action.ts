@@ -12,6 +12,8 @@ import {
   ApplicationFailure,
   proxyActivities,
 } from '@temporalio/workflow';
+import { workflowDisplay } from '../flow/describe.ts';
+import { actionName } from './action-name.ts';
 import { type Action, attemptOf, countLoss, holdAfterRestore, restoresData } from './actions.ts';
 import type {
   Bounded,
@@ -65,7 +67,7 @@ const activitiesFor = (
     retry: { initialInterval: '1s', maximumInterval: '30s' },
     // Do not wait for cancellation. The site's journal keeps a late order from taking effect.
     cancellationType: ActivityCancellationType.TRY_CANCEL,
-    summary: markdownText(`${upgrade} ${site} ${name}`, 120),
+    summary: markdownText(`${upgrade} ${site} ${actionName(name, workflowDisplay())}`, 120),
     priority: { priorityKey: 2, fairnessKey: tenant.slice(0, 64) },
   };
   const of: Bounded = {

@@ -2,7 +2,7 @@
 import type { DetailsWriter, Row } from '../flow/details.ts';
 import type { BlockedSite, OfflineSite } from './contract.ts';
 
-export const whoMustAct = ({ t }: DetailsWriter, { needs }: BlockedSite): string =>
+const whoMustAct = ({ t }: DetailsWriter, { needs }: BlockedSite): string =>
   ({
     'engineer': t('须由工程师处理', 'an engineer must act'),
     'engineer-or-lead': t(
@@ -20,12 +20,14 @@ const causeText = ({ t, name }: DetailsWriter, { cause, kind, stage, needs }: Bl
   return t(kind === undefined ? '原因见控制台' : `${during}${kinds[kind]}`, cause);
 };
 
-export const blockedRows = (w: DetailsWriter, sites: readonly BlockedSite[]): Row[] =>
+/** `dueAt` applies to sites whose users are online. An offline site has its own clock. */
+export const blockedRows = (w: DetailsWriter, sites: readonly BlockedSite[], dueAt?: number): Row[] =>
   sites.map((blocked) => {
     const { t, time } = w;
-    const { site, rollsBackAt } = blocked;
-    const byWhen =
-      rollsBackAt && t(`${time(rollsBackAt)} 后自动回退`, `rolled back at ${time(rollsBackAt)} otherwise`);
+    const { site, rollsBackAt, downSince } = blocked;
+    const byWhen = rollsBackAt
+      ? t(`${time(rollsBackAt)} 后自动回退`, `rolled back at ${time(rollsBackAt)} otherwise`)
+      : downSince === undefined && dueAt !== undefined && `${t('截止', 'due')} ${time(dueAt)}`;
     return [
       t(`${site} 受阻`, `${site} is blocked`),
       w.sentences([whoMustAct(w, blocked), ...(byWhen ? [byWhen] : []), causeText(w, blocked)]),
@@ -45,7 +47,7 @@ export const offlineAmong = (
     ),
   ].sort((a, b) => a.since - b.since);
 
-export const downtimeText = ({ t, time, list }: DetailsWriter, { since, dueAt }: OfflineSite): string =>
+const downtimeText = ({ t, time, list }: DetailsWriter, { since, dueAt }: OfflineSite): string =>
   list([
     t(`自 ${time(since)} 起`, `since ${time(since)}`),
     dueAt !== undefined && t(`应于 ${time(dueAt)} 前恢复`, `due back by ${time(dueAt)}`),

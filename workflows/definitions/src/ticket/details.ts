@@ -27,8 +27,7 @@ const clockText = ({ t, time, duration, list }: DetailsWriter, clock: Clock): st
 };
 
 const waitingFor = ({ t, labelled }: DetailsWriter, record: TicketRecord): string | undefined => {
-  const { hold, pendingApproval, pendingRollback, state } = record;
-  if (isEnded(state)) return undefined;
+  const { hold, pendingApproval, pendingRollback } = record;
   if (hold) {
     const parties = {
       customer: t('客户', 'the customer'),
@@ -42,17 +41,49 @@ const waitingFor = ({ t, labelled }: DetailsWriter, record: TicketRecord): strin
   return pendingRollback && labelled(t('人工回退', 'manual rollback'), pendingRollback.instructions);
 };
 
+/** The SLA targets that are still to be met, the earliest first. */
+const openTargets = ({ clocks }: TicketRecord): { name: string; at: number }[] =>
+  clocks
+    .flatMap(({ name, state, dueAt, stoppedAt }) =>
+      (state === 'running' || state === 'breached') && !stoppedAt && dueAt !== null
+        ? { name, at: dueAt }
+        : [],
+    )
+    .sort((a, b) => a.at - b.at);
+
+const taskOf = (w: DetailsWriter, record: TicketRecord): Row => {
+  const { t } = w;
+  const [target] = openTargets(record);
+  const waiting = waitingFor(w, record);
+  if (waiting) return w.task(t('等待', 'Waiting for'), waiting, target?.at);
+  const isResolved = record.state === 'resolved';
+  if (isResolved && record.milestones.acceptedAt === undefined)
+    return w.task(t('等待', 'Waiting for'), t('客户确认', 'the customer’s confirmation'));
+  const who = record.assignee ?? record.group;
+  const what = isResolved ? t('关闭工单', 'close the ticket') : w.name('clock', target?.name ?? 'resolution');
+  return w.task(
+    who ? t(`须由 ${who} 处理`, `${who} must act`) : t('须由服务台处理', 'The service desk must act'),
+    what,
+    target?.at,
+  );
+};
+
 export const detailsOf = (record: TicketRecord, display: Display): string => {
   const w = detailsWriter(display);
   const { t } = w;
   const { no, level, customer, title, context, assignee, group } = record;
   const kind = record.class ?? record.requestKind;
+  const [, next] = openTargets(record);
   return w.render(
     [no, level, customer, title],
     [
-      [t('状态', 'State'), w.name('ticketState', record.state)],
+      ...w.overview({
+        offline: [],
+        progress: [t('状态', 'State'), w.name('ticketState', record.state)],
+        tasks: isEnded(record.state) ? undefined : [taskOf(w, record)],
+        next: next && w.list([w.name('clock', next.name), `${t('截止', 'due')} ${w.time(next.at)}`]),
+      }),
       [t('处理人', 'Assignee'), assignee],
-      [t('等待', 'Waiting for'), waitingFor(w, record)],
       ...record.clocks.map(
         (clock): Row => [
           w.labelled(t('时限', 'Clock'), w.name('clock', clock.name)),

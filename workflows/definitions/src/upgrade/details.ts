@@ -5,7 +5,8 @@ import { dueOf } from '@perennial/domain/flow/phase-clock/rules';
 import { upgradePhases } from '@perennial/domain/upgrade/run/phases/rules';
 import type { UpgradeRecord, WaveRun } from '@perennial/domain/upgrade/run/rules';
 import { workflowDisplay } from '../flow/describe.ts';
-import { type DetailsWriter, detailsWriter, type Row } from '../flow/details.ts';
+import { type DetailsWriter, detailsWriter } from '../flow/details.ts';
+import { dueTimeOf, runTasks } from '../flow/run-tasks.ts';
 import { blockedRows, offlineAmong, offlineRows } from '../site-upgrade/site-rows.ts';
 import { siteCountsText } from '../wave/details.ts';
 import { blockedSitesOf, shownState } from './draft.ts';
@@ -49,34 +50,13 @@ const rollback = ({ t, labelled, sentences }: DetailsWriter, record: UpgradeReco
   ]);
 };
 
-/** What people must do for the upgrade as a whole. A finding is kept in English, so the Chinese text leaves it out. */
-const tasks = (w: DetailsWriter, { state, blockers, approvals, phases, outcome }: UpgradeRecord): Row[] => {
-  if (outcome) return [];
-  const { t } = w;
-  const clock = phases.at(-1);
-  const due = clock && clock.endedAt === undefined && clock.plannedMs > 0 ? dueOf(clock) : undefined;
-  const by = due && `${t('截止', 'due')} ${w.time(due.dueAt)}`;
-  const pending = approvals.filter((one) => one.state === 'pending').map(({ no }) => no);
-  const causes = blockers.map(({ step, reason }) => {
+const blockerTexts = (w: DetailsWriter, { blockers }: UpgradeRecord): string[] =>
+  blockers.map(({ step, reason }) => {
     const name = /^wave \d+$/.test(step)
-      ? t(`第 ${step.slice(5)} 批已停止`, step)
+      ? w.t(`第 ${step.slice(5)} 批已停止`, step)
       : w.name('upgradeStep', step);
-    return t(name, w.labelled(name, reason));
+    return w.labelled(name, w.finding(reason));
   });
-  return [
-    [
-      t('须由工程师启动', 'An engineer must start it'),
-      state === 'ready' && t('尚未启动', 'not started'),
-      true,
-    ],
-    [
-      t('须由工程师处理', 'An engineer must act'),
-      causes.length > 0 && w.list([w.sentences(causes), by]),
-      true,
-    ],
-    [t('须由审批人签署', 'Approvers must sign'), pending.length > 0 && w.list([...pending, by]), true],
-  ];
-};
 
 /** The next wave, or else the next phase. */
 const nextText = (w: DetailsWriter, record: UpgradeRecord): string | undefined => {
@@ -113,19 +93,26 @@ export const detailsOf = (
   return w.render(
     [no, customer ?? t('多个客户', 'fleet'), title],
     [
-      ...(outcome ? [] : offlineRows(w, offline)),
-      [
-        t('站点', 'Sites'),
-        sites.total > 0 && siteCountsText(w, sites, outcome !== undefined, outcome ? 0 : offline.length),
-      ],
-      ...blockedRows(w, blocked),
-      ...tasks(w, record),
-      [t('下一步', 'Next'), nextText(w, record)],
+      ...w.overview({
+        offline: offlineRows(w, offline),
+        progress: [
+          t('站点', 'Sites'),
+          sites.total > 0 && siteCountsText(w, sites, outcome !== undefined, outcome ? 0 : offline.length),
+        ],
+        tasks: outcome
+          ? undefined
+          : [
+              ...blockedRows(w, blocked, dueTimeOf(record.phases.at(-1))),
+              ...runTasks(w, record, blockerTexts(w, record)),
+            ],
+        next: nextText(w, record),
+      }),
       [t('状态', 'State'), w.name('runState', shownState(state))],
       w.phase(w.name('upgradePhase', record.phase), record.phases.at(-1), record),
       [t('批次', 'Waves'), record.waves.length > 0 && waves(w, record)],
       [t('回退', 'Rollback'), rollback(w, record)],
       [t('中止原因', 'Abort reason'), record.abort?.reason],
+      [t('负责人', 'Owner'), record.author.name],
       [t('目标版本', 'Release'), `${release.product} ${release.version}`],
       [t('演练停机时长', 'Rehearsed downtime'), rehearsedMs !== undefined && w.duration(rehearsedMs)],
       w.approvals(record.approvals),

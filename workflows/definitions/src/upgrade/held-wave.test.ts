@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { attributesOf } from './attributes.ts';
 import { detailsOf } from './details.ts';
 import { playFleet } from './testing/fleet.ts';
+import { progressLabel } from './timeline.ts';
 
 const plan = aPlan({
   recipe: { ...aPlan().recipe, migrate: [{ id: 'schema', run: 'x', timeoutMs: 60_000 }] },
@@ -73,4 +74,5 @@ test('the upgrade names a site that is down, and is found as blocked', () => {
     '- busy 受阻：**须由工程师处理；回退阶段未通过**',
   );
   expect(attributesOf(fleet.state()).Phase).toEqual(['blocked']);
+  expect(progressLabel(fleet.state(), defaultDisplay)).toMatch(/^第 \d 批 .*busy 停机中 · busy 受阻 · 共/);
 });

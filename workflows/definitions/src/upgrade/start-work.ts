@@ -3,9 +3,9 @@
 import { waveName } from '@perennial/domain/flow/display/rules';
 import { summaryLine } from '@perennial/domain/text/rules';
 import type { UpgradeRecord, WaveRun } from '@perennial/domain/upgrade/run/rules';
+import { labelOrId } from '@perennial/messages/labels';
 import { msg, toField } from '@perennial/messages/plain';
 import {
-  type ActivityOptions,
   getExternalWorkflowHandle,
   patched,
   proxyActivities,
@@ -27,29 +27,24 @@ import { nextStep } from './advance.ts';
 import { hasBegun } from './draft.ts';
 import { keyOf } from './results.ts';
 import type { PendingOrder, ReducerEvent, StepAnswer, StepName, WorkflowState } from './state.ts';
+import { progressLabel } from './timeline.ts';
 
 type Deps = {
   state: () => WorkflowState;
   feed: (what: ReducerEvent) => void;
   wake: () => void;
-  records: UpgradeRecordActivities;
 };
 
 /** Short activities on the workflow's task queue. */
-export const recordsOf = ({ no, tenant }: UpgradeRecord): UpgradeRecordActivities => {
-  const options = (summary: string): ActivityOptions => ({
+export const recordsOf = (state: WorkflowState): UpgradeRecordActivities =>
+  proxyActivities<UpgradeRecordActivities>({
     startToCloseTimeout: '10s',
     retry: { initialInterval: '500ms', maximumInterval: '10s' },
-    summary,
-    priority: { priorityKey: 2, fairnessKey: tenant.slice(0, 64) },
+    summary: progressLabel(state, workflowDisplay()),
+    priority: { priorityKey: 2, fairnessKey: state.record.tenant.slice(0, 64) },
   });
-  const { openWave } = proxyActivities<UpgradeRecordActivities>(options(`open a wave of ${no}`));
-  const { draftUpgradeApproval } = proxyActivities<UpgradeRecordActivities>(options(`approval for ${no}`));
-  const { projectUpgrade } = proxyActivities<UpgradeRecordActivities>(options(`write ${no}`));
-  return { openWave, draftUpgradeApproval, projectUpgrade };
-};
 
-export const startWork = ({ state, feed, wake, records }: Deps) => {
+export const startWork = ({ state, feed, wake }: Deps) => {
   const { workflowId, taskQueue } = workflowInfo();
   const { tenant, no } = state().record;
   const tasks = backgroundTasks(feed);
@@ -73,7 +68,7 @@ export const startWork = ({ state, feed, wake, records }: Deps) => {
       startToCloseTimeout: '10m',
       heartbeatTimeout: '45s',
       retry: { initialInterval: '1s', maximumInterval: '30s', maximumAttempts: 5 },
-      summary: `${no} ${step}`,
+      summary: labelOrId(workflowDisplay().locale, 'upgradeStep', step),
       priority,
     });
     const of = { tenant, no, planHash, knownSeq: seq };
@@ -124,7 +119,7 @@ export const startWork = ({ state, feed, wake, records }: Deps) => {
     { planHash, rehearsedMs }: UpgradeRecord,
     { number: wave, parallel }: WaveRun,
   ): Promise<string[]> => {
-    const { sites, endsAt } = await records.openWave({
+    const { sites, endsAt } = await recordsOf(state()).openWave({
       tenant,
       no,
       planHash,
@@ -157,7 +152,10 @@ export const startWork = ({ state, feed, wake, records }: Deps) => {
         parentClosePolicy: 'ABANDON',
         workflowIdReusePolicy: 'ALLOW_DUPLICATE',
         searchAttributes: { Tenant: [tenant], Kind: [waveWorkflow] },
-        ...describedChild({ no, summary: summaryLine(no, `${waveName(number, workflowDisplay())} ${name}`) }),
+        ...describedChild({
+          no,
+          summary: summaryLine(no, `${waveName(number, workflowDisplay())} ${name}`, sites.join(', ')),
+        }),
         priority,
       });
       void handle.result().catch((e: unknown) =>
@@ -192,7 +190,7 @@ export const startWork = ({ state, feed, wake, records }: Deps) => {
     const { gate, attempt, policy, at } = approval;
     const of = { tenant, no, planHash, planVersion, customer, title, author };
     return openApproval(no_, () =>
-      records.draftUpgradeApproval({ ...of, gate, attempt, policy, approval: no_, openedAt: at }),
+      recordsOf(state()).draftUpgradeApproval({ ...of, gate, attempt, policy, approval: no_, openedAt: at }),
     );
   };
 

@@ -68,15 +68,14 @@ const run = async (input: UpgradeInput, outside: CancellationScope): Promise<Upg
   setHandler(defineSignal(reflushSignal), () => feed({ type: 'reflush' }));
   setHandler(defineQuery<UpgradeRecord>(recordQuery), () => state().record);
 
-  const records = recordsOf(begun.record);
-  const { startDue, idle } = startWork({ state, feed, wake, records });
+  const { startDue, idle } = startWork({ state, feed, wake });
   const end = await runLoop({
     startDue,
     idle,
     isEnded: ({ record, tell, asking, sending }) =>
       record.outcome !== undefined && tell.length + asking.length + sending.length === 0,
     plan: ({ record }) => planPhase(record),
-    project: ({ record, events }) => records.projectUpgrade(...inParts({ record, events })),
+    project: ({ record, events }) => recordsOf(state()).projectUpgrade(...inParts({ record, events })),
   });
   if (end === 'full') return continueAsNew<typeof upgrade>(...inParts({ ...input, carried: state() }));
   return { no, outcome: state().record.outcome ?? 'aborted' };

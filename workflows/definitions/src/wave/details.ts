@@ -45,11 +45,22 @@ export const detailsOf = (
   return w.render(
     [upgrade, `${waveName(terms.number, display)} ${terms.name}`],
     [
-      ...offlineRows(w, offline),
-      [t('站点', 'Sites'), siteCountsText(w, sites, closed, offline.length)],
-      ...blockedRows(w, blocked),
+      ...w.overview({
+        offline: offlineRows(w, offline),
+        progress: [t('站点', 'Sites'), siteCountsText(w, sites, closed, offline.length)],
+        tasks:
+          closed && offline.length + blocked.length === 0
+            ? undefined
+            : [
+                ...blockedRows(w, blocked),
+                w.task(
+                  t('须由工程师处理', 'An engineer must act'),
+                  state === 'stopped' && t('本批已停止', 'the wave has stopped'),
+                ),
+              ],
+      }),
       [t('状态', 'State'), stateName()],
-      [t('停止原因', 'Stopped because'), reason, true],
+      [t('停止原因', 'Stopped because'), reason && w.finding(reason), true],
       [t('并行站点数', 'Sites at a time'), `${terms.parallel}`],
       [t('允许失败数', 'Failures allowed'), `${allowed}`],
       [t('升级中', 'In progress'), sitesIn('working')],

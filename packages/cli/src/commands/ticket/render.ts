@@ -102,7 +102,7 @@ export const ticketSheet = (ticket: Ticket): string =>
       unreadMessage: formatTime(ticket.unreadSince),
       accepted: formatTime(ticket.milestones.acceptedAt),
       nextSteps: ticket.next.join(' '),
-      workflow: ticket.links.temporal,
+      workflow: ticket.links.temporalSummary ?? ticket.links.temporal,
     }),
     clocksTable(ticket.clocks),
   );

@@ -117,3 +117,18 @@ test("a proxy in front of Temporal UI learns that only the vendor's signed-in st
   await world.ask('POST', '/auth/sign-out', { cookies, origin: consoleOrigin, body: {} });
   expect(await access(cookies)).toBe(401);
 });
+
+test('a link opens the summary of the latest run for the vendor’s staff, after sign-in', async () => {
+  const link = (workflow: string) => `/auth/temporal-ui?${new URLSearchParams({ workflow })}`;
+  const follow = async (workflow: string, cookies?: string) => {
+    const { status, headers } = await world.ask('GET', link(workflow), { cookies });
+    return headers.get('location') ?? status;
+  };
+  const [own, cookies] = [`upgrade/${tenant}/U-1001`, await cookiesOf('pam', 'project-manager')];
+  const pages = `${temporalUi}/namespaces/default/workflows/upgrade%2F${tenant}%2F`;
+  expect(await follow(own, cookies)).toBe(`${pages}U-1001/run-2/user-metadata`);
+  expect(await follow(`upgrade/${tenant}/U-9`, cookies)).toBe(`${pages}U-9`);
+  expect(await follow(own)).toBe(`/sign-in?${new URLSearchParams({ next: link(own) })}`);
+  expect(await follow('upgrade/other/U-1001', cookies)).toBe(404);
+  expect(await follow(own, await cookiesOf('qian', 'customer', 'acme'))).toBe(404);
+});

@@ -5,17 +5,16 @@ import type { MigrationCommandName } from '@perennial/domain/migration/run/comma
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Urls } from '../../api-deps.ts';
+import { temporalLinks } from '../../codec/api/index.ts';
 
-export const linksOf = ({ no, workflow }: MigrationRecord, { self, temporalUi, namespace }: Urls) => {
-  const run = `${self}/v1/migrations/${no}`;
+export const linksOf = ({ no, workflow }: MigrationRecord, urls: Urls) => {
+  const run = `${urls.self}/v1/migrations/${no}`;
   return {
     self: run,
     progress: `${run}/progress`,
     quarantine: `${run}/quarantine`,
     report: `${run}/report`,
-    ...(temporalUi
-      ? { temporal: `${temporalUi}/namespaces/${namespace}/workflows/${encodeURIComponent(workflow.id)}` }
-      : {}),
+    ...temporalLinks(urls, workflow.id),
   };
 };
 

@@ -39,6 +39,7 @@ describe('opening a ticket', () => {
       self: `http://intake/v1/tickets/${json.no}`,
       timeline: `http://intake/v1/tickets/${json.no}/timeline`,
       temporal: `http://ui/namespaces/default/workflows/ticket%2Fnorth%2F${json.no}`,
+      temporalSummary: `http://intake/auth/temporal-ui?workflow=ticket%2Fnorth%2F${json.no}`,
     });
   });
 

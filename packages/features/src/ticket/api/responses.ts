@@ -28,6 +28,7 @@ import {
 } from '@perennial/feature-kit/http/schemas';
 import { instant, jsonObject, model } from '@perennial/service-kit/response';
 import { z } from 'zod';
+import { temporalLinkFields } from '../../codec/api/index.ts';
 import {
   counterpartSchema,
   escalationAudienceSchema,
@@ -330,7 +331,7 @@ export const ticketSchema = model('Ticket', {
   seq: z.number(),
   rev: z.number(),
   next: z.array(z.enum(commandNames)),
-  links: z.object({ temporal: z.string().optional(), self: z.string(), timeline: z.string() }),
+  links: z.object({ ...temporalLinkFields, self: z.string(), timeline: z.string() }),
 });
 
 export const ticketDetailSchema = model('TicketDetail', {

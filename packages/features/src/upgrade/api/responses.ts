@@ -18,6 +18,7 @@ import {
 } from '@perennial/feature-kit/http/schemas';
 import { instant, model } from '@perennial/service-kit/response';
 import { z } from 'zod';
+import { temporalLinkFields } from '../../codec/api/index.ts';
 import { siteCountsSchema } from './progress-responses.ts';
 import { upgradeWarningSchema, upgradeWarningsSchema } from './report-responses.ts';
 import { siteBlockerSchema } from './site-responses.ts';
@@ -29,7 +30,7 @@ export const upgradeFindingSchema = model('UpgradeFinding', {
 });
 
 export const upgradeLinksSchema = model('UpgradeLinks', {
-  temporal: z.string().optional(),
+  ...temporalLinkFields,
   self: z.string(),
   progress: z.string(),
   sites: z.string(),

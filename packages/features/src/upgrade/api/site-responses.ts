@@ -10,6 +10,7 @@ import {
 import { actorSchema, phaseClockSchema } from '@perennial/feature-kit/http/schemas';
 import { codeFields, evidenceFields, instant, model, reasonFields } from '@perennial/service-kit/response';
 import { z } from 'zod';
+import { temporalLinkFields } from '../../codec/api/index.ts';
 import { comparisonSchema, heldRollbackSchema, lossSchema, safetyCopySchema } from './loss.ts';
 import { reportedSchema, taskHeadSchema } from './task-responses.ts';
 import { writerHoldSchema } from './writer-hold.ts';
@@ -110,7 +111,7 @@ export const siteUpgradeSchema = model('SiteUpgrade', {
   seq: z.number(),
   upgrade: z.string(),
   rev: z.number(),
-  links: z.object({ temporal: z.string().optional(), self: z.string() }),
+  links: z.object({ ...temporalLinkFields, self: z.string() }),
 });
 
 export const siteUpgradeDetailSchema = model('SiteUpgradeDetail', {

@@ -3,12 +3,8 @@
 import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import type { Urls } from '../../api-deps.ts';
+import { temporalLinks } from '../../codec/api/index.ts';
 import { withLossView } from './loss.ts';
-
-const temporalLink = (workflowId: string, { temporalUi, namespace }: Urls) =>
-  temporalUi
-    ? { temporal: `${temporalUi}/namespaces/${namespace}/workflows/${encodeURIComponent(workflowId)}` }
-    : {};
 
 export const linksOf = ({ no, workflow }: UpgradeRecord, urls: Urls) => {
   const run = `${urls.self}/v1/upgrades/${no}`;
@@ -17,7 +13,7 @@ export const linksOf = ({ no, workflow }: UpgradeRecord, urls: Urls) => {
     progress: `${run}/progress`,
     sites: `${run}/sites`,
     report: `${run}/report`,
-    ...temporalLink(workflow.id, urls),
+    ...temporalLinks(urls, workflow.id),
   };
 };
 
@@ -30,7 +26,7 @@ export const siteView = (record: SiteUpgrade, urls: Urls) => {
   const { workflow, upgrade, site } = record;
   const links = {
     self: `${urls.self}/v1/upgrades/${upgrade}/sites/${site}`,
-    ...temporalLink(workflow.id, urls),
+    ...temporalLinks(urls, workflow.id),
   };
   return {
     ...record,

@@ -24,6 +24,7 @@ import {
 } from '@perennial/feature-kit/http/schemas';
 import { evidenceFields, instant, model, reasonFields } from '@perennial/service-kit/response';
 import { z } from 'zod';
+import { temporalLinkFields } from '../../../codec/api/index.ts';
 import { migrationFindingSchema } from './plan.ts';
 
 export const cleanUpSchema = z.object({
@@ -37,7 +38,7 @@ export const cleanUpSchema = z.object({
 });
 
 export const migrationLinksSchema = model('MigrationLinks', {
-  temporal: z.string().optional(),
+  ...temporalLinkFields,
   self: z.string(),
   progress: z.string(),
   quarantine: z.string(),

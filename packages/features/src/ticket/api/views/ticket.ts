@@ -15,6 +15,7 @@ import { nextCommands } from '@perennial/domain/ticket/rules';
 import { turnOf } from '@perennial/domain/ticket/turn/rules';
 import type { LastWriterOf } from '@perennial/store/ticket/last-writers';
 import type { Urls } from '../../../api-deps.ts';
+import { temporalLinks } from '../../../codec/api/index.ts';
 import { pendingApprovalView } from './pending-approval.ts';
 
 const instants = <T extends Record<string, number | undefined>>(at: T, iso: (at: number) => string) =>
@@ -89,14 +90,6 @@ const detailOf = (clock: Clock, iso: Reader['iso']) => ({
   })),
 });
 
-export const temporalLink = (
-  { temporalUi, namespace }: Urls,
-  tenant: string,
-  no: string,
-): string | undefined =>
-  temporalUi &&
-  `${temporalUi}/namespaces/${namespace}/workflows/${encodeURIComponent(`ticket/${tenant}/${no}`)}`;
-
 /** Customers see neither the vendor's routing nor its checks, nor Temporal UI. */
 const contextView = ({ context }: TicketRecord, staff: boolean, iso: (at: number) => string) => {
   const { routing, automatedChecks, rollbackSteps, lastChange, ...rest } = context;
@@ -124,7 +117,9 @@ export const ticketView = (
   const self = `${urls.self}/v1/tickets/${record.no}`;
   // Imported history never had a workflow.
   const temporal =
-    staff && record.contract.id !== '' ? temporalLink(urls, record.tenant, record.no) : undefined;
+    staff && record.contract.id !== ''
+      ? temporalLinks(urls, `ticket/${record.tenant}/${record.no}`)
+      : undefined;
   const { plan, fix, hold, workaround, pendingApproval, pendingRollback } = record;
   return {
     no: record.no,
@@ -213,7 +208,7 @@ export const ticketView = (
     updatedAt: iso(record.updatedAt),
     seq: record.seq,
     rev: record.rev,
-    links: { self, timeline: `${self}/timeline`, ...(temporal ? { temporal } : {}) },
+    links: { self, timeline: `${self}/timeline`, ...temporal },
   };
 };
 

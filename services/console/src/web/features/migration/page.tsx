@@ -84,7 +84,7 @@ export const MigrationPage = () => {
       <PageTitle
         own
         title={`${run.no} · ${run.title}`}
-        actions={<Files no={no} temporal={run.links.temporal} />}
+        actions={<Files no={no} temporal={run.links.temporalSummary} />}
       >
         <Badge variant="light" color={flowColors[progress.state]} tt="none">
           {t(`runState.${progress.state}`)}

@@ -107,8 +107,8 @@ export const UpgradePage = () => {
                 {t('upgrade.reportPdf')}
               </Button>
             ) : null}
-            {run.links.temporal && customer === undefined ? (
-              <Button component="a" href={run.links.temporal} size="xs" variant="default">
+            {run.links.temporalSummary && customer === undefined ? (
+              <Button component="a" href={run.links.temporalSummary} size="xs" variant="default">
                 {t('common.viewInTemporalUi')}
               </Button>
             ) : null}

@@ -99,8 +99,8 @@ export const Properties = ({ ticket }: { ticket: TicketDetail }) => {
           [t('ticket.importedAt'), imported && <Instant key="imported" at={imported.at} />],
         ]}
       />
-      {links.temporal ? (
-        <Anchor size="xs" py={4} href={links.temporal} target="_blank" rel="noreferrer">
+      {links.temporalSummary ? (
+        <Anchor size="xs" py={4} href={links.temporalSummary} target="_blank" rel="noreferrer">
           {t('common.viewInTemporalUi')}
         </Anchor>
       ) : null}

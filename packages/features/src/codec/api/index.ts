@@ -1,0 +1,1 @@
+export { temporalLinkFields, temporalLinks } from './links.ts';

@@ -1,0 +1,31 @@
+/** What people must do for an upgrade or a migration as a whole, in the details of Temporal UI. */
+import { dueOf } from '@perennial/domain/flow/phase-clock/rules';
+import type { GateApproval, PhaseClock } from '@perennial/domain/flow/rules';
+import type { DetailsWriter, Row } from './details.ts';
+
+type Run = {
+  state: string;
+  pausedAt?: number;
+  phases: readonly PhaseClock[];
+  approvals: readonly GateApproval<string>[];
+};
+
+export const dueTimeOf = (clock: PhaseClock | undefined): number | undefined =>
+  clock && clock.endedAt === undefined && clock.plannedMs > 0 ? dueOf(clock)?.dueAt : undefined;
+
+/** `blockers`: each as a text. */
+export const runTasks = (w: DetailsWriter, run: Run, blockers: readonly string[]): Row[] => {
+  const { t, task } = w;
+  const isPaused = run.pausedAt !== undefined;
+  const dueAt = isPaused ? undefined : dueTimeOf(run.phases.at(-1));
+  const pending = run.approvals.filter(({ state }) => state === 'pending').map(({ no }) => no);
+  return [
+    task(
+      t('须由工程师启动', 'An engineer must start it'),
+      run.state === 'ready' && t('尚未启动', 'not started'),
+    ),
+    task(t('须由工程师恢复', 'An engineer must resume it'), isPaused && t('已暂停', 'paused')),
+    task(t('须由工程师处理', 'An engineer must act'), w.sentences([...new Set(blockers)]), dueAt),
+    task(t('须由审批人签署', 'Approvers must sign'), w.list(pending), dueAt),
+  ];
+};
