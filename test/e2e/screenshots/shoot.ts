@@ -15,8 +15,8 @@ export type Picture = {
 
 export const images = join(rootOf(), 'docs', 'images');
 
-export const workflowLink = ({ temporalUi, namespace }: Ready, workflowId: string): string =>
-  `${temporalUi}/namespaces/${namespace}/workflows/${encodeURIComponent(workflowId)}`;
+export const workflowLink = (ready: Ready, workflow: string): string =>
+  `${ready.console}/auth/temporal-ui?${new URLSearchParams({ workflow })}`;
 
 /** Each as a PNG of the context's window. */
 export const shoot = async (context: BrowserContext, pictures: readonly Picture[]): Promise<void> => {

@@ -14,3 +14,11 @@ export const workflowDisplay = (): Display => {
 
 /** Start options of a child, which inherits the language and time zone. */
 export const describedChild = (description: Description) => describedAs(description, workflowDisplay());
+
+/** Temporal drops the static details and their links at continue-as-new, so the current details then end with them. */
+export const withStaticDetails = (current: string): string => {
+  const { memo, continuedFromExecutionRunId } = workflowInfo();
+  return continuedFromExecutionRunId && typeof memo?.details === 'string'
+    ? `${current}\n\n${memo.details}`
+    : current;
+};

@@ -142,7 +142,7 @@ const firstRows = (details: string): string => details.split('\n').slice(2, 6).j
 
 test('a ticket leads with who must do what by when', () => {
   expect(firstRows(ticketDetails(playTicket().record(), english))).toMatch(
-    /^- State: New\n- .* must act: ..due 2026-01-05 .*\n- Next: .*, due /,
+    /^- State: New\n- .* must act: ..due 2026-01-05 .*\n- Next: /,
   );
 });
 

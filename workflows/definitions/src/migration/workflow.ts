@@ -15,6 +15,7 @@ import {
   workflowInfo,
 } from '@temporalio/workflow';
 import { type Outcome, outcomeSignal } from '../approval/contract.ts';
+import { withStaticDetails } from '../flow/describe.ts';
 import { eventLoop } from '../flow/event-loop.ts';
 import { handleCommands } from '../flow/handle-commands.ts';
 import { planPhase } from '../flow/plan-phase.ts';
@@ -57,7 +58,7 @@ const run = async (input: MigrationInput, outside: CancellationScope): Promise<M
   const { state, feed, runLoop } = eventLoop<WorkflowState, ReducerEvent>(begun, {
     apply: (before, what, now) => apply(upgraded(before), what, now),
     nextDeadline,
-    details: detailsOf,
+    details: (current, now) => withStaticDetails(detailsOf(current, now)),
     attributes: ({ record }) => attributesOf(record),
     name: no,
     historyLimit: 300,

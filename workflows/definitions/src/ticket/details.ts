@@ -51,6 +51,18 @@ const openTargets = ({ clocks }: TicketRecord): { name: string; at: number }[] =
     )
     .sort((a, b) => a.at - b.at);
 
+/** The usual course of a ticket. */
+const nextStates: Partial<Record<TicketRecord['state'], TicketRecord['state']>> = {
+  'new': 'triaged',
+  'triaged': 'responded',
+  'responded': 'in-progress',
+  'in-progress': 'verifying',
+  'waiting': 'in-progress',
+  'approving': 'verifying',
+  'verifying': 'resolved',
+  'resolved': 'closed',
+};
+
 const taskOf = (w: DetailsWriter, record: TicketRecord): Row => {
   const { t } = w;
   const [target] = openTargets(record);
@@ -73,7 +85,7 @@ export const detailsOf = (record: TicketRecord, display: Display): string => {
   const { t } = w;
   const { no, level, customer, title, context, assignee, group } = record;
   const kind = record.class ?? record.requestKind;
-  const [, next] = openTargets(record);
+  const next = nextStates[record.state];
   return w.render(
     [no, level, customer, title],
     [
@@ -81,7 +93,7 @@ export const detailsOf = (record: TicketRecord, display: Display): string => {
         offline: [],
         progress: [t('状态', 'State'), w.name('ticketState', record.state)],
         tasks: isEnded(record.state) ? undefined : [taskOf(w, record)],
-        next: next && w.list([w.name('clock', next.name), `${t('截止', 'due')} ${w.time(next.at)}`]),
+        next: next && w.name('ticketState', next),
       }),
       [t('处理人', 'Assignee'), assignee],
       ...record.clocks.map(

@@ -14,6 +14,7 @@ import {
   workflowInfo,
 } from '@temporalio/workflow';
 import { type Outcome, outcomeSignal } from '../approval/contract.ts';
+import { withStaticDetails } from '../flow/describe.ts';
 import { eventLoop } from '../flow/event-loop.ts';
 import { handleCommands } from '../flow/handle-commands.ts';
 import { planPhase } from '../flow/plan-phase.ts';
@@ -44,7 +45,7 @@ const run = async (input: UpgradeInput, outside: CancellationScope): Promise<Upg
   const { state, feed, wake, runLoop } = eventLoop<WorkflowState, ReducerEvent>(begun, {
     apply,
     nextDeadline,
-    details: detailsOf,
+    details: (current, now) => withStaticDetails(detailsOf(current, now)),
     attributes: attributesOf,
     name: no,
     historyLimit: 400,
