@@ -71,8 +71,11 @@ const checkFresh = (
     .filter((one) => one.sha256 === sha256);
   if (modifiedAt !== undefined && same.some((one) => one.modifiedAt === modifiedAt))
     throw refusal('/file', 'stale', msg('upgrade.sameFile', { name }));
+  const [first] = same;
+  if (!first) return undefined;
   // A phone may give the time at which the file was picked.
-  if (!same.some((one) => one.name === name || modifiedAt === undefined)) return undefined;
+  if (!same.some((one) => one.name === name || modifiedAt === undefined))
+    return msg('manual.identical', { name: first.name });
   if (!body.isFresh) throw refusal('/isFresh', 'unconfirmed', msg('upgrade.confirmFresh', { name }));
   return msg('manual.confirmedFresh');
 };

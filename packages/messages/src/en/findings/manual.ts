@@ -34,5 +34,7 @@ export const manual = {
   'manual.uploaded': 'Rows in the uploaded result: {count}.',
   'manual.confirmedFresh':
     'The file is identical to an earlier upload. The person confirmed that it is a new export.',
+  'manual.identical':
+    'The file has the same bytes as the earlier upload {name}: either the data is unchanged, or it is a copy of that file.',
   'manual.savedAt': 'Backup: {location}',
 } as const;

@@ -33,5 +33,6 @@ export const manual = {
   'manual.corrected': '本次是对先前结果的更正。',
   'manual.uploaded': '上传的结果共 {count} 行。',
   'manual.confirmedFresh': '该文件与先前上传的完全相同，操作人已确认是重新导出的。',
+  'manual.identical': '该文件与先前上传的 {name} 逐字节相同：可能是数据未变，也可能是该文件的副本。',
   'manual.savedAt': '备份位置：{location}',
 } satisfies Translation<typeof en>;
