@@ -102,6 +102,8 @@ export type Revalidation = {
   state: RevalidationState;
   /** One for each plan that was put to the signers. */
   protocols: Protocol[];
+  /** The ids of all deviations so far, in the order of their numbers. */
+  deviationIds?: string[];
   /** Of deviations. A later one replaces an earlier one, and the pack prints both. */
   outcomes: (Note & { deviation: string })[];
   remark?: Note | undefined;

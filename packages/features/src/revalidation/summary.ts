@@ -4,13 +4,13 @@ import type { Locale } from '@perennial/messages/translate';
 import { packMessages } from './messages.ts';
 import { findingsOf } from './report/findings.ts';
 import { packFormatter } from './report/format.ts';
-import type { Pack } from './rules/pack.ts';
+import { deviationNo, type Pack } from './rules/pack.ts';
 import { isPassing } from './rules.ts';
 
 export const deviationLines = (pack: Pack, lang: Locale): string[] => {
   const { t, deviation } = packFormatter(pack, lang);
   return pack.deviations.map((one, i) =>
-    [`D${i + 1} ${deviation(one)}`, t(`since.${one.since}`), one.outcomes.at(-1)?.text]
+    [`${deviationNo(one, i)} ${deviation(one)}`, t(`since.${one.since}`), one.outcomes.at(-1)?.text]
       .filter(Boolean)
       .join(' · '),
   );

@@ -1,4 +1,5 @@
 /** The comparison on real servers and a real folder. Only the store is in memory. */
+
 import { execSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -12,6 +13,7 @@ import { withShellOf } from '@perennial/connectors/upgrade/strict';
 import { callTool } from '@perennial/connectors/upgrade/tools/call';
 import { noCoverage } from '@perennial/domain/site-data/coverage';
 import { databaseEngines } from '@perennial/domain/site-data/rules';
+import { deletionsOf } from '@perennial/domain/upgrade/data/deletions';
 import { lostParts } from '@perennial/domain/upgrade/loss/count';
 import { losesData } from '@perennial/domain/upgrade/loss/rules';
 import { lossLines } from '@perennial/domain/upgrade/loss/text';
@@ -106,6 +108,24 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)(
       expect(await staging.after(migration)).toMatchObject({ verdict: 'passed' });
       return staging.stored.get('after').draft;
     };
+
+    test('deletions lead the evidence and reach the signers, also a dropped volatile table', async () => {
+      const migration =
+        'DELETE FROM price WHERE id = 1; ALTER TABLE price ADD a int, DROP note; DROP TABLE op_log';
+      const draft = await rehearse(migration);
+      const { after, stored } = openSite({ draft });
+      expect(await after(migration)).toMatchObject(
+        seenAs('passed', /1 deleted.*op_log was dropped.*Tables read/s),
+      );
+      for (const allowed of [draft, {}])
+        expect(deletionsOf(allowed, stored.get('before'), stored.get('after'))).toEqual({
+          tables: ['op_log'],
+          rows: ['price'],
+          columns: ['price.note'],
+          files: [],
+          rehearsedRows: 1,
+        });
+    });
 
     test('an added row permits no other change, even while columns come and go', async () => {
       const migration = `ALTER TABLE price ADD a int DEFAULT 1, DROP note; ${add(4)}`;

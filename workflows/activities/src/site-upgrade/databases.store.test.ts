@@ -322,6 +322,20 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)(
       );
     });
 
+    test.each(['env:OWNER', 'env:UNSET'])(
+      'a rehearsal’s evidence neither names nor counts other customers’ sites: %s',
+      async (connection) => {
+        const evidenceWith = async (...ids) => {
+          const others = ids.map((id) => ({ id, connection, customer: 'bohai' }));
+          const { evidence, evidenceParams } = await rehearse({ row: { connection: 'env:STAGING' }, others });
+          return JSON.stringify([evidence, evidenceParams]);
+        };
+        const ofOne = await evidenceWith('bohai-a');
+        expect(await evidenceWith('bohai-a', 'bohai-b', 'bohai-c')).toBe(ofOne);
+        expect(ofOne).not.toContain('bohai');
+      },
+    );
+
     test.skipIf(sshdMissing)('a rehearsal whose scripts reach production over SSH is refused', async () => {
       const { port, user, hostKeys, privateKey, stop } = await startSshd();
       onTestFinished(stop);

@@ -1,4 +1,5 @@
 /** The verdict on a site's data. Its evidence always says what was read, and what was not. */
+
 import { asEvidence, type Message, msg, multiline, type Text } from '@perennial/messages/message';
 import type { MayChange } from '../../site-data/rules.ts';
 import { fileCount } from '../loss/rules.ts';
@@ -6,6 +7,7 @@ import { fileLines, keptLines } from '../loss/text.ts';
 import type { Comparison } from '../site/rules.ts';
 import { judgeObjects, objectDeclarationOf } from './declared-objects.ts';
 import { declarationOf, isUncounted, undeclared } from './declared-rows.ts';
+import { droppedUnread } from './deletions.ts';
 import { type Expectation, localNames } from './expectation.ts';
 import { mergeNames, qualified } from './names.ts';
 import { idOf } from './object-differences.ts';
@@ -18,10 +20,10 @@ import {
   hiddenTypesIn,
 } from './reading.ts';
 import { staleLines } from './stale-names.ts';
-import { coverageOf, objectLines, tableLines } from './text.ts';
+import { coverageOf, losesRows, objectLines, tableLines } from './text.ts';
 
 /** `inexact`: a rollback left a difference that repeating it cannot repair, so users return but it is not verified. */
-type Lines = Record<'refused' | 'drafted' | 'inexact' | 'declared' | 'unchecked', Text[]>;
+type Lines = Record<'refused' | 'drafted' | 'inexact' | 'deleted' | 'declared' | 'unchecked', Text[]>;
 
 const headed = (heading: Text, lines: Text[]): Text[] => (lines.length > 0 ? [heading, ...lines] : []);
 
@@ -48,7 +50,19 @@ const linesOf = (changes: DatabaseChanges, expectation: Expectation): Lines => {
       ...headed(msg('comparison.accessDiffers'), objectLines(database, objects.access)),
       ...headed(msg('comparison.reworded'), objectLines(database, objects.reworded)),
     ],
-    declared: [...tableLines(database, allowed), ...objectLines(database, objects.declared)],
+    deleted: [
+      ...tableLines(database, allowed.filter(losesRows)),
+      ...(after === 'upgrade' ? droppedUnread(changes) : []).map((name) =>
+        msg('data.droppedUnread', { table: qualified(database, name) }),
+      ),
+    ],
+    declared: [
+      ...tableLines(
+        database,
+        allowed.filter((one) => !losesRows(one)),
+      ),
+      ...objectLines(database, objects.declared),
+    ],
     unchecked: objectLines(database, objects.unchecked),
   };
   lines[drafts === 'all' ? 'drafted' : 'refused'].push(...tableLines(database, other));
@@ -105,25 +119,28 @@ export const evaluateData = (compared: Compared, expectation: Expectation): Eval
     ...asEvidence(multiline([...lines, ...inexact, ...notes, ...last])),
   });
   if (faults.length + refused.length > 0)
-    return result('failed', [
-      ...faults,
-      ...headed(msg(isRestore ? 'data.notRestored' : 'data.undeclared'), refused),
-    ]);
+    return result(
+      'failed',
+      [...faults, ...headed(msg(isRestore ? 'data.notRestored' : 'data.undeclared'), refused)],
+      all('deleted'),
+    );
   const lacksConnection = gaps.some(({ message }) => message === msg('data.noConnection').message);
-  if (failures.length + inexact.length > 0 || lacksConnection) return result('inconclusive', []);
+  if (failures.length + inexact.length > 0 || lacksConnection)
+    return result('inconclusive', [], all('deleted'));
   const unexpected = [
     ...headed(msg('data.rehearsed'), drafted),
     ...headed(msg('comparison.unrehearsed'), all('unchecked')),
   ];
-  // Summaries are cut off at the end, so declared changes come after the limits.
-  if (unexpected.length > 0) return result('passed', unexpected, all('declared'));
-  if (all('declared').length > 0 || files?.declared)
+  // Summaries are cut off at the end, so declared changes come after the limits, unless they delete data.
+  if (unexpected.length > 0) return result('passed', [...all('deleted'), ...unexpected], all('declared'));
+  if (all('deleted').length + all('declared').length > 0 || files?.declared)
     return result(
       'passed',
       [
         files?.declared
           ? msg('comparison.asDeclared', { files: files.declared })
           : msg('comparison.onlyDeclared'),
+        ...all('deleted'),
       ],
       all('declared'),
     );

@@ -57,7 +57,7 @@ export const coverageOf = (
   ];
 };
 
-const losesRows = ({ kind, before, now, counts }: TableDifference): boolean =>
+export const losesRows = ({ kind, before, now, counts }: TableDifference): boolean =>
   kind === 'dropped' || now < before || (counts?.deleted ?? 0) > 0;
 
 /** Tables that lost rows come first. */

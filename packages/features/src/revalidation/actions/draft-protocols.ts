@@ -6,6 +6,7 @@ import { isSameVersion } from '@perennial/domain/release/versions';
 import type { RequirementSpec } from '@perennial/domain/requirement/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
+import { droppedUnread } from '@perennial/domain/upgrade/data/deletions';
 import { changesBetween, databasesIn } from '@perennial/domain/upgrade/data/reading';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import { rehearsalId } from '@perennial/domain/upgrade/rehearsal/rules';
@@ -41,7 +42,7 @@ const rehearsalOf = async (
   const after = await store.siteUpgrades.readings.get(run, 'after');
   if (!before?.tables || !after?.tables) return known;
   const { databases, failures } = changesBetween(before, after);
-  const names = databases.flatMap(({ tables }) => tables.map((table) => table.name));
+  const names = databases.flatMap((one) => [...one.tables.map((table) => table.name), ...droppedUnread(one)]);
   const isRead = [...databasesIn(after).values()].every(({ unreadable }) => unreadable.length === 0);
   return { ...known, tables: [...new Set(names)].sort(), isComplete: isRead && failures.length === 0 };
 };

@@ -6,7 +6,7 @@ import type { Store } from '../../store.ts';
 import { currentPack, scopeOf } from '../queries/pack.ts';
 import { installedSince } from '../queries/status.ts';
 import { obstaclesOf, progressOf } from '../rules/compose.ts';
-import { allTests, type Pack } from '../rules/pack.ts';
+import { allTests, deviationOrder, type Pack } from '../rules/pack.ts';
 import { type Edition, isPassing, lastSigned, type Revalidation, type RevalidationState } from '../rules.ts';
 
 const stateOf = (record: Revalidation, pack: Pack): RevalidationState => {
@@ -41,6 +41,7 @@ export const refresh = async (store: Store, record: Revalidation): Promise<Reval
     state,
     progress,
     version: pack.protocol.to,
+    ...(pack.deviations.length > 0 && { deviationIds: deviationOrder(record, pack.deviations) }),
     ...(isNews && { notifiedAt: undefined }),
   };
   if (canonicalText(next) === canonicalText(record)) return record;

@@ -1,4 +1,5 @@
 /** What people do with a revalidation. */
+
 import { personalKeyOf } from '@perennial/domain/access/personal';
 import { DomainError, invalidField } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -12,7 +13,7 @@ import type { Store } from '../../store.ts';
 import { noBody, outcomeBody, submitBody } from '../model.ts';
 import { currentPack } from '../queries/pack.ts';
 import { hasConnection, installedSince } from '../queries/status.ts';
-import { repeatableTests } from '../rules/pack.ts';
+import { deviationNo, repeatableTests } from '../rules/pack.ts';
 import type { Revalidation } from '../rules.ts';
 import { submission } from './submit.ts';
 
@@ -48,7 +49,9 @@ export const outcomeStep = ({ store, now }: StepDeps): Step<typeof outcomeBody> 
     const by = await personOf(store, scope);
     const { pack } = await currentPack(store, old);
     const named = deviations.map((name, i) => {
-      const found = pack.deviations.find(({ id }, n) => id === name || `D${n + 1}` === name.toUpperCase());
+      const found = pack.deviations.find(
+        (one, n) => one.id === name || deviationNo(one, n) === name.toUpperCase(),
+      );
       if (!found)
         throw invalidField(
           `/deviations/${i}`,

@@ -7,7 +7,7 @@ import type { Store } from '../../store.ts';
 import { currentPack, isStale, loadPack } from '../queries/pack.ts';
 import { hasConnection, installedSince, isValidated } from '../queries/status.ts';
 import { progressOf } from '../rules/compose.ts';
-import { isOpenDeviation, repeatableTests } from '../rules/pack.ts';
+import { deviationNo, isOpenDeviation, repeatableTests } from '../rules/pack.ts';
 import { mayActAs } from '../rules/tests.ts';
 import {
   conclusions,
@@ -131,7 +131,7 @@ export const detailView = (store: Store): View<Revalidation> => ({
       ),
       deviations: pack.deviations.map((one, i) => ({
         ...one,
-        no: `D${i + 1}`,
+        no: deviationNo(one, i),
         isOpen: isOpenDeviation(one),
       })),
     };

@@ -124,6 +124,7 @@ export const texts = {
   'obstacle.version': 'The installed version was not confirmed.',
   'obstacle.approval': 'The protocol has not been approved.',
   'obstacle.nonePassed': 'No requirement has passed its tests yet.',
+  'line.noneAffected': 'The release affects no requirement, so only the installation was checked.',
   'line.high': 'High-risk requirements passed: {passed, number} of {total, number}.',
   'line.others': 'Other requirements to test: {total, number}, of which {passed, number} passed.',
   'line.failed': 'Requirements of lower risk that failed: {names}.',

@@ -118,6 +118,7 @@ export const texts = {
   'obstacle.version': '未能确认已安装的版本。',
   'obstacle.approval': '再验证方案尚未批准。',
   'obstacle.nonePassed': '尚无需求通过测试。',
+  'line.noneAffected': '本版本不影响任何需求，因此只做了安装确认。',
   'line.high': '高风险需求共 {total, number} 项，通过 {passed, number} 项。',
   'line.others': '其他应测需求共 {total, number} 项，通过 {passed, number} 项。',
   'line.failed': '未通过的中低风险需求：{names}。',

@@ -1,8 +1,14 @@
 /** The conclusion with its coverage, in the same sentences on the first page and for the signer. */
-import { oneLine } from '@perennial/domain/text/rules';
 import { alarming } from '@perennial/domain/upgrade/check/rehearsal-warnings';
 import { obstaclesOf } from '../rules/compose.ts';
-import { allTests, isOpenDeviation, lacksResult, type Pack, type PackRequirement } from '../rules/pack.ts';
+import {
+  affectsNone,
+  allTests,
+  isOpenDeviation,
+  lacksResult,
+  type Pack,
+  type PackRequirement,
+} from '../rules/pack.ts';
 import type { PackFormatter } from './format.ts';
 
 const given = (...lines: (string | false | undefined)[]): string[] => lines.flatMap((line) => line || []);
@@ -35,15 +41,15 @@ export const findingsOf = (
   const warnings = installation.checks.flatMap(({ title, runs }) => {
     const last = runs.at(-1);
     const isWarning = last?.by !== undefined && last.verdict === 'passed' && alarming.test(last.observed.zh);
-    return isWarning
-      ? t('labelled', { label: f.localized(title), text: oneLine(f.localized(last.observed), 160) })
-      : [];
+    return isWarning ? t('labelled', { label: f.localized(title), text: f.localized(last.observed) }) : [];
   });
   return {
     results: given(
       high.length > 0 && t('line.high', passedOf(high)),
       others.length > 0 && t('line.others', passedOf(others)),
-      t('line.sources', { measured, vendor, reported: latest.length - measured - vendor }),
+      affectsNone(pack)
+        ? t('line.noneAffected')
+        : t('line.sources', { measured, vendor, reported: latest.length - measured - vendor }),
     ),
     problems: given(
       ...obstaclesOf(pack).map((one) =>
@@ -56,7 +62,7 @@ export const findingsOf = (
       listed('failed', withResult(others, 'failed').map(f.requirement)),
       deviations.length > 0 &&
         t('line.deviations', { count: deviations.length, open: deviations.filter(isOpenDeviation).length }),
-      ...warnings.slice(0, 5),
+      ...warnings,
       listed('earlier', pack.earlier),
     ),
     gaps: given(

@@ -1,8 +1,10 @@
 /** The tables of a printed pack. */
+
 import type { Cell, NameOf, Rich } from '@perennial/report-layout/page/model';
 import type { TestRow, ValidationRecord } from '@perennial/report-layout/validation/sections';
 import { performerText, placeText } from '../messages.ts';
 import {
+  deviationNo,
   isOpenDeviation,
   lacksResult,
   type Pack,
@@ -77,13 +79,13 @@ export const deviationRows = ({ deviations }: Pack, f: PackFormatter): Validatio
       f.at(run.at),
       placeText(t, run.place),
     );
-    return { no: `D${i + 1}`, what: { text: f.deviation(one), note }, outcome };
+    return { no: deviationNo(one, i), what: { text: f.deviation(one), note }, outcome };
   });
 
 /** Returns a function that gives the numbers of a test's deviations. */
 export const deviationNumbers = ({ deviations }: Pack): ((test: string) => string[]) => {
   const byTest = Map.groupBy(deviations.entries(), ([, { test }]) => test);
-  return (test) => byTest.get(test)?.map(([i]) => `D${i + 1}`) ?? [];
+  return (test) => byTest.get(test)?.map(([i, one]) => deviationNo(one, i)) ?? [];
 };
 
 export const reasonsText = ({ reasons, regulation }: PackRequirement, { t, list }: PackFormatter): string =>

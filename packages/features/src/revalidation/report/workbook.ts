@@ -1,11 +1,12 @@
 /** The trace matrix in Excel, with the tables that it refers to. */
+
 import { heading, text } from '@perennial/feature-kit/report/cells';
 import { xlsxOf } from '@perennial/feature-kit/report/tables';
 import type { Locale } from '@perennial/messages/translate';
 import type { Letterhead } from '@perennial/report-layout/page/model';
 import { performerText, placeText } from '../messages.ts';
 import type { PrintablePack } from '../queries/pack.ts';
-import { allTests, type PackRun, type PackTest } from '../rules/pack.ts';
+import { allTests, deviationNo, type PackRun, type PackTest } from '../rules/pack.ts';
 import { signatureText } from './document.ts';
 import { findingsOf } from './findings.ts';
 import { packFormatter } from './format.ts';
@@ -13,11 +14,18 @@ import { deviationNumbers, reasonsText, untestedRows } from './tables.ts';
 
 type Column = [title: string, width: number];
 
+/** Excel's cells hold 32,767 UTF-16 units, so a longer text continues in the rows below. */
+const continued = (row: string[]): string[][] => {
+  const cells = row.map((cell) => cell.match(/.{1,16000}/gsu) ?? []);
+  const length = Math.max(1, ...cells.map((parts) => parts.length));
+  return Array.from({ length }, (_, i) => cells.map((parts) => parts[i] ?? ''));
+};
+
 const sheetOf = (sheet: string, columns: Column[], rows: string[][]) => ({
   sheet,
   stickyRowsCount: 1,
   columns: columns.map(([, width]) => ({ width })),
-  data: [columns.map(([title]) => heading(title)), ...rows.map((row) => row.map(text))],
+  data: [columns.map(([title]) => heading(title)), ...rows.flatMap(continued).map((row) => row.map(text))],
 });
 
 export const packWorkbook = (
@@ -99,7 +107,7 @@ export const packWorkbook = (
       v('deviations'),
       [[v('no'), 8], [v('deviation'), 40], [v('result'), 22], [v('outcome'), 50], ...runColumns],
       pack.deviations.map((one, i) => [
-        `D${i + 1}`,
+        deviationNo(one, i),
         f.deviation(one),
         t(`since.${one.since}`),
         one.outcomes.map(f.note).join(' → '),

@@ -1,5 +1,7 @@
+import { tableLines } from '@perennial/domain/upgrade/data/text';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { aSite, opening } from '@perennial/domain/upgrade/testing/a-site';
+import { asEvidence, multiline } from '@perennial/messages/message';
 import { expect, test } from 'vitest';
 import { packDocument } from '../report/document.ts';
 import { rehearsalTarget } from '../rules.ts';
@@ -7,6 +9,7 @@ import { packSummary } from '../summary.ts';
 import { aProbe, aRun, aSpec, both, upgraded } from '../testing/facts.ts';
 import { factsOf } from '../testing/pack-facts.ts';
 import { composePack, progressOf } from './compose.ts';
+import { deviationNo, deviationOrder } from './pack.ts';
 
 const [high, low] = [aSpec('H', 'high'), aSpec('L', 'low')];
 const packOf = (...facts) => composePack(factsOf(...facts), 1);
@@ -182,4 +185,87 @@ test.each([
 ])('a later rollback whose verdict is %s is headed so', (verdict, words) => {
   const of = { pack: packOf([high, low], passing), hash: '', laterRollback: { endedAt: opening, verdict } };
   expect(packDocument(of, 'en', { nameOf: () => '' }).status.text).toContain(words);
+});
+
+const withSteps = (steps, evidence, more = {}) => {
+  const done = upgraded(opening);
+  const site = aSite({ ...done, steps: [...done.steps, ...steps], ...more });
+  return packOf([high, low], passing, { site, evidence });
+};
+
+test.each([0, 50])(
+  'both languages state every change, deletions first, with a worker %i ms ahead',
+  (ahead) => {
+    const created = Array.from({ length: 40 }, (_, i) => ({
+      name: `new_${i}`,
+      kind: 'created',
+      before: 0,
+      now: 1,
+    }));
+    const counts = { added: 0, changed: 0, deleted: 20, columns: [] };
+    const entries = {
+      name: 'entries',
+      kind: 'rows',
+      before: 200,
+      now: 180,
+      counts,
+      columns: [],
+      reshaped: [],
+    };
+    const result = { id: 'site.data', verdict: 'passed' };
+    const whole = asEvidence(multiline(tableLines(undefined, [...created, entries])));
+    const pack = withSteps(
+      [{ ...result, stage: 'verify', evidence: 'cut…', at: opening + 5 }],
+      [{ what: 'compare', at: opening + 5 + ahead, results: [{ ...result, ...whole }] }],
+    );
+    expect(JSON.stringify(printed(pack))).toMatch(/entries[^"…]*20 deleted[^"…]*new_0[^"…]*new_39/);
+    expect(JSON.stringify(printed(pack, 'zh-CN'))).toMatch(/entries[^"…]*删除 20[^"…]*new_0[^"…]*new_39/);
+  },
+);
+
+test('every attempt is listed, and a failure has its whole text', () => {
+  const output = `${'copying '.repeat(1_000)}disk full`;
+  const attempts = [
+    ['run', 'inconclusive'],
+    ['run', 'failed'],
+    ['undo', 'passed'],
+    ['run', 'passed'],
+    ['run', 'passed'],
+  ];
+  const { installation, deviations } = withSteps(
+    [{ id: 'install', stage: 'apply', verdict: 'passed', evidence: '', at: opening + 9 }],
+    attempts.map(([does, verdict], attempt) => ({
+      what: `${does} install`,
+      attempt,
+      at: opening + attempt,
+      results: [{ id: 'install', verdict, evidence: output }],
+    })),
+    { rollbacks: [{ cause: 'gate', reason: 'install: copying…', calledAt: opening + 1 }] },
+  );
+  const { runs } = installation.checks.find(({ id }) => id === 'install');
+  expect(runs.map(({ verdict }) => verdict)).toEqual(['inconclusive', 'failed', 'passed', 'passed']);
+  expect(deviations.map(({ run }) => run.observed.en)).toEqual([output, output]);
+});
+
+test('a pack whose requirements are all unaffected passes on its installation, and says so', () => {
+  const unaffected = [aSpec('U', 'low', undefined, { module: 'sales' })];
+  const pack = packOf(unaffected, []);
+  expect(pack.conclusion).toBe('passed');
+  expect(packSummary(pack).en.changes.join()).toContain('only the installation was checked');
+  const site = aSite({ ...upgraded(opening), steps: [] });
+  for (const other of [packOf(unaffected, [], { site }), packOf([], []), packOf([low], [])])
+    expect(other.conclusion).toBe('incomplete');
+});
+
+test('a deviation keeps its number when an older one appears, or another one goes', () => {
+  const [late, early] = [aRun(low, ['passed', 'failed']), aRun(high, ['failed'])];
+  const { record } = factsOf([], []);
+  const numbers = (...runs) => {
+    const { deviations } = packOf([high, low], runs, { record });
+    record.deviationIds = deviationOrder(record, deviations);
+    return deviations.map((one, i) => `${deviationNo(one, i)} ${one.test}`);
+  };
+  expect(numbers(late)).toEqual(['D1 L/probe']);
+  expect(numbers(late, early)).toEqual(['D1 L/probe', 'D2 H/probe']);
+  expect(numbers(early)).toEqual(['D2 H/probe']);
 });

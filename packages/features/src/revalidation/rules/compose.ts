@@ -2,7 +2,16 @@
 import type { Conclusion, Progress } from '../rules.ts';
 import { usesCustomization, usesInterface, usesModule } from './impact.ts';
 import { installationOf } from './installation.ts';
-import { allTests, isOpenDeviation, lacksResult, type Pack, type PackFacts } from './pack.ts';
+import {
+  affectsNone,
+  allTests,
+  type Deviation,
+  deviationOrder,
+  isOpenDeviation,
+  lacksResult,
+  type Pack,
+  type PackFacts,
+} from './pack.ts';
 import { testResults } from './results.ts';
 import { specsFor } from './tests.ts';
 
@@ -28,7 +37,7 @@ export const obstaclesOf = ({ installation, requirements, approval }: Findings):
     (results.has('incomplete') || results.has('unaffected')) && 'highMissing',
     outcome === 'done' && version?.verdict !== 'passed' && 'version',
     !approval && 'approval',
-    !requirements.some(({ result }) => result === 'passed') && 'nonePassed',
+    !requirements.some(({ result }) => result === 'passed') && !affectsNone({ requirements }) && 'nonePassed',
   ];
   return obstacles.flatMap((one) => one || []);
 };
@@ -64,6 +73,17 @@ const uncoveredOf = ({ plan, record, protocol, inForce, moduleName }: PackFacts)
       .map(({ name }) => ({ zh: name, en: name })),
     later: inForce.filter(({ key }) => !keys.has(key)).map(({ key, title, risk }) => ({ key, title, risk })),
   };
+};
+
+const numbered = ({ record }: PackFacts, deviations: readonly Deviation[]): Deviation[] => {
+  const order = deviationOrder(
+    record,
+    deviations.toSorted((a, b) => a.run.at - b.run.at),
+  );
+  const byId = Map.groupBy(deviations, ({ id }) => id);
+  return order
+    .flatMap((id, i) => (byId.get(id) ?? []).map((one) => ({ one, number: i + 1 })))
+    .map(({ one, number }, i) => (number === i + 1 ? one : { ...one, number }));
 };
 
 export const composePack = (facts: PackFacts, edition: number): Pack => {
@@ -102,9 +122,10 @@ export const composePack = (facts: PackFacts, edition: number): Pack => {
     },
     installation: installed.installation,
     requirements: tested.requirements,
-    deviations: [...installed.deviations, ...tested.deviations]
-      .sort((a, b) => a.run.at - b.run.at)
-      .map((one) => ({ ...one, outcomes: [...one.outcomes, ...(outcomes.get(one.id) ?? [])] })),
+    deviations: numbered(facts, [...installed.deviations, ...tested.deviations]).map((one) => ({
+      ...one,
+      outcomes: [...one.outcomes, ...(outcomes.get(one.id) ?? [])],
+    })),
     uncovered: uncoveredOf(facts),
   };
   return { ...findings, conclusion: conclusionOf(findings) };

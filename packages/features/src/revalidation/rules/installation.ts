@@ -1,4 +1,5 @@
 /** What the upgrade itself recorded: its steps and checks, and everything in it that did not go as planned. */
+
 import type { Bilingual } from '@perennial/domain/requirement/rules';
 import { oneLine } from '@perennial/domain/text/rules';
 import { isManual } from '@perennial/domain/upgrade/manual/rules';
@@ -7,14 +8,13 @@ import {
   dataCheck,
   type PastRollback,
   requirementsCheck,
-  type SiteEvidence,
-  type StepRun,
   versionCheck,
 } from '@perennial/domain/upgrade/site/rules';
-import { evidenceIn, fromField } from '@perennial/messages/message';
+import { evidenceIn } from '@perennial/messages/message';
 import { findingIn } from '@perennial/messages/stored/finding';
 import { inBoth } from '../messages.ts';
 import type { Place } from '../rules.ts';
+import { earlierResults, historyOf, inFull, type Result, rollbackReason } from './history.ts';
 import {
   type Deviation,
   type InstallationCheck,
@@ -26,7 +26,6 @@ import {
 import { criterionOf } from './probe-text.ts';
 
 type Planned = Omit<InstallationCheck, 'runs'> & { isStep?: true };
-type Result = Omit<StepRun, 'stage' | 'tookMs'>;
 
 const named = ({ id, title = { zh: id, en: id } }: { id: string; title?: Bilingual }) => ({ id, title });
 
@@ -52,11 +51,12 @@ const runOf = (result: Result, place: Place, isStep?: boolean): PackRun => {
   const { verdict, warning, at, reported } = result;
   // A script's output is for engineers, and stays with the upgrade.
   const isOutput = isStep && verdict === 'passed' && !reported;
-  const maxLength = isStep && !reported ? 2_000 : Number.POSITIVE_INFINITY;
   return {
     verdict: verdict === 'skipped' || (warning && !isStep && !reported) ? 'inconclusive' : verdict,
     observed: inBoth((t, locale) =>
-      isOutput ? t('stepDone') : oneLine(findingIn(locale, evidenceIn(result), 'console'), maxLength),
+      isOutput
+        ? t('stepDone')
+        : oneLine(findingIn(locale, evidenceIn(result), 'console'), Number.POSITIVE_INFINITY),
     ),
     at,
     place,
@@ -69,7 +69,7 @@ const runOf = (result: Result, place: Place, isStep?: boolean): PackRun => {
 const rollbackDeviation = (
   rollback: PastRollback,
   place: Place,
-  { isOwnPlan, site }: PackFacts,
+  { isOwnPlan, site, evidence }: PackFacts,
 ): Deviation => ({
   id: `rollback@${rollback.calledAt}`,
   title: inBoth((t) => t('check.rollback')),
@@ -78,7 +78,7 @@ const rollbackDeviation = (
     observed: inBoth((t, locale) =>
       rollback.cause === 'person' && !isOwnPlan
         ? t('rollbackByPerson')
-        : findingIn(locale, fromField('reason', rollback), 'console').replace(/^site\.\w+[:：]\s*/, ''),
+        : findingIn(locale, rollbackReason(evidence, rollback), 'console').replace(/^site\.\w+[:：]\s*/, ''),
     ),
     at: rollback.calledAt,
     place,
@@ -88,28 +88,18 @@ const rollbackDeviation = (
   outcomes: [],
 });
 
-/** The checks also run on the old version, under the same ids. */
-const precedesInstallation = ({ what, task }: SiteEvidence): boolean =>
-  ['pre-flight', 'drain', 'invariants'].includes(task?.stage ?? what);
-
 export const installationOf = (facts: PackFacts): Pick<Pack, 'installation' | 'deviations'> => {
-  const { record, plan, site, evidence, releases } = facts;
+  const { record, plan, site, releases } = facts;
   const place: Place = { kind: 'site', name: record.siteName };
   const at = installedAt(site);
   const planned = plannedChecks(facts);
   const steps = site.steps.filter(({ stage }) => stage !== 'rollback');
-  const recorded = evidence.flatMap((one) =>
-    one.results.map((result) => ({ ...result, at: one.at, isBefore: precedesInstallation(one) })),
-  );
+  const history = historyOf(facts);
   const checks = planned.map(({ isStep, ...check }): InstallationCheck => {
     const last = steps.find(
       (step) => step.id === check.id && (isStep || (step.stage === 'verify' && step.at >= (at ?? Infinity))),
     );
-    // The site's record has only the last result, and the first 300 characters of it.
-    const earlier = last
-      ? recorded.filter((one) => one.id === check.id && one.at <= last.at && (isStep || !one.isBefore))
-      : [];
-    const whole = earlier.at(-1)?.verdict === last?.verdict ? earlier.pop() : undefined;
+    const own = history.filter(({ id, isBefore }) => id === check.id && (isStep || !isBefore));
     // An uploaded comparison rests on its baseline too.
     const isInvariant = plan.invariants.some(({ id }) => id === check.id);
     const baseline = isInvariant
@@ -117,33 +107,39 @@ export const installationOf = (facts: PackFacts): Pick<Pack, 'installation' | 'd
       : undefined;
     const withBaseline = (run: PackRun): PackRun =>
       baseline?.reported ? { ...run, files: [...baseline.reported.files, ...(run.files ?? [])] } : run;
-    const results = [
-      ...earlier.filter(({ verdict }) => verdict === 'failed'),
-      ...(last ? [{ ...(whole ?? last), warning: last.warning }] : []),
-    ];
-    return { ...check, runs: results.map((one) => withBaseline(runOf(one, place, isStep))) };
+    const runs = earlierResults(own, last).map(
+      (one): PackRun => ({
+        ...runOf(one, place, isStep),
+        ...(one.verdict === 'passed' && { isOutdated: true }),
+      }),
+    );
+    if (last) runs.push(runOf({ ...(inFull(own, last) ?? last), warning: last.warning }, place, isStep));
+    return { ...check, runs: runs.map(withBaseline) };
   });
   const accepted = steps.flatMap(({ accepted: risk, ...step }): Deviation | [] =>
     risk && step.id !== requirementsCheck
       ? {
           id: `${step.id}@${risk.at}`,
           title: planned.find(({ id }) => id === step.id)?.title ?? inBoth((t) => t('check.other')),
-          run: runOf(step, place),
+          run: runOf({ ...(inFull(history, step) ?? step), at: step.at, warning: step.warning }, place),
           since: 'accepted',
           outcomes: [{ text: risk.reason, by: { id: risk.by, name: facts.nameOf(risk.by) }, at: risk.at }],
         }
       : [],
   );
   const repeated = checks.flatMap(({ id, title, runs }) =>
-    runs.slice(0, -1).map(
-      (run): Deviation => ({
-        id: `${id}@${run.at}`,
-        title,
-        run,
-        since: runs.at(-1)?.verdict === 'passed' ? 'passed' : 'failed',
-        outcomes: [],
-      }),
-    ),
+    runs
+      .slice(0, -1)
+      .filter(({ verdict }) => verdict === 'failed')
+      .map(
+        (run): Deviation => ({
+          id: `${id}@${run.at}`,
+          title,
+          run,
+          since: runs.at(-1)?.verdict === 'passed' ? 'passed' : 'failed',
+          outcomes: [],
+        }),
+      ),
   );
   const rollbacks = [...(site.rollbacks ?? []), ...(site.rollback ? [site.rollback] : [])];
   const isDelivered = steps.some(

@@ -88,6 +88,8 @@ export type InstallationCheck = { id: string; title: Bilingual; expected: Biling
 export type Deviation = {
   /** Stays the same while results are added. */
   id: string;
+  /** Set where it differs from the position in the pack. */
+  number?: number;
   /** Of a requirement's test. */
   test?: string;
   title: Bilingual;
@@ -152,6 +154,18 @@ export const repeatableTests = (pack: Pack): string[] =>
   allTests(pack)
     .filter(({ kind, writes, result }) => kind === 'probe' && !writes && result !== 'passed')
     .map(({ id }) => id);
+
+export const deviationNo = ({ number }: Deviation, index: number): string => `D${number ?? index + 1}`;
+
+/** New deviations follow those that have a number. */
+export const deviationOrder = (
+  { deviationIds = [] }: Revalidation,
+  deviations: readonly Deviation[],
+): string[] => [...new Set([...deviationIds, ...deviations.map(({ id }) => id)])];
+
+/** The protocol assessed requirements, and found that the release affects none. */
+export const affectsNone = ({ requirements }: Pick<Pack, 'requirements'>): boolean =>
+  requirements.length > 0 && requirements.every(({ result }) => result === 'unaffected');
 
 export const isOpenDeviation = ({ outcomes, run }: Deviation): boolean =>
   outcomes.length === 0 && !run.isEvent;

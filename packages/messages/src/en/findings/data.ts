@@ -27,6 +27,7 @@ export const data = {
   'data.undeclared': 'Data changed that `mayChange` does not declare.',
   'data.rehearsed': 'The rehearsal changed this data.',
   'data.created': 'Table {table} was created, with a row count of {now}.',
+  'data.droppedUnread': 'Table {table} was dropped, and its rows were not counted.',
   'data.dropped': 'Table {table} was dropped, with a row count of {before}.',
   'data.rows': 'Table {table} has other rows. Its row count went from {before} to {now}.',
   'data.columns': 'Table {table} differs in these columns: {columns}.',

@@ -25,6 +25,7 @@ export const data = {
   'data.undeclared': '以下数据发生了变化，但未在 `mayChange` 中声明。',
   'data.rehearsed': '演练改动了以下数据。',
   'data.created': '新建了表 {table}，共 {now} 行。',
+  'data.droppedUnread': '删除了表 {table}，其行数未统计。',
   'data.dropped': '删除了表 {table}，原有 {before} 行。',
   'data.rows': '表 {table} 的记录有增删，总行数由 {before} 变为 {now}。',
   'data.columns': '表 {table} 的以下列有差异：{columns}。',
