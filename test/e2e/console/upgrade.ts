@@ -37,6 +37,8 @@ export const upgradeJourneys = (its: Its): void => {
     await visits.become('qa');
     page = await visits.open('/inbox');
     await press(page, page.getByRole('article', { name: `${no}.plan.1` }).getByRole('link'));
+    await page.getByText(/^Risk: A backup is made first/).waitFor();
+    await expect.poll(() => page.getByText('If you refuse').isVisible()).toBe(false);
     await unfoldProof(page);
     await page.getByText('Evidence: rehearsal at Label line, staging').waitFor();
     await page.getByRole('radio', { name: 'Reject' }).press('Space');

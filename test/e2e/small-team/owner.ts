@@ -54,11 +54,14 @@ export const signFromMail = async (world: World, approval: RegExp, ...words: str
   await next.or(page.locator('[name=email]')).waitFor();
   if (page.url() !== link) await signIn(world);
   await next.waitFor();
+  const folds = await content.locator('summary', { hasText: '全部变更' }).all();
+  for (const fold of folds) await fold.click();
   for (const word of ['华信医疗软件', '费用', '时间', '如果不同意', ...words]) {
     expect(mail.text).toContain(word);
     await expect.poll(() => visibleText(content)).toContain(word);
   }
   await expectPlain(content);
+  for (const fold of folds) await fold.click();
   await inspect(`owner-${no}`, page);
   const screens = await next.evaluate((one) => (one.getBoundingClientRect().bottom + scrollY) / innerHeight);
   expect(screens).toBeLessThanOrEqual(2);

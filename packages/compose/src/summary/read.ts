@@ -17,6 +17,9 @@ export const titleIn = (
 export const requestIn = ({ statement, summary }: Summarized, locale: Locale): string =>
   summary?.[locale].request ?? statement[locale];
 
+export const briefIn = ({ summary }: Summarized, locale: Locale): string[] | undefined =>
+  summary?.[locale].brief;
+
 /** The sections that have something to say. */
 export const summaryFacts = ({ summary }: Summarized, locale: Locale): SummaryFact[] =>
   (['requester', 'customer', ...summarySections] as const)

@@ -1,3 +1,4 @@
+import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { expect, test } from 'vitest';
 import { diffRows } from '../contract-diff/rows.ts';
 import { checkSetSummary } from './check-set.ts';
@@ -102,4 +103,29 @@ test.each([
     expect.stringContaining('未经演练'),
     expect.not.stringContaining('演练中停机'),
   ]);
+});
+
+test.each([
+  [
+    { rows: ['entries'], rehearsedRows: 20 },
+    /^Data may be deleted.*: rows.*at least 20 rows/,
+    /删除了 20 行/,
+  ],
+  [{ tables: ['*'], columns: ['a.b'] }, /: whole tables, columns\.$/, /整张表、整列/],
+  [{ rehearsedRows: 0 }, /allows no deletion/, /不允许删除/],
+  [{}, /unknown/, /无法确认/],
+])('the first of an upgrade’s main points says whether data is deleted: %j', (given, english, chinese) => {
+  const { en, 'zh-CN': zh } = upgradeSummary('plan', {
+    no: 'U-1001',
+    plan: aPlan({ version: 2 }),
+    sites: ['一厂'],
+    counts: { warnings: 9 },
+    cost: { held: [] },
+    deletions: { tables: [], rows: [], columns: [], files: [], ...given },
+  });
+  expect(en.brief).toEqual(
+    [english, /^Time: ./, /Warnings: 9/, /^Money: ./].map((one) => expect.stringMatching(one)),
+  );
+  expect(zh.brief[0]).toMatch(chinese);
+  expect(en.changes[0]).toBe(en.brief[0]);
 });

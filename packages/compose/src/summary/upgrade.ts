@@ -4,6 +4,7 @@ import { summarize } from '@perennial/domain/approval/summary';
 import type { Summary } from '@perennial/domain/signature/rules';
 import type { NamedList } from '@perennial/domain/site-survey/model';
 import { briefGapLines, protectionLines } from '@perennial/domain/site-survey/text';
+import { type Deletions, deletionKinds } from '@perennial/domain/upgrade/data/deletions';
 import type { Loss } from '@perennial/domain/upgrade/loss/rules';
 import { lossLines } from '@perennial/domain/upgrade/loss/text';
 import { isScriptless } from '@perennial/domain/upgrade/manual/scriptless';
@@ -16,7 +17,7 @@ import type { Locale } from '@perennial/messages/translate';
 import { formatDuration } from '../duration.ts';
 import { listLines } from './coverage.ts';
 import { manualLines } from './manual-steps.ts';
-import { type Cost, costLines, sitesText, timeText } from './words.ts';
+import { type Cost, costLines, listOf, sitesText, timeText } from './words.ts';
 
 export type UpgradeFacts = {
   no: string;
@@ -31,8 +32,22 @@ export type UpgradeFacts = {
   plannedMs?: number | undefined;
   counts: Record<'warnings' | 'accepted' | 'mayChange', number>;
   cost: Cost;
+  deletions?: Deletions;
+  changesValues?: boolean;
+  /** The regulations whose changes the signatures approve too. */
+  regulations?: { title: { zh: string; en: string } }[];
   /** Counts of requirements, if the plan has revalidation protocols. */
   protocols?: Record<'tested' | 'high' | 'untested' | 'failed', number> | undefined;
+};
+
+const deletionLine = ({ deletions }: UpgradeFacts, locale: Locale): string => {
+  const t = runSummaryMessages(locale);
+  const kinds = deletionKinds
+    .filter((kind) => deletions?.[kind].length)
+    .map((kind) => t('upgrade.deletionKind', { kind }));
+  if (kinds.length > 0)
+    return t('upgrade.deletes', { kinds: listOf(kinds, locale), rows: deletions?.rehearsedRows ?? 0 });
+  return t(deletions?.rehearsedRows === undefined ? 'upgrade.deletionUnknown' : 'upgrade.deletesNothing');
 };
 
 export const upgradeSummary = (gate: 'plan' | 'waiver' | 'pass-freeze', facts: UpgradeFacts): Summary =>
@@ -43,10 +58,23 @@ export const upgradeSummary = (gate: 'plan' | 'waiver' | 'pass-freeze', facts: U
     const ownHold = writers?.commands?.length ? 'own' : 'none';
     const names = { no, version: release.version, sites: sitesText(sites, locale) };
     const downtime = rehearsedMs !== undefined && formatDuration(Math.max(rehearsedMs, 1_000), locale);
-    return {
+    const line = (...texts: (string | false | undefined)[]): string =>
+      texts.filter(Boolean).join(locale === 'en' ? ' ' : '');
+    const regulations = (facts.regulations ?? []).map(({ title }) => (locale === 'en' ? title.en : title.zh));
+    const data = line(deletionLine(facts, locale), facts.changesValues && t('upgrade.overwrites'));
+    const protection = manual?.protection ?? t('upgrade.protection');
+    const findings = [
+      facts.protocols && facts.protocols.failed > 0 && t('upgrade.failedTests', facts.protocols),
+      counts.accepted > 0 && t('accepted', { count: counts.accepted }),
+    ];
+    const parts = {
       title: t(`${gate}.title`, names),
-      request: t(`${gate}.request`, names),
+      request: line(
+        t(`${gate}.request`, names),
+        regulations.length > 0 && t('upgrade.regulation', { names: listOf(regulations, locale) }),
+      ),
       changes: [
+        data,
         releaseTitle && t('upgrade.release', { text: releaseTitle[locale] }),
         common('reason', { text: reason }),
         facts.protocols && t('upgrade.protocols', facts.protocols),
@@ -65,14 +93,13 @@ export const upgradeSummary = (gate: 'plan' | 'waiver' | 'pass-freeze', facts: U
       risk: [
         t('riskClass', { name: label(locale, 'riskClass', risk) }),
         t('impact', { text: impact }),
-        manual?.protection ?? t('upgrade.protection'),
+        protection,
         writers &&
           t('upgrade.writers', {
             hold: writers.builtIn ? 'builtIn' : ownHold,
             sessions: writers.endSessions ? 'ended' : 'kept',
           }),
-        facts.protocols && facts.protocols.failed > 0 && t('upgrade.failedTests', facts.protocols),
-        counts.accepted > 0 && t('accepted', { count: counts.accepted }),
+        ...findings,
         ...listLines(lists, protectionLines, locale),
         counts.warnings > 0 && t('upgrade.warnings', { count: counts.warnings }),
       ],
@@ -88,6 +115,20 @@ export const upgradeSummary = (gate: 'plan' | 'waiver' | 'pass-freeze', facts: U
       ],
       refusal: [t('upgrade.refusal')],
     };
+    const [inWindow, ...times] = parts.time;
+    const limits = t('upgrade.limits', {
+      warnings: counts.warnings,
+      unchecked: parts.unchecked.filter(Boolean).length,
+    });
+    const labelled = (name: 'time' | 'risk' | 'money', text: string): string =>
+      common('labelled', { label: common(name), text });
+    const brief = [
+      line(data, plan.version === 1 && t('upgrade.noData')),
+      labelled('time', line(...times) || line(inWindow)),
+      labelled('risk', line(rehearsal.waived && t('upgrade.unrehearsed'), protection, ...findings, limits)),
+      labelled('money', line(...parts.money)),
+    ];
+    return { ...parts, brief };
   });
 
 /** It says nothing of the plan's other sites, which may belong to other customers. */

@@ -9,7 +9,8 @@ import type { ApprovalPolicy } from './rules.ts';
 type Line = string | false | undefined;
 
 /** Every section must be declared. Put the most important line first, and each user's text in the statement or the basis too. */
-export type SummaryParts = Pick<SummaryText, 'title' | 'request'> & Record<SummarySection, readonly Line[]>;
+export type SummaryParts = Pick<SummaryText, 'title' | 'request' | 'brief'> &
+  Record<SummarySection, readonly Line[]>;
 
 /** A phone shows about this many Latin characters in a row, and half as many Chinese ones. */
 const rowWidth = 48;
@@ -49,6 +50,7 @@ const textWithin = (parts: SummaryParts, locale: Locale, limit: Limit): SummaryT
   return {
     title: oneLine(parts.title, 120),
     request: oneLine(parts.request),
+    ...(parts.brief && { brief: whole(parts.brief) }),
     changes: listed(whole(parts.changes)).map(cut),
     money: whole(parts.money).map(cut),
     time: whole(parts.time),

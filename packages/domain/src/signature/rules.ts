@@ -29,6 +29,8 @@ export type SummaryText = Record<SummarySection, string[]> & {
   title: string;
   /** One sentence: what the signer agrees to. */
   request: string;
+  /** Four lines that follow the request. Where they exist, the sections are folded. */
+  brief?: string[];
   /** The names of who asks, and of the customer concerned. */
   requester?: string;
   customer?: string;

@@ -61,6 +61,7 @@ const lines = z.array(z.string());
 const summaryTextSchema = model('SummaryText', {
   title: z.string(),
   request: z.string().describe('What the signer agrees to'),
+  brief: lines.optional().describe('The main points. Where they exist, the sections are folded'),
   requester: z.string().optional(),
   customer: z.string().optional().describe('The customer’s name'),
   changes: lines,

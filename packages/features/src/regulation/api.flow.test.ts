@@ -1,6 +1,9 @@
 import { checkKinds } from '@perennial/domain/ticket/rules';
+import { anUpgrade } from '@perennial/testkit/flow/an-upgrade';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openSigners, type Signers } from '../testing/signers.ts';
+import { coverRegulations } from './actions/cover.ts';
+import { followRegulation } from './actions/remind.ts';
 
 let t: Signers;
 beforeAll(async () => {
@@ -132,4 +135,54 @@ test('a customer sees what concerns it, and nobody else’s', async () => {
   expect((await t.say('bo', 'GET', '/v1/regulations')).json.items).toEqual([]);
   expect((await t.say('bo', 'GET', '/v1/regulations/udi-3')).status).toBe(404);
   expect((await t.say('sun', 'GET', '/v1/regulations/udi-3')).status).toBe(404);
+});
+
+test('the signatures of an upgrade to its release cover its change, unless they are fewer', async () => {
+  const { store, scopeOf, clock } = t.world;
+  const [id, lead, release] = ['by-upgrade', scopeOf('lead'), { product: 'mes', version: '2.0.0' }];
+  const [own] = (await add({ id, release })).json.changes;
+  const traced = async () => (await t.say('owen', 'GET', `/v1/regulations/${id}`)).json.sites;
+  const ids = (await traced()).map(({ site }) => site);
+  const [no, approval] = ['U-7', 'U-7.plan.1'];
+  const opening = anUpgrade({ tenant: lead.tenant, no, customer: 'acme' }, clock.now);
+  await store.upgrades.open(lead, opening);
+  const sites = ids.map((site) => ({ site, customer: 'acme', wave: 1, from: '1.0.0', to: '2.0.0' }));
+  await store.siteUpgrades.plan(lead.tenant, no, { planHash: opening.plan.hash, sites, reason: 'planned' });
+  const content = {
+    ...body().change,
+    customer: 'acme',
+    kind: 'upgrade',
+    risk: 'normal',
+    title: no,
+    reason: no,
+    sites: ids,
+    modules: [],
+    items: [],
+    evidence: [],
+    source: { type: 'upgrade', id: no },
+  };
+  const { record } = await store.changes.open(lead, {
+    content,
+    author: opening.record.author,
+    openedAt: clock.now,
+  });
+  for (const step of [
+    { name: 'ask', approval },
+    { name: 'grant' },
+    { name: 'execute', executor: { id: 'wu.tao', name: 'Wu Tao' } },
+    { name: 'verify', checks: checkKinds.map((kind) => ({ kind, result: 'pass' })) },
+    { name: 'close' },
+  ])
+    await store.changes.step(lead, record.no, step, { id: step.name, at: clock.now });
+  const cover = (plan) =>
+    coverRegulations(store, lead, { no, approval, plan: { release, risk: 'normal', ...plan } });
+
+  expect(await cover({ risk: 'emergency' })).toEqual([]);
+  expect(await cover({ release: { ...release, version: '1.9.0' } })).toEqual([]);
+  expect(await traced()).toMatchObject(ids.map(() => ({ adopted: false })));
+
+  expect(await cover({})).toMatchObject([{ id, impact: 'labels' }]);
+  await followRegulation({ store, now: () => clock.now }, await store.regulations.get(lead, id));
+  expect(await traced()).toMatchObject(ids.map(() => ({ adopted: true, replacement: record.no })));
+  expect((await store.changes.get(lead, own.no)).state).toBe('withdrawn');
 });

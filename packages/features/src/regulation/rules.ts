@@ -26,6 +26,8 @@ export type Regulation = {
   release?: ReleaseRef;
   /** One change record for each customer concerned. */
   changes: { customer: string; no: string }[];
+  /** Approvals of upgrade plans whose statement includes its change. */
+  approvals?: string[];
   documents: DocumentUpdate[];
   /** Required readers. A training record of this course confirms the reading. */
   reading: { course: string; people: string[] };

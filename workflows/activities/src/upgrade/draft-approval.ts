@@ -2,7 +2,10 @@ import { scratchSummary, upgradeSummary } from '@perennial/compose/summary/upgra
 import type { UpgradeRecordActivities } from '@perennial/definitions/upgrade/activities';
 import { textHash } from '@perennial/domain/hash/text';
 import { canonicalize } from '@perennial/domain/signature/canonicalize';
+import { shorten } from '@perennial/domain/text/rules';
+import { deletionKinds } from '@perennial/domain/upgrade/data/deletions';
 import { allNames } from '@perennial/domain/upgrade/data/names';
+import { coverRegulations } from '@perennial/features/regulation/actions/cover';
 import { draftProtocols } from '@perennial/features/revalidation/actions/draft-protocols';
 import { statementOf } from '@perennial/messages/statement';
 import { ApplicationFailure } from '@temporalio/activity';
@@ -10,6 +13,9 @@ import { gateApproval } from '../flow/gate-approval.ts';
 import type { UpgradeDeps } from './deps.ts';
 import { scopeOf } from './open-upgrade.ts';
 import { upgradeFacts } from './summary-facts.ts';
+
+/** The statement is part of a workflow's input. The release and the plan's warnings have every name. */
+const maxNamesLength = 1_000;
 
 export const draftUpgradeApproval =
   ({ store }: Pick<UpgradeDeps, 'store'>): UpgradeRecordActivities['draftUpgradeApproval'] =>
@@ -34,16 +40,27 @@ export const draftUpgradeApproval =
     const facts = await upgradeFacts(store, asked, warnings);
     const planned = { no: asked.no, plan: facts.plan, planHash, owner: asked.author.id, now: Date.now() };
     const protocols = gate === 'plan' ? await draftProtocols(store, scopeOf(asked), planned) : undefined;
+    const regulations =
+      gate === 'plan'
+        ? await coverRegulations(store, scopeOf(asked), { ...planned, approval: asked.approval })
+        : [];
     const count = gate === 'plan' ? allNames(drafted).length : 0;
     // The drafted list and the protocols are not in the plan, so the statement binds them.
     const statement = statementOf((t) =>
       [
         t(`upgrade.${gate}`, { title, hash: planHash.slice(0, 12) }),
         count > 0 && t('upgrade.mayChange', { count, hash: textHash(canonicalize(drafted)).slice(0, 12) }),
+        ...deletionKinds.map((kind) => {
+          const names = shorten(facts.deletions?.[kind].join(', ') ?? '', maxNamesLength);
+          return names && t('upgrade.deletes', { kind, names });
+        }),
+        ...regulations.map(({ id, impact }) => t('upgrade.regulation', { id, impact })),
         protocols && t('upgrade.protocols', { count: protocols.sites, hash: protocols.hash.slice(0, 12) }),
       ]
         .filter(Boolean)
         .join('\n'),
     );
-    return gateApproval('upgrade', asked, statement, () => upgradeSummary(gate, { ...facts, protocols }));
+    return gateApproval('upgrade', asked, statement, () =>
+      upgradeSummary(gate, { ...facts, protocols, regulations }),
+    );
   };

@@ -1,7 +1,8 @@
 import type { UpgradeFacts } from '@perennial/compose/summary/upgrade';
 import type { UpgradeGateToApprove } from '@perennial/definitions/upgrade/activities';
 import type { PlanWarnings } from '@perennial/domain/upgrade/check/warnings';
-import { allNames } from '@perennial/domain/upgrade/data/names';
+import { deletionsOf } from '@perennial/domain/upgrade/data/deletions';
+import { allNames, mergeNames } from '@perennial/domain/upgrade/data/names';
 import { hasInstructions } from '@perennial/domain/upgrade/manual/scripted';
 import { plannedDowntimeMs } from '@perennial/domain/upgrade/site/downtime/rules';
 import { asRehearsed } from '@perennial/domain/upgrade/site/rules';
@@ -29,7 +30,14 @@ export const upgradeFacts = async (
   const all = await everyItem((page) => store.siteUpgrades.list(scope, no, page));
   const ids = all.filter(({ wave }) => wave > 0).map(({ site }) => site);
   const sites = await store.registers.getMany(scope, 'sites', ids);
-  const title = (await store.releases.get(scope, plan.release))?.title;
+  const { title, mayChange: declared } = (await store.releases.get(scope, plan.release)) ?? {};
+  const allowed = mergeNames(declared, plan.mayChange, warnings?.mayChange);
+  const rehearsal = plan.rehearsal.waived ? undefined : all.find(({ wave }) => wave === 0);
+  const [before, after] = await Promise.all(
+    (['before', 'after'] as const).map(
+      (name) => rehearsal && store.siteUpgrades.readings.get(rehearsal, name),
+    ),
+  );
   const acceptedAtSites = all.flatMap(({ steps }) => steps.filter(({ accepted }) => accepted));
   return {
     no,
@@ -52,6 +60,8 @@ export const upgradeFacts = async (
       accepted: (await store.upgrades.accepted(run)).length + acceptedAtSites.length,
       mayChange: warnings?.mayChange ? allNames(warnings.mayChange).length : 0,
     },
+    deletions: deletionsOf(allowed, before, after),
+    changesValues: Boolean(allowed.rowsChanged?.length),
     cost: await costOfWork(store, scope, run),
   };
 };

@@ -307,3 +307,15 @@ test('begin says who carries it out by who calls', async () => {
   expect(requests()).toEqual(['POST /v1/approvals/M-1.cutover.1/begin-execution']);
   expect(out).toContain('executing');
 });
+
+test('a summary with main points is signed from five lines, and names the command for the rest', async () => {
+  const brief = ['Data may be deleted.', 'Time', 'Risk', 'Money'];
+  const summary = { en: { title: 'Upgrade', request: 'You allow it.', brief, risk: ['a long list'] } };
+  api.reply(
+    { body: { ...challenge, manifest: { ...manifest, summary } } },
+    { body: { ...approval, summary } },
+  );
+  const { out, err } = await perennial('approve', 'U-1.plan.1');
+  expect(err).toMatch(/^You allow it.\n- Data may be deleted.\n(- \w+\n){3}\n.*approvals show U-1.plan.1/);
+  expect(out + err).not.toContain('a long list');
+});

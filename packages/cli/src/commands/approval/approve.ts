@@ -7,7 +7,7 @@ import { t } from '@perennial/cli-kit/language';
 import { parsed } from '@perennial/cli-kit/options/common';
 import { unchecked } from '@perennial/cli-kit/options/parse';
 import type { Role } from '@perennial/domain/scope/rules';
-import { approvalSheet, statementText } from './render.ts';
+import { approvalSheet, approvalsTable, statementText } from './render.ts';
 
 type Choices = BodyOf<'/v1/approvals/{no}/challenge'>;
 
@@ -28,7 +28,7 @@ const signAtTerminal = async (cli: Cli, no: string, choices: Choices): Promise<v
   const { challenge, manifest, basis } = (
     await cli.intake.post('/v1/approvals/{no}/challenge', { no, body: choices })
   ).body;
-  cli.err(`${statementText(manifest, basis)}\n`);
+  cli.err(`${statementText(no, manifest, basis)}\n`);
   if (!cli.secret) throw usage(t('approval.noPrompt'));
   const body = {
     challenge,
@@ -41,7 +41,9 @@ const signAtTerminal = async (cli: Cli, no: string, choices: Choices): Promise<v
   const action = choices.purpose === 'break-glass' || choices.purpose === 'review' ? choices.purpose : 'sign';
   const reply = await cli.intake.post(`/v1/approvals/{no}/${action}`, { no, body });
   if (reply.status === 202) cli.note(t('approval.deferred'));
-  await cli.print(reply, approvalSheet);
+  await cli.print(reply, (signed) =>
+    signed.summary?.en.brief ? approvalsTable([signed]) : approvalSheet(signed),
+  );
 };
 
 /** Adds `approve`. `approvalOf` returns the number of the approval that the argument refers to. */

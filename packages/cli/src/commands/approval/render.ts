@@ -4,7 +4,7 @@ import { formatTime, paragraphs, shortHash, versioned } from '@perennial/cli-kit
 import { dueText } from '@perennial/cli-kit/output/live';
 import { facts, table } from '@perennial/cli-kit/output/table';
 import type { Approval, ApprovalDetail, SignatureManifest } from '@perennial/client/client';
-import { summaryText, titleIn } from '@perennial/compose/summary/read';
+import { briefIn, requestIn, summaryText, titleIn } from '@perennial/compose/summary/read';
 import { oneLine } from '@perennial/domain/text/rules';
 import { accountChangeMessages } from '@perennial/messages/account-change';
 import { signerMessages } from '@perennial/messages/signers';
@@ -39,12 +39,26 @@ const basisText = (basis?: ApprovalDetail['basis']): string | undefined =>
     ])
     .join('\n');
 
+const briefText = (no: string, manifest: SignatureManifest): string | undefined => {
+  const lines = briefIn(manifest, locale())?.map((line) => `- ${line}`);
+  return (
+    lines && paragraphs([requestIn(manifest, locale()), ...lines].join('\n'), t('approval.fullText', { no }))
+  );
+};
+
 /** What the signer is about to sign. */
-export const statementText = (manifest: SignatureManifest, basis?: ApprovalDetail['basis']): string =>
+export const statementText = (
+  no: string,
+  manifest: SignatureManifest,
+  basis?: ApprovalDetail['basis'],
+): string =>
   paragraphs(
-    manifest.summary && summaryText(manifest, locale()),
-    manifest.statement[locale()],
-    basisText(basis),
+    briefText(no, manifest) ??
+      paragraphs(
+        manifest.summary && summaryText(manifest, locale()),
+        manifest.statement[locale()],
+        basisText(basis),
+      ),
     facts({
       signer: `${manifest.signer.name} (${named('role', manifest.signer.role)})`,
       onBehalfOf: manifest.onBehalfOf?.name,

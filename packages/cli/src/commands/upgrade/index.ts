@@ -19,7 +19,6 @@ import {
   upgradeReportSheet,
   upgradeSheet,
   upgradesTable,
-  warningsSheet,
 } from './render.ts';
 import { addUpgradeSteps } from './steps.ts';
 import { addTasks } from './tasks.ts';
@@ -92,9 +91,6 @@ export const addUpgrades: AddCommands = (program, cli) => {
 
   addApprove(upgrade, cli, async (no) => {
     const { body: run } = await intake.get('/v1/upgrades/{no}', { no });
-    // The signer must see the warnings before the statement.
-    const warnings = warningsSheet(run.warnings);
-    if (warnings) cli.err(`${warnings}\n\n`);
     return nextApproval(cli, 'upgrade', run);
   });
 

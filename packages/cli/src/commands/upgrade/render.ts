@@ -63,7 +63,7 @@ export const upgradesTable = (runs: Upgrade[]): string =>
   );
 
 /** The warnings of a plan's validation, which the signers must weigh. */
-export const warningsSheet = (warnings: UpgradeWarnings | undefined): string =>
+const warningsSheet = (warnings: UpgradeWarnings | undefined): string =>
   warnings?.items.length
     ? lines(
         t('upgrade.warnings', { hash: shortHash(warnings.planHash) }),

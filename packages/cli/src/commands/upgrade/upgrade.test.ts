@@ -171,7 +171,7 @@ const warnings = {
   ],
 };
 
-test('a signer sees the plan’s warnings first', async () => {
+test('show lists the plan’s warnings', async () => {
   const warned = { body: { ...run, warnings } };
   api.reply(warned, { body: { atWork: [] } });
   const { out } = await perennial('show', 'U-1001');
@@ -179,8 +179,6 @@ test('a signer sees the plan’s warnings first', async () => {
     '- with which versions labels of acme works is not known: try it at the staging site',
   );
   expect(out).toContain('… 2 more');
-  api.reply(warned, { body: { items: [] } }, { status: 403, body: { code: 'auth.forbidden', status: 403 } });
-  expect((await perennial('approve', 'U-1001')).err).toContain('labels of acme');
 });
 
 test('a site that is skipped has to be named', async () => {

@@ -46,6 +46,23 @@ const warnings = async (
   });
 };
 
+/** Withdraws a customer's own change once upgrades have replaced it at every site. */
+const withdrawReplaced = async (
+  { store, now }: ReminderDeps,
+  scope: Scope,
+  { changes }: Regulation,
+  trace: RegulationTrace,
+): Promise<void> => {
+  for (const { customer, no } of changes) {
+    const sites = trace.sites.filter((site) => site.customer === customer);
+    if (sites.length === 0 || !sites.every(({ adopted, replacement }) => adopted && replacement)) continue;
+    if ((await store.changes.get(scope, no))?.state !== 'open') continue;
+    const numbers = sites.map(({ replacement }) => replacement).join(', ');
+    const reason = `已随升级实施 / Carried out by the upgrade: ${numbers}`;
+    await store.changes.step(scope, no, { name: 'withdraw' }, { id: 'replaced', at: now(), reason });
+  }
+};
+
 export const followRegulation = async (deps: ReminderDeps, regulation: Regulation): Promise<boolean> => {
   const now = deps.now();
   const { store } = deps;
@@ -56,6 +73,7 @@ export const followRegulation = async (deps: ReminderDeps, regulation: Regulatio
       old.rev === regulation.rev ? { record: { ...old, ...fields }, action, deliveries } : undefined,
     );
   const trace = await regulationTrace(store, scope, regulation, now);
+  await withdrawReplaced(deps, scope, regulation, trace);
   if (trace.open === 0) {
     await note('completed', { completedAt: now });
     return true;

@@ -25,10 +25,15 @@ export const regulationTrace = async (
   const own = found.filter((one) => one !== undefined);
   const replacements: ChangeRecord[] = [];
   for (const { customer, state } of own) {
-    if (state !== 'withdrawn' && state !== 'rolled-back') continue;
+    const isAbandoned = state === 'withdrawn' || state === 'rolled-back';
+    if (!isAbandoned && !(state === 'open' && regulation.approvals)) continue;
     const all = await everyItem((page) => changes.list(scope, { ...page, customer }));
     replacements.push(
-      ...all.filter(({ source }) => source?.type === 'regulation' && source.id === regulation.id),
+      ...all.filter(({ source, approval = '' }) =>
+        source?.type === 'upgrade'
+          ? regulation.approvals?.includes(approval)
+          : isAbandoned && source?.type === 'regulation' && source.id === regulation.id,
+      ),
     );
   }
   const { course } = regulation.reading;

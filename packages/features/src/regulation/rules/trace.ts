@@ -11,7 +11,7 @@ export type RegulationFacts = {
   sites: readonly Pick<Site, 'id' | 'customer' | 'installed'>[];
   /** By their numbers. */
   changes: ReadonlyMap<string, ChangeState>;
-  /** Changes that name the regulation as their source, where its own was abandoned. Newest first. */
+  /** Upgrades whose signatures cover it, and changes that name it as their source where its own was abandoned. Newest first. */
   replacements?: readonly Pick<ChangeRecord, 'no' | 'sites' | 'state'>[];
   /** Persons with a valid record of the course. */
   readers: ReadonlySet<string>;

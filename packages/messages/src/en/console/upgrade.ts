@@ -13,7 +13,8 @@ export const upgrade = {
   'siteCommand.accept': 'Accept risk',
   'siteCommand.extend-window': 'Extend window',
 
-  'planWarnings.title': 'Plan warnings: read before signing',
+  'planWarnings.title': 'Plan warnings',
+  'planWarnings.count': 'Plan warnings ({count})',
   'planWarnings.more': 'and {count} more',
 
   'upgradeForm.when': 'When',

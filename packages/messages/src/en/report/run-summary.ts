@@ -82,6 +82,14 @@ export const runSummary = {
     'Only the protocol’s requirements and the plan’s checks are tested. Requirements left out as unaffected: {untested, number}.',
   'upgrade.mayChange':
     'The upgrade may change the {count} tables, columns, objects and files that changed in the rehearsal.',
+  'upgrade.deletes':
+    'Data may be deleted or overwritten: {kinds}.{rows, plural, =0 {} one { The rehearsal deleted at least # row.} other { The rehearsal deleted at least # rows.}}',
+  'upgrade.deletionKind': '{kind, select, tables {whole tables} rows {rows} columns {columns} other {files}}',
+  'upgrade.deletesNothing': 'The plan allows no deletion from the data that is compared.',
+  'upgrade.deletionUnknown': 'Whether data is deleted is unknown: no rehearsal compared it.',
+  'upgrade.overwrites': 'Values may change in some columns.',
+  'upgrade.regulation': 'This also approves the change for the regulation {names}.',
+  'upgrade.limits': 'Warnings: {warnings, number}. Items not checked: {unchecked, number}.',
   'upgrade.startAt': 'It starts at {time} at the earliest.',
   'upgrade.downtime': 'The system was unavailable for {time} in the rehearsal. Production may take longer.',
   'upgrade.protection': 'A backup is made first. If a check fails, the upgrade is rolled back automatically.',

@@ -31,6 +31,9 @@ export const statement = {
     'I approve rolling {site} back from {to} to {from}, and accept the loss of {scope, select, all {everything that users have written} other {what users have written to the new version’s tables and columns}} from {since} until they are taken offline for the rollback, including writes after this signature. A backup is made and tested first.\nReason: {reason}\nCounted at {at}:\n{lines}',
   'upgrade.protocols':
     'I approve the revalidation protocol of {count, plural, one {the site} other {each of the # sites}} (protocol {hash}).',
+  'upgrade.deletes':
+    'The upgrade may delete or overwrite {kind, select, tables {these tables} rows {rows of these tables} columns {these columns} other {these files}}: {names}.',
+  'upgrade.regulation': 'I approve this upgrade as the change for regulation {id}. Its impact: {impact}',
   'upgrade.mayChange':
     'The upgrade may change the {count} tables, columns, objects and files that the rehearsal changed (list {hash}).',
 } as const;

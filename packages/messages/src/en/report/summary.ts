@@ -10,6 +10,7 @@ export const summary = {
   'labelled': '{label}: {text}',
   'more': '{count, number} more, listed under “Full details and proof”.',
   'cut': '{text} (see “Full details and proof”)',
+  'sections': 'All changes, risks and limits',
   'proof': 'Full details and proof',
   'expires': 'It counts as refused if it is not signed within {days} days.',
   'smallTeam':

@@ -8,6 +8,7 @@ export const approval = {
   'approval.signInBrowser': '请在浏览器中签署：',
   'approval.noBrowser': '无法打开浏览器，请手动打开以上地址。',
   'approval.noPrompt': '无法提示输入密码。请通过管道传入密码和验证码，每行一个。',
+  'approval.fullText': '查看签署声明、清单和警告：perennial approvals show {no}',
   'approval.deferred': '签名已保存，Temporal 恢复后将自动生效。',
   'approval.nonePending': '{no} 没有待签署的审批。',
   'approval.signedFor': '{signer}（代 {person}）',

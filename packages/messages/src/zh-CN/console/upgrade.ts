@@ -16,7 +16,8 @@ export const upgrade = {
   'siteCommand.accept': '接受风险',
   'siteCommand.extend-window': '延长窗口',
 
-  'planWarnings.title': '方案检查警告，请在签署前阅读',
+  'planWarnings.title': '方案检查警告',
+  'planWarnings.count': '方案检查警告（{count} 条）',
   'planWarnings.more': '另有 {count} 条未列出',
 
   'upgradeForm.when': '回退时间',

@@ -75,6 +75,14 @@ export const runSummary = {
   'upgrade.untested':
     '仅测试再验证方案中的需求和升级方案中的检查项。评估为不受影响而不测试的需求：{untested, number} 项。',
   'upgrade.mayChange': '允许升级改动演练中发生变化的 {count} 项表、列、对象和文件。',
+  'upgrade.deletes':
+    '本次升级可能删除或覆盖数据：{kinds}。{rows, plural, =0 {} other {演练中至少删除了 # 行。}}',
+  'upgrade.deletionKind': '{kind, select, tables {整张表} rows {数据行} columns {整列} other {文件}}',
+  'upgrade.deletesNothing': '方案不允许删除参与比对的数据。',
+  'upgrade.deletionUnknown': '未经演练比对，无法确认是否会删除数据。',
+  'upgrade.overwrites': '部分列的值可能被修改。',
+  'upgrade.regulation': '同时批准法规“{names}”所要求的变更。',
+  'upgrade.limits': '警告 {warnings, number} 条，未核实事项 {unchecked, number} 项。',
   'upgrade.startAt': '最早于 {time} 开始。',
   'upgrade.downtime': '演练中停机 {time}，正式环境可能更久。',
   'upgrade.protection': '升级前先备份，升级后检查不通过则自动回退。',

@@ -25,5 +25,8 @@ export const statement = {
   'upgrade.loss':
     '同意将 {site} 从 {to} 回退到 {from}，并接受以下损失：自 {since} 起至因回退而停机为止，{scope, select, all {用户写入的全部数据} other {用户写入新版本新增表和列的数据}}（含本次签署之后的写入）将被丢弃。回退前将先行备份并验证。\n原因：{reason}\n截至 {at} 的统计：\n{lines}',
   'upgrade.protocols': '批准 {count} 个站点的再验证方案（方案 {hash}）。',
+  'upgrade.deletes':
+    '升级可能删除或覆盖{kind, select, tables {以下表} rows {以下表中的行} columns {以下列} other {以下文件}}：{names}。',
+  'upgrade.regulation': '同意以本次升级落实法规 {id} 所要求的变更。影响：{impact}',
   'upgrade.mayChange': '同意升级改动演练中发生变化的 {count} 项表、列、对象和文件（清单 {hash}）。',
 } satisfies Translation<typeof en>;

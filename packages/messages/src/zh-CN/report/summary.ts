@@ -13,6 +13,7 @@ export const summary = {
   'labelled': '{label}：{text}',
   'more': '另有 {count, number} 项，见“完整内容与凭据”。',
   'cut': '{text}（全文见“完整内容与凭据”）',
+  'sections': '全部变更、风险与未核实事项',
   'proof': '完整内容与凭据',
   'expires': '{days} 天内未完成签署，视为不同意。',
   'smallTeam': '服务商适用小团队审批：申请人不得签署，但可执行；空缺角色由同事代签。',

@@ -24,14 +24,11 @@ export const withSummary = (
     const lines = [text[name] ?? []].flat().map((line) => el('dd', {}, line));
     return lines.length === 0 ? [] : [el('dt', {}, t(name)), ...lines];
   });
+  const list = el('dl', {}, ...facts);
+  const brief = text.brief && el('ul', {}, ...text.brief.map((line) => el('li', {}, line)));
+  const folded = [brief && el('section', { class: 'basis' }, list), ...proof];
   return [
-    el(
-      'section',
-      { class: 'basis' },
-      el('h2', {}, text.title),
-      el('p', {}, text.request),
-      el('dl', {}, ...facts),
-    ),
-    el('details', {}, el('summary', {}, t('proof')), ...proof.filter((one) => one !== undefined)),
+    el('section', { class: 'basis' }, el('h2', {}, text.title), el('p', {}, text.request), brief ?? list),
+    el('details', {}, el('summary', {}, t('proof')), ...folded.filter((one) => one !== undefined)),
   ];
 };

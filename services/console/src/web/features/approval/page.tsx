@@ -25,7 +25,7 @@ import { type Approval, approvalQuery } from './queries.ts';
 import { Seats } from './signatures.tsx';
 import { Signing } from './signing.tsx';
 import { Statement } from './statement.tsx';
-import { Request, SummaryFacts } from './summary.tsx';
+import { Brief, Request } from './summary.tsx';
 
 const { useParams } = getRouteApi('/approvals/$no');
 
@@ -66,7 +66,7 @@ const Dates = ({ approval }: { approval: Approval }) => {
   return (
     <Facts
       rows={[
-        [t('approval.requester'), !summary && author.name],
+        [t('approval.requester'), (!summary || summary.en.brief) && author.name],
         [t('approval.deadline'), approval.deadline && <Instant key="deadline" at={approval.deadline} />],
         [
           t('approval.window'),
@@ -123,7 +123,7 @@ export const ApprovalPage = () => {
         <Grid.Col span={{ base: 12, md: 7 }}>
           <Stack>
             <Request of={approval} />
-            {approval.summary ? <SummaryFacts of={approval} /> : <Basis approval={approval} />}
+            {approval.summary ? <Brief of={approval} /> : <Basis approval={approval} />}
             <SubjectLink {...approval.subject} label={t('approval.openSubject')} />
             <Signing key={approval.no} approval={approval} />
           </Stack>

@@ -1,8 +1,10 @@
 /** What a signature commits to, in the reader's language. */
 
 import { Blockquote, Box, List, Stack, Text } from '@mantine/core';
-import { requestIn, type Summarized, summaryFacts } from '@perennial/compose/summary/read';
-import { useLocale } from '../../i18n/hooks.ts';
+import { briefIn, requestIn, type Summarized, summaryFacts } from '@perennial/compose/summary/read';
+import { summaryMessages } from '@perennial/messages/summary';
+import { useLocale, useMessages } from '../../i18n/hooks.ts';
+import { Fold } from '../../parts/fold.tsx';
 
 type Props = { of: Summarized };
 
@@ -42,5 +44,26 @@ export const SummaryFacts = ({ of }: Props) => {
         </div>
       ))}
     </Stack>
+  );
+};
+
+/** The main points with the sections folded, or the sections if the summary has no main points. */
+export const Brief = ({ of }: Props) => {
+  const s = useMessages(summaryMessages);
+  const brief = briefIn(of, useLocale());
+  if (!brief) return <SummaryFacts of={of} />;
+  return (
+    <>
+      <List size="sm" spacing="xs" translate="no">
+        {brief.map((line, i) => (
+          <List.Item key={line} fw={i === 0 ? 600 : undefined}>
+            {line}
+          </List.Item>
+        ))}
+      </List>
+      <Fold label={s('sections')}>
+        <SummaryFacts of={of} />
+      </Fold>
+    </>
   );
 };

@@ -22,7 +22,7 @@ import { RevalidationsOf } from '../revalidation/index.ts';
 import { Blockers } from './blockers.tsx';
 import { runForms } from './forms.ts';
 import { offeredFor } from './offered.ts';
-import { PlanWarnings } from './plan-warnings.tsx';
+import { FoldedWarnings } from './plan-warnings.tsx';
 import {
   type UpgradeDetail,
   upgradePlanQuery,
@@ -87,8 +87,6 @@ export const UpgradePage = () => {
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!run) return <Loading />;
   const waiting = run.approvals.filter(({ state }) => state === 'pending');
-  const isSigned =
-    waiting.length === 0 && upgradePhases.indexOf(run.phase) > upgradePhases.indexOf('approval');
   return (
     <Stack>
       <BackLink to="/upgrades">{t('page.upgrades')}</BackLink>
@@ -138,7 +136,6 @@ export const UpgradePage = () => {
         />
       ) : null}
       <Blockers no={no} blockers={run.blockers} accept={(body, key) => give('accept', body, key)} />
-      {isSigned ? null : <PlanWarnings warnings={run.warnings} />}
       {waiting.map((approval) => (
         <Text key={approval.no} size="sm">
           {t('upgrade.awaitingApproval')}{' '}
@@ -153,7 +150,7 @@ export const UpgradePage = () => {
         </Text>
       ) : null}
       <Waves run={run} />
-      {isSigned ? <PlanWarnings warnings={run.warnings} /> : null}
+      <FoldedWarnings warnings={run.warnings} />
       <RevalidationsOf upgrade={no} />
       <UpgradeRisks no={no} />
     </Stack>

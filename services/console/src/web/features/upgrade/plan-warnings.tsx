@@ -3,6 +3,7 @@
 import { Alert, List, Text } from '@mantine/core';
 import { useSiteNames } from '../../api/directory.ts';
 import { useT } from '../../i18n/hooks.ts';
+import { Fold } from '../../parts/fold.tsx';
 import { useNumber } from '../../parts/number.ts';
 import type { UpgradeDetail } from './queries.ts';
 
@@ -29,4 +30,13 @@ export const PlanWarnings = ({ warnings }: Pick<UpgradeDetail, 'warnings'>) => {
       ) : null}
     </Alert>
   );
+};
+
+export const FoldedWarnings = ({ warnings }: Pick<UpgradeDetail, 'warnings'>) => {
+  const t = useT();
+  return warnings?.total ? (
+    <Fold label={t('planWarnings.count', { count: warnings.total })}>
+      <PlanWarnings warnings={warnings} />
+    </Fold>
+  ) : null;
 };
