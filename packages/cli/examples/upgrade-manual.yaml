@@ -25,7 +25,7 @@ recipe:
     title: { zh: 核对版本号, en: Read the version }
     timeoutMs: 5m
     run:
-      role: engineer
+      role: lead
       instruction:
         zh: 打开“帮助 > 关于”，查看版本号。
         en: Open Help > About and read the version.
@@ -34,7 +34,7 @@ recipe:
     title: { zh: 备份, en: Back up }
     timeoutMs: 15m
     run:
-      role: engineer
+      role: lead
       instruction:
         zh: 把数据库和附件完整备份到新文件。
         en: Back up the database and the attachments to a new file.
@@ -43,7 +43,7 @@ recipe:
     title: { zh: 验证备份, en: Verify the backup }
     timeoutMs: 15m
     run:
-      role: engineer
+      role: lead
       instruction:
         zh: 把备份还原到临时数据库，确认可以打开。
         en: Restore the backup to a temporary database, and check that it opens.
@@ -52,12 +52,12 @@ recipe:
     title: { zh: 停止应用, en: Stop the application }
     timeoutMs: 5m
     run:
-      role: engineer
+      role: lead
       instruction:
         zh: 通知用户退出，停止应用、接口和定时任务。
         en: Have users sign out. Stop the application, its interfaces and its jobs.
     undo:
-      role: engineer
+      role: lead
       instruction:
         zh: 启动应用、接口和定时任务。
         en: Start the application, its interfaces and its jobs.
@@ -66,12 +66,12 @@ recipe:
     title: { zh: 停机后备份, en: Back up after the stop }
     timeoutMs: 15m
     run:
-      role: engineer
+      role: lead
       instruction:
         zh: 再次把数据库备份到新文件，并在备注中写明文件名。
         en: Back up the database again to a new file, and note its name.
     undo:
-      role: engineer
+      role: lead
       instruction:
         zh: 重新安装旧版本，并还原停机后、安装前所做的备份。
         en: Install the previous version, and restore the backup from just before the installation.
@@ -80,7 +80,7 @@ recipe:
       title: { zh: 安装新版本, en: Install the new version }
       timeoutMs: 20m
       run:
-        role: engineer
+        role: lead
         instruction:
           zh: 运行 Setup.exe 并升级数据库，拍下完成画面。
           en: Run Setup.exe and upgrade the database. Photograph its last screen.
@@ -92,7 +92,7 @@ checks: # before the upgrade, after it, and after a rollback
     probe:
       kind: manual
       timeoutMs: 5m
-      role: engineer
+      role: lead
       instruction:
         zh: 登录系统并打开一张单据。
         en: Sign in and open a document.
@@ -102,6 +102,6 @@ invariants: # the person uploads the result before and after; a difference stops
     title: { zh: 批号库存, en: Stock by lot }
     probe:
       kind: manual
-      role: engineer
+      role: lead
       timeoutMs: 5m
       query: SELECT item, lot, SUM(quantity) AS quantity FROM stock GROUP BY item, lot

@@ -15,6 +15,8 @@ const checkOf = (deps: SiteDeps, { record, registered, signal, leftMs }: OpenSit
   now: Date.now,
   scope: { tenant: record.tenant, actor: systemActor, requestId: record.upgrade },
   site: registered,
+  // An agent that could not reach us tries again within a minute.
+  agentWaitMs: Math.min(70_000, leftMs() / 4),
   signal: AbortSignal.any([signal, AbortSignal.timeout(Math.ceil(leftMs() / 2))]),
 });
 

@@ -19,6 +19,17 @@ const namesOf = (all: readonly string[]): string => {
   return names.slice(0, 10).join(', ') + (names.length > 10 ? ` (+${names.length - 10})` : '');
 };
 
+/** One warning for each group of sites at which the same items were not tried. */
+export const notTriedWarnings = (items: readonly { id: string; site: string }[]): PlanFinding[] => {
+  const bySite = [...Map.groupBy(items, ({ site }) => site).values()];
+  const groups = Map.groupBy(bySite, (own) => own.map(({ id }) => id).join());
+  return [...groups.values()].map((group) => {
+    const all = group.flat();
+    const names = { ids: namesOf(all.map(({ id }) => id)), sites: namesOf(all.map(({ site }) => site)) };
+    return warning('/select', 'notTried', msg('siteTest.notTriedAt', names), msg('siteTest.triedLater'));
+  });
+};
+
 /** Signers see every failure as a warning. It also blocks a version 2 plan until it is fixed or accepted. */
 export const testSites = (
   testSite: TestForPlan,
@@ -40,15 +51,7 @@ export const testSites = (
     const warnings = failures.map(({ problem }) =>
       warning('/select', 'siteTest', problem, msg('siteTest.fixIt')),
     );
-    if (notTried.length > 0) {
-      const names = {
-        ids: namesOf(notTried.map(({ id }) => id)),
-        sites: namesOf(notTried.map(({ site }) => site)),
-      };
-      warnings.push(
-        warning('/select', 'notTried', msg('siteTest.notTriedAt', names), msg('siteTest.triedLater')),
-      );
-    }
+    warnings.push(...notTriedWarnings(notTried));
     const findings = failures.map(
       ({ id, problem }): UpgradeFinding => ({
         id,

@@ -1,5 +1,6 @@
 /** Checks that a site's routes all lead to one database, and that a staging site does not use a production one. */
 
+import { setTimeout as wait } from 'node:timers/promises';
 import { oldAgent, reachedDatabases } from '@perennial/connectors/gateway/identity';
 import type { Site } from '@perennial/domain/register/schema';
 import {
@@ -8,7 +9,7 @@ import {
   type ReachedDatabase,
   sharedRoute,
 } from '@perennial/domain/site-data/identity';
-import type { TestResult } from '@perennial/domain/site-test/rules';
+import { agentSilentMs, type TestResult } from '@perennial/domain/site-test/rules';
 import { shorten } from '@perennial/domain/text/rules';
 import { msg } from '@perennial/messages/message';
 import { inParallel } from '@perennial/service-kit/in-parallel';
@@ -16,7 +17,11 @@ import { everyItem } from '@perennial/store/every-item';
 import { withDatabaseUrl } from '../../product/rules/site.ts';
 import { failed, gatewayOf, notTried, passed, type Tested, type Trial, warned } from './trial.ts';
 
-export type IdentityCheck = Omit<Tested, 'store'> & { store: Pick<Tested['store'], 'agents' | 'registers'> };
+export type IdentityCheck = Omit<Tested, 'store'> & {
+  store: Pick<Tested['store'], 'agents' | 'registers'>;
+  /** How long to wait for the agents of a staging site's customer that are not polling, as just after their installation. */
+  agentWaitMs?: number;
+};
 
 const sitesAtOnce = 10;
 
@@ -38,6 +43,20 @@ const isRelated = (staging: Site, { customer, installed = [] }: Site): boolean =
   customer === staging.customer &&
   installed.some(({ product }) => staging.installed?.some((one) => one.product === product));
 
+const awaitAgents = async (
+  { store, scope, site, now, signal, agentWaitMs = 0 }: IdentityCheck,
+  sites: readonly Site[],
+): Promise<void> => {
+  const related = sites.filter((one) => isRelated(site, one)).map(({ id }) => id);
+  const isAnySilent = async (): Promise<boolean> =>
+    (await store.agents.list(scope)).some(
+      (agent) =>
+        related.includes(agent.site) && !agent.revokedAt && now() - (agent.seenAt ?? 0) > agentSilentMs,
+    );
+  const until = now() + agentWaitMs;
+  while (now() < until && !signal.aborted && (await isAnySilent())) await wait(1_000);
+};
+
 /**
  * Compares a staging site's database with that of every production site. `notTried`: it or a related site could not be
  * read. Returns undefined if the site names no database.
@@ -51,6 +70,7 @@ export const checkNotProduction = async (check: IdentityCheck): Promise<TestResu
   const production = sites
     .filter((site) => !site.staging && site.id !== staging.id)
     .sort((a, b) => Number(isRelated(staging, b)) - Number(isRelated(staging, a)));
+  await awaitAgents(check, production);
   const others = await inParallel(production, sitesAtOnce, async (site) => ({
     site,
     found: await databasesOf({ ...check, site: withDatabaseUrl(site) }),
@@ -65,10 +85,11 @@ export const checkNotProduction = async (check: IdentityCheck): Promise<TestResu
   const unread = named.filter(({ found }) => identified(found).length === 0);
   if (unread.length === 0) return passed(msg('identity.ownDatabase'));
   const names = [...new Set(unread.map(({ site }) => nameOf(site)))];
-  const matters = unread.some(({ site, found }) => isRelated(staging, site) && !found.includes(oldAgent));
-  return (matters ? notTried : warned)(
-    msg('identity.notCompared', { count: names.length, sites: shorten(names.join(', '), 150) }),
-  );
+  const listed = shorten(names.join(', '), 150);
+  const blocking = unread.find(({ site, found }) => isRelated(staging, site) && !found.includes(oldAgent));
+  if (!blocking) return warned(msg('identity.notCompared', { count: names.length, sites: listed }));
+  const detail = blocking.found[0]?.failure ?? '';
+  return notTried(msg('identity.unreachable', { sites: listed, site: blocking.site.id, detail }));
 };
 
 export const identityTrials = (tested: Tested): Trial[] => [

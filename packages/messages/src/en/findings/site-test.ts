@@ -14,6 +14,8 @@ export const siteTest = {
   // Stored results have this code.
   'identity.separate':
     'No production site shares this database. Compared with all that name a database: {count} of {total}.',
+  'identity.unreachable':
+    'The staging database cannot be compared with that of {sites}. Fix the cause at {site}, and retry: {detail}',
   'identity.notCompared':
     'The staging database is not proven to be separate. Run a site test where the database could not be identified ({count}): {sites}',
   'siteTest.noConnection': 'The site names no connection and has no readOnlyConnection',
