@@ -10,14 +10,18 @@ export type AskSecret = (question: string) => Promise<string>;
 type Input = NodeJS.ReadableStream & { isTTY?: boolean };
 
 /** `input` is opened by the first question only; the questions themselves go to `err`, and only to a terminal. */
-export const secretsFrom = (input: () => Input, err: (text: string) => void) => {
+export const secretsFrom = (
+  input: () => Input,
+  err: (text: string) => void,
+  columns: () => number | undefined = () => undefined,
+) => {
   let reader: Interface | undefined;
   let lines: AsyncIterator<string> | undefined;
   let shown = false;
   const ask: AskSecret = async (question) => {
     const from = input();
     const terminal = from.isTTY === true;
-    if (terminal) err(`${question}: `);
+    if (terminal && !shown) err(`${question}: `);
     if (!lines) {
       // Input is echoed only for `askLine`.
       const output = new Writable({
@@ -26,11 +30,21 @@ export const secretsFrom = (input: () => Input, err: (text: string) => void) => 
           done();
         },
       });
-      reader = createInterface({ input: from, output, terminal });
+      Object.assign(output, { columns: columns() });
+      // Without a history, the up arrow cannot show an earlier secret.
+      reader = createInterface({ input: from, output, terminal, historySize: 0 });
+      reader.once('close', () => {
+        reader = undefined;
+      });
       lines = reader[Symbol.asyncIterator]();
     }
+    if (shown) {
+      // Editing redraws the line, so readline must know its prompt.
+      reader?.setPrompt(`${question}: `);
+      reader?.prompt();
+    }
     const { value, done } = await lines.next();
-    if (terminal) err('\n');
+    if (terminal && (done || !shown)) err('\n');
     if (done) throw failure(t('identity.inputEnded', { question }));
     return value;
   };

@@ -15,6 +15,7 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
 const secrets = secretsFrom(
   () => process.stdin,
   (text) => void process.stderr.write(text),
+  () => process.stderr.columns,
 );
 let timeZone: string | undefined;
 process.exitCode = await run(process.argv.slice(2), {

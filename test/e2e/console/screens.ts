@@ -15,7 +15,13 @@ const adding = (at: string): Screen => above(at, '#content button[data-variant=f
 
 /** Master data, contract forms, changes and releases. The upgrade of `scales` provides a release and a change. */
 const adminScreens: Screen[] = [
-  ...pages('/admin?tab=sites', '/contracts/acme-service/amend', '/changes/C-1001', '/upgrades/new'),
+  ...pages(
+    '/admin?tab=sites',
+    '/contracts/acme-service/amend',
+    '/changes/C-1001',
+    '/upgrades/new',
+    '/upgrades/setup',
+  ),
   ...pages('/admin?tab=people&person=li-wei', '/changes', '/releases/scales@1.1.0', '/changes/new'),
   ...pages('/sites/acme-shanghai/connect', '/customer-import', '/service-plans'),
   ...pages(

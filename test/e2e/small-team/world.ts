@@ -2,13 +2,11 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { join } from 'node:path';
-import { environment } from '@perennial/devstack/env';
 import { siteAgentPath } from '@perennial/testkit/programs';
 import { startStack } from '@perennial/testkit/stack/start';
-import { afterAll, beforeAll, expect } from 'vitest';
+import { afterAll, beforeAll } from 'vitest';
 import { isolateTests } from '../browser/isolate.ts';
-import { barriersOn } from '../browser/look-over.ts';
+import { inspectScreen } from '../browser/inspect.ts';
 import { addDesk, type Desk, openBrowser } from '../browser/open.ts';
 import { openMailReader } from '../vendor/mail-reader.ts';
 import { foundTeam } from '../vendor/team.ts';
@@ -71,14 +69,7 @@ const openWorld = async (cleanUps: (() => Promise<unknown>)[]) => {
       });
       cleanUps.push(async () => agent.kill() && once(agent, 'exit'));
     },
-    /** Checks the screen's accessibility, and saves a picture of it if `JOURNEY_PICTURES` names a folder. */
-    inspect: async (name: string, page = visits.desk().page): Promise<void> => {
-      const folder = environment.JOURNEY_PICTURES;
-      const fullPage = (await page.getByRole('dialog').count()) === 0;
-      if (folder && fullPage) await page.evaluate('scrollTo(0, 0)');
-      if (folder) await page.screenshot({ path: join(folder, `${name}.png`), fullPage });
-      expect.soft(await barriersOn(page), name).toEqual([]);
-    },
+    inspect: (name: string, page = visits.desk().page) => inspectScreen(name, page),
   };
 };
 

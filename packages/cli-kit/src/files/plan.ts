@@ -11,7 +11,7 @@ import type { NamedFile, Reply } from '../http/send.ts';
 import { locale, named, t } from '../language.ts';
 import { requireReason } from '../options/reason.ts';
 import { joined, labelled, lines } from '../output/format.ts';
-import { decode, fileErrors, invalidFile, localFaults, readDocument } from './read.ts';
+import { decode, fileErrors, invalidFile, localFaults, readDocument, textFile } from './read.ts';
 
 type Finding = MigrationFinding | UpgradeFinding;
 
@@ -34,11 +34,8 @@ export const adviceOf = ({ message, remedy }: Pick<Finding, 'message' | 'remedy'
     : labelled(message, remedy);
 
 /** A JSON request carries the plan as text, so that errors come back with line numbers. */
-const wrapped = (file: NamedFile, more: object = {}): NamedFile => ({
-  name: file.name,
-  type: 'application/json',
-  bytes: new TextEncoder().encode(JSON.stringify({ plan: decode(file.bytes), ...more })),
-});
+const wrapped = (file: NamedFile, more: object = {}): NamedFile =>
+  textFile(file.name, JSON.stringify({ plan: decode(file.bytes), ...more }), 'application/json');
 
 /** `more` holds other fields of the request, which a YAML request passes as headers. */
 const planUpload = (file: NamedFile, more?: object): NamedFile =>

@@ -84,3 +84,10 @@ export const invalidFile = (cli: Cli, name: string, errors: readonly FieldError[
 
 export const fileErrors = (name: string, count: number): CliFailure =>
   failure(t('file.errors', { name, count }));
+
+/** An upload that is made in memory. `name` stands for it in errors. */
+export const textFile = (name: string, text: string, type: string): NamedFile => ({
+  name,
+  type,
+  bytes: new TextEncoder().encode(text),
+});

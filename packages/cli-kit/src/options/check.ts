@@ -9,13 +9,17 @@ type Schema<T> = {
   safeParse: (value: unknown) => { success: true; data: T } | { success: false; error: { issues: Issue[] } };
 };
 
+/** `siteName` is `--site-name`. */
+export const optionName = (field: string): string =>
+  `--${field.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+
 /** Validates options against a schema with the same field names. @throws CliFailure with one line per error. */
 export const checkOptions = <T>(schema: Schema<T>, options: Record<string, unknown>): T => {
   const checked = schema.safeParse(options);
   if (checked.success) return checked.data;
   const lineOf = (issue: Issue): string => {
     const field = String(issue.path[0]);
-    const name = `--${field.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+    const name = optionName(field);
     return options[field] === undefined
       ? t('usage.missingOption', { name })
       : labelled(name, localize(messageOfIssue(issue), locale()));

@@ -77,6 +77,7 @@ import { routes as ticketRoutes } from '../ticket/api.ts';
 import { routes as ticketImportRoutes } from '../ticket-import/api.ts';
 import { routes as trainingRoutes } from '../training/api.ts';
 import { routes as upgradeRoutes } from '../upgrade/api.ts';
+import { routes as upgradeSetupRoutes } from '../upgrade-setup/api.ts';
 import { routes as vendorRoutes } from '../vendor/api.ts';
 import { routes as webhookRoutes } from '../webhook/api.ts';
 import { routes as wecomRoutes } from '../wecom/api.ts';
@@ -161,6 +162,7 @@ export const routes = [
   ticketImportRoutes,
   trainingRoutes,
   upgradeRoutes,
+  upgradeSetupRoutes,
   vendorRoutes,
   webhookRoutes,
   wecomRoutes,

@@ -32,6 +32,10 @@ export const consoleVariants = {
     'Approval {no} has been requested ({seats}). Once it is signed, send the same request again.',
   'product.noCommands':
     'Product {product} has no product file with commands. Add them under the site’s “Connect ERP”, or add recipe and checks to the plan.',
+  'upgradeSetup.stagingBehind':
+    'The staging site still has {version}. Open {no}, and retry its site {site} first.',
+  'upgradeSetup.stagingAhead':
+    'The staging site has {version} already, so it cannot rehearse this. Open {no}, and roll back its site {site} first.',
   'product.notFound': 'Product {id} has no product file. Add one under the site’s “Connect ERP”.',
   'proof.differs.remedy': 'A full comparison lists the rows.',
   'proof.trailOnly': 'The report was compared with the audit trail only.',

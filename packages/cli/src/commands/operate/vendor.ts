@@ -21,6 +21,7 @@ const keyText = ({ key, keyExpiresAt }: Record<'key' | 'keyExpiresAt', string | 
     ? paragraphs(
         `key: ${key}\n  ${t('operate.key', { time: formatTime(keyExpiresAt) })}`,
         labelled(heading('nextStep'), 'perennial customer add --id ID --name NAME --site SITE'),
+        t('operate.upgrades'),
       )
     : t('operate.noKey');
 

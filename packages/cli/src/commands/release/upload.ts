@@ -7,19 +7,20 @@ import { t } from '@perennial/cli-kit/language';
 import type { ArtefactUpload } from '@perennial/client/client';
 import { artefactLimits } from '@perennial/domain/release/rules';
 
-const hashOf = async (path: string): Promise<string> => {
+export const hashOfFile = async (cli: Cli, name: string): Promise<string> => {
   const hash = createHash('sha256');
-  for await (const chunk of createReadStream(path)) hash.update(chunk);
+  try {
+    for await (const chunk of createReadStream(resolve(cli.cwd, name))) hash.update(chunk);
+  } catch (error) {
+    throw usage(t('file.unreadable', { name, cause: causeOf(error) }));
+  }
   return hash.digest('hex');
 };
 
 /** Continues where an earlier upload of the file stopped. */
 export const uploadArtefact = async (cli: Cli, id: string, name: string): Promise<ArtefactUpload> => {
-  const path = resolve(cli.cwd, name);
-  const sha256 = await hashOf(path).catch((error: unknown) => {
-    throw usage(t('file.unreadable', { name, cause: causeOf(error) }));
-  });
-  const whole = await openAsBlob(path);
+  const sha256 = await hashOfFile(cli, name);
+  const whole = await openAsBlob(resolve(cli.cwd, name));
   const { items } = (await cli.intake.get('/v1/releases/{id}/artefacts', { id })).body;
   let upload = items.find((one) => one.sha256 === sha256);
   while (!upload?.complete) {

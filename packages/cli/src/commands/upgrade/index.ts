@@ -20,6 +20,7 @@ import {
   upgradeSheet,
   upgradesTable,
 } from './render.ts';
+import { addUpgradeSetup } from './setup/index.ts';
 import { addUpgradeSteps } from './steps.ts';
 import { addTasks } from './tasks.ts';
 
@@ -33,6 +34,8 @@ export const addUpgrades: AddCommands = (program, cli) => {
     check: (file) => intake.post('/v1/upgrades/check', { file }),
     create: (file, idempotencyKey) => intake.post('/v1/upgrades', { file, idempotencyKey }),
   });
+
+  addUpgradeSetup(upgrade, cli);
 
   upgrade
     .command('example')

@@ -38,8 +38,9 @@ const serviceOfCheck: Partial<Record<string, Service>> = {
   bi: 'dashboards',
 };
 
-const isSilent = async (
-  { store, scope, now }: SharedFacts,
+/** Whether the agent `id` is unknown at the site, revoked, or not polling. */
+export const isSilent = async (
+  { store, scope, now }: Pick<SharedFacts, 'store' | 'scope' | 'now'>,
   site: Site,
   id: string | undefined,
 ): Promise<boolean> => {

@@ -12,6 +12,8 @@ export const operate = {
   'operate.noInvitation':
     'There is no open invitation. If the administrator cannot sign in, run `perennial recover-admin`.',
   'operate.key': 'Setup key for --key or PERENNIAL_KEY, valid until {time}',
+  'operate.upgrades':
+    'For upgrades: accept the invitation, and run `perennial login` and `perennial upgrade setup`.',
   'operate.noKey': 'There is no valid setup key. Sign in with `perennial login`.',
   'rotate.master': 'The master key is now {id}. Keys and secrets re-encrypted: {count}.',
   'rotate.oldBackups': 'Earlier backups need the old master key {id}. Keep it as long as you keep them.',

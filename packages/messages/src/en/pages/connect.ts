@@ -62,11 +62,12 @@ export const connect = {
   'volatileHint': 'Such as sessions. They are backed up but not compared.',
   'upgradeCommands': 'Upgrade commands',
   'upgradeCommandsHint':
-    'They run in the site’s folder. Backup and rollback are built in. Leave them blank if you do not upgrade yet.',
+    'They run in the site’s folder, and find the release’s files in $PERENNIAL_ARTEFACTS. Backing up and restoring the data is built in.',
   'command.version': 'Print the version',
   'command.stop': 'Stop',
   'command.start': 'Start',
   'command.install': 'Install the release',
+  'command.undo': 'Go back to the old version',
   'command.migrate': 'Migrate the database',
   'monitors': 'Monitors',
   'monitorsHint': 'The pages are also checked after an upgrade.',

@@ -13,8 +13,6 @@ export const planForm = {
   'except': 'Except',
   'waves': 'Waves',
   'addWave': 'Add wave',
-  'wave.first': 'Pilot',
-  'wave.rest': 'Rollout',
   'take': 'Sites in the wave',
   'take.rest': 'All remaining',
   'take.count': 'Number of sites',

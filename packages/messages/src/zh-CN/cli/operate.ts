@@ -13,6 +13,7 @@ export const operate = {
   'operate.invitation': '请在浏览器中打开并设置密码。链接仅可使用一次，有效期至 {time}',
   'operate.noInvitation': '没有可用的邀请链接。如管理员无法登录，请执行 `perennial recover-admin`。',
   'operate.key': '初始化密钥，通过 --key 或 PERENNIAL_KEY 使用，有效期至 {time}',
+  'operate.upgrades': '如需升级客户的系统：接受邀请后，运行 `perennial login` 和 `perennial upgrade setup`。',
   'operate.noKey': '没有有效的初始化密钥，请用 `perennial login` 登录。',
   'rotate.master': '主密钥已更换为 {id}，重新加密了 {count} 项密钥和凭据。',
   'rotate.oldBackups': '恢复此前的备份仍需旧主密钥 {id}，其保存期限须与这些备份相同。',

@@ -14,8 +14,6 @@ export const planForm = {
   'except': '排除的站点',
   'waves': '升级批次',
   'addWave': '添加批次',
-  'wave.first': '试点',
-  'wave.rest': '全面升级',
   'take': '范围',
   'take.rest': '剩余全部',
   'take.count': '站点数',

@@ -80,6 +80,11 @@ export const adminRoutes = <Root extends AnyRootRoute>(root: Root) => {
     }),
     createRoute({
       getParentRoute,
+      path: '/upgrades/setup',
+      component: lazyRouteComponent(() => import('../features/upgrade-setup/page.tsx'), 'UpgradeSetupPage'),
+    }),
+    createRoute({
+      getParentRoute,
       path: '/sites/$id/connect',
       component: lazyRouteComponent(() => import('../features/connect/page.tsx'), 'ConnectPage'),
     }),

@@ -9,6 +9,7 @@ import { register } from './register.ts';
 import { search } from './search.ts';
 import { ticket } from './ticket.ts';
 import { upgrade } from './upgrade.ts';
+import { upgradeSetup } from './upgrade-setup.ts';
 
 export const help = {
   ...approval,
@@ -22,4 +23,5 @@ export const help = {
   ...search,
   ...ticket,
   ...upgrade,
+  ...upgradeSetup,
 };

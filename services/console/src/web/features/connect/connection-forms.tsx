@@ -1,31 +1,16 @@
 /** The two ways to reach a site: through its agent, or directly. */
-import { Anchor, Button, type ButtonProps, Code, Group, List, Stack, Text } from '@mantine/core';
+import { type ButtonProps, Text } from '@mantine/core';
 import { absentEtag } from '@perennial/domain/version/rules';
 import type { ConnectTranslate } from '@perennial/messages/connect';
-import { useState } from 'react';
-import { api, fetchEtag, postForm } from '../../api/client.ts';
-import { useLocale } from '../../i18n/hooks.ts';
-import { download } from '../../parts/download.ts';
+import { api, postForm } from '../../api/client.ts';
 import { bind, type Json, setAt, valueAt } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { assignments, commaList } from '../../parts/form/codecs.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Field } from '../../parts/form/fields.ts';
 import { freeId, useRegisterContext } from '../register/index.ts';
+import { AgentFile, databaseField, enrolAgent } from './agent.tsx';
 import { type SiteProps, useConnectT, useSiteEditor } from './step.tsx';
-
-const configFile = 'agent.json';
-const programFile = 'perennial-site-agent.mjs';
-const installAnchors = { 'en': 'the-site-agent', 'zh-CN': '站点代理' };
-
-const databaseField = (c: ConnectTranslate, role: 'owner' | 'reader', optional: boolean): Field => ({
-  kind: 'secret',
-  name: role,
-  label: c(role),
-  hint: c(`${role}Hint`),
-  placeholder: `postgresql://${role}:…@10.0.0.5/erp`,
-  optional,
-});
 
 const variablesField = (c: ConnectTranslate, name: string): Field => ({
   kind: 'script',
@@ -36,46 +21,6 @@ const variablesField = (c: ConnectTranslate, name: string): Field => ({
   codec: assignments('\n', /\n/),
   optional: true,
 });
-
-const AgentFile = ({ config, onDone }: { config: Json; onDone: () => void }) => {
-  const [c, { s }] = [useConnectT(), useRegisterContext()];
-  const locale = useLocale();
-  const [isSaved, setSaved] = useState(false);
-  const isWindows = !String(config.folder).startsWith('/');
-  const guide = isWindows ? 'delivery/windows-sites' : `operate/deployment-systemd#${installAnchors[locale]}`;
-  const save = (): void => {
-    download(configFile, JSON.stringify(config, null, 2), 'application/json');
-    setSaved(true);
-  };
-  return (
-    <Stack>
-      <Text size="sm" role="status">
-        {c('configOnce')}
-      </Text>
-      <List type="ordered" size="sm" spacing="xs">
-        <List.Item>{c('install.get', { program: programFile })}</List.Item>
-        <List.Item>{c(isWindows ? 'install.copyWindows' : 'install.copy')}</List.Item>
-        <List.Item>{c('install.start')}</List.Item>
-      </List>
-      <Code block>{`${isWindows ? '' : `chmod 600 ${configFile}\n`}node ${programFile} ${configFile}`}</Code>
-      {/* In a new tab, because leaving this page would lose the key. */}
-      <Anchor href={`/manual/${guide}`} target="_blank" size="sm">
-        {c('install.service')}
-      </Anchor>
-      {config.databases ? (
-        <Text size="sm">{c('configMigration', { suffix: `?agent=${config.id}` })}</Text>
-      ) : null}
-      <Group justify="flex-end">
-        <Button variant={isSaved ? 'default' : 'filled'} onClick={save}>
-          {c('download')}
-        </Button>
-        <Button disabled={!isSaved} onClick={onDone}>
-          {s('field.done')}
-        </Button>
-      </Group>
-    </Stack>
-  );
-};
 
 export const EnrolAgent = ({ site, ...button }: SiteProps & ButtonProps) => {
   const [c, { s }] = [useConnectT(), useRegisterContext()];
@@ -95,17 +40,10 @@ export const EnrolAgent = ({ site, ...button }: SiteProps & ButtonProps) => {
       optional: true,
     },
   ];
-  const enrol = async (
-    { url, folder, databases, owner, reader, env }: Json,
-    _key: string,
-    ifMatch: string,
-  ): Promise<Json> => {
+  const enrol = async ({ url, ...settings }: Json, _key: string, ifMatch: string): Promise<Json> => {
     // The key is returned only once, so an invalid URL must be refused before it is made.
     await save({ ...site, url }, ifMatch);
-    const id = freeId(site.id, 'agent', (await api.get('/v1/agents')).items);
-    const { config } = await postForm('/v1/agents', { body: { id, site: site.id, folder, databases } });
-    await save({ ...site, url, target: { kind: 'agent', id }, checkAgent: id }, await fetchEtag(edits));
-    return { ...config, env, secrets: { DATABASE_URL: owner }, checks: { database: reader } };
+    return enrolAgent(site.id, settings, c('reason'));
   };
   return (
     <DialogButton

@@ -1,5 +1,6 @@
 /** The form of a product file. */
 import { yamlOf } from '@perennial/domain/input/yaml/edit';
+import { needsOwnUndo } from '@perennial/features/upgrade-setup/rules';
 import type { ConnectTranslate } from '@perennial/messages/connect';
 import type { Translate } from '../../i18n/hooks.ts';
 import { type Json, listAt, setAt, valueAt } from '../../parts/form/bind.ts';
@@ -48,12 +49,21 @@ const toFile = (model: Json): Json => {
   return withIdsAt({ ...model, monitors: model.monitors && monitors }, { monitors: 'page' });
 };
 
+const homePage = (c: ConnectTranslate): Json => ({
+  id: 'web',
+  name: c('homePage'),
+  probe: { how: 'http', url: 'site:/' },
+});
+
+export const productForUpgrades = (c: ConnectTranslate): string =>
+  yamlOf({ product: 'erp', monitors: [homePage(c)] });
+
 export const newProduct = (c: ConnectTranslate, product = 'erp'): string =>
   yamlOf({
     product,
     engine: 'postgresql',
     monitors: [
-      { id: 'web', name: c('homePage'), probe: { how: 'http', url: 'site:/' } },
+      homePage(c),
       // At a site with an agent, this is how the site test tries the read-only connection.
       { id: 'database', name: c('item.connection'), probe: { how: 'sql', query: 'SELECT 1' } },
     ],
@@ -145,6 +155,13 @@ export const productForm = (t: Translate, c: ConnectTranslate, isNew: boolean): 
         half,
       }),
     ),
+    {
+      kind: 'script',
+      name: 'commands.install.undo',
+      label: c('command.undo'),
+      placeholder: 'ln -sfn "releases/$PERENNIAL_FROM" current',
+      optional: (values) => !needsOwnUndo(values['commands.install.run'] ?? ''),
+    },
   ];
   // Instructions for people are edited in the file's text.
   const fieldsOf = ({ commands = {} }: Json): Field[] =>
@@ -152,4 +169,16 @@ export const productForm = (t: Translate, c: ConnectTranslate, isNew: boolean): 
       ? fields.filter(({ name }) => !/^(upgrade$|commands\.)/.test(name))
       : fields;
   return { fieldsOf, toModel, toFile };
+};
+
+/** The form of a new product without its collectors, in which the database and the commands are required. */
+export const upgradesForm = (t: Translate, c: ConnectTranslate): DocumentForm => {
+  const form = productForm(t, c, true);
+  const isRequired = /^(engine|commands\.version|commands\.(stop|start|install)\.run)$/;
+  const fieldsOf = (file: Json): Field[] =>
+    form
+      .fieldsOf(file)
+      .filter(({ name }) => !/^(evidence$|collectors\.)/.test(name))
+      .map((field) => (isRequired.test(field.name) ? { ...field, optional: false } : field));
+  return { ...form, fieldsOf };
 };

@@ -1,5 +1,6 @@
-import { Group } from '@mantine/core';
+import { type ButtonProps, Group } from '@mantine/core';
 import { absentEtag } from '@perennial/domain/version/rules';
+import { withInstalled } from '@perennial/features/upgrade-setup/rules';
 import { useQuery } from '@tanstack/react-query';
 import { api, reasonHeader } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
@@ -9,7 +10,7 @@ import { documentField, yamlFile } from '../../parts/form/document-editor.tsx';
 import type { Field, Form, Values } from '../../parts/form/fields.ts';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { useRegisterContext } from '../register/index.ts';
-import { newProduct, productForm } from './product-form.ts';
+import { newProduct, productForm, productForUpgrades, upgradesForm } from './product-form.ts';
 import { type SiteProps, Step, useConnectT, useSiteEditor } from './step.tsx';
 
 const formOf = (...fields: Field[]): Form<Values> => ({ fields, bodyOf: (values) => values });
@@ -22,7 +23,7 @@ const apply = ({ document, reason }: Values, ifMatch: string | undefined, dryRun
     headers: reasonHeader(reason),
   });
 
-const EditProduct = ({ id }: { id: string }) => {
+export const EditProduct = ({ id }: { id: string }) => {
   const [c, { t, s }] = [useConnectT(), useRegisterContext()];
   const { data, error } = useQuery({
     queryKey: ['products', id],
@@ -42,6 +43,21 @@ const EditProduct = ({ id }: { id: string }) => {
         name: 'reason',
         label: t('common.reason'),
       })}
+    />
+  );
+};
+
+/** Defines a product by itself, with only the fields that upgrades need. */
+export const DefineProduct = (button: ButtonProps) => {
+  const [c, { t, s }] = [useConnectT(), useRegisterContext()];
+  return (
+    <DialogButton
+      {...button}
+      label={c('defineProduct')}
+      submit={s('field.save')}
+      send={(values) => apply(values, absentEtag)}
+      changes={[]}
+      form={formOf(documentField(c('productFile'), productForUpgrades(c), upgradesForm(t, c)))}
     />
   );
 };
@@ -66,18 +82,8 @@ export const ProductStep = ({ site }: SiteProps) => {
     initially: current?.version,
     when: () => can('register.write'),
   };
-  // A site takes its defaults from the first of its products that has a file.
-  const install = ({ product, version: typed }: Values, _key: string, ifMatch: string) =>
-    save(
-      {
-        ...site,
-        installed: [
-          { product, version: typed?.trim() },
-          ...installed.filter((one) => one.product !== product),
-        ],
-      },
-      ifMatch,
-    );
+  const install = ({ product = '', version: typed = '' }: Values, _key: string, ifMatch: string) =>
+    save({ ...site, installed: withInstalled(site, { product, version: typed.trim() }) }, ifMatch);
   const define = async (values: Values, key: string, ifMatch: string): Promise<void> => {
     const { id, change } = await apply(values, undefined, true);
     if (change === 'updated') throw new Error(c('productTaken', { id }));

@@ -1,12 +1,13 @@
 /** The checklist that takes a new vendor from `perennial init` to its first ticket. */
 
-import { Box, Group, Paper, Progress, Stack, Text, ThemeIcon, Title, VisuallyHidden } from '@mantine/core';
+import { Group, Progress, Stack, Text, Title } from '@mantine/core';
+import { upgradeSetupMessages } from '@perennial/features/upgrade-setup/messages';
 import { onboardingMessages } from '@perennial/messages/onboarding';
-import { IconCheck } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { useMe } from '../../api/me.ts';
 import { useMessages } from '../../i18n/hooks.ts';
+import { Checklist } from '../../parts/checklist.tsx';
 import { ButtonLink } from '../../parts/links.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
@@ -26,6 +27,7 @@ export const FirstRun = () => {
   const context = useRegisterContext();
   const { s } = context;
   const o = useMessages(onboardingMessages);
+  const u = useMessages(upgradeSetupMessages);
   const { hotline } = useMe();
   const queries = [
     useQuery(rowsQuery('customers')),
@@ -91,44 +93,31 @@ export const FirstRun = () => {
     security: <AddPerson side="staff" firstRole="security-administrator" label={s('start.addSecurity')} />,
   };
   const listOf = (shown: readonly Step[], isNumbered: boolean) => (
-    <Paper component="ol" withBorder m={0} p={0} style={{ listStyle: 'none' }}>
-      {shown.map((step, i) => (
-        <Group
-          key={step}
-          component="li"
-          p="md"
-          style={i === 0 ? undefined : { borderTop: '1px solid var(--hairline)' }}
-        >
-          <ThemeIcon
-            radius="xl"
-            size={28}
-            fz="sm"
-            fw={600}
-            variant={done[step] ? 'filled' : 'default'}
-            aria-hidden
-          >
-            {done[step] ? <IconCheck size={16} stroke={2.5} /> : isNumbered && i + 1}
-          </ThemeIcon>
-          <Box flex="1 1 220px">
-            <Text fw={600}>
-              {s(`start.${step}`)}
-              {done[step] ? <VisuallyHidden>{s('start.done')}</VisuallyHidden> : null}
-            </Text>
-            <Text size="sm" c="dimmed">
-              {step === 'ticket'
-                ? s('start.ticketHint', { button: context.t('portal.newTicket') })
-                : s(`start.${step}Hint`)}
-            </Text>
-          </Box>
-          {actions[step]}
-        </Group>
-      ))}
-    </Paper>
+    <Checklist
+      isNumbered={isNumbered}
+      doneLabel={s('start.done')}
+      items={shown.map((step) => ({
+        title: s(`start.${step}`),
+        isDone: done[step],
+        hint:
+          step === 'ticket'
+            ? s('start.ticketHint', { button: context.t('portal.newTicket') })
+            : s(`start.${step}Hint`),
+        action: actions[step],
+      }))}
+    />
   );
   const progress = s('start.progress', { done: count, total: steps.length });
   return (
     <Stack maw={820} mx="auto">
-      <PageTitle title={s('start.title')} />
+      <PageTitle
+        title={s('start.title')}
+        actions={
+          <ButtonLink to="/upgrades/setup" size="xs" variant="default">
+            {u('title')}
+          </ButtonLink>
+        }
+      />
       <Text size="sm" c="dimmed" mt={-8}>
         {s(next ? 'start.intro' : 'start.complete')}
       </Text>

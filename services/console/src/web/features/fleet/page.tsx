@@ -1,15 +1,17 @@
 /** The upgrades page, with tabs for upgrades, versions, windows and change notices. */
 
 import { Stack } from '@mantine/core';
+import { upgradeSetupMessages } from '@perennial/features/upgrade-setup/messages';
 import { IconPlus } from '@tabler/icons-react';
 import { getRouteApi } from '@tanstack/react-router';
 import { useMe } from '../../api/me.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { ButtonLink } from '../../parts/links.tsx';
 import { PageTabs, type Part } from '../../parts/page-tabs.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Notices } from '../change-notice/index.ts';
 import { UpgradeList } from '../upgrade/index.ts';
+import { NewRelease } from '../upgrade-setup/index.ts';
 import { type FleetTab, fleetTabs } from './search.ts';
 import { Versions } from './versions.tsx';
 import { Windows } from './windows.tsx';
@@ -24,7 +26,7 @@ const parts: Record<FleetTab, Part> = {
 const { useSearch, useNavigate } = getRouteApi('/upgrades');
 
 export const UpgradesPage = () => {
-  const t = useT();
+  const [t, u] = [useT(), useMessages(upgradeSetupMessages)];
   const { can } = useMe();
   const { tab } = useSearch();
   const navigate = useNavigate();
@@ -33,11 +35,26 @@ export const UpgradesPage = () => {
       <PageTitle
         title={t('page.upgrades')}
         actions={
-          can('upgrade.plan') ? (
-            <ButtonLink to="/upgrades/new" size="xs" leftSection={<IconPlus size={16} stroke={1.75} />}>
-              {t('launch.upgrade')}
-            </ButtonLink>
-          ) : undefined
+          <>
+            {can('register.write') || can('upgrade.plan') ? (
+              <ButtonLink to="/upgrades/setup" size="xs" variant="default">
+                {u('title')}
+              </ButtonLink>
+            ) : null}
+            {can('upgrade.plan') ? (
+              <>
+                <ButtonLink
+                  to="/upgrades/new"
+                  size="xs"
+                  variant="default"
+                  leftSection={<IconPlus size={16} stroke={1.75} />}
+                >
+                  {t('launch.upgrade')}
+                </ButtonLink>
+                <NewRelease variant="filled" />
+              </>
+            ) : null}
+          </>
         }
       />
       <PageTabs

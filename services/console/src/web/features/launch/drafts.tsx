@@ -161,7 +161,6 @@ export const DraftMigration = ({ replaces, onDraft, ...button }: DraftProps) => 
 export const DraftUpgrade = ({ replaces, onDraft, ...button }: DraftProps) => {
   const t = useT();
   const d = useMessages(deliveryMessages);
-  const p = useMessages(planFormMessages);
   const localized = useLocalized();
   const m = useMessages(manualStepMessages);
   const locale = useLocale();
@@ -275,8 +274,7 @@ export const DraftUpgrade = ({ replaces, onDraft, ...button }: DraftProps) => {
         const stored = values.earlier
           ? await api.get('/v1/upgrades/{no}/plan', { params: { no: values.earlier } })
           : undefined;
-        const named = { ...values, firstWave: p('wave.first'), lastWave: p('wave.rest') };
-        onDraft(yamlOf(upgradePlanOf(named, stored?.plan, hasProductFile(values), locale)));
+        onDraft(yamlOf(upgradePlanOf(values, stored?.plan, hasProductFile(values), locale)));
       }}
       changes={['launch']}
     />

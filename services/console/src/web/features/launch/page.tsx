@@ -1,6 +1,5 @@
 /** Launches a migration or an upgrade: write the plan, check it, start it. */
 import { Alert, Button, FileButton, Grid, Group, Stack, Text } from '@mantine/core';
-import { useSessionStorage } from '@mantine/hooks';
 import { ApiError } from '@perennial/client/client';
 import { foldFindings } from '@perennial/domain/migration/check/fold';
 import { deliveryMessages } from '@perennial/messages/delivery';
@@ -9,7 +8,6 @@ import { IconDownload, IconUpload, IconWand } from '@tabler/icons-react';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
-import { postForm, problemOf } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { BackLink } from '../../parts/back-link.tsx';
@@ -25,28 +23,12 @@ import { Prerequisites } from '../readiness/index.ts';
 import { DraftMigration, DraftUpgrade } from './drafts.tsx';
 import { type Finding, Findings, Summary } from './findings.tsx';
 import { MigrationEditor } from './migration-editor.tsx';
+import { checkPlan, type Kind, startRun, useEditedPlan } from './plan.ts';
 import { PlanSecrets } from './secrets.tsx';
 import { UpgradeEditor } from './upgrade-editor.tsx';
 import { SourceUploads } from './uploads.tsx';
 
-type Kind = 'migration' | 'upgrade';
-
 const icon = { size: 16, stroke: 1.75 };
-
-/** An invalid plan is refused with its errors, which are shown like findings. */
-const checkPlan = async (kind: Kind, plan: string) => {
-  try {
-    const check = await postForm(`/v1/${kind}s/check`, { body: { plan } });
-    return { plan, check, findings: check.findings satisfies Finding[] };
-  } catch (error) {
-    const errors = problemOf(error)?.errors;
-    if (!errors?.length) throw error;
-    return {
-      plan,
-      findings: errors.map((fault): Finding => ({ ...fault, level: 'error', isSchemaError: true })),
-    };
-  }
-};
 
 const Launch = ({ kind }: { kind: Kind }) => {
   const t = useT();
@@ -54,12 +36,7 @@ const Launch = ({ kind }: { kind: Kind }) => {
   const [me, client, navigate] = [useMe(), useQueryClient(), useNavigate()];
   const p = useMessages(planFormMessages);
   const { forSite } = useStart();
-  // A plan names its secrets but never contains them, so it may be kept across a reload.
-  const [plan, setPlan, discard] = useSessionStorage({
-    key: `plan/${me.tenant}/${me.id}/${kind}${forSite ? `/${forSite}` : ''}`,
-    defaultValue: '',
-    getInitialValueInEffect: false,
-  });
+  const [plan, setPlan, discard] = useEditedPlan(kind, forSite);
   const [editor, setEditor] = useState<EditorHandle | null>(null);
   const checking = useMutation({ mutationFn: (text: string) => checkPlan(kind, text) });
   const adopt = (text: string): void => {
@@ -94,12 +71,6 @@ const Launch = ({ kind }: { kind: Kind }) => {
     </Empty>
   );
   const editing = { ref: setEditor, value: plan, onChange: setPlan, empty };
-  const start = async (body: object, idempotencyKey: string): Promise<string> => {
-    // With the same key, a retry after a failed start finds the run that was already created.
-    const { no } = await postForm(`/v1/${kind}s`, { body: { ...body, plan }, idempotencyKey });
-    await postForm(`/v1/${kind}s/{no}/start`, { params: { no }, body: {}, idempotencyKey });
-    return no;
-  };
 
   return (
     <Stack>
@@ -206,7 +177,7 @@ const Launch = ({ kind }: { kind: Kind }) => {
                     bodyOf: (values) => given(values, 'ticket'),
                   }}
                   button={d(`plan.start.${kind}`)}
-                  send={start}
+                  send={(body, key) => startRun(kind, { ...body, plan }, key)}
                   onDone={(no) => {
                     void client.invalidateQueries({ queryKey: [`${kind}s`] });
                     void navigate({ to: `/${kind}s/$no`, params: { no } }).then(discard);

@@ -1,5 +1,6 @@
 /** Turns the answers of the draft form into an upgrade plan. */
 
+import { defaultWaves, planNameOf } from '@perennial/features/upgrade-setup/rules/draft';
 import { manualStepMessages } from '@perennial/messages/manual-step';
 import type { Locale } from '@perennial/messages/translate';
 import { type Json, listAt } from '../../parts/form/bind.ts';
@@ -82,20 +83,14 @@ export const upgradePlanOf = (
     earlier ?? (values.manual ? manualStepsOf(values, locale) : hasProductFile ? {} : stepsOf(values));
   return {
     version: 2,
-    name: `${product}-${version}`
-      .toLowerCase()
-      .replaceAll(/[^a-z0-9._-]/g, '-')
-      .slice(0, 63),
+    name: planNameOf({ product, version }),
     release: { product, version },
     ...given(values, 'risk', 'reason', 'impact'),
     select: { sites },
     rehearsal: values.waived
       ? { site: values.rehearsal, waived: true }
       : { site: values.rehearsal, ...(values.scratch && { scratch: true }) },
-    waves: [
-      ...(sites.length > 1 ? [{ name: values.firstWave ?? 'canary', take: { count: 1 } }] : []),
-      { name: values.lastWave ?? 'general', take: { rest: true } },
-    ],
+    waves: defaultWaves(sites.length, locale),
     recipe,
     checks,
     regression,

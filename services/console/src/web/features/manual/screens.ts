@@ -20,7 +20,7 @@ export const screenPages: Record<string, string> = {
   '/diagnosis': 'service-desk/chat',
   '/visits': 'service-desk/field-support',
   '/migrations': 'delivery/migrations',
-  '/upgrades': 'delivery/upgrades',
+  '/upgrades': 'start/upgrade-a-site',
   '/changes': 'delivery/upgrades',
   '/regulations': 'delivery/upgrades',
   '/requirements': 'delivery/requirements',

@@ -1,1 +1,1 @@
-export { releasesQuery } from './queries.ts';
+export { releasesQuery, saveRelease, uploadArtefact } from './queries.ts';

@@ -1,4 +1,6 @@
 import type { Release } from '@perennial/client/client';
+import { artefactLimits } from '@perennial/domain/release/rules';
+import { releaseRequestOf } from '@perennial/features/upgrade-setup/rules/release';
 import { queryOptions } from '@tanstack/react-query';
 import { api, reasonHeader } from '../../api/client.ts';
 
@@ -22,17 +24,26 @@ export const putRelease = (file: Blob, sbom?: string, reason?: string, ifMatch?:
     headers: { 'Content-Type': file.type, ...reasonHeader(reason) },
   });
 
-/** Writes a release that was read, with changes. What the API derived from the SBOM is derived again. */
+/** Writes a release that was read, with changes. */
 export const saveRelease = (
-  { components: _, sbom, ...fields }: Record<string, unknown> & Pick<Release, 'sbom'>,
+  release: Record<string, unknown> & Pick<Release, 'sbom'>,
   { newSbom, reason, ifMatch }: { ifMatch: string; newSbom?: string; reason?: string },
 ): Promise<Release> => {
-  const kept = sbom && newSbom === undefined ? { format: sbom.format, sha256: sbom.sha256 } : undefined;
-  const file = new Blob([JSON.stringify({ ...fields, sbom: kept })], { type: 'application/json' });
-  return putRelease(
-    file,
-    newSbom ?? (sbom?.components === undefined ? undefined : sbom.sha256),
-    reason,
-    ifMatch,
-  );
+  const { text, sbom } = releaseRequestOf(release, newSbom);
+  return putRelease(new Blob([text], { type: 'application/json' }), sbom, reason, ifMatch);
+};
+
+/** Uploads a file that the release `id` names. An interrupted upload is resumed. */
+export const uploadArtefact = async (id: string, sha256: string, file: File): Promise<void> => {
+  const params = { id };
+  const { items } = await api.get('/v1/releases/{id}/artefacts', { params });
+  let upload = items.find((one) => one.sha256 === sha256);
+  while (!upload?.complete) {
+    const offset: number = upload?.received ?? 0;
+    upload = await api.post('/v1/releases/{id}/artefacts', {
+      params,
+      query: { sha256, bytes: file.size, offset },
+      body: file.slice(offset, offset + artefactLimits.partBytes, 'application/octet-stream'),
+    });
+  }
 };

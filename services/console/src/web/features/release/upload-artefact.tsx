@@ -1,13 +1,13 @@
 import type { Release } from '@perennial/client/client';
-import { artefactLimits, releaseId } from '@perennial/domain/release/rules';
+import { releaseId } from '@perennial/domain/release/rules';
 import { deliveryMessages } from '@perennial/messages/delivery';
 import { useState } from 'react';
-import { api } from '../../api/client.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Field, Values } from '../../parts/form/fields.ts';
+import { uploadArtefact } from './queries.ts';
 
-/** Uploads a file that the release names, for delivery to its sites. An interrupted upload is resumed. */
+/** Uploads a file that the release names, for delivery to its sites. */
 export const UploadArtefact = ({ release }: { release: Release }) => {
   const [t, d] = [useT(), useMessages(deliveryMessages)];
   const [file, onFile] = useState<File | null>(null);
@@ -18,17 +18,7 @@ export const UploadArtefact = ({ release }: { release: Release }) => {
   ];
   const send = async ({ sha256 = '' }: Values): Promise<void> => {
     if (!file) throw new Error(t('common.chooseAFile'));
-    const params = { id: releaseId(release) };
-    const { items } = await api.get('/v1/releases/{id}/artefacts', { params });
-    let upload = items.find((one) => one.sha256 === sha256);
-    while (!upload?.complete) {
-      const offset: number = upload?.received ?? 0;
-      upload = await api.post('/v1/releases/{id}/artefacts', {
-        params,
-        query: { sha256, bytes: file.size, offset },
-        body: file.slice(offset, offset + artefactLimits.partBytes, 'application/octet-stream'),
-      });
-    }
+    await uploadArtefact(releaseId(release), sha256, file);
   };
   return (
     <DialogButton

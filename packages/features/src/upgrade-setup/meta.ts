@@ -1,0 +1,3 @@
+import { defineFeature } from '@perennial/feature-kit/define';
+
+export const meta = defineFeature({ uses: ['readiness'] });

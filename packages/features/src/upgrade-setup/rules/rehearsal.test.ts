@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest';
+import { stagingRemedy } from './rehearsal.ts';
+
+const upgrades = [
+  { no: 'U-2', release: { version: '8.2' }, staging: 'pending' },
+  { no: 'U-1', release: { version: '8.2' }, staging: 'stays' },
+];
+
+test.each([
+  ['8.1', '8.2', '8.3', 'perennial upgrade retry U-1 --site stg'],
+  ['8.2', '8.1', '8.2', 'perennial upgrade rollback U-1 --site stg'],
+  ['8.2', '8.2', '8.3', undefined],
+])('staging at %s, for a release from %s to %s', (installed, from, version, command) => {
+  const staging = { id: 'stg', inventory: { installed: [{ product: 'erp', version: installed }] } };
+  expect(stagingRemedy({ product: 'erp', from, version }, staging, upgrades)?.message.split(': ')[1]).toBe(
+    command,
+  );
+});
