@@ -1,180 +1,181 @@
 /**
- * Sites with every column type and most object types of their server, two databases and a second writer. One upgrade is
- * sound, and the others fail at a random step. The oracle reads values in binary form.
+ * Each seed draws a site for each engine, with every column type and most object types of its server. It has an idle
+ * reader and loses its agent during a step; about half also fail at a step. The oracle reads values in binary form.
  */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { startMariadb } from '@perennial/connectors/testing/mariadb';
-import { startOtherMysql } from '@perennial/connectors/testing/mysql';
-import { startSystemPostgres } from '@perennial/connectors/testing/postgres';
 import { wholeNumber } from '@perennial/testkit/env';
-import { pick, seeded } from '@perennial/testkit/random';
 import { expect, onTestFinished, test } from 'vitest';
-import { filesIn, makeFolder, planOf, releaseOf, startMes } from './sites/common.ts';
-import { discoverTypes, objectsOf, tablesOf } from './sites/generate.ts';
+import { buildSite, install, openServer, productOf } from './sites/build.ts';
+import { planOf, releaseOf, startMes } from './sites/common.ts';
+import { drawSite, serversOf, versions } from './sites/draw.ts';
 import { mysqlEngine } from './sites/mysql-engine.ts';
+import { planOutage } from './sites/outage.ts';
 import { eventually, openPlatform } from './sites/platform.ts';
 import { postgresEngine } from './sites/postgres-engine.ts';
 
-const seed = wholeNumber('FAULT_SEED', 1);
-const failing = Array.from({ length: wholeNumber('FAULTS', 3) }, (_, i) => `bad${i}`);
-const sites = ['stg', 'sound', ...failing];
-const databasesOf = (id) => [id, `${id}_002`];
+const seeds = Array.from({ length: wholeNumber('SEEDS', 30) }, (_, i) => wholeNumber('FAULT_SEED', 1) + i);
+const engines = [postgresEngine, mysqlEngine];
 
-/** A step runs the site's script `STEP.fault` once. */
-const productOf = ({ name, client }) => {
-  const step = (id, script) =>
-    `sql() { ${client}; }\n${script}\nif [ -e ${id}.fault ]; then mv ${id}.fault ran; . ./ran; fi`;
-  return {
-    product: 'mini',
-    engine: name,
-    folders: ['upload'],
-    cover: { databases: ['{db}_*'], links: ['*'], files: ['app.conf'] },
-    commands: {
-      version: 'cat VERSION',
-      drain: { run: 'touch closed', undo: 'rm -f closed' },
-      stop: step('stop', 'touch stopped'),
-      start: step('start', 'rm -f stopped'),
-      install: step('install', 'echo "$PERENNIAL_TO" >VERSION'),
-      migrate: { eachDatabase: true, run: step('$PERENNIAL_DB_NAME', "sql 'ALTER TABLE lot ADD udi int'") },
-    },
-    checks: [
-      {
-        id: 'up',
-        probe: { kind: 'command', run: 'rm sick 2>/dev/null || echo up' },
-        expect: { equals: 'up' },
-      },
-    ],
-  };
+/** Each site has a server and an agent, so memory limits how many one upgrade takes. */
+const batchSize = 10;
+const batchesOf = (engine) =>
+  [...Map.groupBy(seeds, (_, i) => Math.floor(i / batchSize))].map(([n, batch]) => ({
+    staging: `${engine.name}${n}stg`,
+    sites: batch.map((seed) => drawSite(engine, seed)),
+  }));
+
+const closeAll = async (closing) => {
+  while (closing.length > 0) await closing.pop()();
 };
 
-/** The first site damages every object without an error, and the comparison must name each. */
-const faultOf = (random, id, objects) => {
-  const all = objects.map(([, damage]) => `sql '${damage}'`);
-  const rows = [
-    'UPDATE lot SET weight = 123456.76 WHERE id = 1',
-    'DELETE FROM lot',
-    'UPDATE own_0 SET c0 = NULL',
-  ];
-  const files = ['echo x >app.conf', 'echo x >upload/2025/a.pdf', 'rm upload/2025', 'rm upload/c.pdf'];
-  const damage = pick(random, pick(random, [all, rows.map((sql) => `sql '${sql}'`), files]));
-  const byHand = `sql "INSERT INTO receipt (code) VALUES ('BY-HAND')"`;
-  if (id === failing[0]) return [id, [...all, byHand].join('\n')];
-  return pick(random, [
-    ['stop', 'false'],
-    ['install', `${damage}; false`],
-    [id, `${byHand}; ${damage}; false`],
-    [`${id}_002`, `${damage}; false`],
-    [`${id}_002`, damage],
-    ['start', `${damage}; false`],
-    ['start', `${damage}; touch sick`],
-  ]);
-};
+const print = (line) => process.stdout.write(`${line}\n`);
 
-const buildSites = async (engine, server, random, closing) => {
+const openWorld = async (closing) => {
   const home = mkdtempSync(join(tmpdir(), 'perennial-generated-'));
-  const root = typeof server.url === 'string' ? server.url : server.url();
-  const admin = await engine.connect(root);
-  closing.push(() => rmSync(home, { recursive: true }), server.stop, admin.close);
-  const urlOf = (pathname, username) =>
-    Object.assign(new URL(root), { pathname }, username && { username, password: 'pw' }).href;
-  const query = async (url, ...statements) => {
-    const session = await engine.connect(url);
-    const results = [];
-    for (const sql of statements) results.push(await session.query(sql));
-    await session.close();
-    return results[0];
-  };
-  const types = await discoverTypes(admin, engine);
-  const objects = objectsOf(await engine.objectTypes(admin, root), engine);
-  expect([types.size > 60, objects.length > 6]).toEqual([true, true]);
-  const product = `CREATE TABLE lot (id ${engine.key}, code varchar(20), weight float(24)); CREATE TABLE receipt (id ${engine.key}, code varchar(20));
-    INSERT INTO lot (code, weight) VALUES ('a', 123456.75), ('b', 1234567)`;
-  const faults = {};
-  for (const id of sites) {
-    await makeFolder(home, id);
-    await engine.createSite(admin, id, databasesOf(id));
-    const chosen = objects.filter(() => id === 'sound' || id === failing[0] || random() < 0.8);
-    const own = id === 'stg' ? [] : [...tablesOf(random, types, engine), ...chosen.map(([create]) => create)];
-    for (const name of databasesOf(id))
-      await query(urlOf(name, id), product, ...own, `GRANT INSERT ON receipt TO ${id}mes`);
-    if (!failing.includes(id)) continue;
-    faults[id] = faultOf(random, id, chosen);
-    writeFileSync(join(home, id, `${faults[id][0]}.fault`), faults[id][1]);
+  closing.push(() => rmSync(home, { recursive: true }));
+  // Downloads block the process, so they come before anything that has a timeout.
+  for (const { bin } of Object.values(versions)) await bin();
+  const [rows, settings] = [[], {}];
+  for (const engine of engines) {
+    const server = await openServer(engine, serversOf[engine.name][0], closing);
+    const installed = [{ product: engine.name, version: '1.0.0' }];
+    for (const { staging: id, sites } of batchesOf(engine)) {
+      await install(server, home, { id });
+      settings[`DB_${id.toUpperCase()}`] = server.urlOf(id, id);
+      rows.push(
+        {
+          id,
+          installed,
+          connection: `env:DB_${id.toUpperCase()}`,
+          target: { kind: 'script', folder: join(home, id) },
+        },
+        ...sites.map(({ id }) => ({ id, installed, target: { kind: 'agent', id } })),
+      );
+    }
   }
-  const stateOf = (id) =>
-    Promise.all([filesIn(join(home, id)), ...databasesOf(id).map((name) => engine.state(urlOf(name)))]);
-  return { home, urlOf, query, faults, stateOf };
+  const world = await openPlatform({ home, rows, settings }, closing);
+  for (const engine of engines) {
+    await world.call('POST', '/v1/products', productOf(engine));
+    await world.call('POST', '/v1/releases', releaseOf(engine.name));
+  }
+  return world;
 };
 
-test.for([
-  ['PostgreSQL', postgresEngine, startSystemPostgres],
-  ['MariaDB', mysqlEngine, startMariadb],
-  ['MySQL 5.7', mysqlEngine, () => startOtherMysql('oldestMysql')],
-  ['MySQL 9.6', mysqlEngine, () => startOtherMysql('newestMysql')],
-])(
-  'on %s, verified means equal and no acknowledged write is lost',
-  { timeout: 1_800_000 },
-  async ([title, engine, start]) => {
-    const closing = [];
-    onTestFinished(async () => {
-      for (const close of closing.reverse()) await close();
-    });
-    const server = await start();
-    const random = seeded(seed * 1_000 + title.charCodeAt(title.length - 1));
-    const { home, urlOf, query, faults, stateOf } = await buildSites(engine, server, random, closing);
-    const env = server.bin ? { PATH: `${server.bin}:/usr/bin:/bin` } : {};
-    const rows = sites.map((id) => ({
-      id,
-      installed: [{ product: 'mini', version: '1.0.0' }],
-      connection: `env:DB_${id.toUpperCase()}`,
-      target: { kind: 'script', folder: join(home, id), env },
-    }));
-    const settings = Object.fromEntries(sites.map((id) => [`DB_${id.toUpperCase()}`, urlOf(id, id)]));
-    const world = await openPlatform({ home, rows, settings }, closing);
-    await world.call('POST', '/v1/products', productOf(engine));
-    await world.call('POST', '/v1/releases', releaseOf('mini'));
-    const before = await Promise.all(sites.map(stateOf));
-    const writers = sites.map((id) => startMes(() => engine.connect(urlOf(id, `${id}mes`))));
-    closing.push(...writers.map(({ stop }) => stop));
+/** Starts the site's agent, its idle reader and, where the account may hold one, a second writer. */
+const startSite = async (world, site, closing) => {
+  const { engine, urlOf } = site;
+  const { id, client, reader, mayHold } = site.drawn;
+  const env = { PATH: `${await versions[client].bin()}:/usr/bin:/bin` };
+  await world.addAgent(id, { env, secrets: { DATABASE_URL: urlOf(id, id) } });
+  const follow = planOutage(world, site, closing);
+  const session = await engine.connect(urlOf(id, { own: id, other: 'reader' }[reader]));
+  closing.push(session.close);
+  await session.query('BEGIN; SELECT id FROM lot');
+  const writer = mayHold ? startMes(() => engine.connect(urlOf(id, `${id}mes`)), 1_000) : undefined;
+  if (writer) closing.push(writer.stop);
+  return { ...site, follow, writer };
+};
 
-    const upgrade = await world.start(planOf('mini', sites));
-    for (const [i, id] of sites.entries()) {
-      const context = `${id}, seed ${seed}: ${faults[id]}`;
-      await eventually(() => upgrade.site(id)).toSatisfy(
-        ({ outcome, state }) => outcome || state === 'blocked',
-      );
-      const { state, rollback, blockers, safetyCopies = [] } = await upgrade.site(id);
-      const expected = id === 'sound' ? ['done', undefined] : ['rolled-back', 'passed'];
-      expect
-        .soft([state, rollback?.verdict], `${context} ${JSON.stringify([blockers, rollback])}`)
-        .toEqual(expected);
-      if (state === 'done')
-        for (const name of databasesOf(id)) await query(urlOf(name), 'ALTER TABLE lot DROP udi');
-      expect.soft(await stateOf(id), context).toEqual(before[i]);
+const outcomeOf = ({ folder }, { state, rollback }) => {
+  const has = (file) => existsSync(join(folder, file));
+  if (has('closed') || has('stopped')) return `${state} and offline`;
+  if (state === 'blocked' && !has('was-offline')) return 'blocked before downtime';
+  if (state === 'rolled-back') return rollback.verdict === 'passed' ? 'rolled back' : 'unverified rollback';
+  return state === 'done' ? 'upgraded' : state;
+};
 
-      const { acknowledged, stop } = writers[i];
-      const endedAt = Date.now();
-      if (state !== 'blocked') await eventually(() => acknowledged.at(-1).sentAt).toBeGreaterThan(endedAt);
-      await stop();
-      const live = (await query(urlOf(id), 'SELECT code FROM receipt')).flat();
-      expect
-        .soft(
-          acknowledged.filter(({ code }) => !live.includes(code)),
-          context,
-        )
-        .toEqual([]);
-      if (faults[id]?.[1].includes('BY-HAND'))
-        expect(await engine.savedRows(safetyCopies[0].location)).toContain('BY-HAND');
+const checkData = async ({ databases, query, urlOf, readState, before }, outcome, context) => {
+  if (outcome === 'upgraded')
+    for (const name of databases) {
+      const undo = ['UPDATE lot SET price = 100', 'ALTER TABLE lot DROP udi'];
+      const prices = await query(urlOf(name), 'SELECT concat(price) FROM lot', ...undo);
+      expect.soft(prices.flat(), context).toEqual(['105.00', '105.00']);
     }
-    const { evidence } = await upgrade.site(failing[0]);
-    const found = evidence
-      .flatMap(({ results }) => results)
-      .find(({ verdict }) => verdict === 'failed').evidence;
-    expect(
-      faults[failing[0]][1].match(/own_\w+|extra|citext|===/g).filter((name) => !found.includes(name)),
-      found,
-    ).toEqual([]);
-  },
-);
+  expect.soft(await readState(), context).toEqual(before);
+};
+
+const checkWrites = async ({ writer: { acknowledged, stop }, query, urlOf, drawn }, { state }, context) => {
+  const endedAt = Date.now();
+  if (state !== 'blocked') await eventually(() => acknowledged.at(-1).sentAt).toBeGreaterThan(endedAt);
+  await stop();
+  const live = (await query(urlOf(drawn.id), 'SELECT code FROM receipt')).flat();
+  expect
+    .soft(
+      acknowledged.filter(({ code }) => !live.includes(code)),
+      context,
+    )
+    .toEqual([]);
+};
+
+const failuresOf = ({ evidence }) =>
+  evidence
+    .flatMap(({ results }) => results)
+    .filter(({ verdict }) => verdict !== 'passed')
+    .map((result) => `${result.id}: ${result.evidence}`);
+
+/** The fault was the rollback's cause, the safety copy has its row, and the comparison names each damaged object. */
+const checkFault = async ({ engine, bin, script, folder, drawn }, ended, context) => {
+  expect.soft(existsSync(join(folder, 'ran')), context).toBe(true);
+  if (script.includes('BY-HAND'))
+    await expect
+      .soft(engine.savedRows(ended.safetyCopies?.[0].location, bin), context)
+      .resolves.toContain('BY-HAND');
+  if (drawn.fault.kind !== 'objects') return;
+  const found = failuresOf(ended).join();
+  expect
+    .soft(
+      script.match(/own_\w+|extra|citext|===/g).filter((name) => !found.includes(name)),
+      context,
+    )
+    .toEqual([]);
+};
+
+const checkSite = async (site, ended) => {
+  const { id, isSound, fault } = site.drawn;
+  const outcome = outcomeOf(site, ended);
+  const expected = fault ? 'rolled back' : 'upgraded';
+  const summary = `${id} ${outcome}: ${JSON.stringify(site.drawn)}`;
+  const context = [summary, ...failuresOf(ended), ...ended.blockers.map(({ reason }) => reason)].join('\n  ');
+  print(outcome === expected ? summary : context);
+  expect
+    .soft(outcome, context)
+    .toBeOneOf(isSound ? [expected] : [expected, 'rolled back', 'blocked before downtime']);
+  await checkData(site, outcome, context);
+  if (site.writer) await checkWrites(site, ended, context);
+  if (isSound && outcome === expected) {
+    expect.soft(ended.wasKilled, context).toBe(true);
+    if (fault) await checkFault(site, ended, context);
+  }
+  return outcome;
+};
+
+const upgradeBatch = async (world, engine, { staging, sites }, closing) => {
+  const running = [];
+  for (const drawn of sites)
+    running.push(await startSite(world, await buildSite(engine, world.home, drawn, closing), closing));
+  const upgrade = await world.start(planOf(engine.name, [staging, ...sites.map(({ id }) => id)], batchSize));
+  return Promise.all(running.map(async (site) => checkSite(site, await site.follow(upgrade))));
+};
+
+test('each site is upgraded once, is equal byte for byte, or is blocked before its users go offline', {
+  timeout: 900_000 + seeds.length * 120_000,
+}, async () => {
+  const closing = [];
+  onTestFinished(() => closeAll(closing));
+  const world = await openWorld(closing);
+  const tallies = engines.map(async (engine) => {
+    const [tally, ofBatch] = [{}, []];
+    closing.push(() => closeAll(ofBatch));
+    for (const batch of batchesOf(engine)) {
+      for (const outcome of await upgradeBatch(world, engine, batch, ofBatch))
+        tally[outcome] = (tally[outcome] ?? 0) + 1;
+      await closeAll(ofBatch);
+    }
+    print(`${engine.name}: ${JSON.stringify(tally)}`);
+  });
+  // Neither engine may start a server after the clean-up has begun.
+  await Promise.allSettled(tallies.map((tally) => tally.catch((error) => print(error.stack))));
+  await Promise.all(tallies);
+});

@@ -12,7 +12,7 @@ export const releaseOf = (product) => ({
   artefacts: [{ name: 'erp.tar', sha256: '0'.repeat(64) }],
 });
 
-export const planOf = (product, [staging, ...sites]) => ({
+export const planOf = (product, [staging, ...sites], parallel = 3) => ({
   version: 2,
   name: product,
   release: { product, version: '2.0.0' },
@@ -21,7 +21,7 @@ export const planOf = (product, [staging, ...sites]) => ({
   impact: 'One minute',
   select: { sites },
   rehearsal: { site: staging },
-  waves: [{ name: 'all', take: { rest: true }, parallel: 3, maxFailed: sites.length }],
+  waves: [{ name: 'all', take: { rest: true }, parallel, maxFailed: sites.length }],
 });
 
 /** The folder `upload/2025` is on "another disk". */
@@ -47,7 +47,7 @@ export const filesIn = (cwd) =>
   );
 
 /** Inserts numbered receipts on one connection, and connects again after an error, as an interface does. */
-export const startMes = (connect) => {
+export const startMes = (connect, pauseMs = 200) => {
   const [acknowledged, refused] = [[], []];
   let isRunning = true;
   const writing = (async () => {
@@ -63,7 +63,7 @@ export const startMes = (connect) => {
         session?.close();
         session = null;
       }
-      await wait(200);
+      await wait(pauseMs);
     }
     session?.close();
   })();

@@ -1,6 +1,6 @@
 /** MySQL and MariaDB for the test of generated sites. */
 
-import { connectMysql, mysqlState, ownerGrants } from './mysql.ts';
+import { backupGrants, connectMysql, mysqlState, ownerGrants } from './mysql.ts';
 import { run } from './platform.ts';
 
 const topics = async (session, condition) =>
@@ -16,10 +16,11 @@ export const mysqlEngine = {
   name: 'mysql',
   connect: connectMysql,
   key: 'int AUTO_INCREMENT PRIMARY KEY',
+  password: 'IDENTIFIED BY',
   tableOptions: ['', '', 'ENGINE = MyISAM'],
   literals: ["x'00ff0d0a'", "b'101'", 'POINT(0.1, 2)', "STRING_TO_VECTOR('[0.1, 123456.75]')"],
   client:
-    'MYSQL_PWD=$PERENNIAL_DB_PASSWORD mysql -h "$PERENNIAL_DB_HOST" -P "$PERENNIAL_DB_PORT" -u "$PERENNIAL_DB_USER" "$PERENNIAL_DB_NAME" -e "$1"',
+    'MYSQL_PWD=$PERENNIAL_DB_PASSWORD mariadb --init-command="SET autocommit = 1" -h "$PERENNIAL_DB_HOST" -P "$PERENNIAL_DB_PORT" -u "$PERENNIAL_DB_USER" "$PERENNIAL_DB_NAME" -e "$1"',
   columnTypes: async (session) => {
     const listed = (await topics(session, "c.name = 'Data Types'")).map((name) =>
       name.replace(/ DATA TYPE$/, ''),
@@ -69,13 +70,17 @@ export const mysqlEngine = {
     'DATABASE,SCHEMA,USER,ROLE,SERVER,TABLESPACE,LOGFILE GROUP,RESOURCE GROUP,SPATIAL REFERENCE SYSTEM,FUNCTION UDF,FUNCTION LOADABLE FUNCTION,PACKAGE BODY,LIBRARY,TABLE WITH VECTORS'.split(
       ',',
     ),
-  createSite: async (admin, id, databases) => {
+  createSite: async (admin, id, databases, mayHold = true) => {
     for (const name of databases) await admin.query(`CREATE DATABASE ${name} CHARSET utf8mb4`);
     await admin.query(
-      `${ownerGrants(id, databases)}; SET GLOBAL event_scheduler = ON; CREATE USER ${id}mes IDENTIFIED BY 'pw'`,
+      `${(mayHold ? ownerGrants : backupGrants)(id, databases)}; SET GLOBAL event_scheduler = ON; CREATE USER ${id}mes IDENTIFIED BY 'pw'`,
     );
-    if ((await admin.query('SELECT version()'))[0][0].startsWith('5.'))
+    if (mayHold && (await admin.query('SELECT version()'))[0][0].startsWith('5.'))
       await admin.query(`GRANT SUPER ON *.* TO ${id}`);
+  },
+  configure: async (admin, settings) => {
+    for (const [name, value] of Object.entries(settings))
+      await admin.query(`SET GLOBAL ${name} = ${typeof value === 'number' ? value : `'${value}'`}`);
   },
   state: async (url) => {
     const session = await connectMysql(url);

@@ -6,6 +6,7 @@ export const connectMysql = async (uri) => {
   const connection = await mysql.createConnection({ uri, ...options, supportBigNumbers: true });
   // The next query reports a session that was ended.
   connection.on('error', () => undefined);
+  await connection.query('SET autocommit = 1, sql_select_limit = ~0');
   return {
     query: async (sql) => (await connection.query(sql))[0],
     execute: async (sql) => (await connection.execute(sql))[0],
@@ -13,7 +14,11 @@ export const connectMysql = async (uri) => {
   };
 };
 
-/** The grants of the manual. */
+/** What the manual asks for backups alone. Unlike `ownerGrants`, it does not exempt the account from `init_connect`. */
+export const backupGrants = (account, databases) => `CREATE USER ${account} IDENTIFIED BY 'pw';
+  ${[...databases, `${databases[0]}_perennial`].map((name) => `GRANT ALL ON ${name}.* TO ${account}`).join(';')}`;
+
+/** What the manual asks for backups and the writer hold. */
 export const ownerGrants = (account, databases) => `CREATE USER ${account} IDENTIFIED BY 'pw';
   ${[...databases, `${databases[0]}_perennial`].map((name) => `GRANT ALL ON ${name}.* TO ${account} WITH GRANT OPTION;`).join(' ')}
   GRANT SELECT ON mysql.* TO ${account};
@@ -22,6 +27,7 @@ export const ownerGrants = (account, databases) => `CREATE USER ${account} IDENT
 /** Every value, definition and grant. Of the `busy` tables, only the definition. */
 export const mysqlState = async ({ query, execute }, database, busy) => {
   const state = {};
+  await query("SET NAMES utf8mb4, sql_mode = '', time_zone = '+00:00'");
   const own = (view, column) => `FROM information_schema.${view} WHERE ${column} = '${database}'`;
   for (const [table, type] of await query(`SELECT table_name, table_type ${own('tables', 'table_schema')}`)) {
     const [[, created]] = await query(`SHOW CREATE TABLE ${database}.${table}`);

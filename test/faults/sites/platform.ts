@@ -8,6 +8,7 @@ import { demoFreezes } from '@perennial/devstack/demo/versions';
 import { isThere, sign, withPasskey } from '@perennial/legacy-erp/demo/http';
 import { signInAs } from '@perennial/legacy-erp/demo/run';
 import { environment } from '@perennial/scenarios/env';
+import { sized } from '@perennial/testkit/env';
 import { cliPath, siteAgentPath } from '@perennial/testkit/programs';
 import { startStack } from '@perennial/testkit/stack/start';
 import { expect, vi } from 'vitest';
@@ -18,7 +19,7 @@ const days = ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'];
 export const run = async (file, args, options) =>
   (await promisify(execFile)(file, args, options)).stdout.trim();
 
-export const eventually = (read) => expect.poll(read, { timeout: 180_000, interval: 500 });
+export const eventually = (read) => expect.poll(read, { timeout: sized(180_000, 900_000), interval: 500 });
 
 /** Each site has its folder in `home`. `agents` has the sites' additions to their agents' files. An id that ends in `stg` is staging. */
 export const openPlatform = async ({ home, rows, settings, agents = {} }, closing) => {
@@ -57,11 +58,12 @@ export const openPlatform = async ({ home, rows, settings, agents = {} }, closin
     return agent;
   };
   const running = {};
-  for (const [id, own] of Object.entries(agents)) {
+  const addAgent = async (id, own) => {
     const { config } = await call('POST', '/v1/agents', { id, site: id, folder: join(home, id) });
     await writeFile(join(home, `${id}.json`), JSON.stringify({ ...config, ...own }), { mode: 0o600 });
     running[id] = startAgent(id);
-  }
+  };
+  for (const [id, own] of Object.entries(agents)) await addAgent(id, own);
   const signAll = async (approval, ...signers) => {
     await vi.waitUntil(() => isThere(lead, approval), { timeout: 180_000, interval: 500 });
     for (const signer of signers) await sign(signer, approval);
@@ -104,6 +106,7 @@ export const openPlatform = async ({ home, rows, settings, agents = {} }, closin
     signAll,
     start,
     agents: running,
+    addAgent,
     startAgent,
   };
 };

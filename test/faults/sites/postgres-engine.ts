@@ -27,6 +27,7 @@ export const postgresEngine = {
   name: 'postgresql',
   connect,
   key: 'int GENERATED ALWAYS AS IDENTITY PRIMARY KEY',
+  password: 'PASSWORD',
   tableOptions: ['', 'WITH (fillfactor = 70)'],
   literals: [],
   client: 'psql "$DATABASE_URL" -qc "$1"',
@@ -85,15 +86,19 @@ export const postgresEngine = {
       ',',
     ),
   ],
-  createSite: async (admin, id, databases) => {
+  createSite: async (admin, id, databases, mayHold = true) => {
     await admin.query(
-      `CREATE USER ${id} CREATEDB PASSWORD 'pw' IN ROLE pg_signal_backend; CREATE USER ${id}mes PASSWORD 'pw'`,
+      `CREATE USER ${id} CREATEDB PASSWORD 'pw' ${mayHold ? 'IN ROLE pg_signal_backend' : ''}; CREATE USER ${id}mes PASSWORD 'pw'`,
     );
     for (const name of databases) await admin.query(`CREATE DATABASE ${name} OWNER ${id}`);
   },
-  state: async (url) => {
+  configure: async (admin, settings) => {
+    for (const [name, value] of Object.entries(settings))
+      await admin.query(`ALTER ROLE ALL SET ${name} = '${value}'`);
+  },
+  state: async (url, bin) => {
     const { query, close } = await connect(url);
-    const dump = await run('pg_dump', ['--schema-only', '--create', url]);
+    const dump = await run(`${bin}/pg_dump`, ['--schema-only', '--encoding=UTF8', '--create', url]);
     // The server words IN and BETWEEN differently once they have been restored.
     const schema = dump
       .replaceAll(/^\\(un)?restrict .*/gm, '')
@@ -110,5 +115,5 @@ export const postgresEngine = {
     await close();
     return state;
   },
-  savedRows: (copy) => run('pg_restore', ['-f-', '-treceipt', `${copy}/database.dump`]),
+  savedRows: (copy, bin) => run(`${bin}/pg_restore`, ['-f-', '-treceipt', `${copy}/database.dump`]),
 };

@@ -3,6 +3,7 @@ export type DaemonKey =
   | 'mongodb'
   | 'postgres'
   | 'mysql'
+  | 'mysqlClient'
   | 'oldestMysql'
   | 'newestMysql'
   | 'mongoTools'

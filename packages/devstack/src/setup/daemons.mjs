@@ -50,6 +50,16 @@ export const daemons = {
     },
     remedy: 'run the tests that need MySQL on Linux x64',
   },
+  mysqlClient: {
+    name: 'MySQL client',
+    version: '8.4.2',
+    binary: 'bin/mysql',
+    conda: {
+      name: 'mysql-client',
+      sha256: { 'linux-x64': '1fe2a7364c2ce7af680fbd74d491eca7221016bf5da216769b0e1573a64edef3' },
+    },
+    remedy: 'run the soak tests on Linux x64',
+  },
   oldestMysql: {
     name: 'MySQL',
     version: '5.7.20',

@@ -1,0 +1,45 @@
+/** Kills a site's agent during a step, and follows the site to its end as its engineer would. */
+import { mkdirSync, readFileSync, rmSync, watch, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as wait } from 'node:timers/promises';
+
+/** Call this before the upgrade starts. The agent returns at once, or after the step's timeout if the outage `outlastsStep`. */
+export const planOutage = (world, { folder, drawn: { id, outage } }, closing) => {
+  const journal = join(folder, '.perennial');
+  const gate = join(folder, `${outage.step}.wait`);
+  let agentState = 'untouched';
+  const restart = () => {
+    agentState = 'restarted';
+    world.agents[id] = world.startAgent(id);
+  };
+  mkdirSync(journal, { recursive: true, mode: 0o700 });
+  writeFileSync(gate, '');
+  const watcher = watch(journal, (_, file) => {
+    if (agentState !== 'untouched' || !file.endsWith('.begun')) return;
+    const [step, direction] = readFileSync(join(journal, file), 'utf8').split(/[ /]/).slice(3);
+    if (!step.startsWith(outage.step) || direction !== outage.direction) return;
+    agentState = 'killed';
+    world.agents[id].once('exit', () => {
+      rmSync(gate);
+      if (!outage.outlastsStep) restart();
+    });
+    world.agents[id].kill('SIGKILL');
+  });
+  closing.push(
+    () => watcher.close(),
+    () => world.agents[id].kill(),
+  );
+
+  /** Returns the site once it has ended, or is blocked although its agent runs. */
+  return async (upgrade) => {
+    for (let retriedAt = -1; ; await wait(3_000)) {
+      const site = await upgrade.site(id);
+      const isBlocked = site.state === 'blocked' && site.seq > retriedAt;
+      if (isBlocked && agentState === 'killed') {
+        restart();
+        retriedAt = site.seq;
+        await world.call('POST', `/v1/upgrades/${upgrade.no}/sites/${id}/retry`, {});
+      } else if (isBlocked || site.outcome) return { ...site, wasKilled: agentState !== 'untouched' };
+    }
+  };
+};
