@@ -75,7 +75,7 @@ for i in "\${!paths[@]}"; do ((i < \${#folders[@]})) || echo "\${paths[i]}"; don
   db_save "$work"
   for file in "$work"/* "$work"/db-*/*; do
     [[ -f $file && $file != *.tar ]] || continue
-    sum=$(checksum <"$file")
+    if [[ $file = */database.sql && -e $work/.sum ]]; then sum=$(<"$work/.sum"); else sum=$(checksum <"$file"); fi
     echo "$sum  \${file#"$work"/}"
   done >"$work/.sums"
 } &
@@ -98,7 +98,7 @@ save_list linked.tar
 while IFS= read -r file; do [[ ! -e $file && ! -L $file ]] || printf '%s\0' "$file"; done <"$work/singles" >"$work/.list"
 save_list singles.tar
 wait "$dumping"
-rm -f "$work"/.{list,begun,queries}
+rm -f "$work"/.{list,begun,queries,sum}
 printf %s "$sums" >>"$work/.sums"
 mv "$work/.sums" "$work/SHA256SUMS"
 describe >"$work/contents"

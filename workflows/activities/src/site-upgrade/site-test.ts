@@ -9,6 +9,7 @@ import { requirementProbes } from '@perennial/domain/upgrade/plan/hash';
 import { trySyntax } from '@perennial/features/site-test/worker/syntax';
 import { tryTables } from '@perennial/features/site-test/worker/tables';
 import { failed, passed, runTrials, warned } from '@perennial/features/site-test/worker/trial';
+import { prerequisitesResult } from '@perennial/features/site-test/worker/upgrade';
 import { asEvidence, evidenceIn, msg } from '@perennial/messages/message';
 import type { OpenSite } from './at-site.ts';
 import type { Observation } from './observations.ts';
@@ -43,7 +44,8 @@ export const testBeforeDowntime = async ({
       whole: part === 'invariant',
     });
     const evidence = evidenceIn(measured);
-    if (measured.value !== undefined) return passed(evidence);
+    if (measured.value !== undefined)
+      return part === 'prerequisites' ? prerequisitesResult(measured.value, evidence) : passed(evidence);
     return isLenient && probe.kind === 'command' && !cannotRun(measured.exitCode)
       ? warned(evidence)
       : failed(evidence);

@@ -1,9 +1,6 @@
-/** A script in which backslashes are literal, except before `${` and a backtick. It takes no substitutions. */
-export const bash = ({ raw }: TemplateStringsArray): string =>
-  raw
-    .join('')
-    .replaceAll(/\\(\$\{|`)/g, '$1')
-    .trim();
+/** A script in which backslashes are literal, except before `${` and a backtick. Substitutions are inserted as they are. */
+export const bash = ({ raw }: TemplateStringsArray, ...parts: string[]): string =>
+  String.raw({ raw: raw.map((text) => text.replaceAll(/\\(\$\{|`)/g, '$1')) }, ...parts).trim();
 
 /** Drops comments and indentation. An agent accepts a script of at most 20,000 characters. */
 export const compact = (script: string): string => script.replaceAll(/^ *#.*\n|^ {2,}/gm, '');

@@ -139,11 +139,33 @@ digest() {
     { rows = 1; print | sum }
     END { if (NR) end() }'
 }
-differing() { sort "$1" "$2" | uniq -u | sed -E 's/( \(|\t).*//' | sort -u; }
+differing() { sort "$1" "$2" | uniq -u | sed -E 's/( \(| ?\t).*//' | sort -u; }
 some_of() { sed -n '1,20p; 21s/.*/.../p' <<<"$1" | paste -sd ' '; }
 require_equal() {
   local tables
   tables=$(differing "$work"/{saved,restored})
   [ -z "$tables" ] || fail "The test restore of $db differs from its backup in these tables: $(some_of "$tables")"
   echo "The test restore of $db equals its backup in all $(wc -l <"$work/saved") tables."
+}`;
+
+/**
+ * Compares a test restore with the live database. Needs the backup's checksums in `$work/saved`, and the engine's
+ * `byte_sums DATABASE` and `dump_again DATABASE`, which prints the checksums of a new dump.
+ * A table has lost bytes if it differs from its copy, although its dump is the same as before and nobody is writing to it.
+ */
+export const requireSource = bash`
+require_source() {
+  local unequal lost
+  byte_sums "$db" >"$work/source"
+  byte_sums "$spare" >"$work/copy"
+  unequal=$(differing "$work"/{source,copy})
+  [ -n "$unequal" ] || { echo "It also holds the same bytes as $db."; return; }
+  dump_again "$db" >"$work/live"
+  lost=$(comm -23 <(echo "$unequal") <(differing "$work"/{saved,live}))
+  if [ -n "$lost" ]; then
+    byte_sums "$db" >"$work/later"
+    lost=$(comm -23 <(echo "$lost") <(differing "$work"/{source,later}))
+  fi
+  [ -z "$lost" ] || fail "The backup of $db does not hold the bytes of these tables: $(some_of "$lost")"
+  echo "It also holds the same bytes as $db, except in tables that were written since the backup: $(some_of "$unequal")"
 }`;

@@ -84,6 +84,9 @@ FROM (SELECT e.*, CASE cs WHEN 'gbk' THEN hex(CONVERT(s USING gbk)) WHEN 'latin1
 
 export const postgresMaySignal = "(pg_has_role(r.oid, 'USAGE') OR pg_has_role('pg_signal_backend', 'USAGE'))";
 
+/** Only a superuser may end a superuser's session. */
+export const postgresMayEnd = `${postgresMaySignal} AND (NOT rolsuper OR current_setting('is_superuser')::boolean)`;
+
 /**
  * For the connected database. A reader does not become a writer by a function that everyone may call, or by an
  * extension's table: pg_cron lets everyone delete from its log.

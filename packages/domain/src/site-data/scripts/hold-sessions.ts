@@ -1,6 +1,7 @@
 /** Sessions that would make a restore wait. The scripts need `fail` and the engine's `db_connect`. */
 import type { DatabaseEngine } from '../rules.ts';
 import { bash } from './bash.ts';
+import { postgresMayEnd } from './hold-queries.ts';
 
 /** Locking every table needs no privilege to see other sessions, and waits for the same ones as DROP DATABASE. */
 const mysql = bash`
@@ -36,8 +37,7 @@ const postgresql = bash`
 db_blockers() {
   local try found from="FROM pg_stat_activity a JOIN pg_roles r ON r.oid = usesysid WHERE datname = :'name'"
   local who="concat(rolname, '@' || host(client_addr), ' #', pid)"
-  local may=":'ends' = '1' AND (pg_has_role(r.oid, 'USAGE') OR pg_has_role('pg_signal_backend', 'USAGE'))
-    AND (NOT rolsuper OR current_setting('is_superuser')::boolean)"
+  local may=":'ends' = '1' AND ${postgresMayEnd}"
   set -- "$maintenance" -v name="$1" -v ends="\${PERENNIAL_END_SESSIONS:-1}"
   for try in 1 2 3 4 5 6; do
     found=$(sql "$@" <<<"SELECT string_agg($who, ', ') $from AND NOT ($may)")

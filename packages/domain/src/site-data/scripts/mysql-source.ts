@@ -3,6 +3,7 @@
  * depend on anything that the dump does.
  */
 import { bash } from './bash.ts';
+import { requireSource } from './common.ts';
 
 /** `byte_sums DATABASE` prints each table's name, row count and checksum. CAST would turn a very long string into NULL. */
 const byteSums = bash`
@@ -22,27 +23,6 @@ byte_sums() {
     name = id($2); gsub(/[\\"]/, "&&", name)
     print "SELECT \"" name "\", COUNT(*), SUM(CRC32(CONCAT_WS(0x2c,0" cells[$2] "))) FROM " id($2) ";"
   }' | sql -D "$1"
-}`;
-
-/**
- * Needs `dump_again DATABASE`, which prints the checksums of a new dump, and those of the backup in `$work/saved`.
- * A table has lost bytes if it differs from its copy, although its dump is the same as before and nobody is writing to it.
- */
-const requireSource = bash`
-require_source() {
-  local unequal lost
-  byte_sums "$db" >"$work/source"
-  byte_sums "$spare" >"$work/copy"
-  unequal=$(differing "$work"/{source,copy})
-  [ -n "$unequal" ] || { echo "It also holds the same bytes as $db."; return; }
-  dump_again "$db" >"$work/live"
-  lost=$(comm -23 <(echo "$unequal") <(differing "$work"/{saved,live}))
-  if [ -n "$lost" ]; then
-    byte_sums "$db" >"$work/later"
-    lost=$(comm -23 <(echo "$lost") <(differing "$work"/{source,later}))
-  fi
-  [ -z "$lost" ] || fail "The backup of $db does not hold the bytes of these tables: $(some_of "$lost")"
-  echo "It also holds the same bytes as $db, except in tables that were written since the backup: $(some_of "$unequal")"
 }`;
 
 export const compareWithSource = `${byteSums}\n${requireSource}`;

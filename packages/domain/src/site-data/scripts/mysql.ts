@@ -79,7 +79,7 @@ find_broken_views() {
   local views view
   broken=() needed=$definers
   views=$(sql -D "$db" -e 'SELECT table_name FROM information_schema.views WHERE table_schema = DATABASE()')
-  try_views "$views" || while IFS= read -r view; do
+  [ -z "$views" ] || try_views "$views" || while IFS= read -r view; do
     try_views "$view" && continue
     broken+=("$view")
     needed+=" AND sha2(table_name, 256) <> '$(printf %s "$view" | sha256sum | cut -c1-64)'"
@@ -123,12 +123,14 @@ require_definers() {
  * One session reads the rows of all databases. Tables without transactions are consistent only under a lock, which
  * makes writers wait. Another account's routine cannot be read, which is no reason to go without a safety copy.
  * Strict mode refuses a wide table that was created without it; MySQL 8 lets only some accounts turn it off.
+ * To save time, programs are dumped in the background, and mysqldump's rows are hashed into `.sum` as they are written.
  */
 const save = bash`
 dump_programs() {
   if [ "$kind" != safety-copy ]; then dump -dt "$@"; return; fi
   { dump -dt --force "$@" || echo 'WARNING: Some routines, triggers or events could not be saved.' >&2; } | cat
 }
+await_programs() { [ -z "$programs" ] || wait "$programs"; }
 save_schema() {
   local i
   ignored=()
@@ -140,7 +142,10 @@ save_schema() {
     ignored+=("--ignore-table=$db.\${broken[i]}")
     { sql -e "SET sql_mode = ''; SHOW CREATE VIEW $(identifier "$db").$(identifier "\${broken[i]}")" || echo "\${broken[i]}"; } | cat >>"$1/views.txt"
   done
-  { sql -e 'SET innodb_strict_mode = 0' 2>/dev/null && echo 'SET innodb_strict_mode = 0;'; dump -d; } >"$1/database.sql"
+  await_programs
+  { dump_programs --routines >"$1/routines.sql"; dump_programs --triggers --events >"$1/triggers.sql"; } &
+  programs=$!
+  { echo "$lenient"; dump -d; } >"$1/database.sql"
   select_rows >"$1/queries"
   { echo "USE $(identifier "$db"); SELECT '#file \${1#"$work"}/database.sql';"; cat "$1/queries"; } >>"$work/.queries"
   tables+=$(sql -D "$db" -e 'SELECT transactions, table_schema, table_name FROM information_schema.tables
@@ -148,11 +153,11 @@ save_schema() {
   sql -e "SET sql_mode = '', sql_quote_show_create = 1; SHOW CREATE DATABASE $(identifier "$db")" |
     sed -E '1s/^[^\t]*\tCREATE DATABASE (\`[^\`]*\`)+//' >"$1/options"
   sql -D "$db" -e "$needed" | cat >"$1/definers"
-  dump_programs --routines >"$1/routines.sql"
-  dump_programs --triggers --events >"$1/triggers.sql"
 }
 db_save() {
   local size mode=--single-transaction tables=$'\n' begin='START TRANSACTION WITH CONSISTENT SNAPSHOT'
+  local programs= lenient='SET innodb_strict_mode = 0;'
+  sql -e "$lenient" 2>/dev/null || lenient=
   : >"$1/.queries"
   session utf8mb4 >"$1/session"
   each_database save_schema "$1"
@@ -160,13 +165,14 @@ db_save() {
   if [[ \${#databases[@]} = 1 && -e $1/queries ]] && is_plain; then
     rm "$1/queries"
     size=$(($(wc -c <"$1/database.sql") + 9999))
-    plain_rows "$mode" >>"$1/database.sql" &
+    ({ cat "$1/database.sql"; plain_rows "$mode" | tee -a "$1/database.sql"; } | checksum >"$1/.sum") &
     while kill -0 $! && (($(wc -c <"$1/database.sql") < size)); do sleep 0.05; done 2>/dev/null
     touch "$1/.begun"
     wait $!
-    return
+  else
+    { echo "SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ; $begin;"; cat "$1/.queries"; } | write_rows "$1"
   fi
-  { echo "SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ; $begin;"; cat "$1/.queries"; } | write_rows "$1"
+  await_programs
 }`;
 
 /** Each prints a part of a database's backup. A view may read another database, so all tables are loaded before any view. */

@@ -4,6 +4,7 @@
  */
 import type { DatabaseEngine } from '../rules.ts';
 import { bash } from './bash.ts';
+import { postgresMayEnd } from './hold-queries.ts';
 import { blockersScript } from './hold-sessions.ts';
 
 /**
@@ -19,8 +20,7 @@ SELECT coalesce(array_agg(virtualtransaction), '{}') AS seen :open AND datname =
 SELECT pg_sleep(2) WHERE :'seen' <> '{}';
 SELECT CASE WHEN NOT may THEN E'left\t' || who WHEN pg_terminate_backend(pid) THEN E'writer\tended\tsession\t' || who END
 FROM (SELECT pid, concat(rolname, '@' || host(client_addr), ' #', pid) AS who, bool_and(granted) AS runs,
-    :'ends' = '1' AND (pg_has_role(r.oid, 'USAGE') OR pg_has_role('pg_signal_backend', 'USAGE'))
-      AND (NOT rolsuper OR current_setting('is_superuser')::boolean) AS may
+    :'ends' = '1' AND ${postgresMayEnd} AS may
   :open AND virtualtransaction = ANY (:'seen') GROUP BY pid, who, may ORDER BY runs OFFSET 0) sessions;
 SQL
   )

@@ -1,5 +1,8 @@
 /** Each PostgreSQL database is restored beside the live one. All then take the live names in one transaction. */
 import { bash, type EngineScripts } from './bash.ts';
+import { postgresMayEnd } from './hold-queries.ts';
+import { checkSessions } from './postgresql-sessions.ts';
+import { compareWithSource } from './postgresql-source.ts';
 
 export const psql = bash`
 conninfo() { printf "dbname='%s'" "$(printf %s "$1" | sed "s/['\\\\]/\\\\&/g")"; }
@@ -88,8 +91,7 @@ load_archive() { # file database [pg_restore options]
 
 const load = bash`
 disconnect="SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity a JOIN pg_roles r ON r.oid = a.usesysid
-  WHERE datname = :'name' AND (pg_has_role(r.oid, 'USAGE') OR pg_has_role('pg_signal_backend', 'USAGE'))
-  AND (NOT rolsuper OR current_setting('is_superuser')::boolean);"
+  WHERE datname = :'name' AND ${postgresMayEnd};"
 db_drop() { echo "$disconnect" 'DROP DATABASE IF EXISTS :"name"' | sql "$maintenance" -v name="$1" >/dev/null; }
 drop_spare() { name_spare; db_drop "$spare"; }
 db_discard() { each_database drop_spare; }
@@ -97,7 +99,8 @@ load_spare() {
   local log
   drop_spare
   sql "$maintenance" -v name="$spare" -v template="\${BACKUP_TEMPLATE:-template0}" <"$1/create.sql"
-  log=$(load_archive "$1/database.dump" "$spare" 2>&1) ||
+  # A dump does not set these, although they change how it is read.
+  log=$(PGOPTIONS="\${PGOPTIONS:-} -c array_nulls=on -c transform_null_equals=off" load_archive "$1/database.dump" "$spare" 2>&1) ||
     fail "The dump in $1 could not be restored. The live database is unchanged. $log"
   [[ $log != *WARNING:*privileges* ]] || fail "The grants could not be restored. Set BACKUP_DATABASE_URL to a role that may. $log"
   sql "$spare" -v name="$spare" <"$1/settings.sql" >/dev/null
@@ -105,20 +108,24 @@ load_spare() {
 
 /** Columns are read in the dump's order, which inheritance can change. An extension's table is dumped only in part. */
 const test = bash`
+rows_in_dump() {
+  PARTIAL=$'\n'$partial$'\n' awk '
+    rows { if ($0 == "\\.") rows = 0; else if (whole) print "R" $0; next }
+    sub(/^COPY /, "") && sub(/ FROM stdin;$/, "") { rows = 1; whole = !index(ENVIRON["PARTIAL"], "\n" $1 "\n"); if (whole) print "T" $0 }
+  ' | digest
+}
 db_test() {
   local encoding partial
   load_spare "$1"
   encoding=$(pg_restore -L /dev/null -f - "$1/database.dump" | grep '^SET client_encoding')
   partial=$(echo "$encoding SELECT unnest(extconfig)::regclass FROM pg_extension" | sql "$spare")
-  pg_restore -a -f - "$1/database.dump" | PARTIAL=$'\n'$partial$'\n' awk '
-    rows { if ($0 == "\\.") rows = 0; else if (whole) print "R" $0; next }
-    sub(/^COPY /, "") && sub(/ FROM stdin;$/, "") { rows = 1; whole = !index(ENVIRON["PARTIAL"], "\n" $1 "\n"); if (whole) print "T" $0 }
-  ' | digest >"$work/saved"
+  pg_restore -a -f - "$1/database.dump" | rows_in_dump >"$work/saved"
   {
     echo "$encoding SET DateStyle = ISO; SET IntervalStyle = postgres; SET extra_float_digits = 3;"
     sed -E 's/(.*)\t.*/SELECT $name$\\T\1$name$; COPY \1 TO STDOUT;/' "$work/saved"
   } | sql "$spare" | sed 's/^\\T/T/; t; s/^/R/' | digest >"$work/restored"
   require_equal
+  require_source
   drop_spare
 }`;
 
@@ -216,13 +223,14 @@ SELECT format('Role %I cannot restore the database setting %s. Grant SET on that
 SQL
   )
   [ -z "$found" ] || problem "Database $db: $found"
+  check_sessions
 }`;
 
 export const postgresql: EngineScripts = {
   connect: `${psql}\n${connect}`,
   save: `${exists}\n${save}`,
   load: `${loadArchive}\n${load}`,
-  test,
+  test: `${compareWithSource}\n${test}`,
   replace: `${exists}\n${replace}`,
-  prerequisites: `${exists}\n${prerequisites}`,
+  prerequisites: `${exists}\n${checkSessions}\n${prerequisites}`,
 };

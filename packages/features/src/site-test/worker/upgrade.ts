@@ -32,7 +32,7 @@ const measurementOf = ({ probe, part }: ReadingCheck, result: ProbeResult): Meas
 };
 
 /** A warning is shown alone, so that a limit on the text's length cannot drop it. */
-const prerequisitesResult = (output: string, evidence: Text): TestResult => {
+export const prerequisitesResult = (output: string, evidence: Text): TestResult => {
   const warnings = output.match(/^WARNING: .*/gm);
   return warnings ? warned(warnings.join('\n')) : passed(evidence);
 };
