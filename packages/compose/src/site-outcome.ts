@@ -44,7 +44,7 @@ export const finalLossOf = ({ outcome, rollback }: SiteUpgrade): Loss | undefine
     ? rollback.loss
     : undefined;
 
-const plainCodes = ['coverage.later', 'site.lossAfterRelease', 'manual.lossUnknown'];
+const plainCodes = ['coverage.later', 'coverage.laterUnknown', 'site.lossAfterRelease', 'manual.lossUnknown'];
 
 const lossParagraph = (loss: Loss, { locale, timeZone }: Reader): string => {
   const t = mailMessages(locale);

@@ -6,6 +6,9 @@ export type DatabaseEngine = (typeof databaseEngines)[number];
 /** Tables, `table.column`s and file paths. `*` matches any text. */
 export type DataNames = { tables?: string[]; columns?: string[]; files?: string[] };
 
+/** A table may lose this many rows, or this share of its rows if that is more. */
+export type DeletionLimit = { table: string; rows: number; percent: number };
+
 /** What an upgrade may change. `DATABASE/` before a name limits it to that database. */
 export type MayChange = DataNames & {
   /** Tables that may be created, or gain rows. */
@@ -14,6 +17,8 @@ export type MayChange = DataNames & {
   rowsChanged?: string[];
   /** Tables that may lose rows, as long as a tenth of them stays. */
   rowsDeleted?: string[];
+  /** Only in a rehearsal's draft: narrower bounds for its `rowsDeleted`. */
+  deletionLimits?: DeletionLimit[];
   /** Tables whose rows may all be replaced, by at least a tenth as many. */
   rowsReplaced?: string[];
   /** Stored objects, as `type name`, that may be created or redefined. */

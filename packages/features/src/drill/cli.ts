@@ -8,6 +8,8 @@ import { requireReason } from '@perennial/cli-kit/options/reason';
 import { formatTime, paragraphs } from '@perennial/cli-kit/output/format';
 import { facts, table } from '@perennial/cli-kit/output/table';
 import { recoveryTexts } from '../protection/messages.ts';
+import { comparisonText } from './rules/comparison-text.ts';
+import { shownState } from './rules.ts';
 
 const text = () => recoveryTexts(locale());
 const seconds = (ms: number | undefined) =>
@@ -16,7 +18,9 @@ const seconds = (ms: number | undefined) =>
 const drillRow = ({ no, site, state, manual, result, openedAt }: Got<'/v1/drills'>['items'][number]) => ({
   no,
   site,
-  state: manual ? text()('manual.marked', { text: text()(`state.${state}`) }) : text()(`state.${state}`),
+  state: manual
+    ? text()('manual.marked', { text: text()(`state.${state}`) })
+    : text()(`state.${shownState(state, result, false)}`),
   opened: formatTime(openedAt),
   rpo: seconds(result?.rpoMs),
   rto: seconds(result?.rtoMs),
@@ -33,7 +37,7 @@ const drillSheet = (drill: Got<'/v1/drills/{no}'>): string =>
       details:
         drill.manual?.evidence ??
         (drill.result &&
-          `${text()('drill.files')}: ${text()('drill.filesRestored', { n: drill.result.files ?? 0 })} · ${text()(`comparison.${drill.result.comparison ?? 'none'}`)}`),
+          `${text()('drill.files')}: ${text()('drill.filesRestored', { n: drill.result.files ?? 0 })} · ${comparisonText(text(), drill.result, drill.steps)}`),
     }),
     drill.manual
       ? text()('manual.notice')

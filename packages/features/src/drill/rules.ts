@@ -70,6 +70,14 @@ export type DrillResult = {
   rtoMs?: number | undefined;
 };
 
+/** What people read as a drill's state. It is `limited` if its copy passed without being compared with the whole site. */
+export const shownState = <State extends DrillState>(
+  state: State,
+  result: Pick<DrillResult, 'comparison'> | undefined,
+  isManual: boolean,
+): State | 'limited' =>
+  state === 'passed' && !isManual && result?.comparison !== 'complete' ? 'limited' : state;
+
 export const cleanUp = 'clean-up';
 
 /** A heartbeat later than the failure by more than this means a wrong clock or time zone. */

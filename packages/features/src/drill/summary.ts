@@ -9,12 +9,13 @@ import { recoveryTexts } from '../protection/messages.ts';
 import { summary as en } from './messages/en.ts';
 import { summary as zhCN } from './messages/zh-CN.ts';
 import type { Drill } from './records.ts';
+import { comparisonText } from './rules/comparison-text.ts';
 import { manualResult } from './rules/manual.ts';
-import type { DrillResult } from './rules.ts';
+import { type DrillResult, shownState } from './rules.ts';
 
 const messages = defineMessages(en, zhCN);
 
-const resultLines = ({ targets }: Drill, result: DrillResult, locale: Locale) => {
+const resultLines = ({ targets, plan }: Drill, result: DrillResult, locale: Locale) => {
   const [t, texts] = [messages(locale), recoveryTexts(locale)];
   const figure = (name: 'rpo' | 'rto'): string => {
     const ms = result[`${name}Ms`];
@@ -23,9 +24,12 @@ const resultLines = ({ targets }: Drill, result: DrillResult, locale: Locale) =>
       target: formatDuration(targets[name].ms, locale),
     });
   };
+  const state = shownState(result.outcome, result, plan.manual !== undefined);
   return {
     changes: [
-      t('outcome', { outcome: label(locale, 'verdict', result.outcome) }),
+      t('outcome', {
+        outcome: state === 'limited' ? texts('state.limited') : label(locale, 'verdict', state),
+      }),
       figure('rpo'),
       figure('rto'),
     ],
@@ -69,7 +73,7 @@ export const drillReportSummary = (drill: Drill, result: DrillResult): Summary =
     time: [common('atOnce')],
     unchecked: [
       t(drill.plan.manual ? 'manual.unchecked' : 'unchecked'),
-      !drill.plan.manual && recoveryTexts(locale)(`comparison.${result.comparison ?? 'none'}`),
+      !drill.plan.manual && comparisonText(recoveryTexts(locale), result, drill.steps),
     ],
     refusal: [t('report.refusal')],
   }));

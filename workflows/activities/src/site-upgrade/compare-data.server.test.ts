@@ -159,6 +159,14 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)(
       );
     });
 
+    test('a deletion beyond the drafted limit names that limit', async () => {
+      const draft = await rehearse('DELETE FROM heap WHERE n = 2');
+      expect(draft.deletionLimits).toEqual([{ table: 'heap', rows: 2, percent: 2 }]);
+      expect(await openSite({ draft }).after('DELETE FROM heap')).toMatchObject(
+        seenAs('failed', /limit for deletions from heap is 2 rows or 2%/),
+      );
+    });
+
     test('a lost listing is no proof', async () => {
       const { record, sh, after } = openSite({ draft: { rowsAdded: ['price'] } });
       await record();

@@ -9,7 +9,7 @@ import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { type Listed, listFor } from '@perennial/features/site-test/queries/coverage';
 import type { Surveying } from '@perennial/features/site-test/worker/survey';
 import { coveredDatabases, judgeSurvey, surveySite } from '@perennial/features/site-test/worker/survey';
-import { asEvidence, evidenceIn, type Message, msg, toField } from '@perennial/messages/message';
+import { asEvidence, evidenceIn, msg, type Text, toField } from '@perennial/messages/message';
 import { clipLines } from '../flow/capped.ts';
 import type { SiteDeps } from './deps.ts';
 import type { Observation } from './observations.ts';
@@ -73,10 +73,12 @@ export const coverageObservation = ({ plan, registered }: Place, fixed: FixedCov
 export const laterDatabases = async (
   deps: SiteDeps,
   site: Place & Pick<Listed, 'coverage'>,
-): Promise<Message[]> => {
+): Promise<Text[]> => {
   const { databases: upgraded } = site.coverage;
   if (upgraded.length === 0) return [];
-  const covered = await coveredDatabases(surveying(deps, site), site.plan);
+  const { names: covered, failure } = await coveredDatabases(surveying(deps, site), site.plan);
+  site.signal.throwIfAborted();
+  if (failure) return [msg('coverage.laterUnknown', { names: upgraded }), { message: failure }];
   const names = covered.filter((name) => !upgraded.includes(name));
   return names.length > 0 ? [msg('coverage.later', { names })] : [];
 };

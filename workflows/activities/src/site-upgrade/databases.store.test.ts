@@ -170,6 +170,16 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)(
     }, 120_000);
     afterAll(() => database.stop());
 
+    test('a survey that fails before a rollback limits it to the named databases', async () => {
+      const own = { ...secrets };
+      const covering = planOf({ ...plan.data, cover: { databases: ['{db}_*'] } });
+      const site = await openSite(covering, { row, secrets: own });
+      await site.call('preflight');
+      own['env:OWNER'] = database.url.replace(/erp:.*@/, 'erp:expired@');
+      const { loss } = await site.call('countLoss', { since: 0, restores: true });
+      expect(loss.unknown.join()).toContain('Only these databases are rolled back: erp. The survey failed');
+    });
+
     test('a row that a second account writes during a failing upgrade is in the named copy', async () => {
       const site = await openSite(plan, { row, secrets });
       const { port } = new URL(database.url);

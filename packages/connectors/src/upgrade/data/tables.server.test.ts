@@ -62,8 +62,8 @@ for (const [engine, isMissing, readOnly] of [
     test.each(cases)('%s', async (sql, names) => {
       database.sql(tables);
       const found = await differencesAfter(sql);
-      expect(Object.values(declarationOf(found)).flat()).toEqual(names);
-      expect(undeclared(found, declarationOf(found))).toEqual([]);
+      expect(Object.values({ ...declarationOf(found, {}), deletionLimits: [] }).flat()).toEqual(names);
+      expect(undeclared(found, declarationOf(found, {}))).toEqual([]);
     });
 
     test('declared columns do not excuse lost rows, and volatile names are not read', async () => {

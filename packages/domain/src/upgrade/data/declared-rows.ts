@@ -1,5 +1,5 @@
 /** Checks the differences of tables against `mayChange`, and drafts it. */
-import type { MayChange } from '../../site-data/rules.ts';
+import type { DeletionLimit, MayChange } from '../../site-data/rules.ts';
 import type { TableDifference } from './differences.ts';
 import { isNamed, mergeNames } from './names.ts';
 
@@ -22,10 +22,24 @@ export const affectedColumns = ({ kind, columns, reshaped, counts }: TableDiffer
     ? columns.filter((one) => reshaped.includes(one) || counts?.columns.includes(one))
     : columns;
 
+/** Twice what the rehearsal deleted. A share of a handful of rows says little, so a table counts as at least 100 rows. */
+const limitFor = ({ name: table, before }: TableDifference, deleted: number): DeletionLimit => ({
+  table,
+  rows: 2 * deleted,
+  percent: Math.min(90, Math.ceil((200_000 * deleted) / Math.max(before, 100)) / 1_000),
+});
+
+export const exceededLimit = (declared: MayChange, one: TableDifference): DeletionLimit | undefined =>
+  declared.deletionLimits?.find(
+    ({ table, rows, percent }) =>
+      table === one.name && countsOf(one).deleted > Math.max(rows, (one.before * percent) / 100),
+  );
+
 const allowsRows = (declared: MayChange, one: TableDifference): boolean => {
   if (isIn(declared.rowsReplaced, one)) return !isNearlyEmptied(one.before, one.now);
   const { added, deleted } = countsOf(one);
   if (added > 0 && !isIn(declared.rowsAdded, one)) return false;
+  if (exceededLimit(declared, one)) return false;
   return (
     deleted === 0 || (isIn(declared.rowsDeleted, one) && !isNearlyEmptied(one.before, one.before - deleted))
   );
@@ -56,7 +70,7 @@ export const isUncounted = (one: TableDifference, declared: MayChange): boolean 
 /** With more added and deleted rows than this, a comparison by groups would too often overlook a changed row. */
 const maxByGroups = 200;
 
-const narrowest = (one: TableDifference): MayChange => {
+const narrowest = (one: TableDifference, declared: MayChange): MayChange => {
   const { name, kind, before, now, counts, reshaped } = one;
   if (kind === 'created') return { rowsAdded: [name] };
   if (kind === 'dropped' || isNearlyEmptied(before, now)) return { tables: [name] };
@@ -72,9 +86,10 @@ const narrowest = (one: TableDifference): MayChange => {
     rowsChanged,
     ...(added > 0 && { rowsAdded: [name] }),
     ...(deleted > 0 && { rowsDeleted: [name] }),
+    ...(deleted > 0 && !isIn(declared.rowsDeleted, one) && { deletionLimits: [limitFor(one, deleted)] }),
   };
 };
 
-/** The narrowest declaration that covers the differences. */
-export const declarationOf = (differences: readonly TableDifference[]): MayChange =>
-  mergeNames(...differences.map(narrowest));
+/** The narrowest declaration that covers the differences that `declared` does not. */
+export const declarationOf = (differences: readonly TableDifference[], declared: MayChange): MayChange =>
+  mergeNames(...undeclared(differences, declared).map((one) => narrowest(one, declared)));

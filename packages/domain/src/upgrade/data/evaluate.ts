@@ -6,7 +6,7 @@ import { fileCount } from '../loss/rules.ts';
 import { fileLines, keptLines } from '../loss/text.ts';
 import type { Comparison } from '../site/rules.ts';
 import { judgeObjects, objectDeclarationOf } from './declared-objects.ts';
-import { declarationOf, isUncounted, undeclared } from './declared-rows.ts';
+import { declarationOf, exceededLimit, isUncounted, undeclared } from './declared-rows.ts';
 import { droppedUnread } from './deletions.ts';
 import { type Expectation, localNames } from './expectation.ts';
 import { mergeNames, qualified } from './names.ts';
@@ -66,6 +66,8 @@ const linesOf = (changes: DatabaseChanges, expectation: Expectation): Lines => {
     unchecked: objectLines(database, objects.unchecked),
   };
   lines[drafts === 'all' ? 'drafted' : 'refused'].push(...tableLines(database, other));
+  for (const limit of other.flatMap((one) => exceededLimit(expectation.declared, one) ?? []))
+    lines.refused.push(msg('comparison.overLimit', { ...limit, table: qualified(database, limit.table) }));
   lines[drafts ? 'drafted' : 'refused'].push(...objectLines(database, objects.undeclared));
   return lines;
 };
@@ -162,7 +164,7 @@ export const draftOf = (
   const schema = mergeNames(...objects, ...unseen, { files: files?.configuration });
   if (drafts === 'schema') return schema;
   const rows = databases.map(({ database, tables }) =>
-    declarationOf(undeclared(tables, localNames(expectation, declared, database))),
+    declarationOf(tables, localNames(expectation, declared, database)),
   );
   return mergeNames(schema, ...rows, {
     files: files && fileCount(files) > files.paths.length ? data?.folders : files?.paths,

@@ -1,4 +1,4 @@
-import type { DataNames, MayChange } from '../../site-data/rules.ts';
+import type { DataNames, DeletionLimit, MayChange } from '../../site-data/rules.ts';
 
 /** `*` matches any text. No regular expression, so no pattern can be slow. */
 export const matches = (pattern: string, name: string): boolean => {
@@ -38,12 +38,22 @@ export const declarationKinds = [
   'objects',
 ] as const;
 
+/** A site's databases may each have given a table a limit. */
+const widest = (limits: DeletionLimit[]): DeletionLimit[] =>
+  [...Map.groupBy(limits, ({ table }) => table)].map(([table, all]) => ({
+    table,
+    rows: Math.max(...all.map(({ rows }) => rows)),
+    percent: Math.max(...all.map(({ percent }) => percent)),
+  }));
+
 /** Signatures cover a hash of the result, so a list that none of `all` has is not added to the first three. */
 export const mergeNames = (...all: (MayChange | undefined)[]): MayChange => {
   const merged: MayChange = { tables: [], columns: [], files: [] };
   for (const kind of declarationKinds)
     if (all.some((one) => one?.[kind]))
       merged[kind] = [...new Set(all.flatMap((one) => one?.[kind] ?? []))].sort();
+  const limits = all.flatMap((one) => one?.deletionLimits ?? []);
+  if (limits.length > 0) merged.deletionLimits = widest(limits);
   return merged;
 };
 

@@ -81,9 +81,13 @@ export const tableLines = (database: string | undefined, differences: readonly T
 export const objectLines = (database: string | undefined, changes: readonly ObjectChange[] = []): Text[] =>
   changes.map((one) => objectLine({ ...one, name: qualified(database, one.name) }));
 
-/** One sentence for each kind of change. */
+/** One sentence for each kind of change, and for each limit on deletions. */
 export const draftLines = (draft: MayChange = {}): Message[] =>
   declarationKinds.flatMap((kind) => {
-    const names = draft[kind] ?? [];
-    return names.length > 0 ? [msg(`comparison.draft.${kind}`, { names })] : [];
+    const limits = kind === 'rowsDeleted' ? (draft.deletionLimits ?? []) : [];
+    const names = (draft[kind] ?? []).filter((name) => !limits.some(({ table }) => table === name));
+    return [
+      ...limits.map((limit) => msg('comparison.draft.deletionLimit', limit)),
+      ...(names.length > 0 ? [msg(`comparison.draft.${kind}`, { names })] : []),
+    ];
   });

@@ -12,7 +12,7 @@ import { type Drill, type DrillReport, drill as type } from '../records.ts';
 import { reportApproval } from '../rules/approvals.ts';
 import { stepsOf } from '../rules/checks.ts';
 import { manualResult } from '../rules/manual.ts';
-import { resultOf } from '../rules.ts';
+import { resultOf, shownState } from '../rules.ts';
 import { drillReportSummary } from '../summary.ts';
 
 const ended = (old: Drill, now: number): Drill => {
@@ -50,6 +50,7 @@ export const endDrill = async (deps: UseCaseDeps, job: Job): Promise<DrillEnd> =
   if (drill?.report && drill.result) {
     const { no, siteName: site, report, steps } = drill;
     const { outcome, findings } = drill.result;
+    const shown = shownState(outcome, drill.result, drill.plan.manual !== undefined);
     const wanted = reportApproval(drill, report.hash);
     const hash = report.hash.slice(0, 12);
     await requestSignature(
@@ -58,7 +59,8 @@ export const endDrill = async (deps: UseCaseDeps, job: Job): Promise<DrillEnd> =
       draftOf(
         { ...wanted, summary: drillReportSummary(drill, drill.result) },
         `${site} · ${no}`,
-        (t) => t(drill.plan.manual ? 'drill.reportManual' : 'drill.report', { no, site, outcome, hash }),
+        (t) =>
+          t(drill.plan.manual ? 'drill.reportManual' : 'drill.report', { no, site, outcome: shown, hash }),
         now(),
       ),
       { idempotency: 'hash' },

@@ -34,3 +34,23 @@ test('the report of a manual drill says that nothing was measured', () => {
 test('a report says what the drill did not cover', () => {
   expect(textOf({ checks: [] }, 'en')).toMatch(/content was not checked.*covers only the database/);
 });
+
+test.each([
+  ['complete', 'Passed', 'The copy has the site’s tables'],
+  ['partial', 'Passed with limits', 'Not confirmed: database erp_002; a,b,c,d,e (+2).'],
+  [undefined, 'Passed with limits', 'was not compared with the site'],
+])('a drill whose comparison is %s is “%s”', (comparison, status, limit) => {
+  const detail = `Newer than the backup (1): erp.log
+Not compared, because it could not be read at the site (1): database erp_002
+Not part of this backup (7): a,b,c,d,e`;
+  const steps = [{ phase: 'compare', outcome: 'inconclusive', detail }];
+  const drill = {
+    ...report,
+    steps,
+    plan: { checks: [], timeZone: 'UTC' },
+    result: { ...report.result, comparison },
+  };
+  const document = drillDocument(drill, '', [], 'en', noLetterhead);
+  expect(document.status.text).toBe(status);
+  expect(JSON.stringify(document)).toContain(limit);
+});

@@ -9,9 +9,15 @@ import { caveat, failure, linesOr, summaryOf } from '@perennial/report-layout/pa
 import { signaturesSection, signedItemOf } from '@perennial/report-layout/page/signatures';
 import { recoveryTexts } from '../../protection/messages.ts';
 import type { DrillReport } from '../records.ts';
-import type { Outcome } from '../rules.ts';
+import { comparisonText } from '../rules/comparison-text.ts';
+import { type Outcome, shownState } from '../rules.ts';
 
-const tones: Record<Outcome, Tone> = { passed: 'good', failed: 'bad', inconclusive: 'open' };
+const tones: Record<Outcome | 'limited', Tone> = {
+  passed: 'good',
+  limited: 'open',
+  failed: 'bad',
+  inconclusive: 'open',
+};
 
 export const drillDocument = (
   report: DrillReport,
@@ -31,7 +37,10 @@ export const drillDocument = (
           .replace(/(\.\d+)?(?=[+-]\d\d:\d\d$)/, ' ');
   const duration = (ms: number | undefined): string =>
     ms === undefined ? t('notMeasured') : formatDuration(Math.ceil(ms / 1_000) * 1_000, lang);
-  const stateOf = (outcome: Outcome): Rich => ({ text: t(`state.${outcome}`), tone: tones[outcome] });
+  const stateOf = (outcome: keyof typeof tones): Rich => ({
+    text: t(`state.${outcome}`),
+    tone: tones[outcome],
+  });
   const measures = (['rpo', 'rto'] as const).map((name) => ({
     label: t(name),
     ms: result[`${name}Ms`],
@@ -47,7 +56,7 @@ export const drillDocument = (
       : t('report.methodDump');
   };
   const marked = (text: string): string => (plan.manual ? t('manual.marked', { text }) : text);
-  const comparison = t(`comparison.${result.comparison ?? 'none'}`);
+  const comparison = comparisonText(t, result, steps);
   const coverage: [string, Cell][] = plan.manual
     ? []
     : [
@@ -63,7 +72,7 @@ export const drillDocument = (
     no,
     kind: marked(t('report.kind')),
     title: siteName,
-    status: stateOf(result.outcome),
+    status: stateOf(shownState(result.outcome, result, plan.manual !== undefined)),
     facts: [
       [t('report.customer'), nameOf('customer', report.customer)],
       [t('backup'), { text: result.backup ?? '–', code: true }],

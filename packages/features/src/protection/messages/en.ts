@@ -97,7 +97,7 @@ export const recovery = {
   'comparison.complete':
     'The copy has the site’s tables and files, except those newer than the backup. Their content was not compared.',
   'comparison.partial':
-    'Only part of the site could be compared with the copy, so the backup may be incomplete. The comparison step names the rest.',
+    'Only part of the site could be compared with the copy, so the backup may be incomplete. Not confirmed: {names}.',
   'comparison.differs': 'The backup lacks tables or files of the site.',
   'comparison.none':
     'The copy was not compared with the site, so the backup may lack databases, tables or files.',
@@ -131,6 +131,7 @@ export const recovery = {
   'state.awaitingApproval': 'Awaiting approval',
   'state.running': 'Running',
   'state.passed': 'Passed',
+  'state.limited': 'Passed with limits',
   'state.failed': 'Failed',
   'state.inconclusive': 'Inconclusive',
   'state.cancelled': 'Cancelled',
@@ -279,7 +280,7 @@ export const mail = {
   'drill.approve':
     'I allow the vendor to restore the newest backup of site {site} to the scratch folder {scratch}, check the copy and delete it (drill {no}).',
   'drill.report':
-    'I have reviewed the report of drill {no} at site {site} ({hash}). The drill {outcome, select, passed {passed} failed {failed} other {was inconclusive}}.',
+    'I have reviewed the report of drill {no} at site {site} ({hash}). The drill {outcome, select, passed {passed} limited {passed, but did not confirm that the backup is complete} failed {failed} other {was inconclusive}}.',
   'drill.confirmManual':
     'I confirm that the manual drill {no} at site {site} took place as recorded. It counts once towards the contract.',
   'drill.reportManual':

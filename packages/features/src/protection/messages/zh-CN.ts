@@ -96,7 +96,7 @@ export const recovery = {
   'drill.download': '下载报告（PDF）',
   'drill.comparison': '备份完整性',
   'comparison.complete': '除备份之后新增的以外，站点的表和文件在副本中均存在；未比对其内容。',
-  'comparison.partial': '仅完成部分比对，备份可能不完整。未能比对的项目见“与站点比对”步骤。',
+  'comparison.partial': '仅完成部分比对，备份可能不完整。未能确认：{names}。',
   'comparison.differs': '备份缺少站点的部分表或文件。',
   'comparison.none': '副本未与站点比对，备份可能缺少数据库、表或文件。',
   'drill.files': '附件',
@@ -126,6 +126,7 @@ export const recovery = {
   'state.awaitingApproval': '待批准',
   'state.running': '进行中',
   'state.passed': '通过',
+  'state.limited': '有保留通过',
   'state.failed': '未通过',
   'state.inconclusive': '无法判定',
   'state.cancelled': '已取消',
@@ -266,7 +267,7 @@ export const mail = {
   'drill.approve':
     '本人同意服务商将站点 {site} 的最新备份恢复到临时目录 {scratch}，校验后删除（演练 {no}）。',
   'drill.report':
-    '本人已审阅站点 {site} 灾备演练 {no} 的报告（{hash}），演练结论：{outcome, select, passed {通过} failed {未通过} other {无法判定}}。',
+    '本人已审阅站点 {site} 灾备演练 {no} 的报告（{hash}），演练结论：{outcome, select, passed {通过} limited {有保留通过，备份是否完整未经确认} failed {未通过} other {无法判定}}。',
   'drill.confirmManual': '我确认站点 {site} 的人工演练 {no} 已按记录实施，并同意计入一次合同额度。',
   'drill.reportManual':
     '我已审阅站点 {site} 人工演练 {no} 的报告（{hash}）。按登记的数据，演练{outcome, select, passed {通过} other {未通过}}。',

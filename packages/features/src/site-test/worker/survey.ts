@@ -103,9 +103,14 @@ const readDatabases = async (route: Route, databases: string[]): Promise<Finding
 };
 
 /** Stores nothing: during a rollback, the site's writers are held and its schema is about to change. */
-export const coveredDatabases = async (surveying: Surveying, subject: SurveySubject): Promise<string[]> => {
+export const coveredDatabases = async (
+  surveying: Surveying,
+  subject: SurveySubject,
+): Promise<{ names: string[]; failure: string | undefined }> => {
   const { survey } = await outline(surveying, subject);
-  return (await listFor(surveying.store, survey, surveying.site, subject)).coverage.databases;
+  const { coverage } = await listFor(surveying.store, survey, surveying.site, subject);
+  const unlisted = survey.unknown.find(({ kind, error }) => kind === 'databases' && error);
+  return { names: coverage.databases, failure: unlisted?.error };
 };
 
 export const surveySite = async (surveying: Surveying, subject: SurveySubject): Promise<SiteSurvey> => {

@@ -76,7 +76,13 @@ export const upgradeWarningsSchema = model('UpgradeWarnings', {
   total: z.number(),
   items: z.array(upgradeWarningSchema),
   mayChange: z
-    .object(mayChange.shape)
+    .object({
+      ...mayChange.shape,
+      deletionLimits: z
+        .array(z.object({ table: z.string(), rows: z.number(), percent: z.number() }))
+        .optional()
+        .describe('How many rows a table of rowsDeleted may lose: the larger of the two'),
+    })
     .optional()
     .describe('Drafted by the rehearsal, in addition to what the release declares'),
 });

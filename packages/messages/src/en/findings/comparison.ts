@@ -66,6 +66,10 @@ export const comparison = {
     'By signing, you allow changing values in these columns, as in the rehearsal: {names}.',
   'comparison.draft.rowsDeleted':
     'By signing, you allow deleting up to 90% of the rows of these tables, as in the rehearsal: {names}.',
+  'comparison.draft.deletionLimit':
+    'By signing, you allow deleting up to {rows} rows of {table}, or {percent}% of its rows if that is more.',
+  'comparison.overLimit':
+    'The signed limit for deletions from {table} is {rows} rows or {percent}%. To allow more, name the table in the plan’s mayChange.rowsDeleted.',
   'comparison.draft.rowsReplaced':
     'By signing, you allow replacing the rows of these tables, as in the rehearsal: {names}.',
   'comparison.draft.definitions':

@@ -44,4 +44,6 @@ export const coverage = {
   'coverage.decide': 'The vendor can cover or exclude each item in the site survey.',
   'coverage.more': 'The plan’s warnings list {count} more such findings.',
   'coverage.later': 'These databases were added after the upgrade, and are not rolled back: {names}.',
+  'coverage.laterUnknown':
+    'Only these databases are rolled back: {names}. The survey failed, so it is unknown whether others were added after the upgrade.',
 } as const;

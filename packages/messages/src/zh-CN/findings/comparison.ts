@@ -55,6 +55,10 @@ export const comparison = {
   'comparison.draft.rowsAdded': '签署即表示允许按演练结果新建以下表或向其中新增记录：{names}。',
   'comparison.draft.rowsChanged': '签署即表示允许按演练结果修改以下列的值：{names}。',
   'comparison.draft.rowsDeleted': '签署即表示允许按演练结果删除以下表的部分记录（不超过 90%）：{names}。',
+  'comparison.draft.deletionLimit':
+    '签署即表示允许删除表 {table} 的部分记录，上限为 {rows} 行或总行数的 {percent}%，以较大者为准。',
+  'comparison.overLimit':
+    '表 {table} 已签署的删除上限为 {rows} 行或 {percent}%。如需删除更多，请将该表列入计划的 mayChange.rowsDeleted。',
   'comparison.draft.rowsReplaced': '签署即表示允许按演练结果替换以下表的全部记录：{names}。',
   'comparison.draft.definitions': '签署即表示允许按演练结果新建或修改以下对象：{names}。',
   'comparison.draft.objects': '签署即表示允许按演练结果删除或重置以下对象：{names}。',

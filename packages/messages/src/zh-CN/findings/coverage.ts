@@ -44,4 +44,5 @@ export const coverage = {
   'coverage.decide': '服务商可在站点勘查中逐项纳入或排除。',
   'coverage.more': '另有 {count} 条同类事项，见方案警告。',
   'coverage.later': '以下数据库是升级之后才纳入的，不会随之回退：{names}。',
+  'coverage.laterUnknown': '仅回退以下数据库：{names}。未能读取数据库清单，无法确认升级后是否新增了账套。',
 } satisfies Translation<typeof en>;

@@ -1,5 +1,7 @@
 import { Alert, Button, SimpleGrid, Stack, Text } from '@mantine/core';
 import type { Result } from '@perennial/client/client';
+import { shownState } from '@perennial/features/drill/rules';
+import { comparisonText } from '@perennial/features/drill/rules/comparison-text';
 import { label } from '@perennial/messages/labels';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
@@ -41,10 +43,15 @@ export const Measured = ({
   );
 };
 
-export const DrillStatus = ({ drill: { state, manual } }: { drill: Pick<Drill, 'state' | 'manual'> }) => {
+export const DrillStatus = ({
+  drill: { state, result, manual },
+}: {
+  drill: Pick<Drill, 'state' | 'result' | 'manual'>;
+}) => {
   const t = useRecoveryT();
-  const text = t(`state.${state}`);
-  return <Status of={state}>{manual ? t('manual.marked', { text }) : text}</Status>;
+  const shown = shownState(state, result, manual !== undefined);
+  const text = t(`state.${shown}`);
+  return <Status of={shown}>{manual ? t('manual.marked', { text }) : text}</Status>;
 };
 
 const ApprovalLink = ({ no, state }: NonNullable<Drill['approval']>) => (
@@ -118,10 +125,7 @@ export const DrillPage = ({ no }: { no: string }) => {
                 t('drill.files'),
                 result && !manual ? t('drill.filesRestored', { n: result.files ?? 0 }) : undefined,
               ],
-              [
-                t('drill.comparison'),
-                result && !manual ? t(`comparison.${result.comparison ?? 'none'}`) : undefined,
-              ],
+              [t('drill.comparison'), result && !manual ? comparisonText(t, result, drill.steps) : undefined],
               [t('drill.declared'), at(result?.declaredAt ?? manual?.startedAt)],
               [t('drill.recoveredTo'), at((result ?? manual)?.recoveredTo)],
               [
