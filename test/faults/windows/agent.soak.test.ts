@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { mkdirSync, statfsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { serve } from '@hono/node-server';
-import { runSiteCheck } from '@perennial/connectors/probe/at-site';
+import { runSiteCheck } from '@perennial/connectors/gateway/check';
 import { noDeps } from '@perennial/connectors/testing/deps';
 import { httpSite } from '@perennial/connectors/testing/http-site';
 import { startMariadb } from '@perennial/connectors/testing/mariadb';

@@ -18,7 +18,7 @@ import {
 } from '@perennial/service-kit/env';
 import type { SecretRepository } from '@perennial/store/ports';
 import { z } from 'zod';
-import { parseDatabaseHosts } from './connections/database-routes.ts';
+import { parseDatabaseHosts } from './connections/database-hosts.ts';
 import { parseSourceFolders } from './connections/source-folders.ts';
 import { type EnvAllow, isOpen, parseEnvAllow } from './env-allow.ts';
 

@@ -2,8 +2,8 @@ import { automatedCheck } from '@perennial/domain/register/schema';
 import { expect, test } from 'vitest';
 import { CheckInconclusive } from '../errors.ts';
 import type { CommandTable } from '../ports.ts';
-import { runCheck } from '../registry.ts';
 import { noDeps } from '../testing/deps.ts';
+import { runCheck } from './run.ts';
 
 const node = (...args: string[]) => ({ file: process.execPath, args });
 const commands: CommandTable = {

@@ -1,10 +1,10 @@
 import { automatedCheck } from '@perennial/domain/register/schema';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { CheckInconclusive } from '../errors.ts';
-import { runCheck } from '../registry.ts';
 import { localDeps } from '../testing/deps.ts';
 import { freePort } from '../testing/free-port.ts';
 import { httpSite } from '../testing/http-site.ts';
+import { runCheck } from './run.ts';
 
 let site: Awaited<ReturnType<typeof httpSite>>;
 

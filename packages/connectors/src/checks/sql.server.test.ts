@@ -2,10 +2,10 @@ import { automatedCheck } from '@perennial/domain/register/schema';
 import pg from 'pg';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { CheckInconclusive } from '../errors.ts';
-import { runCheck } from '../registry.ts';
 import { localDeps, noDeps } from '../testing/deps.ts';
 import { freePort } from '../testing/free-port.ts';
 import { startPostgres, type TestPostgres } from '../testing/postgres.ts';
+import { runCheck } from './run.ts';
 
 let server: TestPostgres;
 let erp: pg.Client;

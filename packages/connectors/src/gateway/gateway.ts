@@ -1,6 +1,6 @@
 /**
- * The one way to a site, for steps, probes, surveys and retention. This folder decides whether work goes to the site's
- * agent or runs from the worker; callers outside this package see only a `Gateway`.
+ * The one way to a site, for steps, probes, checks, surveys, retention and migrations. This folder decides whether work
+ * goes to the site's agent or runs from the worker.
  */
 import type { Site } from '@perennial/domain/register/schema';
 import { agentSilentMs } from '@perennial/domain/site-test/rules';
@@ -16,7 +16,7 @@ import type { UpgradeTarget } from '../upgrade/ports.ts';
 import { withShellOf } from '../upgrade/strict.ts';
 
 /** What the store knows of an agent. Both are absent until it has polled. */
-type AgentStatus = { protocol?: number | undefined; seenAt?: number | undefined };
+export type AgentStatus = { protocol?: number | undefined; seenAt?: number | undefined };
 
 export type GatewayDeps = {
   connectors: ConnectorHost;

@@ -1,10 +1,10 @@
 /** Finds out which database a site really reaches, by every route: from the worker, from its scripts and from its agents. */
 import type { ReachedDatabase } from '@perennial/domain/site-data/identity';
 import { english } from '@perennial/messages/message';
-import { directSite } from '../probe/site.ts';
 import { askAgent } from '../upgrade/agent/target.ts';
 import { identifyDirectly, identifyFromScripts, unreached } from '../upgrade/identity/read.ts';
 import { openTarget } from '../upgrade/open-target.ts';
+import { directDatabases } from './addresses.ts';
 import { type Gateway, pollingAgent } from './gateway.ts';
 
 type Options = { now: () => number; signal: AbortSignal };
@@ -28,10 +28,8 @@ export const reachedDatabases = async (gateway: Gateway, options: Options): Prom
   const { site, host } = gateway;
   const { signal } = options;
   if (signal.aborted) return [{ route: 'connection', failure: english('siteTest.noTime') }];
-  const { id, target, checkAgent } = site;
-  const direct = (['connection', 'readOnlyConnection'] as const)
-    .filter((field) => site[field] && !checkAgent)
-    .map((field) => identifyDirectly(field, directSite({ id, connection: site[field] }, host), signal));
+  const { target, checkAgent } = site;
+  const direct = directDatabases(gateway).map((one) => identifyDirectly(one.field, one.direct, signal));
   const agents = new Set([checkAgent, target?.kind === 'agent' ? target.id : undefined]);
   const remote = [...agents].flatMap((agent) => (agent ? throughAgent(gateway, options, agent) : []));
   if (target && target.kind !== 'agent')

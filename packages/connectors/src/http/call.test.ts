@@ -1,9 +1,10 @@
 /** Where checks and rollback steps may call: judged when it is dialled. */
 import { automatedCheck, rollbackStep } from '@perennial/domain/register/schema';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { runCheck } from '../checks/run.ts';
 import { CheckInconclusive, RollbackFailed } from '../errors.ts';
 import { connectorsFor } from '../ports.ts';
-import { runCheck, runRollback } from '../registry.ts';
+import { runRollback } from '../registry.ts';
 import { noDeps } from '../testing/deps.ts';
 import { httpSite } from '../testing/http-site.ts';
 

@@ -1,12 +1,10 @@
 import type { Site } from '@perennial/domain/register/schema';
 import { CodedError } from '@perennial/messages/coded-error';
-import { english, msg } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import { type ConnectorDeps, isSecretName, type SiteTarget } from '../ports.ts';
 import type { ProbeSite } from './port.ts';
 
 export type SiteAddresses = SiteTarget & Pick<ProbeSite, 'prometheus' | 'prometheusAuth' | 'isScratch'>;
-
-export const noConnection = english('siteTest.noConnection');
 
 export const addressesOf = (site: Site): SiteAddresses => {
   const { id, url, connection, readOnlyConnection, prometheus, prometheusAuth, target } = site;

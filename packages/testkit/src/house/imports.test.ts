@@ -167,13 +167,17 @@ test('this checkout keeps the rules', { timeout: 300_000 }, () => {
   expect(checkHouse(root)).toEqual([]);
 });
 
-test.each(['upgrade/agent/target', 'upgrade/open-target', 'gateway/gateway'])(
-  'a site is reached only through the gateway: %s',
-  (module) => {
-    const source = `import { one } from '@perennial/connectors/${module}';`;
-    const found = checkFile(aWorkspace('activities'), 'workflows/activities/src/one.ts', source);
-    expect(found.map(({ rule }) => rule)).toEqual(
-      module.startsWith('gateway') ? [] : ['reach a site through @perennial/connectors/gateway'],
-    );
-  },
-);
+test.each([
+  'upgrade/agent/target',
+  'upgrade/open-target',
+  'probe/site',
+  'checks/run',
+  'database/link/through-agent',
+  'gateway/gateway',
+])('a site is reached only through the gateway: %s', (module) => {
+  const source = `import { one } from '@perennial/connectors/${module}';`;
+  const found = checkFile(aWorkspace('activities'), 'workflows/activities/src/one.ts', source);
+  expect(found.map(({ rule }) => rule)).toEqual(
+    module.startsWith('gateway') ? [] : ['reach a site through @perennial/connectors/gateway'],
+  );
+});

@@ -24,8 +24,10 @@ const plainMessages = '@perennial/messages/plain';
 const signatureRequest = 'packages/feature-kit/src/gate/request.ts';
 
 /** What reaches a site by one particular route. Only the gateway chooses among them. */
-const siteRoutes =
-  /^@perennial\/connectors\/upgrade\/(agent\/target|open-target|strict|scratch\/open|survey\/answer|identity\/read)$/;
+const siteRoutes = [
+  /^@perennial\/connectors\/upgrade\/(agent\/target|open-target|strict|scratch\/open|survey\/answer|identity\/read)$/,
+  /^@perennial\/connectors\/(probe\/site|checks\/.+|database\/link\/(direct|through-.+))$/,
+];
 
 /** Plain data that imports nothing. */
 const generatedTables = /\/generated\/features(\.ts)?$/;
@@ -148,7 +150,7 @@ const checkSignatures = (ws: Workspace, path: string, module: Module, complain: 
 const checkSiteRoutes = (path: string, module: Module, complain: Complain): void => {
   if (isTest(path)) return;
   for (const { from } of module.imports)
-    if (siteRoutes.test(from))
+    if (siteRoutes.some((route) => route.test(from)))
       complain(`imports ${from}`, 'reach a site through @perennial/connectors/gateway');
 };
 

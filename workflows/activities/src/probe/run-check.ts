@@ -1,5 +1,5 @@
+import { runSiteCheck } from '@perennial/connectors/gateway/check';
 import type { ConnectorHost } from '@perennial/connectors/ports';
-import { runSiteCheck } from '@perennial/connectors/probe/at-site';
 import { type ProbeOptions, refusal } from '@perennial/connectors/probe/run';
 import type { CheckRequest, ProbeResult } from '@perennial/domain/probe/rules';
 import { systemActor } from '@perennial/domain/scope/rules';

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { runCheck } from '@perennial/connectors/registry';
+import { runCheck } from '@perennial/connectors/checks/run';
 import { stockDatabases } from '@perennial/connectors/testing/stock-databases';
 import { journalTarget } from '@perennial/connectors/upgrade/journal/open';
 import { localShell } from '@perennial/connectors/upgrade/shell/local';

@@ -2,11 +2,12 @@ import { isUnavailable } from '@perennial/connectors/database/is-unavailable';
 import { sshLinks } from '@perennial/connectors/database/link/through-ssh';
 import { openSource } from '@perennial/connectors/database/open-source';
 import { openSession } from '@perennial/connectors/database/postgres/session';
+import { routeDatabase } from '@perennial/connectors/gateway/database';
 import { mariadbMissing, startMariadb } from '@perennial/connectors/testing/mariadb';
 import { startPostgres } from '@perennial/connectors/testing/postgres';
 import { sshdMissing, startSshd } from '@perennial/connectors/testing/sshd';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
-import { parseDatabaseHosts, routeDatabase } from './database-routes.ts';
+import { parseDatabaseHosts } from './database-hosts.ts';
 import { allowedFor } from './vendor-list.ts';
 
 const postgres = await startPostgres();

@@ -4,9 +4,8 @@ import { networkInterfaces, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { StepDeps } from '@perennial/activities/migration/deps';
 import { addressText } from '@perennial/connectors/database/link/dial';
-import { agentLinks } from '@perennial/connectors/database/link/through-agent';
-import { sshLinks } from '@perennial/connectors/database/link/through-ssh';
 import { setupFault } from '@perennial/connectors/database/source-error';
+import { openLinks, routeDatabase } from '@perennial/connectors/gateway/database';
 import { type ConnectorHost, isSecretName } from '@perennial/connectors/ports';
 import type { Store } from '@perennial/features/store';
 import { msg } from '@perennial/messages/message';
@@ -14,7 +13,6 @@ import type { Logger } from '@perennial/service-kit/logger';
 import type { Upgrades } from '@perennial/service-kit/upgrade';
 import type { readSettings } from '../env.ts';
 import { builtInStaging } from './built-in-staging.ts';
-import { routeDatabase } from './database-routes.ts';
 import { checkSourcePath } from './source-folders.ts';
 import { uploadCache } from './uploads.ts';
 import { allowedFor } from './vendor-list.ts';
@@ -43,7 +41,7 @@ export const openConnections = (
   connectors: ConnectorHost,
   logger: Logger,
 ): Connections => {
-  const [agents, ssh] = [agentLinks(), sshLinks()];
+  const { agents, ssh } = openLinks();
   const routes = { ...connectors, store, agents, ssh, workerUrl: env.WORKER_INTERNAL_URL ?? ownUrl(env) };
   const cacheFolder = join(tmpdir(), `perennial-uploads-${process.getuid?.()}`);
   const uploads = uploadCache(store.sourceUploads, cacheFolder);

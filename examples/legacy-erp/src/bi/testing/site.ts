@@ -1,6 +1,6 @@
 /** A site whose database is queried from this process, as the worker would. */
 import { readFileSync } from 'node:fs';
-import { runBatch } from '@perennial/connectors/probe/batch';
+import { runBatch } from '@perennial/connectors/gateway/batch';
 import { figuresAt, settingOf } from '@perennial/features/bi/actions/query';
 import { tryMapping } from '@perennial/features/bi/actions/try-mapping';
 import { readMapping } from '@perennial/features/bi/rules/mapping';

@@ -1,4 +1,4 @@
-import { notSigned } from '@perennial/connectors/probe/at-site';
+import { notSigned } from '@perennial/connectors/gateway/check';
 import { expect, test } from 'vitest';
 import { readMapping } from '../rules/mapping.ts';
 import { figuresAt, settingOf } from './query.ts';

@@ -1,5 +1,5 @@
+import { runBatch } from '@perennial/connectors/gateway/batch';
 import type { ConnectorHost } from '@perennial/connectors/ports';
-import { runBatch } from '@perennial/connectors/probe/batch';
 import { refusal } from '@perennial/connectors/probe/run';
 import type { RunQueries } from '@perennial/domain/probe/batch';
 import { systemActor } from '@perennial/domain/scope/rules';

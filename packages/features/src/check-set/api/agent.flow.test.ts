@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { runSiteCheck } from '@perennial/connectors/gateway/check';
 import { agentChecks } from '@perennial/connectors/probe/agent-checks';
-import { runSiteCheck } from '@perennial/connectors/probe/at-site';
 import { askAgent } from '@perennial/connectors/upgrade/agent/target';
 import { journalTarget } from '@perennial/connectors/upgrade/journal/open';
 import { localShell } from '@perennial/connectors/upgrade/shell/local';

@@ -1,6 +1,6 @@
 /** Runs a site's collectors side by side. Results go straight to the store, never through a workflow. */
 import { causeOf } from '@perennial/connectors/errors';
-import { runSiteCheck } from '@perennial/connectors/probe/at-site';
+import { runSiteCheck } from '@perennial/connectors/gateway/check';
 import type { Job } from '@perennial/domain/background/rules';
 import {
   type CollectorGap,

@@ -1,7 +1,6 @@
 /** Runs a checklist at one site. */
 
-import { notSigned } from '@perennial/connectors/probe/at-site';
-import { noConnection } from '@perennial/connectors/probe/site';
+import { noConnection, notSigned } from '@perennial/connectors/gateway/check';
 import { localDate } from '@perennial/domain/contract/local-date';
 import { siteVersions } from '@perennial/domain/fleet/versions';
 import { builtInOf, slowQueries } from '@perennial/domain/probe/built-in-queries';

@@ -1,7 +1,7 @@
 /** Runs the monitors that are due. Probes run side by side, and their results are stored in batches. */
 
+import { runSiteCheck } from '@perennial/connectors/gateway/check';
 import type { ConnectorHost } from '@perennial/connectors/ports';
-import { runSiteCheck } from '@perennial/connectors/probe/at-site';
 import type { Monitor, MonitorResult } from '@perennial/domain/availability/rules';
 import type { Site } from '@perennial/domain/register/schema';
 import type { UseCaseDeps } from '../../deps.ts';

@@ -1,8 +1,8 @@
 /** Tries each address that the register has for a site. */
 import { isMysqlAddress } from '@perennial/connectors/database/mysql/address';
+import { checkRoute, type DirectDatabase, directDatabases } from '@perennial/connectors/gateway/addresses';
 import { inspectFolder } from '@perennial/connectors/gateway/folder';
 import { runProbe } from '@perennial/connectors/probe/run';
-import { addressesOf, directSite } from '@perennial/connectors/probe/site';
 import type { Probe } from '@perennial/domain/probe/rules';
 import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
 import { agentSilentMs, type TestResult } from '@perennial/domain/site-test/rules';
@@ -43,12 +43,10 @@ export const targetTrials = (tested: Tested, isStrict: boolean): Trial[] => {
 };
 
 const tryDatabase = async (
-  tested: Tested,
-  field: 'connection' | 'readOnlyConnection',
+  { signal }: Tested,
+  { field, direct }: DirectDatabase,
   engine: DatabaseEngine | undefined,
 ): Promise<TestResult> => {
-  const { site, signal } = tested;
-  const direct = directSite({ id: site.id, connection: site[field] }, gatewayOf(tested).host);
   const probe: Probe = { how: 'sql', query: 'SELECT current_user', timeoutMs };
   const { outcome, rows, evidence } = await runProbe(probe, direct, {
     signal,
@@ -60,16 +58,17 @@ const tryDatabase = async (
   return passed(msg('siteTest.connected', { user: rows?.[0]?.[0] ?? '' }));
 };
 
-/** The worker makes no connection to a site that has a `checkAgent`. */
 export const databaseTrials = (tested: Tested, engine: DatabaseEngine | undefined): Trial[] =>
-  (['connection', 'readOnlyConnection'] as const)
-    .filter((field) => tested.site[field] && !tested.site.checkAgent)
-    .map((field) => ({ id: field, run: () => tryDatabase(tested, field, engine) }));
+  directDatabases(gatewayOf(tested)).map((one) => ({
+    id: one.field,
+    run: () => tryDatabase(tested, one, engine),
+  }));
 
 export const addressTrials = (tested: Tested): Trial[] => {
   const { site, signal } = tested;
-  const { url, prometheus, checkAgent } = site;
-  if (checkAgent) return [{ id: 'checkAgent', run: () => tryAgent(tested, checkAgent, false) }];
+  const { url, prometheus } = site;
+  const route = checkRoute(gatewayOf(tested));
+  if ('agent' in route) return [{ id: 'checkAgent', run: () => tryAgent(tested, route.agent, false) }];
   const probes: Record<string, Probe> = {};
   if (url) {
     const { port, protocol } = new URL(url);
@@ -81,9 +80,8 @@ export const addressTrials = (tested: Tested): Trial[] => {
     };
   }
   if (prometheus) probes.prometheus = { how: 'promql', query: 'vector(1)', timeoutMs };
-  const direct = directSite(addressesOf(site), gatewayOf(tested).host);
   return Object.entries(probes).map(([id, probe]) => ({
     id,
-    run: () => runProbe(probe, direct, { signal }).then(byOutcome),
+    run: () => runProbe(probe, route.direct, { signal }).then(byOutcome),
   }));
 };

@@ -1,6 +1,6 @@
 /** Tries the probes and queries of a site's monitors, health checks, security reviews, dashboards and collectors. */
 
-import { notSigned } from '@perennial/connectors/probe/at-site';
+import { notSigned } from '@perennial/connectors/gateway/check';
 import type { CollectorGap } from '@perennial/domain/collector/rules';
 import { builtInOf } from '@perennial/domain/probe/built-in-queries';
 import type { ProbeResult } from '@perennial/domain/probe/rules';

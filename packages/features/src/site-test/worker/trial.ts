@@ -1,7 +1,7 @@
 import { causeOf } from '@perennial/connectors/errors';
+import { notSigned, runSiteCheck } from '@perennial/connectors/gateway/check';
 import { type Gateway, type GatewayDeps, gatewayTo } from '@perennial/connectors/gateway/gateway';
 import type { ConnectorHost } from '@perennial/connectors/ports';
-import { notSigned, runSiteCheck } from '@perennial/connectors/probe/at-site';
 import type { ProbeResult, SiteCheck } from '@perennial/domain/probe/rules';
 import type { Site } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';

@@ -1,6 +1,5 @@
 /** Tries the parts of an upgrade that only read, before its plan is signed. */
-import { notSigned } from '@perennial/connectors/probe/at-site';
-import { addressesOf } from '@perennial/connectors/probe/site';
+import { forUnsignedPlan } from '@perennial/connectors/gateway/addresses';
 import { measure } from '@perennial/connectors/upgrade/health/measure';
 import type { ProbedSite } from '@perennial/connectors/upgrade/health/site';
 import type { ProbeResult } from '@perennial/domain/probe/rules';
@@ -50,14 +49,11 @@ const judge = (check: ReadingCheck, measured: Measurement, installed: string): T
   return (result?.verdict === 'passed' ? passed : failed)(result ? evidenceIn(result) : evidence);
 };
 
-const fromWorker = (tested: Tested, planVersion: Subject['version'], installed = ''): ProbedSite => ({
-  ...addressesOf(tested.site),
-  target: { ask: () => Promise.reject(new Error(notSigned)) },
-  planHash: '',
-  planVersion,
-  env: { PERENNIAL_SITE: tested.site.id, PERENNIAL_FROM: installed, PERENNIAL_TO: installed },
-  deps: gatewayOf(tested).host,
-});
+const fromWorker = (tested: Tested, planVersion: Subject['version'], installed = ''): ProbedSite =>
+  forUnsignedPlan(gatewayOf(tested), {
+    planVersion,
+    env: { PERENNIAL_SITE: tested.site.id, PERENNIAL_FROM: installed, PERENNIAL_TO: installed },
+  });
 
 const tablesTrial = (tested: Tested, plan: Subject): Trial => ({
   id: 'upgrade/tables',

@@ -4,8 +4,8 @@ import type { QueryBatch } from '@perennial/domain/probe/batch';
 import type { ProbeResult } from '@perennial/domain/probe/rules';
 import { msg } from '@perennial/messages/message';
 import type { ConnectorHost } from '../ports.ts';
-import { type CheckedSite, runSiteCheck } from './at-site.ts';
-import { refusal } from './run.ts';
+import { refusal } from '../probe/run.ts';
+import { type CheckedSite, runSiteCheck } from './check.ts';
 
 /** Queries of this process that one site's database gets at a time. An agent needs more, since it polls for them. */
 const concurrency = { direct: 4, agent: 12 };

@@ -4,15 +4,15 @@ import { isInSet, needsSignature } from '@perennial/domain/probe/check-set';
 import type { AnyProbe, CheckSetContent, ProbeResult, SiteCheck } from '@perennial/domain/probe/rules';
 import type { Site } from '@perennial/domain/register/schema';
 import type { AgentWork } from '@perennial/domain/upgrade/agent/task';
-import { msg } from '@perennial/messages/message';
+import { english, msg } from '@perennial/messages/message';
 import { causeOf } from '../errors.ts';
 import type { ConnectorHost } from '../ports.ts';
+import type { ProbeSite } from '../probe/port.ts';
+import { type ProbeOptions, refusal, runProbe } from '../probe/run.ts';
+import { addressesOf, directSite } from '../probe/site.ts';
 import { askAgent } from '../upgrade/agent/target.ts';
 import { openTarget, targetHostOf } from '../upgrade/open-target.ts';
 import type { UpgradeTarget } from '../upgrade/ports.ts';
-import type { ProbeSite } from './port.ts';
-import { type ProbeOptions, refusal, runProbe } from './run.ts';
-import { addressesOf, directSite } from './site.ts';
 
 export type CheckedSite = {
   tenant: string;
@@ -21,6 +21,7 @@ export type CheckedSite = {
   signed: () => Promise<{ hash: string; content: CheckSetContent } | undefined>;
 };
 
+export const noConnection = english('siteTest.noConnection');
 export const notSigned = 'The customer has not signed a check set that contains this check.';
 
 const probeSiteOf = (connectors: ConnectorHost, { tenant, site }: CheckedSite): ProbeSite => {

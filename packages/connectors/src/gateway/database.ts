@@ -1,36 +1,46 @@
 /** Chooses how a migration reaches a database: through a site agent, through SSH, or directly. */
 
-import {
-  type AgentEndpoint,
-  addressText,
-  type Dial,
-  type Endpoint,
-  routed,
-} from '@perennial/connectors/database/link/dial';
-import { dialAllowed } from '@perennial/connectors/database/link/direct';
-import { verifiableDatabase } from '@perennial/connectors/database/link/postgres-login';
-import type { AgentLinks } from '@perennial/connectors/database/link/through-agent';
-import type { SshLinks } from '@perennial/connectors/database/link/through-ssh';
-import { linkDown, setupFault } from '@perennial/connectors/database/source-error';
-import type { ConnectorHost } from '@perennial/connectors/ports';
-import type { AgentBox } from '@perennial/connectors/upgrade/agent/port';
-import { allowedAt, targetFault } from '@perennial/domain/net/allow';
-import { systemActor } from '@perennial/domain/scope/rules';
-import type { Store } from '@perennial/features/store';
+import { allowedAt } from '@perennial/domain/net/allow';
+import type { Site } from '@perennial/domain/register/schema';
+import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import type { AgentTask } from '@perennial/domain/upgrade/agent/task';
 import { msg } from '@perennial/messages/message';
-import { parseVendorList, type VendorEntry } from './vendor-list.ts';
+import { type AgentEndpoint, addressText, type Dial, type Endpoint, routed } from '../database/link/dial.ts';
+import { dialAllowed } from '../database/link/direct.ts';
+import { verifiableDatabase } from '../database/link/postgres-login.ts';
+import { type AgentLinks, agentLinks } from '../database/link/through-agent.ts';
+import { type SshLinks, sshLinks } from '../database/link/through-ssh.ts';
+import { linkDown, setupFault } from '../database/source-error.ts';
+import type { ConnectorHost } from '../ports.ts';
+import type { AgentBox } from '../upgrade/agent/port.ts';
+import type { AgentStatus } from './gateway.ts';
 
-/** `public, db.example:5432, acme-vendor=10.20.0.0/16`. @throws Error naming the entry that cannot be read. */
-export const parseDatabaseHosts = (text: string): VendorEntry[] =>
-  parseVendorList(text.toLowerCase(), targetFault);
+type Links = { agents: AgentLinks; ssh: SshLinks };
 
-export type RouteDeps = Pick<ConnectorHost, 'resolveSecret' | 'siteAllow'> & {
-  store: Pick<Store, 'agents' | 'agentTasks' | 'registers'>;
-  /** Where intake reaches this process. */
-  workerUrl: string;
-  agents: AgentLinks;
-  ssh: SshLinks;
+/** The tunnels that a process shares among its migrations. The caller closes both. */
+export const openLinks = (): Links => ({ agents: agentLinks(), ssh: sshLinks() });
+
+type LinkAgent = AgentStatus & { site: string; revokedAt?: number | undefined };
+
+type RouteStore = {
+  agents: { find: (tenant: string, id: string) => Promise<{ agent: LinkAgent } | undefined> };
+  agentTasks: {
+    give: (
+      tenant: string,
+      to: { agent: string; site: string; worker: string },
+      task: AgentTask,
+    ) => Promise<void>;
+    look: (tenant: string, task: string) => ReturnType<AgentBox['look']>;
+  };
+  registers: { get: (scope: Scope, register: 'sites', id: string) => Promise<Site | undefined> };
 };
+
+export type RouteDeps = Pick<ConnectorHost, 'resolveSecret' | 'siteAllow'> &
+  Links & {
+    store: RouteStore;
+    /** Where intake reaches this process. */
+    workerUrl: string;
+  };
 
 /** After a failure, an agent waits up to a minute before it calls again. */
 const offlineMs = 90_000;
