@@ -22,6 +22,8 @@ const engines = [postgresEngine, mysqlEngine];
 const batchSize = 10;
 const batchesOf = (engine) =>
   [...Map.groupBy(seeds, (_, i) => Math.floor(i / batchSize))].map(([n, batch]) => ({
+    // A rehearsal has to reach every site of its product, and those of earlier batches are gone.
+    product: `${engine.name}${n}`,
     staging: `${engine.name}${n}stg`,
     sites: batch.map((seed) => drawSite(engine, seed)),
   }));
@@ -40,27 +42,18 @@ const openWorld = async (closing) => {
   const [rows, settings] = [[], {}];
   for (const engine of engines) {
     const server = await openServer(engine, serversOf[engine.name][0], closing);
-    const installed = [{ product: engine.name, version: '1.0.0' }];
-    for (const { staging: id, sites } of batchesOf(engine)) {
+    for (const { staging: id, product } of batchesOf(engine)) {
       await install(server, home, { id });
       settings[`DB_${id.toUpperCase()}`] = server.urlOf(id, id);
-      rows.push(
-        {
-          id,
-          installed,
-          connection: `env:DB_${id.toUpperCase()}`,
-          target: { kind: 'script', folder: join(home, id) },
-        },
-        ...sites.map(({ id }) => ({ id, installed, target: { kind: 'agent', id } })),
-      );
+      rows.push({
+        id,
+        installed: [{ product, version: '1.0.0' }],
+        connection: `env:DB_${id.toUpperCase()}`,
+        target: { kind: 'script', folder: join(home, id) },
+      });
     }
   }
-  const world = await openPlatform({ home, rows, settings }, closing);
-  for (const engine of engines) {
-    await world.call('POST', '/v1/products', productOf(engine));
-    await world.call('POST', '/v1/releases', releaseOf(engine.name));
-  }
-  return world;
+  return openPlatform({ home, rows, settings }, closing);
 };
 
 /** Starts the site's agent, its idle reader and, where the account may hold one, a second writer. */
@@ -151,11 +144,15 @@ const checkSite = async (site, ended) => {
   return outcome;
 };
 
-const upgradeBatch = async (world, engine, { staging, sites }, closing) => {
+const upgradeBatch = async (world, engine, { product, staging, sites }, closing) => {
+  const installed = [{ product, version: '1.0.0' }];
+  await world.addSites(sites.map(({ id }) => ({ id, installed, target: { kind: 'agent', id } })));
+  await world.call('POST', '/v1/products', productOf(engine, product));
+  await world.call('POST', '/v1/releases', releaseOf(product));
   const running = [];
   for (const drawn of sites)
     running.push(await startSite(world, await buildSite(engine, world.home, drawn, closing), closing));
-  const upgrade = await world.start(planOf(engine.name, [staging, ...sites.map(({ id }) => id)], batchSize));
+  const upgrade = await world.start(planOf(product, [staging, ...sites.map(({ id }) => id)], batchSize));
   return Promise.all(running.map(async (site) => checkSite(site, await site.follow(upgrade))));
 };
 
@@ -164,6 +161,10 @@ test('each site is upgraded once, is equal byte for byte, or is blocked before i
 }, async () => {
   const closing = [];
   onTestFinished(() => closeAll(closing));
+  // Each PostgreSQL server listens for this process's exit.
+  const maxListeners = process.getMaxListeners();
+  process.setMaxListeners(maxListeners + batchSize);
+  closing.push(() => process.setMaxListeners(maxListeners));
   const world = await openWorld(closing);
   const tallies = engines.map(async (engine) => {
     const [tally, ofBatch] = [{}, []];

@@ -8,7 +8,7 @@ import { versions } from './draw.ts';
 import { discoverTypes, objectsOf, tablesOf } from './generate.ts';
 
 /** A step waits while the site has the file `STEP.wait`, and runs the site's script `STEP.fault` once. */
-export const productOf = ({ name, client }) => {
+export const productOf = ({ name, client }, product) => {
   const step = (id, script, fault = id) => `sql() { ${client}; }
 while [ -e ${id}.wait ]; do sleep 0.2; done
 ${script}
@@ -17,7 +17,7 @@ if [ -e ${fault}.fault ]; then mv ${fault}.fault ran; . ./ran; fi`;
   const migration = `sql 'UPDATE lot SET price = price * 1.05'
 sql 'SELECT udi FROM lot' >/dev/null 2>&1 || sql 'ALTER TABLE lot ADD udi int'`;
   return {
-    product: name,
+    product,
     engine: name,
     folders: ['upload'],
     cover: { databases: ['{db}_*'], links: ['*'], files: ['app.conf'] },

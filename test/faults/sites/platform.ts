@@ -19,7 +19,8 @@ const days = ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'];
 export const run = async (file, args, options) =>
   (await promisify(execFile)(file, args, options)).stdout.trim();
 
-export const eventually = (read) => expect.poll(read, { timeout: sized(180_000, 900_000), interval: 500 });
+export const eventually = (read) =>
+  expect.poll(read, { timeout: sized(180_000, 900_000), interval: sized(500, 2_000) });
 
 /** Each site has its folder in `home`. `agents` has the sites' additions to their agents' files. An id that ends in `stg` is staging. */
 export const openPlatform = async ({ home, rows, settings, agents = {} }, closing) => {
@@ -46,7 +47,9 @@ export const openPlatform = async ({ home, rows, settings, agents = {} }, closin
     maintenance,
     ...row,
   });
-  await call('PUT', '/v1/registers/sites', { rows: rows.map(rowOf), reason: 'new sites' });
+  const addSites = (added) =>
+    call('PUT', '/v1/registers/sites', { rows: added.map(rowOf), reason: 'new sites' });
+  await addSites(rows);
   const { file: contract } = await call('GET', '/v1/contracts/acme-service/source');
   await call('POST', '/v1/contracts?reason=shorter+notice', {
     ...contract,
@@ -106,6 +109,7 @@ export const openPlatform = async ({ home, rows, settings, agents = {} }, closin
     signAll,
     start,
     agents: running,
+    addSites,
     addAgent,
     startAgent,
   };
