@@ -83,13 +83,21 @@ export const openPlatform = async ({ home, rows, settings, agents = {} }, closin
       },
     });
   const start = async (plan) => {
+    // The rehearsal asks each agent for its database.
+    await eventually(() => call('GET', '/v1/agents')).toSatisfy(({ items }) =>
+      items.every(({ site, seenAt }) => seenAt || !plan.select?.sites?.includes(site)),
+    );
     const { no, findings } = await call('POST', '/v1/upgrades', { plan }, engineer);
     const get = (path = '') => call('GET', `/v1/upgrades/${no}${path}`);
     await call('POST', `/v1/upgrades/${no}/start`, {}, engineer);
     const isSettled = ({ phase, blockers, atWork }) =>
       blockers.length > 0 || (phase === 'approval' && atWork.length === 0);
-    await eventually(() => get('/progress')).toSatisfy(isSettled);
-    expect((await get('/progress')).blockers).toEqual([]);
+    const progress = async () => {
+      const [run, { items }] = await Promise.all([get('/progress'), get('/sites')]);
+      return { ...run, blockers: [run, ...items].flatMap(({ blockers }) => blockers) };
+    };
+    await eventually(progress).toSatisfy(isSettled);
+    expect((await progress()).blockers).toEqual([]);
     await signAll(`${no}.plan.1`, qa, owner);
     const site = (id) => get(`/sites/${id}`);
     const reaches = (id, expected) => eventually(() => site(id)).toMatchObject(expected);
