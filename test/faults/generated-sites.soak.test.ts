@@ -5,6 +5,7 @@
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { inspect } from 'node:util';
 import { wholeNumber } from '@perennial/testkit/env';
 import { expect, onTestFinished, test } from 'vitest';
 import { buildSite, install, openServer, productOf } from './sites/build.ts';
@@ -177,6 +178,6 @@ test('each site is upgraded once, is equal byte for byte, or is blocked before i
     print(`${engine.name}: ${JSON.stringify(tally)}`);
   });
   // Neither engine may start a server after the clean-up has begun.
-  await Promise.allSettled(tallies.map((tally) => tally.catch((error) => print(error.stack))));
+  await Promise.allSettled(tallies.map((tally) => tally.catch((error) => print(inspect(error)))));
   await Promise.all(tallies);
 });

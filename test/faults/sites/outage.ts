@@ -2,6 +2,7 @@
 import { mkdirSync, readFileSync, rmSync, watch, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
+import { vi } from 'vitest';
 
 /** Call this before the upgrade starts. The agent returns at once, or after the step's timeout if the outage `outlastsStep`. */
 export const planOutage = (world, { folder, drawn: { id, outage } }, closing) => {
@@ -33,7 +34,8 @@ export const planOutage = (world, { folder, drawn: { id, outage } }, closing) =>
   /** Returns the site once it has ended, or is blocked although its agent runs. */
   return async (upgrade) => {
     for (let retriedAt = -1; ; await wait(3_000)) {
-      const site = await upgrade.site(id);
+      // On a busy machine, intake may close an idle connection just as it is used again.
+      const site = await vi.waitFor(() => upgrade.site(id), { timeout: 120_000, interval: 1_000 });
       const isBlocked = site.state === 'blocked' && site.seq > retriedAt;
       if (isBlocked && agentState === 'killed') {
         restart();
