@@ -11,7 +11,8 @@ import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { expect, test } from 'vitest';
 import { always, minute, type Script } from '../site-upgrade/testing/play.ts';
 import { whatOf } from './allow.ts';
-import { type Fleet, type FleetSite, playFleet } from './testing/fleet.ts';
+import { type Fleet, playFleet } from './testing/fleet.ts';
+import type { FleetSite } from './testing/fleet-world.ts';
 
 const hour = 60 * minute;
 const day = 24 * hour;

@@ -2,7 +2,8 @@
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { expect, test } from 'vitest';
 import type { Script } from '../site-upgrade/testing/play.ts';
-import { type Fleet, type FleetSite, playFleet } from './testing/fleet.ts';
+import { type Fleet, playFleet } from './testing/fleet.ts';
+import type { FleetSite } from './testing/fleet-world.ts';
 
 const old = 'a'.repeat(64);
 const next = 'b'.repeat(64);
