@@ -41,9 +41,9 @@ test.each([
   expect(customerOutcomeOf({ kind, at: 5, data: {} }, aSite(site))).toBe(outcome);
 });
 
-test('the customer and staff read who was held, and what was not given back', () => {
+test('the customer reads what to resend, and staff who was held', () => {
   expect(siteOutcomeText('done', done, { locale: 'en', timeZone: 'UTC' }).text).toMatch(
-    /upgraded to 1.1.0.*1 min 15 s.*00:00:00.*00:01:00.*mes. Resend.*Not fully given back.*edi/s,
+    /upgraded to 1.1.0.*00:00:00.*00:01:00.*what is missing.*An interface.*1 min 15 s/s,
   );
   expect(siteText({ kind: 'done', data: {} }, done, 'en').text).toMatch(
     /with warnings.*mes.*Not fully given back/s,
@@ -51,12 +51,12 @@ test('the customer and staff read who was held, and what was not given back', ()
 });
 
 test.each([
-  ['en', /rolled back to 1.0.0.*did not pass.*not verified.*57.*may differ.*A copy.*v_old.*test restore/s],
-  ['zh-CN', /已回退至 1.0.0.*未通过验证.*57.*未能准确统计.*副本.*v_old.*恢复测试/s],
+  ['en', /rolled back to 1.0.0.*not be completed.*not confirm.*57.*may differ.*A copy.*incomplete/s],
+  ['zh-CN', /已回退至 1.0.0.*未能确认.*57.*未能准确统计.*副本.*不完整/s],
 ])('the final loss comes with its copy, and without commands or output: %s', (locale, expected) => {
   const { text } = siteOutcomeText('rolled-back', back, { locale, timeZone: 'UTC' });
   expect(text).toMatch(expected);
-  expect(text).not.toMatch(/ERROR|perennial|srv|edi/);
+  expect(text).not.toMatch(/ERROR|perennial|srv|edi|mes|lot|v_old|hold/);
   expect(siteText({ kind: 'rolled-back', data: {} }, back, locale).text).toMatch(
     /(not verified|未通过验证).*57.*v_old/s,
   );
@@ -77,4 +77,19 @@ test.each([
   const event = { kind, data: { step: 'site.copy' } };
   expect(isUrgentSiteEvent(event)).toBe(true);
   expect(siteText(event, aSite({ downSince: 1, rollback: { calledAt: 2 } }), 'en').text).toMatch(expected);
+});
+
+test.each([
+  [['drain', 'verify'], false],
+  [['verify'], true],
+])('a manual upgrade has a warning only if there was data to compare: %j', (stages, warns) => {
+  const steps = [
+    { id: 'install', reported: {} },
+    ...stages.map((stage) => ({ id: 'site.data', stage, warning: true })),
+  ];
+  const site = aSite({ outcome: 'done', steps });
+  expect(/warnings/.test(siteText({ kind: 'done', data: {} }, site, 'en').text)).toBe(warns);
+  expect(/noted points/.test(siteOutcomeText('done', site, { locale: 'en', timeZone: 'UTC' }).text)).toBe(
+    warns,
+  );
 });

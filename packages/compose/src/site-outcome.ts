@@ -1,24 +1,23 @@
-/** Emails to a customer about the outcome of an upgrade at one of its sites. */
+/** Emails to a customer about the outcome of an upgrade at one of its sites. Tables, accounts and checks are named only in the report. */
 
-import { type Loss, losesData } from '@perennial/domain/upgrade/loss/rules';
-import { lossLines } from '@perennial/domain/upgrade/loss/text';
+import { fileCount, type Loss, losesData, type TableLoss } from '@perennial/domain/upgrade/loss/rules';
 import type { SafetyCopy } from '@perennial/domain/upgrade/safety-copy/rules';
 import {
+  dataCheck,
   hasReports,
   isBackOnOldVersion,
   type SiteEvent,
   type SiteUpgrade,
 } from '@perennial/domain/upgrade/site/rules';
-import { openHold, releaseCheck } from '@perennial/domain/upgrade/writer-hold/rules';
+import { releaseCheck, type Writer, type WriterHold } from '@perennial/domain/upgrade/writer-hold/rules';
 import { mailMessages } from '@perennial/messages/mail';
-import { manualStepMessages } from '@perennial/messages/manual-step';
 import { english, textsOf } from '@perennial/messages/message';
 import { findingIn } from '@perennial/messages/stored/finding';
 import type { Locale } from '@perennial/messages/translate';
 import { formatInstant } from './format.ts';
 import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';
-import { hasFindings, holdParagraph, notableHolds } from './site-warnings.ts';
+import { hasFindings, notableHolds } from './site-warnings.ts';
 
 type Outcome = 'done' | 'rolled-back' | 'failed' | 'postponed' | 'offline' | 'writers-held' | 'kept';
 type Reader = { locale: Locale; timeZone: string };
@@ -44,60 +43,93 @@ export const finalLossOf = ({ outcome, rollback }: SiteUpgrade): Loss | undefine
     ? rollback.loss
     : undefined;
 
-const plainCodes = ['coverage.later', 'coverage.laterUnknown', 'site.lossAfterRelease', 'manual.lossUnknown'];
+/** A lower bound where the database cannot count exactly. */
+const lostRecords = ({ counts, written, before, now }: TableLoss): number =>
+  Math.max(counts ? counts.added + counts.changed + counts.deleted : 0, written ?? 0, Math.abs(now - before));
 
 const lossParagraph = (loss: Loss, { locale, timeZone }: Reader): string => {
   const t = mailMessages(locale);
-  // Other lines of these two lists can quote a step's output.
-  const plain = textsOf(loss.unknown, loss.messages).filter(({ messageCode }) =>
-    plainCodes.includes(messageCode ?? ''),
-  );
-  const counted = [...lossLines({ ...loss, unknown: [], warnings: [] }), ...plain];
+  const unknown = textsOf(loss.unknown, loss.messages);
+  const later = unknown.filter(({ messageCode }) => messageCode?.startsWith('coverage.later'));
+  const records = loss.tables.reduce((sum, table) => sum + lostRecords(table), 0);
+  const files = loss.files ? fileCount(loss.files) : 0;
+  const period = { from: formatInstant(loss.since, timeZone), to: formatInstant(loss.countedAt, timeZone) };
+  const isCounted = records + files > 0;
   return lines(
-    t(
-      plain.some(({ messageCode }) => messageCode === 'manual.lossUnknown')
-        ? 'outcome.lossUncounted'
-        : 'outcome.loss',
-      {
-        from: formatInstant(loss.since, timeZone),
-        to: formatInstant(loss.countedAt, timeZone),
-      },
-    ),
-    ...counted.map((line) => `- ${findingIn(locale, line)}`),
-    loss.unknown.length > plain.length && t('outcome.lossUnknown'),
+    t(isCounted ? 'outcome.loss' : 'outcome.lossUncounted', period),
+    records > 0 && t('outcome.lostRecords', { count: records }),
+    files > 0 && t('outcome.lostFiles', { count: files }),
+    loss.addedOnly && t('outcome.lossAddedOnly'),
+    isCounted && unknown.length > later.length && t('outcome.lossUnknown'),
+    ...later.map((text) => findingIn(locale, text)),
+    t('outcome.enterAgain'),
   );
 };
 
-const copyParagraph = (
-  { at, location, caveats, messages }: SafetyCopy,
-  { locale, timeZone }: Reader,
-): string => {
+/** The caveats after `copy.holdsChanges` say what the copy holds, not what it lacks. */
+const copyLine = ({ at, location, caveats }: SafetyCopy, { locale, timeZone }: Reader): string => {
   const t = mailMessages(locale);
   if (location === undefined) return t('outcome.noCopy');
-  // This caveat ends with a step's output, and may have been stored without its code.
-  const notLoaded = english('copy.notLoaded', { detail: '' });
-  const notes = textsOf(caveats, messages).map((text) =>
-    text.message.startsWith(notLoaded) ? t('outcome.copyNotLoaded') : findingIn(locale, text),
+  const hasGaps = caveats.length > 0 && caveats[0] !== english('copy.holdsChanges');
+  return lines(
+    t('outcome.copy', { at: formatInstant(at, timeZone) }),
+    hasGaps && t('outcome.copyIncomplete'),
   );
-  return lines(t('outcome.copy', { at: formatInstant(at, timeZone) }), ...notes.map((note) => `- ${note}`));
 };
 
-const statusParagraph = (outcome: Outcome, record: SiteUpgrade, { locale, timeZone }: Reader): string => {
+/** Earlier attempts had their own mails. A rollback may also discard what was sent in the period before it. */
+const interfacesParagraph = (record: SiteUpgrade, { locale, timeZone }: Reader): string => {
   const t = mailMessages(locale);
-  const { upgrade: no, from, to, rollback, downSince, downtimeMs } = record;
-  const seconds = Math.round(downtimeMs / 1_000);
+  const since = record.stages[0]?.startedAt ?? 0;
+  const holds = notableHolds(record).filter(({ to }) => to === undefined || to >= since);
+  const has = ({ writers }: WriterHold, state: Writer['state']): boolean =>
+    writers.some((one) => one.state === state);
+  const periods = holds.filter((hold) => has(hold, 'held') || record.rollback);
+  return lines(
+    ...periods.map(({ from, to }) =>
+      to === undefined
+        ? t('outcome.resendLater', { from: formatInstant(from, timeZone) })
+        : t('outcome.resend', { from: formatInstant(from, timeZone), to: formatInstant(to, timeZone) }),
+    ),
+    holds.some((hold) => has(hold, 'gone')) && t('outcome.checkInterfaces'),
+  );
+};
+
+const causeOf = ({ rollback, steps }: SiteUpgrade): string => {
+  if (rollback?.cause !== 'gate') return rollback?.cause ?? 'other';
+  const failed = steps.findLast(
+    ({ stage, verdict, accepted }) => stage !== 'rollback' && verdict === 'failed' && !accepted,
+  );
+  if (failed?.id === dataCheck) return 'data';
+  return failed?.stage === 'verify' || failed?.stage === 'soak' ? 'check' : 'other';
+};
+
+const statusParagraph = (outcome: Outcome, record: SiteUpgrade, reader: Reader): string => {
+  const t = mailMessages(reader.locale);
+  const { from, rollback, downSince } = record;
   const isBack = outcome === 'rolled-back' || outcome === 'postponed';
   return lines(
-    t('outcome.upgrade', { no, from, to }),
-    outcome === 'rolled-back' && rollback && t('outcome.cause', { cause: rollback.cause }),
+    outcome === 'rolled-back' && t('outcome.cause', { cause: causeOf(record) }),
+    outcome === 'offline' && t('outcome.takesLonger'),
     outcome === 'failed' &&
       (isBackOnOldVersion(record) ? t('site.version', { version: from }) : t('outcome.versionUnknown')),
-    hasReports(record) && manualStepMessages(locale)('byPeople'),
+    downSince !== undefined && t('outcome.downSince', { at: formatInstant(downSince, reader.timeZone) }),
+    t(outcome === 'offline' || outcome === 'failed' ? 'outcome.wait' : 'outcome.carryOn'),
     outcome === 'done' && hasFindings(record) && t('outcome.findings'),
     isBack && rollback?.verdict !== 'passed' && t('outcome.unverified'),
-    downSince === undefined
-      ? t('outcome.downtime', { minutes: Math.floor(seconds / 60), seconds: seconds % 60 })
-      : t('outcome.downSince', { at: formatInstant(downSince, timeZone) }),
+    isBack && t(outcome === 'postponed' ? 'outcome.nextWindow' : 'outcome.nextAttempt'),
+  );
+};
+
+const factsParagraph = (record: SiteUpgrade, { locale }: Reader): string => {
+  const t = mailMessages(locale);
+  const { upgrade: no, from, to, downSince, downtimeMs } = record;
+  const seconds = Math.round(downtimeMs / 1_000);
+  return lines(
+    t('outcome.upgrade', { no, from, to }),
+    downSince === undefined &&
+      t('outcome.downtime', { minutes: Math.floor(seconds / 60), seconds: seconds % 60 }),
+    hasReports(record) && t('outcome.byHand'),
   );
 };
 
@@ -105,7 +137,6 @@ export const siteOutcomeText = (outcome: Outcome, record: SiteUpgrade, reader: R
   const t = mailMessages(reader.locale);
   const { site, from, to, rollback, safetyCopies = [] } = record;
   const loss = finalLossOf(record);
-  const holds = notableHolds(record);
   const copies =
     rollback && outcome !== 'done' ? safetyCopies.filter(({ at }) => at >= rollback.calledAt) : [];
   const headline = t(`outcome.${outcome}`, { site, from, to });
@@ -115,12 +146,9 @@ export const siteOutcomeText = (outcome: Outcome, record: SiteUpgrade, reader: R
     subject,
     statusParagraph(outcome, record, reader),
     loss && lossParagraph(loss, reader),
-    ...copies.map((copy) => copyParagraph(copy, reader)),
-    ...holds.map((hold) => holdParagraph(hold, reader.locale, reader.timeZone)),
-    lines(
-      holds.length > 1 && t('outcome.resendOnce'),
-      openHold({ writerHolds: holds }) && t('outcome.resendLater'),
-    ),
+    interfacesParagraph(record, reader),
+    lines(...copies.map((copy) => copyLine(copy, reader))),
+    factsParagraph(record, reader),
   ];
   return { subject, text: `${paragraphs.filter(Boolean).join('\n\n')}\n` };
 };

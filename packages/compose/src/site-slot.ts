@@ -18,9 +18,8 @@ export const siteSlotText = (
   const at = startsAt === undefined ? t('slot.nextWindow') : formatDeadline(startsAt, timeZone, locale);
   const subject = t(`slot.${cause}`, { site, at });
   const body = lines(
-    t('outcome.upgrade', { no, from, to }),
     downtimeMs === undefined ? t('slot.offline') : t('slot.downtime', { minutes: downtimeMs / 60_000 }),
     t('slot.todo'),
   );
-  return { subject, text: `${subject}\n\n${body}\n` };
+  return { subject, text: `${subject}\n\n${body}\n\n${t('outcome.upgrade', { no, from, to })}\n` };
 };

@@ -1,6 +1,6 @@
 /** What the result mails to staff and to the customer both mention. */
 
-import { dataCheck, type SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { dataCheck, hasReports, type SiteUpgrade, type StepRun } from '@perennial/domain/upgrade/site/rules';
 import type { Writer, WriterHold } from '@perennial/domain/upgrade/writer-hold/rules';
 import { holdText } from '@perennial/domain/upgrade/writer-hold/text';
 import type { Locale } from '@perennial/messages/translate';
@@ -27,6 +27,16 @@ export const holdParagraph = (hold: WriterHold, locale: Locale, timeZone: string
   return lines(period, ...details);
 };
 
+/** Where people do the work and there is no data to read, the missing comparison was signed for and is no warning. */
+export const warnedSteps = ({ steps }: SiteUpgrade): StepRun[] => {
+  const hasNoData =
+    hasReports({ steps }) &&
+    steps.some(({ id, stage, warning }) => id === dataCheck && stage === 'drain' && warning);
+  return steps.filter(
+    ({ id, warning, accepted }) => accepted || (warning && !(hasNoData && id === dataCheck)),
+  );
+};
+
 export const hasFindings = (record: SiteUpgrade): boolean =>
-  record.steps.some(({ id, accepted, warning }) => accepted || (warning && id === dataCheck)) ||
+  warnedSteps(record).some(({ id, accepted }) => accepted || id === dataCheck) ||
   notableHolds(record).some(({ writers }) => writers.some(({ state }) => state === 'gone'));

@@ -25,7 +25,7 @@ import { formatInstant } from './format.ts';
 import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';
 import { finalLossOf } from './site-outcome.ts';
-import { hasFindings, holdParagraph, notableHolds } from './site-warnings.ts';
+import { hasFindings, holdParagraph, notableHolds, warnedSteps } from './site-warnings.ts';
 
 const runCodes = {
   'blocked': 'run.blocked',
@@ -168,10 +168,10 @@ const copiesText = (
 };
 
 const resultDetails = ({ kind }: SiteEvent, record: SiteUpgrade, locale: Locale): string | false => {
-  const { outcome, from, steps, rollback, safetyCopies = [] } = record;
+  const { outcome, from, rollback, safetyCopies = [] } = record;
   if (kind !== outcome) return false;
   const t = mailMessages(locale);
-  const warned = new Set(steps.filter(({ warning, accepted }) => warning || accepted).map(({ id }) => id));
+  const warned = new Set(warnedSteps(record).map(({ id }) => id));
   const loss = finalLossOf(record);
   const caveats = safetyCopies
     .filter(({ at }) => kind !== 'done' && rollback && at >= rollback.calledAt)

@@ -54,23 +54,22 @@ export const run = {
   'outcome.withLoss': '{headline}, and data was discarded',
   'outcome.upgrade': 'Upgrade {no}: version {from} to {to}',
   'outcome.cause':
-    '{cause, select, person {The rollback was requested by our service team.} window {The upgrade did not finish within the maintenance window.} other {A step or a check of the upgrade did not pass.}}',
+    '{cause, select, person {Our service team decided to return to the previous version.} window {The upgrade did not finish within the maintenance window.} data {The upgrade changed data in a way that was not planned, so we undid it.} check {The new version did not pass our checks, so we undid the upgrade.} other {The installation could not be completed, so we undid it.}}',
   'outcome.versionUnknown': 'Its current version is not confirmed.',
-  'outcome.findings': 'Some checks ended with warnings or accepted findings. Ask us for the upgrade report.',
+  'outcome.findings':
+    'Our checks noted points that did not stop the upgrade. Ask us for the upgrade report if you want the details.',
   'outcome.unverified':
-    'The rollback is not verified: a check failed or could not be completed. Please check your data.',
-  'outcome.downtime': 'Total downtime of this upgrade, including rollbacks: {minutes} min {seconds} s',
+    'We could not confirm that all data is as it was before. Please check your most recent entries first.',
+  'outcome.downtime': 'Total downtime: {minutes} min {seconds} s',
   'outcome.downSince': 'Users have been offline since {at}.',
-  'outcome.resendLater': 'Wait until the hold has ended before you resend anything.',
-  'outcome.resendOnce': 'If you have already resent the messages of a period, do not send them again.',
-  'outcome.loss':
-    'The rollback discards these changes, made from {from} to {to}. This is the final count, and includes any writes after the signatures were requested:',
+  'outcome.resendLater':
+    'Data that other systems have sent since {from} may not be saved. Please wait to hear from us before you resend it.',
+  'outcome.loss': 'The rollback discards changes made from {from} to {to}:',
   'outcome.lossUnknown': 'Not everything could be counted exactly, so the loss may differ.',
   'outcome.copy':
     'A copy of the data as of {at}, before the rollback, was saved. Contact us to recover records from it.',
   'outcome.noCopy':
     'No usable copy of the data from before the rollback is confirmed. Ask us what can be recovered.',
-  'outcome.copyNotLoaded': 'The test restore of this copy failed.',
   'site.copies': 'The data that it replaced, with any writes since the upgrade began, is in: {locations}',
   'site.failed': '{site} requires manual recovery.',
   'site.blockedOffline': 'Users of {site} are offline, and action is required in the stage "{stage}".',
@@ -89,7 +88,7 @@ export const run = {
   'site.rolledBackWithLoss': '{site} was rolled back, and users’ writes were discarded.\nBackup: {backup}',
   'site.rolledBackUnverified': '{site} was rolled back, but its data is not verified.',
   'upgrade.closedInPart': 'The upgrade has ended with {done} of {total} sites upgraded.',
-  'outcome.lossUncounted': 'The rollback affects what was entered from {from} to {to}:',
+  'outcome.lossUncounted': 'Changes made from {from} to {to} may be lost. We could not count them.',
   'slot.postponed': 'The upgrade of {site} has been moved to {at}',
   'slot.retried': 'A new attempt to upgrade {site} is scheduled for {at}',
   'slot.nextWindow': 'its next maintenance window',
@@ -98,4 +97,22 @@ export const run = {
   'slot.offline': 'Work starts no earlier than that. The system will be offline during the upgrade.',
   'slot.todo':
     'Please ask your users to save their work and sign out beforehand. If the time does not suit you, contact us.',
+  'outcome.resend':
+    'Data that other systems sent from {from} to {to} may not have been saved, and scheduled jobs may not have run. Please check, and repeat only what is missing.',
+  'outcome.checkInterfaces':
+    'An interface or scheduled job may no longer work with this version. Please try yours, and tell us if one fails.',
+  'outcome.lostRecords': '- Records: at least {count}',
+  'outcome.lostFiles': '- Files: {count}',
+  'outcome.lossAddedOnly':
+    'This affects only what was entered in the new version’s additional fields and functions.',
+  'outcome.enterAgain':
+    'Please check the work done since the upgrade, and enter what is missing again. The upgrade report has the details.',
+  'outcome.copyIncomplete': 'That copy may be incomplete.',
+  'outcome.takesLonger': 'The work is taking longer than planned.',
+  'outcome.wait': 'Please do not use the system until we tell you that it is ready.',
+  'outcome.carryOn': 'You can use the system again.',
+  'outcome.nextWindow':
+    'We plan to try again in the next maintenance window, when the system will be offline again.',
+  'outcome.nextAttempt': 'We will notify you before another attempt.',
+  'outcome.byHand': 'Some or all of the steps were done and checked by hand.',
 } as const;
