@@ -56,9 +56,10 @@ const textIn = (
   }
   // A person types the reason of a site's rollback only if the cause is `person`.
   const isAutomatic =
-    (parent === 'rollback' || parent === 'heldRollback') &&
     field === 'reason' &&
-    'cause' in owner &&
+    (parent === 'attempts'
+      ? 'downtimeMs' in owner
+      : (parent === 'rollback' || parent === 'heldRollback') && 'cause' in owner) &&
     owner.cause !== 'person';
   if (
     isAutomatic ||

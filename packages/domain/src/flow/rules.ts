@@ -47,6 +47,8 @@ export type Blocker = Coded<'reason'> & {
   verdict?: Exclude<Verdict, 'passed'>;
   since: number;
   waivable: boolean;
+  /** Of a site: the step may have changed data, so only `runAgain` repeats it. */
+  mayHaveRun?: true;
 };
 
 export type GateApproval<G extends string> = {

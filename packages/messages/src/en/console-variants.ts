@@ -112,4 +112,6 @@ export const consoleVariants = {
   'ticketImport.valueIgnored': '"{value}" is not a known {field} ({allowed}), so the default is used.',
   'ticketImport.noState': 'The ticket has no state and no closing time. Add one.',
   'ticketImport.shortYear': '"{text}" has a two-digit year. Write all four digits.',
+  'upgrade.site.mayHaveRun':
+    'An installation or migration may already have changed data at this site. Roll the site back first. If you have restored it by hand, retry with "Run the step again".',
 } as const;

@@ -97,4 +97,6 @@ export const consoleVariants = {
   'ticketImport.valueIgnored': '无法识别 {field} 的取值“{value}”（可选：{allowed}），已使用默认值。',
   'ticketImport.noState': '该工单没有状态，也没有关闭时间，请至少填写一项。',
   'ticketImport.shortYear': '“{text}”的年份只有两位，请写成四位。',
+  'upgrade.site.mayHaveRun':
+    '安装或迁移步骤可能已改动该站点的数据，请先回退。如已手工恢复，请在重试时勾选“再次执行该步骤”。',
 } satisfies Translation<typeof en>;

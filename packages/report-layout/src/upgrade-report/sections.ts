@@ -12,6 +12,7 @@ import { writerHoldMessages } from '@perennial/messages/writer-hold';
 import type { Block, Cell, Section } from '../page/model.ts';
 import { emptyText, inAppendix, tableOr } from '../page/sections.ts';
 import { signaturesSection } from '../page/signatures.ts';
+import { attemptSections } from './attempts.ts';
 import type { UpgradeFormatter } from './format.ts';
 import { manualSections } from './manual.ts';
 
@@ -26,25 +27,28 @@ const sitesTable = (sites: readonly ReportedSite[], empty: string, fmt: UpgradeF
       { title: u('checks') },
       { title: u('downtime'), align: 'end' },
     ],
-    rows: sites.map(({ site, state, version, verdicts, downtimeMs, downSince, rollback, manual }) => [
-      fmt.site(site),
-      {
-        ...fmt.state('siteState', state),
-        note:
-          rollback &&
-          explain(deliveryMessages(lang), findingIn(lang, fromField('reason', rollback), 'console')),
-      },
-      version && manual?.isVersionReported
-        ? { text: version, note: m('reportedVersion') }
-        : (version ?? u('unknown')),
-      {
-        text: Object.entries(verdicts)
-          .flatMap(([verdict, count]) => (count > 0 ? `${fmt.name('verdict', verdict)} ${count}` : []))
-          .join(' · '),
-        note: manual && m('counts', { measured: manual.measured, reported: manual.reported }),
-      },
-      downSince === undefined ? fmt.span(downtimeMs) : u('stillDown', { time: fmt.at(downSince) }),
-    ]),
+    rows: sites.map(
+      ({ site, state, version, verdicts, downtimeMs, downSince, rollback, manual, wave, attempts = [] }) => [
+        fmt.site(site),
+        {
+          ...fmt.state('siteState', state),
+          note:
+            rollback && (wave === 0 || attempts.length === 0)
+              ? explain(deliveryMessages(lang), findingIn(lang, fromField('reason', rollback), 'console'))
+              : undefined,
+        },
+        version && manual?.isVersionReported
+          ? { text: version, note: m('reportedVersion') }
+          : (version ?? u('unknown')),
+        {
+          text: Object.entries(verdicts)
+            .flatMap(([verdict, count]) => (count > 0 ? `${fmt.name('verdict', verdict)} ${count}` : []))
+            .join(' · '),
+          note: manual && m('counts', { measured: manual.measured, reported: manual.reported }),
+        },
+        downSince === undefined ? fmt.span(downtimeMs) : u('stillDown', { time: fmt.at(downSince) }),
+      ],
+    ),
   });
 };
 
@@ -120,6 +124,7 @@ export const upgradeSections = (report: UpgradeReport, fmt: UpgradeFormatter): S
   });
   return [
     { title: u('sites'), blocks: [sitesTable(reported, u('noSites'), fmt)] },
+    ...attemptSections(reported, fmt),
     { title: t('rehearsal'), blocks: [sitesTable(rehearsal ? [rehearsal] : [], u('noRehearsal'), fmt)] },
     ...manualSections(reported, fmt),
     bySite(u('losses'), discarded, u('noLosses')),

@@ -1,6 +1,7 @@
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { FixedCoverage } from '@perennial/domain/site-survey/model';
 import type { DataReading, ReadingName } from '@perennial/domain/upgrade/data/reading';
+import type { PastEvent } from '@perennial/domain/upgrade/report/attempts';
 import type { SiteEvent, SiteEvidence, SiteState, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import type { Text } from '@perennial/messages/plain';
 import type { Page } from '../core/page.ts';
@@ -68,6 +69,8 @@ export interface SiteUpgradeRepository {
   noteEvidence(of: SiteOf, evidence: SiteEvidence): Promise<void>;
   /** Scope-free. The full text of a report's evidence, which `flush` uses if the workflow accepts that command. */
   stageDetails(of: SiteOf, commandId: string, details: Text): Promise<void>;
+  /** From the audit trail, oldest first. The caller must check read access to the site. */
+  events(of: SiteOf): Promise<PastEvent[]>;
   /** Oldest first. The caller must check read access to the site. */
   evidence(of: SiteOf, what?: string): Promise<SiteEvidence[]>;
 }

@@ -13,6 +13,7 @@ import { readPlan } from '../flow/plans.ts';
 import { numberAllocator } from '../ticket/number.ts';
 import { upgradePlans } from '../upgrade/plans.ts';
 import { claimSite } from './claim.ts';
+import { readEvents } from './events.ts';
 import { noteEvidence, readEvidence } from './evidence.ts';
 import { invariantRows } from './invariant-rows.ts';
 import { affectedAt, mayNeedEntry, type Numbered, noteChange } from './note-change.ts';
@@ -100,6 +101,7 @@ export const siteUpgradeRepository = (store: StoreContext, meter: Meter): SiteUp
     },
     stageDetails: stageDetails(store),
     noteEvidence: noteEvidence(store),
+    events: readEvents(store),
     evidence: readEvidence(store),
   };
 };

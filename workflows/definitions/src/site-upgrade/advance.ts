@@ -13,6 +13,7 @@ import { scheduleCopy } from './safety-copy.ts';
 import type { WorkflowState } from './state.ts';
 import { openTask, updateTasks } from './task.ts';
 import { isRecheckingWindow, limitOf, requestWindow, windowNeededMs } from './time.ts';
+import { blockRepeat } from './unknown-result.ts';
 import { beginHold, holdAgain, releaseIfIdle, startRelease } from './writer-hold.ts';
 
 /** Window overruns after which the site is blocked for a person. */
@@ -155,6 +156,7 @@ const step = (draft: Draft): boolean => {
   endDowntime(draft, action);
   if (record.heldRollback) return false;
   if (!(action && isDown(action)) && startRelease(draft)) return false;
+  if (blockRepeat(draft)) return false;
   if (!action) {
     finishActions(draft);
     return true;

@@ -10,6 +10,7 @@ import { countLoss } from './actions.ts';
 import { isUntouched } from './checkpoint.ts';
 import { awaitsFirstCopy } from './safety-copy.ts';
 import type { WorkflowState } from './state.ts';
+import { wouldRepeat } from './unknown-result.ts';
 
 const isPerson = ({ kind }: Actor): boolean => kind === 'person' || kind === 'customer';
 
@@ -100,7 +101,7 @@ export const refusalOf = (state: WorkflowState, command: SiteCommand): SiteRefus
     case 'postpone':
       return ofPostpone(state);
     case 'retry':
-      return ofRetry(state);
+      return ofRetry(state) ?? (wouldRepeat(state) && !command.body.runAgain ? 'step.mayHaveRun' : undefined);
     case 'rollback':
       return ofRollback(state, actor);
     case 'accept': {

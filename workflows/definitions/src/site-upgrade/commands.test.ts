@@ -17,6 +17,7 @@ const bodies: SiteCommandBodies = {
   'keep': { reason: 'repaired' },
   'rollback': { reason: 'prices are wrong' },
   'accept': { finding: 'verify', reason: 'by hand' },
+  'postpone': { startsAt: 0 },
   'extend-window': { until: 0, reason: 'agreed' },
 };
 
@@ -85,6 +86,13 @@ const cases: [SiteRefusal, () => SiteDriver, SiteCommandName, Actor?][] = [
   ['site.soaking', () => until('undo drain'), 'skip'],
   ['site.over', left, 'skip'],
   ['site.over', done, 'extend-window'],
+  ['site.rehearsal', () => play({ site: { wave: 0 } }), 'postpone'],
+  ['site.postponed', () => play({ site: { state: 'waiting', postponedTo: 1 } }), 'extend-window'],
+  [
+    'step.mayHaveRun',
+    () => play({ site: { state: 'failed', outcome: 'failed', begun: ['schema'] } }),
+    'retry',
+  ],
   ['blocker.none', () => until('run backup'), 'retry'],
   ['plan.unsigned', refusedBy('plan.unsigned'), 'retry'],
   ['plan.leftOut', refusedBy('plan.leftOut'), 'retry'],

@@ -71,6 +71,7 @@ const retry = (
   state.partly = false;
   state.overran = 0;
   const isOver = record.outcome !== undefined;
+  if (isOver || runAgain) state.mayRunAgain = runAgain;
   if (isOver) {
     if (record.outcome === 'failed') state.isUnrepaired = true;
     delete record.outcome;

@@ -120,6 +120,7 @@ test.each(plans)('no end without its proof, no order given twice, nobody left ou
               'release-writers': { reason: 'x' },
               'rollback': { reason: 'x', now: asks },
               'accept': { finding: game.record().blockers[0]?.finding ?? '', reason: 'x' },
+              'postpone': { startsAt: game.now() + 60 * minute },
               'extend-window': { until: game.now() + 60 * minute, reason: 'x' },
             }[one.say],
           );

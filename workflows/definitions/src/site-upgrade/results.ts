@@ -107,6 +107,8 @@ const blockOn = (draft: Draft, action: Action, open: readonly SiteResult[]): voi
       ...(verdict === 'passed' ? {} : { verdict }),
       ...asReason(result),
       waivable: isWaivable(action) && !isBinding,
+      ...(mustNotRepeat(draft.state, action) &&
+        (verdict === 'inconclusive' || action.does === 'run') && { mayHaveRun: true }),
     });
 };
 

@@ -70,6 +70,8 @@ export type WorkflowState = SiteCheckpoint & {
   overran: number;
   /** Approvals to open, and signals to send to them. */
   gate?: Pick<Gated<string>, 'asking' | 'tell'>;
+  /** A person has chosen to repeat the steps of a failed site without a rollback. */
+  mayRunAgain?: boolean;
   /** Its last rollback was withdrawn. */
   kept?: true;
   /** The attempt in which other writers were last held. */

@@ -55,3 +55,41 @@ test('a step that can be repeated gets a new key', () => {
   game.run();
   expect(attemptsOf(game, 'run backup')).toEqual([1, 2]);
 });
+
+const failedAt = (name) => {
+  const game = blockedAt(name);
+  game.say('skip', { reason: 'we will repair it by hand' });
+  expect(game.record().outcome).toBe('failed');
+  return game;
+};
+
+test.each([
+  ['a rollback', 'rollback', { reason: 'start afresh' }],
+  ['an explicit choice', 'retry', { runAgain: true }],
+])('a failed site repeats its migration only after %s', (_, name, body) => {
+  const game = failedAt('run schema');
+  expect(game.say('retry', {})).toBe('step.mayHaveRun');
+  game.say(name, body);
+  game.run();
+  game.say('retry', {});
+  game.run();
+  expect([game.record().outcome, attemptsOf(game, 'run schema').length]).toEqual(['done', 2]);
+});
+
+test('a site that failed before any installation is simply retried', () => {
+  const game = failedAt('run snapshot');
+  game.say('retry', {});
+  game.run();
+  expect(game.record().outcome).toBe('done');
+});
+
+test('a failed site that its parent restarts waits for the same choice', () => {
+  const game = failedAt('run schema');
+  game.order({ name: 'again' });
+  game.run();
+  expect(game.record().blockers).toMatchObject([{ step: 'run schema', mayHaveRun: true }]);
+  expect(game.say('retry', {})).toBe('step.mayHaveRun');
+  game.say('retry', { runAgain: true });
+  game.run();
+  expect(game.record().outcome).toBe('done');
+});

@@ -75,8 +75,13 @@ const watchingDowntime = (state: WorkflowState): WorkflowState =>
     ? state
     : { ...state, terms: { ...state.terms, watchesDowntime: true } };
 
+const guardingRepeats = (state: WorkflowState): WorkflowState =>
+  state.terms.guardsRepeats || !patched('guard-repeats')
+    ? state
+    : { ...state, terms: { ...state.terms, guardsRepeats: true } };
+
 const withPatches = (state: WorkflowState): WorkflowState =>
-  watchingDowntime(endingByVersion(withSafetyCopy(guarded(state))));
+  guardingRepeats(watchingDowntime(endingByVersion(withSafetyCopy(guarded(state)))));
 
 export const siteUpgrade = (input: SiteUpgradeInput, ...parts: Part[]): Promise<SiteUpgradeResult> => {
   const outside = CancellationScope.current();

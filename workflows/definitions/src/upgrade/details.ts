@@ -58,7 +58,16 @@ const blockerTexts = (w: DetailsWriter, { blockers }: UpgradeRecord): string[] =
     return w.labelled(name, w.finding(reason));
   });
 
-/** The next wave, or else the next phase. */
+const postponedText = ({ t, time, list }: DetailsWriter, record: UpgradeRecord): string =>
+  list(
+    record.waves.flatMap(({ postponed = [] }) =>
+      postponed.map(({ site, startsAt }) =>
+        t(`${site} 已改期至 ${time(startsAt)}`, `${site} is postponed to ${time(startsAt)}`),
+      ),
+    ),
+  );
+
+/** The next wave, or else the postponed sites, or else the next phase. */
 const nextText = (w: DetailsWriter, record: UpgradeRecord): string | undefined => {
   const { t, time } = w;
   const { phase, waves: all, noticeUntil, outcome, abort, rollback: requested } = record;
@@ -66,13 +75,15 @@ const nextText = (w: DetailsWriter, record: UpgradeRecord): string | undefined =
   const upcoming = all.find((wave) => wave.state === 'planned');
   if (!upcoming || (phase !== 'notice' && phase !== 'rollout')) {
     const following = upgradePhases[upgradePhases.indexOf(phase) + 1];
-    return following && w.name('upgradePhase', following);
+    if (record.staging === 'following') return t('升级预演站点', 'upgrade of the staging site');
+    return postponedText(w, record) || (following && w.name('upgradePhase', following));
   }
   const from = phase === 'notice' ? noticeUntil : all.find((wave) => wave.state === 'soaking')?.soakUntil;
   const { number, name, sites } = upcoming;
   return w.list([
     t(`第 ${number} 批 ${name}（${sites.total} 个站点）`, `wave ${number} ${name} (sites: ${sites.total})`),
     from !== undefined && t(`不早于 ${time(from)}`, `not before ${time(from)}`),
+    postponedText(w, record) || undefined,
   ]);
 };
 

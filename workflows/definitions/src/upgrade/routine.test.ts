@@ -1,6 +1,8 @@
 /** Postponed sites, and the staging site that follows the rollout. */
+
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { expect, test } from 'vitest';
+import { detailsOf } from './details.ts';
 import { playFleet } from './testing/fleet.ts';
 
 const day = 86_400_000;
@@ -53,6 +55,9 @@ test.each([
   fleet.sayTo('a', 'postpone', { startsAt: nextWeek });
   fleet.go(() => fleet.record().staging === 'ended');
   expect(fleet.record().waves[0].postponed).toEqual([{ site: 'a', startsAt: nextWeek }]);
+  expect(detailsOf(fleet.state(), fleet.now(), { locale: 'en', offsets: [[0, 0]] })).toContain(
+    'a is postponed to',
+  );
   fleet.sayTo('a', name, body);
   fleet.go();
   expect([fleet.record().outcome, fleet.siteOf('a').outcome]).toEqual(['closed', outcome]);

@@ -5,7 +5,6 @@ import { formatTime, joined, labelled, lines } from '@perennial/cli-kit/output/f
 import { awaitingApproval } from '@perennial/cli-kit/output/live';
 import type { HeldRollback, SiteBlocker, SiteProgress, SiteUpgrade, Upgrade } from '@perennial/client/client';
 import { oneLine } from '@perennial/domain/text/rules';
-import { hasUnknownResult } from '@perennial/domain/upgrade/site/rules';
 import { openHold } from '@perennial/domain/upgrade/writer-hold/rules';
 import { labelOrId } from '@perennial/messages/labels';
 import { manualStepMessages } from '@perennial/messages/manual-step';
@@ -82,10 +81,13 @@ export const siteBlockersText = (no: string, site: Site): string => {
       lines(problem(labelled(blockedSiteText(site), awaitedText(site))), remedy(`task ${target}`)),
     );
   if (site.blockers.length === 0) return lines(...problems);
-  const isUnchanged = site.stage === 'pre-flight' || site.stage === 'backup';
+  const begun = site.blockers.find(({ mayHaveRun }) => mayHaveRun);
+  const isUnchanged = !begun && (site.stage === 'pre-flight' || site.stage === 'backup');
   return lines(
     ...problems,
-    hasUnknownResult(site) ? remedy(`retry ${target}`, t('upgrade.remedy.askSite')) : retry(target),
+    begun
+      ? begun.verdict !== 'failed' && remedy(`retry ${target}`, t('upgrade.remedy.askSite'))
+      : retry(target),
     ...site.blockers.map((one) => accept(target, one)),
     'writerHolds' in site &&
       openHold(site) &&
@@ -94,7 +96,7 @@ export const siteBlockersText = (no: string, site: Site): string => {
     isUnchanged && remedy(`skip ${target}`, t('upgrade.remedy.skip')),
     // During a rollback, `retry` is what restores the old version.
     !isUnchanged && !isRollingBack(site) && remedy(`rollback ${target}`, t('upgrade.remedy.rollback')),
-    hasUnknownResult(site) && remedy(`retry ${target} --run-again`, t('upgrade.remedy.runAgain')),
+    begun && remedy(`retry ${target} --run-again`, t('upgrade.remedy.runAgain')),
   );
 };
 

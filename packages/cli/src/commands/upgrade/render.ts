@@ -28,6 +28,7 @@ import { isRollingBack } from '@perennial/domain/upgrade/site/rules';
 import { manualStepMessages } from '@perennial/messages/manual-step';
 import { withEmergencyMark, withPresetName } from '@perennial/messages/signers';
 import { componentsText } from '../release/render.ts';
+import { attemptsText } from './attempts.ts';
 import {
   awaitedText,
   awaitedWindow,
@@ -306,6 +307,7 @@ export const upgradeReportSheet = (report: UpgradeReport): string => {
         rollback: site.rollback && labelled(named('verdict', site.rollback.verdict), site.rollback.reason),
       })),
     ),
+    ...report.reported.map(attemptsText),
     lines(...report.reported.flatMap(comparisonLines)),
     ...[report.rehearsal ?? [], report.reported].flat().map(manualText),
   );

@@ -32,6 +32,7 @@ import {
   writtenSince,
 } from '../site/rules.ts';
 import type { WriterHold } from '../writer-hold/rules.ts';
+import type { Attempt } from './attempts.ts';
 
 export type ReportedSite = Pick<SiteUpgrade, 'site' | 'customer' | 'wave' | 'from' | 'to' | 'attempt'> & {
   state: SiteUpgrade['state'];
@@ -46,6 +47,8 @@ export type ReportedSite = Pick<SiteUpgrade, 'site' | 'customer' | 'wave' | 'fro
   coverage?: ReportedCoverage;
   /** Set if people reported results. The counts are of the latest results; `results` has every report. */
   manual?: { measured: number; reported: number; isVersionReported: boolean; results: ManualResult[] };
+  /** Oldest first. */
+  attempts?: Attempt[];
   /** Findings accepted as risks. */
   accepted: { id: string; by: string; reason: string }[];
   rollback?: Coded<'reason'> & { cause: RollbackCause; verdict?: Verdict; comparison?: Comparison };
@@ -219,6 +222,12 @@ const withDue = (clock: PhaseClock | undefined): { dueAt?: number } => {
   return due ? { dueAt: due.dueAt } : {};
 };
 
+/** Sites can be retried or rolled back after the last phase. */
+const endOf = ({ phases }: UpgradeRecord, sites: readonly SiteUpgrade[]): number | undefined => {
+  const closedAt = phases.at(-1)?.endedAt;
+  return closedAt && sites.reduce((at, { stages }) => Math.max(at, stages.at(-1)?.endedAt ?? at), closedAt);
+};
+
 /** `sites`: all of them; `signed`: the approvals the run names; `warnings`: of its plans. */
 export const upgradeReport = (
   record: UpgradeRecord,
@@ -231,7 +240,8 @@ export const upgradeReport = (
     ({ wave, site }) => wave === 0 && (!record.terms.rehearsalGate || site === record.terms.rehearsal),
   );
   const taken = sites.filter(({ wave }) => wave > 0);
-  const endedAt = outcome === undefined ? undefined : record.phases.at(-1)?.endedAt;
+  const isOver = outcome !== undefined && taken.every((site) => site.outcome || site.state === 'planned');
+  const endedAt = isOver ? endOf(record, taken) : undefined;
   return {
     no,
     title,
@@ -242,7 +252,7 @@ export const upgradeReport = (
     author,
     openedAt,
     sites: record.sites,
-    state: outcome ?? 'interim',
+    state: isOver ? outcome : 'interim',
     ...(endedAt === undefined ? {} : { endedAt }),
     ...(noticeUntil === undefined ? {} : { noticeUntil }),
     phases: record.phases.map((run) => ({

@@ -337,20 +337,6 @@ export const isSiteOver = ({ outcome }: Pick<SiteUpgrade, 'outcome'>): boolean =
 export const isRollingBack = ({ rollback }: { rollback?: { endedAt?: number | string } }): boolean =>
   rollback !== undefined && rollback.endedAt === undefined;
 
-/** Whether the site is blocked by an installation, a migration or an undo that may or may not have taken effect. */
-export const hasUnknownResult = ({
-  stage,
-  blockers,
-}: {
-  stage: SiteStage;
-  blockers: readonly Pick<Blocker, 'step' | 'verdict'>[];
-}): boolean =>
-  blockers.some(({ step, verdict }) => {
-    if (verdict !== 'inconclusive') return false;
-    if (step.startsWith('run ')) return stage === 'apply' || stage === 'migrate';
-    return step.startsWith('undo ') && !['undo stop', 'undo drain', 'undo snapshot'].includes(step);
-  });
-
 /** When users' writes began. */
 export const writtenSince = ({ reopenedAt, stages, openedAt }: SiteUpgrade): number =>
   reopenedAt ??

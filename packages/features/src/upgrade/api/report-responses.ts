@@ -4,6 +4,7 @@ import { riskClasses } from '@perennial/domain/change/rules';
 import { verdicts } from '@perennial/domain/migration/verdict/rules';
 import { meanings } from '@perennial/domain/signature/rules';
 import { mayChange } from '@perennial/domain/site-data/schema';
+import { attemptOutcomes } from '@perennial/domain/upgrade/report/attempts';
 import { upgradePhases } from '@perennial/domain/upgrade/run/phases/rules';
 import { rollbackCauses, siteStates } from '@perennial/domain/upgrade/site/rules';
 import {
@@ -54,6 +55,20 @@ export const siteOutcomeSchema = model('SiteOutcome', {
       results: z.array(manualResultSchema),
     })
     .optional(),
+  attempts: z
+    .array(
+      z.object({
+        startedAt: instant,
+        endedAt: instant.optional(),
+        outcome: z.enum(attemptOutcomes).optional(),
+        cause: z.enum(rollbackCauses).optional(),
+        ...reasonFields,
+        reason: z.string().optional(),
+        downtimeMs: z.number(),
+      }),
+    )
+    .optional()
+    .describe('Oldest first. A rollback after the site had ended is an entry of its own'),
   accepted: z.array(z.object({ id: z.string(), by: z.string(), reason: z.string() })),
   rollback: z
     .object({

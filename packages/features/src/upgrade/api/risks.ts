@@ -25,8 +25,8 @@ export const acceptedRisks = async (
   sites: readonly SiteUpgrade[],
 ): Promise<z.input<typeof riskSchema>[]> => {
   const own = await store.upgrades.accepted(record);
-  const atSites = sites.flatMap(({ site, steps }) =>
-    steps.flatMap(({ id: finding, accepted, ...step }) =>
+  const atSites = sites.flatMap(({ site, steps, rehearsed }) =>
+    [...(rehearsed?.steps ?? []), ...steps].flatMap(({ id: finding, accepted, ...step }) =>
       accepted
         ? {
             site,

@@ -22,6 +22,10 @@ export const siteBlockerSchema = model('SiteBlocker', {
   ...reasonFields,
   since: instant,
   waivable: z.boolean(),
+  mayHaveRun: z
+    .literal(true)
+    .optional()
+    .describe('The step may have changed data, so only `runAgain` repeats it'),
 });
 
 export const siteStallSchema = model('SiteStall', {

@@ -9,28 +9,15 @@ import {
   upgradeReport,
 } from '@perennial/domain/upgrade/report/report';
 import { dataCheck, hasReports, type SiteUpgrade, versionCheck } from '@perennial/domain/upgrade/site/rules';
-import { asEvidence, evidenceIn, msg } from '@perennial/messages/message';
+import { msg } from '@perennial/messages/message';
 import { inParallel } from '@perennial/service-kit/in-parallel';
 import { everyItem } from '@perennial/store/every-item';
-import type { SiteOf } from '@perennial/store/site-upgrade/port';
 import type { Store } from '../../store.ts';
 import { planOfSite } from '../tasks/view.ts';
+import { withHistory } from './history.ts';
 import { withRemovals } from './removals.ts';
 
 const sitesAtOnce = 10;
-
-/** The site's record has only the first lines, without the counts of the tables that changed. */
-const withWholeComparison = async (store: Store, of: SiteOf, site: ReportedSite): Promise<ReportedSite> => {
-  const { evidence = '', warning } = site.comparison ?? {};
-  if (!evidence.endsWith('…')) return site;
-  const results = (await store.siteUpgrades.evidence(of, 'compare')).flatMap((one) => one.results);
-  const whole = results.findLast(
-    (one) => one.id === dataCheck && one.evidence.startsWith(evidence.slice(0, -1)),
-  );
-  return whole
-    ? { ...site, comparison: { ...asEvidence(evidenceIn(whole)), ...(warning && { warning }) } }
-    : site;
-};
 
 const withManualResults = async (
   store: Store,
@@ -76,17 +63,25 @@ export const loadUpgradeReport = async (
   const records = new Map(sites.map((one) => [one.site, one]));
   const withManual = (one: ReportedSite): Promise<ReportedSite> =>
     withManualResults(store, records.get(one.site), one);
+  const withPast = async (one: ReportedSite): Promise<ReportedSite> => {
+    const own = records.get(one.site);
+    return own ? withHistory(store, own, one) : one;
+  };
   const reported = await inParallel(report.reported, sitesAtOnce, async (one) => {
     const of = { tenant: scope.tenant, upgrade: no, site: one.site };
     const fixed = await store.siteUpgrades.coverage.get(of);
-    const whole = await withWholeComparison(store, of, await withManual(one));
+    const whole = await withManual(await withPast(one));
     return fixed ? { ...whole, coverage: reportedCoverage(fixed.list, reader) } : whole;
   });
   const { rehearsal } = report;
   if (!rehearsal) return { ...report, reported };
-  const rehearsed = await withManual(rehearsal);
   // Notes and rows from another customer's staging site are not for this report's readers.
-  if (rehearsed.manual && reader === 'customer' && rehearsal.customer !== record.customer)
-    rehearsed.manual.results = [];
+  const isForeign = reader === 'customer' && rehearsal.customer !== record.customer;
+  const rehearsed = await withManual(isForeign ? rehearsal : await withPast(rehearsal));
+  if (report.staging && rehearsed.attempts)
+    report.staging.attempts = rehearsed.attempts.splice(
+      rehearsed.attempts.findLastIndex(({ cause }) => cause === 'rehearsed') + 1,
+    );
+  if (rehearsed.manual && isForeign) rehearsed.manual.results = [];
   return { ...report, reported, rehearsal: rehearsed };
 };

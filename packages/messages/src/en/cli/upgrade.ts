@@ -47,4 +47,7 @@ export const upgrade = {
   'upgrade.remedy.releaseWriters': 'let other accounts and jobs write meanwhile',
   'upgrade.postponedTo': 'postponed to {time}',
   'upgrade.staging': 'staging',
+  'upgrade.attempts': 'Attempts at {site}',
+  'upgrade.postponed': 'postponed',
+  'upgrade.offlineFor': 'downtime {time}',
 } as const;

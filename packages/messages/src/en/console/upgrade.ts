@@ -21,8 +21,7 @@ export const upgrade = {
   'upgradeForm.inWindow': 'Next maintenance window',
   'upgradeForm.now': 'Now',
   'upgradeForm.runAgain': 'Run the step again',
-  'upgradeForm.runAgainHint':
-    'It may already have changed data. Otherwise its result is read from the site, and nothing is repeated.',
+  'upgradeForm.runAgainHint': 'It may already have changed data, and is not repeated unless you choose this.',
   'upgrade.offline': 'Users are offline',
   'upgrade.sitesDone': '{done} of {all} sites upgraded',
   'upgradeForm.until': 'Extend until',

@@ -57,4 +57,6 @@ export const upgrade = {
   'invariantsOnly':
     'Covers the invariants only. The comparison of tables gave a warning; see the upgrade report.',
   'includesReports': 'Includes results that people reported.',
+  'attempts': 'Attempts',
+  'postponed': 'Postponed',
 } as const;

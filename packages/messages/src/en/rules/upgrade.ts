@@ -47,4 +47,6 @@ export const upgrade = {
     'The customer was told a later start. Postpone the site to an earlier time first.',
   'upgrade.laterWaveStopped':
     'The wave "{wave}" has stopped since this site was postponed. Check its failures, then retry or skip this site.',
+  'upgrade.site.mayHaveRun':
+    'An installation or migration may already have changed data at this site. Roll the site back first. If you have restored it by hand, retry with --run-again.',
 } as const;

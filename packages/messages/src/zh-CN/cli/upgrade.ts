@@ -47,4 +47,7 @@ export const upgrade = {
   'upgrade.remedy.releaseWriters': '先恢复其他账号和定时任务的写入',
   'upgrade.postponedTo': '已改期至 {time}',
   'upgrade.staging': '预演站点',
+  'upgrade.attempts': '{site} 的历次执行',
+  'upgrade.postponed': '已改期',
+  'upgrade.offlineFor': '停机 {time}',
 } satisfies Translation<typeof en>;

@@ -24,7 +24,7 @@ export const upgrade = {
   'upgradeForm.inWindow': '下一个维护窗口',
   'upgradeForm.now': '立即',
   'upgradeForm.runAgain': '再次执行该步骤',
-  'upgradeForm.runAgainHint': '它可能已修改过数据。不勾选时只从站点读取执行结果，不会重复执行。',
+  'upgradeForm.runAgainHint': '它可能已修改过数据。不勾选则不会重复执行。',
   'upgrade.offline': '以下站点正在停机',
   'upgrade.sitesDone': '已升级 {done} / {all} 个站点',
   'upgradeForm.until': '延长至',

@@ -53,4 +53,6 @@ export const upgrade = {
   'rollbackByHand': '无人操作后按方案的回退步骤执行，其中的人工步骤由操作人完成并报告。',
   'invariantsOnly': '仅涵盖一致性校验。数据表比对有警告，详见升级报告。',
   'includesReports': '含人工报告的结果。',
+  'attempts': '历次执行',
+  'postponed': '已改期',
 } satisfies Translation<typeof en>;

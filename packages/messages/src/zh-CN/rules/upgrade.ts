@@ -41,4 +41,6 @@ export const upgrade = {
   'upgrade.site.rehearsal': '演练站点不能改期，请改为暂停升级。',
   'upgrade.site.postponed': '已通知客户改期，请先将该站点改到更早的时间。',
   'upgrade.laterWaveStopped': '该站点改期后，批次“{wave}”因故障停止。请先查明原因，再重试或跳过该站点。',
+  'upgrade.site.mayHaveRun':
+    '安装或迁移步骤可能已改动该站点的数据，请先回退。如已手工恢复，请加 --run-again 重试。',
 } satisfies Translation<typeof en>;

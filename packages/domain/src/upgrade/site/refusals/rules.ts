@@ -17,6 +17,7 @@ export const siteRefusals = {
   'site.over': msg('upgrade.site.over'),
   'site.rehearsal': msg('upgrade.site.rehearsal'),
   'site.postponed': msg('upgrade.site.postponed'),
+  'step.mayHaveRun': msg('upgrade.site.mayHaveRun'),
   'plan.unsigned': msg('upgrade.plan.unsigned'),
   'plan.leftOut': msg('upgrade.plan.leftOut'),
   'notice.running': msg('upgrade.site.noticeRunning'),

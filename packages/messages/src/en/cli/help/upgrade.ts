@@ -26,7 +26,7 @@ export const upgrade = {
   'upgrade accept': 'accept a finding and continue',
   'upgrade accept --finding': 'finding ID from `upgrade show`',
   'upgrade rollback': 'roll back one site, one wave or all started waves, also after the upgrade has ended',
-  'upgrade retry --run-again': 'with --site: repeat an installation or migration whose result is unknown',
+  'upgrade retry --run-again': 'with --site: repeat an installation or migration that may have changed data',
   'upgrade rollback --now': 'do not wait for the maintenance windows',
   'upgrade rollback --wave': 'roll back this wave only',
   'upgrade extend-window': "extend a site's maintenance window",

@@ -27,7 +27,7 @@ export const upgrade = {
   'upgrade accept': '接受某个发现项并继续',
   'upgrade accept --finding': '发现项 ID，见 `upgrade show`',
   'upgrade rollback': '回退某个站点、某个批次或全部已开始的批次；升级结束后也可执行',
-  'upgrade retry --run-again': '与 --site 同用：再次执行结果未知的安装或迁移步骤',
+  'upgrade retry --run-again': '与 --site 同用：再次执行可能已改动数据的安装或迁移步骤',
   'upgrade rollback --now': '不等待维护窗口',
   'upgrade rollback --wave': '只回退该批次',
   'upgrade extend-window': '延长站点的维护窗口',

@@ -45,7 +45,7 @@ export const runForms = (t: Translate): Record<RunCommand, Form> => ({
   rollback: back(t),
 });
 
-const siteRetry = (t: Translate, hasUnknownResult: boolean): Form => ({
+const siteRetry = (t: Translate, mayHaveRun: boolean): Form => ({
   fields: [
     ...noted(t).fields,
     {
@@ -54,18 +54,18 @@ const siteRetry = (t: Translate, hasUnknownResult: boolean): Form => ({
       label: t('upgradeForm.runAgain'),
       hint: t('upgradeForm.runAgainHint'),
       optional: true,
-      when: () => hasUnknownResult,
+      when: () => mayHaveRun,
     },
   ],
   bodyOf: (values) => ({ ...given(values, 'note'), ...(values.runAgain ? { runAgain: true } : {}) }),
 });
 
-/** `hasUnknownResult`: the site is blocked by a step that may have taken effect. */
-export const siteForms = (t: Translate, hasUnknownResult = false): Record<SiteAction, Form> => ({
+/** `mayHaveRun`: a retry could repeat a step that has taken effect. */
+export const siteForms = (t: Translate, mayHaveRun = false): Record<SiteAction, Form> => ({
   'keep': reasoned(t),
   'release-writers': reasoned(t),
   'skip': reasoned(t),
-  'retry': siteRetry(t, hasUnknownResult),
+  'retry': siteRetry(t, mayHaveRun),
   'rollback': back(t),
   'postpone': {
     fields: [

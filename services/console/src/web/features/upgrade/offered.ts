@@ -59,6 +59,8 @@ export const offeredAt = (
   const release: SiteAction[] = openHold(site) && (outcome || blockers.length > 0) ? ['release-writers'] : [];
   if (site.heldRollback) return ['retry', 'keep', 'rollback', ...release];
   if (outcome === 'done') return ['rollback', ...release];
+  if (outcome === 'failed' && begun.length > 0 && !isRollingBack(site))
+    return ['retry', 'rollback', ...release];
   if (outcome !== undefined) return ['retry', ...release];
   const isByHand = site.task !== undefined || site.steps?.some(({ reported }) => reported);
   const isAnnounced =
@@ -77,3 +79,7 @@ export const offeredAt = (
     ...(blockers.length > 0 || (downSince === undefined && !isRollingBack(site)) ? (['skip'] as const) : []),
   ];
 };
+
+export const offersRunAgain = ({ outcome, stage, begun, blockers }: SiteUpgrade): boolean =>
+  blockers.some(({ mayHaveRun }) => mayHaveRun) ||
+  (begun.length > 0 && (outcome === 'failed' || stage === 'pre-flight'));

@@ -1,7 +1,7 @@
 /** A site's card in its wave, and the dialog with its steps and checks. */
 
 import { Anchor, Badge, Card, Group, Progress, Stack, Text, UnstyledButton } from '@mantine/core';
-import { hasUnknownResult, isRollingBack, siteStages } from '@perennial/domain/upgrade/site/rules';
+import { isRollingBack, siteStages } from '@perennial/domain/upgrade/site/rules';
 import { manualStepMessages } from '@perennial/messages/manual-step';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
@@ -20,7 +20,7 @@ import { Failed, Loading } from '../../parts/state.tsx';
 import { Blockers } from './blockers.tsx';
 import { siteForms } from './forms.ts';
 import { Loss } from './loss.tsx';
-import { offeredAt } from './offered.ts';
+import { offeredAt, offersRunAgain } from './offered.ts';
 import { Output } from './output.tsx';
 import { type SiteUpgrade, siteQuery, upgradeQuery, useSiteCommand } from './queries.ts';
 import { SafetyCopies } from './safety-copies.tsx';
@@ -116,7 +116,7 @@ const Whole = ({ no, id }: { no: string; id: string }) => {
   const offered = offeredAt(site, run).filter((name) =>
     can(name === 'keep' ? 'upgrade.accept' : 'upgrade.operate'),
   );
-  const forms = siteForms(t, hasUnknownResult(site));
+  const forms = siteForms(t, offersRunAgain(site));
   return (
     <Stack>
       <Blockers

@@ -1,0 +1,21 @@
+import { named, t } from '@perennial/cli-kit/language';
+import { formatDuration, formatTime, joined, lines } from '@perennial/cli-kit/output/format';
+import type { SiteOutcome } from '@perennial/client/client';
+import { withoutControls } from '@perennial/domain/text/rules';
+import { isEventful } from '@perennial/domain/upgrade/report/attempts';
+
+/** Not a table, whose cells would cut the reasons. */
+export const attemptsText = ({ site, attempts = [] }: SiteOutcome): string | false =>
+  isEventful(attempts) &&
+  lines(
+    t('upgrade.attempts', { site }),
+    ...attempts.flatMap(({ startedAt, endedAt, outcome, downtimeMs, reason }, i) => [
+      joined(
+        ' · ',
+        `${i + 1}. ${joined(' – ', formatTime(startedAt), formatTime(endedAt))}`,
+        outcome === 'postponed' ? t('upgrade.postponed') : named('siteState', outcome ?? 'running'),
+        downtimeMs > 0 && t('upgrade.offlineFor', { time: formatDuration(downtimeMs) }),
+      ),
+      reason && withoutControls(reason).replace(/^/gm, '   '),
+    ]),
+  );

@@ -1,0 +1,20 @@
+import { revealedEvent } from '@perennial/domain/audit/personal';
+import type { StoreContext } from '../core/context.ts';
+import type { SiteUpgradeRepository } from './port.ts';
+
+export const readEvents =
+  ({ rows }: StoreContext): SiteUpgradeRepository['events'] =>
+  async ({ tenant, upgrade, site }) => {
+    const found = rows.audit.find({ tenant, stream: `site-upgrade/${upgrade}/${site}` });
+    return (await found.sort({ seq: 1, _id: 1 }).toArray()).map(({ event, personal = [] }) => {
+      const { action, changes, actor, at, reason } = revealedEvent(event, personal);
+      const data = changes[0]?.new;
+      return {
+        kind: action.replace('site-upgrade.', ''),
+        at: Date.parse(at),
+        by: actor.id,
+        data: data && typeof data === 'object' && !Array.isArray(data) ? data : {},
+        ...(typeof reason === 'string' && { reason }),
+      };
+    });
+  };
