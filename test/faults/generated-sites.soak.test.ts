@@ -131,7 +131,8 @@ const checkSite = async (site, ended) => {
   const outcome = outcomeOf(site, ended);
   const expected = fault ? 'rolled back' : 'upgraded';
   const summary = `${id} ${outcome}: ${JSON.stringify(site.drawn)}`;
-  const context = [summary, ...failuresOf(ended), ...ended.blockers.map(({ reason }) => reason)].join('\n  ');
+  const reasons = [...ended.blockers.map(({ reason }) => reason), ended.rollback?.comparison?.evidence];
+  const context = [summary, ...failuresOf(ended), ...reasons].join('\n  ');
   print(outcome === expected ? summary : context);
   expect
     .soft(outcome, context)
