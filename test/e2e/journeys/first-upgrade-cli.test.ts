@@ -69,7 +69,7 @@ test('the first upgrade takes at most 12 commands, and the next release one', { 
     ['版本类型', ''],
     ['[8.1]', ''],
     ['安装包', '8.2.sql'],
-    ['开始预演', ''],
+    ['开始演练', ''],
   ]);
   expect(output).toMatch(/苏州工厂：\d+ 项检查通过，0 项失败/);
   expect(output).not.toContain('reader-password');
@@ -85,7 +85,7 @@ test('the first upgrade takes at most 12 commands, and the next release one', { 
     await cli(next, [
       ['版本类型', ''],
       ['[8.2]', ''],
-      ['开始预演', ''],
+      ['开始演练', ''],
     ]),
   ).toContain('沿用 U-1001');
   expect(await cli(next, [], 2)).toContain('已在升级 U-1002 中');

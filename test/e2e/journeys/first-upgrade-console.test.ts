@@ -78,10 +78,10 @@ const startRelease = async (world, version, words) => {
   await form.locator('input[type=file]').setInputFiles(join(world.erp.home, `${version}.sql`));
   await world.inspect(`release-${version}`);
   await button(form, '生成方案').click();
-  await button(form, '开始预演').waitFor();
+  await button(form, '开始演练').waitFor();
   await form.getByText(words).waitFor();
   await world.inspect(`draft-${version}`);
-  await button(form, '开始预演').click();
+  await button(form, '开始演练').click();
   await form.page().waitForURL(/U-\d+/);
 };
 

@@ -1,8 +1,8 @@
 import { readYaml } from '@perennial/domain/input/yaml/edit';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openReasons } from '../testing/reasons/world.ts';
+import { openReasons, type ReasonsWorld } from '../testing/reasons/world.ts';
 
-let r;
+let r: ReasonsWorld;
 beforeAll(async () => {
   r = await openReasons();
 });

@@ -63,7 +63,7 @@ const ownRule = (ws: Workspace, one: Import): string | undefined => {
   if (
     contractOnly.includes(ws.name) &&
     target === 'definitions' &&
-    !/\/(contract|resume-state)$/.test(module)
+    !/\/(contract|resume-state|forecast)$/.test(module)
   )
     return 'a service sees a flow through its contract.ts only';
   if (

@@ -112,7 +112,7 @@ const partMs = (site: Timed, action: Action): number => {
 };
 
 /** Time needed to start in a window. The pre-flight runs only if the work after it fits too. */
-const openingMs = (site: Timed): number => {
+export const openingMs = (site: Timed): number => {
   if (!site.partly) return wholeMs(site);
   const [look, ...others] = upgradeActions(site.terms);
   const next = others.find(({ name }) => !site.done.includes(name));
@@ -182,7 +182,3 @@ export const mayAutoRollBack = (site: Timed, { stage }: Action, now: number): bo
 /** The instant from which the site looks for a window. */
 export const earliestStart = ({ record }: Pick<Timed, 'record'>, now: number): number =>
   Math.max(now, record.postponedTo ?? now);
-
-/** The window lengths that a site tries when it starts: for all its work, or else up to the backup. */
-export const startNeedsMs = (site: Pick<Timed, 'record' | 'terms'>): number[] =>
-  [false, true].map((partly) => openingMs({ ...site, done: [], partly, resumes: false }));

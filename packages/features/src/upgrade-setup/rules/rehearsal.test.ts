@@ -12,7 +12,7 @@ test.each([
   ['8.2', '8.2', '8.3', undefined],
 ])('staging at %s, for a release from %s to %s', (installed, from, version, command) => {
   const staging = { id: 'stg', inventory: { installed: [{ product: 'erp', version: installed }] } };
-  expect(stagingRemedy({ product: 'erp', from, version }, staging, upgrades)?.message.split(': ')[1]).toBe(
+  expect(stagingRemedy({ product: 'erp', from, version }, staging, upgrades)?.message.split('"')[1]).toBe(
     command,
   );
 });

@@ -1,4 +1,4 @@
-import { startNeedsMs } from '@perennial/definitions/site-upgrade/time';
+import { startNeedsMs } from '@perennial/definitions/site-upgrade/forecast';
 import { nextWindow } from '@perennial/domain/freeze/windows';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { rehearsalId } from '@perennial/domain/upgrade/rehearsal/rules';

@@ -13,7 +13,7 @@ export const siteTest = {
   'identity.ownDatabase': '没有生产站点使用此数据库。',
   'identity.separate': '没有生产站点使用此数据库。{total} 个生产站点中有 {count} 个配置了数据库，均已核对。',
   'identity.unreachable':
-    '无法读取 {sites} 的数据库，因此不能确认预演不会影响生产。请处理 {site} 的问题后重试：{detail}',
+    '无法读取 {sites} 的数据库，因此不能确认演练不会影响生产。请处理 {site} 的问题后重试：{detail}',
   'identity.notCompared':
     '无法确认预演数据库与生产数据库相互独立。以下 {count} 个站点的数据库无法识别，请对其运行站点测试：{sites}',
   'siteTest.noConnection': '该站点尚未连接数据库',

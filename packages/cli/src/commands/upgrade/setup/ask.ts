@@ -6,15 +6,18 @@ import { optionName } from '@perennial/cli-kit/options/check';
 import { labelled } from '@perennial/cli-kit/output/format';
 import type { UpgradeSetup } from '@perennial/client/client';
 import { messageOfIssue } from '@perennial/domain/input/faults';
-import { upgradeSetupMessages } from '@perennial/features/upgrade-setup/messages';
+import { cli as cliEn, setup as setupEn } from '@perennial/features/upgrade-setup/messages/en';
+import { cli as cliZh, setup as setupZh } from '@perennial/features/upgrade-setup/messages/zh-CN';
 import { type Answer, type AnswerName, answers } from '@perennial/features/upgrade-setup/model';
 import { localize } from '@perennial/messages/localize';
+import { defineMessages } from '@perennial/messages/translate';
 
 export type Options = Partial<Record<AnswerName, string>>;
 type Named = { id: string; name: string };
 
-export const u: ReturnType<typeof upgradeSetupMessages> = (code, ...params) =>
-  upgradeSetupMessages(locale())(code, ...params);
+const messages = defineMessages({ ...setupEn, ...cliEn }, { ...setupZh, ...cliZh });
+
+export const u: ReturnType<typeof messages> = (code, ...params) => messages(locale())(code, ...params);
 
 export const readSetup = async (cli: Cli): Promise<UpgradeSetup> =>
   (await cli.intake.get('/v1/upgrade-setup')).body;
