@@ -271,6 +271,19 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)(
       expect((await compare('undo-live')).comparison.verdict).toBe('passed');
     });
 
+    test('an account set that lacks the migration’s new column fails the upgrade', async () => {
+      const { after } = openSite({
+        coverage: { databases: ['erp', 'erp2'] },
+        draft: { columns: ['price.udi'] },
+      });
+      sql(tables, 'erp2');
+      expect(await after('ALTER TABLE price ADD udi int')).toMatchObject(
+        seenAs('failed', /old schema: erp2/),
+      );
+      sql('ALTER TABLE price ADD udi int', 'erp2');
+      expect((await after('')).verdict).toBe('passed');
+    });
+
     test('one draft serves every database, and configuration files are compared', async () => {
       const coverage = { databases: ['erp', 'erp2'], files: ['app.conf'] };
       const { after, sh } = openSite({

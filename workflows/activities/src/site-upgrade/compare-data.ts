@@ -81,7 +81,9 @@ export const compareWithEarlier = async (
     separatesKept: restores && record.rollback?.fromService === true,
     rows: restores ? undefined : rowsFor(expectation),
   });
-  const found: Findings = isUpgrade ? migrationFindings(changes, expectation) : { faults: [], warnings: [] };
+  const found: Findings = isUpgrade
+    ? migrationFindings({ earlier, now, changes }, expectation)
+    : { faults: [], warnings: [] };
   if (earlier?.production) {
     await readProduction(site, now);
     // A change that has already failed the rehearsal must not stop the copy's rollback.

@@ -48,6 +48,9 @@ export const comparison = {
     'These restored definitions read differently. The server may only have rewritten them; check them manually.',
   'comparison.untouched':
     'The upgrade changed {changed} of the site’s databases, and left {untouched} untouched. Check that the migration runs for each.',
+  'comparison.leftBehind':
+    'These account sets still have the old schema: {names}. Set the product’s migration to run for each database, or exclude them.',
+  'comparison.droppedColumns': 'The rehearsal deleted these columns with their data: {names}.',
   'comparison.untouchedNames': 'Unchanged databases: {names}.',
   'comparison.copyUnchanged':
     'The migration changed nothing in the scratch copy. Check that it connects to DATABASE_URL, and not to production.',

@@ -44,6 +44,9 @@ export const comparison = {
   'comparison.reworded': '以下对象恢复后的定义文本与之前不同，可能只是被数据库改写，请人工核对。',
   'comparison.untouched':
     '升级改动了该站点的 {changed} 个数据库，另有 {untouched} 个没有任何变化。请确认迁移脚本对每个账套都已执行。',
+  'comparison.leftBehind':
+    '以下账套仍是旧的表结构：{names}。请在产品设置中改为对每个账套执行升级命令，或排除这些账套。',
+  'comparison.droppedColumns': '演练删除了以下列及其中的数据：{names}。',
   'comparison.untouchedNames': '没有变化的数据库：{names}。',
   'comparison.copyUnchanged': '迁移脚本没有改动临时副本。请确认它连接的是 DATABASE_URL，而不是生产库。',
   'comparison.productionChanged':
