@@ -9,14 +9,11 @@ import { agentConfig } from '@perennial/domain/upgrade/agent/schema';
 import { step } from '@perennial/domain/upgrade/plan/schema';
 import { z } from 'zod';
 import { parseWindow } from './rules/window.ts';
-import { signerRoles } from './rules.ts';
+import { isDatabaseUrl, signerRoles } from './rules.ts';
 
 const script = step.shape.run;
 const list = z.string().transform((text) => text.split(/[,，、]/).flatMap((item) => item.trim() || []));
-const databaseUrl = z.url({
-  protocol: /^(postgres(ql)?|mysql|mariadb)$/,
-  ...rule('upgradeSetup.databaseUrl'),
-});
+const databaseUrl = z.string().refine(isDatabaseUrl, rule('upgradeSetup.databaseUrl'));
 
 export const answers = {
   customer: customerRow.shape.name,
@@ -41,6 +38,8 @@ export const answers = {
   page: z.string().regex(/^\//, rule('plan.sitePath')),
   folders: list.optional(),
   volatile: list.optional(),
+  databases: list.optional(),
+  eachDatabase: z.stringbool({ truthy: ['yes', 'y', '是'], falsy: ['no', 'n', '否'] }),
 
   site: siteRow.shape.name,
   installed: version,

@@ -12,5 +12,6 @@ test('a database that cannot be read fails the set-up, and a script that awaits 
   ).toEqual({
     counts: { passed: 1, failed: 1, notTried: 1 },
     problems: [unread],
+    hasUncovered: false,
   });
 });

@@ -25,7 +25,11 @@ export const needsOwnUndo = (install: string): boolean => install.includes('PERE
 export const roleFor = (step: SetupStep): 'administrator' | 'lead' =>
   permissionFor[step] === 'person.manage' ? 'administrator' : 'lead';
 
-type Summary<Item> = { counts: Record<'passed' | 'failed' | 'notTried', number>; problems: Item[] };
+type Summary<Item> = {
+  counts: Record<'passed' | 'failed' | 'notTried', number>;
+  problems: Item[];
+  hasUncovered: boolean;
+};
 
 /** `problems`: the failures of a site test, and then its warnings. */
 export const summarizeTest = <Item extends { id: string; outcome: string }>(
@@ -42,6 +46,7 @@ export const summarizeTest = <Item extends { id: string; outcome: string }>(
       notTried: having('notTried').length,
     },
     problems: [...having('failed'), ...having('warning')],
+    hasUncovered: having('warning').some(({ id }) => id === 'survey'),
   };
 };
 
@@ -50,3 +55,7 @@ export const withInstalled = (
   { installed = [] }: { installed?: ReleaseRef[] },
   entered: ReleaseRef,
 ): ReleaseRef[] => [entered, ...installed.filter(({ product }) => product !== entered.product)];
+
+/** An application's own form, such as `jdbc:mysql://` or `mysql+pymysql://`, does not work for backups. */
+export const isDatabaseUrl = (text: string): boolean =>
+  /^(postgres(ql)?|mysql|mariadb):\/\//.test(text) && URL.canParse(text);

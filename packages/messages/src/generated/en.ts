@@ -314,6 +314,7 @@ export const moduleErrors = {
   "upgradeSetup.noStaging": "There is nowhere to rehearse {product}. Connect a staging site first.",
   "upgradeSetup.stagingBehind": "The staging site still has {version}. Run \"perennial upgrade retry {no} --site {site}\" first.",
   "upgradeSetup.stagingAhead": "The staging site has {version} already, so it cannot rehearse this. Run \"perennial upgrade rollback {no} --site {site}\" first.",
+  "upgradeSetup.stagingBusy": "The staging site gets {version} when {no} has upgraded its sites. Wait for that, and try again.",
   "upgradeSetup.allUpgraded": "No production site needs {id}: each has it already, or does not have the product.",
   "upgradeSetup.noSites": "No site can take this release now. {reasons}",
   "logo.none": "The vendor has no logo.",

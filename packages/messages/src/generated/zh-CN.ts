@@ -314,6 +314,7 @@ export const moduleErrors = {
   "upgradeSetup.noStaging": "{product} 还没有可用于演练的环境，请先接入测试系统。",
   "upgradeSetup.stagingBehind": "测试系统仍是 {version}，请先升级：perennial upgrade retry {no} --site {site}",
   "upgradeSetup.stagingAhead": "测试系统已是 {version}，无法演练。请先回退：perennial upgrade rollback {no} --site {site}",
+  "upgradeSetup.stagingBusy": "{no} 升级完各站点后，测试系统才会升到 {version}，请届时再试。",
   "upgradeSetup.allUpgraded": "没有需要升级到 {id} 的生产站点：各站点已是该版本，或未登记该产品。",
   "upgradeSetup.noSites": "目前没有可升级到该版本的站点。{reasons}",
   "logo.none": "服务商尚未上传标志。",

@@ -10,6 +10,8 @@ export const errors = {
     'The staging site still has {version}. Run "perennial upgrade retry {no} --site {site}" first.',
   'upgradeSetup.stagingAhead':
     'The staging site has {version} already, so it cannot rehearse this. Run "perennial upgrade rollback {no} --site {site}" first.',
+  'upgradeSetup.stagingBusy':
+    'The staging site gets {version} when {no} has upgraded its sites. Wait for that, and try again.',
   'upgradeSetup.allUpgraded':
     'No production site needs {id}: each has it already, or does not have the product.',
   'upgradeSetup.noSites': 'No site can take this release now. {reasons}',
@@ -27,6 +29,11 @@ export const setup = {
   'step.site': 'Production site',
   'step.upgrade': 'Release and plan',
   'waitsFor': '{role, select, lead {The lead} other {An administrator}} does this step',
+  'fixAgent':
+    'If a folder or database URL is wrong, correct it in the agent’s file, restart the agent, and test again.',
+  'coverHint': 'To include further account sets, name them in the product’s settings.',
+  'invalidUrl':
+    'A database’s URL must begin with postgresql:// or mysql://. Write # ? / and @ in its password as %23 %3F %2F and %40.',
   'ask.site': 'Site’s name',
   'ask.installed': 'Installed version',
   'ask.url': 'The ERP’s URL, as seen from its server',
@@ -37,7 +44,7 @@ export const setup = {
   'ask.files': 'Files to deliver to the sites',
   'stagingName': 'Staging',
   'tested':
-    '{passed} checks passed and {failed} failed.{notTried, plural, =0 {} other { # more need a signature first.}}',
+    '{passed} checks passed and {failed} failed.{notTried, plural, =0 {} other { # more, such as the installed version, are checked once the plan is signed.}}',
   'connectStaging': 'Connect staging site',
   'connectSite': 'Connect production site',
   'connectHint': 'The database’s URLs go only into the agent’s file, which you download next.',
@@ -88,6 +95,9 @@ export const cli = {
   'ask.page': 'A page that shows that the ERP works',
   'ask.folders': 'Folders of users’ files, to back up',
   'ask.volatile': 'Tables that the ERP writes by itself, such as sessions',
+  'ask.databases': "Further account sets, such as '{db}'_0*, where '{db}' is the site’s own database",
+  'ask.eachDatabase': 'Run the migration once for each, with its DATABASE_URL? (yes or no)',
+  'coverCommand': 'To include further account sets: perennial upgrade setup product',
   'ask.window': 'Maintenance window, such as sat 22:00-04:00',
   'ask.database': 'URL of the database, as its owner; it goes only into the agent’s file',
   'ask.reader': 'URL of the database for a read-only account, for monitors',

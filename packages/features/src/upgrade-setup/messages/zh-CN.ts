@@ -13,6 +13,7 @@ export const errors = {
     '测试系统仍是 {version}，请先升级：perennial upgrade retry {no} --site {site}',
   'upgradeSetup.stagingAhead':
     '测试系统已是 {version}，无法演练。请先回退：perennial upgrade rollback {no} --site {site}',
+  'upgradeSetup.stagingBusy': '{no} 升级完各站点后，测试系统才会升到 {version}，请届时再试。',
   'upgradeSetup.allUpgraded': '没有需要升级到 {id} 的生产站点：各站点已是该版本，或未登记该产品。',
   'upgradeSetup.noSites': '目前没有可升级到该版本的站点。{reasons}',
 } satisfies Translation<typeof en.errors>;
@@ -29,6 +30,9 @@ export const setup = {
   'step.site': '生产站点',
   'step.upgrade': '发布版本并升级',
   'waitsFor': '此步骤由{role, select, lead {组长} other {管理员}}完成',
+  'fixAgent': '如果目录或数据库连接串有误，请修改代理的配置文件，重启代理后重新测试。',
+  'coverHint': '如需纳入其他账套，请在“编辑产品”中填写。',
+  'invalidUrl': '数据库连接串须以 postgresql:// 或 mysql:// 开头；密码中的 # ? / @ 须写作 %23 %3F %2F %40。',
   'ask.site': '站点名称',
   'ask.installed': '当前版本',
   'ask.url': 'ERP 访问地址（在其服务器上可访问）',
@@ -39,7 +43,7 @@ export const setup = {
   'ask.files': '要下发到站点的安装包',
   'stagingName': '测试系统',
   'tested':
-    '{passed} 项检查通过，{failed} 项失败。{notTried, plural, =0 {} other {另有 # 项须签署后才能检查。}}',
+    '{passed} 项检查通过，{failed} 项失败。{notTried, plural, =0 {} other {实际版本等 # 项尚未核对，将在方案签署后检查。}}',
   'connectStaging': '接入测试系统',
   'connectSite': '接入生产站点',
   'connectHint': '数据库连接串只写入随后下载的代理配置文件，不会上传。',
@@ -89,6 +93,9 @@ export const cli = {
   'ask.page': '用于检查系统是否正常的页面',
   'ask.folders': '需要备份的附件目录',
   'ask.volatile': 'ERP 自动写入的表，如会话表',
+  'ask.databases': "其他账套的数据库，如 '{db}'_0*（'{db}' 代表站点的主库名）",
+  'ask.eachDatabase': '是否对每个账套各执行一次升级命令，依次传入其 DATABASE_URL（yes 或 no）',
+  'coverCommand': '如需纳入其他账套：perennial upgrade setup product',
   'ask.window': '维护窗口，如 周六 22:00-04:00',
   'ask.database': '数据库所有者连接串（只写入代理的配置文件）',
   'ask.reader': '只读账号连接串，用于监控',

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { stagingRemedy } from './rehearsal.ts';
 
 const upgrades = [
-  { no: 'U-2', release: { version: '8.2' }, staging: 'pending' },
+  { no: 'U-2', release: { version: '8.2' }, staging: 'pending', outcome: 'aborted' },
   { no: 'U-1', release: { version: '8.2' }, staging: 'stays' },
 ];
 
@@ -14,5 +14,13 @@ test.each([
   const staging = { id: 'stg', inventory: { installed: [{ product: 'erp', version: installed }] } };
   expect(stagingRemedy({ product: 'erp', from, version }, staging, upgrades)?.message.split('"')[1]).toBe(
     command,
+  );
+});
+
+test('a staging site that is about to follow is waited for', () => {
+  const staging = { id: 'stg', inventory: { installed: [{ product: 'erp', version: '8.1' }] } };
+  const running = [{ no: 'U-1', release: { version: '8.2' }, staging: 'following' }];
+  expect(stagingRemedy({ product: 'erp', from: '8.2', version: '8.3' }, staging, running).message).toMatch(
+    /U-1.*Wait/,
   );
 });

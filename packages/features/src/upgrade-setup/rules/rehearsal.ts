@@ -46,6 +46,10 @@ export const stagingRemedy = (
     return followed && msg('upgradeSetup.stagingAhead', { site, version, no: followed.no });
   }
   if (isWithin(version, release.from) || compareVersions(version, release.version) > 0) return undefined;
+  const running = upgrades.find(
+    (one) => !one.outcome && !rolledOut.includes(one) && isWithin(one.release.version, release.from),
+  );
+  if (running) return msg('upgradeSetup.stagingBusy', { no: running.no, version: running.release.version });
   const missed = rolledOut.find((one) => isWithin(one.release.version, release.from));
   return missed && msg('upgradeSetup.stagingBehind', { site, version, no: missed.no });
 };

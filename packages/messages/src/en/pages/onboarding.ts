@@ -78,7 +78,7 @@ export const onboarding = {
   'withContract': 'Create a contract from a service plan',
   'withContractHint': 'For special terms, amend the contract afterwards in the advanced form.',
   'toHint': 'Default: one year',
-  'feeHint': 'Such as 120000 or USD 5,000',
+  'feeHint': '120000 or USD 5,000',
   'addContract': 'New contract from a plan',
   'plans': 'Service plans',
   'plansHint':

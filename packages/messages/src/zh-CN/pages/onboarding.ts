@@ -76,7 +76,7 @@ export const onboarding = {
   'withContract': '同时按服务套餐创建合同',
   'withContractHint': '如有特殊条款，可在创建后通过变更合同（高级表单）调整。',
   'toHint': '留空则为一年',
-  'feeHint': '如 120000 或 12万',
+  'feeHint': '120000 或 12万',
   'addContract': '按套餐新建合同',
   'plans': '服务套餐',
   'plansHint': '套餐集中保存多份合同共用的条款。修改套餐不会改动已有合同，除非您将其应用到合同。',

@@ -26,6 +26,8 @@ export const addUpgradeSetup: AddCommands = (upgrade, cli) => {
     .option('--page <path>')
     .option('--folders <list>')
     .option('--volatile <list>')
+    .option('--databases <list>')
+    .option('--each-database <answer>')
     .action(async (options) => (await import('./product.ts')).defineProduct(cli, options));
 
   setup

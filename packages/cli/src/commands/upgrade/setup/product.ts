@@ -4,7 +4,7 @@ import { textFile } from '@perennial/cli-kit/files/read';
 import { lines } from '@perennial/cli-kit/output/format';
 import { editYaml, readYaml, yamlOf } from '@perennial/domain/input/yaml/edit';
 import { type Instruction, isInstruction } from '@perennial/domain/upgrade/manual/rules';
-import { type ProductFile, productFile } from '@perennial/features/product/model';
+import { type ProductCommands, type ProductFile, productFile } from '@perennial/features/product/model';
 import { checksOf } from '@perennial/features/product/rules/upgrade';
 import { needsOwnUndo } from '@perennial/features/upgrade-setup/rules';
 import { ask, type Options, u } from './ask.ts';
@@ -16,7 +16,7 @@ const askCommands = async (
   cli: Cli,
   options: Options,
   { product, commands: old }: ProductFile,
-): Promise<object> => {
+): Promise<ProductCommands> => {
   const scriptOf = (work: string | Instruction | undefined): string | undefined => {
     if (isInstruction(work)) throw usage(u('byHand', { product }));
     return work;
@@ -34,7 +34,7 @@ const askCommands = async (
     stop: { ...old?.stop, run: stop },
     start: { ...old?.start, run: start },
     install: { ...old?.install, run: install, undo },
-    migrate: migrate && { ...old?.migrate, run: migrate },
+    migrate: migrate ? { ...old?.migrate, run: migrate } : undefined,
   };
 };
 
@@ -64,8 +64,15 @@ export const defineProduct = async (cli: Cli, options: Options): Promise<void> =
   const folders = await ask(cli, options, 'folders', old.folders?.join(', '));
   const tables = await ask(cli, options, 'volatile', old.volatile?.tables?.join(', '));
   const volatile = (tables ?? old.volatile) && { ...old.volatile, tables };
+  const databases = await ask(cli, options, 'databases', old.cover?.databases?.join(', '));
+  const cover = (databases ?? old.cover) && { ...old.cover, databases };
+  // There is no default: a command that ignores DATABASE_URL would migrate the same database twice.
+  if (commands.migrate && (databases ?? options.eachDatabase)) {
+    const current = old.cover?.databases && (commands.migrate.eachDatabase ? 'yes' : 'no');
+    commands.migrate.eachDatabase = await ask(cli, options, 'eachDatabase', current);
+  }
 
-  const edited = editYaml(text, old, { ...old, engine, folders, volatile, commands, monitors });
+  const edited = editYaml(text, old, { ...old, engine, folders, volatile, cover, commands, monitors });
   await cli.print(
     intake.post('/v1/products', { file: textFile(id, edited, 'application/yaml'), reason: u('reason') }),
     ({ warnings }) => lines(u('saved', { name: id }), ...warnings.map(({ message }) => message)),

@@ -43,14 +43,17 @@ const askSite = async (cli: Cli, options: SiteOptions, { sites, customers }: Upg
   });
 };
 
+/** One answer holds one weekly window, so any other schedule changes only by the option. Staging needs none. */
 const askMaintenance = async (
   cli: Cli,
   options: Options,
   { staging, maintenance }: Site,
-): Promise<Site['maintenance']> =>
-  (staging || maintenance) && !options.window
-    ? maintenance
-    : { extra: [], ...maintenance, weekly: [await ask(cli, options, 'window')] };
+): Promise<Site['maintenance']> => {
+  const { weekly = [], extra = [] } = maintenance ?? {};
+  if (!options.window && (maintenance ? weekly.length !== 1 : staging)) return maintenance;
+  const [current] = weekly.map(({ days, from, to }) => `${days.join(',')} ${from}-${to}`);
+  return { extra, weekly: [await ask(cli, options, 'window', current)] };
+};
 
 /** Returns the name of the agent's file. The database's URLs go only into that file. */
 const enrolAgent = async (cli: Cli, options: Options, site: string, id: string): Promise<string> => {

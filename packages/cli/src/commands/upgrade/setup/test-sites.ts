@@ -20,16 +20,17 @@ export const testSites = async (cli: Cli, only?: string): Promise<void> => {
   if (silentIn(sites)) throw failure(u('agentSilent', { name: silentIn(sites) }));
   const failing: string[] = [];
   for (const { id, name } of sites) {
-    const { counts, problems } = summarizeTest(
+    const { counts, problems, hasUncovered } = summarizeTest(
       (await cli.intake.post('/v1/sites/{id}/test', { id })).body.items,
     );
     cli.note(
       lines(
         labelled(name, u('tested', counts)),
-        ...problems.map(({ evidence }) => `  - ${evidence.replaceAll('\n', ' ')}`),
+        ...problems.map(({ evidence }) => evidence.replaceAll(/^/gm, '  - ')),
+        hasUncovered && `  ${u('coverCommand')}`,
       ),
     );
     if (counts.failed > 0) failing.push(name);
   }
-  if (failing.length > 0) throw failure(u('fixSites', { names: failing.join(', ') }));
+  if (failing.length > 0) throw failure(u('fixSites', { names: failing.join(', ') }), u('fixAgent'));
 };

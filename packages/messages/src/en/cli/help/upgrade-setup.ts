@@ -19,6 +19,9 @@ export const upgradeSetup = {
   'upgrade setup --page': 'a page that shows that the ERP works, such as /login',
   'upgrade setup --folders': 'folders of users’ files, separated by commas',
   'upgrade setup --volatile': 'tables that the ERP writes by itself, separated by commas',
+  'upgrade setup --databases': 'further account sets, as names or patterns, separated by commas',
+  'upgrade setup --each-database':
+    'yes: run --migrate once for each database; no: it migrates all of them itself',
   'upgrade setup site': 'connect or correct a site, and write its agent’s file; asks for the database’s URL',
   'upgrade setup --site': 'name or ID; a new name adds a site',
   'upgrade setup --staging': 'a test system, for rehearsals',

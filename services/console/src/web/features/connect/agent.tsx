@@ -10,7 +10,6 @@ import type { Field } from '../../parts/form/fields.ts';
 import { freeId, updateRow, useRegisterContext } from '../register/index.ts';
 import { useConnectT } from './step.tsx';
 
-const configFile = 'agent.json';
 const programFile = 'perennial-site-agent.mjs';
 const installAnchors = { 'en': 'the-site-agent', 'zh-CN': '站点代理' };
 
@@ -19,7 +18,7 @@ export const databaseField = (c: ConnectTranslate, role: 'owner' | 'reader', opt
   name: role,
   label: c(role),
   hint: c(`${role}Hint`),
-  placeholder: `postgresql://${role}:…@10.0.0.5/erp`,
+  placeholder: `mysql://${role}:…@10.0.0.5/erp · postgresql://…`,
   optional,
 });
 
@@ -35,7 +34,9 @@ export const enrolAgent = async (
   return { ...config, env, secrets: { DATABASE_URL: owner }, checks: { database: reader } };
 };
 
-export const AgentFile = ({ config, onDone }: { config: Json; onDone: () => void }) => {
+type Props = { config: Json; configFile?: string; onDone: () => void };
+
+export const AgentFile = ({ config, configFile = 'agent.json', onDone }: Props) => {
   const [c, { s }] = [useConnectT(), useRegisterContext()];
   const locale = useLocale();
   const [isSaved, setSaved] = useState(false);

@@ -162,6 +162,22 @@ export const productForm = (t: Translate, c: ConnectTranslate, isNew: boolean): 
       placeholder: 'ln -sfn "releases/$PERENNIAL_FROM" current',
       optional: (values) => !needsOwnUndo(values['commands.install.run'] ?? ''),
     },
+    {
+      kind: 'line',
+      name: 'cover.databases',
+      label: c('accountSets'),
+      hint: c('accountSetsHint'),
+      placeholder: '{db}_0*',
+      codec: commaList,
+      optional,
+    },
+    {
+      kind: 'flag',
+      name: 'commands.migrate.eachDatabase',
+      label: c('eachDatabase'),
+      codec: switchedOn,
+      optional,
+    },
   ];
   // Instructions for people are edited in the file's text.
   const fieldsOf = ({ commands = {} }: Json): Field[] =>

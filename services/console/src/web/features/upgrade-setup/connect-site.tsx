@@ -2,7 +2,7 @@
 import { type ButtonProps, Text } from '@mantine/core';
 import type { UpgradeSetup } from '@perennial/client/client';
 import { upgradeSetupMessages } from '@perennial/features/upgrade-setup/messages';
-import { withInstalled } from '@perennial/features/upgrade-setup/rules';
+import { isDatabaseUrl, withInstalled } from '@perennial/features/upgrade-setup/rules';
 import { useRef } from 'react';
 import { useNameOf } from '../../api/directory.ts';
 import { useMessages } from '../../i18n/hooks.ts';
@@ -89,6 +89,7 @@ export const ConnectSite = ({ setup: { sites, customers, products }, staging, ..
       owner,
       reader,
     } = given(values, ...Object.keys(values));
+    if ([owner, reader].some((one) => one && !isDatabaseUrl(one))) throw new Error(u('invalidUrl'));
     const settings = {
       url,
       ...(!staging && { maintenance: { weekly: [{ days: linesOf(values.days), from, to }] } }),
@@ -121,7 +122,9 @@ export const ConnectSite = ({ setup: { sites, customers, products }, staging, ..
       intro={<Text size="sm">{u('connectHint')}</Text>}
       form={{ fields, bodyOf: (values) => values }}
       send={send}
-      answer={(config, close) => <AgentFile config={config} onDone={close} />}
+      answer={(config, close) => (
+        <AgentFile config={config} configFile={`${config.id}.agent.json`} onDone={close} />
+      )}
       changes={[]}
     />
   );

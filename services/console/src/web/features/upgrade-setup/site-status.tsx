@@ -47,11 +47,13 @@ export const SiteStatus = ({ site: { id, name, version, agentSilent }, isFirstSe
           key={item.id}
           size="sm"
           c={item.outcome === 'warning' ? 'dimmed' : 'red'}
-          style={{ overflowWrap: 'anywhere' }}
+          style={{ whiteSpace: 'pre-line', overflowWrap: 'anywhere' }}
         >
           {explain(item.evidence)}
         </Text>
       ))}
+      {data?.counts.failed ? <Text size="sm">{u('fixAgent')}</Text> : null}
+      {data?.hasUncovered && !data.counts.failed ? <Text size="sm">{u('coverHint')}</Text> : null}
     </Stack>
   );
 };
