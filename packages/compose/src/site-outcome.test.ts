@@ -71,7 +71,7 @@ test('an account set that was not rolled back is named, and casts no doubt on th
 });
 
 test.each([
-  ['downtime-overdue', /still offline after its announced downtime.*"Rollback".*site.copy/s],
+  ['downtime-overdue', /still offline after its announced downtime.*"Rollback".*Safety copy/s],
   ['unreachable-offline', /offline and cannot be reached.*Start its agent/s],
 ])('%s pages the leads, and names the step', (kind, expected) => {
   const event = { kind, data: { step: 'site.copy' } };

@@ -124,7 +124,7 @@ const statusParagraph = (outcome: Outcome, record: SiteUpgrade, reader: Reader):
 const factsParagraph = (record: SiteUpgrade, { locale }: Reader): string => {
   const t = mailMessages(locale);
   const { upgrade: no, from, to, downSince, downtimeMs } = record;
-  const seconds = Math.round(downtimeMs / 1_000);
+  const seconds = Math.floor(downtimeMs / 1_000);
   return lines(
     t('outcome.upgrade', { no, from, to }),
     downSince === undefined &&

@@ -83,7 +83,10 @@ const email = (
 ): NoticeText => {
   const hasCause =
     kind === 'blocked' || kind === 'wave-stopped' || kind === 'rollback-called' || isOfflineAlert(kind);
-  const value = [data.step !== interruptedStep && textOf(data.step), reason && storedIn(locale, reason)]
+  const value = [
+    data.step !== interruptedStep && labelOrId(locale, 'upgradeStep', textOf(data.step)),
+    reason && storedIn(locale, reason),
+  ]
     .filter(Boolean)
     .join(' · ');
   const body = lines(sentence, hasCause && value && mailMessages(locale)('detail.reason', { value }));
@@ -171,7 +174,7 @@ const resultDetails = ({ kind }: SiteEvent, record: SiteUpgrade, locale: Locale)
   const { outcome, from, rollback, safetyCopies = [] } = record;
   if (kind !== outcome) return false;
   const t = mailMessages(locale);
-  const warned = new Set(warnedSteps(record).map(({ id }) => id));
+  const warned = new Set(warnedSteps(record).map(({ id }) => labelOrId(locale, 'upgradeStep', id)));
   const loss = finalLossOf(record);
   const caveats = safetyCopies
     .filter(({ at }) => kind !== 'done' && rollback && at >= rollback.calledAt)

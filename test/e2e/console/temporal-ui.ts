@@ -28,7 +28,7 @@ export const readAsProjectManager = async (world: World, no: string): Promise<vo
     // As the summary, and as the heading of the current details.
     expect(text.split(`${no} · acme · `)).toHaveLength(3);
     expect(text).toMatch(
-      /升级至.*停机站点：无.*须由审批人签署：截止.*下一步.*状态：进行中.*阶段：审批，开始于 [\d :-]+ \(UTC\+08:00\)/s,
+      /升级至.*停机站点：无.*须由质量负责人.*客户负责人签署：截止.*下一步.*状态：进行中.*阶段：审批，开始于 [\d :-]+ \(UTC\+08:00\)/s,
     );
     expect(text).toContain(`${no}.plan.1：待签署`);
     expect(text).not.toMatch(/No summary available|Encrypted/);

@@ -53,6 +53,7 @@ test('the first upgrade takes at most 12 commands, and the next release one', { 
     ['页面', ''],
     ['附件', ''],
     ['自动写入', ''],
+    ['其他账套', ''],
     ['[测试系统]', ''],
     ['当前版本', '8.1'],
     ['访问地址', erp.url],
@@ -90,6 +91,7 @@ test('the first upgrade takes at most 12 commands, and the next release one', { 
   ).toContain('沿用 U-1001');
   expect(await cli(next, [], 2)).toContain('已在升级 U-1002 中');
   await world.awaitApproval('U-1002');
+  expect(await cli('upgrade show U-1002 --site 苏州工厂')).toContain('site-1');
   await world.sign('U-1002');
   await world.expectInstalled('U-1002', '8.3', 141);
 });

@@ -1,6 +1,5 @@
 /** From `perennial init` to two upgrades in a row in the console, with a postponed site and a look at Temporal UI. */
 import { join } from 'node:path';
-import { weekdays } from '@perennial/domain/calendar/rules';
 import { dayAt } from '@perennial/domain/time/china';
 import { expect, test } from 'vitest';
 import { temporalUiText } from '../browser/temporal-ui.ts';
@@ -86,7 +85,7 @@ const startRelease = async (world, version, words) => {
 };
 
 const postpone = async (world, days) => {
-  const page = await world.visits.open('/upgrades/U-1002?site=site-1');
+  const page = await world.visits.open('/upgrades/U-1002?site=customer-1-site-1');
   await open(world, '改期');
   const form = page.getByRole('dialog').filter({ hasText: '最早日期' });
   await fillIn(form, { 最早日期: dayAt(Date.now() + days * dayMs), 原因: '厂长不好说话' });
@@ -105,9 +104,6 @@ const expectInTemporalUi = async ({ visits }, no, summary) => {
   await tab.close();
 };
 
-const setWindows = ({ call }, maintenance) =>
-  call('POST', '/v1/registers/sites/import?reason=agreed', [{ id: 'site-1', maintenance }]);
-
 test('the first upgrade takes at most 12 forms and commands, and the next release one', {
   timeout: 900_000,
 }, async ({ annotate }) => {
@@ -125,28 +121,26 @@ test('the first upgrade takes at most 12 forms and commands, and the next releas
   await world.inspect('setup');
   await startRelease(world, '8.2', '苏州工厂');
   await world.awaitApproval('U-1001');
-  await expectInTemporalUi(world, 'U-1001', /停机站点：无.*签署.*截止.*下一步/s);
+  await expectInTemporalUi(world, 'U-1001', /停机站点：无.*须由质量负责人.*客户负责人签署.*截止.*下一步/s);
   await world.sign('U-1001');
   await world.expectInstalled('U-1001', '8.2', 41);
   await annotate(`${steps.length} forms and commands, and 2 signatures`);
   expect(steps.splice(0).length).toBeLessThanOrEqual(12);
 
-  // The plant waits for its window, so that there is time to postpone it.
-  const [from, to] = [2, 20].map((days) => new Date(Date.now() + days * dayMs).toISOString());
-  await setWindows(world, { extra: [{ from, to }] });
   await visits.become('lead');
   await visits.open('/upgrades');
   await startRelease(world, '8.3', '沿用 U-1001');
   await world.awaitApproval('U-1002');
-  await world.sign('U-1002');
-  await eventually(() => call('GET', '/v1/upgrades/U-1002')).toMatchObject({ phase: 'rollout' });
-  await visits.become('lead');
   await postpone(world, 7);
   expect(steps).toEqual(['发布并升级', '改期']);
   expect((await inboxes['customer-owner'].next('改期')).text).not.toContain('厂长');
   await world.inspect('postponed');
+  await expectInTemporalUi(world, 'U-1002', /下一步：.*苏州工厂 已改期至/);
+  await world.sign('U-1002');
+  await eventually(() => call('GET', '/v1/upgrades/U-1002/sites/customer-1-site-1')).toHaveProperty('window');
+  expect(await world.erp.versionOf('production')).toBe('8.2');
 
-  await setWindows(world, { weekly: [{ days: weekdays, from: '00:00', to: '24:00' }] });
+  await visits.become('lead');
   await postpone(world, 0);
   await world.expectInstalled('U-1002', '8.3', 141);
   expect(world.faults).toEqual([]);

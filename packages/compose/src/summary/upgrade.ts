@@ -76,7 +76,7 @@ export const upgradeSummary = (gate: 'plan' | 'waiver' | 'pass-freeze', facts: U
       changes: [
         data,
         releaseTitle && t('upgrade.release', { text: releaseTitle[locale] }),
-        common('reason', { text: reason }),
+        reason !== releaseTitle?.[locale] && common('reason', { text: reason }),
         facts.protocols && t('upgrade.protocols', facts.protocols),
         counts.mayChange > 0 && t('upgrade.mayChange', { count: counts.mayChange }),
       ],

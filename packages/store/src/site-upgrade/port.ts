@@ -8,7 +8,7 @@ import type { Page } from '../core/page.ts';
 import type { Delivery } from '../delivery/port.ts';
 
 /** Wave 0 is the rehearsal. */
-export type SitePlan = Pick<SiteUpgrade, 'site' | 'customer' | 'wave' | 'from' | 'to'>;
+export type SitePlan = Pick<SiteUpgrade, 'site' | 'siteName' | 'customer' | 'wave' | 'from' | 'to'>;
 
 export type SiteFlush = {
   workflowId: string;

@@ -32,6 +32,7 @@ const knownSites = async (store: Sources, scope: Scope, now: number): Promise<Kn
     (target?.kind === 'agent' && !withoutProbes.has(target.id));
   return sites.map((site) => ({
     id: site.id,
+    name: site.name,
     customer: site.customer,
     ...(site.ring === undefined ? {} : { ring: site.ring }),
     staging: site.staging === true,

@@ -4,6 +4,7 @@ import type { KnownSite } from '@perennial/domain/upgrade/check/facts';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import { rehearsalId } from '@perennial/domain/upgrade/rehearsal/rules';
 import { waveTermsOf } from '@perennial/domain/upgrade/run/terms/of-plan';
+import { namedSite } from '@perennial/domain/upgrade/site/rules';
 import { divide } from '@perennial/domain/upgrade/waves/rules';
 import { english } from '@perennial/messages/message';
 import type { SitePlan } from '@perennial/store/ports';
@@ -12,7 +13,7 @@ import type { UpgradeDeps } from './deps.ts';
 import { openUpgrade } from './open-upgrade.ts';
 
 const placeOf = (site: KnownSite, wave: number, { release }: UpgradePlan): SitePlan => ({
-  site: site.id,
+  ...namedSite({ site: site.id, siteName: site.name }),
   customer: site.customer,
   wave,
   to: release.version,
@@ -37,7 +38,9 @@ export const planSites =
       }),
     );
     const source = plan.rehearsal.waived ? undefined : known.get(plan.rehearsal.site);
-    if (source) entered.unshift({ ...placeOf(source, 0, plan), site: rehearsalId(plan.rehearsal) });
+    // A scratch copy must not appear under the name of its live site.
+    const name = plan.rehearsal.scratch ? undefined : source?.name;
+    if (source) entered.unshift(placeOf({ ...source, id: rehearsalId(plan.rehearsal), name }, 0, plan));
     await deps.store.siteUpgrades.plan(of.tenant, of.no, {
       planHash: of.planHash,
       sites: entered,

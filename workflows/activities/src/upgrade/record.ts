@@ -30,7 +30,11 @@ const projectUpgrade =
     const { record, events } = joined(projection, parts);
     const { store, origin, now } = deps;
     const { tenant, customer = '', no, author, workflow } = record;
-    const notified = events.filter(({ kind }) => isNotifiedRunEvent(kind));
+    // A stopped wave also blocks the run, which needs no second mail.
+    const stopped = events.flatMap(({ kind, data }) => (kind === 'wave-stopped' ? `wave ${data.wave}` : []));
+    const notified = events.filter(
+      ({ kind, data }) => isNotifiedRunEvent(kind) && !stopped.includes(String(data.step)),
+    );
     const others: NotifiedRun['others'] = notified.some(({ kind }) => kind === 'start-missed')
       ? { 'start-missed': await missedStartRecipients(deps, record) }
       : {};

@@ -1,6 +1,7 @@
 import type { MayChange } from '@perennial/domain/site-data/rules';
 import type { PlanFinding } from '@perennial/domain/upgrade/check/facts';
 import { rehearsalWarnings } from '@perennial/domain/upgrade/check/rehearsal-warnings';
+import { deletionsOf } from '@perennial/domain/upgrade/data/deletions';
 import { allNames, mergeNames } from '@perennial/domain/upgrade/data/names';
 import type { UpgradeDeps } from './deps.ts';
 import type { OpenUpgrade } from './open-upgrade.ts';
@@ -13,9 +14,10 @@ export const rehearsalNotes = async (
   const site = await siteUpgrades.get(scope, record.no, record.terms.rehearsal);
   if (site?.outcome !== 'rolled-back') return { warnings: [] };
   const after = await siteUpgrades.readings.get(site, 'after');
+  const { columns: dropped } = deletionsOf({}, await siteUpgrades.readings.get(site, 'before'), after);
   const draft = mergeNames(after?.draft);
   return {
-    warnings: rehearsalWarnings(site, await siteUpgrades.evidence(site), draft, after?.warnings),
+    warnings: rehearsalWarnings(site, await siteUpgrades.evidence(site), draft, after?.warnings, dropped),
     // An empty list of objects says that the schema must not change.
     ...((allNames(draft).length > 0 || draft.objects) && { mayChange: draft }),
   };

@@ -2,10 +2,11 @@
 
 import type { UpgradeRecordActivities } from '@perennial/definitions/upgrade/activities';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { shorten } from '@perennial/domain/text/rules';
 import { hasInstructions } from '@perennial/domain/upgrade/manual/scripted';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import { plannedDowntimeMs } from '@perennial/domain/upgrade/site/downtime/rules';
-import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { type SiteUpgrade, siteLabel } from '@perennial/domain/upgrade/site/rules';
 import { siteTermsOf } from '@perennial/domain/upgrade/site/terms/rules';
 import {
   type Pace,
@@ -76,5 +77,6 @@ export const openWave =
     if (!stored) return { sites: ids };
     const of = await schedules(deps, scope);
     const pace = paceFor(stored.plan, rehearsed, rehearsedMs);
-    return { sites: ids, endsAt: waveEnd({ sites: await of(sites), parallel, soakMs: 0 }, at, pace) };
+    const endsAt = waveEnd({ sites: await of(sites), parallel, soakMs: 0 }, at, pace);
+    return { sites: ids, names: shorten(sites.map(siteLabel).join(', '), 200), endsAt };
   };

@@ -13,12 +13,25 @@ type Run = {
 export const dueTimeOf = (clock: PhaseClock | undefined): number | undefined =>
   clock && clock.endedAt === undefined && clock.plannedMs > 0 ? dueOf(clock)?.dueAt : undefined;
 
+/** The roles that sign each approval and its deadline, by its number. */
+export type Signers = Record<string, { roles: string[]; dueAt?: number }>;
+
 /** `blockers`: each as a text. */
-export const runTasks = (w: DetailsWriter, run: Run, blockers: readonly string[]): Row[] => {
+export const runTasks = (
+  w: DetailsWriter,
+  run: Run,
+  blockers: readonly string[],
+  signers: Signers = {},
+): Row[] => {
   const { t, task } = w;
   const isPaused = run.pausedAt !== undefined;
   const dueAt = isPaused ? undefined : dueTimeOf(run.phases.at(-1));
   const pending = run.approvals.filter(({ state }) => state === 'pending').map(({ no }) => no);
+  const signing = (no: string): Row => {
+    const { roles = [], dueAt: deadline = dueAt } = signers[no] ?? {};
+    const who = roles.map((role) => w.name('role', role)).join(t('、', ', ')) || t('审批人', 'Approvers');
+    return task(t(`须由${who}签署`, `${who} must sign`), no, deadline);
+  };
   return [
     task(
       t('须由工程师启动', 'An engineer must start it'),
@@ -26,6 +39,6 @@ export const runTasks = (w: DetailsWriter, run: Run, blockers: readonly string[]
     ),
     task(t('须由工程师恢复', 'An engineer must resume it'), isPaused && t('已暂停', 'paused')),
     task(t('须由工程师处理', 'An engineer must act'), w.sentences([...new Set(blockers)]), dueAt),
-    task(t('须由审批人签署', 'Approvers must sign'), w.list(pending), dueAt),
+    ...pending.map(signing),
   ];
 };

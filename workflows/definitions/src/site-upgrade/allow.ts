@@ -74,9 +74,10 @@ const ofReport = (
   return (verdict === 'passed' ? mayPerform : mayGiveUp)(actor, task.role) ? undefined : 'task.role';
 };
 
-const ofPostpone = ({ record, done }: WorkflowState): SiteRefusal | undefined => {
+const ofPostpone = (state: WorkflowState): SiteRefusal | undefined => {
+  const { record, done } = state;
   if (record.wave === 0) return 'site.rehearsal';
-  if (record.outcome !== undefined) return record.outcome === 'done' ? 'site.done' : 'site.over';
+  if (record.outcome !== undefined) return record.outcome === 'failed' ? 'site.over' : ofRetry(state);
   if (isRollingBack(record) || record.heldRollback) return 'site.rollingBack';
   if (isUntouched(record) && !openHold(record)) return undefined;
   return record.downSince === undefined && done.includes('verify') ? 'site.soaking' : 'site.down';

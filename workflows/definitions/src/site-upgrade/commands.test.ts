@@ -269,3 +269,14 @@ test('a step and its blocker keep the code of the finding', () => {
     ],
   });
 });
+
+test('postponing a site that has rolled back sets the time of its next attempt', () => {
+  const game = rolledBack();
+  const startsAt = game.record().updatedAt + 3_000 * minute;
+  expect(game.say('postpone', { startsAt })).toBeUndefined();
+  expect(game.record().postponedTo).toBe(startsAt);
+  game.run();
+  expect(game.record().outcome).toBe('done');
+  expect(game.record().stages[0].startedAt).toBeGreaterThanOrEqual(startsAt);
+  expect(left().say('postpone', { startsAt })).toBe('site.over');
+});

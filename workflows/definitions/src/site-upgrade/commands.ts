@@ -154,6 +154,7 @@ export const handleCommand = (draft: Draft, command: SiteCommand): void => {
       accept(draft, about, command.body.finding, command.body.reason);
       return;
     case 'postpone':
+      if (record.outcome !== undefined) retry(draft, about, {});
       postpone(draft, about, command.body);
       return;
     case 'extend-window': {

@@ -3,7 +3,7 @@
 import type { RollbackParty } from '@perennial/domain/entitlement/rules';
 import type { Actor } from '@perennial/domain/scope/rules';
 import type { SiteCommand } from '@perennial/domain/upgrade/site/commands/rules';
-import type { SiteOutcome, StageRun, Stall } from '@perennial/domain/upgrade/site/rules';
+import type { NamedSite, SiteOutcome, StageRun, Stall } from '@perennial/domain/upgrade/site/rules';
 
 /** The workflow type. Its id is `site-upgrade/{tenant}/{upgrade}/{site}`. */
 export const siteUpgradeWorkflow = 'site-upgrade';
@@ -43,8 +43,7 @@ export type SiteStatus = 'waiting' | 'asking' | 'working' | 'troubled' | SiteOut
 
 /** Signal to the parent on each status change. The last is delivered before the workflow ends. */
 export const siteSignal = 'site';
-export type SiteStatusReport = {
-  site: string;
+export type SiteStatusReport = NamedSite & {
   attempt: number;
   status: SiteStatus;
   reason?: string;
@@ -55,12 +54,15 @@ export type SiteStatusReport = {
   kept?: true;
 };
 
+/** Signal to the upgrade from a site whose wave has not begun. Without `startsAt`, it is no longer postponed. */
+export const slotSignal = 'slot';
+export type SlotReport = NamedSite & { wave: number; startsAt?: number };
+
 /** A production site whose users are offline. `dueAt`: the end of the announced downtime. */
-export type OfflineSite = { site: string; since: number; dueAt?: number };
+export type OfflineSite = NamedSite & { since: number; dueAt?: number };
 
 /** A site that waits for a person. */
-export type BlockedSite = {
-  site: string;
+export type BlockedSite = NamedSite & {
   cause: string;
   /** Since when its users are offline. */
   downSince?: number;

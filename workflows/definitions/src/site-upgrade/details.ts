@@ -70,7 +70,7 @@ export const detailsOf = (
   const loss = record.rollback?.loss;
   const stage = record.stages.at(-1);
   return w.render(
-    [upgrade, site, waveName(wave, display)],
+    [upgrade, record.siteName ?? site, waveName(wave, display)],
     [
       ...w.overview({
         offline: offlineRows(w, offline ? [offline] : []),

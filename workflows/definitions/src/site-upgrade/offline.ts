@@ -1,5 +1,6 @@
 /** The clock of a production site's downtime. It runs whatever the state of the current step. */
 import { announcedDowntimeMs } from '@perennial/domain/upgrade/site/downtime/rules';
+import { namedSite } from '@perennial/domain/upgrade/site/rules';
 import type { OfflineSite } from './contract.ts';
 import type { Draft } from './draft.ts';
 import type { OfflineAlert, WorkflowState } from './state.ts';
@@ -8,10 +9,10 @@ import type { OfflineAlert, WorkflowState } from './state.ts';
 const unreachableMs = 45_000;
 
 export const offlineOf = ({ record, terms }: WorkflowState): OfflineSite | undefined => {
-  const { site, wave, downSince: since, outcome } = record;
+  const { wave, downSince: since, outcome } = record;
   if (!terms.watchesDowntime || wave === 0 || since === undefined || outcome !== undefined) return undefined;
   const announcedMs = announcedDowntimeMs(terms);
-  return { site, since, ...(announcedMs !== undefined && { dueAt: since + announcedMs }) };
+  return { ...namedSite(record), since, ...(announcedMs !== undefined && { dueAt: since + announcedMs }) };
 };
 
 export const hasAlerted = ({ record, offlineAlerts }: WorkflowState, alert: OfflineAlert): boolean =>

@@ -1,6 +1,7 @@
 /** Signals status changes to the parent in order. The last is delivered before the workflow ends. */
-import { getExternalWorkflowHandle } from '@temporalio/workflow';
-import { type SiteStatusReport, siteSignal } from './contract.ts';
+import { namedSite, type SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { getExternalWorkflowHandle, log } from '@temporalio/workflow';
+import { type SiteStatusReport, type SlotReport, siteSignal, slotSignal } from './contract.ts';
 
 type ReporterOptions = {
   parent: string;
@@ -42,4 +43,13 @@ export const parentReporter = ({ parent, what, isFree, wake }: ReporterOptions) 
       lastSent = '';
     },
   };
+};
+
+/** A planned site has no wave workflow to report to, so it tells the upgrade, which only displays the slot. */
+export const reportSlot = (record: SiteUpgrade): Promise<void> => {
+  const { tenant, upgrade, site, wave, postponedTo: startsAt } = record;
+  const slot: SlotReport = { ...namedSite(record), wave, startsAt };
+  return getExternalWorkflowHandle(`upgrade/${tenant}/${upgrade}`)
+    .signal(slotSignal, slot)
+    .catch((error: unknown) => log.warn(`failed to report the slot of ${site} to ${upgrade}`, { error }));
 };

@@ -1,4 +1,5 @@
 /** Offline and blocked sites in the details of Temporal UI. */
+import { siteLabel } from '@perennial/domain/upgrade/site/rules';
 import type { DetailsWriter, Row } from '../flow/details.ts';
 import type { BlockedSite, OfflineSite } from './contract.ts';
 
@@ -24,7 +25,8 @@ const causeText = ({ t, name }: DetailsWriter, { cause, kind, stage, needs }: Bl
 export const blockedRows = (w: DetailsWriter, sites: readonly BlockedSite[], dueAt?: number): Row[] =>
   sites.map((blocked) => {
     const { t, time } = w;
-    const { site, rollsBackAt, downSince } = blocked;
+    const { rollsBackAt, downSince } = blocked;
+    const site = siteLabel(blocked);
     const byWhen = rollsBackAt
       ? t(`${time(rollsBackAt)} 后自动回退`, `rolled back at ${time(rollsBackAt)} otherwise`)
       : downSince === undefined && dueAt !== undefined && `${t('截止', 'due')} ${time(dueAt)}`;
@@ -58,11 +60,17 @@ const maxOfflineRows = 3;
 export const offlineRows = (w: DetailsWriter, sites: readonly OfflineSite[]): Row[] => {
   const { t } = w;
   if (sites.length === 0) return [[t('停机站点', 'Offline'), t('无', 'no site')]];
-  const others = sites.slice(maxOfflineRows).map(({ site }) => site);
+  const others = sites.slice(maxOfflineRows).map(siteLabel);
   return [
     ...sites
       .slice(0, maxOfflineRows)
-      .map((one): Row => [t(`${one.site} 停机中`, `${one.site} is offline`), downtimeText(w, one), true]),
+      .map(
+        (one): Row => [
+          t(`${siteLabel(one)} 停机中`, `${siteLabel(one)} is offline`),
+          downtimeText(w, one),
+          true,
+        ],
+      ),
     [t(`另有 ${others.length} 个停机`, `${others.length} more offline`), w.list(others), true],
   ];
 };

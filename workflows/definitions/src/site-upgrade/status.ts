@@ -2,7 +2,7 @@
 
 import type { Blocker } from '@perennial/domain/flow/rules';
 import { oneLine } from '@perennial/domain/text/rules';
-import { isRollingBack, type SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { isRollingBack, namedSite, type SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { english } from '@perennial/messages/plain';
 import { maxReasonLength } from '../flow/draft.ts';
 import { nextAction } from './actions.ts';
@@ -56,7 +56,7 @@ const inBrief = (state: WorkflowState): Pick<BlockedSite, 'kind' | 'stage' | 'ro
 
 export const blockedOf = (state: WorkflowState): BlockedSite | undefined => {
   const { record, terms } = state;
-  const { site, blockers, heldUp, downSince } = record;
+  const { blockers, heldUp, downSince } = record;
   const causes: Pick<Blocker, 'finding' | 'reason' | 'waivable'>[] = [...blockers];
   // A site that cannot be reached is retried for as long as its step may take, which can be hours.
   if (heldUp && heldUp.by !== 'upgrade') causes.push({ reason: heldUp.what, waivable: false });
@@ -66,7 +66,7 @@ export const blockedOf = (state: WorkflowState): BlockedSite | undefined => {
   const needs = causes.every(({ waivable }) => waivable) ? 'engineer-or-lead' : 'engineer';
   const texts = causes.map(({ finding, reason }) => (finding ? `${finding}: ${reason}` : reason));
   return {
-    site,
+    ...namedSite(record),
     cause: oneLine(texts.join(' '), maxReasonLength),
     ...(downSince !== undefined && { downSince }),
     needs: awaitsSignatures(record) ? 'signatures' : needs,
@@ -75,11 +75,11 @@ export const blockedOf = (state: WorkflowState): BlockedSite | undefined => {
 };
 
 export const statusReportOf = (state: WorkflowState): SiteStatusReport => {
-  const { site, attempt, heldRollback, rollback, blockers, task, postponedTo } = state.record;
+  const { attempt, heldRollback, rollback, blockers, task, postponedTo } = state.record;
   const reason = (heldRollback ?? task?.rollback ?? rollback ?? blockers[0])?.reason;
   const [blocked, offline] = [blockedOf(state), offlineOf(state)];
   return {
-    site,
+    ...namedSite(state.record),
     attempt,
     status: statusOf(state),
     ...(reason !== undefined && { reason }),

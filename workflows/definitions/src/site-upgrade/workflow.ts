@@ -38,7 +38,7 @@ import {
 import { nextDeadline } from './deadlines.ts';
 import { detailsOf } from './details.ts';
 import { holdWork } from './hold-work.ts';
-import { parentReporter } from './parent-reporter.ts';
+import { parentReporter, reportSlot } from './parent-reporter.ts';
 import { recordsOf } from './records.ts';
 import { answerIn, runAction, runRelease } from './run-action.ts';
 import type { Current, ReducerEvent, SiteUpgradeInput, WorkflowState } from './state.ts';
@@ -191,7 +191,14 @@ const run = async (input: SiteUpgradeInput, outside: CancellationScope): Promise
     },
     idle: () => actions.idle() && windows.idle() && held.idle() && releases.idle() && told.isDone(),
     isEnded: ({ record, called, release }) => (record.outcome !== undefined || !called) && !release,
-    project: (written) => records.projectSite({ record: withCheckpoint(written), events: written.events }),
+    project: (written) => {
+      const { record, events, called } = written;
+      const stored = records.projectSite({ record: withCheckpoint(written), events });
+      const hasMoved =
+        !called &&
+        (record.postponedTo !== begun.record.postponedTo || events.some(({ kind }) => kind === 'postponed'));
+      return hasMoved ? stored.then(() => reportSlot(record)) : stored;
+    },
   });
   if (end === 'full') return continueAsNew<typeof siteUpgrade>(...inParts({ ...input, carried: state() }));
   const { outcome } = state().record;

@@ -59,10 +59,10 @@ export type UpgradeGateToApprove = UpgradeRef & {
 };
 
 export type UpgradeRecordActivities = {
-  /** Returns the wave's sites (at most 50) and its estimated end. */
+  /** Returns the wave's sites (at most 50), their names for its summary, and its estimated end. */
   openWave(
     of: UpgradeRef & { wave: number; parallel: number; rehearsedMs?: number; at: number },
-  ): Promise<{ sites: string[]; endsAt?: number }>;
+  ): Promise<{ sites: string[]; names?: string; endsAt?: number }>;
   /** With seq 0, state pending and a record `{type: 'upgrade-plan', id: no, version, hash: planHash}`. */
   draftUpgradeApproval(of: UpgradeGateToApprove): Promise<ApprovalRecord>;
   /** Writes the record, events and notifications in one idempotent transaction. For `parts`, see `inParts`. */

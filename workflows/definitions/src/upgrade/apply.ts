@@ -58,6 +58,9 @@ const handleEvent = (draft: Draft, what: Exclude<ReducerEvent, FlushEvent>): voi
     case 'site':
       handleSiteReport(draft, what.told);
       return;
+    case 'slot':
+      draft.state.slots = { ...draft.state.slots, [what.slot.site]: what.slot };
+      return;
     case 'lost':
       handleLostChild(draft, what.wave, fromField('reason', what));
       return;
@@ -68,6 +71,7 @@ const handleEvent = (draft: Draft, what: Exclude<ReducerEvent, FlushEvent>): voi
       handleOutcome(draft, what.outcome);
       return;
     case 'asked':
+      if (what.signers) draft.state.signers = { ...draft.state.signers, ...what.signers };
       handleApprovalOpened(draft, what);
       return;
     case 'told':

@@ -3,7 +3,7 @@
 import type { Display } from '@perennial/domain/flow/display/rules';
 import { dueOf } from '@perennial/domain/flow/phase-clock/rules';
 import { upgradePhases } from '@perennial/domain/upgrade/run/phases/rules';
-import type { UpgradeRecord, WaveRun } from '@perennial/domain/upgrade/run/rules';
+import type { PostponedSite, UpgradeRecord, WaveRun } from '@perennial/domain/upgrade/run/rules';
 import { workflowDisplay } from '../flow/describe.ts';
 import { type DetailsWriter, detailsWriter } from '../flow/details.ts';
 import { dueTimeOf, runTasks } from '../flow/run-tasks.ts';
@@ -29,7 +29,7 @@ const waves = (
       ]),
     );
   };
-  const done = all.filter(({ state }) => state === 'done').length;
+  const done = all.filter(({ state, postponed }) => state === 'done' && !postponed?.length).length;
   return sentences([
     t(`已完成 ${done}/${all.length}`, `${done} of ${all.length} done`),
     ...all.filter(({ state }) => state !== 'done' && state !== 'planned').map(waveText),
@@ -55,35 +55,54 @@ const blockerTexts = (w: DetailsWriter, { blockers }: UpgradeRecord): string[] =
     const name = /^wave \d+$/.test(step)
       ? w.t(`第 ${step.slice(5)} 批已停止`, step)
       : w.name('upgradeStep', step);
-    return w.labelled(name, w.finding(reason));
+    return w.labelled(name, w.finding(reason, step === 'judgeRehearsal' ? '未通过' : undefined));
   });
 
-const postponedText = ({ t, time, list }: DetailsWriter, record: UpgradeRecord): string =>
+/** A wave that has begun reports its own sites. */
+const postponedIn = (
+  { number, state, postponed = [] }: WaveRun,
+  { slots = {} }: WorkflowState,
+): PostponedSite[] =>
+  state === 'planned'
+    ? Object.values(slots).flatMap(({ wave, startsAt, ...site }) =>
+        wave === number && startsAt !== undefined ? { ...site, startsAt } : [],
+      )
+    : postponed;
+
+const postponedText = ({ t, time, list }: DetailsWriter, state: WorkflowState): string =>
   list(
-    record.waves.flatMap(({ postponed = [] }) =>
-      postponed.map(({ site, startsAt }) =>
-        t(`${site} 已改期至 ${time(startsAt)}`, `${site} is postponed to ${time(startsAt)}`),
+    state.record.waves
+      .flatMap((wave) => postponedIn(wave, state))
+      .map(({ site, siteName = site, startsAt }) =>
+        t(`${siteName} 已改期至 ${time(startsAt)}`, `${siteName} is postponed to ${time(startsAt)}`),
       ),
-    ),
   );
 
-/** The next wave, or else the postponed sites, or else the next phase. */
-const nextText = (w: DetailsWriter, record: UpgradeRecord): string | undefined => {
+/** The next wave or phase, and then the postponed sites. */
+const nextText = (w: DetailsWriter, state: WorkflowState): string | undefined => {
+  const { record } = state;
   const { t, time } = w;
   const { phase, waves: all, noticeUntil, outcome, abort, rollback: requested } = record;
   if (outcome || abort || requested) return undefined;
-  const upcoming = all.find((wave) => wave.state === 'planned');
+  if (phase === 'rehearsal' && record.blockers.length > 0)
+    return t('处理后重新演练', 'another rehearsal, after the fix');
+  const postponed = postponedText(w, state);
+  const upcoming = all.find(
+    (wave) => wave.state === 'planned' && postponedIn(wave, state).length < wave.sites.total,
+  );
   if (!upcoming || (phase !== 'notice' && phase !== 'rollout')) {
     const following = upgradePhases[upgradePhases.indexOf(phase) + 1];
-    if (record.staging === 'following') return t('升级预演站点', 'upgrade of the staging site');
-    return postponedText(w, record) || (following && w.name('upgradePhase', following));
+    if (record.staging === 'following')
+      return w.list([t('升级预演站点', 'upgrade of the staging site'), postponed]);
+    if (postponed && phase !== 'approval') return postponed;
+    return w.list([following && w.name('upgradePhase', following), postponed]);
   }
   const from = phase === 'notice' ? noticeUntil : all.find((wave) => wave.state === 'soaking')?.soakUntil;
   const { number, name, sites } = upcoming;
   return w.list([
     t(`第 ${number} 批 ${name}（${sites.total} 个站点）`, `wave ${number} ${name} (sites: ${sites.total})`),
     from !== undefined && t(`不早于 ${time(from)}`, `not before ${time(from)}`),
-    postponedText(w, record) || undefined,
+    postponed,
   ]);
 };
 
@@ -114,10 +133,14 @@ export const detailsOf = (
           ? undefined
           : [
               ...blockedRows(w, blocked, dueTimeOf(record.phases.at(-1))),
-              ...runTasks(w, record, blockerTexts(w, record)),
+              ...runTasks(w, record, blockerTexts(w, record), state.signers),
             ],
-        next: nextText(w, record),
+        next: nextText(w, state),
       }),
+      [
+        t('此后的回退与重试', 'Later rollbacks and retries'),
+        outcome && sites.total > 0 && t('不在此显示，请在控制台查看', 'only in the console'),
+      ],
       [t('状态', 'State'), w.name('runState', shownState(state))],
       w.phase(w.name('upgradePhase', record.phase), record.phases.at(-1), record),
       [t('批次', 'Waves'), record.waves.length > 0 && waves(w, record)],

@@ -17,6 +17,7 @@ import { backgroundTasks } from '../flow/background-tasks.ts';
 import { describedChild, workflowDisplay } from '../flow/describe.ts';
 import { isTerminated } from '../flow/is-terminated.ts';
 import { failureOf } from '../flow/reason.ts';
+import type { Signers } from '../flow/run-tasks.ts';
 import { workTracker } from '../flow/work-tracker.ts';
 import { orderSignal, type SiteOrder, siteUpgradeWorkflow } from '../site-upgrade/contract.ts';
 import type { SiteUpgradeInput } from '../site-upgrade/state.ts';
@@ -118,8 +119,12 @@ export const startWork = ({ state, feed, wake }: Deps) => {
   const sitesOf = async (
     { planHash, rehearsedMs }: UpgradeRecord,
     { number: wave, parallel }: WaveRun,
-  ): Promise<string[]> => {
-    const { sites, endsAt } = await recordsOf(state()).openWave({
+  ): Promise<{ sites: string[]; names: string }> => {
+    const {
+      sites,
+      names = sites.join(', '),
+      endsAt,
+    } = await recordsOf(state()).openWave({
       tenant,
       no,
       planHash,
@@ -129,7 +134,7 @@ export const startWork = ({ state, feed, wake }: Deps) => {
       ...(rehearsedMs === undefined ? {} : { rehearsedMs }),
     });
     if (endsAt !== undefined) feed({ type: 'wave-timed', wave, endsAt });
-    return sites;
+    return { sites, names };
   };
 
   const startWave = async (number: number): Promise<void> => {
@@ -137,7 +142,7 @@ export const startWork = ({ state, feed, wake }: Deps) => {
     const wave = record.waves.find((one) => one.number === number);
     if (!wave) return;
     const { name, parallel, soakMs, maxFailed } = wave;
-    const sites = await sitesOf(record, wave);
+    const { sites, names } = await sitesOf(record, wave);
     const args: WaveInput = {
       tenant,
       upgrade: no,
@@ -154,7 +159,7 @@ export const startWork = ({ state, feed, wake }: Deps) => {
         searchAttributes: { Tenant: [tenant], Kind: [waveWorkflow] },
         ...describedChild({
           no,
-          summary: summaryLine(no, `${waveName(number, workflowDisplay())} ${name}`, sites.join(', ')),
+          summary: summaryLine(no, `${waveName(number, workflowDisplay())} ${name}`, names),
         }),
         priority,
       });
@@ -182,16 +187,28 @@ export const startWork = ({ state, feed, wake }: Deps) => {
     return { type: 'sent', id };
   };
 
-  const ask = (no_: string) => {
+  const ask = async (no_: string): Promise<ReducerEvent> => {
     const { record } = state();
     const approval = record.approvals.find((a) => a.no === no_);
-    if (!approval) return Promise.resolve({ type: 'asked', no: no_ } as const);
+    if (!approval) return { type: 'asked', no: no_ };
     const { planHash, planVersion, customer = '', title, author } = record;
     const { gate, attempt, policy, at } = approval;
     const of = { tenant, no, planHash, planVersion, customer, title, author };
-    return openApproval(no_, () =>
-      recordsOf(state()).draftUpgradeApproval({ ...of, gate, attempt, policy, approval: no_, openedAt: at }),
-    );
+    const signers: Signers = {};
+    const opened = await openApproval(no_, async () => {
+      const drafted = await recordsOf(state()).draftUpgradeApproval({
+        ...of,
+        gate,
+        attempt,
+        policy,
+        approval: no_,
+        openedAt: at,
+      });
+      const { seats, deadline } = drafted.policy;
+      signers[no_] = { roles: seats.map(({ role }) => role), dueAt: deadline && at + deadline.afterMs };
+      return drafted;
+    });
+    return { ...opened, signers };
   };
 
   const startDue = (leaving: boolean): void => {

@@ -9,8 +9,9 @@ import type { ApprovalOpened, SignalSent } from '../flow/approvals.ts';
 import type { FlushEvent } from '../flow/flush.ts';
 import type { OutgoingSignal } from '../flow/gates.ts';
 import type { PhasePlanned } from '../flow/plan-phase.ts';
+import type { Signers } from '../flow/run-tasks.ts';
 import type { Answered } from '../flow/work-tracker.ts';
-import type { BlockedSite, OfflineSite, SiteStatusReport } from '../site-upgrade/contract.ts';
+import type { BlockedSite, OfflineSite, SiteStatusReport, SlotReport } from '../site-upgrade/contract.ts';
 import type { WaveOrder, WaveStatusReport } from '../wave/contract.ts';
 import type { UpgradeAnswer, UpgradeStepActivities } from './activities.ts';
 
@@ -51,6 +52,9 @@ export type WorkflowState = {
   offlineSites?: Record<number, OfflineSite[]>;
   /** The rollout's clock excludes the time until this start of a postponed site. */
   postponedTo?: number;
+  /** By site: postponements from before its wave began. */
+  slots?: Record<string, SlotReport>;
+  signers?: Signers;
   asking: string[];
   tell: OutgoingSignal[];
   sending: PendingOrder[];
@@ -65,11 +69,12 @@ export type ReducerEvent =
   /** The wave's estimated end. */
   | { type: 'wave-timed'; wave: number; endsAt: number }
   | { type: 'site'; told: SiteStatusReport }
+  | { type: 'slot'; slot: SlotReport }
   /** A child workflow ended without reporting. */
   | ({ type: 'lost'; wave: number } & Coded<'reason'>)
   | { type: 'sent'; id: number }
   | { type: 'approval'; outcome: Outcome }
-  | ApprovalOpened
+  | (ApprovalOpened & { signers?: Signers })
   | SignalSent
   | { type: 'cancelled' }
   | { type: 'deadline' }

@@ -1,6 +1,8 @@
 /** Labels of an upgrade's rows in the timeline of Temporal UI. */
+
 import { type Display, waveName } from '@perennial/domain/flow/display/rules';
 import { summaryLine } from '@perennial/domain/text/rules';
+import { siteLabel } from '@perennial/domain/upgrade/site/rules';
 import { detailsWriter } from '../flow/details.ts';
 import { siteCountsText } from '../wave/details.ts';
 import { blockedSitesOf, hasBegun } from './draft.ts';
@@ -16,8 +18,12 @@ export const progressLabel = (state: WorkflowState, display: Display): string =>
   const offline = Object.values(state.offlineSites ?? {}).flat();
   return summaryLine(
     wave ? `${waveName(wave.number, display)} ${wave.name}` : w.name('upgradePhase', phase),
-    w.list(offline.map(({ site }) => t(`${site} 停机中`, `${site} is offline`))),
-    w.list(blockedSitesOf(state).map(({ site }) => t(`${site} 受阻`, `${site} is blocked`))),
+    w.list(offline.map(siteLabel).map((site) => t(`${site} 停机中`, `${site} is offline`))),
+    w.list(
+      blockedSitesOf(state)
+        .map(siteLabel)
+        .map((site) => t(`${site} 受阻`, `${site} is blocked`)),
+    ),
     wave ? siteCountsText(w, wave.sites, false, 0) : '',
   );
 };

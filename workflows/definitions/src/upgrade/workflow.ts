@@ -19,7 +19,7 @@ import { eventLoop } from '../flow/event-loop.ts';
 import { handleCommands } from '../flow/handle-commands.ts';
 import { planPhase } from '../flow/plan-phase.ts';
 import { withRunId } from '../flow/with-run-id.ts';
-import { type SiteStatusReport, siteSignal } from '../site-upgrade/contract.ts';
+import { type SiteStatusReport, type SlotReport, siteSignal, slotSignal } from '../site-upgrade/contract.ts';
 import { type WaveStatusReport, waveSignal } from '../wave/contract.ts';
 import { refusalOf, whatOf } from './allow.ts';
 import { apply, begin } from './apply.ts';
@@ -63,6 +63,7 @@ const run = async (input: UpgradeInput, outside: CancellationScope): Promise<Upg
   setHandler(defineSignal<[Outcome]>(outcomeSignal), (outcome) => feed({ type: 'approval', outcome }));
   setHandler(defineSignal<[WaveStatusReport]>(waveSignal), (told) => feed({ type: 'wave', told }));
   setHandler(defineSignal<[SiteStatusReport]>(siteSignal), (told) => feed({ type: 'site', told }));
+  setHandler(defineSignal<[SlotReport]>(slotSignal), (slot) => feed({ type: 'slot', slot }));
   setHandler(defineSignal<[UpgradeCommand]>(restoredSignal), (command) => {
     if (command.name === 'pause' && !refusalOf(state(), command)) feed({ type: 'command', command });
   });

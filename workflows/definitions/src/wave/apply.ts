@@ -102,7 +102,7 @@ const handleEvent = (state: WorkflowState, what: Exclude<ReducerEvent, FlushEven
   const memberOf = (site: string): Member | undefined => state.members.find((m) => m.site === site);
   switch (what.type) {
     case 'site': {
-      const { site, status, reason, blocked, offline, postponedTo, kept } = what.told;
+      const { site, siteName, status, reason, blocked, offline, postponedTo, kept } = what.told;
       const member = memberOf(site);
       if (!member) return;
       state.count += 1;
@@ -112,6 +112,8 @@ const handleEvent = (state: WorkflowState, what: Exclude<ReducerEvent, FlushEven
         blocked,
         offline,
         postponedTo,
+        // Kept only while it is shown, because the state is carried over continue-as-new.
+        siteName: postponedTo === undefined ? undefined : siteName,
         kept,
         asked: state.count,
         ...(reason === undefined ? {} : { reason }),
@@ -203,7 +205,9 @@ const statusReportOf = (state: WorkflowState): WaveStatusReport => {
   const offline = state.members.filter(isOpen).flatMap((member) => member.offline ?? []);
   const postponed = state.members
     .filter(isOpen)
-    .flatMap(({ site, postponedTo: startsAt }) => (startsAt === undefined ? [] : { site, startsAt }));
+    .flatMap(({ site, siteName, postponedTo: startsAt }) =>
+      startsAt === undefined ? [] : { site, siteName, startsAt },
+    );
   return {
     number: state.terms.number,
     state: now,

@@ -5,10 +5,10 @@ import { withoutControls } from '@perennial/domain/text/rules';
 import { isEventful } from '@perennial/domain/upgrade/report/attempts';
 
 /** Not a table, whose cells would cut the reasons. */
-export const attemptsText = ({ site, attempts = [] }: SiteOutcome): string | false =>
+export const attemptsText = ({ site, siteName = site, attempts = [] }: SiteOutcome): string | false =>
   isEventful(attempts) &&
   lines(
-    t('upgrade.attempts', { site }),
+    t('upgrade.attempts', { site: siteName }),
     ...attempts.flatMap(({ startedAt, endedAt, outcome, downtimeMs, reason }, i) => [
       joined(
         ' · ',

@@ -5,6 +5,7 @@ import { formatTime, joined, labelled, lines } from '@perennial/cli-kit/output/f
 import { awaitingApproval } from '@perennial/cli-kit/output/live';
 import type { HeldRollback, SiteBlocker, SiteProgress, SiteUpgrade, Upgrade } from '@perennial/client/client';
 import { oneLine } from '@perennial/domain/text/rules';
+import { siteLabel } from '@perennial/domain/upgrade/site/rules';
 import { openHold } from '@perennial/domain/upgrade/writer-hold/rules';
 import { labelOrId } from '@perennial/messages/labels';
 import { manualStepMessages } from '@perennial/messages/manual-step';
@@ -39,7 +40,7 @@ export const blockedSiteText = (site: Site): string => {
     isRollingBack(site) && t('upgrade.rollingBack'),
     site.downSince && t('upgrade.downSince', { time: formatTime(site.downSince) }),
   );
-  return joined(' ', site.site, status && `(${status})`);
+  return joined(' ', siteLabel(site), status && `(${status})`);
 };
 
 /** The production sites whose users are offline. Nobody works at the site of a rehearsal. */
@@ -105,7 +106,13 @@ export const upgradeBlockersText = ({ no, state, approvals, blockers }: Upgrade)
     state === 'ready' && lines(problem(t('upgrade.notStarted')), remedy(`start ${no}`)),
     state === 'paused' && lines(problem(t('upgrade.paused')), remedy(`resume ${no}`)),
     ...approvals.map(
-      (one) => one.state === 'pending' && lines(awaitingApproval([one.no]), remedy(`approve ${no}`)),
+      (one) =>
+        one.state === 'pending' &&
+        lines(
+          awaitingApproval([one.no]),
+          remedy(`approve ${no}`),
+          `    perennial approvals show ${one.no}   # ${t('upgrade.remedy.whoSigns')}`,
+        ),
     ),
     ...blockers.flatMap((one) => [
       problem(blockerLine(one)),
@@ -113,9 +120,14 @@ export const upgradeBlockersText = ({ no, state, approvals, blockers }: Upgrade)
         ? [
             remedy(`show ${no} --sites`),
             remedy(`retry ${no} --site SITE`, t('upgrade.remedy.retrySite')),
+            remedy(`postpone ${no} --site SITE --until DATE`, t('upgrade.remedy.retryLater')),
             remedy(`retry ${no}`, t('upgrade.remedy.continue')),
           ]
-        : [retry(no), accept(no, one)]),
+        : [
+            retry(no),
+            accept(no, one),
+            one.finding === 'rehearsal' && remedy(`abort ${no}`, t('upgrade.remedy.correct')),
+          ]),
     ]),
   );
 
@@ -124,7 +136,7 @@ export const stallText = ({ heldUp }: Site): string =>
   heldUp ? t(`upgrade.stalled.${heldUp.by}`, { what: heldUp.what }) : '';
 
 export const stallLines = (sites: readonly Site[]): string[] =>
-  sites.flatMap((site) => (site.heldUp ? oneLine(`… ${labelled(site.site, stallText(site))}`) : []));
+  sites.flatMap((site) => (site.heldUp ? oneLine(`… ${labelled(siteLabel(site), stallText(site))}`) : []));
 
 /** When the window opens that a site is waiting for. */
 export const awaitedWindow = ({ state, window }: Site): string | undefined =>
@@ -139,6 +151,6 @@ export const windowsText = (sites: readonly Site[], now: number): string =>
       ([from, group]) =>
         from &&
         Date.parse(from) > now &&
-        oneLine(`… ${labelled(group.map(({ site }) => site).join(', '), windowText(from))}`),
+        oneLine(`… ${labelled(group.map(siteLabel).join(', '), windowText(from))}`),
     ),
   );

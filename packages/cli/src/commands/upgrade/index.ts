@@ -27,6 +27,13 @@ import { addTasks } from './tasks.ts';
 export const addUpgrades: AddCommands = (program, cli) => {
   const { intake } = cli;
   const upgrade = program.command('upgrade');
+  // An ID has only these characters, so anything else is a site's name.
+  upgrade.hook('preAction', async (_, action) => {
+    const site: unknown = action.getOptionValue('site');
+    if (action.parent !== upgrade || typeof site !== 'string' || /^[a-z0-9._@-]*$/.test(site)) return;
+    const { siteNamed } = await import('./site-named.ts');
+    action.setOptionValue('site', await siteNamed(cli, action.args[0] ?? '', site));
+  });
   const command = (name: string) => upgrade.command(name).argument('<no>');
   const plans = planFiles(cli, {
     loadParser: async () =>

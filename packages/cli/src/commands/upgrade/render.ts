@@ -1,5 +1,5 @@
 import { adviceOf } from '@perennial/cli-kit/files/plan';
-import { locale, named, t } from '@perennial/cli-kit/language';
+import { locale, named, t, timeZone } from '@perennial/cli-kit/language';
 import {
   formatDuration,
   formatTime,
@@ -24,7 +24,7 @@ import type {
   UpgradeWarnings,
 } from '@perennial/client/client';
 import { oneLine, withoutControls } from '@perennial/domain/text/rules';
-import { isRollingBack } from '@perennial/domain/upgrade/site/rules';
+import { isRollingBack, siteLabel } from '@perennial/domain/upgrade/site/rules';
 import { manualStepMessages } from '@perennial/messages/manual-step';
 import { withEmergencyMark, withPresetName } from '@perennial/messages/signers';
 import { componentsText } from '../release/render.ts';
@@ -46,7 +46,8 @@ import { writerHoldText } from './writer-hold.ts';
 
 const releaseText = ({ release }: Upgrade): string => `${release.product} ${release.version}`;
 
-const postponedText = (at: string): string => t('upgrade.postponedTo', { time: formatTime(at) });
+const postponedText = (at: string): string =>
+  t('upgrade.postponedTo', { time: `${formatTime(at)} (${timeZone()})` });
 
 export const doneText = ({ done, total }: SiteCounts): string => `${done}/${total}`;
 
@@ -106,18 +107,23 @@ export const upgradeSheet = (run: UpgradeDetail, active: readonly SiteProgress[]
       })),
     ),
     lines(
-      ...(run.postponed ?? []).map(({ site, startsAt }) => `… ${labelled(site, postponedText(startsAt))}`),
+      ...(run.postponed ?? []).map((one) =>
+        oneLine(`… ${labelled(siteLabel(one), postponedText(one.startsAt))}`),
+      ),
     ),
-    warningsSheet(run.warnings),
+    // Once the plan is signed, only the report has them.
+    !run.approvals.some(
+      ({ gate, state, planHash }) => gate === 'plan' && state === 'executing' && planHash === run.planHash,
+    ) && warningsSheet(run.warnings),
     stalls && lines(heading('stalled'), stalls),
     blockers && lines(heading('actionRequired'), blockers),
   );
 };
 
 /** The first columns of a site's row. Wave 0 is the rehearsal. */
-const siteRow = ({ wave, site, customer, state }: SiteUpgrade | SiteOutcome): Row => ({
+const siteRow = ({ wave, site, siteName, customer, state }: SiteUpgrade | SiteOutcome): Row => ({
   wave: wave === 0 ? named('upgradePhase', 'rehearsal') : wave,
-  site,
+  site: joined(' ', site, siteName !== site && siteName),
   customer,
   state: named('siteState', state),
 });
@@ -250,7 +256,7 @@ export const scheduleSheet = ({ waves, components }: UpgradeCheck): string =>
         sites: sites.join(', '),
       })),
     ),
-    t('upgrade.earliest'),
+    t('upgrade.earliest', { zone: timeZone() }),
     componentsText(components),
   );
 
@@ -270,6 +276,7 @@ export const upgradeReportSheet = (report: UpgradeReport): string => {
       author: report.author.name,
       created: formatTime(report.openedAt),
       ended: formatTime(report.endedAt),
+      timeZone: timeZone(),
       sites: doneText(report.sites),
       rollbacks:
         attempted === 0
@@ -282,6 +289,16 @@ export const upgradeReportSheet = (report: UpgradeReport): string => {
               losses.length > 0 && t('upgrade.lossy', { count: losses.length }),
             ),
     }),
+    table(
+      [report.rehearsal ?? [], report.reported, report.staging ?? []].flat().map((site) => ({
+        ...siteRow(site),
+        ...(site === report.staging && { wave: t('upgrade.staging') }),
+        version: site.version ?? t('upgrade.unknownVersion'),
+        downtime: downtimeOf(site),
+        rollback: site.rollback && labelled(named('verdict', site.rollback.verdict), site.rollback.reason),
+      })),
+    ),
+    ...report.reported.map(attemptsText),
     ...losses.map((loss) => lossText('discarded', loss.site, loss)),
     lines(...safetyCopies.map((copy) => copyText(copy.site, copy))),
     ...writerHolds.map((hold) => writerHoldText(hold.site, hold)),
@@ -298,16 +315,6 @@ export const upgradeReportSheet = (report: UpgradeReport): string => {
       })),
     ),
     ...report.warnings.map(warningsSheet),
-    table(
-      [report.rehearsal ?? [], report.reported, report.staging ?? []].flat().map((site) => ({
-        ...siteRow(site),
-        ...(site === report.staging && { wave: t('upgrade.staging') }),
-        version: site.version ?? t('upgrade.unknownVersion'),
-        downtime: downtimeOf(site),
-        rollback: site.rollback && labelled(named('verdict', site.rollback.verdict), site.rollback.reason),
-      })),
-    ),
-    ...report.reported.map(attemptsText),
     lines(...report.reported.flatMap(comparisonLines)),
     ...[report.rehearsal ?? [], report.reported].flat().map(manualText),
   );

@@ -123,6 +123,7 @@ test('show says what is waited for, also at its sites, and by which command it g
     'approve U-1001',
     'show U-1001 --sites',
     'retry U-1001 --site SITE',
+    'postpone U-1001 --site SITE --until DATE',
     'retry U-1001',
     'retry U-1001 --site acme',
     "accept U-1001 --site acme --finding 'stock'",

@@ -23,6 +23,7 @@ export const siteAddresses = ['url', 'connection', 'prometheus'] as const;
 export type SiteAddress = (typeof siteAddresses)[number];
 
 export type KnownSite = RingedSite & {
+  name?: string;
   customer: string;
   /** Not a production site. */
   staging: boolean;

@@ -21,6 +21,7 @@ export const rehearsalWarnings = (
   evidence: readonly SiteEvidence[],
   draft: MayChange | undefined,
   noted: readonly Message[] = [],
+  droppedColumns: string[] = [],
 ): PlanFinding[] => {
   const outputs = evidence.filter(
     ({ at, what }) => at >= (stages[0]?.startedAt ?? 0) && /^(run|undo) /.test(what),
@@ -37,6 +38,16 @@ export const rehearsalWarnings = (
   const copy = safetyCopies?.at(-1);
   const remedy = msg('data.rehearsalRemedy', { no, site });
   return [
+    ...(droppedColumns.length > 0
+      ? [
+          warning(
+            '/release',
+            'mayChange',
+            msg('comparison.droppedColumns', { names: droppedColumns }),
+            msg('data.draftRemedy'),
+          ),
+        ]
+      : []),
     ...draftLines(draft).map((line) => warning('/release', 'mayChange', line, msg('data.draftRemedy'))),
     ...noted.map((line) => warning('/rehearsal', 'data', line, remedy)),
     ...(isUnproven ? [warning('/rehearsal', 'data', msg('data.rehearsalUnproven'), remedy)] : []),

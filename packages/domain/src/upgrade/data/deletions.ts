@@ -17,6 +17,10 @@ export const droppedUnread = ({ objects = [], tables }: DatabaseChanges): string
     type === 'table' && change === 'removed' && !tables.some((one) => one.name === parent) ? name : [],
   );
 
+/** Alembic and golang-migrate keep the schema's version in one row, which every migration replaces. */
+const isVersionTable = (name: string): boolean =>
+  /(^|[./])(alembic_version|schema_version|schema_migrations)$/.test(name);
+
 /** `before` and `after` are the rehearsal's readings. What it added is no deletion, although `allowed` names it. */
 export const deletionsOf = (allowed: MayChange, before: Databases = {}, after: Databases = {}): Deletions => {
   const { tables = [], rowsDeleted = [], rowsReplaced = [], columns = [], files = [] } = allowed;
@@ -39,7 +43,7 @@ export const deletionsOf = (allowed: MayChange, before: Databases = {}, after: D
   ];
   return {
     tables: union([...notAdded('table', tables), ...changes.flatMap(droppedUnread)], dropped),
-    rows: union([...rowsDeleted, ...rowsReplaced], shrunk),
+    rows: union([...rowsDeleted, ...rowsReplaced], shrunk).filter((name) => !isVersionTable(name)),
     columns: union(notAdded('column', columns), droppedColumns),
     files,
     ...(changes.length > 0 && { rehearsedRows: lost.reduce((sum, rows) => sum + rows, 0) }),

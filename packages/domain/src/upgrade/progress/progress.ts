@@ -4,11 +4,12 @@ import { dueOf } from '../../flow/phase-clock/rules.ts';
 import { type PhaseProgressOf, phaseProgress } from '../../flow/phase-progress.ts';
 import type { UpgradePhase } from '../run/phases/rules.ts';
 import type { UpgradeRecord, WaveRun, WaveState } from '../run/rules.ts';
-import { isRollingBack, type SiteUpgrade, siteStages, type TaskHead } from '../site/rules.ts';
+import { isRollingBack, namedSite, type SiteUpgrade, siteStages, type TaskHead } from '../site/rules.ts';
 
 export type SiteProgress = Pick<
   SiteUpgrade,
   | 'site'
+  | 'siteName'
   | 'customer'
   | 'wave'
   | 'from'
@@ -59,11 +60,24 @@ const rollbackReason = (site: SiteUpgrade): string | undefined =>
     : undefined;
 
 const siteProgress = (record: SiteUpgrade): SiteProgress => {
-  const { site, customer, wave, from, to, state, stage, attempt, blockers, heldUp, downSince, window } =
-    record;
+  const {
+    site,
+    siteName,
+    customer,
+    wave,
+    from,
+    to,
+    state,
+    stage,
+    attempt,
+    blockers,
+    heldUp,
+    downSince,
+    window,
+  } = record;
   const rollback = rollbackReason(record);
   return {
-    site,
+    ...namedSite({ site, siteName }),
     customer,
     wave,
     from,

@@ -23,6 +23,7 @@ import type { UpgradeOutcome, UpgradeRecord, WaveRun } from '../run/rules.ts';
 import type { SafetyCopy } from '../safety-copy/rules.ts';
 import {
   asRehearsed,
+  namedSite,
   type Comparison,
   dataCheck,
   isBackOnOldVersion,
@@ -34,7 +35,10 @@ import {
 import type { WriterHold } from '../writer-hold/rules.ts';
 import type { Attempt } from './attempts.ts';
 
-export type ReportedSite = Pick<SiteUpgrade, 'site' | 'customer' | 'wave' | 'from' | 'to' | 'attempt'> & {
+export type ReportedSite = Pick<
+  SiteUpgrade,
+  'site' | 'siteName' | 'customer' | 'wave' | 'from' | 'to' | 'attempt'
+> & {
   state: SiteUpgrade['state'];
   /** Last verified version; absent if unknown. */
   version?: string;
@@ -107,12 +111,12 @@ const versionOf = (record: SiteUpgrade): string | undefined => {
 };
 
 const reportSite = (record: SiteUpgrade): ReportedSite => {
-  const { site, customer, wave, from, to, attempt, state, downtimeMs, downSince, steps, rollback } = record;
+  const { customer, wave, from, to, attempt, state, downtimeMs, downSince, steps, rollback } = record;
   const count = (verdict: Verdict): number => steps.filter((step) => step.verdict === verdict).length;
   const version = versionOf(record);
   const compared = steps.find(({ id, stage }) => id === dataCheck && stage === 'verify');
   return {
-    site,
+    ...namedSite(record),
     customer,
     wave,
     from,

@@ -25,7 +25,7 @@ export type SiteCounts = Record<SiteOutcome, number> & { total: number; open: nu
 export const waveStates = ['planned', 'running', 'stopped', 'soaking', 'done', 'rolled-back'] as const;
 export type WaveState = (typeof waveStates)[number];
 
-export type PostponedSite = { site: string; startsAt: number };
+export type PostponedSite = { site: string; siteName?: string; startsAt: number };
 
 /** At most 50 sites; a larger wave of the plan runs as several parts. */
 export type WaveRun = WaveTerms & {

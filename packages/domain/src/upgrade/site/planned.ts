@@ -3,7 +3,7 @@ import type { SiteUpgrade } from './rules.ts';
 /** Wave 0 is the rehearsal. */
 export type PlannedSite = Pick<
   SiteUpgrade,
-  'tenant' | 'upgrade' | 'planHash' | 'site' | 'customer' | 'wave' | 'from' | 'to'
+  'tenant' | 'upgrade' | 'planHash' | 'site' | 'siteName' | 'customer' | 'wave' | 'from' | 'to'
 >;
 
 /** A site's initial record. `at` is epoch ms. */

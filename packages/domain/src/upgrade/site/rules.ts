@@ -170,10 +170,19 @@ export type SiteCheckpoint = {
   interrupted?: { name: string; stage: StageRun['stage']; attempt: number };
 };
 
-export type SiteUpgrade = {
+/** `siteName`: its name in the register when it was planned. Earlier releases did not record it. */
+export type NamedSite = { site: string; siteName?: string };
+
+export const siteLabel = ({ site, siteName }: NamedSite): string => siteName ?? site;
+
+export const namedSite = ({ site, siteName }: NamedSite): NamedSite => ({
+  site,
+  ...(siteName && { siteName }),
+});
+
+export type SiteUpgrade = NamedSite & {
   tenant: string;
   customer: string;
-  site: string;
   /** `U-1001` */
   upgrade: string;
   planHash: string;

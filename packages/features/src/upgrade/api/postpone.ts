@@ -2,6 +2,9 @@ import { dayMs } from '@perennial/domain/calendar/dates';
 import { instantOf } from '@perennial/domain/calendar/zone';
 import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { chosenSites } from '@perennial/domain/upgrade/check/check';
+import type { ValidPlanFields } from '@perennial/domain/upgrade/plan/valid-fields';
+import { upgradeFacts } from '@perennial/store/site/upgrade-facts';
 import { isSigned, type UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import type { SiteCommandBodies } from '@perennial/domain/upgrade/site/commands/rules';
 import { siteRefusals } from '@perennial/domain/upgrade/site/refusals/rules';
@@ -17,6 +20,24 @@ const instantIn = (timeZone: string, text: string): number => {
   return instantOf(timeZone, Date.parse(text.includes('T') ? `${text}Z` : text));
 };
 
+/** While the plan awaits its signatures, the earliest end that its notice period can have. Undefined before that. */
+const noticeEnd = async (
+  store: Store,
+  scope: Scope,
+  run: UpgradeRecord,
+  now: number,
+): Promise<number | undefined> => {
+  if (isSigned(run) && run.noticeUntil !== undefined) return run.noticeUntil;
+  if (run.phase !== 'approval' && run.phase !== 'notice') return undefined;
+  const { plan = {} }: { plan?: ValidPlanFields } =
+    (await store.upgrades.plan(run.tenant, run.planHash)) ?? {};
+  const facts = await upgradeFacts(store, scope, plan, { now });
+  return Math.max(
+    run.terms.startAt ?? now,
+    ...chosenSites(plan, facts).map(({ customer }) => facts.noticeUntil[customer] ?? now),
+  );
+};
+
 /** Finds the site's first window from `until` on, after the notice period. @throws DomainError `upgrade.refused` */
 export const resolvePostponement = async (
   store: Store,
@@ -24,11 +45,10 @@ export const resolvePostponement = async (
   { run, record }: { run: UpgradeRecord; record: SiteUpgrade },
   { until, reason }: { until: string; reason?: string },
 ): Promise<SiteCommandBodies['postpone']> => {
-  const { no, noticeUntil } = run;
   if (record.wave === 0) throw refused('site.rehearsal', siteRefusals['site.rehearsal']);
   if (record.state === 'planned' && (run.outcome || run.abort)) throw ruleError('state.over');
-  if (noticeUntil === undefined || !isSigned(run))
-    throw refused('notice.none', msg('upgrade.notAnnounced', { no }));
+  const noticeUntil = await noticeEnd(store, scope, run, now);
+  if (noticeUntil === undefined) throw refused('notice.none', msg('upgrade.notAnnounced', { no: run.no }));
   const site = await store.registers.get(scope, 'sites', record.site);
   if (!site) throw notFound(msg('site.removed', { site: record.site }));
   const from = instantIn(site.timeZone, until);

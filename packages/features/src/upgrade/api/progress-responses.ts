@@ -30,6 +30,7 @@ export const siteProgressSchema = model('SiteProgress', {
   state: z.enum(siteStates),
   stage: z.enum(siteStages),
   site: z.string(),
+  siteName: z.string().optional(),
   customer: z.string(),
   from: z.string(),
   to: z.string(),

@@ -70,8 +70,8 @@ export const readRoutes: Routes = (app, { store, urls }) => {
       const moved = await everyItem((next) =>
         store.siteUpgrades.list(c.var.scope, record.no, { ...next, isPostponed: true }),
       );
-      const postponed = moved.flatMap(({ site, state, postponedTo: startsAt }) =>
-        startsAt === undefined || (record.outcome && state === 'planned') ? [] : { site, startsAt },
+      const postponed = moved.flatMap(({ site, siteName, state, postponedTo: startsAt }) =>
+        startsAt === undefined || (record.outcome && state === 'planned') ? [] : { site, siteName, startsAt },
       );
       return respond({
         ...upgradeView(record, urls),

@@ -38,6 +38,7 @@ export const upgradeWarningSchema = model('UpgradeWarning', {
 export const siteOutcomeSchema = model('SiteOutcome', {
   state: z.enum(siteStates),
   site: z.string(),
+  siteName: z.string().optional(),
   customer: z.string(),
   from: z.string(),
   to: z.string(),

@@ -63,6 +63,7 @@ export const siteUpgradeSchema = model('SiteUpgrade', {
   writerHolds: z.array(writerHoldSchema).optional().describe('When other accounts and jobs were held'),
   safetyCopies: z.array(safetyCopySchema).optional().describe('The data that its rollbacks replaced'),
   site: z.string(),
+  siteName: z.string().optional(),
   customer: z.string(),
   planHash: z.string(),
   wave: z.number(),

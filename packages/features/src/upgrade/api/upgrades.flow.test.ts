@@ -139,6 +139,8 @@ test('a site is postponed by its own time zone, and never into the notice period
   const postpone = (until: string) => say('ann', 'POST', `/${no}/sites/fleet-one/postpone`, { until });
   const startOf = async (until: string) => Date.parse((await postpone(until)).json.postponedTo);
   expect(await postpone(inDays(20))).toMatchObject(refusal('notice.none'));
+  await r.upgrades.become(record, { phase: 'approval' });
+  expect(await startOf(inDays(1))).toBeGreaterThan(clock.now + 10 * 86_400_000);
   const noticeUntil = clock.now + 10 * 86_400_000;
   const approvals = [
     {
@@ -152,7 +154,7 @@ test('a site is postponed by its own time zone, and never into the notice period
       at: clock.now,
     },
   ];
-  await r.upgrades.become(record, { phase: 'notice', noticeUntil, approvals });
+  await r.upgrades.become({ ...record, rev: record.rev + 1 }, { phase: 'notice', noticeUntil, approvals });
   const later = await startOf(inDays(30));
   for (const time of ['T00:00', 'T00:00:00+08:00']) expect(await startOf(inDays(30) + time)).toBe(later);
   const earlier = await startOf(inDays(1));

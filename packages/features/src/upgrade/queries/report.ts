@@ -77,7 +77,10 @@ export const loadUpgradeReport = async (
   if (!rehearsal) return { ...report, reported };
   // Notes and rows from another customer's staging site are not for this report's readers.
   const isForeign = reader === 'customer' && rehearsal.customer !== record.customer;
-  const rehearsed = await withManual(isForeign ? rehearsal : await withPast(rehearsal));
+  const rehearsed = await withManual(
+    isForeign ? { ...rehearsal, siteName: undefined } : await withPast(rehearsal),
+  );
+  if (report.staging && isForeign) delete report.staging.siteName;
   if (report.staging && rehearsed.attempts)
     report.staging.attempts = rehearsed.attempts.splice(
       rehearsed.attempts.findLastIndex(({ cause }) => cause === 'rehearsed') + 1,

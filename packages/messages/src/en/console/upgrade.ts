@@ -20,6 +20,7 @@ export const upgrade = {
   'upgradeForm.when': 'When',
   'upgradeForm.inWindow': 'Next maintenance window',
   'upgradeForm.now': 'Now',
+  'upgradeForm.retryWhen': 'If the site’s window is open, work starts at once.',
   'upgradeForm.runAgain': 'Run the step again',
   'upgradeForm.runAgainHint': 'It may already have changed data, and is not repeated unless you choose this.',
   'upgrade.offline': 'Users are offline',

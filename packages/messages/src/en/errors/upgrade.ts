@@ -16,8 +16,7 @@ export const upgrade = {
     '{name} is a file that was already uploaded for an earlier step. Run the query again, and upload its new result.',
   'upgrade.confirmFresh':
     '{name} is identical to an earlier upload. Confirm that you exported it again just now, or upload a new export.',
-  'upgrade.notAnnounced':
-    'Customers have not been notified of {no} yet. Postpone the site once the plan is signed.',
+  'upgrade.notAnnounced': '{no} has no schedule yet. Postpone the site once the rehearsal has passed.',
   'upgrade.postponeRange':
     '{until} is in the past or more than a year away. Enter a date within the next year.',
   'upgrade.noSlot':

@@ -11,6 +11,7 @@ export const upgrade = {
   'upgradeStep.judgeRehearsal': 'Rehearsal result',
   'upgradeStep.giveNotice': 'Change notice',
   'upgradeStep.reviewUpgrade': 'Review',
+  'upgradeStep.site.survey': 'site survey',
   'upgradeStep.site.copy': 'Safety copy',
   'upgradeStep.workflow': 'Interrupted',
   'upgradeStep.approval': 'Approval',

@@ -87,6 +87,7 @@ export const run = {
   'site.doneWithFindings': '{site} was upgraded, with warnings or accepted findings.',
   'site.rolledBackWithLoss': '{site} was rolled back, and users’ writes were discarded.\nBackup: {backup}',
   'site.rolledBackUnverified': '{site} was rolled back, but its data is not verified.',
+  'upgrade.noticeTitle': 'Upgrade to {version} ({title})',
   'upgrade.closedInPart': 'The upgrade has ended with {done} of {total} sites upgraded.',
   'outcome.lossUncounted': 'Changes made from {from} to {to} may be lost. We could not count them.',
   'slot.postponed': 'The upgrade of {site} has been moved to {at}',

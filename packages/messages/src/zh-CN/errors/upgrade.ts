@@ -16,7 +16,7 @@ export const upgrade = {
   'upgrade.fileUnexpected': '该步骤不需要结果文件，请改为作为凭证上传。',
   'upgrade.sameFile': '{name} 是先前步骤已上传过的文件。请重新执行查询，上传新的结果。',
   'upgrade.confirmFresh': '{name} 与先前上传的文件完全相同。请确认这是刚刚重新导出的，或重新导出后上传。',
-  'upgrade.notAnnounced': '{no} 尚未通知客户，请在方案签署后再改期。',
+  'upgrade.notAnnounced': '{no} 尚未排期，请在演练通过后再改期。',
   'upgrade.postponeRange': '{until} 已过去或在一年以后，请填写一年以内的日期。',
   'upgrade.noSlot': '{site} 自 {until} 起没有时长足够的维护窗口，请检查其维护窗口和冻结期。',
 } satisfies Translation<typeof en>;

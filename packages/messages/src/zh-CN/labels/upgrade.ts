@@ -14,6 +14,7 @@ export const upgrade = {
   'upgradeStep.judgeRehearsal': '演练结果',
   'upgradeStep.giveNotice': '变更预告',
   'upgradeStep.reviewUpgrade': '复核',
+  'upgradeStep.site.survey': '站点勘查',
   'upgradeStep.site.copy': '回退前副本',
   'upgradeStep.workflow': '运行中断',
   'upgradeStep.approval': '审批',

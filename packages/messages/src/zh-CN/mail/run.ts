@@ -82,6 +82,7 @@ export const run = {
   'site.doneWithFindings': '{site} 已升级，但存在警告或已接受的问题。',
   'site.rolledBackWithLoss': '{site} 已回退，用户写入的数据已丢弃。\n备份：{backup}',
   'site.rolledBackUnverified': '{site} 已回退，但数据未通过验证。',
+  'upgrade.noticeTitle': '升级至 {version}（{title}）',
   'upgrade.closedInPart': '升级已结束，{total} 个站点中 {done} 个已升级。',
   'outcome.lossUncounted': '{from} 至 {to} 期间的改动可能已丢失，数量无法统计。',
   'slot.postponed': '{site} 的升级已改期至 {at}',

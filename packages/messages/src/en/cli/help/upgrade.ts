@@ -1,7 +1,7 @@
 export const upgrade = {
   'upgrade': 'plan, run and roll back version upgrades across sites',
   'upgrade <no>': 'upgrade number, e.g. U-1001',
-  'upgrade --site': 'apply to this site only',
+  'upgrade --site': 'apply to this site only, by its ID or name',
   'upgrade example': 'print a commented example plan in YAML (with --json, in JSON)',
   'upgrade validate':
     'check a plan against the master data and list the findings with line numbers; saves nothing',

@@ -4,7 +4,7 @@ import type { Translation } from '../../../translate.ts';
 export const upgrade = {
   'upgrade': '规划、执行和回退多站点版本升级',
   'upgrade <no>': '升级编号，如 U-1001',
-  'upgrade --site': '只针对该站点',
+  'upgrade --site': '只针对该站点，可填编号或名称',
   'upgrade example': '输出带注释的 YAML 方案示例（加 --json 输出 JSON）',
   'upgrade validate': '对照主数据校验方案，列出发现项及行号；不保存',
   'upgrade plan': '预览方案的批次、站点和最早时间；不保存',

@@ -47,6 +47,7 @@ export const runForms = (t: Translate): Record<RunCommand, Form> => ({
 
 const siteRetry = (t: Translate, mayHaveRun: boolean): Form => ({
   fields: [
+    { kind: 'note', name: 'when', label: t('upgradeForm.retryWhen') },
     ...noted(t).fields,
     {
       kind: 'flag',

@@ -53,7 +53,7 @@ export const offeredAt = (
     | 'steps'
     | 'wave'
   >,
-  run?: Pick<UpgradeDetail, 'noticeUntil' | 'phase' | 'outcome'>,
+  run?: Pick<UpgradeDetail, 'phase' | 'outcome'>,
 ): SiteAction[] => {
   const { outcome, state, blockers, begun, downSince } = site;
   const release: SiteAction[] = openHold(site) && (outcome || blockers.length > 0) ? ['release-writers'] : [];
@@ -61,10 +61,12 @@ export const offeredAt = (
   if (outcome === 'done') return ['rollback', ...release];
   if (outcome === 'failed' && begun.length > 0 && !isRollingBack(site))
     return ['retry', 'rollback', ...release];
+  if (site.wave > 0 && (outcome === 'rolled-back' || outcome === 'skipped'))
+    return ['retry', 'postpone', ...release];
   if (outcome !== undefined) return ['retry', ...release];
   const isByHand = site.task !== undefined || site.steps?.some(({ reported }) => reported);
-  const isAnnounced =
-    state !== 'planned' || (run?.noticeUntil && !run.outcome && ['notice', 'rollout'].includes(run.phase));
+  const isScheduled =
+    state !== 'planned' || (run && !run.outcome && ['approval', 'notice', 'rollout'].includes(run.phase));
   const isUnchanged =
     begun.length === 0 && downSince === undefined && !isRollingBack(site) && !openHold(site);
   return [
@@ -73,7 +75,7 @@ export const offeredAt = (
       ? (['keep'] as const)
       : []),
     ...release,
-    ...(site.wave > 0 && isAnnounced && isUnchanged ? (['postpone'] as const) : []),
+    ...(site.wave > 0 && isScheduled && isUnchanged ? (['postpone'] as const) : []),
     ...(state === 'waiting' || state === 'parked' || isByHand ? (['extend-window'] as const) : []),
     ...(begun.length > 0 && !isRollingBack(site) ? (['rollback'] as const) : []),
     ...(blockers.length > 0 || (downSince === undefined && !isRollingBack(site)) ? (['skip'] as const) : []),
