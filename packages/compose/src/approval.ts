@@ -8,7 +8,7 @@ import type { Locale } from '@perennial/messages/translate';
 import { formatInstant } from './format.ts';
 import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';
-import { summaryText, titleIn } from './summary/read.ts';
+import { briefMessage, summaryText, titleIn } from './summary/read.ts';
 
 /** Times are printed with their offset, so they are unambiguous in other zones too. */
 const timeZone = 'Asia/Shanghai';
@@ -68,6 +68,6 @@ export const approvalText = (
   const link = `${t(isSigner ? 'approval.signAt' : 'approval.readAt')}\n${url}`;
   return {
     subject: t('approval.subject', { state, title: titleIn(record, locale) }),
-    text: `${[headline(event, record, locale), summaryText(record, locale), link].join('\n\n')}\n`,
+    text: `${[headline(event, record, locale), briefMessage(record, locale) ?? summaryText(record, locale), link].join('\n\n')}\n`,
   };
 };

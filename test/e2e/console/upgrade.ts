@@ -32,6 +32,9 @@ export const upgradeJourneys = (its: Its): void => {
     const no = page.url().split('/').at(-1) ?? '';
     const gate = page.getByRole('link', { name: 'View approval' });
     await gate.waitFor({ timeout: 90_000 });
+    await eventually(async () =>
+      expect(await aside.store.approvals.get(scope, `${no}.plan.1`)).toBeDefined(),
+    );
     await readAsProjectManager(its(), no);
 
     await visits.become('qa');

@@ -85,7 +85,8 @@ const startRelease = async (world, version, words) => {
 };
 
 const postpone = async (world, days) => {
-  const page = await world.visits.open('/upgrades/U-1002?site=customer-1-site-1');
+  const page = await world.visits.open('/upgrades/U-1002');
+  await page.getByRole('button', { name: '苏州工厂' }).click();
   await open(world, '改期');
   const form = page.getByRole('dialog').filter({ hasText: '最早日期' });
   await fillIn(form, { 最早日期: dayAt(Date.now() + days * dayMs), 原因: '厂长不好说话' });

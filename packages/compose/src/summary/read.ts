@@ -33,3 +33,14 @@ export const summaryText = (approval: Summarized, locale: Locale): string => {
   });
   return [requestIn(approval, locale), facts.join('\n')].filter(Boolean).join('\n\n');
 };
+
+/** For a message whose link leads to the rest. Undefined if the summary has no main points. */
+export const briefMessage = ({ summary }: Summarized, locale: Locale): string | undefined => {
+  const text = summary?.[locale];
+  if (!text?.brief) return undefined;
+  const s = summaryMessages(locale);
+  const facts = (['refusal', 'requester'] as const).flatMap((name) =>
+    [text[name] ?? []].flat().map((line) => s('labelled', { label: s(name), text: line })),
+  );
+  return [text.request, text.brief.map((line) => `- ${line}`).join('\n'), facts.join('\n')].join('\n\n');
+};

@@ -105,6 +105,8 @@ export const eventLoop = <S extends Flushed<string>, H>(
     delete found.next;
   };
 
+  /** The state that the current details are up to date for. */
+  let described = state;
   const flush = async (project: Work<S, H>['project']): Promise<void> => {
     feed({ type: 'flushing' });
     const written = state;
@@ -114,7 +116,9 @@ export const eventLoop = <S extends Flushed<string>, H>(
     else found.next = next;
     if (Date.now() >= mayShowAt()) show();
     await project(written);
+    const isUnchanged = state === written;
     feed({ type: 'flushed', seq: written.record.seq });
+    if (isUnchanged) described = state;
   };
 
   /** Returns `ended`, or `full` if the run must continue as new. */
@@ -153,6 +157,9 @@ export const eventLoop = <S extends Flushed<string>, H>(
         setCurrentDetails(details(state, Date.now()));
         return mayEnd() ? 'ended' : 'full';
       } else {
+        // Some events change the details without a flush.
+        if (described !== state) setCurrentDetails(details(state, Date.now()));
+        described = state;
         const woken = (): boolean => dirty || mayContinueAsNew() || mayEnd();
         const next = nextDue();
         if (next && keepsTimer) setTimer(next);

@@ -31,8 +31,8 @@ export const addUpgrades: AddCommands = (program, cli) => {
   upgrade.hook('preAction', async (_, action) => {
     const site: unknown = action.getOptionValue('site');
     if (action.parent !== upgrade || typeof site !== 'string' || /^[a-z0-9._@-]*$/.test(site)) return;
-    const { siteNamed } = await import('./site-named.ts');
-    action.setOptionValue('site', await siteNamed(cli, action.args[0] ?? '', site));
+    const { readSetup, requireNamed } = await import('./setup/ask.ts');
+    action.setOptionValue('site', requireNamed((await readSetup(cli)).sites, site).id);
   });
   const command = (name: string) => upgrade.command(name).argument('<no>');
   const plans = planFiles(cli, {
