@@ -11,6 +11,11 @@ import type { NoticeText } from './notice.ts';
 
 type Facts = { notice: ChangeNotice; timeZone: string };
 
+const titleOf = ({ title: { zh, en }, version }: ChangeNotice, locale: Locale): string => {
+  const title = locale === 'en' ? en : zh;
+  return version ? mailMessages(locale)('upgrade.noticeTitle', { version, title }) : title;
+};
+
 const paramsOf = ({ notice, timeZone }: Facts, locale: Locale) => ({
   no: notice.no,
   customer: notice.customer,
@@ -18,8 +23,11 @@ const paramsOf = ({ notice, timeZone }: Facts, locale: Locale) => ({
     notice.impact,
     notice.downtimeMs !== undefined &&
       mailMessages(locale)('changeNotice.downtime', { time: formatDuration(notice.downtimeMs, locale) }),
+    ...(notice.slots ?? []).map(({ siteName: site, startsAt }) =>
+      mailMessages(locale)('slot.postponed', { site, at: formatInstant(startsAt, timeZone) }),
+    ),
   ),
-  title: locale === 'en' ? notice.title.en : notice.title.zh,
+  title: titleOf(notice, locale),
   sites: notice.sites.join(mailMessages(locale)('format.listComma')),
   start: formatInstant(notice.earliestStart, timeZone),
   acknowledgeBy: formatInstant(notice.acknowledgeBy, timeZone),

@@ -92,12 +92,10 @@ export const openWorld = async () => {
       onTestFinished(async () => agent.kill() && once(agent, 'exit'));
     },
     awaitApproval: (no) =>
-      eventually(() => call('GET', `/v1/upgrades/${no}`)).toMatchObject({
-        approvals: [{ state: 'pending' }],
-      }),
+      eventually(() => call('GET', `/v1/approvals/${no}.plan.1`)).toMatchObject({ state: 'pending' }),
     /** QA and the owner each follow the link in their mail. Afterwards it is the administrator's turn. */
-    sign: async (no) => {
-      for (const role of ['qa', 'customer-owner']) {
+    sign: async (no, roles = ['qa', 'customer-owner']) => {
+      for (const role of roles) {
         const path = `/approvals/${no}.plan`;
         const page = await visits.become(role);
         await page.goto(linkIn(await inboxes[role].next(path), path));

@@ -82,13 +82,7 @@ test('the first upgrade takes at most 12 commands, and the next release one', { 
   expect(steps.length + 2).toBeLessThanOrEqual(12);
 
   const next = 'upgrade new 8.3 8.3.sql --notes 新报表';
-  expect(
-    await cli(next, [
-      ['版本类型', ''],
-      ['[8.2]', ''],
-      ['开始演练', ''],
-    ]),
-  ).toContain('沿用 U-1001');
+  expect(await cli(next, [['开始演练', '']])).toContain('沿用 U-1001');
   expect(await cli(next, [], 2)).toContain('已在升级 U-1002 中');
   await world.awaitApproval('U-1002');
   expect(await cli('upgrade show U-1002 --site 苏州工厂')).toContain('site-1');

@@ -136,8 +136,12 @@ test('the first upgrade takes at most 12 forms and commands, and the next releas
   expect(steps).toEqual(['发布并升级', '改期']);
   expect((await inboxes['customer-owner'].next('改期')).text).not.toContain('厂长');
   await world.inspect('postponed');
-  await expectInTemporalUi(world, 'U-1002', /下一步：.*苏州工厂 已改期至/);
-  await world.sign('U-1002');
+  await world.sign('U-1002', ['qa']);
+  await expectInTemporalUi(world, 'U-1002', /须由客户负责人签署.*下一步：.*苏州工厂 已改期至/s);
+  await world.sign('U-1002', ['customer-owner']);
+  expect((await inboxes['customer-owner'].next('实施变更：升级至 8.3')).text).toContain(
+    '苏州工厂 的升级已改期至',
+  );
   await eventually(() => call('GET', '/v1/upgrades/U-1002/sites/customer-1-site-1')).toHaveProperty('window');
   expect(await world.erp.versionOf('production')).toBe('8.2');
 

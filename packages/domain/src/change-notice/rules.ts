@@ -41,6 +41,10 @@ export type ChangeNotice = GivenNotice & {
   impact: string;
   /** Of an upgrade: the longest downtime to expect at each site. */
   downtimeMs?: number;
+  /** Of an upgrade: the version that it installs. */
+  version?: string;
+  /** The sites that were postponed before the notice was given. */
+  slots?: Slot[];
   sites: string[];
   sentAt: number;
   acknowledgeBy: number;
@@ -58,3 +62,5 @@ export type NoticeDraft = Omit<
   ChangeNotice,
   'tenant' | 'no' | 'told' | 'acknowledged' | 'escalatedAt' | 'calledOff' | 'rev'
 >;
+
+export type Slot = { siteName: string; startsAt: number };

@@ -7,6 +7,7 @@ import type {
   NoticeDraft,
   NoticeKind,
   NoticeTerms,
+  Slot,
 } from '@perennial/domain/change-notice/rules';
 import { contractsAtSites } from '@perennial/domain/contract/sites';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -32,9 +33,12 @@ export const noticeTermsFor = async (
   return { terms: all.reduce((a, b) => (endOf(b) > endOf(a) ? b : a)), calendar };
 };
 
-export type Announcement = Pick<NoticeDraft, 'subject' | 'content' | 'title' | 'impact' | 'downtimeMs'> & {
+export type Announcement = Pick<
+  NoticeDraft,
+  'subject' | 'content' | 'title' | 'impact' | 'downtimeMs' | 'version'
+> & {
   kind: NoticeKind;
-  sites: readonly { id: string; customer: string }[];
+  sites: readonly { id: string; customer: string; slot?: Slot }[];
   /** A longer notice than the contract's that was promised, in ms. */
   leastMs?: number;
   /** Epoch ms. */
@@ -78,10 +82,12 @@ export const giveNotice = async (
     const before = given.find((notice) => notice.customer === customer && says(notice, announcement, ids));
     const sentAt = before?.sentAt ?? now;
     const earliest = earliestStart(terms, { kind: told.kind, sentAt, leastMs }, calendar);
+    const slots = own.flatMap(({ slot }) => (slot && slot.startsAt > earliest ? slot : []));
     const draft: NoticeDraft = {
       ...told,
       customer,
       sites: ids,
+      ...(slots.length > 0 && { slots }),
       sentAt,
       earliestStart: earliest,
       acknowledgeBy: acknowledgeBy(terms, now, calendar),

@@ -4,8 +4,6 @@ import { releaseOf } from '@perennial/domain/upgrade/check/release';
 import { rehearsalId } from '@perennial/domain/upgrade/rehearsal/rules';
 import { announcedDowntimeMs } from '@perennial/domain/upgrade/site/downtime/rules';
 import { siteTermsOf } from '@perennial/domain/upgrade/site/terms/rules';
-import { mailMessages } from '@perennial/messages/mail';
-import type { Locale } from '@perennial/messages/translate';
 import { giveNotice as announce } from '@perennial/store/change-notice/give';
 import type { UpgradeDeps } from './deps.ts';
 import { openUpgrade } from './open-upgrade.ts';
@@ -22,18 +20,21 @@ export const giveNotice =
     const release = releaseOf(plan, { releases: await store.releases.list(scope) });
     const rehearsed = sites.find(({ site }) => site === rehearsalId(plan.rehearsal));
     const downtimeMs = announcedDowntimeMs(siteTermsOf(plan, rehearsed));
-    const titleIn = (locale: Locale, title = record.title): string =>
-      mailMessages(locale)('upgrade.noticeTitle', { version: plan.release.version, title });
     const { until } = await announce(store, scope, {
       subject: { type: 'upgrade', id: of.no },
       content: of.planHash,
       kind: noticeKindOf(plan.risk, release),
-      title: { zh: titleIn('zh-CN', release?.title.zh), en: titleIn('en', release?.title.en) },
+      title: release?.title ?? { zh: record.title, en: record.title },
+      version: plan.release.version,
       impact: plan.impact,
       ...(downtimeMs !== undefined && { downtimeMs }),
       sites: sites
         .filter(({ wave, outcome }) => wave > 0 && outcome === undefined)
-        .map(({ site, customer }) => ({ id: site, customer })),
+        .map(({ site, siteName = site, customer, postponedTo }) => ({
+          id: site,
+          customer,
+          ...(postponedTo !== undefined && { slot: { siteName, startsAt: postponedTo } }),
+        })),
       leastMs: plan.noticeMs ?? 0,
       now,
     });

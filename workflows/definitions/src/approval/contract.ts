@@ -51,6 +51,10 @@ export const recordQuery = 'record';
 /** Answer of every update, once the store holds what it did. */
 export type CommandResult = { seq: number; rev: number; state: ApprovalState };
 
+/** Signal to an upgrade, for its summary: the roles that have yet to sign, and by when. */
+export const signersSignal = 'approval-signers';
+export type MissingSigners = { no: string; roles: string[]; dueAt?: number };
+
 /** Signal to the parent, with every change of state and again when signatures were taken back. */
 export const outcomeSignal = 'approval-outcome';
 export type Outcome = {

@@ -41,6 +41,7 @@ import {
 } from './contract.ts';
 import { nextDeadline } from './deadlines.ts';
 import { detailsOf } from './details.ts';
+import { reportSigners, reportsSigners } from './report-signers.ts';
 import type { ApprovalInput, ReducerEvent } from './state.ts';
 
 const historyLimit = 1_500;
@@ -132,6 +133,8 @@ export async function approval(input: ApprovalInput): Promise<Outcome> {
     setCurrentDetails(detailsOf(record));
     const next = nextDeadline(record);
     upsertSearchAttributes({ Phase: [record.state], NextDeadline: next ? [new Date(next.at)] : [] });
+    const parent = input.parent?.workflowId;
+    if (parent && reportsSigners(record, parent)) await reportSigners(record, parent);
     await projectApproval({ record, events });
     feed({ type: 'flushed', seq: record.seq });
   };

@@ -1,6 +1,7 @@
 /** What people must do for an upgrade or a migration as a whole, in the details of Temporal UI. */
 import { dueOf } from '@perennial/domain/flow/phase-clock/rules';
 import type { GateApproval, PhaseClock } from '@perennial/domain/flow/rules';
+import type { MissingSigners } from '../approval/contract.ts';
 import type { DetailsWriter, Row } from './details.ts';
 
 type Run = {
@@ -13,8 +14,8 @@ type Run = {
 export const dueTimeOf = (clock: PhaseClock | undefined): number | undefined =>
   clock && clock.endedAt === undefined && clock.plannedMs > 0 ? dueOf(clock)?.dueAt : undefined;
 
-/** The roles that sign each approval and its deadline, by its number. */
-export type Signers = Record<string, { roles: string[]; dueAt?: number }>;
+/** By the approval's number. */
+export type Signers = Record<string, MissingSigners>;
 
 /** `blockers`: each as a text. */
 export const runTasks = (

@@ -70,8 +70,10 @@ const handleEvent = (draft: Draft, what: Exclude<ReducerEvent, FlushEvent>): voi
     case 'approval':
       handleOutcome(draft, what.outcome);
       return;
+    case 'signers':
+      draft.state.signers = { ...draft.state.signers, [what.missing.no]: what.missing };
+      return;
     case 'asked':
-      if (what.signers) draft.state.signers = { ...draft.state.signers, ...what.signers };
       handleApprovalOpened(draft, what);
       return;
     case 'told':

@@ -17,7 +17,6 @@ import { backgroundTasks } from '../flow/background-tasks.ts';
 import { describedChild, workflowDisplay } from '../flow/describe.ts';
 import { isTerminated } from '../flow/is-terminated.ts';
 import { failureOf } from '../flow/reason.ts';
-import type { Signers } from '../flow/run-tasks.ts';
 import { workTracker } from '../flow/work-tracker.ts';
 import { orderSignal, type SiteOrder, siteUpgradeWorkflow } from '../site-upgrade/contract.ts';
 import type { SiteUpgradeInput } from '../site-upgrade/state.ts';
@@ -187,28 +186,16 @@ export const startWork = ({ state, feed, wake }: Deps) => {
     return { type: 'sent', id };
   };
 
-  const ask = async (no_: string): Promise<ReducerEvent> => {
+  const ask = (no_: string) => {
     const { record } = state();
     const approval = record.approvals.find((a) => a.no === no_);
-    if (!approval) return { type: 'asked', no: no_ };
+    if (!approval) return Promise.resolve({ type: 'asked', no: no_ } as const);
     const { planHash, planVersion, customer = '', title, author } = record;
     const { gate, attempt, policy, at } = approval;
     const of = { tenant, no, planHash, planVersion, customer, title, author };
-    const signers: Signers = {};
-    const opened = await openApproval(no_, async () => {
-      const drafted = await recordsOf(state()).draftUpgradeApproval({
-        ...of,
-        gate,
-        attempt,
-        policy,
-        approval: no_,
-        openedAt: at,
-      });
-      const { seats, deadline } = drafted.policy;
-      signers[no_] = { roles: seats.map(({ role }) => role), dueAt: deadline && at + deadline.afterMs };
-      return drafted;
-    });
-    return { ...opened, signers };
+    return openApproval(no_, () =>
+      recordsOf(state()).draftUpgradeApproval({ ...of, gate, attempt, policy, approval: no_, openedAt: at }),
+    );
   };
 
   const startDue = (leaving: boolean): void => {

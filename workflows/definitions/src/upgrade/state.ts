@@ -4,7 +4,7 @@ import type { UpgradeCommand } from '@perennial/domain/upgrade/run/commands/rule
 import type { UpgradeEvent, UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import type { WaveTerms } from '@perennial/domain/upgrade/run/terms/rules';
 import type { Coded } from '@perennial/messages/plain';
-import type { Outcome } from '../approval/contract.ts';
+import type { MissingSigners, Outcome } from '../approval/contract.ts';
 import type { ApprovalOpened, SignalSent } from '../flow/approvals.ts';
 import type { FlushEvent } from '../flow/flush.ts';
 import type { OutgoingSignal } from '../flow/gates.ts';
@@ -74,7 +74,8 @@ export type ReducerEvent =
   | ({ type: 'lost'; wave: number } & Coded<'reason'>)
   | { type: 'sent'; id: number }
   | { type: 'approval'; outcome: Outcome }
-  | (ApprovalOpened & { signers?: Signers })
+  | { type: 'signers'; missing: MissingSigners }
+  | ApprovalOpened
   | SignalSent
   | { type: 'cancelled' }
   | { type: 'deadline' }

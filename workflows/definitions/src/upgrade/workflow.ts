@@ -13,7 +13,7 @@ import {
   setHandler,
   workflowInfo,
 } from '@temporalio/workflow';
-import { type Outcome, outcomeSignal } from '../approval/contract.ts';
+import { type MissingSigners, type Outcome, outcomeSignal, signersSignal } from '../approval/contract.ts';
 import { withStaticDetails } from '../flow/describe.ts';
 import { eventLoop } from '../flow/event-loop.ts';
 import { handleCommands } from '../flow/handle-commands.ts';
@@ -61,6 +61,7 @@ const run = async (input: UpgradeInput, outside: CancellationScope): Promise<Upg
     whatOf,
   });
   setHandler(defineSignal<[Outcome]>(outcomeSignal), (outcome) => feed({ type: 'approval', outcome }));
+  setHandler(defineSignal<[MissingSigners]>(signersSignal), (missing) => feed({ type: 'signers', missing }));
   setHandler(defineSignal<[WaveStatusReport]>(waveSignal), (told) => feed({ type: 'wave', told }));
   setHandler(defineSignal<[SiteStatusReport]>(siteSignal), (told) => feed({ type: 'site', told }));
   setHandler(defineSignal<[SlotReport]>(slotSignal), (slot) => feed({ type: 'slot', slot }));

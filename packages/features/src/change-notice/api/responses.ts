@@ -19,6 +19,11 @@ export const changeNoticeSchema = model('ChangeNotice', {
   content: z.string(),
   impact: z.string(),
   downtimeMs: z.number().optional(),
+  version: z.string().optional().describe('The version that an upgrade installs'),
+  slots: z
+    .array(z.object({ siteName: z.string(), startsAt: instant }))
+    .optional()
+    .describe('The sites that were postponed before the notice'),
   sites: z.array(z.string()),
   rev: z.number(),
 });

@@ -11,6 +11,7 @@ export const noticeView = (notice: ChangeNotice) => {
     acknowledged,
     escalatedAt,
     calledOff,
+    slots,
     ...shown
   } = notice;
   return {
@@ -19,6 +20,7 @@ export const noticeView = (notice: ChangeNotice) => {
     /** The change begins at no site before. */
     earliestStart: chinaTime(earliestStart),
     acknowledgeBy: chinaTime(acknowledgeBy),
+    ...(slots && { slots: slots.map((slot) => ({ ...slot, startsAt: chinaTime(slot.startsAt) })) }),
     ...(told ? { told: { ...told, at: chinaTime(told.at) } } : {}),
     ...(acknowledged ? { acknowledged: { ...acknowledged, at: chinaTime(acknowledged.at) } } : {}),
     ...(calledOff ? { calledOffAt: chinaTime(calledOff.at) } : {}),

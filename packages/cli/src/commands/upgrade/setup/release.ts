@@ -25,9 +25,10 @@ export const publishRelease = async (
   const version = old?.version ?? typed;
   const id = releaseId({ product, version });
 
+  // A command line with the notes is complete, and takes the defaults for the rest.
   const known = old
     ? { notes: inLanguage(old.notes.en, old.notes.zh), kind: old.kind, from: old.from, files: '', ...options }
-    : options;
+    : { ...(options.notes && { kind: 'feature', from: previous, files: '' }), ...options };
   const notes = await ask(cli, known, 'notes');
   const kind = await ask(cli, known, 'kind', 'feature');
   const from = await ask(cli, known, 'from', previous);
