@@ -72,7 +72,7 @@ const settingsOf = {
   },
 };
 
-/** As the site's journal names them. */
+/** As the site's journal names them, except for `start`. */
 const forward = [
   'backup',
   'restore-check',

@@ -8,6 +8,8 @@ import { vi } from 'vitest';
 export const planOutage = (world, { folder, drawn: { id, outage } }, closing) => {
   const journal = join(folder, '.perennial');
   const gate = join(folder, `${outage.step}.wait`);
+  // A plan starts the application by undoing its stop.
+  const order = outage.step === 'start' ? { step: 'stop', direction: 'undo' } : outage;
   let agentState = 'untouched';
   const restart = () => {
     agentState = 'restarted';
@@ -18,7 +20,7 @@ export const planOutage = (world, { folder, drawn: { id, outage } }, closing) =>
   const watcher = watch(journal, (_, file) => {
     if (agentState !== 'untouched' || !file.endsWith('.begun')) return;
     const [step, direction] = readFileSync(join(journal, file), 'utf8').split(/[ /]/).slice(3);
-    if (!step.startsWith(outage.step) || direction !== outage.direction) return;
+    if (!step.startsWith(order.step) || direction !== order.direction) return;
     agentState = 'killed';
     world.agents[id].once('exit', () => {
       rmSync(gate);
