@@ -41,6 +41,7 @@ export const upgradeRecords = {
   siteUpgrades: {
     get: async () => ({}),
     list: async () => ({ items: sites }),
+    events: async () => [],
     coverage: { get: async () => undefined },
   },
 };

@@ -4,12 +4,13 @@ import { postgresMayEnd } from './hold-queries.ts';
 
 /**
  * A session counts if it lasts three seconds. A superuser's, or one that keeps a transaction open, is a `problem`. Any
- * other gets a warning, because it may be the application's and end when that stops.
+ * other gets a warning, because it may be the application's and end when that stops. Our own probes close theirs within 30 s.
  */
 export const checkSessions = bash`
 check_sessions() {
   local found blocks sessions text
-  local from="FROM pg_stat_activity JOIN pg_roles r ON r.oid = usesysid WHERE datname = current_database() AND NOT (${postgresMayEnd})"
+  local from="FROM pg_stat_activity JOIN pg_roles r ON r.oid = usesysid WHERE datname = current_database()
+    AND application_name <> 'perennial-check' AND NOT (${postgresMayEnd})"
   found=$(sql "$db" -F ' ' <<SQL
 SELECT ARRAY(SELECT pid $from) AS seen, ARRAY(SELECT DISTINCT virtualtransaction FROM pg_locks WHERE relation IS NOT NULL) AS open \gset
 SELECT count(pg_sleep(3)) WHERE :'seen' <> '{}' \gset

@@ -5,9 +5,9 @@ import { comparedObjects } from './declared-objects.ts';
 import type { DataScope, Expectation } from './expectation.ts';
 import {
   type DatabaseChanges,
+  type Databases,
   type DataChanges,
   type DataReading,
-  type Databases,
   databaseChanges,
   databasesIn,
 } from './reading.ts';

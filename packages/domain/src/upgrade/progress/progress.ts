@@ -60,24 +60,10 @@ const rollbackReason = (site: SiteUpgrade): string | undefined =>
     : undefined;
 
 const siteProgress = (record: SiteUpgrade): SiteProgress => {
-  const {
-    site,
-    siteName,
-    customer,
-    wave,
-    from,
-    to,
-    state,
-    stage,
-    attempt,
-    blockers,
-    heldUp,
-    downSince,
-    window,
-  } = record;
+  const { customer, wave, from, to, state, stage, attempt, blockers, heldUp, downSince, window } = record;
   const rollback = rollbackReason(record);
   return {
-    ...namedSite({ site, siteName }),
+    ...namedSite(record),
     customer,
     wave,
     from,

@@ -23,10 +23,10 @@ import type { UpgradeOutcome, UpgradeRecord, WaveRun } from '../run/rules.ts';
 import type { SafetyCopy } from '../safety-copy/rules.ts';
 import {
   asRehearsed,
-  namedSite,
   type Comparison,
   dataCheck,
   isBackOnOldVersion,
+  namedSite,
   type PastRollback,
   type RollbackCause,
   type SiteUpgrade,
