@@ -59,3 +59,17 @@ export const ticketOfSubscriptionToken = (
   token: string,
   address: string,
 ): string | undefined => ticketIfIssued(token, (ticket) => subscriptionToken(key, tenant, ticket, address));
+
+/** What a personal link opens, and for whom. `id` has no dot. */
+export type LinkClaims = { kind: 'ticket' | 'report'; tenant: string; id: string; address: string };
+
+const dayMs = 86_400_000;
+
+export const linkLifetimeDays = 30;
+
+const linkTokenOf = (key: Uint8Array, { kind, tenant, id, address }: LinkClaims, day: string): string =>
+  `${tokenFor(key, id, [`${kind}-link`, tenant, id, address.toLowerCase(), day])}.${day}`;
+
+/** The secret of a personal link. It ends with the day of its expiry, and does not contain the address. */
+export const linkToken = (key: Uint8Array, claims: LinkClaims, now: number): string =>
+  linkTokenOf(key, claims, String(Math.ceil(now / dayMs) + linkLifetimeDays));
