@@ -54,6 +54,26 @@ export const subscribersIn = (rows: ContactRows): KnownContact[] =>
     ({ subscribed, register }) => subscribed ?? (register === 'customers' && rows.subscribeContacts),
   );
 
+/** Whether the address belongs to a deactivated person, and to no active one. */
+const hasLeft = ({ people }: Pick<ContactRows, 'people'>, address: string | undefined): boolean => {
+  const own = people.filter(({ contacts }) => sameAddress(address, contacts.email));
+  return own.length > 0 && own.every(({ deactivatedAt }) => deactivatedAt);
+};
+
+/** A site that is only a default gives its people no access. */
+const rowsFor = (rows: ContactRows, ticket: TicketRecord): ContactRows =>
+  sourceOf(ticket, 'site') === 'unknown' ? { ...rows, site: undefined } : rows;
+
+/**
+ * Whether this email address may read the ticket now: as its requester, in CC, or as one of the customer's people.
+ * Read `ticket` with its customer's scope, which excludes one that was refiled to another customer.
+ */
+export const isTicketReader = (rows: ContactRows, ticket: TicketRecord, address: string): boolean => {
+  const listed = knownContacts(rowsFor(rows, ticket)).map(({ email }) => email);
+  const all = [ticket.requester.email, ...(ticket.cc ?? []), ...listed];
+  return !hasLeft(rows, address) && all.some((one) => sameAddress(one, address));
+};
+
 const maxStandIns = 20;
 
 /** Who is mailed if nobody else at the customer would be. Those who unsubscribed come last. */
@@ -86,8 +106,7 @@ export const contactsToNotify = (
   mailsRequester = true,
 ): KnownContact[] => {
   const { requester, cc = [], replyTo } = ticket;
-  // A default is no reason to mail that site's people.
-  const rows = sourceOf(ticket, 'site') === 'unknown' ? { ...listed, site: undefined } : listed;
+  const rows = rowsFor(listed, ticket);
   const subscribers = subscribersIn(rows);
   if (mailsRequester && requester.email) return subscribers;
   const known = knownContacts(rows).filter(({ email }) => email);
