@@ -53,6 +53,7 @@ test('only a new vendor hides the fee, and mails only subscribers', async () => 
     subscribeContacts: true,
     idleMinutes: 15,
     signInCodes: false,
+    portalCodes: false,
     smallTeam: false,
   });
 });
