@@ -25,7 +25,7 @@ import type { TicketDeps } from './ticket-deps.ts';
 
 const visible = (scope: Scope, row: TicketRow | null): TicketRow | undefined =>
   row &&
-  (scope.customer === undefined || row.customer === scope.customer) &&
+  (scope.customer === undefined || (row.customer === scope.customer && !row.record.refiledAs)) &&
   isWithinPeriod(scope, row.openedAt)
     ? row
     : undefined;
