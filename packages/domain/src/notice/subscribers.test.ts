@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { hearsOfCorrection } from './correction.ts';
-import { contactsToNotify } from './subscribers.ts';
+import { contactsToNotify, isTicketReader } from './subscribers.ts';
 
 const manager = { name: '经理', email: 'manager@x', subscribed: true };
 const namesakes = [1, 2].map((n) => ({ name: '高峰', email: `gao${n}@x`, phone: `10${n}` }));
@@ -16,16 +16,34 @@ test('a site’s subscribers get no ticket whose site is only a default', () => 
   expect(mailed([manager], { requester, sources: { site: 'inferred' } })).toEqual(['manager@x']);
 });
 
-test('a caller is matched only if one address fits', () => {
-  const contacts = [manager, ...namesakes];
-  expect(mailed(contacts, { requester: { name: '高峰' } })).toEqual(['manager@x']);
-  expect(mailed(contacts, { requester: { name: '高峰', phone: '102' } })).toEqual(['gao2@x', 'manager@x']);
+test.each([{ name: '高峰' }, { name: '高峰', phone: '102' }, { name: '马丽' }, { name: '老赵' }])(
+  'nobody is mailed in place of the caller %j, who has no address',
+  (requester) => {
+    expect(mailed(namesakes, { requester })).toEqual([]);
+    expect(mailed([manager, ...namesakes], { requester })).toEqual(['manager@x']);
+  },
+);
+
+test('a user is mailed about the ticket that they opened, unless it is somebody else’s', () => {
+  expect(mailed([], { requester: { name: '马丽' }, openedBy: 'ma' })).toEqual(['owner@x']);
+  expect(mailed([], { requester: { name: '老赵' }, openedBy: 'ma' })).toEqual([]);
 });
 
-test('a caller without an address is answered through the site’s contacts, or the owner', () => {
-  const requester = { name: '老赵' };
-  expect(mailed(namesakes.slice(1), { requester })).toEqual(['gao2@x']);
-  expect(mailed([], { requester })).toEqual(['owner@x']);
+test('an alert goes to the contacts, or to the owners if all have unsubscribed', () => {
+  const alerted = (contacts) =>
+    contactsToNotify(
+      { customer: { contacts }, people: [owner], owners: ['ma'] },
+      { type: 'alert', requester: { name: 'Monitor' } },
+    ).map(({ email }) => email);
+  expect(alerted(namesakes)).toEqual(['gao1@x', 'gao2@x']);
+  expect(alerted([{ ...manager, subscribed: false }])).toEqual(['owner@x']);
+});
+
+test('a ticket is read by its requester, CC and the customer’s people, until they are deactivated', () => {
+  const rows = { customer: { contacts: [manager] }, people: [{ ...owner, deactivatedAt: '2026-01-01' }] };
+  const ticket = { requester: { email: 'liu@x' }, cc: ['cc@x', 'owner@x'] };
+  const all = ['LIU@x', 'cc@x', 'manager@x', 'owner@x', 'stranger@x'];
+  expect(all.filter((one) => isTicketReader(rows, ticket, one))).toEqual(all.slice(0, 3));
 });
 
 test.each([

@@ -9,6 +9,8 @@ export type ContactRows = {
   customer: Customer | undefined;
   site: Site | undefined;
   people: Person[];
+  /** The ids of its current owners. */
+  owners?: readonly string[];
   /** The vendor's default for the contacts of `customer`. */
   subscribeContacts: boolean;
 };
@@ -16,15 +18,21 @@ export type ContactRows = {
 export type KnownContact = Customer['contacts'][number] & {
   id: string;
   register: 'customers' | 'sites' | 'people';
-  isOwner?: boolean;
 };
 
 export const sameAddress = (a: string | undefined, b: string | undefined): boolean =>
   a !== undefined && a.toLowerCase() === b?.toLowerCase();
 
+/** Whether the address belongs to a deactivated person, and to no active one. */
+export const hasLeft = ({ people }: Pick<ContactRows, 'people'>, address: string | undefined): boolean => {
+  const own = people.filter(({ contacts }) => sameAddress(address, contacts.email));
+  return own.length > 0 && own.every(({ deactivatedAt }) => deactivatedAt);
+};
+
 /** One address may have several entries. Deactivating a person also ends the entries that list their address. */
 export const knownContacts = ({ customer, site, people }: ContactRows): KnownContact[] => {
   const { active = [], left = [] } = Object.groupBy(people, (one) => (one.deactivatedAt ? 'left' : 'active'));
+  const ended = left.filter(({ contacts }) => hasLeft({ people }, contacts.email));
   const listed = [
     ...(customer?.contacts ?? []).map(
       (one, i): KnownContact => ({ ...one, id: `contact-${i}`, register: 'customers' }),
@@ -34,16 +42,15 @@ export const knownContacts = ({ customer, site, people }: ContactRows): KnownCon
     ),
   ];
   return [
-    ...listed.filter(({ email }) => !left.some(({ contacts }) => sameAddress(email, contacts.email))),
+    ...listed.filter(({ email }) => !ended.some(({ contacts }) => sameAddress(email, contacts.email))),
     ...active.map(
-      ({ id, name, roles, subscribed, contacts: { email, phone } }): KnownContact => ({
+      ({ id, name, subscribed, contacts: { email, phone } }): KnownContact => ({
         id,
         name,
         email,
         phone,
         subscribed,
         register: 'people',
-        isOwner: roles.includes('customer-owner'),
       }),
     ),
   ];
@@ -53,12 +60,6 @@ export const subscribersIn = (rows: ContactRows): KnownContact[] =>
   knownContacts(rows).filter(
     ({ subscribed, register }) => subscribed ?? (register === 'customers' && rows.subscribeContacts),
   );
-
-/** Whether the address belongs to a deactivated person, and to no active one. */
-const hasLeft = ({ people }: Pick<ContactRows, 'people'>, address: string | undefined): boolean => {
-  const own = people.filter(({ contacts }) => sameAddress(address, contacts.email));
-  return own.length > 0 && own.every(({ deactivatedAt }) => deactivatedAt);
-};
 
 /** A site that is only a default gives its people no access. */
 const rowsFor = (rows: ContactRows, ticket: TicketRecord): ContactRows =>
@@ -74,29 +75,23 @@ export const isTicketReader = (rows: ContactRows, ticket: TicketRecord, address:
   return !hasLeft(rows, address) && all.some((one) => sameAddress(one, address));
 };
 
-const maxStandIns = 20;
+const maxRepresentatives = 20;
 
-/** Who is mailed if nobody else at the customer would be. Those who unsubscribed come last. */
-const standIns = (known: KnownContact[], { type }: TicketRecord): KnownContact[] => {
-  const { customers = [], sites = [] } = Object.groupBy(known, ({ register }) => register);
+/** Who reads a notice that is addressed to the company, if nobody has subscribed. */
+const representatives = (
+  known: KnownContact[],
+  { owners = [] }: ContactRows,
+  { type }: TicketRecord,
+): KnownContact[] => {
+  const { customers = [], sites = [], people = [] } = Object.groupBy(known, ({ register }) => register);
   // A customer who lists no contacts has not asked for alerts.
   if (customers.length === 0 && type === 'alert') return [];
-  const contacts = customers.length > 0 ? customers : sites;
-  const undecided = contacts.filter(({ subscribed }) => subscribed === undefined);
-  if (undecided.length > 0) return undecided.slice(0, maxStandIns);
-  const owners = known.filter(({ isOwner }) => isOwner);
-  return owners.length > 0 ? owners : contacts.slice(0, 1);
-};
-
-/** A caller's address may be in the registers although it is not on the ticket. Of two namesakes, neither is assumed. */
-const callerIn = (known: KnownContact[], { requester, openedBy }: TicketRecord): KnownContact[] => {
-  const named = known.filter(({ name }) => name === requester.name);
-  const candidates = [
-    known.filter(({ id }) => id === openedBy),
-    named.filter(({ phone }) => phone !== undefined && phone === requester.phone),
-    named,
-  ];
-  return candidates.find((all) => new Set(all.map(({ email }) => email?.toLowerCase())).size === 1) ?? [];
+  const undecided = (customers.length > 0 ? customers : sites).filter(
+    ({ subscribed }) => subscribed === undefined,
+  );
+  return undecided.length > 0
+    ? undecided.slice(0, maxRepresentatives)
+    : people.filter(({ id }) => owners.includes(id));
 };
 
 /** `mailsRequester` is false if the contract sends this event to the contacts alone. */
@@ -110,9 +105,14 @@ export const contactsToNotify = (
   const subscribers = subscribersIn(rows);
   if (mailsRequester && requester.email) return subscribers;
   const known = knownContacts(rows).filter(({ email }) => email);
-  const chosen = [...(mailsRequester ? callerIn(known, ticket) : []), ...subscribers];
+  // A user who opened their own ticket is known by their account. A name alone identifies nobody.
+  const author = known.filter(
+    ({ id, name }) => mailsRequester && id === ticket.openedBy && name === requester.name,
+  );
+  const chosen = [...author, ...subscribers];
+  const isForCompany = !mailsRequester || ticket.type === 'alert' || ticket.run !== undefined;
   const reachesSomebody = chosen.some(({ email }) => email) || (mailsRequester && (cc.length > 0 || replyTo));
-  return reachesSomebody ? chosen : [...chosen, ...standIns(known, ticket)];
+  return isForCompany && !reachesSomebody ? [...chosen, ...representatives(known, rows, ticket)] : chosen;
 };
 
 export type Reader = { name: string; email?: string | undefined };
@@ -124,7 +124,7 @@ export const replyReaders = (rows: ContactRows, ticket: TicketRecord): Reader[] 
     ...(requester.email || replyTo ? [requester] : []),
     ...contactsToNotify(rows, ticket).filter(({ email }) => email),
     ...cc.map((email) => ({ name: email, email })),
-  ];
+  ].filter(({ email }) => !hasLeft(rows, email));
   return [...Map.groupBy(all, ({ email }) => email?.toLowerCase()).values()].flatMap((same) =>
     same.slice(0, 1),
   );

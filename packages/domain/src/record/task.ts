@@ -12,6 +12,7 @@ export const taskActions = [
   'complete',
   'confirm',
   'consent',
+  'contact',
   'cut-over',
   'decide',
   'deliver',

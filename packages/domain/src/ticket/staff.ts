@@ -1,5 +1,6 @@
 /** The one test of who can work on tickets. Assignment, rotas, paging, the inbox and mail all use it. */
-import { mayCall, mayCommand } from '../access/rules.ts';
+import { mayCall } from '../access/rules.ts';
+import { asCurrentPerson, isWorkingRole } from '../people/current.ts';
 import { isPending, type RoleGrant } from '../people/roles.ts';
 import type { Person } from '../register/schema.ts';
 
@@ -11,7 +12,6 @@ export type TicketStaff = Person & {
   canReplyByMail: boolean;
 };
 
-const works = (role: string): boolean => mayCommand.updates.some((one) => one === role);
 const reads = (role: string): boolean => mayCall['ticket.read'].some((one) => one === role);
 
 /** Undefined for a customer's person, and for one who is deactivated or has lost every role that reads tickets. */
@@ -23,10 +23,14 @@ export const asTicketStaff = (
   if (person.customer !== undefined || person.deactivatedAt !== undefined) return undefined;
   // A grant ends no later than the training that it requires.
   const held = grants.filter((grant) => isPending(grant, now) && grant.from <= now).map(({ role }) => role);
-  const canReplyByMail = held.some(works);
+  const canReplyByMail = held.some(isWorkingRole);
   const canRead = held.some(reads);
   // Staff who use only API keys have no grants, and a new vendor's administrator is its lead only in the register.
   const isListed =
-    grants.length === 0 || (canRead && person.roles.some(works) && !grants.some(({ role }) => works(role)));
-  return canRead || isListed ? { ...person, canWork: canReplyByMail || isListed, canReplyByMail } : undefined;
+    grants.length === 0 ||
+    (canRead && person.roles.some(isWorkingRole) && !grants.some(({ role }) => isWorkingRole(role)));
+  const { roles } = asCurrentPerson(person, grants, now);
+  return canRead || isListed
+    ? { ...person, roles, canWork: canReplyByMail || isListed, canReplyByMail }
+    : undefined;
 };

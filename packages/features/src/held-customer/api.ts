@@ -1,4 +1,5 @@
 /** Imported customers, who get no unprompted messages until the vendor releases them. */
+import { findRecipients } from '@perennial/store/delivery/recipients';
 import { invalidField } from '@perennial/domain/errors';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { registerId } from '@perennial/domain/register/id';
@@ -39,9 +40,8 @@ const releaseBody = z.strictObject({
 });
 
 const customersWithOwners = async ({ registers }: Store, scope: Scope) => {
-  const people = await everyItem((page) => registers.list(scope, 'people', page));
   const owners = Map.groupBy(
-    people.filter(({ roles, deactivatedAt }) => roles.includes('customer-owner') && !deactivatedAt),
+    await findRecipients({ registers }, scope, { roles: ['customer-owner'] }),
     ({ customer }) => customer,
   );
   return (await everyItem((page) => registers.list(scope, 'customers', page))).map((row) => ({

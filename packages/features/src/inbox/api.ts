@@ -16,7 +16,15 @@ import type { Routes } from '../api-deps.ts';
 import type { Reading } from '../hooks.ts';
 import { entrySchema } from '../lookup/model.ts';
 import { inboxItems, itemView } from './queries/items.ts';
-import { firstPage, inboxViews, maxItems, maxSnoozeDays, snoozeEnd, urgencies } from './rules.ts';
+import {
+  firstPage,
+  inboxViews,
+  isDismissible,
+  maxItems,
+  maxSnoozeDays,
+  snoozeEnd,
+  urgencies,
+} from './rules.ts';
 
 const maxDays = 366;
 
@@ -125,12 +133,12 @@ export const routes: Routes = (app, { store, now }) => {
     ...shared,
     method: 'post',
     path: '/v1/inbox/dismiss',
-    summary: 'Mark a mention as read',
+    summary: 'Mark a mention or an undelivered notification as read',
     body: closed({ key }),
     response: itemSchema,
     handle: async (c, { readBody, respond }) => {
       const item = await findItem(readingOf(c), (await readBody()).key);
-      if (item.kind !== 'mention') throw invalidField('/key', 'invalid', msg('inbox.onlyMentions'));
+      if (!isDismissible(item.kind)) throw invalidField('/key', 'invalid', msg('inbox.onlyMentions'));
       await store.inboxMarks.put(c.var.scope, item.key, { at: now() });
       return respond(item);
     },

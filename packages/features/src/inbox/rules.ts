@@ -7,7 +7,11 @@ export type Urgency = (typeof urgencies)[number];
 
 export const maxSnoozeDays = 30;
 export const mentionDays = 30;
+export const undeliveredDays = 30;
 export const maxItems = 1_000;
+
+/** Nothing in a record shows that these are done. */
+export const isDismissible = (kind: string): boolean => kind === 'mention' || kind === 'undelivered';
 
 const dayMs = 86_400_000;
 const warningMs = 15 * 60_000;

@@ -1,3 +1,4 @@
+import { isAddressed } from '../delivery/notify.ts';
 import type { ChangeNotice } from '@perennial/domain/change-notice/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { appendAudit } from '../audit/append.ts';
@@ -113,10 +114,11 @@ export const changeNoticeRepository = (store: StoreContext): ChangeNoticeReposit
         if (!row || row.notice.rev !== of.rev) return;
         await queueDeliveries(rows, session, letters);
         const at = now();
+        const count = letters.filter(isAddressed).length;
         const done = {
-          'told': { told: { at, letters: letters.length } },
+          'told': { told: { at, letters: count } },
           'escalated': { escalatedAt: at },
-          'called-off': { calledOff: { at: of.calledOff?.at ?? at, letters: letters.length } },
+          'called-off': { calledOff: { at: of.calledOff?.at ?? at, letters: count } },
         }[what];
         const cause = { tenant: of.tenant, actor: systemActor, requestId: of.no };
         await save(session, cause, { ...row.notice, ...done, rev: of.rev + 1 }, what);

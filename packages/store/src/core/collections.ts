@@ -32,7 +32,7 @@ import type { CollectorOutputRow, CollectorRunRow } from '../collector/row.ts';
 import type { ConcessionRow } from '../concession/port.ts';
 import type { ContractVersion } from '../contract/port.ts';
 import type { BreachRow, CreditRow } from '../credit/stored.ts';
-import type { Delivery, DeliveryState } from '../delivery/port.ts';
+import type { Delivery } from '../delivery/port.ts';
 import type { SendSlotRow } from '../delivery/send-slot-row.ts';
 import type { DiagnosisRow } from '../diagnosis/row.ts';
 import type { DriftRow } from '../drift/row.ts';
@@ -137,9 +137,8 @@ export type Rows = Record<RecordCollection, RecordRow> &
       event: TicketEvent;
       record: TicketRecord;
     };
-    deliveries: Omit<Delivery, 'id' | 'state' | 'nextAttemptAt'> & {
+    deliveries: Omit<Delivery, 'id' | 'nextAttemptAt'> & {
       _id: string;
-      state: DeliveryState;
       dueAt: number;
     };
     /** `{tenant}/{customer}/{seq}`. Only ever appended to. */

@@ -2,6 +2,7 @@ import type { ContactRows } from '@perennial/domain/notice/subscribers';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { everyItem } from '../every-item.ts';
 import type { PlatformStore } from '../ports.ts';
+import { ownersOf } from './recipients.ts';
 
 export const contactRowsOf = async (
   { registers, identity }: Pick<PlatformStore, 'registers' | 'identity'>,
@@ -15,5 +16,7 @@ export const contactRowsOf = async (
   ]);
   const needsDefault = customer?.contacts.some(({ subscribed }) => subscribed === undefined) ?? false;
   const subscribeContacts = needsDefault && (await identity.vendors.settings(scope.tenant)).subscribeContacts;
-  return { customer, site, people, subscribeContacts };
+  const needsOwners = people.some(({ roles }) => roles.includes('customer-owner'));
+  const owners = needsOwners ? await ownersOf({ registers }, scope, ticket.customer) : [];
+  return { customer, site, people, owners: owners.map(({ id }) => id), subscribeContacts };
 };

@@ -35,7 +35,7 @@ export const listDeliveries =
     const { from: oldest = 0, to: newest = Number.MAX_SAFE_INTEGER } = bounds;
     const fit = {
       ...own,
-      ...(state ? { state } : {}),
+      state: state ?? { $ne: 'unreachable' as const },
       ...(ticket ? { ticket } : {}),
       ...(webhook ? { channel: 'webhook' as const, recipient: webhook } : {}),
       ...(last ? { $or: [{ createdAt: { $lt: last.at } }, { _id: { $lt: last.id } }] } : {}),

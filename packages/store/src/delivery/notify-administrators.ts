@@ -22,7 +22,7 @@ export const notifyAdministrators = async (
   { id, tenant, about, now, firstChannel = 'email', text }: Notification,
 ): Promise<void> => {
   const scope: Scope = { tenant, actor: systemActor, requestId: id };
-  const to = await administrators(store, scope, now);
+  const to = await administrators(store, scope);
   await store.deliveries.queue(
     notify({
       id,

@@ -23,6 +23,7 @@ test('each reachable recipient gets one delivery, in their language and with a s
       seq: 1,
       event: 'reminder',
       audience: 'person',
+      needsAnswer: true,
       channel: 'email',
       recipient: 'li',
       address: 'li@example.com',
@@ -39,9 +40,12 @@ test('each reachable recipient gets one delivery, in their language and with a s
 test('a phone number or a WeCom id is used only if the person or the contract names its channel', () => {
   const contacts = { ...li.contacts, phone: '13800138000', wecom: 'li' };
   const routes = (person: Partial<Recipient>, byContract: NoticeChannel = 'email') =>
-    notify({ ...reminder('t'), to: [{ ...li, contacts, ...person }], byContract }).flatMap((delivery) =>
-      [delivery, ...(delivery.fallbacks ?? [])].map(({ channel }) => channel),
-    );
+    notify({
+      ...reminder('t'),
+      to: [{ ...li, contacts, ...person }],
+      byContract,
+      needsAnswer: false,
+    }).flatMap((delivery) => [delivery, ...(delivery.fallbacks ?? [])].map(({ channel }) => channel));
   expect(routes({})).toEqual(['email']);
   expect(routes({ contacts: { phone: contacts.phone, wecom: 'li' } })).toEqual([]);
   expect(routes({ preferredChannel: 'wecom' })).toEqual(['wecom', 'email']);
@@ -57,4 +61,13 @@ test("the contract's channel is used only for recipients who have an address on 
     ['webhook', 'hook'],
     ['email', 'li@example.com'],
   ]);
+});
+
+test('a notification that reaches nobody is recorded if it needs an answer', () => {
+  const to = [{ ...li, contacts: {} }];
+  expect(notify({ ...reminder('t'), to })).toMatchObject([
+    { state: 'unreachable', payload: { subject: 'Due' } },
+  ]);
+  expect(notify({ ...reminder('t'), to: [] })).toMatchObject([{ state: 'unreachable' }]);
+  expect(notify({ ...reminder('t'), to, event: 'digest' })).toEqual([]);
 });

@@ -49,6 +49,10 @@ export type Delivery = Traced & {
   channel: NoticeChannel;
   /** A person's or webhook's id, or `requester`. */
   recipient: string;
+  /** The recipient must hold one of these when it is sent. Empty: it also goes to staff who have lost every role. */
+  requiredRoles?: readonly string[];
+  /** If it reaches none of its recipients, it shows in the inbox. */
+  needsAnswer?: true;
   /** Where it goes: an email address, a phone number, a WeCom id, or the id of a webhook or robot. */
   address: string;
   /** Tried in order once `channel` has finally failed. The id keeps the name of the first channel. */
@@ -72,7 +76,8 @@ export type Delivery = Traced & {
   };
   /** In place of the words: rendered when sent and erased then, for its link is a secret of the receiver. */
   letter?: Letter;
-  state: DeliveryState;
+  /** `unreachable`: the notification had no recipient with an address. Only the inbox lists such a row. */
+  state: DeliveryState | 'unreachable';
   attempts: number;
   lastError?: string;
   lastErrorCode?: string;

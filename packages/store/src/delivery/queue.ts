@@ -3,6 +3,7 @@ import { isScratchTenant } from '@perennial/domain/vendor/scratch';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import { holdCheck } from './hold.ts';
+import { isAddressed } from './notify.ts';
 import type { Delivery } from './port.ts';
 
 /** The only place that inserts deliveries. Skips ids that were queued before and returns the number of new ones. */
@@ -18,7 +19,7 @@ export const queueDeliveries = async (
     if (isScratchTenant(rest.tenant)) continue;
     // Not a caught duplicate-key error, which would abort the caller's transaction.
     if (await rows.deliveries.findOne({ _id }, { session })) continue;
-    const customer = await heldFor(delivery);
+    const customer = isAddressed(delivery) ? await heldFor(delivery) : undefined;
     const hold = customer !== undefined && { customer, state: 'held' as const };
     await rows.deliveries.insertOne({ _id, dueAt, ...rest, ...hold, ...traced() }, { session });
     queued += 1;

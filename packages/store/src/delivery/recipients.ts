@@ -1,28 +1,61 @@
-/** Finds the people who receive a notification. */
+/** Chooses the recipients of every feature's notifications, by the roles that people hold now. */
 
 import { isReachable } from '@perennial/domain/notice/channel';
-import { rolesAt } from '@perennial/domain/people/roles';
+import { hasLeft } from '@perennial/domain/notice/subscribers';
 import type { Person } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketStaff } from '@perennial/domain/ticket/staff';
-import { everyItem } from '../every-item.ts';
 import type { PlatformStore } from '../ports.ts';
+import type { PeopleFilter, RegisterRepository } from '../register/port.ts';
 import type { Recipient } from './notify.ts';
 
 type Registers = Pick<PlatformStore, 'registers'>;
 
-const reachable = (person: Person): boolean => person.customer === undefined && isReachable(person);
+export type PeopleSource = { registers: Pick<RegisterRepository, 'people'> };
 
-/** The given people who can be reached. Falls back to all leads, so that somebody is notified. */
-export const staffOrLeads = async (
-  { registers }: Registers,
+export type ChosenPerson = Person & Pick<Recipient, 'requiredRoles'>;
+
+/** Those who are `named`, and the holders of `roles`. Without either, everybody. */
+type Wanted = Pick<PeopleFilter, 'of'> & {
+  named?: readonly (string | undefined)[];
+  roles?: readonly string[];
+};
+
+/** Returns active people only. Somebody who is chosen for a role must still hold it when the message is sent. */
+export const findRecipients = async (
+  { registers }: PeopleSource,
+  scope: Scope,
+  { of, named, roles }: Wanted,
+): Promise<ChosenPerson[]> => {
+  const ids = roles ? undefined : named?.filter((id) => id !== undefined);
+  return (await registers.people(scope, { of, ids })).flatMap(({ isActive, ...person }) => {
+    if (!isActive) return [];
+    if (!roles || named?.includes(person.id)) return person;
+    return roles.some((role) => person.roles.includes(role)) ? { ...person, requiredRoles: roles } : [];
+  });
+};
+
+/** The first choice that reaches somebody. If none does, its people are returned, so that `notify` reports the message. */
+const firstReachableStaff = async (
+  store: PeopleSource,
+  scope: Scope,
+  choices: Wanted[],
+): Promise<ChosenPerson[]> => {
+  let unreachable: ChosenPerson[] = [];
+  for (const wanted of choices) {
+    const people = await findRecipients(store, scope, { ...wanted, of: [null] });
+    if (people.some(isReachable)) return people.filter(isReachable);
+    if (unreachable.length === 0) unreachable = people;
+  }
+  return unreachable;
+};
+
+/** The given members of staff, or else the leads. */
+export const staffOrLeads = (
+  store: PeopleSource,
   scope: Scope,
   ids: readonly string[],
-): Promise<Person[]> => {
-  const people = (await everyItem((page) => registers.list(scope, 'people', page))).filter(reachable);
-  const named = people.filter(({ id }) => ids.includes(id));
-  return named.length > 0 ? named : people.filter(({ roles }) => roles.includes('lead'));
-};
+): Promise<ChosenPerson[]> => firstReachableStaff(store, scope, [{ named: ids }, { roles: ['lead'] }]);
 
 /** For what customers write: the assignee while they can work on tickets, or else the leads, or else all who can. */
 export const assigneeOrLeads = async (
@@ -46,24 +79,16 @@ export const accountManagers = async (
 };
 
 /** The administrators who can be reached; the leads if there is none. */
-export const administrators = async (
-  store: Pick<PlatformStore, 'registers' | 'identity'>,
-  scope: Scope,
-  now: number,
-): Promise<Person[]> => {
-  const grants = await store.identity.grants.list(scope);
-  const ids = grants
-    .filter((grant) => rolesAt([grant], [], now).includes('administrator'))
-    .map(({ person }) => person);
-  return staffOrLeads(store, scope, ids);
-};
+export const administrators = (store: PeopleSource, scope: Scope): Promise<ChosenPerson[]> =>
+  firstReachableStaff(store, scope, [{ roles: ['administrator'] }, { roles: ['lead'] }]);
 
 /** The customer's owners who can be reached. */
-export const ownersOf = async ({ registers }: Registers, scope: Scope, customer: string): Promise<Person[]> =>
-  (await everyItem((page) => registers.list(scope, 'people', page))).filter(
-    (person) =>
-      person.customer === customer && person.roles.includes('customer-owner') && isReachable(person),
-  );
+export const ownersOf = async (
+  store: PeopleSource,
+  scope: Scope,
+  customer: string,
+): Promise<ChosenPerson[]> =>
+  (await findRecipients(store, scope, { of: [customer], roles: ['customer-owner'] })).filter(isReachable);
 
 type WithContacts = { contacts?: readonly { email?: string | undefined }[] | undefined };
 
@@ -76,7 +101,10 @@ export const changeRecipients = async (
 ): Promise<Recipient[]> => {
   const { id, locale } = customer;
   const contacts = [customer, ...sites].flatMap((one) => one?.contacts ?? []);
-  const addresses = new Set(contacts.flatMap(({ email }) => email ?? []));
+  const people = await store.registers.people(scope, { of: [id] });
+  const addresses = new Set(
+    contacts.flatMap(({ email }) => (email && !hasLeft({ people }, email) ? email : [])),
+  );
   if (addresses.size === 0) return ownersOf(store, scope, id);
   return [...addresses].map((email, i) => ({
     id: `contact-${i + 1}`,
@@ -87,7 +115,5 @@ export const changeRecipients = async (
 };
 
 /** Those who may record payments and decide credits: the leads, or the administrators if there is none. */
-export const bookkeepers: typeof administrators = async (store, scope, now) => {
-  const leads = await staffOrLeads(store, scope, []);
-  return leads.length > 0 ? leads : administrators(store, scope, now);
-};
+export const bookkeepers = (store: PeopleSource, scope: Scope): Promise<ChosenPerson[]> =>
+  firstReachableStaff(store, scope, [{ roles: ['lead'] }, { roles: ['administrator'] }]);

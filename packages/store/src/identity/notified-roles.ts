@@ -1,4 +1,4 @@
-/** Notifications go by the roles in a person's register row, so that row follows their grants. */
+/** The roles in a person's register row follow their grants and revocations. */
 import { isPending, type RoleGrant } from '@perennial/domain/people/roles';
 import { personRow } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';

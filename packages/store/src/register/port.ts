@@ -1,3 +1,4 @@
+import type { CurrentPerson } from '@perennial/domain/people/current';
 import type { JsonValue } from '@perennial/domain/audit/rules';
 import type { FieldFault } from '@perennial/domain/errors';
 import type { RegisterName, RegisterRow } from '@perennial/domain/register/schema';
@@ -30,7 +31,15 @@ export type ImportOptions = {
   basedOn?: ReadonlyMap<string, object>;
 };
 
+export type PeopleFilter = {
+  ids?: readonly string[] | undefined;
+  /** Customers, and null for the vendor's staff. Default: everybody. */
+  of?: readonly (string | null)[] | undefined;
+};
+
 export interface RegisterRepository {
+  /** People with the roles that they hold now, so never store one. Empty for a customer's scope. */
+  people(scope: Scope, filter: PeopleFilter): Promise<CurrentPerson[]>;
   /** The vendor's staff and the people of the scope's customer. This is all that a customer may read of them. */
   names(scope: Scope): Promise<{ id: string; name: string }[]>;
   /** Those of these people, or of all, who may be notified of tickets now, by id. Empty for a customer's scope. */

@@ -9,6 +9,7 @@ import { pageOf, textCursor } from '../core/cursor.ts';
 import type { RegisterRepository } from '../ports.ts';
 import type { Wrapper } from '../secret/wrap.ts';
 import { withoutSecret } from '../webhook/sealed.ts';
+import { readPeople } from './people.ts';
 import { importRows } from './put.ts';
 import { referenceFaults, registerKey } from './references.ts';
 import { removeRow } from './remove.ts';
@@ -63,6 +64,7 @@ export const registerRepository = (store: StoreContext, wrapper: Wrapper | undef
         })
         .project<{ id: string; name: string }>({ _id: 0, id: 1, name: '$row.name' })
         .toArray(),
+    people: (scope, filter) => readPeople(store, scope, filter),
     ticketStaff: (scope, ids) => readTicketStaff(store, scope, ids),
     async get(scope, register, id) {
       const found = await byId(registerKey(scope.tenant, register, id));

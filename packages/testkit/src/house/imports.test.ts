@@ -181,3 +181,12 @@ test.each([
     module.startsWith('gateway') ? [] : ['reach a site through @perennial/connectors/gateway'],
   );
 });
+
+test.each([
+  ["store.registers.list(scope, 'people', page)", 1],
+  ["list(scope, 'people', { where: { customer } })", 1],
+  ["store.registers.list(scope, 'sites', page)", 0],
+  ["store.registers.get(scope, 'people', id)", 0],
+])('recipients are not chosen from the stored register: %s', (source, count) => {
+  expect(checkFile(aWorkspace('activities'), 'workflows/activities/src/one.ts', source)).toHaveLength(count);
+});

@@ -23,6 +23,21 @@ const plainMessages = '@perennial/messages/plain';
 /** The only caller of `store.approvals.request`. */
 const signatureRequest = 'packages/feature-kit/src/gate/request.ts';
 
+/** These need the stored rows, such as for names. The roles in those rows may have expired. */
+const peopleListings = [
+  'packages/features/src/annual-review/queries/compose.ts',
+  'packages/features/src/article/api/findings.ts',
+  'packages/features/src/customer/queries/overview.ts',
+  'packages/features/src/people/api/overview.ts',
+  'packages/features/src/regulation/api/add.ts',
+  'packages/features/src/ticket-import/actions/directory.ts',
+  'packages/features/src/training/queries/facts.ts',
+  'packages/store/src/delivery/contact-rows.ts',
+  'packages/store/src/quarterly-report/facts.ts',
+  'packages/store/src/site/inventory.ts',
+  'packages/store/src/vendor-display.ts',
+];
+
 /** What reaches a site by one particular route. Only the gateway chooses among them. */
 const siteRoutes = [
   /^@perennial\/connectors\/upgrade\/(agent\/target|open-target|strict|scratch\/open|survey\/answer|identity\/read)$/,
@@ -166,6 +181,8 @@ export const checkFile = (
   if (module.readsEnvironment && !/(^|\/)env\.m?[jt]s$/.test(path))
     complain('reads process.env', 'settings are read in a file named env.ts and passed on');
   if (module.spreadsLiteral) complain('spreads an object or array literal', 'list its items directly');
+  if (module.listsPeople && !isTest(path) && !peopleListings.includes(path))
+    complain('lists the register of people', 'call findRecipients of @perennial/store/delivery/recipients');
   checkBaseline(path, module, complain);
   checkRules(path, module, complain);
   checkReducer(ws, path, module, complain);

@@ -14,6 +14,8 @@ export type Module = {
   spreadsLiteral: boolean;
   /** Uses `request` of the approvals repository. */
   requestsApproval: boolean;
+  /** Lists the register of people. */
+  listsPeople: boolean;
 };
 
 type Node = { type: string } & Record<string, unknown>;
@@ -83,12 +85,20 @@ const usesApprovalRequest = (node: Node): boolean =>
   (node.type === 'VariableDeclarator' && isApprovals(node.init) && destructuresRequest(node.id)) ||
   (node.type === 'Property' && isApprovals(node.key) && destructuresRequest(node.value));
 
+const isPeopleListing = ({ type, callee, arguments: given }: Node): boolean =>
+  type === 'CallExpression' &&
+  isNode(callee) &&
+  nameOf(callee.type === 'MemberExpression' ? callee.property : callee) === 'list' &&
+  Array.isArray(given) &&
+  text(given[1]) === 'people';
+
 export const readModule = (source: string, lang: 'ts' | 'tsx'): Module => {
   const found: Module = {
     imports: [],
     readsEnvironment: false,
     spreadsLiteral: false,
     requestsApproval: false,
+    listsPeople: false,
   };
   const visit = (value: unknown): void => {
     if (Array.isArray(value)) for (const item of value) visit(item);
@@ -99,6 +109,7 @@ export const readModule = (source: string, lang: 'ts' | 'tsx'): Module => {
       found.readsEnvironment = true;
     if (isLiteralSpread(value)) found.spreadsLiteral = true;
     if (usesApprovalRequest(value)) found.requestsApproval = true;
+    if (isPeopleListing(value)) found.listsPeople = true;
     for (const child of Object.values(value)) visit(child);
   };
   visit(parseAst(source, { lang }));

@@ -10,6 +10,7 @@ import { msg, type Text } from '@perennial/messages/message';
 import type { Logger } from '@perennial/service-kit/logger';
 import { type Poller, poll } from '@perennial/service-kit/poll';
 import { inSpan, type Span, workflowIdAttribute } from '@perennial/service-kit/tracing';
+import { type AccessStore, mayReceive } from '@perennial/store/delivery/access';
 import type { DeliveryFailure } from '@perennial/store/delivery/port';
 import type { NotificationQueue } from '@perennial/store/health/repository';
 import type { NoticeRow } from '@perennial/store/notice/port';
@@ -21,7 +22,7 @@ import { type ErasedStore, reportUnsent } from './erased.ts';
 import type { MailRate } from './mail-rate.ts';
 
 export type DispatchDeps = ExpandDeps & {
-  store: Pick<Store, 'notices' | 'deliveries'> & ErasedStore & DisableStore;
+  store: Pick<Store, 'notices' | 'deliveries'> & AccessStore & ErasedStore & DisableStore;
   channels: Channels;
   logger: Logger;
   mailRate?: MailRate;
@@ -143,6 +144,10 @@ const sendOne = async (deps: DispatchDeps, pauses: Pauses, delivery: Delivery, s
       park,
       attempted: false,
     });
+  }
+  if (!(await mayReceive(store, delivery))) {
+    const [at, error] = [now(), msg('sender.noAccess')];
+    return settle(deps, delivery, { error, at, retryAt: at, park: true, attempted: false });
   }
   const { path, ...payload }: Delivery['payload'] = letter ? letterText(locale, letter) : delivery.payload;
   if (path) payload.text += `\n${deps.consoleUrl}${path}\n`;

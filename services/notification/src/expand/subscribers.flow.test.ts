@@ -69,12 +69,10 @@ test('a user’s subscription ends with their deactivation', async () => {
   expect(await mailed(contact('a'))).toEqual(['a']);
 });
 
-test('a ticket without a requester’s address still reaches somebody', async () => {
+test('without a requester’s address, only an alert goes to the contacts', async () => {
   await list(contact('a', { subscribed: false }), contact('b'), contact('c'));
-  expect(await mailed({ name: 'a' })).toEqual(['a']);
-  expect(await mailed({ name: 'Monitor' })).toEqual(['b', 'c']);
-  await list(contact('a'));
-  expect(await mailed({ name: 'Monitor' })).toEqual(['a']);
+  expect(await mailed({ name: 'a' })).toEqual([]);
+  expect(await mailed({ name: 'Monitor' }, { type: 'alert' })).toEqual(['b', 'c']);
 });
 
 test('a sheet subscribes a site’s contact to that site alone', async () => {

@@ -7,7 +7,7 @@ test('a reviewer gets one mail if the first signature is an emergency approval',
   const actor = { id: 'lei', name: 'Lei', kind: 'person' };
   const sent = [];
   await projectApproval({
-    registers: { list: async () => ({ items: [qa] }) },
+    registers: { people: async () => [{ ...qa, isActive: true }] },
     approvals: { flush: async ({ deliveries }) => sent.push(...deliveries) },
     origin: () => ({}),
     now: Date.now,

@@ -39,6 +39,7 @@ const lettersOf = async (
   if (kind === undefined) return [];
   const { tenant, customer, no, workflow } = record;
   const url = `${deps.consoleUrl}/approvals/${encodeURIComponent(no)}`;
+  const to = await addresseesOf(deps, event, record);
   return notify({
     id: `${workflow.id}/${event.seq}`,
     tenant,
@@ -48,7 +49,9 @@ const lettersOf = async (
     event: kind,
     audience: 'escalation',
     now: deps.now(),
-    to: await addresseesOf(deps, event, record),
+    to,
+    // A seat that nobody holds has its own warning.
+    needsAnswer: kind === 'approval-requested' && to.length > 0,
     text: ({ locale, isSigner }, channel) => ({
       ...approvalText(event, record, { locale, url, isSigner, isGroup: !isPersonalChannel(channel) }),
       card: { url },

@@ -1,18 +1,14 @@
 /** Who is written to about an approval: whose signature is missing, whose work it is, and whom the policy names. */
 
+import { findRecipients } from '@perennial/store/delivery/recipients';
 import { awaitsReview, waitsFor } from '@perennial/domain/approval/quorum/rules';
 import type { ApprovalEvent, ApprovalRecord } from '@perennial/domain/approval/rules';
 import { isReachable } from '@perennial/domain/notice/channel';
 import { roles as allRoles, type Role, type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { Recipient } from '@perennial/store/delivery/notify';
-import { everyItem } from '@perennial/store/every-item';
 import type { RegisterRepository } from '@perennial/store/ports';
 
-export type Registers = { registers: Pick<RegisterRepository, 'list' | 'get'> };
-
-/** People of a customer hear of their own approvals only. */
-const isOf = (customer: string | undefined, record: ApprovalRecord): boolean =>
-  customer === undefined || customer === record.customer;
+export type Registers = { registers: Pick<RegisterRepository, 'people' | 'get'> };
 
 /** `signers`: everybody whose turn it is. */
 type Wanted = { signers?: true; roles?: readonly Role[]; persons?: string[] };
@@ -61,18 +57,22 @@ export const addresseesOf = async (
   record: ApprovalRecord,
 ): Promise<(Recipient & { isSigner: boolean })[]> => {
   const scope: Scope = { tenant: record.tenant, actor: systemActor, requestId: `${record.no}/${event.seq}` };
-  const people = await everyItem((page) => registers.list(scope, 'people', page));
+  const people = await findRecipients({ registers }, scope, { of: [null, record.customer ?? null] });
   // A refusal must reach somebody, also if Perennial or an API key asked, or the author has left.
   const hasNoAuthor = !people.some((one) => one.id === record.author.id && isReachable(one));
   const isRefusal = event.kind === 'rejected' || event.kind === 'expired';
   const { signers, roles: named = [], persons = [] } = wantedBy(event, record);
   const roles = isRefusal && hasNoAuthor ? [...named, 'lead'] : named;
   return people
-    .filter(({ id, customer }) => isOf(customer, record) && id !== event.actor.id)
+    .filter(({ id }) => id !== event.actor.id)
     .flatMap((person) => {
       const held = allRoles.filter((role) => person.roles.includes(role));
       const isSigner = waitsFor(record, person.id, held, event.at);
-      const isNamed = persons.includes(person.id) || held.some((role) => roles.includes(role));
-      return isNamed || (signers && isSigner) ? { ...person, isSigner } : [];
+      const isDelegate = signers && waitsFor(record, person.id, [], event.at);
+      if (isDelegate || persons.includes(person.id)) return { ...person, isSigner };
+      const requiredRoles = held.filter(
+        (role) => roles.includes(role) || (signers && waitsFor(record, person.id, [role], event.at)),
+      );
+      return requiredRoles.length > 0 ? { ...person, isSigner, requiredRoles } : [];
     });
 };

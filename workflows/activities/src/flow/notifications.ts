@@ -3,15 +3,15 @@
  * manager.
  */
 
+import { findRecipients } from '@perennial/store/delivery/recipients';
 import type { NoticeText } from '@perennial/compose/notice';
 import type { FlowEvent } from '@perennial/domain/flow/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { Locale } from '@perennial/messages/translate';
 import { notify, type Recipient } from '@perennial/store/delivery/notify';
-import { everyItem } from '@perennial/store/every-item';
 import type { Delivery, RegisterRepository } from '@perennial/store/ports';
 
-export type NotificationDeps = { registers: Pick<RegisterRepository, 'list'>; now: () => number };
+export type NotificationDeps = { registers: Pick<RegisterRepository, 'people'>; now: () => number };
 
 /** `customer` is empty for a multi-customer run, which notifies only vendor staff. */
 export type NotifiedRun = {
@@ -31,15 +31,17 @@ const addresseesOf = async (
   { tenant, customer, author, workflowId, others = {}, isUrgent }: NotifiedRun,
 ): Promise<(event: Event) => Recipient[]> => {
   const scope: Scope = { tenant, actor: systemActor, requestId: workflowId };
-  const people = await everyItem((page) => registers.list(scope, 'people', page));
-  const manager = people.find(({ id }) => id === author)?.manager;
+  const manager = (await registers.people(scope, { ids: [author] }))[0]?.manager;
+  const [named, holders] = await Promise.all([
+    findRecipients({ registers }, scope, { named: [author, manager, ...Object.values(others).flat()] }),
+    findRecipients({ registers }, scope, {
+      of: [null, customer],
+      roles: [isUrgent ? 'lead' : 'project-manager'],
+    }),
+  ]);
   return ({ kind }) => {
     const own = [author, ...(kind.endsWith('-escalated') ? [manager] : []), ...(others[kind] ?? [])];
-    return people.filter(
-      ({ id, roles, customer: of }) =>
-        own.includes(id) ||
-        (roles.includes(isUrgent ? 'lead' : 'project-manager') && (of === undefined || of === customer)),
-    );
+    return [...named.filter(({ id }) => own.includes(id)), ...holders.filter(({ id }) => !own.includes(id))];
   };
 };
 

@@ -50,7 +50,7 @@ export const projectMigration =
 
 export type RecordDeps = {
   migrations: Pick<MigrationRepository, 'flush' | 'get'>;
-  registers: Pick<RegisterRepository, 'get' | 'list'>;
+  registers: Pick<RegisterRepository, 'get' | 'list' | 'people'>;
   origin: () => { workflowId: string; runId: string };
   now: () => number;
 } & RiskDeps &

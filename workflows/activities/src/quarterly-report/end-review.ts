@@ -4,8 +4,7 @@ import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { isReachable } from '@perennial/domain/notice/channel';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { notify, type Recipient } from '@perennial/store/delivery/notify';
-import { ownersOf } from '@perennial/store/delivery/recipients';
-import { everyItem } from '@perennial/store/every-item';
+import { ownersOf, findRecipients } from '@perennial/store/delivery/recipients';
 import type { Delivery, StoredQuarterlyReport } from '@perennial/store/ports';
 import { type ReportDeps, scopeOf } from './deps.ts';
 
@@ -15,6 +14,7 @@ const notifyOfReport = (
   { deps, scope: { tenant }, stored, approval }: Writing,
   to: Recipient[],
   text: (recipient: Recipient) => Delivery['payload'],
+  needsAnswer = false,
 ): Delivery[] =>
   notify({
     id: `${approval.workflow.id}/report`,
@@ -25,6 +25,7 @@ const notifyOfReport = (
     now: deps.now(),
     to,
     text,
+    needsAnswer,
   });
 
 const notifyCustomer = async (writing: Writing): Promise<Delivery[]> => {
@@ -41,15 +42,12 @@ const notifyCustomer = async (writing: Writing): Promise<Delivery[]> => {
 
 const notifyProjectManagers = async (writing: Writing, signed: boolean): Promise<Delivery[]> => {
   const { deps, scope, stored, approval } = writing;
-  const people = await everyItem((page) => deps.registers.list(scope, 'people', page));
   const rejection = approval.signatures.find(({ verdict }) => verdict === 'reject');
   const why = signed
     ? ({ kind: 'nobody-to-write-to' } as const)
     : ({ kind: 'returned', by: rejection?.by.name, reason: rejection?.reason } as const);
-  const to = people.filter(
-    ({ customer, roles }) => customer === undefined && roles.includes('project-manager'),
-  );
-  return notifyOfReport(writing, to, ({ locale }) => reportReturnedText(stored, why, locale));
+  const to = await findRecipients(deps, scope, { of: [null], roles: ['project-manager'] });
+  return notifyOfReport(writing, to, ({ locale }) => reportReturnedText(stored, why, locale), true);
 };
 
 /** Sends a signed report to the customer's contacts; otherwise tells the project managers why it was not sent. */

@@ -77,6 +77,7 @@ export const customerMail = async (
     about: upgrade,
     seq,
     event: 'change-notice',
+    needsAnswer: mail.toOwners === true,
     now,
     to: [...new Map(recipients.map((one) => [addressOf(one), one])).values()],
     text: ({ locale }) => mail.text({ ...record, site: site.name }, { locale, timeZone: site.timeZone }),

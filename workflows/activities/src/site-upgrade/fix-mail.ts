@@ -113,7 +113,7 @@ export const fixMail = async (
   if (releases.length === 0) return [];
   const [sites, people, company] = await Promise.all([
     everyItem((page) => store.registers.list(scope, 'sites', page)),
-    everyItem((page) => store.registers.list(scope, 'people', page)),
+    store.registers.people(scope, { of: [null, customer] }),
     store.registers.get(scope, 'customers', customer),
   ]);
   const production = sites.filter(({ staging }) => !staging);

@@ -1,3 +1,4 @@
+import { findRecipients } from '@perennial/store/delivery/recipients';
 import { isTaskEvent, taskText } from '@perennial/compose/manual-step';
 import { eligible } from '@perennial/domain/approval/signers';
 import { systemActor } from '@perennial/domain/scope/rules';
@@ -5,7 +6,6 @@ import { performerRoles, rolesFor, taskPage } from '@perennial/domain/upgrade/ma
 import type { SiteEvent, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { planOfSite } from '@perennial/features/upgrade/tasks/view';
 import { notify } from '@perennial/store/delivery/notify';
-import { everyItem } from '@perennial/store/every-item';
 import type { Delivery } from '@perennial/store/ports';
 import type { SiteDeps } from './deps.ts';
 
@@ -25,17 +25,15 @@ export const taskMail = async (
     store.upgrades.get(scope, upgrade),
     store.registers.get(scope, 'sites', record.site),
     store.identity.grants.holders(tenant, now),
-    everyItem((page) => store.registers.list(scope, 'people', page)),
+    findRecipients(store, scope, { of: [null, customer] }),
   ]);
   const { name = record.site, timeZone = 'Asia/Shanghai' } = site ?? {};
   const candidates = { holders, customer, excluded: [] };
-  const author = people.find(({ id }) => id === run?.author.id);
+  const author = run && (await store.registers.get(scope, 'people', run.author.id));
   const inCharge = [author?.id, author?.manager, ...eligible(['lead'], candidates)];
   return events.flatMap(({ kind, seq, data }) => {
-    const performers = eligible(
-      performerRoles.filter((role) => role === data.role).flatMap(rolesFor),
-      candidates,
-    );
+    const requiredRoles = performerRoles.filter((role) => role === data.role).flatMap(rolesFor);
+    const performers = eligible(requiredRoles, candidates);
     const isEscalation = kind.endsWith('-escalated');
     // The role's last holder may have left since the plan was validated.
     const ids = [...performers, ...(isEscalation || performers.length === 0 ? inCharge : [])];
@@ -48,7 +46,9 @@ export const taskMail = async (
       event: 'escalated',
       ...(isEscalation && wave > 0 && downSince !== undefined && { byContract: 'sms' }),
       now,
-      to: people.filter(({ id }) => ids.includes(id)),
+      to: people
+        .filter(({ id }) => ids.includes(id))
+        .map((one) => (inCharge.includes(one.id) ? one : { ...one, requiredRoles })),
       text: ({ locale }) => ({
         ...taskText(kind, { ...record, site: name }, plan, { locale, timeZone }),
         path: taskPage(record),

@@ -1,3 +1,4 @@
+import { asCurrentPerson } from '@perennial/domain/people/current';
 import type { StepRequest } from '@perennial/definitions/ticket/activities';
 import { type RegisterName, type RegisterRow, registers } from '@perennial/domain/register/schema';
 import type { StepAudience } from '@perennial/domain/sla/policy/rules';
@@ -37,7 +38,7 @@ const rows: Rows = {
   ],
 };
 
-/** A register in memory; lists come in pages of two. */
+/** A register in memory. */
 const deps = (given: Rows): CallDeps => {
   const parsed = <N extends RegisterName>(name: N): RegisterRow<N>[] =>
     (given[name] ?? []).map((row) => registers[name].parse(row) as RegisterRow<N>);
@@ -53,11 +54,10 @@ const deps = (given: Rows): CallDeps => {
         expect(scope.tenant).toBe('north');
         return parsed(name).find((row) => row.id === id);
       },
-      list: async (_, name, { cursor }) => {
-        const from = Number(cursor ?? 0);
-        const items = parsed(name).slice(from, from + 2);
-        return { items, ...(from + 2 < parsed(name).length ? { nextCursor: `${from + 2}` } : {}) };
-      },
+      people: async (_, { of }) =>
+        parsed('people')
+          .filter(({ customer = null }) => of.includes(customer))
+          .map((one) => asCurrentPerson(one, [], 0)),
     },
   };
 };

@@ -1,5 +1,6 @@
 /** Finds an escalation step's recipient: the first who is active, reachable and outside quiet hours. */
 
+import { findRecipients } from '@perennial/store/delivery/recipients';
 import type { StepRequest, TicketActivities } from '@perennial/definitions/ticket/activities';
 import { isReachable } from '@perennial/domain/notice/channel';
 import { onCall } from '@perennial/domain/register/on-call';
@@ -8,10 +9,9 @@ import { roleCode } from '@perennial/domain/register/roles';
 import type { Person } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { StepAudience } from '@perennial/domain/sla/policy/rules';
-import { everyItem } from '@perennial/store/every-item';
 import type { RegisterRepository } from '@perennial/store/ports';
 
-export type CallDeps = { registers: Pick<RegisterRepository, 'get' | 'list' | 'ticketStaff'> };
+export type CallDeps = { registers: Pick<RegisterRepository, 'get' | 'people' | 'ticketStaff'> };
 
 type Found = { audience: string; ids: string[] };
 
@@ -36,13 +36,8 @@ const idsOf = async (deps: CallDeps, scope: Scope, to: StepAudience, r: StepRequ
     return { audience: `group ${to.group}`, ids: [...present(group?.lead), ...(group?.members ?? [])] };
   }
   if ('role' in to) {
-    const people = (await everyItem((page) => deps.registers.list(scope, 'people', page))).filter(
-      (p) => p.customer === undefined,
-    );
-    return {
-      audience: `role ${to.role}`,
-      ids: people.filter((p) => p.roles.map(roleCode).includes(roleCode(to.role))).map((p) => p.id),
-    };
+    const people = await findRecipients(deps, scope, { of: [null], roles: [roleCode(to.role)] });
+    return { audience: `role ${to.role}`, ids: people.map(({ id }) => id) };
   }
   const rota = await deps.registers.get(scope, 'rotas', to.rota);
   return { audience: `rota ${to.rota}`, ids: rota ? present(onCall(rota, r.at)) : [] };

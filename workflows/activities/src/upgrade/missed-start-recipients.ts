@@ -1,11 +1,11 @@
 /** Recipients of a missed-start notification: missing signers and account managers. */
+import { findRecipients } from '@perennial/store/delivery/recipients';
 import { policies } from '@perennial/domain/approval/policies';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { chosenSites } from '@perennial/domain/upgrade/check/check';
 import { upgradeGates } from '@perennial/domain/upgrade/run/phases/rules';
 import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import type { Store } from '@perennial/features/store';
-import { everyItem } from '@perennial/store/every-item';
 import { upgradeFacts } from '@perennial/store/site/upgrade-facts';
 import type { UpgradeDeps } from './deps.ts';
 
@@ -32,11 +32,11 @@ const emptyRoles = async (
 
 const signers = async (deps: RecipientDeps, scope: Scope, record: UpgradeRecord): Promise<string[]> => {
   const empty = await emptyRoles(deps, scope, record);
-  const people = await everyItem((page) => deps.store.registers.list(scope, 'people', page));
-  return people
-    .filter(({ customer }) => customer === undefined || customer === record.customer)
-    .filter(({ roles }) => roles.some((role) => empty.has(role)))
-    .map(({ id }) => id);
+  const people = await findRecipients(deps.store, scope, {
+    of: [null, record.customer ?? null],
+    roles: [...empty],
+  });
+  return people.map(({ id }) => id);
 };
 
 const accountManagers = async (

@@ -1,5 +1,6 @@
 /** An annual review's job: asks for the signatures of the report and of the renewal, and acts on them. */
 
+import { findRecipients, ownersOf } from '@perennial/store/delivery/recipients';
 import { policies } from '@perennial/domain/approval/policies';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
@@ -8,7 +9,6 @@ import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { decidingSignature, followGate } from '@perennial/feature-kit/gate/follow';
 import type { Locale } from '@perennial/messages/translate';
 import { notify } from '@perennial/store/delivery/notify';
-import { everyItem } from '@perennial/store/every-item';
 import type { ApprovalDraft, Delivery } from '@perennial/store/ports';
 import type { UseCaseDeps } from '../../deps.ts';
 import { annualMessages, annualWords } from '../messages.ts';
@@ -68,14 +68,10 @@ const deliveriesOf = async (
 ): Promise<Delivery[]> => {
   const { tenant, customer, no, choice } = review;
   const isSigned = approval.state === 'approved';
-  const people = await everyItem((page) => store.registers.list(scope, 'people', page));
-  const to = people.filter(
-    ({ customer: of, roles, deactivatedAt }) =>
-      !deactivatedAt &&
-      (of === undefined
-        ? roles.includes('project-manager') || roles.includes('lead')
-        : isSigned && of === customer && roles.includes('customer-owner')),
-  );
+  const to = [
+    ...(await findRecipients(store, scope, { of: [null], roles: ['project-manager', 'lead'] })),
+    ...(isSigned ? await ownersOf(store, scope, customer) : []),
+  ];
   const outcome = isSigned ? (review.state === 'accepting' ? 'accepted' : 'signed') : 'returned';
   return notify({
     id: `annual-review/${tenant}/${approval.no}`,

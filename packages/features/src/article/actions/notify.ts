@@ -34,6 +34,7 @@ export const articleMail = (
     id: `article/${tenant}/${no}/${occasion}/${article.rev}/${now}`,
     tenant,
     event: 'reminder',
+    needsAnswer: false,
     about: no,
     now,
     to,

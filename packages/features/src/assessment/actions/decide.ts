@@ -80,6 +80,7 @@ export const decide = async (
     tenant,
     customer,
     event: 'assessment',
+    needsAnswer: false,
     about: no,
     now: now(),
     to: person ? [person] : [],

@@ -1,4 +1,5 @@
 /** Who sees, changes and receives a dashboard. */
+import { findRecipients } from '@perennial/store/delivery/recipients';
 import { may } from '@perennial/domain/access/policy';
 import { mayCall } from '@perennial/domain/access/rules';
 import { DomainError, invalidField, notFound } from '@perennial/domain/errors';
@@ -7,7 +8,6 @@ import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { msg } from '@perennial/messages/message';
 import type { Session } from '@perennial/store/core/transaction';
-import { everyItem } from '@perennial/store/every-item';
 import type { Store } from '../../store.ts';
 import type { DashboardChange, dashboardBody } from '../model.ts';
 import { templates } from '../rules/templates.ts';
@@ -52,15 +52,9 @@ export const viewersOf = async (
   { tenant, requestId }: Scope,
   of: Audience,
 ): Promise<Person[]> => {
-  const people = await everyItem((page) =>
-    store.registers.list({ tenant, requestId, actor: systemActor }, 'people', page),
-  );
-  return people.filter(
-    (person) =>
-      person.deactivatedAt === undefined &&
-      mayCall['dashboard.read'].some((role) => person.roles.includes(role)) &&
-      maySee(of, person),
-  );
+  const vendor = { tenant, requestId, actor: systemActor };
+  const people = await findRecipients(store, vendor, { roles: mayCall['dashboard.read'] });
+  return people.filter((person) => maySee(of, person));
 };
 
 /** A customer's user sends to colleagues only. */

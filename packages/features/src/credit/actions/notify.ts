@@ -21,7 +21,7 @@ export const notifyOfDispute = async (
     about: id,
     event: 'reminder',
     now: now(),
-    to: await bookkeepers(store, vendorOf(scope), now()),
+    to: await bookkeepers(store, vendorOf(scope)),
     text: ({ locale }) => ({
       subject: concessionMessages(locale)('disputed', {
         name,

@@ -1,15 +1,16 @@
 /** The digest goes to the leads on duty, or to all leads if no rota names one. */
 import { isReachable } from '@perennial/domain/notice/channel';
 import { onCall } from '@perennial/domain/register/on-call';
-import type { Person } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { type ChosenPerson, findRecipients } from '@perennial/store/delivery/recipients';
 import type { Store } from '../../store.ts';
 
 type Registers = Pick<Store, 'registers'>;
 
-export const digestReaders = async (store: Registers, scope: Scope, now: number): Promise<Person[]> => {
-  const leads = [...(await store.registers.ticketStaff(scope)).values()].filter(
-    (person) => person.roles.includes('lead') && isReachable(person),
+export const digestReaders = async (store: Registers, scope: Scope, now: number): Promise<ChosenPerson[]> => {
+  const staff = await store.registers.ticketStaff(scope);
+  const leads = (await findRecipients(store, scope, { of: [null], roles: ['lead'] })).filter(
+    (person) => staff.has(person.id) && isReachable(person),
   );
   const { items } = await store.registers.list(scope, 'rotas', { limit: 500 });
   const onDuty = new Set(items.map((rota) => onCall(rota, now)));

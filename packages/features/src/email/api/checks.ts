@@ -38,9 +38,11 @@ export const checkRoundTrip = async (channel: MailChannel, deps: IntakeDeps, sco
     id: `channel/${tenant}/${id}/${about}`,
     tenant,
     event: 'reminder',
+    needsAnswer: false,
     about,
     now: now(),
-    to: [{ id, locale, contacts: { email: settings.address } }],
+    // A person may have the channel's id.
+    to: [{ id: `mailbox:${id}`, key: id, locale, contacts: { email: settings.address } }],
     text: () => ({ subject: t('channelTest.subject', { code }), text: t('channelTest.text', { name }) }),
   });
   await untilConclusive(deps, async () => {

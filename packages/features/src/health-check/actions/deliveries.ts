@@ -1,7 +1,7 @@
+import { ownersOf } from '@perennial/store/delivery/recipients';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { notify, type Recipient } from '@perennial/store/delivery/notify';
 import type { Delivery } from '@perennial/store/delivery/port';
-import { everyItem } from '@perennial/store/every-item';
 import type { UseCaseDeps } from '../../deps.ts';
 import { healthCheckMessages, itemName, resultText } from '../messages.ts';
 import { countOutcomes, type HealthCheck } from '../rules.ts';
@@ -12,13 +12,12 @@ export const reportDeliveries = async (
   scope: Scope,
   { tenant, customer, no, results, signature, hash = '' }: HealthCheck,
 ): Promise<Delivery[]> => {
-  const people = await everyItem((page) => store.registers.list(scope, 'people', page));
-  const owners = people.filter((one) => one.customer === customer && one.roles.includes('customer-owner'));
+  const owners = await ownersOf(store, scope, customer);
   const { contacts = [], locale = 'zh-CN' } = (await store.registers.get(scope, 'customers', customer)) ?? {};
   const others = contacts.flatMap(({ email }, i): Recipient | [] =>
     email === undefined || owners.some((one) => one.contacts.email === email)
       ? []
-      : { id: customer, key: `contact-${i}`, locale, contacts: { email } },
+      : { id: `contact-${i}`, locale, contacts: { email } },
   );
   return notify<Recipient>({
     id: `health-check/${tenant}/${no}`,

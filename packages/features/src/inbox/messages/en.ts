@@ -2,7 +2,7 @@ export const errors = {
   'inbox.itemNotFound': 'This item is no longer in your inbox. Refresh the list.',
   'inbox.snoozeRange': 'Choose a time within the next {days} days.',
   'inbox.onlyMentions':
-    'Only a mention can be dismissed. Other items leave the inbox when their work is done.',
+    'Only a mention or an undelivered notification can be dismissed. Other items leave the inbox when their work is done.',
 } as const;
 
 export const help = {
@@ -27,6 +27,7 @@ export const texts = {
   'action.complete': 'Complete',
   'action.confirm': 'Please confirm the solution',
   'action.consent': 'Consent',
+  'action.contact': 'Contact them',
   'action.cut-over': 'Cut over',
   'action.decide': 'Decide',
   'action.deliver': 'Deliver',
@@ -82,5 +83,6 @@ export const texts = {
   'emptyHint': 'Tickets, signatures, reviews and scheduled work appear here as they come up.',
   'shown': '{count} of {total} items',
   'more': 'Show more',
+  'noRecipient': 'Nobody could be notified about {no}',
   'notListed': '{no} is not in your inbox.',
 } as const;

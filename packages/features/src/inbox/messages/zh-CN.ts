@@ -4,7 +4,7 @@ import type * as en from './en.ts';
 export const errors = {
   'inbox.itemNotFound': '该事项已不在您的待办中，请刷新列表。',
   'inbox.snoozeRange': '请选择未来 {days} 天内的时间。',
-  'inbox.onlyMentions': '只有“提到我”可以标为已读，其他事项处理完成后会自动移除。',
+  'inbox.onlyMentions': '只有“提到我”和“通知未送达”可以标为已读，其他事项处理完成后会自动移除。',
 } satisfies Translation<typeof en.errors>;
 
 export const help = {
@@ -29,6 +29,7 @@ export const texts = {
   'action.complete': '去完成',
   'action.confirm': '确认是否解决',
   'action.consent': '授权',
+  'action.contact': '另行联系',
   'action.cut-over': '割接',
   'action.decide': '去确认',
   'action.deliver': '交付',
@@ -84,5 +85,6 @@ export const texts = {
   'emptyHint': '工单、签署、审核和计划内的工作会自动出现在这里。',
   'shown': '已显示 {count} 项，共 {total} 项',
   'more': '显示更多',
+  'noRecipient': '{no} 的通知没有可用的收件人',
   'notListed': '{no} 不在您的待办中。',
 } satisfies Translation<typeof en.texts>;

@@ -16,7 +16,8 @@ import { lookupMessages } from '../../lookup/messages.ts';
 import { platformEntry } from '../../lookup/queries/platform-entry.ts';
 import { stallText } from '../../recovery/stall-text.ts';
 import { planOfSite } from '../../upgrade/tasks/view.ts';
-import { mentionDays } from '../rules.ts';
+import { inboxMessages } from '../messages.ts';
+import { mentionDays, undeliveredDays } from '../rules.ts';
 import type { RunHead } from './reads.ts';
 import { ticketWork } from './ticket-work.ts';
 
@@ -168,6 +169,22 @@ const stalls: Source = async ({ store, scope, customer, locale }) =>
     };
   });
 
+const undelivered: Source = async (query) => {
+  const { store, now, locale } = query;
+  const found = await store.inboxReads.undelivered(query, now - undeliveredDays * dayMs);
+  return found.map(({ ticket: no, customer, payload, state, createdAt: openedAt }) => {
+    const title = payload.subject || inboxMessages(locale)('noRecipient', { no });
+    return {
+      ...platformEntry('undelivered', { no, title, customer: customer || undefined, openedAt }, locale),
+      // Where the missing address is entered.
+      ...(state === 'unreachable' && { link: customer ? `/customers/${customer}` : '/admin?tab=people' }),
+      action: 'contact',
+      permission: 'delivery.replay',
+      part: `${customer}.${openedAt}`,
+    };
+  });
+};
+
 const forEverybody: [Action, Source][] = [
   ['ticket.read', ticketWork],
   ['approval.read', approvals],
@@ -184,6 +201,7 @@ const forStaff: [Action, Source][] = [
   ['inbound.read', messages],
   ['credit.read', credits],
   ['system.read', stalls],
+  ['delivery.replay', undelivered],
 ];
 
 export const platformWork = (query: WorkQuery): Promise<Work[]>[] =>

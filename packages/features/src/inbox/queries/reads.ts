@@ -15,6 +15,7 @@ import type { Head } from '../../lookup/queries/platform-entry.ts';
 import type { Contact } from '../rules.ts';
 import { lastMessageReader } from './last-messages.ts';
 import { type TicketHead, ticketHeadReader } from './ticket-heads.ts';
+import { undeliveredReader } from './undelivered.ts';
 
 type Query = { scope: Scope; person: string | undefined; customer: string | undefined };
 
@@ -61,6 +62,26 @@ export const inboxReads = ({ rows, now }: StoreContext, ticketHeads = ticketHead
       .toArray(),
 
   lastMessages: lastMessageReader(rows),
+
+  undelivered: (query: Query, since: number) => undeliveredReader(rows)(within(query), since),
+
+  /** `{customer}/{address}`, in lower case, of the addresses that only deactivated people have. */
+  async endedAddresses(tenant: string): Promise<Set<string>> {
+    const keysOf = async (filter: object): Promise<string[]> => {
+      const found = await rows.registers
+        .find({ tenant, register: 'people', ...filter })
+        .project<{ customer?: string; email?: string }>({ customer: 1, email: '$row.contacts.email' })
+        .toArray();
+      return found.flatMap(({ customer, email }) =>
+        customer && email ? `${customer}/${email.toLowerCase()}` : [],
+      );
+    };
+    const ended = await keysOf({ 'row.deactivatedAt': { $exists: true } });
+    if (ended.length === 0) return new Set();
+    const customer = { $in: ended.map((key) => key.split('/')[0]) };
+    const active = new Set(await keysOf({ customer, 'row.deactivatedAt': { $exists: false } }));
+    return new Set(ended.filter((key) => !active.has(key)));
+  },
 
   /** The active people of one customer. */
   people: (tenant: string, customer: string): Promise<Contact[]> =>

@@ -19,6 +19,8 @@ const fields = [
   'unreadSince',
   'hold',
   'requester',
+  'replyTo',
+  'cc',
   'milestones',
 ] as const;
 

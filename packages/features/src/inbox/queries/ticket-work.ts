@@ -50,17 +50,30 @@ const sidesOf = (ticket: TicketHead, locale: Locale): Sides => {
 /** An entry lasts as long as the store caches that version of its ticket. */
 const caches: Record<Locale, WeakMap<TicketHead, Sides>> = { en: new WeakMap(), 'zh-CN': new WeakMap() };
 
+/** Alerts and runs have no requester to call. */
+const reachesNobody = (
+  { type, run, customer, requester, replyTo, cc = [] }: TicketHead,
+  ended: Set<string>,
+): boolean =>
+  type !== 'alert' &&
+  run === undefined &&
+  replyTo === undefined &&
+  [requester.email, ...cc].every((email) => !email || ended.has(`${customer}/${email.toLowerCase()}`));
+
 export const ticketWork = async (query: WorkQuery): Promise<Work[]> => {
   const { store, scope, customer, locale } = query;
-  const [found, people] = await Promise.all([
+  const [found, people, ended] = await Promise.all([
     store.inboxReads.tickets(query),
     customer === undefined ? [] : store.inboxReads.people(scope.tenant, customer),
+    scope.customer === undefined ? store.inboxReads.endedAddresses(scope.tenant) : undefined,
   ]);
-  return found.flatMap((ticket) => {
+  return found.flatMap((ticket): Work | Work[] => {
     const sides = caches[locale].get(ticket) ?? sidesOf(ticket, locale);
     caches[locale].set(ticket, sides);
     // The staff's deadlines include internal ones.
     if (scope.customer === undefined && sides.staff.length > 0) return sides.staff;
+    if (ended && sides.customer && reachesNobody(ticket, ended))
+      return { ...sides.customer, action: 'contact', permission: 'command:updates', owner: ticket.assignee };
     // If the requester is not known, all of the customer's users are asked.
     return sides.customer ? { ...sides.customer, owner: requesterAmong(people, ticket.requester) } : [];
   });

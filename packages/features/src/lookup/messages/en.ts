@@ -16,5 +16,6 @@ export const texts = {
   'notice': 'Change notice',
   'release': 'Release',
   'stall': 'Stalled workflow',
+  'undelivered': 'Undelivered notification',
   'credit': 'Service credit',
 } as const;

@@ -19,5 +19,6 @@ export const texts = {
   'notice': '变更通知',
   'release': '版本',
   'stall': '流程停滞',
+  'undelivered': '通知未送达',
   'credit': '服务抵扣',
 } satisfies Translation<typeof en.texts>;

@@ -24,6 +24,7 @@ const pages: Record<PlatformKind, string> = {
   notice: '/changes?tab=notices',
   release: '/releases/*',
   stall: '/admin?tab=system',
+  undelivered: '/admin?tab=deliveries&state=parked',
   credit: '/contracts/*',
 };
 

@@ -51,7 +51,7 @@ export const reportStalls = async ({ store, now, consoleUrl }: Watching, tenant:
     ].join('\n');
   };
   const scope = scopeOf(tenant);
-  const people = [...(await administrators(store, scope, now())), ...(await staffOrLeads(store, scope, []))];
+  const people = [...(await administrators(store, scope)), ...(await staffOrLeads(store, scope, []))];
   await store.deliveries.queue(
     notify({
       id: `stalled/${first.id}/${first.notifiedAt ?? first.since}`,
@@ -95,7 +95,7 @@ export const reportOverdue = async (
       event: 'reminder',
       about: no,
       now: now(),
-      to: staff.length > 0 ? staff : await administrators(store, scope, now()),
+      to: staff.some(isReachable) ? staff : await administrators(store, scope),
       text: ({ locale }) => ({
         subject: mailMessages(locale)('overdueP1.subject', { no, title: oneLine(ticket.title, 120) }),
         text: mailMessages(locale)('overdueP1.text', { no, when, link: `${consoleUrl}/tickets/${no}` }),

@@ -3,8 +3,7 @@ import { isCustomerRole } from '@perennial/domain/scope/rules';
 import type { Person } from '@perennial/domain/signature/rules';
 import { notify } from '@perennial/store/delivery/notify';
 import type { Delivery } from '@perennial/store/delivery/port';
-import { ownersOf, staffOrLeads } from '@perennial/store/delivery/recipients';
-import { everyItem } from '@perennial/store/every-item';
+import { ownersOf, staffOrLeads, findRecipients } from '@perennial/store/delivery/recipients';
 import type { JobDeps } from '../../background.ts';
 import { packMessages } from '../messages.ts';
 import { scopeOf } from '../queries/pack.ts';
@@ -32,11 +31,7 @@ export const remind = async ({ store, now, consoleUrl }: Deps, record: Revalidat
   const scope = scopeOf(record);
   const { waitingFor, missing, openDeviations, conclusion } = progress;
   const ended = editions.at(-1)?.ended;
-  const people = await everyItem((page) => store.registers.list(scope, 'people', page));
-  const testers = people.filter(
-    (person) =>
-      (person.customer ?? customer) === customer && waitingFor.some((role) => person.roles.includes(role)),
-  );
+  const testers = await findRecipients(store, scope, { of: [null, customer], roles: waitingFor });
   const concernsOwners =
     waitingFor.some(isCustomerRole) || conclusion === 'failed' || ended?.how === 'withdrawn';
   const all = [
@@ -89,6 +84,7 @@ export const signedMail = async (
     !owners.some(({ id }) => id === signer.id) && (await store.registers.get(scope, 'people', signer.id));
   return notify({
     id: `revalidation/${tenant}/${no}/signed-${number}`,
+    needsAnswer: false,
     tenant,
     customer,
     event: 'reminder',

@@ -26,6 +26,7 @@ export const announceShifts = async (
       id: `rota/${tenant}/${rota.id}/${crypto.randomUUID()}`,
       tenant,
       event: 'reminder',
+      needsAnswer: false,
       about: rota.id,
       now: now(),
       to: [...people.values()].filter(({ id }) => id !== actor.id),

@@ -40,6 +40,7 @@ export const retireRota = async (
     id: `rota-retired/${tenant}/${id}/${now()}`,
     tenant,
     event: 'reminder',
+    needsAnswer: false,
     about: id,
     now: now(),
     to: [...people.values()].filter((person) => person.id !== actor.id),

@@ -20,7 +20,7 @@ export const notifyVendor = async (
     about: no,
     event: 'reminder',
     now: now(),
-    to: await bookkeepers(store, vendorOf({ tenant, requestId: no }), now()),
+    to: await bookkeepers(store, vendorOf({ tenant, requestId: no })),
     text: ({ locale }) => {
       const t = accountMessages(locale);
       const text = t('mail.text', { ...period, closing: amountText(closing, currency, locale) });

@@ -102,9 +102,11 @@ export const notifyOfDuties = async (
         tenant,
         customer: person.customer,
         event: 'reminder',
+        needsAnswer: false,
         about: own[0]?.item ?? '',
         now: at,
-        to: [person],
+        // Training is how a lost role is regained.
+        to: [{ ...person, requiredRoles: [] }],
         text: ({ locale }) => {
           const t = trainingMessages(locale);
           const lines = own.slice(0, 30).map(({ kind, state, item, title, revision = 0, dueOn, record }) =>

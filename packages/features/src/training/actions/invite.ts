@@ -29,10 +29,13 @@ export const sendInvitations = async (
     tenant,
     customer,
     event: 'reminder',
+    needsAnswer: false,
     about: no,
     now: now(),
     to: [...people.values()]
       .filter(({ id }) => !isOver && (current.includes(id) || earlier.includes(id)))
+      // Training is how a lost role is regained.
+      .map((one) => ({ ...one, requiredRoles: [] }))
       // Calendar programs take invitations only by email, so it replaces the person's preferred channel.
       .map((one) => (one.contacts.email ? { ...one, preferredChannel: undefined } : one)),
     text: ({ id, locale, timeZone, contacts: { email } }) => {

@@ -29,6 +29,7 @@ export const sender = {
   'sender.sms.noReceipt': 'Aliyun accepted the SMS, but QuerySendDetails failed: {reason}',
   'sender.sms.dropped':
     'The carrier did not deliver the SMS (BizId {id}, error {code}). Check the number, and that the signature is registered with the carriers.',
+  'sender.noAccess': 'The recipient no longer has access or no longer has this address, so nothing was sent.',
   'sender.erased': 'The recipient was erased, so nothing was sent.',
   'sender.mailRate': 'The limit SMTP_MAX_PER_MINUTE is reached.',
   'sender.phone': '{phone} is not a phone number. Correct the person’s details.',

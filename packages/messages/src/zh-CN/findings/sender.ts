@@ -31,6 +31,7 @@ export const sender = {
   'sender.sms.noReceipt': '阿里云已受理短信，但通过 QuerySendDetails 查询回执失败：{reason}',
   'sender.sms.dropped':
     '运营商未送达短信（BizId {id}，错误码 {code}）。请检查号码，并确认签名已完成运营商报备。',
+  'sender.noAccess': '收件人已无权查看，或已不再使用该地址，未发送。',
   'sender.erased': '收件人的个人信息已删除，未发送。',
   'sender.mailRate': '已达到 SMTP_MAX_PER_MINUTE 规定的发信上限。',
   'sender.phone': '{phone} 不是有效的电话号码。请修改人员信息。',

@@ -1,3 +1,4 @@
+import { isDismissible } from '@perennial/features/inbox/rules';
 import { ActionIcon, Menu } from '@mantine/core';
 import type { InboxItem } from '@perennial/client/client';
 import { inboxMessages } from '@perennial/features/inbox/messages';
@@ -43,7 +44,7 @@ export const SnoozeMenu = ({
         </ActionIcon>
       </Menu.Target>
       <Menu.Dropdown>
-        {kind === 'mention' ? <Menu.Item onClick={() => mark({ key })}>{s('dismiss')}</Menu.Item> : null}
+        {isDismissible(kind) ? <Menu.Item onClick={() => mark({ key })}>{s('dismiss')}</Menu.Item> : null}
         {snoozedUntil ? <Menu.Item onClick={() => mark({ key, until: null })}>{s('wake')}</Menu.Item> : null}
         <Menu.Label>{s('snooze.note')}</Menu.Label>
         {snoozeHours.map(([name, hours]) => (

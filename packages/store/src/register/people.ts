@@ -1,0 +1,48 @@
+import { asCurrentPerson, type CurrentPerson } from '@perennial/domain/people/current';
+import type { RoleGrant } from '@perennial/domain/people/roles';
+import { type Person, personRow } from '@perennial/domain/register/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { StoreContext } from '../core/context.ts';
+import type { PeopleFilter } from './port.ts';
+
+/** By id. Empty for a customer's scope. */
+export const readPeopleWithGrants = async (
+  rows: StoreContext['rows'],
+  { tenant, customer }: Scope,
+  { ids, of }: PeopleFilter,
+): Promise<{ person: Person; grants: RoleGrant[] }[]> => {
+  if (customer !== undefined || ids?.length === 0) return [];
+  const [people, grants] = await Promise.all([
+    rows.registers
+      .find({
+        tenant,
+        register: 'people',
+        ...(of && { 'row.customer': { $in: of } }),
+        ...(ids && { id: { $in: ids } }),
+      })
+      .sort({ id: 1 })
+      .toArray(),
+    rows.grants
+      .find({ tenant, ...(of && { 'grant.customer': { $in: of } }), ...(ids && { person: { $in: ids } }) })
+      .toArray(),
+  ]);
+  const grantsOf = Map.groupBy(
+    grants.map(({ grant }) => grant),
+    ({ person }) => person,
+  );
+  return people.map(({ id, row }) => {
+    const person = personRow.parse(row);
+    const own = (grantsOf.get(id) ?? []).filter((grant) => (grant.customer ?? undefined) === person.customer);
+    return { person, grants: own };
+  });
+};
+
+/** Implements `RegisterRepository.people`. */
+export const readPeople = async (
+  { rows, now }: Pick<StoreContext, 'rows' | 'now'>,
+  scope: Scope,
+  filter: PeopleFilter,
+): Promise<CurrentPerson[]> =>
+  (await readPeopleWithGrants(rows, scope, filter)).map(({ person, grants }) =>
+    asCurrentPerson(person, grants, now()),
+  );

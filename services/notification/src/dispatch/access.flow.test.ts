@@ -1,0 +1,94 @@
+import { notify } from '@perennial/store/delivery/notify';
+import { bookkeepers, changeRecipients } from '@perennial/store/delivery/recipients';
+import { afterAll, expect, test } from 'vitest';
+import { openMailDesk } from '../testing/mail-desk.ts';
+
+const desk = await openMailDesk();
+const { world } = desk;
+const { store, scopeOf, clock } = world;
+const scope = scopeOf('administrator');
+afterAll(() => world.close());
+
+const queue = (about, to, more = {}) =>
+  store.deliveries.queue(
+    notify({
+      id: crypto.randomUUID(),
+      tenant: 'north',
+      customer: 'acme',
+      event: 'reminder',
+      about,
+      now: clock.now,
+      to,
+      text: () => ({ subject: about, text: '' }),
+      ...more,
+    }),
+  );
+const mailed = async () => (await desk.mails()).map(({ to }) => to);
+const inbox = async (no) =>
+  (await world.as('lead', 'GET', '/v1/inbox')).json.items.filter((item) => item.no === no);
+const contact = (name) => ({ name, email: `${name}@acme.example` });
+
+test('a lead whose role has expired is not chosen, and gets nothing that was queued or is replayed', async () => {
+  await desk.hire('lei');
+  const grant = {
+    person: 'lei',
+    role: 'lead',
+    from: clock.now,
+    expiresAt: clock.now + 1_000,
+    reason: 'test',
+  };
+  await store.identity.grants.grant(scope, grant);
+  const chosen = async () => (await bookkeepers(store, scope)).filter(({ id }) => id === 'lei');
+  await queue('ST-1', await chosen());
+  expect(await mailed()).toEqual(['lei@vendor.example']);
+  await queue('ST-2', await chosen());
+  clock.now += 1_000;
+  expect([await chosen(), await mailed()]).toEqual([[], []]);
+  expect(await store.deliveries.replayAll(scope, { ticket: 'ST-2' }, 'test')).toBe(1);
+  expect(await mailed()).toEqual([]);
+  expect(await inbox('ST-2')).toMatchObject([{ kind: 'undelivered' }]);
+});
+
+test.each([
+  ['deactivated', (id) => store.identity.activation.deactivate(scope, id, 'left')],
+  ['readdressed', (id) => desk.put('people', { id, name: id, contacts: { email: 'new@vendor.example' } })],
+  ['revoked', (id, grant) => store.identity.grants.revoke(scope, id, grant.id, 'left')],
+])('a queued message does not reach somebody who was %s', async (id, change) => {
+  const grant = await desk.hire(id);
+  await queue(id, await store.registers.people(scope, { ids: [id, 'li.wei'] }));
+  await change(id, grant);
+  expect(await mailed()).toEqual(['li.wei@vendor.example']);
+  expect(await inbox(id)).toEqual([]);
+});
+
+test('a queued notice does not reach a removed contact', async () => {
+  const acme = { id: 'acme', name: 'Acme', locale: 'en', contacts: [contact('a'), contact('b')] };
+  await queue('N-1', await changeRecipients(store, scope, acme, []), { event: 'change-notice' });
+  await desk.put('customers', { ...acme, contacts: [contact('b')] });
+  expect(await mailed()).toEqual(['b@acme.example']);
+});
+
+test.each(['requester', 'cc'])(
+  'a former %s gets no ticket mail, although still a contact',
+  async (audience) => {
+    await desk.put('customers', {
+      id: 'acme',
+      name: 'Acme',
+      contacts: [{ ...contact('b'), subscribed: false }],
+    });
+    const { no } = await desk.key.open({ requester: contact('a'), impact: 'user', urgency: 'low' });
+    await mailed();
+    const to = ['a', 'b'].map((key) => ({ id: audience, key, locale: 'en', contacts: contact(key) }));
+    await queue(no, to, { audience, event: 'update-posted' });
+    expect(await mailed()).toEqual(['a@acme.example']);
+  },
+);
+
+test('a reminder that can reach nobody is in the inbox until it is dismissed', async () => {
+  await queue('PB-9', await store.registers.people(scope, { ids: ['zhao.min'] }));
+  expect(await mailed()).toEqual([]);
+  const [{ key, ...item }] = await inbox('PB-9');
+  expect(item).toMatchObject({ kind: 'undelivered', action: 'contact', link: '/customers/acme' });
+  await world.as('lead', 'POST', '/v1/inbox/dismiss', { body: { key } });
+  expect(await inbox('PB-9')).toEqual([]);
+});
