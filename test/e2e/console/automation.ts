@@ -81,10 +81,6 @@ export const automationJourneys = (its: Its): void => {
       await fill('批号', 'ZX2603');
       await page().getByLabel('问题描述').fill('上周的两笔出库没有显示。');
       await checkScreen();
-      for (const name of ['站点', '模块']) {
-        await page().getByRole('combobox', { name }).click();
-        await page().getByRole('listbox', { name }).getByRole('option').first().click();
-      }
       await button('提交').click();
       await page().getByRole('cell', { name: 'ZX2603' }).waitFor();
 

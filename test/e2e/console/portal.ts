@@ -17,6 +17,7 @@ export const portalJourneys = (its: Its): void => {
     await typeInto(page, page.getByRole('textbox', { name: 'Title' }), title);
     await typeInto(page, page.getByRole('textbox', { name: 'Description' }), 'Since this morning');
     await pasteScreenshot(page.getByRole('textbox', { name: 'Description' }));
+    await press(page, page.getByRole('checkbox', { name: 'More' }), 'Space');
     await choose(page, page.getByRole('combobox', { name: 'Site' }), 'Acme 上海工厂');
     await choose(page, page.getByRole('combobox', { name: 'Module' }), 'Inventory');
     await press(page, page.getByRole('button', { name: 'Submit' }));

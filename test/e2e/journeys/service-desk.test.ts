@@ -77,6 +77,7 @@ test('a ticket goes from the portal to closure, becomes an article, and both are
   const description = page.getByRole('textbox', { name: '问题描述' });
   await description.fill('点击放行后提示 QM-3017，请联系王芳 13812345678。');
   await pasteScreenshot(description);
+  await page.getByRole('checkbox', { name: '更多' }).check();
   await choose(page, page.getByRole('combobox', { name: '模块' }), '质量');
   await click('提交');
   await page.getByRole('heading', { name: title }).waitFor();

@@ -40,8 +40,8 @@ export const answerQuestion = async ({ visits, inspect }: World): Promise<void> 
   await page.getByRole('link', { name: '提交工单' }).click();
   const form = page.locator('#content form');
   await fillIn(form, { 标题: title, '(问题)?描述': '月底要交给财务。' });
+  await form.getByRole('checkbox', { name: '更多' }).check();
   await form.getByText('咨询', { exact: true }).click();
-  await pick(form, '站点', sites.production.name);
   await pick(form, '模块', '库存');
   await form.locator('button[type=submit]').click();
   await page.getByRole('heading', { name: title }).waitFor();

@@ -4,6 +4,8 @@ import { closed } from '../input/closed.ts';
 /** Whether they are mailed about all tickets of their customer or site, and not only their own. */
 export const subscribed = z.boolean().optional();
 
+export const maxContacts = 2_000;
+
 /** People of a customer who may write to the desk, and need no login for it. */
 export const contactList = z
   .array(
@@ -14,4 +16,4 @@ export const contactList = z
       subscribed,
     }),
   )
-  .max(2_000);
+  .max(maxContacts);

@@ -5,6 +5,7 @@ import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';
 import { entrySchema } from '../lookup/model.ts';
+import { peopleRoutes } from './api/people.ts';
 import { healthCache } from './queries/health-cache.ts';
 import { overviewOf } from './queries/overview.ts';
 import { grades } from './rules.ts';
@@ -60,7 +61,9 @@ const overviewSchema = model('CustomerOverview', {
   timeline: z.array(entrySchema),
 });
 
-export const routes: Routes = (app, { store, now, logger }) => {
+export const routes: Routes = (app, deps) => {
+  const { store, now, logger } = deps;
+  peopleRoutes(app, deps);
   const shared = { method: 'get', permission: 'customer.read', tag: 'Customers' } as const;
   const healthOf = healthCache(store, now, (err) =>
     logger.warn({ err }, 'failed to refresh the health of customers'),

@@ -58,7 +58,13 @@ test('a ticket waits for its own requester, and for colleagues only once the req
   await write({ requester: { name: 'Left', email: 'left@acme.example' } });
   expect(await whoMust(no)).toEqual({});
   await t.store.identity.activation.deactivate(t.system, 'left', 'left');
-  expect(await whoMust(no)).toEqual({ owen: 'reply', ada: 'reply' });
+  expect(await whoMust(no)).toEqual({
+    owen: 'reply',
+    ada: 'reply',
+    ann: 'contact',
+    lei: 'contact',
+    mei: 'contact',
+  });
   await write({ state: 'closed' });
 });
 

@@ -1,3 +1,5 @@
+import type { PeopleChange } from '@perennial/domain/people/edit-list';
+import type { PeopleRows } from '@perennial/domain/people/list';
 import type { CurrentPerson } from '@perennial/domain/people/current';
 import type { JsonValue } from '@perennial/domain/audit/rules';
 import type { FieldFault } from '@perennial/domain/errors';
@@ -37,7 +39,19 @@ export type PeopleFilter = {
   of?: readonly (string | null)[] | undefined;
 };
 
+/** `users`: the ids of those who have been given an account, a role or an API key. */
+export type CustomerPeople = PeopleRows & { users: ReadonlySet<string> };
+
 export interface RegisterRepository {
+  /** @throws DomainError if there is no such customer, or the scope is a customer's. */
+  customerPeople(scope: Scope, customer: string): Promise<CustomerPeople>;
+  /** Stores the rows that `change` replaces or adds, in one transaction. */
+  changeCustomerPeople(
+    scope: Scope,
+    customer: string,
+    reason: string,
+    change: (rows: CustomerPeople) => PeopleChange,
+  ): Promise<void>;
   /** People with the roles that they hold now, so never store one. Empty for a customer's scope. */
   people(scope: Scope, filter: PeopleFilter): Promise<CurrentPerson[]>;
   /** The vendor's staff and the people of the scope's customer. This is all that a customer may read of them. */

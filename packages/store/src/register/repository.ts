@@ -9,6 +9,7 @@ import { pageOf, textCursor } from '../core/cursor.ts';
 import type { RegisterRepository } from '../ports.ts';
 import type { Wrapper } from '../secret/wrap.ts';
 import { withoutSecret } from '../webhook/sealed.ts';
+import { customerPeople } from './customer-people.ts';
 import { readPeople } from './people.ts';
 import { importRows } from './put.ts';
 import { referenceFaults, registerKey } from './references.ts';
@@ -64,6 +65,7 @@ export const registerRepository = (store: StoreContext, wrapper: Wrapper | undef
         })
         .project<{ id: string; name: string }>({ _id: 0, id: 1, name: '$row.name' })
         .toArray(),
+    ...customerPeople(store),
     people: (scope, filter) => readPeople(store, scope, filter),
     ticketStaff: (scope, ids) => readTicketStaff(store, scope, ids),
     async get(scope, register, id) {

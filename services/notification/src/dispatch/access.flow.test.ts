@@ -37,6 +37,13 @@ test('a lead whose role has expired is not chosen, and gets nothing that was que
     expiresAt: clock.now + 1_000,
     reason: 'test',
   };
+  await store.identity.training.add(scope, {
+    person: 'lei',
+    course: 'signing',
+    version: '1',
+    date: clock.now,
+    expiresAt: clock.now + 86_400_000,
+  });
   await store.identity.grants.grant(scope, grant);
   const chosen = async () => (await bookkeepers(store, scope)).filter(({ id }) => id === 'lei');
   await queue('ST-1', await chosen());
@@ -76,7 +83,7 @@ test.each(['requester', 'cc'])(
       name: 'Acme',
       contacts: [{ ...contact('b'), subscribed: false }],
     });
-    const { no } = await desk.key.open({ requester: contact('a'), impact: 'user', urgency: 'low' });
+    const no = await desk.key.open({ requester: contact('a'), impact: 'user', urgency: 'low' });
     await mailed();
     const to = ['a', 'b'].map((key) => ({ id: audience, key, locale: 'en', contacts: contact(key) }));
     await queue(no, to, { audience, event: 'update-posted' });

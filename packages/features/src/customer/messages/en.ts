@@ -1,3 +1,10 @@
+export const errors = {
+  'customer.personListed':
+    '{name} is already listed. Edit that entry, or enter another email address or phone number.',
+  'customer.personIsUser': '{name} is a user. Ask an administrator to remove them.',
+  'customer.tooManyContacts': 'At most {max} people can receive reports and change notices.',
+} as const;
+
 export const texts = {
   'health': 'Health',
   'grade.risk': 'At risk',
@@ -54,6 +61,27 @@ export const texts = {
   'noVersion': 'Version unknown',
   'contacts': 'Contacts',
   'addUser': 'Add user',
+  'person.add': 'Add person',
+  'person.addAbout': 'They need no account to call, write to the desk or attend training.',
+  'person.name': 'Name',
+  'person.find': 'Find a person',
+  'person.user': 'User',
+  'person.isContact': 'Receives reports and change notices',
+  'person.subscribed': 'Ticket mail',
+  'person.subscribed.true': 'All tickets of this customer',
+  'person.subscribed.false': 'Only their own tickets',
+  'person.edit': 'Edit',
+  'person.save': 'Save',
+  'person.editOne': 'Edit {name}',
+  'person.remove': 'Remove',
+  'person.removeOne': 'Remove {name}',
+  'person.removeAbout':
+    'Their mail, links and access end, also for their own tickets. Records keep their name.',
+  'caller.pick': 'Choose the caller',
+  'caller.hint': 'Type the details of somebody who is not listed.',
+  'caller.placeFirst': 'Choose a site to see its people.',
+  'caller.noEmail': 'Without an email address, the caller gets no mail about this ticket.',
+  'ticket.more': 'More: say how urgent it is, and where',
   'none': 'None yet.',
   'connect': 'Connect ERP',
   'details': 'Details',

@@ -1,6 +1,12 @@
 import type { Translation } from '@perennial/messages/translate';
 import type * as en from './en.ts';
 
+export const errors = {
+  'customer.personListed': '{name} 已在名单中。请编辑已有记录，或填写其他邮箱、电话。',
+  'customer.personIsUser': '{name} 已开通账号或权限，请联系管理员移除。',
+  'customer.tooManyContacts': '接收报告和变更通知的人员不能超过 {max} 位。',
+} satisfies Translation<typeof en.errors>;
+
 export const texts = {
   'health': '健康度',
   'grade.risk': '有风险',
@@ -57,6 +63,26 @@ export const texts = {
   'noVersion': '版本未登记',
   'contacts': '联系人',
   'addUser': '新增用户',
+  'person.add': '登记人员',
+  'person.addAbout': '无需账号即可来电、来信报障和参加培训。',
+  'person.name': '姓名',
+  'person.find': '查找人员',
+  'person.user': '用户',
+  'person.isContact': '接收报告和变更通知',
+  'person.subscribed': '工单订阅',
+  'person.subscribed.true': '该客户的全部工单',
+  'person.subscribed.false': '仅本人的工单',
+  'person.edit': '编辑',
+  'person.save': '保存',
+  'person.editOne': '编辑 {name}',
+  'person.remove': '移除',
+  'person.removeOne': '移除 {name}',
+  'person.removeAbout': '移除后不再收到邮件（包括本人的工单），链接和权限随即失效。历史记录保留其姓名。',
+  'caller.pick': '选择来电人',
+  'caller.hint': '不在名单中的人员可直接填写。',
+  'caller.placeFirst': '请先选择站点。',
+  'caller.noEmail': '未填写邮箱，来电人不会收到此工单的邮件。',
+  'ticket.more': '更多：是否紧急、出在哪里',
   'none': '暂无。',
   'connect': '接入 ERP',
   'details': '基本信息',

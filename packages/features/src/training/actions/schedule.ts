@@ -1,5 +1,7 @@
 /** Plans, changes and cancels training sessions. */
 
+import { withRows } from '@perennial/domain/people/edit-list';
+import { listPeople, type PeopleRows } from '@perennial/domain/people/list';
 import { DomainError, invalid, invalidField } from '@perennial/domain/errors';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
@@ -47,7 +49,8 @@ export const requirePlanned = ({ no, state }: TrainingSession): void => {
     throw new DomainError('record.illegalTransition', msg('training.notPlanned', { no }));
 };
 
-const requireAttendees = async (
+/** A contact who attends gets a row in the register of people, which their training records refer to. */
+const admitAttendees = async (
   { store, now }: Deps,
   scope: Scope,
   { customer, trainer }: { customer?: string | undefined; trainer: string },
@@ -62,16 +65,25 @@ const requireAttendees = async (
     now(),
     customer === undefined ? { staff: 'true' } : { customer },
   );
+  const contactsIn = (rows: PeopleRows) =>
+    listPeople(rows).filter(({ id, row }) => !row && people.includes(id));
+  const contacts =
+    customer === undefined ? [] : contactsIn(await store.registers.customerPeople(scope, customer));
   const errors = people.flatMap((person, i) => {
     const path = `/attendees/${i}`;
     if (person === trainer) return { path, code: 'self', ...msg('training.trainerAttends', { person }) };
     if (members.some(({ id, deactivatedAt }) => id === person && deactivatedAt === undefined)) return [];
+    if (contacts.some(({ id }) => id === person)) return [];
     const why = customer
       ? msg('training.notOfCustomer', { person, customer })
       : msg('training.notStaff', { person });
     return { path, code: 'unknown', ...why };
   });
   if (errors.length > 0) throw invalid(errors);
+  if (customer !== undefined && contacts.length > 0)
+    await store.registers.changeCustomerPeople(scope, customer, 'Attends a training session', (rows) =>
+      withRows(rows, contactsIn(rows)),
+    );
 };
 
 const requireContract = async (
@@ -105,7 +117,7 @@ export const planSession = async (
     (await competenceOn(store, vendorOf(scope), now(), { item: course.id, customer }))
       .filter((one) => one.customer === customer && one.person !== trainer && one.required)
       .flatMap(({ person, state }) => (isOwed(state) || state === 'expiring' ? person : []));
-  await requireAttendees(deps, scope, { customer, trainer }, people);
+  await admitAttendees(deps, scope, { customer, trainer }, people);
   return store.trainingSessions.create(
     scope,
     {
@@ -138,7 +150,7 @@ export const changeSession = async (
   const { trainer = found.trainer } = given;
   await requireKnown(deps.store, scope, { trainer: given.trainer });
   if (people || given.trainer)
-    await requireAttendees(
+    await admitAttendees(
       deps,
       scope,
       { ...found, trainer },

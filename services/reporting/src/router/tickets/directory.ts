@@ -47,8 +47,18 @@ export const directory = procedureFor('ticket.read').query(async ({ ctx: { store
       customer === scope.customer && !deactivatedAt && id !== scope.actor.id,
   );
   return {
-    customers: customers.map(({ id, name }) => ({ id, name })),
-    sites: sites.map(({ id, name, customer, modules: used }) => ({ id, name, customer, modules: used })),
+    customers: customers.map(({ id, name, ticketDefaults }) => ({
+      id,
+      name,
+      ...(ticketDefaults && { ticketDefaults }),
+    })),
+    sites: sites.map(({ id, name, customer, modules: used, staging }) => ({
+      id,
+      name,
+      customer,
+      modules: used,
+      ...(staging ? { staging } : {}),
+    })),
     modules: modules.map(({ id, name, nameZh }) => ({ id, name, ...(nameZh ? { nameZh } : {}) })),
     people: people.map(({ id, name, customer, deactivatedAt }) => ({
       id,

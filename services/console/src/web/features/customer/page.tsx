@@ -1,4 +1,4 @@
-import { Badge, Grid, Group, Stack, Text } from '@mantine/core';
+import { Grid, Stack, Text } from '@mantine/core';
 import type { CustomerOverview } from '@perennial/client/client';
 import { customerMessages } from '@perennial/features/customer/messages';
 import { getRouteApi } from '@tanstack/react-router';
@@ -11,12 +11,12 @@ import { Note } from '../../parts/note.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
-import { AddPerson } from '../people/index.ts';
 import { Readiness } from '../readiness/index.ts';
 import { AddRow, sites as siteEditor, useRegisterContext } from '../register/index.ts';
 import { Contracts } from './contracts.tsx';
 import { GradeBadge, HealthFigures } from './health.tsx';
 import { HeldNotice } from './held.tsx';
+import { People } from './people.tsx';
 import { useOverview, useVersionOf, workFor } from './queries.ts';
 import { OpenWork, StartWork, Timeline } from './work.tsx';
 
@@ -39,34 +39,6 @@ const Sites = ({ sites }: CustomerOverview) => {
           </TextLink>
           <Text size="xs" c="dimmed">
             {[site.staging && s('staging'), versionOf(site) ?? s('noVersion')].filter(Boolean).join(' · ')}
-          </Text>
-        </div>
-      ))}
-    </Section>
-  );
-};
-
-const Contacts = ({ contacts }: CustomerOverview) => {
-  const t = useT();
-  const s = useMessages(customerMessages);
-  const add = useMe().can('register.write') && <AddPerson {...quiet} side="customer" label={s('addUser')} />;
-  return (
-    <Section title={s('contacts')} actions={add}>
-      {contacts.length === 0 ? <Note>{s('none')}</Note> : null}
-      {contacts.map(({ name, email, phone, roles }) => (
-        <div key={`${name} ${email}`} translate="no">
-          <Group gap="xs">
-            <Text size="sm" fw={500}>
-              {name}
-            </Text>
-            {roles?.includes('customer-owner') ? (
-              <Badge size="sm" variant="default">
-                {t('role.customer-owner')}
-              </Badge>
-            ) : null}
-          </Group>
-          <Text size="xs" c="dimmed" style={{ overflowWrap: 'anywhere' }}>
-            {[phone, email].filter(Boolean).join(' · ')}
           </Text>
         </div>
       ))}
@@ -101,7 +73,7 @@ export const CustomerPage = () => {
             <Stack>
               <Contracts {...customer} />
               <Sites {...customer} />
-              <Contacts {...customer} />
+              <People customer={id} />
             </Stack>
           </Grid.Col>
         </Grid>

@@ -109,13 +109,26 @@ export const AddPerson = ({ side, label, firstRole, ...button }: Props) => {
     } = given(values, 'name', 'email', 'id', 'reason');
     const { items } = await client.fetchQuery({ ...peopleQuery, staleTime: 0 });
     const earlier = created.current?.name === name ? created.current.id : undefined;
+    // Somebody whom the customer already lists gets the account.
+    const listed = items.find(
+      (one) =>
+        !isStaff &&
+        one.customer === values.customer &&
+        one.status === 'uninvited' &&
+        one.name === name &&
+        email !== undefined &&
+        one.email?.toLowerCase() === email.toLowerCase(),
+    )?.id;
     const twin = items.find(
-      (one) => one.id !== earlier && email !== undefined && one.email?.toLowerCase() === email.toLowerCase(),
+      (one) =>
+        one.id !== (earlier ?? listed) &&
+        email !== undefined &&
+        one.email?.toLowerCase() === email.toLowerCase(),
     );
     if (twin) throw new Error(s('person.emailTaken', { name: twin.name }));
     const isTrained = mayManage && needsTraining(values);
     if (isTrained && (values.date ?? '') > dateIn(0)) throw new Error(s('training.inFuture'));
-    const id = earlier ?? typedId ?? freeId(email?.split('@')[0] ?? name, 'person', items);
+    const id = earlier ?? listed ?? typedId ?? freeId(email?.split('@')[0] ?? name, 'person', items);
     const row = {
       id,
       name,
@@ -125,8 +138,8 @@ export const AddPerson = ({ side, label, firstRole, ...button }: Props) => {
       ...(isStaff ? {} : given(values, 'customer')),
     };
     if (earlier) await updateRow('people', id, () => row, reason);
-    else await createRow('people', row, s('field.idTaken', { id }));
-    created.current = { name, id };
+    else if (!listed) await createRow('people', row, s('field.idTaken', { id }));
+    if (!listed) created.current = { name, id };
     const invitation = values.invite === 'true' ? await invite(id, { reason }) : undefined;
     if (values.group && takesTickets(values)) {
       await updateRow(

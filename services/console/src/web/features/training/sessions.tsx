@@ -10,7 +10,6 @@ import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { coursesQuery } from '../../api/training.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
-import { usePeople } from '../../parts/audience.tsx';
 import { DataTable } from '../../parts/data-table.tsx';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
@@ -35,7 +34,6 @@ export const useSessionFields = (session?: TrainingSession): Field[] => {
   const s = useMessages(trainingPages);
   const r = useMessages(trainingMessages);
   const me = useMe();
-  const peopleOf = usePeople();
   const methods = choicesOf(trainingMethods, (method) => r(`method.${method}`));
   return [
     { kind: 'instant', name: 'startsAt', label: s('startsAt'), half },
@@ -51,11 +49,11 @@ export const useSessionFields = (session?: TrainingSession): Field[] => {
     { kind: 'entry', of: 'people', name: 'trainer', label: r('field.trainer'), initially: me.id, half },
     { kind: 'line', name: 'location', label: s('location'), optional: !session?.location },
     {
-      kind: 'many',
+      kind: 'people',
       name: 'attendees',
       label: s('attendees'),
       optional: !session,
-      choices: peopleOf(session && (session.customer ?? null)),
+      customerOf: (values) => (session ?? values).customer,
       hint: session ? undefined : s('attendees.hint'),
     },
     { kind: 'flag', name: 'upcoming', label: s('upcoming'), optional },

@@ -46,6 +46,7 @@ const codecOf = (field: Field, stored: unknown): Codec => {
       return { read: (value) => (value === true ? 'true' : ''), write: (text) => text === 'true' };
     case 'many':
     case 'entries':
+    case 'people':
       return { read: (value) => listOf(value).join('\n'), write: linesOf };
     case 'number':
       return { read: String, write: Number };

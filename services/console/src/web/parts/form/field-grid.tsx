@@ -42,12 +42,13 @@ export const FieldGrid = ({ fields, values, faults, onChange }: Props) => {
           style={{ gridColumn: field.quarter ? undefined : field.half ? 'span 2' : '1 / -1' }}
         >
           {field.kind === 'slot' ? (
-            field.render(values)
+            field.render(values, onChange)
           ) : (
             <FieldInput
               field={field}
               required={!isOptional(field, values)}
               value={values[field.name] ?? ''}
+              values={values}
               fault={faultsOf(field)[0]?.message}
               faults={faultsOf(field)}
               onChange={(value) => onChange(field.name, value)}

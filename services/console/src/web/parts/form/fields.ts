@@ -35,8 +35,8 @@ export type Field = Common &
     | { kind: 'flag' }
     /** Starts a section, and has no value. */
     | { kind: 'heading' }
-    /** Any content between the fields, such as suggestions for what has been typed. It has no value. */
-    | { kind: 'slot'; render: (values: Values) => ReactNode }
+    /** Any content between the fields, such as suggestions for what has been typed. It has no value, but can set others. */
+    | { kind: 'slot'; render: (values: Values, onChange: (name: string, value: string) => void) => ReactNode }
     /** Shows its label as a remark, and has no value. */
     | { kind: 'note'; warns?: boolean }
     /** A list of small forms. `add` labels the button that appends one. No two rows pick the same `unique` column. */
@@ -54,6 +54,8 @@ export type Field = Common &
         /** Offers only people who can work on tickets. */
         assignable?: true;
       }
+    /** People of the customer that `customerOf` returns, or else staff: an id per line. */
+    | { kind: 'people'; customerOf: (values: Values) => string | undefined }
     /** Uploaded when chosen. The value is their hashes, one per line. */
     | { kind: 'files' }
     /** One file, which `onFile` gets; the value is its name. `accept`: endings, as `.csv,.json`. */
@@ -77,6 +79,8 @@ export type InputProps = {
   field: Field;
   required: boolean;
   value: string;
+  /** Of the whole form. */
+  values?: Values;
   fault?: string | undefined;
   /** All errors of a `rows` field. */
   faults?: readonly FieldError[];

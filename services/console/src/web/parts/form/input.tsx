@@ -20,6 +20,7 @@ import {
 import { zoneName } from '@perennial/messages/zone';
 import { useMutation } from '@tanstack/react-query';
 import { type KeyboardEvent, useId, useState } from 'react';
+import { personLabel, useCustomerPeople } from '../../api/customer-people.ts';
 import { type Kind, useEntries } from '../../api/directory.ts';
 import { userZone } from '../../api/user-time.ts';
 import { useLocale, useT } from '../../i18n/hooks.ts';
@@ -64,7 +65,7 @@ const PickInput = ({
     inputWrapperOrder,
     data: [...data, ...others.map((id) => ({ value: id, label: id }))],
   };
-  return field.kind === 'many' || field.kind === 'entries' ? (
+  return ['many', 'entries', 'people'].includes(field.kind) ? (
     <MultiSelect
       {...common}
       hidePickedOptions
@@ -90,6 +91,13 @@ const EntryInput = ({ of, assignable, ...props }: Props & { of: Kind; assignable
     data={useEntries(of, assignable).map(({ id, name }) => ({ value: id, label: name }))}
   />
 );
+
+const PeopleInput = ({ customer, ...props }: Props & { customer: string | undefined }) => {
+  const staff = useEntries('people').map(({ id, name }) => ({ value: id, label: name }));
+  const { data = [], error } = useCustomerPeople(customer);
+  const listed = data.map((one) => ({ value: one.id, label: personLabel(one) }));
+  return <PickInput {...props} fault={props.fault ?? error?.message} data={customer ? listed : staff} />;
+};
 
 /** If one upload fails, no file is attached. */
 const FilesInput = ({ field, required, fault, onChange }: Props) => {
@@ -129,6 +137,8 @@ export const FieldInput = (props: Props) => {
   const { field, required, value, fault, onChange } = props;
   if (field.kind === 'entry' || field.kind === 'entries')
     return <EntryInput {...props} of={field.of} assignable={field.assignable} />;
+  if (field.kind === 'people')
+    return <PeopleInput {...props} customer={field.customerOf(props.values ?? {})} />;
   if (field.kind === 'rows') return <RowsInput {...props} field={field} Cell={FieldInput} />;
   if (field.kind === 'document') return field.render(props);
   if (field.kind === 'heading')

@@ -8,7 +8,7 @@ import { merge } from './merge.ts';
 export type OtherChange = { field: Field; removed: string[]; added: string[] };
 
 const decode = (field: Field, text = ''): unknown => {
-  if (field.kind === 'many' || field.kind === 'entries') return linesOf(text);
+  if (['many', 'entries', 'people'].includes(field.kind)) return linesOf(text);
   if (field.kind === 'rows')
     return rowsOf(text).map((row) => ({
       ...row,

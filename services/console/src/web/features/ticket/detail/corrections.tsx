@@ -15,15 +15,16 @@ import { choicesOf } from '../../../parts/form/choices.ts';
 import { type Field, given, initialValues, type Values } from '../../../parts/form/fields.ts';
 import { FieldsForm } from '../../../parts/form/form.tsx';
 import { Failed, Loading } from '../../../parts/state.tsx';
+import { callerField, requesterKeys } from '../caller-picker.tsx';
 import { type TicketDetail, type TimelineEvent, timelineQuery, useTicketCommand } from '../queries.ts';
 import { knownValue } from './forms.ts';
 
 type Props = { ticket: TicketDetail; onClose: () => void };
 
 const [optional, half] = [true, true] as const;
-const requesterKeys = ['name', 'email', 'phone'];
 
-const requesterFields = (t: Translate, requester: TicketDetail['requester']): Field[] => [
+const requesterFields = (t: Translate, requester: TicketDetail['requester'], customer?: string): Field[] => [
+  callerField(customer),
   { kind: 'line', name: 'name', label: t('common.requester'), initially: requester.name },
   { kind: 'email', name: 'email', label: t('newTicket.email'), initially: requester.email, optional, half },
   { kind: 'line', name: 'phone', label: t('newTicket.phone'), initially: requester.phone, optional, half },
@@ -68,7 +69,7 @@ export const CorrectionForm = ({ ticket: current, onClose }: Props) => {
       half,
       choices: choicesOf(ticketChannels, (one) => t(`channel.${one}`)),
     },
-    ...requesterFields(t, ticket.requester),
+    ...requesterFields(t, ticket.requester, ticket.customer),
     { kind: 'line', name: 'reason', label: t('common.reason'), optional },
   ];
   const bodyOf = (values: Values): object => {
@@ -76,7 +77,9 @@ export const CorrectionForm = ({ ticket: current, onClose }: Props) => {
     const changed = Object.entries(values).filter(([name, value]) => value !== initial[name]);
     return Object.fromEntries(
       changed.map(([name, value]) =>
-        requesterKeys.includes(name) ? ['requester', given(values, ...requesterKeys)] : [name, value],
+        requesterKeys.some((key) => key === name)
+          ? ['requester', given(values, ...requesterKeys)]
+          : [name, value],
       ),
     );
   };

@@ -1,5 +1,6 @@
 /** Who asked, who works on the ticket, and who follows it. */
 import { Anchor, Group, Stack, Text } from '@mantine/core';
+import { personLabel, useCustomerPeople } from '../../../api/customer-people.ts';
 import { useEntries } from '../../../api/directory.ts';
 import { useMe } from '../../../api/me.ts';
 import { useT } from '../../../i18n/hooks.ts';
@@ -48,6 +49,13 @@ export const People = ({ ticket }: { ticket: TicketDetail }) => {
   const nameOn = useNamesOn(ticket.no);
   const staff = useEntries('people').map(({ id, name }) => ({ value: id, label: name }));
   const { no, requester, watchers = [], cc = [], milestones } = ticket;
+  const { data: people = [] } = useCustomerPeople(ticket.customer);
+  // Several people may share a mailbox.
+  const colleagues = [...Map.groupBy(people, ({ email }) => email?.toLowerCase())].flatMap(([value, same]) =>
+    value && value !== requester.email?.toLowerCase()
+      ? { value, label: same.map(personLabel).join(', ') }
+      : [],
+  );
   const mayWatch = me.can('command:watch') && !milestones.archivedAt;
   const mayCc = mayWatch || ticket.next.includes('messages');
   return (
@@ -86,7 +94,7 @@ export const People = ({ ticket }: { ticket: TicketDetail }) => {
           [
             t('ticket.cc'),
             (mayCc || cc.length > 0) && (
-              <ListEditor key="cc" no={no} command="cc" values={cc} editable={mayCc} />
+              <ListEditor key="cc" no={no} command="cc" values={cc} choices={colleagues} editable={mayCc} />
             ),
           ],
         ]}

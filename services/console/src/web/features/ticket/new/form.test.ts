@@ -1,7 +1,7 @@
 import { openTicket } from '@perennial/domain/ticket/schema';
 import { loadConsoleMessages } from '@perennial/messages/console';
 import { expect, test } from 'vitest';
-import type { Values } from '../../../parts/form/fields.ts';
+import { initialValues, shownOf, type Values } from '../../../parts/form/fields.ts';
 import { newTicketForm } from './form.ts';
 
 const t = await loadConsoleMessages('en');
@@ -32,4 +32,21 @@ test('only a service request is sent with its kind', () => {
   const { bodyOf } = newTicketForm(t, { requester, files: null });
   expect(bodyOf({ type: 'request', requestKind: 'drill' })).toHaveProperty('requestKind', 'drill');
   expect(bodyOf({ type: 'incident', requestKind: 'drill' })).not.toHaveProperty('requestKind');
+});
+
+test('a clerk sees three fields before “more”, and what she has not stated is unknown', () => {
+  const short = { more: 'More', hasFiles: false, defaults: () => ({ site: 'first', module: 'first' }) };
+  const { fields, bodyOf } = newTicketForm(t, { requester, files: null, short });
+  const values = { ...initialValues(fields), title: 'Empty list', description: 'Since 08:40' };
+  const shown = shownOf(fields, values).filter(({ label }) => label);
+  expect(shown.map(({ name }) => name)).toEqual(['title', 'description', 'attachments', 'more']);
+  expect(openTicket.parse(bodyOf(values))).toMatchObject({
+    requester,
+    channel: 'portal',
+    unknown: ['site', 'module', 'impact'],
+  });
+  expect(bodyOf({ ...values, module: 'quality' })).toMatchObject({
+    module: 'quality',
+    unknown: ['site', 'impact'],
+  });
 });

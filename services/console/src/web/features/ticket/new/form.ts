@@ -14,6 +14,15 @@ type Options = {
   /** The site and module, where there is only one to choose. */
   site?: string;
   module?: string;
+  /** Picks the caller. */
+  caller?: Field;
+  /** For a customer's user: three fields, and the rest after a checkbox with the label `more`. */
+  short?: {
+    more: string;
+    hasFiles: boolean;
+    /** The API needs a site and a module. These are sent in place of missing ones, marked as unknown. */
+    defaults: (site: string | undefined) => { site: string | undefined; module: string | undefined };
+  };
   /** The vendor's enabled request types. */
   types?: readonly RequestType[];
   /** Shown below the description. */
@@ -53,9 +62,9 @@ const requestTypeFields = (t: Translate, types: readonly RequestType[]): Field[]
   ),
 ];
 
-export const newTicketForm = (
+const fullForm = (
   t: Translate,
-  { requester, site, module, files, suggest, preview, types = [] }: Options,
+  { requester, site, module, caller, files, suggest, preview, types = [] }: Options,
 ): Form => ({
   fields: [
     ...requestTypeFields(t, types),
@@ -145,6 +154,7 @@ export const newTicketForm = (
       optional: true,
       when: () => !requester,
     },
+    ...(caller && !requester ? [caller] : []),
     { kind: 'line', name: 'name', label: t('common.requester'), initially: requester?.name },
     {
       kind: 'email',
@@ -177,8 +187,42 @@ export const newTicketForm = (
     ),
     ...(customValues(types, values) ??
       given(values, 'type', ...(values.type === 'request' ? ['requestKind'] : []))),
-    ...(!values.impact && { impact: 'user', unknown: ['impact'] }),
     ...(values.reportedAt && { reportedAt: instantOf(values.reportedAt) }),
     requester: { name: (values.name ?? '').trim(), ...given(values, 'email', 'phone') },
   }),
 });
+
+const shortFields = (
+  all: readonly Field[],
+  { more, hasFiles }: NonNullable<Options['short']>,
+  hasTypes: boolean,
+): Field[] => {
+  const end = all.findIndex(({ name }) => name === 'site');
+  // The vendor's request types take the place of the files, which can still be pasted.
+  const later = ['type', 'requestKind', ...(hasTypes && !hasFiles ? ['attachments'] : [])];
+  const first = all.slice(0, end).filter(({ name }) => !later.includes(name));
+  const rest = all
+    .filter((field) => !first.includes(field))
+    .map(
+      (field): Field => ({
+        ...field,
+        ...(['site', 'module'].includes(field.name) && { optional: field.initially === undefined }),
+        ...(['type', 'urgency'].includes(field.name) && { optional: true, initially: undefined }),
+        when: (values) => values.more === 'true' && (field.when?.(values) ?? true),
+      }),
+    );
+  return [...first, { kind: 'flag', name: 'more', label: more, optional: true }, ...rest];
+};
+
+export const newTicketForm = (t: Translate, options: Options): Form => {
+  const { short, types = [] } = options;
+  const { fields, bodyOf } = fullForm(t, options);
+  return {
+    fields: short ? shortFields(fields, short, types.length > 0) : fields,
+    bodyOf: (values) => {
+      const defaults = { ...short?.defaults(values.site), impact: 'user' };
+      const unknown = Object.keys(defaults).filter((name) => !values[name]);
+      return { ...defaults, urgency: 'normal', ...bodyOf(values), ...(unknown.length > 0 && { unknown }) };
+    },
+  };
+};
