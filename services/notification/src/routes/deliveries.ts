@@ -81,6 +81,7 @@ const view = (
     ...localizeFindings(delivery, localeOf(c), surfaceOf(c)),
     payload,
     ...(delivery.state === 'queued' && { nextAttemptAt }),
+    state: deliveryState.parse(delivery.state),
   });
 
 const tag = 'Deliveries';

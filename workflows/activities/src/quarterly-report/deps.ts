@@ -1,7 +1,7 @@
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/features/store';
 
-export type ReportDeps = Pick<Store, 'quarterlyReports' | 'approvals' | 'registers'> & {
+export type ReportDeps = Pick<Store, 'quarterlyReports' | 'approvals' | 'registers' | 'identity'> & {
   now: () => number;
   consoleUrl: string;
 };

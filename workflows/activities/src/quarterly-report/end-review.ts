@@ -3,7 +3,7 @@ import type { QuarterlyReportActivities } from '@perennial/definitions/quarterly
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { isReachable } from '@perennial/domain/notice/channel';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { notify, type Recipient } from '@perennial/store/delivery/notify';
+import { isAddressed, notify, type Recipient } from '@perennial/store/delivery/notify';
 import { ownersOf, findRecipients } from '@perennial/store/delivery/recipients';
 import type { Delivery, StoredQuarterlyReport } from '@perennial/store/ports';
 import { type ReportDeps, scopeOf } from './deps.ts';
@@ -14,7 +14,6 @@ const notifyOfReport = (
   { deps, scope: { tenant }, stored, approval }: Writing,
   to: Recipient[],
   text: (recipient: Recipient) => Delivery['payload'],
-  needsAnswer = false,
 ): Delivery[] =>
   notify({
     id: `${approval.workflow.id}/report`,
@@ -25,7 +24,7 @@ const notifyOfReport = (
     now: deps.now(),
     to,
     text,
-    needsAnswer,
+    needsAnswer: true,
   });
 
 const notifyCustomer = async (writing: Writing): Promise<Delivery[]> => {
@@ -34,10 +33,13 @@ const notifyCustomer = async (writing: Writing): Promise<Delivery[]> => {
   if (!customer) return [];
   const { locale } = customer;
   const listed = customer.contacts.map((contacts, i) => ({ id: `contact-${i + 1}`, contacts, locale }));
-  const to = listed.some(isReachable) ? listed : await ownersOf(deps, scope, customer.id);
+  // Those who may not see the fee cannot open the report.
+  const { feeVisibleTo } = await deps.identity.vendors.settings(scope.tenant);
+  const to =
+    feeVisibleTo !== 'owner' && listed.some(isReachable) ? listed : await ownersOf(deps, scope, customer.id);
   const { contract, period } = stored.report;
   const url = `${deps.consoleUrl}/reports?${new URLSearchParams({ contract: contract.id, period: period.name })}`;
-  return notifyOfReport(writing, to, () => reportSentText(stored, url, locale));
+  return notifyOfReport(writing, to, () => reportSentText(stored, url, locale)).filter(isAddressed);
 };
 
 const notifyProjectManagers = async (writing: Writing, signed: boolean): Promise<Delivery[]> => {
@@ -47,7 +49,7 @@ const notifyProjectManagers = async (writing: Writing, signed: boolean): Promise
     ? ({ kind: 'nobody-to-write-to' } as const)
     : ({ kind: 'returned', by: rejection?.by.name, reason: rejection?.reason } as const);
   const to = await findRecipients(deps, scope, { of: [null], roles: ['project-manager'] });
-  return notifyOfReport(writing, to, ({ locale }) => reportReturnedText(stored, why, locale), true);
+  return notifyOfReport(writing, to, ({ locale }) => reportReturnedText(stored, why, locale));
 };
 
 /** Sends a signed report to the customer's contacts; otherwise tells the project managers why it was not sent. */
