@@ -5,6 +5,7 @@
 import { hash } from 'node:crypto';
 import { canonicalize } from '../signature/canonicalize.ts';
 import type { AuditEvent, Commitment, JsonValue, PersonalValue, ReadEvent } from './rules.ts';
+import { isByCustomer } from '../ticket/text-readers.ts';
 
 const prefix = 'sha256:';
 const hexDigits = 64;
@@ -83,9 +84,13 @@ export const revealedEvent = (event: AuditEvent, values: readonly PersonalValue[
   return { ...readEvent(event, values), changes };
 };
 
-/** Customers see only the event's reason, not other text written by vendor staff. */
+/** Customers see only an event's reason, and on tickets and their quality reviews only their own. */
 export const shownValues = (
-  { reason }: AuditEvent,
+  event: AuditEvent,
   values: readonly PersonalValue[],
   customer: string | undefined,
-): PersonalValue[] => values.filter((v) => customer === undefined || v.commit === reason?.commit);
+): PersonalValue[] => {
+  if (customer === undefined) return [...values];
+  const isInternal = /^(ticket|oversight)\//.test(event.stream) && !isByCustomer(event);
+  return isInternal ? [] : values.filter(({ commit }) => commit === event.reason?.commit);
+};

@@ -9,8 +9,9 @@ export const markKinds = [
   'merged',
   'cancelled',
   'retyped',
+  'refiled',
 ] as const;
-/** Level changed; clock stopped; closed after a promise to the customer was broken; solution did not hold; ended unresolved; type changed. */
+/** Level changed; clock stopped; closed after a promise to the customer was broken; solution did not hold; ended unresolved; type changed; replaces a refiled ticket. */
 export type MarkKind = (typeof markKinds)[number];
 
 /** `at`: epoch ms of the event. */

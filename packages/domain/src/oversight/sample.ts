@@ -16,7 +16,7 @@ const isHit = ({ contract, period }: Of, no: string, { kind, at }: Mark): boolea
 
 /** These end a ticket's clocks without a result, or can spare it the six steps, so every one is sampled. */
 const isAlwaysSampled = (kind: Mark['kind']): boolean =>
-  kind === 'merged' || kind === 'cancelled' || kind === 'retyped';
+  kind === 'merged' || kind === 'cancelled' || kind === 'retyped' || kind === 'refiled';
 
 const numbers = new Intl.Collator('en', { numeric: true });
 const byNumber = ([a]: [string, unknown], [b]: [string, unknown]): number => numbers.compare(a, b);

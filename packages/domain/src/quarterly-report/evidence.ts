@@ -2,8 +2,9 @@
 import type { MetricId } from '../metrics/rules.ts';
 import { isTold } from './is-told.ts';
 import type { ChangeFact, CreditFact, EvidenceRow, PromiseFact, QuarterFacts, TicketFact } from './rules.ts';
-import { resolvedAt } from './ticket-fact.ts';
+import { isAnswered, resolvedAt } from './ticket-fact.ts';
 import { worthOf } from './worth.ts';
+import { isSatisfied, type Score } from '../ticket/satisfaction.ts';
 
 type RowsOf = (facts: QuarterFacts) => EvidenceRow[];
 
@@ -59,14 +60,15 @@ const changes =
       return isTold(facts, at) ? [{ id: change.no, at, counts: isGood(change) }] : [];
     });
 
-/** Of ratings from 1 to 5. */
-const contentFrom = 4;
+const scoresOf = ({ ratings, tickets: all }: QuarterFacts): Score[] =>
+  ratings ??
+  all.flatMap(({ no: id, module, level, rated }) => (rated ? { id, module, level, ...rated } : []));
 
 const drawn = tickets(openedAt, ({ drawn: of }) => (of ? { service: of.service, ...worthOf(of) } : {}));
 
 const rows: Record<MetricId, RowsOf> = {
   'tickets-opened': tickets(newAt, ({ channel }) => (channel ? { channel } : {})),
-  'tickets-resolved': tickets(resolvedAt),
+  'tickets-resolved': tickets(resolvedAt, (ticket) => (isAnswered(ticket) ? { answered: true } : {})),
   'backlog': (facts) => backlog(facts).map(({ amount: _, ...row }) => row),
   'backlog-age': backlog,
   'sla-attainment': ({ promises }) =>
@@ -112,10 +114,10 @@ const rows: Record<MetricId, RowsOf> = {
         ? [{ id, at, amount: at - askedAt }]
         : [],
     ),
-  'satisfaction': tickets(
-    ({ rated }) => rated?.at,
-    ({ rated }) => ({ counts: (rated?.value ?? 0) >= contentFrom }),
-  ),
+  'satisfaction': (facts) =>
+    scoresOf(facts)
+      .filter(({ at }) => isTold(facts, at))
+      .map(({ value, ...row }) => ({ ...row, counts: isSatisfied(value) })),
   'service-credits': ({ credits }) =>
     credits.filter(isCredited).map(({ id, clause, amount }) => ({ id, clause, amount })),
   'entitlement-use': (facts) =>

@@ -3,8 +3,9 @@ import { overrunOf, promisesOf } from '../attainment/promises-of.ts';
 import type { CalendarLookup } from '../calendar/hours.ts';
 import type { TicketRecord } from '../ticket/record/rules.ts';
 import type { PromiseFact } from './rules.ts';
+import { reportedPlace } from '../ticket/context/rules.ts';
 
-type Told = Pick<TicketRecord, 'no' | 'customer' | 'module' | 'group' | 'openedAt' | 'clocks'>;
+type Told = Pick<TicketRecord, 'no' | 'customer' | 'module' | 'sources' | 'group' | 'openedAt' | 'clocks'>;
 
 /** What was promised to the customer and due in the period. */
 export const promiseFacts = (
@@ -14,9 +15,9 @@ export const promiseFacts = (
 ): PromiseFact[] =>
   promisesOf(records, period, until)
     .filter(({ clock }) => clock.kind === 'sla')
-    .map(({ record: { no: ticket, module, group }, clock, outcome, dueAt }) => ({
+    .map(({ record, record: { no: ticket, group }, clock, outcome, dueAt }) => ({
       ticket,
-      module,
+      module: reportedPlace(record, 'module'),
       level: clock.level,
       kind: clock.kind,
       clock: clock.name,

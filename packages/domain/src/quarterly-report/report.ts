@@ -21,6 +21,7 @@ export const quarterlyReport = (facts: QuarterFacts): QuarterlyReport => {
   const { annualFee } = contract;
   const faults = evidenceOf(facts, 'faults-by-class');
   const channels = evidenceOf(facts, 'tickets-opened').flatMap(({ channel }) => channel ?? []);
+  const answered = evidenceOf(facts, 'tickets-resolved').filter((row) => row.answered).length;
   const figures = figuresOf(facts);
   return {
     v: 1,
@@ -38,6 +39,7 @@ export const quarterlyReport = (facts: QuarterFacts): QuarterlyReport => {
       byModule: distribution(faults.map(({ module = '' }) => module)),
     },
     ...(channels.length > 0 && { byChannel: distribution(channels) }),
+    ...(answered > 0 && { answered }),
     breaches: promises
       .filter(({ kind, outcome }) => kind === 'sla' && outcome === 'breached')
       .toSorted((a, b) => (a.dueAt ?? 0) - (b.dueAt ?? 0) || a.ticket.localeCompare(b.ticket)),

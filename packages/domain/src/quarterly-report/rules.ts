@@ -18,6 +18,7 @@ import type { Unmeasured } from '../opening/rules.ts';
 import type { Mark, Oversight, Review } from '../oversight/rules.ts';
 import type { ClockKind } from '../sla/policy/rules.ts';
 import type { FaultClass, Level, TicketChannel, TicketType } from '../ticket/rules.ts';
+import type { Score } from '../ticket/satisfaction.ts';
 import type { Prevention } from './prevention/rules.ts';
 
 /** Instants are epoch ms, spans ms. */
@@ -34,7 +35,7 @@ export type TicketFact = {
   imported?: true;
   respondedAt?: number;
   /** In their order; one that did not hold says when it was reopened. */
-  solutions: { at: number; reopenedAt?: number }[];
+  solutions: { at: number; reopenedAt?: number; answered?: true }[];
   cancelledAt?: number;
   /** How content the customer was with the solution that holds, 1 to 5. */
   rated?: { at: number; value: number };
@@ -126,6 +127,8 @@ export type QuarterFacts = {
   /** The work with a rate that was finished in the period. Units are negative where work was taken back. */
   work?: (DrawFact & { id: string; at: number })[];
   tickets: TicketFact[];
+  /** Absent from the facts of earlier releases, which counted only the tickets' `rated`. */
+  ratings?: Score[];
   promises: PromiseFact[];
   credits: CreditFact[];
   use: UseFact[];
@@ -179,6 +182,7 @@ export type EvidenceRow = {
   clock?: string;
   clause?: string;
   service?: ServiceKey;
+  answered?: true;
   counts?: boolean;
   amount?: number;
 };
@@ -203,6 +207,8 @@ export type QuarterlyReport = Pick<QuarterFacts, 'corrects' | 'smallTeamApproval
   faults: { byClass: Share<FaultClass | 'unclassified'>[]; byModule: Share[] };
   /** The tickets opened in the period. Absent if there are none, and from reports of earlier releases. */
   byChannel?: Share<TicketChannel>[];
+  /** How many of the resolved tickets were answered, with no fix or verification. Absent if none. */
+  answered?: number;
   breaches: PromiseFact[];
   credits: CreditFact[];
   use: UseFact[];

@@ -60,3 +60,17 @@ test('a ticket is closed late where a promise to the customer was broken and not
   expect(marks(broken('sla'), withdrawn)).toBeUndefined();
   expect(marks(broken('ola'))).toBeUndefined();
 });
+
+test('an answered incident is not drawn for review, and is a fault only if triage found one', () => {
+  const factOf = (data) =>
+    ticketFact(
+      told({}, [
+        { kind: 'triaged', at: 1, data },
+        { kind: 'resolved', at: 2, data: { answered: true } },
+      ]),
+      9,
+    );
+  expect(factOf({})).toMatchObject({ type: 'question', solutions: [{ answered: true }] });
+  expect(factOf({})?.marks).toBeUndefined();
+  expect(factOf({ class: 'data' })?.type).toBe('incident');
+});

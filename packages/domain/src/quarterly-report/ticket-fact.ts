@@ -1,12 +1,14 @@
-/** What a ticket had come to at an instant, told by its events alone: what is written later changes nothing of it. */
+/** What a ticket had come to at an instant, according to its events. Only a correction of its module applies to the past. */
 import type { TicketEvent } from '../audit/rules.ts';
 import type { MarkKind } from '../oversight/rules.ts';
 import type { TicketRecord } from '../ticket/record/rules.ts';
 import { faultClasses, levels, ticketChannels, ticketTypes } from '../ticket/rules.ts';
 import type { TicketFact } from './rules.ts';
+import { reportedPlace } from '../ticket/context/rules.ts';
+import { isByCustomer } from '../ticket/text-readers.ts';
 
 /** All that a fact is made of. */
-export type TicketHappening = Pick<TicketEvent, 'kind' | 'at' | 'data'>;
+export type TicketHappening = Pick<TicketEvent, 'kind' | 'at' | 'data'> & { actor: { kind: string } };
 
 /** The events, and the fields of their data, that this file reads. The store fetches no others. */
 export const factKinds: TicketEvent['kind'][] = [
@@ -25,7 +27,6 @@ export const factKinds: TicketEvent['kind'][] = [
   'clock-breached',
   'breach-withdrawn',
   'retyped',
-  'corrected',
 ];
 export const factData = [
   'channel',
@@ -40,7 +41,6 @@ export const factData = [
   'answered',
   'type',
   'oldType',
-  'oldModule',
 ];
 
 const oneOf = <T extends string>(all: readonly T[], value: unknown): T | undefined =>
@@ -59,7 +59,7 @@ const mark = (fact: TicketFact, broken: Set<string>, { kind, at, data }: TicketH
   if (kind === 'closed' && broken.size > 0) add('closed-late');
 };
 
-const follow = (fact: TicketFact, { kind, at, data }: TicketHappening): void => {
+const follow = (fact: TicketFact, { kind, at, data, actor }: TicketHappening): void => {
   const last = fact.solutions.at(-1);
   switch (kind) {
     case 'triaged': {
@@ -85,10 +85,10 @@ const follow = (fact: TicketFact, { kind, at, data }: TicketHappening): void => 
       return;
     case 'resolved':
       if (data.answered === true) fact.respondedAt ??= at;
-      fact.solutions.push({ at });
+      fact.solutions.push({ at, ...(data.answered === true && { answered: true }) });
       return;
     case 'accepted':
-      if (typeof data.rating === 'number') fact.rated = { at, value: data.rating };
+      if (typeof data.rating === 'number' && isByCustomer({ actor })) fact.rated = { at, value: data.rating };
       return;
     case 'reopened':
       // A rating was of the solution that did not hold.
@@ -106,7 +106,16 @@ const follow = (fact: TicketFact, { kind, at, data }: TicketHappening): void => 
 
 export type Told = Pick<
   TicketRecord,
-  'no' | 'type' | 'module' | 'level' | 'group' | 'openedAt' | 'imported'
+  | 'no'
+  | 'type'
+  | 'module'
+  | 'level'
+  | 'group'
+  | 'openedAt'
+  | 'imported'
+  | 'sources'
+  | 'refiledFrom'
+  | 'enteredAt'
 > & {
   /** Whole, in the order of their `seq`. */
   events: readonly TicketHappening[];
@@ -119,12 +128,10 @@ export const ticketFact = (ticket: Told, until: number): TicketFact | undefined 
   const first = events.find((event) => event.kind === 'opened');
   const channel = oneOf(ticketChannels, first?.data.channel);
   const type = oneOf(ticketTypes, events.find(({ kind }) => kind === 'retyped')?.data.oldType) ?? ticket.type;
-  const movedLater = events.find(({ at, data }) => at >= until && data.oldModule !== undefined);
-  const module = String(movedLater?.data.oldModule ?? ticket.module);
   const fact: TicketFact = {
     no,
     type,
-    module,
+    module: reportedPlace(ticket, 'module'),
     level: oneOf(levels, first?.data.level) ?? ticket.level,
     ...(group === undefined ? {} : { group }),
     ...(channel && { channel }),
@@ -134,14 +141,22 @@ export const ticketFact = (ticket: Told, until: number): TicketFact | undefined 
     waitedMs: 0,
     asked: 0,
   };
+  const refiledAt = ticket.enteredAt ?? openedAt;
+  if (ticket.refiledFrom && refiledAt < until) fact.marks = [{ kind: 'refiled', at: refiledAt }];
   const broken = new Set<string>();
   for (const event of events) {
     if (event.at >= until) continue;
     follow(fact, event);
     mark(fact, broken, event);
   }
+  // Mail arrives as an incident. It was no fault if an answer resolved it and triage found none.
+  if (fact.type === 'incident' && !fact.class && isAnswered(fact)) fact.type = 'question';
   return fact;
 };
+
+/** Whether the solution that holds is an answer, with no fix or verification. */
+export const isAnswered = (fact: TicketFact): boolean =>
+  resolvedAt(fact) !== undefined && fact.solutions.at(-1)?.answered === true;
 
 /** The solution that holds, if there is one. */
 export const resolvedAt = ({ solutions }: TicketFact): number | undefined => {

@@ -1,6 +1,7 @@
 /** The text that people typed into a ticket, and who may read each piece. */
 import type { TicketEvent } from '../audit/rules.ts';
 import type { TicketRecord } from '../ticket/record/rules.ts';
+import { wordsForCustomer } from '../ticket/text-readers.ts';
 
 export type Passage = { text: string; internal: boolean };
 
@@ -34,12 +35,13 @@ export const typedIn = (value: unknown, field = ''): string[] => {
 
 export type SearchedEvent = Pick<TicketEvent, 'kind' | 'data' | 'reason' | 'visibility' | 'actor'>;
 
-export const passagesOfEvent = ({ kind, data, reason, visibility, actor }: SearchedEvent): Passage[] => {
-  const typedReason = reason && actor.kind !== 'system' && kind !== 'terms-changed' && kind !== 'opened';
-  return [...typedIn(data), ...(typedReason ? [reason] : [])].map((text) => ({
-    text,
-    internal: visibility !== 'public',
-  }));
+export const passagesOfEvent = (event: SearchedEvent): Passage[] => {
+  const { kind, visibility, actor } = event;
+  const isReasonTyped = actor.kind !== 'system' && kind !== 'terms-changed' && kind !== 'opened';
+  const textsOf = ({ data, reason }: Pick<SearchedEvent, 'data' | 'reason'>): string[] =>
+    typedIn([data, isReasonTyped && { reason }]);
+  const shown = visibility === 'public' ? textsOf(wordsForCustomer(event)) : [];
+  return textsOf(event).map((text) => ({ text, internal: !shown.includes(text) }));
 };
 
 export const searchedFields = [
@@ -53,6 +55,7 @@ export const searchedFields = [
   'tags',
   'imported',
   'fields',
+  'refiledAs',
 ] as const;
 export type SearchedRecord = Pick<TicketRecord, (typeof searchedFields)[number]> & {
   context?: { dataScope?: string };
@@ -62,7 +65,7 @@ export type SearchedRecord = Pick<TicketRecord, (typeof searchedFields)[number]>
 export const passagesOfRecord = ({
   description,
   requester,
-  levelReason = '',
+  levelReason,
   context: { dataScope = '' } = {},
   changeRecord,
   fix,
@@ -70,10 +73,13 @@ export const passagesOfRecord = ({
   fields,
   tags = [],
 }: SearchedRecord): Passage[] => [
-  ...[description, dataScope, levelReason, ...typedIn([fields, changeRecord, requester])]
+  ...[description, dataScope, ...typedIn([fields, changeRecord, requester])]
     .filter((text) => text !== '')
     .map((text) => ({ text, internal: false })),
-  ...[...typedIn([fix?.rollback, estimate]), ...tags].map((text) => ({ text, internal: true })),
+  ...[...typedIn([fix?.rollback, estimate, { reason: levelReason }]), ...tags].map((text) => ({
+    text,
+    internal: true,
+  })),
 ];
 
 /** Events that change neither a ticket's text nor whether it is solved. */

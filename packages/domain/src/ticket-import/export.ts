@@ -5,6 +5,9 @@ import { passagesOfEvent, typedIn } from '../search/ticket-text.ts';
 import { attachmentsOf, isMessage } from '../ticket/message/rules.ts';
 import type { TicketRecord } from '../ticket/record/rules.ts';
 import type { ExchangeMessage, ExchangeTicket } from './schema.ts';
+import { isByCustomer } from '../ticket/text-readers.ts';
+import { placeFields, sourceOf } from '../ticket/context/rules.ts';
+import { isAcceptedByStaff } from '../ticket/satisfaction.ts';
 
 /** The `source` of tickets that were opened in this vendor's Perennial. */
 export const ownSource = (tenant: string): string => `perennial:${tenant}`;
@@ -19,31 +22,35 @@ export type Exported = {
   names: ReadonlyMap<string, string>;
 };
 
+const textsOf = (event: TicketEvent): { visibility: TicketEvent['visibility']; text: string }[] =>
+  isMessage(event.kind)
+    ? [{ visibility: event.visibility, text: String(event.data.text ?? '') }]
+    : [...Map.groupBy(passagesOfEvent(event), ({ internal }) => internal)].map(([isInternal, passages]) => ({
+        visibility: isInternal ? 'internal' : 'public',
+        text: passages.map(({ text }) => text).join('\n'),
+      }));
+
 /** Plans, fixes and reasons become messages too, each as visible as it was. */
 const messagesOf = ({ record, events, names }: Exported, iso: (at: number) => string): ExchangeMessage[] => {
   const steps = new Set<string>();
   const messages = events.flatMap((event): ExchangeMessage[] => {
-    const { kind, at, actor, visibility, data } = event;
-    const text = isMessage(kind)
-      ? String(data.text ?? '')
-      : passagesOfEvent(event)
-          .map((one) => one.text)
-          .join('\n');
-    // A fix's summary is in the events of both its proposal and its resolution.
-    if (!isMessage(kind) && (text === '' || steps.has(`${visibility} ${text}`))) return [];
-    steps.add(`${visibility} ${text}`);
+    const { kind, at, actor, data } = event;
     const author =
       typeof data.from === 'string' ? data.from : (actor.name ?? names.get(actor.id) ?? actor.id);
-    return [
-      {
+    return textsOf(event).flatMap(({ visibility, text }): ExchangeMessage | [] => {
+      // A fix's summary is in the events of both its proposal and its resolution.
+      if (!isMessage(kind) && (text === '' || steps.has(`${visibility} ${text}`))) return [];
+      steps.add(`${visibility} ${text}`);
+      const files = visibility === event.visibility ? attachmentsOf(event) : [];
+      return {
         at: iso(at),
         ...(author === unknownAuthor ? {} : { author }),
-        from: kind === 'message-received' || actor.kind === 'customer' ? 'customer' : 'staff',
+        from: kind === 'message-received' || isByCustomer(event) ? 'customer' : 'staff',
         visibility,
         text,
-        attachments: attachmentsOf(event).map(({ name, sha256 }) => ({ name, sha256 })),
-      },
-    ];
+        attachments: files.map(({ name, sha256 }) => ({ name, sha256 })),
+      };
+    });
   });
   const change = typedIn(record.changeRecord).join('\n');
   const at = iso(events.at(-1)?.at ?? record.updatedAt);
@@ -60,6 +67,7 @@ export const exchangeTicketOf = (exported: Exported): ExchangeTicket => {
   const iso = isoIn(record.context.timeZone);
   const closedAt = milestones.closedAt ?? milestones.cancelledAt ?? milestones.resolvedAt;
   const { name, ...contacts } = requester;
+  const unknown = placeFields.filter((field) => sourceOf(record, field) === 'unknown');
   return {
     source: imported?.source ?? ownSource(record.tenant),
     id: imported?.id ?? no,
@@ -75,12 +83,13 @@ export const exchangeTicketOf = (exported: Exported): ExchangeTicket => {
     customer,
     site,
     module,
+    ...(unknown.length > 0 && { unknown }),
     requester: name === '' ? contacts : requester,
     ...(assignee === undefined ? {} : { assignee }),
     tags: record.tags ?? [],
     ...(record.requestType && { requestType: record.requestType.name }),
     ...(record.fields && { fields: record.fields }),
-    ...(rating === undefined ? {} : { rating }),
+    ...(rating === undefined || isAcceptedByStaff(exported.events) ? {} : { rating }),
     openedAt: iso(imported?.openedAt ?? record.openedAt),
     ...(closedAt === undefined ? {} : { closedAt: iso(closedAt) }),
     attachments: record.attachments.map((sha256) => ({ name: names.get(sha256) ?? sha256, sha256 })),

@@ -7,6 +7,7 @@ import { fieldKey } from '../request-type/schema.ts';
 import { maxAttachments } from '../ticket/message/rules.ts';
 import { impacts, levels, ticketChannels, ticketStates, ticketTypes, urgencies } from '../ticket/rules.ts';
 import { maxTags, tag } from '../ticket/schema.ts';
+import { placeFields } from '../ticket/context/rules.ts';
 
 export const maxTextLength = 100_000;
 export const maxMessages = 2_000;
@@ -65,6 +66,7 @@ export const exchangeTicket = z
     site: reference('site'),
     module: reference('module'),
     moduleHint: reference('module, where an unknown one is only a warning'),
+    unknown: z.array(z.enum(placeFields)).max(2).optional().describe('The fields that hold only a default'),
     requester: z
       .strictObject({
         name: line(254).optional(),

@@ -85,7 +85,6 @@ const readers: Partial<Record<PostedCommand, Record<string, Readers>>> = {
   'hold': { reason: 'internal' },
   'resume': { note: 'internal' },
   'priority': { reason: 'internal' },
-  // The customer may have to approve the fix with its rollback instructions.
   'propose-fix': { summary: 'customer', instructions: 'customer', ...changeRecord },
   'approve': { reason: 'internal' },
   'verify': { note: 'internal', evidence: 'internal' },
@@ -143,8 +142,8 @@ type Words = Pick<TicketEvent, 'data' | 'reason'>;
 /** What a customer reads of a public event's data and reason. A customer's own words stay. */
 export const wordsForCustomer = (event: Words & Pick<TicketEvent, 'kind' | 'actor'>): Words => {
   const { kind, data, reason } = event;
-  // An acceptance's note quotes the customer, and the other two have a code as their reason.
-  const isPublic = isByCustomer(event) || ['accepted', 'terms-changed', 'breach-withdrawn'].includes(kind);
+  // An acceptance's note quotes the customer, and the reason for new terms is a code.
+  const isPublic = isByCustomer(event) || kind === 'accepted' || kind === 'terms-changed';
   return isPublic ? { data, ...(reason !== undefined && { reason }) } : { data: publicFields(data) };
 };
 

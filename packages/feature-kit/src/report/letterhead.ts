@@ -5,6 +5,8 @@ import type { Locale } from '@perennial/messages/translate';
 import type { Issuer, Letterhead } from '@perennial/report-layout/page/model';
 import { everyItem } from '@perennial/store/every-item';
 import type { PlatformStore } from '@perennial/store/ports';
+import { unknownPlace } from '@perennial/domain/ticket/context/rules';
+import { contextMessages } from '@perennial/messages/ticket-context';
 
 export type LetterheadStore = Pick<PlatformStore, 'identity' | 'registers' | 'contracts'>;
 
@@ -44,8 +46,8 @@ export const loadLetterhead = async (
   const l = layoutMessages(lang);
   const names = {
     customer: byId(customers),
-    site: byId(sites),
-    module: byId(modules),
+    site: byId(sites).set(unknownPlace, contextMessages(lang)('unknown.site')),
+    module: byId(modules).set(unknownPlace, contextMessages(lang)('unknown.module')),
     person: byId(people),
     contract: new Map(
       contracts.map((one) => [

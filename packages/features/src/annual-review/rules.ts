@@ -157,6 +157,8 @@ export type AnnualReport = {
   attainment: Attainment[];
   availabilityTarget?: number | undefined;
   satisfaction: Satisfaction;
+  /** The satisfaction figure includes the surveys. Absent from the reviews of earlier releases. */
+  countsSurveys?: true;
   problems: RootCause[];
   value: CostBenefit;
   unmeasured?: QuarterFacts['unmeasured'];

@@ -21,7 +21,9 @@ const healthSchema = model('CustomerHealth', {
     sla: signal.describe('Percent met, of `count` targets'),
     availability: signal.describe('Percent at the worst production site; absent unless all were measured'),
     obligations: signal.describe('Overdue obligations'),
-    satisfaction: signal.describe('Mean score from 1 to 5, of `count` answers'),
+    satisfaction: signal
+      .extend({ satisfiedPct: z.number().optional().describe('Percent of the scores that are 4 or 5') })
+      .describe('Mean of `count` scores from 1 to 5, which customers gave on tickets and in surveys'),
     renewal: signal.describe('Days until the contract ends'),
   }),
 });

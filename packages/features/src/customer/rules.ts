@@ -7,9 +7,9 @@ export type Grade = (typeof grades)[number];
 export const signalNames = ['sla', 'availability', 'obligations', 'satisfaction', 'renewal'] as const;
 export type SignalName = (typeof signalNames)[number];
 
-/** `count` is what the value rests on: SLA targets, measured sites or survey answers. */
+/** `count` is what the value rests on: SLA targets, measured sites or customers' scores. */
 export type Signal = { grade: Grade; value?: number | undefined; count?: number | undefined };
-export type Signals = Record<SignalName, Signal>;
+export type Signals = Record<SignalName, Signal> & { satisfaction: { satisfiedPct?: number | undefined } };
 
 export const windowDays = { sla: 90, availability: 30, satisfaction: 365 } as const;
 

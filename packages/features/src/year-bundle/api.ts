@@ -41,15 +41,6 @@ const sealedLog = async (
   throw new DomainError('store.unavailable', msg('bundle.notSealed'));
 };
 
-/** Staff write the reasons of ticket commands for each other. */
-const withoutTicketReasons = (source: BundleSource): BundleSource => ({
-  ...source,
-  events: async (ids) =>
-    (await source.events(ids)).map((one) =>
-      one?.event.stream.startsWith('ticket/') ? { ...one, values: [] } : one,
-    ),
-});
-
 export const routes: Routes = (app, deps) => {
   route(app, {
     method: 'get',
@@ -111,12 +102,7 @@ export const routes: Routes = (app, deps) => {
         fileOf('proofs.json', JSON.stringify(proofs)),
         ...(await readableFiles({ tenant, customer, period })),
       ];
-      return sendBundle(
-        c,
-        deps,
-        id,
-        bundleFiles(withoutTicketReasons(source), { customer, period, leaves, readable, stored }),
-      );
+      return sendBundle(c, deps, id, bundleFiles(source, { customer, period, leaves, readable, stored }));
     },
   });
 };

@@ -10,6 +10,7 @@ import { openingMessages } from '@perennial/messages/opening';
 import type { Answer, BarsFigure } from '../page/model.ts';
 import { caveat, failure, type Lines, linesOr, summaryOf } from '../page/sections.ts';
 import type { Formatter } from './format.ts';
+import { unknownPlace } from '@perennial/domain/ticket/context/rules';
 
 type Figures = readonly Omit<Figure, 'evidence'>[];
 
@@ -81,18 +82,28 @@ export const quarterlySummary = (report: QuarterlyReport, fmt: Formatter): Answe
     const count = prevention?.[name];
     return count ? [l('labelled', { label: t(`prevention.${name}`), text: fmt.count(count) })] : [];
   };
+  const answered = report.answered
+    ? [l('labelled', { label: t('resolvedByAnswer'), text: fmt.count(report.answered) })]
+    : [];
   const [top] = faults.byModule;
   const overdue = actions.filter((action) => action.overdue).length;
   const credits = figureOf(figures, 'service-credits')?.value;
   const billed = use.filter((one) => one.billed > 0).map(({ service }) => t(`service.${service}`));
   const open = actions.filter(({ state }) => state === 'open');
   return summaryOf(fmt.lang, {
-    delivered: [...ticketLines(figures, fmt), ...counted('healthChecks'), ...counted('drillsPassed')],
+    delivered: [
+      ...ticketLines(figures, fmt),
+      ...answered,
+      ...counted('healthChecks'),
+      ...counted('drillsPassed'),
+    ],
     problems: [
       ...breachLines(figures, report.unmeasured, fmt),
       ...setbacks.flatMap(counted).map(failure),
       overdue > 0 && failure(l('overdueActions', { count: overdue })),
-      top && l('topFaults', { module: fmt.name('module', top.key), count: top.count }),
+      top &&
+        top.key !== unknownPlace &&
+        l('topFaults', { module: fmt.name('module', top.key), count: top.count }),
     ],
     owed: [
       worth?.fee !== undefined && l('labelled', { label: t('worthFee'), text: money(worth.fee) }),

@@ -6,7 +6,7 @@ import { pageOf, pageSize } from './row.ts';
 import { indexArchived } from './write.ts';
 
 /** Of what this file writes: a store that has another one is written anew. */
-const layout = 3;
+const layout = 4;
 /** Id of the row in `counters` that holds the layout. */
 export const archiveIndexMark = 'archive-index';
 

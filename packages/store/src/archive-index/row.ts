@@ -6,6 +6,7 @@ import type { mongo } from 'mongoose';
 import type { TicketRow } from '../ticket/row.ts';
 import { duesOf, promisesOf } from './promises.ts';
 import { storyEnd } from './story-end.ts';
+import { reportedPlace } from '@perennial/domain/ticket/context/rules';
 
 export const pageSize = 500;
 export const pageOf = (number: number): number => Math.floor(number / pageSize);
@@ -72,23 +73,13 @@ export const bytesOf = (bytes: Buffer | mongo.Binary): Buffer =>
 
 type Asked = Pick<
   TicketRow,
-  'customer' | 'site' | 'module' | 'assignee' | 'state' | 'level' | 'sla' | 'tags' | 'majorIncident'
+  'customer' | 'record' | 'assignee' | 'state' | 'level' | 'sla' | 'tags' | 'majorIncident'
 >;
 
-const wordsOf = ({
+const wordsOf = ({ customer, record, assignee, state, level, sla, tags, majorIncident }: Asked): Words => ({
   customer,
-  site,
-  module,
-  assignee,
-  state,
-  level,
-  sla,
-  tags,
-  majorIncident,
-}: Asked): Words => ({
-  customer,
-  site,
-  module,
+  site: reportedPlace(record, 'site'),
+  module: reportedPlace(record, 'module'),
   state,
   level,
   sla: sla.join(' '),

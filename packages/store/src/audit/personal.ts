@@ -15,6 +15,7 @@ const namesPerson = new Set([
   'title',
   'description',
   'reason',
+  'levelReason',
   'note',
   'confirmedBy',
   // Not personal, but they may name another customer or its ticket, and a customer can export its own audit trail.

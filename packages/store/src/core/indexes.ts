@@ -26,11 +26,17 @@ const appliedFixes: Index = [
   { partialFilterExpression: { 'record.fix.appliedAt': { $exists: true } } },
 ];
 
+const refiled: Index = [
+  { tenant: 1, 'record.refiledAs': 1 },
+  { partialFilterExpression: { 'record.refiledAs': { $exists: true } } },
+];
+
 const indexes: Record<keyof Rows, Index[]> = {
   storeInfo: [],
   counters: [],
   tickets: [
     appliedFixes,
+    refiled,
     [{ tenant: 1, state: 1, number: -1 }],
     [{ tenant: 1, number: -1 }],
     [{ tenant: 1, site: 1, number: -1 }],
@@ -41,6 +47,7 @@ const indexes: Record<keyof Rows, Index[]> = {
   ],
   archive: [
     appliedFixes,
+    refiled,
     [
       { tenant: 1, 'record.requestType.no': 1, number: -1 },
       { partialFilterExpression: { 'record.requestType.no': { $exists: true } } },
@@ -56,6 +63,7 @@ const indexes: Record<keyof Rows, Index[]> = {
   archiveIndex: [[{ tenant: 1, page: 1 }]],
   events: [
     [{ tenant: 1, no: 1, seq: 1 }],
+    [{ tenant: 1, 'event.at': 1 }, { partialFilterExpression: { 'event.data.rating': { $exists: true } } }],
     [{ 'event.data.mentions': 1 }, { sparse: true }],
     [
       { 'event.actor.id': 1, tenant: 1 },
@@ -178,7 +186,7 @@ const indexes: Record<keyof Rows, Index[]> = {
   passkeys: [[{ tenant: 1, person: 1 }]],
   ceremonies: [[{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
   erasureItems: [[{ tenant: 1, person: 1, record: 1, id: 1 }]],
-  erasures: [[{ state: 1, dueAt: 1 }]],
+  erasures: [[{ state: 1, dueAt: 1 }], [{ openTickets: 1 }, { sparse: true }]],
   monitors: [
     [{ tenant: 1, site: 1 }],
     [{ dueAt: 1 }, { sparse: true }],

@@ -5,6 +5,7 @@ import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { aVendor, shanghai, type Ticket, type Vendor } from '../entitlement/testing/tickets.ts';
 import type { CreditRecord } from '../ports.ts';
+import { withClient } from '../core/bulk-client.ts';
 
 const uri = freshDatabase();
 let store: Store;
@@ -342,4 +343,22 @@ test('an update rhythm is no promise with a credit', async () => {
   const t = await opened(v, 1_001);
   await t.say('update-due', { event: { data: { dueAt: dueOn(2) } } });
   expect(await listOf(v)).toEqual([]);
+});
+
+test('a refiled ticket earns no credit, also if an earlier release refiled it', async () => {
+  const { v, first, next } = await three();
+  await first.say('cancelled', { record: { refiledAs: 'T-2001' } });
+  await next.say('cancelled');
+  await next.say('note-added', { record: { refiledAs: 'T-2002' } });
+  expect((await amounts(v)).map(([state]) => state)).toEqual(['void', 'proposed', 'proposed']);
+  await withClient(uri, (client) =>
+    client
+      .db()
+      .collection('storeInfo')
+      .updateOne({}, { $set: { format: 9 } }),
+  );
+  await second.ensureIndexes();
+  expect((await amounts(v)).map(([, amount]) => amount)).toEqual([0, 0, 200]);
+  const { items } = await store.credits.list({ ...v.scope, customer: 'acme' }, { limit: 9 });
+  expect(items.map(({ ticket }) => ticket)).toEqual(['T-1003']);
 });

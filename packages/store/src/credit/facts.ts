@@ -8,6 +8,8 @@ export type BreachChange =
   | { kind: 'breached'; seq: number; fact: BreachFact }
   /** The last breach of this clock does not count any more. */
   | { kind: 'withdrawn'; clock: string; at: number }
+  /** None of the ticket's breaches counts any more. Its replacement has its own. */
+  | { kind: 'refiled'; at: number }
   /** The clock has stopped: how late it was is final. */
   | { kind: 'stopped'; clock: string; dueAt: number; overrunMs: number; lateMs?: number };
 
@@ -32,9 +34,14 @@ const lateStops = (record: TicketRecord, events: TicketEvent[]): BreachChange[] 
   });
 };
 
+const refiling = ({ refiledAs }: TicketRecord, events: TicketEvent[]): BreachChange[] =>
+  events.flatMap(({ kind, notedAt }) =>
+    refiledAs && kind === 'cancelled' ? { kind: 'refiled', at: notedAt } : [],
+  );
+
 /** Most flushes have nothing to do with breaches; those are told without asking the store. */
 export const speaksOfBreaches = (record: TicketRecord, events: TicketEvent[]): boolean =>
-  events.some(isPromise) || lateStops(record, events).length > 0;
+  events.some(isPromise) || lateStops(record, events).length > 0 || refiling(record, events).length > 0;
 
 const text = (value: JsonValue | undefined): string => {
   if (typeof value !== 'string') throw new TypeError('an event of a breach does not name its clock');
@@ -78,6 +85,7 @@ export const breachChanges = (
           : { kind: 'withdrawn', clock: text(event.data.clock), at: event.notedAt },
     ),
   ...lateStops(record, events),
+  ...refiling(record, events),
 ];
 
 type Row = { fact: BreachFact; seq: number };
@@ -97,6 +105,10 @@ export const afterChange = <R extends Row>(
 ): R[] => {
   if (change.kind === 'breached')
     return rows.some((r) => r.fact.id === change.fact.id) ? rows : [...rows, rowOf(change.fact, change.seq)];
+  if (change.kind === 'refiled')
+    return rows.map((r) =>
+      r.fact.withdrawnAt === undefined ? { ...r, fact: { ...r.fact, withdrawnAt: change.at } } : r,
+    );
   const row = standing(rows, change.clock, change.kind === 'stopped' ? change.dueAt : undefined);
   if (!row) return rows;
   const { overrunMs, lateMs, ...rest } = row.fact;

@@ -11,6 +11,7 @@ import type { KnownContracts } from '../ticket/known-contracts.ts';
 import { decideCredit } from './decide.ts';
 import { creditKey, recordOf } from './row.ts';
 import type { CreditRow } from './stored.ts';
+import { refiledTickets } from '../ticket/refiled.ts';
 
 /** Each credit is judged in its own contract's time zone. */
 const within = async (
@@ -33,6 +34,15 @@ const betweenPositions = ({ period }: Scope, before: string | undefined) => {
   return { $gte: positionAt(period.from), $lt: before !== undefined && before < end ? before : end };
 };
 
+/** A customer sees a refiled ticket's credit only if it had been agreed, because its reversal is on their account. */
+const withoutRefiled = async (
+  { rows }: StoreContext,
+  { tenant, customer }: Scope,
+): Promise<mongo.Filter<CreditRow>> =>
+  customer === undefined
+    ? {}
+    : { $nor: [{ state: 'void', ticket: { $in: [...(await refiledTickets(rows, tenant))] } }] };
+
 export const creditRepository = (store: StoreContext, contractOf: KnownContracts): CreditRepository => ({
   async list(scope, { contract, period, state, limit, cursor }) {
     const own = reach(scope, 'credit.read');
@@ -43,6 +53,7 @@ export const creditRepository = (store: StoreContext, contractOf: KnownContracts
     return readPage(store.rows.credits, {
       filter: {
         ...whose,
+        ...(await withoutRefiled(store, scope)),
         ...(period === undefined ? {} : await within(store, whose, period)),
         ...(state === undefined ? {} : { state: { $in: state } }),
         ...(position === undefined ? {} : { position }),
@@ -55,7 +66,10 @@ export const creditRepository = (store: StoreContext, contractOf: KnownContracts
   },
   async get(scope, id) {
     const { tenant, customer } = scope;
-    const row = await store.rows.credits.findOne({ _id: creditKey(tenant, id) });
+    const row = await store.rows.credits.findOne({
+      _id: creditKey(tenant, id),
+      ...(await withoutRefiled(store, scope)),
+    });
     const own = row && (customer === undefined || row.customer === customer);
     return own && isWithinPeriod(scope, Number.parseInt(row.position, 10)) ? recordOf(row) : undefined;
   },

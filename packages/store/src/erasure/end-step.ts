@@ -6,6 +6,7 @@ import { type ErasureRow, nextRound } from './row.ts';
 import { planChanges, treatmentOf } from './sweep-step.ts';
 import type { Treatments } from './treatments.ts';
 import type { Done, Work } from './work.ts';
+import { ofTicket, type Sweep } from './sweeps.ts';
 
 /** How often it is looked whether open work was archived. */
 export const lookEveryMs = 3_600_000;
@@ -28,14 +29,19 @@ const cleanReasons = ({ asked, confirmed }: ErasureRow, { terms, pseudonym }: Wo
 
 const nothing = { names: [], emails: [], phones: [], handles: [] };
 
+const stillOpen = ({ rows, session, row: { openTickets = [] } }: Work) =>
+  rows.tickets.find({ _id: { $in: openTickets } }, { session }).toArray();
+
 export const end = async (work: Work): Promise<Done> => {
   const { rows, session, row, now } = work;
   const { tenant, person, round, blocked = [] } = row;
-  const remaining = [...new Set(blocked.map(({ record }) => record))];
+  const open = await stillOpen(work);
+  const unswept = blocked.map(({ record }) => record);
+  const remaining = [...new Set([...open.map(({ record }) => `ticket/${record.no}`), ...unswept])];
   // This round did not find them again: their texts were edited or deleted.
   await rows.erasureItems.deleteMany({ tenant, person, state: 'open', round: { $ne: round } }, { session });
   await rows.erasureItems.updateMany(
-    { tenant, person, state: 'ticked', record: { $nin: remaining } },
+    { tenant, person, state: 'ticked', record: { $nin: unswept } },
     { $set: { state: 'erased' }, $unset: { excerpt: '' } },
     { session },
   );
@@ -57,6 +63,7 @@ export const end = async (work: Work): Promise<Done> => {
   const set: Partial<ErasureRow> = {
     ...cleanReasons(row, work),
     remaining,
+    openTickets: open.map(({ _id }) => _id),
     retained,
     review,
     rev: row.rev + 1,
@@ -72,6 +79,10 @@ export const look =
   (treatments: Treatments) =>
   async (work: Work): Promise<Done> => {
     const { rows, session, row, now } = work;
+    const open = await stillOpen(work);
+    // A write that was under way during the sweep may have restored the values.
+    const restored = (await planChanges('tickets', open, ofTicket as Sweep<object>, work)).changes;
+    if (open.length < (row.openTickets?.length ?? 0) || restored.length > 0) return { set: nextRound(row) };
     for (const [name, waiting] of Map.groupBy(row.blocked ?? [], ({ collection }) => collection)) {
       const treatment = treatmentOf(treatments, name);
       const page = await collectionNamed(rows, name)

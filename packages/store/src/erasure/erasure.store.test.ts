@@ -290,11 +290,16 @@ test('of two that hold the same place one takes the page', async () => {
   expect(next.filter((one) => one !== undefined)).toHaveLength(1);
 });
 
-test('open work is listed until it is archived, and swept then', async () => {
-  const { no, archive } = await seedTicket(store, 1_002);
+test('an open ticket is swept at once, and so is each write of its workflow until it is archived', async () => {
+  const { no, archive, writeAgain } = await seedTicket(store, 1_002);
+  const listed = async () => JSON.stringify(await store.tickets.list(adm, { limit: 9 }));
+  expect(await listed()).toMatch(/quirina/i);
   await confirmed();
   await finish();
   expect(await erasure()).toMatchObject({ state: 'waiting', remaining: [`ticket/${no}`] });
+  expect(await listed()).not.toMatch(/quirina/i);
+  await writeAgain();
+  expect(await left()).not.toContain('tickets');
   expect((await erasure()).retained).toContainEqual(expect.objectContaining({ what: 'search-terms' }));
   clock.now += 3_600_000;
   await finish();

@@ -1,5 +1,3 @@
-import { pseudonymOf } from '@perennial/domain/erasure/rules';
-import { outside, termsOf } from '@perennial/domain/erasure/terms';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { appendAudit } from '../audit/append.ts';
 import { personalValues } from '../audit/personal-values.ts';
@@ -7,13 +5,13 @@ import type { Collections } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import { jobOfRow } from '../job/row.ts';
 import { syncJob } from '../job/write.ts';
-import { registerKey } from '../register/references.ts';
 import { unshared } from './gather.ts';
 import { keptIds } from './ids.ts';
 import { entryOf } from './note.ts';
 import type { ErasureJob, ErasureRepository, Place } from './port.ts';
 import { type ErasureRow, erasureKey, jobOf, nextRound, placeOf } from './row.ts';
 import type { Done, Step } from './work.ts';
+import { subjectOf } from './subject.ts';
 
 const isAt = (row: ErasureRow, place: Place): boolean => {
   const here = placeOf(row);
@@ -82,16 +80,8 @@ export const takePage = (store: StoreContext, steps: Step[]): ErasureRepository[
         return jobOf({ ...row, ...upgraded });
       }
       const at = now();
-      const pseudonym = pseudonymOf(person);
-      const terms = outside(pseudonym, termsOf(row.identifiers, [pseudonym, person]));
-      const own = await rows.registers.findOne({ _id: registerKey(tenant, 'people', person) }, { session });
-      const subject = {
-        person,
-        customer: own?.customer,
-        pseudonym,
-        terms,
-        ownAddresses: termsOf(row.ownAddresses),
-      };
+      const { identifiers, ownAddresses } = row;
+      const subject = await subjectOf(rows, session, { tenant, person, identifiers, ownAddresses });
       const done = await step.page({ rows, session, values, ids, row, ...subject, now: at });
       const { counts: taken = {}, entries = [], set = {} } = done;
       const moved = { attempts: 0, error: '', dueAt: at + leaseMs, ...set, ...nextOf(steps, step, done) };

@@ -23,7 +23,7 @@ const idOf = (record: string, value: string): string =>
   sha256(record).slice(0, 12) + sha256(`${record} ${value}`).slice(0, 6);
 
 export const loadReviewList = async (
-  { rows, session, row: { tenant, person, round } }: Work,
+  { rows, session, row: { tenant, person, round } }: Pick<Work, 'rows' | 'session' | 'row'>,
   records: string[],
 ): Promise<ReviewList> => {
   const stored = await rows.erasureItems

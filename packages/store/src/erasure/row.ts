@@ -21,6 +21,8 @@ export type ErasureRow = Omit<Erasure, 'state'> & {
   ownAddresses?: Identifiers;
   /** Rows met in this round that must change, but cannot yet. */
   blocked?: { collection: string; id: string; record: string }[];
+  /** The keys of the swept tickets whose workflows still run; see `open-tickets.ts`. */
+  openTickets?: string[];
   /** Rows met in this round that name the person and stay. */
   kept: Partial<Record<RetainedKind, number>>;
   /** Of the trail, the streams that are about the person alone: `login/{account}`. */

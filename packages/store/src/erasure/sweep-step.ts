@@ -11,6 +11,7 @@ import { loadReviewList } from './review-list.ts';
 import type { Sweep, Treatment } from './sweeps.ts';
 import type { Treatments } from './treatments.ts';
 import type { Done, Step, Work } from './work.ts';
+import { positionAt } from '../ticket/position.ts';
 
 const pageSize = 200;
 
@@ -72,6 +73,14 @@ const sweepRows = async (name: string, page: Swept[], treatment: Sweep<Swept>, w
     name,
     due.map(({ row }) => row),
   );
+  const tickets = name === 'tickets' ? due.map(({ row }) => row._id) : [];
+  // Lists cache a ticket by its position.
+  if (tickets.length > 0)
+    await rows.tickets.updateMany(
+      { _id: { $in: tickets } },
+      [{ $set: { position: { $max: [{ $add: ['$position', 1] }, positionAt(work.now)] } } }],
+      { session },
+    );
   const waiting = changes
     .filter(({ blocked }) => blocked)
     .map(({ row, record }) => ({ collection: name, id: row._id, record }));
@@ -79,7 +88,10 @@ const sweepRows = async (name: string, page: Swept[], treatment: Sweep<Swept>, w
     counts: { [name]: writes.length },
     entries:
       name === 'registers' ? due.map(({ swept }) => registerEntry(work, swept as Rows['registers'])) : [],
-    set: waiting.length === 0 ? {} : { blocked: [...(work.row.blocked ?? []), ...waiting] },
+    set: {
+      ...(waiting.length > 0 && { blocked: [...(work.row.blocked ?? []), ...waiting] }),
+      ...(tickets.length > 0 && { openTickets: [...new Set([...(work.row.openTickets ?? []), ...tickets])] }),
+    },
   };
 };
 

@@ -56,7 +56,7 @@ export const ownIf = (...path: string[]): Sweep<object> => ({
       : clean(row, context),
 });
 
-export const ofTicket: Sweep<Rows['archive']> = {
+export const ofTicket: Sweep<Pick<Rows['archive'], 'record'>> = {
   sweep: (row, context) => {
     const { person, pseudonym, terms, ownAddresses } = context;
     const { requester, openedBy, customer } = row.record;
@@ -160,6 +160,14 @@ export const ofCall: Sweep<Partial<Rows['calls']>> = {
 export const ofSenderLink: Sweep<Partial<Rows['senderLinks']>> = {
   sweep: (row, context) =>
     isTheirs(context, row.link?.sender.person, row.link?.address) ? undefined : wholeRows.sweep(row, context),
+};
+
+/** A probe's result in the queue is only a copy, so it loses every match without a review. */
+export const ofAgentTask: Sweep<Rows['agentTasks']> = {
+  sweep: (row, { terms, pseudonym }) => {
+    const probed = scrub(row.answer?.probed, terms, pseudonym);
+    return probed === row.answer?.probed ? row : { ...row, answer: { ...row.answer, probed } };
+  },
 };
 
 export const ofSearchMiss: Sweep<Rows['searchMisses']> = {

@@ -5,6 +5,7 @@ import { perRecordType, type RecordCollection } from '@perennial/domain/record/l
 import type { Rows } from '../core/collections.ts';
 import { markFilesOfEvents } from './files.ts';
 import {
+  ofAgentTask,
   ofCall,
   ofChatTurn,
   ofDelivery,
@@ -30,7 +31,7 @@ export type Treatments = { readonly [N in keyof Rows]: Treatment<Rows[N]> };
 export const treatmentsOf = (recordTypes: Record<RecordCollection, RecordType>): Treatments => ({
   storeInfo: ids,
   counters: ids,
-  tickets: { ...ofTicket, isBlocked: () => true },
+  tickets: ofTicket,
   archive: ofTicket,
   archiveIndex: ids,
   events: { ...ofEvent, before: markFilesOfEvents },
@@ -100,7 +101,7 @@ export const treatmentsOf = (recordTypes: Record<RecordCollection, RecordType>):
   ...perRecordType((_, collection) => ofRecord(recordTypes[collection])),
   oversightReviews: texts,
   agents: ids,
-  agentTasks: { none: 'scripts of a plan and what they printed, gone within a day' },
+  agentTasks: ofAgentTask,
   challenges: { retain: 'signature-challenges', only: ({ usedBy }) => usedBy !== undefined },
   signatures: { retain: 'signatures' },
   securityEvents: ownIf('event', 'about'),

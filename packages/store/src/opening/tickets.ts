@@ -6,7 +6,7 @@ import { equal, placesOf, type Test } from '../archive-index/find.ts';
 import { type ArchiveIndexRow, pageSize, withoutReported } from '../archive-index/row.ts';
 import type { Collections } from '../core/collections.ts';
 import { ticketNo } from '../ticket/number.ts';
-import { ticketKey } from '../ticket/row.ts';
+import { reportedModule, ticketKey } from '../ticket/row.ts';
 
 export type OfContract = { rows: Collections; tenant: string; contract: Contract };
 
@@ -71,7 +71,7 @@ export const importedIncidents = async (
     _id: 0,
     no: '$record.no',
     level: 1,
-    module: 1,
+    module: reportedModule,
     openedAt: '$record.imported.openedAt',
     closedAt: '$record.milestones.closedAt',
   };

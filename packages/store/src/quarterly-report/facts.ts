@@ -54,6 +54,7 @@ import type {
 import type { AnyRecordTypes, RepositoriesOf } from '../record/repository.ts';
 import { storyBatches } from '../report/stories.ts';
 import { namesOf } from './names.ts';
+import { ratingsIn } from '../report/ratings.ts';
 
 export type FactDeps = {
   calendars: Pick<CalendarRepository, 'lookup'>;
@@ -97,6 +98,7 @@ const told = {
   'seq': 1,
   'event.kind': 1,
   'event.at': 1,
+  'event.actor.kind': 1,
   ...Object.fromEntries(factData.map((field) => [`event.data.${field}`, 1])),
 };
 
@@ -293,6 +295,9 @@ export const quarterFacts =
       period,
       until,
       tickets,
+      ratings: (await ratingsIn(context.rows, scope, { from: period.from, to: until })).flatMap(
+        ({ customer: _, contract: id, ...score }) => (id === contract.id ? score : []),
+      ),
       promises,
       credits: credits
         .map(({ id, ticket, currency, credit }) => ({

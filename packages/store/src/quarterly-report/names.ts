@@ -2,8 +2,16 @@ import type { QuarterNames, TicketFact } from '@perennial/domain/quarterly-repor
 import type { Scope } from '@perennial/domain/scope/rules';
 import { everyItem } from '../every-item.ts';
 import type { RegisterRepository } from '../ports.ts';
+import { unknownPlace } from '@perennial/domain/ticket/context/rules';
+import { contextMessages } from '@perennial/messages/ticket-context';
 
 type Entry = { id: string; name: string; nameZh?: string };
+
+const unknownModule: Entry = {
+  id: unknownPlace,
+  name: contextMessages('en')('unknown.module'),
+  nameZh: contextMessages('zh-CN')('unknown.module'),
+};
 
 /** Of the customer, and of the modules and groups that its tickets name: the vendor's own, so `scope` is the vendor's. */
 export const namesOf = async (
@@ -23,7 +31,7 @@ export const namesOf = async (
       .map(({ id, name, nameZh = name }) => [`${kind}/${id}`, { zh: nameZh, en: name }] as const);
   return Object.fromEntries([
     ...named('customer', customers, new Set([customer])),
-    ...named('module', modules, new Set(tickets.map(({ module }) => module))),
+    ...named('module', [...modules, unknownModule], new Set(tickets.map(({ module }) => module))),
     ...named('group', groups, new Set(tickets.map(({ group }) => group))),
   ]);
 };

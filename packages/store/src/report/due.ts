@@ -9,17 +9,19 @@ import { columnOf, duesIn, pageSize, wordAt } from '../archive-index/row.ts';
 import type { StoreContext } from '../core/context.ts';
 import { asIs, inPeriod } from '../core/reach.ts';
 import { ticketNo } from '../ticket/number.ts';
-import { withdrawnTickets } from '../ticket-import/withdrawn.ts';
+import { uncountedTickets } from './uncounted.ts';
 import type { DueCount, DueRange } from './port.ts';
+import { reportedPlace } from '@perennial/domain/ticket/context/rules';
 
 type Whose = Pick<DueCount, 'customer' | 'module' | 'group'>;
-type Told = { number: number; record: Whose & Pick<TicketRecord, 'clocks'> };
+type Told = { number: number; record: Whose & Pick<TicketRecord, 'clocks' | 'sources'> };
 
 const told = {
   '_id': 0,
   'number': 1,
   'record.customer': 1,
   'record.module': 1,
+  'record.sources': 1,
   'record.group': 1,
   'record.clocks': 1,
 } as const;
@@ -60,27 +62,27 @@ const tally = ({ bounds, now }: DueRange) => {
 };
 
 export const dueCounts = async (
-  { tickets, archiveIndex, events }: StoreContext['rows'],
+  rows: StoreContext['rows'],
   scope: Scope,
   range: DueRange,
 ): Promise<DueCount[]> => {
   const { tenant, customer } = scope;
   const of = { tenant, ...(customer === undefined ? {} : { customer }) };
-  const open = await tickets
+  const open = await rows.tickets
     .find({ ...of, ...inPeriod(scope, 'openedAt', asIs) })
     .project<Told>(told)
     .toArray();
   const { add, counts } = tally(range);
-  const withdrawn = await withdrawnTickets(events, tenant);
+  const uncounted = await uncountedTickets(rows, tenant);
   const seen = new Set(open.map(({ number }) => number));
   const { from = 0, to = Number.MAX_SAFE_INTEGER } = narrowedTo(scope, { to: range.bounds.at(-1) });
   // Read last, so that what is archived between the two looks is found in both, and counts once.
-  for (const page of await archiveIndex.find({ tenant }).toArray()) {
+  for (const page of await rows.archiveIndex.find({ tenant }).toArray()) {
     const of = (['customer', 'module', 'group', 'promises'] as const).map((name) => columnOf(page, name));
     const columns = [...of, duesIn(page)];
     for (const place of placesOf(page, equal('customer', customer), { from, to }, range.bounds[0])) {
       const number = page.page * pageSize + place;
-      if (seen.has(number) || withdrawn.has(ticketNo(number))) continue;
+      if (seen.has(number) || uncounted.has(ticketNo(number))) continue;
       const [whose = '', module = '', group, promises = '[]', dues = ''] = columns.map(
         (column) => column.words[wordAt(column, place)],
       );
@@ -88,9 +90,9 @@ export const dueCounts = async (
     }
   }
   for (const { number, record } of open) {
-    if (withdrawn.has(ticketNo(number))) continue;
-    const { clocks, ...whose } = record;
-    add(whose, promisesOf({ clocks }), duesOf({ clocks }));
+    if (uncounted.has(ticketNo(number))) continue;
+    const { clocks, sources: _, ...whose } = record;
+    add({ ...whose, module: reportedPlace(record, 'module') }, promisesOf({ clocks }), duesOf({ clocks }));
   }
   return counts();
 };

@@ -1,3 +1,4 @@
+import type { Rating } from '@perennial/domain/ticket/satisfaction';
 import type { Period } from '@perennial/domain/attainment/in-period';
 import type { ClockFigure, PromiseCount } from '@perennial/domain/attainment/rules';
 import type { Contract } from '@perennial/domain/contract/rules';
@@ -25,6 +26,9 @@ export type TicketStory = Pick<
   | 'customer'
   | 'site'
   | 'module'
+  | 'sources'
+  | 'refiledFrom'
+  | 'enteredAt'
   | 'type'
   | 'level'
   | 'group'
@@ -61,6 +65,8 @@ export interface ReportRepository {
   stories(scope: Scope, range: StoryRange): Promise<TicketStory[]>;
   /** Of all contracts, without those that are not decided yet. */
   dueCounts(scope: Scope, range: DueRange): Promise<DueCount[]>;
+  /** The scores that customers gave in the period, under any contract. Every satisfaction figure is made of these. */
+  ratings(scope: Scope, period: Period): Promise<Rating[]>;
   /** Counts per state and level of the open tickets. */
   openCounts(scope: Scope): Promise<{ state: TicketStateName; level: Level; count: number }[]>;
 }

@@ -7,8 +7,8 @@ import { readPromises } from '../archive-index/promises.ts';
 import { type ArchiveIndexRow, columnOf, pageSize, withoutReported, wordAt } from '../archive-index/row.ts';
 import type { StoreContext } from '../core/context.ts';
 import { ticketNo } from '../ticket/number.ts';
-import type { TicketRow } from '../ticket/row.ts';
-import { withdrawnTickets } from '../ticket-import/withdrawn.ts';
+import { reportedModule, type TicketRow } from '../ticket/row.ts';
+import { uncountedTickets } from './uncounted.ts';
 import type { FigureRange } from './port.ts';
 
 export type Query = {
@@ -40,26 +40,29 @@ export const queryOf = (scope: Scope, range: FigureRange): Query | undefined => 
 };
 
 type Found = Pick<TicketRow, 'number' | 'customer' | 'module' | 'promises' | 'openedAt'>;
-const asked = { _id: 0, number: 1, customer: 1, module: 1, promises: 1, openedAt: 1 } as const;
+const asked = { _id: 0, number: 1, customer: 1, module: reportedModule, promises: 1, openedAt: 1 } as const;
 
 /** Numbers of tickets and the word of their promises. */
 export const promisedBy = async (
-  { tickets, archiveIndex, events }: StoreContext['rows'],
+  rows: StoreContext['rows'],
   { tenant, opened, tests }: Query,
 ): Promise<Map<number, string>> => {
-  const open = await tickets.find({ tenant }).project<Found>(asked).toArray();
+  const open = await rows.tickets.find({ tenant }).project<Found>(asked).toArray();
   const found = new Map<number, string>();
   // Read last, so that what is archived between the two looks is found in both, and counts once.
-  for (const row of await archiveIndex.find({ tenant }).project<ArchiveIndexRow>(withoutReported).toArray()) {
+  for (const row of await rows.archiveIndex
+    .find({ tenant })
+    .project<ArchiveIndexRow>(withoutReported)
+    .toArray()) {
     const column = columnOf(row, 'promises');
     for (const place of placesOf(row, tests, opened))
       found.set(row.page * pageSize + place, column.words[wordAt(column, place)] ?? '[]');
   }
   for (const { number, openedAt, ...words } of open)
     if (isWithin(openedAt, opened) && meets(words, tests)) found.set(number, words.promises);
-  const withdrawn = await withdrawnTickets(events, tenant);
-  if (withdrawn.size === 0) return found;
-  return new Map([...found].filter(([number]) => !withdrawn.has(ticketNo(number))));
+  const uncounted = await uncountedTickets(rows, tenant);
+  if (uncounted.size === 0) return found;
+  return new Map([...found].filter(([number]) => !uncounted.has(ticketNo(number))));
 };
 
 export const countsOf = (found: ReadonlyMap<number, string>, { isWanted }: Query): PromiseCount[] => {

@@ -10,6 +10,9 @@ import { ticketKey } from '../ticket/row.ts';
 import { dueCounts } from './due.ts';
 import { countsOf, promisedBy, queryOf } from './promises.ts';
 import { storiesOf } from './stories.ts';
+import { reportedPlace } from '@perennial/domain/ticket/context/rules';
+import { notRefiled } from '../ticket/refiled.ts';
+import { ratingsIn } from './ratings.ts';
 
 /** All that figures are made of: many whole records are more than anybody waits for. */
 const told = {
@@ -17,6 +20,7 @@ const told = {
   'record.no': 1,
   'record.customer': 1,
   'record.module': 1,
+  'record.sources': 1,
   'record.group': 1,
   'record.openedAt': 1,
   'record.clocks.level': 1,
@@ -29,7 +33,7 @@ const told = {
 } as const;
 type Told = {
   _id: string;
-  record: Pick<TicketRecord, 'no' | 'customer' | 'module' | 'group' | 'openedAt'> & {
+  record: Pick<TicketRecord, 'no' | 'customer' | 'module' | 'sources' | 'group' | 'openedAt'> & {
     clocks: Pick<Clock, 'level' | 'kind' | 'name' | 'state' | 'dueAt' | 'breachedAt' | 'earlier'>[];
   };
 };
@@ -38,7 +42,7 @@ const figuresOf = ({ record }: Told): ClockFigure[] =>
   allRounds(record.clocks).map((clock) => ({
     ticket: record.no,
     customer: record.customer,
-    module: record.module,
+    module: reportedPlace(record, 'module'),
     level: clock.level,
     ...(record.group === undefined ? {} : { group: record.group }),
     kind: clock.kind,
@@ -78,6 +82,7 @@ export const reportRepository = ({ rows }: StoreContext): ReportRepository => ({
     return query ? countsOf(await promisedBy(rows, query), query) : [];
   },
   stories: (scope, range) => storiesOf(rows, scope, range),
+  ratings: (scope, period) => ratingsIn(rows, scope, period),
   dueCounts: (scope, range) => dueCounts(rows, scope, range),
   async openCounts(scope) {
     const own = {
@@ -86,7 +91,7 @@ export const reportRepository = ({ rows }: StoreContext): ReportRepository => ({
     };
     const groups = await rows.tickets
       .aggregate<{ _id: { state: ClockCount['state']; level: ClockCount['level'] }; count: number }>([
-        { $match: { tenant: scope.tenant, ...own } },
+        { $match: { tenant: scope.tenant, ...own, ...notRefiled } },
         { $group: { _id: { state: '$state', level: '$level' }, count: { $sum: 1 } } },
         { $sort: { _id: 1 } },
       ])

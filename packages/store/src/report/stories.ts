@@ -11,7 +11,7 @@ import type { StoreContext } from '../core/context.ts';
 import { asIs, inPeriod } from '../core/reach.ts';
 import { ticketNo } from '../ticket/number.ts';
 import { ticketKey } from '../ticket/row.ts';
-import { withdrawnTickets } from '../ticket-import/withdrawn.ts';
+import { uncountedTickets } from './uncounted.ts';
 import type { StoryRange, TicketStory } from './port.ts';
 
 /** What reports are made of: whole records are more than anybody waits for. */
@@ -23,6 +23,9 @@ const told = {
   'record.customer': 1,
   'record.site': 1,
   'record.module': 1,
+  'record.sources': 1,
+  'record.refiledFrom': 1,
+  'record.enteredAt': 1,
   'record.type': 1,
   'record.level': 1,
   'record.group': 1,
@@ -88,7 +91,7 @@ export async function* storyBatches<More extends keyof TicketRecord = never>(
     ...Object.fromEntries(more.map((field) => [`record.${field}`, 1])),
   };
   const numbers = await numbersOf(rows, scope, range);
-  const withdrawn = await withdrawnTickets(rows.events, scope.tenant);
+  const uncounted = await uncountedTickets(rows, scope.tenant);
   const read = async (first: number) => {
     const _id = {
       $in: numbers.slice(first, first + together).map((number) => ticketKey(scope.tenant, ticketNo(number))),
@@ -105,7 +108,7 @@ export async function* storyBatches<More extends keyof TicketRecord = never>(
   for (let i = 0; i < numbers.length; i += together) {
     const stories = await read(i);
     yield [...stories.values()]
-      .filter(({ no }) => !withdrawn.has(no))
+      .filter(({ no }) => !uncounted.has(no))
       .filter(({ contract, openedAt }) => contract.id === id && openedAt < Math.min(period.to, now))
       .filter(
         ({ updatedAt, clocks }) =>

@@ -84,7 +84,7 @@ const readTickets = async (
         kind: 'ticket',
         no: record.no,
         title: record.title,
-        customer,
+        customer: record.refiledAs ? '' : customer,
         openedAt,
         state: state === 'resolved' || state === 'closed' ? 'solved' : 'open',
         numbers: [

@@ -68,7 +68,7 @@ export const queueErased = async (
     const events = erased.flatMap((row) => (row.message?.ticket ? { ...row, no: row.message.ticket } : []));
     return queueErased(rows, session, 'events', events);
   }
-  if (!['archive', 'events', 'searchArticles'].includes(collection)) return;
+  if (!['tickets', 'archive', 'events', 'searchArticles'].includes(collection)) return;
   const kind = collection === 'searchArticles' ? 'article' : 'ticket';
   await queueForIndex(
     rows,

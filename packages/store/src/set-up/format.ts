@@ -16,8 +16,9 @@ import { StoreNotUsable } from './not-usable.ts';
  * 6: has the indexes by which tenants share the queues. 7: has product files and the data that upgrades compare,
  * queues all jobs in one outbox, and counts allowances and caps by each contract's own periods.
  * 8: has the watchdog's findings and the ids of applied commands. 9: has ledgers, opening positions and service plans.
+ * 10: indexes ratings and refiled tickets, whose breaches earn no credits.
  */
-export const storeFormat = 9;
+export const storeFormat = 10;
 
 /**
  * The format of the oldest build that may still use a store of `storeFormat`. Leave it when a format only adds
@@ -51,6 +52,10 @@ export const setUp = async (uri: string, context: StoreContext): Promise<void> =
     await recountAll(context);
     await restartSweeps(context);
     await linkOriginals(context);
+  }
+  if (format > 0 && format < 10) {
+    const { withdrawRefiled } = await import('../credit/withdraw-refiled.ts');
+    await withdrawRefiled(context);
   }
   const backfilled = await backfillJobs(context);
   await context.rows.storeInfo.updateOne(

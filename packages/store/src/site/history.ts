@@ -3,6 +3,7 @@ import type { SiteChange } from '@perennial/domain/ticket/context/rules';
 import { offlineStages } from '@perennial/domain/upgrade/site/rules';
 import type { mongo } from 'mongoose';
 import type { Collections } from '../core/collections.ts';
+import { notRefiled } from '../ticket/refiled.ts';
 
 /** `before` is included. `module` leaves out the changes of other modules. */
 export type HistoryQuery = { before: number; limit: number; module?: string | undefined };
@@ -38,6 +39,7 @@ const fixes = (place: Place, { before, limit, module }: HistoryQuery): mongo.Doc
     $match: {
       ...place,
       ...(module && { module }),
+      ...notRefiled,
       'record.fix.appliedAt': { $exists: true, $lte: before },
       'record.changeRecord.noChange': { $exists: false },
       // A fix that failed a check has been rolled back, unless that is still pending.

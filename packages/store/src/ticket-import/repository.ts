@@ -8,6 +8,7 @@ import type { TicketRow } from '../ticket/row.ts';
 import { addImported, importKey } from './add.ts';
 import type { TicketImportRepository } from './port.ts';
 import { withdrawals } from './withdraw.ts';
+import { notRefiled } from '../ticket/refiled.ts';
 
 /** An export page ends with the ticket that brings it to this many events. */
 const eventsPerPage = 3_000;
@@ -26,7 +27,7 @@ export const ticketImportRepository = (store: StoreContext): TicketImportReposit
     // In this order, a ticket that is archived between the two reads is still found.
     for (const from of [rows.tickets, rows.archive])
       for (const row of await from
-        .find({ tenant, number: { $gt: after } })
+        .find({ tenant, number: { $gt: after }, ...notRefiled })
         .sort({ number: 1 })
         .limit(count)
         .toArray())

@@ -12,6 +12,8 @@ import { reach } from '../core/reach.ts';
 import type { TicketFilter } from '../ports.ts';
 import { ticketNo } from './number.ts';
 import { type TicketRow, ticketKey } from './row.ts';
+import { type PlaceField, unknownPlace } from '@perennial/domain/ticket/context/rules';
+import { readableBy, refiledTickets } from './refiled.ts';
 
 type Query = {
   tenant: string;
@@ -20,14 +22,21 @@ type Query = {
   /** The same for the archive index. Absent if a custom value is tested: those may be personal data, so it has none. */
   tests: Test[] | undefined;
   opened: Opened | undefined;
+  isCustomer: boolean;
+};
+
+const placeFilter = (field: PlaceField, wanted: string | undefined): mongo.Filter<TicketRow> => {
+  if (wanted === undefined) return {};
+  const source = `record.sources.${field}`;
+  return wanted === unknownPlace
+    ? { [source]: 'unknown' }
+    : { [field]: wanted, [source]: { $ne: 'unknown' } };
 };
 
 const filterOf = (f: TicketFilter, opened: Opened | undefined): mongo.Filter<TicketRow> => {
   const { customer, site, module, assignee, majorIncident, tag, sla, requestType } = f;
   const equalTo = {
     customer,
-    site,
-    module,
     assignee,
     majorIncident,
     sla,
@@ -37,6 +46,8 @@ const filterOf = (f: TicketFilter, opened: Opened | undefined): mongo.Filter<Tic
   const field = f.field && { key: f.field.key, text: fieldPattern(f.field.text) };
   return {
     ...Object.fromEntries(Object.entries(equalTo).filter(([, value]) => value !== undefined)),
+    ...placeFilter('site', site),
+    ...placeFilter('module', module),
     ...(assignee === nobody && { assignee: { $exists: false }, $and: [{ state: { $in: openStates } }] }),
     ...(f.state && { state: { $in: f.state } }),
     ...(f.level && { level: { $in: f.level } }),
@@ -70,7 +81,8 @@ const queryOf = (scope: Scope, given: TicketFilter): Query | undefined => {
   return {
     tenant,
     opened: scope.period,
-    filter: { ...filterOf(wanted, scope.period), tenant },
+    filter: { ...filterOf(wanted, scope.period), ...readableBy(own.customer), tenant },
+    isCustomer: own.customer !== undefined,
     tests: given.requestType || given.field ? undefined : testsOf(wanted),
   };
 };
@@ -97,11 +109,8 @@ const newestIn = (
 const rowsPerRead = 8;
 
 /** Reads only the index rows that have the wanted words, and only the columns that the query tests. */
-const archivedIn = async (
-  { archive, archiveIndex }: StoreContext['rows'],
-  query: Query,
-  window: Window,
-): Promise<number[]> => {
+const archivedIn = async (rows: StoreContext['rows'], query: Query, window: Window): Promise<number[]> => {
+  const { archive, archiveIndex } = rows;
   const { tenant, tests, opened } = query;
   if (!tests) return (await newestIn(archive, query, window)).map(({ number }) => number);
   const { from, to, want } = window;
@@ -109,6 +118,7 @@ const archivedIn = async (
   const hasWords = tests.flatMap(({ of, words }) =>
     words ? [{ columns: { $elemMatch: { name: of, words: { $in: words } } } }] : [],
   );
+  const hidden = query.isCustomer ? await refiledTickets(rows, tenant) : undefined;
   const found: number[] = [];
   for (let limit = 2, last = indexPageOf(to - 1); ; limit = rowsPerRead) {
     const pages = await archiveIndex
@@ -124,7 +134,9 @@ const archivedIn = async (
       .toArray();
     for (const page of pages) {
       const numbers = placesOf(page, tests, opened).map((place) => page.page * pageSize + place);
-      found.push(...numbers.filter((number) => from <= number && number < to));
+      found.push(
+        ...numbers.filter((number) => from <= number && number < to && !hidden?.has(ticketNo(number))),
+      );
       if (found.length >= want) return found;
       last = page.page - 1;
     }

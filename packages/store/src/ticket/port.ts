@@ -19,6 +19,7 @@ export type TicketFilter = {
   state?: readonly TicketStateName[];
   level?: Level[];
   customer?: string;
+  /** A ticket whose site or module is unknown matches only `unknownPlace`. */
   site?: string;
   module?: string;
   assignee?: string;
@@ -108,7 +109,10 @@ export interface TicketRepository {
   changesAt(tenant: string, site: string, query: HistoryQuery): Promise<SiteChange[]>;
   /** Scope-free. What became of the guesses about the tickets that were opened since then. */
   countGuesses(tenant: string, since: number): Promise<GuessCount[]>;
+  /** A customer gets the public events, without their internal text. */
   timeline(scope: Scope, no: string, page: { limit: number; cursor?: string }): Promise<Page<TicketEvent>>;
+  /** The numbers of the tickets that were replaced by refiling. */
+  refiled(tenant: string): Promise<Set<string>>;
   exchanges: ReadExchanges;
   /** The events of these kinds, by ticket number. */
   eventsOf(

@@ -1,8 +1,9 @@
 import { isWithinPeriod } from '@perennial/domain/access/period';
+import type { TicketEvent } from '@perennial/domain/audit/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { attachmentsOf } from '@perennial/domain/ticket/message/rules';
 import { isEnded } from '@perennial/domain/ticket/rules';
-import { rowsById } from '../core/batch.ts';
+import { sharedRead, rowsById } from '../core/batch.ts';
 import type { StoreContext } from '../core/context.ts';
 import { numberCursor } from '../core/cursor.ts';
 import { asIs, inPeriod } from '../core/reach.ts';
@@ -22,6 +23,9 @@ import { recoverOpening } from './recover-opening.ts';
 import { type TicketRow, ticketKey } from './row.ts';
 import { sameOutage } from './same-outage.ts';
 import type { TicketDeps } from './ticket-deps.ts';
+import { eventForCustomer } from '@perennial/domain/ticket/text-readers';
+import { readableBy, refiledTickets } from './refiled.ts';
+import { erasedFromFlush } from '../erasure/open-tickets.ts';
 
 const visible = (scope: Scope, row: TicketRow | null): TicketRow | undefined =>
   row &&
@@ -30,11 +34,8 @@ const visible = (scope: Scope, row: TicketRow | null): TicketRow | undefined =>
     ? row
     : undefined;
 
-const eventsOf = ({ tenant, customer }: Scope, no: string | { $in: string[] }) => ({
-  tenant,
-  no,
-  ...(customer === undefined ? {} : { customer, visibility: 'public' as const }),
-});
+const shownTo = ({ customer }: Scope, event: TicketEvent): TicketEvent =>
+  customer === undefined ? event : eventForCustomer(event);
 
 export const ticketRepository = (store: StoreContext, deps: TicketDeps): TicketRepository => {
   const { rows, now } = store;
@@ -47,7 +48,20 @@ export const ticketRepository = (store: StoreContext, deps: TicketDeps): TicketR
     const old = visible(scope, await rows.archive.findOne({ _id }));
     return old && { record: old.record, archived: true };
   };
+  const refiled = sharedRead((tenant: string) => refiledTickets(rows, tenant));
+  const eventsOf = async ({ tenant, customer }: Scope, numbers: string[]) => {
+    if (customer === undefined) return { tenant, no: { $in: numbers } };
+    const hidden = await refiled(tenant);
+    return {
+      tenant,
+      no: { $in: numbers.filter((no) => !hidden.has(no)) },
+      customer,
+      visibility: 'public' as const,
+    };
+  };
+  const [flush, withoutErased] = [flushTicket(store, deps), erasedFromFlush(store)];
   return {
+    refiled,
     nextNumber: numberAllocator(store),
     open: openTicket(store, deps),
     recoverOpening: recoverOpening(store, deps),
@@ -63,7 +77,7 @@ export const ticketRepository = (store: StoreContext, deps: TicketDeps): TicketR
       }),
     claimKey: claimKey(store),
     releaseKey: releaseKey(store),
-    flush: flushTicket(store, deps),
+    flush: async (given) => flush(await withoutErased(given)),
     get: find,
     list: listTickets(store),
     openAt: openAt(store),
@@ -72,10 +86,10 @@ export const ticketRepository = (store: StoreContext, deps: TicketDeps): TicketR
     countGuesses: (tenant, since) => countGuesses(rows, tenant, since),
     async timeline(scope, no, { limit, cursor }) {
       return readPage(rows.events, {
-        filter: { ...eventsOf(scope, no), seq: { $gt: numberCursor(cursor) ?? 0 } },
+        filter: { ...(await eventsOf(scope, [no])), seq: { $gt: numberCursor(cursor) ?? 0 } },
         sort: { seq: 1, _id: 1 },
         limit,
-        item: (r) => r.event,
+        item: (r) => shownTo(scope, r.event),
         cursorKey: (r) => r.seq,
       });
     },
@@ -83,16 +97,19 @@ export const ticketRepository = (store: StoreContext, deps: TicketDeps): TicketR
 
     async eventsOf(scope, numbers, kinds) {
       const found = await rows.events
-        .find({ ...eventsOf(scope, { $in: numbers }), 'event.kind': { $in: kinds } })
+        .find({ ...(await eventsOf(scope, numbers)), 'event.kind': { $in: kinds } })
         .toArray();
       return new Map(
-        [...Map.groupBy(found, ({ no }) => no)].map(([no, own]) => [no, own.map(({ event }) => event)]),
+        [...Map.groupBy(found, ({ no }) => no)].map(([no, own]) => [
+          no,
+          own.map(({ event }) => shownTo(scope, event)),
+        ]),
       );
     },
 
     async attachment(scope, no, sha256) {
       const row = await rows.events.findOne({
-        ...eventsOf(scope, no),
+        ...(await eventsOf(scope, [no])),
         'event.data.attachments.sha256': sha256,
       });
       return row ? attachmentsOf(row.event).find((file) => file.sha256 === sha256) : undefined;
@@ -117,7 +134,7 @@ export const ticketRepository = (store: StoreContext, deps: TicketDeps): TicketR
       const { tenant, customer } = scope;
       const own = {
         tenant,
-        ...(customer === undefined ? {} : { customer }),
+        ...readableBy(customer),
         ...inPeriod(scope, 'openedAt', asIs),
       };
       const page = await rows.tickets

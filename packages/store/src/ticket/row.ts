@@ -1,5 +1,6 @@
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { promisesOf } from '../archive-index/promises.ts';
+import { unknownPlace } from '@perennial/domain/ticket/context/rules';
 
 export const ticketKey = (tenant: string, no: string): string => `${tenant}/${no}`;
 
@@ -46,4 +47,9 @@ export type TicketRow = {
   /** The change position; see `position.ts`. */
   position: number;
   record: TicketRecord;
+};
+
+/** `reportedPlace` of the module, for a projection. */
+export const reportedModule = {
+  $cond: [{ $eq: ['$record.sources.module', 'unknown'] }, unknownPlace, '$module'],
 };

@@ -11,6 +11,7 @@ import { levels, ticketStates } from '@perennial/domain/ticket/rules';
 import { assigneeFilter, tag } from '@perennial/domain/ticket/schema';
 import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
+import { placeFilter } from '@perennial/domain/ticket/context/schema';
 
 const instant = z.iso
   .datetime({ offset: true, ...rule('input.timestamp') })
@@ -20,8 +21,8 @@ const limit = z.int().min(1).max(200).default(50);
 
 const narrowing = {
   customer: registerId.optional(),
-  site: registerId.optional(),
-  module: registerId.optional(),
+  site: placeFilter.optional(),
+  module: placeFilter.optional(),
   assignee: assigneeFilter.optional(),
   tag: tag.optional(),
   requestType: requestTypeNumber.optional(),
@@ -63,7 +64,7 @@ const range = {
   /** Not included. */
   to: instant,
   customer: registerId.optional(),
-  module: registerId.optional(),
+  module: placeFilter.optional(),
   /** Without it every kind, each in rows of its own. */
   kind: z.enum(clockKinds).optional(),
 };

@@ -14,6 +14,7 @@ import { bookingSpan } from '@perennial/store/contract/effective';
 import type { CreditRecord, EntitlementUse, TicketStory } from '@perennial/store/ports';
 import { iso, isoOrNull } from '../views/instant.ts';
 import { type CreditLine, creditLines } from './credit-lines.ts';
+import { reportedPlace } from '@perennial/domain/ticket/context/rules';
 
 export type SlaBreach = {
   ticket: string;
@@ -66,8 +67,8 @@ export type ReportOf = {
 const breachOf = (record: TicketStory, clock: Clock, { now, calendars }: ReportOf): SlaBreach => ({
   ticket: record.no,
   title: record.title,
-  module: record.module,
-  site: record.site,
+  module: reportedPlace(record, 'module'),
+  site: reportedPlace(record, 'site'),
   level: clock.level,
   kind: clock.kind,
   clock: clock.name,

@@ -3,11 +3,10 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Store } from '@perennial/features/store';
 import { lastWritersOf } from '@perennial/store/ticket/last-writers';
 import { type TicketCard, ticketCard } from './ticket-card.ts';
+import { recordForCustomer } from '@perennial/domain/ticket/text-readers';
 
-const forCustomer = ({ tags: _, majorIncident: __, ...record }: TicketRecord): TicketRecord => ({
-  ...record,
-  clocks: record.clocks.filter((clock) => clock.kind === 'sla'),
-});
+const forCustomer = ({ tags: _, majorIncident: __, ...record }: TicketRecord): TicketRecord =>
+  recordForCustomer(record);
 
 /** Tickets as this reader may see them now: a customer sees what it was promised, not what the vendor agreed inside. */
 export const cardsOf = async (

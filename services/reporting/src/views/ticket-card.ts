@@ -24,6 +24,7 @@ export type TicketCard = {
   module: string;
   /** `module` holds only a default. */
   isModuleUnknown?: boolean;
+  isSiteUnknown?: boolean;
   assignee?: string;
   group?: string;
   tags?: string[];
@@ -76,6 +77,7 @@ export const ticketCard = (
     customer: record.customer,
     site: record.site,
     module: record.module,
+    ...(record.sources?.site === 'unknown' && { isSiteUnknown: true }),
     ...(record.sources?.module === 'unknown' && { isModuleUnknown: true }),
     ...(record.assignee === undefined ? {} : { assignee: record.assignee }),
     ...(record.group === undefined ? {} : { group: record.group }),

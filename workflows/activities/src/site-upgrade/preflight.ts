@@ -16,6 +16,8 @@ import { type Observation, recordObservations } from './observations.ts';
 import { olderStepsAreExact } from './older-steps.ts';
 import { outdatedAgent, testBeforeDowntime } from './site-test.ts';
 import { SiteTaken } from './stall.ts';
+import { unknownPlace } from '@perennial/domain/ticket/context/rules';
+import { everyItem } from '@perennial/store/every-item';
 
 const space = (freeBytes: number | undefined, wanted: number | undefined): Observation[] => {
   if (wanted === undefined) return [];
@@ -32,9 +34,22 @@ const tickets = async (
   { tenant, site, upgrade }: { tenant: string; site: string; upgrade: string },
 ): Promise<Observation> => {
   const scope = { tenant, actor: systemActor, requestId: upgrade };
-  const of = { site, level: ['P1', 'P2'], state: unresolvedStates, openOnly: true, limit: 5 } as const;
-  const { items } = await store.tickets.list(scope, { ...of, level: [...of.level] });
-  const open = items.map(({ no, level }) => `${no} (${level})`);
+  const urgentAt = (place: string) =>
+    everyItem((page) =>
+      store.tickets.list(scope, {
+        ...page,
+        site: place,
+        level: ['P1', 'P2'],
+        state: unresolvedStates,
+        openOnly: true,
+      }),
+    );
+  // A ticket whose site is unknown blocks its default site.
+  const items = [
+    ...(await urgentAt(site)),
+    ...(await urgentAt(unknownPlace)).filter((one) => one.site === site),
+  ];
+  const open = items.slice(0, 5).map(({ no, level }) => `${no} (${level})`);
   return {
     id: 'site.tickets',
     tookMs: 0,

@@ -22,7 +22,10 @@ export const told = (
     at,
     notedAt: at,
     data,
-    actor: { id: 'li-wei', kind: 'person', role: 'agent' },
+    actor:
+      kind === 'accepted'
+        ? { id: 'wang-fang', kind: 'customer', role: 'customer' }
+        : { id: 'li-wei', kind: 'person', role: 'agent' },
     visibility: 'public',
     changes: [],
   })),

@@ -62,6 +62,18 @@ export const sourceOf = ({ sources, needsTriage, context }: Sourced, field: Sour
   return sources?.[field] ?? (needsTriage ? 'inferred' : 'stated');
 };
 
+export const placeFields = ['site', 'module'] as const;
+export type PlaceField = (typeof placeFields)[number];
+
+/** An unknown site or module in figures and filters. No id contains a question mark. */
+export const unknownPlace = '?';
+
+/** The site or module under which a ticket is counted: never the default that stands in for an unknown one. */
+export const reportedPlace = <F extends PlaceField>(
+  ticket: Record<NoInfer<F>, string> & { sources?: FieldSources },
+  field: F,
+): string => (ticket.sources?.[field] === 'unknown' ? unknownPlace : ticket[field]);
+
 /** A requester may set what nobody has stated, and change their own answer until staff correct it. */
 export const isOpenToRequester = (
   ticket: Sourced & { answered?: SourcedField[] },

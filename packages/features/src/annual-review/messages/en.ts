@@ -123,6 +123,7 @@ export const texts = {
   'responseRate': 'Response rate',
   'meanScore': 'Mean score (1 to 5)',
   'noSurveys': 'No survey was held.',
+  'allRatings': 'Scores of 4 or 5, on tickets and in surveys: {value}',
   'ticketRatings': 'Tickets rated 4 or 5: {value}',
 
   'rootCauses': 'Root causes and the effect of actions',

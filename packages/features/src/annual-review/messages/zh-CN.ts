@@ -119,6 +119,7 @@ export const texts = {
   'responseRate': '回收率',
   'meanScore': '平均分（1–5）',
   'noSurveys': '本年度未开展满意度调查。',
+  'allRatings': '工单评分和满意度调查中，4 分和 5 分的比例：{value}',
   'ticketRatings': '工单评价为 4 分或 5 分的比例：{value}',
 
   'rootCauses': '根本原因与措施效果',

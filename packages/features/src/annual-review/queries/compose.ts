@@ -138,6 +138,7 @@ export const composeReport = async (
     isFinal: until === period.to,
     demo: delivery.demoUntil !== undefined,
     availabilityTarget: contract.availability?.target,
+    countsSurveys: true,
     satisfaction: await satisfactionSummary(store, scope, contract.id, period, now),
     problems: problems.slice(-reviewLimits.problems).map(({ incidents, actions, ...problem }) => ({
       ...problem,

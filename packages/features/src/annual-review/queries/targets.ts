@@ -4,18 +4,19 @@ import type { StoreContext } from '@perennial/store/core/context';
 import { ticketBatches } from '@perennial/store/quarterly-report/facts';
 import type { YearTickets } from './port.ts';
 import type { ReviewedYear } from './year.ts';
+import { reportedPlace } from '@perennial/domain/ticket/context/rules';
 
 export const yearTargets = async (context: StoreContext, of: ReviewedYear): Promise<YearTickets> => {
   const { tickets, targets }: YearTickets = { tickets: [], targets: [] };
   const span = bookingSpan(of.contract, of.period);
   for await (const batch of ticketBatches(context, of)) {
-    for (const { no, title, level, site, module, openedAt, milestones } of batch)
+    for (const { no, title, level, openedAt, milestones, ...place } of batch)
       tickets.push({
         no,
         title,
         level,
-        site,
-        module,
+        site: reportedPlace(place, 'site'),
+        module: reportedPlace(place, 'module'),
         openedAt,
         endedAt: milestones.cancelledAt ?? milestones.closedAt,
       });

@@ -101,10 +101,12 @@ export const annualDocument = ({ report, hash, review }: LoadedReport, lang: Loc
       },
       { value: attainment.text, label: [a('attainment'), attainment.note].filter(Boolean).join(' · ') },
       { value: availability.text, label: [a('availability'), availability.note].filter(Boolean).join(' · ') },
-      {
-        value: report.satisfaction.mean?.toFixed(2) ?? t('noData'),
-        label: `${a('satisfaction')} (1–5) · ${a('answers', { answered: report.satisfaction.answered, invited: report.satisfaction.invited })}`,
-      },
+      report.countsSurveys
+        ? { value: figureCell(report.whole.figures, 'satisfaction', fmt).text, label: a('satisfaction') }
+        : {
+            value: report.satisfaction.mean?.toFixed(2) ?? t('noData'),
+            label: `${a('satisfaction')} (1–5) · ${a('answers', { answered: report.satisfaction.answered, invited: report.satisfaction.invited })}`,
+          },
     ],
     summary: annualSummary(report, review, fmt),
     chart: attainmentChart(

@@ -84,7 +84,7 @@ export const quartersSection: SectionOf = (report, fmt) => {
   };
 };
 
-export const satisfactionSection: SectionOf = ({ satisfaction, whole, unmeasured }, fmt) => {
+export const satisfactionSection: SectionOf = ({ satisfaction, countsSurveys, whole, unmeasured }, fmt) => {
   const { a } = fmt;
   const cells = ({ invited, answered, responsePct, mean }: Omit<typeof satisfaction, 'surveys'>): Cell[] => [
     `${fmt.share(responsePct)} (${answered}/${invited})`,
@@ -95,7 +95,9 @@ export const satisfactionSection: SectionOf = ({ satisfaction, whole, unmeasured
     ? [
         {
           kind: 'text',
-          text: a('ticketRatings', { value: figureCell(whole.figures, 'satisfaction', fmt).text }),
+          text: a(countsSurveys ? 'allRatings' : 'ticketRatings', {
+            value: figureCell(whole.figures, 'satisfaction', fmt).text,
+          }),
         },
       ]
     : [];

@@ -10,6 +10,7 @@ import { everyItem } from '@perennial/store/every-item';
 import { siteHealth } from '../../monitor/queries/figures.ts';
 import type { Store } from '../../store.ts';
 import type { Assessment } from '../rules.ts';
+import { reportedPlace } from '@perennial/domain/ticket/context/rules';
 
 type Site = { id: string; customer: string };
 
@@ -21,7 +22,9 @@ const ticketsAt = async (store: Store, scope: Scope, { id, customer }: Site, per
       .filter((one) => one.customer === customer)
       .map((contract) => store.reports.stories(scope, { contract, period, now: period.to + 1 })),
   );
-  const stories = all.flat().filter(({ site, openedAt }) => site === id && openedAt >= period.from);
+  const stories = all
+    .flat()
+    .filter((one) => reportedPlace(one, 'site') === id && one.openedAt >= period.from);
   const facts: TicketFact[] = [];
   for (const story of stories) {
     const events = await everyItem((page) => store.tickets.timeline(scope, story.no, page));

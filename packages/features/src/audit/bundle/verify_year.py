@@ -150,6 +150,11 @@ def is_withdrawn(events):
                and (event["actor"]["kind"], event["actor"]["id"]) == ("system", "perennial/import") for event in events)
 
 
+def is_refiled(events):
+    """Whether a ticket was filed incorrectly, and replaced by another."""
+    return any(change["path"] == "/refiledAs" for event in events for change in event["changes"])
+
+
 class Replay:
     """Completes a year's records from its logged events, and names each difference."""
 
@@ -195,6 +200,9 @@ class Replay:
             if no not in listed and is_withdrawn(events):
                 if has_breach:
                     self.doubts.append("%s has a logged breach, which is not counted because its import was withdrawn" % no)
+            elif no not in listed and is_refiled(events):
+                if has_breach:
+                    self.doubts.append("%s has a logged breach, which is not counted because the ticket was refiled" % no)
             elif ticket.contract not in (None, self.account["contract"]):
                 if by_ticket[no]:
                     self.report("attainment: the log has %s under contract %s" % (no, ticket.contract))

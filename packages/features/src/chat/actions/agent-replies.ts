@@ -8,7 +8,7 @@ import type { Store } from '../../store.ts';
 export type AgentReply = { id: string; at: number; text: string; name?: string | undefined };
 
 const textOf = (no: string, event: TicketEvent, t: ChatTranslate): string | undefined => {
-  const { kind, data, reason = '' } = event;
+  const { kind, data } = event;
   const names = attachmentsOf(event)
     .map(({ name }) => name)
     .join(', ');
@@ -21,11 +21,11 @@ const textOf = (no: string, event: TicketEvent, t: ChatTranslate): string | unde
     case 'workaround-applied':
       return t('workaround', { text: String(data.what) });
     case 'held':
-      return data.on === 'customer' ? t('waitsForYou', { no, text: reason }) : undefined;
+      return data.on === 'customer' ? t('waitsForYou', { no }) : undefined;
     case 'resolved':
       return t('resolved', { no, text: withFiles(data.summary) });
     case 'cancelled':
-      return t('cancelled', { no, text: reason });
+      return t('cancelled', { no });
     default:
       return undefined;
   }

@@ -7,7 +7,6 @@ import { successorOf } from '@perennial/store/contract/successor';
 import { everyItem } from '@perennial/store/every-item';
 import { availabilityAt, sitesOf } from '../../monitor/queries/availability.ts';
 import type { Store } from '../../store.ts';
-import { figuresOf } from '../../survey/rules/summary.ts';
 import {
   availabilitySignal,
   type Grade,
@@ -20,6 +19,9 @@ import {
   slaSignal,
   windowDays,
 } from '../rules.ts';
+import { meanOf } from '../../survey/rules/summary.ts';
+import { isSatisfied } from '@perennial/domain/ticket/satisfaction';
+import { percentOf } from '@perennial/domain/metrics/percent';
 
 export type Health = { id: string; name: string; grade: Grade; signals: Signals };
 
@@ -43,15 +45,13 @@ const daysToRenewal = (contracts: Contract[], now: number): number | undefined =
 export const measureHealth = async (store: Store, scope: Scope, now: number): Promise<Health[]> => {
   const since = (name: keyof typeof windowDays): number => now - windowDays[name] * dayMs;
   const production = (await sitesOf(store, scope)).filter(({ staging }) => !staging);
-  const [customers, measured, targetsOf, yearsOf, surveysOf, contractsOf, gaps] = await Promise.all([
+  const [customers, measured, targetsOf, yearsOf, ratingsOf, contractsOf, gaps] = await Promise.all([
     everyItem((page) => store.registers.list(scope, 'customers', page)),
     availabilityAt(store, scope, production, { from: since('availability'), to: now }, { now }),
     // A target that was met early counts at once, although it is due later.
     store.reports.dueCounts(scope, { bounds: [since('sla'), Number.MAX_SAFE_INTEGER], now }).then(byCustomer),
     store.yearReads.portfolio(scope, { state: 'open' }).then(byCustomer),
-    store.surveys
-      .list(scope)
-      .then(({ items }) => byCustomer(items.filter(({ openedAt }) => openedAt >= since('satisfaction')))),
+    store.reports.ratings(scope, { from: since('satisfaction'), to: now + 1 }).then(byCustomer),
     store.contracts.list(scope).then(byCustomer),
     store.openings.gaps(scope, { from: since('sla'), to: now }),
   ]);
@@ -66,7 +66,7 @@ export const measureHealth = async (store: Store, scope: Scope, now: number): Pr
     const gap = gaps.get(id);
     const targets = targetsOf(id);
     const overdue = yearsOf(id).map(({ summary }) => summary.overdue);
-    const { mean, answered } = figuresOf(surveysOf(id), now);
+    const scores = ratingsOf(id).map(({ value }) => value);
     const signals = {
       sla: slaSignal(
         sum(targets.map(({ isMet, count }) => (isMet ? count : 0))),
@@ -75,7 +75,10 @@ export const measureHealth = async (store: Store, scope: Scope, now: number): Pr
       ),
       availability: availabilitySignal(productionOf(id).map((site) => availability.get(site.id) ?? {})),
       obligations: obligationSignal(overdue.length === 0 ? undefined : sum(overdue)),
-      satisfaction: satisfactionSignal(mean ?? undefined, answered),
+      satisfaction: {
+        ...satisfactionSignal(meanOf(scores) ?? undefined, scores.length),
+        satisfiedPct: percentOf(scores.filter(isSatisfied).length, scores.length) ?? undefined,
+      },
       renewal: renewalSignal(daysToRenewal(contractsOf(id), now)),
     };
     return { id, name, grade: gradeOf(signals), signals };

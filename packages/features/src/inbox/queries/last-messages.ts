@@ -5,6 +5,7 @@ import { wordsIn, writerOf } from '@perennial/domain/ticket/turn/rules';
 import type { Work } from '@perennial/feature-kit/record/entry';
 import type { Collections } from '@perennial/store/core/collections';
 import { ticketKey } from '@perennial/store/ticket/row';
+import { wordsForCustomer } from '@perennial/domain/ticket/text-readers';
 
 type LastMessage = {
   from: 'customer' | 'staff';
@@ -21,7 +22,7 @@ const messageOf = (event: TicketEvent): LastMessage => {
   // Staff who record a call are not its author.
   const caller = typeof data.from === 'string' ? data.from : undefined;
   const text =
-    wordsIn(event) ||
+    wordsIn(wordsForCustomer(event)) ||
     attachmentsOf(event)
       .map(({ name }) => name)
       .join(', ');

@@ -10,6 +10,7 @@ import { problemMessages } from '../messages.ts';
 import { doubtOf, type Exposure, recurrencesOf } from '../rules/detect.ts';
 import { settled, withIncidents } from '../rules/steps.ts';
 import { type EffectCheck, type Incident, type Problem, problemLimits } from '../rules.ts';
+import { unknownPlace } from '@perennial/domain/ticket/context/rules';
 
 export type ProblemDeps = Pick<UseCaseDeps, 'store' | 'now'> & { consoleUrl: string };
 
@@ -22,6 +23,10 @@ const exposureOf = async (
 ): Promise<Exposure> => {
   const exposure = { underContract: true, active: true };
   for (const [id, customer] of new Map(linked.map(({ site, customer }) => [site, customer]))) {
+    if (id === unknownPlace) {
+      exposure.active = false;
+      continue;
+    }
     for (const at of [span.from, span.to - 1])
       if (!(await store.contracts.inForce(scope, customer, at, id))) exposure.underContract = false;
     if (await store.problemReads.hasTickets(scope.tenant, id, span)) continue;

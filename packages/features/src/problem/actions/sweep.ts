@@ -6,8 +6,10 @@ import { proposalsOf } from '../rules/detect.ts';
 import { newProblem, settled, withIncidents } from '../rules/steps.ts';
 import { problemLimits, recurring } from '../rules.ts';
 import { checkEffect, type ProblemDeps } from './check.ts';
+import { followCorrections } from './follow-corrections.ts';
 
 const propose = async ({ store, now }: ProblemDeps, scope: Scope): Promise<void> => {
+  await followCorrections(store, scope);
   const from = now() - recurring.days * dayMs;
   const recent = await store.problemReads.incidentsIn(scope.tenant, { from, to: now() + 1 });
   if (recent.length === 0) return;

@@ -10,6 +10,7 @@ import { problemMessages } from '../messages.ts';
 import { problemBodies as bodies } from '../model.ts';
 import { requireNoOtherCustomer, requireStaff } from './guards.ts';
 import { addStepRoute } from './step-route.ts';
+import { unknownPlace } from '@perennial/domain/ticket/context/rules';
 
 export const addFollowUpRoutes: Routes = (app, { store, now }) => {
   addStepRoute(app, store, {
@@ -31,7 +32,7 @@ export const addFollowUpRoutes: Routes = (app, { store, now }) => {
           language,
           visibility,
           roles: [],
-          modules: [...new Set(incidents.map(({ module }) => module))],
+          modules: [...new Set(incidents.map(({ module }) => module))].filter((id) => id !== unknownPlace),
           title: t('knownErrorTitle', { title }).slice(0, 200).toWellFormed(),
           body: `## ${t('symptoms')}\n\n${symptoms}\n\n## ${t('workaround')}\n\n${workaround}`,
         },

@@ -12,7 +12,8 @@ export const findIncidents = (store: Store, scope: Scope, numbers: readonly stri
   Promise.all(
     numbers.map(async (no, i) => {
       const { record } = (await store.tickets.get(scope, no)) ?? {};
-      if (!record) throw invalidField(`/tickets/${i}`, 'unknown', msg('ticket.notFound', { no }));
+      if (!record || record.refiledAs)
+        throw invalidField(`/tickets/${i}`, 'unknown', msg('ticket.notFound', { no }));
       if (record.type !== 'incident' && record.type !== 'alert')
         throw invalidField(`/tickets/${i}`, 'type', msg('problemRecord.notAnIncident', { no }));
       return incidentOf(record);

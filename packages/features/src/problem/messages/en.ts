@@ -87,7 +87,7 @@ export const texts = {
   'reason.noContract':
     'No contract was in force for the whole period, so incidents may not have been reported.',
   'reason.noActivity': 'A site opened no ticket and was not monitored, so nothing shows that it was in use.',
-  'reason.unclassified': 'An incident of the same site and module has no class, so it may be the same fault.',
+  'reason.unclassified': 'An incident’s class, site or module is not known, so it may be the same fault.',
   'event.lastChange': 'Last change',
   'event.opened': 'Reported',
   'event.responded': 'First response',

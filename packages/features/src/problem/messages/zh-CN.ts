@@ -87,7 +87,7 @@ export const texts = {
   'result.inconclusive': '无法判定',
   'reason.noContract': '观察期内合同并非始终有效，故障可能未被上报。',
   'reason.noActivity': '有站点在观察期内既无工单也无监控数据，无法证明系统在使用。',
-  'reason.unclassified': '同一站点、同一模块有尚未分类的故障，可能是同一问题。',
+  'reason.unclassified': '有故障的类别、站点或模块尚未确认，可能是同一故障。',
   'event.lastChange': '最近一次变更',
   'event.opened': '故障上报',
   'event.responded': '首次响应',

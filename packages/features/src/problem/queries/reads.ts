@@ -4,6 +4,7 @@ import type { StoreContext } from '@perennial/store/core/context';
 import { ticketKey } from '@perennial/store/ticket/row';
 import { type IncidentSource, incidentOf } from '../rules/steps.ts';
 import type { Incident, Problem } from '../rules.ts';
+import { notRefiled } from '@perennial/store/ticket/refiled';
 
 const fields = [
   'no',
@@ -11,6 +12,7 @@ const fields = [
   'contract',
   'site',
   'module',
+  'sources',
   'class',
   'fingerprint',
   'majorIncident',
@@ -39,6 +41,14 @@ export const problemReads = ({ rows }: StoreContext) => {
         'record.type': { $in: ['incident', 'alert'] },
         'record.run': { $exists: false },
         'record.imported': { $exists: false },
+        // It was no fault if an answer resolved it and triage found none.
+        '$nor': [
+          {
+            'record.type': 'incident',
+            'record.milestones.answeredAt': { $exists: true },
+            'record.class': { $exists: false },
+          },
+        ],
       }),
 
     /** As their tickets are now: triage may have changed a module or class since they were linked. */
@@ -47,11 +57,24 @@ export const problemReads = ({ rows }: StoreContext) => {
 
     /** Whether the site opened any ticket in the period. */
     async hasTickets(tenant: string, site: string, { from, to }: Span): Promise<boolean> {
-      const filter = { tenant, site, 'openedAt': { $gte: from, $lt: to }, 'record.run': { $exists: false } };
+      const filter = {
+        tenant,
+        site,
+        ...notRefiled,
+        'record.sources.site': { $ne: 'unknown' },
+        'openedAt': { $gte: from, $lt: to },
+        'record.run': { $exists: false },
+      };
       const only = { projection: { _id: 1 } };
       return (
         ((await rows.tickets.findOne(filter, only)) ?? (await rows.archive.findOne(filter, only))) !== null
       );
+    },
+
+    /** The problems whose copies of tickets may be outdated: the open ones, and those with a refiled ticket. */
+    async correctable(tenant: string, refiled: ReadonlySet<string>): Promise<Problem[]> {
+      const filter = { tenant, $or: [{ isOpen: true }, { 'problem.incidents.no': { $in: [...refiled] } }] };
+      return (await rows.problems.find(filter).toArray()).map((row) => row.problem as Problem);
     },
 
     /** The open problems, and those with an incident that was opened since then. */

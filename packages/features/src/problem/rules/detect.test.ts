@@ -58,3 +58,11 @@ test('without evidence the check is inconclusive', () => {
   expect(doubtOf(observed, linked, [], { ...seen, active: false })).toBe('noActivity');
   expect(doubtOf(observed, linked, [], { ...seen, underContract: false })).toBe('noContract');
 });
+
+test.each(['site', 'module'])('an unknown %s is no common fault, and may hide a recurrence', (field) => {
+  const unknown = ['a', 'b', 'c'].map((no) => incident(no, { [field]: '?' }));
+  expect(proposed(unknown)).toEqual([]);
+  expect(doubtOf(problem([]), [incident('d')], unknown, { underContract: true, active: true })).toBe(
+    'unclassified',
+  );
+});

@@ -7,6 +7,7 @@ import {
   problemLimits,
   recurring,
 } from '../rules.ts';
+import { unknownPlace } from '@perennial/domain/ticket/context/rules';
 
 export type Proposal = Pick<Problem, 'origin' | 'key'> & {
   incidents: Incident[];
@@ -69,6 +70,8 @@ export const recurrencesOf = (
 /** What shows that a recurrence would have been noticed at every site concerned. */
 export type Exposure = { underContract: boolean; active: boolean };
 
+const mayEqual = (a: string, b: string): boolean => a === b || a === unknownPlace || b === unknownPlace;
+
 /** Why the absence of recurrences proves nothing, if it does not. */
 export const doubtOf = (
   { excluded }: Problem,
@@ -80,7 +83,11 @@ export const doubtOf = (
   const mayBeTheSame = (one: Incident): boolean =>
     !excluded.includes(one.no) &&
     linked.some(
-      (own) => own.site === one.site && own.module === one.module && !(faultKey(own) && faultKey(one)),
+      (own) =>
+        own.customer === one.customer &&
+        mayEqual(own.site, one.site) &&
+        mayEqual(own.module, one.module) &&
+        !(faultKey(own) && faultKey(one)),
     );
   if (since.some(mayBeTheSame)) return 'unclassified';
   return active ? undefined : 'noActivity';

@@ -12,16 +12,20 @@ import {
   problemSteps,
   type TimelineEntry,
 } from '../rules.ts';
+import { reportedPlace } from '@perennial/domain/ticket/context/rules';
 
-export type IncidentSource = Omit<Incident, 'contract'> & { contract: { id: string } };
+export type IncidentSource = Omit<Incident, 'contract'> & { contract: { id: string } } & Pick<
+    TicketRecord,
+    'sources'
+  >;
 
 export const incidentOf = (ticket: IncidentSource): Incident => {
-  const { no, customer, contract, site, module, fingerprint, majorIncident, level, title, openedAt } = ticket;
+  const { no, customer, contract, fingerprint, majorIncident, level, title, openedAt } = ticket;
   return {
     no,
     customer,
-    site,
-    module,
+    site: reportedPlace(ticket, 'site'),
+    module: reportedPlace(ticket, 'module'),
     fingerprint,
     majorIncident,
     level,

@@ -2,6 +2,7 @@
 
 import type { Survey } from '../model.ts';
 import { type Question, questions, type SurveyKind } from '../rules.ts';
+import { isSatisfied } from '@perennial/domain/ticket/satisfaction';
 
 export type SurveyFigures = {
   invited: number;
@@ -9,7 +10,7 @@ export type SurveyFigures = {
   responsePct: number | null;
   /** The mean overall score, 1 to 5. */
   mean: number | null;
-  /** Overall scores of 4 and 5 ÷ all answers, as the satisfaction metric of tickets. */
+  /** Overall scores of 4 and 5 ÷ all answers. */
   satisfiedPct: number | null;
   lowScores: number;
   means: Record<Question, number | null>;
@@ -27,7 +28,7 @@ const percent = (part: number, all: number): number | null =>
 
 const rounded = (value: number): number => Math.round(value * 100) / 100;
 
-const meanOf = (values: number[]): number | null =>
+export const meanOf = (values: number[]): number | null =>
   values.length === 0 ? null : rounded(values.reduce((sum, one) => sum + one, 0) / values.length);
 
 /** Counts the answers given up to `asOf`. */
@@ -45,7 +46,7 @@ export const figuresOf = (surveys: readonly Survey[], asOf: number): SurveyFigur
     responsePct: percent(answers.length, invited),
     mean: means.overall,
     means,
-    satisfiedPct: percent(answers.filter(({ overall }) => overall >= 4).length, answers.length),
+    satisfiedPct: percent(answers.filter(({ overall }) => isSatisfied(overall)).length, answers.length),
     lowScores: answers.filter(({ overall, lowScore }) => overall <= lowScore).length,
   };
 };

@@ -8,7 +8,7 @@ import { everyItem } from '@perennial/store/every-item';
 import type { Store } from '../../store.ts';
 
 /** `unknownModule` is the name in the file, if `module` only replaces it. */
-export type Place = { site: Site; module: Module; unknownModule?: string };
+export type Place = { site: Site; module: Module; unknownModule?: string; isModuleAssumed?: boolean };
 export type Warn = (path: string, message: Message) => void;
 
 export const nameKey = (name: string): string => name.normalize('NFKC').toLowerCase().replaceAll(/\s/g, '');
@@ -130,7 +130,7 @@ export const loadDirectory = async (
     if (name !== undefined) warn('/module', msg('ticketImport.moduleReplaced', { name, module: module.id }));
     else if (!defaultModule && candidates.length > 1)
       warn('/module', msg('ticketImport.moduleAssumed', { module: module.id }));
-    return { module, unknownModule: name };
+    return { module, unknownModule: name, isModuleAssumed: !defaultModule && candidates.length > 1 };
   };
 
   return {

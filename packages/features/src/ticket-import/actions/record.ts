@@ -1,5 +1,6 @@
 /** The record of an imported ticket. */
 
+import type { FieldSources } from '@perennial/domain/ticket/context/rules';
 import { offeredLevel } from '@perennial/domain/contract/rules';
 import { nextInstant } from '@perennial/domain/sla/clock/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
@@ -35,13 +36,15 @@ const textsOf = ({ title, description }: ExchangeTicket): Pick<TicketRecord, 'ti
 };
 
 export const recordOf = (
-  { ticket, place: { site, module }, times, assignee, service }: Checked,
+  { ticket, place: { site, module, isModuleAssumed }, times, assignee, service }: Checked,
   { tenant, number, now }: { tenant: string; number: number; now: number },
 ): TicketRecord => {
   const { source, id, aliases, type, channel, tags, rating, requester, impact = 'user' } = ticket;
   const urgency = ticket.urgency ?? urgencyOf[ticket.level ?? 'P3'];
   const given = ticket.level ?? service?.terms.matrix[impact][urgency] ?? levelOf[urgency];
   const level = service ? offeredLevel(service.terms, given) : given;
+  const sources: FieldSources = isModuleAssumed ? { module: 'unknown' } : {};
+  for (const field of ticket.unknown ?? []) sources[field] = 'unknown';
   const shared = {
     tenant,
     no: ticketNo(number),
@@ -49,6 +52,7 @@ export const recordOf = (
     customer: site.customer,
     site: site.id,
     module: module.id,
+    ...(Object.keys(sources).length > 0 && { sources }),
     type,
     level,
     channel,

@@ -168,7 +168,6 @@ export const refileTicket = async (refiling: Refiling): Promise<TicketRecord> =>
   const opened = begun ?? (await openTicket(deps, scope, await requestOf(refiling), now(), key)).record;
   const ticket = await copySteps(refiling, opened, events);
   if (ticket.customer !== old.customer) await unlinkSender(refiling, `${old.no} → ${ticket.no}`);
-  // The old customer reads this, so it names neither the new ticket nor its customer.
   const { locale = 'zh-CN' } = (await store.registers.get(scope, 'customers', old.customer)) ?? {};
   await giveCommand(deps, old, {
     name: 'cancel',

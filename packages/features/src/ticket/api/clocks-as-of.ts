@@ -12,6 +12,7 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { type Message, msg } from '@perennial/messages/message';
 import { z } from 'zod';
 import type { IntakeDeps } from '../../api-deps.ts';
+import { clocksForCustomer } from '@perennial/domain/ticket/text-readers';
 
 /** An ISO-8601 instant with its offset, as epoch ms. */
 export const asOfQuery = z.iso
@@ -67,7 +68,7 @@ export const clocksAt = async (
   const clocks = asOf === undefined ? before : clocksAsOf(record, events, at, calendars);
   return {
     at,
-    clocks: clocks.filter((clock) => scope.customer === undefined || clock.kind === 'sla'),
+    clocks: scope.customer === undefined ? clocks : clocksForCustomer(clocks),
     calendars,
   };
 };

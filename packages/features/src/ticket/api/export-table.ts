@@ -15,6 +15,8 @@ import type { Routes } from '../../api-deps.ts';
 import type { Store } from '../../store.ts';
 import { ticketFilters } from './list.ts';
 import { namesOf } from './views/names.ts';
+import { sourceOf } from '@perennial/domain/ticket/context/rules';
+import { contextMessages } from '@perennial/messages/ticket-context';
 
 const maxRows = 5_000;
 
@@ -64,7 +66,10 @@ const tableOf = async (
       state: label(locale, 'ticketState', ticket.state),
       level: ticket.level,
       customer: customerNames.get(ticket.customer) ?? ticket.customer,
-      site: ticket.context.siteName,
+      site:
+        sourceOf(ticket, 'site') === 'unknown'
+          ? contextMessages(locale)('unknown.site')
+          : ticket.context.siteName,
       assignee: people.get(ticket.assignee ?? '') ?? ticket.assignee,
       tags: ticket.tags?.join(', '),
       openedAt: iso(ticket.imported?.openedAt ?? ticket.openedAt),

@@ -10,6 +10,7 @@ import type { Routes } from '../../api-deps.ts';
 import { ticketSchema } from './responses.ts';
 import { readerOf } from './views/reader.ts';
 import { ticketView } from './views/ticket.ts';
+import { placeFilter } from '@perennial/domain/ticket/context/schema';
 
 /** One value, or several with commas between. */
 const anyOf = <const T extends readonly [string, ...string[]]>(values: T) =>
@@ -22,8 +23,8 @@ export const ticketFilters = z.strictObject({
   state: anyOf(ticketStates).optional(),
   level: anyOf(levels).optional(),
   customer: registerId.optional(),
-  site: registerId.optional(),
-  module: registerId.optional(),
+  site: placeFilter.optional(),
+  module: placeFilter.optional(),
   assignee: assigneeFilter.optional(),
   tag: tag.optional(),
   requestType: requestTypeNumber.optional(),

@@ -313,6 +313,10 @@ export const ticketSchema = model('Ticket', {
   unreadSince: instant.optional(),
   escalation: z.object({ step: z.number(), to: z.string().optional() }).optional(),
   rating: z.number().optional(),
+  acceptedByStaff: z
+    .boolean()
+    .optional()
+    .describe('Staff entered the acceptance, so `rating` counts in no figure'),
   work: z
     .array(
       z.object({

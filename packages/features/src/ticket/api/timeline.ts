@@ -18,7 +18,7 @@ export const timelineRoute: Routes = (app, { store }) => {
     path: '/v1/tickets/:no/timeline',
     permission: 'ticket.read',
     summary: 'Get a ticket’s timeline, oldest first',
-    description: 'Customers see only public events.',
+    description: 'Customers see only public events, without staff’s reasons and notes.',
     tag: 'Tickets',
     query,
     response: page(timelineEventSchema),
@@ -33,7 +33,7 @@ export const timelineRoute: Routes = (app, { store }) => {
         items.map(({ actor }) => actor.id),
       );
       return c.json({
-        items: items.map((e) => eventView(e, scope, timeZone, names.get(e.actor.id))),
+        items: items.map((e) => eventView(e, timeZone, names.get(e.actor.id))),
         ...(nextCursor ? { nextCursor } : {}),
       });
     },

@@ -4,6 +4,7 @@ export const common = {
   'common.title': 'Title',
   'common.state': 'State',
   'common.customer': 'Customer',
+  'common.unknownPlace': 'Not known yet',
   'common.module': 'Module',
   'common.assignee': 'Assignee',
   'common.timeLeft': 'Time left',

@@ -70,5 +70,6 @@ export const contract = {
   'creditEvidence.clause': 'Clause',
   'creditEvidence.fee': 'Fee',
   'creditEvidence.cap': 'Cap',
+  'reviewTrigger.refiled': 'Refiled (all sampled)',
   'reviewTrigger.retyped': 'Type changed (all sampled)',
 } as const;

@@ -29,9 +29,9 @@ export const chat = {
   'latestReply': 'Latest reply: {text}',
   'files': '[Files: {names}]',
   'resolved': 'Ticket {no} is resolved: {text}',
-  'waitsForYou': 'Ticket {no} is waiting for you: {text}',
+  'waitsForYou': 'Ticket {no} is waiting for your reply.',
   'workaround': 'Workaround: {text}',
-  'cancelled': 'Ticket {no} was cancelled: {text}',
+  'cancelled': 'Ticket {no} was cancelled.',
   'replyWithNumber': 'Reply with a number:',
   'howToLeave': 'Send “menu” to return to the assistant.',
 

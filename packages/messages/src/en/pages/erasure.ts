@@ -16,7 +16,7 @@ export const erasure = {
   'counts': '{open} open, {ticked} waiting to be erased, {erased} erased, {kept} kept',
   'requestedBy': 'Requested by',
   'confirmedBy': 'Confirmed by',
-  'remaining': 'Erased when archived or closed',
+  'remaining': 'Open work, finished when it is archived or closed',
   'retained': 'What remains',
   'review': 'Review list',
   'review.about': 'Tick only what is about this person. Unticked items do not change.',

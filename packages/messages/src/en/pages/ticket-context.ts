@@ -38,7 +38,7 @@ export const ticketContext = {
   'correct.intro':
     'The customer sees each correction. A wider impact or a higher urgency can raise the level; to lower it, change the priority. Breaches stay.',
   'refile.intro':
-    'This ticket is cancelled, and a new one opens with its time of report. Its breaches and logged hours stay here, and its present customer can still read it.',
+    'This ticket is cancelled, and a new one opens with its time of report. Only staff can then read this one, and no report counts it. Logged hours are not copied.',
   'refile.site': 'The right customer’s site',
   'refile.reportedAt': 'Only if the time of report was wrong.',
   'refile.messages': 'What the new ticket gets',

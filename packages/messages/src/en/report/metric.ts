@@ -57,7 +57,7 @@ export const metric = {
   'change-lead-time.formula':
     'Closed − opened (for an upgrade: plan approved); mean, median, 90th percentile',
   'satisfaction.name': 'Customer satisfaction',
-  'satisfaction.definition': 'Ratings that customers give when a ticket is closed',
+  'satisfaction.definition': 'Ratings that customers themselves give, on tickets and in surveys',
   'satisfaction.formula': 'Ratings of 4 and 5 ÷ all ratings',
   'service-credits.name': 'Service credits',
   'service-credits.definition':
@@ -75,7 +75,7 @@ export const metric = {
   'source.clocks': 'SLA clocks of tickets',
   'source.changes': 'Change register',
   'source.changesAndApprovals': 'Change register, approvals of upgrade plans',
-  'source.ratings': 'Ratings at closing',
+  'source.ratings': 'Ticket ratings and surveys',
   'source.credits': 'Service credit records',
   'source.entitlements': 'Entitlements of the contract',
   'source.usage': 'Service usage of tickets',

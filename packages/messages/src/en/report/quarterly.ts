@@ -98,6 +98,7 @@ export const quarterly = {
   'noWorth': 'No service with a rate was used in the period.',
   'unitPrice': 'Rate',
   'worthTotal': 'Total at list price',
+  'resolvedByAnswer': 'Resolved by an answer',
   'worthFee': 'Fee for the period',
   'worthShare': 'Share of the fee',
   'noFee': 'The contract states no fee',

@@ -7,6 +7,7 @@ export const common = {
   'common.title': '标题',
   'common.state': '状态',
   'common.customer': '客户',
+  'common.unknownPlace': '待确认',
   'common.module': '模块',
   'common.assignee': '处理人',
   'common.timeLeft': '剩余时限',

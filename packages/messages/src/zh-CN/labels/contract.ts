@@ -73,5 +73,6 @@ export const contract = {
   'creditEvidence.clause': '条款',
   'creditEvidence.fee': '服务费',
   'creditEvidence.cap': '上限',
+  'reviewTrigger.refiled': '重新建单（全部复核）',
   'reviewTrigger.retyped': '更改类型（全部复核）',
 } satisfies Translation<typeof en>;

@@ -26,9 +26,9 @@ export const chat = {
   'latestReply': '最新回复：{text}',
   'files': '[附件：{names}]',
   'resolved': '工单 {no} 已解决：{text}',
-  'waitsForYou': '工单 {no} 正在等待您的回复：{text}',
+  'waitsForYou': '工单 {no} 正在等待您的回复。',
   'workaround': '临时措施：{text}',
-  'cancelled': '工单 {no} 已取消：{text}',
+  'cancelled': '工单 {no} 已取消。',
   'replyWithNumber': '请回复序号：',
   'howToLeave': '发送“菜单”可返回自助服务。',
 

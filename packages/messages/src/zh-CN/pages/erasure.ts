@@ -19,7 +19,7 @@ export const erasure = {
   'counts': '待核对 {open} 项，待删除 {ticked} 项，已删除 {erased} 项，保留 {kept} 项',
   'requestedBy': '申请人',
   'confirmedBy': '确认人',
-  'remaining': '归档或关闭后删除',
+  'remaining': '未结工作（归档或关闭后完成清理）',
   'retained': '仍保留的内容',
   'review': '核对清单',
   'review.about': '请只勾选确属此人的内容，未勾选的内容不会改动。',

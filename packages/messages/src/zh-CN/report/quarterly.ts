@@ -98,6 +98,7 @@ export const quarterly = {
   'noWorth': '本期未使用有合同单价的服务。',
   'unitPrice': '单价',
   'worthTotal': '标价金额合计',
+  'resolvedByAnswer': '答复即解决',
   'worthFee': '本期应分摊年费',
   'worthShare': '占年费比例',
   'noFee': '合同未列明年费',

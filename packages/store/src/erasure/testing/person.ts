@@ -135,6 +135,8 @@ export const seedTicket = async (store: Store, number: number) => {
   await store.tickets.flush(flush);
   return {
     no: record.no,
+    writeAgain: () =>
+      store.tickets.flush({ ...flush, record: { ...flushed, rev: flushed.rev + 1 }, events: [] }),
     archive: () =>
       store.tickets.flush({
         ...flush,
@@ -268,6 +270,11 @@ export const seedPerson = async (store: Store, rows: Collections): Promise<void>
     bytes: Buffer.from('a photo'),
     type: 'image/png',
     name: said,
+  });
+  await rows.agentTasks.insertOne({
+    _id: 'task',
+    tenant,
+    answer: { probed: { collected: { anomalies: [], output: said } } },
   });
   await seedRest(rows);
 };

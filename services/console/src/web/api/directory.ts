@@ -3,8 +3,9 @@
 import type { Locale } from '@perennial/messages/translate';
 import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
-import { useLocale } from '../i18n/hooks.ts';
+import { useLocale, useT } from '../i18n/hooks.ts';
 import { type Answers, queries } from './reporting.ts';
+import { unknownPlace } from '@perennial/domain/ticket/context/rules';
 
 export type Directory = Answers['tickets']['directory'];
 export type Kind = Exclude<keyof Directory, 'names' | 'colleagues'>;
@@ -72,19 +73,20 @@ export const useEntries = (kind: Kind, assignable = false): { id: string; name: 
 export const useNameOf = (): ((kind: Kind, id: string | undefined) => string | undefined) => {
   const directory = useDirectory();
   const locale = useLocale();
+  const unknown = useT()('common.unknownPlace');
   return useMemo(() => {
     const named = (entries: readonly Entry[]) => new Map(entries.map((one) => [one.id, nameIn(one, locale)]));
     const names = {
       customers: named(directory.customers),
-      sites: named(entriesOf(directory, 'sites')),
-      modules: named(directory.modules),
+      sites: named(entriesOf(directory, 'sites')).set(unknownPlace, unknown),
+      modules: named(directory.modules).set(unknownPlace, unknown),
       people: named([...directory.people, ...directory.names]),
       contracts: named(directory.contracts),
       products: named(directory.products),
       groups: named(directory.groups),
     } satisfies Record<Kind, Map<string, string>>;
     return (kind, id) => (id === undefined ? undefined : (names[kind].get(id) ?? id));
-  }, [directory, locale]);
+  }, [directory, locale, unknown]);
 };
 
 /** Replaces the ids of sites in a stored finding with their names. An id that could be an ordinary word is left. */

@@ -2,7 +2,7 @@ import { lacksChangeRecord } from '@perennial/domain/ticket/record/rules';
 import type { Handler } from './handler.ts';
 
 /** Closes the ticket, unless staff still owe its change record. */
-export const accept: Handler<'accept'> = ({ state, emit }, { note, rating }, at) => {
+export const accept: Handler<'accept'> = ({ state, actor, emit }, { note, rating }, at) => {
   const { record } = state;
   if (rating !== undefined) record.rating = rating;
   record.milestones.acceptedAt = at;
@@ -14,5 +14,5 @@ export const accept: Handler<'accept'> = ({ state, emit }, { note, rating }, at)
   }
   record.state = 'closed';
   record.milestones.closedAt = at;
-  emit({ kind: 'closed', at, data: { by: 'customer' } });
+  emit({ kind: 'closed', at, data: { by: actor.kind === 'customer' ? 'customer' : 'staff' } });
 };

@@ -3,15 +3,24 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { lastWritersOf } from '@perennial/store/ticket/last-writers';
 import type { IntakeDeps } from '../../../api-deps.ts';
 import type { TicketReader } from './ticket.ts';
+import { isAcceptedByStaff } from '@perennial/domain/ticket/satisfaction';
 
-/** What it takes to show these tickets' clocks as they stand now. */
+/** What it takes to show these tickets, besides their records. */
 export const readerOf = async (
   { store, now }: Pick<IntakeDeps, 'store' | 'now'>,
-  { tenant }: Scope,
+  scope: Scope,
   records: TicketRecord[],
 ): Promise<TicketReader> => {
   const hours = records.flatMap((record) => record.clocks.map((clock) => clock.hours));
+  const { tenant, customer } = scope;
+  const accepted = records
+    .filter(({ milestones }) => milestones.acceptedAt !== undefined)
+    .map(({ no }) => no);
+  const acceptances =
+    accepted.length > 0 ? [...(await store.tickets.eventsOf(scope, accepted, ['accepted']))] : [];
   return {
+    refiled: customer === undefined ? new Set() : await store.tickets.refiled(tenant),
+    acceptedByStaff: new Set(acceptances.filter(([, events]) => isAcceptedByStaff(events)).map(([no]) => no)),
     now: now(),
     calendars: await store.calendars.lookup(tenant, hours),
     lastWriterOf: await lastWritersOf(store.tickets, tenant, records),

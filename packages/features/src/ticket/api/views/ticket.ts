@@ -17,6 +17,7 @@ import type { LastWriterOf } from '@perennial/store/ticket/last-writers';
 import type { Urls } from '../../../api-deps.ts';
 import { temporalLinks } from '../../../codec/api/index.ts';
 import { pendingApprovalView } from './pending-approval.ts';
+import { recordForCustomer } from '@perennial/domain/ticket/text-readers';
 
 const instants = <T extends Record<string, number | undefined>>(at: T, iso: (at: number) => string) =>
   Object.fromEntries(
@@ -30,7 +31,12 @@ export type Reader = {
   iso: (at: number) => string;
 };
 
-export type TicketReader = Omit<Reader, 'iso'> & { lastWriterOf: LastWriterOf };
+export type TicketReader = Omit<Reader, 'iso'> & {
+  lastWriterOf: LastWriterOf;
+  /** The numbers of the refiled tickets, if the reader is a customer. */
+  refiled: ReadonlySet<string>;
+  acceptedByStaff: ReadonlySet<string>;
+};
 
 export const clockView = (clock: Clock, { now, calendars, iso }: Reader) => {
   const { state, dueAt, elapsedMs, remainingMs, breachedAt, overrunMs } = clockAt(clock, now, calendars);
@@ -107,13 +113,21 @@ const contextView = ({ context }: TicketRecord, staff: boolean, iso: (at: number
 };
 
 export const ticketView = (
-  record: TicketRecord,
+  stored: TicketRecord,
   scope: Scope,
-  { now, calendars, lastWriterOf, approval }: TicketReader & { approval?: ApprovalRecord },
+  {
+    now,
+    calendars,
+    lastWriterOf,
+    refiled,
+    acceptedByStaff,
+    approval,
+  }: TicketReader & { approval?: ApprovalRecord },
   urls: Urls,
 ) => {
-  const iso = isoIn(record.context.timeZone);
   const staff = scope.customer === undefined;
+  const record = staff ? stored : recordForCustomer(stored);
+  const iso = isoIn(record.context.timeZone);
   const self = `${urls.self}/v1/tickets/${record.no}`;
   // Imported history never had a workflow.
   const temporal =
@@ -164,7 +178,10 @@ export const ticketView = (
     estimate: record.estimate,
     assignee: record.assignee,
     group: record.group,
-    context: contextView(record, staff, iso),
+    context: {
+      ...contextView(record, staff, iso),
+      openTickets: record.context.openTickets.filter((no) => !refiled.has(no)),
+    },
     sources: {
       site: sourceOf(record, 'site'),
       module: sourceOf(record, 'module'),
@@ -197,11 +214,10 @@ export const ticketView = (
     unreadSince: record.unreadSince === undefined ? undefined : iso(record.unreadSince),
     escalation: staff ? record.escalation : undefined,
     rating: record.rating,
+    acceptedByStaff: acceptedByStaff.has(record.no) || undefined,
     work: record.work?.map((w) => ({ ...w, from: iso(w.from), to: iso(w.to) })),
     milestones: instants(record.milestones, iso),
-    clocks: record.clocks
-      .filter((c) => staff || c.kind === 'sla')
-      .map((c) => clockView(c, { now, calendars, iso })),
+    clocks: record.clocks.map((c) => clockView(c, { now, calendars, iso })),
     // Only what this caller may do. Computed, because the stored list may be from an earlier release.
     next: nextCommands(record).filter((name) => mayCommandOn(scope, name, record)),
     openedAt: iso(record.openedAt),
@@ -212,22 +228,9 @@ export const ticketView = (
   };
 };
 
-/** A public event may carry changes of these fields, as when a merge brings tags along. */
-const staffFields: ReadonlySet<string> = new Set([
-  '/tags',
-  '/watchers',
-  '/links',
-  '/majorIncident',
-  '/replyTo',
-  '/context',
-  '/guesses',
-  '/refiledAs',
-]);
-
 /** `name`: of who did it, where it is a person somebody has entered. */
-export const eventView = (event: TicketEvent, scope: Scope, timeZone: string, name: string | undefined) => {
+export const eventView = (event: TicketEvent, timeZone: string, name: string | undefined) => {
   const iso = isoIn(timeZone);
   const actor = { ...event.actor, ...(name === undefined ? {} : { name }) };
-  const changes = event.changes.filter(({ path }) => scope.customer === undefined || !staffFields.has(path));
-  return { ...event, actor, changes, at: iso(event.at), notedAt: iso(event.notedAt) };
+  return { ...event, actor, at: iso(event.at), notedAt: iso(event.notedAt) };
 };

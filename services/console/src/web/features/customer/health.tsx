@@ -47,7 +47,7 @@ export const HealthFigures = ({ signals }: Pick<CustomerHealth, 'signals'>) => {
   const s = useMessages(customerMessages);
   const basisOf = (name: SignalName, { value, count }: Signal): string | undefined =>
     count && value !== undefined && name !== 'obligations' && name !== 'renewal'
-      ? s(`basis.${name}`, { count })
+      ? s(`basis.${name}`, { count, percent: signals.satisfaction.satisfiedPct ?? 0 })
       : undefined;
   return (
     <Figures

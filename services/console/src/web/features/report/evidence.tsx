@@ -20,7 +20,10 @@ type Row = Answer['items'][number];
 /** A column is shown only if some row has the field. */
 type Column = { code: QuarterlyCode; field: keyof Row; cell: (row: Row) => ReactNode };
 
-const typeOf = (id: string): string => (/^T-\d+$/.test(id) ? 'ticket' : 'record');
+const typeOf = (id: string): string => {
+  if (id.startsWith('SV-')) return 'survey';
+  return /^T-\d+$/.test(id) ? 'ticket' : 'record';
+};
 
 const useColumns = (isMoney: boolean): Column[] => {
   const t = useT();
@@ -38,6 +41,11 @@ const useColumns = (isMoney: boolean): Column[] => {
     { code: 'level', field: 'level', cell: ({ level }) => level && <LevelBadge level={level} /> },
     { code: 'module', field: 'module', cell: ({ module }) => nameOf('modules', module) },
     { code: 'faultClass', field: 'class', cell: (row) => row.class && fault(row.class) },
+    {
+      code: 'resolvedByAnswer',
+      field: 'answered',
+      cell: ({ answered }) => answered && t('reportEvidence.yes'),
+    },
     { code: 'slaTarget', field: 'clock', cell: ({ clock }) => clock && clockName(clock) },
     { code: 'clause', field: 'clause', cell: ({ clause }) => clause },
     { code: 'service', field: 'service', cell: ({ service }) => service && t(`service.${service}`) },

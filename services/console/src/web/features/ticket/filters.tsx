@@ -9,6 +9,7 @@ import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { tagsQuery } from './queries.ts';
 import type { TicketFilter } from './search.ts';
+import { unknownPlace } from '@perennial/domain/ticket/context/rules';
 
 type Name = 'customer' | 'module' | 'assignee' | 'tag';
 type Props = { filter: TicketFilter; onChange: (filter: TicketFilter) => void };
@@ -22,12 +23,13 @@ export const TicketFilters = ({ filter, onChange }: Props) => {
   const t = useT();
   const me = useMe();
   const customers = useEntries('customers');
+  const modules = useEntries('modules');
   const people = useEntries('people');
   const { data: tags = [] } = useQuery({ ...tagsQuery, enabled: me.customer === undefined });
   const labelOf = (name: Name): string => (name === 'tag' ? t('ticket.tag') : t(`common.${name}`));
   const choices: Record<Name, { id: string; name: string }[]> = {
     customer: customers.length > 1 ? customers : [],
-    module: useEntries('modules'),
+    module: modules.length > 1 ? [...modules, { id: unknownPlace, name: t('common.unknownPlace') }] : modules,
     assignee: people.length > 0 ? [{ id: nobody, name: t('ticket.unassigned') }, ...people] : [],
     tag: [...new Set([...tags, ...(filter.tag ? [filter.tag] : [])])].map((id) => ({ id, name: id })),
   };

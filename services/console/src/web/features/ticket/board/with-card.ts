@@ -2,14 +2,15 @@
 import { nobody } from '@perennial/domain/ticket/rules';
 import type { TicketFilter } from '../search.ts';
 import type { Column } from './lanes.ts';
+import { unknownPlace } from '@perennial/domain/ticket/context/rules';
 
 type Card = Column['cards'][number];
 
 const isWanted = (card: Card, { level, customer, site, module, assignee, tag }: TicketFilter): boolean =>
   (level?.includes(card.level) ?? true) &&
   (customer ?? card.customer) === card.customer &&
-  (site ?? card.site) === card.site &&
-  (module ?? card.module) === card.module &&
+  (site === undefined || site === (card.isSiteUnknown ? unknownPlace : card.site)) &&
+  (module === undefined || module === (card.isModuleUnknown ? unknownPlace : card.module)) &&
   (tag === undefined || (card.tags ?? []).includes(tag)) &&
   (assignee === undefined || assignee === (card.assignee ?? nobody));
 

@@ -1,0 +1,127 @@
+/** What a customer reads of tickets, and what the figures count. */
+import { afterAll, expect, test } from 'vitest';
+import { measureHealth } from '../../customer/queries/health.ts';
+import { openInbox } from '../../inbound/api/testing/inbox.ts';
+import { sweepProblems } from '../../problem/actions/sweep.ts';
+
+const { world, li, acme, deps } = await openInbox();
+const { store, clock } = world;
+const lead = world.scopeOf('lead');
+afterAll(() => world.close());
+
+const minor = { impact: 'user', urgency: 'low' };
+const give = async (by, no, name, body) => {
+  clock.now += 1_000;
+  const { status, json } = await by.post(`/tickets/${no}/${name}`, body);
+  expect(status, JSON.stringify(json)).toBeLessThan(300);
+  clock.now += 1_000;
+  return json;
+};
+const read = async (by, ...paths) => {
+  const all = await Promise.all(paths.map((path) => by.get(path)));
+  expect(all.map(({ status }) => status)).toEqual(paths.map(() => 200));
+  return JSON.stringify(all.map(({ json }) => json));
+};
+const report = async () => {
+  clock.now += 1_000;
+  const contract = (await store.contracts.list(lead)).find(({ customer }) => customer === 'acme').id;
+  return store.quarterlyReports.current(lead, {
+    contract,
+    period: new Date(clock.now).toISOString().slice(0, 7),
+  });
+};
+const archive = async (no) => {
+  const { record } = await store.tickets.get(lead, no);
+  await store.tickets.flush({
+    workflowId: `ticket/north/${no}`,
+    runId: 'run',
+    record,
+    events: [],
+    archive: true,
+  });
+};
+
+test('a customer reads no reason or note of staff, and still their own', async () => {
+  const no = await li.open({ ...minor, type: 'question', level: 'P2', levelReason: 'pushy' });
+  const iso = (offset = 0) => new Date(clock.now + offset).toISOString();
+  await give(li, no, 'priority', { level: 'P3', reason: 'pushy' });
+  await give(li, no, 'correct', { title: 'Labels', reason: 'pushy' });
+  await give(li, no, 'log-work', { from: iso(-1_000), to: iso(), note: 'pushy' });
+  await give(li, no, 'answer', { text: 'Use template 7' });
+  await give(acme, no, 'reopen', { reason: 'still blank' });
+  await give(li, no, 'hold', { on: 'customer', reason: 'pushy' });
+  await give(li, no, 'resume', { note: 'pushy' });
+  await give(li, no, 'hold', { on: 'customer', reason: 'pushy' });
+  const own = ['', '/timeline', '/clocks', `/clocks?asOf=${iso()}`, '/explain'].map(
+    (path) => `/tickets/${no}${path}`,
+  );
+  for (const path of [...own, '/tickets', '/search?q=pushy']) {
+    expect(await read(li, path), path).toContain('pushy');
+    expect(await read(acme, path), path).not.toContain('pushy');
+  }
+  expect(JSON.stringify(await give(acme, no, 'messages', { text: 'Here' }))).not.toContain('pushy');
+  await give(li, no, 'cancel', { reason: 'pushy' });
+  expect(await read(acme, ...own)).not.toContain('pushy');
+  expect(await read(acme, ...own)).toContain('still blank');
+});
+
+test('the wrong customer finds no trace of a refiled ticket, open or archived', async () => {
+  const no = await li.open({ title: 'Salary is wrong', impact: 'site', urgency: 'critical' });
+  await li.open(minor);
+  await sweepProblems(deps);
+  const problems = async () =>
+    (await store.problems.list(lead)).items.flatMap(({ incidents }) => incidents.map((one) => one.no));
+  expect(await problems()).toContain(no);
+  const site = (await store.registers.list(lead, 'sites', { limit: 9 })).items.find(
+    ({ customer }) => customer === 'bohai',
+  ).id;
+  await give(li, no, 'refile', { site, requester: { name: '赵强' }, messages: [1] });
+  for (const step of [() => sweepProblems(deps), () => archive(no)]) {
+    await step();
+    expect((await acme.get(`/tickets/${no}`)).status).toBe(404);
+    expect(await read(acme, '/tickets', '/search?q=salary')).not.toContain(no);
+    expect(JSON.stringify([await report(), await problems()])).not.toContain(no);
+    expect(await read(li, '/search?q=salary')).toContain(no);
+  }
+});
+
+test('within one customer, only the replacement counts, and it is drawn for review', async () => {
+  const no = await li.open(minor);
+  const next = await give(li, no, 'refile', {
+    site: (await li.get(`/tickets/${no}`)).json.site,
+    reportedAt: new Date(clock.now - 500).toISOString(),
+    messages: [1],
+  });
+  const made = await report();
+  expect(JSON.stringify(made)).not.toContain(no);
+  expect(made.oversight.tickets.at(-1)).toMatchObject({ ticket: next.no, marks: [{ kind: 'refiled' }] });
+});
+
+test('the customer’s page and the report count the same scores, and none that staff entered', async () => {
+  for (const [by, rating] of [
+    [li, 5],
+    [acme, 2],
+  ]) {
+    const no = await li.open({ ...minor, type: 'question' });
+    await give(li, no, 'answer', { text: 'Use template 7' });
+    expect((await give(by, no, 'accept', { rating })).acceptedByStaff).toBe(by === li || undefined);
+  }
+  const { figures, answered } = await report();
+  expect(answered).toBe(2);
+  expect(figures.find(({ metric }) => metric === 'satisfaction').of).toEqual({ part: 0, whole: 1 });
+  const { signals } = (await measureHealth(store, lead, clock.now)).find(({ id }) => id === 'acme');
+  expect(signals.satisfaction).toMatchObject({ value: 2, count: 1, satisfiedPct: 0 });
+});
+
+test('an unknown module has its own row and filter until it is corrected', async () => {
+  const open = () => li.open({ ...minor, unknown: ['module'] });
+  const [first, second] = [await open(), await open()];
+  await archive(second);
+  const unknown = async () => (await report()).faults.byModule.find(({ key }) => key === '?').count;
+  const listed = async (module) =>
+    (await li.get(`/tickets?module=${module}`)).json.items.map(({ no }) => no).filter((no) => no >= first);
+  expect([await unknown(), await listed('%3F'), await listed('inventory')]).toEqual([2, [second, first], []]);
+  expect((await report()).names['module/?'].zh).toBe('模块待确认');
+  await give(li, first, 'correct', { module: 'inventory' });
+  expect([await unknown(), await listed('inventory')]).toEqual([1, [first]]);
+});
