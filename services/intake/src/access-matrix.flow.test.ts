@@ -2,7 +2,7 @@
 
 import { randomBytes } from 'node:crypto';
 import { type Action, type Asker, may } from '@perennial/domain/access/policy';
-import { customerRow } from '@perennial/domain/register/schema';
+import { customerRow, personRow } from '@perennial/domain/register/schema';
 import { isCustomerRole, type Role, roles, systemActor } from '@perennial/domain/scope/rules';
 import { sealOnce } from '@perennial/features/audit/actions/sealer';
 import { aRun, aSpec } from '@perennial/features/revalidation/testing/facts';
@@ -126,6 +126,8 @@ beforeAll(async () => {
     [customerRow.parse({ id: 'north-only', name: 'North only' })],
     undefined,
   );
+  const clerk = personRow.parse({ id: 'north-clerk', name: 'Clerk', customer: 'north-only' });
+  await world.store.registers.put(world.scopeOf('lead'), 'people', [clerk], undefined);
   for (const role of roles)
     for (const side of sides) {
       const { tenant, ...customer } = bound(role, side);
@@ -149,6 +151,7 @@ afterAll(() => world.close());
 const samples = (): Record<string, string> => ({
   '/v1/tickets/:no': acme.no,
   '/v1/customers/:id': 'north-only',
+  '/v1/customers/north-only/people/:person': 'north-clerk',
   [`/v1/tickets/${acme.no}/evidence/:id`]: 'acme-only.1',
   '/v1/check-sets/:no': acme.checkSet,
   '/v1/inbound/:id': acme.inbound.message,

@@ -15,7 +15,7 @@ const additions = `
   major-incidents manual-drills messages migration-uploads migrations monitors overrides payments problems
   regulations remote-sessions request-types roles samples saved-replies saved-views security-incidents
   security-reviews surveys swaps ticket-rules tickets training-sessions updates upgrades visits
-  account-items papers`;
+  account-items papers people`;
 
 /** The same for previews, and for commands that the record's state allows or refuses. None writes back a form. */
 const commands = `

@@ -89,6 +89,11 @@ export const peopleRoutes: Routes = (app, deps) => {
     });
     return listOf(scope, customer);
   };
+  /** Reports 404 before the body is validated. */
+  const requireListed = async (scope: Scope, id: string, person?: string): Promise<void> => {
+    const rows = await registers.customerPeople(scope, id);
+    if (person !== undefined) find(rows, person);
+  };
   const shared = { tag: 'Customers', response: list(personSchema) };
   const write = { ...shared, method: 'post', permission: 'register.write' } as const;
   route(app, {
@@ -105,6 +110,7 @@ export const peopleRoutes: Routes = (app, deps) => {
     summary: 'Add a person without an account to a customer',
     body: closed({ name, email, phone, subscribed, isContact: isContact.optional() }),
     handle: async (c, { readBody, respond }) => {
+      await requireListed(c.var.scope, c.req.param('id'));
       const person = await readBody();
       const change = (rows: PeopleRows) => {
         refuseDuplicate(rows, person);
@@ -118,6 +124,7 @@ export const peopleRoutes: Routes = (app, deps) => {
   route(app, {
     ...write,
     path: '/v1/customers/:id/people/:person',
+    record: 'people/:person',
     summary: 'Change a customer’s person wherever they are listed',
     description: 'An absent field stays as it is, and null clears it.',
     body: closed({
@@ -129,6 +136,7 @@ export const peopleRoutes: Routes = (app, deps) => {
       reason: reasonText,
     }),
     handle: async (c, { readBody, respond }) => {
+      await requireListed(c.var.scope, c.req.param('id'), c.req.param('person'));
       const { reason, ...edit } = await readBody();
       const change = (rows: PeopleRows) => {
         const person = find(rows, c.req.param('person'));
@@ -146,6 +154,7 @@ export const peopleRoutes: Routes = (app, deps) => {
     body: closed({ reason: reasonText }),
     handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
+      await requireListed(c.var.scope, c.req.param('id'), c.req.param('person'));
       const { reason } = await readBody();
       const change = (rows: CustomerPeople) => {
         const person = find(rows, c.req.param('person'));
