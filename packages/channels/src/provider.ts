@@ -36,7 +36,9 @@ export const withChannel = async <K extends ChannelKind>(
   try {
     await use(channel);
   } catch (e) {
-    if (e instanceof DeliveryFailed && e.destination) await channels.report(ref, e.text);
+    // A robot has no other recipient and no fallback, so any notice that it refuses is parked.
+    if (e instanceof DeliveryFailed && (e.destination || (kind.endsWith('-robot') && !e.retryable)))
+      await channels.report(ref, e.text);
     throw e;
   }
   await channels.report(ref);

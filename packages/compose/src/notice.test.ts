@@ -1,3 +1,4 @@
+import { ticketLetter } from './ticket-letter.ts';
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import { type EventKind, eventKinds } from '@perennial/domain/notice/rules';
 import { locales } from '@perennial/messages/translate';
@@ -5,11 +6,13 @@ import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { describe, expect, test } from 'vitest';
 import { formatDuration } from './duration.ts';
 import { formatInstant } from './format.ts';
-import { eventText, noticeText } from './notice.ts';
+import { eventText } from './notice.ts';
 
 const names: Record<string, string> = { 'li-wei': '李伟', 'inventory': '库存', 'core': '平台组' };
 const nameOf = (_: string, id: string): string | undefined => names[id];
 const { record, event } = aTicket({ openedAt: Date.parse('2026-01-05T09:00:00+08:00') });
+
+const letterOf = (one, ticket, locale, link, nameOf) => ticketLetter([one], { ticket, locale, link, nameOf });
 
 describe.each(locales)('%s', (locale) => {
   test.each(eventKinds)('%s has words, and no hole in them', (kind) => {
@@ -22,7 +25,7 @@ describe.each(locales)('%s', (locale) => {
       on: 'customer',
       to: 'chen-jie',
     };
-    const { subject, text } = noticeText(
+    const { subject, text } = letterOf(
       { ...event, kind, data, reason: 'because' },
       record,
       locale,
@@ -70,7 +73,7 @@ describe.each(locales)('%s', (locale) => {
     (kind) => {
       const actor = { id: 'perennial', kind: 'system', role: 'system' } as const;
       const data = { approval: 'T-1001.fix.1' };
-      const { text } = noticeText({ ...event, kind, actor, data }, record, locale, '', nameOf);
+      const { text } = letterOf({ ...event, kind, actor, data }, record, locale, '', nameOf);
       expect(text).toContain('T-1001.fix.1');
       expect(text).not.toContain('perennial');
     },
@@ -80,16 +83,16 @@ describe.each(locales)('%s', (locale) => {
     const about = { ...record, module: 'inventory', group: 'core' };
     const actor = { id: 'li-wei', kind: 'person', role: 'agent' } as const;
     const nextSteps = [{ what: 'compare', owner: 'li-wei', by: record.openedAt }];
-    const told = (kind: 'triaged' | 'responded'): string =>
-      noticeText({ ...event, kind, actor, data: { nextSteps } }, about, locale, '', nameOf).text;
+    const told = (kind): string =>
+      letterOf({ ...event, kind, actor, data: { nextSteps } }, about, locale, '', nameOf).text;
     expect(told('responded').match(/李伟/g)).toHaveLength(2);
     expect(told('triaged')).toContain('平台组');
-    expect(told('triaged')).toContain('库存');
+    expect(told('opened')).toContain('库存');
     expect(told('responded')).not.toMatch(/li-wei|inventory/);
   });
 
   test('the class of a fault is said in the language of its reader', () => {
-    const { text } = noticeText(
+    const { text } = letterOf(
       { ...event, kind: 'triaged', data: { class: 'data' } },
       record,
       locale,
@@ -119,8 +122,7 @@ describe.each(locales)('%s', (locale) => {
   test('a ticket that is entered late promises no time that has passed', () => {
     const dueAt = Date.parse('2026-12-30T21:00:00+08:00');
     const textAt = (enteredAt: number): string =>
-      noticeText({ ...event, data: { clock: 'response', dueAt, enteredAt } }, record, locale, '', nameOf)
-        .text;
+      letterOf({ ...event, data: { clock: 'response', dueAt, enteredAt } }, record, locale, '', nameOf).text;
     expect(textAt(dueAt - 60_000)).toContain('21:00');
     expect(textAt(dueAt)).not.toContain('21:00');
     expect(textAt(dueAt)).toMatch(/尽快|as soon as possible/);
@@ -128,7 +130,9 @@ describe.each(locales)('%s', (locale) => {
 
   test('a breach says when it was due and by how much it is over', () => {
     const data = { clock: 'response', dueAt: Date.parse('2026-01-05T10:00:00+08:00'), overrunMs: 61_000 };
-    const { text } = noticeText({ ...event, kind: 'clock-breached', data }, record, locale, '', nameOf);
+    const breach = { ...event, kind: 'clock-breached', data };
+    expect(letterOf(breach, record, locale, '', nameOf).text).toMatch(/^(很抱歉|We are sorry).*10:00/);
+    const text = eventText(breach, record, locale, nameOf);
     expect(text).toContain('2026-01-05 10:00:00 (UTC+08:00)');
     expect(text).toContain(formatDuration(61_000, locale));
   });

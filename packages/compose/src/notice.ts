@@ -4,7 +4,6 @@ import type { TicketEvent } from '@perennial/domain/audit/rules';
 import type { EventKind } from '@perennial/domain/notice/rules';
 import { isRule } from '@perennial/domain/scope/rules';
 import { attachmentsOf, isAnswer } from '@perennial/domain/ticket/message/rules';
-import { firstDeadline } from '@perennial/domain/ticket/open';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { type LabelGroup, labelOrId } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';
@@ -12,7 +11,7 @@ import type { Locale } from '@perennial/messages/translate';
 import { formatDuration } from './duration.ts';
 import { formatDeadline, formatInstant } from './format.ts';
 import { lines } from './lines.ts';
-import { conflictText, correctionText, linkOffer, placeName } from './ticket-context.ts';
+import { conflictText, correctionText } from './ticket-context.ts';
 
 export type NoticeText = { subject: string; text: string };
 
@@ -87,10 +86,12 @@ const factsOf = (event: EventFacts, record: TicketFacts, locale: Locale, nameOf:
     deadline: typeof data.dueAt === 'number' ? formatDeadline(data.dueAt, timeZone, locale) : '',
     due: instant(data.dueAt),
     overrun:
-      typeof data.overrunMs === 'number' && data.overrunMs >= 1_000
+      typeof data.overrunMs === 'number' && data.overrunMs >= 60_000
         ? formatDuration(data.overrunMs, locale)
         : '',
     pct: text(data.pct),
+    rating: text(data.rating),
+    byCustomer: event.actor.role.startsWith('customer') ? 'yes' : '',
     old: text(data.old),
     heldOn: text(data.on),
     channel: labelOf('channel', data.channel),
@@ -129,6 +130,7 @@ const headlineOf = (kind: EventKind, f: Facts) => {
   if (kind === 'assigned' && !f.assignee) return 'unassigned';
   if (kind === 'message-received' && f.channel) return f.from ? 'messageRecordedFrom' : 'messageRecorded';
   if (kind === 'message-received' && f.byStaff) return 'requesterWrote';
+  if (kind === 'accepted' && !f.byCustomer) return 'acceptedByStaff';
   if (kind === 'cancelled' && f.into) return 'mergedInto';
   if (kind === 'releveled' && f.old) return 'releveledFrom';
   if (kind === 'record-missing' && f.reason) return 'regulatoryClockRunning';
@@ -140,6 +142,7 @@ const headlineOf = (kind: EventKind, f: Facts) => {
 type Detail =
   | 'words'
   | 'checks'
+  | 'rating'
   | 'reason'
   | 'rollback'
   | 'replacement'
@@ -187,7 +190,8 @@ const details: Partial<Record<ReturnType<typeof headlineOf>, readonly Detail[]>>
   'fields-changed': ['fields'],
   'corrected': ['reason'],
   'resolved': ['words'],
-  'accepted': ['words'],
+  'accepted': ['rating', 'words'],
+  'acceptedByStaff': ['rating', 'words'],
   'clock-stopped': ['words'],
   'work-logged': ['words'],
   'held': ['reason'],
@@ -211,6 +215,21 @@ const details: Partial<Record<ReturnType<typeof headlineOf>, readonly Detail[]>>
 const isOverdueOnEntry = ({ data: { dueAt, enteredAt } }: EventFacts): boolean =>
   typeof dueAt === 'number' && typeof enteredAt === 'number' && dueAt <= enteredAt;
 
+const detailsOf = (kind: EventKind, facts: Facts, locale: Locale): string =>
+  lines(
+    ...(details[headlineOf(kind, facts)] ?? []).map(
+      (name) => facts[name] && mailMessages(locale)(`detail.${name}`, { value: facts[name] }),
+    ),
+  );
+
+/** What was entered at an event, without its headline. */
+export const eventDetails = (
+  event: EventFacts,
+  record: TicketFacts,
+  locale: Locale,
+  nameOf: NameOf,
+): string => detailsOf(event.kind, factsOf(event, record, locale, nameOf), locale);
+
 export const eventText = (
   event: EventFacts,
   record: TicketFacts,
@@ -229,7 +248,7 @@ export const eventText = (
   return lines(
     kind === 'held' && event.data.unagreed === true ? t('ticket.heldUnagreed') : t(code, f),
     kind === 'corrected' && correctionText(event.data, locale, (id) => nameOf('modules', id) ?? id),
-    ...(details[headline] ?? []).map((name) => f[name] && t(`detail.${name}`, { value: f[name] })),
+    detailsOf(kind, f, locale),
     kind === 'opened' &&
       f.due &&
       (isOverdueOnEntry(event)
@@ -237,31 +256,10 @@ export const eventText = (
         : t('ticket.firstDeadline', { ...f, due: f.deadline })),
     kind === 'assigned' && isRule(event.actor) && t('ticket.byRule', f),
     kind === 'merged' && conflictText(event.data, locale),
-    kind === 'resolved' && !isForStaff && t('ticket.pleaseAccept'),
+
     kind === 'message-received' &&
       event.data.afterResolution === true &&
       `\n${t('ticket.messageAfterResolution')}`,
     (kind === 'clock-warning' || kind === 'breach-withdrawn') && !f.due && t('ticket.clockPaused'),
   ).trimEnd();
-};
-
-/** The subject stays the same for the whole ticket, so that mail programs keep the thread together. */
-export const noticeText = (
-  event: TicketEvent,
-  record: TicketRecord,
-  locale: Locale,
-  link: string,
-  nameOf: NameOf,
-  outageLink?: string,
-): NoticeText => {
-  // Openings queued by an earlier release name no deadline; their `record` is the ticket as it was opened.
-  const data = event.kind === 'opened' ? { ...firstDeadline(record.clocks), ...event.data } : event.data;
-  const site = placeName(record, 'site', record.context.siteName, locale);
-  const module = placeName(record, 'module', nameOf('modules', record.module) ?? record.module, locale);
-  const footer = `${site} · ${module} · ${text(data.level) || record.level}\n${link}`;
-  const offer = outageLink ? `\n${linkOffer(record, outageLink, locale)}\n` : '';
-  return {
-    subject: `[${record.no}] ${record.title.replace(/\s+/g, ' ')}`,
-    text: `${eventText({ ...event, data }, record, locale, nameOf)}\n\n${footer}\n${offer}`,
-  };
 };

@@ -15,7 +15,7 @@ const view = {
 
 test('every event names the level and the customer, ends with the link, and does not address the customer', () => {
   for (const kind of eventKinds) {
-    const { subject, text } = staffNoticeText({ ...event, kind }, view, 'staff');
+    const { subject, text } = staffNoticeText([{ ...event, kind }], view, 'staff');
     expect(subject).toContain(`[${record.level}] [${record.no}]`);
     expect(text).toMatch(/客户：康泰.*desk.example\/t\n$/s);
     expect(text).not.toMatch(/您的|我们将|请确认解决方案/);
@@ -24,7 +24,7 @@ test('every event names the level and the customer, ends with the link, and does
 
 test('a guess is not stated as a fact, and a robot gets no description', () => {
   const ticket = { ...record, description: '过账转圈', sources: { site: 'unknown', module: 'inferred' } };
-  const textFor = (reader) => staffNoticeText(event, { ...view, ticket }, reader).text;
+  const textFor = (reader) => staffNoticeText([event], { ...view, ticket }, reader).text;
   expect(textFor('staff')).toMatch(/站点：待确认\n模块：.*（推测）.*过账转圈/s);
   expect(textFor('robot')).not.toContain('过账转圈');
 });

@@ -105,23 +105,28 @@ const introducing: readonly TicketEvent['kind'][] = ['opened', 'assigned', 'esca
 
 /** A `robot` posts to a group whose members may have no account, so it gets no description. */
 export const staffNoticeText = (
-  event: TicketEvent,
+  events: readonly TicketEvent[],
   view: StaffView,
   reader: 'staff' | 'mentioned' | 'robot',
 ): NoticeText => {
   const { ticket, customerName, locale, nameOf } = view;
   const s = staffMailMessages(locale);
-  const level = typeof event.data.level === 'string' ? event.data.level : ticket.level;
-  const actor = actorName(event, locale, nameOf);
-  const isOpening = event.kind === 'opened';
-  const what = isOpening ? s('opened', { level }) : eventText(event, ticket, locale, nameOf, true);
-  const isByPerson = event.actor.kind === 'person' || event.actor.kind === 'customer';
+  const level = String(events.findLast(({ data }) => data.level)?.data.level ?? ticket.level);
+  const what = lines(
+    ...events.map((event) =>
+      event.kind === 'opened' ? s('opened', { level }) : eventText(event, ticket, locale, nameOf, true),
+    ),
+  );
+  const [first] = events;
+  const actor = first ? actorName(first, locale, nameOf) : '';
+  const isByPerson = first?.actor.kind === 'person' || first?.actor.kind === 'customer';
   const news = lines(
     reader === 'mentioned' && mailMessages(locale)('ticket.mentioned', { actor }),
     what,
-    isByPerson && !isOpening && !what.includes(actor) && s('by', { name: actor }),
+    isByPerson && first.kind !== 'opened' && !what.includes(actor) && s('by', { name: actor }),
   );
-  const report = reader !== 'robot' && introducing.includes(event.kind) ? reportText(view) : undefined;
+  const isIntroduction = reader !== 'robot' && events.some(({ kind }) => introducing.includes(kind));
+  const report = isIntroduction ? reportText(view) : undefined;
   return {
     subject: oneLine(s('subject', { level, no: ticket.no, title: ticket.title, customer: customerName })),
     text: staffText(view, news, report),

@@ -31,6 +31,7 @@ export const httpStatus = {
   'ticket.archived': 409,
   /** Somebody else has written since the command's `seenSeq`. */
   'ticket.writtenMeanwhile': 409,
+  'ticket.planChanged': 409,
   'approval.needed': 409,
   /** `errors[0].code` says which rule, as in `approval/rules.ts`. */
   'approval.refused': 409,
@@ -84,6 +85,8 @@ export type ErrorDetails = {
   allowed?: string[];
   /** What the record still lacks before the command becomes legal. */
   missing?: string[];
+  /** What the action would do now. */
+  plan?: object;
   /** Seconds after which repeating makes sense. */
   retryAfterS?: number;
 };

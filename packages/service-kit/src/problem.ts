@@ -21,6 +21,7 @@ export type Problem = {
   errors?: FieldFault[];
   allowed?: string[];
   missing?: string[];
+  plan?: object;
 };
 
 type Issue = z.core.$ZodIssue;
@@ -78,7 +79,7 @@ export const toProblem = (
     // A parameter may hold the English of another error.
     return { ...text, message: surface === 'console' ? withConsoleVariants(message) : message };
   };
-  const { errors, allowed, missing } = e.details;
+  const { errors, allowed, missing, plan } = e.details;
   const { message: detail, ...byCode } = shown(e.text);
   return {
     type: `urn:perennial:problem:${e.code}`,
@@ -91,6 +92,7 @@ export const toProblem = (
     ...(errors ? { errors: errors.map(shown) } : {}),
     ...(allowed ? { allowed } : {}),
     ...(missing ? { missing } : {}),
+    ...(plan ? { plan } : {}),
   };
 };
 

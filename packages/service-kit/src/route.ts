@@ -30,6 +30,7 @@ const problemSchema = z
     ...messageFields,
     requestId: z.string(),
     errors: z.array(fieldErrorSchema).optional(),
+    plan: z.record(z.string(), z.unknown()).optional().describe('The new `TicketPlan` of an action'),
     allowed: z.array(z.string()).optional().describe('The commands that the record accepts now'),
     missing: z.array(z.string()).optional().describe('What the record needs before it accepts the command'),
   })

@@ -1,4 +1,4 @@
-import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
+import { type AnyEnvelope, actionUpdate } from '@perennial/domain/ticket/commands/rules';
 import type { Client } from '@temporalio/client';
 import { asDomainError } from './failures.ts';
 import { updateIdOf } from './update-id.ts';
@@ -26,10 +26,12 @@ export const commandTicket = <Result = { seq: number; rev: number }>(
   timeoutMs = commandTimeoutMs,
 ): Promise<Result> =>
   within(client, timeoutMs, () =>
-    client.workflow.getHandle(workflowId).executeUpdate<Result, [AnyEnvelope]>(envelope.name, {
-      updateId: updateIdOf(envelope.id, envelope),
-      args: [envelope],
-    }),
+    client.workflow
+      .getHandle(workflowId)
+      .executeUpdate<Result, [AnyEnvelope]>(envelope.following ? actionUpdate : envelope.name, {
+        updateId: updateIdOf(envelope.id, envelope),
+        args: [envelope],
+      }),
   );
 
 /** Waits until the workflow itself has stored the events that it handed to callers. */

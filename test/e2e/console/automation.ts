@@ -146,7 +146,7 @@ export const automationJourneys = (its: Its): void => {
       const text = '正在重启财务服务，请先用纸质单据登记，二十分钟内恢复。';
       await fill('回复客户', text);
       const seen = Promise.withResolvers<void>();
-      await page().route('**/updates', (route) =>
+      await page().route('**/actions', (route) =>
         seen.promise.then(() =>
           route.fulfill({
             status: 409,

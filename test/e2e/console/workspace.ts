@@ -56,7 +56,7 @@ export const workspaceJourneys = (its: Its): void => {
       'Inspections only',
       'Review rule changes',
     ];
-    await fillIn('Propose fix', ...fix);
+    await fillIn('Record fix', ...fix);
     await click(button('Record verification'));
     await click(page.getByRole('menuitem', { name: /checks passed/ }));
     await click(button('Close'));

@@ -98,7 +98,7 @@ test('a ticket goes from the portal to closure, becomes an article, and both are
     .fill('这个批次缺少生物指示剂的培养结果，补录后即可放行。');
   await click('发送回复');
   await page.getByRole('article').filter({ hasText: '生物指示剂' }).waitFor();
-  await fillIn('提出修复方案', {
+  await fillIn('登记修复', {
     修复内容: '补录培养结果',
     回退方案: '删除补录的记录',
     变更内容: '新增一条检验记录',

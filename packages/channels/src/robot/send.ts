@@ -25,7 +25,9 @@ const checkResponse = async (protocol: RobotProtocol, response: Response): Promi
     code: String(data.code),
     reason: fault ? msg(`sender.robot.${fault}`) : data.reason.slice(0, 200),
   });
-  const retryAfterMs = protocol.pauseMs[data.code];
+  // Feishu's code 9499 stands for a malformed request too, so only its text shows a rate limit.
+  const retryAfterMs =
+    protocol.pauseMs[data.code] ?? (/too many request/i.test(data.reason) ? 10_000 : undefined);
   if (retryAfterMs !== undefined)
     throw new DeliveryFailed(error, { retryable: true, retryAfterMs, destination: 'busy' });
   throw fault ? accountFailure(error, false) : new DeliveryFailed(error, { retryable: false });

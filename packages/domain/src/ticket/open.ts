@@ -65,6 +65,7 @@ export const openRecord = (opening: Opening): { record: TicketRecord; event: Tic
     ...(estimate === undefined ? {} : { estimate }),
     ...(group === undefined ? {} : { group }),
     ...(actor.kind === 'person' || actor.kind === 'customer' ? { openedBy: actor.id } : {}),
+    ...(terms.approval.types.includes(ticket.type) && { needsApproval: true }),
     contract: { id: terms.contract, version: terms.version },
     milestones: {},
     clocks,

@@ -90,6 +90,9 @@ export const maxReportAgeDays = 7;
 export const holdTargets = ['customer', 'vendor', 'window'] as const;
 export type HoldTarget = (typeof holdTargets)[number];
 
+export const replyOutcomes = ['wait', 'resolve'] as const;
+export type ReplyOutcome = (typeof replyOutcomes)[number];
+
 export const checkKinds = ['function', 'data', 'regression'] as const;
 export type CheckKind = (typeof checkKinds)[number];
 
@@ -220,14 +223,28 @@ type Facts = {
   level: Level;
   outageAt?: number;
   fix?: object;
+  workaround?: object;
+  run?: string;
+  fingerprint?: string;
+  needsApproval?: true;
+  lastWriter?: string;
   unreadSince?: number;
   pendingRollback?: object;
   pendingApproval?: { no?: string };
 };
 
-/** A proposed fix must be verified, and a confirmed outage is not a question, whatever the ticket's type says. */
-export const isAnswerable = ({ type, fix, level, outageAt }: Facts): boolean =>
-  type === 'question' && fix === undefined && (outageAt === undefined || level !== 'P1');
+/** Whether an answer can resolve the ticket. A fix must be verified, and an outage is never a mere question. */
+export const isAnswerable = (ticket: Facts): boolean => {
+  const { type, level } = ticket;
+  if (ticket.fix) return false;
+  if (type === 'question') return ticket.outageAt === undefined || level !== 'P1';
+  const hasRequester = type !== 'alert' && (ticket.run ?? ticket.fingerprint) === undefined;
+  return hasRequester && isStricter('P2', level) && !ticket.workaround && !ticket.needsApproval;
+};
+
+/** The cause may be unknown until somebody answers, so a ticket can wait before its triage once staff have replied. */
+export const isLegal = (name: CommandName, { state, lastWriter }: Facts): boolean =>
+  legalFrom[name].includes(state) || (name === 'hold' && state === 'new' && lastWriter === 'staff');
 
 /** Conditions beyond the state; a command without a row has none. */
 const guards: Partial<Record<CommandName, (ticket: Facts) => boolean>> = {
@@ -247,8 +264,5 @@ export const nextCommands = (ticket: Facts): CommandName[] =>
   ticket.milestones.archivedAt !== undefined
     ? []
     : commandNames.filter(
-        (name) =>
-          !auxiliaryCommands.has(name) &&
-          legalFrom[name].includes(ticket.state) &&
-          (guards[name]?.(ticket) ?? true),
+        (name) => !auxiliaryCommands.has(name) && isLegal(name, ticket) && (guards[name]?.(ticket) ?? true),
       );

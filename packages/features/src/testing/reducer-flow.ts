@@ -1,6 +1,8 @@
 /** Stands in for the workflows: every ticket is played by the real reducer, and what it does is written to the store. */
 
-import { applied, refusal } from '@perennial/definitions/ticket/allow';
+import { actionRefusal } from '@perennial/definitions/ticket/action';
+import { withCommandId } from '@perennial/definitions/flow/command-ids';
+import { applied } from '@perennial/definitions/ticket/allow';
 import { apply, begin } from '@perennial/definitions/ticket/apply';
 import type { TicketInput } from '@perennial/definitions/ticket/contract';
 import type { ReducerEvent, TicketState } from '@perennial/definitions/ticket/state';
@@ -38,7 +40,7 @@ export const reducerFlow = (store: Store, now: () => number) => {
     return apply(state, { type: 'planned', requests, plans }, now());
   };
   const feed = async (workflowId: string, before: TicketState, what: ReducerEvent): Promise<TicketState> => {
-    let state = apply(before, what, now());
+    let state = withCommandId(before, apply(before, what, now()));
     while (state.toPlan.length > 0) state = await planned(state);
     state = apply(state, { type: 'flushing' }, now());
     const { record, events } = state;
@@ -51,7 +53,7 @@ export const reducerFlow = (store: Store, now: () => number) => {
     const state = await begun(workflowId);
     if (!state) throw new DomainError('ticket.archived', coded({ message: 'there is no such workflow' }));
     if (applied(state, envelope)) return state.record;
-    const no = refusal(state, envelope);
+    const no = actionRefusal(state, envelope);
     if (no) throw new DomainError(no.code, no, no.details);
     applications.push({ workflowId, id: envelope.id });
     return (await feed(workflowId, state, { type: 'command', envelope })).record;

@@ -1,3 +1,4 @@
+import { actionRoutes } from './api/action/routes.ts';
 import type { Routes } from '../api-deps.ts';
 import { applyReplyRoute } from './api/apply-reply.ts';
 import { bulkRoutes } from './api/bulk.ts';
@@ -20,6 +21,7 @@ export const routes: Routes[] = [
   clocksRoute,
   explainRoute,
   commandRoutes,
+  actionRoutes,
   refileRoute,
   contextRoutes,
   bulkRoutes,

@@ -135,6 +135,7 @@ export type Rows = Record<RecordCollection, RecordRow> &
       customer: string;
       workflowId: string;
       event: TicketEvent;
+      action?: TicketEvent[];
       record: TicketRecord;
     };
     deliveries: Omit<Delivery, 'id' | 'nextAttemptAt'> & {

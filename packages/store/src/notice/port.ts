@@ -11,6 +11,8 @@ export type NoticeRow = Traced & {
   customer: string;
   workflowId: string;
   event: TicketEvent;
+  /** The events that people are notified of: the whole action on its main event's row, and none on the others. Default: `event`. */
+  action?: TicketEvent[];
   /** The record right after the event's flush; for texts only. */
   record: TicketRecord;
   attempts: number;

@@ -6,16 +6,19 @@ import type { NoticeRepository } from '../ports.ts';
 export const noticeRepository = ({ rows, transact }: StoreContext): NoticeRepository => ({
   async lease(now, leaseMs, limit) {
     const found = await leaseRowsFairly(rows.notices, transact, now, leaseMs, limit);
-    return found.map(({ _id, tenant, customer, workflowId, event, record, attempts, traceparent }) => ({
-      id: _id,
-      tenant,
-      customer,
-      workflowId,
-      event,
-      record,
-      attempts,
-      ...(traceparent && { traceparent }),
-    }));
+    return found.map(
+      ({ _id, tenant, customer, workflowId, event, action, record, attempts, traceparent }) => ({
+        id: _id,
+        tenant,
+        customer,
+        workflowId,
+        event,
+        record,
+        attempts,
+        ...(action && { action }),
+        ...(traceparent && { traceparent }),
+      }),
+    );
   },
   async expand(id, deliveries) {
     await transact(async (session) => {

@@ -26,7 +26,7 @@ import { queueRules } from './queue-rules.ts';
 import { restamp } from './restamp.ts';
 import { rowOf, type TicketRow, ticketKey } from './row.ts';
 import type { TicketDeps } from './ticket-deps.ts';
-import { eventRowOf, noticeRowOf } from './write-events.ts';
+import { combineByAction, eventRowOf, noticeRowOf } from './write-events.ts';
 
 type Outcome = { written: number; stale: boolean; row: TicketRow; left?: LastWrite };
 type Seen = RecordIdentity & { rev: number; seq: number; archived: boolean };
@@ -200,7 +200,7 @@ const writeAll = (
           ...noticeRowOf(record, event, workflowId, now()),
           ...trace,
         }));
-      if (notices.length > 0) await rows.notices.insertMany(notices, { session });
+      if (notices.length > 0) await rows.notices.insertMany(combineByAction(notices), { session });
       await followTickets(store, session, events);
       await queueRules(store, session, events);
       await queueEvidence(store, session, events);

@@ -1,3 +1,4 @@
+import { groupByAction, mainEventOf } from '@perennial/domain/notice/action';
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Rows } from '../core/collections.ts';
@@ -29,3 +30,13 @@ export const noticeRowOf = (
   attempts: 0,
   createdAt: now,
 });
+
+/** Webhooks get each event, so each has a row. People get one notification, from the row of the action's main event. */
+export const combineByAction = (rows: readonly Rows['notices'][]): Rows['notices'][] =>
+  [...Map.groupBy(rows, ({ workflowId }) => workflowId).values()].flatMap((own) => {
+    const actions = groupByAction(own.map(({ event }) => event));
+    return own.map((row) => {
+      const action = actions.find((events) => events.includes(row.event)) ?? [];
+      return action.length > 1 ? { ...row, action: mainEventOf(action) === row.event ? action : [] } : row;
+    });
+  });

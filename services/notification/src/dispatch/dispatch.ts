@@ -15,7 +15,7 @@ import type { DeliveryFailure } from '@perennial/store/delivery/port';
 import type { NotificationQueue } from '@perennial/store/health/repository';
 import type { NoticeRow } from '@perennial/store/notice/port';
 import type { Delivery } from '@perennial/store/ports';
-import { type ExpandDeps, expandNotice } from '../expand/expand.ts';
+import { type ExpandDeps, expandNotice } from '@perennial/features/ticket/notices/expand';
 import { backOffMs, fallBackAfterMs, maxBackOffMs, retryPeriodMs } from './back-off.ts';
 import { type DisableStore, disableWebhook } from './disable-webhook.ts';
 import { type ErasedStore, reportUnsent } from './erased.ts';

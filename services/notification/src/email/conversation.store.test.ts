@@ -7,7 +7,7 @@ import { smtpFarSide } from '@perennial/testkit/channels/smtp-far-side';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
-import { expandNotice } from '../expand/expand.ts';
+import { expandNotice } from '@perennial/features/ticket/notices/expand';
 import { composeMail } from './compose.ts';
 
 const master = randomBytes(32);

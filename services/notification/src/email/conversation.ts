@@ -3,14 +3,10 @@
 import type { Composed } from '@perennial/channels/email';
 import type { StaffGrant } from '@perennial/channels/email/trace';
 import type { Message } from '@perennial/channels/port';
-import { customerAudiences } from '@perennial/domain/notice/rules';
+import { customerAudiences, invitesPublicReply } from '@perennial/domain/notice/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/features/store';
 import { mailMessages } from '@perennial/messages/mail';
-
-/** Only an answer to the customer's own words goes to the customer. */
-export const invitesPublicReply = (event: string): boolean =>
-  ['opened', 'message-received', 'page'].includes(event);
 
 export const staffGrantOf = ({ notice, to, readOnly }: Message): StaffGrant | undefined => {
   if (!notice || customerAudiences.has(notice.audience)) return undefined;

@@ -1,7 +1,7 @@
 /** Each date in a notification is the due time of the clock that it names, as it was when the event happened. */
 
+import { ticketLetter } from '@perennial/compose/ticket-letter';
 import { formatDeadline, formatInstant } from '@perennial/compose/format';
-import { noticeText } from '@perennial/compose/notice';
 import { day, hour, minute, opening, play, someTerms } from '@perennial/definitions/ticket/testing/play';
 import { label } from '@perennial/messages/labels';
 import { locales } from '@perennial/messages/translate';
@@ -38,6 +38,8 @@ const after = (ms: number): string => formatInstant(opening + ms, 'Asia/Shanghai
 const verbs = { response: 'We will respond', resolution: 'We will resolve' };
 const nobody = (): undefined => undefined;
 
+const letterOf = (one, ticket, locale, link, nameOf) => ticketLetter([one], { ticket, locale, link, nameOf });
+
 describe.each(locales)('%s', (locale) => {
   const clocksIn = (text: string): string[] =>
     (['response', 'resolution'] as const).filter(
@@ -47,14 +49,14 @@ describe.each(locales)('%s', (locale) => {
 
   test('mails rendered after two priority changes and a hold', () => {
     const dated = game.log.flatMap((event) => {
-      const { text } = noticeText(event, game.record(), locale, '', nobody);
+      const { text } = letterOf(event, game.record(), locale, '', nobody);
       return datesIn(text).map((date) => [event.kind, ...clocksIn(text), date]);
     });
     expect(dated).toEqual([
       ['opened', 'response', deadline(hour)],
       ['clock-warning', 'response', after(hour)],
-      ['clock-breached', 'response', after(hour)],
-      ['clock-breached', 'resolution', after(2 * hour)],
+      ['clock-breached', 'response', deadline(hour)],
+      ['clock-breached', 'resolution', deadline(2 * hour)],
       // A lower priority withdraws neither breach.
       ['update-due', after(9 * hour)],
       // The update is still overdue under the new priority.
@@ -65,7 +67,7 @@ describe.each(locales)('%s', (locale) => {
   test('a withdrawn breach names the new due time', () => {
     const { record, event } = aTicket({ terms, openedAt: opening });
     const data = { clock: 'resolution', dueAt: opening + 26 * hour };
-    const { text } = noticeText({ ...event, kind: 'breach-withdrawn', data }, record, locale, '', nobody);
+    const { text } = letterOf({ ...event, kind: 'breach-withdrawn', data }, record, locale, '', nobody);
     expect([clocksIn(text), datesIn(text)]).toEqual([['resolution'], [after(26 * hour)]]);
   });
 
@@ -73,13 +75,13 @@ describe.each(locales)('%s', (locale) => {
     const { record, event } = aTicket({ terms, openedAt: opening });
     for (const kind of ['breach-withdrawn', 'clock-warning'] as const) {
       const data = { clock: 'resolution', dueAt: null, pct: 50 };
-      expect(datesIn(noticeText({ ...event, kind, data }, record, locale, '', nobody).text)).toEqual([]);
+      expect(datesIn(letterOf({ ...event, kind, data }, record, locale, '', nobody).text)).toEqual([]);
     }
   });
 
   test('an acknowledgement queued by an earlier release names the clock that is due first', () => {
     const { record, event } = aTicket({ terms, openedAt: opening + minute });
-    const { text } = noticeText({ ...event, data: {} }, record, locale, '', nobody);
+    const { text } = letterOf({ ...event, data: {} }, record, locale, '', nobody);
     expect([clocksIn(text), datesIn(text)]).toEqual([['response'], [deadline(hour + minute)]]);
   });
 });

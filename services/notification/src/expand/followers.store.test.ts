@@ -9,7 +9,7 @@ import { noticeRowOf } from '@perennial/store/ticket/write-events';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { expandNotice } from './expand.ts';
+import { expandNotice } from '@perennial/features/ticket/notices/expand';
 
 const ticket = aTicket();
 const record = { ...ticket.record, watchers: ['watcher', 'moved'], cc: ['boss@acme.example'] };

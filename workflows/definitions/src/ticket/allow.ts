@@ -12,7 +12,7 @@ import { lacksChangeRecord } from '@perennial/domain/ticket/record/rules';
 import {
   isAnswerable,
   isEnded,
-  legalFrom,
+  isLegal,
   listLimits,
   nextCommands,
   requestKinds,
@@ -49,7 +49,7 @@ const missing = ({ record }: TicketState, what: string[], message: Message): Ref
 /** The maximum number of work log entries in a ticket's state. */
 const maxWorkEntries = 200;
 
-const attachable = ({ terms, record }: TicketState): string[] =>
+export const attachable = ({ terms, record }: TicketState): string[] =>
   termsOfLevel(terms, record.level)
     .clocks.filter((p) => p.startsOn === 'attached')
     .map((p) => p.name);
@@ -249,7 +249,10 @@ const ofCommand = (state: TicketState, command: AnyEnvelope): Refusal | undefine
     case 'answer':
     case 'respond':
     case 'updates': {
-      if (command.name === 'answer' && !isAnswerable(record))
+      if (
+        command.name === 'answer' &&
+        !isAnswerable({ ...record, needsApproval: approvalDue(state) || undefined })
+      )
         return illegal(state, msg('ticket.notAnswerable'));
       return ofUnseen(state, command.actor, command.body.seenSeq);
     }
@@ -302,13 +305,7 @@ export const refusal = (state: TicketState, command: AnyEnvelope): Refusal | und
   // The customer may accept the solution while the engineer is still on site.
   const isLateWork =
     command.name === 'log-work' && command.body.source !== undefined && record.state === 'closed';
-  // The cause may be unknown until the customer answers, so a ticket can wait for that before its triage.
-  const hasAskedBack =
-    command.name === 'hold' &&
-    command.body.on === 'customer' &&
-    record.state === 'new' &&
-    record.lastWriter === 'staff';
-  if (!legalFrom[command.name].includes(record.state) && !isLateWork && !hasAskedBack)
+  if (!isLegal(command.name, record) && !isLateWork)
     return illegal(state, msg('ticket.notAllowedNow', { command: command.name, ticketState: record.state }));
   return (isRule(command.actor) ? ofRule(state, command) : undefined) ?? ofCommand(state, command);
 };

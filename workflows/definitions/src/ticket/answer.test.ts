@@ -83,12 +83,30 @@ test('a reopened question that becomes an incident starts the six steps', () => 
   expect(ticket.clock('response')).toMatchObject({ state: 'met', stoppedAt: soon });
 });
 
-test.each(['incident', 'change', 'request', 'alert'])(
-  'an answer does not resolve a ticket of type %s',
-  (type) => {
-    expect(open({ type }).say('answer', answer, soon)?.code).toBe('ticket.illegalTransition');
-  },
-);
+test.each([
+  [{ type: 'incident' }, true],
+  [{ type: 'change' }, true],
+  [{ type: 'request' }, true],
+  [{ type: 'alert' }, false],
+  [{ type: 'incident', level: 'P2' }, false],
+  [{ type: 'change', terms: someTerms({ approval: { classes: [], types: ['change'] } }) }, false],
+])('whether an answer is offered and resolves the ticket, case %#', (of, isResolved) => {
+  const ticket = open(of);
+  expect(ticket.record().next.includes('answer')).toBe(isResolved);
+  ticket.say('answer', answer, soon);
+  expect(ticket.record()).toMatchObject({ type: of.type, state: isResolved ? 'resolved' : 'new' });
+});
+
+test.each([
+  ['triage', { class: 'code' }],
+  ['workaround', { what: 'on paper', confirmedBy: 'Sun Lei' }],
+])('an answer avoids neither an approval nor a verification after %s', (command, body) => {
+  const ticket = open({ type: 'incident', terms: someTerms({ approval: { classes: ['code'], types: [] } }) });
+  ticket.say('respond', aPlan, soon);
+  ticket.say(command, body, soon);
+  expect(ticket.record().next).not.toContain('answer');
+  expect(ticket.say('answer', answer, soon)?.code).toBe('ticket.illegalTransition');
+});
 
 test('an answer is refused if the customer has written meanwhile, or has confirmed an outage', () => {
   const ticket = open();

@@ -1,6 +1,7 @@
 /** The ticket's reducer: (state, event, now) -> next state. It does not modify the old state. */
+import { approvalDue } from './approval-due.ts';
 import { systemActor } from '@perennial/domain/scope/rules';
-import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
+import { type AnyEnvelope, commandsOf } from '@perennial/domain/ticket/commands/rules';
 import { nextCommands } from '@perennial/domain/ticket/rules';
 import { handleOpened, handleOutcome, handleSignalSent } from './approval.ts';
 import { handleCall } from './calls.ts';
@@ -47,7 +48,8 @@ const command = (draft: Draft, envelope: AnyEnvelope, beforePatch = false): void
   // The time at which intake received the command, clamped between the previous command and now.
   const at = Math.min(Math.max(envelope.receivedAt, state.lastCommandAt), now);
   state.lastCommandAt = at;
-  state.commandIds = [...state.commandIds, envelope.id].slice(-rememberedCommands);
+  if (state.commandIds.at(-1) !== envelope.id)
+    state.commandIds = [...state.commandIds, envelope.id].slice(-rememberedCommands);
   const written = state.events.length;
   if (beforePatch && envelope.name === 'messages') customerMessage(draft, envelope.body, at, awaitReply);
   else handle({ ...draft, beforePatch }, envelope, at);
@@ -100,6 +102,11 @@ const noteChanges = (before: TicketState, after: TicketState): void => {
 
 export const apply = (before: TicketState, what: ReducerEvent, now: number): TicketState => {
   if (isWriteEvent(what)) return applyWrite(before, what);
+  if (what.type === 'command' && what.envelope.following)
+    return commandsOf(what.envelope).reduce(
+      (state, envelope) => apply(state, { type: 'command', envelope }, now),
+      before,
+    );
   const state = copy(before);
   const by = what.type === 'command' ? what.envelope : undefined;
   const draft = draftOf(state, now, by?.actor ?? systemActor, by?.requestId);
@@ -111,6 +118,8 @@ export const apply = (before: TicketState, what: ReducerEvent, now: number): Tic
     delete record.unreadSince;
     delete record.autoCloseSuspendedMs;
   }
+  if (approvalDue(state)) record.needsApproval = true;
+  else delete record.needsApproval;
   record.next = nextCommands(record);
   const deadline = nextDeadline(state);
   if (deadline) record.nextDeadline = deadline.at;

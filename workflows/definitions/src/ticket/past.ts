@@ -1,6 +1,6 @@
 /** Runs a ticket through the reducer at past times, without a server, to get what its workflow would have done. */
+import { planRequestsOf } from './settle-clocks.ts';
 import type { Actor } from '@perennial/domain/scope/rules';
-import { planRequestOf } from '@perennial/domain/sla/clock/rules';
 import type { PlanRequest, PlanResult } from '@perennial/domain/sla/rules';
 import { apply, begin } from './apply.ts';
 import type { TicketInput } from './contract.ts';
@@ -33,10 +33,7 @@ export const pastOf = (input: TicketInput, planClocks: (requests: PlanRequest[])
       latest = Math.max(latest, now);
       state = apply(state, what, now);
       while (state.toPlan.length > 0) {
-        const names = new Set(state.toPlan.map((p) => p.name));
-        const requests = state.record.clocks
-          .filter((c) => names.has(c.name))
-          .map((c) => planRequestOf(c, now));
+        const requests = planRequestsOf(state, now);
         state = apply(state, { type: 'planned', requests, plans: planClocks(requests) }, now);
       }
     },

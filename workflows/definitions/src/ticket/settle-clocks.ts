@@ -1,4 +1,5 @@
 /** Applies clock plans and emits what follows from them: breaches, withdrawn breaches and due updates. */
+import type { TicketState } from './state.ts';
 import { type Cause, planned, planRequestOf, settleClock } from '@perennial/domain/sla/clock/rules';
 import type { Clock, PlanRequest, PlanResult } from '@perennial/domain/sla/rules';
 import { clockNamed, copyingUntil, putClock } from './clocks.ts';
@@ -65,6 +66,12 @@ const report = (draft: Draft, before: Clock, now: number, cause?: Cause): void =
   if (finding.kind === 'breached') breach(draft, clock, finding.dueAt);
   else withdraw(draft, clock, finding.oldDueAt, finding.cause, cause?.at ?? clock.stoppedAt ?? now);
 };
+
+/** One request for each clock whose plan is out of date. */
+export const planRequestsOf = ({ toPlan, record }: TicketState, now: number): PlanRequest[] =>
+  record.clocks
+    .filter((clock) => toPlan.some(({ name }) => name === clock.name))
+    .map((clock) => planRequestOf(clock, now));
 
 const matchesRequest = (request: PlanRequest | undefined, clock: Clock): boolean =>
   request !== undefined && JSON.stringify(planRequestOf(clock, request.now)) === JSON.stringify(request);

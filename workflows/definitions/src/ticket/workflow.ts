@@ -1,7 +1,7 @@
 /** One ticket, from its opening to the end of its reopen period. The rules are in the reducer, `apply.ts`. */
 
+import { planRequestsOf } from './settle-clocks.ts';
 import { type Display, defaultDisplay, describedAs } from '@perennial/domain/flow/display/rules';
-import { planRequestOf } from '@perennial/domain/sla/clock/rules';
 import { summaryLine } from '@perennial/domain/text/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import {
@@ -79,12 +79,8 @@ const isHistoryLong = (): boolean => {
 
 /** Calendar arithmetic depends on the host's time zone data, so it runs in a local activity. */
 const planClocks = async (machine: Machine, activities: Activities): Promise<void> => {
-  const { toPlan, record } = machine.state;
-  const now = Date.now();
-  const wanted = new Set(toPlan.map(({ name }) => name));
-  const requests = record.clocks
-    .filter(({ name }) => wanted.has(name))
-    .map((clock) => planRequestOf(clock, now));
+  const { record } = machine.state;
+  const requests = planRequestsOf(machine.state, Date.now());
   machine.dispatch({
     type: 'planned',
     requests,

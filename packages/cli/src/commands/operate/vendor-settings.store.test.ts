@@ -54,6 +54,7 @@ test('only a new vendor hides the fee, and mails only subscribers', async () => 
     idleMinutes: 15,
     signInCodes: false,
     portalCodes: false,
+    mailEveryStep: true,
     smallTeam: false,
   });
 });

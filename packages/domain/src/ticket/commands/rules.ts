@@ -195,7 +195,24 @@ export type Envelope<N extends CommandName = CommandName> = Targeted & {
   copied?: true;
   /** Without it, as in earlier releases, the workflow stores the result before it responds. */
   handover?: Handover;
+  /** Further commands of the same action. All are applied, or none. */
+  following?: FollowingCommand[];
+  /** With `following`: the action is refused if the ticket has a later event than this. */
+  plannedSeq?: number | undefined;
   body: CommandBodies[N];
 };
 
 export type AnyEnvelope = { [N in CommandName]: Envelope<N> }[CommandName];
+
+type FollowingCommand = {
+  [N in CommandName]: { name: N; body: CommandBodies[N]; selfAssign?: true };
+}[CommandName];
+
+/** An envelope with `following` has an update of its own, so that a worker of an earlier release applies no part of it. */
+export const actionUpdate = 'act';
+
+/** The commands of an action, each in its own envelope. */
+export const commandsOf = ({ following = [], ...first }: AnyEnvelope): AnyEnvelope[] => {
+  const { id, actor, receivedAt, requestId } = first;
+  return [first, ...following.map((command) => ({ id, actor, receivedAt, requestId, ...command }))];
+};

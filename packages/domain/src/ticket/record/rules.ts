@@ -212,6 +212,8 @@ export type TicketRecord = TicketOrigin &
     fix?: Fix;
     changeRecord?: ChangeRecord;
     hold?: Hold;
+    /** The contract requires approval for its type or class. */
+    needsApproval?: true;
     pendingApproval?: PendingApproval;
     pendingRollback?: { instructions: string; since: number };
     /** When the first unread customer message on the resolved ticket arrived. Automatic closing is suspended meanwhile. */

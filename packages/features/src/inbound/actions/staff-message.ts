@@ -75,6 +75,7 @@ export const postStaffReply = async (
     actor: { ...actor, name: staff.name },
     receivedAt: message.receivedAt,
     requestId: scope.requestId,
+    ...(audience.visibility === 'public' && { selfAssign: true }),
     body: {
       text: bodyOf(message, staff.locale),
       attachments: message.attachments.slice(0, maxAttachments),

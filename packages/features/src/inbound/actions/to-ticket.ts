@@ -1,5 +1,6 @@
 /** Turns an inbound message into a new ticket, or into a message on one. Both are safe to repeat. */
 
+import { withoutRemovedCc } from '../../ticket/queries/removed-cc.ts';
 import type { InboundMessage } from '@perennial/domain/inbound/rules';
 import { bareSubject } from '@perennial/domain/inbound/subject';
 import type { Customer } from '@perennial/domain/register/schema';
@@ -73,7 +74,7 @@ const open = async (
   const title = adoption?.title ?? (bareSubject(subject) || text.trim().split('\n')[0]);
   // Without an earlier ticket, `quoted` is a chat's transcript or a diagnosis.
   const whole = followUp ? message : { ...message, text: `${text}\n\n${message.quoted ?? ''}` };
-  const cc = ccOf(message, sender.email);
+  const cc = await withoutRemovedCc(store, followUp, ccOf(message, sender.email));
   const request: OpenRequest = {
     type: 'incident',
     title: shorten(oneLine(title || t('inbound.noSubject')), subject || adoption?.title ? 200 : 80),
@@ -142,7 +143,7 @@ export const appendTo = async (
   const inbound: Inbound = {
     id,
     via: channel,
-    cc,
+    cc: await withoutRemovedCc(deps.store, ticket, cc),
     ...(newSubject && { subject: newSubject }),
     ...(original && { original }),
     ...trustOf(message),

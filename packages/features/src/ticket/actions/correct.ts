@@ -7,13 +7,13 @@ import { giveCommand } from './give-command.ts';
 import { newPlaceOf } from './move.ts';
 import { slaFrom } from './stricter-sla.ts';
 
-/** Sends an agent's correction, or a requester's answer to one of the ticket's questions. */
-export const correctTicket = async (
+/** Adds the new place and, to a requester's answer, the clocks that it may start. */
+export const completeCorrection = async (
   deps: Pick<UseCaseDeps, 'store' | 'command' | 'now'>,
   scope: Scope,
   ticket: TicketRecord,
-  envelope: Envelope<'correct'>,
-): Promise<TicketRecord> => {
+  envelope: Pick<Envelope<'correct'>, 'body' | 'receivedAt'>,
+): Promise<Envelope<'correct'>['body']> => {
   const body = { ...envelope.body };
   const place = await newPlaceOf(deps.store, scope, ticket, body);
   if (place) body.move = { place, from: { site: ticket.site, module: ticket.module } };
@@ -31,5 +31,14 @@ export const correctTicket = async (
       ));
     body.byRequester = { ...(sla && { sla }) };
   }
-  return giveCommand(deps, ticket, { ...envelope, body });
+  return body;
 };
+
+/** Sends an agent's correction, or a requester's answer to one of the ticket's questions. */
+export const correctTicket = async (
+  deps: Pick<UseCaseDeps, 'store' | 'command' | 'now'>,
+  scope: Scope,
+  ticket: TicketRecord,
+  envelope: Envelope<'correct'>,
+): Promise<TicketRecord> =>
+  giveCommand(deps, ticket, { ...envelope, body: await completeCorrection(deps, scope, ticket, envelope) });

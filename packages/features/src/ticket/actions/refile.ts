@@ -25,11 +25,15 @@ import { clockStart } from './reported-at.ts';
 
 type Refiling = { deps: UseCaseDeps; scope: Scope; old: TicketRecord; body: RefileBody };
 
-const checkRefilable = ({ old, body }: Refiling): void => {
-  const hasDuty = old.clocks.some(
+export const isRefilable = (ticket: TicketRecord): boolean => {
+  const hasDuty = ticket.clocks.some(
     ({ kind, state, stoppedAt }) => kind === 'regulatory' && state !== 'cancelled' && stoppedAt === undefined,
   );
-  if (!isUnresolved(old) || old.run !== undefined || old.type === 'alert' || hasDuty)
+  return isUnresolved(ticket) && ticket.run === undefined && ticket.type !== 'alert' && !hasDuty;
+};
+
+const checkRefilable = ({ old, body }: Refiling): void => {
+  if (!isRefilable(old))
     throw new DomainError('ticket.illegalTransition', msg('ticket.notRefilable'), { allowed: [] });
   if (body.site === old.site && body.reportedAt === undefined)
     throw invalidField('/site', 'unchanged', msg('ticket.refileUnchanged'));

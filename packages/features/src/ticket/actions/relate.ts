@@ -1,5 +1,6 @@
 /** Commands that change two tickets. Each half is idempotent, so repeating the command completes an interrupted one. */
 
+import { withoutRemovedCc } from '../queries/removed-cc.ts';
 import { DomainError, invalidField, isRefusal } from '@perennial/domain/errors';
 import { contactsToNotify } from '@perennial/domain/notice/subscribers';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -102,7 +103,7 @@ export const mergeTickets = async (
       title,
       tags,
       watchers,
-      cc: addresses.filter((address) => address !== own),
+      cc: (await withoutRemovedCc(deps.store, target, addresses)).filter((address) => address !== own),
       details: {
         requestType: merged.requestType,
         fields: merged.fields,

@@ -187,11 +187,11 @@ test('a macro holds a new ticket and later answers it, without a cause class', a
   expect((await apply('answer', 1)).code).toBe('ticket.writtenMeanwhile');
   expect((await desk.li.get(path)).json.type).toBe('incident');
   const answered = await apply('answer');
-  expect(answered).toMatchObject({ state: 'resolved', type: 'question', turn: 'customer' });
+  expect(answered).toMatchObject({ state: 'resolved', type: 'incident', turn: 'customer' });
   expect(answered.class).toBeUndefined();
   expect((await desk.acme.post(`${path}/reopen`, { reason: '还是不行' })).json.turn).toBe('reply');
   expect((await desk.li.post(`${path}/hold`, { on: 'vendor', reason: '等补丁' })).json.turn).toBe('external');
-  expect((await apply('hold')).code).toBe('ticket.illegalTransition');
+  expect((await apply('hold')).turn).toBe('customer');
 });
 
 test('case and width matter neither in a filter nor in a number or date', async () => {

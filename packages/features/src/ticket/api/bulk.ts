@@ -19,7 +19,7 @@ import type { Store } from '../../store.ts';
 import { checkShared } from './check-shared.ts';
 import { type Posted, postedOf } from './posted.ts';
 import { prepare } from './prepare.ts';
-import { requireLive, type SendDeps, sendCommand } from './send.ts';
+import { requireLive, type SendDeps, sendCommands } from './send.ts';
 
 const resultSchema = model('BulkResult', {
   succeeded: z.number(),
@@ -58,7 +58,7 @@ const sendToAll = async (
     try {
       if (!record) throw notFound(msg('ticket.notFound', { no }));
       requireLive(archived);
-      await sendCommand(deps, caller, record, posted, prepared);
+      await sendCommands(deps, caller, record, posted, [prepared]);
       return { no, ok: true };
     } catch (e) {
       if (!(e instanceof DomainError)) throw e;

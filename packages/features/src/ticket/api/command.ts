@@ -1,32 +1,26 @@
 /** One POST per command. */
 
-import { DomainError } from '@perennial/domain/errors';
-import { mayCommandOn } from '@perennial/domain/ticket/access';
+import { checkCaller, checkOwnFix } from './check-caller.ts';
+import { viewAfterCommand } from './view-after-command.ts';
 import { type PostedCommand, postedCommands } from '@perennial/domain/ticket/rules';
 import { commandBodies } from '@perennial/domain/ticket/schema';
-import { msg } from '@perennial/messages/message';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
 import { requestKeyDays } from '@perennial/store/core/expiry';
 import type { Routes } from '../../api-deps.ts';
-import { refuseOwnFix } from '../../approval/actions/fix-terms.ts';
-import { requirePerson } from '../../approval/api/index.ts';
 import { findTicket } from './find.ts';
 import { postedOf } from './posted.ts';
 import { prepare } from './prepare.ts';
 import { ticketSchema } from './responses.ts';
-import { requireLive, sendCommand } from './send.ts';
-import { approvalOf } from './views/pending-approval.ts';
-import { readerOf } from './views/reader.ts';
-import { ticketView } from './views/ticket.ts';
+import { requireLive, sendCommands } from './send.ts';
 
 const summaries: Record<PostedCommand, string> = {
   'acknowledge': 'Acknowledge a ticket',
   'triage': 'Classify a ticket',
   'assign': 'Assign a ticket to a person or group',
   'respond': 'Send the first response, with a plan',
-  'answer': 'Answer a question and resolve it',
-  'retype': 'Change a ticket’s type. The customer is notified',
+  'answer': 'Resolve a ticket by its answer',
+  'retype': 'Change a ticket’s type',
   'set-fields': 'Set a ticket’s request type or custom fields. An empty value removes one',
   'correct': 'Correct or confirm a ticket’s details. A requester can only answer its open questions',
   'start': 'Start work on a ticket',
@@ -61,7 +55,7 @@ const summaries: Record<PostedCommand, string> = {
 const commandRoute =
   (name: PostedCommand): Routes =>
   (app, deps) => {
-    const { store, now, urls } = deps;
+    const { store } = deps;
     route(app, {
       method: 'post',
       path: `/v1/tickets/:no/${name}`,
@@ -76,29 +70,16 @@ const commandRoute =
       handle: async (c, { readBody, checkVersion }) => {
         const { scope, receivedAt } = c.var;
         const { record, archived } = await findTicket(store, scope, c.req.param('no'));
-        if (!mayCommandOn(scope, name, record))
-          throw new DomainError('auth.forbidden', msg('ticket.requesterOnly', { no: record.no }));
-        // Where signatures are due the workflow says which.
-        if (name === 'approve' && record.pendingApproval?.no === undefined) requirePerson(scope);
+        checkCaller(scope, record, name);
         const key = idempotencyKey(c);
         const posted = postedOf(name, await readBody());
         requireLive(archived);
-        if (posted.name === 'approve' && posted.body.verdict === 'approve')
-          await refuseOwnFix(store, scope, record);
+        await checkOwnFix(store, scope, record, posted);
         const expectedSeq = (await checkVersion()) ? record.seq : undefined;
         const prepared = await prepare(store, scope, posted);
-        const after = await sendCommand(
-          deps,
-          { scope, receivedAt, key, expectedSeq },
-          record,
-          posted,
-          prepared,
-        );
-        const [reader, approval] = await Promise.all([
-          readerOf({ store, now }, scope, [after]),
-          approvalOf(store, scope, after),
-        ]);
-        return c.json(ticketView(after, scope, { ...reader, approval }, urls));
+        const caller = { scope, receivedAt, key, expectedSeq };
+        const after = await sendCommands(deps, caller, record, posted, [prepared]);
+        return c.json(await viewAfterCommand(deps, scope, after));
       },
     });
   };

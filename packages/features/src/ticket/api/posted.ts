@@ -10,4 +10,12 @@ export const postedOf = <N extends PostedCommand>(name: N, body: PostedBody<N>):
   ({ name, body }) as Posted;
 
 /** The request that carries a command. `key` is its Idempotency-Key. */
-export type Caller = { scope: Scope; receivedAt: number; key: string | undefined };
+export type Caller = {
+  scope: Scope;
+  receivedAt: number;
+  key: string | undefined;
+  /** From If-Match. */
+  expectedSeq?: number | undefined;
+  /** The ticket's last event when the action was planned. */
+  plannedSeq?: number;
+};

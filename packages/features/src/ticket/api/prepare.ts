@@ -39,7 +39,7 @@ const checkIncident = async (store: Store, scope: Scope, no: string): Promise<vo
     throw invalidField('/incident', 'resolved', msg('ticket.incidentResolved', { no }));
 };
 
-const selfAssignment = async (store: Store, scope: Scope): Promise<Pick<Prepared, 'selfAssign'>> => {
+export const selfAssignment = async (store: Store, scope: Scope): Promise<Pick<Prepared, 'selfAssign'>> => {
   const { id, kind } = scope.actor;
   const isPerson = kind === 'person' && (await store.registers.get(scope, 'people', id)) !== undefined;
   return isPerson ? { selfAssign: true } : {};

@@ -10,6 +10,7 @@ import {
   holdTargets,
   impacts,
   levels,
+  replyOutcomes,
   requestKinds,
   ticketChannels,
   ticketStates,
@@ -340,6 +341,18 @@ export const ticketSchema = model('Ticket', {
 
 export const ticketDetailSchema = model('TicketDetail', {
   ...ticketSchema.shape,
+  offer: z
+    .object({
+      commands: z.array(z.enum(commandNames)),
+      choices: z
+        .record(z.string(), z.array(z.string()))
+        .describe('The accepted levels, types and clocks, by command'),
+      replyOutcomes: z.array(z.enum(replyOutcomes)),
+      fix: z.boolean(),
+      refile: z.boolean(),
+    })
+    .optional()
+    .describe('Everything that the caller can do now. `next` has only the main commands'),
   replyReaders: z
     .array(z.string())
     .optional()

@@ -1,3 +1,4 @@
+import { offerTo } from './action/offer.ts';
 import { replyReaders } from '@perennial/domain/notice/subscribers';
 import { isAgent } from '@perennial/domain/ticket/access';
 import { route } from '@perennial/service-kit/route';
@@ -24,7 +25,7 @@ export const showRoute: Routes = (app, { store, now, urls }) => {
       const { scope } = c.var;
       const { record } = await findTicket(store, scope, c.req.param('no'));
       const { assignee, plan, fix } = record;
-      const [reader, entitlement, approval, files, names, contacts] = await Promise.all([
+      const [reader, entitlement, approval, files, names, contacts, offer] = await Promise.all([
         readerOf({ store, now }, scope, [record]),
         store.entitlements.ofTicket(scope, record.no),
         approvalOf(store, scope, record),
@@ -35,6 +36,7 @@ export const showRoute: Routes = (app, { store, now, urls }) => {
           ...(fix?.checks.map(({ by }) => by) ?? []),
         ]),
         isAgent(scope) ? contactRowsOf(store, scope, record) : undefined,
+        offerTo({ store, now }, scope, record),
       ]);
       return c.json({
         ...ticketView(record, scope, { ...reader, approval }, urls),
@@ -44,6 +46,7 @@ export const showRoute: Routes = (app, { store, now, urls }) => {
           type,
           bytes,
         })),
+        offer,
         replyReaders: contacts && replyReaders(contacts, record).map(({ name }) => name),
         names: Object.fromEntries(names),
         ...(entitlement ? { entitlement: ticketEntitlementView(entitlement) } : {}),

@@ -23,6 +23,13 @@ export const tenancyRows: TenancyRow[] = [
     bohai: [404],
     other: [404],
   },
+  ...['actions', 'actions/preview'].map((end) => ({
+    route: `POST /v1/tickets/:no/${end}`,
+    path: ({ no }) => `/v1/tickets/${no}/${end}`,
+    call: { body: { steps: [{ command: 'tag', body: { add: ['ours'] } }] } },
+    bohai: [403],
+    other: [404],
+  })),
   { route: 'GET /v1/ticket-guesses', path: () => '/v1/ticket-guesses', bohai: [403], other: [200] },
   {
     route: 'GET /v1/ticket-level',
@@ -50,5 +57,7 @@ export const tenancyRows: TenancyRow[] = [
 
 export const reasons = {
   'POST /v1/tickets/:no/refile': { none: 'the cancellation states a fixed reason' },
+  'POST /v1/tickets/:no/actions': { none: 'it only sends ordinary ticket commands' },
+  'POST /v1/tickets/:no/actions/preview': { none: 'it changes nothing' },
   'POST /v1/tickets/:no/apply-reply': { none: 'it only sends ordinary ticket commands' },
 };

@@ -90,4 +90,6 @@ export const article = {
   'article.fromTicket': 'Make an article',
   'article.flaggedByRelease': 'Articles to review',
   'article.noneFlagged': 'No article is waiting for a review because of this release.',
+  'article.insertText': 'Insert into the reply',
+  'article.insertLink': 'Insert a link',
 } as const;

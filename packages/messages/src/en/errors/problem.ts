@@ -42,4 +42,5 @@ export const problem = {
   'problem.flow.notStarted': 'The workflow has not started yet',
   'problem.internal': 'Internal error',
   'problem.ticket.writtenMeanwhile': 'There is a new message',
+  'problem.ticket.planChanged': 'The ticket has changed',
 } as const;

@@ -57,8 +57,10 @@ export const ticket = {
   'ticket.replyUnavailable': 'Saved reply {no} does not exist or is retired.',
   'ticket.replyTags':
     'Nothing was sent: the tags of “{title}” do not fit. A ticket holds {max} tags of up to 40 characters.',
-  'ticket.replyCannotHold':
-    'Nothing was sent: “{title}” puts the ticket on hold, which is not possible while it is {ticketState}. Send the text without the actions.',
   'ticket.reportedAtStaffOnly': 'Only the service desk can enter an earlier time of report. Leave it out.',
   'ticket.reportedAtRange': 'The time of report must be within the last {days} days, and not in the future.',
+  'ticket.planChanged':
+    'Nothing was sent: the effects or recipients have changed since the preview. Check them, and submit again.',
+  'ticket.soleCommand': '"{name}" cannot be combined with other steps. Send it by itself.',
+  'ticket.ccRemoved': 'The service desk removed {address} from this ticket. Ask them to add it again.',
 } as const;

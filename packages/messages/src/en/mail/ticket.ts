@@ -40,7 +40,6 @@ export const ticket = {
   'ticket.rolled-back': 'The fix was rolled back.',
   'ticket.rollback-failed': 'The automated rollback failed.',
   'ticket.resolved': 'The ticket is resolved and verified.',
-  'ticket.pleaseAccept': 'Please accept the solution, or reopen the ticket if the problem remains.',
   'ticket.record-missing':
     'The ticket cannot close without a change record. Close it with the record, or state why nothing was changed.',
   'ticket.regulatoryClockRunning':
@@ -103,7 +102,7 @@ export const ticket = {
   'ticket.ruleActor': 'Rule “{name}”',
   'ticket.byRule': '{actor} made this change.',
   'ticket.answeredDirectly': 'It can be answered without a change to the system.',
-  'ticket.awaitingReply': 'Please reply to our last message.',
+  'ticket.awaitingReply': 'Waiting for an answer to our message',
   'detail.types': '{value}',
   'detail.fields': '{value}',
   'ticketColumn.no': 'Number',
@@ -120,4 +119,11 @@ export const ticket = {
   'ticketColumn.resolvedAt': 'Resolved',
   'ticket.heldUnagreed':
     'The ticket is on hold for maintenance. The site has no agreed maintenance window, so the SLA clocks keep running.',
+  'ticket.acceptedByStaff': '{actor} recorded the acceptance for the customer.',
+  'detail.rating': 'Rating: {value} of 5',
+  'letter.follow': 'Reply to this message, or open the ticket:',
+  'letter.confirm': 'Did this solve it? Confirm and rate it, or reopen the ticket:',
+  'letter.waiting': 'We will continue as soon as you reply.',
+  'letter.fixProposed': 'We will write again once this fix is verified.',
+  'letter.late': 'We are sorry that we missed the agreed time for “{clock}”, {due}.',
 } as const;

@@ -40,7 +40,7 @@ export const ticket = {
   'ticket.listFull': 'A ticket holds at most {max} entries in `{list}`. Remove one first.',
   'ticket.mergeAbsorbed': '{into} was merged into this ticket. Choose another one.',
   'ticket.notAnswerable':
-    'Only a question with no proposed fix and no confirmed outage can be resolved by an answer. Propose a fix and verify it.',
+    'An answer cannot resolve a P1 or P2 fault, an alert, or a ticket that has a fix or workaround or needs approval. Propose a fix and verify it.',
   'ticket.typeUnchanged': 'The ticket already has this type.',
   'ticket.nothingToCorrect': 'Change at least one field.',
   'ticket.moveDuringFix':

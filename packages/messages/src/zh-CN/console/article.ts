@@ -92,4 +92,6 @@ export const article = {
   'article.fromTicket': '转为文章',
   'article.flaggedByRelease': '待复审的文章',
   'article.noneFlagged': '没有因此版本而待复审的文章。',
+  'article.insertText': '插入正文到回复',
+  'article.insertLink': '插入链接',
 } satisfies Translation<typeof en>;

@@ -45,4 +45,5 @@ export const problem = {
   'problem.flow.notStarted': '工作流尚未启动',
   'problem.internal': '系统内部错误',
   'problem.ticket.writtenMeanwhile': '有新消息',
+  'problem.ticket.planChanged': '工单已有变化',
 } satisfies Translation<typeof en>;

@@ -49,8 +49,9 @@ export const ticket = {
   'ticket.exportTooLarge': '符合条件的工单超过 {max} 张，请缩小筛选范围后再导出。',
   'ticket.replyUnavailable': '快捷回复 {no} 不存在或已停用。',
   'ticket.replyTags': '回复未发送：无法添加“{title}”的标签。每张工单最多 {max} 个标签，每个最多 40 个字符。',
-  'ticket.replyCannotHold':
-    '回复未发送：“{title}”会挂起工单，但“{ticketState}”状态不能挂起。请取消附带操作后发送。',
   'ticket.reportedAtStaffOnly': '只有服务台人员可以补录报障时间，请不要填写此项。',
   'ticket.reportedAtRange': '报障时间须在最近 {days} 天内，且不能晚于当前时间。',
+  'ticket.planChanged': '未提交：操作结果或收件人已有变化，请核对后重新提交。',
+  'ticket.soleCommand': '“{name}”不能与其他步骤合并提交，请单独执行。',
+  'ticket.ccRemoved': '服务台已将 {address} 移出本工单的抄送，如需恢复请联系服务台。',
 } satisfies Translation<typeof en>;

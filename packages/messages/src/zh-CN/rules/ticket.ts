@@ -35,7 +35,7 @@ export const ticket = {
   'ticket.listFull': '每张工单的 `{list}` 最多 {max} 项，请先移除部分内容。',
   'ticket.mergeAbsorbed': '{into} 已合并到本工单，请选择其他工单。',
   'ticket.notAnswerable':
-    '只有未提交过修复方案、也未确认系统中断的咨询工单才能直接答复解决。请提交修复方案并验证。',
+    'P1、P2 故障和告警，以及已有修复方案、临时措施或须经审批的工单，不能直接答复解决。请提交修复方案并验证。',
   'ticket.typeUnchanged': '工单已是该类型。',
   'ticket.nothingToCorrect': '请至少修改一项内容。',
   'ticket.moveDuringFix': '修复方案审批或验证期间不能更改站点和模块，请在结束后更正。',

@@ -28,6 +28,6 @@ export const cancel: Handler<'cancel'> = (draft, { reason, refiledAs }, at) => {
       if (!clock.breachFired && isMissed(draft.state, clock, at)) clockDue(draft, clock);
     draft.state.stoppedAt = at;
   }
-  endAsCancelled(draft, `ticket ${draft.state.record.no} was cancelled: ${reason}`, at);
+  endAsCancelled(draft, `ticket ${draft.state.record.no} was cancelled`, at);
   draft.emit({ kind: 'cancelled', at, reason });
 };

@@ -1,7 +1,8 @@
 /** The updates, signals and query of the ticket workflow. */
 
+import { actionRefusal } from '../action.ts';
 import { workflowBehind } from '@perennial/domain/flow/identity/rules';
-import type { AnyEnvelope, Handover } from '@perennial/domain/ticket/commands/rules';
+import { type AnyEnvelope, actionUpdate, type Handover } from '@perennial/domain/ticket/commands/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { commandNames } from '@perennial/domain/ticket/rules';
 import { messageOf } from '@perennial/messages/plain';
@@ -16,14 +17,14 @@ import {
 import { type Outcome, outcomeSignal } from '../../approval/contract.ts';
 import { refusalFailure } from '../../flow/refusal.ts';
 import { requireTarget } from '../../flow/require-target.ts';
-import { applied, refusal } from '../allow.ts';
+import { applied } from '../allow.ts';
 import { type CommandResult, flushUpdate, recordQuery, recoverSignal, reflushSignal } from '../contract.ts';
 import type { Machine } from './machine.ts';
 import { patchOf } from './patches.ts';
 
 const validate = ({ state }: Machine, command: AnyEnvelope): void => {
   requireTarget(state.record, command);
-  const refused = applied(state, command) ? undefined : refusal(state, command);
+  const refused = applied(state, command) ? undefined : actionRefusal(state, command);
   if (refused) throw refusalFailure(refused.code, messageOf(refused), refused.details);
 };
 
@@ -63,7 +64,7 @@ export const setHandlers = (machine: Machine): void => {
       throw refusalFailure('flow.unavailable', workflowBehind, { retryAfterS: 30 });
     validate(machine, command);
   };
-  for (const name of commandNames)
+  for (const name of [...commandNames, actionUpdate])
     setHandler(defineUpdate<CommandResult, [AnyEnvelope]>(name), (command) => handle(machine, command), {
       validator,
     });

@@ -34,7 +34,9 @@ const Item = ({ symbol, snippet, children }: { symbol: ReactNode; snippet: strin
   </Group>
 );
 
-const Articles = ({ hits, ticket }: { hits: readonly Hit[]; ticket?: string }) => {
+type Inserting = { onInsert?: ((text: string) => void) | undefined };
+
+const Articles = ({ hits, ...props }: { hits: readonly Hit[]; ticket?: string } & Inserting) => {
   const [open, setOpen] = useState<Hit>();
   return (
     <>
@@ -45,9 +47,7 @@ const Articles = ({ hits, ticket }: { hits: readonly Hit[]; ticket?: string }) =
           </Anchor>
         </Item>
       ))}
-      <Suspense>
-        {open ? <Reader {...open} ticket={ticket} onClose={() => setOpen(undefined)} /> : null}
-      </Suspense>
+      <Suspense>{open ? <Reader {...open} {...props} onClose={() => setOpen(undefined)} /> : null}</Suspense>
     </>
   );
 };
@@ -80,7 +80,7 @@ export const SuggestedArticles = ({ text }: { text: string }) => {
 };
 
 /** Similar solved tickets and articles, and for a solved ticket the way to make an article of it. */
-export const SimilarRecords = ({ no, solved }: { no: string; solved: boolean }) => {
+export const SimilarRecords = ({ no, solved, onInsert }: { no: string; solved: boolean } & Inserting) => {
   const t = useT();
   const { can } = useMe();
   const { data } = useQuery({
@@ -95,7 +95,7 @@ export const SimilarRecords = ({ no, solved }: { no: string; solved: boolean }) 
       <Title order={2} size="h5">
         {t('article.similar')}
       </Title>
-      <Articles hits={articles} ticket={no} />
+      <Articles hits={articles} ticket={no} onInsert={onInsert} />
       {tickets.map((hit) => (
         <Item key={hit.no} symbol={<IconCircleCheck {...icon} />} snippet={hit.snippet}>
           <TextLink to="/tickets/$no" params={{ no: hit.no }} size="sm" display="block" mih={24}>

@@ -1,4 +1,5 @@
 /** Queries and commands of one ticket. */
+import { plansKey } from './plan/query.ts';
 import type { ClockExplanation, TicketDetail, TimelineEvent } from '@perennial/client/client';
 import type { PostedCommand } from '@perennial/domain/ticket/rules';
 import { queryOptions, useMutation, useMutationState, useQueryClient } from '@tanstack/react-query';
@@ -46,7 +47,7 @@ export const tagsQuery = queryOptions({
 type Outgoing = { text: string; isNote: boolean; at: string; afterSeq: number };
 
 type Command = {
-  command: PostedCommand | 'apply-reply';
+  command: PostedCommand | 'actions';
   body: object;
   key: string;
   ifMatch?: string;
@@ -60,6 +61,7 @@ export const useTicketCommand = (no: string) => {
     mutationFn: ({ command, body, key, ifMatch }: Command) =>
       postForm(`/v1/tickets/{no}/${command}`, { params: { no }, body, idempotencyKey: key, ifMatch }),
     onSettled: (_, error) => {
+      void client.invalidateQueries({ queryKey: plansKey });
       const refetched = Promise.all([
         client.invalidateQueries({ queryKey: ['ticket'] }),
         client.invalidateQueries({ queryKey: queries.tickets.pathKey() }),

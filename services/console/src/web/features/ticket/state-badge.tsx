@@ -15,11 +15,16 @@ export const stateColors = {
   'cancelled': 'gray',
 } as const satisfies Record<TicketStateName, string>;
 
-export const StateBadge = ({ ticket }: { ticket: { state: TicketStateName; mergedInto?: string } }) => {
+type Shown = { state: TicketStateName; mergedInto?: string; assignee?: string };
+
+export const StateBadge = ({ ticket }: { ticket: Shown }) => {
   const t = useT();
+  // `new` lasts until the triage, also while somebody works on the ticket.
+  const label =
+    ticket.state === 'new' && ticket.assignee ? t('ticket.taken') : t(`ticketState.${ticket.state}`);
   return (
     <Badge size="sm" variant="light" color={stateColors[ticket.state]}>
-      {ticket.mergedInto ? t('ticket.merged') : t(`ticketState.${ticket.state}`)}
+      {ticket.mergedInto ? t('ticket.merged') : label}
     </Badge>
   );
 };

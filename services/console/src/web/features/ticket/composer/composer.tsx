@@ -1,13 +1,16 @@
 /** Writes a reply, an internal note or, for the requester, a message. */
 
+import type { ReplyOutcome } from '@perennial/domain/ticket/rules';
+import { usePlanText } from '../plan/use-plan-text.ts';
+import { useReplyPlans } from './use-reply-plans.ts';
 import { Alert, Button, CloseButton, Group, SegmentedControl, Text } from '@mantine/core';
 import type { SavedReply } from '@perennial/client/client';
 import { isRule } from '@perennial/domain/scope/rules';
 import { isWriting } from '@perennial/domain/ticket/message/rules';
 import { automationPages } from '@perennial/features/automation/messages';
-import { IconCircleCheck, IconLock, IconSend2 } from '@tabler/icons-react';
+import { IconCircleCheck, IconHourglass, IconLock, IconSend2 } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
-import { useRef } from 'react';
+import { useRef, useState } from 'react';
 import { problemOf } from '../../../api/client.ts';
 import { useEntries } from '../../../api/directory.ts';
 import { useMe } from '../../../api/me.ts';
@@ -42,7 +45,7 @@ export const Composer = ({ ticket, events }: { ticket: TicketDetail; events: rea
   const [draft, edit] = useDraft(ticket.no, lastSeq);
   const { text, isNote, files, seenSeq, key } = draft;
   const uploads = useUploads(files.length, (file) => edit((old) => ({ files: withFile(old.files, file) })));
-  const { mutateAsync, isPending, error, reset, variables } = useTicketCommand(ticket.no);
+  const { mutateAsync, isPending, error, reset } = useTicketCommand(ticket.no);
   const mentioned = mentionsIn(text, people, draft.picked);
   const unseen = events.filter(
     (event) => event.seq > seenSeq && event.actor.id !== me.id && !isRule(event.actor) && isWriting(event),
@@ -53,28 +56,37 @@ export const Composer = ({ ticket, events }: { ticket: TicketDetail; events: rea
   const { data: replies } = useQuery({ ...savedRepliesQuery, enabled: isAgent });
   // A note never runs a macro, which would send it to the customer.
   const macro = isNote ? undefined : replies?.find(({ no }) => no === draft.macro);
-  const mayAnswer = ticket.next.includes('answer') && !isNote && !macro;
-  const usual = macro ? 'apply-reply' : 'updates';
-  const wasAnswer = mayAnswer && error !== null && variables?.command === 'answer';
+  // A restored draft can be sent before the names have loaded.
+  const ids = staff.length > 0 ? mentioned.map(({ id }) => id) : draft.picked;
+  const reply = { macro: macro?.no, mentions: ids.length > 0 ? ids : undefined };
+  const mode = !isAgent ? 'message' : isNote ? 'note' : 'reply';
+  const outcomes = mode === 'reply' && !macro?.action ? (ticket.offer?.replyOutcomes ?? []) : [];
+  const planOf = useReplyPlans(ticket.no, reply, outcomes, mode === 'reply' && isReady && !isPending);
+  const planText = usePlanText(ticket);
+  const describe = (outcome?: ReplyOutcome): string[] => {
+    const plan = planOf(outcome);
+    return plan ? planText(plan) : [];
+  };
+  const [lastOutcome, setLastOutcome] = useState<ReplyOutcome>();
+  const refusedOutcome = error ? lastOutcome : undefined;
 
-  const send = (seen: number, command: 'updates' | 'answer' | 'apply-reply' = usual): void => {
+  const send = (seen: number, outcome?: ReplyOutcome): void => {
     if (!isReady || isPending) return;
+    setLastOutcome(outcome);
     const message = { text, attachments: files.map(({ sha256, name }) => ({ sha256, name })) };
-    // A restored draft can be sent before the names have loaded.
-    const ids = staff.length > 0 ? mentioned.map(({ id }) => id) : draft.picked;
-    const mentions = ids.length > 0 ? ids : undefined;
-    const extra = {
-      'updates': { visibility: isNote ? 'internal' : 'public' },
-      'answer': {},
-      'apply-reply': { reply: macro?.no },
-    };
-    const request = isAgent
-      ? { command, body: { ...message, ...extra[command], mentions, seenSeq: seen } }
-      : ({ command: 'messages', body: message } as const);
+    const body = { ...message, ...reply, seenSeq: seen };
+    const requests = {
+      message: { command: 'messages', body: message },
+      note: { command: 'updates', body: { ...body, visibility: 'internal' } },
+      reply: {
+        command: 'actions',
+        body: { steps: [{ command: 'reply', body: { ...body, outcome } }], planId: planOf(outcome)?.id },
+      },
+    } as const;
     const shown = [text, ...files.map(({ name }) => name)].join('\n').trim();
     const outgoing = { text: shown, isNote, at: new Date().toISOString(), afterSeq: lastSeq };
     // Not `mutate`'s callback, which is dropped if the user leaves the page meanwhile. A failure is shown from `error`.
-    mutateAsync({ ...request, key, outgoing }).then(
+    mutateAsync({ ...requests[mode], key, outgoing }).then(
       () =>
         edit((now) => ({
           text: '',
@@ -85,17 +97,16 @@ export const Composer = ({ ticket, events }: { ticket: TicketDetail; events: rea
       () => input.current?.focus(),
     );
   };
-  const insert = (filled: string, reply: SavedReply): void => {
+  const insert = (filled: string, saved: SavedReply): void => {
     const area = input.current;
     if (!area) return;
     area.setRangeText(filled, area.selectionStart, area.selectionEnd, 'end');
-    edit(() => ({ text: area.value, ...(hasActions(reply) && { macro: reply.no }) }));
+    edit(() => ({ text: area.value, ...(hasActions(saved) && { macro: saved.no }) }));
     area.focus();
   };
 
   // A draft stays readable after somebody else has closed the ticket.
   if (!mayWrite && isBlank(draft)) return null;
-  const mode = !isAgent ? 'message' : isNote ? 'note' : 'reply';
   return (
     <section aria-label={t('composer.title')}>
       {isOvertaken ? (
@@ -106,7 +117,7 @@ export const Composer = ({ ticket, events }: { ticket: TicketDetail; events: rea
               size="compact-xs"
               variant="default"
               disabled={!isReady}
-              onClick={() => send(lastSeq, wasAnswer ? 'answer' : usual)}
+              onClick={() => send(lastSeq, refusedOutcome)}
             >
               {t('composer.sendAnyway')}
             </Button>
@@ -183,33 +194,44 @@ export const Composer = ({ ticket, events }: { ticket: TicketDetail; events: rea
         <Group gap={2}>
           <AttachButton uploads={uploads} />
           {isAgent ? <ReplyPicker ticket={ticket} onPick={insert} /> : null}
-          <Group gap="xs" ml="auto">
+          <Group gap="xs" ml="auto" justify="flex-end">
             <Text size="xs" c="dimmed" visibleFrom="sm">
               {isBlank(draft) ? t('composer.shortcut') : t('composer.draftSaved')}
             </Text>
             <Button
               size="xs"
-              variant={isNote ? 'light' : mayAnswer ? 'default' : 'filled'}
+              variant={isNote ? 'light' : outcomes.includes('resolve') ? 'default' : 'filled'}
               color={isNote ? 'yellow' : undefined}
               disabled={!isReady}
               loading={isPending}
               leftSection={isNote ? <IconLock {...icon} /> : <IconSend2 {...icon} />}
+              title={describe().join('\n')}
               onClick={() => send(seenSeq)}
             >
               {macro ? s('macro.send') : t(`composer.${mode}Send`)}
             </Button>
-            {mayAnswer ? (
+            {outcomes.map((outcome) => (
               <Button
+                key={outcome}
                 size="xs"
+                variant={outcome === 'resolve' ? 'filled' : 'default'}
                 disabled={!isReady || isPending}
-                leftSection={<IconCircleCheck {...icon} />}
-                onClick={() => send(seenSeq, 'answer')}
+                leftSection={
+                  outcome === 'resolve' ? <IconCircleCheck {...icon} /> : <IconHourglass {...icon} />
+                }
+                title={describe(outcome).join('\n')}
+                onClick={() => send(seenSeq, outcome)}
               >
-                {s('answer')}
+                {outcome === 'resolve' ? s('answer') : t('composer.sendAndWait')}
               </Button>
-            ) : null}
+            ))}
           </Group>
         </Group>
+        {mode === 'reply' ? (
+          <Text size="xs" c="dimmed" px={4} mih="1lh" style={{ overflowWrap: 'anywhere' }}>
+            {describe(refusedOutcome).join(' · ')}
+          </Text>
+        ) : null}
       </div>
     </section>
   );

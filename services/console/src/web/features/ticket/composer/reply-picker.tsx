@@ -29,14 +29,16 @@ export const ReplyPicker = ({ ticket, onPick }: Props) => {
     onDropdownClose: () => setSearch(''),
   });
   const { data = [], error } = useQuery(savedRepliesQuery);
-  // The macro makes a question of a new incident.
+  // The macro makes a question of a new P2.
   const mayAnswer =
-    ticket.next.includes('answer') ||
-    (ticket.type === 'incident' && ticket.state === 'new' && ticket.level !== 'P1');
+    ticket.offer?.replyOutcomes.includes('resolve') ||
+    (ticket.type === 'incident' && ticket.state === 'new' && ticket.level === 'P2');
+  const mayWait = ticket.offer?.replyOutcomes.includes('wait');
   const replies = data.filter(
     ({ state, title, text, action }) =>
       state === 'active' &&
       (action !== 'answer' || mayAnswer) &&
+      (action !== 'hold' || mayWait) &&
       `${title} ${text}`.toLowerCase().includes(search.toLowerCase()),
   );
   const values = {

@@ -25,7 +25,7 @@ import { OutgoingMessage } from './outgoing.tsx';
 import { stepOf, textIn } from './step.tsx';
 
 /** What their emails add to the headline is on the page already. */
-const headlineOnly = ['resolved', 'approval-requested', 'clock-warning', 'escalated'];
+const headlineOnly = ['responded', 'resolved', 'approval-requested', 'clock-warning', 'escalated'];
 
 /** Loaded on request, because a merged ticket may itself have absorbed others. */
 const Merged = ({ no }: { no: string }) => {
@@ -109,10 +109,27 @@ export const Conversation = ({ ticket }: { ticket: TicketDetail }) => {
           <Merged no={textIn(event, 'ticket')} />
         </Message>
       );
+    // A fix that was also the first response is shown once.
+    if (
+      kind === 'responded' &&
+      events.some(
+        (one) =>
+          one.kind === 'fix-proposed' &&
+          one.requestId === event.requestId &&
+          one.data.summary === event.data.plan,
+      )
+    )
+      return undefined;
     const step = stepOf(t, event, nameOf);
     return (
       step && (
-        <Message key={seq} {...head} caption={t(`ticketEvent.${kind}`)}>
+        <Message
+          key={seq}
+          {...head}
+          caption={
+            kind === 'accepted' && !isRequester ? t('ticket.enteredByStaff') : t(`ticketEvent.${kind}`)
+          }
+        >
           <LinkedText text={step.text} />
           <Details rows={step.rows} />
         </Message>
@@ -129,6 +146,11 @@ export const Conversation = ({ ticket }: { ticket: TicketDetail }) => {
     return lines.slice(0, headlineOnly.includes(event.kind) ? 1 : undefined).join(' ');
   };
 
+  // Correcting the requester does not change who wrote the first message. A call was written down by staff.
+  const corrected = events.flatMap(({ changes }) => changes).find(({ path }) => path === '/requester');
+  const isOwnWriting = events[0]?.actor.role.startsWith('customer') && ticket.channel !== 'phone';
+  const author: string = isOwnWriting && corrected ? Object(corrected.old).name : requester.name;
+
   const items: ReactNode[] = [];
   let run: TimelineEvent[] = [];
   for (const event of events.filter(({ kind }) => kind !== 'opened')) {
@@ -141,7 +163,7 @@ export const Conversation = ({ ticket }: { ticket: TicketDetail }) => {
   return (
     <ol className={classes.list}>
       <Message
-        author={requester.name || t('common.requester')}
+        author={author || t('common.requester')}
         caption={t(`channel.${ticket.channel}`)}
         at={ticket.imported?.openedAt ?? ticket.openedAt}
         tone="requester"

@@ -2,7 +2,7 @@
 
 import { Button, Group, Menu, Stack, Text } from '@mantine/core';
 import { lacksChangeRecord } from '@perennial/domain/ticket/record/rules';
-import { checkKinds, faultClasses, legalFrom, requestKinds } from '@perennial/domain/ticket/rules';
+import { checkKinds, faultClasses, isStricter, requestKinds } from '@perennial/domain/ticket/rules';
 import { IconChevronDown } from '@tabler/icons-react';
 import { Fragment, useState } from 'react';
 import { useMe } from '../../../api/me.ts';
@@ -18,32 +18,34 @@ type Direct = (typeof direct)[number];
 type Command = Direct | DialogCommand;
 const isDirect = (command: Command): command is Direct => direct.some((one) => one === command);
 
-const menu: readonly (readonly Command[])[] = [
-  ['acknowledge', 'triage', 'respond', 'workaround', 'propose-fix', 'hold', 'accept', 'close', 'reopen'],
-  [
-    'assign',
-    'correct',
-    'priority',
-    'retype',
-    'record-customer-message',
-    'log-work',
-    'attach-clock',
-    'stop-clock',
-  ],
-  ['link', 'major-incident', 'merge'],
-  ['refile', 'cancel'],
-];
-
-/** These do not move a ticket on, so `next` does not list them. */
-const asides: readonly Command[] = [
-  'retype',
+/** The most frequent first. */
+const menu: readonly Command[] = [
+  'reopen',
+  'close',
+  'assign',
+  'hold',
+  'priority',
+  'correct',
+  'record-customer-message',
+  'respond',
+  'workaround',
+  'propose-fix',
+  'triage',
+  'accept',
+  'acknowledge',
   'log-work',
+  'merge',
+  'link',
+  'retype',
+  'major-incident',
   'attach-clock',
   'stop-clock',
-  'link',
-  'major-incident',
-  'merge',
+  'refile',
+  'cancel',
 ];
+/** An outage needs its plan before anything else. */
+const urgent: readonly Command[] = ['respond', 'workaround'];
+const likelyCount = 5;
 
 export const Actions = ({ ticket }: { ticket: TicketDetail }) => {
   const t = useT();
@@ -57,27 +59,24 @@ export const Actions = ({ ticket }: { ticket: TicketDetail }) => {
     if (isDirect(command)) send(command);
     else setOpen(command);
   };
+  const { commands = [], fix = false } = ticket.offer ?? {};
   const isOffered = (command: Command): boolean => {
-    if (command === 'retype' && ticket.type === 'alert') return false;
-    if (command === 'refile') return ticket.next.includes('cancel') && ticket.type !== 'alert';
+    if (command === 'propose-fix') return fix;
+    if (command === 'refile') return ticket.offer?.refile === true;
     // Requesters only answer the ticket's questions.
-    if (command === 'correct') return can('command:triage') && !ticket.milestones.archivedAt;
-    if (!asides.includes(command)) return ticket.next.includes(command);
-    if (
-      command === 'stop-clock' &&
-      !ticket.clocks.some(({ goal, stoppedAt }) => goal === 'manual' && !stoppedAt)
-    )
-      return false;
-    return (
-      can(`command:${command}`) && legalFrom[command].includes(ticket.state) && !ticket.milestones.archivedAt
-    );
+    return commands.includes(command) && (command !== 'correct' || can('command:triage'));
   };
   const next = nextStepOf(ticket);
   const closesAtOnce = next === 'close' && !lacksChangeRecord(ticket);
-  const groups = menu
-    .map((group) => group.filter((command) => (command !== next || closesAtOnce) && isOffered(command)))
-    .filter((group) => group.length > 0);
-  const [only, ...more] = groups.flat();
+  const isRoutine = isStricter('P2', ticket.level);
+  const hasFixButton = fix && isRoutine && next !== 'propose-fix' && !awaitsAnswer(ticket);
+  const entries = [...new Set([...(isRoutine ? [] : urgent), ...menu])]
+    .filter((command) => (command !== next || closesAtOnce) && isOffered(command))
+    .filter((command) => command !== 'propose-fix' || !hasFixButton);
+  const groups = [entries.slice(0, likelyCount), entries.slice(likelyCount)].filter(
+    (group) => group.length > 0,
+  );
+  const [only, ...more] = entries;
 
   /** The usual answers to a step, which then needs no dialog. */
   const shortcuts = (): [label: string, body: object][] => {
@@ -120,6 +119,11 @@ export const Actions = ({ ticket }: { ticket: TicketDetail }) => {
             {t(`ticketCommand.${next}`)}
           </Button>
         ) : null}
+        {hasFixButton ? (
+          <Button variant="default" onClick={() => start('propose-fix')}>
+            {t('ticketCommand.propose-fix')}
+          </Button>
+        ) : null}
         {only && more.length === 0 ? (
           <Button variant="default" onClick={() => start(only)}>
             {t(`ticketCommand.${only}`)}
@@ -135,7 +139,12 @@ export const Actions = ({ ticket }: { ticket: TicketDetail }) => {
             <Menu.Dropdown>
               {groups.map((group, i) => (
                 <Fragment key={group[0]}>
-                  {i > 0 ? <Menu.Divider /> : null}
+                  {i > 0 ? (
+                    <>
+                      <Menu.Divider />
+                      <Menu.Label>{t('ticket.otherActions')}</Menu.Label>
+                    </>
+                  ) : null}
                   {group.map((command) => (
                     <Menu.Item
                       key={command}

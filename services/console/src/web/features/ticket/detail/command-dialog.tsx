@@ -1,5 +1,8 @@
 /** The form of a command that has fields. */
 
+import type { Field, Form, Values } from '../../../parts/form/fields.ts';
+import { ActionForm } from '../plan/action-form.tsx';
+import type { Step } from '../plan/query.ts';
 import { Text } from '@mantine/core';
 import { unresolvedStates } from '@perennial/domain/ticket/rules';
 import { useQuery } from '@tanstack/react-query';
@@ -10,7 +13,6 @@ import { queries } from '../../../api/reporting.ts';
 import { useClockName, useT } from '../../../i18n/hooks.ts';
 import { Dialog } from '../../../parts/dialog.tsx';
 import { FieldsForm } from '../../../parts/form/form.tsx';
-import { contractQuery } from '../../contract/index.ts';
 import { useIncidentForm } from '../incident-form.ts';
 import { type TicketDetail, useTicketCommand } from '../queries.ts';
 import { CorrectionForm, RefileForm } from './corrections.tsx';
@@ -33,13 +35,22 @@ const markFirstField = (element: HTMLElement | null): void => {
   if (first?.matches('textarea, [type=text]:not([role=combobox])')) first.setAttribute('data-autofocus', '');
 };
 
+/** Their reasons are internal, so they have a field of their own for what the customer should know. */
+const withMessage: readonly FormCommand[] = ['hold', 'priority', 'retype', 'cancel'];
+
+const stepsOf = (command: FormCommand, { start, ...body }: { start?: boolean }, seenSeq?: number): Step[] => {
+  if (command === 'propose-fix') return [{ command: 'fix', body }];
+  if (command !== 'respond') return [{ command, body }];
+  return [{ command, body: { ...body, seenSeq } }, ...(start ? [{ command: 'start', body: {} }] : [])];
+};
+
 const CommandForm = ({ ticket, command, onClose, plan, onSent }: Props) => {
   const t = useT();
   const me = useMe();
   const clockName = useClockName();
   const { mutateAsync } = useTicketCommand(ticket.no);
   const incident = useIncidentForm(command === 'major-incident', ticket.majorIncident);
-  const { data: siblings } = useQuery({
+  const { data: unresolved } = useQuery({
     ...queries.tickets.due.queryOptions({
       customer: ticket.customer,
       state: [...unresolvedStates],
@@ -47,57 +58,53 @@ const CommandForm = ({ ticket, command, onClose, plan, onSent }: Props) => {
     }),
     enabled: command === 'merge',
   });
-  const { data: contract } = useQuery({
-    ...contractQuery(ticket.contract.id),
-    enabled: command === 'triage' || command === 'priority',
-  });
   const [seenSeq, setSeenSeq] = useState<number | undefined>(ticket.seq);
-  const forms = formsFor(t, {
-    ticket,
-    hasP4: contract?.levels.P4 !== undefined,
-    me: me.name,
-    plan,
-    clockName,
-    siblings: (siblings?.items ?? []).filter(({ no }) => no !== ticket.no),
-  });
-  const respond = async ({ start, ...body }: { start?: boolean }, key: string): Promise<void> => {
-    await mutateAsync({ command: 'respond', body: { ...body, seenSeq }, key }).catch((error: unknown) => {
-      // The user has been warned, and may send it again.
-      if (problemOf(error)?.code === 'ticket.writtenMeanwhile') setSeenSeq(undefined);
-      throw error;
-    });
-    if (start) await mutateAsync({ command: 'start', body: {}, key });
+  const siblings = (unresolved?.items ?? []).filter(({ no }) => no !== ticket.no);
+  const common = {
+    intro:
+      command === 'merge' || command === 'major-incident' ? (
+        <Text size="sm" c="dimmed">
+          {t(`ticketIntro.${command}`)}
+        </Text>
+      ) : null,
+    button: t(`ticketCommand.${command}`),
+    // Forms can be opened for several tickets on one page, and for another text each time.
+    draftName: `${ticket.no} ${plan ?? ''}`,
+    onDone: () => {
+      onSent?.();
+      onClose();
+    },
+    onBack: onClose,
   };
-  const send = async (body: object, key: string): Promise<unknown> => {
-    if (command === 'respond') return respond(body, key);
-    return mutateAsync({
-      command,
-      body: command === 'major-incident' ? await incident.resolve(body) : body,
-      key,
-    });
-  };
-  return (
-    <div ref={markFirstField}>
+  // The incident may not exist yet, so there is nothing to plan.
+  if (command === 'major-incident')
+    return (
       <FieldsForm
-        form={command === 'major-incident' ? incident.form : forms[command]}
-        intro={
-          command === 'merge' || command === 'major-incident' ? (
-            <Text size="sm" c="dimmed">
-              {t(`ticketIntro.${command}`)}
-            </Text>
-          ) : null
-        }
-        button={t(`ticketCommand.${command}`)}
-        send={send}
-        // Forms can be opened for several tickets on one page, and for another text each time.
-        draftName={`${ticket.no} ${plan ?? ''}`}
-        onDone={() => {
-          onSent?.();
-          onClose();
-        }}
-        onBack={onClose}
+        {...common}
+        form={incident.form}
+        send={async (body, key) => mutateAsync({ command, body: await incident.resolve(body), key })}
       />
-    </div>
+    );
+
+  const form: Form = formsFor(t, { ticket, me: me.name, plan, clockName, siblings })[command];
+  if (!me.can('command:updates'))
+    return <FieldsForm {...common} form={form} send={(body, key) => mutateAsync({ command, body, key })} />;
+
+  const hasMessage = withMessage.includes(command);
+  const message: Field = { kind: 'text', name: 'text', label: t('ticketForm.toCustomer'), optional: true };
+  const bodyOf = (values: Values): Step[] => [
+    ...(hasMessage && values.text?.trim() ? [{ command: 'reply', body: { text: values.text } }] : []),
+    ...stepsOf(command, form.bodyOf(values), seenSeq),
+  ];
+  return (
+    <ActionForm
+      {...common}
+      ticket={ticket}
+      command={command}
+      form={{ fields: hasMessage ? [...form.fields, message] : form.fields, bodyOf }}
+      // The user has been warned, and may send it again.
+      onRefused={(error) => problemOf(error)?.code === 'ticket.writtenMeanwhile' && setSeenSeq(undefined)}
+    />
   );
 };
 
@@ -117,7 +124,9 @@ export const CommandDialog = ({
       {command === 'correct' ? <CorrectionForm {...props} /> : null}
       {command === 'refile' ? <RefileForm {...props} /> : null}
       {command && command !== 'correct' && command !== 'refile' ? (
-        <CommandForm key={command} command={command} {...props} />
+        <div key={command} ref={markFirstField}>
+          <CommandForm command={command} {...props} />
+        </div>
       ) : null}
     </Dialog>
   );

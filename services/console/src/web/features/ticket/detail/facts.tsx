@@ -19,14 +19,14 @@ import { Section } from './section.tsx';
 const Drawn = ({ entitlement }: { entitlement: NonNullable<TicketDetail['entitlement']> }) => {
   const t = useT();
   const amount = useAmount();
-  const { service, unit, period, reserved, drawn, billed } = entitlement;
+  const { service, unit, reserved, drawn, billed } = entitlement;
   const parts = [
     drawn === undefined
-      ? t('entitlement.reserved', { amount: amount(reserved, unit) })
+      ? t('ticket.willDraw', { amount: amount(reserved, unit) })
       : t('entitlement.used', { amount: amount(drawn, unit) }),
     billed && t('entitlement.billed', { amount: amount(billed.units, unit) }),
   ];
-  return [t(`service.${service}`), period, ...parts].filter(Boolean).join(' · ');
+  return [t(`service.${service}`), ...parts].filter(Boolean).join(' · ');
 };
 
 export const Properties = ({ ticket }: { ticket: TicketDetail }) => {

@@ -15,7 +15,15 @@ const formsOf = (isRequest: boolean): Record<FormCommand, Form> =>
     ticket: {
       type: isRequest ? 'request' : 'incident',
       level: 'P3',
-      milestones: {},
+      milestones: { triagedAt: '2026-01-05T09:00:00+08:00' },
+      offer: {
+        choices: {
+          priority: ['P2'],
+          retype: ['question'],
+          'attach-clock': ['recall'],
+          'stop-clock': ['adverse-event'],
+        },
+      },
       clocks: [{ name: 'adverse-event', goal: 'manual' } as Clock],
     },
     me: 'Li Wei',

@@ -6,12 +6,10 @@ import {
   checkKinds,
   faultClasses,
   holdTargets,
-  levels,
   messageChannels,
   nobody,
   type PostedCommand,
   requestKinds,
-  requiredLevels,
   selectableTypes,
 } from '@perennial/domain/ticket/rules';
 import { instantOf, localTimeOf } from '../../../api/user-time.ts';
@@ -32,9 +30,10 @@ export type FormContext = {
     | 'group'
     | 'level'
     | 'impact'
+    | 'offer'
+    | 'requestKind'
   > & { sources?: FieldSources };
-  /** Whether the ticket's contract has a fourth level. */
-  hasP4?: boolean;
+
   /** The user's name. */
   me: string;
   plan?: string | undefined;
@@ -45,7 +44,8 @@ export type FormContext = {
 
 const choicesOf = <V extends string>(values: readonly V[], labelOf: (value: V) => string): Choice[] =>
   values.map((value) => ({ value, label: labelOf(value) }));
-const levelChoices = (hasP4 = false): Choice[] => choicesOf(hasP4 ? levels : requiredLevels, String);
+const accepted = ({ offer }: FormContext['ticket'], command: PostedCommand): string[] =>
+  offer?.choices[command] ?? [];
 
 /** A default is left blank, so that sending the form does not make it a fact. */
 export const knownValue = (
@@ -54,20 +54,26 @@ export const knownValue = (
 ): Pick<Field, 'initially' | 'optional'> =>
   ticket.sources?.[field] === 'unknown' ? { optional: true } : { initially: ticket[field] };
 
-/** The change record. `later` postpones it until closing. */
-const changeFields = (t: Translate, later: boolean): Field[] => {
+/** The change record. That of a fix can wait until closing, and repeats the fix unless the agent says more. */
+const changeFields = (t: Translate, isFix: boolean): Field[] => {
   const isChange = ({ changed }: Values): boolean => changed === 'change';
   return [
     {
       kind: 'choice',
       name: 'changed',
       label: t('ticketForm.changeRecord'),
-      choices: choicesOf(['change', 'noChange', ...(later ? ['later' as const] : [])], (one) =>
+      choices: choicesOf(['change', 'noChange', ...(isFix ? ['later' as const] : [])], (one) =>
         t(`ticketForm.${one}`),
       ),
       initially: 'change',
     },
-    { kind: 'text', name: 'what', label: t('ticketForm.whatChanged'), when: isChange },
+    {
+      kind: 'text',
+      name: 'what',
+      label: t('ticketForm.whatChanged'),
+      ...(isFix && { optional: true, hint: t('ticketForm.sameAsFix') }),
+      when: isChange,
+    },
     { kind: 'text', name: 'impact', label: t('ticketForm.impact'), half: true, when: isChange },
     { kind: 'text', name: 'prevention', label: t('ticketForm.prevention'), half: true, when: isChange },
     {
@@ -80,7 +86,15 @@ const changeFields = (t: Translate, later: boolean): Field[] => {
 };
 
 const changeOf = (values: Values): object => {
-  if (values.changed === 'change') return { changeRecord: given(values, 'what', 'impact', 'prevention') };
+  if (values.changed === 'change')
+    return {
+      changeRecord: given(
+        { ...values, what: values.what?.trim() || (values.summary ?? '') },
+        'what',
+        'impact',
+        'prevention',
+      ),
+    };
   return values.changed === 'noChange' ? { changeRecord: { noChange: values.whyNone ?? '' } } : {};
 };
 
@@ -153,22 +167,49 @@ const verify = (t: Translate): Form => {
 };
 
 /** Service requests are classified by request type, other tickets by defect category. */
-const triage = (t: Translate, ticket: FormContext['ticket'], hasP4?: boolean): Form => {
-  const isRequest = ticket.type === 'request';
-  const kind = isRequest ? 'requestKind' : 'class';
+const categoryField = (t: Translate, { type, requestKind }: FormContext['ticket']): Field => ({
+  kind: 'choice',
+  name: type === 'request' ? 'requestKind' : 'class',
+  label: t('ticketForm.category'),
+  choices: choicesOf(type === 'request' ? requestKinds : faultClasses, (one) => t(`category.${one}`)),
+  initially: requestKind,
+});
+
+/** Also does the triage and the verification, so that a small fix takes one dialog. */
+const fix = (t: Translate, ticket: FormContext['ticket']): Form => ({
+  fields: [
+    {
+      kind: 'text',
+      name: 'summary',
+      label: t('ticketForm.fixSummary'),
+      hint: ticket.milestones.respondedAt ? undefined : t('ticketForm.fixIsResponse'),
+    },
+    ...(ticket.milestones.triagedAt ? [] : [categoryField(t, ticket)]),
+    { kind: 'text', name: 'instructions', label: t('ticketForm.rollbackPlan'), optional: true },
+    ...changeFields(t, true),
+    { kind: 'flag', name: 'verified', label: t('ticketForm.allPassed'), optional: true },
+  ],
+  bodyOf: (values) => {
+    const rollback = given(values, 'instructions');
+    return {
+      ...given(values, 'summary', 'class', 'requestKind'),
+      ...(rollback.instructions && { rollback }),
+      ...changeOf(values),
+      ...(values.verified && { verified: true }),
+    };
+  },
+});
+
+const triage = (t: Translate, ticket: FormContext['ticket']): Form => {
+  const category = categoryField(t, ticket);
   return {
     fields: [
-      {
-        kind: 'choice',
-        name: kind,
-        label: t('ticketForm.category'),
-        choices: choicesOf(isRequest ? requestKinds : faultClasses, (one) => t(`category.${one}`)),
-      },
+      category,
       {
         kind: 'choice',
         name: 'level',
         label: t('common.level'),
-        choices: levelChoices(hasP4),
+        choices: choicesOf(accepted(ticket, 'priority'), String),
         optional: true,
       },
       {
@@ -195,14 +236,14 @@ const triage = (t: Translate, ticket: FormContext['ticket'], hasP4?: boolean): F
         half: true,
       },
     ],
-    bodyOf: (values) => given(values, kind, 'level', 'levelReason', 'group', 'site', 'module'),
+    bodyOf: (values) => given(values, category.name, 'level', 'levelReason', 'group', 'site', 'module'),
   };
 };
 
 /** The others have no fields, or are given in the composer or the side panel. */
-export const formsFor = (t: Translate, { ticket, me, clockName, siblings, hasP4, plan }: FormContext) =>
+export const formsFor = (t: Translate, { ticket, me, clockName, siblings, plan }: FormContext) =>
   ({
-    'triage': triage(t, ticket, hasP4),
+    'triage': triage(t, ticket),
     'assign': {
       fields: [
         {
@@ -262,7 +303,7 @@ export const formsFor = (t: Translate, { ticket, me, clockName, siblings, hasP4,
           kind: 'choice',
           name: 'level',
           label: t('common.level'),
-          choices: levelChoices(hasP4).filter(({ value }) => value !== ticket.level),
+          choices: choicesOf(accepted(ticket, 'priority'), String),
         },
         { kind: 'line', name: 'reason', label: t('common.reason') },
       ],
@@ -276,7 +317,7 @@ export const formsFor = (t: Translate, { ticket, me, clockName, siblings, hasP4,
           label: t('newTicket.type'),
           hint: t('ticketForm.retypeHint'),
           choices: choicesOf(
-            selectableTypes.filter((one) => one !== ticket.type),
+            selectableTypes.filter((one) => accepted(ticket, 'retype').includes(one)),
             (one) => t(`ticketType.${one}`),
           ),
         },
@@ -284,21 +325,7 @@ export const formsFor = (t: Translate, { ticket, me, clockName, siblings, hasP4,
       ],
       bodyOf: (values) => given(values, 'type', 'reason'),
     },
-    'propose-fix': {
-      fields: [
-        { kind: 'text', name: 'summary', label: t('ticketForm.fixSummary') },
-        { kind: 'text', name: 'instructions', label: t('ticketForm.rollbackPlan'), optional: true },
-        ...changeFields(t, true),
-      ],
-      bodyOf: (values) => {
-        const rollback = given(values, 'instructions');
-        return {
-          ...given(values, 'summary'),
-          ...(rollback.instructions === undefined ? {} : { rollback }),
-          ...changeOf(values),
-        };
-      },
-    },
+    'propose-fix': fix(t, ticket),
     'approve': {
       fields: [
         {
@@ -343,7 +370,12 @@ export const formsFor = (t: Translate, { ticket, me, clockName, siblings, hasP4,
     'cancel': reasoned(t),
     'attach-clock': {
       fields: [
-        { kind: 'line', name: 'clock', label: t('ticketForm.clock') },
+        {
+          kind: 'choice',
+          name: 'clock',
+          label: t('ticketForm.clock'),
+          choices: choicesOf(accepted(ticket, 'attach-clock'), clockName),
+        },
         { kind: 'line', name: 'reason', label: t('common.reason') },
       ],
       bodyOf: (values) => given(values, 'clock', 'reason'),
@@ -354,12 +386,7 @@ export const formsFor = (t: Translate, { ticket, me, clockName, siblings, hasP4,
           kind: 'choice',
           name: 'clock',
           label: t('ticketForm.clock'),
-          choices: choicesOf(
-            ticket.clocks
-              .filter(({ goal, stoppedAt }) => goal === 'manual' && !stoppedAt)
-              .map(({ name }) => name),
-            clockName,
-          ),
+          choices: choicesOf(accepted(ticket, 'stop-clock'), clockName),
         },
         { kind: 'line', name: 'note', label: t('common.note'), optional: true },
       ],

@@ -36,9 +36,10 @@ const onward = {
 } as const satisfies Record<TicketStateName, readonly PostedCommand[]>;
 
 /** A question without a plan is resolved from the composer. The six steps remain available in the menu. */
-export const awaitsAnswer = ({ next, plan }: TicketDetail): boolean => next.includes('answer') && !plan;
+export const awaitsAnswer = ({ type, next, plan }: TicketDetail): boolean =>
+  type === 'question' && next.includes('answer') && !plan;
 
 export const nextStepOf = (ticket: TicketDetail) =>
   (awaitsAnswer(ticket) ? (['acknowledge', 'resume'] as const) : onward[ticket.state]).find((command) =>
-    ticket.next.includes(command),
+    ticket.offer?.commands.includes(command),
   );

@@ -1,3 +1,4 @@
+import { useDraft } from '../composer/use-draft.ts';
 import { useMe } from '../../../api/me.ts';
 import { SimilarRecords } from '../../article/index.ts';
 import { SupportPanel } from '../../field-work/index.ts';
@@ -13,6 +14,8 @@ import { RequestDetails } from './request-details.tsx';
 
 export const SidePanel = ({ ticket }: { ticket: TicketDetail }) => {
   const isStaff = useMe().customer === undefined;
+  const [, edit] = useDraft(ticket.no, ticket.seq);
+  const insert = (more: string): void => edit(({ text }) => ({ text: `${text}\n\n${more}`.trim() }));
   return (
     <div className={classes.side}>
       <Clocks ticket={ticket} />
@@ -22,7 +25,11 @@ export const SidePanel = ({ ticket }: { ticket: TicketDetail }) => {
       <SupportPanel ticket={ticket} />
       <LinkedTickets ticket={ticket} />
       {isStaff ? (
-        <SimilarRecords no={ticket.no} solved={ticket.state === 'resolved' || ticket.state === 'closed'} />
+        <SimilarRecords
+          no={ticket.no}
+          onInsert={ticket.next.includes('updates') ? insert : undefined}
+          solved={ticket.state === 'resolved' || ticket.state === 'closed'}
+        />
       ) : null}
       <Properties ticket={ticket} />
       <Surroundings ticket={ticket} />

@@ -1,19 +1,21 @@
 /** Resolves the audiences outside the vendor's staff, for one event of one ticket. */
 
+import type { Notice } from './table.ts';
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import type { Route } from '@perennial/domain/notice/channel';
 import { type Audience, chatWorthy } from '@perennial/domain/notice/rules';
 import { type ContactRows, contactsToNotify, subscribersIn } from '@perennial/domain/notice/subscribers';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import type { Store } from '@perennial/features/store';
+import type { Store } from '../../store.ts';
 import type { Recipient } from '@perennial/store/delivery/notify';
-import type { NoticeRow } from '@perennial/store/ports';
 import { namedIn } from './staff.ts';
 
 export type Registers = Pick<Store, 'registers' | 'inbound'>;
 
-const webhooks = async (store: Registers, scope: Scope, customer: string): Promise<Recipient[]> => {
+export type NamedRecipient = Recipient & { name?: string | undefined };
+
+export const webhooksOf = async (store: Registers, scope: Scope, customer: string): Promise<Recipient[]> => {
   const { items } = await store.registers.list(scope, 'webhooks', { limit: 500 });
   return items
     .filter((w) => w.active && (w.customer === undefined || w.customer === customer))
@@ -48,9 +50,9 @@ export const outsideRecipients = async (
   store: Registers,
   scope: Scope,
   audience: Audience,
-  row: NoticeRow,
+  row: Notice,
   { contacts, mailsRequester }: Outside,
-): Promise<Recipient[]> => {
+): Promise<NamedRecipient[]> => {
   const { event, record } = row;
   const locale = contacts?.customer?.locale ?? 'zh-CN';
   switch (audience) {
@@ -58,6 +60,7 @@ export const outsideRecipients = async (
       return [
         {
           id: 'requester',
+          name: record.requester.name,
           contacts: { email: record.requester.email },
           replyTo: await replyRoute(store, scope, event, record),
           locale,
@@ -70,8 +73,9 @@ export const outsideRecipients = async (
         event.kind === 'corrected'
           ? subscribersIn(contacts).filter(({ register }) => register === 'sites')
           : contactsToNotify(contacts, record, mailsRequester);
-      return notified.map(({ id, email, phone }) => ({
+      return notified.map(({ id, name, email, phone }) => ({
         id,
+        name,
         contacts: { email, phone },
         locale,
       }));
@@ -83,8 +87,7 @@ export const outsideRecipients = async (
       const named = await store.registers.getMany(scope, 'people', namedIn(audience, row));
       return [...named.values()].filter(({ customer }) => customer === record.customer);
     }
-    case 'webhook':
-      return webhooks(store, scope, record.customer);
+
     default:
       return [];
   }

@@ -1,11 +1,12 @@
 /** What the chat channels add to an event's notifications. */
+import type { Notice } from './table.ts';
 import { robotKinds } from '@perennial/domain/notice/channel';
 import type { EventKind } from '@perennial/domain/notice/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { levels } from '@perennial/domain/ticket/rules';
-import type { Store } from '@perennial/features/store';
+import type { Store } from '../../store.ts';
 import type { Recipient } from '@perennial/store/delivery/notify';
-import type { Delivery, NoticeRow } from '@perennial/store/ports';
+import type { Delivery } from '@perennial/store/ports';
 
 /** No conversation: a group may have members who have no account. */
 const robotEvents = new Set<EventKind>([
@@ -20,15 +21,15 @@ const robotEvents = new Set<EventKind>([
 
 export const robotsOf = async (
   { channels }: Pick<Store, 'channels'>,
-  { tenant, event, record }: NoticeRow,
+  { event, record }: Notice,
 ): Promise<Recipient[]> => {
   if (!robotEvents.has(event.kind)) return [];
   const group = record.group ?? record.context.routing.default?.id;
   // A robot that reported a P1 also reports that it was lowered.
   const rank = levels.findIndex((level) => level === record.level || level === event.data.old);
-  return (await channels.enabled(robotKinds, tenant))
+  return (await channels.enabled(robotKinds, record.tenant))
     .filter(({ settings }) => rank <= levels.indexOf(settings.level) && (settings.group ?? group) === group)
-    .map(({ id, kind, settings }) => ({ id, contacts: { [kind]: id }, locale: settings.locale }));
+    .map(({ id, name, kind, settings }) => ({ id, name, contacts: { [kind]: id }, locale: settings.locale }));
 };
 
 const callsForAction = new Set<EventKind>([
@@ -40,10 +41,7 @@ const callsForAction = new Set<EventKind>([
   'escalated',
 ]);
 
-export const cardOf = (
-  { event, record }: NoticeRow,
-  url: string,
-): NonNullable<Delivery['payload']['card']> => ({
+export const cardOf = ({ event, record }: Notice, url: string): NonNullable<Delivery['payload']['card']> => ({
   url,
   ...(callsForAction.has(event.kind) &&
     record.next.includes('acknowledge') && { acknowledge: `ticket:${record.no}` }),
@@ -53,7 +51,7 @@ export const cardOf = (
 export const emailWhilePaged = async (
   { pagings }: Pick<Store, 'pagings'>,
   scope: Scope,
-  { event, record }: NoticeRow,
+  { event, record }: Notice,
 ): Promise<(person: Recipient) => Recipient> => {
   const mayBePaged = record.level === 'P1' && callsForAction.has(event.kind);
   const all = mayBePaged ? await pagings.list(scope, { kind: 'ticket', id: record.no }) : [];

@@ -17,10 +17,13 @@ const ownersIn = ({ data: { nextSteps } }: TicketEvent): string[] =>
 export const namesOf = async (
   { registers }: Registers,
   scope: Scope,
-  event: TicketEvent,
+  events: readonly TicketEvent[],
   { assignee, group, module }: TicketRecord,
 ): Promise<(locale: Locale) => NameOf> => {
-  const ids = new Set([event.actor.id, ...(assignee ? [assignee] : []), ...ownersIn(event)]);
+  const ids = new Set([
+    ...(assignee ? [assignee] : []),
+    ...events.flatMap((event) => [event.actor.id, ...ownersIn(event)]),
+  ]);
   // Requested together, they are one query.
   const [people, groupRow, moduleRow] = await Promise.all([
     Promise.all([...ids].map((id) => registers.get(scope, 'people', id))),

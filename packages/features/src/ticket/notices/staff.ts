@@ -1,17 +1,20 @@
 /** Resolves the audiences among the vendor's staff. */
 
+import type { Notice } from './table.ts';
 import { isReachable } from '@perennial/domain/notice/channel';
 import type { Audience } from '@perennial/domain/notice/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { TicketStaff } from '@perennial/domain/ticket/staff';
 import { assigneeOrLeads } from '@perennial/store/delivery/recipients';
-import type { NoticeRow, RegisterRepository } from '@perennial/store/ports';
+import type { RegisterRepository } from '@perennial/store/ports';
+
+const fromCustomer = ['message-received', 'reopened', 'accepted'];
 
 const groupOf = ({ group, context }: TicketRecord) =>
   Object.values(context.routing).find((g) => g?.id === group) ?? context.routing.default;
 
-export const namedIn = (audience: Audience, { event, record }: NoticeRow): string[] => {
+export const namedIn = (audience: Audience, { event, record }: Notice): string[] => {
   const named: Partial<Record<Audience, unknown>> = {
     assignee: record.assignee,
     group: groupOf(record)?.members,
@@ -24,7 +27,7 @@ export const namedIn = (audience: Audience, { event, record }: NoticeRow): strin
 };
 
 /** Returns a resolver for one event. Its audiences share one read of the ticket's people. */
-export const staffResolver = (registers: RegisterRepository, scope: Scope, row: NoticeRow) => {
+export const staffResolver = (registers: RegisterRepository, scope: Scope, row: Notice) => {
   const team = [...namedIn('group', row), ...namedIn('lead', row)];
   const others = (['assignee', 'escalation', 'mentioned', 'watchers'] as const).flatMap((one) =>
     namedIn(one, row),
@@ -46,7 +49,10 @@ export const staffResolver = (registers: RegisterRepository, scope: Scope, row: 
     if (audience !== 'assignee' && audience !== 'group' && audience !== 'lead') return found;
     const able = found.filter(({ canWork }) => canWork || audience === 'lead');
     // What was meant for somebody who has left must reach somebody else, and so must a customer's message.
-    const isNeeded = ids.length > 0 || (audience === 'assignee' && row.event.kind === 'message-received');
+    const isNeeded =
+      ids.length > 0 ||
+      (audience === 'assignee' && fromCustomer.includes(row.event.kind)) ||
+      (audience === 'lead' && row.event.kind === 'accepted');
     return able.length === 0 && isNeeded ? standIns(audience) : able;
   };
 };

@@ -1,0 +1,86 @@
+import { setTimeout as wait } from 'node:timers/promises';
+import { DomainError } from '@perennial/domain/errors';
+import { actionBody, previewBody } from '@perennial/domain/ticket/action';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { msg } from '@perennial/messages/message';
+import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import { route } from '@perennial/service-kit/route';
+import { ticketWorkflowId } from '@perennial/temporal/ids';
+import type { Routes } from '../../../api-deps.ts';
+import { findTicket } from '../find.ts';
+import { ticketSchema } from '../responses.ts';
+import { commandIdOf, requireLive, type SendDeps } from '../send.ts';
+import { viewAfterCommand } from '../view-after-command.ts';
+import { planOf, planSchema } from './plan.ts';
+import { type Action, actionName, runAction } from './run.ts';
+
+const maxAttempts = 4;
+/** The workflow may be ahead of the store by one write. */
+const retryPauseMs = 100;
+
+/** The workflow takes the action only in the state that was planned. After a change, the plans are compared again. */
+const runAsPlanned = async (deps: SendDeps, action: Action, planId: string): Promise<TicketRecord> => {
+  const { store } = deps;
+  const { caller, steps } = action;
+  const { tenant, no } = action.ticket;
+  for (let attempt = 1; ; attempt += 1) {
+    const { record: ticket } = await findTicket(store, caller.scope, no);
+    const isRepeat = await store.appliedCommands.has(
+      ticketWorkflowId(tenant, no),
+      commandIdOf(actionName, caller),
+    );
+    if (isRepeat) return runAction(deps, { caller, ticket, steps });
+    const plan = await planOf(deps, { caller, ticket, steps });
+    if (plan.id !== planId) throw new DomainError('ticket.planChanged', msg('ticket.planChanged'), { plan });
+    try {
+      return await runAction(deps, { caller: { ...caller, plannedSeq: ticket.seq }, ticket, steps });
+    } catch (e) {
+      if (!(e instanceof DomainError && e.code === 'revision.conflict') || attempt === maxAttempts) throw e;
+    }
+    await wait(attempt * retryPauseMs);
+  }
+};
+
+export const actionRoutes: Routes = (app, deps) => {
+  const { store } = deps;
+  route(app, {
+    method: 'post',
+    path: '/v1/tickets/:no/actions/preview',
+    permission: 'command:updates',
+    summary: 'Get the plan of an action: its effects and its readers',
+    description: 'It changes nothing, and is refused if the action would be.',
+    tag: 'Ticket commands',
+    body: previewBody,
+    response: planSchema,
+    handle: async (c, { readBody }) => {
+      const { scope, receivedAt } = c.var;
+      const { record: ticket, archived } = await findTicket(store, scope, c.req.param('no'));
+      const { steps } = await readBody();
+      requireLive(archived);
+      return c.json(await planOf(deps, { caller: { scope, receivedAt, key: undefined }, ticket, steps }));
+    },
+  });
+
+  route(app, {
+    method: 'post',
+    path: '/v1/tickets/:no/actions',
+    permission: 'command:updates',
+    summary: 'Apply several steps whole or not at all, with one notification for each reader',
+    description: 'A 409 `ticket.planChanged` has the new plan in `plan`.',
+    tag: 'Ticket commands',
+    keyed: true,
+    body: actionBody,
+    response: ticketSchema,
+    handle: async (c, { readBody }) => {
+      const { scope, receivedAt } = c.var;
+      const { record: ticket, archived } = await findTicket(store, scope, c.req.param('no'));
+      const { steps, planId } = await readBody();
+      requireLive(archived);
+      const action = { caller: { scope, receivedAt, key: idempotencyKey(c) }, ticket, steps };
+      const after = await (planId === undefined
+        ? runAction(deps, action)
+        : runAsPlanned(deps, action, planId));
+      return c.json(await viewAfterCommand(deps, scope, after));
+    },
+  });
+};

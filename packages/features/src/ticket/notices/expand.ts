@@ -1,0 +1,176 @@
+/** Turns a queued event into deliveries: one for each webhook, and one for each reader of its action. */
+import { idHash } from '@perennial/channels/email/trace';
+import { eventText, type NameOf } from '@perennial/compose/notice';
+import { staffNoticeText } from '@perennial/compose/staff-notice';
+import { ticketLetter, ticketSubject } from '@perennial/compose/ticket-letter';
+import type { TicketEvent } from '@perennial/domain/audit/rules';
+import { customerAudiences, invitesPublicReply } from '@perennial/domain/notice/rules';
+import { type ContactRows, replyReaders } from '@perennial/domain/notice/subscribers';
+import { attachmentsOf, isAnswer } from '@perennial/domain/ticket/message/rules';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { eventForCustomer } from '@perennial/domain/ticket/text-readers';
+import type { Locale } from '@perennial/messages/translate';
+import { notify } from '@perennial/store/delivery/notify';
+import type { MasterKey } from '@perennial/store/master-key/ring';
+import type { Delivery, NoticeRow } from '@perennial/store/ports';
+import { ticketLinkOf } from '../link/url.ts';
+import { outageLinkOf } from './acknowledgement.ts';
+import { cardOf } from './chat.ts';
+import { namesOf } from './names-of.ts';
+import {
+  type NoticeReader,
+  type NoticeStore,
+  noticePolicyOf,
+  noticeScope,
+  readersOfAction,
+} from './readers.ts';
+import { webhooksOf } from './recipients.ts';
+import { subscriptionOffer } from './subscription-offer.ts';
+import { audiencesOf } from './table.ts';
+
+export type ExpandDeps = {
+  store: NoticeStore;
+  now: () => number;
+  /** Where programs read a ticket, and where people do. */
+  intakeUrl: string;
+  consoleUrl: string;
+  /** Signs the links that need no account. */
+  master?: MasterKey;
+};
+
+type Context = {
+  deps: ExpandDeps;
+  ticket: TicketRecord;
+  contacts: ContactRows | undefined;
+  customerName: string;
+  nameIn: (locale: Locale) => NameOf;
+  page: string;
+};
+
+/** The event and the ticket's main fields. The receiver fetches the rest. */
+const webhookPayload = (
+  { event, record, workflowId }: NoticeRow,
+  intakeUrl: string,
+): Delivery['payload'] => ({
+  subject: ticketSubject(record),
+  text: eventText(eventForCustomer(event), record, 'en', () => undefined),
+  json: {
+    type: `ticket.${event.kind}`,
+    timestamp: new Date(event.at).toISOString(),
+    data: {
+      workflowId,
+      seq: event.seq,
+      no: record.no,
+      customer: record.customer,
+      site: record.site,
+      module: record.module,
+      state: record.state,
+      level: record.level,
+      title: record.title,
+      assignee: record.assignee ?? null,
+      event: event.data,
+      link: `${intakeUrl}/v1/tickets/${record.no}`,
+    },
+  },
+});
+
+const customerText = (
+  { deps, ticket, contacts, nameIn, page }: Context,
+  { event, events, audience, recipient, route }: NoticeReader,
+): Delivery['payload'] => {
+  const { master } = deps;
+  const isMail = route.channel === 'email';
+  // A chat may belong to somebody other than the owner of the address.
+  const hasOwnLink = master && isMail && customerAudiences.has(audience);
+  const { subject, text } = ticketLetter(events, {
+    ticket,
+    locale: recipient.locale,
+    nameOf: nameIn(recipient.locale),
+    link: hasOwnLink ? ticketLinkOf({ ...deps, master }, ticket, route.address) : page,
+    outageLink: audience === 'requester' ? outageLinkOf(deps, { event, record: ticket }) : undefined,
+  });
+  const offersChoice = isMail && (audience === 'customerContact' || event.kind === 'opened');
+  return { subject, text: offersChoice ? text + subscriptionOffer(deps, ticket, contacts, recipient) : text };
+};
+
+const staffText = (
+  { deps, ticket, contacts, customerName, nameIn, page }: Context,
+  { event, events, audience, side, recipient: { locale, canReply } }: NoticeReader,
+): Delivery['payload'] => {
+  const view = { ticket, customerName, nameOf: nameIn(locale), locale, link: page, now: deps.now() };
+  if (side === 'robot') return staffNoticeText(events, view, 'robot');
+  const readers = contacts && invitesPublicReply(event.kind) ? replyReaders(contacts, ticket) : undefined;
+  return {
+    ...staffNoticeText(events, { ...view, readers }, audience === 'mentioned' ? audience : 'staff'),
+    ...(!canReply && { readOnly: true }),
+  };
+};
+
+const payloadFor = (context: Context, reader: NoticeReader): Delivery['payload'] => {
+  const { event, events, side, route } = reader;
+  const text = side === 'customer' ? customerText(context, reader) : staffText(context, reader);
+  if (side === 'robot') return text;
+  // Only the vendor's public replies take their files along.
+  const attachments = events
+    .filter((one) => one.visibility === 'public' && (one.kind === 'update-posted' || isAnswer(one)))
+    .flatMap(attachmentsOf);
+  return {
+    ...text,
+    ...(attachments.length > 0 && { attachments }),
+    ...(route.channel !== 'email' && { card: cardOf({ event, record: context.ticket }, context.page) }),
+  };
+};
+
+/** The number of the duplicate, if these events are one ticket's half of a merge. */
+const duplicateIn = (events: readonly TicketEvent[], ticket: TicketRecord): unknown =>
+  events.some(({ data }) => data.mergedInto)
+    ? ticket.no
+    : events.find(({ kind }) => kind === 'merged')?.data.ticket;
+
+export const expandNotice = async (deps: ExpandDeps, row: NoticeRow): Promise<Delivery[]> => {
+  const { store } = deps;
+  const { record: ticket, tenant, customer, workflowId, action = [row.event] } = row;
+  const scope = noticeScope(ticket);
+  const headOf = ({ seq, kind }: TicketEvent) => ({
+    id: `${workflowId}/${seq}`,
+    tenant,
+    customer,
+    about: ticket.no,
+    seq,
+    event: kind,
+    now: deps.now(),
+  });
+
+  const policy = await noticePolicyOf(store, ticket);
+  const toWebhooks = notify({
+    ...headOf(row.event),
+    audience: 'webhook',
+    to: audiencesOf(row.event, ticket, policy).has('webhook') ? await webhooksOf(store, scope, customer) : [],
+    text: () => webhookPayload(row, deps.intakeUrl),
+  });
+  const { readers, contacts } = await readersOfAction(store, ticket, action, policy);
+  if (readers.length === 0) return toWebhooks;
+
+  const [nameIn, customerRow] = await Promise.all([
+    namesOf(store, scope, action, ticket),
+    contacts?.customer ?? store.registers.get(scope, 'customers', customer),
+  ]);
+  const page = `${deps.consoleUrl}/tickets/${ticket.no}`;
+  const context = { deps, ticket, contacts, customerName: customerRow?.name ?? customer, nameIn, page };
+  const duplicate = duplicateIn(action, ticket);
+  const toReaders = readers.flatMap((reader) =>
+    notify({
+      ...headOf(reader.event),
+      audience: reader.audience,
+      byContract: reader.byContract,
+      to: [reader.recipient],
+      text: () => payloadFor(context, reader),
+      // Both halves of a merge give a reader the same delivery id, so only the first is sent.
+      ...(duplicate !== undefined && {
+        id: `ticket/${tenant}/${duplicate}/merge`,
+        to: [{ ...reader.recipient, key: idHash(reader.destination) }],
+      }),
+    }),
+  );
+  return [...toReaders, ...toWebhooks];
+};

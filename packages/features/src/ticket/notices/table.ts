@@ -1,0 +1,64 @@
+/** Which audiences hear of an event: the vendor's default, or the contract's own row. */
+import type { TicketEvent } from '@perennial/domain/audit/rules';
+import { hearsOfCorrection } from '@perennial/domain/notice/correction';
+import {
+  type Audience,
+  audiences,
+  customerAudiences,
+  type EventKind,
+  type NoticeChannel,
+  type NoticeTable,
+  noticeTable,
+  withFollowers,
+} from '@perennial/domain/notice/rules';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+
+/** An event, and the ticket as its action left it. */
+export type Notice = { event: TicketEvent; record: TicketRecord };
+export type NoticePolicy = { byContract: Partial<NoticeTable> | undefined; mailEveryStep: boolean };
+type Row = NoticeTable[EventKind];
+
+const maxPoorRating = 2;
+
+/** Steps that need nothing of the customer and carry no message. */
+const bookkeeping: readonly EventKind[] = [
+  'acknowledged',
+  'releveled',
+  'retyped',
+  'fix-proposed',
+  'clock-breached',
+  'closed',
+];
+
+const defaultRow = ({ kind, data, actor }: TicketEvent, mailEveryStep: boolean): Row => {
+  if (mailEveryStep) return noticeTable[kind];
+  if (kind === 'assigned' && data.assignee === actor.id) return { webhook: 'webhook' };
+  const { requester: _requester, customerContact: _contacts, ...vendorOnly } = noticeTable[kind];
+  const isBookkeeping = bookkeeping.includes(kind) || (kind === 'held' && data.on !== 'customer');
+  return isBookkeeping ? vendorOnly : noticeTable[kind];
+};
+
+/** A poor rating reaches the lead, and any comment the assignee, whatever the contract says. */
+const feedbackRow = ({ kind, data: { rating, note } }: TicketEvent): Row => {
+  if (kind !== 'accepted') return {};
+  if (typeof rating === 'number' && rating <= maxPoorRating) return { assignee: 'email', lead: 'email' };
+  return note ? { assignee: 'email' } : {};
+};
+
+export const audiencesOf = (
+  event: TicketEvent,
+  ticket: TicketRecord,
+  { byContract, mailEveryStep }: NoticePolicy,
+): Map<Audience, NoticeChannel> => {
+  const chosen = byContract?.[event.kind] ?? defaultRow(event, mailEveryStep);
+  const row = { ...feedbackRow(event), ...withFollowers(event.kind, chosen) };
+  const isForStaff = event.visibility === 'internal' || ticket.refiledAs !== undefined;
+  return new Map(
+    audiences.flatMap((audience) => {
+      const channel = row[audience];
+      if (!channel || (isForStaff && customerAudiences.has(audience))) return [];
+      if (event.kind === 'corrected' && !hearsOfCorrection(audience, event, ticket)) return [];
+      return [[audience, channel]];
+    }),
+  );
+};

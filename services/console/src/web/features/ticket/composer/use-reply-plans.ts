@@ -1,0 +1,24 @@
+import type { TicketPlan } from '@perennial/client/client';
+import type { ReplyOutcome } from '@perennial/domain/ticket/rules';
+import { useQueries } from '@tanstack/react-query';
+import { planQuery, sampleText } from '../plan/query.ts';
+
+/** Returns the plan of each send button, once it has loaded. No outcome stands for a plain reply. */
+export const useReplyPlans = (
+  no: string,
+  reply: { macro: string | undefined; mentions: string[] | undefined },
+  outcomes: readonly ReplyOutcome[],
+  enabled: boolean,
+): ((outcome?: ReplyOutcome) => TicketPlan | undefined) => {
+  const buttons = [undefined, ...outcomes];
+  const results = useQueries({
+    queries: buttons.map((outcome) => ({
+      ...planQuery(no, [{ command: 'reply', body: { ...reply, text: sampleText, outcome } }]),
+      enabled,
+    })),
+  });
+  return (outcome) => {
+    const result = results[buttons.indexOf(outcome)];
+    return enabled && result?.isSuccess && !result.isFetching ? result.data : undefined;
+  };
+};

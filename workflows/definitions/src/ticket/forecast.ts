@@ -1,0 +1,43 @@
+/** Asks the workflow's own rules what a ticket would accept and do. Menus and previews use it. */
+import type { Actor } from '@perennial/domain/scope/rules';
+import type { AnyEnvelope, CommandBodies } from '@perennial/domain/ticket/commands/rules';
+import { levels, type PostedCommand, postedCommands, selectableTypes } from '@perennial/domain/ticket/rules';
+import { attachable, refusal } from './allow.ts';
+import type { TicketState } from './state.ts';
+
+export { actionRefusal } from './action.ts';
+export { apply } from './apply.ts';
+export { planRequestsOf } from './settle-clocks.ts';
+export type { TicketState };
+
+type Samples = { [N in PostedCommand]?: CommandBodies[N] };
+
+/** The rules read no other field, so an empty body stands for any valid one. */
+const samples: Samples = {
+  triage: { class: 'data', requestKind: 'advice' },
+  close: { changeRecord: { noChange: '' } },
+};
+
+export type Offer = {
+  commands: PostedCommand[];
+  /** The accepted values of the commands that take one of a few. */
+  choices: Record<'priority' | 'retype' | 'attach-clock' | 'stop-clock', string[]>;
+};
+
+/** The commands that this actor can give now with some body. Roles are the caller's concern. */
+export const offerOf = (state: TicketState, actor: Actor, receivedAt: number): Offer => {
+  const accepts = (name: PostedCommand, body: object): boolean =>
+    !refusal(state, { name, body, actor, receivedAt, id: '', requestId: '' } as AnyEnvelope);
+  const clocks = state.record.clocks.map(({ name }) => name);
+  const choices: Offer['choices'] = {
+    'priority': levels.filter((level) => accepts('priority', { level })),
+    'retype': selectableTypes.filter((type) => accepts('retype', { type })),
+    'attach-clock': attachable(state).filter((clock) => accepts('attach-clock', { clock })),
+    'stop-clock': clocks.filter((clock) => accepts('stop-clock', { clock })),
+  };
+  const chosen: Partial<Record<PostedCommand, string[]>> = choices;
+  const commands = postedCommands.filter(
+    (name) => chosen[name]?.length ?? accepts(name, samples[name] ?? {}),
+  );
+  return { commands, choices };
+};
