@@ -16,7 +16,7 @@ const titleOf = ({ title: { zh, en }, version }: ChangeNotice, locale: Locale): 
   return version ? mailMessages(locale)('upgrade.noticeTitle', { version, title }) : title;
 };
 
-const paramsOf = ({ notice, timeZone }: Facts, locale: Locale) => ({
+export const noticeFacts = ({ notice, timeZone }: Facts, locale: Locale) => ({
   no: notice.no,
   customer: notice.customer,
   impact: lines(
@@ -37,7 +37,7 @@ const toCustomer =
   (name: 'changeNotice' | 'changeCancelled') =>
   (facts: Facts & { url: string }, first: Locale): NoticeText =>
     inBoth((locale) => {
-      const [t, params] = [mailMessages(locale), { ...paramsOf(facts, locale), url: facts.url }];
+      const [t, params] = [mailMessages(locale), { ...noticeFacts(facts, locale), url: facts.url }];
       return { subject: t(`${name}.subject`, params), text: t(`${name}.text`, params) };
     }, first);
 
@@ -46,7 +46,7 @@ export const calledOffText = toCustomer('changeCancelled');
 
 export const silenceText = (facts: Facts, first: Locale): NoticeText =>
   inBoth((locale) => {
-    const [t, params] = [mailMessages(locale), paramsOf(facts, locale)];
+    const [t, params] = [mailMessages(locale), noticeFacts(facts, locale)];
     const cause = t(
       facts.notice.told?.letters === 0 ? 'unacknowledged.noContact' : 'unacknowledged.text',
       params,

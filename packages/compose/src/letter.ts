@@ -25,7 +25,29 @@ export type AccountFacts = {
   timeZone: string;
 };
 
-type CodeFacts = { kind: 'signInCode'; name: string; code: string; minutes: number };
+/** `portalOf` is set if the code is the only factor. */
+type CodeFacts = {
+  kind: 'signInCode';
+  name: string;
+  code: string;
+  minutes: number;
+  portalOf?: VendorContact;
+};
+
+const portalName = (locale: Locale, vendor: VendorContact | undefined): string => {
+  const t = mailMessages(locale);
+  return vendor?.name ? t('account.vendorPortal', { vendor: vendor.name }) : t('account.portal');
+};
+
+const codeText = (locale: Locale, { portalOf, ...facts }: CodeFacts): NoticeText => {
+  const t = mailMessages(locale);
+  return portalOf
+    ? {
+        subject: t('portalCode.subject', { portal: portalName(locale, portalOf) }),
+        text: t('portalCode.text', facts),
+      }
+    : { subject: t('signInCode.subject'), text: t('signInCode.text', facts) };
+};
 
 const linkText = (
   locale: Locale,
@@ -35,7 +57,7 @@ const linkText = (
   const facts = { name, url, until: formatInstant(expiresAt, timeZone) };
   if (kind === 'survey' || kind === 'surveyReminder')
     return { subject: t(`${kind}.subject`), text: t(`${kind}.text`, facts) };
-  const portal = vendor?.name ? t('account.vendorPortal', { vendor: vendor.name }) : t('account.portal');
+  const portal = portalName(locale, vendor);
   const help = vendor?.hotline ? [t('account.hotline', { hotline: vendor.hotline })] : [];
   return {
     subject: t(`${kind}.subject`, { portal }),
@@ -45,9 +67,9 @@ const linkText = (
 
 export const letterText = (locale: Locale, letter: LinkFacts | AccountFacts | CodeFacts): NoticeText => {
   if ('url' in letter) return linkText(locale, letter);
+  if (letter.kind === 'signInCode') return codeText(locale, letter);
   const t = mailMessages(locale);
   const subject = t(`${letter.kind}.subject`);
-  if (letter.kind === 'signInCode') return { subject, text: t('signInCode.text', letter) };
   const { kind, name, passkey, at, timeZone } = letter;
   return { subject, text: t(`${kind}.text`, { name, passkey, at: formatInstant(at, timeZone) }) };
 };

@@ -30,6 +30,7 @@ export type AskingSession = {
   /** The roles that are valid now, with the active one first. */
   roles: readonly Role[];
   isFeeHidden?: true;
+  clerk?: { name: string; email: string; phone?: string };
   /** Whether the account has a second factor. */
   enrolled: boolean;
   /** The earlier of its idle timeout and its absolute expiry; epoch ms. */
@@ -87,7 +88,7 @@ export const refuseEnded = (
 
 const ofSession = (session: AskingSession, now: number): Omit<Scope, 'requestId'> => {
   refuseEnded(session, now);
-  const { tenant, person, roles, enrolled } = session;
+  const { tenant, person, roles, enrolled, clerk } = session;
   if (!enrolled) throw new DomainError('auth.forbidden', msg('auth.secondFactorRequired'));
   // A person of a customer never acts for the vendor, nor the other way round.
   const bound = roles.filter((role) => isCustomerRole(role) === (session.customer !== undefined));
@@ -97,7 +98,14 @@ const ofSession = (session: AskingSession, now: number): Omit<Scope, 'requestId'
     tenant,
     ...(session.customer === undefined ? {} : { customer: session.customer }),
     ...(session.isFeeHidden && { isFeeHidden: true }),
-    actor: { id: person, kind: isCustomerRole(role) ? 'customer' : 'person', role, roles: bound },
+    ...(clerk && { contacts: { email: clerk.email, ...(clerk.phone && { phone: clerk.phone }) } }),
+    actor: {
+      id: person,
+      kind: isCustomerRole(role) ? 'customer' : 'person',
+      role,
+      roles: bound,
+      ...(clerk && { name: clerk.name }),
+    },
   };
 };
 

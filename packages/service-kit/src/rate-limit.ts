@@ -80,6 +80,10 @@ export const limitCallers = (rate: Rate = callerRate): MiddlewareHandler<AppEnv>
 export const limitAddresses = (rate: Rate = addressRate): MiddlewareHandler<AppEnv> =>
   gate(limiterOf('address', rate), addressOf);
 
+/** For mailed links, whose `:token` identifies the caller. */
+export const limitTokens = (rate: Rate): MiddlewareHandler<AppEnv> =>
+  gate(limiterOf('token', rate), (c) => c.req.param('token')?.slice(0, 100) ?? '');
+
 /** Limits the 401s of an address. Valid credentials from that address are still accepted. */
 export const limitRefused = (rate: Rate = addressRate): MiddlewareHandler<AppEnv> => {
   const limiter = limiterOf('refused', rate);

@@ -57,6 +57,7 @@ export const createIntake = ({ softChecks = {}, demoDir, ...deps }: IntakeOption
     softChecks,
     largePaths: [
       '/v1/attachments',
+      '/link-form',
       '/artefacts',
       '/v1/migration-uploads',
       '/junit',

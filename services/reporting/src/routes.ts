@@ -13,7 +13,7 @@ import { Hono } from 'hono';
 import { migrationMapping } from './exports/migration-mapping.ts';
 import { migrationReport } from './exports/migration-report.ts';
 import { dataFormats, quarterlyData } from './exports/quarterly-data.ts';
-import { quarterlyReport } from './exports/quarterly-report.ts';
+import { quarterlyReport } from '@perennial/features/report/quarterly/file';
 import { reconciliationFile, reconciliationFormats } from './exports/reconciliation.ts';
 import { slaXlsx } from './exports/sla-xlsx.ts';
 import { liveRoute } from './live/route.ts';

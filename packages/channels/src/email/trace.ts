@@ -61,11 +61,11 @@ export const ticketOfSubscriptionToken = (
 ): string | undefined => ticketIfIssued(token, (ticket) => subscriptionToken(key, tenant, ticket, address));
 
 /** What a personal link opens, and for whom. `id` has no dot. */
-export type LinkClaims = { kind: 'ticket' | 'report'; tenant: string; id: string; address: string };
+export type LinkClaims = { kind: string; tenant: string; id: string; address: string };
 
 const dayMs = 86_400_000;
 
-export const linkLifetimeDays = 30;
+const linkLifetimeDays = 30;
 
 const linkTokenOf = (key: Uint8Array, { kind, tenant, id, address }: LinkClaims, day: string): string =>
   `${tokenFor(key, id, [`${kind}-link`, tenant, id, address.toLowerCase(), day])}.${day}`;
@@ -73,3 +73,9 @@ const linkTokenOf = (key: Uint8Array, { kind, tenant, id, address }: LinkClaims,
 /** The secret of a personal link. It ends with the day of its expiry, and does not contain the address. */
 export const linkToken = (key: Uint8Array, claims: LinkClaims, now: number): string =>
   linkTokenOf(key, claims, String(Math.ceil(now / dayMs) + linkLifetimeDays));
+
+/** When the link expires, in epoch ms. Undefined unless the token was made for these claims. */
+export const linkExpiry = (key: Uint8Array, claims: LinkClaims, token: string): number | undefined => {
+  const day = token.split('.')[2] ?? '';
+  return ticketIfIssued(token, () => linkTokenOf(key, claims, day)) ? Number(day) * dayMs : undefined;
+};

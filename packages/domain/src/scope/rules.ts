@@ -48,6 +48,8 @@ export type Scope = {
   setupKey?: true;
   /** Set for a customer's user from whom the vendor hides the fee; see `access/fee.ts`. */
   isFeeHidden?: true;
+  /** Of a caller who signed in with a mailed code alone, and may not be in the register of people. */
+  contacts?: { email: string; phone?: string };
   /** Set for the API key of a mail gateway: the id of its channel. It can only submit mail. */
   channelKey?: string;
   /** Set for an API key that acts as a person or a customer. `authorised`: by the customer's owner, for personal acts. */

@@ -19,7 +19,9 @@ test('the description has every route for programs, and no other', async () => {
         method !== 'ALL' && /^\/(v1|codec|agents|hooks)\//.test(path) && !path.includes('*'),
     )
     // Only the widget's own frame, and calendar programs and browsers with a URL that was handed out, call these.
-    .filter(({ path }) => !/^\/hooks\/(widget|on-call|survey|outage|subscription)\//.test(path))
+    .filter(
+      ({ path }) => !/^\/hooks\/(widget|on-call|survey|outage|subscription|ticket|document)\//.test(path),
+    )
     .map(({ method, path }) => `${method} ${path}`);
   expect(described.sort()).toEqual([...new Set(registered)].sort());
 });

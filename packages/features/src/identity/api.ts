@@ -9,6 +9,7 @@ import { passkeyRegisterRoutes } from './api/routes/passkey-register.ts';
 import { passkeySignInRoutes } from './api/routes/passkey-sign-in.ts';
 import { passkeyRoutes } from './api/routes/passkeys.ts';
 import { passwordRoute } from './api/routes/password.ts';
+import { portalCodeRoutes } from './api/routes/portal-code.ts';
 import { preferredChannelRoutes } from './api/routes/preferred-channel.ts';
 import { identityProviderRoutes } from './api/routes/providers.ts';
 import { sentCodeRoutes } from './api/routes/sent-code.ts';
@@ -23,6 +24,7 @@ export const signInRoutes: AuthRoutes[] = [
   signInRoute,
   twoFactorRoutes,
   sentCodeRoutes,
+  portalCodeRoutes,
   passwordRoute,
   forgotPasswordRoute,
   signInOptionsRoute,

@@ -4,9 +4,10 @@ import { msg } from '@perennial/messages/message';
 import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../api-deps.ts';
 import { sealedReportSchema } from './api/responses.ts';
+import { documentLinkRoutes } from './link/routes.ts';
 
 /** Sealing is a write, and on record; the report itself is reporting's to show. */
-export const routes: Routes = (app, { store }) => {
+const sealRoute: Routes = (app, { store }) => {
   route(app, {
     method: 'post',
     path: '/v1/reports/quarterly',
@@ -35,3 +36,5 @@ export const routes: Routes = (app, { store }) => {
     },
   });
 };
+
+export const routes: Routes[] = [sealRoute, documentLinkRoutes];

@@ -12,12 +12,14 @@ import { openRoute } from './api/open.ts';
 import { refileRoute } from './api/refile.ts';
 import { showRoute } from './api/show.ts';
 import { timelineRoute } from './api/timeline.ts';
+import { ticketLinkRoutes } from './link/routes.ts';
 
 export const routes: Routes[] = [
   openRoute,
   listRoute,
   showRoute,
   timelineRoute,
+  ticketLinkRoutes,
   clocksRoute,
   explainRoute,
   commandRoutes,

@@ -19,7 +19,7 @@ export type Letter =
       timeZone: string;
       vendor?: VendorContact;
     }
-  | { kind: 'signInCode'; name: string; code: string; minutes: number }
+  | { kind: 'signInCode'; name: string; code: string; minutes: number; portalOf?: VendorContact }
   | { kind: 'passkeyAdded' | 'passkeyRemoved'; name: string; passkey: string; at: number; timeZone: string };
 
 export type DeliveryState = 'queued' | 'sent' | 'parked' | 'held';

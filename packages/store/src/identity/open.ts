@@ -4,6 +4,7 @@ import { vendorRepository } from '../vendor/repository.ts';
 import { accountChangesOf } from './account-changes.ts';
 import { activationRepository } from './activation.ts';
 import { ceremonyRepository } from './ceremonies.ts';
+import { clerkRepository } from './clerks.ts';
 import { externalIdentityRepository } from './external.ts';
 import { grantRepository } from './grants.ts';
 import { linkRepository } from './links.ts';
@@ -20,6 +21,7 @@ export const identityStore = (context: StoreContext): IdentityStore => ({
   vendors: guarded(vendorRepository(context)),
   logins: guarded(loginRepository(context)),
   sessions: guarded(sessionRepository(context)),
+  clerks: guarded(clerkRepository(context)),
   sentCodes: guarded(sentCodeRepository(context)),
   grants: guarded(grantRepository(context)),
   notifiedRoles: guarded(notifiedRoles(context)),

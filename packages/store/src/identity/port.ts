@@ -62,6 +62,23 @@ export interface LoginRepository {
   restoreSigning(cause: Cause, account: string, reason: string): Promise<Login | undefined>;
 }
 
+/** One of a customer's listed people who neither signs nor administers. A contact's `id` is derived from the address. */
+export type Clerk = {
+  tenant: string;
+  customer: string;
+  id: string;
+  name: string;
+  email: string;
+  phone?: string;
+};
+
+export interface ClerkRepository {
+  /** The vendors whose portal takes a mailed code alone. */
+  tenants(): Promise<string[]>;
+  /** One for each customer that lists this lower-case address. None if the vendor's setting is off. */
+  find(tenant: string, email: string): Promise<Clerk[]>;
+}
+
 export type KnownSession = {
   id: string;
   tenant: string;
@@ -71,6 +88,8 @@ export type KnownSession = {
   /** In force now, the one the person acts in first. */
   roles: readonly Role[];
   isFeeHidden?: true;
+  /** Set if a mailed code alone opened it. No account is behind it then. */
+  clerk?: Clerk;
   /** Opened with a sent code. */
   byCode?: true;
   /** The vendor accepts a sent code as this person's second factor. */
@@ -91,6 +110,8 @@ export interface SessionRepository {
     cause: Cause,
     session: { token: string; person: string; account: string; enrolled: boolean; userAgent?: string },
   ): Promise<void>;
+  /** Returns the token of a session that has only the `customer` role, and lasts only while its holder is a clerk. */
+  openForClerk(clerk: Clerk, requestId: string, userAgent?: string): Promise<string>;
   /** By token, whatever its tenant and even if it has ended. Counts as activity unless it is a background request. */
   find(token: string, isBackground?: boolean): Promise<KnownSession | undefined>;
   /** The person's own that have not ended. */
@@ -288,6 +309,7 @@ export type IdentityStore = {
   ceremonies: CeremonyRepository;
   logins: LoginRepository;
   sessions: SessionRepository;
+  clerks: ClerkRepository;
   sentCodes: SentCodeRepository;
   grants: GrantRepository;
   /** As in `grants`, but the person is also notified as the role, or no longer. */

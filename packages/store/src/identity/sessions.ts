@@ -1,10 +1,11 @@
-import { randomUUID } from 'node:crypto';
+import { randomBytes, randomUUID } from 'node:crypto';
 import { isUnprivileged, rolesAt } from '@perennial/domain/people/roles';
 import { idleMs, sessionMs } from '@perennial/domain/people/sign-in';
 import type { Cause } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import { sha256 } from '../core/hash.ts';
 import { isFeeHidden, readSettings } from '../vendor/read-settings.ts';
+import { clerkRepository } from './clerks.ts';
 import { note } from './note.ts';
 import type { KnownSession, SessionRepository } from './port.ts';
 import type { SessionRow } from './rows.ts';
@@ -12,6 +13,9 @@ import type { SessionRow } from './rows.ts';
 /** Seen again within this, the row is not written again: idleness is then counted from a little earlier. */
 const seenEveryMs = 10_000;
 const keptMs = 30 * 86_400_000;
+
+/** The `account` of clerks' sessions. */
+const noAccount = 'portal-code';
 
 const viewOf = (row: SessionRow): Omit<KnownSession, 'roles'> => {
   const {
@@ -25,7 +29,9 @@ const viewOf = (row: SessionRow): Omit<KnownSession, 'roles'> => {
   return { ...session, endsAt: Math.min(row.seenAt + timeoutMs, expiresAt) };
 };
 
-export const sessionRepository = ({ rows, transact, now }: StoreContext): SessionRepository => {
+export const sessionRepository = (context: StoreContext): SessionRepository => {
+  const { rows, transact, now } = context;
+  const clerks = clerkRepository(context);
   const isLive = (row: SessionRow): boolean => row.revokedAt === undefined && now() < viewOf(row).endsAt;
   const revokeRow = (cause: Cause, hash: string, reason: string): Promise<boolean> =>
     transact(async (session) => {
@@ -44,36 +50,69 @@ export const sessionRepository = ({ rows, transact, now }: StoreContext): Sessio
       });
       return true;
     });
-  return {
-    async open(cause, { token, ...given }) {
-      const at = now();
-      const row: SessionRow = {
-        _id: sha256(token),
-        id: randomUUID(),
-        tenant: cause.tenant,
-        ...given,
-        createdAt: at,
-        seenAt: at,
-        idleMs: (await readSettings(rows, cause.tenant)).idleMinutes * 60_000,
-        expiresAt: at + sessionMs,
-        forgetAt: new Date(at + keptMs),
-      };
-      await transact(async (session) => {
-        await rows.sessions.insertOne(row, { session });
-        await note(rows, session, cause, {
-          type: 'session',
-          id: row.id,
-          action: 'session.opened',
-          at,
-          record: viewOf(row),
-          changes: [{ path: '/account', old: null, new: row.account }],
-        });
+  const touch = async (row: SessionRow): Promise<void> => {
+    if (isLive(row) && now() - row.seenAt >= seenEveryMs)
+      await rows.sessions.updateOne({ _id: row._id }, { $set: { seenAt: now() } });
+  };
+  const ofClerk = async (row: SessionRow, token: string): Promise<KnownSession | undefined> => {
+    const email = Buffer.from(token.split('~')[1] ?? '', 'base64url').toString();
+    const clerk = (await clerks.find(row.tenant, email)).find(({ id }) => id === row.person);
+    if (!clerk) return undefined;
+    const roles = ['customer'] as const;
+    return {
+      ...viewOf(row),
+      ...((await isFeeHidden(rows, row.tenant, roles)) && { isFeeHidden: true }),
+      customer: clerk.customer,
+      enrolled: true,
+      clerk,
+      roles,
+    };
+  };
+  const open: SessionRepository['open'] = async (cause, { token, ...given }) => {
+    const at = now();
+    const row: SessionRow = {
+      _id: sha256(token),
+      id: randomUUID(),
+      tenant: cause.tenant,
+      ...given,
+      createdAt: at,
+      seenAt: at,
+      idleMs: (await readSettings(rows, cause.tenant)).idleMinutes * 60_000,
+      expiresAt: at + sessionMs,
+      forgetAt: new Date(at + keptMs),
+    };
+    await transact(async (session) => {
+      await rows.sessions.insertOne(row, { session });
+      await note(rows, session, cause, {
+        type: 'session',
+        id: row.id,
+        action: 'session.opened',
+        at,
+        record: viewOf(row),
+        changes: [{ path: '/account', old: null, new: row.account }],
       });
+    });
+  };
+  return {
+    open,
+    async openForClerk({ tenant, id, email }, requestId, userAgent) {
+      // The address is in the token, which the row's hash covers, so that no session row holds one.
+      const token = `${randomBytes(32).toString('base64url')}~${Buffer.from(email).toString('base64url')}`;
+      await open(
+        { tenant, actor: { id, kind: 'customer' }, requestId },
+        { token, person: id, account: noAccount, enrolled: false, ...(userAgent && { userAgent }) },
+      );
+      return token;
     },
     async find(token, isBackground = false) {
       const row = await rows.sessions.findOne({ _id: sha256(token) });
       if (!row) return undefined;
       const { tenant, person, account } = row;
+      if (account === noAccount) {
+        const found = await ofClerk(row, token);
+        if (found && !isBackground) await touch(row);
+        return found;
+      }
       const [login, grants, training] = await Promise.all([
         rows.logins.findOne({ _id: account }),
         rows.grants.find({ tenant, person }).toArray(),
@@ -81,8 +120,7 @@ export const sessionRepository = ({ rows, transact, now }: StoreContext): Sessio
       ]);
       if (!login) return undefined;
       const at = now();
-      if (!isBackground && isLive(row) && at - row.seenAt >= seenEveryMs)
-        await rows.sessions.updateOne({ _id: row._id }, { $set: { seenAt: at } });
+      if (!isBackground) await touch(row);
       const roles = rolesAt(
         grants.map((g) => g.grant),
         training.map((t) => t.record),

@@ -1,3 +1,4 @@
+import { maskLinks } from '@perennial/domain/text/mask-links';
 import { addressKey } from '@perennial/domain/inbound/address';
 import {
   type InboundChannel,
@@ -53,7 +54,7 @@ export const externalKeyOf = (channel: InboundChannel, externalId: string): stri
 export const expiry = (): Date => new Date(Date.now() + inboundLimits.keepDays * 86_400_000);
 
 export const bounded = (text: string, max: number = inboundLimits.characters): string =>
-  withoutControls(shorten(text, max));
+  maskLinks(withoutControls(shorten(text, max)));
 
 /** Whatever arrived, the row stays small enough to be stored. */
 export const newRow = (tenant: string, draft: InboundDraft, now: number, dueAt: number): InboundRow => {
@@ -73,7 +74,7 @@ export const newRow = (tenant: string, draft: InboundDraft, now: number, dueAt: 
       ...(from.name && { name: oneLine(from.name, 100) }),
     },
     text: bounded(draft.text, channel === 'email' ? inboundLimits.mailCharacters : undefined),
-    ...(subject && { subject: oneLine(subject, 1_000) }),
+    ...(subject && { subject: maskLinks(oneLine(subject, 1_000)) }),
     ...(quoted && { quoted: bounded(quoted) }),
     ...(cc && { cc: cc.slice(0, 100).map((one) => oneLine(one, 320)) }),
     ...(references && { references: references.slice(0, 50).map((one) => oneLine(one, 1_000)) }),

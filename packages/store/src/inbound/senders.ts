@@ -44,55 +44,56 @@ const patternOf = (channel: InboundChannel, key: string): RegExp =>
     ? new RegExp([...key.slice(-7)].join('\\D*'))
     : new RegExp(`^${escapeRegExp(key)}$`, 'i');
 
-export const senderRepository = ({ rows, transact, now }: StoreContext): SenderRepository => {
-  const inRegisters = async (
-    tenant: string,
-    field: 'email' | 'phone' | 'wecom',
-    key: string,
-    matches = (entry: string): boolean => addressKey(field, entry) === key,
-  ): Promise<Known> => {
-    const has = (contact: Omit<Contact, 'name'>): boolean => matches(contact[field] ?? '');
-    const found = await rows.registers
-      .find<Found>({
-        tenant,
-        register: { $in: ['people', 'sites', 'customers'] },
-        [`row.contacts.${field}`]: patternOf(field, key),
-      })
-      .toArray();
-    const people = found.flatMap(({ register, row }) =>
-      register === 'people' && has(row.contacts) ? [row] : [],
+/** Those whom the registers list with the address. */
+export const listedSenders = async (
+  rows: StoreContext['rows'],
+  tenant: string,
+  field: 'email' | 'phone' | 'wecom',
+  key: string,
+  matches = (entry: string): boolean => addressKey(field, entry) === key,
+): Promise<Known> => {
+  const has = (contact: Omit<Contact, 'name'>): boolean => matches(contact[field] ?? '');
+  const found = await rows.registers
+    .find<Found>({
+      tenant,
+      register: { $in: ['people', 'sites', 'customers'] },
+      [`row.contacts.${field}`]: patternOf(field, key),
+    })
+    .toArray();
+  const people = found.flatMap(({ register, row }) =>
+    register === 'people' && has(row.contacts) ? [row] : [],
+  );
+  const active = people.filter((person) => person.deactivatedAt === undefined);
+  const listed = found.flatMap(({ register, row }): Sender[] => {
+    if (register === 'people') return [];
+    if (register === 'customers') return row.contacts.filter(has).map((one) => senderOf(row.id, one));
+    return (row.contacts ?? []).filter(has).map((one) => ({ ...senderOf(row.customer, one), site: row.id }));
+  });
+  const all: Sender[] = [
+    ...active.flatMap(({ id, name, customer, contacts }) =>
+      customer === undefined ? [] : [{ ...senderOf(customer, { name, ...contacts }), person: id }],
+    ),
+    // Deactivating a person also ends the entries that list their address.
+    ...listed.filter(
+      ({ customer }) => !people.some((one) => one.customer === customer && !active.includes(one)),
+    ),
+  ];
+  const senders = [...Map.groupBy(all, (one) => one.customer).values()].flatMap(([first, ...others]) => {
+    if (!first) return [];
+    // A person's own entry comes first; a contact entry may add the other address.
+    const { site: _, ...sender }: Sender = Object.assign(
+      {},
+      ...others.filter(({ name }) => name === first.name),
+      first,
     );
-    const active = people.filter((person) => person.deactivatedAt === undefined);
-    const listed = found.flatMap(({ register, row }): Sender[] => {
-      if (register === 'people') return [];
-      if (register === 'customers') return row.contacts.filter(has).map((one) => senderOf(row.id, one));
-      return (row.contacts ?? [])
-        .filter(has)
-        .map((one) => ({ ...senderOf(row.customer, one), site: row.id }));
-    });
-    const all: Sender[] = [
-      ...active.flatMap(({ id, name, customer, contacts }) =>
-        customer === undefined ? [] : [{ ...senderOf(customer, { name, ...contacts }), person: id }],
-      ),
-      // Deactivating a person also ends the entries that list their address.
-      ...listed.filter(
-        ({ customer }) => !people.some((one) => one.customer === customer && !active.includes(one)),
-      ),
-    ];
-    const senders = [...Map.groupBy(all, (one) => one.customer).values()].flatMap(([first, ...others]) => {
-      if (!first) return [];
-      // A person's own entry comes first; a contact entry may add the other address.
-      const { site: _, ...sender }: Sender = Object.assign(
-        {},
-        ...others.filter(({ name }) => name === first.name),
-        first,
-      );
-      const [site, ...more] = new Set([first, ...others].flatMap((one) => one.site ?? []));
-      return [site === undefined || more.length > 0 ? sender : { ...sender, site }];
-    });
-    const staff = active.find((person) => person.customer === undefined);
-    return { senders, isStaff: staff !== undefined, staff };
-  };
+    const [site, ...more] = new Set([first, ...others].flatMap((one) => one.site ?? []));
+    return [site === undefined || more.length > 0 ? sender : { ...sender, site }];
+  });
+  const staff = active.find((person) => person.customer === undefined);
+  return { senders, isStaff: staff !== undefined, staff };
+};
+
+export const senderRepository = ({ rows, transact, now }: StoreContext): SenderRepository => {
   const linked = async (tenant: string, id: string): Promise<Sender[]> => {
     const sender = (await rows.senderLinks.findOne({ _id: `${tenant}/${id}` }))?.link.sender;
     if (sender?.person === undefined) return sender ? [sender] : [];
@@ -116,11 +117,11 @@ export const senderRepository = ({ rows, transact, now }: StoreContext): SenderR
       const key = addressKey(channel, address);
       if (key === '' || channel === 'chatbot' || channel === 'self-diagnosis')
         return { senders: [], isStaff: false };
-      const known = await inRegisters(tenant, channel, key);
+      const known = await listedSenders(rows, tenant, channel, key);
       if (known.senders.length > 0) return known;
       const senders = await linked(tenant, linkId(channel, address));
       if (senders.length > 0 || known.isStaff || channel !== 'phone') return { ...known, senders };
-      return inRegisters(tenant, channel, key, (entry) => listsPhone(entry, address));
+      return listedSenders(rows, tenant, channel, key, (entry) => listsPhone(entry, address));
     },
     link: (scope, channel, address, sender) =>
       transact(async (session) => {

@@ -1,3 +1,4 @@
+import { maskLinks } from '@perennial/domain/text/mask-links';
 import { DomainError, notFound } from '@perennial/domain/errors';
 import { rule } from '@perennial/domain/input/rule';
 import { audiences, noticeChannels } from '@perennial/domain/notice/rules';
@@ -72,14 +73,14 @@ const deliverySchema = model('Delivery', {
   nextAttemptAt: instant.optional(),
 });
 
-/** Leaves out `letter`: it holds a one-time link with which a reader could act as the recipient. */
+/** Leaves out `letter` and masks personal links, with which a reader could act as the recipient. */
 const view = (
   c: Parameters<typeof localeOf>[0],
   { nextAttemptAt, payload, ...delivery }: Delivery,
 ): z.input<typeof deliverySchema> =>
   present(deliverySchema, {
     ...localizeFindings(delivery, localeOf(c), surfaceOf(c)),
-    payload,
+    payload: { ...payload, text: maskLinks(payload.text), html: payload.html && maskLinks(payload.html) },
     ...(delivery.state === 'queued' && { nextAttemptAt }),
     state: deliveryState.parse(delivery.state),
   });

@@ -10,7 +10,7 @@ import { faultsOf, invalid } from '@perennial/service-kit/problem';
 import type { StoredQuarterlyReport } from '@perennial/store/ports';
 import type { Handler } from 'hono';
 import { z } from 'zod';
-import { loadQuarterly } from '../quarterly-report/load.ts';
+import { loadQuarterly } from '@perennial/features/report/quarterly/load';
 import { quarterlySheets } from '../quarterly-report/sheets.ts';
 import { evidenceTable } from '../quarterly-report/table.ts';
 import { xlsxType } from './sla-xlsx.ts';

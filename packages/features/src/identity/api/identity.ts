@@ -22,6 +22,8 @@ export type Identity = {
   linkPage: string;
   /** Where a browser goes once it has signed in elsewhere, and where the code of the second factor is asked for. */
   pages: { home: string; secondFactorPage: string };
+  /** Seals the challenge of a sign-in by mailed code. */
+  portalChallenges: Sealer;
   oidc: {
     begun: BegunCookies;
     ask: AskProvider;
@@ -54,6 +56,7 @@ export const createIdentity = (options: IdentityOptions): Identity => {
     origins: options.origins,
     linkPage: options.linkPage,
     pages: options.pages,
+    portalChallenges: sealerOf(secret, 'portal code', now),
     oidc: {
       begun: begunCookies(secret, now),
       exchange: sealerOf(secret, 'oidc exchange', now),

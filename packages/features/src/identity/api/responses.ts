@@ -30,7 +30,11 @@ export const passkeySchema = model('Passkey', {
 
 export const meSchema = model('Me', {
   session: z
-    .object({ endsInMs: z.number(), extendable: z.boolean().describe('Whether activity postpones the end') })
+    .object({
+      endsInMs: z.number(),
+      extendable: z.boolean().describe('Whether activity postpones the end'),
+      codeOnly: z.boolean().optional().describe('A mailed code alone opened it'),
+    })
     .optional(),
   id: z.string(),
   tenant: z.string(),

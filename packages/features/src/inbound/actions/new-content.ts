@@ -1,4 +1,5 @@
 /** Separates what a message adds to its ticket from what it repeats. */
+import { maskLinks } from '@perennial/domain/text/mask-links';
 import { type Conversation, type Folded, foldQuotes } from '@perennial/channels/email/fold';
 import { isKnownSubject } from '@perennial/channels/email/quote-header';
 import type { InboundMessage } from '@perennial/domain/inbound/rules';
@@ -59,7 +60,7 @@ const conversationOf = async (
       ...tickets.map(({ description }) => description),
       ...events.flatMap(({ data }) => typedIn(data)),
       // The HTML part starts with the vendor's name and the subject.
-      ...sent.map(({ payload }) => `${vendor?.name ?? ''}\n${payload.subject}\n\n${payload.text}`),
+      ...sent.map(({ payload }) => `${vendor?.name ?? ''}\n${payload.subject}\n\n${maskLinks(payload.text)}`),
       ...staffHints(),
     ],
   };

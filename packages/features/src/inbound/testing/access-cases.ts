@@ -67,6 +67,10 @@ export const reasons = {
   'POST /v1/inbound/:id/adopt': { none: 'it only creates a ticket or a message' },
   'POST /v1/inbound/:id/confirm-outage': { none: 'the message is the reason' },
   'POST /hooks/subscription/:tenant/:token': { none: 'the contact’s own choice is the reason' },
+  'POST /hooks/ticket/:tenant/:token/link-form': { none: 'the customer’s own answer is the reason' },
+  'POST /hooks/document/:tenant/:customer/:kind/:no/:token/link-form': {
+    none: 'the customer’s own answer is the reason',
+  },
   'POST /hooks/outage/:tenant/:token': { none: 'the confirmation is the reason' },
   'POST /v1/calls/:id/log': { none: 'it only creates a ticket or a message' },
   'POST /hooks/cti/:tenant/:id/:token': { none: 'a report of the phone system' },

@@ -171,6 +171,8 @@ export const reasonTable: Record<string, Row> = {
   'POST /v1/tickets/:no/pagings/acknowledge': { none: 'it says who has taken the page, and when' },
   'POST /v1/me/preferred-channel': { none: 'a person’s own preference, audited as such' },
   'POST /auth/password/forgot': { none: signIn },
+  'POST /auth/sign-in/code': { none: signIn },
+  'POST /auth/sign-in/code/verify': { none: signIn },
   'POST /auth/links/inspect': { none: signIn },
   'POST /auth/links/accept': { none: signIn },
   'POST /auth/oidc/exchange': { none: signIn },

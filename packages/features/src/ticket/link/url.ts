@@ -1,10 +1,11 @@
 import { linkToken } from '@perennial/channels/email/trace';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import { type MasterKey, ringOf } from '@perennial/store/master-key/ring';
+import { ringOf } from '@perennial/store/master-key/ring';
+import type { LinkSigner } from '../../personal-link/signer.ts';
 
 /** The link that opens one ticket for one address, without an account. */
 export const ticketLinkOf = (
-  { master, consoleUrl, now }: { master: MasterKey; consoleUrl: string; now: () => number },
+  { master, consoleUrl, now }: LinkSigner,
   { tenant, no }: TicketRecord,
   address: string,
 ): string => {

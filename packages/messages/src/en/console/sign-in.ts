@@ -196,6 +196,13 @@ export const signIn = {
   'sendCode.wecom': 'Send a code to WeCom',
   'codeSent.email': 'Sent to your account’s email address. It is valid for 5 minutes.',
   'codeSent.wecom': 'Sent to your WeCom. It is valid for 5 minutes.',
+  'portalCode': 'Customers: sign in with a mailed code',
+  'portalCode.intro':
+    'Enter the address that your vendor has on file. Owners and staff sign in with their password.',
+  'portalCode.sent': 'If this address may sign in with a code, we have sent one. It works for 5 minutes',
+  'portalCode.customer': 'Choose a company',
+  'error.wrongSentCode': 'The code is wrong or has expired. Check it, or request a new one.',
+  'error.tooManyCodes': 'You can get one code a minute, five an hour and ten a day. Try again later.',
   'resendCode': 'Send a new code',
   'error.codeTooSoon': 'You can request one code a minute, and five an hour. Try again later.',
 } as const;

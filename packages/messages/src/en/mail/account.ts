@@ -26,6 +26,9 @@ export const account = {
   'passkeyRemoved.subject': 'A passkey was removed from your Perennial account',
   'passkeyRemoved.text':
     'Hello {name},\n\nThe passkey “{passkey}” was removed from your account at {at} and can no longer be used.\n\nIf this was not you, contact your security administrator immediately.',
+  'portalCode.subject': 'Your sign-in code for {portal}',
+  'portalCode.text':
+    'Hello {name},\n\nYour sign-in code is {code}. It works once, within {minutes} minutes. Do not share it.\n\nIf you did not ask for it, ignore this mail.',
   'signInCode.subject': 'Your Perennial sign-in code',
   'signInCode.text':
     'Hello {name},\n\nYour sign-in code is {code}. It works once, within {minutes} minutes. Do not share it.\n\nIf you are not signing in now, somebody knows your password. Change it at once.',

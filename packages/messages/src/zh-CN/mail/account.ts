@@ -29,6 +29,9 @@ export const account = {
   'passkeyRemoved.subject': '您的服务平台账号移除了通行密钥',
   'passkeyRemoved.text':
     '{name}，您好：\n\n通行密钥“{passkey}”已于 {at} 从您的账号中移除，不能再使用。\n\n如非您本人操作，请立即联系安全管理员。',
+  'portalCode.subject': '{portal}登录验证码',
+  'portalCode.text':
+    '{name}，您好：\n\n您的登录验证码为 {code}，{minutes} 分钟内有效，仅可使用一次，请勿告知他人。\n\n如非您本人操作，请忽略本邮件。',
   'signInCode.subject': '服务平台登录验证码',
   'signInCode.text':
     '{name}，您好：\n\n您的登录验证码为 {code}，{minutes} 分钟内有效，仅可使用一次，请勿告知他人。\n\n如非您本人操作，说明密码已泄露，请立即修改。',

@@ -90,15 +90,19 @@ const AccountMenu = ({ onHelp }: { onHelp: () => void }) => {
       </Menu.Target>
       <Menu.Dropdown>
         <Menu.Label>{me.roles.map((role) => t(`role.${role}`)).join(' · ')}</Menu.Label>
-        <Menu.Item component="a" href="/sign-in" leftSection={<IconUserShield {...icon} />}>
-          {t('shell.account')}
-        </Menu.Item>
-        <Menu.Item onClick={security.open} leftSection={<IconLock {...icon} />}>
-          {t('shell.security')}
-        </Menu.Item>
-        <Menu.Item onClick={choice.open} leftSection={<IconBell {...icon} />}>
-          {t('shell.notifications')}
-        </Menu.Item>
+        {me.session?.codeOnly ? null : (
+          <>
+            <Menu.Item component="a" href="/sign-in" leftSection={<IconUserShield {...icon} />}>
+              {t('shell.account')}
+            </Menu.Item>
+            <Menu.Item onClick={security.open} leftSection={<IconLock {...icon} />}>
+              {t('shell.security')}
+            </Menu.Item>
+            <Menu.Item onClick={choice.open} leftSection={<IconBell {...icon} />}>
+              {t('shell.notifications')}
+            </Menu.Item>
+          </>
+        )}
         {me.can('key.authorise') ? (
           <Menu.Item onClick={access.open} leftSection={<IconKey {...icon} />}>
             {t('common.customerAccess')}

@@ -8,6 +8,7 @@ import { forgotForm } from './forgot.ts';
 import { action, codeField, emailField, form, passwordField } from './form.ts';
 import { ask, Problem } from './http.ts';
 import { consoleLink, goTo, lang, show, t } from './page.ts';
+import { portalCodeForm } from './portal-code.ts';
 import { chooseSecondFactor, methods } from './sent-code.ts';
 import { loadVendor, vendor } from './vendor.ts';
 import { askPasskey, hasPasskeys, type RequestOptions } from './webauthn.ts';
@@ -110,6 +111,9 @@ const signInForm = (): void =>
   show(() => ({
     title: t('signIn'),
     body: [
+      vendor().portalCodes
+        ? action(t('portalCode'), async () => portalCodeForm(next, signInForm), 'plain')
+        : undefined,
       form({
         fields: [emailField(), passwordField()],
         button: t('next'),

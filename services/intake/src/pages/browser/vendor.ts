@@ -1,7 +1,12 @@
 /** The vendor whose name and hotline the pages show. */
 import { ask, Problem } from './http.ts';
 
-type Vendor = { name?: string; hotline?: string; providers: readonly { name: string; url: string }[] };
+type Vendor = {
+  name?: string;
+  hotline?: string;
+  portalCodes?: boolean;
+  providers: readonly { name: string; url: string }[];
+};
 
 let loaded: Vendor = { providers: [] };
 

@@ -2,7 +2,7 @@ import { reportInput } from '@perennial/domain/attainment/schema';
 import { metricIds } from '@perennial/domain/metrics/rules';
 import { evidenceOf } from '@perennial/domain/quarterly-report/evidence';
 import { z } from 'zod';
-import { loadQuarterly } from '../../quarterly-report/load.ts';
+import { loadQuarterly } from '@perennial/features/report/quarterly/load';
 import { procedureFor } from '../trpc.ts';
 
 /** More than anybody reads on a page; the files hold all of them. */

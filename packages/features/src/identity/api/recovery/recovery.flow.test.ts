@@ -136,7 +136,7 @@ test('the pages name the only vendor, or among several the one of the link', asy
     { name: '远航软件', adminName: '周敏', adminEmail: admin.email },
     () => ({ invitation: token, key: 'pk_the-set-up-key-of-south' }),
   );
-  expect(await shown()).toEqual({ providers: [] });
+  expect(await shown()).toEqual({ portalCodes: true, providers: [] });
   expect((await shown((await post('links/inspect', { token })).cookies)).name).toBe('远航软件');
 
   await post('links/accept', { token, password });

@@ -32,6 +32,8 @@ export const askingSession = async (
   const session = await store.identity.sessions.find(credential.text);
   if (!session) throw new DomainError('auth.invalid', msg('account.unknownSession'));
   refuseEnded(session, now());
+  // A mailed code alone must not change a password or add a second factor.
+  if (session.clerk) throw new DomainError('auth.forbidden', msg('account.passwordFirst'));
   return { session, token: credential.text };
 };
 

@@ -31,9 +31,10 @@ export const meRoute: Routes = (app, { store, now }) => {
       const session = actor.roles && (await store.identity.sessions.find(credentialOf(c)?.text ?? '', true));
       return c.json({
         id: actor.id,
-        name: person?.name ?? actor.id,
+        name: person?.name ?? actor.name ?? actor.id,
         email: person?.contacts.email,
         phone: person?.contacts.phone,
+        ...scope.contacts,
         roles: rolesOf(actor),
         tenant,
         ...(vendor ? { vendorName: vendor.name } : {}),
@@ -45,6 +46,7 @@ export const meRoute: Routes = (app, { store, now }) => {
           session: {
             endsInMs: session.endsAt - now(),
             extendable: session.endsAt < session.createdAt + sessionMs,
+            ...(session.clerk && { codeOnly: true }),
           },
         }),
         may: accessMatrix.filter(({ action }) => may(scope, action)).map(({ action }) => action),

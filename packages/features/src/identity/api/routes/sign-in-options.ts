@@ -15,7 +15,7 @@ export const remember = (c: Context<AppEnv>, what: keyof typeof cookies, id: str
   setCookie(c, cookies[what], id, { path: '/auth', httpOnly: true, sameSite: 'Lax', maxAge: 365 * 86_400 });
 
 export const signInOptionsRoute: AuthRoutes = (app, { store, urls }) => {
-  const { providers, sessions, vendors } = store.identity;
+  const { clerks, providers, sessions, vendors } = store.identity;
   route(app, {
     method: 'get',
     path: '/auth/sign-in/options',
@@ -26,6 +26,7 @@ export const signInOptionsRoute: AuthRoutes = (app, { store, urls }) => {
     response: z.object({
       name: z.string().optional(),
       hotline: z.string().optional(),
+      portalCodes: z.boolean().optional().describe('Customers’ contacts can sign in with a mailed code'),
       providers: z.array(z.object({ name: z.string(), url: z.string() })),
     }),
     handle: async (c) => {
@@ -35,7 +36,12 @@ export const signInOptionsRoute: AuthRoutes = (app, { store, urls }) => {
       const lastUsed = await providers.find(getCookie(c, cookies.provider) ?? '');
       const tenant =
         session?.tenant ?? (await vendors.onlyTenant()) ?? getCookie(c, cookies.vendor) ?? lastUsed?.tenant;
-      if (tenant === undefined) return c.json({ providers: [] });
+      const takesCodes =
+        tenant === undefined
+          ? (await clerks.tenants()).length > 0
+          : (await vendors.settings(tenant)).portalCodes;
+      const codes = takesCodes && { portalCodes: true };
+      if (tenant === undefined) return c.json({ ...codes, providers: [] });
       const all = await providers.list(vendorOf({ tenant, requestId: c.var.requestId }));
       // Listing every customer's provider would publish the vendor's customers.
       const offered = all.filter(
@@ -43,6 +49,7 @@ export const signInOptionsRoute: AuthRoutes = (app, { store, urls }) => {
       );
       return c.json({
         ...(await vendors.contact(tenant)),
+        ...codes,
         providers: offered.map(({ id, name }) => ({
           name,
           url: new URL(`/auth/oidc/${id}`, urls.self).href,

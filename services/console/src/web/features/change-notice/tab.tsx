@@ -30,7 +30,10 @@ export const Acknowledgement = ({
   if (acknowledged)
     return (
       <>
-        {nameOf('people', acknowledged.by)} · <Instant at={acknowledged.at} />
+        {/^contact(-|$)/.test(acknowledged.by)
+          ? (acknowledged.note ?? t('role.customer'))
+          : nameOf('people', acknowledged.by)}{' '}
+        · <Instant at={acknowledged.at} />
       </>
     );
   return (

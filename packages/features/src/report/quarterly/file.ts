@@ -1,14 +1,14 @@
 import { reportInput } from '@perennial/domain/attainment/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { type FileDeps, type ReportFormat, sendReport } from '@perennial/feature-kit/report/report-file';
-import type { Store } from '@perennial/features/store';
+import type { Store } from '../../store.ts';
 import { locales } from '@perennial/messages/translate';
 import { quarterlyDocument } from '@perennial/report-layout/quarterly-report/document';
 import { faultsOf, invalid } from '@perennial/service-kit/problem';
 import type { Handler } from 'hono';
 import { z } from 'zod';
-import { loadEarlier } from '../quarterly-report/earlier.ts';
-import { loadQuarterly } from '../quarterly-report/load.ts';
+import { loadEarlier } from './earlier.ts';
+import { loadQuarterly } from './load.ts';
 
 const query = reportInput.extend({ lang: z.enum(locales).default('zh-CN') });
 

@@ -1,7 +1,7 @@
 import type { ReportInput } from '@perennial/domain/attainment/schema';
 import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { Store } from '@perennial/features/store';
+import type { Store } from '../../store.ts';
 import { msg } from '@perennial/messages/message';
 import type { StoredQuarterlyReport } from '@perennial/store/ports';
 

@@ -1,0 +1,71 @@
+/** What was written to or by the customer. Only the fields named here are shown, so no reason of staff is. */
+import type { TicketEvent } from '@perennial/domain/audit/rules';
+import { attachmentsOf } from '@perennial/domain/ticket/message/rules';
+import { linkMessages } from '@perennial/messages/personal-link';
+import { everyItem } from '@perennial/store/every-item';
+import type { Store } from '../../store.ts';
+import { namesOf } from '../api/views/names.ts';
+import type { TicketHolder } from './holder.ts';
+
+export const ratings = [5, 4, 3, 2, 1] as const;
+
+export type Entry = {
+  author: string;
+  at: number;
+  caption?: string | undefined;
+  text: string;
+  files: { sha256: string; name: string }[];
+};
+
+const textFields: Partial<Record<TicketEvent['kind'], string[]>> = {
+  'update-posted': ['text'],
+  'message-received': ['text'],
+  'responded': ['plan', 'rollback', 'replacement'],
+  'workaround-applied': ['what'],
+  'resolved': ['summary'],
+};
+
+const textOf = ({ kind, data, actor, reason }: TicketEvent): string => {
+  const own =
+    actor.kind === 'customer' ? [kind === 'reopened' && reason, kind === 'accepted' && data.note] : [];
+  const texts = [...(textFields[kind] ?? []).map((field) => data[field]), ...own];
+  return texts.filter((text) => typeof text === 'string').join('\n\n');
+};
+
+/** Oldest first, beginning with the description. */
+export const conversationOf = async (
+  store: Store,
+  { scope, ticket, locale }: TicketHolder,
+): Promise<Entry[]> => {
+  const t = linkMessages(locale);
+  const [events, described] = await Promise.all([
+    everyItem((page) => store.tickets.timeline(scope, ticket.no, page)),
+    store.attachments.describe(scope, ticket.attachments),
+  ]);
+  const names = await namesOf(
+    store,
+    scope,
+    events.map(({ actor }) => actor.id),
+  );
+  const captionOf = ({ kind, data, actor }: TicketEvent): string | undefined => {
+    if (kind === 'resolved') return t('solution');
+    if (kind === 'reopened') return t('reopened');
+    if (kind !== 'accepted' || actor.kind !== 'customer') return undefined;
+    const rating = ratings.find((one) => one === data.rating);
+    return rating ? `${t('state.accepted')} · ${t(`rating.${rating}`)}` : t('state.accepted');
+  };
+  const entries = events.map((event): Entry => {
+    const { actor, at } = event;
+    const author =
+      names.get(actor.id) ?? (actor.kind === 'customer' ? (actor.name ?? t('customer')) : t('desk'));
+    return { author, at, caption: captionOf(event), text: textOf(event), files: attachmentsOf(event) };
+  });
+  const opener = events[0]?.actor;
+  const description = {
+    author: (opener?.kind === 'customer' && opener.name) || ticket.requester.name,
+    at: ticket.openedAt,
+    text: ticket.description,
+    files: described.map(({ sha256, name = sha256.slice(0, 12) }) => ({ sha256, name })),
+  };
+  return [description, ...entries.filter(({ caption, text, files }) => caption || text || files.length > 0)];
+};

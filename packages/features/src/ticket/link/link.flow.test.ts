@@ -1,0 +1,161 @@
+import { aNotice } from '@perennial/domain/change-notice/testing/a-notice';
+import { afterAll, expect, test } from 'vitest';
+import { openInbox } from '../../inbound/api/testing/inbox.ts';
+import { documentLinkOf } from '../../report/link/url.ts';
+import { ticketLinkOf } from './url.ts';
+
+const master = Buffer.alloc(32, 7);
+const box = await openInbox(() => ({ master }));
+const { store, clock, scopeOf, app } = box.world;
+afterAll(() => box.world.close());
+
+const email = 'wang.fang@acme.example';
+const signer = (daysAgo = 0) => ({ master, consoleUrl: '', now: () => clock.now - daysAgo * 86_400_000 });
+const linkOf = (no, address = email, daysAgo = 0) =>
+  ticketLinkOf(signer(daysAgo), { tenant: 'north', no }, address);
+const open = (over = {}) =>
+  box.li.open({
+    type: 'question',
+    impact: 'user',
+    urgency: 'normal',
+    requester: { name: '王芳', email },
+    ...over,
+  });
+const command = async (no, name, body) => {
+  const { status, json } = await box.li.post(`/tickets/${no}/${name}`, body);
+  expect(status, json.detail).toBeLessThan(300);
+};
+const read = async (link) => (await app.request(link)).text();
+const statusOf = async (link) => (await app.request(link)).status;
+const eventsOf = async (no, kind) => (await box.timeline(no)).filter((event) => event.kind === kind);
+
+/** Opens the page, and returns a way to submit its form. */
+const visit = async (link) => {
+  const hidden = [...(await read(link)).matchAll(/type="hidden" name="(\w+)" value="(\d*)"/g)];
+  return (fields) => {
+    const body = new FormData();
+    for (const [name, value] of [...hidden.map((one) => one.slice(1)), ...Object.entries(fields)])
+      body.append(name, value);
+    return app.request(`${link}/link-form`, { method: 'POST', body });
+  };
+};
+
+test('one press confirms and rates as the customer, and a scanner changes nothing', async () => {
+  const no = await open();
+  await command(no, 'answer', { text: 'Press F5.' });
+  expect(await read(`${linkOf(no)}?rating=5`)).toContain('Press F5.');
+  const press = await visit(linkOf(no));
+  expect((await press({})).status).toBe(422);
+  expect((await box.ticket(no)).state).toBe('resolved');
+  for (const _ of [1, 2]) expect((await press({ rating: '4' })).status).toBe(303);
+  expect(await box.ticket(no)).toMatchObject({ state: 'closed', rating: 4 });
+  expect(await eventsOf(no, 'accepted')).toMatchObject([{ actor: { kind: 'customer', name: '王芳' } }]);
+});
+
+test('one press reopens, and an old page cannot accept a solution that it did not show', async () => {
+  const no = await open();
+  await command(no, 'answer', { text: 'Press F5.' });
+  const press = await visit(linkOf(no));
+  for (const _ of [1, 2]) expect((await press({ action: 'reopen' })).status).toBe(303);
+  expect(await eventsOf(no, 'reopened')).toHaveLength(1);
+  clock.now += 1_000;
+  await command(no, 'answer', { text: 'Press F6.' });
+  const refused = await press({ rating: '5', text: 'my draft' });
+  expect([refused.status, await refused.text()]).toEqual([409, expect.stringMatching(/F6.*my draft/s)]);
+});
+
+test('a reply takes a large file once; notes, their files and reasons are not shown', async () => {
+  const no = await open();
+  const link = linkOf(no);
+  const press = await visit(link);
+  const reply = { action: 'reply', text: '<b>看图</b>', files: new File(['x'.repeat(2e6)], '截图.txt') };
+  for (const _ of [1, 2]) expect((await press(reply)).status).toBe(303);
+  expect((await press({ ...reply, files: new File([], 'empty.txt') })).status).toBe(422);
+  const messages = await eventsOf(no, 'message-received');
+  expect(messages).toHaveLength(1);
+  const secret = await box.li.upload('pushy', 'pushy.txt');
+  await command(no, 'updates', { text: 'pushy', visibility: 'internal', attachments: [secret] });
+  await command(no, 'answer', { text: 'Done.' });
+  await command(no, 'reopen', { reason: 'pushy' });
+  await command(no, 'cancel', { reason: 'pushy' });
+  const page = await read(link);
+  expect(page).toMatch(/&lt;b&gt;看图.*截图\.txt/s);
+  expect(page).not.toMatch(/pushy|undefined|false/);
+  expect(await statusOf(`${link}?file=${messages[0].data.attachments[0].sha256}`)).toBe(200);
+  expect(await statusOf(`${link}?file=${secret}`)).toBe(404);
+  expect(await statusOf(/\/hooks\/subscription[^"]+/.exec(page)[0])).toBe(200);
+});
+
+test('every wrong or ended link gets the same page', async () => {
+  const [no, refiled] = [await open(), await open()];
+  const outsider = 'out@other.example';
+  await command(no, 'cc', { add: [outsider] });
+  expect(await statusOf(linkOf(no, outsider))).toBe(200);
+  await command(no, 'cc', { remove: [outsider] });
+  const [site] = (
+    await store.registers.list(scopeOf('lead'), 'sites', { limit: 1, where: { customer: 'bohai' } })
+  ).items;
+  await command(refiled, 'refile', {
+    site: site.id,
+    module: site.modules[0],
+    title: 'Moved',
+    requester: { name: '赵强' },
+    messages: [1],
+  });
+  const wrong = [
+    linkOf(no, outsider),
+    linkOf(refiled),
+    linkOf(no, 'zhao@bohai.example'),
+    linkOf(no).replace(/\d+$/, '99999'),
+    linkOf(no).replace('north', 'south'),
+    linkOf('T-9'),
+    '/hooks/ticket/north/%00..',
+  ];
+  expect([...new Set(await Promise.all(wrong.map(read)))]).toEqual([expect.stringContaining('链接无效')]);
+});
+
+test('an expired link only mails a new one, once', async () => {
+  const no = await open();
+  const press = await visit(linkOf(no, email, 31));
+  expect((await press({ action: 'reply', text: 'late' })).status).toBe(410);
+  for (const _ of [1, 2]) await press({ action: 'renew' });
+  const mails = await box.deliveries(`new-link/north/${no}`);
+  expect(mails).toMatchObject([{ address: email, payload: { text: expect.stringContaining(linkOf(no)) } }]);
+});
+
+test('a merged ticket leads to its target, a colleague only reads, and presses are limited', async () => {
+  const [no, into] = [
+    await open(),
+    await open({ requester: { name: 'Boss', email: 'boss@vendor.example' } }),
+  ];
+  await command(no, 'merge', { into });
+  const [press, asStaff] = [await visit(linkOf(no)), await visit(linkOf(into, 'boss@vendor.example'))];
+  await press({ action: 'reply', text: 'Me too' });
+  await asStaff({ action: 'reply', text: 'Not the customer' });
+  expect(await eventsOf(into, 'message-received')).toMatchObject([{ data: { text: 'Me too' } }]);
+  await Promise.all(Array.from({ length: 19 }, () => press({})));
+  expect((await press({})).status).toBe(429);
+});
+
+test('a link in a mailed reply is masked', async () => {
+  const no = await open();
+  await box.receive({ thread: no, text: `I opened ${linkOf(no)}` });
+  expect((await eventsOf(no, 'message-received'))[0].data.text).toContain('x'.repeat(20));
+});
+
+test('a contact acknowledges a change notice of her own company', async () => {
+  const { no } = await store.changeNotices.give(scopeOf('lead'), aNotice({ sentAt: clock.now }));
+  const to = (customer) =>
+    documentLinkOf(
+      signer(),
+      { tenant: 'north', customer, kind: 'change-notice', no },
+      'consultant@example.org',
+    );
+  const acknowledged = async () => (await store.changeNotices.get(scopeOf('lead'), no)).acknowledged;
+  expect(await statusOf(to('bohai'))).toBe(404);
+  const press = await visit(to('acme'));
+  await press({});
+  expect(await acknowledged()).toBeUndefined();
+  await press({ action: 'acknowledge' });
+  expect((await acknowledged()).note).toContain('Consultant');
+});

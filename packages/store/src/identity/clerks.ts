@@ -1,0 +1,56 @@
+/** Who may enter the portal with a mailed code alone. */
+import { isPending, rolesAt } from '@perennial/domain/people/roles';
+import { roleCode } from '@perennial/domain/register/roles';
+import { personRow } from '@perennial/domain/register/schema';
+import { escapeRegExp } from '@perennial/domain/text/escape-regexp';
+import type { StoreContext } from '../core/context.ts';
+import { sha256 } from '../core/hash.ts';
+import { listedSenders } from '../inbound/senders.ts';
+import { readSettings } from '../vendor/read-settings.ts';
+import { settingsKey } from '../vendor/row.ts';
+import type { Clerk, ClerkRepository } from './port.ts';
+
+/** Whether anybody with this address is staff, has another role, has lost access, or signs in with another address. */
+const isBarred = async ({ rows, now }: StoreContext, tenant: string, email: string): Promise<boolean> => {
+  const login = await rows.logins.findOne({ tenant, email });
+  const listed = { 'row.contacts.email': new RegExp(`^${escapeRegExp(email)}$`, 'i') };
+  const people = await rows.registers
+    .find({ tenant, register: 'people', $or: [listed, ...(login ? [{ id: login.person }] : [])] })
+    .toArray();
+  for (const { row } of people) {
+    const { id: person, customer, roles, deactivatedAt } = personRow.parse(row);
+    if (deactivatedAt !== undefined && person !== login?.person) continue;
+    const grants = (await rows.grants.find({ tenant, person }).toArray()).map(({ grant }) => grant);
+    const held = [
+      ...roles.map(roleCode),
+      ...grants.filter((grant) => isPending(grant, now())).map(({ role }) => role),
+    ];
+    if (deactivatedAt || customer === undefined || held.some((role) => role !== 'customer')) return true;
+    if (grants.length > 0 && !rolesAt(grants, [], now()).includes('customer')) return true;
+    // Staff can edit the register's address, which must not let them into somebody's account.
+    if (person !== login?.person && (await rows.logins.findOne({ tenant, person }))) return true;
+  }
+  return false;
+};
+
+export const clerkRepository = (context: StoreContext): ClerkRepository => {
+  const { rows } = context;
+  return {
+    async tenants() {
+      const ids = (await rows.registers.distinct('tenant')).map((tenant) => settingsKey(tenant, 'settings'));
+      return rows.registers.distinct('tenant', { '_id': { $in: ids }, 'row.portalCodes': true });
+    },
+    async find(tenant, email) {
+      if (!(await readSettings(rows, tenant)).portalCodes) return [];
+      const [{ senders }, barred] = await Promise.all([
+        listedSenders(rows, tenant, 'email', email),
+        isBarred(context, tenant, email),
+      ]);
+      if (barred) return [];
+      return senders.map(({ customer, person, name, phone }): Clerk => {
+        const id = person ?? `contact-${sha256(`${tenant}/${customer}/${email}`).slice(0, 12)}`;
+        return { tenant, customer, id, name, email, ...(phone && { phone }) };
+      });
+    },
+  };
+};
