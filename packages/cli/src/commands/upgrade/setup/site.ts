@@ -1,4 +1,4 @@
-import { access, constants, writeFile } from 'node:fs/promises';
+import { rm, writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { Cli } from '@perennial/cli-kit/cli';
 import { usage } from '@perennial/cli-kit/failure';
@@ -58,14 +58,16 @@ const askMaintenance = async (
 /** Returns the name of the agent's file. The database's URLs go only into that file. */
 const enrolAgent = async (cli: Cli, options: Options, site: string, id: string): Promise<string> => {
   const file = `${id}.agent.json`;
-  // The key is returned only once.
-  await access(cli.cwd, constants.W_OK).catch(cannotWrite(file));
+  const path = resolve(cli.cwd, file);
+  // The key is returned only once, so first make sure that its file can be created.
+  await writeFile(path, '', { flag: 'wx' }).catch(cannotWrite(file));
+  await rm(path);
   const folder = await ask(cli, options, 'folder');
   const secrets = { DATABASE_URL: await ask(cli, options, 'database') };
   const checks = { database: cli.line && (await ask(cli, options, 'reader')) };
   const { config } = (await cli.intake.post('/v1/agents', { body: { id, site, folder } })).body;
   const text = `${JSON.stringify({ ...config, secrets, checks }, null, 2)}\n`;
-  await writeFile(resolve(cli.cwd, file), text, { mode: 0o600, flag: 'wx' }).catch(cannotWrite(file));
+  await writeFile(path, text, { mode: 0o600, flag: 'wx' }).catch(cannotWrite(file));
   await saveSite(cli, { id: site, target: { kind: 'agent', id }, checkAgent: id });
   return file;
 };
