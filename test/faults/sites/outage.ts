@@ -40,8 +40,14 @@ export const planOutage = (world, { folder, drawn: { id, outage } }, closing) =>
       const site = await vi.waitFor(() => upgrade.site(id), { timeout: 120_000, interval: 1_000 });
       const isBlocked = site.state === 'blocked' && site.seq > retriedAt;
       if (isBlocked && agentState === 'killed') {
+        const restartedAt = Date.now();
         restart();
         retriedAt = site.seq;
+        const isBack = async () =>
+          (await world.call('GET', '/v1/agents')).items.some(
+            (one) => one.id === id && Date.parse(one.seenAt) > restartedAt,
+          );
+        await vi.waitUntil(isBack, { timeout: 300_000, interval: 2_000 });
         await world.call('POST', `/v1/upgrades/${upgrade.no}/sites/${id}/retry`, {});
       } else if (isBlocked || site.outcome) return { ...site, wasKilled: agentState !== 'untouched' };
     }

@@ -53,6 +53,21 @@ for (const [name, isMissing, start, kill] of [
       await server.stop();
     });
 
+    test('an event that is enabled again during the hold ends up disabled', async () => {
+      const [site, before] = [siteOf(), await state()];
+      const status = "SELECT status s FROM information_schema.events WHERE event_name = 'tick'";
+      await sql(`SET GLOBAL event_scheduler = ON; CREATE EVENT erp_2.late ON SCHEDULE AT now() + INTERVAL 1 SECOND ON COMPLETION PRESERVE DO BEGIN
+        DO GET_LOCK('late', 0); WHILE (${status}) = 'ENABLED' DO DO SLEEP(0.1); END WHILE; ALTER DEFINER = erp EVENT erp_2.tick ENABLE; END`);
+      await expect
+        .poll(() => sql("SELECT IS_FREE_LOCK('late') free"), { timeout: 30_000 })
+        .toEqual([{ free: 0 }]);
+      site.hold();
+      expect(await sql(status)).toEqual([{ s: 'DISABLED' }]);
+      site.release();
+      await sql('DROP EVENT erp_2.late');
+      expect(await state()).toEqual(before);
+    });
+
     test('holds whom the survey names, after a kill too, and the script at the site gives everything back', async () => {
       const [site, before, open] = [siteOf(), await state(), await connect('mes')];
       const found = await site.survey();

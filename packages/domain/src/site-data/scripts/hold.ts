@@ -133,6 +133,7 @@ change() {
 refused= connected= rows=()
 for name in "\${held_databases[@]}"; do
   found=$(jobs_of "$name" 2>/dev/null) || say unheld job '*' unknown
+  taken=
   while IFS=$'\t' read -r job obstacle _ take give; do
     [ -n "$job" ] || continue
     ! excluded "\${PERENNIAL_EXCLUDED_JOBS:-}" "$job" "$name.$job" || obstacle=excluded
@@ -140,9 +141,17 @@ for name in "\${held_databases[@]}"; do
     [ "$obstacle" = - ] || { say unheld job "$job" "$obstacle"; continue; }
     say held job "$job" >>"$dir/report"
     change < <(printf '%s\tjob\t%s\t%s\t%s' "$job_scope" "$job" "$take" "$give")
-    ! has "$refused" "$job" || say unheld job "$job" noPrivilege
+    if has "$refused" "$job"; then say unheld job "$job" noPrivilege; else taken+=$'\n'$take; fi
   done <<<"$found"
-  for ((n = 0; n < 60; n++)); do [ "$(running_jobs "$name")" != 0 ] || break; sleep 0.5; done
+  # When MySQL's scheduler starts an event, it writes back the status that it read, which can undo a DISABLE.
+  for ((round = 0; ; round++)); do
+    [ -z "$taken" ] || sleep 1
+    for ((n = 0; n < 60; n++)); do [ "$(running_jobs "$name")" != 0 ] || break; sleep 0.5; done
+    [ -n "$taken" ] || break
+    found=$(jobs_of "$name" 2>/dev/null | cut -f4 | grep -xFf <(echo "$taken")) || break
+    [ $round -lt 9 ] || fail "A scheduled job of $name keeps enabling itself. Disable it manually, and retry."
+    for take in $found; do decode <<<"$take" | execute "$job_scope" >/dev/null; done
+  done
   found=$(accounts "$name" 2>/dev/null) || say unheld account '*' unknown
   rows+=("$found")
   connected+=$'\n'$(sessions "$name" | cut -f1)
