@@ -1,4 +1,4 @@
-/** An open ticket keeps its requester and Cc until it is archived, but an erased person gets no messages. */
+/** Reports a message that was not sent because its recipient has been erased. */
 import { dayMs } from '@perennial/domain/calendar/dates';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/features/store';
