@@ -1,10 +1,18 @@
 /** The records behind each figure. The dictionary gives the formulas in words; this is where they are in code. */
 import type { MetricId } from '../metrics/rules.ts';
 import { isTold } from './is-told.ts';
-import type { ChangeFact, CreditFact, EvidenceRow, PromiseFact, QuarterFacts, TicketFact } from './rules.ts';
+import type {
+  ChangeFact,
+  CreditFact,
+  EvidenceRow,
+  PromiseFact,
+  QuarterFacts,
+  Score,
+  TicketFact,
+} from './rules.ts';
 import { isAnswered, resolvedAt } from './ticket-fact.ts';
 import { worthOf } from './worth.ts';
-import { isSatisfied, type Score } from '../ticket/satisfaction.ts';
+import { isSatisfied } from '../ticket/satisfaction.ts';
 
 type RowsOf = (facts: QuarterFacts) => EvidenceRow[];
 

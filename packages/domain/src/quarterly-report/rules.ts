@@ -18,7 +18,6 @@ import type { Unmeasured } from '../opening/rules.ts';
 import type { Mark, Oversight, Review } from '../oversight/rules.ts';
 import type { ClockKind } from '../sla/policy/rules.ts';
 import type { FaultClass, Level, TicketChannel, TicketType } from '../ticket/rules.ts';
-import type { Score } from '../ticket/satisfaction.ts';
 import type { Prevention } from './prevention/rules.ts';
 
 /** Instants are epoch ms, spans ms. */
@@ -65,6 +64,9 @@ export type PromiseFact = {
   /** Counted time beyond the due instant. */
   overrunMs: number;
 };
+
+/** A customer's score from 1 to 5. `id` is the number of a ticket or survey. */
+export type Score = { id: string; at: number; value: number; module?: string; level?: Level };
 
 export type CreditFact = {
   id: string;

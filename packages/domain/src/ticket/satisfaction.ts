@@ -1,10 +1,8 @@
 /** Satisfaction: the scores from 1 to 5 that customers themselves give to a solution, or overall in a survey. */
 import type { TicketEvent } from '../audit/rules.ts';
-import type { Level } from './rules.ts';
+import type { Score } from '../quarterly-report/rules.ts';
 import { isByCustomer } from './text-readers.ts';
 
-/** `id` is the number of a ticket or survey. */
-export type Score = { id: string; at: number; value: number; module?: string; level?: Level };
 export type Rating = Score & { customer: string; contract: string };
 
 export const isSatisfied = (score: number): boolean => score >= 4;

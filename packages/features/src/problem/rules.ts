@@ -1,6 +1,5 @@
 /** A problem (问题): the cause behind one or more incidents, what is done about it, and whether that worked. */
 import type { FaultClass, Level } from '@perennial/domain/ticket/rules';
-import { unknownPlace } from '@perennial/domain/ticket/context/rules';
 
 /** `resolved`: its actions are done, and it is observed until its check. */
 export const problemStates = ['proposed', 'investigating', 'resolved', 'closed', 'dismissed'] as const;
@@ -126,12 +125,6 @@ export const stepNeeds = {
 
 export const mayTake = (step: ProblemStep, state: ProblemState): boolean =>
   problemSteps[step].some((one) => one === state);
-
-/** Incidents with the same key are taken for the same fault. Undefined while its class, site or module is unknown. */
-export const faultKey = ({ site, module, class: of, fingerprint }: Incident): string | undefined => {
-  if (fingerprint) return `${site}/alert/${fingerprint}`;
-  return site === unknownPlace || module === unknownPlace ? undefined : of && `${site}/${module}/${of}`;
-};
 
 export const timelineEvents = [
   'lastChange',

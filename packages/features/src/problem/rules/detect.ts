@@ -1,13 +1,12 @@
 /** Finds the incidents that call for a problem, and judges whether a problem's incidents have stopped. */
-import {
-  type EffectCheck,
-  faultKey,
-  type Incident,
-  type Problem,
-  problemLimits,
-  recurring,
-} from '../rules.ts';
+import { type EffectCheck, type Incident, type Problem, problemLimits, recurring } from '../rules.ts';
 import { unknownPlace } from '@perennial/domain/ticket/context/rules';
+
+/** Incidents with the same key are taken for the same fault. Undefined while its class, site or module is unknown. */
+const faultKey = ({ site, module, class: of, fingerprint }: Incident): string | undefined => {
+  if (fingerprint) return `${site}/alert/${fingerprint}`;
+  return site === unknownPlace || module === unknownPlace ? undefined : of && `${site}/${module}/${of}`;
+};
 
 export type Proposal = Pick<Problem, 'origin' | 'key'> & {
   incidents: Incident[];
