@@ -1,3 +1,4 @@
+import { previewLatency } from './preview.ts';
 import { fairness } from '../clocks/fairness.ts';
 import { chosen, type Measured, type Part, runParts, type Say } from '../part.ts';
 import { bundleSize } from './bundle-size.ts';
@@ -14,6 +15,7 @@ import { startWorld, type World } from './world.ts';
 export const ticketCases = (against?: string): Record<string, Part<World>> => ({
   bundle: bundleSize,
   reply: replyLatency(against),
+  preview: previewLatency,
   cpu: cpuTime(against),
   intake: intakeRates,
   lifecycle,

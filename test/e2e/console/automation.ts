@@ -117,7 +117,7 @@ export const automationJourneys = (its: Its): void => {
       await button('新建快捷回复').click();
       await fill('名称', '先进先出');
       await page().getByRole('dialog').locator('textarea').fill('{{requester}}，先入库的批次先出库。');
-      await page().getByRole('radio', { name: '解决咨询' }).press('Space');
+      await page().getByRole('radio', { name: '解决工单' }).press('Space');
       await fill('添加标签', '常见问题');
       await save();
       await its().visits.open(`/tickets/${no}`);

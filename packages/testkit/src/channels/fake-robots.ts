@@ -47,14 +47,18 @@ export const fakeRobots = async (now: () => number) => {
     return 0;
   };
 
-  const server = await fakeServer((request) =>
-    Response.json(
-      request.url.pathname === '/robot/send' ? { errcode: dingtalk(request) } : { code: feishu(request) },
-    ),
+  /** Returned first, in place of the usual responses. */
+  const nextResponses: Response[] = [];
+  const server = await fakeServer(
+    (request) =>
+      nextResponses.shift() ??
+      Response.json(
+        request.url.pathname === '/robot/send' ? { errcode: dingtalk(request) } : { code: feishu(request) },
+      ),
   );
   const credentials = {
     'dingtalk-robot': { key: `${server.url}/robot/send?access_token=${token}`, secret },
     'feishu-robot': { key: `${server.url}/open-apis/bot/v2/hook/${token}`, secret },
   };
-  return { ...server, posted, credentials };
+  return { ...server, posted, nextResponses, credentials };
 };

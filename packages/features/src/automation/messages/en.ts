@@ -57,7 +57,7 @@ export const pages = {
   'macro.intro': 'A reply can also tag, assign, hold or resolve the ticket when it is sent.',
   'macro.after': 'After sending',
   'macro.none': 'Keep the state',
-  'macro.answer': 'Resolve the question',
+  'macro.answer': 'Resolve the ticket',
   'macro.hold': 'Wait for the customer',
   'macro.remove': 'Remove the actions',
   'macro.send': 'Send and apply',

@@ -59,7 +59,7 @@ export const pages = {
   'macro.intro': '快捷回复可在发送时一并添加标签、指派、挂起或解决工单。',
   'macro.after': '发送后',
   'macro.none': '状态不变',
-  'macro.answer': '解决咨询',
+  'macro.answer': '解决工单',
   'macro.hold': '挂起等待客户',
   'macro.remove': '取消附带操作',
   'macro.send': '发送并执行',

@@ -70,3 +70,22 @@ describe.each([
     });
   });
 });
+
+test.each([
+  ['feishu-robot', 400, { code: 9499, msg: 'too many request' }, true],
+  ['feishu-robot', 400, { code: 9499, msg: 'Bad Request' }, false],
+  ['feishu-robot', 200, { code: 19007, msg: 'Bot Not Enabled' }, false],
+  ['dingtalk-robot', 200, { errcode: 90030, errmsg: 'quota' }, false],
+])('%s answers %i %j: its health shows that', async (kind, status, answer, retryable) => {
+  world.clock.now += 660_000;
+  robots.nextResponses.push(Response.json(answer, { status }));
+  const id = `refusing-${randomUUID()}`;
+  const body = { kind, name: id, settings: { apiUrl: robots.url }, credentials: robots.credentials[kind] };
+  await world.as('administrator', 'PUT', `/v1/channels/${id}`, { body });
+  const notice = { key: id, tenant: 'north', to: id, subject: 'P1', text: 'text' };
+  await expect(providerChannels(world.store, [robots.host], now)[kind].deliver(notice)).rejects.toMatchObject(
+    { retryable },
+  );
+  const { health } = (await world.store.channels.enabled(kind, 'north')).find((one) => one.id === id);
+  expect(health.error).toContain(answer.code ?? answer.errcode);
+});

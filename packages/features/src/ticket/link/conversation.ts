@@ -54,12 +54,17 @@ export const conversationOf = async (
     const rating = ratings.find((one) => one === data.rating);
     return rating ? `${t('state.accepted')} · ${t(`rating.${rating}`)}` : t('state.accepted');
   };
-  const entries = events.map((event): Entry => {
-    const { actor, at } = event;
-    const author =
-      names.get(actor.id) ?? (actor.kind === 'customer' ? (actor.name ?? t('customer')) : t('desk'));
-    return { author, at, caption: captionOf(event), text: textOf(event), files: attachmentsOf(event) };
-  });
+  // A fix that was also the first response is shown once.
+  const isRepeated = ({ kind, data }: TicketEvent): boolean =>
+    kind === 'responded' && events.some((one) => one.kind === 'resolved' && one.data.summary === data.plan);
+  const entries = events
+    .filter((event) => !isRepeated(event))
+    .map((event): Entry => {
+      const { actor, at } = event;
+      const author =
+        names.get(actor.id) ?? (actor.kind === 'customer' ? (actor.name ?? t('customer')) : t('desk'));
+      return { author, at, caption: captionOf(event), text: textOf(event), files: attachmentsOf(event) };
+    });
   const opener = events[0]?.actor;
   const description = {
     author: (opener?.kind === 'customer' && opener.name) || ticket.requester.name,

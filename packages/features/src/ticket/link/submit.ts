@@ -54,7 +54,6 @@ const commandsOf = (
   const head = { id: `${id}/${action}/${rating ?? 0}`, actor, receivedAt, requestId };
   const message: AnyEnvelope = {
     ...head,
-    id,
     name: 'messages',
     body: { text, ...(attachments.length > 0 && { attachments }) },
   };
@@ -93,9 +92,8 @@ export const submit = async (
     attachments.push(stored);
   }
   try {
-    let current = ticket;
-    for (const command of commandsOf(holder, form, attachments, deps.now()))
-      current = await giveCommand(deps, current, command);
+    const [first, ...following] = commandsOf(holder, form, attachments, deps.now());
+    if (first) await giveCommand(deps, ticket, following.length > 0 ? { ...first, following } : first);
     return undefined;
   } catch (e) {
     if (e instanceof DomainError && httpStatus[e.code] === 503) return 'unavailable';

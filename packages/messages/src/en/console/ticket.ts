@@ -308,4 +308,5 @@ export const ticket = {
   'ticket.taken': 'Assigned',
   'ticket.enteredByStaff': 'Entered by staff',
   'ticket.willDraw': 'counts as {amount} when closed',
+  'ticket.ratingByStaff': 'Rating entered by staff, not counted',
 } as const;

@@ -35,8 +35,6 @@ export const ticketContext = {
   'link.title': 'Details of your ticket',
   'link.recorded': 'Thank you. We have recorded: {value}.',
   'link.settled': 'The service desk has settled this meanwhile. If it is wrong, reply to the mail.',
-  'correct.intro':
-    'The customer sees each correction. A wider impact or a higher urgency can raise the level; to lower it, change the priority. Breaches stay.',
   'refile.intro':
     'This ticket is cancelled, and a new one opens with its time of report. Only staff can then read this one, and no report counts it. Logged hours are not copied.',
   'refile.site': 'The right customer’s site',

@@ -8,6 +8,6 @@ export const savedReply = {
   'field.action': 'Action',
   'field.assignee': 'Assign to',
   'field.tags': 'Tags to add',
-  'action.answer': 'Resolve the question',
+  'action.answer': 'Resolve the ticket',
   'action.hold': 'Wait for the customer',
 } as const;

@@ -303,4 +303,5 @@ export const ticket = {
   'ticket.taken': '已分派',
   'ticket.enteredByStaff': '客服代为登记',
   'ticket.willDraw': '关闭后计 {amount}',
+  'ticket.ratingByStaff': '客服代填评分（不计入满意度）',
 } satisfies Translation<typeof en>;

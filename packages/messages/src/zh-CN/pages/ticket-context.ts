@@ -38,8 +38,6 @@ export const ticketContext = {
   'link.title': '补充工单信息',
   'link.recorded': '已记录：{value}。谢谢！',
   'link.settled': '该信息已由服务台核定。如有出入，请直接回复邮件。',
-  'correct.intro':
-    '更正记录对客户可见。扩大影响范围或提高紧急程度可能提升级别；如需降级，请另行调整级别。已发生的超时不会撤销。',
   'refile.intro':
     '本工单将被取消，并按原报障时间重新建单。此后本工单仅内部可见，不计入任何报告；已登记的工时不会带入新工单。',
   'refile.site': '正确的客户站点',

@@ -11,6 +11,6 @@ export const savedReply = {
   'field.action': '发送后',
   'field.assignee': '指派给',
   'field.tags': '添加标签',
-  'action.answer': '解决咨询',
+  'action.answer': '解决工单',
   'action.hold': '挂起等待客户',
 } satisfies Translation<typeof en>;

@@ -87,6 +87,7 @@ const isColleagues = ({ triage, forwardedBy }: InboundMessage): boolean =>
 
 const Outcome = ({ message }: { message: InboundMessage }) => {
   const s = useMessages(inboundMessages);
+  const nameOf = useNameOf();
   const { outcome, triage, ticket, automatic, bounce, pagedAt } = message;
   if ((outcome === 'triage' || isInReview(message)) && triage)
     return (
@@ -105,7 +106,7 @@ const Outcome = ({ message }: { message: InboundMessage }) => {
   const notes = [
     automatic && s(`automatic.${automatic}`),
     bounce?.reason,
-    triage?.handled?.by,
+    nameOf('people', triage?.handled?.by),
     triage?.handled?.note,
   ];
   return (

@@ -9,7 +9,7 @@ export const screenPages: Record<string, string> = {
   '/sites': 'start/set-up-services',
   '/approvals': 'start/signing',
   '/manual': 'README',
-  '/tickets': 'service-desk/tickets',
+  '/tickets': 'start/answer-tickets',
   '/major-incidents': 'service-desk/tickets',
   '/triage': 'service-desk/channels',
   '/saved-replies': 'service-desk/automation',

@@ -151,7 +151,7 @@ export const useRequirementForm = (modules: RequirementList['modules'], old?: Re
         kind: 'line',
         name,
         label: r(name),
-        placeholder: r('listHint'),
+        hint: r('listHint'),
         codec: commaList,
         optional,
         half,

@@ -1,4 +1,5 @@
 /** The forms that correct a ticket's details, and that open it again for another customer. */
+import { ActionForm } from '../plan/action-form.tsx';
 import { Text } from '@mantine/core';
 import { oneLine } from '@perennial/domain/text/rules';
 import { attachmentsOf, isCopyable } from '@perennial/domain/ticket/message/rules';
@@ -16,7 +17,7 @@ import { type Field, given, initialValues, type Values } from '../../../parts/fo
 import { FieldsForm } from '../../../parts/form/form.tsx';
 import { Failed, Loading } from '../../../parts/state.tsx';
 import { callerField, requesterKeys } from '../caller-picker.tsx';
-import { type TicketDetail, type TimelineEvent, timelineQuery, useTicketCommand } from '../queries.ts';
+import { type TicketDetail, type TimelineEvent, timelineQuery } from '../queries.ts';
 import { knownValue } from './forms.ts';
 
 type Props = { ticket: TicketDetail; onClose: () => void };
@@ -35,7 +36,7 @@ export const CorrectionForm = ({ ticket: current, onClose }: Props) => {
   const s = useMessages(contextMessages);
   // As it was when the form opened. Only what the user changes is sent, so a colleague's correction stays.
   const [ticket] = useState(current);
-  const { mutateAsync } = useTicketCommand(ticket.no);
+
   const sites = useDirectory().sites.filter(({ customer }) => customer === ticket.customer);
   const sourced = (name: 'site' | 'module' | 'impact') => ({
     name,
@@ -84,15 +85,11 @@ export const CorrectionForm = ({ ticket: current, onClose }: Props) => {
     );
   };
   return (
-    <FieldsForm
-      form={{ fields, bodyOf }}
-      intro={
-        <Text size="sm" c="dimmed">
-          {s('correct.intro')}
-        </Text>
-      }
+    <ActionForm
+      ticket={ticket}
+      command="correct"
+      form={{ fields, bodyOf: (values) => [{ command: 'correct', body: bodyOf(values) }] }}
       button={t('ticketCommand.correct')}
-      send={(body, key) => mutateAsync({ command: 'correct', body, key })}
       onDone={onClose}
       onBack={onClose}
     />

@@ -68,7 +68,10 @@ export const Properties = ({ ticket }: { ticket: TicketDetail }) => {
               />
             ),
           ],
-          [t('ticket.rating'), rating !== undefined && <Stars key="rating" rating={rating} />],
+          [
+            t(ticket.acceptedByStaff ? 'ticket.ratingByStaff' : 'ticket.rating'),
+            rating !== undefined && <Stars key="rating" rating={rating} />,
+          ],
           [t('newTicket.type'), t(`ticketType.${ticket.type}`)],
           [t('ticketForm.category'), category && t(`category.${category}`)],
           [t('ticket.impact'), s(`value.${ticket.sources.impact}`, { value: t(`impact.${ticket.impact}`) })],

@@ -73,8 +73,8 @@ export const ActionForm = ({ ticket, command, form, onRefused, ...props }: Props
       const { kind, name, initially } = field;
       const text = values[name]?.trim();
       if (kind === 'slot' || kind === 'note' || (!text && isOptional(field, values))) continue;
-      // A reader's name is part of the plan.
-      const isFreeText = readersAt(field) !== undefined && name !== 'name';
+      // The requester is part of the plan.
+      const isFreeText = readersAt(field) !== undefined && name !== 'name' && name !== 'phone';
       if (!text && !isFreeText) return undefined;
       if (isFreeText && (!text || values[name] !== initially)) sample[name] = sampleText;
     }
