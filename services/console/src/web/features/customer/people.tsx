@@ -72,7 +72,14 @@ const Actions = ({ customer, person }: RowProps) => {
         {...dialog('edit')}
         submit={s('person.save')}
         form={bind(fields, person)}
-        send={(edited) => postForm('/v1/customers/{id}/people/{person}', { params, body: changesIn(edited) })}
+        // Only the changed fields are sent, so a colleague's edit of another stays.
+        send={(edited) =>
+          postForm('/v1/customers/{id}/people/{person}', {
+            params,
+            body: changesIn(edited),
+            ifMatch: undefined,
+          })
+        }
       />
       {!person.isUser || can('person.manage') ? (
         <DialogButton
