@@ -138,7 +138,7 @@ test('the lead drafts a manual plan, and the customer rehearses it', { timeout }
   await reopen(version);
   await rollBack();
   await sign(its(), /^U-\d+\.plan/, 'qa');
-  await signFromMail(its(), /plan/, '人工备份', '不实测');
+  await signFromMail(its(), /plan/, '人工备份', '未核实事项');
 });
 
 test('a changed quantity stops the upgrade, across a restart of the worker', { timeout }, async () => {
