@@ -124,6 +124,17 @@ test('a plan sends each survey once, and the summary of an instant never changes
   t.clock.now += day;
   await answer('owen', no, 5);
   expect(await summary()).toEqual(first);
+
+  const scores = () => t.store.reports.ratings(t.system, { from: 0, to: t.clock.now + 1 });
+  expect(await scores()).toHaveLength(4);
+  // Surveys must not move a fee that was agreed on ticket ratings.
+  const { version: _, ...contract } = await t.store.contracts.get(t.system, 'acme-2026');
+  const draft = {
+    ...contract,
+    feeAdjustment: { terms: [{ id: 'score', metric: 'satisfaction', bands: [] }] },
+  };
+  await t.store.contracts.put(t.system, draft, { draft, reason: 'test' });
+  expect(await scores()).toEqual([]);
   expect((await sentBy('2026-11-17T10')).map(({ kind }) => kind)).toEqual(['annual', 'periodic', 'periodic']);
 });
 

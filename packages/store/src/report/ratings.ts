@@ -1,12 +1,13 @@
 /** The one query behind every satisfaction figure. */
+
+import { isWithinPeriod } from '@perennial/domain/access/period';
 import type { Period } from '@perennial/domain/attainment/in-period';
 import { type TicketHappening, ticketFact } from '@perennial/domain/quarterly-report/ticket-fact';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Rating } from '@perennial/domain/ticket/satisfaction';
 import type { Collections } from '../core/collections.ts';
-import { ticketKey } from '../ticket/row.ts';
 import { notRefiled } from '../ticket/refiled.ts';
-import { isWithinPeriod } from '@perennial/domain/access/period';
+import { ticketKey } from '../ticket/row.ts';
 
 type Owner = { tenant: string; customer?: string };
 
@@ -75,6 +76,12 @@ const ofSurveys = (rows: Collections, owner: Owner, { from, to }: Period): Promi
 export const ratingsIn = async (rows: Collections, scope: Scope, period: Period): Promise<Rating[]> => {
   const { tenant, customer } = scope;
   const owner = { tenant, ...(customer !== undefined && { customer }) };
-  const all = await Promise.all([ofTickets(rows, owner, period), ofSurveys(rows, owner, period)]);
-  return all.flat().filter(({ at }) => isWithinPeriod(scope, at));
+  const [tickets, surveys, priced] = await Promise.all([
+    ofTickets(rows, owner, period),
+    ofSurveys(rows, owner, period),
+    rows.contracts.distinct('id', { ...owner, 'contract.feeAdjustment.terms.metric': 'satisfaction' }),
+  ]);
+  // A fee formula is agreed on ticket ratings, and the vendor alone decides whom it surveys.
+  const counted = surveys.filter(({ contract }) => !priced.includes(contract));
+  return [...tickets, ...counted].filter(({ at }) => isWithinPeriod(scope, at));
 };

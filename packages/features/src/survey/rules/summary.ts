@@ -1,8 +1,8 @@
 /** Response rate, scores and trend. A figure without answers is null, never zero. */
 
+import { isSatisfied } from '@perennial/domain/ticket/satisfaction';
 import type { Survey } from '../model.ts';
 import { type Question, questions, type SurveyKind } from '../rules.ts';
-import { isSatisfied } from '@perennial/domain/ticket/satisfaction';
 
 export type SurveyFigures = {
   invited: number;
