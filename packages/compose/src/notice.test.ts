@@ -1,4 +1,3 @@
-import { ticketLetter } from './ticket-letter.ts';
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import { type EventKind, eventKinds } from '@perennial/domain/notice/rules';
 import { locales } from '@perennial/messages/translate';
@@ -7,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { formatDuration } from './duration.ts';
 import { formatInstant } from './format.ts';
 import { eventText } from './notice.ts';
+import { ticketLetter } from './ticket-letter.ts';
 
 const names: Record<string, string> = { 'li-wei': '李伟', 'inventory': '库存', 'core': '平台组' };
 const nameOf = (_: string, id: string): string | undefined => names[id];

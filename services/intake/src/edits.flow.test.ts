@@ -19,7 +19,7 @@ const additions = `
 
 /** The same for previews, and for commands that the record's state allows or refuses. None writes back a form. */
 const commands = `
-  abort accept accept-risk acknowledge add-issue adopt agree alertmanager announce answer apply apply-reply
+  abort accept accept-risk acknowledge actions add-issue adopt agree alertmanager announce answer apply apply-reply
   approve assess assign attach-clock authorisation begin-execution break-glass bulk cancel cc challenge
   check check-in check-out checklist choose close confirm confirm-outage consent cutover deactivate decline
   delegate delete destroy discard dismiss dispute done draft draft-target edited effect email end erase

@@ -1,4 +1,3 @@
-import { previewLatency } from './preview.ts';
 import { fairness } from '../clocks/fairness.ts';
 import { chosen, type Measured, type Part, runParts, type Say } from '../part.ts';
 import { bundleSize } from './bundle-size.ts';
@@ -6,6 +5,7 @@ import { cpuTime } from './cpu.ts';
 import { evidence } from './evidence.ts';
 import { intakeRates } from './intake-rates.ts';
 import { lifecycle } from './lifecycle.ts';
+import { previewLatency } from './preview.ts';
 import { projectionLag } from './projection-lag.ts';
 import { replyLatency } from './reply.ts';
 import { timerLateness } from './timer-lateness.ts';

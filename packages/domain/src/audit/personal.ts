@@ -4,8 +4,8 @@
  */
 import { hash } from 'node:crypto';
 import { canonicalize } from '../signature/canonicalize.ts';
-import type { AuditEvent, Commitment, JsonValue, PersonalValue, ReadEvent } from './rules.ts';
 import { isByCustomer } from '../ticket/text-readers.ts';
+import type { AuditEvent, Commitment, JsonValue, PersonalValue, ReadEvent } from './rules.ts';
 
 const prefix = 'sha256:';
 const hexDigits = 64;

@@ -1,5 +1,6 @@
 /** The records behind each figure. The dictionary gives the formulas in words; this is where they are in code. */
 import type { MetricId } from '../metrics/rules.ts';
+import { isSatisfied } from '../ticket/satisfaction.ts';
 import { isTold } from './is-told.ts';
 import type {
   ChangeFact,
@@ -12,7 +13,6 @@ import type {
 } from './rules.ts';
 import { isAnswered, resolvedAt } from './ticket-fact.ts';
 import { worthOf } from './worth.ts';
-import { isSatisfied } from '../ticket/satisfaction.ts';
 
 type RowsOf = (facts: QuarterFacts) => EvidenceRow[];
 

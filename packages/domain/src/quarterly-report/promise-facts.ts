@@ -1,9 +1,9 @@
 import type { Period } from '../attainment/in-period.ts';
 import { overrunOf, promisesOf } from '../attainment/promises-of.ts';
 import type { CalendarLookup } from '../calendar/hours.ts';
+import { reportedPlace } from '../ticket/context/rules.ts';
 import type { TicketRecord } from '../ticket/record/rules.ts';
 import type { PromiseFact } from './rules.ts';
-import { reportedPlace } from '../ticket/context/rules.ts';
 
 type Told = Pick<TicketRecord, 'no' | 'customer' | 'module' | 'sources' | 'group' | 'openedAt' | 'clocks'>;
 

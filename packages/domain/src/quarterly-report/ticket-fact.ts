@@ -1,11 +1,11 @@
 /** What a ticket had come to at an instant, according to its events. Only a correction of its module applies to the past. */
 import type { TicketEvent } from '../audit/rules.ts';
 import type { MarkKind } from '../oversight/rules.ts';
+import { reportedPlace } from '../ticket/context/rules.ts';
 import type { TicketRecord } from '../ticket/record/rules.ts';
 import { faultClasses, levels, ticketChannels, ticketTypes } from '../ticket/rules.ts';
-import type { TicketFact } from './rules.ts';
-import { reportedPlace } from '../ticket/context/rules.ts';
 import { isByCustomer } from '../ticket/text-readers.ts';
+import type { TicketFact } from './rules.ts';
 
 /** All that a fact is made of. */
 export type TicketHappening = Pick<TicketEvent, 'kind' | 'at' | 'data'> & { actor: { kind: string } };

@@ -2,12 +2,12 @@
 import type { TicketEvent } from '../audit/rules.ts';
 import { isoIn } from '../calendar/iso.ts';
 import { passagesOfEvent, typedIn } from '../search/ticket-text.ts';
+import { placeFields, sourceOf } from '../ticket/context/rules.ts';
 import { attachmentsOf, isMessage } from '../ticket/message/rules.ts';
 import type { TicketRecord } from '../ticket/record/rules.ts';
-import type { ExchangeMessage, ExchangeTicket } from './schema.ts';
-import { isByCustomer } from '../ticket/text-readers.ts';
-import { placeFields, sourceOf } from '../ticket/context/rules.ts';
 import { isAcceptedByStaff } from '../ticket/satisfaction.ts';
+import { isByCustomer } from '../ticket/text-readers.ts';
+import type { ExchangeMessage, ExchangeTicket } from './schema.ts';
 
 /** The `source` of tickets that were opened in this vendor's Perennial. */
 export const ownSource = (tenant: string): string => `perennial:${tenant}`;

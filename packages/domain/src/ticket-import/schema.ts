@@ -4,10 +4,10 @@ import { z } from 'zod';
 import { rule } from '../input/rule.ts';
 import { registerId } from '../register/id.ts';
 import { fieldKey } from '../request-type/schema.ts';
+import { placeFields } from '../ticket/context/rules.ts';
 import { maxAttachments } from '../ticket/message/rules.ts';
 import { impacts, levels, ticketChannels, ticketStates, ticketTypes, urgencies } from '../ticket/rules.ts';
 import { maxTags, tag } from '../ticket/schema.ts';
-import { placeFields } from '../ticket/context/rules.ts';
 
 export const maxTextLength = 100_000;
 export const maxMessages = 2_000;

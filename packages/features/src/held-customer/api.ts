@@ -1,5 +1,5 @@
 /** Imported customers, who get no unprompted messages until the vendor releases them. */
-import { findRecipients } from '@perennial/store/delivery/recipients';
+
 import { invalidField } from '@perennial/domain/errors';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { registerId } from '@perennial/domain/register/id';
@@ -9,6 +9,7 @@ import { msg } from '@perennial/messages/message';
 import { requireAction } from '@perennial/service-kit/may';
 import { list, model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
+import { findRecipients } from '@perennial/store/delivery/recipients';
 import { everyItem } from '@perennial/store/every-item';
 import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';

@@ -1,7 +1,7 @@
 /** Stands in for the workflows: every ticket is played by the real reducer, and what it does is written to the store. */
 
-import { actionRefusal } from '@perennial/definitions/ticket/action';
 import { withCommandId } from '@perennial/definitions/flow/command-ids';
+import { actionRefusal } from '@perennial/definitions/ticket/action';
 import { applied } from '@perennial/definitions/ticket/allow';
 import { apply, begin } from '@perennial/definitions/ticket/apply';
 import type { TicketInput } from '@perennial/definitions/ticket/contract';

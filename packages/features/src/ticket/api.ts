@@ -1,5 +1,5 @@
-import { actionRoutes } from './api/action/routes.ts';
 import type { Routes } from '../api-deps.ts';
+import { actionRoutes } from './api/action/routes.ts';
 import { applyReplyRoute } from './api/apply-reply.ts';
 import { bulkRoutes } from './api/bulk.ts';
 import { clocksRoute } from './api/clocks.ts';

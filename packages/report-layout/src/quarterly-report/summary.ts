@@ -6,11 +6,11 @@ import { currencyOf } from '@perennial/domain/contract/currency';
 import type { MetricId } from '@perennial/domain/metrics/rules';
 import type { Unmeasured } from '@perennial/domain/opening/rules';
 import type { Figure, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
+import { unknownPlace } from '@perennial/domain/ticket/context/rules';
 import { openingMessages } from '@perennial/messages/opening';
 import type { Answer, BarsFigure } from '../page/model.ts';
 import { caveat, failure, type Lines, linesOr, summaryOf } from '../page/sections.ts';
 import type { Formatter } from './format.ts';
-import { unknownPlace } from '@perennial/domain/ticket/context/rules';
 
 type Figures = readonly Omit<Figure, 'evidence'>[];
 

@@ -2,11 +2,12 @@
  * The fields of archived tickets that lists and reports filter by, 500 tickets to a row, so that a year of them is read in
  * a few rows and filtered in the process. None of them changes once a ticket is archived.
  */
+
+import { reportedPlace } from '@perennial/domain/ticket/context/rules';
 import type { mongo } from 'mongoose';
 import type { TicketRow } from '../ticket/row.ts';
 import { duesOf, promisesOf } from './promises.ts';
 import { storyEnd } from './story-end.ts';
-import { reportedPlace } from '@perennial/domain/ticket/context/rules';
 
 export const pageSize = 500;
 export const pageOf = (number: number): number => Math.floor(number / pageSize);

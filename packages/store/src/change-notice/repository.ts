@@ -1,4 +1,3 @@
-import { isAddressed } from '../delivery/notify.ts';
 import type { ChangeNotice } from '@perennial/domain/change-notice/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { appendAudit } from '../audit/append.ts';
@@ -8,6 +7,7 @@ import { numberCursor } from '../core/cursor.ts';
 import { failRow } from '../core/queue.ts';
 import { readPage } from '../core/read-page.ts';
 import type { Session } from '../core/transaction.ts';
+import { isAddressed } from '../delivery/notify.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
 import { setJobDue, syncJob } from '../job/write.ts';
 import { numberAllocator } from '../ticket/number.ts';

@@ -3,9 +3,9 @@ import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { withClient } from '../core/bulk-client.ts';
 import { aVendor, shanghai, type Ticket, type Vendor } from '../entitlement/testing/tickets.ts';
 import type { CreditRecord } from '../ports.ts';
-import { withClient } from '../core/bulk-client.ts';
 
 const uri = freshDatabase();
 let store: Store;

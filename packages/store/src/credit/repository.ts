@@ -8,10 +8,10 @@ import { positionAt, reach } from '../core/reach.ts';
 import { readPage } from '../core/read-page.ts';
 import type { CreditRepository } from '../ports.ts';
 import type { KnownContracts } from '../ticket/known-contracts.ts';
+import { refiledTickets } from '../ticket/refiled.ts';
 import { decideCredit } from './decide.ts';
 import { creditKey, recordOf } from './row.ts';
 import type { CreditRow } from './stored.ts';
-import { refiledTickets } from '../ticket/refiled.ts';
 
 /** Each credit is judged in its own contract's time zone. */
 const within = async (

@@ -4,9 +4,9 @@ import { collectionNamed } from './record-name.ts';
 import { countItems } from './review-list.ts';
 import { type ErasureRow, nextRound } from './row.ts';
 import { planChanges, treatmentOf } from './sweep-step.ts';
+import { ofTicket, type Sweep } from './sweeps.ts';
 import type { Treatments } from './treatments.ts';
 import type { Done, Work } from './work.ts';
-import { ofTicket, type Sweep } from './sweeps.ts';
 
 /** How often it is looked whether open work was archived. */
 export const lookEveryMs = 3_600_000;

@@ -10,8 +10,8 @@ import { keptIds } from './ids.ts';
 import { entryOf } from './note.ts';
 import type { ErasureJob, ErasureRepository, Place } from './port.ts';
 import { type ErasureRow, erasureKey, jobOf, nextRound, placeOf } from './row.ts';
-import type { Done, Step } from './work.ts';
 import { subjectOf } from './subject.ts';
+import type { Done, Step } from './work.ts';
 
 const isAt = (row: ErasureRow, place: Place): boolean => {
   const here = placeOf(row);

@@ -4,6 +4,7 @@ import { holds } from '@perennial/domain/erasure/scrub';
 import type { Entry } from '../audit/entry.ts';
 import type { Rows } from '../core/collections.ts';
 import { queueErased } from '../search/queue.ts';
+import { positionAt } from '../ticket/position.ts';
 import { changedEntry } from './entry.ts';
 import { markFiles } from './files.ts';
 import { collectionNamed, ownerOf, type Swept } from './record-name.ts';
@@ -11,7 +12,6 @@ import { loadReviewList } from './review-list.ts';
 import type { Sweep, Treatment } from './sweeps.ts';
 import type { Treatments } from './treatments.ts';
 import type { Done, Step, Work } from './work.ts';
-import { positionAt } from '../ticket/position.ts';
 
 const pageSize = 200;
 

@@ -1,4 +1,3 @@
-import { maskLinks } from '@perennial/domain/text/mask-links';
 import { addressKey } from '@perennial/domain/inbound/address';
 import {
   type InboundChannel,
@@ -7,6 +6,7 @@ import {
   inboundLimits,
   type Sender,
 } from '@perennial/domain/inbound/rules';
+import { maskLinks } from '@perennial/domain/text/mask-links';
 import { oneLine, shorten, withoutControls } from '@perennial/domain/text/rules';
 import { hashOf } from '../core/hash.ts';
 

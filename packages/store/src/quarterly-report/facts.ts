@@ -52,9 +52,9 @@ import type {
   TicketStory,
 } from '../ports.ts';
 import type { AnyRecordTypes, RepositoriesOf } from '../record/repository.ts';
+import { ratingsIn } from '../report/ratings.ts';
 import { storyBatches } from '../report/stories.ts';
 import { namesOf } from './names.ts';
-import { ratingsIn } from '../report/ratings.ts';
 
 export type FactDeps = {
   calendars: Pick<CalendarRepository, 'lookup'>;

@@ -1,9 +1,9 @@
 import type { QuarterNames, TicketFact } from '@perennial/domain/quarterly-report/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { everyItem } from '../every-item.ts';
-import type { RegisterRepository } from '../ports.ts';
 import { unknownPlace } from '@perennial/domain/ticket/context/rules';
 import { contextMessages } from '@perennial/messages/ticket-context';
+import { everyItem } from '../every-item.ts';
+import type { RegisterRepository } from '../ports.ts';
 
 type Entry = { id: string; name: string; nameZh?: string };
 

@@ -1,8 +1,8 @@
-import type { PeopleChange } from '@perennial/domain/people/edit-list';
-import type { PeopleRows } from '@perennial/domain/people/list';
-import type { CurrentPerson } from '@perennial/domain/people/current';
 import type { JsonValue } from '@perennial/domain/audit/rules';
 import type { FieldFault } from '@perennial/domain/errors';
+import type { CurrentPerson } from '@perennial/domain/people/current';
+import type { PeopleChange } from '@perennial/domain/people/edit-list';
+import type { PeopleRows } from '@perennial/domain/people/list';
 import type { RegisterName, RegisterRow } from '@perennial/domain/register/schema';
 import type { ShiftChange } from '@perennial/domain/rota/edit';
 import type { Scope } from '@perennial/domain/scope/rules';

@@ -2,6 +2,7 @@
 import { narrowedTo } from '@perennial/domain/access/period';
 import { outcomeOf } from '@perennial/domain/attainment/attainment';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { reportedPlace } from '@perennial/domain/ticket/context/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { equal, placesOf } from '../archive-index/find.ts';
 import { duesOf, promisesOf, readDues, readPromises } from '../archive-index/promises.ts';
@@ -9,9 +10,8 @@ import { columnOf, duesIn, pageSize, wordAt } from '../archive-index/row.ts';
 import type { StoreContext } from '../core/context.ts';
 import { asIs, inPeriod } from '../core/reach.ts';
 import { ticketNo } from '../ticket/number.ts';
-import { uncountedTickets } from './uncounted.ts';
 import type { DueCount, DueRange } from './port.ts';
-import { reportedPlace } from '@perennial/domain/ticket/context/rules';
+import { uncountedTickets } from './uncounted.ts';
 
 type Whose = Pick<DueCount, 'customer' | 'module' | 'group'>;
 type Told = { number: number; record: Whose & Pick<TicketRecord, 'clocks' | 'sources'> };

@@ -1,4 +1,3 @@
-import type { Rating } from '@perennial/domain/ticket/satisfaction';
 import type { Period } from '@perennial/domain/attainment/in-period';
 import type { ClockFigure, PromiseCount } from '@perennial/domain/attainment/rules';
 import type { Contract } from '@perennial/domain/contract/rules';
@@ -6,6 +5,7 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import type { ClockKind } from '@perennial/domain/sla/policy/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Level, TicketStateName } from '@perennial/domain/ticket/rules';
+import type { Rating } from '@perennial/domain/ticket/satisfaction';
 
 /** Tickets opened in [from, to), epoch ms. */
 export type FigureRange = {

@@ -8,8 +8,8 @@ import { type ArchiveIndexRow, columnOf, pageSize, withoutReported, wordAt } fro
 import type { StoreContext } from '../core/context.ts';
 import { ticketNo } from '../ticket/number.ts';
 import { reportedModule, type TicketRow } from '../ticket/row.ts';
-import { uncountedTickets } from './uncounted.ts';
 import type { FigureRange } from './port.ts';
+import { uncountedTickets } from './uncounted.ts';
 
 export type Query = {
   tenant: string;

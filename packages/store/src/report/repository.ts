@@ -1,18 +1,18 @@
 import type { ClockFigure } from '@perennial/domain/attainment/rules';
 import { allRounds } from '@perennial/domain/sla/rounds';
 import type { Clock } from '@perennial/domain/sla/rules';
+import { reportedPlace } from '@perennial/domain/ticket/context/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { StoreContext } from '../core/context.ts';
 import { asIs, inPeriod } from '../core/reach.ts';
 import type { ReportRepository } from '../ports.ts';
 import { ticketNo } from '../ticket/number.ts';
+import { notRefiled } from '../ticket/refiled.ts';
 import { ticketKey } from '../ticket/row.ts';
 import { dueCounts } from './due.ts';
 import { countsOf, promisedBy, queryOf } from './promises.ts';
-import { storiesOf } from './stories.ts';
-import { reportedPlace } from '@perennial/domain/ticket/context/rules';
-import { notRefiled } from '../ticket/refiled.ts';
 import { ratingsIn } from './ratings.ts';
+import { storiesOf } from './stories.ts';
 
 /** All that figures are made of: many whole records are more than anybody waits for. */
 const told = {

@@ -11,8 +11,8 @@ import type { StoreContext } from '../core/context.ts';
 import { asIs, inPeriod } from '../core/reach.ts';
 import { ticketNo } from '../ticket/number.ts';
 import { ticketKey } from '../ticket/row.ts';
-import { uncountedTickets } from './uncounted.ts';
 import type { StoryRange, TicketStory } from './port.ts';
+import { uncountedTickets } from './uncounted.ts';
 
 /** What reports are made of: whole records are more than anybody waits for. */
 const told = {

@@ -4,11 +4,11 @@ import { metaFor, ownerOf } from '../attachment/owners.ts';
 import type { StoreContext } from '../core/context.ts';
 import { numberCursor, pageOf } from '../core/cursor.ts';
 import { registerKey } from '../register/references.ts';
+import { notRefiled } from '../ticket/refiled.ts';
 import type { TicketRow } from '../ticket/row.ts';
 import { addImported, importKey } from './add.ts';
 import type { TicketImportRepository } from './port.ts';
 import { withdrawals } from './withdraw.ts';
-import { notRefiled } from '../ticket/refiled.ts';
 
 /** An export page ends with the ticket that brings it to this many events. */
 const eventsPerPage = 3_000;

@@ -1,5 +1,6 @@
 import { fieldPattern } from '@perennial/domain/request-type/match';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { type PlaceField, unknownPlace } from '@perennial/domain/ticket/context/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { isEnded, nobody, openStates } from '@perennial/domain/ticket/rules';
 import type { mongo } from 'mongoose';
@@ -11,9 +12,8 @@ import { cachedByVersion } from '../core/lru-cache.ts';
 import { reach } from '../core/reach.ts';
 import type { TicketFilter } from '../ports.ts';
 import { ticketNo } from './number.ts';
-import { type TicketRow, ticketKey } from './row.ts';
-import { type PlaceField, unknownPlace } from '@perennial/domain/ticket/context/rules';
 import { readableBy, refiledTickets } from './refiled.ts';
+import { type TicketRow, ticketKey } from './row.ts';
 
 type Query = {
   tenant: string;

@@ -3,11 +3,13 @@ import type { TicketEvent } from '@perennial/domain/audit/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { attachmentsOf } from '@perennial/domain/ticket/message/rules';
 import { isEnded } from '@perennial/domain/ticket/rules';
-import { sharedRead, rowsById } from '../core/batch.ts';
+import { eventForCustomer } from '@perennial/domain/ticket/text-readers';
+import { rowsById, sharedRead } from '../core/batch.ts';
 import type { StoreContext } from '../core/context.ts';
 import { numberCursor } from '../core/cursor.ts';
 import { asIs, inPeriod } from '../core/reach.ts';
 import { readPage } from '../core/read-page.ts';
+import { erasedFromFlush } from '../erasure/open-tickets.ts';
 import type { TicketRepository } from '../ports.ts';
 import { readSiteHistory } from '../site/history.ts';
 import { claimKey, releaseKey } from './claim-key.ts';
@@ -20,12 +22,10 @@ import { openTicket, requestKey } from './open.ts';
 import { openAt, runsAt } from './open-at.ts';
 import { settled } from './position.ts';
 import { recoverOpening } from './recover-opening.ts';
+import { readableBy, refiledTickets } from './refiled.ts';
 import { type TicketRow, ticketKey } from './row.ts';
 import { sameOutage } from './same-outage.ts';
 import type { TicketDeps } from './ticket-deps.ts';
-import { eventForCustomer } from '@perennial/domain/ticket/text-readers';
-import { readableBy, refiledTickets } from './refiled.ts';
-import { erasedFromFlush } from '../erasure/open-tickets.ts';
 
 const visible = (scope: Scope, row: TicketRow | null): TicketRow | undefined =>
   row &&

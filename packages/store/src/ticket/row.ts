@@ -1,6 +1,6 @@
+import { unknownPlace } from '@perennial/domain/ticket/context/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { promisesOf } from '../archive-index/promises.ts';
-import { unknownPlace } from '@perennial/domain/ticket/context/rules';
 
 export const ticketKey = (tenant: string, no: string): string => `${tenant}/${no}`;
 

@@ -1,5 +1,5 @@
-import { groupByAction, mainEventOf } from '@perennial/domain/notice/action';
 import type { TicketEvent } from '@perennial/domain/audit/rules';
+import { groupByAction, mainEventOf } from '@perennial/domain/notice/action';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Rows } from '../core/collections.ts';
 

@@ -2,12 +2,12 @@ import { randomBytes } from 'node:crypto';
 import { emailChannel } from '@perennial/channels/email';
 import { outageToken, replyToken } from '@perennial/channels/email/trace';
 import { openStore } from '@perennial/features/open-store';
+import { expandNotice } from '@perennial/features/ticket/notices/expand';
 import { noticeRowOf } from '@perennial/store/ticket/write-events';
 import { smtpFarSide } from '@perennial/testkit/channels/smtp-far-side';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
-import { expandNotice } from '@perennial/features/ticket/notices/expand';
 import { composeMail } from './compose.ts';
 
 const master = randomBytes(32);

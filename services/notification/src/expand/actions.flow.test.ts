@@ -33,7 +33,7 @@ test.each([true, false])('a question and a whole fix send one letter each (every
   const no = await open();
   const asked = await act(no, { reply: { text: 'Which lot?', outcome: 'wait' } });
   expect(asked).toMatchObject({ state: 'waiting', assignee: 'li.wei' });
-  expect(await letters()).toEqual([expect.stringMatching(/^Which lot\?\n[^]*\/hooks\/ticket\//)]);
+  expect(await letters()).toEqual([expect.stringMatching(/^Which lot\?\n[\s\S]*\/hooks\/ticket\//)]);
 
   const summary = 'Restored the label template';
   const fixed = await act(no, { fix: { class: 'configuration', summary } });
@@ -87,7 +87,7 @@ test('a poor rating reaches the lead with its complaint', async () => {
   await desk.mails();
   await acme.post(`/tickets/${no}/accept`, { rating: 2, note: 'Far too slow' });
   const toLead = (await desk.mails()).filter(({ notice }) => notice.audience === 'lead');
-  expect(toLead.map(({ text }) => text)).toEqual([expect.stringMatching(/2[^]*Far too slow/)]);
+  expect(toLead.map(({ text }) => text)).toEqual([expect.stringMatching(/2[\s\S]*Far too slow/)]);
 });
 
 test('an address that staff removed stays out of CC until they add it again', async () => {

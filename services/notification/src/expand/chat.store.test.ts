@@ -5,11 +5,11 @@ import { systemActor } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';
+import { expandNotice } from '@perennial/features/ticket/notices/expand';
 import { noticeRowOf } from '@perennial/store/ticket/write-events';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { expandNotice } from '@perennial/features/ticket/notices/expand';
 
 const ticket = aTicket();
 const scope = { tenant: ticket.record.tenant, actor: systemActor, requestId: 'test' };

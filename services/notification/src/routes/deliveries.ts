@@ -1,9 +1,9 @@
-import { maskLinks } from '@perennial/domain/text/mask-links';
 import { DomainError, notFound } from '@perennial/domain/errors';
 import { rule } from '@perennial/domain/input/rule';
 import { audiences, noticeChannels } from '@perennial/domain/notice/rules';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { registerId } from '@perennial/domain/register/schema';
+import { maskLinks } from '@perennial/domain/text/mask-links';
 import { localizeFindings } from '@perennial/messages/findings';
 import { msg } from '@perennial/messages/message';
 import { locales } from '@perennial/messages/translate';

@@ -7,11 +7,11 @@ import { registerId } from '@perennial/domain/register/schema';
 import { fieldFilter, requestTypeNumber } from '@perennial/domain/request-type/schema';
 import { clockKinds } from '@perennial/domain/sla/policy/rules';
 import { clockNames, clockStates } from '@perennial/domain/sla/rules';
+import { placeFilter } from '@perennial/domain/ticket/context/schema';
 import { levels, ticketStates } from '@perennial/domain/ticket/rules';
 import { assigneeFilter, tag } from '@perennial/domain/ticket/schema';
 import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
-import { placeFilter } from '@perennial/domain/ticket/context/schema';
 
 const instant = z.iso
   .datetime({ offset: true, ...rule('input.timestamp') })

@@ -9,12 +9,12 @@ import type { Contract } from '@perennial/domain/contract/rules';
 import type { Unmeasured } from '@perennial/domain/opening/rules';
 import type { ClockKind } from '@perennial/domain/sla/policy/rules';
 import type { Clock } from '@perennial/domain/sla/rules';
+import { reportedPlace } from '@perennial/domain/ticket/context/rules';
 import type { Level } from '@perennial/domain/ticket/rules';
 import { bookingSpan } from '@perennial/store/contract/effective';
 import type { CreditRecord, EntitlementUse, TicketStory } from '@perennial/store/ports';
 import { iso, isoOrNull } from '../views/instant.ts';
 import { type CreditLine, creditLines } from './credit-lines.ts';
-import { reportedPlace } from '@perennial/domain/ticket/context/rules';
 
 export type SlaBreach = {
   ticket: string;

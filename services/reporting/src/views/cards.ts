@@ -1,9 +1,9 @@
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { recordForCustomer } from '@perennial/domain/ticket/text-readers';
 import type { Store } from '@perennial/features/store';
 import { lastWritersOf } from '@perennial/store/ticket/last-writers';
 import { type TicketCard, ticketCard } from './ticket-card.ts';
-import { recordForCustomer } from '@perennial/domain/ticket/text-readers';
 
 const forCustomer = ({ tags: _, majorIncident: __, ...record }: TicketRecord): TicketRecord =>
   recordForCustomer(record);

@@ -1,11 +1,11 @@
 /** Who is written to about an approval: whose signature is missing, whose work it is, and whom the policy names. */
 
-import { findRecipients } from '@perennial/store/delivery/recipients';
 import { awaitsReview, waitsFor } from '@perennial/domain/approval/quorum/rules';
 import type { ApprovalEvent, ApprovalRecord } from '@perennial/domain/approval/rules';
 import { isReachable } from '@perennial/domain/notice/channel';
 import { roles as allRoles, type Role, type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { Recipient } from '@perennial/store/delivery/notify';
+import { findRecipients } from '@perennial/store/delivery/recipients';
 import type { RegisterRepository } from '@perennial/store/ports';
 
 export type Registers = { registers: Pick<RegisterRepository, 'people' | 'get'> };

@@ -3,12 +3,12 @@
  * manager.
  */
 
-import { findRecipients } from '@perennial/store/delivery/recipients';
 import type { NoticeText } from '@perennial/compose/notice';
 import type { FlowEvent } from '@perennial/domain/flow/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { Locale } from '@perennial/messages/translate';
 import { notify, type Recipient } from '@perennial/store/delivery/notify';
+import { findRecipients } from '@perennial/store/delivery/recipients';
 import type { Delivery, RegisterRepository } from '@perennial/store/ports';
 
 export type NotificationDeps = { registers: Pick<RegisterRepository, 'people'>; now: () => number };

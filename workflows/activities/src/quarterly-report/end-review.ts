@@ -4,7 +4,7 @@ import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { isReachable } from '@perennial/domain/notice/channel';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { isAddressed, notify, type Recipient } from '@perennial/store/delivery/notify';
-import { ownersOf, findRecipients } from '@perennial/store/delivery/recipients';
+import { findRecipients, ownersOf } from '@perennial/store/delivery/recipients';
 import type { Delivery, StoredQuarterlyReport } from '@perennial/store/ports';
 import { type ReportDeps, scopeOf } from './deps.ts';
 

@@ -1,11 +1,13 @@
 import type { Bounded, SiteStepActivities } from '@perennial/definitions/site-upgrade/activities';
 import { releaseId } from '@perennial/domain/release/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { unknownPlace } from '@perennial/domain/ticket/context/rules';
 import { unresolvedStates } from '@perennial/domain/ticket/rules';
 import { withoutBaseline } from '@perennial/domain/upgrade/health/rules';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import { copiedSite } from '@perennial/domain/upgrade/rehearsal/rules';
 import { asEvidence, type Coded, evidenceIn, msg } from '@perennial/messages/message';
+import { everyItem } from '@perennial/store/every-item';
 import { atSite, withCoverage } from './at-site.ts';
 import { checkVersion, measuredIn, runHealthChecks } from './checks.ts';
 import { coverageObservation, fixCoverage } from './coverage.ts';
@@ -16,8 +18,6 @@ import { type Observation, recordObservations } from './observations.ts';
 import { olderStepsAreExact } from './older-steps.ts';
 import { outdatedAgent, testBeforeDowntime } from './site-test.ts';
 import { SiteTaken } from './stall.ts';
-import { unknownPlace } from '@perennial/domain/ticket/context/rules';
-import { everyItem } from '@perennial/store/every-item';
 
 const space = (freeBytes: number | undefined, wanted: number | undefined): Observation[] => {
   if (wanted === undefined) return [];

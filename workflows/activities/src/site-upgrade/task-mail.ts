@@ -1,4 +1,3 @@
-import { findRecipients } from '@perennial/store/delivery/recipients';
 import { isTaskEvent, taskText } from '@perennial/compose/manual-step';
 import { eligible } from '@perennial/domain/approval/signers';
 import { systemActor } from '@perennial/domain/scope/rules';
@@ -6,6 +5,7 @@ import { performerRoles, rolesFor, taskPage } from '@perennial/domain/upgrade/ma
 import type { SiteEvent, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { planOfSite } from '@perennial/features/upgrade/tasks/view';
 import { notify } from '@perennial/store/delivery/notify';
+import { findRecipients } from '@perennial/store/delivery/recipients';
 import type { Delivery } from '@perennial/store/ports';
 import type { SiteDeps } from './deps.ts';
 

@@ -1,5 +1,5 @@
-import { asCurrentPerson } from '@perennial/domain/people/current';
 import type { StepRequest } from '@perennial/definitions/ticket/activities';
+import { asCurrentPerson } from '@perennial/domain/people/current';
 import { type RegisterName, type RegisterRow, registers } from '@perennial/domain/register/schema';
 import type { StepAudience } from '@perennial/domain/sla/policy/rules';
 import { describe, expect, test } from 'vitest';

@@ -1,6 +1,5 @@
 /** Finds an escalation step's recipient: the first who is active, reachable and outside quiet hours. */
 
-import { findRecipients } from '@perennial/store/delivery/recipients';
 import type { StepRequest, TicketActivities } from '@perennial/definitions/ticket/activities';
 import { isReachable } from '@perennial/domain/notice/channel';
 import { onCall } from '@perennial/domain/register/on-call';
@@ -9,6 +8,7 @@ import { roleCode } from '@perennial/domain/register/roles';
 import type { Person } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { StepAudience } from '@perennial/domain/sla/policy/rules';
+import { findRecipients } from '@perennial/store/delivery/recipients';
 import type { RegisterRepository } from '@perennial/store/ports';
 
 export type CallDeps = { registers: Pick<RegisterRepository, 'get' | 'people' | 'ticketStaff'> };

@@ -1,11 +1,12 @@
 /** Recipients of a missed-start notification: missing signers and account managers. */
-import { findRecipients } from '@perennial/store/delivery/recipients';
+
 import { policies } from '@perennial/domain/approval/policies';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { chosenSites } from '@perennial/domain/upgrade/check/check';
 import { upgradeGates } from '@perennial/domain/upgrade/run/phases/rules';
 import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import type { Store } from '@perennial/features/store';
+import { findRecipients } from '@perennial/store/delivery/recipients';
 import { upgradeFacts } from '@perennial/store/site/upgrade-facts';
 import type { UpgradeDeps } from './deps.ts';
 

@@ -1,9 +1,10 @@
 /** The ticket's reducer: (state, event, now) -> next state. It does not modify the old state. */
-import { approvalDue } from './approval-due.ts';
+
 import { systemActor } from '@perennial/domain/scope/rules';
 import { type AnyEnvelope, commandsOf } from '@perennial/domain/ticket/commands/rules';
 import { nextCommands } from '@perennial/domain/ticket/rules';
 import { handleOpened, handleOutcome, handleSignalSent } from './approval.ts';
+import { approvalDue } from './approval-due.ts';
 import { handleCall } from './calls.ts';
 import { changesBetween } from './changes.ts';
 import { endClocks, syncClocks } from './clocks.ts';

@@ -1,10 +1,11 @@
 /** Runs a ticket through the reducer at past times, without a server, to get what its workflow would have done. */
-import { planRequestsOf } from './settle-clocks.ts';
+
 import type { Actor } from '@perennial/domain/scope/rules';
 import type { PlanRequest, PlanResult } from '@perennial/domain/sla/rules';
 import { apply, begin } from './apply.ts';
 import type { TicketInput } from './contract.ts';
 import { nextDeadline } from './deadlines.ts';
+import { planRequestsOf } from './settle-clocks.ts';
 import type { ReducerEvent, TicketState } from './state.ts';
 
 export type Past = {

@@ -1,10 +1,11 @@
 /** Applies clock plans and emits what follows from them: breaches, withdrawn breaches and due updates. */
-import type { TicketState } from './state.ts';
+
 import { type Cause, planned, planRequestOf, settleClock } from '@perennial/domain/sla/clock/rules';
 import type { Clock, PlanRequest, PlanResult } from '@perennial/domain/sla/rules';
 import { clockNamed, copyingUntil, putClock } from './clocks.ts';
 import type { Draft } from './draft.ts';
 import { escalate } from './escalate.ts';
+import type { TicketState } from './state.ts';
 
 /** Customers see SLA clocks only. */
 const audienceOf = ({ kind }: Clock) => (kind === 'sla' ? {} : { visibility: 'internal' as const });

@@ -1,6 +1,5 @@
 /** One ticket, from its opening to the end of its reopen period. The rules are in the reducer, `apply.ts`. */
 
-import { planRequestsOf } from './settle-clocks.ts';
 import { type Display, defaultDisplay, describedAs } from '@perennial/domain/flow/display/rules';
 import { summaryLine } from '@perennial/domain/text/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
@@ -24,6 +23,7 @@ import { Machine } from './run/machine.ts';
 import { type Activities, activitiesFor } from './run/proxies.ts';
 import { wakeUpSpreader } from './run/spread.ts';
 import { deadlineTimer } from './run/timer.ts';
+import { planRequestsOf } from './settle-clocks.ts';
 import type { TicketState } from './state.ts';
 import { isArchived, projectionOf } from './writes.ts';
 

@@ -1,6 +1,5 @@
 /** An annual review's job: asks for the signatures of the report and of the renewal, and acts on them. */
 
-import { findRecipients, ownersOf } from '@perennial/store/delivery/recipients';
 import { policies } from '@perennial/domain/approval/policies';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
@@ -9,6 +8,7 @@ import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { decidingSignature, followGate } from '@perennial/feature-kit/gate/follow';
 import type { Locale } from '@perennial/messages/translate';
 import { notify } from '@perennial/store/delivery/notify';
+import { findRecipients, ownersOf } from '@perennial/store/delivery/recipients';
 import type { ApprovalDraft, Delivery } from '@perennial/store/ports';
 import type { UseCaseDeps } from '../../deps.ts';
 import { annualMessages, annualWords } from '../messages.ts';

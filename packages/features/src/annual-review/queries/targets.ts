@@ -1,10 +1,10 @@
 import { promisesOf } from '@perennial/domain/attainment/promises-of';
+import { reportedPlace } from '@perennial/domain/ticket/context/rules';
 import { bookingSpan } from '@perennial/store/contract/effective';
 import type { StoreContext } from '@perennial/store/core/context';
 import { ticketBatches } from '@perennial/store/quarterly-report/facts';
 import type { YearTickets } from './port.ts';
 import type { ReviewedYear } from './year.ts';
-import { reportedPlace } from '@perennial/domain/ticket/context/rules';
 
 export const yearTargets = async (context: StoreContext, of: ReviewedYear): Promise<YearTickets> => {
   const { tickets, targets }: YearTickets = { tickets: [], targets: [] };

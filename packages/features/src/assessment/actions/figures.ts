@@ -6,11 +6,11 @@ import { percentOf } from '@perennial/domain/metrics/percent';
 import type { TicketFact } from '@perennial/domain/quarterly-report/rules';
 import { resolvedAt, ticketFact } from '@perennial/domain/quarterly-report/ticket-fact';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { reportedPlace } from '@perennial/domain/ticket/context/rules';
 import { everyItem } from '@perennial/store/every-item';
 import { siteHealth } from '../../monitor/queries/figures.ts';
 import type { Store } from '../../store.ts';
 import type { Assessment } from '../rules.ts';
-import { reportedPlace } from '@perennial/domain/ticket/context/rules';
 
 type Site = { id: string; customer: string };
 

@@ -1,5 +1,5 @@
 /** Who sees, changes and receives a dashboard. */
-import { findRecipients } from '@perennial/store/delivery/recipients';
+
 import { may } from '@perennial/domain/access/policy';
 import { mayCall } from '@perennial/domain/access/rules';
 import { DomainError, invalidField, notFound } from '@perennial/domain/errors';
@@ -8,6 +8,7 @@ import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { msg } from '@perennial/messages/message';
 import type { Session } from '@perennial/store/core/transaction';
+import { findRecipients } from '@perennial/store/delivery/recipients';
 import type { Store } from '../../store.ts';
 import type { DashboardChange, dashboardBody } from '../model.ts';
 import { templates } from '../rules/templates.ts';

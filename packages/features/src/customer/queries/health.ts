@@ -1,12 +1,15 @@
 import { dayMs } from '@perennial/domain/calendar/dates';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { isConclusive } from '@perennial/domain/coverage/rules';
+import { percentOf } from '@perennial/domain/metrics/percent';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { isSatisfied } from '@perennial/domain/ticket/satisfaction';
 import { dateAt, daysIn } from '@perennial/domain/time/dates';
 import { successorOf } from '@perennial/store/contract/successor';
 import { everyItem } from '@perennial/store/every-item';
 import { availabilityAt, sitesOf } from '../../monitor/queries/availability.ts';
 import type { Store } from '../../store.ts';
+import { meanOf } from '../../survey/rules/summary.ts';
 import {
   availabilitySignal,
   type Grade,
@@ -19,9 +22,6 @@ import {
   slaSignal,
   windowDays,
 } from '../rules.ts';
-import { meanOf } from '../../survey/rules/summary.ts';
-import { isSatisfied } from '@perennial/domain/ticket/satisfaction';
-import { percentOf } from '@perennial/domain/metrics/percent';
 
 export type Health = { id: string; name: string; grade: Grade; signals: Signals };
 

@@ -1,7 +1,7 @@
-import { ownersOf } from '@perennial/store/delivery/recipients';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { notify, type Recipient } from '@perennial/store/delivery/notify';
 import type { Delivery } from '@perennial/store/delivery/port';
+import { ownersOf } from '@perennial/store/delivery/recipients';
 import type { UseCaseDeps } from '../../deps.ts';
 import { healthCheckMessages, itemName, resultText } from '../messages.ts';
 import { countOutcomes, type HealthCheck } from '../rules.ts';

@@ -1,10 +1,11 @@
 /** Separates what a message adds to its ticket from what it repeats. */
-import { maskLinks } from '@perennial/domain/text/mask-links';
+
 import { type Conversation, type Folded, foldQuotes } from '@perennial/channels/email/fold';
 import { isKnownSubject } from '@perennial/channels/email/quote-header';
 import type { InboundMessage } from '@perennial/domain/inbound/rules';
 import { bareSubject } from '@perennial/domain/inbound/subject';
 import { typedIn } from '@perennial/domain/search/ticket-text';
+import { maskLinks } from '@perennial/domain/text/mask-links';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { mailMessages } from '@perennial/messages/mail';
 import { locales } from '@perennial/messages/translate';

@@ -1,6 +1,5 @@
 /** Turns an inbound message into a new ticket, or into a message on one. Both are safe to repeat. */
 
-import { withoutRemovedCc } from '../../ticket/queries/removed-cc.ts';
 import type { InboundMessage } from '@perennial/domain/inbound/rules';
 import { bareSubject } from '@perennial/domain/inbound/subject';
 import type { Customer } from '@perennial/domain/register/schema';
@@ -15,6 +14,7 @@ import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
 import { giveCommand } from '../../ticket/actions/give-command.ts';
 import { type OpenRequest, openTicket } from '../../ticket/actions/open-ticket.ts';
+import { withoutRemovedCc } from '../../ticket/queries/removed-cc.ts';
 import { bodyOf } from './body.ts';
 import type { Decision } from './decide.ts';
 import { type InboundDeps, recorderOf, senderScope } from './deps.ts';

@@ -1,11 +1,11 @@
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import { oneLine } from '@perennial/domain/text/rules';
 import { attachmentsOf } from '@perennial/domain/ticket/message/rules';
+import { wordsForCustomer } from '@perennial/domain/ticket/text-readers';
 import { wordsIn, writerOf } from '@perennial/domain/ticket/turn/rules';
 import type { Work } from '@perennial/feature-kit/record/entry';
 import type { Collections } from '@perennial/store/core/collections';
 import { ticketKey } from '@perennial/store/ticket/row';
-import { wordsForCustomer } from '@perennial/domain/ticket/text-readers';
 
 type LastMessage = {
   from: 'customer' | 'staff';

@@ -1,6 +1,7 @@
 /** Checks whether the incidents of a resolved problem have stopped. */
 
 import type { Scope } from '@perennial/domain/scope/rules';
+import { unknownPlace } from '@perennial/domain/ticket/context/rules';
 import { notify } from '@perennial/store/delivery/notify';
 import { staffOrLeads } from '@perennial/store/delivery/recipients';
 import type { UseCaseDeps } from '../../deps.ts';
@@ -10,7 +11,6 @@ import { problemMessages } from '../messages.ts';
 import { doubtOf, type Exposure, recurrencesOf } from '../rules/detect.ts';
 import { settled, withIncidents } from '../rules/steps.ts';
 import { type EffectCheck, type Incident, type Problem, problemLimits } from '../rules.ts';
-import { unknownPlace } from '@perennial/domain/ticket/context/rules';
 
 export type ProblemDeps = Pick<UseCaseDeps, 'store' | 'now'> & { consoleUrl: string };
 

@@ -1,6 +1,7 @@
 /** A problem's known error and actions. Each is a record of its own, created once however often the request repeats. */
 import { takeArticleStep } from '@perennial/domain/article/steps';
 import { invalidField, refusedBy } from '@perennial/domain/errors';
+import { unknownPlace } from '@perennial/domain/ticket/context/rules';
 import { msg } from '@perennial/messages/message';
 import { bodyHash } from '@perennial/service-kit/idempotency';
 import { staffOrLeads } from '@perennial/store/delivery/recipients';
@@ -10,7 +11,6 @@ import { problemMessages } from '../messages.ts';
 import { problemBodies as bodies } from '../model.ts';
 import { requireNoOtherCustomer, requireStaff } from './guards.ts';
 import { addStepRoute } from './step-route.ts';
-import { unknownPlace } from '@perennial/domain/ticket/context/rules';
 
 export const addFollowUpRoutes: Routes = (app, { store, now }) => {
   addStepRoute(app, store, {

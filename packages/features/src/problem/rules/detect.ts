@@ -1,6 +1,7 @@
 /** Finds the incidents that call for a problem, and judges whether a problem's incidents have stopped. */
-import { type EffectCheck, type Incident, type Problem, problemLimits, recurring } from '../rules.ts';
+
 import { unknownPlace } from '@perennial/domain/ticket/context/rules';
+import { type EffectCheck, type Incident, type Problem, problemLimits, recurring } from '../rules.ts';
 
 /** Incidents with the same key are taken for the same fault. Undefined while its class, site or module is unknown. */
 const faultKey = ({ site, module, class: of, fingerprint }: Incident): string | undefined => {

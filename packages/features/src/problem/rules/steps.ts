@@ -1,6 +1,7 @@
 /** How a problem changes. */
 
 import { DomainError, refusedBy } from '@perennial/domain/errors';
+import { reportedPlace } from '@perennial/domain/ticket/context/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { msg } from '@perennial/messages/message';
 import {
@@ -12,7 +13,6 @@ import {
   problemSteps,
   type TimelineEntry,
 } from '../rules.ts';
-import { reportedPlace } from '@perennial/domain/ticket/context/rules';
 
 export type IncidentSource = Omit<Incident, 'contract'> & { contract: { id: string } } & Pick<
     TicketRecord,

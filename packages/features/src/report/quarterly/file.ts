@@ -1,12 +1,12 @@
 import { reportInput } from '@perennial/domain/attainment/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { type FileDeps, type ReportFormat, sendReport } from '@perennial/feature-kit/report/report-file';
-import type { Store } from '../../store.ts';
 import { locales } from '@perennial/messages/translate';
 import { quarterlyDocument } from '@perennial/report-layout/quarterly-report/document';
 import { faultsOf, invalid } from '@perennial/service-kit/problem';
 import type { Handler } from 'hono';
 import { z } from 'zod';
+import type { Store } from '../../store.ts';
 import { loadEarlier } from './earlier.ts';
 import { loadQuarterly } from './load.ts';
 

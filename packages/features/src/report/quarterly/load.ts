@@ -1,9 +1,9 @@
 import type { ReportInput } from '@perennial/domain/attainment/schema';
 import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { Store } from '../../store.ts';
 import { msg } from '@perennial/messages/message';
 import type { StoredQuarterlyReport } from '@perennial/store/ports';
+import type { Store } from '../../store.ts';
 
 /** @throws DomainError `notFound` for a contract that is not there, or not this reader's. */
 export const loadQuarterly = async (

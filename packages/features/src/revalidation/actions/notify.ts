@@ -3,7 +3,7 @@ import { isCustomerRole } from '@perennial/domain/scope/rules';
 import type { Person } from '@perennial/domain/signature/rules';
 import { notify } from '@perennial/store/delivery/notify';
 import type { Delivery } from '@perennial/store/delivery/port';
-import { ownersOf, staffOrLeads, findRecipients } from '@perennial/store/delivery/recipients';
+import { findRecipients, ownersOf, staffOrLeads } from '@perennial/store/delivery/recipients';
 import type { JobDeps } from '../../background.ts';
 import { packMessages } from '../messages.ts';
 import { scopeOf } from '../queries/pack.ts';

@@ -1,8 +1,8 @@
 /** The record of an imported ticket. */
 
-import type { FieldSources } from '@perennial/domain/ticket/context/rules';
 import { offeredLevel } from '@perennial/domain/contract/rules';
 import { nextInstant } from '@perennial/domain/sla/clock/rules';
+import type { FieldSources } from '@perennial/domain/ticket/context/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { nextCommands } from '@perennial/domain/ticket/rules';
 import type { ExchangeTicket } from '@perennial/domain/ticket-import/schema';

@@ -1,6 +1,5 @@
 /** Commands that change two tickets. Each half is idempotent, so repeating the command completes an interrupted one. */
 
-import { withoutRemovedCc } from '../queries/removed-cc.ts';
 import { DomainError, invalidField, isRefusal } from '@perennial/domain/errors';
 import { contactsToNotify } from '@perennial/domain/notice/subscribers';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -11,6 +10,7 @@ import { isUnresolved, listLimits } from '@perennial/domain/ticket/rules';
 import { msg } from '@perennial/messages/message';
 import { contactRowsOf } from '@perennial/store/delivery/contact-rows';
 import type { UseCaseDeps } from '../../deps.ts';
+import { withoutRemovedCc } from '../queries/removed-cc.ts';
 import { earlierClocks } from './earlier-clocks.ts';
 import { giveCommand } from './give-command.ts';
 

@@ -1,7 +1,5 @@
 /** Sends a saved reply and runs its actions, as ordinary commands of the caller. */
-import { findSavedReply, type SavedReply } from './action/macro.ts';
-import { runAction } from './action/run.ts';
-import { viewAfterCommand } from './view-after-command.ts';
+
 import { fillReply, knownName } from '@perennial/domain/saved-reply/fill';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
@@ -11,9 +9,12 @@ import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import type { Store } from '../../store.ts';
+import { findSavedReply, type SavedReply } from './action/macro.ts';
+import { runAction } from './action/run.ts';
 import { findTicket } from './find.ts';
 import { ticketSchema } from './responses.ts';
 import { requireLive } from './send.ts';
+import { viewAfterCommand } from './view-after-command.ts';
 
 const body = z.strictObject({
   ...commandBodies.answer.shape,

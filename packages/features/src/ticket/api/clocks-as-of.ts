@@ -9,10 +9,10 @@ import { clocksAsOf } from '@perennial/domain/sla/as-of';
 import { clocksBefore } from '@perennial/domain/sla/as-of/undo';
 import type { Clock } from '@perennial/domain/sla/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { clocksForCustomer } from '@perennial/domain/ticket/text-readers';
 import { type Message, msg } from '@perennial/messages/message';
 import { z } from 'zod';
 import type { IntakeDeps } from '../../api-deps.ts';
-import { clocksForCustomer } from '@perennial/domain/ticket/text-readers';
 
 /** An ISO-8601 instant with its offset, as epoch ms. */
 export const asOfQuery = z.iso

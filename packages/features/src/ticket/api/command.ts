@@ -1,18 +1,18 @@
 /** One POST per command. */
 
-import { checkCaller, checkOwnFix } from './check-caller.ts';
-import { viewAfterCommand } from './view-after-command.ts';
 import { type PostedCommand, postedCommands } from '@perennial/domain/ticket/rules';
 import { commandBodies } from '@perennial/domain/ticket/schema';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
 import { requestKeyDays } from '@perennial/store/core/expiry';
 import type { Routes } from '../../api-deps.ts';
+import { checkCaller, checkOwnFix } from './check-caller.ts';
 import { findTicket } from './find.ts';
 import { postedOf } from './posted.ts';
 import { prepare } from './prepare.ts';
 import { ticketSchema } from './responses.ts';
 import { requireLive, sendCommands } from './send.ts';
+import { viewAfterCommand } from './view-after-command.ts';
 
 const summaries: Record<PostedCommand, string> = {
   'acknowledge': 'Acknowledge a ticket',

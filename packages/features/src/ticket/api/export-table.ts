@@ -3,10 +3,12 @@ import { isoIn } from '@perennial/domain/calendar/iso';
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { dataCsv } from '@perennial/domain/text/csv';
+import { sourceOf } from '@perennial/domain/ticket/context/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { label } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';
 import { msg } from '@perennial/messages/message';
+import { contextMessages } from '@perennial/messages/ticket-context';
 import type { Locale } from '@perennial/messages/translate';
 import { localeOf } from '@perennial/service-kit/language';
 import { route } from '@perennial/service-kit/route';
@@ -15,8 +17,6 @@ import type { Routes } from '../../api-deps.ts';
 import type { Store } from '../../store.ts';
 import { ticketFilters } from './list.ts';
 import { namesOf } from './views/names.ts';
-import { sourceOf } from '@perennial/domain/ticket/context/rules';
-import { contextMessages } from '@perennial/messages/ticket-context';
 
 const maxRows = 5_000;
 

@@ -1,6 +1,7 @@
 import { registerId } from '@perennial/domain/register/schema';
 import { fieldFilter, requestTypeNumber } from '@perennial/domain/request-type/schema';
 import { clockStates } from '@perennial/domain/sla/rules';
+import { placeFilter } from '@perennial/domain/ticket/context/schema';
 import { levels, ticketStates } from '@perennial/domain/ticket/rules';
 import { assigneeFilter, tag } from '@perennial/domain/ticket/schema';
 import { page } from '@perennial/service-kit/response';
@@ -10,7 +11,6 @@ import type { Routes } from '../../api-deps.ts';
 import { ticketSchema } from './responses.ts';
 import { readerOf } from './views/reader.ts';
 import { ticketView } from './views/ticket.ts';
-import { placeFilter } from '@perennial/domain/ticket/context/schema';
 
 /** One value, or several with commas between. */
 const anyOf = <const T extends readonly [string, ...string[]]>(values: T) =>

@@ -1,10 +1,10 @@
-import { offerTo } from './action/offer.ts';
 import { replyReaders } from '@perennial/domain/notice/subscribers';
 import { isAgent } from '@perennial/domain/ticket/access';
 import { route } from '@perennial/service-kit/route';
 import { contactRowsOf } from '@perennial/store/delivery/contact-rows';
 import type { Routes } from '../../api-deps.ts';
 import { ticketEntitlementView } from '../../entitlement/api/index.ts';
+import { offerTo } from './action/offer.ts';
 import { findTicket } from './find.ts';
 import { ticketDetailSchema } from './responses.ts';
 import { namesOf } from './views/names.ts';

@@ -1,10 +1,11 @@
 /** What sets the acknowledgement of a new ticket apart from other notifications. */
-import type { Notice } from './table.ts';
+
 import { outageToken } from '@perennial/channels/email/trace';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { questionsForRequester, takesOutageConfirmation } from '@perennial/domain/ticket/outage';
-import type { Store } from '../../store.ts';
 import { type MasterKey, ringOf } from '@perennial/store/master-key/ring';
+import type { Store } from '../../store.ts';
+import type { Notice } from './table.ts';
 
 /** A program's mail is not acknowledged, because the program might answer that. */
 export const isUnanswered = async (

@@ -1,12 +1,13 @@
 /** What the chat channels add to an event's notifications. */
-import type { Notice } from './table.ts';
+
 import { robotKinds } from '@perennial/domain/notice/channel';
 import type { EventKind } from '@perennial/domain/notice/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { levels } from '@perennial/domain/ticket/rules';
-import type { Store } from '../../store.ts';
 import type { Recipient } from '@perennial/store/delivery/notify';
 import type { Delivery } from '@perennial/store/ports';
+import type { Store } from '../../store.ts';
+import type { Notice } from './table.ts';
 
 /** No conversation: a group may have members who have no account. */
 const robotEvents = new Set<EventKind>([

@@ -1,15 +1,15 @@
 /** Resolves the audiences outside the vendor's staff, for one event of one ticket. */
 
-import type { Notice } from './table.ts';
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import type { Route } from '@perennial/domain/notice/channel';
 import { type Audience, chatWorthy } from '@perennial/domain/notice/rules';
 import { type ContactRows, contactsToNotify, subscribersIn } from '@perennial/domain/notice/subscribers';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import type { Store } from '../../store.ts';
 import type { Recipient } from '@perennial/store/delivery/notify';
+import type { Store } from '../../store.ts';
 import { namedIn } from './staff.ts';
+import type { Notice } from './table.ts';
 
 export type Registers = Pick<Store, 'registers' | 'inbound'>;
 

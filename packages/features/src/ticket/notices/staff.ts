@@ -1,6 +1,5 @@
 /** Resolves the audiences among the vendor's staff. */
 
-import type { Notice } from './table.ts';
 import { isReachable } from '@perennial/domain/notice/channel';
 import type { Audience } from '@perennial/domain/notice/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -8,6 +7,7 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { TicketStaff } from '@perennial/domain/ticket/staff';
 import { assigneeOrLeads } from '@perennial/store/delivery/recipients';
 import type { RegisterRepository } from '@perennial/store/ports';
+import type { Notice } from './table.ts';
 
 const fromCustomer = ['message-received', 'reopened', 'accepted'];
 

@@ -1,6 +1,6 @@
-import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { subscriptionToken } from '@perennial/channels/email/trace';
 import { type ContactRows, knownContacts, sameAddress } from '@perennial/domain/notice/subscribers';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Recipient } from '@perennial/store/delivery/notify';
 import { type MasterKey, ringOf } from '@perennial/store/master-key/ring';

@@ -1,7 +1,7 @@
 import { invalidField } from '@perennial/domain/errors';
-import { msg } from '@perennial/messages/message';
 import { systemActor } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { msg } from '@perennial/messages/message';
 import type { Store } from '../../store.ts';
 
 const addressesIn = (value: unknown): string[] => (Array.isArray(value) ? value.map(String) : []);

@@ -1,8 +1,8 @@
 /** Plans, changes and cancels training sessions. */
 
+import { DomainError, invalid, invalidField } from '@perennial/domain/errors';
 import { withRows } from '@perennial/domain/people/edit-list';
 import { listPeople, type PeopleRows } from '@perennial/domain/people/list';
-import { DomainError, invalid, invalidField } from '@perennial/domain/errors';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import type { Session } from '@perennial/store/core/transaction';

@@ -1,11 +1,11 @@
 /** Names of customers, sites, modules, people, groups, contracts and products, for ids that records carry. */
 
+import { unknownPlace } from '@perennial/domain/ticket/context/rules';
 import type { Locale } from '@perennial/messages/translate';
 import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { useLocale, useT } from '../i18n/hooks.ts';
 import { type Answers, queries } from './reporting.ts';
-import { unknownPlace } from '@perennial/domain/ticket/context/rules';
 
 export type Directory = Answers['tickets']['directory'];
 export type Kind = Exclude<keyof Directory, 'names' | 'colleagues'>;

@@ -1,8 +1,8 @@
 import { reportInput } from '@perennial/domain/attainment/schema';
 import { metricIds } from '@perennial/domain/metrics/rules';
 import { evidenceOf } from '@perennial/domain/quarterly-report/evidence';
-import { z } from 'zod';
 import { loadQuarterly } from '@perennial/features/report/quarterly/load';
+import { z } from 'zod';
 import { procedureFor } from '../trpc.ts';
 
 /** More than anybody reads on a page; the files hold all of them. */

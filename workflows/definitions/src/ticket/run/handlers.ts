@@ -1,6 +1,5 @@
 /** The updates, signals and query of the ticket workflow. */
 
-import { actionRefusal } from '../action.ts';
 import { workflowBehind } from '@perennial/domain/flow/identity/rules';
 import { type AnyEnvelope, actionUpdate, type Handover } from '@perennial/domain/ticket/commands/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
@@ -17,6 +16,7 @@ import {
 import { type Outcome, outcomeSignal } from '../../approval/contract.ts';
 import { refusalFailure } from '../../flow/refusal.ts';
 import { requireTarget } from '../../flow/require-target.ts';
+import { actionRefusal } from '../action.ts';
 import { applied } from '../allow.ts';
 import { type CommandResult, flushUpdate, recordQuery, recoverSignal, reflushSignal } from '../contract.ts';
 import type { Machine } from './machine.ts';

@@ -1,11 +1,12 @@
 /** What a caller can do with a ticket now. The console's buttons and menus show exactly this. */
-import { isRefilable } from '../../actions/refile.ts';
+
 import { actionRefusal, type Offer, offerOf } from '@perennial/definitions/ticket/forecast';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { isAgent, mayCommandOn } from '@perennial/domain/ticket/access';
 import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { type ReplyOutcome, replyOutcomes } from '@perennial/domain/ticket/rules';
+import { isRefilable } from '../../actions/refile.ts';
 import { workflowStateOf } from '../../queries/workflow-state.ts';
 import type { Posted } from '../posted.ts';
 import type { SendDeps } from '../send.ts';

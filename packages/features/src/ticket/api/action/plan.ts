@@ -1,9 +1,9 @@
 /** An action's plan: what it changes, and who is notified. */
 import { eventKinds, noticeChannels } from '@perennial/domain/notice/rules';
-import { bodyHash } from '@perennial/service-kit/idempotency';
-import { z } from 'zod';
-import { model } from '@perennial/service-kit/response';
 import { clockStates } from '@perennial/domain/sla/rules';
+import { bodyHash } from '@perennial/service-kit/idempotency';
+import { model } from '@perennial/service-kit/response';
+import { z } from 'zod';
 import { readersOfAction } from '../../notices/readers.ts';
 import type { SendDeps } from '../send.ts';
 import type { Action } from './run.ts';

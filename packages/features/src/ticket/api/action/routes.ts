@@ -66,7 +66,8 @@ export const actionRoutes: Routes = (app, deps) => {
     path: '/v1/tickets/:no/actions',
     permission: 'command:updates',
     summary: 'Apply several steps whole or not at all, with one notification for each reader',
-    description: 'With an Idempotency-Key, a retry is safe for 30 days. A 409 `ticket.planChanged` has the new plan in `plan`.',
+    description:
+      'With an Idempotency-Key, a retry is safe for 30 days. A 409 `ticket.planChanged` has the new plan in `plan`.',
     tag: 'Ticket commands',
     keyed: true,
     body: actionBody,

@@ -3,11 +3,11 @@ import { actionRefusal, apply, planRequestsOf } from '@perennial/definitions/tic
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { planClock } from '@perennial/domain/sla/plan';
 import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { msg } from '@perennial/messages/message';
 import { everyItem } from '@perennial/store/every-item';
-import { planClock } from '@perennial/domain/sla/plan';
 import { workflowStateOf } from '../../queries/workflow-state.ts';
 import { findTicket } from '../find.ts';
 import type { SendDeps } from '../send.ts';

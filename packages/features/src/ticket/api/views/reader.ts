@@ -1,9 +1,9 @@
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { isAcceptedByStaff } from '@perennial/domain/ticket/satisfaction';
 import { lastWritersOf } from '@perennial/store/ticket/last-writers';
 import type { IntakeDeps } from '../../../api-deps.ts';
 import type { TicketReader } from './ticket.ts';
-import { isAcceptedByStaff } from '@perennial/domain/ticket/satisfaction';
 
 /** What it takes to show these tickets, besides their records. */
 export const readerOf = async (

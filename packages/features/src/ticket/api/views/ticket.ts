@@ -12,12 +12,12 @@ import { mayCommandOn } from '@perennial/domain/ticket/access';
 import { sourceOf } from '@perennial/domain/ticket/context/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { nextCommands } from '@perennial/domain/ticket/rules';
+import { recordForCustomer } from '@perennial/domain/ticket/text-readers';
 import { turnOf } from '@perennial/domain/ticket/turn/rules';
 import type { LastWriterOf } from '@perennial/store/ticket/last-writers';
 import type { Urls } from '../../../api-deps.ts';
 import { temporalLinks } from '../../../codec/api/index.ts';
 import { pendingApprovalView } from './pending-approval.ts';
-import { recordForCustomer } from '@perennial/domain/ticket/text-readers';
 
 const instants = <T extends Record<string, number | undefined>>(at: T, iso: (at: number) => string) =>
   Object.fromEntries(

@@ -1,7 +1,7 @@
-import { isDismissible } from '@perennial/features/inbox/rules';
 import { ActionIcon, Menu } from '@mantine/core';
 import type { InboxItem } from '@perennial/client/client';
 import { inboxMessages } from '@perennial/features/inbox/messages';
+import { isDismissible } from '@perennial/features/inbox/rules';
 import { IconClockPause } from '@tabler/icons-react';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';

@@ -1,6 +1,7 @@
 /** The filters of the board and the list. They are stored in the URL. */
 
 import { Button, Chip, Group, Select } from '@mantine/core';
+import { unknownPlace } from '@perennial/domain/ticket/context/rules';
 import { levels, nobody } from '@perennial/domain/ticket/rules';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -9,7 +10,6 @@ import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { tagsQuery } from './queries.ts';
 import type { TicketFilter } from './search.ts';
-import { unknownPlace } from '@perennial/domain/ticket/context/rules';
 
 type Name = 'customer' | 'module' | 'assignee' | 'tag';
 type Props = { filter: TicketFilter; onChange: (filter: TicketFilter) => void };

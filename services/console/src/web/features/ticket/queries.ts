@@ -1,10 +1,11 @@
 /** Queries and commands of one ticket. */
-import { plansKey } from './plan/query.ts';
+
 import type { ClockExplanation, TicketDetail, TimelineEvent } from '@perennial/client/client';
 import type { PostedCommand } from '@perennial/domain/ticket/rules';
 import { queryOptions, useMutation, useMutationState, useQueryClient } from '@tanstack/react-query';
 import { api, fetchAllPages, postForm } from '../../api/client.ts';
 import { queries } from '../../api/reporting.ts';
+import { plansKey } from './plan/query.ts';
 
 export type { ClockExplanation, TicketDetail, TimelineEvent };
 

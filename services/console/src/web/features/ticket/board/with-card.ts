@@ -1,8 +1,9 @@
 /** Updates the board for one changed ticket without refetching. */
+
+import { unknownPlace } from '@perennial/domain/ticket/context/rules';
 import { nobody } from '@perennial/domain/ticket/rules';
 import type { TicketFilter } from '../search.ts';
 import type { Column } from './lanes.ts';
-import { unknownPlace } from '@perennial/domain/ticket/context/rules';
 
 type Card = Column['cards'][number];
 

@@ -1,12 +1,10 @@
 /** Writes a reply, an internal note or, for the requester, a message. */
 
-import type { ReplyOutcome } from '@perennial/domain/ticket/rules';
-import { usePlanText } from '../plan/use-plan-text.ts';
-import { useReplyPlans } from './use-reply-plans.ts';
 import { Alert, Button, CloseButton, Group, SegmentedControl, Text } from '@mantine/core';
 import type { SavedReply } from '@perennial/client/client';
 import { isRule } from '@perennial/domain/scope/rules';
 import { isWriting } from '@perennial/domain/ticket/message/rules';
+import type { ReplyOutcome } from '@perennial/domain/ticket/rules';
 import { automationPages } from '@perennial/features/automation/messages';
 import { IconCircleCheck, IconHourglass, IconLock, IconSend2 } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
@@ -22,6 +20,7 @@ import { AttachButton, PendingFiles } from '../files/attach.tsx';
 import fileClasses from '../files/files.module.css';
 import { useUploads, withFile } from '../files/use-uploads.ts';
 import { icon, noticeBackground } from '../look.ts';
+import { usePlanText } from '../plan/use-plan-text.ts';
 import { type TicketDetail, type TimelineEvent, useTicketCommand } from '../queries.ts';
 import { replyAudience } from './audience.ts';
 import classes from './composer.module.css';
@@ -30,6 +29,7 @@ import { MessageInput } from './message-input.tsx';
 import { ReplyPicker } from './reply-picker.tsx';
 import { ResponseOffer } from './response-offer.tsx';
 import { isBlank, useDraft } from './use-draft.ts';
+import { useReplyPlans } from './use-reply-plans.ts';
 
 export const Composer = ({ ticket, events }: { ticket: TicketDetail; events: readonly TimelineEvent[] }) => {
   const t = useT();

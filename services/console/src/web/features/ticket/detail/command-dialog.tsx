@@ -1,8 +1,5 @@
 /** The form of a command that has fields. */
 
-import type { Field, Form, Values } from '../../../parts/form/fields.ts';
-import { ActionForm } from '../plan/action-form.tsx';
-import type { Step } from '../plan/query.ts';
 import { Text } from '@mantine/core';
 import { unresolvedStates } from '@perennial/domain/ticket/rules';
 import { useQuery } from '@tanstack/react-query';
@@ -12,8 +9,11 @@ import { useMe } from '../../../api/me.ts';
 import { queries } from '../../../api/reporting.ts';
 import { useClockName, useT } from '../../../i18n/hooks.ts';
 import { Dialog } from '../../../parts/dialog.tsx';
+import type { Field, Form, Values } from '../../../parts/form/fields.ts';
 import { FieldsForm } from '../../../parts/form/form.tsx';
 import { useIncidentForm } from '../incident-form.ts';
+import { ActionForm } from '../plan/action-form.tsx';
+import type { Step } from '../plan/query.ts';
 import { type TicketDetail, useTicketCommand } from '../queries.ts';
 import { CorrectionForm, RefileForm } from './corrections.tsx';
 import { type FormCommand, formsFor } from './forms.ts';

@@ -1,5 +1,5 @@
 /** The forms that correct a ticket's details, and that open it again for another customer. */
-import { ActionForm } from '../plan/action-form.tsx';
+
 import { Text } from '@mantine/core';
 import { oneLine } from '@perennial/domain/text/rules';
 import { attachmentsOf, isCopyable } from '@perennial/domain/ticket/message/rules';
@@ -17,6 +17,7 @@ import { type Field, given, initialValues, type Values } from '../../../parts/fo
 import { FieldsForm } from '../../../parts/form/form.tsx';
 import { Failed, Loading } from '../../../parts/state.tsx';
 import { callerField, requesterKeys } from '../caller-picker.tsx';
+import { ActionForm } from '../plan/action-form.tsx';
 import { type TicketDetail, type TimelineEvent, timelineQuery } from '../queries.ts';
 import { knownValue } from './forms.ts';
 

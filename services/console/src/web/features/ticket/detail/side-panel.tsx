@@ -1,7 +1,7 @@
-import { useDraft } from '../composer/use-draft.ts';
 import { useMe } from '../../../api/me.ts';
 import { SimilarRecords } from '../../article/index.ts';
 import { SupportPanel } from '../../field-work/index.ts';
+import { useDraft } from '../composer/use-draft.ts';
 import type { TicketDetail } from '../queries.ts';
 import { Clocks } from './clocks.tsx';
 import { Properties } from './facts.tsx';
