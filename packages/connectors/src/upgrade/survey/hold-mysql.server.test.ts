@@ -13,7 +13,7 @@ for (const [name, isMissing, start, kill] of [
   ['MariaDB', mariadbMissing, startMariadb, 'CONNECTION ADMIN'],
   ['MySQL', mysqlMissing || !soak, startMysql, 'CONNECTION_ADMIN'],
 ])
-  describe.skipIf(isMissing)(name, () => {
+  describe.skipIf(isMissing)(name, { timeout: 180_000 }, () => {
     let server = {};
     let admin = {};
     const sql = async (text) => (await admin.query(text))[0];

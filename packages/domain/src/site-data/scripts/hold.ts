@@ -145,7 +145,7 @@ for name in "\${held_databases[@]}"; do
   done <<<"$found"
   # When MySQL's scheduler starts an event, it writes back the status that it read, which can undo a DISABLE.
   for ((round = 0; ; round++)); do
-    [ -z "$taken" ] || sleep 1
+    [ -z "$taken" ] || sleep 0.3
     for ((n = 0; n < 60; n++)); do [ "$(running_jobs "$name")" != 0 ] || break; sleep 0.5; done
     [ -n "$taken" ] || break
     found=$(jobs_of "$name" 2>/dev/null | cut -f4 | grep -xFf <(echo "$taken")) || break
