@@ -81,6 +81,8 @@ export const loadUpgradeReport = async (
     isForeign ? { ...rehearsal, siteName: undefined } : await withPast(rehearsal),
   );
   if (report.staging && isForeign) delete report.staging.siteName;
+  if (report.staging?.comparison && !isForeign)
+    report.staging.comparison = (await withPast(report.staging)).comparison;
   if (report.staging && rehearsed.attempts)
     report.staging.attempts = rehearsed.attempts.splice(
       rehearsed.attempts.findLastIndex(({ cause }) => cause === 'rehearsed') + 1,
