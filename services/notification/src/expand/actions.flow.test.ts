@@ -104,3 +104,17 @@ test('an address that staff removed stays out of CC until they add it again', as
   await act(no, { cc: { add: [outsider] }, reply: { text: 'Now' } });
   expect(await letters(outsider)).toHaveLength(1);
 });
+
+test('a letter that is still queued when its ticket is refiled does not reach the wrong customer', async () => {
+  const no = await open();
+  await act(no, { reply: { text: 'Your salary is corrected' } });
+  const {
+    items: [site],
+  } = await world.store.registers.list(world.scopeOf('lead'), 'sites', {
+    limit: 1,
+    where: { customer: 'bohai' },
+  });
+  const body = { site: site.id, module: site.modules[0], requester: { name: '赵强' }, messages: [1] };
+  expect((await li.post(`/tickets/${no}/refile`, body)).status).toBeLessThan(300);
+  expect(await letters()).toEqual([]);
+});
