@@ -61,7 +61,8 @@ export const signFromMail = async (world: World, approval: RegExp, ...words: str
     await expect.poll(() => visibleText(content)).toContain(word);
   }
   await expectPlain(content);
-  for (const fold of folds) await fold.click();
+  // Restores the page as it arrived, to measure it. A signer would not click here again.
+  for (const fold of folds) await fold.evaluate((one) => one.parentElement.removeAttribute('open'));
   await inspect(`owner-${no}`, page);
   const screens = await next.evaluate((one) => (one.getBoundingClientRect().bottom + scrollY) / innerHeight);
   expect(screens).toBeLessThanOrEqual(2);
