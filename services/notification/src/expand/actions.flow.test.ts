@@ -83,11 +83,13 @@ test('the plan of a merge shows the new level and deadline, and its reader gets 
 
 test('a poor rating reaches the lead with its complaint', async () => {
   const no = await open();
-  await wang.post(`/tickets/${no}/answer`, { text: 'Use Export' });
+  await desk.hire('zhou');
+  await act(no, { assign: { assignee: 'zhou' }, reply: { text: 'Use Export', outcome: 'resolve' } });
   await desk.mails();
   await acme.post(`/tickets/${no}/accept`, { rating: 2, note: 'Far too slow' });
-  const toLead = (await desk.mails()).filter(({ notice }) => notice.audience === 'lead');
-  expect(toLead.map(({ text }) => text)).toEqual([expect.stringMatching(/2[\s\S]*Far too slow/)]);
+  const text = expect.stringMatching(/2[\s\S]*Far too slow/);
+  const mails = Object.fromEntries((await desk.mails()).map((mail) => [mail.to, mail.text]));
+  expect(mails).toEqual({ 'boss@vendor.example': text, 'zhou@vendor.example': text });
 });
 
 test('an address that staff removed stays out of CC until they add it again', async () => {

@@ -19,14 +19,14 @@ const toPayroll = ({ site, module, context }) => ({
   },
 });
 
-test('a module with a longer target removes no breach, and changes no earlier report', () => {
+test('a module with a longer target removes no breach, and counts in every report that is made afterwards', () => {
   const ticket = open().until(opening + 2 * hour);
   const before = ticket.record();
   ticket.say('correct', toPayroll(before), opening + 2 * hour);
   expect(ticket.clock('response')).toMatchObject({ state: 'breached', dueAt: opening + hour });
   const moduleAt = (ms) =>
     ticketFact({ ...ticket.record(), events: ticket.state().events }, opening + ms).module;
-  expect([moduleAt(hour), moduleAt(day)]).toEqual([before.module, 'payroll']);
+  expect([moduleAt(hour), moduleAt(day)]).toEqual(['payroll', 'payroll']);
   expect(ticket.say('correct', toPayroll(before), opening + day)).toMatchObject({
     code: 'revision.conflict',
   });
