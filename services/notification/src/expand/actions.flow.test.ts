@@ -89,7 +89,7 @@ test('a poor rating reaches the lead with its complaint', async () => {
   await acme.post(`/tickets/${no}/accept`, { rating: 2, note: 'Far too slow' });
   const text = expect.stringMatching(/2[\s\S]*Far too slow/);
   const mails = Object.fromEntries((await desk.mails()).map((mail) => [mail.to, mail.text]));
-  expect(mails).toEqual({ 'boss@vendor.example': text, 'zhou@vendor.example': text });
+  expect(mails).toEqual({ 'li.wei@vendor.example': text, 'zhou@vendor.example': text });
 });
 
 test('an address that staff removed stays out of CC until they add it again', async () => {
