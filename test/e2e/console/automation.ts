@@ -161,6 +161,7 @@ export const automationJourneys = (its: Its): void => {
       await expect.poll(() => page().getByRole('textbox', { name: '回复客户' }).inputValue()).toBe(text);
       await expect.poll(() => sending.count()).toBe(0);
       await checkScreen();
+      await page().unroute('**/actions');
       await button('用作首次响应').click();
       const form = page().getByRole('dialog', { name: '给出初步方案' });
       await form.getByLabel('措施说明').fill('先用纸质单据登记，恢复后补录。');
