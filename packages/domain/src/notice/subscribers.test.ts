@@ -17,7 +17,7 @@ test('a site’s subscribers get no ticket whose site is only a default', () => 
 });
 
 test.each([{ name: '高峰' }, { name: '高峰', phone: '102' }, { name: '马丽' }, { name: '老赵' }])(
-  'nobody is mailed in place of the caller %j, who has no address',
+  'mail for the caller %j, who has no address, is not redirected',
   (requester) => {
     expect(mailed(namesakes, { requester })).toEqual([]);
     expect(mailed([manager, ...namesakes], { requester })).toEqual(['manager@x']);

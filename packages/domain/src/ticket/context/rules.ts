@@ -68,7 +68,7 @@ export type PlaceField = (typeof placeFields)[number];
 /** An unknown site or module in figures and filters. No id contains a question mark. */
 export const unknownPlace = '?';
 
-/** The site or module under which a ticket is counted: never the default that stands in for an unknown one. */
+/** The site or module under which a ticket is counted. Returns `unknownPlace` if the field holds only a default. */
 export const reportedPlace = <F extends PlaceField>(
   ticket: Record<NoInfer<F>, string> & { sources?: FieldSources },
   field: F,

@@ -9,7 +9,7 @@ import {
   type NoticeChannel,
 } from '@perennial/domain/notice/rules';
 import { type ContactRows, isTicketReader } from '@perennial/domain/notice/subscribers';
-import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { contactRowsOf } from '@perennial/store/delivery/contact-rows';
 import type { Store } from '../../store.ts';
@@ -36,11 +36,8 @@ type Addressed = {
 /** `event` is the main one of `events`. */
 export type NoticeReader = Addressed & { events: TicketEvent[]; route: Route; destination: string };
 
-export const noticeScope = ({ tenant, no }: TicketRecord): Scope => ({
-  tenant,
-  actor: systemActor,
-  requestId: `notices/${no}`,
-});
+export const noticeScope = ({ tenant, no }: TicketRecord): Scope =>
+  vendorOf({ tenant, requestId: `notices/${no}` });
 
 export const noticePolicyOf = async (store: NoticeStore, ticket: TicketRecord): Promise<NoticePolicy> => {
   const [contract, { mailEveryStep }] = await Promise.all([
@@ -79,7 +76,7 @@ const addressedBy = async (
     }
   }
   for (const recipient of robots) all.push({ event, audience: 'group', side: 'robot', recipient });
-  // Nobody is notified of their own action.
+  // Skips the event's author and deactivated people.
   return all.filter(({ recipient }) => recipient.id !== event.actor.id && !recipient.deactivatedAt);
 };
 

@@ -1,5 +1,5 @@
 import { invalidField } from '@perennial/domain/errors';
-import { systemActor } from '@perennial/domain/scope/rules';
+import { vendorOf } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { msg } from '@perennial/messages/message';
 import type { Store } from '../../store.ts';
@@ -11,7 +11,7 @@ const removedCcOf = async (
   { tickets }: Pick<Store, 'tickets'>,
   { tenant, no, cc = [] }: TicketRecord,
 ): Promise<Map<string, 'staff' | 'customer'>> => {
-  const scope = { tenant, actor: systemActor, requestId: 'removed-cc' };
+  const scope = vendorOf({ tenant, requestId: 'removed-cc' });
   const events = (await tickets.eventsOf(scope, [no], ['cc-changed'])).get(no) ?? [];
   const removed = new Map<string, 'staff' | 'customer'>();
   for (const { data, actor } of events.toSorted((a, b) => a.seq - b.seq))

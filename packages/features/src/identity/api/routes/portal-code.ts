@@ -13,7 +13,7 @@ import type { AuthRoutes } from './auth-routes.ts';
 const path = '/auth/sign-in/code';
 const common = {
   method: 'post',
-  permission: { public: 'whoever signs in is not known yet' },
+  permission: { public: 'the caller is not authenticated yet' },
   tag: 'Sign-in',
 } as const;
 

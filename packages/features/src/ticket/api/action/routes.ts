@@ -5,6 +5,7 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { msg } from '@perennial/messages/message';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
+import { requestKeyDays } from '@perennial/store/core/expiry';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import type { Routes } from '../../../api-deps.ts';
 import { findTicket } from '../find.ts';
@@ -66,8 +67,7 @@ export const actionRoutes: Routes = (app, deps) => {
     path: '/v1/tickets/:no/actions',
     permission: 'command:updates',
     summary: 'Apply several steps whole or not at all, with one notification for each reader',
-    description:
-      'With an Idempotency-Key, a retry is safe for 30 days. A 409 `ticket.planChanged` has the new plan in `plan`.',
+    description: `With an Idempotency-Key, a retry is safe for ${requestKeyDays} days. A 409 \`ticket.planChanged\` has the new plan in \`plan\`.`,
     tag: 'Ticket commands',
     keyed: true,
     body: actionBody,
