@@ -7,6 +7,8 @@ export const run = {
   'run.noSuchBlocker': 'The run has no such blocker. See its list of blockers.',
   'run.refusedBecause': '{refusal} ({detail})',
   'run.stepUnfinished': 'The step {migrationStep} did not finish.',
+  'run.timedOut': 'The step reported no result within its time limit.',
+  'run.timedOutAfter': 'The step reported no result within its time limit. The last error was: {failure}',
   'run.stepSilent': 'The step {migrationStep} is {verdict} and reported no details.',
   'run.aborted': 'The migration was aborted: {reason}',
   'run.interrupted':

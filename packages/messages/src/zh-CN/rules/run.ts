@@ -10,6 +10,8 @@ export const run = {
   'run.noSuchBlocker': '任务没有此阻塞项，请查看阻塞项列表。',
   'run.refusedBecause': '{refusal}（{detail}）',
   'run.stepUnfinished': '步骤“{migrationStep}”未完成。',
+  'run.timedOut': '步骤未在时限内返回结果。',
+  'run.timedOutAfter': '步骤未在时限内返回结果。最近一次错误：{failure}',
   'run.stepSilent': '步骤“{migrationStep}”的结果为“{verdict}”，没有详细信息。',
   'run.aborted': '迁移已中止：{reason}',
   'run.interrupted': '其工作流丢失，已根据保存的记录重新启动。请重试以继续，或中止。',
