@@ -183,7 +183,7 @@ export const legalFrom: Record<CommandName, readonly TicketStateName[]> = {
   'messages': openStates,
   'record-customer-message': openStates,
   'mark-read': ['resolved'],
-  'hold': ['triaged', 'responded', 'in-progress'],
+  'hold': ['triaged', 'responded', 'in-progress', 'approving', 'verifying'],
   'resume': ['waiting'],
   'priority': openStates,
   'propose-fix': ['in-progress'],
@@ -214,6 +214,12 @@ export const legalFrom: Record<CommandName, readonly TicketStateName[]> = {
   'set-fields': ticketStates,
   'correct': ticketStates,
 };
+
+/** The state of the work. For a ticket on hold, it is the one to which the ticket returns. */
+export const workStateOf = (ticket: {
+  state: TicketStateName;
+  hold?: { from: TicketStateName } | undefined;
+}): TicketStateName => ticket.hold?.from ?? ticket.state;
 
 /** The fields of a ticket that decide which commands it takes. */
 type Facts = {

@@ -43,7 +43,11 @@ const fixes = (place: Place, { before, limit, module }: HistoryQuery): mongo.Doc
       'record.fix.appliedAt': { $exists: true, $lte: before },
       'record.changeRecord.noChange': { $exists: false },
       // A fix that failed a check has been rolled back, unless that is still pending.
-      $or: [{ 'record.fix.checks.result': { $ne: 'fail' } }, { state: 'verifying' }],
+      $or: [
+        { 'record.fix.checks.result': { $ne: 'fail' } },
+        { state: 'verifying' },
+        { 'record.hold.from': 'verifying' },
+      ],
     },
   },
   { $sort: { 'record.fix.appliedAt': -1 } },

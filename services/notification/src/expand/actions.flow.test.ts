@@ -44,6 +44,10 @@ test.each([true, false])('a question and a whole fix send one letter each (every
   });
   const [letter, ...more] = await letters();
   expect([letter.split(summary).length - 1, more]).toEqual([1, []]);
+
+  expect((await act(no, { reply: { text: 'Please print one', outcome: 'wait' } })).turn).toBe('customer');
+  expect(await letters()).toHaveLength(1);
+  expect((await acme.post(`/tickets/${no}/messages`, { text: 'It works' })).json.state).toBe('verifying');
 });
 
 test('a refused step leaves nothing of the steps before it', async () => {

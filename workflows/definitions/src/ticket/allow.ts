@@ -17,6 +17,7 @@ import {
   nextCommands,
   requestKinds,
   type SelectableType,
+  workStateOf,
 } from '@perennial/domain/ticket/rules';
 import { type Message, msg } from '@perennial/messages/plain';
 import { approvalDue, signedUnder } from './approval-due.ts';
@@ -117,7 +118,7 @@ const ofCorrection = (
 ): Refusal | undefined => {
   const { record } = state;
   // The fix's checks and its rollback must run where it was applied.
-  if (move && (record.state === 'approving' || record.state === 'verifying'))
+  if (move && ['approving', 'verifying'].includes(workStateOf(record)))
     return illegal(state, msg('ticket.moveDuringFix'));
   if (move && (move.from.site !== record.site || move.from.module !== record.module))
     return { code: 'revision.conflict', ...msg('ticket.changedMeanwhile'), details: {} };

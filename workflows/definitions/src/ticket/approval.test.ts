@@ -221,3 +221,16 @@ test('in any command order, a fix is applied only under its own approval', () =>
     { numRuns: 300, seed: 5 },
   );
 });
+
+test.each([
+  ['approved', proposed, 'verifying'],
+  ['rejected', proposed, 'in-progress'],
+  ['expired', approved, 'verifying'],
+])('an approval that is %s during a hold ends the hold', (state, start, next) => {
+  const game = start();
+  game.say('hold', { on: 'customer', reason: 'When may we install it?' }, opening + 7);
+  expect(game.record().state).toBe('waiting');
+  decide(game, outcome(state), opening + 8);
+  expect([game.record().state, game.record().hold]).toEqual([next, undefined]);
+  expect(game.state().pauses.find(({ on }) => on === 'customer').to).toBe(opening + 8);
+});

@@ -1,6 +1,9 @@
 /** Requests signed approval of a fix, and handles the outcome. */
+
 import type { PolicyId } from '@perennial/domain/approval/rules';
+import { workStateOf } from '@perennial/domain/ticket/rules';
 import type { Outcome } from '../approval/contract.ts';
+import { endHold } from './commands/resume.ts';
 import type { Draft } from './draft.ts';
 import { withdraw } from './signal-approval.ts';
 import { backToWork, beginRollback, beginVerifying } from './verification.ts';
@@ -48,6 +51,7 @@ const decided = (draft: Draft, { no, state, breakGlass, mayNotExecute }: Outcome
   const { fix } = record;
   if (!fix || state === 'pending') return;
   const at = draft.now;
+  endHold(draft, at);
   delete record.pendingApproval;
   const data = { attempt: fix.attempt, approval: no };
   if (state === 'approved' || state === 'executing') {
@@ -65,6 +69,7 @@ const handleRevocation = (draft: Draft, { no, state }: Outcome): void => {
   const { fix } = draft.state.record;
   if (!fix || state === 'approved' || state === 'executing') return;
   const at = draft.now;
+  endHold(draft, at);
   delete fix.approval;
   draft.emit({ kind: 'rejected', at, data: { attempt: fix.attempt, approval: no, outcome: state } });
   if (state === 'pending') withdraw(draft, no, 'its fix is proposed anew', at);
@@ -73,7 +78,8 @@ const handleRevocation = (draft: Draft, { no, state }: Outcome): void => {
 
 /** The approval signals every state change. Those that the ticket no longer waits for are ignored. */
 export const handleOutcome = (draft: Draft, outcome: Outcome): void => {
-  const { state, pendingApproval, fix } = draft.state.record;
+  const { pendingApproval, fix } = draft.state.record;
+  const state = workStateOf(draft.state.record);
   const { no } = outcome;
   if (state === 'approving' && pendingApproval?.no === no) decided(draft, outcome);
   else if (state === 'verifying' && fix?.approval?.no === no && !fix.approval.begun)

@@ -5,6 +5,7 @@ import type { ContractTerms } from '@perennial/domain/contract/rules';
 import { pausesInTimeline } from '@perennial/domain/sla/course/rules';
 import type { Pause } from '@perennial/domain/sla/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { workStateOf } from '@perennial/domain/ticket/rules';
 import { begin } from './apply.ts';
 import { isLive } from './clocks.ts';
 import { lastWritersAfter } from './last-writers.ts';
@@ -22,8 +23,9 @@ const pausesOf = ({ clocks }: TicketRecord, events: readonly TicketEvent[]): Pau
 };
 
 /** Automated work that was running and whose outcome is not in the record. */
-const wantedOf = ({ state, fix, pendingRollback, context }: TicketRecord): TicketState['wanted'] => {
-  if (state !== 'verifying' || !fix || pendingRollback) return {};
+const wantedOf = (record: TicketRecord): TicketState['wanted'] => {
+  const { fix, pendingRollback, context } = record;
+  if (workStateOf(record) !== 'verifying' || !fix || pendingRollback) return {};
   const { attempt, checks, rollback } = fix;
   if (checks.some(({ result }) => result === 'fail'))
     return rollback && 'step' in rollback ? { rollback: { attempt, step: rollback.step } } : {};

@@ -1,8 +1,9 @@
 /** Step 5 of a ticket: checks of all three kinds, and the rollback if one fails. */
 
 import type { Fix } from '@perennial/domain/ticket/record/rules';
-import { type CheckKind, checkKinds } from '@perennial/domain/ticket/rules';
+import { type CheckKind, checkKinds, workStateOf } from '@perennial/domain/ticket/rules';
 import { syncClocks } from './clocks.ts';
+import { endHold } from './commands/resume.ts';
 import type { Draft } from './draft.ts';
 import { beginExecution } from './signal-approval.ts';
 import type { AutomatedResult } from './state.ts';
@@ -90,7 +91,8 @@ export const backToWork = (draft: Draft): void => {
 export const handleChecks = (draft: Draft, attempt: number, results: AutomatedResult[]): void => {
   const { record, wanted } = draft.state;
   const { fix } = record;
-  if (wanted.checks?.attempt !== attempt || record.state !== 'verifying' || !fix) return;
+  if (wanted.checks?.attempt !== attempt || workStateOf(record) !== 'verifying' || !fix) return;
+  endHold(draft, draft.now);
   delete wanted.checks;
   const at = draft.now;
   beginExecution(draft, draft.actor, at);
@@ -118,7 +120,8 @@ export const handleRollback = (
   outcome: { done: string } | { failed: string },
 ): void => {
   const { record, wanted } = draft.state;
-  if (wanted.rollback?.attempt !== attempt || record.state !== 'verifying') return;
+  if (wanted.rollback?.attempt !== attempt || workStateOf(record) !== 'verifying') return;
+  endHold(draft, draft.now);
   const { step } = wanted.rollback;
   delete wanted.rollback;
   if ('done' in outcome) {

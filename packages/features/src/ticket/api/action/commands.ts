@@ -1,9 +1,10 @@
 /** The commands that a reply or a fix stands for, in the ticket's present state. */
+
 import { invalidField } from '@perennial/domain/errors';
 import type { FixBody, ReplyBody } from '@perennial/domain/ticket/action';
 import { planFault } from '@perennial/domain/ticket/plan-statement';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import { checkKinds, legalFrom, nextCommands } from '@perennial/domain/ticket/rules';
+import { checkKinds, legalFrom, nextCommands, workStateOf } from '@perennial/domain/ticket/rules';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
 import { type Posted, postedOf } from '../posted.ts';
@@ -29,7 +30,7 @@ export const fixCommands = (
   ticket: TicketRecord,
   { class: cause, requestKind, verified, ...fix }: FixBody,
 ): Posted[] => {
-  const state = ticket.hold?.from ?? ticket.state;
+  const state = workStateOf(ticket);
   const owesResponse = legalFrom.respond.includes(state);
   const fault = owesResponse ? planFault(fix.summary) : undefined;
   if (fault) throw invalidField('/summary', 'custom', fault);

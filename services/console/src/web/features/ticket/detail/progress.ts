@@ -1,5 +1,7 @@
 /** Where a ticket is on its way, and which command takes it further. */
+
 import type { PostedCommand, TicketStateName } from '@perennial/domain/ticket/rules';
+import { workStateOf } from '@perennial/domain/ticket/rules';
 import type { TicketDetail } from '../queries.ts';
 
 export const steps = ['report', 'triage', 'respond', 'work', 'verify', 'close'] as const;
@@ -17,8 +19,8 @@ const stepIn: Record<Exclude<TicketStateName, 'waiting'>, number | undefined> = 
   'cancelled': undefined,
 };
 
-export const currentStep = ({ state, hold }: Pick<TicketDetail, 'state' | 'hold'>): number | undefined => {
-  const effective = hold?.from ?? state;
+export const currentStep = (ticket: Pick<TicketDetail, 'state' | 'hold'>): number | undefined => {
+  const effective = workStateOf(ticket);
   return effective === 'waiting' ? undefined : stepIn[effective];
 };
 
