@@ -105,6 +105,29 @@ export const messages: Path[] = [
     },
   },
   {
+    name: 'asked-in-one-action',
+    shows: [
+      'acknowledged',
+      'update-posted',
+      'assigned',
+      'held',
+      'resumed',
+      { kind: 'resolved', data: { answered: true } },
+    ],
+    play: async (stage) => {
+      const ticket = await openTicket(stage, { level: 'P3' });
+      await ticket.send({
+        ...aCommand('acknowledge', {}),
+        following: [
+          { name: 'updates', body: { text: 'Which lot?', visibility: 'public' }, selfAssign: true },
+          { name: 'hold', body: { on: 'customer', reason: 'Waiting for a reply' } },
+        ],
+      });
+      await ticket.say('answer', { text: 'Choose Export' });
+      return ticket;
+    },
+  },
+  {
     name: 'reflushed',
     shows: ['acknowledged', 'started'],
     play: async (stage) => {
