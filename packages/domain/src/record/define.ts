@@ -52,6 +52,8 @@ export type RecordType<R extends StoredRecord = StoredRecord> = {
   listed?: boolean;
   /** Where a record that belongs to several customers names them. Default: `customer`. */
   customerPath?: string;
+  /** Its customer no longer reads it once its `ticket` is refiled to another customer. */
+  isPartOfTicket?: true;
   /** Creating a record that equals an open one in these fields returns that one, which makes a retry safe. */
   unique?: readonly string[];
   labels: Readonly<Record<Locale, Labels & Readonly<Record<string, string>>>>;

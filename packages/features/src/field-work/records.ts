@@ -15,6 +15,7 @@ const typeOf = <R extends FieldWork & { state: string }>(
   permissions: { read: 'field-work.read', write: 'field-work.write' },
   indexes: ['ticket', 'state', 'engineer'],
   newestFirst: true,
+  isPartOfTicket: true,
   labels: labelsOf(name, en, zhCN),
   // The job that resends commands reads only open records.
   spanOf: ({ openedAt }) => ({ from: openedAt, to: openedAt + 1 }),

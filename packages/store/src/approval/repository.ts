@@ -4,6 +4,7 @@ import type { StoreContext } from '../core/context.ts';
 import { textCursor } from '../core/cursor.ts';
 import { inPeriod, positionAt, reach } from '../core/reach.ts';
 import { readPage } from '../core/read-page.ts';
+import { notOfMisfiled } from '../ticket/refiled.ts';
 import { completeDraft } from './complete.ts';
 import { flushApproval } from './flush.ts';
 import type { ApprovalRepository } from './port.ts';
@@ -18,7 +19,10 @@ export const approvalRepository = (store: StoreContext): ApprovalRepository => (
   flush: flushApproval(store),
   async get(scope, no) {
     const { tenant, customer } = scope;
-    const row = await store.rows.approvals.findOne({ _id: approvalKey(tenant, no) });
+    const row = await store.rows.approvals.findOne({
+      _id: approvalKey(tenant, no),
+      ...(await notOfMisfiled(store.rows, scope)),
+    });
     const own =
       row && (customer === undefined || row.customer === customer) && isApprovalVisible(scope, row.record);
     return own && isWithinPeriod(scope, row.record.openedAt) ? row.record : undefined;
@@ -31,6 +35,7 @@ export const approvalRepository = (store: StoreContext): ApprovalRepository => (
     const page = await readPage(store.rows.approvals, {
       filter: {
         ...own,
+        ...(await notOfMisfiled(store.rows, scope)),
         ...(open === undefined ? {} : { open }),
         ...(state === undefined ? {} : { state }),
         ...(subject === undefined ? {} : { subject }),

@@ -1,4 +1,5 @@
 /** The repository of a record type: tenant and customer scope, revisions, audit and paging. */
+
 import { overlapsPeriod } from '@perennial/domain/access/period';
 import type { improvement } from '@perennial/domain/improvement/record';
 import {
@@ -26,6 +27,7 @@ import type { Delivery } from '../delivery/port.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
 import { syncRecordJobs } from '../job/write.ts';
 import { numberAllocator } from '../ticket/number.ts';
+import { misfiledTickets } from '../ticket/refiled.ts';
 import { modelsOn } from './model.ts';
 import { type RecordRow, sortPathOf } from './row.ts';
 
@@ -72,9 +74,12 @@ const recordRepository = <R extends StoredRecord>(
   const sortPath = sortPathOf(type);
   const [order, beyond] = type.newestFirst ? ([-1, '$lt'] as const) : ([1, '$gt'] as const);
 
-  const scoped = ({ tenant, customer }: Pick<Scope, 'tenant' | 'customer'>) => ({
+  const scoped = async ({ tenant, customer }: Pick<Scope, 'tenant' | 'customer'>) => ({
     tenant,
     ...(customer !== undefined && { [`${name}.${customerPath}`]: customer }),
+    ...(type.isPartOfTicket && {
+      [`${name}.ticket`]: { $nin: await misfiledTickets(rows, { tenant, customer }) },
+    }),
   });
   // `$eq` keeps a value from being read as a query operator.
   const equalTo = (fields: [string, unknown][]) =>
@@ -95,7 +100,7 @@ const recordRepository = <R extends StoredRecord>(
     session: Session | null = null,
   ): Promise<R | undefined> => {
     const row = await (await model())
-      .findOne({ ...filter, ...scoped(scope) })
+      .findOne({ ...filter, ...(await scoped(scope)) })
       .session(session)
       .lean();
     return row && isReadable(scope, recordOf(row)) ? recordOf(row) : undefined;
@@ -109,7 +114,7 @@ const recordRepository = <R extends StoredRecord>(
     const owner = reach(scope, type.permissions.read);
     if (!owner) return [];
     const found = await (await model())
-      .find({ ...filter, ...scoped(owner) })
+      .find({ ...filter, ...(await scoped(owner)) })
       .sort(limit === 0 ? {} : { [sortPath]: -1, _id: -1 })
       .limit(limit)
       .lean();
@@ -159,7 +164,7 @@ const recordRepository = <R extends StoredRecord>(
               { [sortPath]: after[0], _id: { [beyond]: after[1] } },
             ],
           }),
-          ...scoped(owner),
+          ...(await scoped(owner)),
         })
         .sort({ [sortPath]: order, _id: order })
         .limit(limit === undefined ? 0 : limit + 1)

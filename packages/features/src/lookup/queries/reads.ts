@@ -5,6 +5,7 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import type { StoreContext } from '@perennial/store/core/context';
 import { containing, type LookupQuery } from '@perennial/store/core/lookup';
 import { asIs, inPeriod, reach } from '@perennial/store/core/reach';
+import { notOfMisfiled } from '@perennial/store/ticket/refiled';
 import { contactFilter } from './contact-filter.ts';
 import type { Head } from './platform-entry.ts';
 
@@ -37,6 +38,7 @@ export const lookupReads = ({ rows }: StoreContext) => {
         // Every record has several approvals of the same title.
         ...containing(text, 'record', kind === 'approval' ? ['no'] : ['no', 'title']),
         ...inPeriod(scope, 'record.openedAt', asIs),
+        ...(kind === 'approval' && (await notOfMisfiled(rows, scope))),
         ...(customer && { customer }),
         ...(site && { [kind === 'change' ? 'record.sites' : 'site']: site }),
       };

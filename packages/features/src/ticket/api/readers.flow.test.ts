@@ -1,4 +1,5 @@
 /** What a customer reads of tickets, and what the figures count. */
+import { anApproval } from '@perennial/testkit/flow/an-approval';
 import { afterAll, expect, test } from 'vitest';
 import { measureHealth } from '../../customer/queries/health.ts';
 import { openInbox } from '../../inbound/api/testing/inbox.ts';
@@ -30,6 +31,8 @@ const report = async () => {
     period: new Date(clock.now).toISOString().slice(0, 7),
   });
 };
+const requestSession = (no) =>
+  give(li, no, 'remote-sessions', { tool: 'ToDesk', purpose: 'Look at the payslip' });
 const archive = async (no) => {
   const { record } = await store.tickets.get(lead, no);
   await store.tickets.flush({
@@ -75,23 +78,32 @@ test('the wrong customer finds no trace of a refiled ticket, open or archived', 
   const site = (await store.registers.list(lead, 'sites', { limit: 9 })).items.find(
     ({ customer }) => customer === 'bohai',
   ).id;
+  await requestSession(no);
+  const approval = anApproval({ tenant: 'north', customer: 'acme', subject: { type: 'ticket', id: no } });
+  await store.approvals.request(lead, approval, { workflowIdOf: (id) => `approval/north/${id}` });
+  const owner = { ...lead, customer: 'acme', actor: { id: 'ma', kind: 'customer', role: 'customer-owner' } };
+  const approvals = async () => (await store.approvals.list(owner, { limit: 9 })).items;
+  expect(await approvals()).toHaveLength(1);
+  expect(await read(acme, '/remote-sessions')).toContain(no);
   await give(li, no, 'refile', { site, requester: { name: '赵强' }, messages: [1] });
   for (const step of [() => sweepProblems(deps), () => archive(no)]) {
     await step();
     expect((await acme.get(`/tickets/${no}`)).status).toBe(404);
-    expect(await read(acme, '/tickets', '/search?q=salary')).not.toContain(no);
-    expect(JSON.stringify([await report(), await problems()])).not.toContain(no);
+    expect(await read(acme, '/tickets', '/search?q=salary', '/remote-sessions', '/inbox')).not.toContain(no);
+    expect(JSON.stringify([await report(), await problems(), await approvals()])).not.toContain(no);
     expect(await read(li, '/search?q=salary')).toContain(no);
   }
 });
 
 test('within one customer, only the replacement counts, and it is drawn for review', async () => {
   const no = await li.open(minor);
+  await requestSession(no);
   const next = await give(li, no, 'refile', {
     site: (await li.get(`/tickets/${no}`)).json.site,
     reportedAt: new Date(clock.now - 500).toISOString(),
     messages: [1],
   });
+  expect(await read(acme, '/remote-sessions')).toContain(no);
   const made = await report();
   expect(JSON.stringify(made)).not.toContain(no);
   expect(made.oversight.tickets.at(-1)).toMatchObject({ ticket: next.no, marks: [{ kind: 'refiled' }] });
