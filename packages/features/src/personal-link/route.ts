@@ -12,7 +12,7 @@ import { localeOf } from '@perennial/service-kit/language';
 import { declareRoute } from '@perennial/service-kit/may-declare';
 import { limitAddresses, limitTokens } from '@perennial/service-kit/rate-limit';
 import { notify } from '@perennial/store/delivery/notify';
-import type { Context } from 'hono';
+import type { Context, MiddlewareHandler } from 'hono';
 import { html } from 'hono/html';
 import type { ContentfulStatusCode } from 'hono/utils/http-status';
 import type { IntakeDeps } from '../api-deps.ts';
@@ -77,6 +77,16 @@ const invalidPage = (c: Context<AppEnv>) => {
   return c.html(messagePage(locale, t('invalid.title'), t('invalid')), 404, pageHeaders);
 };
 
+/** A person reads the refusal, so it is a page instead of JSON. */
+const limitPage: MiddlewareHandler<AppEnv> = async (c, next) => {
+  await next();
+  if (c.res.status !== 429) return;
+  const locale = localeOf(c, 'zh-CN');
+  const t = linkMessages(locale);
+  const minutes = Math.ceil(Number(c.res.headers.get('Retry-After')) / 60);
+  c.res = await c.html(messagePage(locale, t('limited.title'), t('limited', { minutes })), 429, pageHeaders);
+};
+
 export const addPersonalLink = <H extends Holder>(
   app: App,
   intake: IntakeDeps,
@@ -98,7 +108,7 @@ export const addPersonalLink = <H extends Holder>(
   const permission = { public: 'the reader may have no account; the path holds a secret' };
   const limit = limitAddresses({ points: 120, seconds: 60 });
   declareRoute(app, 'get', link.path, permission);
-  app.get(link.path, limit, limitTokens({ points: 40, seconds: 60 }), handle);
+  app.get(link.path, limitPage, limit, limitTokens({ points: 40, seconds: 60 }), handle);
   declareRoute(app, 'post', link.path + formSuffix, permission);
-  app.post(link.path + formSuffix, limit, limitTokens({ points: 20, seconds: 600 }), handle);
+  app.post(link.path + formSuffix, limitPage, limit, limitTokens({ points: 20, seconds: 600 }), handle);
 };

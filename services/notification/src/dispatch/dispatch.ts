@@ -6,6 +6,7 @@ import { letterText } from '@perennial/compose/letter';
 import { isPersonalChannel } from '@perennial/domain/notice/channel';
 import { withDocumentLink } from '@perennial/features/report/link/url';
 import type { Store } from '@perennial/features/store';
+import { withTicketLink } from '@perennial/features/ticket/link/url';
 import { type ExpandDeps, expandNotice } from '@perennial/features/ticket/notices/expand';
 import { errorText } from '@perennial/messages/coded-error';
 import { msg, type Text } from '@perennial/messages/message';
@@ -152,7 +153,7 @@ const sendOne = async (deps: DispatchDeps, pauses: Pauses, delivery: Delivery, s
   }
   const { path, ...payload }: Delivery['payload'] = letter ? letterText(locale, letter) : delivery.payload;
   if (path) payload.text += `\n${deps.consoleUrl}${path}\n`;
-  payload.text = withDocumentLink(deps, delivery, payload.text);
+  payload.text = withTicketLink(deps, delivery, withDocumentLink(deps, delivery, payload.text));
   try {
     const channel = channels[delivery.channel];
     if (!channel)

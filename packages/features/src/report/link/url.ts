@@ -2,8 +2,8 @@
 import { linkToken } from '@perennial/channels/email/trace';
 import { escapeRegExp } from '@perennial/domain/text/escape-regexp';
 import type { Delivery } from '@perennial/store/delivery/port';
-import { type MasterKey, ringOf } from '@perennial/store/master-key/ring';
-import type { LinkSigner } from '../../personal-link/signer.ts';
+import { ringOf } from '@perennial/store/master-key/ring';
+import type { LinkSigner, OptionalSigner } from '../../personal-link/signer.ts';
 
 /** By the event of a delivery: the start of the console path that its text links to. */
 export const consolePaths = {
@@ -38,7 +38,7 @@ export const documentLinkOf = (
 
 /** Replaces the console URL as the mail is sent, so that the link is not stored, and does not expire while it is held. */
 export const withDocumentLink = (
-  { master, consoleUrl, now }: Omit<LinkSigner, 'master'> & { master?: MasterKey | undefined },
+  { master, consoleUrl, now }: OptionalSigner,
   { tenant, customer, event: kind, ticket: no, channel, address }: Delivery,
   text: string,
 ): string => {

@@ -2,7 +2,7 @@ import { aNotice } from '@perennial/domain/change-notice/testing/a-notice';
 import { afterAll, expect, test } from 'vitest';
 import { openInbox } from '../../inbound/api/testing/inbox.ts';
 import { documentLinkOf } from '../../report/link/url.ts';
-import { ticketLinkOf } from './url.ts';
+import { ticketLinkOf, withTicketLink } from './url.ts';
 
 const master = Buffer.alloc(32, 7);
 const box = await openInbox(() => ({ master }));
@@ -134,7 +134,26 @@ test('a merged ticket leads to its target, a colleague only reads, and presses a
   await asStaff({ action: 'reply', text: 'Not the customer' });
   expect(await eventsOf(into, 'message-received')).toMatchObject([{ data: { text: 'Me too' } }]);
   await Promise.all(Array.from({ length: 19 }, () => press({})));
-  expect((await press({})).status).toBe(429);
+  const refused = await press({});
+  expect([refused.status, refused.headers.get('Content-Type')]).toEqual([
+    429,
+    expect.stringContaining('text/html'),
+  ]);
+  expect(await refused.text()).toContain('10 分钟后再试');
+});
+
+test('a chat notice that falls back to mail gets a personal link, only for a customer and only to its ticket', () => {
+  const delivery = {
+    tenant: 'north',
+    ticket: 'T-1',
+    channel: 'email',
+    address: email,
+    tried: [{ channel: 'wecom' }],
+  };
+  const text = 'See /tickets/T-12 and /tickets/T-1';
+  const mailTo = (audience) => withTicketLink(signer(), { ...delivery, audience }, text);
+  expect(mailTo('requester')).toBe(`See /tickets/T-12 and ${linkOf('T-1')}`);
+  expect(mailTo('assignee')).toBe(text);
 });
 
 test('a link in a mailed reply is masked', async () => {

@@ -1,6 +1,8 @@
 export const personalLink = {
   'invalid.title': 'This link is not valid',
   'invalid': 'Use the link in a newer mail, or contact the service desk.',
+  'limited.title': 'Too many requests',
+  'limited': 'Go back, and try again in {minutes} min. Nothing was sent.',
   'expired.title': 'This link has expired',
   'expired': 'We can send a new link to the address that received this one.',
   'renew': 'Send me a new link',

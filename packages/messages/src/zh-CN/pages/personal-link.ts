@@ -4,6 +4,8 @@ import type { Translation } from '../../translate.ts';
 export const personalLink = {
   'invalid.title': '链接无效',
   'invalid': '请使用最新邮件中的链接，或联系服务台。',
+  'limited.title': '操作过于频繁',
+  'limited': '本次操作未提交。请返回上一页，{minutes} 分钟后再试。',
   'expired.title': '链接已过期',
   'expired': '我们可以向原收件邮箱发送一个新链接。',
   'renew': '发送新链接',
