@@ -22,6 +22,12 @@ export type ServeOptions = {
   drainMs?: number;
 };
 
+/**
+ * Longer than a proxy keeps an idle connection (Caddy: 2 minutes). With Node's 5 s, the server could close one just as
+ * a request was sent on it.
+ */
+const keepAliveTimeout = 130_000;
+
 /** Listens until SIGTERM or SIGINT, then lets open requests end, runs the closers and exits. */
 export const serve = ({
   fetch,
@@ -34,7 +40,7 @@ export const serve = ({
   onStopping,
   drainMs = 8_000,
 }: ServeOptions): void => {
-  const serverOptions = upgradeOptions(upgrades);
+  const serverOptions = { ...upgradeOptions(upgrades), keepAliveTimeout };
   const server = listen(
     { fetch: withClientAddress(fetch, proxies), hostname: host, port, serverOptions },
     (at) => logger.info({ host, port: at.port }, 'listening'),
@@ -51,7 +57,8 @@ export const serve = ({
     setTimeout(() => process.exit(0), drainMs + 3_000).unref();
     setTimeout(() => 'closeAllConnections' in server && server.closeAllConnections(), drainMs).unref();
     const closed = new Promise((resolve) => server.close(resolve));
-    if ('closeIdleConnections' in server) server.closeIdleConnections();
+    // A connection with an open request becomes idle later.
+    setInterval(() => 'closeIdleConnections' in server && server.closeIdleConnections(), 100).unref();
     await closed;
     try {
       for (const close of closers) await close();
