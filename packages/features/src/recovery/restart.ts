@@ -1,7 +1,6 @@
 /** Starts the workflow of an open record from what the store has. Each returns why it cannot, or undefined. */
 
 import { commandSignal, outcomeSignal, signedSignal } from '@perennial/definitions/approval/contract';
-import { resumeState } from '@perennial/definitions/ticket/resume-state';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { nearestDueAt } from '@perennial/domain/ticket/scheduling/rules';
@@ -11,8 +10,7 @@ import { vendorDisplays } from '@perennial/store/vendor-display';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { startApproval } from '@perennial/temporal/start-approval';
 import { startTicket } from '@perennial/temporal/start-ticket';
-import { termsOf } from '../sla/actions/targets.ts';
-import { withoutSlaClocks } from '../ticket/actions/open-ticket.ts';
+import { workflowStateOf } from '../ticket/queries/workflow-state.ts';
 import { type Reconciling, scopeOf } from './context.ts';
 import { missedCommand } from './missed-command.ts';
 import { outcomeOf } from './stored-approvals.ts';
@@ -35,22 +33,16 @@ export const restartTicket: Restart<TicketRecord> = async (
 ) => {
   const { tenant, no, pendingApproval } = record;
   const scope = scopeOf(tenant);
-  const contract = await store.contracts.get(scope, record.contract.id, record.contract.version);
-  if (!contract)
-    return `version ${record.contract.version} of contract ${record.contract.id} is not in the store; apply it again, then run reconcile again`;
-  if (dryRun) return;
-  const promised = await termsOf(store, tenant, contract, record);
-  const terms = record.run === undefined ? promised : withoutSlaClocks(promised);
   const events = await everyItem((page) => store.tickets.timeline(scope, no, page));
   const approval =
     pendingApproval?.no === undefined ? undefined : await store.approvals.get(scope, pendingApproval.no);
+  const state = await workflowStateOf(store, scope, record, { events, hasApproval: approval !== undefined });
+  if (!state)
+    return `version ${record.contract.version} of contract ${record.contract.id} is not in the store; apply it again, then run reconcile again`;
+  if (dryRun) return;
   const workflowId = ticketWorkflowId(tenant, no);
   // A retry may be under way that looked for its command in the store before that was recovered.
   const commandIds = await store.appliedCommands.latest(workflowId, 64);
-  const carried = {
-    ...resumeState({ record, terms, events, hasApproval: approval !== undefined }),
-    commandIds,
-  };
   await startTicket(client, {
     ...record,
     workflowId,
@@ -58,7 +50,7 @@ export const restartTicket: Restart<TicketRecord> = async (
     restart: true,
     dueAt: nearestDueAt(record.clocks),
     link: `${intakeUrl}/v1/tickets/${no}`,
-    input: { record, terms, carried },
+    input: { record, terms: state.terms, carried: { ...state, commandIds } },
     display: await vendorDisplays(store)(tenant),
   });
   await signalOutcome(client, workflowId, approval);

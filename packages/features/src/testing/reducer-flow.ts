@@ -5,9 +5,9 @@ import { actionRefusal } from '@perennial/definitions/ticket/action';
 import { applied } from '@perennial/definitions/ticket/allow';
 import { apply, begin } from '@perennial/definitions/ticket/apply';
 import type { TicketInput } from '@perennial/definitions/ticket/contract';
+import { planRequestsOf } from '@perennial/definitions/ticket/forecast';
 import type { ReducerEvent, TicketState } from '@perennial/definitions/ticket/state';
 import { DomainError } from '@perennial/domain/errors';
-import { planRequestOf } from '@perennial/domain/sla/clock/rules';
 import { planClock } from '@perennial/domain/sla/plan';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { coded } from '@perennial/messages/message';
@@ -29,13 +29,9 @@ export const reducerFlow = (store: Store, now: () => number) => {
     return states.get(workflowId);
   };
   const planned = async (state: TicketState): Promise<TicketState> => {
-    const wanted = new Set(state.toPlan.map((p) => p.name));
-    const clocks = state.record.clocks.filter((c) => wanted.has(c.name));
-    const calendars = await store.calendars.lookup(
-      state.record.tenant,
-      clocks.map((c) => c.hours),
-    );
-    const requests = clocks.map((c) => planRequestOf(c, now()));
+    const requests = planRequestsOf(state, now());
+    const hours = requests.map((request) => request.hours);
+    const calendars = await store.calendars.lookup(state.record.tenant, hours);
     const plans = requests.map((request) => planClock(request, calendars));
     return apply(state, { type: 'planned', requests, plans }, now());
   };

@@ -12,11 +12,11 @@ export const workflowStateOf = async (
   store: Store,
   scope: Scope,
   record: TicketRecord,
-  events: readonly TicketEvent[] = [],
+  { events = [], hasApproval = true }: { events?: readonly TicketEvent[]; hasApproval?: boolean } = {},
 ): Promise<TicketState | undefined> => {
   const contract = await store.contracts.get(vendorOf(scope), record.contract.id, record.contract.version);
   if (!contract) return undefined;
   const agreed = await termsOf(store, scope.tenant, contract, record);
   const terms = record.run === undefined && !record.uncovered ? agreed : withoutSlaClocks(agreed);
-  return resumeState({ record, terms, events, hasApproval: true });
+  return resumeState({ record, terms, events, hasApproval });
 };

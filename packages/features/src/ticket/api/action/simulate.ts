@@ -21,8 +21,8 @@ const changeBy = async (
   before: TicketRecord,
   envelope: AnyEnvelope,
 ): Promise<TicketChange> => {
-  const timeline = await everyItem((page) => store.tickets.timeline(scope, before.no, page));
-  const carried = await workflowStateOf(store, scope, before, timeline);
+  const events = await everyItem((page) => store.tickets.timeline(scope, before.no, page));
+  const carried = await workflowStateOf(store, scope, before, { events });
   if (!carried) throw new DomainError('ticket.archived', msg('ticket.archived'), { allowed: [] });
   const refused = actionRefusal(carried, envelope);
   if (refused) throw new DomainError(refused.code, refused, refused.details);
