@@ -3,7 +3,7 @@
 import { DomainError, invalidField, isRefusal } from '@perennial/domain/errors';
 import { contactsToNotify } from '@perennial/domain/notice/subscribers';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { Envelope } from '@perennial/domain/ticket/commands/rules';
+import type { AnyEnvelope, Envelope } from '@perennial/domain/ticket/commands/rules';
 import { sourceOf } from '@perennial/domain/ticket/context/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { isUnresolved, listLimits } from '@perennial/domain/ticket/rules';
@@ -23,6 +23,14 @@ const otherTicket = async ({ store }: Deps, scope: Scope, self: TicketRecord, no
   return found;
 };
 
+/** The head of the other ticket's half. That is never refused for a changed plan, because the first half is applied. */
+const secondHalfOf = ({ id, actor, receivedAt, requestId }: AnyEnvelope, no: string) => ({
+  id: `${id}/${no}`,
+  actor,
+  receivedAt,
+  requestId,
+});
+
 /** An archived ticket is read-only, so a link to it shows on one side only. */
 export const linkTickets = async (
   deps: Deps,
@@ -41,8 +49,8 @@ export const linkTickets = async (
   const after = await giveCommand(deps, ticket, envelope);
   if (!archived)
     await giveCommand(deps, other, {
-      ...envelope,
-      id: `${envelope.id}/${ticket.no}`,
+      ...secondHalfOf(envelope, ticket.no),
+      name: envelope.name,
       body: { ticket: ticket.no },
     });
   return after;
@@ -95,9 +103,8 @@ export const mergeTickets = async (
   const running = merged.clocks.filter(({ name }) => merged.merged?.clocks?.includes(name));
   const own = target.requester.email?.toLowerCase();
   await giveCommand(deps, target, {
-    ...envelope,
+    ...secondHalfOf(envelope, no),
     name: 'absorb',
-    id: `${envelope.id}/${no}`,
     body: {
       ticket: no,
       title,

@@ -6,14 +6,16 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { commandBodies } from '@perennial/domain/ticket/schema';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
+import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import type { Store } from '../../store.ts';
 import { findSavedReply, type SavedReply } from './action/macro.ts';
 import { runAction } from './action/run.ts';
 import { findTicket } from './find.ts';
+import type { Caller } from './posted.ts';
 import { ticketSchema } from './responses.ts';
-import { requireLive } from './send.ts';
+import { commandIdOf, requireLive } from './send.ts';
 import { viewAfterCommand } from './view-after-command.ts';
 
 const body = z.strictObject({
@@ -48,6 +50,19 @@ const fill = async (
   });
 };
 
+/** Earlier releases sent the message as a command of its own, whose idempotency key is still valid. */
+const wasSentAlone = async (
+  store: Store,
+  caller: Caller,
+  { tenant, no }: TicketRecord,
+  { action }: SavedReply,
+): Promise<boolean> =>
+  caller.key !== undefined &&
+  (await store.appliedCommands.has(
+    ticketWorkflowId(tenant, no),
+    commandIdOf(action === 'answer' ? 'answer' : 'updates', caller),
+  ));
+
 export const applyReplyRoute: Routes = (app, deps) => {
   const { store } = deps;
   route(app, {
@@ -66,10 +81,13 @@ export const applyReplyRoute: Routes = (app, deps) => {
       const { reply: no, ...given } = await readBody();
       requireLive(archived);
       const reply = await findSavedReply(store, scope, no);
+      const caller = { scope, receivedAt, key: idempotencyKey(c) };
+      if (await wasSentAlone(store, caller, record, reply))
+        return c.json(await viewAfterCommand(deps, scope, record));
       const hasContent = given.text || given.attachments?.length;
       const text = hasContent ? given.text : await fill(store, scope, record, reply);
       const after = await runAction(deps, {
-        caller: { scope, receivedAt, key: idempotencyKey(c) },
+        caller,
         ticket: record,
         steps: [{ command: 'reply', body: { ...given, text, macro: no } }],
       });

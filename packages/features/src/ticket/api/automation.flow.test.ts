@@ -160,6 +160,17 @@ test('a macro answers, tags and assigns once, however often it is retried', asyn
   expect([status, json.action]).toEqual([200, undefined]);
 });
 
+test('a saved reply that an earlier release sent as an update is not sent again by its retry', async () => {
+  const no = await desk.acme.open();
+  await desk.key.post(`/tickets/${no}/updates`, { text: 'Use Export' }, 'macro-key-2');
+  const { status } = await desk.key.post(
+    `/tickets/${no}/apply-reply`,
+    { reply: await macro({}) },
+    'macro-key-2',
+  );
+  expect([status, await kindsOf(no)]).toEqual([200, ['opened', 'update-posted']]);
+});
+
 test('a macro sends nothing unless all of its actions are possible', async () => {
   const no = await desk.acme.open({ impact: 'site', urgency: 'critical' });
   const apply = async (actions: object) =>

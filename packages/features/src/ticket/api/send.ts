@@ -80,18 +80,19 @@ export const sendCommands = async (
       commands.map((one) => complete(deps, caller, ticket, one)),
     );
     if (!first) return ticket;
+    const isAction = following.length > 0 || plannedSeq !== undefined;
     const envelope: AnyEnvelope = {
       id,
       actor: scope.actor,
       receivedAt,
       requestId: scope.requestId,
       ...first,
+      ...(isAction && { following, plannedSeq }),
     };
     if (envelope.name === 'merge') return await mergeTickets(deps, scope, ticket, envelope);
     if (envelope.name === 'link' || envelope.name === 'unlink')
       return await linkTickets(deps, scope, ticket, envelope);
-    const isAction = following.length > 0 || plannedSeq !== undefined;
-    return await giveCommand(deps, ticket, isAction ? { ...envelope, following, plannedSeq } : envelope);
+    return await giveCommand(deps, ticket, envelope);
   } catch (e) {
     if (key !== undefined && isRefusal(e)) await tickets.releaseKey(...claim);
     throw e;

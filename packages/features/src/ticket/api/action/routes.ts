@@ -25,7 +25,7 @@ const runAsPlanned = async (deps: SendDeps, action: Action, planId: string): Pro
   const { caller, steps } = action;
   const { tenant, no } = action.ticket;
   for (let attempt = 1; ; attempt += 1) {
-    const { record: ticket } = await findTicket(store, caller.scope, no);
+    const ticket = attempt === 1 ? action.ticket : (await findTicket(store, caller.scope, no)).record;
     const isRepeat = await store.appliedCommands.has(
       ticketWorkflowId(tenant, no),
       commandIdOf(actionName, caller),

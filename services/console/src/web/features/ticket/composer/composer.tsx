@@ -51,7 +51,7 @@ export const Composer = ({ ticket, events }: { ticket: TicketDetail; events: rea
     (event) => event.seq > seenSeq && event.actor.id !== me.id && !isRule(event.actor) && isWriting(event),
   );
   const isOvertaken = isAgent && !isBlank(draft) && unseen.length > 0;
-  const isReady = mayWrite && !isBlank(draft) && uploads.pending === 0;
+  const isComplete = mayWrite && !isBlank(draft) && uploads.pending === 0;
 
   const { data: replies } = useQuery({ ...savedRepliesQuery, enabled: isAgent });
   // A note never runs a macro, which would send it to the customer.
@@ -61,7 +61,14 @@ export const Composer = ({ ticket, events }: { ticket: TicketDetail; events: rea
   const reply = { macro: macro?.no, mentions: ids.length > 0 ? ids : undefined };
   const mode = !isAgent ? 'message' : isNote ? 'note' : 'reply';
   const outcomes = mode === 'reply' && !macro?.action ? (ticket.offer?.replyOutcomes ?? []) : [];
-  const planOf = useReplyPlans(ticket.no, reply, outcomes, mode === 'reply' && isReady && !isPending);
+  const { planOf, isLoading } = useReplyPlans(
+    ticket.no,
+    reply,
+    outcomes,
+    mode === 'reply' && isComplete && !isPending,
+  );
+  // A double click must not send what was just refused, before its new plan is shown.
+  const isReady = isComplete && !(isLoading && problemOf(error)?.code === 'ticket.planChanged');
   const planText = usePlanText(ticket);
   const describe = (outcome?: ReplyOutcome): string[] => {
     const plan = planOf(outcome);

@@ -3,13 +3,18 @@ import type { ReplyOutcome } from '@perennial/domain/ticket/rules';
 import { useQueries } from '@tanstack/react-query';
 import { planQuery, sampleText } from '../plan/query.ts';
 
-/** Returns the plan of each send button, once it has loaded. No outcome stands for a plain reply. */
+type ReplyPlans = {
+  /** The plan of a send button, once it has loaded. No outcome stands for a plain reply. */
+  planOf: (outcome?: ReplyOutcome) => TicketPlan | undefined;
+  isLoading: boolean;
+};
+
 export const useReplyPlans = (
   no: string,
   reply: { macro: string | undefined; mentions: string[] | undefined },
   outcomes: readonly ReplyOutcome[],
   enabled: boolean,
-): ((outcome?: ReplyOutcome) => TicketPlan | undefined) => {
+): ReplyPlans => {
   const buttons = [undefined, ...outcomes];
   const results = useQueries({
     queries: buttons.map((outcome) => ({
@@ -17,8 +22,9 @@ export const useReplyPlans = (
       enabled,
     })),
   });
-  return (outcome) => {
+  const planOf: ReplyPlans['planOf'] = (outcome) => {
     const result = results[buttons.indexOf(outcome)];
     return enabled && result?.isSuccess && !result.isFetching ? result.data : undefined;
   };
+  return { planOf, isLoading: results.some(({ isFetching }) => isFetching) };
 };
