@@ -19,7 +19,7 @@ import { Failed, Loading } from '../../../parts/state.tsx';
 import { callerField, requesterKeys } from '../caller-picker.tsx';
 import { ActionForm } from '../plan/action-form.tsx';
 import { type TicketDetail, type TimelineEvent, timelineQuery } from '../queries.ts';
-import { knownValue } from './forms.ts';
+import { knownValue } from './form-context.ts';
 
 type Props = { ticket: TicketDetail; onClose: () => void };
 

@@ -12,10 +12,21 @@ import { People } from './people.tsx';
 import { Surroundings } from './related.tsx';
 import { RequestDetails } from './request-details.tsx';
 
-export const SidePanel = ({ ticket }: { ticket: TicketDetail }) => {
-  const isStaff = useMe().customer === undefined;
+/** A component of its own, because it renders again with each keystroke in the reply box. */
+const Suggestions = ({ ticket }: { ticket: TicketDetail }) => {
   const [, edit] = useDraft(ticket.no, ticket.seq);
   const insert = (more: string): void => edit(({ text }) => ({ text: `${text}\n\n${more}`.trim() }));
+  return (
+    <SimilarRecords
+      no={ticket.no}
+      onInsert={ticket.next.includes('updates') ? insert : undefined}
+      solved={ticket.state === 'resolved' || ticket.state === 'closed'}
+    />
+  );
+};
+
+export const SidePanel = ({ ticket }: { ticket: TicketDetail }) => {
+  const isStaff = useMe().customer === undefined;
   return (
     <div className={classes.side}>
       <Clocks ticket={ticket} />
@@ -24,13 +35,7 @@ export const SidePanel = ({ ticket }: { ticket: TicketDetail }) => {
       <PagingHistory ticket={ticket} />
       <SupportPanel ticket={ticket} />
       <LinkedTickets ticket={ticket} />
-      {isStaff ? (
-        <SimilarRecords
-          no={ticket.no}
-          onInsert={ticket.next.includes('updates') ? insert : undefined}
-          solved={ticket.state === 'resolved' || ticket.state === 'closed'}
-        />
-      ) : null}
+      {isStaff ? <Suggestions ticket={ticket} /> : null}
       <Properties ticket={ticket} />
       <Surroundings ticket={ticket} />
     </div>

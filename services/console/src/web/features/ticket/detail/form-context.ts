@@ -1,0 +1,42 @@
+/** What the forms of ticket commands know about their ticket. */
+
+import type { FieldSources } from '@perennial/domain/ticket/context/rules';
+import { type PostedCommand } from '@perennial/domain/ticket/rules';
+import { type Choice, type Field } from '../../../parts/form/fields.ts';
+import type { TicketDetail } from '../queries.ts';
+
+export type FormContext = {
+  ticket: Pick<
+    TicketDetail,
+    | 'type'
+    | 'site'
+    | 'module'
+    | 'clocks'
+    | 'changeRecord'
+    | 'milestones'
+    | 'assignee'
+    | 'group'
+    | 'level'
+    | 'impact'
+    | 'offer'
+    | 'requestKind'
+  > & { sources?: FieldSources };
+  /** The user's name. */
+  me: string;
+  plan?: string | undefined;
+  clockName: (name: string) => string;
+  /** The customer's other unresolved tickets. */
+  siblings: readonly { no: string; level: string; title: string }[];
+};
+
+export const choicesOf = <V extends string>(values: readonly V[], labelOf: (value: V) => string): Choice[] =>
+  values.map((value) => ({ value, label: labelOf(value) }));
+export const accepted = ({ offer }: FormContext['ticket'], command: PostedCommand): string[] =>
+  offer?.choices[command] ?? [];
+
+/** A default is left blank, so that sending the form does not make it a fact. */
+export const knownValue = (
+  ticket: FormContext['ticket'],
+  field: 'site' | 'module' | 'impact',
+): Pick<Field, 'initially' | 'optional'> =>
+  ticket.sources?.[field] === 'unknown' ? { optional: true } : { initially: ticket[field] };
