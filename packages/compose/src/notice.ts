@@ -37,7 +37,11 @@ export type EventFacts = Pick<TicketEvent, 'kind' | 'actor' | 'reason'> & {
 };
 
 export const actorName = ({ actor }: EventFacts, locale: Locale, nameOf: NameOf): string => {
-  const name = actor.name ?? nameOf('people', actor.id) ?? actor.id;
+  const unnamed =
+    actor.kind === 'key' || actor.kind === 'customer'
+      ? mailMessages(locale)('ticket.unnamedActor', { kind: actor.kind })
+      : actor.id;
+  const name = actor.name ?? nameOf('people', actor.id) ?? unnamed;
   return isRule(actor) ? mailMessages(locale)('ticket.ruleActor', { name }) : name;
 };
 
