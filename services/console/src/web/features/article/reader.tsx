@@ -1,4 +1,5 @@
 /** An article in a drawer, so that the form or the reply beside it keeps its text. */
+
 import { Button, Drawer, Group, Stack } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useT } from '../../i18n/hooks.ts';
@@ -7,14 +8,8 @@ import { Failed, Loading } from '../../parts/state.tsx';
 import { Badges } from './badges.tsx';
 import { Markdown } from './markdown.tsx';
 import { articleQuery } from './queries.ts';
+import { asReplyText } from './reply-text.ts';
 import { SolvedButton } from './solved-button.tsx';
-
-/** A reply is plain text: it shows no picture, heading or emphasis. */
-const asReplyText = (markdown: string): string =>
-  markdown
-    .replace(/!\[[^\]]*\]\([^)]*\)|^#{1,6} +/gm, '')
-    .replace(/\*\*(\S.*?)\*\*/g, '$1')
-    .trim();
 
 type Props = {
   no: string;

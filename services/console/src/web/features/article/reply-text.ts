@@ -1,0 +1,19 @@
+/** An escaped character, a fenced block or a code span. Each has its literal text in a group. */
+const literal = /\\([!-/:-@[-`{-~\n])|^```.*\n([\s\S]*?)\n```$|`([^`\n]+)`/;
+const pictureOrHeading = /!\[[^\]]*\]\([^)]*\)|^#{1,6} +/;
+const boldOrLink = /\*\*(\S.*?)\*\*|\[([^\]]+)\]\(([^)\s]+)\)/;
+/** One pass, so that literal text is not read as markup. */
+const markup = new RegExp(
+  [literal, pictureOrHeading, boldOrLink].map(({ source }) => source).join('|'),
+  'gm',
+);
+
+/** An article as a reply, which is plain text. Lists and tables read well as they are. */
+export const asReplyText = (markdown: string): string =>
+  markdown
+    .replace(markup, (_, ...[escaped, block, code, bold, label, url]: (string | undefined)[]) => {
+      if (label) return `${asReplyText(label)} (${url})`;
+      return bold ? asReplyText(bold) : (escaped ?? block ?? code ?? '');
+    })
+    .replaceAll('&#47;', '/')
+    .trim();
