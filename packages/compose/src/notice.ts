@@ -57,8 +57,10 @@ const factsOf = (event: EventFacts, record: TicketFacts, locale: Locale, nameOf:
   const { data } = event;
   const { timeZone } = record.context;
   const instant = (at: unknown): string => (typeof at === 'number' ? formatInstant(at, timeZone) : '');
+  const deadline = (at: unknown): string =>
+    typeof at === 'number' ? formatDeadline(at, timeZone, locale) : '';
   const steps = list(data.nextSteps).map((step) =>
-    item(text(field(step, 'what')), named('people', text(field(step, 'owner'))), instant(field(step, 'by'))),
+    item(text(field(step, 'what')), named('people', text(field(step, 'owner'))), deadline(field(step, 'by'))),
   );
   const checks = [...list(data.checks), ...list(data.failed)].map((check) =>
     item(
@@ -87,7 +89,7 @@ const factsOf = (event: EventFacts, record: TicketFacts, locale: Locale, nameOf:
     approval: text(data.approval),
     clock: labelOf('clock', data.clock),
     clockId: text(data.clock),
-    deadline: typeof data.dueAt === 'number' ? formatDeadline(data.dueAt, timeZone, locale) : '',
+    deadline: deadline(data.dueAt),
     due: instant(data.dueAt),
     overrun:
       typeof data.overrunMs === 'number' && data.overrunMs >= 60_000
@@ -263,6 +265,7 @@ export const eventText = (
 
     kind === 'message-received' &&
       event.data.afterResolution === true &&
+      !event.data.onlyThanks &&
       `\n${t('ticket.messageAfterResolution')}`,
     (kind === 'clock-warning' || kind === 'breach-withdrawn') && !f.due && t('ticket.clockPaused'),
   ).trimEnd();

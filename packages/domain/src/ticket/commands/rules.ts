@@ -36,6 +36,8 @@ export type Inbound = {
   id: string;
   via: InboundChannel;
   unverified?: true;
+  /** The message only thanks, so a resolved ticket does not wait for staff to read it. */
+  onlyThanks?: true;
   /** Set if the sender changed it. */
   subject?: string;
   original?: MessageAttachment;

@@ -24,7 +24,7 @@ export type Decision =
       similar?: string[];
       staff?: Person | undefined;
     }
-  | { action: 'append'; sender: Sender; ticket: TicketRecord; subject: string }
+  | { action: 'append'; sender: Sender; ticket: TicketRecord; subject: string; onlyThanks: boolean }
   | { action: 'staff'; sender?: undefined; staff: Person; ticket: TicketRecord }
   | { action: 'status'; sender: Sender; no?: string | undefined }
   | { action: 'converse'; sender: Sender }
@@ -50,8 +50,10 @@ const fromText = (message: InboundMessage, thread: Thread, content: NewContent, 
     return `${subject}${text}`.trim() === '' && attachments.length === 0
       ? { action: 'triage', reason: 'unclear', sender }
       : { action: 'open', sender, facts: {}, similar: thread.similar };
-  if (!isEnded(ticket.state)) return { action: 'append', sender, ticket, subject: content.subject };
-  if (isOnlyText && isCourtesy(`${content.subject} ${words}`)) return { action: 'ignore', ...about };
+  const onlyThanks = isOnlyText && isCourtesy(`${content.subject} ${words}`);
+  if (!isEnded(ticket.state))
+    return { action: 'append', sender, ticket, subject: content.subject, onlyThanks };
+  if (onlyThanks) return { action: 'ignore', ...about };
   const mayBeThanks =
     isOnlyText && words.length <= maxThanks && mentionsThanks(words) && !mentionsTrouble(words);
   // A program may only be confirming our closing notice, and would confirm the follow-up's as well.

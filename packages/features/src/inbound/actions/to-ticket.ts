@@ -129,7 +129,7 @@ export const openFrom = async (
 export const appendTo = async (
   deps: InboundDeps,
   message: InboundMessage,
-  { sender, ticket, subject: newSubject }: Extract<Decision, { action: 'append' }>,
+  { sender, ticket, subject: newSubject, onlyThanks }: Extract<Decision, { action: 'append' }>,
   locale: Locale,
 ): Promise<string> => {
   const { id, channel, original, receivedAt, subject = '' } = message;
@@ -145,6 +145,7 @@ export const appendTo = async (
     via: channel,
     cc: await withoutRemovedCc(deps.store, ticket, cc),
     ...(newSubject && { subject: newSubject }),
+    ...(onlyThanks && { onlyThanks }),
     ...(original && { original }),
     ...trustOf(message),
   };

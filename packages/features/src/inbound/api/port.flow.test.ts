@@ -115,6 +115,16 @@ test('a reply follows a merge, and after closing opens a follow-up unless it onl
   expect((await box.ticket(again.ticket)).description).toContain(`Follow-up to ${second}`);
 });
 
+test.each([
+  ['好的，谢谢！\n\n发自我的iPhone', 'customer'],
+  ['谢谢，还是不行', 'reply'],
+])('after a solution, "%s" is kept, and the turn is: %s', async (text, turn) => {
+  const { ticket: no } = await box.receive({});
+  await box.li.post(`/tickets/${no}/answer`, { text: 'Use Export' });
+  expect(await box.receive({ thread: no, text })).toMatchObject({ outcome: 'appended' });
+  expect(await box.ticket(no)).toMatchObject({ state: 'resolved', turn });
+});
+
 test('status goes to the registered address, and another customer’s ticket reads as missing', async () => {
   const [own, foreign] = [
     await box.acme.open({ title: 'Ours' }),

@@ -20,7 +20,7 @@ export const messages = (draft: Draft, data: Emission['data'], at: number): void
     awaitReply(draft, data, at);
     return;
   }
-  record.unreadSince ??= at;
+  if (!data?.onlyThanks) record.unreadSince ??= at;
   draft.emit({ kind: 'message-received', at, data: { ...data, afterResolution: true } });
 };
 
