@@ -32,11 +32,7 @@ const textOf = ({ kind, data, actor, reason }: TicketEvent): string => {
   return texts.filter((text) => typeof text === 'string').join('\n\n');
 };
 
-/** Oldest first, beginning with the description. */
-export const conversationOf = async (
-  store: Store,
-  { scope, ticket, locale }: TicketHolder,
-): Promise<Entry[]> => {
+const entriesOf = async (store: Store, { scope, ticket, locale }: TicketHolder): Promise<Entry[]> => {
   const t = linkMessages(locale);
   const [events, described] = await Promise.all([
     everyItem((page) => store.tickets.timeline(scope, ticket.no, page)),
@@ -73,4 +69,14 @@ export const conversationOf = async (
     files: described.map(({ sha256, name = sha256.slice(0, 12) }) => ({ sha256, name })),
   };
   return [description, ...entries.filter(({ caption, text, files }) => caption || text || files.length > 0)];
+};
+
+/** Oldest first, beginning with the description. After a merge, it also has the link's own ticket. */
+export const conversationOf = async (store: Store, holder: TicketHolder): Promise<Entry[]> => {
+  const entries = await entriesOf(store, holder);
+  const own = holder.no !== holder.ticket.no && (await store.tickets.get(holder.scope, holder.no));
+  if (!own) return entries;
+  return [...(await entriesOf(store, { ...holder, ticket: own.record })), ...entries].sort(
+    (a, b) => a.at - b.at,
+  );
 };

@@ -125,10 +125,11 @@ test('an expired link only mails a new one, once', async () => {
 
 test('a merged ticket leads to its target, a colleague only reads, and presses are limited', async () => {
   const [no, into] = [
-    await open(),
+    await open({ description: 'My own words' }),
     await open({ requester: { name: 'Boss', email: 'boss@vendor.example' } }),
   ];
   await command(no, 'merge', { into });
+  expect(await read(linkOf(no))).toContain('My own words');
   const [press, asStaff] = [await visit(linkOf(no)), await visit(linkOf(into, 'boss@vendor.example'))];
   await press({ action: 'reply', text: 'Me too' });
   await asStaff({ action: 'reply', text: 'Not the customer' });
