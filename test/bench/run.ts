@@ -3,7 +3,7 @@
 import { parseArgs } from 'node:util';
 import { audit } from './audit/subject.ts';
 import { backup } from './backup/subject.ts';
-import { channels } from './channels/subject.ts';
+import { channels, channelsCases } from './channels/subject.ts';
 import { cli } from './cli/subject.ts';
 import { clocks, clocksCases } from './clocks/subject.ts';
 import type { Sizes } from './clocks/world.ts';
@@ -60,7 +60,7 @@ const say: Say = (line) => process.stderr.write(`${line}\n`);
 const usage = `usage: npm run bench -- SUBJECT [--json] [--reps N]
 subjects: ${Object.keys(subjects).join(', ')}
   --reps N          repetitions; default 5
-  --case NAME       clocks, cluster, console, contract-year, migrate, ticket, upgrade: only these parts; repeatable
+  --case NAME       channels, clocks, cluster, console, contract-year, migrate, ticket, upgrade: only these parts; repeatable
   --tickets N       clocks (default 10000), contract-year (25000), backup, cluster, console, search (100000)
   --against DIR     ticket: the checkout of another release, for the latency of a reply
   --outage SECONDS  clocks; default 120
@@ -115,6 +115,7 @@ const otherTickets = subject === 'contract-year' ? 25_000 : 10_000;
 const usualTickets = ['console', 'search', 'backup', 'cluster'].includes(subject) ? 100_000 : otherTickets;
 const knownCases = Object.keys(
   {
+    channels: channelsCases,
     clocks: clocksCases,
     cluster: clusterCases,
     console: consoleCases,

@@ -1,4 +1,4 @@
-import { type Measured, type Part, runParts, type Say } from '../part.ts';
+import { chosen, type Measured, type Part, runParts, type Say } from '../part.ts';
 import { quoteFolding } from './fold.ts';
 import { mailBacklog, mailLatency } from './mail.ts';
 import { firstPage, wecomCallbacks } from './wecom.ts';
@@ -10,16 +10,13 @@ const alone =
   (_, reps, say) =>
     inWorld((world) => part(world, reps, say));
 
-export const channels = (reps: number, say: Say): Promise<Measured> =>
-  runParts(
-    {
-      quoteFolding,
-      mailLatency: alone(mailLatency),
-      mailBacklog,
-      wecomCallbacks: alone(wecomCallbacks),
-      firstPage: alone(firstPage),
-    },
-    undefined,
-    reps,
-    say,
-  );
+export const channelsCases = {
+  quoteFolding,
+  mailLatency: alone(mailLatency),
+  mailBacklog,
+  wecomCallbacks: alone(wecomCallbacks),
+  firstPage: alone(firstPage),
+};
+
+export const channels = (reps: number, say: Say, { cases }: { cases: string[] }): Promise<Measured> =>
+  runParts(chosen(channelsCases, cases), undefined, reps, say);
