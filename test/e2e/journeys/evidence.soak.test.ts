@@ -146,7 +146,7 @@ test('the clerk confirms the plant from her mail, and the lead corrects and refi
 
   const page = await visits.become('lead');
   await page.setViewportSize({ width: 1440, height: 900 });
-  await page.goto(new URL(`/tickets/${/T-\d+/.exec(acknowledgement.subject)}`, page.url()).href);
+  await visits.open(`/tickets/${/T-\d+/.exec(acknowledgement.subject)}`);
   await page.getByText('站点已确认：康达成都仓库').waitFor();
   await button(page, '确认：整个系统无法使用').click();
   await page.getByText('影响范围已确认').waitFor();

@@ -186,7 +186,7 @@ test('a changed quantity stops the upgrade, across a restart of the worker', { t
   await send(correction, '提交更正');
   await reopen(version);
   await stateOf(run).toBe('closed');
-  await owner.next('未经系统实测');
+  await owner.next('由人工执行和确认');
 });
 
 test('a late rollback says that its loss is unknown, and the report keeps every result', {
@@ -214,7 +214,7 @@ test('a late rollback says that its loss is unknown, and the report keeps every 
   ]);
   expect(losses).toMatchObject([{ backup: 'D:\\备份\\回退前' }]);
   expect(rollbacks).toMatchObject({ attempted: 1, verified: 0 });
-  await owner.next('回退涉及');
+  await owner.next('数量无法统计');
 
   // The plan has no regression test, and the rollback has its own signers.
   const { items } = await call('GET', '/v1/changes?kind=upgrade');

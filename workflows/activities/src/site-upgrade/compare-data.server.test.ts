@@ -276,7 +276,9 @@ describe.skipIf(mariadbMissing || !systemPostgres).each(databaseEngines)(
         coverage: { databases: ['erp', 'erp2'] },
         draft: { columns: ['price.udi'] },
       });
-      sql(tables, 'erp2');
+      // An account set has most of the first database's columns.
+      sql(`${tables}; CREATE TABLE lot (id int, name text)`, 'erp2');
+      onTestFinished(() => sql('DROP TABLE lot', 'erp2'));
       expect(await after('ALTER TABLE price ADD udi int')).toMatchObject(
         seenAs('failed', /old schema: erp2/),
       );
