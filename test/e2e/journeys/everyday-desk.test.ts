@@ -143,6 +143,27 @@ test('a reader who joins while the agent types stops the reply, which keeps its 
   expect((await world.clerk.next('请重新登录后再试')).subject).toContain(no);
 });
 
+test('a new ticket is corrected, and waits for a supplier with one mail', { timeout }, async () => {
+  const { no, page, enter, mails } = await takeMail('发票开不出', '我这张发票提示税控错误。');
+  const form = page.getByRole('dialog');
+  const choose = async (name) => {
+    await button(page, '更多').click();
+    await page.getByRole('menuitem', { name }).click();
+  };
+  await choose('更正信息');
+  await enter('标题', '税控接口报错');
+  await button(form, '更正信息').click();
+  await page.getByText('标题改为：税控接口报错').waitFor();
+
+  await choose('挂起');
+  await form.getByText(/第三方/).click();
+  await enter('原因', '厂商一向拖拉');
+  await enter('给客户的留言', '已联系税控厂商。');
+  await button(form, '挂起').click();
+  expect((await world.clerk.next('已联系税控厂商')).text).not.toContain('拖拉');
+  expect([(await ticketOf(no)).turn, await mails()]).toEqual(['external', 2]);
+});
+
 test('the clerk enters the portal with a mailed code, and fills in two fields', { timeout }, async () => {
   const { page, next, faults } = world.clerk;
   await page.goto(world.stack.ready.console);

@@ -348,6 +348,9 @@ export const ticketDetailSchema = model('TicketDetail', {
         .record(z.string(), z.array(z.string()))
         .describe('The accepted levels, types and clocks, by command'),
       replyOutcomes: z.array(z.enum(replyOutcomes)),
+      holdAfterReply: z
+        .boolean()
+        .describe('Whether a `reply` step and then `hold` are accepted, as on a new ticket'),
       fix: z.boolean(),
       refile: z.boolean(),
     })

@@ -293,6 +293,7 @@ export const ticket = {
   'ticketPlan.assignee': 'Assigned to {value}',
   'ticketPlan.group': 'Moves to {value}',
   'ticketPlan.unassigned': 'Returns to the queue',
+  'ticketPlan.unchanged': 'keeps its level and deadlines',
   'ticketPlan.clock':
     '{name}: {state, select, running {due {due}} paused {paused} met {met} breached {breached} other {no longer counted}}',
   'ticketPlan.customers':
@@ -301,6 +302,7 @@ export const ticket = {
   'ticketForm.readers.internal': 'Staff only',
   'ticketForm.readers.customer': 'The customer can read this',
   'ticketForm.toCustomer': 'Message to the customer',
+  'ticketForm.keepsLevel': 'Choose none to keep {level}.',
   'ticketForm.sameAsFix': 'Default: the fix above',
   'ticketForm.fixIsResponse': 'Also recorded as the first response',
   'composer.sendAndWait': 'Reply and wait',

@@ -3,7 +3,7 @@ export const ticket = {
   'ticket.firstDeadline':
     '{clockId, select, acknowledge {We will acknowledge it by {due}.} response {We will respond by {due}.} workaround {We will provide a fix or workaround by {due}.} resolution {We will resolve it by {due}.} other {{clock} is due by {due}.}}',
   'ticket.asSoonAsPossible': 'We will attend to it as soon as possible.',
-  'ticket.acknowledged': '{actor} acknowledged the ticket. A plan will follow.',
+  'ticket.acknowledged': '{actor} acknowledged the ticket.',
   'ticket.triaged': 'Classified as {category}, level {level}.',
   'ticket.triagedLevelOnly': 'Triaged at level {level}.',
   'ticket.assigned': 'Assigned to {assignee}.',

@@ -289,6 +289,7 @@ export const ticket = {
   'ticketPlan.assignee': '由{value}处理',
   'ticketPlan.group': '转至{value}',
   'ticketPlan.unassigned': '退回待指派',
+  'ticketPlan.unchanged': '级别和时限不变',
   'ticketPlan.clock':
     '“{name}”{state, select, running {截止 {due}} paused {暂停计时} met {达标} breached {记为超时} other {不再计时}}',
   'ticketPlan.customers': '{count, plural, =0 {客户不会收到通知} other {通知客户：{names}}}',
@@ -296,6 +297,7 @@ export const ticket = {
   'ticketForm.readers.internal': '仅内部可见',
   'ticketForm.readers.customer': '客户可见',
   'ticketForm.toCustomer': '给客户的留言',
+  'ticketForm.keepsLevel': '不选则保持 {level}。',
   'ticketForm.sameAsFix': '留空则同修复内容',
   'ticketForm.fixIsResponse': '同时记为首次响应',
   'composer.sendAndWait': '回复并等待',

@@ -6,7 +6,7 @@ export const ticket = {
   'ticket.firstDeadline':
     '{clockId, select, acknowledge {我们将在 {due} 前确认接单。} response {我们将在 {due} 前首次响应。} workaround {我们将在 {due} 前修复或提供临时措施。} resolution {我们将在 {due} 前解决。} other {我们将在 {due} 前完成{clock}。}}',
   'ticket.asSoonAsPossible': '我们将尽快处理。',
-  'ticket.acknowledged': '{actor} 已确认接单，处理方案随后给出。',
+  'ticket.acknowledged': '{actor} 已确认接单。',
   'ticket.triaged': '已分类：{category}，级别 {level}。',
   'ticket.triagedLevelOnly': '已定级为 {level}。',
   'ticket.assigned': '已指派给 {assignee}。',

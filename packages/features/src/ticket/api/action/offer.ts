@@ -8,11 +8,16 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { type ReplyOutcome, replyOutcomes } from '@perennial/domain/ticket/rules';
 import { isRefilable } from '../../actions/refile.ts';
 import { workflowStateOf } from '../../queries/workflow-state.ts';
-import type { Posted } from '../posted.ts';
+import { type Posted, postedOf } from '../posted.ts';
 import type { SendDeps } from '../send.ts';
 import { fixCommands, replyCommands } from './commands.ts';
 
-type TicketOffer = Offer & { replyOutcomes: ReplyOutcome[]; fix: boolean; refile: boolean };
+type TicketOffer = Offer & {
+  replyOutcomes: ReplyOutcome[];
+  holdAfterReply: boolean;
+  fix: boolean;
+  refile: boolean;
+};
 
 export const offerTo = async (
   { store, now }: Pick<SendDeps, 'store' | 'now'>,
@@ -42,6 +47,10 @@ export const offerTo = async (
     replyOutcomes: replyOutcomes.filter((outcome) =>
       accepts(replyCommands(ticket, { text: '', outcome }, 'en')),
     ),
+    holdAfterReply: accepts([
+      ...replyCommands(ticket, { text: '' }, 'en'),
+      postedOf('hold', { on: 'vendor', reason: '' }),
+    ]),
     fix: accepts(fixCommands(ticket, sampleFix)),
     refile: isAgent(scope) && isRefilable(ticket),
   };

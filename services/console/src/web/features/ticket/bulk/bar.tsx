@@ -47,7 +47,7 @@ const formsFor = (t: Translate): Record<Exclude<Action, 'major-incident'>, Form>
         label: t('common.level'),
         choices: levels.map((value) => ({ value, label: value })),
       },
-      { kind: 'line', name: 'reason', label: t('common.reason') },
+      { kind: 'line', name: 'reason', label: t('common.reason'), hint: t('ticketForm.readers.internal') },
     ],
     bodyOf: (values) => given(values, 'level', 'reason'),
   },

@@ -62,6 +62,7 @@ export const Actions = ({ ticket }: { ticket: TicketDetail }) => {
   const { commands = [], fix = false } = ticket.offer ?? {};
   const isOffered = (command: Command): boolean => {
     if (command === 'propose-fix') return fix;
+    if (command === 'hold') return ticket.offer?.holdAfterReply === true;
     if (command === 'refile') return ticket.offer?.refile === true;
     // Requesters only answer the ticket's questions.
     return commands.includes(command) && (command !== 'correct' || can('command:triage'));

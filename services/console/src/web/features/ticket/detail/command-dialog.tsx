@@ -91,7 +91,9 @@ const CommandForm = ({ ticket, command, onClose, plan, onSent }: Props) => {
     return <FieldsForm {...common} form={form} send={(body, key) => mutateAsync({ command, body, key })} />;
 
   const hasMessage = withMessage.includes(command);
-  const message: Field = { kind: 'text', name: 'text', label: t('ticketForm.toCustomer'), optional: true };
+  // A new ticket can wait only once its customer has heard from us.
+  const optional = ticket.offer?.commands.includes(command) === true;
+  const message: Field = { kind: 'text', name: 'text', label: t('ticketForm.toCustomer'), optional };
   const bodyOf = (values: Values): Step[] => [
     ...(hasMessage && values.text?.trim() ? [{ command: 'reply', body: { text: values.text } }] : []),
     ...stepsOf(command, form.bodyOf(values), seenSeq),

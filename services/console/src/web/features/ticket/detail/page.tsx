@@ -35,6 +35,7 @@ const Workspace = ({ ticket }: { ticket: TicketDetail }) => {
   const locale = useLocale();
   const nameOf = useNameOf();
   const { no, title, context } = ticket;
+  const customerName = nameOf('customers', ticket.customer);
   const { data: events } = useQuery(timelineQuery(no));
   const scroller = useRef<HTMLElement>(null);
   const { id } = useMe();
@@ -61,6 +62,7 @@ const Workspace = ({ ticket }: { ticket: TicketDetail }) => {
               <TurnBadge turn={ticket.turn} />
               <NextDeadline ticket={ticket} />
               <Text size="xs" c="dimmed" ml={4} translate="no">
+                {ticket.sources?.site === 'unknown' && customerName ? `${customerName} · ` : null}
                 {placeName(ticket, 'site', context.siteName, locale)} ·{' '}
                 {placeName(ticket, 'module', nameOf('modules', ticket.module) ?? '', locale)}
               </Text>

@@ -157,6 +157,7 @@ export const triage = (t: Translate, ticket: FormContext['ticket']): Form => {
         kind: 'choice',
         name: 'level',
         label: t('common.level'),
+        hint: t('ticketForm.keepsLevel', { level: ticket.level }),
         choices: choicesOf(accepted(ticket, 'priority'), String),
         optional: true,
       },

@@ -66,6 +66,7 @@ export const ActionForm = ({ ticket, command, form, onRefused, ...props }: Props
       ? readersOf(name === 'text' ? 'updates' : command, bodyNames[name] ?? name)
       : undefined;
 
+  const stepsOf = ({ actionPlan: _, ...values }: Values): Step[] => form.bodyOf(values);
   /** Undefined while a required choice is missing. */
   const sampleOf = (values: Values): Step[] | undefined => {
     const sample = { ...values };
@@ -78,12 +79,12 @@ export const ActionForm = ({ ticket, command, form, onRefused, ...props }: Props
       if (!text && !isFreeText) return undefined;
       if (isFreeText && (!text || values[name] !== initially)) sample[name] = sampleText;
     }
-    return form.bodyOf(sample);
+    return stepsOf(sample);
   };
 
   const send = async (values: Values, key: string): Promise<void> => {
     const shown = client.getQueryState(planQuery(ticket.no, sampleOf(values) ?? []).queryKey);
-    const body = { steps: form.bodyOf(values), planId: shown?.data?.id };
+    const body = { steps: stepsOf(values), planId: shown?.data?.id };
     await mutateAsync({ command: 'actions', body, key }, { onError: onRefused });
   };
 

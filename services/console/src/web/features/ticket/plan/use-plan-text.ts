@@ -14,10 +14,10 @@ export const usePlanText = (ticket: TicketDetail): ((plan: TicketPlan) => string
   const nameOf = useNameOf();
   const clockName = useClockName();
 
-  const changeText = ({ field, to }: Effects['changes'][number]): string => {
+  const changeText = ({ field, to }: Effects['changes'][number], isMerge: boolean): string => {
     if (to === undefined) return t('ticketPlan.unassigned');
     const values = {
-      state: labelOrId(locale, 'ticketState', to),
+      state: isMerge && to === 'cancelled' ? t('ticket.merged') : labelOrId(locale, 'ticketState', to),
       type: labelOrId(locale, 'ticketType', to),
       level: to,
       assignee: nameOf('people', to),
@@ -31,8 +31,14 @@ export const usePlanText = (ticket: TicketDetail): ((plan: TicketPlan) => string
       state,
       due: dueAt ? formatDeadline(Date.parse(dueAt), ticket.context.timeZone, locale) : '',
     });
-  const effectsText = ({ changes, clocks }: Effects): string =>
-    [...changes.map(changeText), ...clocks.map(clockText)].join(' · ');
+  const effectsText = ({ changes, clocks }: Effects, isMerge: boolean): string =>
+    [...changes.map((change) => changeText(change, isMerge)), ...clocks.map(clockText)].join(' · ');
+  const ticketLines = (tickets: readonly Effects[]): string[] => {
+    const isMerge = tickets.some(({ events }) => events.includes('merged'));
+    return isMerge
+      ? tickets.map((one) => `${one.no} ${effectsText(one, true) || t('ticketPlan.unchanged')}`)
+      : tickets.map((one) => effectsText(one, false)).filter(Boolean);
+  };
 
   return ({ tickets, readers }) => {
     const { customer = [], staff = [], robot = [] } = Object.groupBy(readers, ({ side }) => side);
@@ -42,9 +48,7 @@ export const usePlanText = (ticket: TicketDetail): ((plan: TicketPlan) => string
     );
     const colleagues = [...staff, ...robot].map(({ name }) => name);
     return [
-      ...tickets
-        .filter(effectsText)
-        .map((one) => (tickets.length > 1 ? `${one.no} ${effectsText(one)}` : effectsText(one))),
+      ...ticketLines(tickets),
       t('ticketPlan.customers', { count: customers.length, names: customers.join(', ') }),
       ...(colleagues.length > 0 ? [t('ticketPlan.colleagues', { names: colleagues.join(', ') })] : []),
     ];
