@@ -3,7 +3,13 @@
 import type { RollbackParty } from '@perennial/domain/entitlement/rules';
 import type { Actor } from '@perennial/domain/scope/rules';
 import type { SiteCommand } from '@perennial/domain/upgrade/site/commands/rules';
-import type { NamedSite, SiteOutcome, StageRun, Stall } from '@perennial/domain/upgrade/site/rules';
+import type {
+  ManualTask,
+  NamedSite,
+  SiteOutcome,
+  StageRun,
+  Stall,
+} from '@perennial/domain/upgrade/site/rules';
 
 /** The workflow type. Its id is `site-upgrade/{tenant}/{upgrade}/{site}`. */
 export const siteUpgradeWorkflow = 'site-upgrade';
@@ -49,6 +55,7 @@ export type SiteStatusReport = NamedSite & {
   reason?: string;
   blocked?: BlockedSite;
   offline?: OfflineSite;
+  task?: SiteTask;
   postponedTo?: number;
   /** Its last rollback was withdrawn. */
   kept?: true;
@@ -57,6 +64,9 @@ export type SiteStatusReport = NamedSite & {
 /** Signal to the upgrade from a site whose wave has not begun. Without `startsAt`, it is no longer postponed. */
 export const slotSignal = 'slot';
 export type SlotReport = NamedSite & { wave: number; startsAt?: number };
+
+/** A manual step for which a site waits. */
+export type SiteTask = NamedSite & Pick<ManualTask, 'role' | 'action'> & { dueAt: number };
 
 /** A production site whose users are offline. `dueAt`: the end of the announced downtime. */
 export type OfflineSite = NamedSite & { since: number; dueAt?: number };

@@ -16,8 +16,9 @@ export const reportKey = ({
   blocked,
   offline,
   postponedTo,
+  task,
 }: Omit<SiteStatusReport, 'site' | 'attempt'>): string =>
-  JSON.stringify([status, blocked, offline, postponedTo]);
+  JSON.stringify([status, blocked, offline, postponedTo, task]);
 
 export const parentReporter = ({ parent, what, isFree, wake }: ReporterOptions) => {
   let lastSent = reportKey({ status: isFree ? 'working' : 'waiting' });

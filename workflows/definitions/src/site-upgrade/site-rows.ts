@@ -1,7 +1,9 @@
-/** Offline and blocked sites in the details of Temporal UI. */
+/** Offline, blocked and waiting sites in the details of Temporal UI. */
+import type { Display } from '@perennial/domain/flow/display/rules';
+import { actionName } from './action-name.ts';
 import { siteLabel } from '@perennial/domain/upgrade/site/rules';
 import type { DetailsWriter, Row } from '../flow/details.ts';
-import type { BlockedSite, OfflineSite } from './contract.ts';
+import type { BlockedSite, OfflineSite, SiteTask } from './contract.ts';
 
 const whoMustAct = ({ t }: DetailsWriter, { needs }: BlockedSite): string =>
   ({
@@ -36,6 +38,18 @@ export const blockedRows = (w: DetailsWriter, sites: readonly BlockedSite[], due
       true,
     ];
   });
+
+/** The earliest deadline first. */
+export const taskRows = (w: DetailsWriter, tasks: readonly SiteTask[], display: Display): Row[] =>
+  tasks
+    .toSorted((a, b) => a.dueAt - b.dueAt)
+    .map((task) =>
+      w.task(
+        w.t(`${siteLabel(task)} 等待人工操作`, `${siteLabel(task)} waits for a person`),
+        w.labelled(w.name('role', task.role), actionName(task.action, display)),
+        task.dueAt,
+      ),
+    );
 
 /** The longest downtime first. A site of an earlier release reports its downtime only while it is blocked. */
 export const offlineAmong = (

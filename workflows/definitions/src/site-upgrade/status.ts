@@ -85,6 +85,15 @@ export const statusReportOf = (state: WorkflowState): SiteStatusReport => {
     ...(reason !== undefined && { reason }),
     ...(blocked && { blocked }),
     ...(offline && { offline }),
+    ...(task &&
+      state.terms.reportsTasks && {
+        task: {
+          ...namedSite(state.record),
+          role: task.role,
+          action: task.action,
+          dueAt: task.since + task.timeoutMs,
+        },
+      }),
     ...(state.called && postponedTo !== undefined && { postponedTo }),
     ...(state.kept && { kept: true }),
   };

@@ -7,7 +7,7 @@ import type { PostponedSite, UpgradeRecord, WaveRun } from '@perennial/domain/up
 import { workflowDisplay } from '../flow/describe.ts';
 import { type DetailsWriter, detailsWriter } from '../flow/details.ts';
 import { dueTimeOf, runTasks } from '../flow/run-tasks.ts';
-import { blockedRows, offlineAmong, offlineRows } from '../site-upgrade/site-rows.ts';
+import { blockedRows, offlineAmong, offlineRows, taskRows } from '../site-upgrade/site-rows.ts';
 import { siteCountsText } from '../wave/details.ts';
 import { blockedSitesOf, shownState } from './draft.ts';
 import type { WorkflowState } from './state.ts';
@@ -114,7 +114,7 @@ export const detailsOf = (
 ): string => {
   const w = detailsWriter(display);
   const { t } = w;
-  const { record, offlineSites = {} } = state;
+  const { record, offlineSites = {}, siteTasks = {} } = state;
   const { no, customer, title, release, sites, outcome, noticeUntil, rehearsedMs } = record;
   const blocked = blockedSitesOf(state);
   // Nobody works at the site of a rehearsal.
@@ -133,6 +133,7 @@ export const detailsOf = (
           ? undefined
           : [
               ...blockedRows(w, blocked, dueTimeOf(record.phases.at(-1))),
+              ...taskRows(w, Object.values(siteTasks).flat(), display),
               ...runTasks(w, record, blockerTexts(w, record), state.signers),
             ],
         next: nextText(w, state),

@@ -83,9 +83,10 @@ export const handleFailure = (draft: Draft, key: string, reason: Text): void => 
 };
 
 /** Only notes the rehearsal's end. `judgeRehearsal` evaluates the stored result. */
-export const handleSiteReport = (draft: Draft, { status, blocked }: SiteStatusReport): void => {
+export const handleSiteReport = (draft: Draft, { status, blocked, task }: SiteStatusReport): void => {
   const { state } = draft;
   noteBlockedSites(draft, 0, blocked && [blocked]);
+  state.siteTasks = { ...state.siteTasks, 0: task ? [task] : [] };
   const ends: SiteStatusReport['status'][] = ['done', 'rolled-back', 'skipped', 'failed'];
   if (state.rehearsal === 'running' && ends.includes(status)) state.rehearsal = 'ended';
   if (state.record.staging === 'following' && ends.includes(status)) setStaging(draft, 'ended');

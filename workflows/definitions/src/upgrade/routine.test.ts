@@ -1,6 +1,8 @@
-/** Postponed sites, and the staging site that follows the rollout. */
+/** Postponed sites, manual steps, and the staging site that follows the rollout. */
 
+import { aManualPlan } from '@perennial/domain/upgrade/testing/a-manual-plan';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
+import { aReport } from '@perennial/domain/upgrade/testing/a-report';
 import { expect, test } from 'vitest';
 import { detailsOf } from './details.ts';
 import { playFleet } from './testing/fleet.ts';
@@ -84,4 +86,20 @@ test.each([
   fleet.go();
   expect(fleet.record().outcome).toBe('closed');
   expect(fleet.siteOf('staging')).toMatchObject(expected);
+});
+
+test('the summary names a manual step, of the rehearsal and of a wave, until it is reported', () => {
+  const plan = aPlan({ version: 2, recipe: { ...aPlan().recipe, apply: aManualPlan().recipe.apply } });
+  const fleet = playFleet({ plan, sites: [{ id: 'a' }], at });
+  const details = () => detailsOf(fleet.state(), fleet.now(), { locale: 'en', offsets: [[0, 0]] });
+  fleet.say('start', {});
+  for (const site of ['staging', 'a']) {
+    fleet.go(() => details().includes(`${site} waits for a person`));
+    expect(details()).toMatch(/waits for a person: ..due .*run install/);
+    do {
+      fleet.sayTo(site, 'report', aReport(fleet.siteOf(site).task.number, 'passed'));
+      fleet.go(() => Boolean(fleet.siteOf(site).task ?? fleet.siteOf(site).outcome));
+    } while (fleet.siteOf(site).task);
+    expect(details()).not.toContain(`${site} waits for a person`);
+  }
 });

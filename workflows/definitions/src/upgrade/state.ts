@@ -11,7 +11,13 @@ import type { OutgoingSignal } from '../flow/gates.ts';
 import type { PhasePlanned } from '../flow/plan-phase.ts';
 import type { Signers } from '../flow/run-tasks.ts';
 import type { Answered } from '../flow/work-tracker.ts';
-import type { BlockedSite, OfflineSite, SiteStatusReport, SlotReport } from '../site-upgrade/contract.ts';
+import type {
+  BlockedSite,
+  OfflineSite,
+  SiteStatusReport,
+  SiteTask,
+  SlotReport,
+} from '../site-upgrade/contract.ts';
 import type { WaveOrder, WaveStatusReport } from '../wave/contract.ts';
 import type { UpgradeAnswer, UpgradeStepActivities } from './activities.ts';
 
@@ -50,6 +56,7 @@ export type WorkflowState = {
   /** By wave; 0 is the rehearsal. */
   blockedSites?: Record<number, BlockedSite[]>;
   offlineSites?: Record<number, OfflineSite[]>;
+  siteTasks?: Record<number, SiteTask[]>;
   /** The rollout's clock excludes the time until this start of a postponed site. */
   postponedTo?: number;
   /** By site: postponements from before its wave began. */

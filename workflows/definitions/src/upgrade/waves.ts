@@ -73,6 +73,7 @@ export const handleWaveReport = (draft: Draft, told: WaveStatusReport): void => 
   state.reflush = true;
   noteBlockedSites(draft, told.number, told.blocked);
   state.offlineSites = { ...state.offlineSites, [told.number]: told.offline ?? [] };
+  state.siteTasks = { ...state.siteTasks, [told.number]: told.tasks ?? [] };
   if (record.outcome !== undefined) return;
   notePostponed(draft, wave, told.postponed);
   stopRollback(draft, told);

@@ -102,7 +102,7 @@ const handleEvent = (state: WorkflowState, what: Exclude<ReducerEvent, FlushEven
   const memberOf = (site: string): Member | undefined => state.members.find((m) => m.site === site);
   switch (what.type) {
     case 'site': {
-      const { site, siteName, status, reason, blocked, offline, postponedTo, kept } = what.told;
+      const { site, siteName, status, reason, blocked, offline, task, postponedTo, kept } = what.told;
       const member = memberOf(site);
       if (!member) return;
       state.count += 1;
@@ -111,6 +111,7 @@ const handleEvent = (state: WorkflowState, what: Exclude<ReducerEvent, FlushEven
         status,
         blocked,
         offline,
+        task,
         postponedTo,
         // Kept only while it is shown, because the state is carried over continue-as-new.
         siteName: postponedTo === undefined ? undefined : siteName,
@@ -203,6 +204,7 @@ const statusReportOf = (state: WorkflowState): WaveStatusReport => {
     : failed.map(({ site, reason = 'failed' }) => `${site}: ${reason}`).join('; ');
   const blocked = state.members.filter(isOpen).flatMap((member) => member.blocked ?? []);
   const offline = state.members.filter(isOpen).flatMap((member) => member.offline ?? []);
+  const tasks = state.members.filter(isOpen).flatMap((member) => member.task ?? []);
   const postponed = state.members
     .filter(isOpen)
     .flatMap(({ site, siteName, postponedTo: startsAt }) =>
@@ -215,6 +217,7 @@ const statusReportOf = (state: WorkflowState): WaveStatusReport => {
     ...(now === 'stopped' ? { reason: why.slice(0, 300) } : {}),
     ...(blocked.length > 0 && { blocked }),
     ...(offline.length > 0 && { offline }),
+    ...(tasks.length > 0 && { tasks }),
     ...(postponed.length > 0 && { postponed }),
     ...(state.kept && { kept: state.kept }),
   };

@@ -1,6 +1,6 @@
 /** The wave workflow's interface. A wave tracks at most 50 sites until the upgrade ends. */
 import type { PostponedSite, SiteCounts, WaveState } from '@perennial/domain/upgrade/run/rules';
-import type { BlockedSite, OfflineSite, SiteOrder } from '../site-upgrade/contract.ts';
+import type { BlockedSite, OfflineSite, SiteOrder, SiteTask } from '../site-upgrade/contract.ts';
 
 /** The workflow type. Its id is `wave/{tenant}/{upgrade}/{number}`. */
 export const waveWorkflow = 'wave';
@@ -24,6 +24,7 @@ export type WaveStatusReport = {
   reason?: string;
   blocked?: BlockedSite[];
   offline?: OfflineSite[];
+  tasks?: SiteTask[];
   /** A wave is `done` once only these are left, and runs again when one begins. */
   postponed?: PostponedSite[];
   /** The rollback of that order has ended, with these sites still on the new version. */

@@ -4,7 +4,7 @@ import { type Display, waveName } from '@perennial/domain/flow/display/rules';
 import type { SiteCounts } from '@perennial/domain/upgrade/run/rules';
 import { workflowDisplay } from '../flow/describe.ts';
 import { type DetailsWriter, detailsWriter } from '../flow/details.ts';
-import { blockedRows, offlineAmong, offlineRows } from '../site-upgrade/site-rows.ts';
+import { blockedRows, offlineAmong, offlineRows, taskRows } from '../site-upgrade/site-rows.ts';
 import type { Member, WorkflowState } from './state.ts';
 
 /** `offline`: how many of the open sites are. */
@@ -33,7 +33,7 @@ export const detailsOf = (
 ): string => {
   const w = detailsWriter(display);
   const { t } = w;
-  const { sites, state, reason, blocked = [] } = record.told;
+  const { sites, state, reason, blocked = [], tasks = [] } = record.told;
   const offline = offlineAmong(record.told.offline ?? [], blocked);
   const sitesIn = (...statuses: Member['status'][]): string =>
     w.list(members.filter(({ status }) => statuses.includes(status)).map(({ site }) => site));
@@ -53,6 +53,7 @@ export const detailsOf = (
             ? undefined
             : [
                 ...blockedRows(w, blocked),
+                ...taskRows(w, tasks, display),
                 w.task(
                   t('须由工程师处理', 'An engineer must act'),
                   state === 'stopped' && t('本批已停止', 'the wave has stopped'),

@@ -5,7 +5,10 @@ import type { FlushEvent } from '../flow/flush.ts';
 import type { SiteOrder, SiteStatus, SiteStatusReport } from '../site-upgrade/contract.ts';
 import type { WaveOrder, WaveStatusReport } from './contract.ts';
 
-export type Member = Pick<SiteStatusReport, 'siteName' | 'blocked' | 'offline' | 'postponedTo' | 'kept'> & {
+export type Member = Pick<
+  SiteStatusReport,
+  'siteName' | 'blocked' | 'offline' | 'task' | 'postponedTo' | 'kept'
+> & {
   site: string;
   /** `planned`: its workflow has not been started for this wave. */
   status: 'planned' | SiteStatus;

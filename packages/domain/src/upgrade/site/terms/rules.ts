@@ -52,6 +52,8 @@ export type SiteTerms = {
   endsByVersion?: true;
   /** Downtime is reported and timed, and a retry asks the site for an unknown result. Unset while an older history replays. */
   watchesDowntime?: true;
+  /** A manual step is reported to the parent. Unset in runs that an earlier release began. */
+  reportsTasks?: true;
   /** A failed installation or migration is repeated only on request. Unset while an older history replays. */
   guardsRepeats?: true;
   /** The total of the times that the plan itself gives the stages in which users are offline. */
@@ -214,6 +216,7 @@ export const siteTermsOf = (
     guarded: true,
     endsByVersion: true,
     watchesDowntime: true,
+    reportsTasks: true,
     guardsRepeats: true,
     ...(stages && { configuredDowntimeMs: offlineMs(stages) }),
     safetyCopy: { ...defaultCopyPolicy, ...safetyCopy },
