@@ -87,9 +87,9 @@ describe('the words behind an event’s commitments', () => {
     expect(textIn(whole, index)).toContain('因为 ""7""');
   });
 
-  test('of a customer’s bundle are the reasons alone', () => {
-    const own = linesIn(acme, 'events/000000.jsonl').length;
-    expect(linesIn(acme, path)).toHaveLength(own);
+  test('of a customer’s tickets are their own reasons alone', () => {
+    expect(linesIn(acme, path)).toHaveLength(1);
+    expect(textIn(acme, index).match(/因为/g)).toHaveLength(1);
     expect(textIn(acme, path)).not.toContain('between us');
     expect(textIn(acme, index)).toContain('因为 ""42""');
   });

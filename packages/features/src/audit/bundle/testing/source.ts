@@ -23,7 +23,7 @@ const committed = (salt: string, value: string): PersonalValue => ({
 export const reasonOf = (i: number): PersonalValue => committed(`r${i}`, `因为 "${i}" 😀\u0001\u2028`);
 export const noteOf = (i: number): PersonalValue => committed(`n${i}`, `between us, ${i}`);
 
-/** Seven records that take turns, dealt to two customers and the vendor itself. */
+/** Seven records that take turns, dealt to two customers and the vendor itself. Event 42 is a customer's own. */
 export const eventsOf = (count: number): AuditEvent[] => {
   const heads = new Map<string, { seq: number; hash: string }>();
   return Array.from({ length: count }, (_, i) => {
@@ -38,7 +38,7 @@ export const eventsOf = (count: number): AuditEvent[] => {
       seq: seq + 1,
       prev: hash,
       at: new Date(Date.UTC(2026, 6, 1) + i * 60_000).toISOString(),
-      actor: { id: 'li.wei', kind: 'person' },
+      actor: i === 42 ? { id: 'contact', kind: 'customer' } : { id: 'li.wei', kind: 'person' },
       action: 'ticket.triaged',
       record: { type: 'ticket', id: stream.slice(7), rev: seq + 1, hash: hash.slice(0, 8) },
       reason: { commit: reasonOf(i).commit },
