@@ -1,8 +1,8 @@
 /** Offline, blocked and waiting sites in the details of Temporal UI. */
 import type { Display } from '@perennial/domain/flow/display/rules';
-import { actionName } from './action-name.ts';
 import { siteLabel } from '@perennial/domain/upgrade/site/rules';
 import type { DetailsWriter, Row } from '../flow/details.ts';
+import { actionName } from './action-name.ts';
 import type { BlockedSite, OfflineSite, SiteTask } from './contract.ts';
 
 const whoMustAct = ({ t }: DetailsWriter, { needs }: BlockedSite): string =>
