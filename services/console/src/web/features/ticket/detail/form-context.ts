@@ -1,8 +1,8 @@
 /** What the forms of ticket commands know about their ticket. */
 
 import type { FieldSources } from '@perennial/domain/ticket/context/rules';
-import { type PostedCommand } from '@perennial/domain/ticket/rules';
-import { type Choice, type Field } from '../../../parts/form/fields.ts';
+import type { PostedCommand } from '@perennial/domain/ticket/rules';
+import type { Choice, Field } from '../../../parts/form/fields.ts';
 import type { TicketDetail } from '../queries.ts';
 
 export type FormContext = {
