@@ -7,7 +7,7 @@ import type { ContractFile } from './file/schema.ts';
 import { levelOf } from './level/normalize.ts';
 import { milliPctOf, paymentScheduleOf } from './payment/normalize.ts';
 import { phaseOf } from './phase/normalize.ts';
-import { type ContractDraft, mapLevels } from './rules.ts';
+import { type ContractDraft, mapLevels, serviceTerms } from './rules.ts';
 import { servicesOf } from './service/normalize.ts';
 
 /** The stored form of a file that has passed all checks; what was not written stays absent. */
@@ -15,6 +15,7 @@ export const contractOf = (file: ContractFile): ContractDraft => {
   const {
     sites,
     paymentSchedule,
+    unentered: marked,
     tax,
     levels,
     phases,
@@ -32,8 +33,12 @@ export const contractOf = (file: ContractFile): ContractDraft => {
   const closeMs = either(autoCloseAfter, autoCloseAfterMs);
   const reopenMs = either(reopenWithin, reopenWithinMs);
   if (closeMs === undefined || reopenMs === undefined) throw new TypeError('the contract was not checked');
+  const unentered = serviceTerms.filter(
+    (term) => marked?.includes(term) && !(term === 'services' && services),
+  );
   return {
     ...rest,
+    ...(unentered.length > 0 ? { unentered } : {}),
     ...(sites ? { sites: [...new Set(sites)].sort() } : {}),
     ...(paymentSchedule ? { paymentSchedule: paymentScheduleOf(paymentSchedule) } : {}),
     ...(tax ? { tax: { milliPct: milliPctOf(tax) } } : {}),

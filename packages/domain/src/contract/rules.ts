@@ -88,6 +88,9 @@ export type OtherClause = {
   reminder?: { on: string; every?: (typeof reminderIntervals)[number] };
 };
 
+export const serviceTerms = ['services', 'sla', 'obligations'] as const;
+export type ServiceTerm = (typeof serviceTerms)[number];
+
 export type ContractOf<H> = {
   id: string;
   customer: string;
@@ -110,6 +113,11 @@ export type ContractOf<H> = {
   tax?: { milliPct: number };
   /** Days from a charge to its due date. */
   paymentDays?: number;
+  /**
+   * The terms that nobody has entered; read it with `isEntered`. With `services` that field is absent, with `sla` the
+   * `levels` are the vendor's own targets, and with `obligations` no work is due by default.
+   */
+  unentered?: ServiceTerm[];
   /** Impact x urgency -> level. */
   matrix: Record<Impact, Record<Urgency, Level>>;
   /** What holds wherever no phase does. */

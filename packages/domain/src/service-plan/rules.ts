@@ -12,6 +12,7 @@ export const ownFields = {
   paymentSchedule: true,
   phases: true,
   counterparts: true,
+  unentered: true,
 } as const;
 
 /** Clauses by their field in the contract file. */

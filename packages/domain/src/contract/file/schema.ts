@@ -17,7 +17,7 @@ import { levelFile } from '../level/schema.ts';
 import { otherClauseFile } from '../other-clause/schema.ts';
 import { paymentScheduleFile, taxFile } from '../payment/schema.ts';
 import { phaseFile } from '../phase/schema.ts';
-import { instalmentPeriods } from '../rules.ts';
+import { instalmentPeriods, serviceTerms } from '../rules.ts';
 import { servicesFile } from '../service/schema.ts';
 
 const title = z.string().trim().min(1).max(200);
@@ -50,6 +50,10 @@ export const contractFile = z.strictObject({
   paymentSchedule: paymentScheduleFile.optional(),
   tax: taxFile.optional(),
   paymentDays: z.int().min(0).max(365).optional(),
+  unentered: z
+    .array(z.enum(serviceTerms))
+    .optional()
+    .describe('The terms that nobody has entered, and that are not agreed'),
   matrix: z.record(z.enum(impacts), z.record(z.enum(urgencies), z.enum(levels))),
   /** What holds wherever no phase does. */
   levels: z

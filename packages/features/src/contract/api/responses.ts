@@ -2,7 +2,7 @@ import { policyIds } from '@perennial/domain/approval/rules';
 import { concessionSchema } from '@perennial/domain/concession/schema';
 import { otherClauseFile } from '@perennial/domain/contract/other-clause/schema';
 import { tiers } from '@perennial/domain/contract/phase/schema';
-import { instalmentPeriods } from '@perennial/domain/contract/rules';
+import { instalmentPeriods, serviceTerms } from '@perennial/domain/contract/rules';
 import { periods, serviceKeys, zeroRules } from '@perennial/domain/entitlement/rules';
 import { arguedFrom } from '@perennial/domain/fee/rules';
 import { audiences, eventKinds, noticeChannels } from '@perennial/domain/notice/rules';
@@ -145,6 +145,10 @@ export const contractSchema = model('Contract', {
   tax: z.object({ milliPct: z.number() }).optional(),
   paymentDays: z.number().optional(),
   annualFee: z.object({ currency: z.string(), amount: z.number() }).optional(),
+  unentered: z
+    .array(z.enum(serviceTerms))
+    .optional()
+    .describe('The terms that nobody has entered, and that are not agreed'),
   matrix: z.record(z.enum(impacts), z.record(z.enum(urgencies), z.enum(levels))),
   levels: z.object({
     P1: levelTermsSchema,
