@@ -1,5 +1,6 @@
 /** The notification about an event of an approval. */
 
+import { isConfirmable } from '@perennial/domain/approval/confirmation';
 import { awaitsReview, reviewOf } from '@perennial/domain/approval/quorum/rules';
 import type { ApprovalEvent, ApprovalEventKind, ApprovalRecord } from '@perennial/domain/approval/rules';
 import { label } from '@perennial/messages/labels';
@@ -42,6 +43,8 @@ export const missingSigners = (missing: ApprovalRecord['missing'], locale: Local
 const headline = (event: ApprovalEvent, record: ApprovalRecord, locale: Locale): string | undefined => {
   const t = mailMessages(locale);
   if (event.kind === 'rejected' && event.actor.kind === 'system') return t('approval.unsigned');
+  if (isConfirmable(record) && event.kind === 'approved') return t('approval.confirmed');
+  if (isConfirmable(record) && event.kind === 'expired') return t('approval.confirmEnded');
   const [kind, review] = [notified.find((one) => one === event.kind), reviewOf(record)];
   const due = review ? formatInstant(review.reviewDueAt, timeZone) : '';
   return lines(
@@ -52,15 +55,33 @@ const headline = (event: ApprovalEvent, record: ApprovalRecord, locale: Locale):
 };
 
 /** `isSigner`: it is the reader's turn. `isGroup`: a chat whose members may not all read the approval. */
-type Reader = { locale: Locale; url: string; isSigner: boolean; isGroup: boolean };
+type Reader = {
+  locale: Locale;
+  url: string;
+  isSigner: boolean;
+  isGroup: boolean;
+  /** Set if the reader is the customer's owner. */
+  ownerName?: string | undefined;
+};
 
-export const approvalText = (
-  event: ApprovalEvent,
+const confirmationRequest = (
+  { kind }: ApprovalEvent,
   record: ApprovalRecord,
-  { locale, url, isSigner, isGroup }: Reader,
+  { locale, url, ownerName: name = '' }: Reader,
 ): NoticeText => {
   const t = mailMessages(locale);
+  const lead = t(kind === 'reminded' ? 'approval.confirmReminder' : 'approval.confirmLead', { name });
+  return {
+    subject: t('approval.subject', { state: t('approval.pleaseConfirm'), title: titleIn(record, locale) }),
+    text: `${lead}\n\n${summaryText(record, locale)}\n\n${t('approval.confirmAt')}\n${url}\n`,
+  };
+};
+
+export const approvalText = (event: ApprovalEvent, record: ApprovalRecord, reader: Reader): NoticeText => {
+  const { locale, url, isSigner, isGroup, ownerName } = reader;
+  const t = mailMessages(locale);
   if (isGroup) return { subject: t('approval.inGroup'), text: `${t('approval.readAt')}\n${url}\n` };
+  if (isSigner && ownerName && isConfirmable(record)) return confirmationRequest(event, record, reader);
   const state = isSigner
     ? t(awaitsReview(record) ? 'approval.pleaseReview' : 'approval.pleaseSign')
     : label(locale, 'approvalState', record.state);

@@ -1,5 +1,7 @@
 /** Account emails: one-time links and codes, and notifications of passkey changes. */
 
+import type { ConfirmationLetter } from '@perennial/domain/approval/confirmation';
+import { confirmationMessages } from '@perennial/messages/confirmation';
 import type { VendorContact } from '@perennial/domain/vendor/rules';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
@@ -65,9 +67,16 @@ const linkText = (
   };
 };
 
-export const letterText = (locale: Locale, letter: LinkFacts | AccountFacts | CodeFacts): NoticeText => {
+export const letterText = (
+  locale: Locale,
+  letter: LinkFacts | AccountFacts | CodeFacts | ConfirmationLetter,
+): NoticeText => {
   if ('url' in letter) return linkText(locale, letter);
   if (letter.kind === 'signInCode') return codeText(locale, letter);
+  if (letter.kind === 'confirmationCode') {
+    const c = confirmationMessages(locale);
+    return { subject: c('mail.subject', letter).trim(), text: c('mail.text', letter) };
+  }
   const t = mailMessages(locale);
   const subject = t(`${letter.kind}.subject`);
   const { kind, name, passkey, at, timeZone } = letter;

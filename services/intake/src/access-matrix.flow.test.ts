@@ -298,6 +298,8 @@ test('what is open to everybody says why, and is nothing under /v1', () => {
       '/hooks/ticket/:tenant/:token/link-form',
       '/hooks/document/:tenant/:customer/:kind/:no/:token',
       '/hooks/document/:tenant/:customer/:kind/:no/:token/link-form',
+      '/hooks/approval/:tenant/:no/:token',
+      '/hooks/approval/:tenant/:no/:token/link-form',
       '/hooks/on-call/:token/:file',
       '/hooks/heartbeat/:token',
       '/docs',

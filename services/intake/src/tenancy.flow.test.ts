@@ -486,6 +486,8 @@ const open = [
   'POST /hooks/ticket/:tenant/:token/link-form',
   'GET /hooks/document/:tenant/:customer/:kind/:no/:token',
   'POST /hooks/document/:tenant/:customer/:kind/:no/:token/link-form',
+  'GET /hooks/approval/:tenant/:no/:token',
+  'POST /hooks/approval/:tenant/:no/:token/link-form',
   'GET /healthz',
   'GET /readyz',
   'GET /metrics',

@@ -7,6 +7,9 @@ export const idHash = (key: string): string => createHash('sha256').update(key).
 export const idHashIn = (messageId: string): string | undefined =>
   /^[\da-f]{40}(?=[.@])/.exec(messageId)?.[0];
 
+/** All mails with a confirmation code share this thread, by which a bounce or reply that quotes one is recognised. */
+export const confirmationThread = 'confirmation';
+
 /** In lower case, because mail servers may change the case of an address. */
 const tokenFor = (key: Uint8Array, ticket: string, claims: readonly string[]): string => {
   const mac = createHmac('sha256', key).update(claims.join('\0')).digest('hex');

@@ -109,6 +109,7 @@ const moreClauses = [
   'paymentSchedule',
   'tax',
   'paymentDays',
+  'signaturesOnly',
   'monthPercent',
   'yearPercent',
   'otherClauses',

@@ -61,6 +61,8 @@ export type ApprovalPolicy = {
   barred?: readonly string[];
   /** Set if the vendor's preset adapted the policy; see `small-team.ts`. */
   preset?: Preset;
+  /** The customer's owner may use a mailed code; see `confirmation.ts`. */
+  confirmable?: true;
 };
 
 export const approvalStates = ['pending', 'approved', 'executing', 'rejected', 'expired'] as const;
@@ -202,6 +204,7 @@ export const refusals = {
   'signature.duplicate': msg('approval.signature.duplicate'),
   'signature.clock': msg('approval.signature.clock'),
   'signature.purpose': msg('approval.signature.purpose'),
+  'signature.required': msg('approval.signature.required'),
   'quorum.broken': msg('approval.quorum.broken'),
   'role.notHeld': msg('approval.role.notHeld'),
   'role.notAsked': msg('approval.role.notAsked'),

@@ -4,7 +4,7 @@ import { rule } from '../input/rule.ts';
 import { reasonText } from '../reason/schema.ts';
 import { registerId } from '../register/schema.ts';
 import { roles } from '../scope/rules.ts';
-import { authentications, meanings, purposes, verdicts } from '../signature/rules.ts';
+import { meanings, purposes, signingMethods, verdicts } from '../signature/rules.ts';
 import { policyIds } from './rules.ts';
 
 const text = (max: number) => z.string().trim().min(1).max(max);
@@ -45,7 +45,7 @@ export const challengeBody = z.strictObject({
   role: z.enum(roles).optional(),
   /** Id of the person who has delegated the role. */
   onBehalfOf: registerId.optional(),
-  authentication: z.enum(authentications).default('password+totp'),
+  authentication: z.enum(signingMethods).default('password+totp'),
   /** Which passkey will answer; needed where the person has several. */
   credential: z
     .string()

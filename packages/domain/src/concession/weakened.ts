@@ -178,7 +178,8 @@ const clauses = {
       next.recovery,
       (a, b) => msOf(b.rpo) <= msOf(a.rpo) && msOf(b.rto) <= msOf(a.rto),
     ),
-  other: (old, next) => same(textsOf(old), textsOf(next)),
+  other: (old, next) =>
+    same(textsOf(old), textsOf(next)) && (!old.signaturesOnly || next.signaturesOnly === true),
 } satisfies Record<string, Keeps<ContractDraft>>;
 
 export type Clause = keyof typeof clauses;

@@ -113,6 +113,8 @@ export type ContractOf<H> = {
   tax?: { milliPct: number };
   /** Days from a charge to its due date. */
   paymentDays?: number;
+  /** Commercial agreements need a signature, not a mailed code. */
+  signaturesOnly?: boolean;
   /**
    * The terms that nobody has entered; read it with `isEntered`. With `services` that field is absent, with `sla` the
    * `levels` are the vendor's own targets, and with `obligations` no work is due by default.

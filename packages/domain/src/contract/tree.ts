@@ -182,6 +182,7 @@ export const treeOf = (contract: ContractDraft): ContractTree => {
     levels: levelsTree(levels),
     phases: phases && keyed(phases, (phase) => phase.name, phaseTree),
     approval,
+    signaturesOnly: contract.signaturesOnly,
     autoCloseAfter: formatDuration(autoCloseAfterMs),
     reopenWithin: formatDuration(reopenWithinMs),
     notices: notices && noticesTree(notices),

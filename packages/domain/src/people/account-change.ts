@@ -6,6 +6,7 @@ export const accountChangeKinds = [
   'secondFactor',
   'singleSignOn',
   'owner',
+  'ownerRemoved',
 ] as const;
 
 export type AccountChange = {

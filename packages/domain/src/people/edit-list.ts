@@ -1,4 +1,5 @@
 /** Turns an edit of a customer's list of people into the register rows that store it. Unchanged rows keep their identity. */
+import { roleCode } from '../register/roles.ts';
 import { hasLeft, sameAddress } from '../notice/subscribers.ts';
 import { type Person, personRow } from '../register/schema.ts';
 import { type Contact, type ListedPerson, listPeople, type PeopleRows, unusedPersonId } from './list.ts';
@@ -12,6 +13,7 @@ export type PersonEdit = {
   phone?: string | null;
   subscribed?: boolean;
   isContact?: boolean;
+  isOwner?: boolean;
 };
 
 const addressesOf = (old: Pick<Contact, 'email' | 'phone'>, edit: PersonEdit = {}) => {
@@ -25,10 +27,18 @@ export const editedContact = (old: Contact, edit: PersonEdit): Contact => {
 };
 
 const editedRow = (row: Person, edit: PersonEdit): Person => {
-  const { name = row.name, subscribed } = edit;
+  const { name = row.name, subscribed, isOwner } = edit;
+  const others = row.roles.filter((role) => roleCode(role) !== 'customer-owner');
+  const roles = isOwner ? [...others, 'customer-owner'] : others;
   const { wecom } = row.contacts;
   const contacts = { ...addressesOf(row.contacts, edit), ...(wecom && { wecom }) };
-  return { ...row, name, contacts, ...(subscribed !== undefined && { subscribed }) };
+  return {
+    ...row,
+    name,
+    contacts,
+    ...(isOwner !== undefined && { roles }),
+    ...(subscribed !== undefined && { subscribed }),
+  };
 };
 
 /** Gives these people a row in the register of people, which records such as training refer to. */
@@ -62,7 +72,8 @@ export const editPerson = (rows: PeopleRows, person: ListedPerson, edit: PersonE
   const { isContact = person.isContact, subscribed = person.subscribed } = edit;
   // Only an active row brings back the address of somebody who was removed.
   const isBack = hasLeft(rows, addressesOf(person, edit).email);
-  const needsRow = isBack || (!isContact && (person.sites.length === 0 || subscribed === true));
+  const needsRow =
+    isBack || edit.isOwner || (!isContact && (person.sites.length === 0 || subscribed === true));
   const { people } = needsRow ? withRows(rows, [person]) : rows;
   // A site's entry subscribes to that site alone.
   const atSite = { ...edit, subscribed: edit.subscribed === false ? false : undefined };
@@ -78,12 +89,12 @@ export const editPerson = (rows: PeopleRows, person: ListedPerson, edit: PersonE
 
 export const addPerson = (
   rows: PeopleRows,
-  { isContact, ...contact }: Contact & { isContact?: boolean },
+  { isContact, isOwner, ...contact }: Contact & Pick<PersonEdit, 'isContact' | 'isOwner'>,
 ): PeopleChange =>
   editPerson(
     rows,
     { ...contact, id: unusedPersonId(rows, contact), isContact: false, sites: [], entries: [] },
-    { isContact },
+    { isContact, isOwner },
   );
 
 /** A deactivated row ends the mail and links of their own tickets too, so one is made unless a colleague shares the address. */

@@ -11,7 +11,9 @@ export type Verdict = (typeof verdicts)[number];
 export const purposes = ['approve', 'break-glass', 'review'] as const;
 export type Purpose = (typeof purposes)[number];
 
-export const authentications = ['password+totp', 'passkey'] as const;
+export const signingMethods = ['password+totp', 'passkey'] as const;
+/** A mailed code gives a confirmation, which only commercial agreements accept. */
+export const authentications = [...signingMethods, 'mailed-code'] as const;
 export type Authentication = (typeof authentications)[number];
 
 /** How long a challenge can be answered. */
@@ -86,7 +88,7 @@ export type Signature = {
   id: string;
   hash: string;
   manifest: Manifest;
-  /** The login the person proved to own; one person may have several. */
+  /** The login the person proved to own; one person may have several. For a mailed code, the address's hash. */
   account: string;
   assertion?: AssertionEvidence;
   /** Every role the person held when signing. */

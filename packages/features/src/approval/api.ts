@@ -1,3 +1,4 @@
+import { ownerLinkRoutes } from './link/routes.ts';
 import type { Routes } from '../api-deps.ts';
 import { beginExecutionRoute } from './api/begin-execution.ts';
 import { challengeRoute } from './api/challenge.ts';
@@ -19,6 +20,7 @@ const parts = [
   revokeRoute,
   editedRoute,
   beginExecutionRoute,
+  ownerLinkRoutes,
 ];
 
 export const routes: Routes = (app, deps) => {

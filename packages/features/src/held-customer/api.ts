@@ -1,5 +1,6 @@
 /** Imported customers, who get no unprompted messages until the vendor releases them. */
 
+import type { Person } from '@perennial/domain/register/schema';
 import { invalidField } from '@perennial/domain/errors';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { registerId } from '@perennial/domain/register/id';
@@ -105,6 +106,11 @@ export const routes: Routes = (app, deps) => {
         throw invalidField('/ownersTrainedOn', 'range', msg('person.trainingInFuture'));
 
       const linkPage = deps.identity?.linkPage ?? `${deps.urls.self}/accept`;
+      const { confirmByMail } = await store.identity.vendors.settings(scope.tenant);
+      const withoutInvitation = ({ contacts }: Person) => {
+        if (!confirmByMail) return 'notInvited';
+        return contacts.email ? 'byMail' : 'noEmail';
+      };
       const items: z.infer<typeof releasedSchema>[] = [];
       for (const { id, name, owners: people } of chosen) {
         const owners: (typeof items)[number]['owners'] = [];
@@ -114,7 +120,7 @@ export const routes: Routes = (app, deps) => {
             ...owner,
             outcome: trainedOn
               ? await inviteOwner(deps, scope, owner, { trainedOn, reason, linkPage })
-              : 'notInvited',
+              : withoutInvitation(owner),
           });
         items.push({ id, name, owners, ...(await store.deliveries.release(scope, id, reason)) });
       }

@@ -1,3 +1,4 @@
+import { authentications } from '@perennial/domain/signature/rules';
 import { type ReviewState, reviewStateOf } from '@perennial/domain/approval/quorum/rules';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { labelOrId } from '@perennial/messages/labels';
@@ -50,10 +51,9 @@ const meaningOf = (signature: Signature<unknown>, lang: Locale): Cell => {
   if (signature.void !== undefined)
     return { text: l('void'), tone: 'open', note: labelOrId(lang, 'voidReason', signature.void) };
   if (verdict === 'reject') return { text: labelOrId(lang, 'meaning', 'rejected'), tone: 'bad' };
-  return {
-    text: meaning === undefined ? '–' : labelOrId(lang, 'meaning', meaning),
-    note: method === 'passkey' || method === 'password+totp' ? l(method) : method,
-  };
+  const known = authentications.find((one) => one === method);
+  const note = known ? l(known) : method;
+  return meaning === undefined ? (note ?? '–') : { text: labelOrId(lang, 'meaning', meaning), note };
 };
 
 /** The electronic signatures of any report. */
@@ -62,7 +62,9 @@ export const signaturesSection = <Time>(
   { lang, at }: { lang: Locale; at: (time: Time) => string },
 ): Section => {
   const l = layoutMessages(lang);
-  const hasMeanings = items.some(({ signatures }) => signatures.some(({ meaning }) => meaning));
+  const all = items.flatMap(({ signatures }) => signatures);
+  const isConfirmed = all.some(({ authentication }) => authentication === 'mailed-code');
+  const hasMeanings = isConfirmed || all.some(({ meaning }) => meaning);
   const ifMeanings = <T>(value: T): T[] => (hasMeanings ? [value] : []);
   const rows = items.flatMap(({ title, state, preset, emergencyReview, signatures }): Cell[][] => {
     const head = {
@@ -84,9 +86,11 @@ export const signaturesSection = <Time>(
       ];
     });
   });
-  const titles = [l('signedItem'), l('signedBy'), l('role'), ...ifMeanings(l('meaning')), l('signedAt')];
+  const titles = isConfirmed
+    ? [l('confirmedItem'), l('confirmedBy'), l('role'), l('method'), l('confirmedAt')]
+    : [l('signedItem'), l('signedBy'), l('role'), ...ifMeanings(l('meaning')), l('signedAt')];
   return {
-    title: l('signatures'),
+    title: l(isConfirmed ? 'confirmations' : 'signatures'),
     approvals: items.flatMap(({ no, signatures }) => (no && signatures.length > 0 ? no : [])),
     blocks: [tableOr(l('noSignatures'), { columns: titles.map((title) => ({ title })), rows })],
   };

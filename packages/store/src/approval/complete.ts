@@ -1,4 +1,5 @@
-/** Adds what depends on the vendor to a new approval: its preset, and the parties' names. */
+/** Adds what depends on the vendor to a new approval: its preset, the owner's method, and the parties' names. */
+import { withConfirmation } from './confirmable.ts';
 import { completeSummary } from '@perennial/domain/approval/summary';
 import { customerRow } from '@perennial/domain/register/schema';
 import type { SummaryText } from '@perennial/domain/signature/rules';
@@ -42,7 +43,7 @@ const partiesOf = async (
 export const completeDraft =
   (store: StoreContext): ApprovalRepository['completeDraft'] =>
   async (given) => {
-    const draft = await withPreset(store, given);
+    const draft = await withConfirmation(store, await withPreset(store, given));
     const { summary, policy } = draft;
     if (typeof summary !== 'object') return draft;
     return { ...draft, summary: completeSummary(summary, await partiesOf(store, draft), policy) };

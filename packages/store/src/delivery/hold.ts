@@ -14,6 +14,7 @@ const requested: readonly Delivery['event'][] = [
   'reset',
   'recovery',
   'signInCode',
+  'confirmationCode',
   'passwordChanged',
   'passkeyAdded',
   'passkeyRemoved',

@@ -1,3 +1,4 @@
+import type { ConfirmationLetter } from '@perennial/domain/approval/confirmation';
 import type { Invitation } from '@perennial/domain/calendar/icalendar';
 import type { Route } from '@perennial/domain/notice/channel';
 import type { Audience, EventKind, NoticeChannel } from '@perennial/domain/notice/rules';
@@ -20,6 +21,7 @@ export type Letter =
       vendor?: VendorContact;
     }
   | { kind: 'signInCode'; name: string; code: string; minutes: number; portalOf?: VendorContact }
+  | ConfirmationLetter
   | { kind: 'passkeyAdded' | 'passkeyRemoved'; name: string; passkey: string; at: number; timeZone: string };
 
 export type DeliveryState = 'queued' | 'sent' | 'parked' | 'held';

@@ -1,4 +1,5 @@
 /** Records the vendor's changes to the accounts of a customer's people, and notifies the customer. */
+import { listedOwners } from './listed-owners.ts';
 import { randomUUID } from 'node:crypto';
 import type { AccountChange } from '@perennial/domain/people/account-change';
 import { type Person, personRow } from '@perennial/domain/register/schema';
@@ -38,9 +39,18 @@ export const ownersSince = async (
   const found = await rows.grants
     .find({ tenant, 'grant.customer': customer, 'grant.role': 'customer-owner' }, { session })
     .toArray();
-  return found
-    .filter(({ grant }) => (grant.revokedAt ?? grant.expiresAt) > since)
-    .map(({ person }) => person);
+  const granted = found.filter(({ grant }) => (grant.revokedAt ?? grant.expiresAt) > since);
+  const listed = (await listedOwners(rows, tenant, customer, session)).filter(
+    ({ deactivatedAt }) => !deactivatedAt || Date.parse(deactivatedAt) > since,
+  );
+  const removed = await rows.accountChanges
+    .find({ tenant, customer, 'change.kind': 'ownerRemoved', 'change.at': { $gt: since } }, { session })
+    .toArray();
+  return [
+    ...granted.map(({ person }) => person),
+    ...listed.map(({ id }) => id),
+    ...removed.map(({ change }) => change.person),
+  ];
 };
 
 /** Call before the person's row changes: the notice goes to the addresses that are stored so far. */
@@ -49,9 +59,10 @@ export const noteAccountChange = async (
   session: Session,
   cause: Cause,
   { person: id, kind, at }: Omit<AccountChange, 'by'>,
+  newPerson?: Person,
 ): Promise<void> => {
   const { tenant, actor } = cause;
-  const person = await storedPerson(rows, session, tenant, id);
+  const person = newPerson ?? (await storedPerson(rows, session, tenant, id));
   if (person?.customer === undefined) return;
   const { customer, name } = person;
   const change = { person: id, kind, at, by: actor.id };

@@ -1,4 +1,5 @@
 /** Who may enter the portal with a mailed code alone. */
+import { listedOwners } from './listed-owners.ts';
 import { isPending, rolesAt } from '@perennial/domain/people/roles';
 import { roleCode } from '@perennial/domain/register/roles';
 import { personRow } from '@perennial/domain/register/schema';
@@ -11,7 +12,12 @@ import { settingsKey } from '../vendor/row.ts';
 import type { Clerk, ClerkRepository } from './port.ts';
 
 /** Whether anybody with this address is staff, has another role, has lost access, or signs in with another address. */
-const isBarred = async ({ rows, now }: StoreContext, tenant: string, email: string): Promise<boolean> => {
+const isBarred = async (
+  { rows, now }: StoreContext,
+  tenant: string,
+  email: string,
+  unenrolledOwners: readonly string[],
+): Promise<boolean> => {
   const login = await rows.logins.findOne({ tenant, email });
   const listed = { 'row.contacts.email': new RegExp(`^${escapeRegExp(email)}$`, 'i') };
   const people = await rows.registers
@@ -22,7 +28,7 @@ const isBarred = async ({ rows, now }: StoreContext, tenant: string, email: stri
     if (deactivatedAt !== undefined && person !== login?.person) continue;
     const grants = (await rows.grants.find({ tenant, person }).toArray()).map(({ grant }) => grant);
     const held = [
-      ...roles.map(roleCode),
+      ...(unenrolledOwners.includes(person) ? [] : roles.map(roleCode)),
       ...grants.filter((grant) => isPending(grant, now())).map(({ role }) => role),
     ];
     if (deactivatedAt || customer === undefined || held.some((role) => role !== 'customer')) return true;
@@ -42,14 +48,21 @@ export const clerkRepository = (context: StoreContext): ClerkRepository => {
     },
     async find(tenant, email) {
       if (!(await readSettings(rows, tenant)).portalCodes) return [];
-      const [{ senders }, barred] = await Promise.all([
-        listedSenders(rows, tenant, 'email', email),
-        isBarred(context, tenant, email),
-      ]);
-      if (barred) return [];
+      const { senders } = await listedSenders(rows, tenant, 'email', email);
+      const listed = await Promise.all(senders.map(({ customer }) => listedOwners(rows, tenant, customer)));
+      const owners = listed.flat().map(({ id }) => id);
+      if (await isBarred(context, tenant, email, owners)) return [];
       return senders.map(({ customer, person, name, phone }): Clerk => {
         const id = person ?? `contact-${sha256(`${tenant}/${customer}/${email}`).slice(0, 12)}`;
-        return { tenant, customer, id, name, email, ...(phone && { phone }) };
+        return {
+          tenant,
+          customer,
+          id,
+          name,
+          email,
+          ...(phone && { phone }),
+          ...(owners.includes(id) && { seesFee: true }),
+        };
       });
     },
   };

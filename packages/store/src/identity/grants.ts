@@ -1,3 +1,4 @@
+import { listedOwners } from './listed-owners.ts';
 import { randomUUID } from 'node:crypto';
 import { requiredCourse } from '@perennial/domain/access/training';
 import { DomainError } from '@perennial/domain/errors';
@@ -91,6 +92,10 @@ export const grantRepository = ({ rows, transact, now }: StoreContext): GrantRep
         return grant;
       }),
     holders: (tenant, at, customer) => roleHolders(rows, tenant, at, customer),
+    listedOwner: async (tenant, customer, person) =>
+      (await listedOwners(rows, tenant, customer)).find(
+        ({ id, deactivatedAt }) => id === person && !deactivatedAt,
+      ),
     async ofPerson({ tenant }, person) {
       return (await rows.grants.find({ tenant, person }).sort({ _id: 1 }).toArray()).map((r) => r.grant);
     },

@@ -1,3 +1,4 @@
+import { listedOwners } from './listed-owners.ts';
 import type { RoleHolder } from '@perennial/domain/approval/signers';
 import { rolesAt } from '@perennial/domain/people/roles';
 import type { StoreContext } from '../core/context.ts';
@@ -15,7 +16,8 @@ export const roleHolders = async (
     .sort({ _id: 1 })
     .toArray();
   const theirs = { tenant, person: { $in: [...new Set(grants.map(({ person }) => person))] } };
-  const [training, logins] = await Promise.all([
+  const [listed, training, logins] = await Promise.all([
+    listedOwners(rows, tenant, customer),
     rows.training.find({ ...theirs, 'record.method': { $ne: 'reading' } }).toArray(),
     rows.logins.find(theirs).toArray(),
   ]);
@@ -24,7 +26,10 @@ export const roleHolders = async (
     ({ person }) => person,
   );
   const loginsOf = Map.groupBy(logins, ({ person }) => person);
-  return grants
+  const unenrolled = listed
+    .filter(({ contacts, deactivatedAt }) => contacts.email && !deactivatedAt)
+    .map((one): RoleHolder => ({ person: one.id, role: 'customer-owner', customer: one.customer }));
+  const granted = grants
     .filter(({ grant, person }) => rolesAt([grant], trainingOf.get(person) ?? [], at).length > 0)
     .filter(({ person }) => !loginsOf.get(person)?.every(({ signingSuspended }) => signingSuspended))
     .map(({ person, grant }) => ({
@@ -32,4 +37,5 @@ export const roleHolders = async (
       role: grant.role,
       ...(grant.customer && { customer: grant.customer }),
     }));
+  return [...granted, ...unenrolled];
 };

@@ -1,5 +1,6 @@
 /** Persons as they sign in and act: logins, sessions, roles, training and one-time links. */
 
+import type { Person } from '@perennial/domain/register/schema';
 import type { RoleHolder } from '@perennial/domain/approval/signers';
 import type { AccountChange } from '@perennial/domain/people/account-change';
 import type { PasskeyFault } from '@perennial/domain/people/passkey';
@@ -70,6 +71,8 @@ export type Clerk = {
   name: string;
   email: string;
   phone?: string;
+  /** An owner who has not enrolled sees the fee, but has no other right of that role. */
+  seesFee?: true;
 };
 
 export interface ClerkRepository {
@@ -147,6 +150,8 @@ export interface GrantRepository {
    * staff and that customer's people.
    */
   holders(tenant: string, at: number, customer?: string): Promise<RoleHolder[]>;
+  /** The person, if they are an owner who has yet to enrol, and the vendor lets owners do that themselves. */
+  listedOwner(tenant: string, customer: string, person: string): Promise<Person | undefined>;
   ofPerson(scope: Scope, person: string): Promise<RoleGrant[]>;
   /** Of the whole tenant, those that are over included. */
   list(scope: Scope): Promise<RoleGrant[]>;

@@ -61,7 +61,7 @@ export const sessionRepository = (context: StoreContext): SessionRepository => {
     const roles = ['customer'] as const;
     return {
       ...viewOf(row),
-      ...((await isFeeHidden(rows, row.tenant, roles)) && { isFeeHidden: true }),
+      ...(!clerk.seesFee && (await isFeeHidden(rows, row.tenant, roles)) && { isFeeHidden: true }),
       customer: clerk.customer,
       enrolled: true,
       clerk,

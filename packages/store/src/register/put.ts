@@ -1,3 +1,4 @@
+import { noteOwnerChanges } from '../identity/owner-changes.ts';
 import { DomainError } from '@perennial/domain/errors';
 import { requireReason } from '@perennial/domain/reason/wanted';
 import { builtInRow } from '@perennial/domain/register/built-in';
@@ -174,6 +175,7 @@ export const importRows =
         }
         if (store) {
           await noteAddressChanges(rows, session, writes);
+          await noteOwnerChanges(rows, session, writes);
           await cancelMisaddressedInvitations(rows, session, writes);
           await noteSiteChanges(rows, session, writes);
           await writeRows(rows, session, writes);

@@ -61,6 +61,7 @@ export const makeSignature =
                 hash,
                 verdict: manifest.verdict,
                 meaning: manifest.meaning,
+                authentication: manifest.authentication,
               },
             },
           ],

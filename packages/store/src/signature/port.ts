@@ -27,6 +27,8 @@ export interface SignatureRepository {
     signature: Signature,
     wakeUp: Targeted & { workflowId: string; dueAt: number },
   ): Promise<{ made: true; wakeUpId: string } | { refused: Refusal }>;
+  /** The newest unused challenge for which this person was mailed a code, unless it has expired. */
+  awaitingCode(scope: Scope, approval: string): Promise<Challenge | undefined>;
   /** An attempt that made no signature. */
   refuse(scope: Scope, approval: string, attempt: { reason: string; challenge?: string }): Promise<void>;
   /** The approval's signatures that were made at or after the instant, oldest first. */

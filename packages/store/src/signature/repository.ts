@@ -42,6 +42,16 @@ export const signatureRepository = (store: StoreContext): SignatureRepository =>
       const row = await rows.challenges.findOne({ _id: keyOf(tenant, hash) });
       return row && row.person === actor.id ? challengeOf(row) : undefined;
     },
+    async awaitingCode({ tenant, actor }, approval) {
+      const filter = {
+        tenant,
+        person: actor.id,
+        expiresAt: { $gt: new Date(now() + keptMs) },
+        'challenge.manifest.approval': approval,
+        'challenge.manifest.authentication': 'mailed-code',
+      };
+      return (await rows.challenges.findOne(filter, { sort: { expiresAt: -1 } }))?.challenge;
+    },
     async refuse(scope, approval, { reason, challenge = '' }) {
       const what = { action: 'signature.refused', reason, hash: challenge, changes: [] };
       await transact((session) => appendAudit(rows, session, [signingEntry(scope, approval, now(), what)]));

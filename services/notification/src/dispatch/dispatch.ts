@@ -1,5 +1,6 @@
 /** Turns events into deliveries and deliveries into letters. At least once: a repeat carries the same key. */
 
+import { type OwnerLinkDeps, withApprovalLink } from '@perennial/features/approval/link/url';
 import { DeliveryFailed } from '@perennial/channels/port';
 import type { Channels } from '@perennial/channels/registry';
 import { letterText } from '@perennial/compose/letter';
@@ -23,15 +24,16 @@ import { type DisableStore, disableWebhook } from './disable-webhook.ts';
 import { type ErasedStore, reportUnsent } from './erased.ts';
 import type { MailRate } from './mail-rate.ts';
 
-export type DispatchDeps = ExpandDeps & {
-  store: Pick<Store, 'notices' | 'deliveries'> & AccessStore & ErasedStore & DisableStore;
-  channels: Channels;
-  logger: Logger;
-  mailRate?: MailRate;
-  onOutcome?: (delivery: Delivery, outcome: 'sent' | 'failed' | 'parked') => void;
-  /** Called when a loop has read its queue or finished a row, whatever the outcome. */
-  onProgress?: (queue: NotificationQueue) => void;
-};
+export type DispatchDeps = ExpandDeps &
+  OwnerLinkDeps & {
+    store: Pick<Store, 'notices' | 'deliveries'> & AccessStore & ErasedStore & DisableStore;
+    channels: Channels;
+    logger: Logger;
+    mailRate?: MailRate;
+    onOutcome?: (delivery: Delivery, outcome: 'sent' | 'failed' | 'parked') => void;
+    /** Called when a loop has read its queue or finished a row, whatever the outcome. */
+    onProgress?: (queue: NotificationQueue) => void;
+  };
 
 const leaseMs = 60_000;
 /** Expanding is quick and can be repeated, so the events of a killed process need not wait as long as its deliveries. */
@@ -167,6 +169,7 @@ const sendOne = async (deps: DispatchDeps, pauses: Pauses, delivery: Delivery, s
       to: address,
       thread: `${tenant}/${ticket}`,
       ...payload,
+      ...(await withApprovalLink(deps, delivery, payload)),
     });
   } catch (e) {
     span.fail(e);

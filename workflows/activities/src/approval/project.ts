@@ -52,8 +52,14 @@ const lettersOf = async (
     to,
     // A seat that nobody holds has its own warning.
     needsAnswer: kind === 'approval-requested' && to.length > 0,
-    text: ({ locale, isSigner }, channel) => ({
-      ...approvalText(event, record, { locale, url, isSigner, isGroup: !isPersonalChannel(channel) }),
+    text: ({ locale, isSigner, ownerName }, channel) => ({
+      ...approvalText(event, record, {
+        locale,
+        url,
+        isSigner,
+        ownerName,
+        isGroup: !isPersonalChannel(channel),
+      }),
       card: { url },
     }),
   });

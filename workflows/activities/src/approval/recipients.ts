@@ -55,7 +55,7 @@ export const addresseesOf = async (
   { registers }: Registers,
   event: ApprovalEvent,
   record: ApprovalRecord,
-): Promise<(Recipient & { isSigner: boolean })[]> => {
+): Promise<(Recipient & { isSigner: boolean; ownerName: string | undefined })[]> => {
   const scope: Scope = { tenant: record.tenant, actor: systemActor, requestId: `${record.no}/${event.seq}` };
   const people = await findRecipients({ registers }, scope, { of: [null, record.customer ?? null] });
   // A refusal must reach somebody, also if Perennial or an API key asked, or the author has left.
@@ -68,11 +68,12 @@ export const addresseesOf = async (
     .flatMap((person) => {
       const held = allRoles.filter((role) => person.roles.includes(role));
       const isSigner = waitsFor(record, person.id, held, event.at);
+      const ownerName = held.includes('customer-owner') ? person.name : undefined;
       const isDelegate = signers && waitsFor(record, person.id, [], event.at);
-      if (isDelegate || persons.includes(person.id)) return { ...person, isSigner };
+      if (isDelegate || persons.includes(person.id)) return { ...person, isSigner, ownerName };
       const requiredRoles = held.filter(
         (role) => roles.includes(role) || (signers && waitsFor(record, person.id, [role], event.at)),
       );
-      return requiredRoles.length > 0 ? { ...person, isSigner, requiredRoles } : [];
+      return requiredRoles.length > 0 ? { ...person, isSigner, ownerName, requiredRoles } : [];
     });
 };

@@ -1,3 +1,4 @@
+import { confirmationMessages } from '@perennial/messages/confirmation';
 import { locale, named, t } from '@perennial/cli-kit/language';
 import { pageColumns, wrap } from '@perennial/cli-kit/output/fit';
 import { formatTime, paragraphs, shortHash, versioned } from '@perennial/cli-kit/output/format';
@@ -93,11 +94,16 @@ export const approvalSheet = (approval: ApprovalDetail): string => {
     approval.summary && summaryText(approval, locale()),
     basisText(approval.basis),
     table(
-      approval.signatures.map(({ at, by, onBehalfOf, role, meaning, id, void: voided }) => ({
+      approval.signatures.map(({ at, by, onBehalfOf, role, meaning, authentication, id, void: voided }) => ({
         time: formatTime(at),
         signer: onBehalfOf ? t('approval.signedFor', { signer: by.name, person: onBehalfOf.id }) : by.name,
         role: named('role', role),
-        meaning: voided ? named('voidReason', voided.why) : named('meaning', meaning),
+        meaning: voided
+          ? named('voidReason', voided.why)
+          : [
+              named('meaning', meaning),
+              ...(authentication === 'mailed-code' ? [confirmationMessages(locale())('method')] : []),
+            ].join(' · '),
         id,
       })),
     ),

@@ -1,4 +1,5 @@
 /** Whether a quorum is reached, what a signature is refused for, and whom an approval waits for. */
+import { isStrongEnough } from '../confirmation.ts';
 import type { Role } from '../../scope/rules.ts';
 import type { ApprovalRecord, Refusal, Retrospective, Seat, Signed } from '../rules.ts';
 
@@ -116,6 +117,7 @@ const ofReview = (record: ApprovalRecord, signed: Signed): Refusal | undefined =
 export const refusalOfSignature = (record: ApprovalRecord, signed: Signed): Refusal | undefined => {
   if (record.signatures.some((s) => s.id === signed.id)) return 'signature.duplicate';
   if (isClosed(record)) return 'state.closed';
+  if (!isStrongEnough(record, signed)) return 'signature.required';
   if (signed.purpose === 'review') return ofReview(record, signed);
   if (record.state === 'executing') return 'state.executing';
   if (record.state === 'rejected' || record.state === 'expired') return 'state.closed';

@@ -69,6 +69,10 @@ export const contractFile = z.strictObject({
       policy: z.enum(policyIds).optional(),
     })
     .default({ classes: [], types: [] }),
+  signaturesOnly: z
+    .boolean()
+    .optional()
+    .describe('Commercial agreements need a signature, not a mailed code'),
   autoCloseAfter: duration.optional(),
   autoCloseAfterMs: positiveMs.optional(),
   reopenWithin: duration.optional(),

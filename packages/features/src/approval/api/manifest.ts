@@ -10,7 +10,7 @@ import { msg } from '@perennial/messages/message';
 import { chinaTime } from '@perennial/service-kit/to-response';
 import type { z } from 'zod';
 
-type Body = z.output<typeof challengeBody>;
+type Body = Omit<z.output<typeof challengeBody>, 'authentication'> & Pick<Manifest, 'authentication'>;
 
 const wantedRoles = ({ missing, policy }: ApprovalRecord, { purpose, verdict }: Body): readonly Role[] => {
   if (purpose === 'break-glass') return policy.breakGlass?.roles ?? [];

@@ -1,3 +1,4 @@
+import { ownerLinkOf } from '../link/url.ts';
 import { waitsFor } from '@perennial/domain/approval/quorum/rules';
 import { approvalsQuery } from '@perennial/domain/approval/schema';
 import { blockingSeats } from '@perennial/domain/approval/signers';
@@ -10,7 +11,7 @@ import { findApproval, tag } from './find.ts';
 import { approvalDetailSchema, approvalSchema } from './responses.ts';
 import { approvalView } from './view.ts';
 
-export const readRoutes: Routes = (app, { store, now, urls }) => {
+export const readRoutes: Routes = (app, { store, now, urls, master }) => {
   route(app, {
     method: 'get',
     path: '/v1/approvals',
@@ -53,9 +54,14 @@ export const readRoutes: Routes = (app, { store, now, urls }) => {
       const signers = record.signatures.flatMap(({ by, onBehalfOf = by }) => [by.id, onBehalfOf.id]);
       const holders = await store.identity.grants.holders(scope.tenant, now(), record.customer);
       const unfillable = blockingSeats(record, holders, now());
+      // Only a session has `roles`; the vendor has seen every API key.
+      const isOwnersTurn =
+        scope.actor.roles && scope.customer && waitsFor(record, scope.actor.id, ['customer-owner'], now());
+      const signer = { store, master, now, consoleUrl: urls.console ?? urls.self };
       return c.json({
         ...approvalView(record, scope, urls, now(), await store.identity.accountChanges(scope, signers)),
         basis: await readBasis(store, scope, record),
+        ownerUrl: isOwnersTurn ? await ownerLinkOf(signer, record, scope.actor.id) : undefined,
         ...(unfillable.length > 0 && { unfillable }),
       });
     },

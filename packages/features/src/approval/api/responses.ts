@@ -87,6 +87,7 @@ export const approvalPolicySchema = model('ApprovalPolicy', {
   retrospective: z.literal(true).optional(),
   executorMayBeAuthor: z.boolean().optional(),
   preset: z.enum(presets).optional().describe('Set if the vendor’s preset adapted the policy'),
+  confirmable: z.literal(true).optional().describe('The customer’s owner may confirm with a mailed code'),
   barred: z.array(z.string()).optional().describe('People besides the author who may not sign'),
 });
 
@@ -182,6 +183,10 @@ export const approvalSchema = model('Approval', {
 export const approvalDetailSchema = model('ApprovalDetail', {
   ...approvalSchema.shape,
   basis,
+  ownerUrl: z
+    .string()
+    .optional()
+    .describe('For a signed-in owner: the page on which they confirm, or enrol to sign'),
   unfillable: z
     .array(seatSchema)
     .optional()

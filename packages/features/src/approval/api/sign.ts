@@ -1,28 +1,22 @@
 /** Signing: the person is proven anew, the challenge is used up, and the workflow is told the signature's id. */
 
-import { randomUUID } from 'node:crypto';
+import { submitSignature } from './submit.ts';
 import { type SignatureUpdate, signatureUpdates } from '@perennial/definitions/approval/contract';
 import { type ApprovalRecord, refusals } from '@perennial/domain/approval/rules';
 import { signBody } from '@perennial/domain/approval/schema';
 import { DomainError, invalidField } from '@perennial/domain/errors';
-import { identityOf } from '@perennial/domain/flow/identity/rules';
-import { rolesOf, type Scope } from '@perennial/domain/scope/rules';
+import { type Scope } from '@perennial/domain/scope/rules';
 import type { Challenge, Signature } from '@perennial/domain/signature/rules';
 import { msg } from '@perennial/messages/message';
 import { route } from '@perennial/service-kit/route';
 import type { z } from 'zod';
 import type { IntakeDeps, Routes } from '../../api-deps.ts';
 import type { Store } from '../../store.ts';
-import { updateApproval } from './command.ts';
 import { approvalDeps, findApproval, requireCurrent, requirePerson, ruleError, tag } from './find.ts';
-import { gateOf } from './gates.ts';
 import { signedApprovalSchema } from './responses.ts';
 import { approvalView } from './view.ts';
 
 type Body = z.output<typeof signBody>;
-
-/** The relay wakes the workflow if it was not told by then. */
-const wakeUpAfterMs = 15_000;
 
 const differs = (path: string): DomainError => {
   const message = msg('approval.challengeMismatch');
@@ -95,20 +89,6 @@ const prove = async (
   });
 };
 
-/** Whether the workflow has answered; if not, the signature stands, and the relay brings it there. */
-const deliver = async (deps: IntakeDeps, wakeUpId: string, send: () => Promise<void>): Promise<boolean> => {
-  try {
-    await send();
-  } catch (e) {
-    if (e instanceof DomainError && e.code === 'flow.unavailable') return false;
-    // A refusal is an answer: it leaves nothing to wake the workflow for.
-    if (e instanceof DomainError && e.code === 'approval.refused') await deps.store.starts.done(wakeUpId);
-    throw e;
-  }
-  await deps.store.starts.done(wakeUpId);
-  return true;
-};
-
 const signRoute =
   (name: SignatureUpdate, summary: string): Routes =>
   (app, deps) => {
@@ -135,28 +115,9 @@ const signRoute =
         const challenge = await openChallenge(store, scope, record, name, body, now());
         await requireCurrent(store, scope, record, body.verdict);
         const proof = await prove(deps, scope, challenge, body);
-        const { hash, manifest } = challenge;
-        const { requestId, actor } = scope;
-        const id = randomUUID();
-        const signedAt = now();
-        const target = identityOf(record);
-        const made = await store.signatures.make(
-          scope,
-          { id, hash, manifest, ...proof, roles: rolesOf(actor), signedAt, requestId },
-          { workflowId: record.workflow.id, dueAt: signedAt + wakeUpAfterMs, target },
-        );
-        if ('refused' in made) throw ruleError(made.refused);
-        const argument = { signature: id, requestId, target };
-        const delivered = await deliver(deps, made.wakeUpId, () =>
-          updateApproval(deps, scope, record, {
-            name,
-            id: `${name}:${id}`,
-            argument,
-          }),
-        );
-        await gateOf(record.subject).afterSignature?.(deps, scope, record);
+        const { id, isApplied } = await submitSignature(deps, scope, record, { name, challenge, proof });
         const after = await findApproval(store, scope, record.no);
-        return c.json({ ...approvalView(after, scope, urls, now()), signature: id }, delivered ? 200 : 202);
+        return c.json({ ...approvalView(after, scope, urls, now()), signature: id }, isApplied ? 200 : 202);
       },
     });
   };

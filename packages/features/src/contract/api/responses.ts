@@ -144,6 +144,7 @@ export const contractSchema = model('Contract', {
   paymentSchedule: z.array(z.object({ on: z.string(), milliPct: z.number() })).optional(),
   tax: z.object({ milliPct: z.number() }).optional(),
   paymentDays: z.number().optional(),
+  signaturesOnly: z.boolean().optional(),
   annualFee: z.object({ currency: z.string(), amount: z.number() }).optional(),
   unentered: z
     .array(z.enum(serviceTerms))

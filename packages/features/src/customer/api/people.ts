@@ -31,6 +31,8 @@ import { customerMessages } from '../messages.ts';
 const { name, email, phone, subscribed } = contactList.element.shape;
 const isContact = z.boolean().describe('Receives reports and change notices');
 
+const isOwner = z.boolean().optional().describe('Lists them as an owner, who confirms agreements by mail');
+
 const personSchema = model('CustomerPerson', {
   id: z.string().describe('Of somebody who is only a contact, it changes with their name or address'),
   name: z.string(),
@@ -94,6 +96,12 @@ export const peopleRoutes: Routes = (app, deps) => {
     const rows = await registers.customerPeople(scope, id);
     if (person !== undefined) find(rows, person);
   };
+  /** Once the role has been granted, the register's copy no longer decides it. */
+  const refuseEnrolled = async (scope: Scope, person: string): Promise<void> => {
+    const grants = await deps.store.identity.grants.ofPerson(scope, person);
+    if (grants.some(({ role }) => role === 'customer-owner'))
+      throw invalidField('/isOwner', 'granted', msg('customer.ownerByGrant'));
+  };
   const shared = { tag: 'Customers', response: list(personSchema) };
   const write = { ...shared, method: 'post', permission: 'register.write' } as const;
   route(app, {
@@ -108,7 +116,7 @@ export const peopleRoutes: Routes = (app, deps) => {
     ...write,
     path: '/v1/customers/:id/people',
     summary: 'Add a person without an account to a customer',
-    body: closed({ name, email, phone, subscribed, isContact: isContact.optional() }),
+    body: closed({ name, email, phone, subscribed, isContact: isContact.optional(), isOwner }),
     handle: async (c, { readBody, respond }) => {
       await requireListed(c.var.scope, c.req.param('id'));
       const person = await readBody();
@@ -133,11 +141,13 @@ export const peopleRoutes: Routes = (app, deps) => {
       phone: phone.unwrap().nullish(),
       subscribed,
       isContact: isContact.optional(),
+      isOwner,
       reason: reasonText,
     }),
     handle: async (c, { readBody, respond }) => {
       await requireListed(c.var.scope, c.req.param('id'), c.req.param('person'));
       const { reason, ...edit } = await readBody();
+      if (edit.isOwner !== undefined) await refuseEnrolled(c.var.scope, c.req.param('person'));
       const change = (rows: PeopleRows) => {
         const person = find(rows, c.req.param('person'));
         refuseDuplicate(rows, editedContact(person, edit), person);

@@ -2,6 +2,8 @@ export const errors = {
   'customer.personListed':
     '{name} is already listed. Edit that entry, or enter another email address or phone number.',
   'customer.personIsUser': '{name} is a user. Ask an administrator to remove them.',
+  'customer.ownerByGrant':
+    'This person has been enrolled as a signer. An administrator grants or revokes the role on their page.',
   'customer.tooManyContacts': 'At most {max} people can receive reports and change notices.',
 } as const;
 
@@ -67,6 +69,7 @@ export const texts = {
   'person.find': 'Find a person',
   'person.user': 'User',
   'person.isContact': 'Receives reports and change notices',
+  'person.isOwner': 'Owner: confirms prices, statements and renewals by mail',
   'person.subscribed': 'Ticket mail',
   'person.subscribed.true': 'All tickets of this customer',
   'person.subscribed.false': 'Only their own tickets',

@@ -4,6 +4,7 @@ import type * as en from './en.ts';
 export const errors = {
   'customer.personListed': '{name} 已在名单中。请编辑已有记录，或填写其他邮箱、电话。',
   'customer.personIsUser': '{name} 已开通账号或权限，请联系管理员移除。',
+  'customer.ownerByGrant': '该人员已开通过电子签名，请由管理员在其人员页面授予或撤销角色。',
   'customer.tooManyContacts': '接收报告和变更通知的人员不能超过 {max} 位。',
 } satisfies Translation<typeof en.errors>;
 
@@ -69,6 +70,7 @@ export const texts = {
   'person.find': '查找人员',
   'person.user': '用户',
   'person.isContact': '接收报告和变更通知',
+  'person.isOwner': '客户负责人：通过邮件确认报价、对账单和续约',
   'person.subscribed': '工单订阅',
   'person.subscribed.true': '该客户的全部工单',
   'person.subscribed.false': '仅本人的工单',

@@ -1,5 +1,6 @@
 /** Turns a raw mail into an inbound message, and stores its files. The same for IMAP and for gateways. */
 
+import { withoutConfirmationCode } from './hide-code.ts';
 import { forwardedIn } from '@perennial/channels/email/forward';
 import { type Mail, readEnvelope, readMail } from '@perennial/channels/email/read';
 import { receiptTime } from '@perennial/channels/email/received';
@@ -129,7 +130,9 @@ export const draftOfMail = async (deps: MailDeps, arrival: Arrival): Promise<Inb
   const { store, master } = deps;
   const { tenant, channel, own, raw } = arrival;
   const tracing = { store, master, tenant };
-  const received = read(deps, arrival);
+  const whole = read(deps, arrival);
+  const masked = withoutConfirmationCode(tenant, whole);
+  const received = masked ?? whole;
   // A mailbox states the time of arrival itself.
   const receivedAt =
     channel?.kind === 'email-gateway'
@@ -144,7 +147,7 @@ export const draftOfMail = async (deps: MailDeps, arrival: Arrival): Promise<Inb
   const [verified, { attachments, leftOut }, original] = await Promise.all([
     isRequest && verify(deps, arrival, mail),
     storeFiles(deps, tenant, isRequest && !arrival.fault ? mail : { ...mail, files: [] }),
-    storeFile(store, tenant, { bytes: raw, name: originalMailName }),
+    !masked && storeFile(store, tenant, { bytes: raw, name: originalMailName }),
   ]);
   const t = mailMessages(/\p{sc=Han}/u.test(subject + mail.text) ? 'zh-CN' : 'en');
   const notes = [

@@ -7,7 +7,14 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { instantOn } from '@perennial/domain/time/dates';
 import type { UseCaseDeps } from '../../deps.ts';
 
-export const invitationOutcomes = ['invited', 'hasAccount', 'noEmail', 'emailTaken', 'notInvited'] as const;
+export const invitationOutcomes = [
+  'invited',
+  'hasAccount',
+  'noEmail',
+  'emailTaken',
+  'notInvited',
+  'byMail',
+] as const;
 
 type How = { trainedOn: string; reason: string; linkPage: string };
 

@@ -2,8 +2,8 @@
  * The mailed code with which a clerk enters the portal. The browser holds the encrypted challenge, and the store only
  * counts, alike for listed and unknown addresses.
  */
+import { countSending, takeSlot } from './code-limits.ts';
 import { createHmac } from 'node:crypto';
-import { hourMs } from '@perennial/domain/calendar/dates';
 import { DomainError } from '@perennial/domain/errors';
 import { maxFailures, sentCode } from '@perennial/domain/people/sign-in';
 import { vendorOf } from '@perennial/domain/scope/rules';
@@ -18,33 +18,15 @@ type Deps = Pick<UseCaseDeps, 'store' | 'now'>;
 export const challengeSchema = z.object({ email: z.string(), seed: z.string() });
 type Challenge = z.output<typeof challengeSchema>;
 
-/** With `maxFailures` tries for each code, the daily limit also bounds guessing. */
-const sendLimits = [
-  { max: 1, periodMs: sentCode.resendMs },
-  { max: sentCode.maxPerHour, periodMs: hourMs },
-  { max: 10, periodMs: 24 * hourMs },
-];
-
-/** True for the first `max` callers of all processes. */
-const takeSlot = async ({ store }: Deps, name: string, max: number, until: number): Promise<boolean> => {
-  for (let slot = 0; slot < max; slot += 1)
-    if (await store.identity.external.claim(`portal-code ${name} ${slot}`, until)) return true;
-  return false;
-};
-
 /** @throws DomainError `limit.rate` */
 export const countRequest = async (deps: Deps, email: string): Promise<void> => {
-  const at = deps.now();
-  for (const { max, periodMs } of sendLimits) {
-    const until = (Math.floor(at / periodMs) + 1) * periodMs;
-    if (await takeSlot(deps, `${email} ${periodMs} ${until}`, max, until)) continue;
-    const retryAfterS = Math.ceil((until - at) / 1_000);
-    const message = msg('account.codeTooSoon', { minutes: Math.ceil(retryAfterS / 60) });
-    throw new DomainError('limit.rate', message, {
-      retryAfterS,
-      errors: [{ path: '', code: 'tooManyCodes', ...message }],
-    });
-  }
+  const retryAfterS = Math.ceil((await countSending(deps, email)) / 1_000);
+  if (retryAfterS === 0) return;
+  const message = msg('account.codeTooSoon', { minutes: Math.ceil(retryAfterS / 60) });
+  throw new DomainError('limit.rate', message, {
+    retryAfterS,
+    errors: [{ path: '', code: 'tooManyCodes', ...message }],
+  });
 };
 
 /** Each vendor has its own, so that a mail which bounces to one opens nothing at another. */

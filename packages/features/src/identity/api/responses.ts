@@ -46,6 +46,7 @@ export const meSchema = model('Me', {
   may: z.array(z.string()),
   vendorName: z.string().optional(),
   hotline: z.string().optional(),
+  confirmByMail: z.boolean().optional().describe('Customers’ owners need no account or training record'),
   logoUrl: z.string().optional().describe('The path of the vendor’s logo'),
   roles: z.array(z.enum(roles)),
 });

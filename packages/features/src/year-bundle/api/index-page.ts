@@ -1,3 +1,4 @@
+import { confirmationMessages } from '@perennial/messages/confirmation';
 import { coveredText } from '@perennial/compose/coverage';
 import { periodText } from '@perennial/compose/period';
 import { unmeasuredLines } from '@perennial/compose/unmeasured';
@@ -29,11 +30,13 @@ export const indexDocument = (
   const { contract, year, period, now, lang } = of;
   const [y, { t, at, money, zone }] = [yearBundleMessages(lang), formatter(lang, contract.timeZone)];
   const { nameOf } = of.letterhead;
+  const signerText = (one: { name: string; at: number; authentication?: string }): string => {
+    const method = one.authentication === 'mailed-code' ? ` · ${confirmationMessages(lang)('method')}` : '';
+    return `${one.name} (${at(one.at)}${method})`;
+  };
   const rowsOf = ({ item, path, page, pdf, signatures, attachments }: Listed): Cell[][] => {
     const { document, title = `${document?.kind} ${periodText(item.name, lang)}` } = item;
-    const signers = new Map(
-      (item.approvedBy ?? signatures).map((one) => [one.name, `${one.name} (${at(one.at)})`]),
-    );
+    const signers = new Map((item.approvedBy ?? signatures).map((one) => [one.name, signerText(one)]));
     return [
       [
         document ? { text: title, file: page } : title,

@@ -1,5 +1,6 @@
 /** The log entries that vouch for a bundle's files. They may lie outside the year, as a report is signed after its period. */
 
+import type { Authentication } from '@perennial/domain/signature/rules';
 import { counted } from '@perennial/domain/approval/quorum/rules';
 import { textHash } from '@perennial/domain/hash/text';
 import { vendorOf } from '@perennial/domain/scope/rules';
@@ -22,7 +23,13 @@ export const proofsIn = async (
       event: canonicalize(event),
     }));
 
-export type ItemSignature = { id: string; name: string; at: number; manifest: string };
+export type ItemSignature = {
+  id: string;
+  name: string;
+  at: number;
+  manifest: string;
+  authentication: Authentication;
+};
 
 /** Where none is about the text, it was changed in the store. All are then kept, so that the verifier names the file. */
 const about = <T>({ text }: Item, all: T[], said: (one: T) => string): T[] => {
@@ -36,11 +43,18 @@ export const signaturesOf = async ({ store, scope }: ExportedYear, item: Item): 
   if (subject === undefined) return [];
   const approvals = await everyItem((page) => store.approvals.list(scope, { ...page, subject }));
   const found: ItemSignature[] = [];
-  for (const { id, by, at } of approvals.flatMap((one) =>
+  for (const { id, by, at, authentication } of approvals.flatMap((one) =>
     one.record.id === (record ?? one.record.id) ? counted(one) : [],
   )) {
     const evidence = await store.signatures.evidence(scope.tenant, id);
-    if (evidence) found.push({ id, name: by.name, at, manifest: canonicalize(evidence.signature.manifest) });
+    if (evidence)
+      found.push({
+        id,
+        name: by.name,
+        at,
+        authentication,
+        manifest: canonicalize(evidence.signature.manifest),
+      });
   }
   return about(item, found, ({ manifest }) => manifest);
 };

@@ -23,6 +23,8 @@ export const signIn = {
   'signOut': 'Sign out',
   'accept': 'Set your password',
   'acceptIntro': 'Choose a password for your account. This link works once.',
+  'acknowledge': 'I understand and agree',
+  'signingNotice': 'About your electronic signature',
   'noLink':
     'The link is incomplete. Open the full link from the email, or ask an administrator for a new one. If you have set your password, sign in to continue.',
   'passwordSet': 'Your password is set. Sign in now.',

@@ -8,6 +8,7 @@ export const accountChange = {
   'secondFactor': 'The vendor reset the second factor',
   'singleSignOn': 'The account was linked to an identity provider that the vendor set up',
   'owner': 'The vendor made this person an owner, who can sign for the customer',
+  'ownerRemoved': 'The vendor no longer lists them as an owner',
   'title': 'Keys and account changes',
   'keys': 'API keys that the vendor issued for you',
   'changes': 'The vendor’s changes to your accounts',

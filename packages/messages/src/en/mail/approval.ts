@@ -33,6 +33,13 @@ export const approval = {
   'approval.awaiting': 'Awaiting: {missing}.',
   'approval.subject': '{state}: {title}',
   'approval.pleaseSign': 'Please sign',
+  'approval.confirmEnded': 'The following request was withdrawn or has expired, and needs no answer.',
+  'approval.confirmed': 'The customer has confirmed the following.',
+  'approval.confirmAt':
+    'Open this link to agree or object. You need no account or password. A reply to this message confirms nothing.',
+  'approval.confirmReminder': 'Hello {name},\n\nWe are still waiting for your answer on the following.',
+  'approval.confirmLead': 'Hello {name},\n\nPlease check and confirm the following.',
+  'approval.pleaseConfirm': 'Please confirm',
   'approval.pleaseReview': 'Please review',
   'approval.signAt': 'A reply to this message is no signature. Sign or reject here:',
   'approval.readAt': 'Details:',

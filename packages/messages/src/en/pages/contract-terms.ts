@@ -96,6 +96,7 @@ export const contractTerms = {
   'tax': 'Tax on top',
   'taxPercent': 'Tax on top (%)',
   'paymentDays': 'Days to pay',
+  'signaturesOnly': 'Prices, statements and renewals need an electronic signature',
   'sameDay': 'Same day',
   'fourthLevelHint': 'Optional. The contract has this level only if it has a target or the matrix uses it.',
   'basis.none': 'Only bands or delay',

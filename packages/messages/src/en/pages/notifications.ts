@@ -2,6 +2,7 @@ export const notifications = {
   'invitation': 'Invitation',
   'reset': 'Password reset',
   'signInCode': 'Sign-in code',
+  'confirmationCode': 'Confirmation code',
   'passwordChanged': 'Password changed',
   'passkeyAdded': 'Passkey added',
   'passkeyRemoved': 'Passkey removed',

@@ -70,6 +70,7 @@ export const onboarding = {
   'released':
     'Customers started: {count}. Owners invited: {invited}. Held messages sent: {sent}, kept: {kept}.',
   'owner.invited': 'Invited',
+  'owner.byMail': 'Confirms by mail',
   'owner.hasAccount': 'Already has an account',
   'owner.noEmail': 'Not invited: no email address',
   'owner.emailTaken':

@@ -30,6 +30,12 @@ export const layout = {
   'void': 'Void',
   'passkey': 'Passkey',
   'password+totp': 'Password and code',
+  'confirmedItem': 'Item',
+  'confirmedAt': 'Time',
+  'method': 'Method',
+  'confirmedBy': 'Name',
+  'confirmations': 'Confirmation',
+  'mailed-code': 'Confirmed by mailed code',
   'ticketsSince':
     'Since the records began, tickets received: {opened, number}; resolved: {resolved, number}. Imported ones are not counted as received.',
   'tickets': 'Tickets opened: {opened, number}. Resolved: {resolved, number}.',

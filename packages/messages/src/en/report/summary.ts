@@ -12,7 +12,7 @@ export const summary = {
   'cut': '{text} (see “Full details and proof”)',
   'sections': 'All changes, risks and limits',
   'proof': 'Full details and proof',
-  'expires': 'It counts as refused if it is not signed within {days} days.',
+  'expires': 'It counts as refused if there is no answer within {days} days.',
   'smallTeam':
     'Small-team policy: the requester may carry this out but not sign it, and a colleague signs for a vacant role.',
   'noMoney': 'This signature agrees to no charge.',

@@ -10,6 +10,7 @@ export const approval = {
   'approval.signature.duplicate': 'This signature was already submitted.',
   'approval.signature.clock': 'The signature is dated in the future. Synchronise the clocks of the services.',
   'approval.signature.purpose': 'The signature was made for another purpose.',
+  'approval.signature.required': 'This approval needs an electronic signature. A mailed code is not enough.',
   'approval.quorum.broken':
     'An earlier signature no longer matches its record. Security staff must investigate.',
   'approval.role.notHeld': 'The signer did not have this role.',

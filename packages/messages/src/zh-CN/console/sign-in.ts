@@ -26,6 +26,8 @@ export const signIn = {
   'signOut': '退出登录',
   'accept': '设置密码',
   'acceptIntro': '请设置您的密码。此链接只能使用一次。',
+  'acknowledge': '我已阅读并同意',
+  'signingNotice': '电子签名须知',
   'noLink': '链接不完整。请从邮件中完整打开链接，或联系管理员重新发送。如已设置密码，请登录后继续。',
   'passwordSet': '密码已设置。请登录。',
   'enrol': '绑定身份验证器应用',

@@ -97,6 +97,7 @@ export const contractTerms = {
   'tax': '价外税',
   'taxPercent': '价外税率（%）',
   'paymentDays': '账期（天）',
+  'signaturesOnly': '报价、对账和续约也须电子签名',
   'sameDay': '当日内',
   'fourthLevelHint': '可选。设置了指标或在优先级矩阵中使用后，合同才有此级别。',
   'basis.none': '仅按分档或延误计',

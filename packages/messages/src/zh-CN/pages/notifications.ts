@@ -5,6 +5,7 @@ export const notifications = {
   'invitation': '邀请',
   'reset': '重置密码',
   'signInCode': '登录验证码',
+  'confirmationCode': '确认验证码',
   'passwordChanged': '密码已修改',
   'passkeyAdded': '已添加通行密钥',
   'passkeyRemoved': '已移除通行密钥',

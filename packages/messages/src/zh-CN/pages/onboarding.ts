@@ -67,8 +67,10 @@ export const onboarding = {
   'releaseReason': '客户资料已核对',
   'inviteOwners': '同时邀请客户负责人，以便其签署',
   'adminInvites': '客户负责人须由管理员邀请后才能签署。',
-  'released': '已为 {count} 家客户开启通知，邀请 {invited} 位负责人；补发消息 {sent} 条，保留 {kept} 条。',
+  'released':
+    '已为 {count} 家客户开启通知{invited, plural, =0 {} other {，邀请 # 位负责人}}；补发消息 {sent} 条，保留 {kept} 条。',
   'owner.invited': '已邀请',
+  'owner.byMail': '可通过邮件确认',
   'owner.hasAccount': '已有账号',
   'owner.noEmail': '未邀请：没有邮箱',
   'owner.emailTaken': '未邀请：邮箱已用于其他客户或人员。请为该负责人另填一个邮箱（可用别名）后重新导入',

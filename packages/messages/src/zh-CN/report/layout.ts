@@ -33,6 +33,12 @@ export const layout = {
   'void': '已失效',
   'passkey': '通行密钥',
   'password+totp': '密码与动态验证码',
+  'confirmedItem': '事项',
+  'confirmedAt': '时间',
+  'method': '方式',
+  'confirmedBy': '姓名',
+  'confirmations': '确认记录',
+  'mailed-code': '邮箱验证码确认',
   'ticketsSince':
     '开始记录以来，新受理工单 {opened, number} 张（不含导入的工单），解决 {resolved, number} 张。',
   'tickets': '受理工单 {opened, number} 张，解决 {resolved, number} 张。',

@@ -4,7 +4,7 @@ import type { Translation } from '../../translate.ts';
 export const summary = {
   'requester': '申请方',
   'customer': '客户',
-  'changes': '签署内容',
+  'changes': '内容',
   'money': '费用',
   'time': '时间',
   'risk': '风险',
@@ -15,7 +15,7 @@ export const summary = {
   'cut': '{text}（全文见“完整内容与凭据”）',
   'sections': '全部变更、风险与未核实事项',
   'proof': '完整内容与凭据',
-  'expires': '{days} 天内未完成签署，视为不同意。',
+  'expires': '{days} 天内未答复，视为不同意。',
   'smallTeam': '服务商适用小团队审批：申请人不得签署，但可执行；空缺角色由同事代签。',
   'noMoney': '本次签署不确认任何费用。',
   'atOnce': '签署完成后立即生效。',

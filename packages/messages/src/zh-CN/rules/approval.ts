@@ -12,6 +12,7 @@ export const approval = {
   'approval.signature.duplicate': '该签名已提交。',
   'approval.signature.clock': '签名时间晚于当前时间，请校准各服务的系统时间。',
   'approval.signature.purpose': '该签名的用途不符。',
+  'approval.signature.required': '该审批须电子签名，不能用邮箱验证码确认。',
   'approval.quorum.broken': '此前的一个签名与记录不一致，须由安全人员调查。',
   'approval.role.notHeld': '签署人不具有该角色。',
   'approval.role.notAsked': '审批策略不需要该角色签署，待签署的角色见审批详情。',

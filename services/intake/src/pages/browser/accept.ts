@@ -3,7 +3,7 @@
 import { el } from './dom.ts';
 import { action, codeField, form } from './form.ts';
 import { ask, Problem } from './http.ts';
-import { consoleLink, goTo, show, t } from './page.ts';
+import { consoleLink, goTo, lang, show, t } from './page.ts';
 import { chooseSecondFactor } from './sent-code.ts';
 import { startWith } from './start.ts';
 import { loadVendor } from './vendor.ts';
@@ -17,6 +17,10 @@ type Factors = { totp: boolean; passkey: boolean };
 
 /** Set for a forgotten password, which needs one of them. */
 let factors: Factors | undefined;
+
+type Notice = Record<ReturnType<typeof lang>, string[]>;
+/** Set for an owner who signs for the first time. */
+let notice: Notice | undefined;
 
 /** The query names the page to open after signing in. */
 const offerSignIn = (text: 'passwordSet' | 'noLink' | 'linkUsed'): void =>
@@ -35,11 +39,18 @@ const finished = (text: 'doneText' | 'passkeyAdded'): void =>
   }));
 
 const choose = async (password: string): Promise<void> => {
-  const { email } = await ask<{ email: string }>('POST', '/auth/links/accept', { token: secret, password });
+  const { email } = await ask<{ email: string }>('POST', '/auth/links/accept', {
+    token: secret,
+    password,
+    ...(notice && { acknowledged: true }),
+  });
   const opened = await ask<{ token?: string }>('POST', '/auth/sign-in/email', { email, password });
   // A second factor stands already: what is left is to sign in.
   if (opened.token === undefined) return offerSignIn('passwordSet');
-  await chooseSecondFactor(password, (added) => finished(added ? 'passkeyAdded' : 'doneText'));
+  const next = new URLSearchParams(location.search).get('next');
+  await chooseSecondFactor(password, (added) =>
+    notice && next ? goTo(next) : finished(added ? 'passkeyAdded' : 'doneText'),
+  );
 };
 
 const factorForm = (password: string, { totp, passkey }: Factors): void => {
@@ -92,10 +103,21 @@ const passwordForm = (fault?: Refusal): void =>
     ],
   }));
 
+const noticeScreen = (lines: Notice): void =>
+  show(() => ({
+    title: t('signingNotice'),
+    body: [
+      ...lines[lang()].map((line) => el('p', {}, line)),
+      action(t('acknowledge'), async () => passwordForm()),
+    ],
+  }));
+
 void startWith(async () => {
   if (secret === '') return offerSignIn('noLink');
   try {
-    ({ factors } = await ask<{ factors?: Factors }>('POST', '/auth/links/inspect', { token: secret }));
+    ({ factors, notice } = await ask<{ factors?: Factors; notice?: Notice }>('POST', '/auth/links/inspect', {
+      token: secret,
+    }));
   } catch (e) {
     if (e instanceof Problem && e.status === 401) return offerSignIn('linkUsed');
     if (e instanceof Problem && e.status === 422) return offerSignIn('noLink');
@@ -103,7 +125,8 @@ void startWith(async () => {
   }
   // The link has named its vendor.
   await loadVendor();
-  passwordForm();
+  if (notice) noticeScreen(notice);
+  else passwordForm();
 }, goTo);
 
 // A link that is opened in this tab differs only in its fragment, which loads nothing.

@@ -1,5 +1,8 @@
 /** What the person behind a mailed link does with it: choose the password of a new account, or a new one. */
 
+import type { Person } from '@perennial/domain/register/schema';
+import { locales } from '@perennial/messages/translate';
+import { acknowledgeNotice, noticeLines } from '../../../people/actions/signing-notice.ts';
 import { DomainError } from '@perennial/domain/errors';
 import { rule } from '@perennial/domain/input/rule';
 import { msg } from '@perennial/messages/message';
@@ -23,6 +26,10 @@ export const newPassword = z
 const body = z.strictObject({
   token: z.string().min(20).max(200),
   password: newPassword,
+  acknowledged: z
+    .boolean()
+    .optional()
+    .describe('The invited owner has acknowledged the notice on signatures'),
   code: codeBody.shape.code.optional().describe('For a forgotten password: the authenticator’s code'),
   assertion: assertionShape.optional().describe('In place of `code`; see /auth/sign-in/passkey/options'),
 });
@@ -84,6 +91,14 @@ const choosePassword = async (
   return account;
 };
 
+const invitedOwner = async (
+  { store }: AuthDeps,
+  { tenant, customer, person, purpose }: Link,
+): Promise<Person | undefined> =>
+  purpose === 'invitation' && customer
+    ? store.identity.grants.listedOwner(tenant, customer, person)
+    : undefined;
+
 export const acceptLinkRoute: AuthRoutes = (app, deps) => {
   const { store, now, identity } = deps;
   const requireLink = async (token: string): Promise<Link> => {
@@ -99,16 +114,25 @@ export const acceptLinkRoute: AuthRoutes = (app, deps) => {
     tag: 'Sign-in',
     body: body.pick({ token: true }),
     response: z.object({
+      notice: z
+        .record(z.enum(locales), z.array(z.string()))
+        .optional()
+        .describe('What an invited owner acknowledges in order to sign'),
       factors: z
         .object({ totp: z.boolean(), passkey: z.boolean() })
         .optional()
         .describe('Present if the link needs a second factor: those that the account has'),
     }),
     handle: async (c, { readBody }) => {
-      const { tenant, purpose, account = '' } = await requireLink((await readBody()).token);
+      const link = await requireLink((await readBody()).token);
+      const { tenant, purpose, account = '' } = link;
       remember(c, 'vendor', tenant);
       const login = purpose === 'recovery' ? await store.identity.logins.get(account) : undefined;
-      return c.json({ factors: login && (await factorsOf(deps, login)) });
+      const notice = (await invitedOwner(deps, link)) && {
+        'zh-CN': noticeLines('zh-CN'),
+        en: noticeLines('en'),
+      };
+      return c.json({ notice, factors: login && (await factorsOf(deps, login)) });
     },
   });
   route(app, {
@@ -136,6 +160,8 @@ export const acceptLinkRoute: AuthRoutes = (app, deps) => {
         if (link.purpose === 'recovery') await requireFactor(deps, link.account, given, cause.requestId);
         return choosePassword(deps, link.account, cause, given);
       });
+      const owner = given.acknowledged && (await invitedOwner(deps, link));
+      if (owner) await acknowledgeNotice(deps, cause, owner);
       if (link.purpose === 'recovery') await notifyOfChange(deps, { session: { ...link, account }, cause });
       return c.json({ person, account, email: link.email });
     },

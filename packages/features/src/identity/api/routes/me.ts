@@ -39,6 +39,7 @@ export const meRoute: Routes = (app, { store, now }) => {
         tenant,
         ...(vendor ? { vendorName: vendor.name } : {}),
         hotline: settings.hotline,
+        ...(settings.confirmByMail && { confirmByMail: true }),
         logoUrl: logoUrlOf(settings),
         ...(customer === undefined ? {} : { customer }),
         timeZone: person?.timeZone ?? 'Asia/Shanghai',

@@ -23,7 +23,7 @@ import { Delegations } from './delegate.tsx';
 import { approvalColors, History } from './history.tsx';
 import { type Approval, approvalQuery } from './queries.ts';
 import { Seats } from './signatures.tsx';
-import { Signing } from './signing.tsx';
+import { Decision } from './decision.tsx';
 import { Statement } from './statement.tsx';
 import { Brief, Request } from './summary.tsx';
 
@@ -125,7 +125,7 @@ export const ApprovalPage = () => {
             <Request of={approval} />
             {approval.summary ? <Brief of={approval} /> : <Basis approval={approval} />}
             <SubjectLink {...approval.subject} label={t('approval.openSubject')} />
-            <Signing key={approval.no} approval={approval} />
+            <Decision key={approval.no} approval={approval} />
           </Stack>
         </Grid.Col>
         <Grid.Col span={{ base: 12, md: 5 }}>

@@ -1,5 +1,6 @@
 /** The signatures of an approval: given, void and missing. */
 
+import { confirmationMessages } from '@perennial/messages/confirmation';
 import { Badge, Button, Group, Stack, Text, Timeline } from '@mantine/core';
 import { spareOf } from '@perennial/domain/approval/signers';
 import { accountChangeMessages } from '@perennial/messages/account-change';
@@ -24,6 +25,7 @@ const SignatureLine = ({ signature }: { signature: Signature }) => {
         {[
           t(`role.${role}`),
           t(`meaning.${meaning}`),
+          signature.authentication === 'mailed-code' && confirmationMessages(locale)('method'),
           onBehalfOf && t('signature.onBehalfOf', { name: onBehalfOf.name }),
           purpose === 'break-glass' && t('signature.emergency'),
         ]

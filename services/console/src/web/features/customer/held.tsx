@@ -9,7 +9,7 @@ import { useMe } from '../../api/me.ts';
 import { useMessages } from '../../i18n/hooks.ts';
 import { DataTable } from '../../parts/data-table.tsx';
 import { FormDialog } from '../../parts/form/dialog-button.tsx';
-import { given } from '../../parts/form/fields.ts';
+import { type Field, given } from '../../parts/form/fields.ts';
 import { ButtonLink } from '../../parts/links.tsx';
 import { Section } from '../../parts/section.tsx';
 import { useRegisterContext } from '../register/index.ts';
@@ -24,14 +24,14 @@ const useHeld = () =>
 const Released = ({ items }: { items: ReleasedCustomer[] }) => {
   const o = useMessages(onboardingMessages);
   const owners = items.flatMap((customer) => customer.owners.map((owner) => ({ ...owner, customer })));
-  const others = owners.filter(({ outcome }) => outcome !== 'invited');
+  const others = owners.filter(({ outcome }) => outcome !== 'invited' && outcome !== 'byMail');
   const sum = (count: 'sent' | 'kept'): number => items.reduce((n, one) => n + one[count], 0);
   return (
     <Stack gap="xs">
       <Alert role="status">
         {o('released', {
           count: items.length,
-          invited: owners.length - others.length,
+          invited: owners.filter(({ outcome }) => outcome === 'invited').length,
           sent: sum('sent'),
           kept: sum('kept'),
         })}
@@ -51,8 +51,17 @@ const ownersText = ({ owners }: HeldCustomer): string =>
 const ReleaseDialog = ({ chosen, onClose }: { chosen: HeldCustomer[]; onClose: () => void }) => {
   const { t, s } = useRegisterContext();
   const o = useMessages(onboardingMessages);
-  const mayInvite = useMe().can('person.manage');
+  const { can, confirmByMail } = useMe();
   const only = chosen.length === 1 ? chosen[0] : undefined;
+  const invitation: Field = can('person.manage')
+    ? {
+        kind: 'flag',
+        name: 'invite',
+        label: o('inviteOwners'),
+        hint: only && ownersText(only),
+        initially: 'true',
+      }
+    : { kind: 'note', name: 'admin', label: o('adminInvites'), warns: true };
   return (
     <FormDialog
       opened={chosen.length > 0}
@@ -62,15 +71,7 @@ const ReleaseDialog = ({ chosen, onClose }: { chosen: HeldCustomer[]; onClose: (
       intro={<Text size="sm">{o('releaseHint')}</Text>}
       form={{
         fields: [
-          mayInvite
-            ? {
-                kind: 'flag',
-                name: 'invite',
-                label: o('inviteOwners'),
-                hint: only && ownersText(only),
-                initially: 'true',
-              }
-            : { kind: 'note', name: 'admin', label: o('adminInvites'), warns: true },
+          ...(confirmByMail ? [] : [invitation]),
           {
             kind: 'date',
             name: 'ownersTrainedOn',

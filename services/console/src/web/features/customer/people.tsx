@@ -24,9 +24,10 @@ const pageSize = 15;
 const usePersonFields = (person?: CustomerPerson): Field[] => {
   const t = useT();
   const s = useMessages(customerMessages);
+  const { confirmByMail = false } = useMe();
   return [
     { kind: 'line', name: 'name', label: s('person.name') },
-    { kind: 'email', name: 'email', label: t('newTicket.email'), optional, half },
+    { kind: 'email', name: 'email', label: t('newTicket.email'), optional: ({ isOwner }) => !isOwner, half },
     { kind: 'line', name: 'phone', label: t('newTicket.phone'), optional, half },
     {
       kind: 'pick',
@@ -37,6 +38,7 @@ const usePersonFields = (person?: CustomerPerson): Field[] => {
       optional: person?.subscribed === undefined,
     },
     { kind: 'flag', name: 'isContact', label: s('person.isContact'), optional },
+    { kind: 'flag', name: 'isOwner', label: s('person.isOwner'), optional, when: () => confirmByMail },
   ];
 };
 
@@ -49,10 +51,11 @@ const Actions = ({ customer, person }: RowProps) => {
   const reason: Field = { kind: 'line', name: 'reason', label: t('common.reason') };
   const fields = [...usePersonFields(person), reason];
   const params = { id: customer, person: person.id };
+  const stored = { ...person, isOwner: person.roles.includes('customer-owner') };
   const changesIn = (edited: Json): Json =>
     Object.fromEntries(
       fields
-        .filter(({ name }) => edited[name] !== valueAt(person, name))
+        .filter(({ name }) => edited[name] !== valueAt(stored, name))
         .map(({ name }) => [name, edited[name] ?? null]),
     );
   const dialog = (action: 'edit' | 'remove') => {
@@ -71,7 +74,7 @@ const Actions = ({ customer, person }: RowProps) => {
       <DialogButton
         {...dialog('edit')}
         submit={s('person.save')}
-        form={bind(fields, person)}
+        form={bind(fields, stored)}
         // Only the changed fields are sent, so a colleague's edit of another stays.
         send={(edited) =>
           postForm('/v1/customers/{id}/people/{person}', {

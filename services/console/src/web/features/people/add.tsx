@@ -16,7 +16,6 @@ import { grantRole, invite, peopleQuery, recordTraining } from './queries.ts';
 
 const half = true;
 
-const needsTraining = ({ role = '' }: Values): boolean => Object.hasOwn(requiredCourse, role);
 const takesTickets = ({ role = '' }: Values): boolean => ['agent', 'engineer', 'lead'].includes(role);
 
 const onlyOf = (entries: readonly { id: string }[]): string | undefined =>
@@ -27,7 +26,12 @@ type Props = ButtonProps & { side: 'staff' | 'customer'; label?: string; firstRo
 export const AddPerson = ({ side, label, firstRole, ...button }: Props) => {
   const { t, s, locale, timeZone } = useRegisterContext();
   const client = useQueryClient();
-  const mayManage = useMe().can('person.manage');
+  const { can, confirmByMail = false } = useMe();
+  const mayManage = can('person.manage');
+  // Such an owner is only listed, and gets the role by acknowledging a notice.
+  const enrolsAlone = ({ role }: Values): boolean => confirmByMail && role === 'customer-owner';
+  const needsTraining = (values: Values): boolean =>
+    Object.hasOwn(requiredCourse, values.role ?? '') && !enrolsAlone(values);
   const [customers, groups] = [useEntries('customers'), useEntries('groups')];
   const isStaff = side === 'staff';
   // If a later request fails, the retry updates the same person instead of adding a second one.
@@ -50,7 +54,14 @@ export const AddPerson = ({ side, label, firstRole, ...button }: Props) => {
       initially: firstRole ?? (isStaff ? 'agent' : 'customer'),
       half,
     },
-    { kind: 'date', name: 'expiresAt', label: s('person.roleUntil'), initially: inOneYear(), half },
+    {
+      kind: 'date',
+      name: 'expiresAt',
+      label: s('person.roleUntil'),
+      initially: inOneYear(),
+      half,
+      when: (values) => !enrolsAlone(values),
+    },
     {
       kind: 'date',
       name: 'date',
@@ -150,7 +161,14 @@ export const AddPerson = ({ side, label, firstRole, ...button }: Props) => {
       );
     }
     if (isTrained) await recordTraining(id, given(values, 'date', 'expiresAt'));
-    if (mayManage) await grantRole(id, { ...given(values, 'role', 'expiresAt'), reason });
+    if (enrolsAlone(values))
+      await updateRow(
+        'people',
+        id,
+        ({ roles }) => ({ roles: [...new Set([...roles, 'customer-owner'])] }),
+        reason,
+      );
+    else if (mayManage) await grantRole(id, { ...given(values, 'role', 'expiresAt'), reason });
     if (values.group && values.leadsGroup && offersHandover(values))
       await updateRow('groups', values.group, () => ({ lead: id }), reason);
     created.current = undefined;
