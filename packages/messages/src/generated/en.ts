@@ -92,6 +92,7 @@ export const moduleErrors = {
   "correction.nothingDiffers": "The figures of {report} still hold, so there is nothing to correct.",
   "customer.personListed": "{name} is already listed. Edit that entry, or enter another email address or phone number.",
   "customer.personIsUser": "{name} is a user. Ask an administrator to remove them.",
+  "customer.ownerByGrant": "This person has been enrolled as a signer. An administrator grants or revokes the role on their page.",
   "customer.tooManyContacts": "At most {max} people can receive reports and change notices.",
   "customization.cannot.estimate": "{no} cannot be estimated: it is waiting for the customer’s signature, or has ended.",
   "customization.cannot.deliver": "{no} can be delivered only once, after the customer has approved its estimate.",

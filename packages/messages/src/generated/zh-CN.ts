@@ -92,6 +92,7 @@ export const moduleErrors = {
   "correction.nothingDiffers": "{report} 的数据与重新计算的结果一致，无需更正。",
   "customer.personListed": "{name} 已在名单中。请编辑已有记录，或填写其他邮箱、电话。",
   "customer.personIsUser": "{name} 已开通账号或权限，请联系管理员移除。",
+  "customer.ownerByGrant": "该人员已开通过电子签名，请由管理员在其人员页面授予或撤销角色。",
   "customer.tooManyContacts": "接收报告和变更通知的人员不能超过 {max} 位。",
   "customization.cannot.estimate": "{no} 正在等待客户签署或已结束，不能评估工时。",
   "customization.cannot.deliver": "{no} 须在客户批准工时评估后才能交付，且不能重复交付。",
