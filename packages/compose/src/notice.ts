@@ -259,7 +259,7 @@ export const eventText = (
       f.due &&
       (isOverdueOnEntry(event)
         ? t('ticket.asSoonAsPossible')
-        : t('ticket.firstDeadline', { ...f, due: f.deadline })),
+        : t(ticket.ownTargets ? 'ticket.firstTarget' : 'ticket.firstDeadline', { ...f, due: f.deadline })),
     kind === 'assigned' && isRule(event.actor) && t('ticket.byRule', f),
     kind === 'merged' && conflictText(event.data, locale),
 

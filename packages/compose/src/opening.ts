@@ -41,7 +41,7 @@ export const openingFacts = (
 ): Fact[] => {
   const t = openingMessages(locale);
   const { recordsFrom, currency, moneyOn: date = '' } = opening;
-  const money = (['paid', 'balance'] as const).flatMap((name): Fact[] => {
+  const money = (['paid', 'balance', 'discount', 'invoiced'] as const).flatMap((name): Fact[] => {
     const amount = opening[name];
     return amount === undefined
       ? []

@@ -47,7 +47,7 @@ const newsText = (event: TicketEvent, { ticket, locale, nameOf }: LetterView): s
   const { kind, data } = event;
   if (awaitsCustomer(event)) return t('letter.waiting');
   if (kind === 'clock-breached' && typeof data.dueAt === 'number')
-    return t('letter.late', {
+    return t(ticket.ownTargets ? 'letter.lateForTarget' : 'letter.late', {
       clock: labelOrId(locale, 'clock', String(data.clock)),
       due: formatDeadline(data.dueAt, ticket.context.timeZone, locale),
     });

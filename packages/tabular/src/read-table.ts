@@ -32,6 +32,8 @@ export type TableOptions<C extends string> = {
   dateColumns?: readonly NoInfer<C>[];
   /** Numbers in these columns are not rounded by their format. */
   amountColumns?: readonly NoInfer<C>[];
+  /** An error value such as #REF! in these columns comes as text, instead of refusing the file. */
+  lenientColumns?: readonly NoInfer<C>[];
   /** Reassigns columns whose meaning depends on the others. Undefined leaves one out. */
   settle?: (columns: (NoInfer<C> | undefined)[]) => (NoInfer<C> | undefined)[];
   maxRows: number;
@@ -209,7 +211,8 @@ export const tableOf = <C extends string>(
         typeof cell === 'object' && amountColumns.includes(column)
           ? amountCellText(cell).trim()
           : textOf(cell, dateColumns.includes(column));
-      if ((typeof cell === 'object' && cell.kind === 'error') || errorValue.test(text)) {
+      const isError = (typeof cell === 'object' && cell.kind === 'error') || errorValue.test(text);
+      if (isError && !options.lenientColumns?.includes(column)) {
         const place = `${columnLetters(i)}${line}`;
         const message = msg('table.errorCell', { place, column, text });
         throw new TableError('cellError', message, line);

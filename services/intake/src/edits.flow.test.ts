@@ -10,7 +10,7 @@ afterAll(() => reasons.close());
 /** The last path segments of POST routes that add a record or an entry. */
 const additions = `
   actions advisories agents annual-reviews approvals artefacts article-checks articles assessments
-  attachments audit-grants backups changes check-sets corrections courses customizations dashboard-reports
+  attachments audit-grants backups changes check-sets corrections courses customers customizations dashboard-reports
   dashboards decisions diagnoses documents drills evidence health-checks improvements interface-changes junit keys
   major-incidents manual-drills messages migration-uploads migrations monitors overrides payments problems
   regulations remote-sessions request-types roles samples saved-replies saved-views security-incidents

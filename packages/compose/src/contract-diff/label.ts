@@ -110,6 +110,7 @@ const moreClauses = [
   'tax',
   'paymentDays',
   'signaturesOnly',
+  'unentered',
   'monthPercent',
   'yearPercent',
   'otherClauses',

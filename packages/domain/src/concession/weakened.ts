@@ -1,5 +1,6 @@
 /** Finds the clauses of an amendment that may be worse for the customer. A change that cannot be ranked counts as worse. */
 
+import { isEntered } from '../contract/entered.ts';
 import { msOf } from '../contract/duration/parse.ts';
 import { monthsPer } from '../contract/periods.ts';
 import {
@@ -7,6 +8,7 @@ import {
   type ContractDraft,
   type HoursRef,
   type LevelTermsOf,
+  type ServiceTerm,
   termsOfLevel,
 } from '../contract/rules.ts';
 import { baseAmount, capFor } from '../credit/amount.ts';
@@ -140,9 +142,21 @@ const keepsPayment: Keeps<ContractDraft> = (old, next) =>
 const textsOf = ({ otherClauses = [] }: ContractDraft): string[] =>
   otherClauses.map(({ title, text }) => canonicalize({ title, text })).sort();
 
+/** Entering a term for the first time takes nothing away. Calling an entered one unentered does. */
+const ifEntered =
+  (term: ServiceTerm, keeps: Keeps<ContractDraft>): Keeps<ContractDraft> =>
+  (old, next) =>
+    !isEntered(old, term) || (isEntered(next, term) && keeps(old, next));
+
+/** While the mark stays, the schedule lists all that is owed, so it may only grow. */
+const keepsSchedule: Keeps<ContractDraft> = (old, next) =>
+  isEntered(old, 'obligations')
+    ? isEntered(next, 'obligations') && same(scheduleOf(old), scheduleOf(next))
+    : same({ ...scheduleOf(next), ...scheduleOf(old) }, scheduleOf(next));
+
 const clauses = {
   sites: (old, next) => ifGranted(next.sites, old.sites, (wide, narrow) => includesAll(narrow, wide)),
-  sla: keepsSla,
+  sla: ifEntered('sla', keepsSla),
   credits: (old, next) => {
     // One fee for both, so that a lower fee alone does not count as a lower cap.
     const fee = (next.annualFee ?? old.annualFee)?.amount;
@@ -166,13 +180,14 @@ const clauses = {
     (!next.annualFee ||
       (next.annualFee.currency === old.annualFee?.currency && next.annualFee.amount <= old.annualFee.amount)),
   payment: keepsPayment,
-  services: (old, next) =>
+  services: ifEntered('services', (old, next) =>
     serviceKeys.every((key) =>
       keepsService(old.services?.[key] ?? unlimited, next.services?.[key] ?? unlimited),
     ),
+  ),
   obligations: (old, next) =>
-    same(scheduleOf(old), scheduleOf(next)) &&
-    same(old.changeNotice, next.changeNotice) &&
+    keepsSchedule(old, next) &&
+    (same(old.changeNotice, next.changeNotice) || (!old.changeNotice && !isEntered(old, 'obligations'))) &&
     ifGranted(
       old.recovery,
       next.recovery,

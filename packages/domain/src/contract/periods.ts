@@ -19,7 +19,14 @@ export type ContractPeriod = DateRange & {
   endsAt: number;
 };
 
-export const monthsPer: Record<InstalmentPeriod, number> = { year: 12, 'half-year': 6, quarter: 3, month: 1 };
+/** A lump sum covers at most ten years, because a term may be open-ended. */
+export const monthsPer: Record<InstalmentPeriod, number> = {
+  year: 12,
+  'half-year': 6,
+  quarter: 3,
+  month: 1,
+  once: 120,
+};
 
 const monthNumber = (date: string): number => Number(date.slice(0, 4)) * 12 + Number(date.slice(5, 7)) - 1;
 

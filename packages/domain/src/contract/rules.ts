@@ -72,7 +72,7 @@ export type Counterpart = {
   escalation: { to: { person: string } | { role: string }; afterMs: number }[];
 };
 
-export const instalmentPeriods = ['year', 'half-year', 'quarter', 'month'] as const;
+export const instalmentPeriods = ['year', 'half-year', 'quarter', 'month', 'once'] as const;
 export type InstalmentPeriod = (typeof instalmentPeriods)[number];
 
 /** A dated share of one contract year's fee, in thousandths of a percent. */
@@ -105,7 +105,7 @@ export type ContractOf<H> = {
   periods?: 'contract' | 'calendar';
   /** Of one year. */
   annualFee?: Money;
-  /** The fee is due on the first day of each such period. Default: `year`. */
+  /** The fee is due on the first day of each such period, or `once` for the whole term. Default: `year`. */
   instalments?: InstalmentPeriod;
   /** Replaces `instalments` in each contract year that has shares. See `sharesOfYear`. */
   paymentSchedule?: PaymentShare[];
@@ -166,6 +166,8 @@ export type ContractTerms = Pick<
   /** Name of the phase whose promises these are; absent where the base promises hold. */
   phase?: string;
   levels: ByLevel<LevelTerms>;
+  /** The levels are the vendor's own targets, which are not agreed with the customer. */
+  ownTargets?: true;
 };
 
 export type { Audience, NoticeChannel };

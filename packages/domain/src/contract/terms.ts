@@ -1,3 +1,4 @@
+import { isEntered } from './entered.ts';
 import { type EscalationStep, type Hours, isSameDay, sameDay } from '../sla/policy/rules.ts';
 import { dateAt } from '../time/dates.ts';
 import {
@@ -44,6 +45,7 @@ const assemble = (contract: Contract, levels: ByLevel<LevelTerms>, phase?: Phase
     autoCloseAfterMs,
     reopenWithinMs,
     ...(notices ? { notices } : {}),
+    ...(isEntered(contract, 'sla') ? {} : { ownTargets: true }),
   };
 };
 

@@ -175,6 +175,7 @@ export const treeOf = (contract: ContractDraft): ContractTree => {
     paymentSchedule: contract.paymentSchedule && keyed(contract.paymentSchedule, ({ on }) => on, shareText),
     tax: contract.tax && shareText(contract.tax),
     paymentDays: contract.paymentDays,
+    unentered: contract.unentered,
     availability:
       availability &&
       `${availability.target}% per ${availability.per}${availability.weeklyWindows === false ? ', weekly windows not excused' : ''}`,

@@ -1,3 +1,4 @@
+import { isEntered } from '../contract/entered.ts';
 import { currencyOf } from '../contract/currency.ts';
 import type { PeriodTerms } from '../contract/periods.ts';
 import type { Contract } from '../contract/rules.ts';
@@ -7,7 +8,8 @@ import { historyOf, revoke } from './revoke.ts';
 import type { BreachFact, Credit, CreditClause, Evidence } from './rules.ts';
 
 /** Of one contract version: the one the breached tickets were opened under. */
-export type CreditBasis = PeriodTerms & Pick<Contract, 'id' | 'version' | 'annualFee' | 'credits'>;
+export type CreditBasis = PeriodTerms &
+  Pick<Contract, 'id' | 'version' | 'annualFee' | 'credits' | 'unentered'>;
 
 const answers = ({ on }: CreditClause, breach: BreachFact): boolean =>
   (on.clocks?.includes(breach.clock) ?? breach.site === undefined) &&
@@ -77,7 +79,9 @@ export const creditsFor = (
   const { clauses = [], caps: limits = {} } = basis.credits ?? {};
   const known = new Map(standing.map((credit) => [credit.id, credit]));
   const given = new Map(breaches.map((breach) => [breach.id, breach]));
-  const claims = claimsOf(clauses, [...given.values()]);
+  // A ticket that misses the vendor's own target has broken no agreement. Only an outage has a site.
+  const agreed = [...given.values()].filter(({ site }) => site !== undefined || isEntered(basis, 'sla'));
+  const claims = claimsOf(clauses, agreed);
   const claimed = new Set(claims.map((claim) => claim.id));
   const kept = standing.flatMap((credit) => {
     const breach = given.get(credit.breach);

@@ -5,7 +5,7 @@ import { invalidField } from '../errors.ts';
 import { addDays, earlier, includes, later } from '../time/dates.ts';
 import type { DateRange } from '../time/rules.ts';
 import { type RecordDays, recordsBegin } from './records-begin.ts';
-import { type Opening, openingLimits, type UsedBefore } from './rules.ts';
+import { type Opening, type OpeningMoney, openingLimits, type UsedBefore } from './rules.ts';
 import type { OpeningInput } from './schema.ts';
 
 type Context = { contract: Contract; days: RecordDays; today: string };
@@ -30,18 +30,17 @@ const checkWithin = (path: string, date: string, range: DateRange): void => {
     throw invalidField(path, 'outOfRange', msg('opening.outOfRange', { date, ...range }));
 };
 
-const moneyOf = (
-  old: Opening | undefined,
-  input: OpeningInput,
-  today: string,
-): Pick<Opening, 'paid' | 'balance' | 'moneyOn'> => {
+const moneyOf = (old: Opening | undefined, input: OpeningInput, today: string): OpeningMoney => {
   const given = [input.paid, input.balance].filter((sum) => typeof sum === 'number');
   if (given.length > 1) throw invalidField('/balance', 'conflict', msg('opening.paidOrBalance'));
   const kept = given.length === 0 ? old : undefined;
   const { paid = kept?.paid, balance = kept?.balance, moneyOn = old?.moneyOn ?? addDays(today, -1) } = input;
   if (moneyOn > today) throw invalidField('/moneyOn', 'future', msg('opening.moneyInFuture'));
-  if (typeof paid === 'number') return { paid, moneyOn };
-  return typeof balance === 'number' ? { balance, moneyOn } : {};
+  const { discount = old?.discount, invoiced = old?.invoiced } = input;
+  const sums = Object.entries({ paid, balance, discount, invoiced }).filter(
+    ([, sum]) => typeof sum === 'number',
+  );
+  return sums.length > 0 ? { ...Object.fromEntries(sums), moneyOn } : {};
 };
 
 /** @throws DomainError `request.invalid` at the field that is refused */

@@ -32,6 +32,9 @@ export type Opening = {
   /** At most one of `paid` and `balance`. Either is as of the end of `moneyOn`. */
   paid?: number | undefined;
   balance?: number | undefined;
+  /** Waived up to that day, with tax. A `balance` already reflects it. */
+  discount?: number | undefined;
+  invoiced?: number | undefined;
   moneyOn?: string | undefined;
   used: UsedBefore[];
   delivered: DeliveredBefore[];
@@ -58,3 +61,5 @@ export type Unmeasured = Pick<Opening, 'used' | 'delivered'> & {
   imported: ImportedIncident[];
   importedCount: number;
 };
+
+export type OpeningMoney = Pick<Opening, 'paid' | 'balance' | 'discount' | 'invoiced' | 'moneyOn'>;

@@ -24,6 +24,12 @@ export const openingInput = closed({
   recordsFrom: date.nullable().optional().describe('Default: derived from the contract’s records'),
   paid: money.min(0).nullable().optional().describe('Paid so far, in minor units. Replaces `balance`'),
   balance: money.nullable().optional().describe('Owed, in minor units; negative if prepaid. Replaces `paid`'),
+  discount: money
+    .min(0)
+    .nullable()
+    .optional()
+    .describe('Waived so far, in minor units with tax. Not deducted from `balance`'),
+  invoiced: money.min(0).nullable().optional().describe('Invoiced so far, in minor units'),
   moneyOn: date
     .optional()
     .describe('The sum is as of this day’s end. Default: the day before it was first entered'),

@@ -13,6 +13,13 @@ export const newCustomer = z.object({
   timeZone: timeZone.default('Asia/Shanghai'),
   locale: customerRow.shape.locale,
   reason: reasonText,
-  plan: z.string().default('standard'),
-  ...planContractBody.pick({ from: true, to: true, fee: true, extraDay: true }).partial().shape,
+  ownerName: z.string().trim().min(1).max(100).optional(),
+  ownerEmail: z.email().max(100).optional(),
+
+  ...planContractBody.pick({ plan: true, from: true, to: true, fee: true, extraDay: true }).partial().shape,
 });
+
+/** Missing IDs are generated. With `from`, a contract is created too. */
+export const newCustomerBody = z.strictObject(
+  newCustomer.omit({ reason: true }).partial({ id: true, site: true }).shape,
+);

@@ -1,3 +1,5 @@
+import { reasonText } from '../reason/schema.ts';
+import { includedText } from './included.ts';
 import { z } from 'zod';
 import { contractFile } from '../contract/file/schema.ts';
 import { registerId } from '../register/id.ts';
@@ -9,11 +11,14 @@ export const planHead = z.object({ id: registerId, name, nameZh: name.optional()
 
 export const servicePlanFile = contractFile.omit(ownFields).extend(planHead.shape);
 
-/** What a contract adds to its plan. */
+export const planName = z.string().min(1).max(100).describe('Its ID or name');
+
+/** The short form of a contract. */
 export const planContractBody = contractFile
   .pick({ customer: true, sites: true, from: true, to: true, timeZone: true })
   .partial({ to: true })
   .extend({
+    plan: planName.optional().describe('Its ID or name. Without one, the service terms are unentered'),
     fee: z
       .string()
       .max(40)
@@ -21,3 +26,13 @@ export const planContractBody = contractFile
       .describe('The annual fee as people write it: `120000`, `12万`, `USD 5,000`'),
     extraDay: z.enum(['drop', 'keep']).optional().describe('Required if the term ends on its anniversary'),
   });
+
+export const enterTermsBody = z.strictObject({
+  contracts: z.union([z.literal('pending'), z.array(registerId).min(1).max(5_000)]),
+  includes: includedText.optional(),
+  sla: planName.optional().describe('The plan whose SLA targets are agreed'),
+  plan: planName.optional().describe('The plan whose services, targets and obligations are all agreed'),
+  keep: z.boolean().optional().describe('Confirms the terms of the built-in plan as they are'),
+  unknown: z.boolean().optional().describe('Withdraws the terms of the built-in plan, and enters none'),
+  reason: reasonText.optional(),
+});

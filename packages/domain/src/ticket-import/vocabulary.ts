@@ -17,14 +17,14 @@ export const headings = {
   site: 'site, site id, 站点, 站点名称, 厂区, 工厂, 现场, site name',
   module: 'module, module id, component/s, components, component, 模块, 所属模块, 组件',
   requester:
-    'requester, requester name, reporter, contact, 报告人, 提交人, 请求人, 报修人, 提单人, 联系人, creator, 创建人',
+    'requester, requester name, reporter, contact, 报告人, 提交人, 请求人, 报修人, 提单人, 反馈人, 反馈人员, 提出人, 提问人, 报障人, 申请人, 来电人, reported by, 联系人, 客户联系人, creator, 创建人',
   requesterEmail: 'requester email, reporter email, email, 邮箱, 联系邮箱',
   requesterPhone: 'requester phone, phone, 电话, 联系电话, 手机',
-  assignee: 'assignee, owner, agent, 处理人, 经办人, 负责人, 受理人',
+  assignee: 'assignee, owner, agent, 处理人, 经办人, 负责人, 受理人, 处理人员, 解决人, 跟进人, 工程师',
   tags: 'tags, labels, 标签',
   rating: 'rating, satisfaction rating, 满意度, 评分',
   openedAt:
-    'opened at, opened, created, created at, created date, creation date, opening date, 创建时间, 创建日期, 已创建, 提交时间, 报修时间, 登记时间, 受理时间, 报修日期, 提交日期, 登记日期, 日期',
+    'opened at, opened, created, created at, created date, creation date, opening date, 创建时间, 创建日期, 已创建, 提交时间, 报修时间, 登记时间, 受理时间, 报修日期, 提交日期, 登记日期, 日期, 反馈时间, 反馈日期, 提出时间, 提出日期, 受理日期',
   closedAt:
     'closed at, close at, closed, closed date, closing date, resolved, resolved at, solved at, resolution date, 关闭时间, 关闭日期, 解决时间, 解决日期, 已解决, 完成时间, 完成日期',
   updatedAt: 'updated at, updated, 更新时间, 已更新',

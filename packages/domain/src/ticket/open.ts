@@ -67,6 +67,7 @@ export const openRecord = (opening: Opening): { record: TicketRecord; event: Tic
     ...(actor.kind === 'person' || actor.kind === 'customer' ? { openedBy: actor.id } : {}),
     ...(terms.approval.types.includes(ticket.type) && { needsApproval: true }),
     contract: { id: terms.contract, version: terms.version },
+    ...(terms.ownTargets && { ownTargets: true }),
     milestones: {},
     clocks,
     openedAt,

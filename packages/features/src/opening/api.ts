@@ -19,6 +19,8 @@ const response = model('OpeningPosition', {
   currency: z.string(),
   paid: z.number().optional(),
   balance: z.number().optional(),
+  discount: z.number().optional(),
+  invoiced: z.number().optional(),
   moneyOn: z.string().optional(),
   used: z.array(
     z.object({
@@ -36,14 +38,23 @@ const response = model('OpeningPosition', {
 export const routes: Routes = (app, { store }) => {
   const viewOf = async (scope: Scope, contract: Contract): Promise<z.output<typeof response>> => {
     const opening = await store.openings.get(scope, contract.id);
-    const { recordsFrom, paid, balance, moneyOn, used = [], delivered = [] } = opening ?? {};
+    const {
+      recordsFrom,
+      paid,
+      balance,
+      discount,
+      invoiced,
+      moneyOn,
+      used = [],
+      delivered = [],
+    } = opening ?? {};
     return {
       contract: contract.id,
       recordsFrom: await store.openings.recordsFrom(scope, contract),
       enteredRecordsFrom: recordsFrom,
       isEntered: opening !== undefined,
       currency: currencyOf(contract),
-      ...(may(scope, 'fee.read') && { paid, balance, moneyOn }),
+      ...(may(scope, 'fee.read') && { paid, balance, discount, invoiced, moneyOn }),
       used,
       delivered,
     };

@@ -14,13 +14,23 @@ export type ImportedTerms = {
   sites?: string[];
 };
 
+/** By how much the sums paid and unpaid fall short of the fee, and what the vendor said that means. */
+export type Difference = { gap: number; answer: string };
+
 export type ContractOrigin = {
   id: string;
   plan?: string;
+  /** The vendor has chosen or confirmed its service terms. */
+  isConfirmed?: boolean;
   /** The vendor's own contract number. */
   number?: string;
   terms?: ImportedTerms;
   opening?: OpeningSum;
+  sums?: { discount?: number; invoiced?: number };
+  moneyOn?: string;
+  difference?: Difference;
+  /** Its last day, if its status has ended it early. */
+  endedOn?: string;
   payments?: DatedPayment[];
 };
 
@@ -33,6 +43,8 @@ export type Contact = { name: string; email?: string; phone?: string; subscribed
 export type CustomerOrigin = {
   id: string;
   fields?: { name?: string; tier?: string; locale?: string };
+  /** The keys of other names that workbooks use for it. */
+  aliases?: string[];
   sites?: { id: string; name: string }[];
   /** Names and addresses are hashed here, so that an erased person is neither kept nor imported again. */
   contacts?: Contact[];

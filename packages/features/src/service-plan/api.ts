@@ -1,14 +1,19 @@
+import { newCustomerBody } from '@perennial/domain/register/new-customer';
+import { addCustomer } from './actions/add-customer.ts';
+import { enteredSchema, termsRoutes } from './api/terms.ts';
+import { requireAction } from '@perennial/service-kit/may';
+import { syncMonitors } from '../product/actions/sync-monitors.ts';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { requireReason } from '@perennial/domain/reason/wanted';
 import { registerId } from '@perennial/domain/register/id';
-import { planContractBody, planHead, servicePlanFile } from '@perennial/domain/service-plan/schema';
+import { planContractBody, planHead, planName, servicePlanFile } from '@perennial/domain/service-plan/schema';
 import { readFileBody } from '@perennial/feature-kit/http/read-file';
 import { localized } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
 import { localeOf } from '@perennial/service-kit/language';
 import { readReason } from '@perennial/service-kit/reason';
 import { list, model } from '@perennial/service-kit/response';
-import { fieldErrorSchema, route } from '@perennial/service-kit/route';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';
 import { contractResultSchema, contractSchema } from '../contract/api/index.ts';
@@ -23,20 +28,39 @@ const planSchema = model('ServicePlan', {
 });
 
 const amendmentSchema = model('PlanAmendment', {
-  contract: z.string(),
-  customer: z.string(),
-  outcome: z.enum(['amended', 'unchanged', 'needsSignature', 'failed']),
+  ...enteredSchema.shape,
   diff: contractResultSchema.shape.diff,
   own: z.array(z.string()).describe('Clauses that were agreed with this customer, and stay'),
-  approval: z.string().optional(),
-  errors: z.array(fieldErrorSchema).optional(),
 });
-
-const plan = z.string().min(1).max(100).describe('Its ID or name');
 
 export const routes: Routes = (app, deps) => {
   const { store } = deps;
   const shared = { permission: 'contract.write', tag: 'Contracts' } as const;
+  termsRoutes(app, deps);
+  route(app, {
+    method: 'post',
+    path: '/v1/customers',
+    permission: 'register.write',
+    tag: 'Customers',
+    summary: 'Add a customer with its first site, owner and contract',
+    description:
+      'All of them are stored, or none. A contract is created if `from` is given. A name that exists needs an `id`.',
+    body: newCustomerBody,
+    statuses: { 201: 'What was created' },
+    response: model('AddedCustomer', {
+      customer: z.string(),
+      site: z.string(),
+      contract: contractSchema.optional(),
+    }),
+    handle: async (c, { readBody }) => {
+      const { scope } = c.var;
+      const body = await readBody();
+      if (body.from ?? body.ownerName ?? body.ownerEmail) requireAction(scope, 'contract.write');
+      const added = await addCustomer(store, scope, body, readReason(c));
+      await syncMonitors(store, scope);
+      return c.json(added, 201);
+    },
+  });
   route(app, {
     ...shared,
     method: 'get',
@@ -73,17 +97,14 @@ export const routes: Routes = (app, deps) => {
     method: 'post',
     path: '/v1/service-plans/contracts',
     record: 'contract/*',
-    summary: 'Create a contract from a service plan',
-    body: planContractBody.extend({ plan }),
+    summary: 'Create a contract from its dates, its fee and optionally a service plan',
+    body: planContractBody,
     statuses: { 201: 'The contract' },
     response: contractSchema,
     handle: async (c, { readBody }) => {
       const { scope } = c.var;
       const body = await readBody();
-      return c.json(
-        await addPlanContract(deps, scope, await findPlan(store, scope, body.plan), body, readReason(c)),
-        201,
-      );
+      return c.json(await addPlanContract(deps, scope, body, readReason(c)), 201);
     },
   });
   route(app, {
@@ -92,7 +113,7 @@ export const routes: Routes = (app, deps) => {
     path: '/v1/service-plans/apply',
     summary: 'Amend the contracts of a service plan to its current terms',
     body: z.strictObject({
-      plan,
+      plan: planName,
       contracts: z.array(registerId).min(1).max(5_000).optional().describe('Default: all'),
       dryRun: z.boolean().optional(),
       reason: reasonText.optional().describe('Required, except for a dry run'),

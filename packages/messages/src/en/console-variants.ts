@@ -96,10 +96,19 @@ export const consoleVariants = {
   'workbook.extraDay':
     'The term is whole years and one day, which would be charged and get a year of allowances. Are whole years meant?',
   'workbook.similar': 'Does "{name}" correct "{old}", which the file no longer has, or is it new?',
+  'servicePlan.whichTerms': 'Tick the included services, or choose an SLA.',
+  'workbook.includes':
+    'Which services do the contracts include? Until that is entered, none is shown as agreed or free, and tickets work as usual.',
+  'workbook.asOf':
+    'As of which day do the sums hold? Without an answer it is {date}. Statements that end before that day have no balance.',
+  'workbook.sameCustomer': 'Is "{name}" the same customer as "{other}"?',
+  'workbook.excess':
+    '{customer}: paid {paid} and unpaid {unpaid} are {gap} more than the fee of {fee}. Which is right? A debt of an earlier year needs that contract’s row.',
+  'workbook.shortfall':
+    '{customer}: paid {paid} and unpaid {unpaid} are {gap} less than the fee of {fee}. Is that a discount or a mistake?',
   'workbook.inviteOwner':
     '{name} has no invitation at {email} and cannot sign yet. After the import, have an administrator select “Invite” on this person’s page, and grant the owner’s role there if it is missing.',
   'ticketImport.noSite': 'The ticket names no customer and no site.',
-  'ticketImport.whichSite': 'The ticket names no site, and customer {customer} has {count} sites.',
   'ticketImport.moduleAssumed': 'Tickets that name no module get {module}.',
   'ticketImport.idTaken':
     '{id} of source "{source}" was already imported as {no}, with another title and opening time. Give this ticket another number.',

@@ -81,10 +81,18 @@ export const consoleVariants = {
   'ticketImport.unknownSite': '站点“{name}”不存在。请先新增站点，或更正文件中的名称。',
   'workbook.extraDay': '合同期比整年多一天，这一天会另行计费，并再发放一整年的额度。是否按整年计？',
   'workbook.similar': '文件中已没有“{old}”。“{name}”是对它的更正，还是新增的？',
+  'servicePlan.whichTerms': '请勾选包含的服务，或选择约定的 SLA。',
+  'workbook.includes':
+    '这些合同包含哪些服务？也可以稍后录入；录入之前，不会向客户显示任何服务承诺，工单照常受理。',
+  'workbook.asOf': '表中金额统计到哪一天？不填则按 {date}；在该日之前结束的对账期间无法算出余额。',
+  'workbook.sameCustomer': '“{name}”与“{other}”是同一家客户吗？',
+  'workbook.excess':
+    '{customer}：已收 {paid} 加未收 {unpaid}，比应收的 {fee} 多 {gap}。以哪一列为准？往年欠款请随对应合同另起一行。',
+  'workbook.shortfall':
+    '{customer}：已收 {paid} 加未收 {unpaid}，比应收的 {fee} 少 {gap}。差额是优惠，还是填错了？',
   'workbook.inviteOwner':
     '尚未向{name}的邮箱 {email} 发出邀请，其暂时无法签署。导入后请由管理员在该人员的页面点击“邀请”；如尚无客户负责人角色，请一并授予。',
   'ticketImport.noSite': '该工单未填写客户和站点。',
-  'ticketImport.whichSite': '该工单未填写站点，而客户 {customer} 有 {count} 个站点。',
   'ticketImport.moduleAssumed': '未填写模块的工单归入 {module}。',
   'ticketImport.idTaken':
     '来源“{source}”的 {id} 已导入为 {no}，但标题和创建时间不同。请为此工单改用其他编号。',

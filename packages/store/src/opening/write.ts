@@ -17,7 +17,16 @@ import { countUsed } from './count-used.ts';
 import { recordDays } from './days.ts';
 import type { OpeningChange } from './port.ts';
 
-const fields = ['recordsFrom', 'paid', 'balance', 'moneyOn', 'used', 'delivered'] as const;
+const fields = [
+  'recordsFrom',
+  'paid',
+  'balance',
+  'discount',
+  'invoiced',
+  'moneyOn',
+  'used',
+  'delivered',
+] as const;
 
 const changesOf = (old: Partial<Opening>, next: Opening): Change[] =>
   fields.flatMap((field) => {
@@ -46,7 +55,7 @@ export const writeFirstOpenings = async (
   { rows, now }: StoreContext,
   session: Session,
   scope: Scope,
-  sums: { contract: Contract; sum: Pick<Opening, 'paid' | 'balance'> }[],
+  sums: { contract: Contract; sum: OpeningChange }[],
   reason: string | undefined,
 ): Promise<void> => {
   if (sums.length === 0) return;

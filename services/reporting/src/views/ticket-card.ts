@@ -85,7 +85,7 @@ export const ticketCard = (
     ...(record.majorIncident === undefined ? {} : { majorIncident: record.majorIncident }),
     ...(record.merged === undefined ? {} : { mergedInto: record.merged.into }),
     ...(record.pendingApproval === undefined ? {} : { pendingApproval: pendingOf(record.pendingApproval) }),
-    openedAt: iso(record.openedAt),
+    openedAt: iso(record.imported?.openedAt ?? record.openedAt),
     updatedAt: iso(record.updatedAt),
     rev: record.rev,
     next: nextCommands(record),

@@ -1,3 +1,4 @@
+import { addServiceTerms } from './terms.ts';
 import type { AddCommands } from '@perennial/cli-kit/cli';
 import { printExample } from '@perennial/cli-kit/files/example';
 import { importCommand, invalidFile, localFaults, readUpload } from '@perennial/cli-kit/files/read';
@@ -81,6 +82,7 @@ export const addContracts: AddCommands = (program, cli) => {
 
   addEntitlements(contract, cli);
   addOpening(contract, cli);
+  addServiceTerms(contract, cli);
 
   contract.command('example').action(async () => {
     const { inForceAt } = await import('./example.ts');

@@ -25,6 +25,8 @@ const options: BodyOptions<OpeningInput> = {
   recordsFrom: '--records-from <date>',
   paid: { flags: '--paid <minor-units>', parse: minorUnits },
   balance: { flags: '--balance <minor-units>', parse: minorUnits },
+  discount: { flags: '--discount <minor-units>', parse: minorUnits },
+  invoiced: { flags: '--invoiced <minor-units>', parse: minorUnits },
   moneyOn: '--money-on <date>',
   used: {
     flags: '--used <entry>',
@@ -44,7 +46,15 @@ const options: BodyOptions<OpeningInput> = {
   },
 };
 
-const empty: OpeningInput = { recordsFrom: null, paid: null, balance: null, used: [], delivered: [] };
+const empty: OpeningInput = {
+  recordsFrom: null,
+  paid: null,
+  balance: null,
+  discount: null,
+  invoiced: null,
+  used: [],
+  delivered: [],
+};
 
 const sheet = (opening: OpeningPosition): string =>
   lines(...openingFacts(opening, locale()).map(([name, text]) => labelled(name, text)));

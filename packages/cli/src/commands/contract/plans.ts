@@ -11,13 +11,25 @@ import { diffTable } from './diff.ts';
 
 const texts = () => onboardingMessages(locale());
 
-const amendmentText = ({ contract, outcome, approval, diff, own, errors = [] }: PlanAmendment): string =>
+export const amendmentText = ({
+  contract,
+  outcome,
+  approval,
+  diff,
+  own,
+  errors = [],
+}: PlanAmendment): string =>
   lines(
     labelled(contract, joined(' ', texts()(`outcome.${outcome}`), approval)),
     diff.length > 0 && diffTable(diff),
     own.length > 0 && `${texts()('plan.own', { count: own.length })} (${own.join(', ')})`,
     ...errors.map(({ path, message }) => labelled(path, message)),
   );
+
+export const requireApplied = (items: Pick<PlanAmendment, 'contract' | 'outcome'>[]): void => {
+  const failed = items.filter(({ outcome }) => outcome === 'failed').map(({ contract }) => contract);
+  if (failed.length > 0) throw failure(labelled(texts()('outcome.failed'), failed.join(', ')));
+};
 
 export const addServicePlans: AddCommands = (program, cli) => {
   const { intake } = cli;
@@ -72,9 +84,6 @@ export const addServicePlans: AddCommands = (program, cli) => {
       await cli.printPage(reply, (items) =>
         paragraphs(...items.map(amendmentText), dryRun && t('output.dryRun')),
       );
-      const failed = reply.body.items
-        .filter(({ outcome }) => outcome === 'failed')
-        .map(({ contract }) => contract);
-      if (failed.length > 0) throw failure(labelled(texts()('outcome.failed'), failed.join(', ')));
+      requireApplied(reply.body.items);
     });
 };

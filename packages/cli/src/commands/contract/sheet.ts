@@ -1,5 +1,6 @@
 /** The terms of a contract: SLA targets, phases, entitlements, credits, fee adjustment and contacts. */
 
+import { isEntered } from '@perennial/domain/contract/entered';
 import { locale, named, t } from '@perennial/cli-kit/language';
 import { formatMoney, joined, labelled, paragraphs } from '@perennial/cli-kit/output/format';
 import { facts, heading, type Row, table } from '@perennial/cli-kit/output/table';
@@ -211,11 +212,13 @@ export const contractSheet = (contract: Terms): string => {
     paymentFacts(contract, locale())
       .map(([name, value]) => labelled(name, value))
       .join('\n'),
+    !isEntered(contract, 'sla') && contractTermsMessages(locale())('noSla'),
     table([
       ...targetRows(contract.levels, t('contract.basePhase')),
       ...phases.flatMap((phase) => targetRows(phase.levels, phase.name)),
     ]),
     phasesTable(contract),
+    !isEntered(contract, 'services') && contractTermsMessages(locale())('noServices'),
     services && servicesTable(services, currency),
     credits && clausesTable(credits.clauses, currency),
     feeAdjustment && feeTable(feeAdjustment),

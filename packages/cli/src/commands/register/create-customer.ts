@@ -10,7 +10,7 @@ import { registerOf } from './rows.ts';
 const conflict = (message: string): CliFailure =>
   new CliFailure(exitCode.conflict, [message, t('register.nothingChanged')]);
 
-/** Creates whichever of customer, site and contract is missing, so an interrupted run can be repeated. Overwrites nothing. */
+/** Creates a new customer in one transaction, or the site or contract that an existing one lacks. Overwrites nothing. */
 export const createCustomer = async (cli: Cli, options: Record<string, unknown>) => {
   const {
     id,
@@ -20,6 +20,8 @@ export const createCustomer = async (cli: Cli, options: Record<string, unknown>)
     timeZone,
     locale,
     reason,
+    ownerName,
+    ownerEmail,
     ...terms
   } = checkOptions(newCustomer, options);
   const [customers, sites] = [registerOf(cli, 'customers'), registerOf(cli, 'sites')];
@@ -39,10 +41,14 @@ export const createCustomer = async (cli: Cli, options: Record<string, unknown>)
   if (!current && contracts.some((one) => one.id === standard.id))
     throw conflict(t('register.contractTaken', { id: standard.id }));
 
-  if (!customer) await customers.put({ id, name, locale }, reason);
-  if (!site) await sites.put({ id: siteId, name: siteName, customer: id, timeZone }, reason);
+  const whole = { ...terms, id, name, site: siteId, siteName, timeZone, locale, ownerName, ownerEmail, from };
+  const added = customer ? undefined : (await cli.intake.post('/v1/customers', { body: whole, reason })).body;
+  if (!site && !added) await sites.put({ id: siteId, name: siteName, customer: id, timeZone }, reason);
   const body = { ...terms, customer: id, from, timeZone };
-  const contract = current ?? (await cli.intake.post('/v1/service-plans/contracts', { body, reason })).body;
+  const contract =
+    current ??
+    added?.contract ??
+    (await cli.intake.post('/v1/service-plans/contracts', { body, reason })).body;
   return {
     customer: { id, created: !customer },
     site: { id: siteId, created: !site },

@@ -26,6 +26,8 @@ export const addCustomers: AddCommands = (program, cli) => {
     .option('--site-name <name>')
     .option('--time-zone <zone>')
     .option('--locale <locale>')
+    .option('--owner-name <name>')
+    .option('--owner-email <address>')
     .option('--plan <plan>')
     .option('--from <date>')
     .option('--to <date>')

@@ -21,7 +21,9 @@ const customersText = (customers: ImportedCustomer[]): string => {
       owners.join(', '),
       one ? `${one.from} – ${one.to}` : '',
       one?.plan ?? '',
-      ...[one?.annualFee, one?.paid, one?.balance].map((amount) => formatMoney(amount, one?.currency)),
+      ...[one?.annualFee, one?.paid, one?.balance, one?.invoiced].map((amount) =>
+        formatMoney(amount, one?.currency),
+      ),
     ]),
   );
   const head = [
@@ -33,6 +35,7 @@ const customersText = (customers: ImportedCustomer[]): string => {
     'field.annualFee',
     'field.paid',
     'field.balance',
+    'field.invoiced',
   ] as const;
   return lines(
     grid([heading('customer'), ...head.map((code) => o(code))], rows),
@@ -78,6 +81,10 @@ export const registerImportCommand = (parent: Command) =>
     .option('--dry-run')
     .option('--sheet <name>')
     .option('--plan <plan>')
+    .option('--includes <services>')
+    .option('--as-of <date>')
+    .option('--difference <answers>')
+    .option('--same-customer <answers>')
     .addOption(choice('--extra-day <answer>', ['drop', 'keep']))
     .addOption(choice('--similar <answer>', ['correct', 'add']))
     .option('--reason <text>');

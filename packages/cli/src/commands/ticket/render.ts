@@ -84,7 +84,7 @@ export const ticketSheet = (ticket: Ticket): string =>
       majorIncident: ticket.majorIncident,
       mergedInto: ticket.mergedInto,
       mergedFrom: ticket.mergedFrom?.join(', '),
-      opened: formatTime(ticket.openedAt),
+      opened: formatTime(ticket.imported?.openedAt ?? ticket.openedAt),
       entered: ticket.enteredAt && formatTime(ticket.enteredAt),
       description: ticket.description,
       requestType: ticket.requestType?.name,
@@ -104,6 +104,7 @@ export const ticketSheet = (ticket: Ticket): string =>
       nextSteps: ticket.next.join(' '),
       workflow: ticket.links.temporalSummary ?? ticket.links.temporal,
     }),
+    ticket.ownTargets && t('ticket.ownTargets'),
     clocksTable(ticket.clocks),
   );
 

@@ -27,15 +27,6 @@ const ofService = ({ fields: service, given }: ReadService, key: ServiceKey, pat
             },
           ],
     ),
-    ...(service.atZero === 'bill' && !given.has('rate')
-      ? [
-          {
-            path: `${path}/rate`,
-            code: 'missing',
-            ...msg('contract.rateRequired'),
-          },
-        ]
-      : []),
     ...(service.included === false && given.has('entitlement')
       ? [
           {

@@ -34,7 +34,7 @@ export const serviceFile = z.strictObject({
   entitlement: entitlement.optional(),
   /** When nothing is left. Default `refuse`. */
   atZero: z.enum(zeroRules).optional(),
-  /** Minor units for one unit beyond the entitlement. */
+  /** Minor units for one unit beyond the entitlement. Without it, billed work is priced case by case. */
   rate: z.int().positive().optional(),
   /** Kinds of work that draw nothing. */
   exempt: z.array(z.enum(workKinds)).min(1).optional(),

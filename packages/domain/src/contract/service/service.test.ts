@@ -52,7 +52,6 @@ test('hours keep their factors and calendar; without factors all time counts ali
 
 const at = '/services/desk';
 test.each([
-  [{ atZero: 'bill' }, `${at}/rate missing`],
   [{ atZero: 'bill', rate: 0 }, `${at}/rate too_small`],
   [{ atZero: 'ask' }, `${at}/atZero invalid_value`],
   [{ included: undefined }, `${at}/included missing`],

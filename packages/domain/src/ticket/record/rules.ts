@@ -207,6 +207,8 @@ export type TicketRecord = TicketOrigin &
     group?: string;
     context: TicketContext;
     contract: { id: string; version: number };
+    /** Its clocks run on the vendor's own targets, because the contract has no SLA entered. */
+    ownTargets?: true;
     plan?: FirstPlan;
     workaround?: { what: string; confirmedBy: string; at: number };
     fix?: Fix;

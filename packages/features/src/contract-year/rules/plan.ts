@@ -1,4 +1,5 @@
 /** Turns a contract's clauses, and the plans and policies under it, into the obligations of one year. */
+import { isEntered } from '@perennial/domain/contract/entered';
 import { periodsIn } from '@perennial/domain/contract/periods';
 import type { Contract } from '@perennial/domain/contract/rules';
 import type { ServiceClause } from '@perennial/domain/entitlement/rules';
@@ -23,7 +24,7 @@ export type SiteCadence = { site: string; everyDays: number; since: number };
 export type PlanInput = {
   contract: Pick<
     Contract,
-    'from' | 'to' | 'timeZone' | 'periods' | 'services' | 'obligations' | 'counterparts'
+    'from' | 'to' | 'timeZone' | 'periods' | 'services' | 'obligations' | 'counterparts' | 'unentered'
   >;
   year: DateRange;
   healthCheckPlan?: Omit<HealthCheckPlan, 'tenant' | 'customer' | 'id' | 'rev'> | undefined;
@@ -51,9 +52,9 @@ export const yearlyLimit = ({ entitlement }: Pick<ServiceClause<unknown>, 'entit
   entitlement.unit === 'unlimited' ? Infinity : (entitlement.amount * 12) / monthsOf[entitlement.per];
 
 /** A default never promises more than the entitlement covers. */
-const defaultFrequency = (kind: ObligationKind, { services }: PlanInput['contract']): Frequency => {
-  const [service, usual = 'never'] = [services?.[serviceOfKind[kind]], defaults[kind]];
-  if (!service?.included || usual === 'never') return 'never';
+const defaultFrequency = (kind: ObligationKind, contract: PlanInput['contract']): Frequency => {
+  const [service, usual = 'never'] = [contract.services?.[serviceOfKind[kind]], defaults[kind]];
+  if (!isEntered(contract, 'obligations') || !service?.included || usual === 'never') return 'never';
   const fitting = (['quarter', 'half-year', 'year'] as const).find(
     (every) => monthsOf[every] >= monthsOf[usual] && 12 / monthsOf[every] <= yearlyLimit(service),
   );
@@ -134,6 +135,8 @@ export const planYear = (input: PlanInput): PlannedObligation[] => {
     counterparts.find(({ module }) => module === '*')?.vendor.person;
   return obligationKinds.flatMap((kind) => {
     const clause = obligations.schedule?.[kind] ?? {};
+    const isReport = kind === 'quarterly-report' || kind === 'annual-review';
+    if (isReport && !clause.every && !clause.dates && !isEntered(input.contract, 'obligations')) return [];
     return slotsOf(kind, clause, input).map((slot) => ({
       id: [kind, slot.site, slot.from].filter(Boolean).join('.'),
       kind,

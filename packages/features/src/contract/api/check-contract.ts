@@ -1,5 +1,7 @@
 /** A contract's file against the rules, the registers and the calendars: all of its faults at once. */
 
+import { isEntered, withEntered } from '@perennial/domain/contract/entered';
+import { diffContracts } from '@perennial/domain/contract/diff';
 import { checkContract } from '@perennial/domain/contract/check';
 import { pinCalendars, type VersionOf } from '@perennial/domain/contract/pin';
 import type { ContractDraft, ContractOf } from '@perennial/domain/contract/rules';
@@ -85,6 +87,26 @@ const calendarFaults = (value: unknown, versionOf: VersionOf, path = ''): FieldF
   return members.flatMap(([key, inner]) => calendarFaults(inner, versionOf, `${path}/${key}`));
 };
 
+/** Not the warnings and escalation steps, which are the vendor's own affair. */
+const targetPath = /^\/phases|^\/levels\/P\d(\/clocks\/[^/]+(\/(target|hours))?)?$/;
+
+/** Whoever replaces the vendor's own targets in a contract has entered its SLA. */
+const withEditedSla = async (
+  { contracts }: Pick<Store, 'contracts'>,
+  scope: Scope,
+  draft: ContractDraft,
+): Promise<ContractDraft> => {
+  if (isEntered(draft, 'sla')) return draft;
+  for (const { version } of (await contracts.versions(scope, draft.id)).toReversed()) {
+    const old = await contracts.draft(scope, draft.id, version);
+    if (!old || isEntered(old, 'sla')) continue;
+    return diffContracts(old, draft).some(({ path }) => targetPath.test(path))
+      ? withEntered(draft, 'sla')
+      : draft;
+  }
+  return draft;
+};
+
 /** @throws DomainError `request.invalid` with the line of every fault. */
 export const checkContractFile = async (
   store: Pick<Store, 'registers' | 'calendars' | 'contracts'>,
@@ -103,8 +125,9 @@ export const checkContractFile = async (
     const errors = [...checked.errors, ...strangers, ...calendarFaults(value, versionOf)];
     throw invalid(withLines(errors, lineOf));
   }
-  const pinned = pinCalendars(checked.contract, versionOf);
+  const draft = await withEditedSla(store, scope, checked.contract);
+  const pinned = pinCalendars(draft, versionOf);
   const errors = [...('errors' in pinned ? pinned.errors : []), ...strangers];
   if (errors.length > 0 || 'errors' in pinned) throw invalid(withLines(errors, lineOf));
-  return { draft: checked.contract, contract: pinned.contract };
+  return { draft, contract: pinned.contract };
 };

@@ -30,9 +30,11 @@ const importedContract = z.object({
   to: z.string(),
   plan: z.string().optional(),
   currency: z.string(),
-  annualFee: z.int().optional().describe('Minor units, as are `paid` and `balance`'),
+  annualFee: z.int().optional().describe('Minor units, as are the other sums'),
   paid: z.int().optional(),
   balance: z.int().optional(),
+  discount: z.int().optional(),
+  invoiced: z.int().optional(),
 });
 export type ImportedContract = z.infer<typeof importedContract>;
 

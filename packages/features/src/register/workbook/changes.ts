@@ -1,8 +1,9 @@
 /** What an import writes. All of it is stored, or none. */
+import type { OpeningMoney } from '@perennial/domain/opening/rules';
 import type { Customer, Person, Site } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Amendment } from '@perennial/store/run/port';
-import type { CustomerOrigin, DatedPayment, OpeningSum } from '../records.ts';
+import type { CustomerOrigin, DatedPayment } from '../records.ts';
 
 export type RowChange<Row> = { row: Row; old: Row | undefined };
 
@@ -13,7 +14,7 @@ export type CustomerChanges = {
   /** New ones. */
   contracts: Amendment['contracts'];
   amendments: Omit<Amendment, 'reason'>[];
-  openings: { contract: string; sum: OpeningSum }[];
+  openings: { contract: string; sum: OpeningMoney }[];
   payments: (DatedPayment & { contract: string; customer: string; reference: string })[];
   reversals: { no: string; reversedOn: string }[];
   /** With the `rev` that was read, unless it is new. */

@@ -67,19 +67,46 @@ const headings = {
   reference: words('流水号 银行流水号 交易流水号 凭证号 回单号 payment-reference transaction-number'),
   unpaid: words('未收 未付 未回 待收 unpaid outstanding', sum),
   balance: words('欠款 欠款金额 欠费 期初余额 期初欠款 应收余额 opening-balance'),
+  invoiced: [
+    ...words('- 累计', '已开票 开票 已开发票 invoiced', '- 金额 额 合计 amount'),
+    ...words('发票金额 amount-invoiced invoice-amount'),
+  ],
+  invoicedOn: words('开票 发票 invoice', '日 日期 时间 date'),
+  invoiceNumber: words('发票 invoice', '号 号码 编号 no number'),
+  status: words('- 合同 服务 维保 履约 执行 合作 contract', '状态 status'),
+  endedOn: words('实际终止 提前终止 实际结束 解除 解约 termination', '日 日期 时间 date'),
   /** Marks a sheet of tickets, which also names customers and contacts. */
   ticket: words('工单号 工单编号 工单标题 标题 问题描述 subject summary'),
 };
 
 export type Column = keyof typeof headings;
 
+/** A fault in one of these is only a warning, and they do not make a sheet one of customers. */
+export const minorColumns: Column[] = ['invoiced', 'invoicedOn', 'invoiceNumber', 'status', 'endedOn'];
+
+const topics = Object.entries({
+  serial: /^(序号?|行号|no\.?|#)$/i,
+  remark: /备注|说明|附注|remark|note|comment/i,
+  staff: /经理|业务员|销售员?$|顾问|工程师|manager|sales/i,
+  money: /[费款额价税票]|优惠|折扣|减免|[收付]|amount|fee|price|tax|discount|invoice|paid/i,
+  terms: /服务|培训|二开|人天|巡检|响应|条款|sla|service|training|response/i,
+});
+
+/** What a column that is not imported is about, which decides what the vendor must do instead. */
+export const topicOf = (heading: string): string =>
+  topics.find(([, words]) => words.test(heading))?.[0] ?? 'other';
+
 const ownersOwn: Partial<Record<Column, Column>> = { email: 'ownerEmail', phone: 'ownerPhone' };
 
 export const settle = (given: (Column | undefined)[]): (Column | undefined)[] => {
   const spare = (['customer', 'contact'] as const).find((one) => !given.includes(one));
-  const columns = given.map((column) =>
-    column === 'name' ? spare : column === 'ticket' ? undefined : column,
-  );
+  const columns = given.map((column, i) => {
+    const isRepeated = given.indexOf(column) < i;
+    // In 到期日, 终止日期, the second is an early end.
+    if (column === 'to' && isRepeated) return 'endedOn';
+    if (column === 'ticket' || (column && isRepeated && minorColumns.includes(column))) return undefined;
+    return column === 'name' ? spare : column;
+  });
   const seen = new Set<Column>();
   let isAfterOwner = false;
   return columns.map((column, i) => {
@@ -98,7 +125,8 @@ export const settle = (given: (Column | undefined)[]): (Column | undefined)[] =>
 export const tableOptions: TableOptions<Column> = {
   headings,
   required: ['customer'],
-  dateColumns: ['from', 'to', 'term', 'paidOn'],
-  amountColumns: ['fee', 'total', 'paid', 'unpaid', 'balance'],
+  dateColumns: ['from', 'to', 'term', 'paidOn', 'endedOn'],
+  amountColumns: ['fee', 'total', 'paid', 'unpaid', 'balance', 'invoiced'],
+  lenientColumns: minorColumns,
   maxRows: 10_000,
 };

@@ -4,16 +4,22 @@ import { type Message, msg } from '@perennial/messages/message';
 import { someOf } from '@perennial/tabular/grid';
 import { maxFaults } from '../api/check-rows.ts';
 
+/** `cell` is empty for a finding about the whole file. */
 type Finding = { cell: string; code: string; message: Message };
+
+const sheetOf = (cell = ''): string => cell.slice(0, cell.lastIndexOf('!') + 1);
 
 /** The same finding in many rows is reported once. */
 const grouped = (findings: Finding[]): FieldFault[] =>
   [...Map.groupBy(findings, ({ message }) => message.message).values()].flatMap((same) => {
-    const cells = someOf([...new Set(same.map(({ cell }) => cell))]);
+    const all = [...new Set(same.map(({ cell }) => cell))];
+    const cells = someOf(
+      all.map((cell, i) => (sheetOf(cell) === sheetOf(all[i - 1]) ? cell.slice(sheetOf(cell).length) : cell)),
+    );
     return same.slice(0, 1).map(({ cell, code, message }) => ({
       path: `/${cell}`,
       code,
-      ...msg('workbook.at', { cells, cause: message }),
+      ...(cell ? msg('workbook.at', { cells, cause: message }) : message),
     }));
   });
 

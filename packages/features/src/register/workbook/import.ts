@@ -1,4 +1,6 @@
 /** Imports a workbook of customers with their sites, contacts, contracts and payments, in one transaction. */
+import { readAsOf } from './read-as-of.ts';
+import { resolveNames } from './similar-names.ts';
 import { requireReason } from '@perennial/domain/reason/wanted';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { dateAt } from '@perennial/domain/time/dates';
@@ -13,7 +15,7 @@ import { collectFindings } from './findings.ts';
 import { groupByCustomer } from './group.ts';
 import type { WorkbookOptions } from './options.ts';
 import { planCustomers } from './plan-customers.ts';
-import { startPlanning } from './planning.ts';
+import { loadCustomers, startPlanning } from './planning.ts';
 import { readRows } from './read.ts';
 import { readContacts } from './read-contacts.ts';
 import { readContracts } from './read-contracts.ts';
@@ -26,10 +28,16 @@ type Options = WorkbookOptions & { dryRun: boolean; reason: string | undefined }
 const runImport = async (deps: UseCaseDeps, scope: Scope, bytes: Uint8Array, options: Options) => {
   const { store } = deps;
   const { dryRun, reason } = options;
-  const { sheets, ignored } = await readRows(bytes, options);
+  const { sheets, ignored, title } = await readRows(bytes, options);
   const findings = collectFindings();
-  const groups = groupByCustomer(sheets, findings);
+
   const tooMany = () => new TableError('tooMany', msg('workbook.tooMany', limits));
+  // Before the names are compared with each other. A customer may be spelled in two ways.
+  if (new Set(sheets.flat().map(({ values }) => values.customer)).size > 2 * limits.customers)
+    throw tooMany();
+  const known = await loadCustomers(store, scope);
+  const names = resolveNames(sheets.flat(), known, options.sameCustomer);
+  const groups = groupByCustomer(sheets, findings);
   if (groups.length > limits.customers) throw tooMany();
 
   const now = deps.now();
@@ -50,7 +58,8 @@ const runImport = async (deps: UseCaseDeps, scope: Scope, bytes: Uint8Array, opt
     .reduce((sum, { rows }) => sum + 1 + rows.filter(({ values }) => values.paidOn).length, 0);
   if (count > limits.entries) throw tooMany();
 
-  const planning = await startPlanning(store, scope, entries, reading);
+  const moneyOn = readAsOf(title, sheets.flat(), reading);
+  const planning = await startPlanning(store, scope, entries, { ...reading, ...known, ...names, moneyOn });
   const customers = await planCustomers(planning, entries);
   findings.check();
   await checkOwners(planning);

@@ -1,5 +1,32 @@
+import { rule } from '@perennial/domain/input/rule';
+import { includedText } from '@perennial/domain/service-plan/included';
 import { fileOptions } from '@perennial/tabular/read-table';
 import { z } from 'zod';
+
+/** A sheet's name may hold commas, so only one after an answer separates. */
+const answersIn = (text: string) =>
+  text.split(/(?<=(?:^|[=,])(?:discount|paid|unpaid|yes|no)),/).map((part) => {
+    const at = part.lastIndexOf('=');
+    return { cell: part.slice(0, Math.max(0, at)).trim(), answer: part.slice(at + 1) };
+  });
+
+const answers = (...allowed: string[]) =>
+  z
+    .string()
+    .max(8_000)
+    .refine(
+      (text) => answersIn(text).every(({ answer }) => allowed.includes(answer)),
+      rule('workbook.badAnswer', { allowed }),
+    )
+    .optional();
+
+/** From a list such as `paid,F7=discount`, in which an answer without a cell is for all others. */
+export const answerAt = (text: string | undefined, cell: string): string | undefined => {
+  const given = text === undefined ? [] : answersIn(text);
+  return (
+    given.find((one) => one.cell === cell || cell.endsWith(`!${one.cell}`)) ?? given.find((one) => !one.cell)
+  )?.answer;
+};
 
 /** The query parameters of an import of customers with their contracts. */
 export const workbookQuery = z.object({
@@ -14,7 +41,18 @@ export const workbookQuery = z.object({
     .string()
     .max(100)
     .optional()
-    .describe('For new contracts that name none. Default: as in the previous contract, or standard'),
+    .describe('For new contracts that name none. Default: as in the previous contract, or none'),
+  includes: includedText.optional(),
+  asOf: z.iso
+    .date()
+    .optional()
+    .describe('The day as of which the sums hold. Default: from the title, or yesterday'),
+  difference: answers('discount', 'paid', 'unpaid').describe(
+    'If paid and unpaid do not add up to the fee: `discount`, or the column that is right, `paid` (default) or `unpaid`. By cell: `F2=discount,F7=paid`',
+  ),
+  sameCustomer: answers('yes', 'no').describe(
+    'Whether a similar name is the same customer: `yes` or `no` (default). By cell: `A2=yes,A7=no`',
+  ),
   extraDay: z.enum(['drop', 'keep']).optional().describe('For terms that end on their anniversary'),
   similar: z
     .enum(['correct', 'add'])

@@ -1,4 +1,8 @@
 /** Finds the stored contract of each one in a workbook, and plans its terms and payments. */
+import type { Account } from './difference.ts';
+import { planOpening } from './plan-opening.ts';
+import { readInvoiced } from './read-invoiced.ts';
+import { readLastDay } from './read-status.ts';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import type { Contract } from '@perennial/domain/contract/rules';
 import type { Customer, Site } from '@perennial/domain/register/schema';
@@ -15,7 +19,7 @@ import { correctContract, createContract } from './plan-terms.ts';
 import { type CustomerEntry, isCorrection, type Planning } from './planning.ts';
 import { findPredecessor } from './predecessor.ts';
 import { type ContractEntry, overlaps, sitesOf } from './read-contracts.ts';
-import { readPaid } from './read-money.ts';
+import { readPaid, wholeFee } from './read-money.ts';
 
 /** With the term that the last import gave it. */
 type Known = Pick<Contract, 'from' | 'to' | 'sites'> & {
@@ -67,14 +71,46 @@ const planOf = ({ plans, fail }: Planning, { plan: text, rows }: ContractEntry) 
 
 const summaryOf = (
   contract: Contract,
-  { plan, opening, payments = [] }: ContractOrigin,
+  { plan, opening, payments = [], sums }: ContractOrigin,
 ): ImportedContract => {
   const { id, from, to, annualFee } = contract;
   const sum =
     opening && 'paid' in opening
       ? { paid: payments.reduce((total, { amount }) => total + amount, opening.paid) }
       : opening;
-  return { id, from, to, plan, currency: currencyOf(contract), annualFee: annualFee?.amount, ...sum };
+  return {
+    id,
+    from,
+    to,
+    plan,
+    currency: currencyOf(contract),
+    annualFee: annualFee?.amount,
+    ...sum,
+    ...sums,
+  };
+};
+
+const planMoney = async (
+  planning: Planning,
+  { rows }: ContractEntry,
+  account: Account & { stored: Contract; isNew: boolean },
+  origin: ContractOrigin,
+): Promise<void> => {
+  const { contract, isNew } = account;
+  const [row] = rows;
+  const paid = readPaid(rows, account, planning);
+  const taken = paid && (await planPayments(planning, paid, account.stored, origin, isNew));
+  if (!paid && contract.annualFee && isNew) planning.note(row.cell('paid'), msg('workbook.nothingPaid'));
+  // A file that no longer shows the difference takes the discount back. One that cannot show it does not.
+  const isCompared =
+    paid &&
+    contract.annualFee &&
+    rows.some(({ values }) => values.unpaid ?? values.balance ?? values.paidState);
+  if (isCompared) origin.difference = paid.difference;
+  const discount = paid?.discount ?? (isCompared && origin.sums?.discount ? 0 : undefined);
+  const invoiced = readInvoiced(rows, wholeFee(contract), currencyOf(account.stored), planning);
+  if (paid || invoiced !== undefined)
+    await planOpening(planning, { row, sums: { discount, invoiced }, taken, isNew }, account.stored, origin);
 };
 
 export const planContracts = async (
@@ -108,13 +144,15 @@ export const planContracts = async (
     } = one;
     const old = pairs.get(one);
     const from = one.isStartAssumed && old?.to === to ? old.from : one.from;
+    const lastDay = readLastDay({ ...one, from }, planning, old?.base?.endedOn);
+    if (!lastDay) continue;
     const wanted = {
       row,
       customer,
       plan: planOf(planning, one),
-      terms: { from, to, annualFee, instalments, sites: one.sites },
+      terms: { from, to: lastDay, annualFee, instalments, sites: one.sites },
     };
-    const base = old?.base ?? {
+    const base: ContractOrigin = old?.base ?? {
       id: old?.contract.id ?? planning.newId.contract(`${customer.id} ${from.slice(0, 4)}`),
     };
     if (!old?.base) origin.contracts.push(base);
@@ -126,6 +164,7 @@ export const planContracts = async (
     )
       note(row.cell('number'), msg('workbook.titleKept'), 'kept');
     base.number = one.number ?? base.number;
+    base.endedOn = lastDay < to ? lastDay : undefined;
     const contract = old
       ? await correctContract(planning, wanted, base, old.contract)
       : await createContract(
@@ -145,9 +184,20 @@ export const planContracts = async (
       contract === old?.contract
         ? await historyOf(planning.store.contracts, planning.scope, contract.id)
         : [];
-    const paid = readPaid(one.rows, { ...(first?.contract ?? contract), from, to, annualFee }, planning);
-    if (paid) await planPayments(planning, paid, contract, base, !old);
-    else if (annualFee && !old) note(row.cell('paid'), msg('workbook.nothingPaid'));
+    const written = { ...(first?.contract ?? contract), from, to, annualFee };
+    await planMoney(
+      planning,
+      one,
+      {
+        contract: written,
+        stored: contract,
+        customer: customer.name,
+        lastDay,
+        answered: base.difference,
+        isNew: !old,
+      },
+      base,
+    );
     summaries.set(one, summaryOf(contract, base));
     current.set(contract.id, contract);
   }

@@ -1,4 +1,5 @@
 /** Finds the stored customer of each one in a workbook, and plans all that belongs to it. */
+import { isShortName } from './similar-names.ts';
 import { setImmediate } from 'node:timers/promises';
 import { faultsOf } from '@perennial/domain/input/faults';
 import { type Customer, customerRow } from '@perennial/domain/register/schema';
@@ -82,6 +83,24 @@ const choiceIn = (
   );
 };
 
+/** Also remembers the customer's other names, and asks about a new name that resembles another. */
+const nameFor = (
+  { note, doubts, aliases }: Planning,
+  { key, name, cell }: CustomerEntry,
+  old: Customer | undefined,
+  origin: CustomerOrigin,
+): string => {
+  const isShort =
+    old !== undefined && key !== nameKey(origin.fields?.name ?? '') && isShortName(name, old.name);
+  const others = [...(origin.aliases ?? []), ...(aliases.get(key) ?? []), ...(isShort ? [key] : [])];
+  if (others.length > 0) origin.aliases = [...new Set(others)];
+  if (old) return isShort || nameKey(old.name) === key ? old.name : name;
+  const [other, second] = doubts.get(key) ?? [];
+  if (other && second) note(cell, msg('workbook.severalSimilar', { name, other, second }));
+  else if (other) note(cell, msg('workbook.sameCustomer', { name, other }), 'sameCustomer');
+  return name;
+};
+
 const countOf = ({ changes }: Planning): number =>
   Object.values(changes).reduce((sum, { length }) => sum + length, 0);
 
@@ -98,7 +117,7 @@ const planCustomer = async (
   // Each step below updates this copy.
   const origin: CustomerOrigin = structuredClone(stored ?? { id, contracts: [] });
   const file = {
-    name: old && nameKey(old.name) === entry.key ? old.name : entry.name,
+    name: nameFor(planning, entry, old, origin),
     tier: choiceIn(planning, entry, 'tier'),
     locale: choiceIn(planning, entry, 'locale'),
   };

@@ -48,13 +48,14 @@ const replacesEarlier = (
   return false;
 };
 
+/** Returns the opening sum if that changes. */
 export const planPayments = async (
   planning: Planning,
   paid: Paid,
   contract: Contract,
   origin: ContractOrigin,
   isNew: boolean,
-): Promise<void> => {
+): Promise<OpeningSum | undefined> => {
   const { store, scope, changes, note, today } = planning;
   const { id, customer } = contract;
   const current = isNew ? undefined : sumOf(await store.openings.get(scope, id));
@@ -82,7 +83,6 @@ export const planPayments = async (
   const show = (field: string, old: string | null, next: string | null) =>
     isNew || planning.shown.push({ id, field, old, new: next });
   if (outcome === 'take') {
-    changes.openings.push({ contract: id, sum: opening });
     show('paid' in opening ? 'paid' : 'balance', current ? sumText(current) : null, sumText(opening));
   }
   const imported = stored.filter(({ reference }) => reference.endsWith(mark));
@@ -99,4 +99,5 @@ export const planPayments = async (
     opening,
     payments: [...kept, ...payments].map(({ paidOn, amount }) => ({ paidOn, amount })),
   });
+  return outcome === 'take' ? opening : undefined;
 };

@@ -1,4 +1,8 @@
 /** Creates a contract from its row and plan, or corrects an existing one from its start. */
+import { yearRangesOf } from '@perennial/domain/contract/years';
+import type { PlanTerms } from '@perennial/domain/service-plan/rules';
+import { isEntered } from '@perennial/domain/contract/entered';
+import { withStatedTerms } from '../../service-plan/actions/stated-terms.ts';
 import { checkContract } from '@perennial/domain/contract/check';
 import { pinCalendars } from '@perennial/domain/contract/pin';
 import type { Contract } from '@perennial/domain/contract/rules';
@@ -79,7 +83,7 @@ export const createContract = async (
   predecessor: Predecessor | undefined,
 ): Promise<Contract | undefined> => {
   const { row, terms, customer } = wanted;
-  const { clauses, plan } = clausesFor(planning, { ...wanted, cell: row.cell('plan') }, predecessor);
+  const { clauses, ...source } = clausesFor(planning, { ...wanted, cell: row.cell('plan') }, predecessor);
   if (!terms.annualFee) planning.note(row.cell('fee', 'total'), msg('workbook.noFee'));
   const customerName = [customer.name, terms.sites && row.values.site, origin.number]
     .filter(Boolean)
@@ -101,7 +105,8 @@ export const createContract = async (
   if (!planned) return undefined;
   const { contract, draft } = planned;
   planning.changes.contracts.push({ contract, draft, effectiveFrom: startOf(contract) });
-  Object.assign(origin, { plan, terms: { ...terms, instalments: contract.instalments } });
+  if (!isEntered(contract, 'services')) planning.note('', msg('workbook.includes'), 'includes');
+  Object.assign(origin, { ...source, terms: { ...terms, instalments: contract.instalments } });
   return contract;
 };
 
@@ -124,6 +129,29 @@ const retitled = (old: Contract, { customer, terms }: Wanted, formerName: string
   return { title: corrected(old.title), titleZh: corrected(old.titleZh) };
 };
 
+/** For a single year, a lump sum is the yearly instalment, so it is no reason for an amendment. */
+const isSameBilling = (terms: Wanted['terms'], { instalments = 'year' }: Contract): boolean =>
+  terms.instalments === 'once' && instalments === 'year' && yearRangesOf(terms).length === 1;
+
+/** The plan of an existing contract after the import, and how its clauses change. */
+const clauseChange = (
+  { plans, standard, includes, note }: Planning,
+  { plan, row }: Wanted,
+  origin: ContractOrigin,
+  old: Contract,
+): { plan?: string; change?: (file: PlanTerms) => PlanTerms } => {
+  if (!isEntered(old, 'services') && (plan || includes))
+    return {
+      plan: plan?.id,
+      change: (file) =>
+        withStatedTerms(file, old.unentered ?? [], plan ? { standard, plan } : { standard, includes }),
+    };
+  const former = plans.find((one) => one.id === origin.plan);
+  if (plan && !former) note(row.cell('plan'), msg('workbook.ownTerms'), 'kept');
+  if (!plan || !former || plan.id === former.id) return { plan: former?.id };
+  return { plan: plan.id, change: (file) => withPlanClauses(file, former, plan).file };
+};
+
 /** Returns the contract as it is after the import. */
 export const correctContract = async (
   planning: Planning,
@@ -137,16 +165,17 @@ export const correctContract = async (
   const { id } = old;
   const { taken, base } = mergeFields<ImportedTerms>(
     planning,
-    { base: origin.terms ?? {}, file: terms, current: old },
+    {
+      base: origin.terms ?? {},
+      file: isSameBilling(terms, old) ? { ...terms, instalments: undefined } : terms,
+      current: old,
+    },
     (field) => row.cell(...columnsOf[field]),
   );
-  const former = planning.plans.find((one) => one.id === origin.plan);
-  const { plan = former } = wanted;
-  if (plan && !former) note(row.cell('plan'), msg('workbook.ownTerms'), 'kept');
-  const isOtherPlan = plan && former && plan.id !== former.id;
+  const { change, plan: nextPlan } = clauseChange(planning, wanted, origin, old);
   const formerName = planning.customers.find((one) => one.id === customer.id)?.name ?? customer.name;
   const titles = retitled(old, { ...wanted, terms: { ...terms, from: taken.from ?? old.from } }, formerName);
-  if (Object.keys(taken).length === 0 && !isOtherPlan && titles.title === old.title) {
+  if (Object.keys(taken).length === 0 && !change && titles.title === old.title) {
     origin.terms = base;
     return old;
   }
@@ -159,7 +188,7 @@ export const correctContract = async (
   // A correction from the start would back-date the amendment too, or be overridden by it.
   if (!drafts.every((draft) => isSame(draft, newest)))
     return note(row.cell(), msg('workbook.amendedSince', { id }), 'kept') ?? old;
-  const file = isOtherPlan ? withPlanClauses(writableFile(newest), former, plan).file : writableFile(newest);
+  const file = change?.(writableFile(newest)) ?? writableFile(newest);
   const planned = await planVersion(planning, wanted, { ...file, ...titles, ...taken }, version);
   if (!planned) return old;
   const { contract, draft, concession, worse, run } = planned;
@@ -174,7 +203,7 @@ export const correctContract = async (
     );
     return old;
   }
-  const nextPlan = former && plan?.id;
+
   planning.shown.push(
     ...fieldChanges(shownTerms(old, origin.plan), shownTerms(contract, nextPlan)).map((change) => ({
       id,

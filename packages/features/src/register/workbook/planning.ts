@@ -1,5 +1,6 @@
 /** The state of an import while it works out its changes. Nothing is written meanwhile. */
 
+import type { SimilarNames } from './similar-names.ts';
 import { freeId } from '@perennial/domain/register/free-id';
 import type { Customer, Person } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -28,7 +29,14 @@ const idMaker = (existing: readonly { id: string }[], fallback: string) => {
   };
 };
 
-type Request = Reading & { timeZone: string; now: number; reason: string | undefined };
+export const loadCustomers = async (store: Store, scope: Scope) => ({
+  customers: await rowsIn(store, scope, 'customers'),
+  origins: new Map((await store.customerOrigins.list(scope)).items.map((origin) => [origin.id, origin])),
+});
+
+type Request = Reading &
+  SimilarNames &
+  Awaited<ReturnType<typeof loadCustomers>> & { timeZone: string; now: number; reason: string | undefined };
 
 export const startPlanning = async (
   store: Store,
@@ -36,12 +44,11 @@ export const startPlanning = async (
   entries: CustomerEntry[],
   request: Request,
 ) => {
-  const [customers, sites, people, contracts, origins] = await Promise.all([
-    rowsIn(store, scope, 'customers'),
+  const { customers, origins, plan } = request;
+  const [sites, people, contracts] = await Promise.all([
     rowsIn(store, scope, 'sites'),
     rowsIn(store, scope, 'people'),
     store.contracts.list(scope),
-    store.customerOrigins.list(scope),
   ]);
   const owners: { owner: Person; customer: Customer; cell: string }[] = [];
   const shown: FieldChange[] = [];
@@ -50,19 +57,18 @@ export const startPlanning = async (
     ...request,
     store,
     scope,
-    customers,
     sites: Map.groupBy(sites, ({ customer }) => customer),
     people: Map.groupBy(people, ({ customer }) => customer),
     contracts: Map.groupBy(contracts, ({ customer }) => customer),
-    origins: new Map(origins.items.map((origin) => [origin.id, origin])),
     plans: await listPlans(store, scope),
-    defaultPlan: await findPlan(store, scope, request.plan ?? 'standard'),
+    standard: await findPlan(store, scope, 'standard'),
+    chosenPlan: plan === undefined ? undefined : await findPlan(store, scope, plan),
     versionOf: await calendarVersions(store, scope),
     newId: {
       customer: idMaker([...customers, ...entries.flatMap(({ id }) => (id ? { id } : []))], 'customer'),
       site: idMaker(sites, 'site'),
       // An erased person's id is never used again.
-      person: idMaker([...people, ...origins.items.flatMap(({ owners = [] }) => owners)], 'person'),
+      person: idMaker([...people, ...[...origins.values()].flatMap(({ owners = [] }) => owners)], 'person'),
       contract: idMaker(contracts, 'contract'),
     },
     changes: noChanges(),

@@ -1,4 +1,6 @@
 /** The clauses of a new contract: those of the customer's previous contract, or of a plan. */
+import { isEntered } from '@perennial/domain/contract/entered';
+import { clausesWithoutPlan, withStatedTerms } from '../../service-plan/actions/stated-terms.ts';
 import { movedToTerm } from '@perennial/domain/contract/carry-over';
 import type { Contract, ContractDraft } from '@perennial/domain/contract/rules';
 import { writableFile } from '@perennial/domain/contract/writable';
@@ -12,7 +14,11 @@ import type { ServicePlan } from '../../service-plan/records.ts';
 import type { CustomerOrigin, ImportedTerms } from '../records.ts';
 import type { Planning } from './planning.ts';
 
-export type Predecessor = { draft: ContractDraft; plan: string | undefined };
+export type Predecessor = {
+  draft: ContractDraft;
+  plan: string | undefined;
+  isConfirmed: boolean | undefined;
+};
 
 type NewContract = { cell: string; terms: ImportedTerms & DateRange; plan: ServicePlan | undefined };
 
@@ -39,10 +45,8 @@ export const findPredecessor = async (
     .filter((one) => !one.sites || sites.length === 0 || one.sites.some((id) => sites.includes(id)))
     .sort((a, b) => b.to.localeCompare(a.to));
   if (!last || last.to === second?.to) return undefined;
-  return {
-    draft: await lastDraft(planning, last),
-    plan: origin.contracts.find(({ id }) => id === last.id)?.plan,
-  };
+  const { plan, isConfirmed } = origin.contracts.find(({ id }) => id === last.id) ?? {};
+  return { draft: await lastDraft(planning, last), plan, isConfirmed };
 };
 
 const continued = ({ note }: Planning, { cell, terms }: NewContract, draft: ContractDraft): PlanTerms => {
@@ -69,16 +73,27 @@ export const clausesFor = (
   planning: Planning,
   wanted: NewContract,
   predecessor: Predecessor | undefined,
-): { clauses: PlanTerms; plan: string | undefined } => {
-  const { note, defaultPlan } = planning;
-  const named = wanted.plan ?? (planning.plan === undefined ? undefined : defaultPlan);
+): { clauses: PlanTerms; plan?: string; isConfirmed?: boolean } => {
+  const { note, chosenPlan, standard, includes } = planning;
+  const named = wanted.plan ?? chosenPlan;
   if (predecessor && (!named || named.id === predecessor.plan)) {
-    const file = continued(planning, wanted, predecessor.draft);
+    const { draft, ...origin } = predecessor;
+    const file = continued(planning, wanted, draft);
     // The plan may have changed since. Clauses agreed with this customer stay.
-    return { clauses: named ? withPlanClauses(file, named, named).file : file, plan: predecessor.plan };
+    if (named) return { ...origin, clauses: withPlanClauses(file, named, named).file };
+    return {
+      ...origin,
+      clauses: isEntered(draft, 'services')
+        ? file
+        : withStatedTerms(file, draft.unentered ?? [], { standard, includes }),
+    };
   }
-  const { id, name, nameZh = name, terms } = named ?? defaultPlan;
+  if (!named) return { clauses: clausesWithoutPlan(standard, includes), isConfirmed: true };
+  const { id, name, nameZh = name, terms, earlier } = named;
+  // The sheet's 金牌 is the vendor's own product, which the built-in plan of that name need not describe.
   if (!wanted.plan) note(wanted.cell, msg('workbook.noPlan', { name, nameZh }));
+  else if (earlier.length === 0 && (id === 'standard' || id === 'gold'))
+    note(wanted.cell, msg('workbook.builtInPlan', { name, nameZh }));
   if (predecessor) note(wanted.cell, msg('workbook.termsNotContinued', { id: predecessor.draft.id }));
-  return { clauses: terms, plan: id };
+  return { clauses: terms, plan: id, isConfirmed: !wanted.plan };
 };

@@ -22,12 +22,13 @@ const instalmentWords = Object.entries({
   'quarter': /^(按|每)?季|^quarter/i,
   'month': /^(按月|每月|月付|month)/i,
   'year': /^(按|每|一)?年|^(year|annual)/i,
+  'once': /^(签约后?|预付)?(一次|全款|全额)|^(once|one.?(off|time)|lump|up.?front|in full)/i,
 });
 
 const instalmentsIn = ({ values: { instalments: text }, cell }: Row, { note }: Reading): string | undefined =>
   text &&
   (instalmentWords.find(([, words]) => words.test(text))?.[0] ??
-    note(cell('instalments'), msg('workbook.valueIgnored', { text })));
+    note(cell('instalments'), msg('workbook.instalmentsIgnored', { text })));
 
 export const overlaps = (a: DateRange, b: DateRange): boolean => a.from <= b.to && b.from <= a.to;
 
@@ -82,6 +83,15 @@ const contractFor = (row: Row, contracts: ContractEntry[], reading: Reading): Co
   return only;
 };
 
+/** A row that has only a status or an invoice. */
+const addDetails = (row: Row, contracts: ContractEntry[], reading: Reading): void => {
+  const column = (['invoiced', 'status', 'endedOn'] as const).find((one) => row.values[one]);
+  if (!column) return;
+  const contract = contractFor(row, contracts, reading);
+  if (contract) contract.rows.push(row);
+  else reading.note(row.cell(column), msg('workbook.whichContract'));
+};
+
 const checkOverlaps = (contracts: ContractEntry[], { fail, note }: Reading): void => {
   for (const [i, contract] of contracts.entries())
     for (const earlier of contracts.slice(0, i).filter((one) => overlaps(one, contract))) {
@@ -121,6 +131,7 @@ export const readContracts = (rows: Row[], reading: Reading): ContractEntry[] =>
     const { fee, total, paid, unpaid, balance, plan } = row.values;
     if ((fee ?? total ?? paid ?? unpaid ?? balance) === undefined) {
       for (const contract of contracts) contract.plan ??= plan;
+      addDetails(row, contracts, reading);
       continue;
     }
     const contract = contractFor(row, contracts, reading);

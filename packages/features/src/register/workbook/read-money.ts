@@ -1,18 +1,17 @@
 /** A contract's fee and payments, from all of its rows. */
-import { periodsIn } from '@perennial/domain/contract/periods';
+import { readAmount, shareIn } from './read-amount.ts';
+import { type Account, settleDifference } from './difference.ts';
+import { monthsPer, periodsIn } from '@perennial/domain/contract/periods';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { feeOver } from '@perennial/domain/fee/earned';
-import { halfWidth } from '@perennial/domain/input/half-width';
-import { type Money, parseMoney, splitCurrency } from '@perennial/domain/input/money';
+import { type Money } from '@perennial/domain/input/money';
 import { shareOf } from '@perennial/domain/ledger/rules';
 import { addDays, addMonths, daysIn, periodsOf } from '@perennial/domain/time/dates';
 import type { DateRange } from '@perennial/domain/time/rules';
 import { msg } from '@perennial/messages/message';
-import { unguarded } from '../api/cell-value.ts';
-import type { DatedPayment, OpeningSum } from '../records.ts';
-import type { Column } from './columns.ts';
+import type { DatedPayment, Difference, OpeningSum } from '../records.ts';
 import type { Row } from './read.ts';
-import { type Reading, readDate } from './read-term.ts';
+import { lenient, type Reading, readDate } from './read-term.ts';
 
 /** In minor units. A smaller fee was probably typed in 万. */
 const plausibleFee = 100_000;
@@ -22,20 +21,6 @@ const yearsIn = (term: DateRange): number => {
   return addMonths(term.from, months) === addDays(term.to, 1) ? months / 12 : daysIn(term) / 365;
 };
 
-const readAmount = (row: Row, column: Column, { fail }: Reading, feeCurrency?: string): Money | undefined => {
-  const { [column]: text, currency: named } = row.values;
-  if (text === undefined) return undefined;
-  const unit = row.unitOf(column);
-  const currency =
-    named === undefined || named === '元' ? (feeCurrency ?? unit.currency) : splitCurrency(named).currency;
-  if (!currency) return fail(row.cell('currency'), msg('contract.currency'), 'currency');
-  const money = parseMoney(unguarded(text).replace(/^(免费|赠送|free)$/i, '0'), { ...unit, currency });
-  if (!money) return fail(row.cell(column), msg('workbook.badAmount', { text }), 'amount');
-  return feeCurrency && money.currency !== feeCurrency
-    ? fail(row.cell(column), msg('workbook.otherCurrency', { currency: feeCurrency }), 'currency')
-    : money;
-};
-
 export const readFee = (row: Row, term: DateRange, reading: Reading): Money | undefined => {
   const column = row.values.fee === undefined ? 'total' : 'fee';
   const fee = readAmount(row, column, reading);
@@ -43,17 +28,12 @@ export const readFee = (row: Row, term: DateRange, reading: Reading): Money | un
     reading.note(row.cell(column), msg('workbook.smallFee'));
   if (fee?.currency === 'CNY' && fee.amount >= plausibleFee * 1e5)
     return reading.fail(row.cell(column), msg('workbook.largeFee'), 'amount');
+  const total = column === 'fee' ? readAmount(row, 'total', lenient(reading)) : undefined;
+  if (fee && total && Math.abs(total.amount - fee.amount * yearsIn(term)) >= 100)
+    reading.note(row.cell('total'), msg('workbook.totalDiffers'));
   if (!fee || column === 'fee' || yearsIn(term) === 1) return fee;
   reading.note(row.cell(column), msg('workbook.totalSpread'));
   return { ...fee, amount: Math.round(fee.amount / yearsIn(term)) };
-};
-
-/** 已付清, 未付 or 50%. */
-const shareIn = (text = ''): number | undefined => {
-  if (/^(已?(付清|结清|收齐|收清)|已[付收回]款?|全[款额]|是|paid|yes)$/i.test(text)) return 1;
-  if (/^(未[付收回]款?|unpaid)$/i.test(text)) return 0;
-  const percent = /^(\d+(?:\.\d+)?)\s*%$/.exec(halfWidth(text))?.[1];
-  return percent === undefined ? undefined : Number(percent) / 100;
 };
 
 /** `whole`: the fee for the whole term, with tax. */
@@ -70,9 +50,12 @@ const paidIn = (
   const cell = row.cell('paid', 'unpaid', 'paidState');
   if (whole === undefined) return reading.note(cell, msg('workbook.paidUnclear'));
   const rest = readAmount(row, 'unpaid', reading, currency)?.amount;
+  const share = shareIn(paid ?? paidState);
+  if (rest !== undefined && share !== undefined && Math.abs(whole * (1 - share) - rest) >= 100)
+    reading.note(row.cell('paid', 'paidState'), msg('workbook.shareDiffers'));
   if (rest !== undefined)
     return rest > whole ? reading.fail(cell, msg('workbook.unpaidAboveFee')) : whole - rest;
-  const share = shareIn(paid ?? paidState);
+
   return share === undefined ? reading.note(cell, msg('workbook.paidUnclear')) : Math.round(whole * share);
 };
 
@@ -81,25 +64,34 @@ const taxOn = (contract: Contract, fee: Money): number => {
   const { from, tax, instalments = 'year', paymentSchedule } = contract;
   if (!tax) return 0;
   const usual =
-    instalments === 'half-year' ? periodsOf(contract, 6) : periodsIn(contract, instalments, contract);
+    instalments === 'half-year' || instalments === 'once'
+      ? periodsOf(contract, monthsPer[instalments])
+      : periodsIn(contract, instalments, contract);
   return (paymentSchedule ? periodsOf(contract, 12) : usual)
     .map((period) => feeOver(contract, [{ from, annual: fee.amount }], period))
     .reduce((sum, amount) => sum + shareOf(amount, tax.milliPct), 0);
 };
+
+/** For the whole term, with tax. */
+export const wholeFee = (contract: Contract): number | undefined =>
+  contract.annualFee &&
+  Math.round(contract.annualFee.amount * yearsIn(contract)) + taxOn(contract, contract.annualFee);
 
 /** Without `opening`, the file has only dated payments. */
 export type Paid = {
   opening: OpeningSum | undefined;
   payments: (DatedPayment & { reference?: string })[];
   cell: string;
+  discount?: number;
+  difference?: Difference;
 };
 
 /** Undefined if the rows say nothing of it. */
-export const readPaid = (rows: Row[], contract: Contract, reading: Reading): Paid | undefined => {
+export const readPaid = (rows: Row[], account: Account, reading: Reading): Paid | undefined => {
   const { fail, note, today } = reading;
-  const fee = contract.annualFee;
-  const currency = fee?.currency ?? 'CNY';
-  const whole = fee && Math.round(fee.amount * yearsIn(contract)) + taxOn(contract, fee);
+  const { contract } = account;
+  const currency = contract.annualFee?.currency ?? 'CNY';
+  const whole = wholeFee(contract);
   const payments: Paid['payments'] = [];
   let sum: number | undefined;
   let cell: string | undefined;
@@ -131,8 +123,15 @@ export const readPaid = (rows: Row[], contract: Contract, reading: Reading): Pai
   }
   if (owing) note(owing.cell('balance'), msg('workbook.balanceIgnored'));
   const dated = payments.reduce((total, { amount }) => total + amount, 0);
-  if (sum !== undefined && sum < dated) fail(cell, msg('workbook.paymentsAboveSum'), 'conflict');
+
   if (sum !== undefined && dated > 0) note(cell, msg('workbook.sumIncludesPayments'));
   if (whole !== undefined && (sum ?? dated) > whole) note(cell, msg('workbook.overpaid'));
-  return { opening: sum === undefined ? undefined : { paid: sum - dated }, payments, cell };
+  const { paid, ...settled } = settleDifference(rows, { paid: sum ?? dated, whole }, account, reading);
+  if (paid < dated) fail(cell, msg('workbook.paymentsAboveSum'), 'conflict');
+  return {
+    opening: sum === undefined && paid === dated ? undefined : { paid: paid - dated },
+    payments,
+    cell,
+    ...settled,
+  };
 };

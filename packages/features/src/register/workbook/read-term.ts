@@ -12,10 +12,17 @@ import type { Findings } from './findings.ts';
 import type { WorkbookOptions } from './options.ts';
 import type { Row } from './read.ts';
 
-export type Reading = Findings & WorkbookOptions & { today: string };
+/** `moneyOn` is the day as of which the sums hold, if it is known. */
+export type Reading = Findings & WorkbookOptions & { today: string; moneyOn?: string };
+
+/** For a cell that the import can do without. */
+export const lenient = (reading: Reading): Reading => ({
+  ...reading,
+  fail: (cell, cause) => reading.note(cell, msg('workbook.cellIgnored', { cause })),
+});
 
 /** 二〇二六年三月十五日 */
-const inDigits = (text: string): string =>
+export const inDigits = (text: string): string =>
   text
     .replaceAll(/([二三])?十([一二三四五六七八九])?/g, (_, tens = '一', ones = '〇') => tens + ones)
     .replaceAll(/[零○]/g, '〇')
@@ -76,6 +83,9 @@ export const readTerm = (
   const cell = row.cell('to', 'term', 'from');
   if (!end && !length) note(cell, msg('workbook.noEnd'));
   if (to < from) return fail(cell, msg('workbook.endsBeforeStart', { from, to }), 'order');
+  const stated = monthsIn(halfWidth(values.term ?? ''));
+  if (stated && ![to, addDays(to, 1)].includes(addMonths(from, stated)))
+    note(row.cell('term'), msg('workbook.lengthDiffers'));
   const hasExtraDay = endsOnAnniversary({ from, to });
   if (hasExtraDay && !extraDay) fail(cell, msg('workbook.extraDay'), 'extraDay');
   const drops = hasExtraDay && extraDay !== 'keep';

@@ -10,7 +10,7 @@ import type { Note } from '@perennial/tabular/grid';
 import { type OpenedSheet, openSheets } from '@perennial/tabular/read-sheets';
 import { tableOf } from '@perennial/tabular/read-table';
 import { columnLetters } from '@perennial/tabular/workbook/sheet';
-import { type Column, settle, tableOptions } from './columns.ts';
+import { type Column, minorColumns, settle, tableOptions, topicOf } from './columns.ts';
 import type { WorkbookOptions } from './options.ts';
 
 export type Row = {
@@ -66,6 +66,16 @@ const settleFor =
     return settle(columns.map((one) => (isPayments && one === 'total' ? 'paid' : one)));
   };
 
+const withConsequence = (cause: Message): Message => {
+  const heading = cause.messageParams?.heading;
+  if (typeof heading !== 'string') return cause;
+  return msg('workbook.columnIgnored', {
+    heading,
+    hidden: `${cause.messageCode === 'table.hiddenColumn'}`,
+    topic: topicOf(heading),
+  });
+};
+
 const rowsOf = (sheet: Sheet, notes: Note[], mayBeEmpty: boolean): Row[] => {
   const { grid, headings, title } = sheet;
   const placed = (cause: Message): Message =>
@@ -77,7 +87,12 @@ const rowsOf = (sheet: Sheet, notes: Note[], mayBeEmpty: boolean): Row[] => {
       positions,
       notes: own,
     } = tableOf(grid, { ...tableOptions, required, settle: settleFor(sheet) });
-    notes.push(...own.map(({ code, zh: _, ...cause }) => ({ code, ...withZh(placed(cause)) })));
+    notes.push(
+      ...own.map(({ code, zh: _, ...cause }) => ({
+        code,
+        ...withZh(placed(code === 'column' ? withConsequence(cause) : cause)),
+      })),
+    );
     return rows.map(({ line, values }) => ({
       values: Object.fromEntries(
         Object.entries(values).filter(([, text]) => !isBlank(halfWidth(text).trim())),
@@ -95,14 +110,17 @@ const rowsOf = (sheet: Sheet, notes: Note[], mayBeEmpty: boolean): Row[] => {
   }
 };
 
-/** Returns the rows of each sheet. */
+/** Returns the rows of each sheet. `title` is all text above them. */
 export const readRows = async (
   bytes: Uint8Array,
   { encoding, sheet }: WorkbookOptions,
-): Promise<{ sheets: Row[][]; ignored: Note[] }> => {
+): Promise<{ sheets: Row[][]; ignored: Note[]; title: string }> => {
   const { sheets: all, notes } = await openSheets(bytes, { ...tableOptions, encoding, sheet });
   const fitting = all.filter(
-    (one) => has(one, 'customer', 'code', 'number', 'to') && one.columns.length > 1 && !has(one, 'ticket'),
+    (one) =>
+      has(one, 'customer', 'code', 'number', 'to') &&
+      one.columns.filter((column) => !minorColumns.includes(column)).length > 1 &&
+      !has(one, 'ticket'),
   );
   const chosen = fitting.length > 0 ? fitting : all.slice(0, 1);
   if (chosen.some((one) => has(one, 'ticket') && !has(one, 'to')))
@@ -112,5 +130,6 @@ export const readRows = async (
       notes.push({ code: 'sheet', ...withZh(msg('table.otherSheet', { name: other.grid.sheet ?? '' })) });
   const sheets = chosen.map((one) => rowsOf(one, notes, chosen.length > 1));
   if (sheets.flat().length === 0) throw new TableError('empty', msg('table.noRows'));
-  return { sheets, ignored: notes };
+  const title = chosen.flatMap((one) => [one.grid.sheet, one.title, ...one.headings]).join('\n');
+  return { sheets, ignored: notes, title };
 };

@@ -1,3 +1,6 @@
+import type { Store } from '../../store.ts';
+import { findPlan } from './plans.ts';
+import { clausesWithoutPlan } from './stated-terms.ts';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { standardHead } from '@perennial/domain/contract/standard';
 import { contractWarnings } from '@perennial/domain/contract/warnings';
@@ -12,19 +15,14 @@ import type { z } from 'zod';
 import { checkContractFile, planContract } from '../../contract/api/index.ts';
 import type { UseCaseDeps } from '../../deps.ts';
 import { noChanges } from '../../register/workbook/changes.ts';
-import type { ServicePlan } from '../records.ts';
 
-/** Creates a customer's contract from a plan. Refuses a second one for the same days and sites. */
-export const addPlanContract = async (
-  { store, now }: UseCaseDeps,
-  scope: Scope,
-  plan: ServicePlan,
-  body: z.output<typeof planContractBody>,
-  reason: string | undefined,
-): Promise<Contract> => {
+type Body = z.output<typeof planContractBody>;
+
+/** The file for the short form. Refuses a second contract for the same days and sites. */
+export const shortContractFile = async (store: Store, scope: Scope, body: Body, customerName: string) => {
   const { customer, from, fee, sites, extraDay } = body;
-  const row = await store.registers.get(scope, 'customers', customer);
-  const head = standardHead({ ...body, customerName: row?.name ?? customer });
+  const plan = await findPlan(store, scope, body.plan ?? 'standard');
+  const head = standardHead({ ...body, customerName });
   const { to: written = head.to } = body;
   const questions = contractWarnings({ from, to: written });
   if (questions.length > 0 && !extraDay) throw invalid(questions);
@@ -32,7 +30,6 @@ export const addPlanContract = async (
   const annualFee = fee ? parseMoney(fee, { currency: 'CNY', scale: 1 }) : undefined;
   if (fee && !annualFee) throw invalidField('/fee', 'amount', msg('workbook.badAmount', { text: fee }));
 
-  const origin = await store.customerOrigins.get(scope, customer);
   const all = await store.contracts.list(scope);
   const twin = all.find(
     (one) =>
@@ -40,7 +37,23 @@ export const addPlanContract = async (
   );
   if (twin) throw invalidField('/from', 'overlap', msg('servicePlan.overlap', { id: twin.id }));
   const id = all.some((one) => one.id === head.id) ? freeId(head.id, 'contract', all) : head.id;
-  const value = { ...plan.terms, ...head, id, to, ...(sites && { sites }), ...(annualFee && { annualFee }) };
+  const clauses = body.plan ? plan.terms : clausesWithoutPlan(plan);
+  return {
+    file: { ...clauses, ...head, id, to, ...(sites && { sites }), ...(annualFee && { annualFee }) },
+    origin: { id, isConfirmed: true, ...(body.plan && { plan: plan.id }) },
+  };
+};
+
+export const addPlanContract = async (
+  { store, now }: UseCaseDeps,
+  scope: Scope,
+  body: Body,
+  reason: string | undefined,
+): Promise<Contract> => {
+  const { customer } = body;
+  const row = await store.registers.get(scope, 'customers', customer);
+  const origin = await store.customerOrigins.get(scope, customer);
+  const { file: value, origin: added } = await shortContractFile(store, scope, body, row?.name ?? customer);
   const checked = await checkContractFile(store, scope, { value, lineOf: () => undefined });
   const { contract, effectiveFrom } = await planContract(store, scope, checked, {
     effectiveFrom: undefined,
@@ -53,9 +66,7 @@ export const addPlanContract = async (
     {
       ...noChanges(),
       contracts: [{ contract, draft: checked.draft, effectiveFrom }],
-      origins: [
-        { ...origin, id: customer, contracts: [...(origin?.contracts ?? []), { id, plan: plan.id }] },
-      ],
+      origins: [{ ...origin, id: customer, contracts: [...(origin?.contracts ?? []), added] }],
     },
     reason,
   );

@@ -1,5 +1,6 @@
 /** Brings the running contracts of a plan up to date, each by an ordinary amendment from now on. */
 
+import { contractOrigins } from './origins.ts';
 import type { Change } from '@perennial/domain/audit/rules';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { writableFile } from '@perennial/domain/contract/writable';
@@ -8,7 +9,6 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { dateAt } from '@perennial/domain/time/dates';
 import { msg } from '@perennial/messages/message';
 import { draftOf, latestTerms } from '@perennial/store/contract/history';
-import { successorOf } from '@perennial/store/contract/successor';
 import { amendContract, checkContractFile, planContract } from '../../contract/api/index.ts';
 import type { UseCaseDeps } from '../../deps.ts';
 import type { ServicePlan } from '../records.ts';
@@ -19,16 +19,10 @@ export const contractsByPlan = async (
   { store, now }: UseCaseDeps,
   scope: Scope,
 ): Promise<Map<string | undefined, Contract[]>> => {
-  const origins = (await store.customerOrigins.list(scope)).items.flatMap(({ contracts }) => contracts);
-  const planOf = new Map(origins.map(({ id, plan }) => [id, plan]));
-  const all = (await store.contracts.list(scope)).sort((a, b) => a.from.localeCompare(b.from));
-  for (const contract of all) {
-    const next = successorOf(contract, all);
-    if (next && !planOf.has(next.id)) planOf.set(next.id, planOf.get(contract.id));
-  }
+  const { contracts, originOf } = await contractOrigins(store, scope);
   return Map.groupBy(
-    all.filter(({ to, timeZone }) => dateAt(timeZone, now()) <= to),
-    ({ id }) => planOf.get(id),
+    contracts.filter(({ to, timeZone }) => dateAt(timeZone, now()) <= to),
+    ({ id }) => originOf.get(id)?.plan,
   );
 };
 

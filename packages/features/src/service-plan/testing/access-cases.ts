@@ -3,6 +3,21 @@ import { standardTerms } from '@perennial/domain/contract/standard';
 const plans = '/v1/service-plans';
 
 export const tenancyRows = [
+  {
+    route: 'POST /v1/customers',
+    path: () => '/v1/customers',
+    call: { body: {} },
+    bohai: [403],
+    other: [422],
+  },
+  { route: 'GET /v1/service-terms', path: () => '/v1/service-terms', bohai: [403], other: [200] },
+  {
+    route: 'POST /v1/service-terms/confirm',
+    path: () => '/v1/service-terms/confirm',
+    call: { body: { contracts: ['nobody-2026'], keep: true } },
+    bohai: [403],
+    other: [422],
+  },
   { route: `GET ${plans}`, path: () => plans, bohai: [403], other: [200] },
   { route: `POST ${plans}`, path: () => plans, call: { body: {} }, bohai: [403], other: [422] },
   {
@@ -29,6 +44,8 @@ const addPlan = async (world) => {
 };
 
 export const reasons = {
+  'POST /v1/customers': { none: 'it only creates' },
+  'POST /v1/service-terms/confirm': { none: 'the vendor states its own terms, and the reason has a default' },
   [`POST ${plans}`]: {
     change: async ({ world }) => {
       const edited = await addPlan(world);

@@ -58,6 +58,8 @@ export const draftStatement = async (
     ({ kind, date, reversedOn }) =>
       kind === 'invoice' && !reversedOn && date <= through && currencyOn(versions, date) === currency,
   );
+  const { invoiced = 0, moneyOn = through } = opening ?? {};
+  const invoicedBefore = moneyOn <= through && currencyOn(versions, moneyOn) === currency ? invoiced : 0;
   const isUndatedAfter = (day: string): boolean =>
     totalOf(own.filter(({ kind, date }) => kind === 'opening' && date > day)) !== 0;
   const others = ledger.entries.filter(({ contract, date }) => contract !== id && date <= through);
@@ -73,7 +75,7 @@ export const draftStatement = async (
     ...balances,
     lines: balances.lines.map((line) => ({ ...line, ...details.get(line.id.replace(/^adjustment\//, '')) })),
     ...(otherCurrencies.length > 0 && { otherCurrencies }),
-    ...(invoices.length > 0 && { invoiced: totalOf(invoices) }),
+    ...((invoices.length > 0 || invoicedBefore > 0) && { invoiced: invoicedBefore + totalOf(invoices) }),
     ...(netted(others, (one) => [one.contract, one.currency]).length > 0 && { hasOtherBalances: true }),
     ...(balances.opening !== 0 && isUndatedAfter(addDays(period.from, -1)) && { isOpeningUnknown: true }),
     ...(isUndatedAfter(through) && { unknownBefore: opening?.moneyOn }),

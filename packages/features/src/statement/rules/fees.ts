@@ -1,7 +1,7 @@
 /** The instalments of a contract and their tax, each by the version that was in force on its day. Pure. */
 import { currencyOf } from '@perennial/domain/contract/currency';
 import { sharesOfYear } from '@perennial/domain/contract/payment/shares';
-import { type PeriodTerms, periodOn, splitRange } from '@perennial/domain/contract/periods';
+import { monthsPer, type PeriodTerms, periodOn, splitRange } from '@perennial/domain/contract/periods';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { feeOver } from '@perennial/domain/fee/earned';
 import { netted, shareOf } from '@perennial/domain/ledger/rules';
@@ -32,6 +32,15 @@ const instalmentFrom = (term: PeriodTerms, contract: Contract, from: string): In
   // With calendar periods, an instalment must not reach into a year that is paid by shares.
   const next = periodOn({ ...term, periods: 'contract' }, 'year', addDays(year.to, 1));
   const last = sharesOfYear(contract, next).length > 0 ? year.to : term.to;
+  if (instalments === 'once') {
+    // Days that are added to the term later become an instalment of their own.
+    const end = [
+      from <= contract.to ? contract.to : year.to,
+      last,
+      addDays(addMonths(from, monthsPer.once), -1),
+    ].reduce(earlier);
+    return { from, to: end, name: `${from}..${end}` };
+  }
   const period = instalments === 'half-year' ? undefined : periodOn(term, instalments, from);
   const half = splitRange(term, 6, { from, to: addMonths(from, 7) })[0];
   const to = earlier((period ?? half ?? year).to, last);

@@ -12,7 +12,7 @@ export type Sources = {
   contract: Contract;
   today: string;
   versions: Versions;
-  opening: Pick<Opening, 'paid' | 'balance' | 'moneyOn'> | undefined;
+  opening: Pick<Opening, 'paid' | 'balance' | 'discount' | 'invoiced' | 'moneyOn'> | undefined;
   payments: Payment[];
   items: AccountItem[];
   overage: Omit<Posting, 'contract' | 'currency'>[];
@@ -57,13 +57,25 @@ const oneOff = ({ no, contract, kind, date, dueOn, amount, reversedOn }: Account
 
 /** An opening balance stands for everything up to its day, except service credits: the vendor cannot remove those. */
 const openingPostings = ({ contract: { id }, versions, opening }: Sources, others: Posting[]): Posting[] => {
-  const { paid = 0, balance, moneyOn: date } = opening ?? {};
+  const { paid = 0, balance, discount, moneyOn: date } = opening ?? {};
   if (date === undefined) return [];
   const currency = currencyOn(versions, date);
   const covered = others.filter((one) => one.date <= date && one.currency === currency);
   const amount = balance === undefined ? -paid : balance - totalOf(covered);
   const link = `/contracts/${id}`;
-  return [{ id: 'opening', kind: 'opening', contract: id, currency, date, amount, about: id, link }];
+  const posting: Posting = {
+    id: 'opening',
+    kind: 'opening',
+    contract: id,
+    currency,
+    date,
+    amount,
+    about: id,
+    link,
+  };
+  return discount && balance === undefined
+    ? [posting, { ...posting, id: 'opening-discount', kind: 'discount', amount: -discount }]
+    : [posting];
 };
 
 export const postingsOf = (sources: Sources): Posting[] => {

@@ -8,7 +8,13 @@ import { everyItem } from '@perennial/store/every-item';
 import type { Store } from '../../store.ts';
 
 /** `unknownModule` is the name in the file, if `module` only replaces it. */
-export type Place = { site: Site; module: Module; unknownModule?: string; isModuleAssumed?: boolean };
+export type Place = {
+  site: Site;
+  module: Module;
+  unknownModule?: string;
+  isModuleAssumed?: boolean;
+  isSiteUnknown?: boolean;
+};
 export type Warn = (path: string, message: Message) => void;
 
 export const nameKey = (name: string): string => name.normalize('NFKC').toLowerCase().replaceAll(/\s/g, '');
@@ -82,6 +88,8 @@ export const loadDirectory = async (
   const peopleNamed = finder(people, ({ name, contacts }) => [name, contacts.email]);
   const sitesOf = Map.groupBy(sites, ({ customer }) => customer);
 
+  const customerOf = new Map(customers.map((one) => [one.id, one]));
+  const customerName = (id: string): string => customerOf.get(id)?.name ?? id;
   const customerNamed = (name: string, path = '/customer'): string =>
     only(path, name, customersNamed(name), msg('ticketImport.unknownCustomer', { name })).id;
   const siteNamed = (name: string, customer: string | undefined, path = '/site'): Site => {
@@ -93,7 +101,7 @@ export const loadDirectory = async (
       name,
       own,
       foreign
-        ? msg('ticketImport.foreignSite', { name, customer })
+        ? msg('ticketImport.foreignSite', { name, customer: customerName(customer) })
         : msg('ticketImport.unknownSite', { name }),
     );
   };
@@ -108,17 +116,19 @@ export const loadDirectory = async (
     defaults.module === undefined ? undefined : moduleNamed(defaults.module, '/defaults/module');
 
   /** A default never replaces an unknown customer or site: the wrong customer could then read the ticket. */
-  const siteOf = (ticket: ExchangeTicket): Site => {
+  const siteOf = (ticket: ExchangeTicket, warn: Warn): Pick<Place, 'site' | 'isSiteUnknown'> => {
     const named = ticket.customer === undefined ? undefined : customerNamed(ticket.customer);
     const customer = named ?? defaultCustomer;
-    if (ticket.site !== undefined) return siteNamed(ticket.site, customer);
-    if (defaultSite && (named === undefined || named === defaultSite.customer)) return defaultSite;
+    if (ticket.site !== undefined) return { site: siteNamed(ticket.site, customer) };
+    if (defaultSite && (named === undefined || named === defaultSite.customer)) return { site: defaultSite };
     if (customer === undefined) throw invalidField('/site', 'required', msg('ticketImport.noSite'));
     const own = sitesOf.get(customer) ?? [];
-    if (own[0] && own.length === 1) return own[0];
-    throw invalidField('/site', 'required', msg('ticketImport.whichSite', { customer, count: own.length }));
+    const site = own.find(({ staging }) => !staging) ?? own[0];
+    const words = { customer: customerName(customer) };
+    if (!site) throw invalidField('/site', 'required', msg('ticketImport.customerWithoutSite', words));
+    if (own.length > 1) warn('/site', msg('ticketImport.siteUnknown', words));
+    return { site, isSiteUnknown: own.length > 1 };
   };
-
   const moduleOf = (ticket: ExchangeTicket, site: Site, warn: Warn): Omit<Place, 'site'> => {
     const name = ticket.module ?? ticket.moduleHint;
     const mustExist = ticket.module !== undefined && !defaultModule;
@@ -134,11 +144,16 @@ export const loadDirectory = async (
   };
 
   return {
+    isContact: (name: string, customer: string): boolean =>
+      [
+        ...(customerOf.get(customer)?.contacts ?? []),
+        ...peopleNamed(name).filter((one) => one.customer === customer),
+      ].some((one) => nameKey(one.name) === nameKey(name)),
     canWork: (id: string): boolean => staff.get(id)?.canWork === true,
     /** @throws DomainError `request.invalid` */
     placeOf: (ticket: ExchangeTicket, warn: Warn): Place => {
-      const site = siteOf(ticket);
-      return { site, ...moduleOf(ticket, site, warn) };
+      const place = siteOf(ticket, warn);
+      return { ...place, ...moduleOf(ticket, place.site, warn) };
     },
     /** The one person of that name among the staff and, if given, one customer's people. */
     person: (name: string, customer?: string): Person | undefined => {

@@ -128,6 +128,7 @@ export const importTickets = async (
         })),
       );
     const service = isHistory(ticket) ? undefined : await serviceAt(place);
+    if (service?.isUncovered) warn('/site', msg('ticketImport.uncovered', { id }));
     const person = ticket.assignee === undefined ? undefined : directory.person(ticket.assignee);
     const assignee = service && person && !directory.canWork(person.id) ? undefined : person?.id;
     const addNote = (text: string): void => {
@@ -135,7 +136,12 @@ export const importTickets = async (
       times.messages.push({ at: Math.max(at, times.messages.at(-1)?.at ?? 0), text, attachments: [] });
     };
     if (ticket.assignee !== undefined && assignee === undefined) {
-      warn('/assignee', msg('ticketImport.unknownAssignee', { name: ticket.assignee }));
+      warn(
+        '/assignee',
+        msg(person && !person.deactivatedAt ? 'ticketImport.notAnAgent' : 'ticketImport.unknownAssignee', {
+          name: ticket.assignee,
+        }),
+      );
       addNote(`原处理人 / Former assignee: ${ticket.assignee}`);
     }
     if (place.unknownModule) addNote(`原模块 / Former module: ${place.unknownModule}`);

@@ -36,7 +36,7 @@ const textsOf = ({ title, description }: ExchangeTicket): Pick<TicketRecord, 'ti
 };
 
 export const recordOf = (
-  { ticket, place: { site, module, isModuleAssumed }, times, assignee, service }: Checked,
+  { ticket, place: { site, module, isModuleAssumed, isSiteUnknown }, times, assignee, service }: Checked,
   { tenant, number, now }: { tenant: string; number: number; now: number },
 ): TicketRecord => {
   const { source, id, aliases, type, channel, tags, rating, requester, impact = 'user' } = ticket;
@@ -44,6 +44,7 @@ export const recordOf = (
   const given = ticket.level ?? service?.terms.matrix[impact][urgency] ?? levelOf[urgency];
   const level = service ? offeredLevel(service.terms, given) : given;
   const sources: FieldSources = isModuleAssumed ? { module: 'unknown' } : {};
+  if (isSiteUnknown) sources.site = 'unknown';
   for (const field of ticket.unknown ?? []) sources[field] = 'unknown';
   const shared = {
     tenant,
@@ -89,6 +90,8 @@ export const recordOf = (
       ...(group === undefined ? {} : { group }),
       ...(due.length > 0 ? { nextDeadline: Math.min(...due) } : {}),
       contract: { id: terms.contract, version: terms.version },
+      ...(terms.ownTargets && { ownTargets: true }),
+      ...(service.isUncovered && { uncovered: true }),
       next: nextCommands(open),
     };
   }

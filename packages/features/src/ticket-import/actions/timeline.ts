@@ -99,7 +99,8 @@ export const eventsOf = (
         data,
       };
     });
-  const requester = actorOf(context, name ?? email, (ofCustomer) => ofCustomer ?? true);
+  const isContact = name !== undefined && context.directory.isContact(name, context.customer);
+  const requester = actorOf(context, name ?? email, (ofCustomer) => isContact || (ofCustomer ?? true));
   const steps: Step[] = [
     { kind: 'opened', at: times.openedAt, actor: requester, visibility: 'public', data: opening },
     ...messages,

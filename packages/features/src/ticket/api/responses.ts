@@ -232,6 +232,10 @@ export const ticketSchema = model('Ticket', {
   refiledFrom: z.string().optional().describe('The cancelled ticket that it replaces. Staff only'),
   refiledAs: z.string().optional().describe('The ticket that replaces it. Staff only'),
   replyChannel: z.string().optional().describe('Where answers go, if not by email. Staff only'),
+  ownTargets: z
+    .boolean()
+    .optional()
+    .describe('Its clocks run on the vendor’s own targets, not on an agreed SLA'),
   uncovered: z.boolean().optional().describe('Opened after the contract had ended, so it has no SLA'),
   unverified: z.boolean().optional().describe('The channel could not prove who opened it'),
   cc: z.array(z.string()).optional(),

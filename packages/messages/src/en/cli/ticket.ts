@@ -48,4 +48,5 @@ export const ticket = {
   'heading.customFields': 'Fields',
   'ticket.fieldFormat': 'Use key=value, such as lot=A2603.',
   'ticket.holdUnagreed': 'The site has no agreed maintenance window, so the SLA clocks keep running.',
+  'ticket.ownTargets': 'Our own targets, not contract terms',
 } as const;

@@ -59,6 +59,7 @@ export const ticket = {
   'slaBreakdown.upcoming': 'upcoming',
 
   'ticket.contract': 'Contract',
+  'ticket.ownTargets': 'Our own targets, not contract terms',
   'ticket.opened': 'Created',
   'ticket.entitlement': 'Entitlement',
 

@@ -75,7 +75,6 @@ export const contract = {
   'contract.phaseModules': 'Use all, or a list of module IDs.',
   'contract.unknownCalendar': 'Calendar {calendar} does not exist. Import it first, or name its version.',
   'contract.badExemption': '{kind} does not use the service {service}. Kinds that can be exempt: {kinds}.',
-  'contract.rateRequired': '`atZero: bill` needs a price. Give `rate`, in minor units per extra unit.',
   'contract.excludedEntitlement':
     'A service that is not included has no entitlement. Remove it, or set `included: true`.',
   'contract.factorsNeedHours':

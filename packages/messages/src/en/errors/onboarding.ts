@@ -40,7 +40,8 @@ export const onboarding = {
     'The contract has only the clauses of its plan, not those of {id}. To continue those, name no plan.',
   'workbook.scheduleNotContinued':
     'The payment schedule of {id} does not fit this row’s fee, term or payment frequency, and is not continued.',
-  'workbook.noOwner': 'There is no owner with an email address, so nobody can sign for this customer yet.',
+  'workbook.noOwner':
+    'There is no owner with an email address, so nobody can confirm or sign for this customer yet. Add the address here, or later on the customer’s page.',
   'workbook.noSite': 'No site is named, so one is created with the name of the customer.',
   'workbook.noStart': 'There is no start date, so the term is taken as whole years up to its end.',
   'workbook.noEnd': 'There is no end date, so the term is taken as one year.',
@@ -65,7 +66,7 @@ export const onboarding = {
   'workbook.paymentsKept':
     'Payments of an earlier import are not in this file, and stay. Reverse a wrong one on the contract’s statement.',
   'workbook.balanceIsDue':
-    'Taken as due today; later instalments are charged on top. If it is what is left of the whole fee, name the column “Unpaid”.',
+    'Taken as due on the sheet’s date; later instalments are charged on top. If it is what is left of the whole fee, name the column “Unpaid”.',
   'workbook.titleKept':
     'The contract exists already and keeps its title. To show this number, amend the title.',
   'workbook.balanceIgnored': 'Not imported: the balance follows from the fee and the sum paid.',
@@ -99,4 +100,63 @@ export const onboarding = {
     'Does "{name}" correct "{old}", which the file no longer has, or is it new? Answer with --similar correct or add (API: similar).',
   'workbook.nameOnly':
     '"{name}" has no other data, and is not imported. If it is a customer, add a site, contact or date.',
+  'workbook.shortfall':
+    '{customer}: paid {paid} and unpaid {unpaid} are {gap} less than the fee of {fee}. Is that a discount or a mistake? Answer with --difference discount, paid or unpaid (API: difference). Otherwise it stays owed.',
+  'workbook.excess':
+    '{customer}: paid {paid} and unpaid {unpaid} are {gap} more than the fee of {fee}. Which is right? A debt of an earlier year needs that contract’s row. Answer with --difference paid or unpaid (API: difference). Otherwise the sum paid holds.',
+  'workbook.sameCustomer':
+    'Is "{name}" the same customer as "{other}"? Answer with --same-customer yes or no (API: sameCustomer). Otherwise it is a new customer.',
+  'workbook.asOf':
+    'As of which day do the sums hold? Without an answer it is {date}. Statements that end before that day have no balance. Answer with --as-of (API: asOf).',
+  'workbook.includes':
+    'Which services do the contracts include? Until that is entered, none is shown as agreed or free, and tickets work as usual. Answer with --includes or --plan (API: includes, plan).',
+  'workbook.badAnswer': 'Answer with one of: {allowed}. For single cells, write F2=answer,F7=answer.',
+  'workbook.differenceSettled':
+    '{customer}: {answer, select, discount {the difference of {gap} is booked as a discount} unpaid {the sum paid is corrected by {gap}} other {the sum unpaid, which is off by {gap}, is ignored}}.',
+  'workbook.severalSimilar':
+    '"{name}" becomes a new customer, although it resembles both "{other}" and "{second}". If it is one of them, write the full name.',
+  'workbook.titleDate': 'The sums hold as of {date}, as the title says.',
+  'workbook.titleDateDoubted':
+    'The title’s date {date} is not used: it is in the future, before a payment, or one of several.',
+  'workbook.statusIgnored':
+    'The status "{text}" is not understood, so the contract runs and is charged by its dates. If it has ended, write "terminated".',
+  'workbook.notExpired':
+    'The status is "{text}", but the contract runs and is charged until {to}. Correct the date, or write "terminated".',
+  'workbook.neverRan':
+    'The contract is void, unsigned or ended before it began, so it and its sums are not imported. If it exists already, it stays as it is.',
+  'workbook.endedEarly': 'The contract ends early, on {date}, and is charged up to that day.',
+  'workbook.endAssumed':
+    'The contract is terminated, but no day is given. It ends on {date} and is charged up to that day. For another day, add the column "Termination date".',
+  'workbook.invoicedInFull':
+    'Taken to mean that the fee for the whole term is invoiced. Otherwise write the sum.',
+  'workbook.invoicedDiffers':
+    'The contract’s rows give different sums invoiced, so none is imported. For single invoices, add the column "Invoice number".',
+  'workbook.invoicedOnce':
+    'The sum invoiced repeats on several rows, and counts once. For single invoices, add the column "Invoice number".',
+  'workbook.overInvoiced': 'More is invoiced than the fee for the whole term.',
+  'workbook.recordedSince':
+    'Invoices or discounts were also recorded in Perennial, so this sum is not imported: it might count twice. Correct the opening position instead.',
+  'workbook.cellIgnored': 'This cell is not imported. {cause}',
+  'workbook.whichContract':
+    'This cell is not imported, because the row names no contract by its number or dates.',
+  'workbook.scientific':
+    'The amount is in scientific notation, so Excel may have rounded it. Check it in the preview.',
+  'workbook.totalDiffers':
+    'The contract amount does not match the annual fee and the term. Only the annual fee is charged.',
+  'workbook.shareDiffers': 'This disagrees with the sum unpaid, which is imported instead.',
+  'workbook.lengthDiffers': 'This length disagrees with the dates, which are imported instead.',
+  'workbook.unpaidWithoutFee': 'The row has no fee, so the sum unpaid is not imported.',
+  'workbook.instalmentsIgnored':
+    '"{text}" is no known payment frequency. A new contract is billed as its plan says, or else yearly in advance.',
+  'workbook.builtInPlan':
+    '{name} ({nameZh}) is a built-in plan, which promises all twelve services without limit and an SLA around the clock. If yours differs, edit the plan first, or correct the service terms after the import.',
+  'workbook.columnIgnored':
+    'The {hidden, select, true {hidden column} other {column}} "{heading}" is not imported. {topic, select, serial {It only counts the rows.} remark {Services, discounts or endings that it mentions have no effect; enter them on the contract’s page.} staff {Reminders go to the leads until a site has an account manager.} money {It changes no fee, balance or statement.} terms {It creates no allowance or SLA; enter those as service terms.} other {Its content stays only in your file.}}',
+  'servicePlan.badIncludes':
+    'List each service once, as in desk,training=2,customization=5d. The services are: {services}.',
+  'servicePlan.whichTerms':
+    'Give either the terms (--includes, --sla or --plan), or --keep, or --unknown. The API’s fields have the same names.',
+  'newCustomer.nameTaken': 'A customer named {name} already exists.',
+  'newCustomer.idTaken': 'The ID {id} is already in use.',
+  'newCustomer.noStart': 'Give the contract’s first day.',
 } as const;

@@ -15,8 +15,13 @@ export const ticketImport = {
     'Module "{name}" does not exist. Add it, map the name under values.module in --map, or give a default with --module.',
   'ticketImport.noSite':
     'The ticket names no customer and no site. Add one, or give a default with --customer or --site.',
-  'ticketImport.whichSite':
-    'The ticket names no site, and customer {customer} has {count} sites. Add one, or give a default with --site.',
+  'ticketImport.uncovered':
+    'Ticket {id} is open, but no contract covers it now. It is imported without an SLA.',
+  'ticketImport.notAnAgent':
+    '{name} has no role that works on tickets, so their open tickets are left unassigned, with the name in an internal note. To assign them, grant the role agent.',
+  'ticketImport.siteUnknown':
+    '{customer} has several sites. Its tickets that name none are imported with the site unknown.',
+  'ticketImport.customerWithoutSite': '{customer} has no site. Add one first.',
   'ticketImport.moduleReplaced':
     'Module "{name}" does not exist, so the default module {module} is used. An internal note keeps the name.',
   'ticketImport.moduleAssumed':

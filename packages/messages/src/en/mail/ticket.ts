@@ -3,6 +3,9 @@ export const ticket = {
   'ticket.firstDeadline':
     '{clockId, select, acknowledge {We will acknowledge it by {due}.} response {We will respond by {due}.} workaround {We will provide a fix or workaround by {due}.} resolution {We will resolve it by {due}.} other {{clock} is due by {due}.}}',
   'ticket.asSoonAsPossible': 'We will attend to it as soon as possible.',
+  'letter.lateForTarget': 'We are sorry that we missed our own target for “{clock}”, {due}.',
+  'ticket.firstTarget':
+    '{clockId, select, acknowledge {We aim to acknowledge it by {due}.} response {We aim to respond by {due}.} workaround {We aim to provide a fix or workaround by {due}.} resolution {We aim to resolve it by {due}.} other {Our own target for {clock} is {due}.}}',
   'ticket.acknowledged': '{actor} acknowledged the ticket.',
   'ticket.triaged': 'Classified as {category}, level {level}.',
   'ticket.triagedLevelOnly': 'Triaged at level {level}.',

@@ -122,6 +122,14 @@ export const contractTerms = {
   'remindOn': 'Remind on',
   'repeat': 'Repeat',
   'every.week': 'Weekly',
+  'noSla':
+    'No SLA has been entered. Tickets run on our own targets, which are not contract terms and earn no credit.',
+  'noServices': 'The included services have not been entered. The signed contract applies.',
+  'unentered.obligations': 'Scheduled services',
+  'unentered.sla': 'SLA targets',
+  'unentered.services': 'Included services',
+  'unentered': 'Terms not entered',
+  'every.once': 'Once for the whole term',
   'reminder.repeating': '{every}, from {on}',
   'reminder.subject': '[{customer}] Contract reminder: {title}',
   'reminder.body':

@@ -248,7 +248,6 @@ export const setup = {
   'customers.none': 'No customers',
   'customers.how': 'Add your first customer, or import a list from Excel.',
   'customers.name': 'Company name',
-  'customers.nameTaken': 'A customer named {name} already exists.',
   'customers.siteName': 'First site',
   'customers.siteHint': 'For example a factory. Default: the company name.',
 

@@ -9,6 +9,8 @@ export const opening = {
   'balance': 'Owed on moving in',
   'moneyHint': 'In {currency}. Give only one of the two sums.',
   'moneyOn': 'Sum as of',
+  'invoiced': 'Invoiced so far',
+  'discount': 'Discount given',
   'used': 'Allowances already used',
   'usedHint': 'They count against the allowances, and are not billed again.',
   'addUsed': 'Add a used allowance',

@@ -51,4 +51,5 @@ export const ticket = {
   'heading.customFields': '自定义字段',
   'ticket.fieldFormat': '请使用 key=value 格式，如 lot=A2603。',
   'ticket.holdUnagreed': '该站点没有约定的维护窗口，SLA 继续计时。',
+  'ticket.ownTargets': '我司内部目标，非合同约定',
 } satisfies Translation<typeof en>;

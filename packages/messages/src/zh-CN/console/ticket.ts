@@ -62,6 +62,7 @@ export const ticket = {
   'slaBreakdown.upcoming': '预计',
 
   'ticket.contract': '合同',
+  'ticket.ownTargets': '我司内部目标，非合同约定',
   'ticket.opened': '创建时间',
   'ticket.entitlement': '占用服务额度',
 

@@ -66,7 +66,6 @@ export const contract = {
   'contract.phaseModules': '请填写 all，或模块标识的列表。',
   'contract.unknownCalendar': '日历 {calendar} 不存在，请先导入，或指定其版本。',
   'contract.badExemption': '{kind} 不占用“{service}”的额度。可豁免的类别：{kinds}。',
-  'contract.rateRequired': '`atZero: bill` 须有单价，请在 `rate` 中填写每超出一个单位的金额（以分计）。',
   'contract.excludedEntitlement': '未包含的服务不能设置额度，请删除额度，或设置 `included: true`。',
   'contract.factorsNeedHours': '使用系数须在 `hours` 中指定工作日历，否则请删除系数。',
   'contract.serviceMissing': '缺少服务 {key}，请填写其额度，或设置 `included: false`。',

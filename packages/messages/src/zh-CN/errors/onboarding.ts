@@ -40,7 +40,8 @@ export const onboarding = {
   'workbook.termsNotContinued':
     '本合同只采用所选套餐的条款，不沿用上一份合同 {id}。如需沿用，请不要指定套餐。',
   'workbook.scheduleNotContinued': '合同 {id} 的付款计划与本行的年费、合同期或付款方式不符，未予沿用。',
-  'workbook.noOwner': '没有带邮箱的客户负责人，暂时无人能代表该客户签署。',
+  'workbook.noOwner':
+    '没有带邮箱的客户负责人，暂时无人能代表该客户确认或签署。可在表中补填邮箱，或导入后在客户页面补填。',
   'workbook.noSite': '未填站点，按客户名称创建一个站点。',
   'workbook.noStart': '未填开始日期，按到期日倒推整年。',
   'workbook.noEnd': '未填到期日，合同期按一年计。',
@@ -60,7 +61,7 @@ export const onboarding = {
   'workbook.samePayment': '金额和日期与另一行相同，只计一笔。如确为两笔，请在“流水号”列分别填写。',
   'workbook.paymentsKept': '以前导入的部分收款不在本文件中，已保留。如有误，请在对账单页面冲销。',
   'workbook.balanceIsDue':
-    '按截至今天的应付未付金额导入，以后各期另行计费。如果填的是合同总额中尚未收取的部分，请把表头改为“未收”。',
+    '按金额截止日的应付未付金额导入，以后各期另行计费。如果填的是合同总额中尚未收取的部分，请把表头改为“未收”。',
   'workbook.titleKept': '合同已存在，名称保持不变。如需显示此编号，请修订合同名称。',
   'workbook.balanceIgnored': '欠款按年费和已收金额计算，此列未导入。',
   'workbook.paymentsAboveSum': '带日期的收款合计超过了已收金额。',
@@ -85,4 +86,53 @@ export const onboarding = {
   'workbook.similar':
     '文件中已没有“{old}”。“{name}”是对它的更正，还是新增的？请用 --similar correct 或 add 作答（API：similar）。',
   'workbook.nameOnly': '“{name}”所在行没有其他内容，未导入。如果它是客户，请补充站点、联系人或日期。',
+  'workbook.shortfall':
+    '{customer}：已收 {paid} 加未收 {unpaid}，比应收的 {fee} 少 {gap}。差额是优惠，还是填错了？请用 --difference discount、paid 或 unpaid 作答（API：difference），否则差额仍计为欠款。',
+  'workbook.excess':
+    '{customer}：已收 {paid} 加未收 {unpaid}，比应收的 {fee} 多 {gap}。以哪一列为准？往年欠款请随对应合同另起一行。请用 --difference paid 或 unpaid 作答（API：difference），否则以已收为准。',
+  'workbook.sameCustomer':
+    '“{name}”与“{other}”是同一家客户吗？请用 --same-customer yes 或 no 作答（API：sameCustomer），否则作为新客户导入。',
+  'workbook.asOf':
+    '表中金额统计到哪一天？不填则按 {date}；在该日之前结束的对账期间无法算出余额。请用 --as-of 作答（API：asOf）。',
+  'workbook.includes':
+    '这些合同包含哪些服务？也可以稍后录入；录入之前，不会向客户显示任何服务承诺，工单照常受理。请用 --includes 或 --plan 作答（API：includes、plan）。',
+  'workbook.badAnswer': '请从以下答案中选择：{allowed}。按单元格作答时写成 F2=答案,F7=答案。',
+  'workbook.differenceSettled':
+    '{customer}：{answer, select, discount {差额 {gap} 记为优惠} unpaid {以未收为准，已收金额调整 {gap}} other {以已收为准，未收金额（相差 {gap}）不导入}}。',
+  'workbook.severalSimilar':
+    '“{name}”将作为新客户导入，但它与“{other}”“{second}”都相近。如果是其中一家，请填写全称。',
+  'workbook.titleDate': '已按表格标题，将金额截止日定为 {date}。',
+  'workbook.titleDateDoubted': '标题中的日期 {date} 晚于今天、早于某笔收款，或与其他标题不一致，未予采用。',
+  'workbook.statusIgnored': '无法识别状态“{text}”，合同按起止日期执行并计费。如已提前结束，请填写“已终止”。',
+  'workbook.notExpired': '状态为“{text}”，但合同将执行并计费至 {to}。请更正到期日，或将状态改为“已终止”。',
+  'workbook.neverRan': '该合同已作废、未签订或在开始前即终止，合同及其金额不导入；此前已导入的保持不变。',
+  'workbook.endedEarly': '合同于 {date} 提前终止，服务费计至当日。',
+  'workbook.endAssumed':
+    '合同已终止但未填终止日，按 {date} 结束，服务费计至当日。如不是这一天，请增加“实际终止日期”列。',
+  'workbook.invoicedInFull': '按整个合同期的费用已全额开票处理。如非全额，请填写金额。',
+  'workbook.invoicedDiffers': '同一合同各行的已开票金额不一致，均未导入。如为逐张发票，请增加“发票号”列。',
+  'workbook.invoicedOnce': '已开票金额在多行重复，只计一次。如为逐张发票，请增加“发票号”列。',
+  'workbook.overInvoiced': '已开票金额超过整个合同期的费用。',
+  'workbook.recordedSince':
+    '系统中另有开票或优惠记录，为避免重复计算，该金额未导入。请直接更正合同的期初数据。',
+  'workbook.cellIgnored': '该单元格未导入。{cause}',
+  'workbook.whichContract': '该行没有合同编号或起止日期，无法对应到合同，该单元格未导入。',
+  'workbook.scientific': '金额为科学计数法，可能已被 Excel 四舍五入，请在预览中核对。',
+  'workbook.totalDiffers': '合同金额与年费、合同期对不上，只按年费计费。',
+  'workbook.shareDiffers': '与未收金额不一致，已按未收金额导入。',
+  'workbook.lengthDiffers': '期限与起止日期不一致，已按起止日期导入。',
+  'workbook.unpaidWithoutFee': '该行未填年费，未收金额未导入。',
+  'workbook.instalmentsIgnored':
+    '无法识别付款方式“{text}”。新合同按套餐的付款周期计费，套餐未规定的按年预收。',
+  'workbook.builtInPlan':
+    '“{nameZh}”（{name}）是内置套餐，承诺全部十二项服务不限量及 7×24 小时 SLA。如与实际不符，请先修改套餐，或在导入后更正服务条款。',
+  'workbook.columnIgnored':
+    '{hidden, select, true {隐藏的} other {}}“{heading}”列不导入：{topic, select, serial {只是行号，没有影响。} remark {其中提到的服务内容、优惠或终止均不生效，请到合同页面录入。} staff {为站点指定客户经理之前，相关提醒发给组长。} money {不计入服务费、余额和对账单。} terms {不会产生服务额度或 SLA，请通过“录入服务条款”填写。} other {其内容不会保存到系统中。}}',
+  'servicePlan.badIncludes':
+    '请写成 desk,training=2,customization=5d，每项服务只写一次。可选的服务：{services}。',
+  'servicePlan.whichTerms':
+    '请填写条款（--includes、--sla 或 --plan），或单独使用 --keep 或 --unknown。API 字段同名。',
+  'newCustomer.nameTaken': '已存在名为 {name} 的客户。',
+  'newCustomer.idTaken': '编号 {id} 已被使用。',
+  'newCustomer.noStart': '请填写合同的开始日期。',
 } satisfies Translation<typeof en>;

@@ -14,8 +14,11 @@ export const ticketImport = {
   'ticketImport.unknownModule':
     '模块“{name}”不存在。请先新增模块、在 --map 文件的 values.module 中配置对应关系，或用 --module 指定默认模块。',
   'ticketImport.noSite': '工单未填写客户和站点。请补充，或用 --customer 或 --site 指定默认值。',
-  'ticketImport.whichSite':
-    '工单未填写站点，而客户 {customer} 有 {count} 个站点。请补充，或用 --site 指定默认站点。',
+  'ticketImport.uncovered': '工单 {id} 尚未关闭，但当前没有适用的合同，导入后不计 SLA。',
+  'ticketImport.notAnAgent':
+    '{name}没有处理工单的角色，其未关闭的工单暂不指派，姓名记入内部备注。授予客服角色后即可指派。',
+  'ticketImport.siteUnknown': '“{customer}”有多个站点，未填站点的工单按“站点未知”导入。',
+  'ticketImport.customerWithoutSite': '客户“{customer}”还没有站点，请先新增。',
   'ticketImport.moduleReplaced': '模块“{name}”不存在，已改用默认模块 {module}，原名称记入内部备注。',
   'ticketImport.moduleAssumed': '工单未填写模块，已归入 {module}。可用 --module 指定其他模块。',
   'ticketImport.unknownAssignee': '处理人“{name}”不是在职员工，工单将不设处理人。',

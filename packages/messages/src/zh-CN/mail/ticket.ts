@@ -6,6 +6,9 @@ export const ticket = {
   'ticket.firstDeadline':
     '{clockId, select, acknowledge {我们将在 {due} 前确认接单。} response {我们将在 {due} 前首次响应。} workaround {我们将在 {due} 前修复或提供临时措施。} resolution {我们将在 {due} 前解决。} other {我们将在 {due} 前完成{clock}。}}',
   'ticket.asSoonAsPossible': '我们将尽快处理。',
+  'letter.lateForTarget': '很抱歉，我们未能按原计划在 {due} 前完成“{clock}”。',
+  'ticket.firstTarget':
+    '{clockId, select, acknowledge {我们争取在 {due} 前确认接单。} response {我们争取在 {due} 前首次响应。} workaround {我们争取在 {due} 前修复或提供临时措施。} resolution {我们争取在 {due} 前解决。} other {我们争取在 {due} 前完成{clock}。}}',
   'ticket.acknowledged': '{actor} 已确认接单。',
   'ticket.triaged': '已分类：{category}，级别 {level}。',
   'ticket.triagedLevelOnly': '已定级为 {level}。',

@@ -122,6 +122,13 @@ export const contractTerms = {
   'remindOn': '提醒日期',
   'repeat': '重复提醒',
   'every.week': '每周',
+  'noSla': '未录入 SLA 条款。工单按我司内部目标处理；内部目标不是合同约定，不产生服务抵扣。',
+  'noServices': '服务内容尚未录入，以双方签订的合同为准。',
+  'unentered.obligations': '定期服务安排',
+  'unentered.sla': 'SLA 指标',
+  'unentered.services': '服务内容',
+  'unentered': '未录入的条款',
+  'every.once': '一次性',
   'reminder.repeating': '自 {on} 起，{every}',
   'reminder.subject': '[{customer}] 合同条款提醒：{title}',
   'reminder.body':

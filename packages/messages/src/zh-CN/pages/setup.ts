@@ -241,7 +241,6 @@ export const setup = {
   'customers.none': '暂无客户',
   'customers.how': '新增第一个客户，或从 Excel 导入客户名单。',
   'customers.name': '客户名称',
-  'customers.nameTaken': '已存在名为 {name} 的客户。',
   'customers.siteName': '首个站点',
   'customers.siteHint': '例如某个工厂。留空则使用客户名称。',
 

@@ -11,6 +11,8 @@ export const opening = {
   'balance': '期初欠款',
   'moneyHint': '单位：{currency}。已收款和欠款只填一项。',
   'moneyOn': '金额截止日',
+  'invoiced': '已开票',
+  'discount': '已减免',
   'used': '期初已用额度',
   'usedHint': '计入已用额度，不再重复计费。',
   'addUsed': '添加已用额度',

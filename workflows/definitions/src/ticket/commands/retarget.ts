@@ -10,6 +10,8 @@ export const retarget: Handler<'retarget'> = (draft, { terms, reason, source, ke
   if (id === state.terms.contract && version < state.terms.version) return;
   state.terms = terms;
   state.record.contract = { id, version };
+  if (terms.ownTargets) state.record.ownTargets = true;
+  else delete state.record.ownTargets;
   draft.emit({
     kind: 'terms-changed',
     at,

@@ -164,6 +164,7 @@ export const ticketView = (
       replyChannel: record.replyTo?.channel,
     }),
     uncovered: record.uncovered,
+    ownTargets: record.ownTargets,
     unverified: record.unverified,
     cc: record.cc,
     mergedInto: record.merged?.into,

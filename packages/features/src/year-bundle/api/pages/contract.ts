@@ -1,5 +1,6 @@
 /** The terms of one contract version that concern the customer. */
 
+import { isEntered } from '@perennial/domain/contract/entered';
 import { creditText, paymentFacts } from '@perennial/compose/contract-terms';
 import { formatDuration } from '@perennial/compose/duration';
 import { currencyOf } from '@perennial/domain/contract/currency';
@@ -35,6 +36,11 @@ const hoursText = ({ hours }: Policy, { y }: PageFormatter): string => {
 
 const slaSection: SectionOf = (contract, fmt) => {
   const { t, y, l, nameOf } = fmt;
+  if (!isEntered(contract, 'sla'))
+    return {
+      title: t('slaTarget'),
+      blocks: [{ kind: 'text', text: contractTermsMessages(fmt.lang)('noSla') }],
+    };
   const table = (terms: Partial<Contract['levels']>): Block =>
     tableOr(y('contract.notAgreed'), {
       columns: columnsOf(t('level'), t('slaTarget'), y('contract.target'), y('contract.hours')),
@@ -84,7 +90,8 @@ const servicesSection: SectionOf = (contract, { t, y, lang, money }) => {
     ];
   });
   const columns = columnsOf(t('service'), t('limit'), y('contract.beyond'), t('unitPrice'));
-  return { title: t('service'), blocks: [tableOr(t('noUse'), { columns, rows })] };
+  const none = isEntered(contract, 'services') ? t('noUse') : contractTermsMessages(lang)('noServices');
+  return { title: t('service'), blocks: [tableOr(none, { columns, rows })] };
 };
 
 const creditsSection: SectionOf = (contract, fmt) => {

@@ -95,6 +95,17 @@ export const contract = {
   'contract opening --paid': 'the sum paid so far, in minor units',
   'contract opening --balance': 'the sum owed, in minor units; instead of --paid',
   'contract opening --money-on': 'the day as of whose end that sum holds',
+  'contract opening --discount': 'the sum waived so far, in minor units',
+  'contract opening --invoiced': 'the sum invoiced so far, in minor units',
+  'contract pending-terms': 'list the contracts whose services nobody has entered or confirmed',
+  'contract enter-terms': 'enter, confirm or correct the service terms of contracts',
+  'contract enter-terms <ids>': 'contract IDs (default: all that pending-terms lists)',
+  'contract enter-terms --includes':
+    'included services with yearly limits, e.g. desk,training=2,customization=5d',
+  'contract enter-terms --sla': 'the plan whose SLA targets are agreed',
+  'contract enter-terms --plan': 'the plan whose services, targets and obligations are all agreed',
+  'contract enter-terms --keep': 'confirm the terms of the built-in plan as they are',
+  'contract enter-terms --unknown': 'withdraw the terms of the built-in plan, and enter none',
   'contract opening --used': 'such as training=2 or training=2@2026-06-10; repeat for the whole list',
   'contract opening --delivered':
     'such as drill=2026-06-10 or drill=2026-06-10@site; repeat for the whole list',

@@ -11,7 +11,7 @@ export const register = {
   'register list': 'list the rows of a register',
   'register example': 'print an import template: CSV, or commented YAML for sites (with --json, in JSON)',
   'customer': 'set up customers',
-  'customer add': 'create a customer, its first site and a contract from a service plan; safe to run again',
+  'customer add': 'create a customer, its first site and a contract, all or nothing; safe to run again',
   'customer add --id': 'customer ID, e.g. kangda',
   'customer add --name': 'customer name',
   'customer add --site': 'ID of the first site, e.g. kangda-suzhou',
@@ -23,16 +23,30 @@ export const register = {
   'webhook enable': 'send events to a webhook again, e.g. after a 410 response disabled it',
   'webhook disable': 'stop sending events to a webhook',
   'customer --plan':
-    'service plan of new contracts that name none (default: standard; an imported renewal keeps its plan)',
+    'service plan of new contracts that name none (default: none; an imported renewal keeps its terms)',
   'customer --extra-day': 'for a term that ends on its anniversary: drop the last day, or keep it',
   'customer --similar': 'whether rows that resemble earlier ones correct them or are added',
   'register import --plan':
-    'service plan of new contracts that name none (default: as in the previous contract, or standard)',
+    'service plan of new contracts that name none (default: none; an imported renewal keeps its terms)',
   'register import --extra-day': 'for a term that ends on its anniversary: drop the last day, or keep it',
   'register import --similar': 'whether rows that resemble earlier ones correct them or are added',
   'customer add --from': 'first day of the contract (default: today)',
   'customer add --to': 'last day of the contract (default: after one year)',
   'customer add --fee': 'annual fee, e.g. 120000 or "USD 5000"',
+  'register import --same-customer':
+    'whether a similar name is the same customer: yes or no; by cell as A2=yes,A7=no',
+  'register import --difference':
+    'if paid and unpaid do not add up: discount, paid or unpaid; by cell as F2=discount,F7=paid',
+  'register import --as-of': 'the day as of which the sums hold (default: from the title)',
+  'register import --includes': 'included services with yearly limits, e.g. desk,training=2,customization=5d',
+  'customer import --same-customer':
+    'whether a similar name is the same customer: yes or no; by cell as A2=yes,A7=no',
+  'customer import --difference':
+    'if paid and unpaid do not add up: discount, paid or unpaid; by cell as F2=discount,F7=paid',
+  'customer import --as-of': 'the day as of which the sums hold (default: from the title)',
+  'customer import --includes': 'included services with yearly limits, e.g. desk,training=2,customization=5d',
+  'customer add --owner-email': 'the owner’s email address',
+  'customer add --owner-name': 'who confirms prices and statements for a new customer',
   'customer import': 'import customers, sites, contacts, contracts and payments from one workbook',
   'customer import <file>': 'an Excel or CSV file',
   'customer import --sheet': 'read only this sheet',

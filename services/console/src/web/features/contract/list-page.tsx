@@ -1,4 +1,5 @@
 /** The list of contracts. */
+import { PendingTermsNotice } from './plans/enter-terms.tsx';
 import { Badge, Stack } from '@mantine/core';
 import { IconPlus } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
@@ -33,6 +34,7 @@ export const ContractsPage = () => {
   return (
     <Stack>
       <PageTitle title={t('page.contracts')} actions={can('contract.write') ? <PlanButtons /> : undefined} />
+      {can('contract.write') ? <PendingTermsNotice /> : null}
       <FilteredTable
         query={useQuery({ ...contractsQuery, select: (items) => ({ items }) })}
         keyOf={({ id }) => id}

@@ -21,7 +21,7 @@ import { Failed } from '../../parts/state.tsx';
 
 const useFields = ({ currency, recordsFrom, isEntered }: OpeningPosition): Field[] => {
   const [t, o, y] = [useT(), useMessages(openingMessages), useMessages(yearMessages)];
-  const sum = (name: 'paid' | 'balance'): Field => ({
+  const sum = (name: 'paid' | 'balance' | 'discount' | 'invoiced'): Field => ({
     kind: 'number',
     name,
     label: o(name),
@@ -33,12 +33,14 @@ const useFields = ({ currency, recordsFrom, isEntered }: OpeningPosition): Field
   return [
     sum('paid'),
     sum('balance'),
+    { ...sum('discount'), hint: currency },
+    { ...sum('invoiced'), hint: currency },
     {
       kind: 'date',
       name: 'moneyOn',
       label: o('moneyOn'),
       optional: true,
-      when: ({ paid, balance }) => Boolean(paid || balance),
+      when: ({ paid, balance, discount, invoiced }) => Boolean(paid || balance || discount || invoiced),
     },
     {
       kind: 'rows',
@@ -88,16 +90,42 @@ const useFields = ({ currency, recordsFrom, isEntered }: OpeningPosition): Field
 
 const Edit = ({ opening }: { opening: OpeningPosition }) => {
   const o = useMessages(openingMessages);
-  const { contract: id, enteredRecordsFrom: recordsFrom, paid, balance, moneyOn, delivered } = opening;
+  const {
+    contract: id,
+    enteredRecordsFrom: recordsFrom,
+    paid,
+    balance,
+    discount,
+    invoiced,
+    moneyOn,
+    delivered,
+  } = opening;
   const used = opening.used.map(({ unit: _, ...line }) => line);
   // The API keeps an absent field, so one that the user has emptied is sent as empty.
-  const empty = { recordsFrom: null, paid: null, balance: null, used: [], delivered: [] };
+  const empty = {
+    recordsFrom: null,
+    paid: null,
+    balance: null,
+    discount: null,
+    invoiced: null,
+    used: [],
+    delivered: [],
+  };
   return (
     <DialogButton
       label={o('edit')}
       submit={o('save')}
       intro={<Text size="sm">{o('lead')}</Text>}
-      form={bind(useFields(opening), { recordsFrom, paid, balance, moneyOn, used, delivered })}
+      form={bind(useFields(opening), {
+        recordsFrom,
+        paid,
+        balance,
+        discount,
+        invoiced,
+        moneyOn,
+        used,
+        delivered,
+      })}
       edits={`opening/${id}`}
       send={(body, _key, ifMatch) =>
         api.put('/v1/contracts/{id}/opening', { params: { id }, ifMatch, body: { ...empty, ...body } })

@@ -1,9 +1,13 @@
 /** The SLA targets of each level, by SLA phase. */
 
+import { isEntered } from '@perennial/domain/contract/entered';
+import { contractTermsMessages } from '@perennial/messages/contract-terms';
+import { useMe } from '../../api/me.ts';
+import { EnterTerms } from './plans/enter-terms.tsx';
 import { Badge, Group, Stack, Table, Text, Title } from '@mantine/core';
 import { levels } from '@perennial/domain/ticket/rules';
 import { useNameOf } from '../../api/directory.ts';
-import { useClockName, useLocale, useT } from '../../i18n/hooks.ts';
+import { useClockName, useLocale, useMessages, useT } from '../../i18n/hooks.ts';
 import { useDuration } from '../../parts/duration.ts';
 import { LevelBadge } from '../../parts/level-badge.tsx';
 import type { Contract } from './queries.ts';
@@ -39,7 +43,7 @@ const Promises = ({ of }: { of: Partial<Levels> }) => {
   );
 };
 
-export const Stages = ({
+const AgreedTargets = ({
   contract: { phases = [], levels: base },
   today,
 }: {
@@ -78,6 +82,23 @@ export const Stages = ({
         </Title>
         <Promises of={base} />
       </div>
+    </Stack>
+  );
+};
+
+/** Customers do not see the vendor's own targets here, where they would read as terms of the contract. */
+export const Stages = ({ contract, today }: { contract: Contract; today: string }) => {
+  const [c, { can, customer }] = [useMessages(contractTermsMessages), useMe()];
+  const [hasSla, hasServices] = [isEntered(contract, 'sla'), isEntered(contract, 'services')];
+  return (
+    <Stack gap="xs">
+      {hasSla ? <AgreedTargets contract={contract} today={today} /> : <Text size="sm">{c('noSla')}</Text>}
+      {hasSla || customer ? null : <Promises of={contract.levels} />}
+      {!(hasSla && hasServices) && can('contract.write') ? (
+        <Group>
+          <EnterTerms contract={contract.id} />
+        </Group>
+      ) : null}
     </Stack>
   );
 };

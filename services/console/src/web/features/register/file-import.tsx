@@ -1,4 +1,5 @@
 /** Imports a file in two steps: choosing it shows a preview, or the questions that it raises; a button then stores it. */
+import { needsAnswer, OpenQuestions, type Question } from './open-questions.tsx';
 import { Alert, Button, FileButton, Group, Stack, Text } from '@mantine/core';
 import { onboardingMessages } from '@perennial/messages/onboarding';
 import { IconUpload } from '@tabler/icons-react';
@@ -26,6 +27,8 @@ type Props<T> = {
   actions?: ReactNode;
   send: (upload: Upload, dryRun: boolean) => Promise<T>;
   render: (result: T) => ReactNode;
+  /** The questions that a preview leaves open. */
+  questionsOf?: (result: T) => Question[];
 };
 
 const Questions = ({ error, onAnswer }: { error: Error; onAnswer: (option: object) => void }) => {
@@ -69,12 +72,14 @@ export const FileImport = <T,>({
   actions,
   send,
   render,
+  questionsOf,
 }: Props<T>) => {
   const [t, o, client] = [useT(), useMessages(onboardingMessages), useQueryClient()];
   // A corrected file has the same name, so each choice gets a key of its own.
   const [{ upload, key }, setChosen] = useState(() => ({ upload: initially, key: Math.random() }));
   const preview = useQuery({
-    queryKey: ['import-preview', key],
+    queryKey: ['import-preview', key, upload?.options],
+    placeholderData: (previous, query) => (query?.queryKey[1] === key ? previous : undefined),
     queryFn: upload ? () => send(upload, true) : skipToken,
     staleTime: 'static',
     gcTime: 0,
@@ -88,6 +93,12 @@ export const FileImport = <T,>({
     store.reset();
     setChosen({ upload: next, key: Math.random() });
   };
+  const answer = (options: object): void => {
+    store.reset();
+    if (upload) setChosen({ key, upload: { ...upload, options: { ...upload.options, ...options } } });
+  };
+  const open = (preview.data && questionsOf?.(preview.data)) || [];
+  const isWaiting = open.some(needsAnswer);
   const result = store.data ?? preview.data;
   return (
     <Stack gap="sm">
@@ -111,22 +122,23 @@ export const FileImport = <T,>({
         </Text>
         {actions}
       </Group>
-      {upload && preview.error ? (
-        <Questions
-          error={preview.error}
-          onAnswer={(option) => choose({ ...upload, options: { ...upload.options, ...option } })}
-        />
-      ) : null}
+      {upload && preview.error ? <Questions error={preview.error} onAnswer={answer} /> : null}
       {result ? (
         <Alert role="status" color={store.data ? 'teal' : 'gray'}>
           {store.data ? t('registerImport.done') : o('preview')}
         </Alert>
       ) : null}
+      {store.data ? null : <OpenQuestions key={key} questions={open} onAnswer={answer} />}
       {result ? render(result) : null}
       {store.error ? <Refusal error={store.error} /> : null}
       {upload && preview.data && !store.data ? (
         <Group justify="flex-end">
-          <Button loading={store.isPending} onClick={({ detail }) => detail < 2 && store.mutate(upload)}>
+          {isWaiting ? <Text size="sm">{o('answerFirst')}</Text> : null}
+          <Button
+            disabled={isWaiting || preview.isFetching}
+            loading={store.isPending}
+            onClick={({ detail }) => detail < 2 && store.mutate(upload)}
+          >
             {o('confirm')}
           </Button>
         </Group>

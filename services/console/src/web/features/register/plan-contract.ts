@@ -1,4 +1,4 @@
-/** The short form of a contract: a service plan, the dates and the fee. */
+/** The short form of a contract: the dates, the fee and optionally a service plan. */
 import { endsOnAnniversary } from '@perennial/domain/contract/term-length';
 import { absentEtag } from '@perennial/domain/version/rules';
 import { onboardingMessages } from '@perennial/messages/onboarding';
@@ -30,7 +30,8 @@ export const usePlanFields = (timeZone: string, when: (values: Values) => boolea
       name: 'plan',
       label: o('field.plan'),
       choices: usePlanChoices(),
-      initially: 'standard',
+      hint: o('planHint'),
+      optional: true,
     },
     {
       ...shared,

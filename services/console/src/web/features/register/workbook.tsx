@@ -1,4 +1,5 @@
 /** Imports a workbook of customers, and shows what it makes of each. */
+import { isOpenQuestion } from './open-questions.tsx';
 import { Badge, Button, Table, Text } from '@mantine/core';
 import type { ImportedCustomer } from '@perennial/client/client';
 import { importedFieldName, onboardingMessages, workbookTemplate } from '@perennial/messages/onboarding';
@@ -26,6 +27,7 @@ const Customers = ({ customers }: { customers: ImportedCustomer[] }) => {
     (one: Contract) => sum(one.annualFee, one),
     (one: Contract) =>
       one.balance === undefined ? sum(one.paid, one) : `${o('field.balance')} ${sum(one.balance, one)}`,
+    (one: Contract) => sum(one.invoiced, one),
   ];
   const all = customers.flatMap(({ contracts }) => contracts);
   const total = (currency: string, field: 'annualFee' | 'paid'): string =>
@@ -54,6 +56,7 @@ const Customers = ({ customers }: { customers: ImportedCustomer[] }) => {
               o('field.plan'),
               o('field.annualFee'),
               o('field.paid'),
+              o('field.invoiced'),
             ],
             body: customers.map(({ name, outcome, sites, contacts, owners, contracts }) => [
               name,
@@ -101,7 +104,13 @@ const Result = ({ customers = [], changes = [], ...result }: ImportResult) => {
   }));
   return (
     <>
-      <RegisterResult result={{ ...result, changes: named }} />
+      <RegisterResult
+        result={{
+          ...result,
+          changes: named,
+          warnings: result.warnings?.filter((one) => !isOpenQuestion(one)),
+        }}
+      />
       <Customers customers={customers} />
     </>
   );
@@ -118,6 +127,7 @@ export const WorkbookImport = ({ initially }: { initially?: Upload }) => {
           dryRun ? undefined : o('reason', { name: file.name }),
         )
       }
+      questionsOf={({ warnings = [] }) => warnings.filter(isOpenQuestion)}
       render={(result) => <Result {...result} />}
       actions={
         <Button

@@ -168,6 +168,7 @@ const serviceFields = ({ t, s }: Context): Field[] => {
           kind: 'number',
           name: 'rate',
           label: s('terms.rate'),
+          optional: true,
           when: (row) => isLimited(row) && row.atZero === 'bill',
         },
       ],
@@ -210,7 +211,11 @@ export const contractFields = (context: Context, file: ContractFile, isNew: bool
       name: 'instalments',
       label: c('instalments'),
       choices: choicesOf(instalmentPeriods, (per) =>
-        per === 'half-year' ? s('terms.halfYearly') : s('terms.instalments', { per }),
+        per === 'once'
+          ? c('every.once')
+          : per === 'half-year'
+            ? s('terms.halfYearly')
+            : s('terms.instalments', { per }),
       ),
       optional,
       half,

@@ -198,7 +198,12 @@ export const toFile = (edited: Json): Json => {
         ? (Object.fromEntries(
             serviceKeys.map((key) => {
               const service = services.find((one) => one.key === key);
-              return [key, service ? serviceOut(service) : (excluded?.[key] ?? { included: false })];
+              return [
+                key,
+                service
+                  ? serviceOut(service)
+                  : (excluded?.[key] ?? { included: false, ...(rest.unentered && { atZero: 'bill' }) }),
+              ];
             }),
           ) as ContractFile['services'])
         : undefined,

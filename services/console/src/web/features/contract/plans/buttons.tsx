@@ -1,3 +1,4 @@
+import { EnterTerms } from './enter-terms.tsx';
 import { onboardingMessages } from '@perennial/messages/onboarding';
 import { useMessages } from '../../../i18n/hooks.ts';
 import { DialogButton } from '../../../parts/form/dialog-button.tsx';
@@ -13,6 +14,7 @@ export const PlanButtons = () => {
       <ButtonLink to="/service-plans" size="xs" variant="default">
         {o('plans')}
       </ButtonLink>
+      <EnterTerms />
       <DialogButton
         label={o('addContract')}
         form={{

@@ -79,6 +79,11 @@ export const Clocks = ({ ticket }: { ticket: TicketDetail }) => {
   const t = useT();
   return ticket.clocks.length === 0 ? null : (
     <Section title={t('ticket.clocks')}>
+      {ticket.ownTargets ? (
+        <Text size="xs" c="dimmed">
+          {t('ticket.ownTargets')}
+        </Text>
+      ) : null}
       {ticket.clocks.toSorted(byUrgency).map((clock) => (
         <ClockRow key={`${clock.name} ${clock.startedAt}`} no={ticket.no} clock={clock} />
       ))}

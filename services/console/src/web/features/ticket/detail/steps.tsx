@@ -29,7 +29,8 @@ export const Steps = ({ ticket }: { ticket: TicketDetail }) => {
   const t = useT();
   const s = useMessages(automationPages);
   const current = currentStep(ticket);
-  const { type, openedAt, plan, fix } = ticket;
+  const { type, plan, fix } = ticket;
+  const { openedAt } = ticket.imported ?? ticket;
   const { triagedAt, answeredAt, resolvedAt, closedAt } = ticket.milestones;
   if (current === undefined || (closedAt && !resolvedAt)) return null;
   if (answeredAt || (type === 'question' && !plan && !fix)) {

@@ -1,0 +1,38 @@
+/** One cell with a sum of money or a share. */
+import { halfWidth } from '@perennial/domain/input/half-width';
+import { type Money, parseMoney, splitCurrency } from '@perennial/domain/input/money';
+import { msg } from '@perennial/messages/message';
+import { unguarded } from '../api/cell-value.ts';
+import type { Column } from './columns.ts';
+import type { Row } from './read.ts';
+import { type Reading } from './read-term.ts';
+
+export const readAmount = (
+  row: Row,
+  column: Column,
+  { fail, note }: Reading,
+  feeCurrency?: string,
+): Money | undefined => {
+  const { [column]: text, currency: named } = row.values;
+  if (text === undefined) return undefined;
+  const unit = row.unitOf(column);
+  const currency =
+    named === undefined || named === '元' ? (feeCurrency ?? unit.currency) : splitCurrency(named).currency;
+  if (!currency) return fail(row.cell('currency'), msg('contract.currency'), 'currency');
+  const plain = unguarded(text).replace(/^(免费|赠送|free)$/i, '0');
+  const isScientific = /^\d(\.\d+)?e[+-]?\d\d?$/i.test(plain);
+  if (isScientific && Number(plain) > 0) note(row.cell(column), msg('workbook.scientific'), 'rounded');
+  const money = parseMoney(isScientific ? Number(plain).toFixed(6) : plain, { ...unit, currency });
+  if (!money) return fail(row.cell(column), msg('workbook.badAmount', { text }), 'amount');
+  return feeCurrency && money.currency !== feeCurrency
+    ? fail(row.cell(column), msg('workbook.otherCurrency', { currency: feeCurrency }), 'currency')
+    : money;
+};
+
+/** 已付清, 未付 or 50%. */
+export const shareIn = (text = ''): number | undefined => {
+  if (/^(已?(付清|结清|收齐|收清)|已[付收回]款?|全[款额]|是|paid|yes)$/i.test(text)) return 1;
+  if (/^(未[付收回]款?|unpaid)$/i.test(text)) return 0;
+  const percent = /^(\d+(?:\.\d+)?)\s*%$/.exec(halfWidth(text))?.[1];
+  return percent === undefined ? undefined : Number(percent) / 100;
+};
