@@ -26,7 +26,10 @@ const list = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
 /** The free text of an event is the first of these fields that it has. */
 const wordKeys = ['plan', 'text', 'what', 'summary', 'instructions', 'error', 'evidence', 'note'] as const;
 
-export type TicketFacts = Pick<TicketRecord, 'no' | 'title' | 'level' | 'module' | 'assignee' | 'group'> & {
+export type TicketFacts = Pick<
+  TicketRecord,
+  'ownTargets' | 'no' | 'title' | 'level' | 'module' | 'assignee' | 'group'
+> & {
   context: Pick<TicketRecord['context'], 'timeZone' | 'siteName'>;
 };
 /** Returns the display name of a person, group or module, if it has one. */
@@ -259,7 +262,7 @@ export const eventText = (
       f.due &&
       (isOverdueOnEntry(event)
         ? t('ticket.asSoonAsPossible')
-        : t(ticket.ownTargets ? 'ticket.firstTarget' : 'ticket.firstDeadline', { ...f, due: f.deadline })),
+        : t(record.ownTargets ? 'ticket.firstTarget' : 'ticket.firstDeadline', { ...f, due: f.deadline })),
     kind === 'assigned' && isRule(event.actor) && t('ticket.byRule', f),
     kind === 'merged' && conflictText(event.data, locale),
 

@@ -16,6 +16,7 @@ export const addCustomer = async (world: World): Promise<void> => {
     首个站点: sites.production.name,
     '(ID|编号|编码)': customer.id,
   });
+  await pick(form, '服务套餐', '标准');
   await submit(form);
   await page.getByRole('link', { name: customer.name }).click();
   await fillIn(await openForm(page, '新增站点'), {

@@ -198,3 +198,7 @@ test('a longer overrun found later raises a proposed credit, never an agreed one
   expect(amounts(creditsFor(basis, longer, first ? [first] : []))).toEqual([300]);
   expect(amounts(creditsFor(basis, longer, [after(first, 'agree')]))).toEqual([250]);
 });
+
+test('missing the vendor’s own targets earns no credit', () => {
+  expect(creditsFor({ ...aBasis(), unentered: ['sla'] }, march)).toEqual([]);
+});

@@ -16,6 +16,7 @@ export const checkOwners = async ({
 }: Planning): Promise<void> => {
   const logins = await store.identity.logins.list(scope);
   const invitations = await store.identity.links.invitations(scope);
+  const { confirmByMail } = await store.identity.vendors.settings(scope.tenant);
   const before = new Map([...people.values()].flat().map((one) => [one.id, one]));
   const after = new Map(before);
   for (const { row } of changes.people) after.set(row.id, row);
@@ -40,7 +41,7 @@ export const checkOwners = async ({
     if (invitedAt.includes(email)) continue;
     if (byEmail.get(email)?.some((one) => one.id !== id) || logins.some((one) => one.email === email))
       note(cell, msg('workbook.sharedEmail', { email }), 'owner');
-    else if (old !== email && !customer.notificationsHeld)
+    else if (old !== email && !customer.notificationsHeld && !confirmByMail)
       note(cell, msg('workbook.inviteOwner', { name, email, customer: customer.id }), 'owner');
   }
 };

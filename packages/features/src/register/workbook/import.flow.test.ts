@@ -26,7 +26,7 @@ const load = async (file, query = '') => {
     ...json,
     customer,
     contract: customer.contracts[0],
-    notes: json.warnings.map((one) => one.messageParams.cause.messageCode.replace('workbook.', '')),
+    notes: json.warnings.map((one) => (one.messageParams?.cause ?? one).messageCode.replace('workbook.', '')),
   };
 };
 const post = (path, body) => world.as('lead', 'POST', path, { body, headers: { 'x-reason': 'test' } });
@@ -55,7 +55,7 @@ test('a list with only names, contacts and end dates is ready for tickets, also 
   const before = await countCustomers();
   const preview = await load(`${columns}\n${row}`, '&dryRun=true');
   expect(await countCustomers()).toBe(before);
-  expect(preview.notes).toEqual(['noStart', 'noSite', 'ownerAssumed', 'noPlan', 'noFee']);
+  expect(preview.notes).toEqual(['noStart', 'noSite', 'ownerAssumed', 'noFee', 'includes']);
   expect(preview.ignored[0].message).toContain('地址');
   expect(
     (await send(`${columns}\n${row}`, '&dryRun=true', { 'accept-language': 'zh-CN' })).json.warnings[0]
@@ -66,7 +66,7 @@ test('a list with only names, contacts and end dates is ready for tickets, also 
   expect(customer).toMatchObject({
     held: true,
     owners: ['陈立'],
-    contracts: [{ from: '2025-07-01', plan: 'standard' }],
+    contracts: [{ from: '2025-07-01' }],
   });
   const ticket = await openTicket(customer);
   expect(ticket.status, ticket.text).toBeLessThan(300);
@@ -153,8 +153,8 @@ test.each([
   ['客户,开始日期,期限,欠款\n甲,20250301,两年,500', { to: '2027-02-28', balance: 50_000 }],
   ['客户,到期日\n甲,2027/6/30', { from: '2025-07-01' }],
   ['客户,开始日期,到期日\n华东区\n甲,,2026/6/30\n甲,2024/7/1,2026/6/30', { from: '2024-07-01' }],
-  [workbookTemplate('en', morning), { plan: 'gold', annualFee: 12_000_000, paid: 3_000_000 }],
-  [workbookTemplate('zh-CN', morning), { plan: 'gold', annualFee: 12_000_000, paid: 3_000_000 }],
+  [workbookTemplate('en', morning), { invoiced: 3_000_000, annualFee: 12_000_000, paid: 3_000_000 }],
+  [workbookTemplate('zh-CN', morning), { invoiced: 3_000_000, annualFee: 12_000_000, paid: 3_000_000 }],
 ])('%j is read', async (file, expected) => {
   const { customer, ignored } = await load(file, '&dryRun=true');
   expect(customer.contracts).toMatchObject([expected]);

@@ -7,9 +7,9 @@ export const onboarding = {
   'template': 'Download template',
   'template.name': 'customers.csv',
   'template.head':
-    'Customer,Site,Contact,Email,Phone,Owner,Owner email,Contract number,Start date,End date,Annual fee,Payment frequency,Paid,Payment date,Service plan',
+    'Customer,Site,Contact,Email,Phone,Owner,Owner email,Contract number,Start date,End date,Annual fee,Payment frequency,Paid,Payment date,Invoiced',
   'template.first':
-    'Example Medical,Plant 1,Wang Fang,wang@customer.example,13800000001,Ma Li,ma@customer.example,HT-001,{year}-01-01,{year}-12-31,120000,quarterly,30000,,Gold',
+    'Example Medical,Plant 1,Wang Fang,wang@customer.example,13800000001,Ma Li,ma@customer.example,HT-001,{year}-01-01,{year}-12-31,120000,quarterly,30000,,30000',
   'template.second': 'Example Medical,Plant 2,Liu Yang,liu@customer.example,,,,,,,,,,,',
   'confirm': 'Confirm import',
   'reason': 'Import of {name}',

@@ -10,9 +10,9 @@ export const onboarding = {
   'template': '下载模板',
   'template.name': '客户台账.csv',
   'template.head':
-    '客户名称,站点,联系人,邮箱,电话,负责人,负责人邮箱,合同编号,开始日期,到期日,年费,付款方式,已收金额,收款日期,服务套餐',
+    '客户名称,站点,联系人,邮箱,电话,负责人,负责人邮箱,合同编号,开始日期,到期日,年费,付款方式,已收金额,收款日期,已开票',
   'template.first':
-    '示例医疗器械有限公司,一厂,王芳,wang@customer.example,13800000001,马丽,ma@customer.example,HT-001,{year}-01-01,{year}-12-31,12万,按季,3万,,金牌',
+    '示例医疗器械有限公司,一厂,王芳,wang@customer.example,13800000001,马丽,ma@customer.example,HT-001,{year}-01-01,{year}-12-31,12万,按季,3万,,3万',
   'template.second': '示例医疗器械有限公司,二厂,刘洋,liu@customer.example,,,,,,,,,,,',
   'confirm': '确认导入',
   'reason': '导入 {name}',
