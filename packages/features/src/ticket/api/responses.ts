@@ -233,7 +233,7 @@ export const ticketSchema = model('Ticket', {
   refiledAs: z.string().optional().describe('The ticket that replaces it. Staff only'),
   replyChannel: z.string().optional().describe('Where answers go, if not by email. Staff only'),
   ownTargets: z
-    .boolean()
+    .literal(true)
     .optional()
     .describe('Its clocks run on the vendor’s own targets, not on an agreed SLA'),
   uncovered: z.boolean().optional().describe('Opened after the contract had ended, so it has no SLA'),
