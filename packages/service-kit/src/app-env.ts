@@ -1,3 +1,5 @@
 import type { Scope } from '@perennial/domain/scope/rules';
 
-export type AppEnv = { Variables: { requestId: string; scope: Scope; receivedAt: number } };
+export type AppEnv = {
+  Variables: { requestId: string; scope: Scope; receivedAt: number; isReasonOptional?: true };
+};

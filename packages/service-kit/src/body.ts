@@ -1,9 +1,10 @@
+import { noReason } from '@perennial/domain/reason/optional';
 import { DomainError, type FieldFault } from '@perennial/domain/errors';
 import { pointer } from '@perennial/domain/input/faults';
 import { halfCharacters } from '@perennial/domain/input/yaml/halves';
 import { msg } from '@perennial/messages/message';
 import type { Context } from 'hono';
-import type { z } from 'zod';
+import { z } from 'zod';
 import { faultsOf, invalid } from './problem.ts';
 
 const isJson = /^application\/([a-z.+-]+\+)?json\b/i;
@@ -33,7 +34,11 @@ export const readText = async (c: Context): Promise<string> => {
   return text;
 };
 
-export const parseJson = <S extends z.ZodType>(schema: S, text: string): z.output<S> => {
+export const parseJson = <S extends z.ZodType>(
+  schema: S,
+  text: string,
+  complete = (value: unknown): unknown => value,
+): z.output<S> => {
   let value: unknown;
   try {
     value = JSON.parse(text);
@@ -43,15 +48,24 @@ export const parseJson = <S extends z.ZodType>(schema: S, text: string): z.outpu
       msg('request.notJson', { detail: e instanceof Error ? e.message : String(e) }),
     );
   }
-  const body = parse(schema, value);
+  const body = parse(schema, complete(value));
   const broken = halfCharacters(value);
   if (broken.length > 0) throw invalid(broken);
   return body;
 };
 
+const withReason = (body: unknown): unknown => {
+  if (typeof body !== 'object' || body === null || Array.isArray(body)) return body;
+  const reason: unknown = Reflect.get(body, 'reason') ?? '';
+  return typeof reason === 'string' && reason.trim() === '' ? { ...body, reason: noReason } : body;
+};
+
 /** @throws DomainError `request.malformed`, `request.unsupportedMedia` or `request.invalid` with every faulty field. */
-export const readBody = async <S extends z.ZodType>(c: Context, schema: S): Promise<z.output<S>> =>
-  parseJson(schema, await readText(c));
+export const readBody = async <S extends z.ZodType>(c: Context, schema: S): Promise<z.output<S>> => {
+  const mayOmitReason =
+    c.get('isReasonOptional') && schema instanceof z.ZodObject && 'reason' in schema.shape;
+  return parseJson(schema, await readText(c), mayOmitReason ? withReason : undefined);
+};
 
 /** Parses the query. Each parameter may appear once, and errors have paths such as `/limit`. */
 export const readQuery = <S extends z.ZodType>(c: Context, schema: S): z.output<S> => {

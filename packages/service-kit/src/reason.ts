@@ -2,6 +2,7 @@
  * Reads the audit reason of a request whose body is a file or empty. A JSON body carries its own, as `reasonText` or
  * `reasonIfChanged`.
  */
+import { noReason } from '@perennial/domain/reason/optional';
 import type { FieldFault } from '@perennial/domain/errors';
 import { maxReason } from '@perennial/domain/reason/schema';
 import { reasonWanted, requireReason } from '@perennial/domain/reason/wanted';
@@ -37,6 +38,7 @@ export const readReason = (c: Context): string | undefined => {
   const given = [...(header === undefined ? [] : [decoded(header)]), ...(c.req.queries('reason') ?? [])];
   if (given.length > 1) throw invalid([fault('repeated', msg('reason.repeated', { header: reasonHeader }))]);
   const reason = given[0]?.trim();
+  if (!reason && c.get('isReasonOptional')) return noReason;
   if (reason === '') throw reasonWanted(msg('reason.blank'));
   if (reason !== undefined && reason.length > maxReason)
     throw invalid([fault('too_big', msg('input.maxLength', { max: maxReason }))]);

@@ -1,3 +1,4 @@
+import { optionalReasons } from './optional-reasons.ts';
 import { agentMessageRoute } from '@perennial/features/agent/api/messages';
 import { alertPath } from '@perennial/features/alert/api';
 import type { IntakeDeps, Routes } from '@perennial/features/api-deps';
@@ -110,6 +111,7 @@ export const createIntake = ({ softChecks = {}, demoDir, ...deps }: IntakeOption
   app.use('/codec/*', knownFrom(temporalUiOrigins(deps.urls)), limited);
   const judged = guard(app, admitAuditors({ grants: store.auditGrants, now }));
   for (const path of ['/v1/*', '/codec/*']) app.use(path, judged);
+  app.use('/v1/*', optionalReasons(store));
   app.use('/auth/*', limitAddresses());
   app.use('/agents/*', limitRefused());
   agentMessageRoute(app, { ...deps, noteRefusal: onRefused });

@@ -1,10 +1,11 @@
 /** Whatever changes or deletes something is told why, and the trail keeps it. */
+import { ownRecordRoutes } from '@perennial/domain/reason/optional';
 import type { ReadEvent } from '@perennial/domain/audit/rules';
 import type { Change, Row } from '@perennial/features/testing/reasons/row';
 import { reasonTable } from '@perennial/features/testing/reasons/table';
 import { openReasons, type ReasonsWorld } from '@perennial/features/testing/reasons/world';
 import { declaredIn } from '@perennial/service-kit/may-declare';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 
 let reasons: ReasonsWorld;
 beforeAll(async () => {
@@ -104,3 +105,27 @@ test.each(told)(
     expect(events.slice(before.length).map(whyOf)).toContain(reason);
   },
 );
+
+test('a vendor can make the reason optional for its own records, and for nothing else', async () => {
+  const { world, lead } = reasons;
+  await world.store.identity.vendors.changeSettings(lead, { optionalReasons: true, reason: 'test' });
+  onTestFinished(() =>
+    world.store.identity.vendors.changeSettings(lead, { optionalReasons: false, reason: 'test' }),
+  );
+  for (const route of [...ownRecordRoutes, 'DELETE /v1/registers/:name/:id']) {
+    const given = await reasonTable[route].change(reasons);
+    const { status, json } = await send(route.split(' ')[0], given, undefined);
+    expect.soft(status, `${route} ${json?.detail}`).toBeLessThan(300);
+    if (typeof given.stream === 'string')
+      expect.soft(whyOf((await trail(given.stream)).at(-1)), route).toBeUndefined();
+  }
+  for (const route of [
+    'POST /v1/people/:id/roles',
+    'POST /v1/people/:id/erase',
+    'POST /v1/calendars',
+    'PUT /v1/registers/:name',
+  ])
+    expect(
+      (await send(route.split(' ')[0], await reasonTable[route].change(reasons), undefined)).status,
+    ).toBe(422);
+});

@@ -106,7 +106,8 @@ export const setupJourneys = (its: Its): void => {
     const no = await createTicket(its(), { site: 'kangda-site-1' });
     const first = await aside.store.contracts.get(scope, 'kangda-care');
 
-    await page.getByRole('link', { name: 'Amend' }).click();
+    await page.getByRole('button', { name: 'Amend', exact: true }).click();
+    await page.getByRole('menuitem', { name: 'All terms' }).click();
     const other = await page.request.get(new URL('/v1/contracts/acme-service/source', page.url()).href);
     const buffer = Buffer.from(JSON.stringify((await other.json()).file));
     await page
@@ -130,7 +131,8 @@ export const setupJourneys = (its: Its): void => {
       levels: { ...first?.levels, P3 },
     });
 
-    await page.getByRole('link', { name: 'Amend' }).click();
+    await page.getByRole('button', { name: 'Amend', exact: true }).click();
+    await page.getByRole('menuitem', { name: 'All terms' }).click();
     await page.getByRole('combobox', { name: 'Covered sites' }).focus();
     await page.getByRole('option').first().click();
     await page.keyboard.press('Escape');

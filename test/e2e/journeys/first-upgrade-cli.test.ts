@@ -43,7 +43,7 @@ test('the first upgrade takes at most 12 commands, and the next release one', { 
   await world.shortenNotice();
   await login('lead');
   const output = await cli('upgrade setup', [
-    ['产品代号', ''],
+    ['产品代号', '甬信ERP'],
     ['数据库类型', 'PostgreSQL'],
     ['查询版本', commands.version],
     ['停止', commands.stop],

@@ -202,6 +202,16 @@ export type Clause = keyof typeof clauses;
 export const weakenedClauses = (old: ContractDraft, next: ContractDraft): Clause[] =>
   (Object.keys(clauses) as Clause[]).filter((name) => !clauses[name](old, next));
 
+/** Also compares the term, with that of the `newest` version. A longer one binds the customer to more fees. */
+export const worseClauses = (
+  newest: Pick<ContractDraft, 'to'>,
+  old: ContractDraft,
+  next: ContractDraft,
+): (Clause | 'term')[] => {
+  const isTermWorse = next.to < newest.to || (next.to > newest.to && next.annualFee !== undefined);
+  return [...(isTermWorse ? (['term'] as const) : []), ...weakenedClauses(old, next)];
+};
+
 const byCalendar = ({ periods, from }: ContractDraft): boolean =>
   periods === 'calendar' || from.endsWith('-01-01');
 

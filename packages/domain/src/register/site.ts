@@ -11,7 +11,7 @@ import { range, version } from '../release/versions.ts';
 import { cover, exclusions } from '../site-data/schema.ts';
 import { targetRef } from '../upgrade/target/schema.ts';
 import { contactList } from './contact.ts';
-import { registerId } from './id.ts';
+import { productId, registerId } from './id.ts';
 
 const text = (max: number) => z.string().trim().min(1).max(max);
 
@@ -72,13 +72,13 @@ export const siteRow = closed({
   /** Not in productive use: upgrades are rehearsed here. */
   staging: z.boolean().optional(),
   /** The version of each product of ours. */
-  installed: listOf(closed({ product: registerId, version }), 'product').optional(),
+  installed: listOf(closed({ product: productId, version }), 'product').optional(),
   /** What it runs on, by the names releases use: `postgresql`, `debian`. */
   platforms: listOf(closed({ name: registerId, version: text(60) }), 'name').optional(),
   /** Configuration items that changes name: servers, settings, tables. */
   items: listOf(closed({ id: registerId, name: text(200), kind: text(60) }), 'id').optional(),
   customizations: listOf(
-    closed({ id: registerId, name: text(200), product: registerId, worksWith: range.optional() }),
+    closed({ id: registerId, name: text(200), product: productId, worksWith: range.optional() }),
     'id',
   ).optional(),
   /** By the wall clock of `timeZone`; without any, the site is never upgraded by itself. */

@@ -3,7 +3,7 @@ import { dayOf } from '../calendar/dates.ts';
 import { closed } from '../input/closed.ts';
 import { rule } from '../input/rule.ts';
 import { version } from '../release/versions.ts';
-import { registerId } from './id.ts';
+import { productId, registerId } from './id.ts';
 
 const note = z.string().trim().min(1).max(500);
 
@@ -13,7 +13,7 @@ export const versionPlanRow = closed({
   customer: registerId,
   /** Absent: every site of the customer that has the product. */
   site: registerId.optional(),
-  product: registerId,
+  product: productId,
   version,
   on: z.string(rule('input.date')).refine((date) => dayOf(date) !== undefined, rule('input.date')),
   note: closed({ zh: note, en: note }).optional(),

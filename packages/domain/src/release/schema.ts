@@ -5,7 +5,7 @@ import { affects } from '../distribution/schema.ts';
 import { closed } from '../input/closed.ts';
 import { halfWidth } from '../input/half-width.ts';
 import { rule } from '../input/rule.ts';
-import { registerId } from '../register/id.ts';
+import { productId, registerId } from '../register/id.ts';
 import { mayChange } from '../site-data/schema.ts';
 import { releaseKinds } from './rules.ts';
 import { range, version } from './versions.ts';
@@ -36,7 +36,7 @@ const fixedTicket = z
 const list = <T extends z.ZodType>(of: T) => z.array(of).max(200).default([]);
 
 export const releaseFile = closed({
-  product: registerId,
+  product: productId,
   version,
   kind: z.enum(releaseKinds),
   /** A draft may be written again, and cannot be installed. */
@@ -46,7 +46,7 @@ export const releaseFile = closed({
   from: range,
   platforms: list(closed({ name: registerId, range })),
   interfaces: list(closed({ name: text(60), range })),
-  dependsOn: list(closed({ product: registerId, range })),
+  dependsOn: list(closed({ product: productId, range })),
   artefacts: list(closed({ name: text(300), sha256, bytes: z.int().nonnegative().optional() })),
   sbom: closed({ format: z.enum(['cyclonedx', 'spdx']), sha256 }).optional(),
   migrations: list(closed({ id: registerId, title: text(200), reversible: z.boolean() })),

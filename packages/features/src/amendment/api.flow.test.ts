@@ -1,4 +1,5 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { followPaper } from './actions/withdraw.ts';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { february, openFebruary } from '../testing/february.ts';
 import { stepJobs } from '../testing/step-jobs.ts';
 import { notifyOwner } from './actions/notify.ts';
@@ -137,4 +138,47 @@ test('the contract of a customer that is still moving in is corrected from its s
     fee: 6_000_000,
     tax: 360_000,
   });
+});
+
+test('a mistyped fee is replaced by its correction, which a signed paper then settles', async () => {
+  const own = await openFebruary();
+  onTestFinished(own.close);
+  await own.store.identity.vendors.changeSettings(own.scope, { confirmByMail: true, reason: 'test' });
+  const withdrawn = new Set();
+  const deps = {
+    ...own.deps,
+    client: { workflow: { getHandle: (id) => ({ signal: () => withdrawn.add(id.split('/').at(-1)) }) } },
+  };
+  const afterJobs = async () => {
+    await stepJobs('amendment-notice', deps, (job) => notifyOwner(deps, job));
+    await stepJobs('amendment-paper', deps, (job) => followPaper(deps, job));
+    return (await own.get('contracts/feb/amendments')).items;
+  };
+  await own.post('contracts?reason=agreed', withFee(1_260_000));
+  const [typo] = await afterJobs();
+  own.world.clock.now += 60_000;
+  await own.post('contracts?reason=typo', withFee(126_000));
+  const items = await afterJobs();
+  expect(items).toMatchObject([{ version: 3, clauses: ['fee'], state: 'unacknowledged' }]);
+  expect(JSON.stringify(await own.get(`approvals/${items[0].approval}`))).toContain(
+    '由 ¥120,000.00 改为 ¥126,000.00',
+  );
+  expect([...withdrawn]).toEqual([typo.approval]);
+  await expect(own.sign(typo.approval)).rejects.toThrow('signature.stale');
+
+  const attach = async (name, version) => {
+    const { sha256 } = await own.store.attachments.put(own.scope, {
+      bytes: Buffer.from(name),
+      type: 'text/plain',
+      name,
+    });
+    return own.post('contracts/feb/papers', { sha256, version });
+  };
+  await attach('contract.txt', 1);
+  expect(await afterJobs()).toMatchObject([{ state: 'unacknowledged' }]);
+  const { no } = await attach('amendment.txt', 3);
+  expect(await afterJobs()).toMatchObject([{ state: 'acknowledged', paper: no }]);
+  expect(withdrawn).toContain(items[0].approval);
+  await own.post('contracts/feb/papers/remove', { no, reason: 'wrong file' });
+  expect(await afterJobs()).toMatchObject([{ state: 'unacknowledged' }]);
 });

@@ -1,3 +1,4 @@
+import { acknowledgementsOf } from './queries/acknowledgements.ts';
 import { msg } from '@perennial/messages/message';
 import type { Describe, GatesOf } from '../gate.ts';
 import { amendmentMessages } from './messages.ts';
@@ -17,5 +18,14 @@ const describe: Describe = async (store, scope, { subject }) => {
 };
 
 export const gates: GatesOf<typeof meta> = {
-  amendment: { reserved: msg('amendment.ownGate'), facts: { permission: 'fee.read', describe } },
+  amendment: {
+    reserved: msg('amendment.ownGate'),
+    facts: { permission: 'fee.read', describe },
+    async whyStale(store, scope, { subject, record: { version } }) {
+      const current = await acknowledgementsOf(store, scope, subject.id);
+      return (
+        !current.some((one) => one.version === version) && msg('amendment.nothingToConfirm', { version })
+      );
+    },
+  },
 };

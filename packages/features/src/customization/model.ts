@@ -4,7 +4,7 @@ import { closed } from '@perennial/domain/input/closed';
 import { rule } from '@perennial/domain/input/rule';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { date, text } from '@perennial/domain/record/schema';
-import { registerId } from '@perennial/domain/register/id';
+import { productId, registerId } from '@perennial/domain/register/id';
 import { interfaceRow } from '@perennial/domain/register/schema';
 import { range } from '@perennial/domain/release/versions';
 import { z } from 'zod';
@@ -20,7 +20,7 @@ export const customizationBody = closed({
 
 export const estimateBody = closed({
   hours,
-  product: registerId.describe('The installed product that it changes'),
+  product: productId.describe('The installed product that it changes'),
   dueOn: date,
   note: text(4_000).describe('What will be delivered, and how it is accepted'),
 });

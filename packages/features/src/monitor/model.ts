@@ -4,7 +4,7 @@ import { closed } from '@perennial/domain/input/closed';
 import { millisecondsIn } from '@perennial/domain/input/milliseconds';
 import { rule } from '@perennial/domain/input/rule';
 import { probeSchema } from '@perennial/domain/probe/schema';
-import { registerId } from '@perennial/domain/register/id';
+import { productId, registerId } from '@perennial/domain/register/id';
 import { levels } from '@perennial/domain/ticket/rules';
 import { z } from 'zod';
 
@@ -97,7 +97,7 @@ export const monitorBody = checked(closed(monitorFields));
 
 export const templateBody = closed({
   name,
-  product: registerId,
+  product: productId,
   monitors: z
     .array(checked(closed({ id: registerId, ...monitorFields })))
     .min(1)

@@ -4,7 +4,7 @@ import { collectorSettings } from '@perennial/domain/collector/schema';
 import { closed } from '@perennial/domain/input/closed';
 import { milliseconds } from '@perennial/domain/input/milliseconds';
 import { memberOf } from '@perennial/domain/input/salvage';
-import { registerId } from '@perennial/domain/register/id';
+import { productId } from '@perennial/domain/register/id';
 import { exclusions, siteData } from '@perennial/domain/site-data/schema';
 import { planParts, step, work } from '@perennial/domain/upgrade/plan/schema';
 import { scratchSettings } from '@perennial/domain/upgrade/rehearsal/schema';
@@ -45,7 +45,7 @@ const mapping = mappingSchema.shape;
 const { everyDays: _, patchDays: __, ...securityQueries } = securityShape;
 
 export const productFile = closed({
-  product: registerId,
+  product: productId,
   name: templateBody.shape.name.optional(),
   engine: mapping.engine.optional(),
   cover: siteData.shape.cover,

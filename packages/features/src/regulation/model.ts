@@ -2,7 +2,7 @@ import { changeBody } from '@perennial/domain/change/schema';
 import { affects } from '@perennial/domain/distribution/schema';
 import { closed } from '@perennial/domain/input/closed';
 import { date, text } from '@perennial/domain/record/schema';
-import { registerId } from '@perennial/domain/register/id';
+import { productId, registerId } from '@perennial/domain/register/id';
 import { range, version } from '@perennial/domain/release/versions';
 import { z } from 'zod';
 
@@ -22,7 +22,7 @@ export const regulationBody = closed({
     rollbackPlan: changeBody.shape.rollbackPlan,
   }),
   /** Added as a draft if it does not exist. `from`: the versions that it can be installed over. */
-  release: closed({ product: registerId, version, from: range.default('*') }).optional(),
+  release: closed({ product: productId, version, from: range.default('*') }).optional(),
   documents: z
     .array(closed({ id: registerId, title: text(200), owner: registerId }))
     .max(100)

@@ -7,7 +7,7 @@ import { itemsOf } from '@perennial/domain/input/salvage';
 import { methodOf } from '@perennial/domain/probe/rules';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { text } from '@perennial/domain/record/schema';
-import { registerId } from '@perennial/domain/register/id';
+import { productId, registerId } from '@perennial/domain/register/id';
 import { both } from '@perennial/domain/release/schema';
 import { requirementLimits, requirementRisks } from '@perennial/domain/requirement/rules';
 import { performerRoles } from '@perennial/domain/upgrade/manual/rules';
@@ -95,7 +95,7 @@ const content = {
 export const requirementInput = closed({ key: requirementKey, customer: registerId.optional(), ...content });
 export type RequirementInput = z.output<typeof requirementInput>;
 
-export const addBody = closed({ product: registerId, ...requirementInput.shape });
+export const addBody = closed({ product: productId, ...requirementInput.shape });
 export const editBody = closed({
   ...z.object(content).partial().shape,
   removeTest: anyTest.id.describe('The id of a test to remove'),
@@ -105,13 +105,13 @@ export const editBody = closed({
 const useText = both(4_000);
 
 export const intendedUseBody = closed({
-  product: registerId,
+  product: productId,
   text: useText.nullable().describe('Null removes it'),
   reason: reasonText.optional(),
 });
 
 export const requirementFile = closed({
-  product: registerId.optional(),
+  product: productId.optional(),
   intendedUse: useText.optional(),
   requirements: z.array(requirementInput).max(requirementLimits.perProduct),
 });

@@ -65,6 +65,7 @@ export const openFebruary = async (more?: Parameters<typeof openSigners>[0]) => 
     store,
     scope,
     goTo,
+    tick: flow.tick,
     post,
     get: (path, as = 'owen') => ok(as, 'GET', path),
     async answeredAfter(minutes, over = {}) {

@@ -1,3 +1,4 @@
+import { noReason } from '@perennial/domain/reason/optional';
 import type { AuditEvent, PersonalValue } from '@perennial/domain/audit/rules';
 import type { Collections, Rows } from '../core/collections.ts';
 import { hashOf } from '../core/hash.ts';
@@ -41,7 +42,7 @@ export const appendAudit = async (
       ...fields,
       seq,
       prev: head.hash,
-      ...(reason === undefined ? {} : { reason: commitTo(reason, personal) }),
+      ...(reason === undefined || reason === noReason ? {} : { reason: commitTo(reason, personal) }),
       changes,
     };
     const hash = hashOf(event);

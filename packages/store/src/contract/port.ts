@@ -1,3 +1,4 @@
+import type { ServiceKey } from '@perennial/domain/entitlement/rules';
 import type { Clause } from '@perennial/domain/concession/weakened';
 import type { Contract, ContractDraft } from '@perennial/domain/contract/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -43,6 +44,8 @@ export interface ContractRepository {
   /** All of a customer's overlapping contracts, or those of some sites, starting with the one that `inForce` returns. */
   allInForce(scope: Scope, customer: string, at: number, sites?: readonly string[]): Promise<Contract[]>;
   siteCover(scope: Scope, contract: Pick<Contract, 'id' | 'customer'>): Promise<SiteCover>;
+  /** The services that the newest version of any contract includes. */
+  includedServices(tenant: string): Promise<ServiceKey[]>;
   /** Of all tenants: the contracts of which some version has a clause with a reminder. */
   withReminders(): Promise<{ tenant: string; id: string }[]>;
   /** The version of one contract that has taken effect last at an instant, whatever its dates. */

@@ -1,3 +1,4 @@
+import { serviceKeys } from '@perennial/domain/entitlement/rules';
 import { overlapsPeriod } from '@perennial/domain/access/period';
 import { localDate } from '@perennial/domain/contract/local-date';
 import type { Contract } from '@perennial/domain/contract/schema';
@@ -126,6 +127,21 @@ export const contractRepository = ({ rows, transact, now }: StoreContext): Contr
         return contract ? { ...head, contract } : [];
       });
       return siteCoverOf(versions.some(({ contract }) => contract.sites) ? versions : [], id);
+    },
+    async includedServices(tenant) {
+      const found = await rows.contracts
+        .aggregate<{ _id: Contract['services'] | null }>([
+          { $match: { tenant } },
+          {
+            $group: {
+              _id: '$id',
+              services: { $top: { sortBy: { version: -1 }, output: '$contract.services' } },
+            },
+          },
+          { $group: { _id: '$services' } },
+        ])
+        .toArray();
+      return serviceKeys.filter((key) => found.some(({ _id: services }) => services?.[key].included));
     },
     withReminders: () =>
       rows.contracts

@@ -1,6 +1,5 @@
 /** Persons as they sign in and act: logins, sessions, roles, training and one-time links. */
 
-import type { Person } from '@perennial/domain/register/schema';
 import type { RoleHolder } from '@perennial/domain/approval/signers';
 import type { AccountChange } from '@perennial/domain/people/account-change';
 import type { PasskeyFault } from '@perennial/domain/people/passkey';

@@ -12,6 +12,7 @@ const endings: Record<string, string> = {
   'escalated': '超时升级',
   'escalation': '超时升级',
   'closes by itself': '自动关闭',
+  'maintenance window ends': '维护窗口结束',
   'reopen period ends': '重开期结束',
   'show in lists': '更新搜索属性',
   'search attributes': '更新搜索属性',

@@ -1,4 +1,5 @@
 /** A ticket's deadlines, and what happens when one is reached. */
+import { endHold } from './commands/resume.ts';
 import { fire, nextInstant, stepsDue, warningsDue } from '@perennial/domain/sla/clock/rules';
 import type { Clock } from '@perennial/domain/sla/rules';
 import { lacksChangeRecord } from '@perennial/domain/ticket/record/rules';
@@ -33,6 +34,11 @@ const archiving = ({ record, terms }: TicketState): Deadline[] => {
   return [{ at: endedAt + terms.reopenWithinMs, label: 'reopen period ends' }];
 };
 
+const resuming = ({ record: { state, hold } }: TicketState): Deadline[] =>
+  state === 'waiting' && hold?.until !== undefined
+    ? [{ at: hold.until, label: 'maintenance window ends' }]
+    : [];
+
 const labelOf = (clock: Clock, at: number): string =>
   at === clock.dueAt && !clock.breachFired
     ? 'due'
@@ -53,7 +59,9 @@ const ofClocks = (state: TicketState): Deadline[] =>
 
 /** The next deadline; the label names the timer in Temporal UI. */
 export const nextDeadline = (state: TicketState): Deadline | undefined =>
-  [...ofClocks(state), ...closing(state), ...archiving(state)].sort((a, b) => a.at - b.at)[0];
+  [...ofClocks(state), ...resuming(state), ...closing(state), ...archiving(state)].sort(
+    (a, b) => a.at - b.at,
+  )[0];
 
 const isDue = (clock: Clock, now: number): boolean =>
   clock.dueAt !== null &&
@@ -118,6 +126,8 @@ const archive = (draft: Draft, at: number): void => {
 
 /** Fires everything that is due at `now` once, each stamped with its own due time. */
 export const fireDeadlines = (draft: Draft): void => {
+  for (const { at } of resuming(draft.state))
+    if (at <= draft.now) endHold(draft, Math.max(at, draft.state.lastCommandAt));
   if (!isEnded(draft.state.record.state)) fireClocks(draft);
   for (const { at } of closing(draft.state)) if (at <= draft.now) autoClose(draft, at);
   for (const { at } of archiving(draft.state)) if (at <= draft.now) archive(draft, at);

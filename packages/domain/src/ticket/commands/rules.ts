@@ -114,8 +114,8 @@ export type CommandBodies = {
   'messages': Message & { inbound?: Inbound };
   'record-customer-message': Message & { channel: MessageChannel; from?: string };
   'mark-read': Record<never, never>;
-  /** Intake sets `unagreed`, so commands of earlier releases replay unchanged. */
-  'hold': { on: HoldTarget; reason: string; unagreed?: true };
+  /** Intake sets `unagreed` and `until`, so commands of earlier releases replay unchanged. */
+  'hold': { on: HoldTarget; reason: string; unagreed?: true; until?: number };
   'resume': { note?: string };
   /** `outage`: when one was confirmed, and the clocks from then on that are due before the ticket's own. */
   'priority': { level: Level; reason: string; outage?: { at: number; clocks: Clock[] } };

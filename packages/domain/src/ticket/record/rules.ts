@@ -126,6 +126,8 @@ export type TicketSnapshot = TicketOrigin &
 export type Hold = {
   /** It waits for a window at a site that has none, so it pauses no clock. */
   unagreed?: true;
+  /** The end of the maintenance window, when the ticket resumes. */
+  until?: number;
   on: HoldTarget;
   reason: string;
   since: number;

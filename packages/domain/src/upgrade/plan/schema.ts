@@ -1,3 +1,4 @@
+import { productId } from '../../register/id.ts';
 import { z } from 'zod';
 import { policyIds } from '../../approval/rules.ts';
 import { riskClasses } from '../../change/rules.ts';
@@ -111,7 +112,7 @@ const recipeOf = <S extends z.ZodType>(one: S) =>
 
 /** The steps and checks that run at a site. */
 export const sitePart = closed({
-  release: closed({ product: registerId, version: text(60) }),
+  release: closed({ product: productId, version: text(60) }),
   recipe: recipeOf(step),
   checks: z.array(check).max(100),
   regression: z.array(check).max(200),

@@ -1,3 +1,4 @@
+import { withdrawNeedless } from './withdraw.ts';
 import { contractName, timeText } from '@perennial/compose/summary/words';
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
@@ -10,7 +11,7 @@ import { amendmentMessages } from '../messages.ts';
 import { type Applied, appliedAmendment } from '../queries/amendment.ts';
 import { requestAcknowledgement } from './request.ts';
 
-type Deps = Pick<JobDeps, 'store' | 'wake' | 'now' | 'consoleUrl'>;
+type Deps = Pick<JobDeps, 'store' | 'client' | 'wake' | 'now' | 'consoleUrl'>;
 
 /** Without an owner it goes to whoever made the amendment, to pass on. */
 const noticesOf = async (
@@ -57,6 +58,7 @@ export const notifyOwner = async (deps: Deps, job: Job): Promise<JobProgress> =>
   const amendment = await appliedAmendment(store, scope, id, Number(version));
   if (amendment.clauses.length > 0) await requestAcknowledgement(deps, scope, amendment, 'hash');
   else await store.deliveries.queue(await noticesOf(deps, scope, amendment));
+  await withdrawNeedless(deps, scope, id);
   await store.jobs.finish('amendment-notice', job);
   return jobDone;
 };

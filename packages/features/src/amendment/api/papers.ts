@@ -21,7 +21,7 @@ const paper = model('ContractPaper', {
 
 const body = z.strictObject({
   sha256: z.hash('sha256').describe('Of a file uploaded to `/v1/attachments`'),
-  version: z.int().positive().optional().describe('Default: the newest'),
+  version: z.int().positive().optional().describe('The version that the paper confirms. Default: the newest'),
 });
 
 export const paperRoutes: Routes = (app, { store, now }) => {
@@ -53,7 +53,14 @@ export const paperRoutes: Routes = (app, { store, now }) => {
       const [file] = await store.attachments.describe(scope, [sha256]);
       if (!file) throw invalidField('/sha256', 'unknown', msg('attachment.notFound'));
       const draft = { contract: id, customer, version, sha256, name: file.name ?? sha256, openedAt: now() };
-      return respond(await store.contractPapers.create(scope, draft, 'attached'));
+      const attached = await store.contractPapers.create(
+        scope,
+        draft,
+        'attached',
+        (session, { no, tenant }) =>
+          store.jobs.queue(session, 'amendment-paper', { tenant, id: `${id}/${no}` }),
+      );
+      return respond(attached);
     },
   });
   route(app, {

@@ -22,12 +22,12 @@ export const help = {
 } satisfies Translation<typeof en.help>;
 
 export const texts = {
-  'title': '确认《{contract}》的修订',
-  'request': '服务商已录入以下修订，请确认与双方的约定一致。',
+  'title': '《{contract}》的修订',
+  'request': '我司已登记以下修订，请确认与双方的约定一致。',
   'applies': '系统自 {time} 起按新条款执行，不以本次确认为前提。',
-  'refusal': '合同上会标明客户有异议；服务商改回之前，系统仍按新条款执行。',
+  'refusal': '合同上会标明客户有异议；我司改回之前，系统仍按新条款执行。',
   'subject': '《{contract}》已修订',
-  'lead': '自 {time} 起执行以下修订，无需签署。如与约定不符，请联系服务商。',
+  'lead': '自 {time} 起执行以下修订，无需确认。如与约定不符，请联系我司。',
   'noOwner': '{customer}没有可联系的客户负责人，本通知未发给客户，请代为转达。',
   'state.unacknowledged': '第 {version} 版修订尚未经客户确认',
   'state.objected': '客户对第 {version} 版修订有异议',
@@ -37,6 +37,11 @@ export const texts = {
   'paper.singular': '合同扫描件',
   'paper.plural': '合同扫描件',
   'attach': '上传扫描件',
+  'amendmentOf': '第 {version} 版修订的补充协议',
+  'original': '原合同',
+  'paperOf': '文件对应',
+  'byPaper': '第 {version} 版修订：已签署纸质文件（服务商登记）',
+  'withdrawn': '该修订已更正，或已上传双方签署的文件。',
   'attachHint': '客户也可以下载。每个文件最大 25 MB。',
   'noPapers': '尚未上传已签署的合同或补充协议。',
   'ofVersion': '{name}（第 {version} 版）',

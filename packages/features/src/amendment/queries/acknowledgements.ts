@@ -1,3 +1,8 @@
+import { dateAt } from '@perennial/domain/time/dates';
+import { worseClauses } from '@perennial/domain/concession/weakened';
+import type { ContractVersion } from '@perennial/store/contract/port';
+import type { Paper } from '../records.ts';
+import { papersOf } from './papers.ts';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { everyItem } from '@perennial/store/every-item';
@@ -9,42 +14,87 @@ export const acknowledgement = z.object({
   clauses: z.array(z.string()).describe('Those that may be worse for the customer'),
   state: z.enum(['unacknowledged', 'objected', 'acknowledged']),
   approval: z.string().optional(),
+  paper: z
+    .string()
+    .optional()
+    .describe('The signed paper that the vendor attached in place of the owner’s answer'),
+  comparedWith: z
+    .int()
+    .describe('The version before it, not counting unconfirmed ones that it corrected on the same day'),
   isPending: z.boolean().describe('Whether `approval` waits for the owner'),
 });
-type Acknowledgement = z.infer<typeof acknowledgement>;
-
-/** An approval is also rejected when nobody answers it, which is no objection. */
-const stateOf = (attempts: readonly ApprovalRecord[]): Acknowledgement['state'] => {
-  if (attempts.some(({ state }) => state === 'approved')) return 'acknowledged';
-  const isObjected = attempts.some(({ signatures }) =>
-    signatures.some(({ verdict }) => verdict === 'reject'),
-  );
-  return isObjected ? 'objected' : 'unacknowledged';
+type Acknowledgement = Omit<z.infer<typeof acknowledgement>, 'clauses'> & {
+  clauses: NonNullable<ContractVersion['worse']>;
 };
 
-/** Oldest first. The caller has checked access to the contract. */
+/** An approval is also rejected when nobody answers it, which is no objection. */
+const stateOf = (
+  attempts: readonly ApprovalRecord[],
+  papers: readonly Paper[],
+): Pick<Acknowledgement, 'state' | 'paper'> => {
+  if (attempts.some(({ state }) => state === 'approved')) return { state: 'acknowledged' };
+  const objection = attempts
+    .flatMap(({ signatures }) => signatures)
+    .findLast(({ verdict }) => verdict === 'reject');
+  const paper = papers.find(({ openedAt }) => openedAt > (objection?.at ?? 0));
+  if (paper) return { state: 'acknowledged', paper: paper.no };
+  return { state: objection ? 'objected' : 'unacknowledged' };
+};
+
+/** Undefined unless `next` replaces the unconfirmed amendment before it from the same day, as after a typing error. */
+const correctionOf = async (
+  store: Store,
+  scope: Scope,
+  open: Acknowledgement | undefined,
+  previous: ContractVersion | undefined,
+  next: ContractVersion,
+): Promise<Acknowledgement['clauses'] | undefined> => {
+  if (!open || open.state === 'acknowledged' || open.version !== previous?.version || !next.worse)
+    return undefined;
+  const [agreed, draft] = await Promise.all(
+    [open.comparedWith, next.version].map((version) => store.contracts.draft(scope, next.id, version)),
+  );
+  if (!agreed || !draft) return undefined;
+  const isSameDay =
+    dateAt(draft.timeZone, previous.effectiveFrom) === dateAt(draft.timeZone, next.effectiveFrom);
+  return isSameDay ? worseClauses(agreed, agreed, draft) : undefined;
+};
+
+/** The amendments that may be worse for the customer, oldest first. The caller has checked access to the contract. */
 export const acknowledgementsOf = async (
   store: Store,
   asker: Scope,
   contract: string,
 ): Promise<Acknowledgement[]> => {
   const scope = vendorOf(asker);
-  const versions = (await store.contracts.versions(scope, contract)).filter(({ worse }) => worse?.length);
-  if (versions.length === 0) return [];
-  const approvals = await everyItem((page) =>
-    store.approvals.list(scope, { ...page, subject: `amendment/${contract}` }),
-  );
-  return versions.map(({ version, worse: clauses = [] }) => {
+  const versions = await store.contracts.versions(scope, contract);
+  if (!versions.some(({ worse }) => worse?.length)) return [];
+  const [approvals, papers] = await Promise.all([
+    everyItem((page) => store.approvals.list(scope, { ...page, subject: `amendment/${contract}` })),
+    papersOf(store, scope, contract),
+  ]);
+  const found: Acknowledgement[] = [];
+  for (const [i, stored] of versions.entries()) {
+    const { version, worse = [] } = stored;
+    const corrected = await correctionOf(store, scope, found.at(-1), versions[i - 1], stored);
+    const { comparedWith = version - 1 } = (corrected && found.pop()) ?? {};
+    const clauses = corrected ?? worse;
+    if (clauses.length === 0) continue;
     const attempts = approvals
       .filter(({ record }) => record.version === version)
       .sort((a, b) => a.openedAt - b.openedAt);
     const last = attempts.at(-1);
-    return {
+    found.push({
       version,
+      comparedWith,
       clauses,
-      state: stateOf(attempts),
+      ...stateOf(
+        attempts,
+        papers.filter((one) => one.version === version),
+      ),
       approval: last?.no,
       isPending: last?.state === 'pending',
-    };
-  });
+    });
+  }
+  return found;
 };

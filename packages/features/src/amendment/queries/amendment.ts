@@ -1,3 +1,4 @@
+import { acknowledgementsOf } from './acknowledgements.ts';
 import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
@@ -16,16 +17,18 @@ export const appliedAmendment = async (
   version: number,
 ): Promise<Applied> => {
   const { contracts } = store;
+  const worse = (await acknowledgementsOf(store, scope, id)).find((one) => one.version === version);
+  const { comparedWith = version - 1, clauses = [] } = worse ?? {};
   const [versions, contract, draft, newest] = await Promise.all([
     contracts.versions(scope, id),
     contracts.get(scope, id, version),
     contracts.draft(scope, id, version),
-    contracts.get(scope, id, version - 1),
+    contracts.get(scope, id, comparedWith),
   ]);
   const stored = versions.find((one) => one.version === version);
   if (!stored || !contract || !draft || !newest) throw notFound(msg('contract.notFound', { contract: id }));
-  const { effectiveFrom, reason, createdAt: now, actor, worse: clauses = [] } = stored;
-  const earlier = versions.filter((one) => one.version < version);
+  const { effectiveFrom, reason, createdAt: now, actor } = stored;
+  const earlier = versions.filter((one) => one.version <= comparedWith);
   const history = await historyOf({ get: contracts.get, versions: async () => earlier }, scope, id);
   const before = { history, newest, replaced: inForceAt(history, effectiveFrom) ?? newest };
   const facts = await amendmentFacts(store, scope, { contract, draft, effectiveFrom, reason, now }, before);

@@ -5,7 +5,7 @@ import { closed } from '@perennial/domain/input/closed';
 import { faultsOf } from '@perennial/domain/input/faults';
 import { rule } from '@perennial/domain/input/rule';
 import { probeLimits } from '@perennial/domain/probe/rules';
-import { registerId } from '@perennial/domain/register/id';
+import { productId, registerId } from '@perennial/domain/register/id';
 import type { Site } from '@perennial/domain/register/schema';
 import { isWithin, range } from '@perennial/domain/release/versions';
 import { msg } from '@perennial/messages/message';
@@ -62,7 +62,7 @@ const binding = (id: ErpMetricId) => {
 };
 
 export const mappingSchema = closed({
-  product: registerId,
+  product: productId,
   engine: z.enum(['postgresql', 'postgres', 'mysql', 'mariadb'], {
     error: (issue) =>
       /mssql|sql.?server/i.test(JSON.stringify(issue.input ?? ''))

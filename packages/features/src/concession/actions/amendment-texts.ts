@@ -1,5 +1,6 @@
 /** What the owner reads and signs of an amendment. */
 
+import { noReason } from '@perennial/domain/reason/optional';
 import { type DiffContext, diffRows } from '@perennial/compose/contract-diff/rows';
 import { formatInstant } from '@perennial/compose/format';
 import { contractName, listOf, timeText } from '@perennial/compose/summary/words';
@@ -117,7 +118,7 @@ export const amendmentParts = (amendment: Amendment, locale: Locale): SummaryPar
   return {
     title: t('amendment.title', { contract: contractName(contract, locale) }),
     request: t('amendment.request'),
-    changes: [reason && common('reason', { text: reason }), ...changes],
+    changes: [reason && reason !== noReason && common('reason', { text: reason }), ...changes],
     money: [
       taxLine(amendment, locale),
       feeLine(amendment, locale),

@@ -2,7 +2,12 @@
 
 import type { DiffContext } from '@perennial/compose/contract-diff/rows';
 import type { Change } from '@perennial/domain/audit/rules';
-import { type Clause, movesPastDays, weakenedClauses } from '@perennial/domain/concession/weakened';
+import {
+  type Clause,
+  movesPastDays,
+  weakenedClauses,
+  worseClauses,
+} from '@perennial/domain/concession/weakened';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import { diffContracts } from '@perennial/domain/contract/diff';
 import { periodOn } from '@perennial/domain/contract/periods';
@@ -162,13 +167,11 @@ export const clausesToAcknowledge = async (
   if (isBackdated && !(await store.concessions.hasPast(scope, newest))) return [];
   if ((await signedRenewal(store, scope, proposal))?.isAsSigned) return [];
   const replaced = (await store.contracts.versionAt(scope, newest.id, effectiveFrom)) ?? newest;
-  const clauses = weakenedClauses(
+  return worseClauses(
+    newest,
     (await store.contracts.draft(scope, newest.id, replaced.version)) ?? replaced,
     draft,
   );
-  // A longer term binds the customer to more fees.
-  const isTermWorse = draft.to < newest.to || (draft.to > newest.to && draft.annualFee !== undefined);
-  return isTermWorse ? ['term', ...clauses] : clauses;
 };
 
 /** Undefined if the amendment needs no signature. @throws DomainError for a new contract that differs from its signed renewal. */

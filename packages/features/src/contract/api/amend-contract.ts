@@ -1,5 +1,6 @@
 /** Applies a contract: a new version and the run that brings its open tickets under it, or only what that would do. */
 
+import { noReason } from '@perennial/domain/reason/optional';
 import type { Change as Difference } from '@perennial/domain/audit/rules';
 import { diffContracts } from '@perennial/domain/contract/diff';
 import type { Contract } from '@perennial/domain/contract/rules';
@@ -131,7 +132,11 @@ export const amendContract = (
     const { contract, effectiveFrom, isNew, items } = plan;
     if (!isNew) return plan;
     if (plan.concession) {
-      requireReason(how.reason, msg('reason.contractExists', { id: contract.id }));
+      // The owner decides on a change to the past, and must be told why.
+      requireReason(
+        how.reason === noReason ? undefined : how.reason,
+        msg('reason.contractExists', { id: contract.id }),
+      );
       return { ...plan, approval: await requestConcession(deps, scope, plan.concession) };
     }
     const run = runOf(plan);

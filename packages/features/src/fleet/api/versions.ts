@@ -1,3 +1,4 @@
+import { productId } from '@perennial/domain/register/id';
 import { isDrift } from '@perennial/domain/fleet/versions';
 import { rule } from '@perennial/domain/input/rule';
 import { registerId } from '@perennial/domain/register/schema';
@@ -10,7 +11,7 @@ import { fleetSiteSchema } from './responses.ts';
 
 const query = z.strictObject({
   customer: registerId.optional(),
-  product: registerId.optional(),
+  product: productId.optional(),
   drift: z.enum(['true', 'false'], rule('input.trueOnly')).default('false'),
   limit: z.coerce.number().int().min(1).max(500).default(200).describe('Sites per page'),
   cursor: z.string().max(300).optional(),

@@ -1,3 +1,4 @@
+import { serviceKeys } from '@perennial/domain/entitlement/rules';
 import { roles } from '@perennial/domain/scope/rules';
 import { instant, jsonObject, model } from '@perennial/service-kit/response';
 import { z } from 'zod';
@@ -46,6 +47,11 @@ export const meSchema = model('Me', {
   may: z.array(z.string()),
   vendorName: z.string().optional(),
   hotline: z.string().optional(),
+  optionalReasons: z.boolean().optional(),
+  services: z
+    .array(z.enum(serviceKeys))
+    .optional()
+    .describe('For the short menu: the services that the vendor’s contracts include'),
   confirmByMail: z.boolean().optional().describe('Customers’ owners need no account or training record'),
   logoUrl: z.string().optional().describe('The path of the vendor’s logo'),
   roles: z.array(z.enum(roles)),

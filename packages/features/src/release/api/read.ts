@@ -1,4 +1,4 @@
-import { registerId } from '@perennial/domain/register/schema';
+import { productId } from '@perennial/domain/register/id';
 import { releaseKinds, releaseStates } from '@perennial/domain/release/rules';
 import { list } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
@@ -10,7 +10,7 @@ import { releaseDetailSchema, releaseSchema } from './responses.ts';
 import { componentsSince } from './sbom.ts';
 
 const query = z.strictObject({
-  product: registerId.optional(),
+  product: productId.optional(),
   kind: z.enum(releaseKinds).optional(),
   state: z.enum(releaseStates).optional(),
 });

@@ -46,7 +46,7 @@ export const ownerNotices = async (
           return {
             subject: t('mail.subject', { product }),
             text: [t('mail.intro', { name, reason }), '', ...lines, ''].join('\n'),
-            path: `/requirements?product=${product}`,
+            path: `/requirements?product=${encodeURIComponent(product)}`,
           };
         },
       }),

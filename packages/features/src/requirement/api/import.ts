@@ -2,7 +2,7 @@ import { type FieldFault, invalid, invalidField } from '@perennial/domain/errors
 import { closed } from '@perennial/domain/input/closed';
 import { faultsOf } from '@perennial/domain/input/faults';
 import { withLines } from '@perennial/domain/input/yaml/with-lines';
-import { registerId } from '@perennial/domain/register/id';
+import { productId, registerId } from '@perennial/domain/register/id';
 import { isFileBody, readFileBody } from '@perennial/feature-kit/http/read-file';
 import { msg } from '@perennial/messages/message';
 import { readReason, reasonQuery } from '@perennial/service-kit/reason';
@@ -19,7 +19,7 @@ import { savedView } from './view.ts';
 
 const importQuery = closed({
   ...reasonQuery,
-  product: registerId.optional().describe('Required unless the file names it'),
+  product: productId.optional().describe('Required unless the file names it'),
   customer: registerId.optional().describe('Imports them as this customer’s own'),
   regulation: registerId.optional().describe('The regulation that adds them'),
   dryRun: z.stringbool().optional().describe('Shows the changes, and stores nothing'),

@@ -1,6 +1,6 @@
 import { notFound } from '@perennial/domain/errors';
 import { closed } from '@perennial/domain/input/closed';
-import { registerId } from '@perennial/domain/register/id';
+import { productId, registerId } from '@perennial/domain/register/id';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { route } from '@perennial/service-kit/route';
@@ -27,7 +27,7 @@ export const readRoutes: Routes = (app, { store }) => {
     summary: 'List requirements and intended uses',
     tag,
     query: closed({
-      product: registerId.optional(),
+      product: productId.optional(),
       customer: registerId.optional().describe('Only those that apply to this customer'),
       retired: z.stringbool().optional().describe('Includes retired ones'),
     }),

@@ -1,7 +1,5 @@
 /** Nobody signs an edition whose records have changed. */
-import { type ApprovalCommand, commandSignal } from '@perennial/definitions/approval/contract';
-import { identityOf } from '@perennial/domain/flow/identity/rules';
-import { systemActor } from '@perennial/domain/scope/rules';
+import { signalWithdrawal } from '../../approval/actions/withdraw.ts';
 import { type Message, msg } from '@perennial/messages/message';
 import type { JobDeps } from '../../background.ts';
 import type { Store } from '../../store.ts';
@@ -24,14 +22,5 @@ export const withdrawIfStale = async (
   const approval = no === undefined ? undefined : await store.approvals.get(scopeOf(record), no);
   if (approval?.state !== 'pending' || !(await isStale(store, record))) return;
   const { zh, en } = inBoth((t) => t('ended.withdrawn'));
-  const command: ApprovalCommand = {
-    name: 'withdraw',
-    body: { reason: `${zh} / ${en}` },
-    id: `withdraw:${no}`,
-    actor: systemActor,
-    receivedAt: now(),
-    requestId: record.no,
-    target: identityOf(approval),
-  };
-  await client.workflow.getHandle(approval.workflow.id).signal(commandSignal, command);
+  await signalWithdrawal({ client, now }, approval, `${zh} / ${en}`);
 };

@@ -58,3 +58,22 @@ test.each([
   expect(text.includes('keep running')).toBe(!pauses);
   expect((await t.post(`tickets/${no}/resume`)).state).toBe('triaged');
 });
+
+test('the pause ends with the agreed window', async () => {
+  const site = await store.registers.get(scope, 'sites', 'acme-shanghai');
+  const window = { from: hoursAgo(-8), to: hoursAgo(-9) };
+  await store.registers.put(
+    scope,
+    'sites',
+    [{ ...site, maintenance: { weekly: [], extra: [window] } }],
+    'test',
+  );
+  const { no } = await t.post('tickets', aBody());
+  await t.post(`tickets/${no}/triage`, { class: 'data' });
+  await t.post(`tickets/${no}/hold`, { on: 'window', reason: 'tonight' });
+  t.world.clock.now = Date.parse(window.to) + 60_000;
+  await t.tick(`ticket/north/${no}`);
+  const { record } = await store.tickets.get(scope, no);
+  expect(record.state).toBe('triaged');
+  expect(record.clocks.find(({ name }) => name === 'response').dueAt).toBe(Date.parse(window.to) + 3_600_000);
+});

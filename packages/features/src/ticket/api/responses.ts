@@ -307,6 +307,7 @@ export const ticketSchema = model('Ticket', {
       on: z.enum(holdTargets),
       reason: z.string(),
       from: z.enum(ticketStates),
+      until: instant.optional().describe('The end of the maintenance window, when the ticket resumes'),
       unagreed: z
         .literal(true)
         .optional()

@@ -31,6 +31,7 @@ export const planNameOf = ({ product, version }: ReleaseRef): string =>
   `${product}-${version}`
     .toLowerCase()
     .replaceAll(/[^a-z0-9._-]/g, '-')
+    .replace(/^[._-]+/, '')
     .slice(0, 63);
 
 /** One site first, and then the rest. */

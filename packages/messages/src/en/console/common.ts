@@ -90,6 +90,8 @@ export const common = {
   'page.agreement': 'Contract and reports',
   'page.problems': 'Problems',
   'shell.more': 'More',
+  'shell.moreSettings': 'More settings',
+  'shell.morePages': 'More features',
   'palette.records': 'Customers and records',
   'page.status': 'Status',
   'page.monitors': 'Monitors',

@@ -52,6 +52,8 @@ export const input = {
   'input.clockTime': 'Use HH:MM in quotes, from 00:00 to 23:59.',
   'input.idWithDots': 'Use 1-63 letters, digits, . _ or -, starting with a letter or digit.',
   'input.id': 'Use 1-63 of a-z 0-9 . _ -, starting with a letter or digit.',
+  'input.productId':
+    'Use 1-63 letters, Chinese characters, digits or . _ -, without spaces, and start with none of the last three.',
   'input.duplicate': '{name} appears more than once. Keep one.',
   'input.absolutePath': 'Use an absolute path, such as /srv/erp or D:\\erp.',
   'input.idDashes': 'Use 1-63 of a-z 0-9 -, starting with a letter or digit.',

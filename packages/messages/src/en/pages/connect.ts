@@ -53,7 +53,7 @@ export const connect = {
   'chooseProduct': 'Choose product and version',
   'productFile': 'Product file',
   'productId': 'Product code',
-  'productIdHint': 'Lower-case letters and digits. Releases use it too.',
+  'productIdHint': 'Such as ERP, without spaces. Releases use it too.',
   'productTaken': 'Product {id} already exists. Choose it instead.',
   'installedVersion': 'Version at this site',
   'engine': 'Database',

@@ -93,6 +93,8 @@ export const common = {
   'page.agreement': '合同与报告',
   'page.problems': '问题管理',
   'shell.more': '更多',
+  'shell.moreSettings': '更多设置',
+  'shell.morePages': '更多功能',
   'palette.records': '客户与记录',
   'page.status': '运行状态',
   'page.monitors': '监控',

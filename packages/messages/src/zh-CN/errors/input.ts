@@ -55,6 +55,7 @@ export const input = {
   'input.clockTime': '请使用带引号的 HH:MM 格式，范围为 00:00 至 23:59。',
   'input.idWithDots': '请使用 1 至 63 个字母、数字、. _ 或 -，并以字母或数字开头。',
   'input.id': '请使用 1 至 63 个小写字母、数字、. _ 或 -，并以字母或数字开头。',
+  'input.productId': '请使用 1 至 63 个汉字、字母、数字或 . _ -，不含空格，且不以符号开头。',
   'input.duplicate': '{name} 重复，请只保留一个。',
   'input.absolutePath': '请使用绝对路径，例如 /srv/erp 或 D:\\erp。',
   'input.idDashes': '请使用 1 至 63 个小写字母、数字或 -，并以字母或数字开头。',

@@ -52,7 +52,7 @@ export const connect = {
   'chooseProduct': '选择产品与版本',
   'productFile': '产品文件',
   'productId': '产品代号',
-  'productIdHint': '小写字母和数字，发布版本时也使用此代号。',
+  'productIdHint': '如“甬信ERP”，不含空格。发布版本时也使用此代号。',
   'productTaken': '产品 {id} 已存在，请直接选择。',
   'installedVersion': '本站点的当前版本',
   'engine': '数据库类型',

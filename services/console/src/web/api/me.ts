@@ -1,5 +1,6 @@
 /** The signed-in user: name, roles and permissions. */
 
+import { setOptionalReasons } from './optional-reasons.ts';
 import { ApiError, type Me } from '@perennial/client/client';
 import type { Action } from '@perennial/domain/access/matrix';
 import { queryOptions, useSuspenseQuery } from '@tanstack/react-query';
@@ -15,6 +16,7 @@ export const meQuery = queryOptions({
     try {
       const me = await api.get('/v1/me', { signal });
       setUserZone(me.timeZone);
+      setOptionalReasons(me.optionalReasons);
       return me;
     } catch (error) {
       if (error instanceof ApiError && error.status === 401) {

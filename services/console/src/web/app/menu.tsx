@@ -1,5 +1,8 @@
 /** The main menu, and the row of links to the pages of its current entry. */
 
+import { IconDots } from '@tabler/icons-react';
+import { Fragment } from 'react';
+import { isInMenu } from './short-menu.ts';
 import { Menu, UnstyledButton } from '@mantine/core';
 import { useLocation } from '@tanstack/react-router';
 import { useMe } from '../api/me.ts';
@@ -7,7 +10,7 @@ import { TriageCount } from '../features/inbound/badge.tsx';
 import { InboxCount } from '../features/inbox/count.tsx';
 import { useT } from '../i18n/hooks.ts';
 import { PathLink } from '../parts/links.tsx';
-import { type MenuPage, menuFor } from './pages.ts';
+import { type MenuPage, menuFor, pagesFor } from './pages.ts';
 import classes from './shell.module.css';
 
 /** The location as `pages` spells it. */
@@ -20,22 +23,57 @@ const usePlace = (): string =>
 const contains = ({ to, owns = [] }: MenuPage, place: string): boolean =>
   [to, ...owns].some((path) => place === path || place.startsWith(`${path}/`));
 
-export const MainMenu = ({ onGo }: { onGo: () => void }) => {
-  const t = useT();
-  const place = usePlace();
-  return menuFor(useMe()).map(({ name, to, icon: Icon, pages }) => (
-    <PathLink
-      key={name}
-      path={to}
-      className={classes.link}
-      data-current={pages.some((page) => contains(page, place)) || undefined}
-      onClick={onGo}
-    >
-      <Icon size={17} stroke={1.75} aria-hidden />
-      {t(`page.${name}`)}
-      {name === 'inbox' ? <InboxCount /> : null}
-    </PathLink>
-  ));
+type MenuProps = { onGo: () => void };
+
+const MorePages = ({ onGo }: MenuProps) => {
+  const [t, me, place] = [useT(), useMe(), usePlace()];
+  const areas = menuFor(me, (page) => !isInMenu(me, page));
+  if (areas.length === 0) return null;
+  const isCurrent = areas.some(({ pages }) => pages.some((page) => contains(page, place)));
+  return (
+    <Menu position="bottom-start" width="target">
+      <Menu.Target>
+        <UnstyledButton className={classes.link} data-current={isCurrent || undefined}>
+          <IconDots size={17} stroke={1.75} aria-hidden />
+          {t('shell.morePages')}
+        </UnstyledButton>
+      </Menu.Target>
+      <Menu.Dropdown mah="55vh" style={{ overflowY: 'auto' }}>
+        {areas.map((area) => (
+          <Fragment key={area.name}>
+            <Menu.Label>{t(`page.${area.name}`)}</Menu.Label>
+            {area.pages.map(({ name, to }) => (
+              <Menu.Item key={name} component={PathLink} path={to} onClick={onGo}>
+                {t(`page.${name}`)}
+              </Menu.Item>
+            ))}
+          </Fragment>
+        ))}
+      </Menu.Dropdown>
+    </Menu>
+  );
+};
+
+export const MainMenu = ({ onGo }: MenuProps) => {
+  const [t, me, place] = [useT(), useMe(), usePlace()];
+  return (
+    <>
+      {menuFor(me, (page) => isInMenu(me, page)).map(({ name, to, icon: Icon, pages }) => (
+        <PathLink
+          key={name}
+          path={to}
+          className={classes.link}
+          data-current={pages.some((page) => contains(page, place)) || undefined}
+          onClick={onGo}
+        >
+          <Icon size={17} stroke={1.75} aria-hidden />
+          {t(`page.${name}`)}
+          {name === 'inbox' ? <InboxCount /> : null}
+        </PathLink>
+      ))}
+      <MorePages onGo={onGo} />
+    </>
+  );
 };
 
 const maxTabs = 6;
@@ -43,7 +81,12 @@ const maxTabs = 6;
 export const AreaTabs = () => {
   const t = useT();
   const place = usePlace();
-  const area = menuFor(useMe()).find(({ pages }) => pages.some(({ to }) => to === place));
+  const me = useMe();
+  // On a page from under "More", its neighbours are shown too.
+  const isUnderMore = pagesFor(me).some((page) => page.to === place && !isInMenu(me, page));
+  const area = menuFor(me, (page) => isUnderMore || isInMenu(me, page)).find(({ pages }) =>
+    pages.some(({ to }) => to === place),
+  );
   if (!area || area.pages.length < 2) return null;
   const shown = area.pages.length > maxTabs ? area.pages.slice(0, maxTabs - 1) : area.pages;
   const more = area.pages.slice(shown.length);

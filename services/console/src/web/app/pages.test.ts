@@ -1,3 +1,4 @@
+import { isInMenu } from './short-menu.ts';
 import { accessMatrix } from '@perennial/domain/access/matrix';
 import { loadConsoleMessages } from '@perennial/messages/console';
 import { expect, test } from 'vitest';
@@ -26,4 +27,15 @@ test('the palette finds the tabs and sections that the user may open', async () 
   expect(find({ may }, '对账单')).toMatchObject([{ to: '/contracts' }]);
   expect(find({ may, customer: 'acme' }, '自动规则')).toEqual([]);
   expect(find({ may: ['contract.read'] }, '对账单')).toEqual([]);
+});
+
+test('the short menu follows the contracts, and the palette still has every page', () => {
+  const namesFor = (services) =>
+    pagesFor({ may })
+      .filter((page) => isInMenu({ services }, page))
+      .map(({ name }) => name);
+  expect(namesFor([])).toHaveLength(12);
+  expect(namesFor([])).not.toContain('upgrades');
+  expect(namesFor(['maintenance'])).toContain('upgrades');
+  expect(namesFor(undefined)).toHaveLength(pagesFor({ may, services: [] }).length);
 });

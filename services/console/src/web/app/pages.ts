@@ -143,11 +143,11 @@ type Area = {
 
 type User = Pick<Me, 'customer' | 'may'>;
 
-export const menuFor = ({ customer, may }: User): Area[] =>
+export const menuFor = ({ customer, may }: User, isShown: (page: MenuPage) => boolean = () => true): Area[] =>
   (customer === undefined ? staffMenu : portalMenu).flatMap(([name, icon, names]): Area[] => {
     const allowed = names
       .map((one): MenuPage => ({ ...pages[one], name: one, icon }))
-      .filter(({ needs }) => may.includes(needs));
+      .filter((page) => may.includes(page.needs) && isShown(page));
     return allowed[0] ? [{ name, icon, to: allowed[0].to, pages: allowed }] : [];
   });
 

@@ -1,4 +1,5 @@
 /** Work that may take minutes runs beside the main loop. Its result comes back as an event. */
+import { reasonOf } from '../../flow/reason.ts';
 import type { Display } from '@perennial/domain/flow/display/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { getExternalWorkflowHandle, workflowInfo } from '@temporalio/workflow';
@@ -9,11 +10,6 @@ import { stepRequestOf } from '../calls.ts';
 import type { ReducerEvent } from '../state.ts';
 import type { Machine } from './machine.ts';
 import type { Activities } from './proxies.ts';
-
-const reasonOf = (e: unknown): string => {
-  const cause = e instanceof Error && e.cause instanceof Error ? e.cause : e;
-  return cause instanceof Error ? cause.message : String(cause);
-};
 
 /** Checks that could not be run must not count as passed. */
 const inconclusive = ({ context }: TicketRecord, e: unknown) =>

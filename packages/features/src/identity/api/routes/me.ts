@@ -39,6 +39,9 @@ export const meRoute: Routes = (app, { store, now }) => {
         tenant,
         ...(vendor ? { vendorName: vendor.name } : {}),
         hotline: settings.hotline,
+        ...(settings.optionalReasons && { optionalReasons: true }),
+        ...(settings.shortMenu &&
+          customer === undefined && { services: await store.contracts.includedServices(tenant) }),
         ...(settings.confirmByMail && { confirmByMail: true }),
         logoUrl: logoUrlOf(settings),
         ...(customer === undefined ? {} : { customer }),

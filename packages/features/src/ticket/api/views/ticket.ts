@@ -208,7 +208,11 @@ export const ticketView = (
       checks: fix.checks.map((c) => ({ ...c, at: iso(c.at) })),
     },
     changeRecord: record.changeRecord,
-    hold: hold && { ...hold, since: iso(hold.since) },
+    hold: hold && {
+      ...hold,
+      since: iso(hold.since),
+      until: hold.until === undefined ? undefined : iso(hold.until),
+    },
     pendingApproval:
       pendingApproval && pendingApprovalView(pendingApproval, { scope, now, urls, iso, approval }),
     pendingRollback: pendingRollback && { ...pendingRollback, since: iso(pendingRollback.since) },

@@ -1,6 +1,6 @@
 /** The administration page: a side navigation, and the section that belongs to another feature. */
 
-import { NativeSelect, Stack, Text } from '@mantine/core';
+import { NativeSelect, Stack, Text, UnstyledButton } from '@mantine/core';
 import { ApiError } from '@perennial/client/client';
 import type { Action } from '@perennial/domain/access/matrix';
 import { setupMessages } from '@perennial/messages/setup';
@@ -13,6 +13,7 @@ import {
   IconCalendar,
   IconCalendarTime,
   IconChecklist,
+  IconDots,
   IconFileImport,
   IconHistory,
   IconKey,
@@ -28,7 +29,7 @@ import {
   type TablerIcon,
 } from '@tabler/icons-react';
 import { getRouteApi, Link } from '@tanstack/react-router';
-import type { ComponentType } from 'react';
+import { type ComponentType, useState } from 'react';
 import { useMe } from '../../api/me.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
@@ -86,6 +87,9 @@ const parts: Record<AdminTab, Part> = {
   start: ['operations', 'person.manage', IconChecklist, FirstRun],
 };
 
+/** What the short menu shows at first. */
+const everyday: readonly AdminTab[] = ['people', 'vendor', 'channels', 'import', 'start'];
+
 const { useSearch, useNavigate } = getRouteApi('/admin');
 
 const Content = ({ tab, person }: { tab: AdminTab; person: string | undefined }) => {
@@ -108,20 +112,23 @@ const Content = ({ tab, person }: { tab: AdminTab; person: string | undefined })
 export const AdminPage = () => {
   const t = useT();
   const s = useMessages(setupMessages);
-  const { customer, can } = useMe();
+  const { customer, can, services } = useMe();
+  const [isExpanded, setExpanded] = useState(false);
   const { tab, person } = useSearch();
   const navigate = useNavigate();
   const open = adminTabs.filter((one) => can(parts[one][1]));
   const shown = open.find((one) => one === tab) ?? open[0];
   // Customers' users may read some of this data, but on other pages.
   if (customer !== undefined || shown === undefined) return <Failed error={new ApiError(403, undefined)} />;
-  const groups = areas
-    .map((area) => ({ name: s(`area.${area}`), tabs: open.filter((one) => parts[one][0] === area) }))
-    .filter(({ tabs }) => tabs.length > 0);
+  const isShort = services !== undefined && !isExpanded && everyday.includes(shown);
+  const groupsOf = (listed: readonly AdminTab[]) =>
+    areas
+      .map((area) => ({ name: s(`area.${area}`), tabs: listed.filter((one) => parts[one][0] === area) }))
+      .filter(({ tabs }) => tabs.length > 0);
   return (
     <div className={classes.layout}>
       <Stack component="nav" aria-label={t('page.admin')} visibleFrom="md" gap="md">
-        {groups.map(({ name, tabs }) => (
+        {groupsOf(open.filter((one) => !isShort || everyday.includes(one))).map(({ name, tabs }) => (
           <Stack key={name} gap={2}>
             <Text size="xs" c="dimmed" fw={500} px={8} py={2}>
               {name}
@@ -143,11 +150,17 @@ export const AdminPage = () => {
             })}
           </Stack>
         ))}
+        {isShort ? (
+          <UnstyledButton className={classes.link} onClick={() => setExpanded(true)}>
+            <IconDots size={16} stroke={1.75} aria-hidden />
+            {t('shell.moreSettings')}
+          </UnstyledButton>
+        ) : null}
       </Stack>
       <NativeSelect
         hiddenFrom="md"
         aria-label={t('page.admin')}
-        data={groups.map(({ name, tabs }) => ({
+        data={groupsOf(open).map(({ name, tabs }) => ({
           group: name,
           items: choicesOf(tabs, (one) => t(`adminTab.${one}`)),
         }))}

@@ -1,4 +1,5 @@
 /** Writes a metric mapping, with a trial run before it is saved. */
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { Button, Stack } from '@mantine/core';
 import type { MetricMapping } from '@perennial/client/client';
 import { yamlOf } from '@perennial/domain/input/yaml/edit';
@@ -181,7 +182,13 @@ export const EditMapping = ({ mapping, taken = [] }: Props) => {
       label: '',
       render: (values) => <TrialRun key={`${values.site} ${values.document}`} id={id} values={values} />,
     },
-    { kind: 'line', name: 'reason', label: s('reason'), when: () => mapping !== undefined },
+    {
+      kind: 'line',
+      name: 'reason',
+      label: s('reason'),
+      optional: isReasonOptional,
+      when: () => mapping !== undefined,
+    },
   ];
   if (isPending) return null;
   return (

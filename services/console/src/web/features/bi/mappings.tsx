@@ -1,3 +1,4 @@
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { Alert, Box, Button, Code, Stack, Text } from '@mantine/core';
 import type { MetricMapping } from '@perennial/client/client';
 import { biMessages, biPages, figureNotes, valueText } from '@perennial/features/bi/messages';
@@ -28,7 +29,7 @@ const Upload = ({ id }: { id?: string }) => {
   const fields: Field[] = [
     id === undefined
       ? { kind: 'line', name: 'id', label: s('mappingId'), placeholder: 'erp' }
-      : { kind: 'line', name: 'reason', label: s('reason') },
+      : { kind: 'line', name: 'reason', label: s('reason'), optional: isReasonOptional },
     { kind: 'file', name: 'file', label: s('file'), accept: '.yaml,.yml,.json', onFile },
     useSiteField(),
   ];
@@ -86,7 +87,7 @@ const Mapping = ({ mapping }: { mapping: MetricMapping }) => {
             intro={s('retire.about')}
             changes={['bi']}
             form={{
-              fields: [{ kind: 'line', name: 'reason', label: s('reason') }],
+              fields: [{ kind: 'line', name: 'reason', label: s('reason'), optional: isReasonOptional }],
               bodyOf: ({ reason }) => reasonHeader(reason),
             }}
             send={(headers) => api.delete('/v1/metric-mappings/{id}', { params, headers })}

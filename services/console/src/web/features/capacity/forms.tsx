@@ -1,3 +1,4 @@
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import type { CapacityForecast } from '@perennial/client/client';
 import { capacityMessages, capacityPages } from '@perennial/features/capacity/messages';
 import { kindOf } from '@perennial/features/capacity/rules';
@@ -34,7 +35,7 @@ export const SeriesSettings = ({ series }: { series?: CapacityForecast }) => {
     { kind: 'number', name: 'limit', label: s('limit'), hint: s('capacity.unit'), optional: true },
     { kind: 'number', name: 'leadDays', label: s('leadDays'), initially: '30' },
     ...probeFields(s('capacity.probeHint')),
-    { kind: 'line', name: 'reason', label: t('common.reason'), optional: !series },
+    { kind: 'line', name: 'reason', label: t('common.reason'), optional: !series || isReasonOptional() },
   ];
   const { site, resource, settings } = series ?? {};
   const limit = settings?.limit && settings.limit / factorOf(resource);

@@ -1,3 +1,4 @@
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { Alert, Badge, Button, Group, Paper, Stack, Text, Title } from '@mantine/core';
 import { inboundMessages } from '@perennial/messages/inbound';
 import { setupMessages } from '@perennial/messages/setup';
@@ -71,7 +72,9 @@ export const ChannelCard = ({ channel, view, onEdit }: Props) => {
                 title={`${s('field.delete')}: ${name}`}
                 intro={<Text size="sm">{i('channels.deleteHint')}</Text>}
                 form={{
-                  fields: [{ kind: 'line', name: 'reason', label: t('common.reason') }],
+                  fields: [
+                    { kind: 'line', name: 'reason', label: t('common.reason'), optional: isReasonOptional },
+                  ],
                   bodyOf: (values) => given(values, 'reason'),
                 }}
                 send={({ reason }) =>

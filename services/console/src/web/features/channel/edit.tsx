@@ -1,3 +1,4 @@
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { Text } from '@mantine/core';
 import { inboundMessages } from '@perennial/messages/inbound';
 import { setupMessages } from '@perennial/messages/setup';
@@ -34,7 +35,13 @@ export const EditChannel = ({ kind, id, channel, view, onClose }: Props) => {
       { kind: 'line', name: 'id', label: s('field.id'), initially: id, when: () => false },
       ...own.map(keepable),
       { kind: 'flag', name: 'enabled', label: i('channels.enabled'), initially: 'true' },
-      { kind: 'line', name: 'reason', label: t('common.reason'), when: () => exists },
+      {
+        kind: 'line',
+        name: 'reason',
+        label: t('common.reason'),
+        optional: isReasonOptional,
+        when: () => exists,
+      },
     ],
     channel && { name: channel.name, enabled: channel.enabled, settings: channel.settings },
   );

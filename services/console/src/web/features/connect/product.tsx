@@ -1,3 +1,4 @@
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { type ButtonProps, Group } from '@mantine/core';
 import { absentEtag } from '@perennial/domain/version/rules';
 import { withInstalled } from '@perennial/features/upgrade-setup/rules';
@@ -42,6 +43,7 @@ export const EditProduct = ({ id }: { id: string }) => {
         kind: 'line',
         name: 'reason',
         label: t('common.reason'),
+        optional: isReasonOptional,
       })}
     />
   );

@@ -15,6 +15,11 @@ export const Acknowledgements = ({ id }: { id: string }) => {
     queryKey: ['contract', id, 'amendments'],
     queryFn: ({ signal }) => api.get('/v1/contracts/{id}/amendments', { params, signal }),
     staleTime: 0,
+    // A job requests the confirmation just after the amendment is saved.
+    refetchInterval: ({ state }) =>
+      state.dataUpdateCount < 10 && state.data?.items.some((one) => !one.approval && !one.paper)
+        ? 2_000
+        : false,
   });
   const request = useMutation({
     mutationFn: (version: number) =>
@@ -23,17 +28,17 @@ export const Acknowledgements = ({ id }: { id: string }) => {
   });
   const failure = error ?? request.error;
   if (failure) return <Failed error={failure} />;
-  const open = data?.items.filter(({ state }) => state !== 'acknowledged');
-  return open?.map(({ version, state, approval, isPending }) => (
-    <Alert key={version} color="orange" role="status">
+  const open = data?.items.filter(({ state, paper }) => state !== 'acknowledged' || paper);
+  return open?.map(({ version, state, approval, paper, isPending }) => (
+    <Alert key={version} color={paper ? 'gray' : 'orange'} role="status">
       <Group gap="xs">
-        <Text size="sm">{a(`state.${state}`, { version })}</Text>
+        <Text size="sm">{a(paper ? 'byPaper' : `state.${state}`, { version })}</Text>
         {approval ? (
           <ButtonLink to="/approvals/$no" params={{ no: approval }} size="xs" variant="default">
             {a('open')}
           </ButtonLink>
         ) : null}
-        {approval && !isPending && can('amendment.request') ? (
+        {!paper && !isPending && can('amendment.request') ? (
           <Button
             size="xs"
             variant="default"

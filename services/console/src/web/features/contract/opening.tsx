@@ -1,4 +1,5 @@
 /** A contract's opening position, and its form. */
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { Group, Text, Title } from '@mantine/core';
 import type { OpeningPosition } from '@perennial/client/client';
 import { openingFacts } from '@perennial/compose/opening';
@@ -84,7 +85,13 @@ const useFields = ({ currency, recordsFrom, isEntered }: OpeningPosition): Field
       hint: o('recordsFromHint', { date: recordsFrom }),
       optional: true,
     },
-    { kind: 'line', name: 'reason', label: t('common.reason'), when: () => isEntered },
+    {
+      kind: 'line',
+      name: 'reason',
+      label: t('common.reason'),
+      optional: isReasonOptional,
+      when: () => isEntered,
+    },
   ];
 };
 

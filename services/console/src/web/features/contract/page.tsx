@@ -1,5 +1,7 @@
 /** The page of one contract. */
 
+import { lazy, Suspense } from 'react';
+import { HeldNotice } from '../customer/index.ts';
 import { Grid, Stack, Text, Title } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
@@ -24,6 +26,10 @@ import { contractQuery } from './queries.ts';
 import { Stages } from './sla-targets.tsx';
 import { Terms } from './terms.tsx';
 import { Versions } from './versions.tsx';
+
+const SectionEditor = lazy(async () => ({
+  default: (await import('./edit/section-editor.tsx')).SectionEditor,
+}));
 
 const { useParams } = getRouteApi('/contracts/$id');
 
@@ -60,9 +66,9 @@ export const ContractPage = () => {
               </ButtonLink>
             ) : null}
             {can('contract.write') ? (
-              <ButtonLink to="/contracts/$id/amend" params={{ id }} size="xs" variant="default">
-                {t('contract.amend')}
-              </ButtonLink>
+              <Suspense>
+                <SectionEditor id={id} />
+              </Suspense>
             ) : null}
           </>
         }
@@ -77,6 +83,7 @@ export const ContractPage = () => {
           .filter(Boolean)
           .join(' · ')}
       </Text>
+      {can('register.write') ? <HeldNotice customer={customer} /> : null}
       {can('fee.read') ? <Acknowledgements id={id} /> : null}
       <Grid gap="xl">
         <Grid.Col span={{ base: 12, lg: 7 }}>
@@ -114,7 +121,7 @@ export const ContractPage = () => {
               {t('contract.versions')}
             </Title>
             <Versions id={id} />
-            {can('fee.read') ? <Papers id={id} /> : null}
+            {can('fee.read') ? <Papers id={id} newest={contract.version} /> : null}
           </Stack>
         </Grid.Col>
       </Grid>

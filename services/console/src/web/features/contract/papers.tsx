@@ -1,3 +1,4 @@
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { Anchor, Group, Title } from '@mantine/core';
 import { amendmentMessages } from '@perennial/features/amendment/messages';
 import { useQuery } from '@tanstack/react-query';
@@ -9,7 +10,7 @@ import { linesOf } from '../../parts/form/fields.ts';
 import { Note } from '../../parts/note.tsx';
 import { Failed } from '../../parts/state.tsx';
 
-export const Papers = ({ id }: { id: string }) => {
+export const Papers = ({ id, newest }: { id: string; newest: number }) => {
   const [t, a, mayWrite] = [useT(), useMessages(amendmentMessages), useMe().can('contract.write')];
   const [params, queryKey] = [{ id }, ['contract', id, 'papers']];
   const { data, error } = useQuery({
@@ -17,6 +18,10 @@ export const Papers = ({ id }: { id: string }) => {
     queryFn: ({ signal }) => api.get('/v1/contracts/{id}/papers', { params, signal }),
   });
   if (error) return <Failed error={error} />;
+  const versions = Array.from({ length: newest }, (_, i) => ({
+    value: `${i + 1}`,
+    label: i === 0 ? a('original') : a('amendmentOf', { version: i + 1 }),
+  }));
   return (
     <>
       <Group justify="space-between">
@@ -27,15 +32,23 @@ export const Papers = ({ id }: { id: string }) => {
           <DialogButton
             label={a('attach')}
             form={{
-              fields: [{ kind: 'files', name: 'files', label: a('paper.plural'), hint: a('attachHint') }],
-              bodyOf: ({ files }) => linesOf(files),
+              fields: [
+                { kind: 'files', name: 'files', label: a('paper.plural'), hint: a('attachHint') },
+                {
+                  kind: 'pick',
+                  name: 'version',
+                  label: a('paperOf'),
+                  choices: versions,
+                  when: () => newest > 1,
+                },
+              ],
+              bodyOf: ({ files, version }) =>
+                linesOf(files).map((sha256) => ({ sha256, version: Number(version || 1) })),
             }}
-            send={(hashes) =>
-              Promise.all(
-                hashes.map((sha256) => api.post('/v1/contracts/{id}/papers', { params, body: { sha256 } })),
-              )
+            send={(papers) =>
+              Promise.all(papers.map((body) => api.post('/v1/contracts/{id}/papers', { params, body })))
             }
-            changes={queryKey}
+            changes={[]}
           />
         ) : null}
       </Group>
@@ -50,11 +63,13 @@ export const Papers = ({ id }: { id: string }) => {
               label={a('remove')}
               aria-label={`${a('remove')}: ${name}`}
               form={{
-                fields: [{ kind: 'line', name: 'reason', label: t('common.reason') }],
+                fields: [
+                  { kind: 'line', name: 'reason', label: t('common.reason'), optional: isReasonOptional },
+                ],
                 bodyOf: ({ reason = '' }) => ({ no, reason }),
               }}
               send={(body) => api.post('/v1/contracts/{id}/papers/remove', { params, body })}
-              changes={queryKey}
+              changes={[]}
             />
           ) : null}
         </Group>

@@ -26,6 +26,7 @@ export const Terms = ({ contract }: { contract: Contract }) => {
     if (sum) rows.push([c('credit.cap', { per }), money(sum, currency)]);
     if (percent) rows.push([c('credit.cap', { per }), c('diff.share', { percent: `${percent}`, per })]);
   }
+  if (contract.signaturesOnly) rows.push([c('signaturesOnly'), '✓']);
   if (rows.length === 0) return null;
   return (
     <>

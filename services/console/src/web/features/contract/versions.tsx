@@ -1,4 +1,5 @@
 /** A contract's versions, newest first. */
+import { noReason } from '@perennial/domain/reason/optional';
 import { Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
@@ -23,7 +24,9 @@ export const Versions = ({ id }: { id: string }) => {
         <div key={version}>
           <Text size="sm">{t('contract.versionFrom', { version, time: instant(effectiveFrom) })}</Text>
           <Text size="xs" c="dimmed">
-            {[nameOf('people', actor)?.replace(keyId, t('timeline.api')), reason].filter(Boolean).join(' · ')}
+            {[nameOf('people', actor)?.replace(keyId, t('timeline.api')), reason !== noReason && reason]
+              .filter(Boolean)
+              .join(' · ')}
           </Text>
         </div>
       ))}

@@ -1,4 +1,5 @@
 /** A customer's one list of people, with or without an account. */
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { Badge, Button, Group, Text, TextInput } from '@mantine/core';
 import type { CustomerPerson } from '@perennial/client/client';
 import { customerMessages } from '@perennial/features/customer/messages';
@@ -49,7 +50,7 @@ const Actions = ({ customer, person }: RowProps) => {
   const s = useMessages(customerMessages);
   const { can } = useMe();
   const reason: Field = { kind: 'line', name: 'reason', label: t('common.reason') };
-  const fields = [...usePersonFields(person), reason];
+  const fields = [...usePersonFields(person), { ...reason, optional: isReasonOptional }];
   const params = { id: customer, person: person.id };
   const stored = { ...person, isOwner: person.roles.includes('customer-owner') };
   const changesIn = (edited: Json): Json =>

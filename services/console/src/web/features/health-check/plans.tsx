@@ -1,3 +1,4 @@
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import type { HealthCheckPlan } from '@perennial/client/client';
 import { resourceKinds } from '@perennial/features/capacity/rules';
 import { healthCheckMessages, healthCheckPages } from '@perennial/features/health-check/messages';
@@ -56,7 +57,13 @@ const EditPlan = ({ id, plan }: { id: string; plan: HealthCheckPlan | undefined 
     { kind: 'number', name: 'graceDays', label: s('plan.graceDays') },
     { kind: 'flag', name: 'enabled', label: s('plan.enabled'), optional: true },
     { kind: 'rows', name: 'checklist', label: s('plan.checklist'), add: s('plan.addItem'), columns },
-    { kind: 'line', name: 'reason', label: t('common.reason'), when: () => plan !== undefined },
+    {
+      kind: 'line',
+      name: 'reason',
+      label: t('common.reason'),
+      optional: isReasonOptional,
+      when: () => plan !== undefined,
+    },
   ];
   return (
     <DialogButton

@@ -1,3 +1,4 @@
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { defaultPatchDays } from '@perennial/features/advisory/rules/severity';
 import type { RecoveryT, SecurityT } from '@perennial/features/protection/messages';
 import { valueAt } from '../../parts/form/bind.ts';
@@ -170,4 +171,6 @@ export const securityFields = (t: RecoveryT, s: SecurityT): Field[] => [
 
 /** A policy that exists is changed with a reason. */
 export const withReason = (t: RecoveryT, fields: Field[], policy: object | undefined): Field[] =>
-  policy ? [...fields, { kind: 'line', name: 'reason', label: t('reason') }] : fields;
+  policy
+    ? [...fields, { kind: 'line', name: 'reason', label: t('reason'), optional: isReasonOptional }]
+    : fields;

@@ -1,4 +1,5 @@
 /** The buttons that add and update a standard record, with forms built from its fields. */
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import type { ButtonProps } from '@mantine/core';
 import { fieldValue, idOf, type StandardType } from '@perennial/domain/record/define';
 import { useQuery } from '@tanstack/react-query';
@@ -105,7 +106,7 @@ export const UpdateRecord = ({
       Object.keys(type.fields).filter((name) => type.fields[name]?.editable),
       record,
     ),
-    { kind: 'text', name: 'reason', label: t('record.reason') },
+    { kind: 'text', name: 'reason', label: t('record.reason'), optional: isReasonOptional },
   ];
   return (
     <DialogButton

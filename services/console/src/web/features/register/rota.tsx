@@ -1,4 +1,5 @@
 /** The preview of a rota's edit, and the button that retires a rota. */
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { Stack, Table, Text } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import type { ShiftChange } from '@perennial/client/client';
@@ -69,7 +70,7 @@ export const RetireRota = ({ rota: { id, name } }: { rota: Rota }) => {
       title={s('rotas.retireTitle', { name })}
       intro={<Text size="sm">{s('rotas.retireHint')}</Text>}
       form={{
-        fields: [{ kind: 'line', name: 'reason', label: t('common.reason') }],
+        fields: [{ kind: 'line', name: 'reason', label: t('common.reason'), optional: isReasonOptional }],
         bodyOf: (values) => values,
       }}
       send={({ reason }) =>

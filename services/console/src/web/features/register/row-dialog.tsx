@@ -1,4 +1,6 @@
 /** The buttons that add and edit a row of any register. */
+import { isReasonOptional } from '../../api/optional-reasons.ts';
+import { isOwnRegister } from '@perennial/domain/reason/optional';
 import { Button, type ButtonProps } from '@mantine/core';
 import { freeId } from '@perennial/domain/register/free-id';
 import type { RegisterName } from '@perennial/domain/register/schema';
@@ -85,7 +87,13 @@ export const EditRow = ({
           fields: [
             ...form.fields,
             ...preview,
-            { kind: 'line', name: 'reason', label: t('common.reason'), hint: s('field.reasonHint') },
+            {
+              kind: 'line',
+              name: 'reason',
+              label: t('common.reason'),
+              hint: s('field.reasonHint'),
+              optional: isOwnRegister(register) && isReasonOptional(),
+            },
           ],
           bodyOf: (values) => ({
             patch: changesIn(values),

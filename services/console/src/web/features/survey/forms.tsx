@@ -1,4 +1,5 @@
 /** Sends a survey now, and plans the later ones. */
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import type { SurveyPlan } from '@perennial/client/client';
 import { surveyMessages, surveyPages } from '@perennial/features/survey/messages';
 import { surveyIntervals, surveyKinds } from '@perennial/features/survey/rules';
@@ -61,7 +62,12 @@ export const SurveyActions = ({ contract: { id, customer }, plan }: Props) => {
             },
             { kind: 'flag', name: 'annual', label: v('title.annual'), optional: true },
             ...fields,
-            { kind: 'line', name: 'reason', label: t('common.reason'), optional: !plan },
+            {
+              kind: 'line',
+              name: 'reason',
+              label: t('common.reason'),
+              optional: !plan || isReasonOptional(),
+            },
           ],
           { every, annual, ...settings },
         )}

@@ -206,6 +206,7 @@ export const contractFields = (context: Context, file: ContractFile, isNew: bool
       optional,
       half,
     },
+    { kind: 'heading', name: 'payment', label: s('terms.payment') },
     {
       kind: 'pick',
       name: 'instalments',
@@ -230,6 +231,7 @@ export const contractFields = (context: Context, file: ContractFile, isNew: bool
       quarter: true,
     },
     ...paymentFields(context),
+    { kind: 'flag', name: 'signaturesOnly', label: c('signaturesOnly') },
     ...slaFields(context, file),
     { kind: 'heading', name: 'uptime', label: t('clock.availability') },
     {

@@ -131,7 +131,7 @@ const withMoney = <T extends Partial<Pick<ContractFile, 'annualFee' | 'credits' 
   };
 };
 
-const toModel = (given: ContractFile) => {
+export const toModel = (given: ContractFile) => {
   const scale = minorUnits(given.annualFee?.currency);
   const { levels, phases, services, credits, ...file } = withMoney(given, (amount) => amount / scale);
   return {

@@ -1,5 +1,6 @@
 /** The second step of saving a contract: its changes and their impact, then the confirmation. */
 
+import { isReasonOptional } from '../../../api/optional-reasons.ts';
 import { Alert, Stack, Text, Title } from '@mantine/core';
 import type { ContractResult } from '@perennial/client/client';
 import { shareSites } from '@perennial/domain/contract/sites';
@@ -38,9 +39,10 @@ type Props = {
   preview: ContractResult;
   others: readonly Contract[];
   onBack: () => void;
+  onSaved?: () => void;
 };
 
-export const Review = ({ application, preview, others, onBack }: Props) => {
+export const Review = ({ application, preview, others, onBack, onSaved }: Props) => {
   const me = useMe();
   const { t, s, nameOf } = useRegisterContext();
   const [instant, money, client, navigate] = [useInstant(), useMoney(), useQueryClient(), useNavigate()];
@@ -122,7 +124,15 @@ export const Review = ({ application, preview, others, onBack }: Props) => {
       <FieldsForm
         form={{
           fields: stored
-            ? [{ kind: 'line', name: 'reason', label: t('common.reason'), hint: s('field.reasonHint') }]
+            ? [
+                {
+                  kind: 'line',
+                  name: 'reason',
+                  label: t('common.reason'),
+                  hint: s('terms.reasonHint'),
+                  optional: !statement && isReasonOptional(),
+                },
+              ]
             : [],
           bodyOf: (values) => given(values, 'reason'),
         }}
@@ -133,7 +143,8 @@ export const Review = ({ application, preview, others, onBack }: Props) => {
         onDone={() => {
           clearPageDrafts(me);
           void client.invalidateQueries();
-          void navigate({ to: '/contracts/$id', params: { id } });
+          if (onSaved) onSaved();
+          else void navigate({ to: '/contracts/$id', params: { id } });
         }}
       />
     </Stack>

@@ -1,4 +1,5 @@
 /** Shows what a plan's current terms would change in its contracts, and amends the chosen ones. */
+import { isReasonOptional } from '../../../api/optional-reasons.ts';
 import { Alert, Stack, Text } from '@mantine/core';
 import type { PlanAmendment } from '@perennial/client/client';
 import { onboardingMessages } from '@perennial/messages/onboarding';
@@ -73,7 +74,7 @@ export const ApplyPlan = ({ plan }: { plan: string }) => {
                 choices: choicesOf(ids, (id) => nameOf('contracts', id) ?? id),
                 initially: ids.join('\n'),
               },
-              { kind: 'line', name: 'reason', label: t('common.reason') },
+              { kind: 'line', name: 'reason', label: t('common.reason'), optional: isReasonOptional },
             ],
             bodyOf: ({ contracts, reason }) => ({ plan, contracts: linesOf(contracts), reason }),
           }}

@@ -1,3 +1,4 @@
+import { isReasonOptional } from '../../../api/optional-reasons.ts';
 import type { ServicePlan } from '@perennial/client/client';
 import { editYaml, readYaml } from '@perennial/domain/input/yaml/edit';
 import { ownFields, planTermsOf } from '@perennial/domain/service-plan/rules';
@@ -45,7 +46,13 @@ export const EditPlan = ({ plan, others }: { plan: ServicePlan; others?: Service
             optional: true,
             half: true,
           },
-          { kind: 'line', name: 'reason', label: t('common.reason'), when: () => old !== undefined },
+          {
+            kind: 'line',
+            name: 'reason',
+            label: t('common.reason'),
+            optional: isReasonOptional,
+            when: () => old !== undefined,
+          },
           editor,
         ],
         bodyOf: (values) => values,

@@ -2,7 +2,7 @@
 
 import type { FieldSources } from '@perennial/domain/ticket/context/rules';
 import type { PostedCommand } from '@perennial/domain/ticket/rules';
-import type { Choice, Field } from '../../../parts/form/fields.ts';
+import type { Field } from '../../../parts/form/fields.ts';
 import type { TicketDetail } from '../queries.ts';
 
 export type FormContext = {
@@ -29,8 +29,6 @@ export type FormContext = {
   siblings: readonly { no: string; level: string; title: string }[];
 };
 
-export const choicesOf = <V extends string>(values: readonly V[], labelOf: (value: V) => string): Choice[] =>
-  values.map((value) => ({ value, label: labelOf(value) }));
 export const accepted = ({ offer }: FormContext['ticket'], command: PostedCommand): string[] =>
   offer?.choices[command] ?? [];
 

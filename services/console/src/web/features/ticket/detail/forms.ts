@@ -1,5 +1,6 @@
 /** The forms of ticket commands. */
 
+import { choicesOf } from '../../../parts/form/choices.ts';
 import {
   holdTargets,
   messageChannels,
@@ -10,7 +11,7 @@ import {
 import { instantOf } from '../../../api/user-time.ts';
 import type { Translate } from '../../../i18n/hooks.ts';
 import { type Form, given } from '../../../parts/form/fields.ts';
-import { accepted, choicesOf, type FormContext } from './form-context.ts';
+import { accepted, type FormContext } from './form-context.ts';
 import { close, fix, respond, triage, verify } from './step-forms.ts';
 
 const reasoned = (t: Translate): Form => ({

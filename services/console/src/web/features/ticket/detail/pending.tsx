@@ -59,6 +59,12 @@ export const Waits = ({ ticket }: { ticket: TicketDetail }) => {
       'hold',
       <>
         {t('ticketPending.hold', { on: t(`holdTarget.${hold.on}`) })} <Instant at={hold.since} />
+        {hold.until ? (
+          <>
+            {' '}
+            – <Instant at={hold.until} />
+          </>
+        ) : null}
         {hold.reason ? ` · ${hold.reason}` : ''}
       </>,
     ]);

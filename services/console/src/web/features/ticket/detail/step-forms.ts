@@ -1,11 +1,12 @@
 /** The forms of a ticket's steps, from triage to closing. */
 
+import { choicesOf } from '../../../parts/form/choices.ts';
 import { lacksChangeRecord } from '@perennial/domain/ticket/record/rules';
 import { checkKinds, faultClasses, requestKinds } from '@perennial/domain/ticket/rules';
 import { instantOf, localTimeOf } from '../../../api/user-time.ts';
 import type { Translate } from '../../../i18n/hooks.ts';
 import { type Field, type Form, given, type Values } from '../../../parts/form/fields.ts';
-import { accepted, choicesOf, type FormContext, knownValue } from './form-context.ts';
+import { accepted, type FormContext, knownValue } from './form-context.ts';
 
 /** The change record. That of a fix can wait until closing, and repeats the fix unless the agent says more. */
 const changeFields = (t: Translate, isFix: boolean): Field[] => {
