@@ -1,5 +1,5 @@
 /** Whatever changes or deletes something is told why, and the trail keeps it. */
-import { ownRecordRoutes } from '@perennial/domain/reason/optional';
+import { noReason, ownRecordRoutes } from '@perennial/domain/reason/optional';
 import type { ReadEvent } from '@perennial/domain/audit/rules';
 import type { Change, Row } from '@perennial/features/testing/reasons/row';
 import { reasonTable } from '@perennial/features/testing/reasons/table';
@@ -112,17 +112,18 @@ test('a vendor can make the reason optional for its own records, and for nothing
   onTestFinished(() =>
     world.store.identity.vendors.changeSettings(lead, { optionalReasons: false, reason: 'test' }),
   );
-  for (const route of [...ownRecordRoutes, 'DELETE /v1/registers/:name/:id']) {
+  for (const route of ownRecordRoutes) {
     const given = await reasonTable[route].change(reasons);
     const { status, json } = await send(route.split(' ')[0], given, undefined);
     expect.soft(status, `${route} ${json?.detail}`).toBeLessThan(300);
     if (typeof given.stream === 'string')
-      expect.soft(whyOf((await trail(given.stream)).at(-1)), route).toBeUndefined();
+      expect((await trail(given.stream)).map(whyOf)).not.toContain(noReason);
   }
   for (const route of [
     'POST /v1/people/:id/roles',
     'POST /v1/people/:id/erase',
     'POST /v1/calendars',
+    'DELETE /v1/registers/:name/:id',
     'PUT /v1/registers/:name',
   ])
     expect(

@@ -55,7 +55,11 @@ export const openWorld = async () => {
   };
   const accept = async (role, email, invitation) => {
     const ask = askOf(stack.ready.intake);
-    await ask('/auth/links/accept', { token: new URL(invitation).hash.slice(1), password });
+    await ask('/auth/links/accept', {
+      token: new URL(invitation).hash.slice(1),
+      password,
+      acknowledged: true,
+    });
     people[role] = { email, password, totpSecret: await enrol(ask, email, password) };
   };
 

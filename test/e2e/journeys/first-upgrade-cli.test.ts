@@ -32,10 +32,10 @@ test('the first upgrade takes at most 12 commands, and the next release one', { 
   const handOver = await cli('upgrade setup', [
     ['客户名称', '康达医疗'],
     ['站点名称', '苏州工厂'],
-    ...signers.flatMap(({ name, email }) => [
+    ...signers.flatMap(({ name, email, role }) => [
       ['姓名', name],
       ['邮箱', email],
-      ['培训', '2020-01-06'],
+      ...(role === 'customer-owner' ? [] : [['培训', '2020-01-06']]),
     ]),
   ]);
   expect(handOver).toContain('请组长继续');

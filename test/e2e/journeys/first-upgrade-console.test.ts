@@ -23,8 +23,12 @@ const addPeople = async (world) => {
   await fillIn(form, { 客户名称: '康达医疗', 首个站点: '苏州工厂' });
   await submit(form);
   for (const [i, label] of ['新增组长', '新增质量负责人', '新增客户负责人'].entries()) {
-    const { name, email } = signers[i];
-    await fillIn(await open(world, label), { 姓名: name, 邮箱: email, 电子签名培训: '2020-01-06' });
+    const { name, email, role } = signers[i];
+    await fillIn(await open(world, label), {
+      姓名: name,
+      邮箱: email,
+      ...(role !== 'customer-owner' && { 电子签名培训: '2020-01-06' }),
+    });
     await form.locator('button[type=submit]').click();
     await button(form, '完成').click();
   }

@@ -27,7 +27,7 @@ export const addCustomer = async (world: World): Promise<void> => {
   await submit(form);
   await fillIn(await openForm(page, '新增用户'), { 姓名: '马丽', 邮箱: owner.address });
   await pick(form, '角色', '客户负责人');
-  await fillIn(form, { 电子签名培训: '2020-01-06' });
+
   await form.locator('button[type=submit]').click();
   await button(form, '完成').click();
   await page.getByRole('region', { name: '联系人' }).getByText('客户负责人').waitFor();

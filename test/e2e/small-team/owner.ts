@@ -1,4 +1,5 @@
 /** The customer's owner, who has a phone and uses nothing but the links in her mail. */
+import { confirmFromMail } from '../vendor/confirm.ts';
 import { nextCode } from '@perennial/devstack/demo/login';
 import type { Locator } from 'playwright-core';
 import { expect } from 'vitest';
@@ -36,16 +37,18 @@ const visibleText = (root: Locator): Promise<string> => root.innerText();
 const expectPlain = (root: Locator): Promise<void> =>
   expect.poll(async () => (await visibleText(root)).match(technical)).toBeNull();
 
-/** Signs what her next request is about. Both the mail and the page must have `words`. */
+/** Signs or confirms what her next request is about. Both the mail and the page must have `words`. */
 export const signFromMail = async (world: World, approval: RegExp, ...words: string[]): Promise<void> => {
   const { owner, visits, inspect } = world;
   const { page } = owner;
-  const mail = await owner.next('签署或驳回');
-  const link = linkIn(mail, '/approvals/');
-  const no = link.split('/').at(-1) ?? '';
+  const mail = await owner.next('请打开以下链接');
+  const link = linkIn(mail, '/approval');
+  const isConfirmed = link.includes('/hooks/');
+  const no = link.split('/').at(isConfirmed ? -2 : -1) ?? '';
   expect(no).toMatch(approval);
   expect(`${mail.subject}\n${mail.text.replace(link, '')}`.match(technical)).toBeNull();
 
+  if (isConfirmed) return confirmFromMail(owner, mail, '华信医疗软件', '如果不同意', ...words);
   await page.goto(link);
   const [content, next] = [
     page.locator('#content'),

@@ -1,6 +1,7 @@
 // Generated from the features by `npm run generate`. Do not edit.
 export const moduleJobs = {
   "amendment-notice": {},
+  "amendment-paper": {},
   "annual-review": {"follows":[{"record":"annual-review","subject":"annualreview"}],"activities":["followAnnualReview"]},
   "assessment": {"follows":[{"record":"assessment","subject":"assessment"}],"activities":["followAssessment"]},
   "ticket-rule": {},

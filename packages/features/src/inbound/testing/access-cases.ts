@@ -68,6 +68,7 @@ export const reasons = {
   'POST /v1/inbound/:id/confirm-outage': { none: 'the message is the reason' },
   'POST /hooks/subscription/:tenant/:token': { none: 'the contact’s own choice is the reason' },
   'POST /hooks/ticket/:tenant/:token/link-form': { none: 'the customer’s own answer is the reason' },
+  'POST /hooks/approval/:tenant/:no/:token/link-form': { none: 'the owner’s own answer is the reason' },
   'POST /hooks/document/:tenant/:customer/:kind/:no/:token/link-form': {
     none: 'the customer’s own answer is the reason',
   },

@@ -22,14 +22,23 @@ export const addSigner = async (cli: Cli, options: Options): Promise<void> => {
   const known = people.find((one) => one.email?.toLowerCase() === email.toLowerCase());
   if (known && (known.name !== name || known.customer !== customer))
     throw usage(u('otherPerson', { email, name: known.name }));
-  const trained = await ask(cli, options, 'trained');
+  const hasRole = known?.roles.some((grant) => grant.role === role);
+  // Such an owner gets the role by acknowledging a notice in the invitation.
+  const enrolsAlone = customer && !options.trained && (await intake.get('/v1/me')).body.confirmByMail;
+  const trained = enrolsAlone ? undefined : await ask(cli, options, 'trained');
 
   const id = known?.id ?? freeId(email.split('@')[0] ?? '', 'person', people);
   const reason = u('reason');
   if (!known) await registerOf(cli, 'people').put({ id, name, customer, contacts: { email } });
+  if (enrolsAlone && !hasRole)
+    await intake.post('/v1/customers/{id}/people/{person}', {
+      id: customer,
+      person: id,
+      body: { isOwner: true, reason },
+    });
   const invited = !known || known.status === 'uninvited';
   if (invited) await intake.post('/v1/people/{id}/invite', { id, body: { reason } });
-  if (!known?.roles.some((grant) => grant.role === role)) {
+  if (!enrolsAlone && !hasRole) {
     const date = new Date(`${trained}T00:00`).toISOString();
     const expiresAt = new Date(cli.now() + yearMs).toISOString();
     await intake.post('/v1/training', {

@@ -155,6 +155,12 @@ const Editor = ({ source, others }: { source: ContractSource; others: readonly C
   );
 };
 
+/** The template includes every service without limit, which nobody has sold. */
+const withoutServices = ({ version, file: { services: _, ...file } }: ContractSource): ContractSource => ({
+  version,
+  file: { ...file, unentered: ['services', 'obligations'] },
+});
+
 export const ContractEditPage = () => {
   const { id } = useParams({ strict: false });
   const { renewal } = useSearch({ strict: false });
@@ -163,7 +169,7 @@ export const ContractEditPage = () => {
     queryFn: () => {
       if (renewal) return api.get('/v1/annual-reviews/{no}/draft', { params: { no: renewal } });
       return id === undefined
-        ? api.get('/v1/contract-template')
+        ? api.get('/v1/contract-template').then(withoutServices)
         : api.get('/v1/contracts/{id}/source', { params: { id } });
     },
     // A template or a renewal's draft is only a starting point.
