@@ -20,7 +20,8 @@ test('the description has every route for programs, and no other', async () => {
     )
     // Only the widget's own frame, and calendar programs and browsers with a URL that was handed out, call these.
     .filter(
-      ({ path }) => !/^\/hooks\/(widget|on-call|survey|outage|subscription|ticket|document)\//.test(path),
+      ({ path }) =>
+        !/^\/hooks\/(widget|on-call|survey|outage|subscription|ticket|document|approval)\//.test(path),
     )
     .map(({ method, path }) => `${method} ${path}`);
   expect(described.sort()).toEqual([...new Set(registered)].sort());
