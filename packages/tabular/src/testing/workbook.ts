@@ -1,5 +1,5 @@
 /** Workbooks as programs write them, for tests: sheets by name, cells as their markup. */
-import { strToU8, zipSync } from 'fflate';
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 
 export type Parts = {
   sheets: Readonly<Record<string, string>>;
@@ -41,4 +41,11 @@ export const xlsxOf = ({
   for (const [i, rows] of Object.values(sheets).entries())
     files[`xl/worksheets/s${i}.xml`] = `<worksheet><sheetData>${rows}</sheetData>${layout}</worksheet>`;
   return zipSync(Object.fromEntries(Object.entries(files).map(([name, xml]) => [name, strToU8(xml)])));
+};
+
+/** Returns the workbook with the XML of its first sheet edited. */
+export const editSheet = (bytes: Uint8Array, edit: (xml: string) => string): Uint8Array => {
+  const name = 'xl/worksheets/sheet1.xml';
+  const { [name]: sheet = new Uint8Array(), ...others } = unzipSync(bytes);
+  return zipSync({ ...others, [name]: strToU8(edit(strFromU8(sheet))) });
 };

@@ -1,5 +1,7 @@
 /** The page of one contract. */
 
+import { isEntered } from '@perennial/domain/contract/entered';
+import { EnterTerms } from './plans/enter-terms.tsx';
 import { lazy, Suspense } from 'react';
 import { HeldNotice } from '../customer/index.ts';
 import { Grid, Stack, Text, Title } from '@mantine/core';
@@ -92,6 +94,11 @@ export const ContractPage = () => {
               {t('contract.entitlements')}
             </Title>
             <EntitlementTable id={id} />
+            {can('contract.write') && !(isEntered(contract, 'services') && isEntered(contract, 'sla')) ? (
+              <div>
+                <EnterTerms contract={id} />
+              </div>
+            ) : null}
             {can('fee.read') ? <Recalculations id={id} /> : null}
             {can('credit.read') ? (
               <>

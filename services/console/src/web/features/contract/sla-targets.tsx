@@ -3,7 +3,6 @@
 import { isEntered } from '@perennial/domain/contract/entered';
 import { contractTermsMessages } from '@perennial/messages/contract-terms';
 import { useMe } from '../../api/me.ts';
-import { EnterTerms } from './plans/enter-terms.tsx';
 import { Badge, Group, Stack, Table, Text, Title } from '@mantine/core';
 import { levels } from '@perennial/domain/ticket/rules';
 import { useNameOf } from '../../api/directory.ts';
@@ -88,17 +87,12 @@ const AgreedTargets = ({
 
 /** Customers do not see the vendor's own targets here, where they would read as terms of the contract. */
 export const Stages = ({ contract, today }: { contract: Contract; today: string }) => {
-  const [c, { can, customer }] = [useMessages(contractTermsMessages), useMe()];
-  const [hasSla, hasServices] = [isEntered(contract, 'sla'), isEntered(contract, 'services')];
+  const [c, { customer }] = [useMessages(contractTermsMessages), useMe()];
+  const hasSla = isEntered(contract, 'sla');
   return (
     <Stack gap="xs">
       {hasSla ? <AgreedTargets contract={contract} today={today} /> : <Text size="sm">{c('noSla')}</Text>}
       {hasSla || customer ? null : <Promises of={contract.levels} />}
-      {!(hasSla && hasServices) && can('contract.write') ? (
-        <Group>
-          <EnterTerms contract={contract.id} />
-        </Group>
-      ) : null}
     </Stack>
   );
 };
