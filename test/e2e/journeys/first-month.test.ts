@@ -82,7 +82,7 @@ test('the founder meets at most 25 places to go, and reaches the rest', { timeou
       .evaluateAll((all) => all.map((one) => one.href ?? one.textContent));
     for (const one of entries) places.add(one);
   }
-  console.log(places.size);
+
   expect(places.size).toBeLessThanOrEqual(25);
   await button(page, '更多功能').click();
   await inspectScreen('menu', page);

@@ -182,3 +182,17 @@ test('a mistyped fee is replaced by its correction, which a signed paper then se
   await own.post('contracts/feb/papers/remove', { no, reason: 'wrong file' });
   expect(await afterJobs()).toMatchObject([{ state: 'unacknowledged' }]);
 });
+
+test('the vendor can record a back-dated price as agreed, but cannot take back a credit that way', async () => {
+  const own = await openFebruary();
+  onTestFinished(own.close);
+  await own.answeredAfter(90);
+  const record = (file) => own.post('contracts?reason=phone&effectiveFrom=2026-02-15&agreed=true', file);
+  expect((await record(withFee(130_000))).created).toBe(false);
+  await own.store.identity.vendors.changeSettings(own.scope, { confirmByMail: true, reason: 'test' });
+  expect((await record(withFee(130_000, { credits: undefined }))).created).toBe(false);
+  expect((await record(withFee(130_000))).created).toBe(true);
+  expect((await own.get('contracts/feb/amendments')).items).toMatchObject([
+    { clauses: ['fee'], state: 'unacknowledged' },
+  ]);
+});

@@ -46,6 +46,7 @@ export const addContracts: AddCommands = (program, cli) => {
     .argument('<file>')
     .addOption(parsed('--effective-from <when>', (text) => dateOrInstant(text, cli.now())))
     .option('--dry-run')
+    .option('--agreed')
     .option('--reason <text>')
     .action(async (name, { reason: given, ...query }) => {
       const file = await readUpload(cli, name);

@@ -1,4 +1,5 @@
 /** What the owner reads behind the link: the summary, the report that it is about, and the outcome. */
+import { summaryMessages } from '@perennial/messages/summary';
 import { requestIn, type SummaryFact, summaryFacts } from '@perennial/compose/summary/read';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { timeText } from '@perennial/feature-kit/gate/facts';
@@ -39,12 +40,12 @@ const accountChanges = async ({ deps }: Visit, { scope, person, locale }: Owner)
 export const summaryOf = async (visit: Visit, owner: Owner): Promise<Markup> => {
   const { deps, path } = visit;
   const { record, scope, locale } = owner;
-  const [t, l] = [confirmationMessages(locale), linkMessages(locale)];
+  const [s, l] = [summaryMessages(locale), linkMessages(locale)];
   const basis = await readBasis(deps.store, scope, record);
   return html`<p class="written">${requestIn(record, locale)}</p>
 ${factList(summaryFacts(record, locale))}
 ${reportQuery(record) && html`<p><a href="${path}?format=html">${l('read')}</a> · <a href="${path}?format=pdf">${l('download')}</a></p>`}
-<details><summary>${t('details')}</summary><p class="written">${record.statement[locale]}</p>
+<details><summary>${s('proof')}</summary><p class="written">${record.statement[locale]}</p>
 ${factList([...(basis?.[locale] ?? []), { label: 'SHA-256', lines: [record.record.hash] }])}</details>
 ${await accountChanges(visit, owner)}`;
 };

@@ -1,5 +1,6 @@
 /** What the owner reads and signs of an amendment. */
 
+import { dateAt } from '@perennial/domain/time/dates';
 import { noReason } from '@perennial/domain/reason/optional';
 import { type DiffContext, diffRows } from '@perennial/compose/contract-diff/rows';
 import { formatInstant } from '@perennial/compose/format';
@@ -60,6 +61,7 @@ const wordsOf = (amendment: Amendment, locale: Locale, { withDetails = false } =
     ),
     money: [
       earned.old !== earned.next &&
+        dateAt(contract.timeZone, amendment.from) < earned.date &&
         t('fee', {
           date: earned.date,
           old: amountText(earned.old, oldCurrency, locale),
@@ -131,8 +133,9 @@ export const amendmentParts = (amendment: Amendment, locale: Locale): SummaryPar
       ...money,
     ],
     time: timeLines(amendment, locale),
-    risk: [t('amendment.risk', { clauses })],
-    unchecked: [t('amendment.unchecked')],
+    // The amounts above already say it.
+    risk: [amendment.clauses.some((one) => one !== 'fee') && t('amendment.risk', { clauses })],
+    unchecked: [],
     refusal: [t('amendment.refusal')],
   };
 };

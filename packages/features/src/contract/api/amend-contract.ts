@@ -37,11 +37,15 @@ export type ContractPlan = {
   /** Set if the customer's owner must sign it first. */
   concession?: ConcessionDraft | undefined;
   worse?: ContractVersion['worse'];
+  /** The vendor may record the concession as already agreed. */
+  mayRecordAgreed?: boolean;
 };
 
 export type How = {
   effectiveFrom: string | undefined;
   basedOn?: number;
+  /** A back-dated change of the payment terms applies at once, and shows as unconfirmed. */
+  agreed?: boolean | undefined;
   reason: string | undefined;
   now: number;
 };
@@ -51,12 +55,28 @@ const isBeingEntered = async (store: Store, scope: Scope, contract: Contract): P
   isHeldRow(await store.registers.get(scope, 'customers', contract.customer)) &&
   !(await store.concessions.hasPast(scope, contract));
 
+export const paymentPath = /^\/(annualFee|instalments|paymentSchedule|tax|paymentDays)\b/;
+
+/** Only prices: a change that could excuse a breach always waits for the owner. */
+const isVendorsToRecord = async (
+  store: Store,
+  { tenant }: Scope,
+  newest: Contract | undefined,
+  next: Contract,
+  diff: Difference[],
+): Promise<boolean> =>
+  newest?.from === next.from &&
+  newest.to === next.to &&
+  !newest.signaturesOnly &&
+  diff.every(({ path }) => paymentPath.test(path)) &&
+  (await store.identity.vendors.settings(tenant)).confirmByMail;
+
 /** What applying the file would do; nothing is stored. */
 export const planContract = async (
   store: Store,
   scope: Scope,
   { draft, contract: given }: CheckedContract,
-  { effectiveFrom: asked, basedOn, reason, now }: How,
+  { effectiveFrom: asked, basedOn, agreed, reason, now }: How,
 ): Promise<ContractPlan> => {
   const { id } = given;
   const old = await store.contracts.get(scope, id);
@@ -88,15 +108,20 @@ export const planContract = async (
   const contract: Contract = { ...given, version: (old?.version ?? 0) + 1 };
   const items = await targetsOf(store, scope.tenant, { contracts: [contract], now });
   const proposal = { contract, draft, effectiveFrom, reason, now };
+  const diff = replaced ? diffContracts(replaced, contract) : [];
+  const concession = await amendmentConcession(store, scope, proposal);
+  const mayRecordAgreed =
+    concession !== undefined && (await isVendorsToRecord(store, scope, old, contract, diff));
   return {
     contract,
     effectiveFrom,
     isNew: true,
     isFirst,
-    diff: replaced ? diffContracts(replaced, contract) : [],
+    diff,
     isCorrection,
     items,
-    concession: await amendmentConcession(store, scope, proposal),
+    concession: agreed && mayRecordAgreed ? undefined : concession,
+    mayRecordAgreed,
     worse:
       isFirst || (isCorrection && effectiveFrom === startOf(given))
         ? undefined

@@ -16,7 +16,7 @@ import { fileOptions } from '@perennial/tabular/read-table';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { impactView } from '../../run/api/index.ts';
-import { amendContract, type ContractPlan, planContract } from './amend-contract.ts';
+import { amendContract, type ContractPlan, paymentPath, planContract } from './amend-contract.ts';
 import { checkContractFile } from './check-contract.ts';
 import { contractResultSchema, contractSchema } from './responses.ts';
 
@@ -31,6 +31,12 @@ const applyQuery = z.strictObject({
     .min(0)
     .optional()
     .describe('Refuse if this is not the newest version. 0: the contract must be new'),
+  agreed: z
+    .stringbool()
+    .optional()
+    .describe(
+      'Records a back-dated price as agreed, if `mayRecordAgreed`. It applies at once, and shows as unconfirmed',
+    ),
   encoding: fileOptions.encoding,
   dateOrder: fileOptions.dateOrder,
   ...reasonQuery,
@@ -41,8 +47,6 @@ const contractView = ({ contract, effectiveFrom }: ContractPlan) => ({
   ...contract,
   effectiveFrom: isoIn(contract.timeZone)(effectiveFrom),
 });
-
-const paymentPath = /^\/(annualFee|instalments|paymentSchedule|tax|paymentDays)\b/;
 
 /** Whoever changes what is paid without giving a date must know from when it counts. */
 const defaultDateWarnings = ({ contract, effectiveFrom, diff, isCorrection }: ContractPlan): FieldFault[] => {
@@ -76,11 +80,11 @@ export const applyContractRoutes: Routes = (app, deps) => {
     response: contractResultSchema,
     handle: async (c, { readQuery }) => {
       const { scope, receivedAt } = c.var;
-      const { dryRun, effectiveFrom, basedOn, encoding, dateOrder } = readQuery();
+      const { dryRun, effectiveFrom, basedOn, agreed, encoding, dateOrder } = readQuery();
       const reason = readReason(c);
       const file = await readFileBody(c, { encoding, dateOrder, check: contractFaults });
       const checked = await checkContractFile(store, scope, file);
-      const how = { effectiveFrom, basedOn, reason, now: receivedAt };
+      const how = { effectiveFrom, basedOn, agreed, reason, now: receivedAt };
       const warned = (plan: ContractPlan) => {
         const found = [
           ...contractWarnings(plan.contract),
@@ -98,6 +102,7 @@ export const applyContractRoutes: Routes = (app, deps) => {
           ...warned(plan),
           ...(!plan.isNew && { unchanged: true }),
           statement: plan.concession?.statement,
+          ...(plan.mayRecordAgreed && { mayRecordAgreed: true }),
         });
       }
       const { run, ...applied } = await amendContract(deps, scope, checked, how);

@@ -273,5 +273,9 @@ export const contractResultSchema = model('ContractResult', {
   statement: concessionSchema.shape.statement
     .optional()
     .describe('What the customer’s owner must sign first'),
+  mayRecordAgreed: z
+    .boolean()
+    .optional()
+    .describe('Of a dry run: `agreed=true` would apply it without waiting for the owner'),
   approval: z.string().optional().describe('The approval that asks for that signature'),
 });

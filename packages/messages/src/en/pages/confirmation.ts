@@ -1,5 +1,4 @@
 export const confirmation = {
-  'details': 'Full text',
   'howItWorks': 'We will mail you a code to check that it is you. You need no account.',
   'agree': 'Agree and get a code',
   'resend': 'Send a new code',

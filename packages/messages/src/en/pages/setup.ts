@@ -338,6 +338,7 @@ export const setup = {
   'terms.upload': 'Upload file',
   'terms.effectiveFrom': 'Amendment effective from',
   'terms.effectiveHint': 'If empty, it takes effect at once.',
+  'terms.agreed': 'We have already agreed on this. Apply it now, and show it as unconfirmed.',
   'terms.reasonHint': 'The customer’s owner reads it.',
   'terms.everything': 'All terms, or a file',
   'terms.payment': 'Fee and payment',

@@ -7,7 +7,6 @@ export const contractSummary = {
   'amendment.time':
     '{when, select, past {It applies retroactively from {time}.} other {It applies from {time}.}}',
   'amendment.risk': 'It may be worse for the customer in: {clauses}.',
-  'amendment.unchecked': 'It was not compared with a paper contract.',
   'amendment.refusal': 'The contract stays as it is.',
   'credit.title': 'Give up a service credit',
   'credit.request': 'You give up the credit that the vendor owes for missing its target at {time}.',

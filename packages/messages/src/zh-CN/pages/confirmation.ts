@@ -2,7 +2,6 @@ import type { confirmation as en } from '../../en/pages/confirmation.ts';
 import type { Translation } from '../../translate.ts';
 
 export const confirmation = {
-  'details': '查看完整内容',
   'howItWorks': '我们会向您的邮箱发送验证码以核实身份，无需注册账号。',
   'agree': '同意，获取验证码',
   'resend': '重新发送验证码',

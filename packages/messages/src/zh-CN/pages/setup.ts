@@ -329,6 +329,7 @@ export const setup = {
   'terms.upload': '上传文件',
   'terms.effectiveFrom': '修订生效日期',
   'terms.effectiveHint': '留空表示立即生效。',
+  'terms.agreed': '双方已线下约定：立即生效，并显示为未经客户确认',
   'terms.reasonHint': '客户负责人可以看到。',
   'terms.everything': '全部条款或上传文件',
   'terms.payment': '费用与付款',

@@ -9,7 +9,6 @@ export const contractSummary = {
   'amendment.sameFee': '年服务费不变。',
   'amendment.time': '{when, select, past {追溯至 {time} 起生效。} other {自 {time} 起生效。}}',
   'amendment.risk': '以下方面可能对客户不利：{clauses}。',
-  'amendment.unchecked': '未与纸质合同或补充协议核对。',
   'amendment.refusal': '合同保持原样。',
   'credit.title': '放弃一笔服务抵扣',
   'credit.request': '服务商于 {time} 未达到服务承诺，本应给予抵扣；同意放弃这笔抵扣。',

@@ -5,6 +5,7 @@ export const contract = {
     'check a contract file offline and list its errors with line numbers, or show its terms',
   'contract apply': 'create a contract or a new version of it; --wait waits for the SLA recalculation',
   'contract apply --effective-from': "a date in the contract's time zone, or a time in ISO 8601",
+  'contract apply --agreed': 'record a back-dated price that was agreed elsewhere; it shows as unconfirmed',
   'contract apply --reason': 'reason; required if the contract already exists and changes',
   'contract list': 'list the latest version of each contract',
   'contract show': 'show the SLA targets, entitlements and credit clauses of a contract',

@@ -7,6 +7,7 @@ export const contract = {
   'contract validate': '离线校验合同文件，列出错误及行号；无误时显示合同条款',
   'contract apply': '创建合同或新版本；--wait 可等待 SLA 重算完成',
   'contract apply --effective-from': '生效日期（按合同时区），或 ISO 8601 时间',
+  'contract apply --agreed': '登记线下已约定的追溯价格，显示为未经客户确认',
   'contract apply --reason': '原因；修改已有合同时必填',
   'contract list': '列出各合同的最新版本',
   'contract show': '查看合同的 SLA 指标、服务额度和抵扣条款',

@@ -19,6 +19,9 @@ const isIn = (view: string, { customer, status }: PersonOverview): boolean =>
   view === 'all' ||
   view === (status === 'deactivated' ? status : customer === undefined ? 'staff' : 'customer');
 
+const staffFirst = (a: PersonOverview, b: PersonOverview): number =>
+  Number(a.customer !== undefined) - Number(b.customer !== undefined);
+
 const PeopleTable = () => {
   const { t, s, nameOf, locale } = useRegisterContext();
   const { can, vendorName } = useMe();
@@ -30,7 +33,11 @@ const PeopleTable = () => {
     nameOf('customers', customer) ?? vendorName ?? s('person.view.staff');
   return (
     <FilteredTable
-      query={{ error, refetch, data: data && { items: data.items.filter((one) => isIn(view, one)) } }}
+      query={{
+        error,
+        refetch,
+        data: data && { items: data.items.filter((one) => isIn(view, one)).sort(staffFirst) },
+      }}
       keyOf={({ id }) => id}
       textOf={(one) => [
         one.id,

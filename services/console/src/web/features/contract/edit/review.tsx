@@ -1,7 +1,8 @@
 /** The second step of saving a contract: its changes and their impact, then the confirmation. */
 
+import { useState } from 'react';
 import { isReasonOptional } from '../../../api/optional-reasons.ts';
-import { Alert, Stack, Text, Title } from '@mantine/core';
+import { Alert, Checkbox, Stack, Text, Title } from '@mantine/core';
 import type { ContractResult } from '@perennial/client/client';
 import { shareSites } from '@perennial/domain/contract/sites';
 import { concessionMessages } from '@perennial/messages/concession';
@@ -24,7 +25,13 @@ import type { Contract } from '../queries.ts';
 import { Stages } from '../sla-targets.tsx';
 import { ContractDiff } from './diff.tsx';
 
-export type Application = { file: Blob; ifMatch?: string; basedOn?: number; effectiveFrom?: string };
+export type Application = {
+  file: Blob;
+  ifMatch?: string;
+  basedOn?: number;
+  agreed?: string;
+  effectiveFrom?: string;
+};
 
 export const applyContract = ({ file, ifMatch, ...query }: Application, dryRun: boolean, reason?: string) =>
   api.post('/v1/contracts', {
@@ -47,7 +54,9 @@ export const Review = ({ application, preview, others, onBack, onSaved }: Props)
   const { t, s, nameOf } = useRegisterContext();
   const [instant, money, client, navigate] = [useInstant(), useMoney(), useQueryClient(), useNavigate()];
   const c = concessionMessages(useLocale());
-  const { contract, diff, statement } = preview;
+  const [isAgreed, setAgreed] = useState(false);
+  const { contract, diff, mayRecordAgreed } = preview;
+  const statement = isAgreed ? undefined : preview.statement;
   const { id, customer, from, to, annualFee, version, timeZone } = contract;
   const stored = others.find((one) => one.id === id);
   if (preview.unchanged)
@@ -116,6 +125,9 @@ export const Review = ({ application, preview, others, onBack, onSaved }: Props)
           <Text size="sm">{s('terms.noImpact')}</Text>
         </>
       )}
+      {mayRecordAgreed ? (
+        <Checkbox label={s('terms.agreed')} checked={isAgreed} onChange={() => setAgreed(!isAgreed)} />
+      ) : null}
       {statement ? (
         <Alert color="orange" role="note" title={c('needed')}>
           <ConcessionStatement statement={statement} />
@@ -138,7 +150,9 @@ export const Review = ({ application, preview, others, onBack, onSaved }: Props)
         }}
         button={statement ? c('request') : s(stored ? 'terms.saveAmendment' : 'terms.create')}
         // What was previewed is what is saved, or nothing.
-        send={({ reason }) => applyContract({ ...application, basedOn: version - 1 }, false, reason)}
+        send={({ reason }) =>
+          applyContract({ ...application, basedOn: version - 1, agreed: `${isAgreed}` }, false, reason)
+        }
         onBack={onBack}
         onDone={() => {
           clearPageDrafts(me);
