@@ -15,6 +15,7 @@ import { problemReads } from './problem/queries/reads.ts';
 import { recordTypes } from './record-types.ts';
 import { writeCustomers } from './register/workbook/write.ts';
 import { drawForRegulation } from './regulation/queries/draw.ts';
+import { addContract } from './renewal/queries/add-contract.ts';
 import { changeRequirements } from './requirement/queries/transaction.ts';
 import { retentionRepository } from './retention/queries/repository.ts';
 import { reviewRuns } from './security-review/queries/runs.ts';
@@ -43,6 +44,7 @@ export const openStore = (options: StoreOptions): Store => {
     ...guarded({ drawForRegulation: drawForRegulation(context, meter) }),
     ...guarded({ writeCustomers: writeCustomers(context, records) }),
     ...guarded({ changeRequirements: changeRequirements(context, records) }),
+    addContract: addContract(context),
     drillRuns: guarded(drillRuns(context, records.drills, meter)),
     reviewRuns: guarded(reviewRuns(context, records.securityReviews, meter)),
     monitors: guarded(monitorRepository(context, contractOf)),

@@ -14,6 +14,7 @@ import type { ProblemReads } from './problem/queries/reads.ts';
 import type { RecordTypes } from './record-types.ts';
 import type { WriteCustomers } from './register/workbook/changes.ts';
 import type { DrawForRegulation } from './regulation/queries/port.ts';
+import type { AddContract } from './renewal/queries/add-contract.ts';
 import type { ChangeRequirements } from './requirement/queries/transaction.ts';
 import type { RetentionRepository } from './retention/queries/repository.ts';
 import type { ReviewRuns } from './security-review/queries/runs.ts';
@@ -35,6 +36,7 @@ export interface Store extends PlatformStore, RecordRepositories {
   problemReads: ProblemReads;
   drawForRegulation: DrawForRegulation;
   writeCustomers: WriteCustomers;
+  addContract: AddContract;
   changeRequirements: ChangeRequirements;
   drillRuns: DrillRuns;
   reviewRuns: ReviewRuns;

@@ -14,7 +14,13 @@ export const feeActions: readonly Action[] = [
 ];
 
 /** Their statements name amounts. */
-const feeSubjects: readonly ApprovalSubject[] = ['amendment', 'annualreview', 'concession', 'statement'];
+const feeSubjects: readonly ApprovalSubject[] = [
+  'amendment',
+  'annualreview',
+  'concession',
+  'renewal',
+  'statement',
+];
 
 export const visibleContract = ({ isFeeHidden }: Scope, contract: Contract): Contract => {
   if (!isFeeHidden) return contract;

@@ -26,7 +26,7 @@ const answers = {
   accept: {
     summary: 'Choose an option of the renewal proposal',
     description: 'The customer’s owner is asked to sign it. The signature drafts next year’s contract.',
-    body: closed({ option: z.int().min(1).default(1) }),
+    body: closed({ option: z.int().min(1).optional().describe('Default: the first that is offered') }),
   },
   decline: { summary: 'Decline the renewal proposal', body: closed({ reason: reasonText }) },
 };

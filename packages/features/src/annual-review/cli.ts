@@ -14,6 +14,7 @@ import { levels } from '@perennial/domain/ticket/rules';
 import { moneyText } from '@perennial/messages/money';
 import { annualMessages } from './messages.ts';
 import { whatIfRows } from './report/what-if.ts';
+import { offeredOptions } from './rules.ts';
 
 const words = () => annualMessages(locale());
 
@@ -37,8 +38,8 @@ const sheet = (review: AnnualReview): string => {
     }),
     grid(
       [t('option'), t('attainment'), t('ticketCredits'), t('nextFee')],
-      renewal.options.map(({ name = t('option.keep'), pct, credits, fee }, i) => [
-        `${i + 1}. ${name}${review.state === 'accepted' && chosen?.option === i + 1 ? ` (${t('chosen')})` : ''}`,
+      offeredOptions(renewal.options).map(({ name = t('option.keep'), pct, credits, fee, option }) => [
+        `${option}. ${name}${review.state === 'accepted' && chosen?.option === option ? ` (${t('chosen')})` : ''}`,
         pct === null ? '–' : coveredShare(pct, review.coverage, locale()),
         money(credits),
         money(fee),

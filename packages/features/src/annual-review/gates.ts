@@ -12,5 +12,12 @@ const describe: Describe = async (store, scope, { subject, gate, state, openedAt
 };
 
 export const gates: GatesOf<typeof meta> = {
-  annualreview: { reserved: msg('annualReview.ownGate'), facts: { permission: 'fee.read', describe } },
+  annualreview: {
+    reserved: msg('annualReview.ownGate'),
+    facts: { permission: 'fee.read', describe },
+    async whyStale(store, scope, { gate, subject }) {
+      const review = gate === 'renewal' ? await store.annualReviews.get(scope, subject.id) : undefined;
+      return review?.hasNoOffer === true && msg('renewal.withdrawn');
+    },
+  },
 };

@@ -1,7 +1,7 @@
 import { defineFeature } from '@perennial/feature-kit/define';
 
 export const meta = defineFeature({
-  uses: ['assessment', 'contract-year', 'monitor', 'problem', 'statement', 'survey'],
+  uses: ['assessment', 'contract-year', 'monitor', 'problem', 'renewal', 'statement', 'survey'],
   permissions: {
     // Choose an option of a renewal proposal, or decline it. Only the customer's owner can sign the choice.
     'renewal.decide': ['customer-owner', 'lead', 'project-manager'],

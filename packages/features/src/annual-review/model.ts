@@ -47,4 +47,18 @@ export const reviewBody = closed({
     .max(reviewLimits.options)
     .default([])
     .describe('Other service levels to offer. The unchanged one is always option 1'),
+  nextFee: amount
+    .min(1)
+    .optional()
+    .describe('The fee of option 1 in minor units, and the basis of `feeChangePct`'),
+  offerCurrent: z
+    .boolean()
+    .optional()
+    .describe(
+      'Whether option 1 is offered. Default: unless another option has the same SLA and `nextFee` is absent',
+    ),
+  autoApply: z
+    .boolean()
+    .optional()
+    .describe('The owner’s acceptance creates the next contract, instead of a draft'),
 });

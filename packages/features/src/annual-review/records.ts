@@ -23,7 +23,8 @@ export const annualReview: RecordType<AnnualReview> = {
   labels: { en, 'zh-CN': zhCN },
   isOpen: ({ state }) => state === 'awaitingSignature' || state === 'accepting',
   erasure: { signedIn: reviewStates.filter((state) => state !== 'returned') },
-  tasks: ({ state }) => (state === 'signed' ? [{ action: 'decide', permission: 'renewal.decide' }] : []),
+  tasks: ({ state, hasNoOffer }) =>
+    state === 'signed' && !hasNoOffer ? [{ action: 'decide', permission: 'renewal.decide' }] : [],
 };
 
 export const records = { annualReviews: annualReview };

@@ -61,6 +61,8 @@ export type RenewalOption = WhatIf & {
   scenario: Scenario;
   feeChangePct: number;
   fee?: number | undefined;
+  /** Only the basis of the other options: the vendor does not offer it. */
+  isWithheld?: true;
 };
 
 export type Benefit = { what: string; amount: number; assumption: string };
@@ -73,6 +75,9 @@ export type ReviewInput = {
   benefits: Benefit[];
   plan: PlannedAction[];
   options: OptionInput[];
+  nextFee?: number | undefined;
+  offerCurrent?: boolean | undefined;
+  autoApply?: boolean | undefined;
 };
 
 export type Measure = Omit<Figure, 'evidence'>;
@@ -191,7 +196,14 @@ export const reviewStates = [
   'declined',
 ] as const;
 
-export type Signer = { name: string; role: string; at: number; id: string; preset?: Preset | undefined };
+export type Signer = {
+  name: string;
+  role: string;
+  at: number;
+  id: string;
+  preset?: Preset | undefined;
+  authentication?: string | undefined;
+};
 
 export type AnnualReview = {
   tenant: string;
@@ -215,8 +227,12 @@ export type AnnualReview = {
     | { option: number; round: number; approval?: string | undefined; signer?: Signer | undefined }
     | undefined;
   decidedAt?: number | undefined;
+  /** It proposes no renewal, or the proposal was withdrawn. */
+  hasNoOffer?: true;
   /** Next year's contract, as a file that can be applied. */
   draft?: Record<string, unknown> | undefined;
+  /** The contract that the acceptance created. */
+  next?: string | undefined;
   openedAt: number;
   rev: number;
 };
@@ -224,3 +240,9 @@ export type AnnualReview = {
 export const reviewLimits = { evidence: 40, problems: 100, options: 3, daysAhead: 120 } as const;
 
 export const reportOf = ({ text }: Pick<AnnualReview, 'text'>): AnnualReport => JSON.parse(text);
+
+/** The options that the customer can choose. `option` counts from 1, and includes a withheld one. */
+export const offeredOptions = <Option extends { isWithheld?: boolean | undefined }>(
+  options: readonly Option[],
+): (Option & { option: number })[] =>
+  options.map((one, i) => ({ ...one, option: i + 1 })).filter(({ isWithheld }) => !isWithheld);

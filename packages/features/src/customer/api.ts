@@ -17,6 +17,7 @@ const healthSchema = model('CustomerHealth', {
   id: z.string(),
   name: z.string(),
   grade,
+  isLost: z.boolean().optional().describe('Staff have recorded that the customer will not renew'),
   signals: z.object({
     sla: signal.describe('Percent met, of `count` targets'),
     availability: signal.describe('Percent at the worst production site; absent unless all were measured'),

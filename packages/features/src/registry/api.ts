@@ -47,6 +47,7 @@ import { routes as lookupRoutes } from '../lookup/api.ts';
 import { routes as migrationRoutes } from '../migration/api.ts';
 import { routes as monitorRoutes } from '../monitor/api.ts';
 import { routes as openingRoutes } from '../opening/api.ts';
+import { routes as outsideWorkRoutes } from '../outside-work/api.ts';
 import { routes as oversightRoutes } from '../oversight/api.ts';
 import { routes as pagingRoutes } from '../paging/api.ts';
 import { routes as peopleRoutes } from '../people/api.ts';
@@ -57,6 +58,7 @@ import { routes as recordRoutes } from '../record/api.ts';
 import { routes as registerRoutes } from '../register/api.ts';
 import { routes as regulationRoutes } from '../regulation/api.ts';
 import { routes as releaseRoutes } from '../release/api.ts';
+import { routes as renewalRoutes } from '../renewal/api.ts';
 import { routes as reportRoutes } from '../report/api.ts';
 import { routes as requirementRoutes } from '../requirement/api.ts';
 import { routes as retentionRoutes } from '../retention/api.ts';
@@ -132,6 +134,7 @@ export const routes = [
   migrationRoutes,
   monitorRoutes,
   openingRoutes,
+  outsideWorkRoutes,
   oversightRoutes,
   pagingRoutes,
   peopleRoutes,
@@ -142,6 +145,7 @@ export const routes = [
   registerRoutes,
   regulationRoutes,
   releaseRoutes,
+  renewalRoutes,
   reportRoutes,
   requirementRoutes,
   retentionRoutes,

@@ -15,9 +15,11 @@ import { commands as drillCommands } from '../drill/cli.ts';
 import { commands as healthCheckCommands } from '../health-check/cli.ts';
 import { commands as inboxCommands } from '../inbox/cli.ts';
 import { commands as monitorCommands } from '../monitor/cli.ts';
+import { commands as outsideWorkCommands } from '../outside-work/cli.ts';
 import { commands as problemCommands } from '../problem/cli.ts';
 import { commands as productCommands } from '../product/cli.ts';
 import { commands as regulationCommands } from '../regulation/cli.ts';
+import { commands as renewalCommands } from '../renewal/cli.ts';
 import { commands as requirementCommands } from '../requirement/cli.ts';
 import { commands as retentionCommands } from '../retention/cli.ts';
 import { commands as revalidationCommands } from '../revalidation/cli.ts';
@@ -45,9 +47,11 @@ export const commands = [
   healthCheckCommands,
   inboxCommands,
   monitorCommands,
+  outsideWorkCommands,
   problemCommands,
   productCommands,
   regulationCommands,
+  renewalCommands,
   requirementCommands,
   retentionCommands,
   revalidationCommands,

@@ -6,6 +6,7 @@ import { gates as customizationGates } from '../customization/gates.ts';
 import { gates as documentGates } from '../document/gates.ts';
 import { gates as drillGates } from '../drill/gates.ts';
 import { gates as healthCheckGates } from '../health-check/gates.ts';
+import { gates as renewalGates } from '../renewal/gates.ts';
 import { gates as revalidationGates } from '../revalidation/gates.ts';
 import { gates as securityReviewGates } from '../security-review/gates.ts';
 import { gates as siteRetentionGates } from '../site-retention/gates.ts';
@@ -19,6 +20,7 @@ export const gates = {
   ...documentGates,
   ...drillGates,
   ...healthCheckGates,
+  ...renewalGates,
   ...revalidationGates,
   ...securityReviewGates,
   ...siteRetentionGates,

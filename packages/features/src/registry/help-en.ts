@@ -15,9 +15,11 @@ import { help as drillHelp } from '../drill/messages/en.ts';
 import { help as healthCheckHelp } from '../health-check/messages/en.ts';
 import { help as inboxHelp } from '../inbox/messages/en.ts';
 import { help as monitorHelp } from '../monitor/messages/en.ts';
+import { help as outsideWorkHelp } from '../outside-work/messages/en.ts';
 import { help as problemHelp } from '../problem/messages/en.ts';
 import { help as productHelp } from '../product/messages/en.ts';
 import { help as regulationHelp } from '../regulation/messages/en.ts';
+import { help as renewalHelp } from '../renewal/messages/en.ts';
 import { help as requirementHelp } from '../requirement/messages/en.ts';
 import { help as retentionHelp } from '../retention/messages/en.ts';
 import { help as revalidationHelp } from '../revalidation/messages/en.ts';
@@ -45,9 +47,11 @@ export const help = {
   ...healthCheckHelp,
   ...inboxHelp,
   ...monitorHelp,
+  ...outsideWorkHelp,
   ...problemHelp,
   ...productHelp,
   ...regulationHelp,
+  ...renewalHelp,
   ...requirementHelp,
   ...retentionHelp,
   ...revalidationHelp,

@@ -15,9 +15,11 @@ import { help as drillHelp } from '../drill/messages/zh-CN.ts';
 import { help as healthCheckHelp } from '../health-check/messages/zh-CN.ts';
 import { help as inboxHelp } from '../inbox/messages/zh-CN.ts';
 import { help as monitorHelp } from '../monitor/messages/zh-CN.ts';
+import { help as outsideWorkHelp } from '../outside-work/messages/zh-CN.ts';
 import { help as problemHelp } from '../problem/messages/zh-CN.ts';
 import { help as productHelp } from '../product/messages/zh-CN.ts';
 import { help as regulationHelp } from '../regulation/messages/zh-CN.ts';
+import { help as renewalHelp } from '../renewal/messages/zh-CN.ts';
 import { help as requirementHelp } from '../requirement/messages/zh-CN.ts';
 import { help as retentionHelp } from '../retention/messages/zh-CN.ts';
 import { help as revalidationHelp } from '../revalidation/messages/zh-CN.ts';
@@ -45,9 +47,11 @@ export const help = {
   ...healthCheckHelp,
   ...inboxHelp,
   ...monitorHelp,
+  ...outsideWorkHelp,
   ...problemHelp,
   ...productHelp,
   ...regulationHelp,
+  ...renewalHelp,
   ...requirementHelp,
   ...retentionHelp,
   ...revalidationHelp,

@@ -15,6 +15,7 @@ import { jobs as healthCheckJobs } from '../health-check/jobs.ts';
 import { jobs as monitorJobs } from '../monitor/jobs.ts';
 import { jobs as problemJobs } from '../problem/jobs.ts';
 import { jobs as regulationJobs } from '../regulation/jobs.ts';
+import { jobs as renewalJobs } from '../renewal/jobs.ts';
 import { jobs as retentionJobs } from '../retention/jobs.ts';
 import { jobs as revalidationJobs } from '../revalidation/jobs.ts';
 import { jobs as securityReviewJobs } from '../security-review/jobs.ts';
@@ -41,6 +42,7 @@ export const jobs = [
   monitorJobs,
   problemJobs,
   regulationJobs,
+  renewalJobs,
   retentionJobs,
   revalidationJobs,
   securityReviewJobs,

@@ -13,11 +13,13 @@ import { records as documentRecords } from '../document/records.ts';
 import { records as drillRecords } from '../drill/records.ts';
 import { records as fieldWorkRecords } from '../field-work/records.ts';
 import { records as healthCheckRecords } from '../health-check/records.ts';
+import { records as outsideWorkRecords } from '../outside-work/records.ts';
 import { records as problemRecords } from '../problem/records.ts';
 import { records as productRecords } from '../product/records.ts';
 import { records as recordRecords } from '../record/records.ts';
 import { records as registerRecords } from '../register/records.ts';
 import { records as regulationRecords } from '../regulation/records.ts';
+import { records as renewalRecords } from '../renewal/records.ts';
 import { records as requirementRecords } from '../requirement/records.ts';
 import { records as revalidationRecords } from '../revalidation/records.ts';
 import { records as securityReviewRecords } from '../security-review/records.ts';
@@ -42,11 +44,13 @@ export const records = {
   ...drillRecords,
   ...fieldWorkRecords,
   ...healthCheckRecords,
+  ...outsideWorkRecords,
   ...problemRecords,
   ...productRecords,
   ...recordRecords,
   ...registerRecords,
   ...regulationRecords,
+  ...renewalRecords,
   ...requirementRecords,
   ...revalidationRecords,
   ...securityReviewRecords,

@@ -11,6 +11,7 @@ import { hashOf } from '../core/hash.ts';
 import type { Session } from '../core/transaction.ts';
 import { scheduleJob } from '../job/write.ts';
 import type { ContractVersion } from './port.ts';
+import { queueCover } from './queue-cover.ts';
 
 type ContractRow = Rows['contracts'];
 
@@ -107,6 +108,7 @@ export const writeContract = async (
   const { row, entry } = versionOf(scope, next, old, now);
   await rows.contracts.insertOne(row, { session });
   if (worse) await scheduleJob(rows, session, 'amendment-notice', { tenant, id: `${id}/${version}` }, 0);
+  await queueCover(rows, session, tenant, [contract]);
   await appendAudit(rows, session, [entry]);
   return row;
 };
@@ -126,6 +128,12 @@ export const writeFirstVersions = async (
     { session },
   );
   if (taken) return taken.id;
+  await queueCover(
+    rows,
+    session,
+    scope.tenant,
+    contracts.map(({ contract }) => contract),
+  );
   await rows.contracts.insertMany(
     versions.map(({ row }) => row),
     { session },

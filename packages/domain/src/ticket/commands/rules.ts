@@ -144,6 +144,8 @@ export type CommandBodies = {
     source: string;
     /** Breaches up to this time stay. Default: the command's time. */
     keepsUntil?: number;
+    /** The ticket was opened without a contract, and these terms include its day. */
+    covers?: true;
   };
   'tag': ListChange;
   'watch': ListChange;

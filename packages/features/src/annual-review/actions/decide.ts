@@ -4,21 +4,26 @@ import { DomainError, invalidField } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import type { UseCaseDeps } from '../../deps.ts';
-import { type AnnualReview, reportOf } from '../rules.ts';
+import { type AnnualReview, offeredOptions, reportOf } from '../rules.ts';
 
-export type Answer = { option: number } | { reason: string };
+export type Answer = { option?: number | undefined } | { reason: string };
 
 /** Choosing an option asks the customer's owner to sign it. A proposal that was declined can still be accepted. */
 export const answerProposal = async (
   { store, now }: Pick<UseCaseDeps, 'store' | 'now'>,
   scope: Scope,
   review: AnnualReview,
-  answer: Answer,
+  given: Answer,
 ): Promise<AnnualReview> => {
   const { no, year } = review;
-  const count = reportOf(review).renewal.options.length;
+  const { options } = reportOf(review).renewal;
+  const [count, offered] = [options.length, offeredOptions(options).map(({ option }) => option)];
+  const answer: { option: number } | { reason: string } =
+    'reason' in given ? given : { option: given.option ?? offered[0] ?? 1 };
   if ('option' in answer && answer.option > count)
     throw invalidField('/option', 'unknown', msg('annualReview.unknownOption', { no, count }));
+  if ('option' in answer && (review.hasNoOffer || !offered.includes(answer.option)))
+    throw new DomainError('record.illegalTransition', msg('annualReview.notOffered', { no }));
   const others = (await store.annualReviews.list(scope, { year })).items.filter((one) => one.no !== no);
   const rival = others.find(
     ({ state, openedAt }) =>

@@ -11,6 +11,8 @@ import { notify } from '@perennial/store/delivery/notify';
 import { findRecipients, ownersOf } from '@perennial/store/delivery/recipients';
 import type { ApprovalDraft, Delivery } from '@perennial/store/ports';
 import type { UseCaseDeps } from '../../deps.ts';
+import { prepareContract } from '../../renewal/actions/next-contract.ts';
+import { nextContractOf } from '../../renewal/queries/next.ts';
 import { annualMessages, annualWords } from '../messages.ts';
 import { isAmendedSince } from '../queries/amended.ts';
 import { hasUnearnedRise } from '../queries/unearned.ts';
@@ -57,7 +59,14 @@ export const approvalOf = (
 const signersOf = ({ signatures, policy: { preset } }: ApprovalRecord): Signer[] =>
   signatures
     .filter((one) => one.void === undefined)
-    .map(({ id, by, role, at }) => ({ id, name: by.name, role, at, ...(preset && { preset }) }));
+    .map(({ id, by, role, at, authentication }) => ({
+      id,
+      name: by.name,
+      role,
+      at,
+      authentication,
+      ...(preset && { preset }),
+    }));
 
 /** Both sides hear of a success; only the vendor of a refusal. */
 const deliveriesOf = async (
@@ -91,6 +100,18 @@ const deliveriesOf = async (
   });
 };
 
+/** An amendment within a longer term stays a draft, and so does a contract that somebody has entered meanwhile. */
+const createsContract = async (
+  store: Deps['store'],
+  scope: Scope,
+  review: AnnualReview,
+  id: string,
+): Promise<boolean> => {
+  const contract = review.input.autoApply && (await store.contracts.get(scope, review.contract));
+  if (!contract || (await store.contracts.get(scope, id))) return false;
+  return (await nextContractOf(store, scope, contract)) === undefined;
+};
+
 const changesOf = async (
   { store }: Deps,
   scope: Scope,
@@ -109,6 +130,7 @@ const changesOf = async (
     return {
       state: 'accepted',
       draft,
+      next: (await createsContract(store, scope, review, String(draft.id))) ? String(draft.id) : undefined,
       decidedAt: approval.approvedAt,
       choice: { ...choice, signer: signers[0] },
     };
@@ -138,15 +160,19 @@ export const applyOutcome = async (
   deliveries: Delivery[] = [],
 ): Promise<AnnualReview | undefined> => {
   const changed = await changesOf(deps, scope, review, approval);
-  return deps.store.annualReviews.update(scope, review.no, (old) =>
-    old.rev === review.rev
-      ? {
-          record: { ...old, ...changed },
-          action: approval.state === 'approved' ? String(changed.state) : 'returned',
-          reason: changed.remark,
-          deliveries,
-        }
-      : undefined,
+  return deps.store.annualReviews.update(
+    scope,
+    review.no,
+    (old) =>
+      old.rev === review.rev
+        ? {
+            record: { ...old, ...changed },
+            action: approval.state === 'approved' ? String(changed.state) : 'returned',
+            reason: changed.remark,
+            deliveries,
+          }
+        : undefined,
+    changed.next ? await prepareContract(deps.store, scope, changed.draft) : undefined,
   );
 };
 

@@ -7,9 +7,17 @@ import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { addDays, dateAt } from '@perennial/domain/time/dates';
 import { msg } from '@perennial/messages/message';
 import type { UseCaseDeps } from '../../deps.ts';
+import { lossOf } from '../../renewal/queries/loss.ts';
+import { isAgreed, latestRenewal } from '../../renewal/queries/next.ts';
 import type { Store } from '../../store.ts';
 import { draftContract } from '../rules/renewal.ts';
-import { type AnnualReport, type AnnualReview, type ReviewInput, reviewLimits } from '../rules.ts';
+import {
+  type AnnualReport,
+  type AnnualReview,
+  offeredOptions,
+  type ReviewInput,
+  reviewLimits,
+} from '../rules.ts';
 
 /** The contract version that a renewal starts from, as its author wrote it. */
 export const sourceOf = async (
@@ -55,6 +63,17 @@ const checkOwners = async ({ registers }: Store, scope: Scope, { plan }: ReviewI
     );
 };
 
+/** A renewal from the contract's page, or the loss of the customer, takes precedence. */
+const hasOffer = async (
+  store: Store,
+  scope: Scope,
+  { contract, renewal }: AnnualReport,
+): Promise<boolean> => {
+  const last = await latestRenewal(store, scope, contract.id);
+  if (last && (last.state === 'pending' || isAgreed(last))) return false;
+  return offeredOptions(renewal.options).length > 0 && !(await lossOf(store, scope, contract.customer));
+};
+
 /** Freezes a year's report. Its job then asks for the signatures. The same input again returns the open review. */
 export const submitReview = async (
   { store, now }: Pick<UseCaseDeps, 'store' | 'now'>,
@@ -83,6 +102,7 @@ export const submitReview = async (
       hash: textHash(text),
       state: 'awaitingSignature',
       signers: [],
+      ...(!(await hasOffer(store, scope, report)) && { hasNoOffer: true }),
       openedAt: now(),
     },
     'submitted',

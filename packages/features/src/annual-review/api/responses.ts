@@ -39,7 +39,12 @@ export const whatIfSchema = model('WhatIf', {
   }),
 });
 
-const signer = z.object({ name: z.string(), role: z.string(), at: instant });
+const signer = z.object({
+  name: z.string(),
+  role: z.string(),
+  at: instant,
+  authentication: z.string().optional(),
+});
 
 export const reviewSchema = model('AnnualReview', {
   no: z.string(),
@@ -52,6 +57,8 @@ export const reviewSchema = model('AnnualReview', {
   approval: z.string().optional(),
   signers: z.array(signer),
   remark: z.string().optional(),
+  hasNoOffer: z.boolean().optional().describe('It proposes no renewal, or the proposal was withdrawn'),
+  next: z.string().optional().describe('The contract that was made from the accepted option'),
   currency: z.string(),
   coverage,
   renewal: z.object({
@@ -62,6 +69,7 @@ export const reviewSchema = model('AnnualReview', {
       z.object({
         name: z.string().optional(),
         fee: z.number().optional(),
+        isWithheld: z.boolean().optional().describe('It is not offered'),
         pct: counts.pct,
         credits: z.number(),
       }),

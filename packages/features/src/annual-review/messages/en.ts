@@ -52,7 +52,9 @@ export const errors = {
   'annualReview.unknownOption': 'Annual review {no} has the options 1 to {count}.',
   'annualReview.replaced': 'The proposal of {no} is no longer open. See annual review {other}.',
   'annualReview.notOpen':
-    'The proposal of {no} can be answered only after the report is signed, and only once.',
+    'The proposal of {no} can be answered only after the report is signed, and only once. Staff can renew, or record a lost customer, on the contract’s page at any time.',
+  'annualReview.notOffered':
+    'Annual review {no} does not offer this renewal. See the contract’s page for the current offer.',
   'annualReview.ownGate':
     'An annual review requests its own signatures. Submit the review or choose an option instead.',
   'annualReview.noDraft':
@@ -80,7 +82,7 @@ export const help = {
   'annual-review --format': 'file format',
   'annual-review --out': 'file to write',
   'annual-review accept': 'choose a renewal option, for the customer’s owner to sign',
-  'annual-review --option': 'the option’s number; default 1',
+  'annual-review --option': 'the option’s number; default: the first that is offered',
   'annual-review decline': 'decline the renewal proposal',
   'annual-review draft': 'print next year’s contract, to edit and apply',
 } as const;
@@ -226,7 +228,7 @@ export const pages = {
   'sign': 'Review and sign',
   'remark': 'Reason: {reason}',
   'accept': 'Accept the proposal',
-  'acceptIntro': 'The customer’s owner signs the choice. Next year’s contract is then drafted.',
+  'acceptIntro': 'The choice is binding once the customer’s owner confirms it.',
   'decline': 'Decline',
   'reason': 'Reason',
   'openDraft': 'Open the contract draft',
@@ -249,4 +251,8 @@ export const pages = {
   'wholeSystem': 'Stage to apply to all modules',
   'singleTargets': 'Single targets',
   'addTarget': 'Set a target',
+  'offeredFee': 'Renewal offer: annual fee ({currency})',
+  'offeredFeeHint':
+    'Leave it empty to offer no renewal on the present terms. You can also renew on the contract’s page.',
+  'openNext': 'Open the new contract',
 } as const;

@@ -50,7 +50,9 @@ export const errors = {
   'annualReview.pending': '该年度的评估报告 {no} 正在等待签署，请先签署或驳回。',
   'annualReview.unknownOption': '年度评估报告 {no} 只有方案 1 至 {count}。',
   'annualReview.replaced': '{no} 的续约方案已失效，请查看年度评估报告 {other}。',
-  'annualReview.notOpen': '{no} 的续约方案须在报告签署后答复，且只能接受一次。',
+  'annualReview.notOpen':
+    '{no} 的续约方案须在报告确认后答复，且只能接受一次。员工可随时在合同页面续约或登记客户流失。',
+  'annualReview.notOffered': '年度评估报告 {no} 未提供或已撤回此续约方案，请在合同页面查看当前方案。',
   'annualReview.ownGate': '年度评估报告的签署由报告本身发起，请提交报告或选择续约方案。',
   'annualReview.noDraft': '年度评估报告 {no} 的续约方案尚未被接受，没有合同草案。',
   'annualReview.otherTerms':
@@ -76,7 +78,7 @@ export const help = {
   'annual-review --format': '文件格式',
   'annual-review --out': '输出文件',
   'annual-review accept': '选择续约方案，提请客户负责人签署',
-  'annual-review --option': '方案编号，默认为 1',
+  'annual-review --option': '方案编号，默认为第一个可选方案',
   'annual-review decline': '拒绝续约方案',
   'annual-review draft': '输出下一年度的合同草案，供修改后应用',
 } satisfies Translation<typeof en.help>;
@@ -217,7 +219,7 @@ export const pages = {
   'sign': '审阅并签署',
   'remark': '原因：{reason}',
   'accept': '接受续约方案',
-  'acceptIntro': '客户负责人签署所选方案后，系统生成下一年度的合同草案。',
+  'acceptIntro': '所选方案经客户负责人确认后生效。',
   'decline': '不再续约',
   'reason': '原因',
   'openDraft': '打开合同草案',
@@ -240,4 +242,7 @@ export const pages = {
   'wholeSystem': '推广到全部模块的阶段',
   'singleTargets': '单项指标',
   'addTarget': '设置单项指标',
+  'offeredFee': '续约报价：年服务费（{currency}）',
+  'offeredFeeHint': '留空则不提供按现行条款续约的方案。也可以直接在合同页面续约。',
+  'openNext': '查看新合同',
 } satisfies Translation<typeof en.pages>;

@@ -18,7 +18,7 @@ import { problemSummary } from '../../problem/queries/summary.ts';
 import { isCarried } from '../../statement/rules/carried.ts';
 import type { Store } from '../../store.ts';
 import { satisfactionSummary } from '../../survey/queries/satisfaction.ts';
-import { feeWith, nextYearOf } from '../rules/renewal.ts';
+import { feeWith, nextYearOf, offersCurrent } from '../rules/renewal.ts';
 import { costBenefit } from '../rules/value.ts';
 import { type AnnualReport, type ReviewInput, reviewLimits, type ServiceLine } from '../rules.ts';
 import { yearFigures } from './figures.ts';
@@ -115,7 +115,7 @@ export const composeReport = async (
     annualFee && formula && adjustFee(annualFee, formula, figures.whole.figures, figures.unmeasured);
   // An amendment may have agreed the next year's fee already.
   const agreed = inForceAt(of.history, period.to)?.annualFee?.amount;
-  const fee = agreed === annualFee?.amount ? (feeAdjustment?.next ?? agreed) : agreed;
+  const fee = input.nextFee ?? (agreed === annualFee?.amount ? (feeAdjustment?.next ?? agreed) : agreed);
   const carried = (await creditsIn(store.credits, scope, contract, period)).filter(({ credit }) =>
     isCarried(credit),
   );
@@ -167,7 +167,11 @@ export const composeReport = async (
       actual,
       version: inForceAt(of.history, period.to)?.version,
       carriedCredits: carried.reduce((sum, { credit }) => sum + credit.amount, 0),
-      options: options.map((option) => ({ ...option, fee: fee && feeWith(fee, option.feeChangePct) })),
+      options: options.map((option, i) => ({
+        ...option,
+        fee: fee && feeWith(fee, option.feeChangePct),
+        ...(i === 0 && !offersCurrent(input, options) && { isWithheld: true }),
+      })),
     },
   };
 };

@@ -20,7 +20,12 @@ export const annualReports = (context: StoreContext, storeOf: () => Store): Annu
     return result;
   };
   return {
-    async compose(scope, id, input = { benefits: [], plan: [], options: [] }, asOf = context.now()) {
+    async compose(
+      scope,
+      id,
+      input = { benefits: [], plan: [], options: [], offerCurrent: false },
+      asOf = context.now(),
+    ) {
       const of = await reviewedYear(storeOf(), scope, id, asOf);
       if (!of) return undefined;
       for (const [i, option] of input.options.entries()) checkScenario(of.contract, option, `/options/${i}`);

@@ -43,6 +43,8 @@ export const startOfObligation = (
   const permission = 'report.seal';
   if (kind === 'quarterly-report')
     return { link: `/reports?contract=${contract}&period=${from}..${to}`, permission };
-  if (kind === 'annual-review' || kind === 'renewal') return { link: `/annual-reviews/${id}`, permission };
+  if (kind === 'renewal')
+    return { link: `/contracts/${contract}?start=renewal`, permission: 'contract.write' };
+  if (kind === 'annual-review') return { link: `/annual-reviews/${id}`, permission };
   return startOfWork(kind, { customer, contract, site });
 };

@@ -53,6 +53,8 @@ export const texts = {
   'allTickets': 'All tickets',
   'addContract': 'Add contract',
   'notInForce': 'Not in force',
+  'lost': 'Lost',
+  'startsOn': 'Starts on {from}',
   'year': 'Contract year {year}',
   'progress': '{done} of {total} obligations done',
   'balance': 'Balance due',

@@ -54,6 +54,8 @@ export const texts = {
   'allTickets': '全部工单',
   'addContract': '新增合同',
   'notInForce': '不在有效期内',
+  'lost': '已流失',
+  'startsOn': '将于 {from} 生效',
   'year': '{year} 合同年度',
   'progress': '已履约 {done} / {total} 项',
   'balance': '应收余额',

@@ -8,6 +8,7 @@ import { dateAt, daysIn } from '@perennial/domain/time/dates';
 import { successorOf } from '@perennial/store/contract/successor';
 import { everyItem } from '@perennial/store/every-item';
 import { availabilityAt, sitesOf } from '../../monitor/queries/availability.ts';
+import { lostCustomers } from '../../renewal/queries/loss.ts';
 import type { Store } from '../../store.ts';
 import { meanOf } from '../../survey/rules/summary.ts';
 import {
@@ -23,7 +24,7 @@ import {
   windowDays,
 } from '../rules.ts';
 
-export type Health = { id: string; name: string; grade: Grade; signals: Signals };
+export type Health = { id: string; name: string; grade: Grade; signals: Signals; isLost?: true };
 
 const byCustomer = <T extends { customer: string }>(all: readonly T[]): ((id: string) => T[]) => {
   const groups = Map.groupBy(all, ({ customer }) => customer);
@@ -45,16 +46,17 @@ const daysToRenewal = (contracts: Contract[], now: number): number | undefined =
 export const measureHealth = async (store: Store, scope: Scope, now: number): Promise<Health[]> => {
   const since = (name: keyof typeof windowDays): number => now - windowDays[name] * dayMs;
   const production = (await sitesOf(store, scope)).filter(({ staging }) => !staging);
-  const [customers, measured, targetsOf, yearsOf, ratingsOf, contractsOf, gaps] = await Promise.all([
+  const [customers, measured, targetsOf, yearsOf, ratingsOf, contracts, gaps] = await Promise.all([
     everyItem((page) => store.registers.list(scope, 'customers', page)),
     availabilityAt(store, scope, production, { from: since('availability'), to: now }, { now }),
     // A target that was met early counts at once, although it is due later.
     store.reports.dueCounts(scope, { bounds: [since('sla'), Number.MAX_SAFE_INTEGER], now }).then(byCustomer),
     store.yearReads.portfolio(scope, { state: 'open' }).then(byCustomer),
     store.reports.ratings(scope, { from: since('satisfaction'), to: now + 1 }).then(byCustomer),
-    store.contracts.list(scope).then(byCustomer),
+    store.contracts.list(scope),
     store.openings.gaps(scope, { from: since('sla'), to: now }),
   ]);
+  const [contractsOf, lost] = [byCustomer(contracts), await lostCustomers(store, scope, contracts)];
   const productionOf = byCustomer(production);
   const availability = new Map(
     measured.map(({ site, percent, met, coverage }) => [
@@ -79,8 +81,9 @@ export const measureHealth = async (store: Store, scope: Scope, now: number): Pr
         ...satisfactionSignal(meanOf(scores) ?? undefined, scores.length),
         satisfiedPct: percentOf(scores.filter(isSatisfied).length, scores.length) ?? undefined,
       },
-      renewal: renewalSignal(daysToRenewal(contractsOf(id), now)),
+      renewal: renewalSignal(lost.has(id) ? undefined : daysToRenewal(contractsOf(id), now)),
     };
+    if (lost.has(id)) return { id, name, grade: 'unknown', signals, isLost: true };
     return { id, name, grade: gradeOf(signals), signals };
   });
   const { compare } = new Intl.Collator('zh-CN');

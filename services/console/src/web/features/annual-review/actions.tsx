@@ -1,6 +1,7 @@
 import type { AnnualReview } from '@perennial/client/client';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import { annualMessages, annualReviewPages } from '@perennial/features/annual-review/messages';
+import { offeredOptions } from '@perennial/features/annual-review/rules';
 import { quarterlyMessages } from '@perennial/messages/quarterly-report';
 import { useNavigate } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
@@ -36,6 +37,14 @@ export const Submit = ({ year, contract }: { year: string; contract: Contract })
     { kind: 'text', name: 'summary', label: a('summary'), optional: true },
     {
       kind: 'number',
+      name: 'nextFee',
+      label: s('offeredFee', { currency }),
+      hint: s('offeredFeeHint'),
+      codec,
+      optional: true,
+    },
+    {
+      kind: 'number',
       name: 'downtimeCostPerHour',
       label: s('downtimeCost', { currency }),
       codec,
@@ -66,7 +75,7 @@ export const Submit = ({ year, contract }: { year: string; contract: Contract })
       send={async (body) => {
         const { no } = await postForm('/v1/contract-years/{id}/annual-reviews', {
           params: { id: year },
-          body,
+          body: { ...body, offerCurrent: body.nextFee !== undefined, autoApply: true },
         });
         await navigate({ to: '/annual-reviews/$id', params: { id: no } });
       }}
@@ -79,8 +88,8 @@ const Answer = ({ review: { no, state, currency, renewal } }: { review: AnnualRe
   const s = useMessages(annualReviewPages);
   const a = useMessages(annualMessages);
   const money = useMoney();
-  const choices = renewal.options.map(({ name = a('option.keep'), fee }, i) => ({
-    value: String(i + 1),
+  const choices = offeredOptions(renewal.options).map(({ name = a('option.keep'), fee, option }) => ({
+    value: String(option),
     label: fee === undefined ? name : `${name} · ${money(fee, currency)}`,
   }));
   return (
@@ -98,7 +107,15 @@ const Answer = ({ review: { no, state, currency, renewal } }: { review: AnnualRe
         label={s('accept')}
         intro={s('acceptIntro')}
         form={{
-          fields: [{ kind: 'radios', name: 'option', label: a('option'), choices, initially: '1' }],
+          fields: [
+            {
+              kind: 'radios',
+              name: 'option',
+              label: a('option'),
+              choices,
+              initially: choices.length === 1 ? choices[0]?.value : undefined,
+            },
+          ],
           bodyOf: ({ option }) => ({ option: Number(option) }),
         }}
         send={(body) => api.post('/v1/annual-reviews/{no}/accept', { params: { no }, body })}
@@ -114,7 +131,13 @@ export const NextStep = ({ review }: { review: AnnualReview }) => {
   const { can } = useMe();
   const { no, state, choice, contract, renewal } = review;
   if (state === 'signed' || state === 'declined')
-    return can('renewal.decide') ? <Answer review={review} /> : null;
+    return can('renewal.decide') && !review.hasNoOffer ? <Answer review={review} /> : null;
+  if (review.next)
+    return (
+      <ButtonLink size="xs" to="/contracts/$id" params={{ id: review.next }}>
+        {s('openNext')}
+      </ButtonLink>
+    );
   if (state === 'accepted') {
     if (!can('contract.write')) return null;
     const search = { renewal: no, from: renewal.from };

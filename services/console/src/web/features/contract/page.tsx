@@ -19,6 +19,8 @@ import { todayIn } from '../../parts/today.ts';
 import { UntrackedClauses } from '../../parts/untracked-clauses.tsx';
 import { Credits } from '../credit/index.ts';
 import { EntitlementTable, Recalculations } from '../entitlement/index.ts';
+import { OutsideWork } from '../outside-work/index.ts';
+import { Renewal } from '../renewal/index.ts';
 import { Acknowledgements } from './acknowledgements.tsx';
 import { ObligationCalendar } from './calendar.tsx';
 import { ContractConcessions } from './concessions.tsx';
@@ -87,6 +89,7 @@ export const ContractPage = () => {
       </Text>
       {can('register.write') ? <HeldNotice customer={customer} /> : null}
       {can('fee.read') ? <Acknowledgements id={id} /> : null}
+      <Renewal contract={contract} />
       <Grid gap="xl">
         <Grid.Col span={{ base: 12, lg: 7 }}>
           <Stack>
@@ -100,6 +103,7 @@ export const ContractPage = () => {
               </div>
             ) : null}
             {can('fee.read') ? <Recalculations id={id} /> : null}
+            <OutsideWork contract={contract} />
             {can('credit.read') ? (
               <>
                 <ContractConcessions id={id} />

@@ -1,5 +1,6 @@
 import { Button, Group, Progress, Stack, Text } from '@mantine/core';
 import type { CustomerOverview } from '@perennial/client/client';
+import { dayAt } from '@perennial/domain/time/china';
 import { startOfWork } from '@perennial/features/contract-year/rules/start-link';
 import { customerMessages } from '@perennial/features/customer/messages';
 import { IconPlus } from '@tabler/icons-react';
@@ -59,7 +60,8 @@ export const Contracts = ({ id: customer, contracts }: CustomerOverview) => {
               {title}
             </TextLink>
             <Text size="xs" c="dimmed">
-              {from} – {to} {isInForce ? null : s('notInForce')}
+              {from} – {to}{' '}
+              {isInForce ? null : s(from > dayAt(Date.now()) ? 'startsOn' : 'notInForce', { from })}
             </Text>
           </div>
           {years.map((year) => (

@@ -8,9 +8,9 @@ import { Figures } from '../../parts/figures.tsx';
 
 const colors: Record<Grade, string> = { risk: 'red', watch: 'orange', unknown: 'gray', good: 'teal' };
 
-export const GradeBadge = ({ grade }: { grade: Grade }) => (
+export const GradeBadge = ({ grade, isLost }: Pick<CustomerHealth, 'grade' | 'isLost'>) => (
   <Badge variant="light" color={colors[grade]} miw="max-content">
-    {useMessages(customerMessages)(`grade.${grade}`)}
+    {useMessages(customerMessages)(isLost ? 'lost' : `grade.${grade}`)}
   </Badge>
 );
 

@@ -48,7 +48,7 @@ export const CustomersPage = () => {
         </TextLink>
       ),
     ],
-    [s('health'), (one) => <GradeBadge grade={one.grade} />],
+    [s('health'), (one) => <GradeBadge {...one} />],
     ...signalNames.map(
       (name): Column<CustomerHealth> => [
         s(`signal.${name}`),

@@ -13,6 +13,7 @@ import { Section } from '../../parts/section.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { Readiness } from '../readiness/index.ts';
 import { AddRow, sites as siteEditor, useRegisterContext } from '../register/index.ts';
+import { CustomerLoss } from '../renewal/index.ts';
 import { Contracts } from './contracts.tsx';
 import { GradeBadge, HealthFigures } from './health.tsx';
 import { HeldNotice } from './held.tsx';
@@ -57,7 +58,7 @@ export const CustomerPage = () => {
       <Stack>
         <BackLink to="/customers">{t('page.customers')}</BackLink>
         <PageTitle own title={name} actions={<StartWork {...workFor(customer)} />}>
-          {health ? <GradeBadge grade={health.grade} /> : null}
+          {health ? <GradeBadge {...health} /> : null}
         </PageTitle>
         <HeldNotice customer={id} />
         {health ? <HealthFigures signals={health.signals} /> : null}
@@ -72,6 +73,7 @@ export const CustomerPage = () => {
           <Grid.Col span={{ base: 12, md: 4 }}>
             <Stack>
               <Contracts {...customer} />
+              {customer.contracts.length > 0 ? <CustomerLoss customer={id} /> : null}
               <Sites {...customer} />
               <People customer={id} />
             </Stack>

@@ -12,6 +12,7 @@ import { type Fact, Facts } from '../../parts/facts.tsx';
 import { useInstant } from '../../parts/instant.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
+import { RenewalRedirect } from '../renewal/index.ts';
 import { UpdateRecord } from './forms.tsx';
 import { recordQuery } from './queries.ts';
 import { StateBadge, useLabel, useText } from './values.tsx';
@@ -58,6 +59,7 @@ export const RecordPage = () => {
   const params = getRouteApi('/records/$type/$id').useParams();
   if (params.type === 'regulations')
     return <Navigate to="/regulations/$id" params={{ id: params.id }} replace />;
-  const [, type] = allRecordTypes.find(([, { path }]) => path === params.type) ?? [];
+  if (params.type === 'renewals') return <RenewalRedirect no={params.id} />;
+const [, type] = allRecordTypes.find(([, { path }]) => path === params.type) ?? [];
   return type ? <RecordDetail type={type} id={params.id} /> : <Failed error={new ApiError(404, undefined)} />;
 };

@@ -1,0 +1,75 @@
+/** A renewal's job: asks the owner, and creates the next contract when they confirm. */
+import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
+import { hourMs } from '@perennial/domain/calendar/dates';
+import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
+import { type Decision, followGate } from '@perennial/feature-kit/gate/follow';
+import { ownersOf } from '@perennial/store/delivery/recipients';
+import type { JobDeps } from '../../background.ts';
+import { isOutdated, isUnconfirmed } from '../queries/next.ts';
+import type { Renewal } from '../records.ts';
+import { approvalOf } from '../summary.ts';
+import { nextFileOf, prepareContract } from './next-contract.ts';
+import { noticesOf } from './notify.ts';
+import { requestAgain } from './renew.ts';
+import { endRenewal, queueWithdrawal } from './withdraw.ts';
+
+type Deps = Pick<JobDeps, 'store' | 'now' | 'wake' | 'consoleUrl'>;
+
+/** Nothing wakes the job when a paper is attached or a contract is amended. */
+const recheckMs = hourMs;
+
+const outcomeOf = ({ isApproved, signature }: Decision): Pick<Renewal, 'state' | 'signer' | 'remark'> => {
+  if (!signature) return { state: 'expired' };
+  const { by, at, authentication, reason } = signature;
+  return isApproved
+    ? { state: 'confirmed', signer: { name: by.name, at, authentication } }
+    : { state: 'refused', remark: reason };
+};
+
+const finish = async (deps: Deps, scope: Scope, record: Renewal): Promise<void> => {
+  const { store } = deps;
+  const { no, state, onPaper, remark: reason } = record;
+  const deliveries = await noticesOf(deps, scope, record);
+  await store.renewals.update(
+    scope,
+    no,
+    (old) => (old.state === 'pending' ? { record, action: state, reason, deliveries } : undefined),
+    state === 'confirmed' && !onPaper
+      ? await prepareContract(store, scope, await nextFileOf(store, scope, record))
+      : (session) => queueWithdrawal(store, session, record),
+  );
+};
+
+const advance = async (deps: Deps, scope: Scope, renewal: Renewal): Promise<unknown> => {
+  const { store, now } = deps;
+  const { no, customer, onPaper } = renewal;
+  if (await isOutdated(store, scope, renewal))
+    return onPaper ? requestAgain(deps, scope, renewal) : endRenewal(store, scope, no, 'withdrawn');
+  const needsOwner =
+    !onPaper ||
+    ((await isUnconfirmed(store, scope, renewal)) && (await ownersOf(store, scope, customer)).length > 0);
+  if (!needsOwner) return finish(deps, scope, { ...renewal, state: 'entered' });
+  return followGate(deps, scope, {
+    approvalNo: renewal.approval,
+    draft: async () => ({ ...(await approvalOf(store, scope, renewal)), openedAt: now() }),
+    onRequested: async ({ no: approval }) => {
+      await store.renewals.update(
+        scope,
+        no,
+        (old) => ({ record: { ...old, approval }, action: 'confirmation-requested' }),
+        async (session, record) => {
+          if (record.state !== 'pending') await queueWithdrawal(store, session, record);
+        },
+      );
+    },
+    onDecided: (decision) => finish(deps, scope, { ...renewal, ...outcomeOf(decision) }),
+  });
+};
+
+export const followRenewal = async (deps: Deps, job: Job): Promise<JobProgress> => {
+  const scope = vendorOf({ tenant: job.tenant, requestId: job.id });
+  await deps.store.jobs.setDue('renewal', job, deps.now() + recheckMs);
+  const renewal = await deps.store.renewals.get(scope, job.id);
+  if (renewal?.state === 'pending') await advance(deps, scope, renewal);
+  return jobDone;
+};

@@ -1,0 +1,65 @@
+import { contractName } from '@perennial/compose/summary/words';
+import { policies } from '@perennial/domain/approval/policies';
+import { type SummaryParts, summarize } from '@perennial/domain/approval/summary';
+import type { Contract } from '@perennial/domain/contract/rules';
+import { notFound } from '@perennial/domain/errors';
+import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { dateAt } from '@perennial/domain/time/dates';
+import { msg } from '@perennial/messages/message';
+import { amountText } from '@perennial/messages/money';
+import type { Locale } from '@perennial/messages/translate';
+import { hashOf } from '@perennial/store/core/hash';
+import type { ApprovalDraft } from '@perennial/store/ports';
+import type { Store } from '../store.ts';
+import { feeChangeText, renewalMessages, renewalWords } from './messages.ts';
+import type { Renewal } from './records.ts';
+
+const partsOf = (renewal: Renewal, contract: Contract, locale: Locale): SummaryParts => {
+  const t = renewalMessages(locale);
+  const { onPaper, fee, currency, from, openedAt } = renewal;
+  const { tax, timeZone } = contract;
+  const words = { ...renewalWords(renewal, locale), contract: contractName(contract, locale) };
+  const gross = tax && Math.round((fee * (100_000 + tax.milliPct)) / 100_000);
+  return {
+    title: t('summary.title', words),
+    request: t(onPaper ? 'summary.paperRequest' : 'summary.request', words),
+    changes: [t('summary.sameTerms')],
+    money: [
+      t('summary.fee', words),
+      feeChangeText(renewal, locale),
+      gross !== undefined && t('summary.withTax', { amount: amountText(gross, currency, locale) }),
+    ],
+    time: [t('summary.term', words), from < dateAt(timeZone, openedAt) && t('summary.backdated', words)],
+    risk: [],
+    unchecked: [],
+    refusal: [onPaper ? t('summary.paperRefusal') : t('summary.refusal', { to: contract.to })],
+  };
+};
+
+/** The hash covers the fee, the term, and the contract version whose clauses carry over. */
+export const approvalOf = async (
+  store: Store,
+  scope: Scope,
+  renewal: Renewal,
+): Promise<Omit<ApprovalDraft, 'openedAt'>> => {
+  const { tenant, customer, no, fee, currency, from, to } = renewal;
+  const contract = await store.contracts.get(scope, renewal.contract, renewal.version);
+  if (!contract) throw notFound(msg('contract.notFound', { contract: renewal.contract }));
+  const statementIn = (locale: Locale): string => {
+    const { request, time, money, changes } = partsOf(renewal, contract, locale);
+    return [request, ...time, ...money, ...changes].filter(Boolean).join('\n');
+  };
+  const hash = hashOf({ no, fee, currency, from, to, contract: hashOf(contract) });
+  return {
+    tenant,
+    customer,
+    subject: { type: 'renewal', id: no },
+    gate: 'renewal',
+    title: `${contractName(contract, 'zh-CN')} · ${no}`.slice(-200),
+    statement: { 'zh-CN': statementIn('zh-CN'), 'en': statementIn('en') },
+    summary: summarize(renewalMessages, (_t, _common, locale) => partsOf(renewal, contract, locale)),
+    record: { type: 'renewal', id: no, version: 1, hash },
+    policy: { ...policies.customer, meaning: 'accepted' },
+    author: { id: systemActor.id, name: 'Perennial' },
+  };
+};

@@ -1,0 +1,1 @@
+export { OutsideWork } from './section.tsx';
