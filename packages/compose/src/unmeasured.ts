@@ -1,4 +1,5 @@
 /** What every form of a report says about the time before a contract's records begin. */
+import type { WorkDone } from '@perennial/domain/work-done/rules';
 import { localAt } from '@perennial/domain/calendar/zone';
 import { type Coverage, isConclusive } from '@perennial/domain/coverage/rules';
 import { percentText } from '@perennial/domain/metrics/percent';
@@ -20,46 +21,63 @@ export const noneText = (unmeasured: Unmeasured | undefined, locale: Locale): st
 export const attainmentText = (pct: number, unmeasured: Unmeasured | undefined, locale: Locale): string =>
   ticketFigureText(percentText(pct), { value: pct, coverage: unmeasured?.coverage }, 'percent', locale);
 
-/** For first pages, signers and mail. */
-export const unmeasuredSummary = (unmeasured: Unmeasured | undefined, locale: Locale): string[] => {
-  if (!unmeasured) return [];
+const gapLines = (unmeasured: Unmeasured | undefined, locale: Locale): string[] => {
+  if (!unmeasured?.coverage) return [];
   const t = openingMessages(locale);
-  const { coverage, recordsFrom: date, importedCount: count, used, delivered } = unmeasured;
-  const gap = coverage && [
+  const { coverage, recordsFrom: date } = unmeasured;
+  const sentences = [
     t('gap', { date }),
     coverage.measured > 0 && t('coverage', { coverage: coverageText(coverage, locale) }),
     !isConclusive(coverage) && t('noRise'),
   ];
-  return [
-    gap?.filter(Boolean).join(locale === 'en' ? ' ' : ''),
-    used.length + delivered.length > 0 && t('hasEntries'),
-    count > 0 && t('imported', { count }),
-  ].flatMap((line) => line || []);
+  return [sentences.filter(Boolean).join(locale === 'en' ? ' ' : '')];
 };
 
-/** The summary, each imported incident, and the vendor's entries. */
-export const unmeasuredLines = (
-  { unmeasured, contract }: { unmeasured?: Unmeasured | undefined; contract: { timeZone: string } },
+type WithUnmeasured = {
+  unmeasured?: Unmeasured | undefined;
+  workDone?: WorkDone | undefined;
+  contract: { timeZone: string };
+};
+
+/** The imported incidents and the vendor's entries that the report's list of work does not show. */
+export const unlistedLines = (
+  { unmeasured, workDone, contract }: WithUnmeasured,
   locale: Locale,
   moduleName: (id: string) => string = String,
 ): string[] => {
   if (!unmeasured) return [];
   const t = openingMessages(locale);
-  const { imported, importedCount } = unmeasured;
+  const { imported, importedCount, used, delivered } = unmeasured;
+  const listed = new Set(workDone?.items.flatMap((item) => ('ticket' in item ? item.ticket : [])));
   const time = (at: number): string =>
     new Date(localAt(contract.timeZone, at)).toISOString().slice(0, 16).replace('T', ' ');
-  return [
-    ...unmeasuredSummary({ ...unmeasured, used: [], delivered: [] }, locale),
-    ...(imported.length < importedCount ? [t('importedListed', { count: imported.length })] : []),
-    ...imported.map(({ no, level, module, openedAt, closedAt }) => {
+  const incidents = imported
+    .filter(({ no }) => !listed.has(no))
+    .map(({ no, level, module, openedAt, closedAt }) => {
       const words = { no, level, module: moduleName(module), opened: time(openedAt) };
       return closedAt === undefined
         ? t('incident', words)
         : t('incidentClosed', { ...words, closed: time(closedAt) });
-    }),
-    ...entryFacts(unmeasured, locale).map(([label, text]) => t('entered', { label, text })),
+    });
+  return [
+    ...(incidents.length > 0 ? [t('imported', { count: importedCount })] : []),
+    ...(imported.length < importedCount ? [t('importedListed', { count: imported.length })] : []),
+    ...incidents,
+    ...entryFacts({ used, delivered: workDone ? [] : delivered }, locale).map(([label, text]) =>
+      t('entered', { label, text }),
+    ),
   ];
 };
+
+/** For tables of figures, which have no list of work: the gap, each imported incident, and the vendor's entries. */
+export const unmeasuredLines = (
+  { unmeasured, contract }: WithUnmeasured,
+  locale: Locale,
+  moduleName?: (id: string) => string,
+): string[] => [
+  ...gapLines(unmeasured, locale),
+  ...unlistedLines({ unmeasured, contract }, locale, moduleName),
+];
 
 type Gaps = Record<string, Coverage>;
 

@@ -1,10 +1,13 @@
+import type { Evidence } from '@perennial/domain/obligation/rules';
 import { customerLog } from '@perennial/store/audit/customer-log';
 import { guarded } from '@perennial/store/core/outage';
 import { openPlatformStore } from '@perennial/store/open';
 import type { StoreOptions } from '@perennial/store/ports';
 import { annualReports } from './annual-review/queries/repository.ts';
 import { yearReads } from './contract-year/queries/reads.ts';
+import { reportStanding } from './correction/queries/standing.ts';
 import { drillRuns } from './drill/queries/runs.ts';
+import { deliveredWork } from './evidence/collect.ts';
 import { preventionFigures } from './evidence/prevention.ts';
 import { inboxMarks } from './inbox/queries/marks.ts';
 import { inboxReads } from './inbox/queries/reads.ts';
@@ -28,6 +31,8 @@ export const openStore = (options: StoreOptions): Store => {
   const { platform, records, context, contents, meter, contractOf } = openPlatformStore(options, {
     recordTypes,
     prevention: (...of) => preventionFigures(store, ...of),
+    deliveredWork: (scope, contract, period): Promise<Evidence[]> =>
+      deliveredWork({ store, scope, contract, ...period, asOf: context.now() }),
   });
   const store: Store = {
     ...platform,
@@ -45,6 +50,7 @@ export const openStore = (options: StoreOptions): Store => {
     ...guarded({ writeCustomers: writeCustomers(context, records) }),
     ...guarded({ changeRequirements: changeRequirements(context, records) }),
     addContract: addContract(context),
+    reportStanding: (...of) => reportStanding(store, ...of),
     drillRuns: guarded(drillRuns(context, records.drills, meter)),
     reviewRuns: guarded(reviewRuns(context, records.securityReviews, meter)),
     monitors: guarded(monitorRepository(context, contractOf)),

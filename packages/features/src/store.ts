@@ -1,3 +1,5 @@
+import type { Standing } from '@perennial/domain/correction/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
 import type { StandardRecord } from '@perennial/domain/record/define';
 import type { CustomerLog } from '@perennial/store/audit/customer-log';
 import type { PlatformStore } from '@perennial/store/ports';
@@ -37,6 +39,8 @@ export interface Store extends PlatformStore, RecordRepositories {
   drawForRegulation: DrawForRegulation;
   writeCustomers: WriteCustomers;
   addContract: AddContract;
+  /** Compares a finalised quarterly report or annual review with today's calculation. */
+  reportStanding(scope: Scope, contract: string, report: string): Promise<Standing | undefined>;
   changeRequirements: ChangeRequirements;
   drillRuns: DrillRuns;
   reviewRuns: ReviewRuns;

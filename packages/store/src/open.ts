@@ -111,6 +111,7 @@ const clients = channel('perennial:store.client');
 type Modules<Types> = {
   recordTypes: Types;
   prevention: Parameters<typeof quarterlyReportRepository>[1]['prevention'];
+  deliveredWork: Parameters<typeof quarterlyReportRepository>[1]['deliveredWork'];
 };
 
 type OpenedStore<Types> = {
@@ -125,7 +126,7 @@ type OpenedStore<Types> = {
 
 export const openPlatformStore = <Types extends AnyRecordTypes>(
   options: StoreOptions,
-  { recordTypes, prevention }: Modules<Types>,
+  { recordTypes, prevention, deliveredWork }: Modules<Types>,
 ): OpenedStore<Types> => {
   const { uri, serverSelectionTimeoutMs = 3_000, now = Date.now, masterKey } = options;
   const client = openClient(uri, { serverSelectionTimeoutMs, maxPoolSize: 40 });
@@ -201,6 +202,7 @@ export const openPlatformStore = <Types extends AnyRecordTypes>(
         improvements: records.improvements,
         oversight,
         prevention,
+        deliveredWork,
       }),
     ),
     signatures: guarded(signatures),

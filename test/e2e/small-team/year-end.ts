@@ -49,5 +49,5 @@ export const signAnnualReview = async (world: World): Promise<void> => {
     { ...longWait, interval: 1_000 },
   );
   await world.call('POST', `/v1/contract-years/${id}/annual-reviews`, {});
-  await signFromMail(world, /^AR-/, '不代表同意续约', '有记录的工单 ');
+  await signFromMail(world, /^AR-/, '不代表同意续约', '我司共受理工单 ');
 };

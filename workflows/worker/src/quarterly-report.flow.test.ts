@@ -86,7 +86,7 @@ test('the report of a quarter that is over goes to the customer once two have si
   await become('sent');
   const sent = await letters(approval.no);
   expect(sent.map(({ address }) => address)).toEqual(['an@acme.example']);
-  expect(sent[0]?.payload.text).toContain(record.hash);
+  expect(sent[0]?.payload.text).not.toContain(record.hash);
   expect(await look()).toBe(0);
 });
 

@@ -1,29 +1,40 @@
 /** Emails about a quarterly report: to the customer once it is signed, and to the vendor if it cannot be sent. */
 
+import type { Titles } from '@perennial/domain/work-done/rules';
+import { periodText } from '../period.ts';
+import { highlightsOf, reportedQuarter, reportLetter } from './highlights.ts';
 import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
-import { inBoth } from '../in-both.ts';
 import { lines } from '../lines.ts';
 import type { NoticeText } from '../notice.ts';
-import { unmeasuredSummary } from '../unmeasured.ts';
 
-type Facts = { hash: string; report: Pick<QuarterlyReport, 'contract' | 'period' | 'unmeasured'> };
+type Facts = { report: Pick<QuarterlyReport, 'contract' | 'period'> };
 
-const paramsOf = ({ hash, report: { contract, period } }: Facts, locale: Locale) => {
+const paramsOf = ({ report: { contract, period } }: Facts, locale: Locale) => {
   const { id, title = id, titleZh = title } = contract;
   const command = `perennial report quarterly --contract ${id} --period ${period.name}`;
-  return { title: locale === 'en' ? title : titleZh, period: period.name, hash, command };
+  return { title: locale === 'en' ? title : titleZh, period: period.name, command };
 };
 
-export const reportSentText = (facts: Facts, url: string, first: Locale): NoticeText =>
-  inBoth((locale) => {
-    const [t, params] = [mailMessages(locale), { ...paramsOf(facts, locale), url }];
-    return {
-      subject: t('reportSent.subject', params),
-      text: lines(t('reportSent.text', params), ...unmeasuredSummary(facts.report.unmeasured, locale)),
-    };
-  }, first);
+type Sent = {
+  report: QuarterlyReport;
+  titles: Titles;
+  url: string;
+  customer: string;
+  vendor: string | undefined;
+};
+
+export const reportSentText = ({ report, titles, customer, ...letter }: Sent, locale: Locale): NoticeText => {
+  const period = periodText(report.period.name, locale);
+  const subject = mailMessages(locale)('reportSent.subject', {
+    customer,
+    period,
+    kind: report.corrects ? 'correction' : 'report',
+  });
+  const highlights = highlightsOf(reportedQuarter(report), locale, titles);
+  return { subject, text: reportLetter({ ...letter, report: subject, highlights }, locale) };
+};
 
 export type NotSent =
   | { kind: 'returned'; by?: string | undefined; reason?: string | undefined }

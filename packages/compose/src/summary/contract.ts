@@ -1,5 +1,7 @@
 /** The summaries of work beyond an allowance, a recalculation, and a quarterly report. */
 
+import type { Titles } from '@perennial/domain/work-done/rules';
+import { highlightsOf, reportedQuarter } from '../quarterly-report/highlights.ts';
 import { summarize } from '@perennial/domain/approval/summary';
 import type { Contract } from '@perennial/domain/contract/rules';
 import type { Overdraw } from '@perennial/domain/entitlement/overdraw';
@@ -10,7 +12,7 @@ import { contractSummaryMessages } from '@perennial/messages/contract-summary';
 import { label } from '@perennial/messages/labels';
 import { amountText } from '@perennial/messages/money';
 import { periodText } from '../period.ts';
-import { noneText, unmeasuredSummary } from '../unmeasured.ts';
+import { noneText } from '../unmeasured.ts';
 import { contractName, unitsText } from './words.ts';
 
 export const overdrawSummary = ({ service, period, unit, units }: Overdraw): Summary =>
@@ -55,29 +57,23 @@ export const recalculationSummary = (
   });
 
 /** It names no amount, because the customer's users may read this approval even if the fee is hidden from them. */
-export const quarterSummary = ({
-  contract,
-  period,
-  corrects,
-  breaches,
-  credits,
-  unmeasured,
-}: QuarterlyReport): Summary =>
-  summarize(contractSummaryMessages, (t, common, locale) => ({
-    title: t('quarter.title', {
-      kind: corrects ? 'correction' : 'report',
-      contract: contractName(contract, locale),
-      period: periodText(period.name, locale),
-    }),
-    request: t('quarter.request'),
-    changes: [
-      ...unmeasuredSummary(unmeasured, locale),
-      (breaches.length > 0 || !noneText(unmeasured, locale)) &&
-        t('quarter.breaches', { count: breaches.length }),
-    ],
-    money: [t('quarter.credits', { count: credits.length })],
-    time: [common('atOnce')],
-    risk: [corrects && t('quarter.corrects'), t('quarter.risk')],
-    unchecked: [t('quarter.unchecked')],
-    refusal: [t('quarter.refusal')],
-  }));
+export const quarterSummary = (report: QuarterlyReport, titles?: Titles): Summary =>
+  summarize(contractSummaryMessages, (t, common, locale) => {
+    const { contract, period, corrects, breaches, credits, unmeasured } = report;
+    const { work, setbacks, limits } = highlightsOf(reportedQuarter(report), locale, titles);
+    return {
+      title: t('quarter.title', {
+        kind: corrects ? 'correction' : 'report',
+        contract: contractName(contract, locale),
+        period: periodText(period.name, locale),
+      }),
+      request: t('quarter.request'),
+      changes: [...work, breaches.length === 0 && !noneText(unmeasured, locale) && t('quarter.noBreaches')],
+      // No amounts, because users from whom the fee is hidden can read this approval.
+      money: [t('quarter.credits', { count: credits.length })],
+      time: [common('atOnce'), ...limits],
+      risk: [...setbacks, corrects && t('quarter.corrects'), t('quarter.risk')],
+      unchecked: [],
+      refusal: [t('quarter.refusal')],
+    };
+  });

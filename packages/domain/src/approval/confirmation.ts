@@ -11,7 +11,7 @@ const commercialSubjects: readonly ApprovalSubject[] = [
   // Work beyond an allowance, and a corrected quarterly report.
   'contract',
   'customization',
-'renewal',
+  'renewal',
   'statement',
 ];
 

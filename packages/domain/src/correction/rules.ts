@@ -30,3 +30,22 @@ export type Difference = {
 
 /** `report` is the period of a quarterly report, or the number of an annual review. */
 export type Corrects = { report: string; hash: string; reason: string; differences: Difference[] };
+
+/** How a finalised report compares with today's calculation. */
+export type Standing = {
+  report: string;
+  currency: string;
+  differences: readonly Difference[];
+  correction?: { report: string; isSigned: boolean } | undefined;
+};
+
+const amountsOfWork: readonly Difference['figure'][] = ['used', 'done', 'imported'];
+const pricesOfWork: readonly Difference['figure'][] = ['worth', 'billed', 'overage'];
+
+/** Whether work was recorded after the report was finalised, and nothing in it was disproved. */
+export const isAddedLater = (differences: readonly Difference[]): boolean =>
+  differences.some(({ figure }) => amountsOfWork.includes(figure)) &&
+  differences.every(
+    ({ figure, signed, now }) =>
+      [...amountsOfWork, ...pricesOfWork].includes(figure) && (now ?? 0) > (signed ?? 0),
+  );

@@ -138,7 +138,7 @@ export const subjectLinks = {
   "revision": "/documents/",
   "drill": "/prevention?tab=drills&id=",
   "healthcheck": "/health-checks/",
-  "renewal": "/renewals/",
+  "renewal": "/records/renewals/",
   "revalidation": "/revalidations/",
   "review": "/prevention?tab=reviews&id=",
   "retention": "/sites/",

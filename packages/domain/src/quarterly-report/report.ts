@@ -27,6 +27,7 @@ export const quarterlyReport = (facts: QuarterFacts): QuarterlyReport => {
     v: 1,
     ...(facts.corrects && { corrects: facts.corrects }),
     ...(facts.unmeasured && { unmeasured: facts.unmeasured }),
+    ...(facts.workDone && { workDone: facts.workDone }),
     contract,
     period,
     until,

@@ -18,6 +18,7 @@ import type { Unmeasured } from '../opening/rules.ts';
 import type { Mark, Oversight, Review } from '../oversight/rules.ts';
 import type { ClockKind } from '../sla/policy/rules.ts';
 import type { FaultClass, Level, TicketChannel, TicketType } from '../ticket/rules.ts';
+import type { WorkDone } from '../work-done/rules.ts';
 import type { Prevention } from './prevention/rules.ts';
 
 /** Instants are epoch ms, spans ms. */
@@ -114,8 +115,10 @@ export type ActionFact = {
 export type QuarterFacts = {
   corrects?: Corrects;
   unmeasured?: Unmeasured | undefined;
+  /** Absent from the reports of earlier releases. */
+  workDone?: WorkDone | undefined;
   v: 1;
-  contract: Pick<Contract, 'id' | 'version' | 'customer' | 'timeZone'> & {
+  contract: Pick<Contract, 'id' | 'version' | 'customer' | 'timeZone' | 'unentered'> & {
     title?: string;
     titleZh?: string;
     annualFee?: Money;
@@ -195,7 +198,10 @@ export type KeptBy = (typeof keptBy)[number];
 /** What a service was worth by the contract's own rate. */
 export type WorthLine = Omit<DrawFact, 'rate'> & { rate: number; amount: number };
 
-export type QuarterlyReport = Pick<QuarterFacts, 'corrects' | 'smallTeamApprovals' | 'unmeasured'> & {
+export type QuarterlyReport = Pick<
+  QuarterFacts,
+  'corrects' | 'smallTeamApprovals' | 'unmeasured' | 'workDone'
+> & {
   v: 1;
   contract: QuarterFacts['contract'];
   period: QuarterFacts['period'];

@@ -1,5 +1,5 @@
 /** The texts of annual reviews that the report, mail, the CLI and the console share. */
-import { moneyText } from '@perennial/messages/money';
+import { amountText } from '@perennial/messages/money';
 import { defineMessages, type Locale } from '@perennial/messages/translate';
 import * as en from './messages/en.ts';
 import * as zhCN from './messages/zh-CN.ts';
@@ -29,6 +29,6 @@ export const annualWords = (
     year: t('dates', year),
     term: t('dates', renewal),
     option: name,
-    fee: fee === undefined ? t('noFee') : moneyText(fee, currency, locale),
+    fee: fee === undefined ? t('noFee') : amountText(fee, currency, locale),
   };
 };

@@ -1,3 +1,4 @@
+import { withNotice } from '@perennial/report-layout/quarterly-report/correction';
 import type { Scope } from '@perennial/domain/scope/rules';
 import {
   type FileDeps,
@@ -28,9 +29,13 @@ const annualReviewExport =
       rows: services.length,
       customer: contract.customer,
     } as const;
+    const standing =
+      loaded.review && format !== 'json'
+        ? await deps.store.reportStanding(c.var.scope, contract.id, no)
+        : undefined;
     return sendReport(
       c,
-      { ...loaded, format, lang, noted, document: () => annualDocument(loaded, lang) },
+      { ...loaded, format, lang, noted, document: () => withNotice(annualDocument(loaded, lang), standing) },
       deps,
     );
   };

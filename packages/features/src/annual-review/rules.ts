@@ -167,6 +167,9 @@ export type AnnualReport = {
   problems: RootCause[];
   value: CostBenefit;
   unmeasured?: QuarterFacts['unmeasured'];
+  /** Absent from the reviews of earlier releases, as is `outages`. */
+  workDone?: QuarterFacts['workDone'];
+  outages?: number;
   concessions?: QuarterFacts['concessions'];
   untracked?: QuarterFacts['untracked'];
   counterparts: { module: string; vendor: string; customer: string }[];
@@ -246,3 +249,12 @@ export const offeredOptions = <Option extends { isWithheld?: boolean | undefined
   options: readonly Option[],
 ): (Option & { option: number })[] =>
   options.map((one, i) => ({ ...one, option: i + 1 })).filter(({ isWithheld }) => !isWithheld);
+
+/** The year in the form that it shares with a quarter. */
+export const reportedYear = (report: AnnualReport) => ({
+  ...report,
+  figures: report.whole.figures,
+  outages: report.outages,
+  credited: report.whole.credits,
+  feeAdjustment: report.renewal.feeAdjustment,
+});

@@ -1,6 +1,7 @@
+import type { Titles } from '@perennial/domain/work-done/rules';
+import { highlightsOf } from '@perennial/compose/quarterly-report/highlights';
 import { coveredText } from '@perennial/compose/coverage';
 import { formatDuration } from '@perennial/compose/duration';
-import { unmeasuredSummary } from '@perennial/compose/unmeasured';
 import { summarize } from '@perennial/domain/approval/summary';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import type { Summary } from '@perennial/domain/signature/rules';
@@ -11,39 +12,40 @@ import { defineMessages } from '@perennial/messages/translate';
 import { summary as en } from './messages/en.ts';
 import { summary as zhCN } from './messages/zh-CN.ts';
 import { annualWords } from './messages.ts';
-import type { AnnualReport } from './rules.ts';
+import { type AnnualReport, reportedYear } from './rules.ts';
 
 const messages = defineMessages(en, zhCN);
 
-export const reviewSummary = (no: string, report: AnnualReport): Summary => {
-  const { whole, services, plan, currency, corrects, isFinal, until, contract } = report;
-  const tickets = whole.figures.find(({ metric }) => metric === 'tickets-opened')?.value;
-  const targets = whole.figures.find(({ metric }) => metric === 'sla-attainment')?.of;
+export const reviewSummary = (no: string, report: AnnualReport, titles?: Titles): Summary => {
+  const { whole, services, plan, corrects, isFinal, until, contract } = report;
   const obligations = services.flatMap((service) => service.obligations);
   const overdue = obligations.filter(({ state }) => state === 'overdue' || state === 'missed').length;
-  const done = obligations.filter(({ state }) => state === 'done').length;
-  const untracked = obligations.filter(({ state }) => state === 'untracked').length;
   const availability = { value: whole.availabilityPct, coverage: whole.coverage };
-  return summarize(messages, (t, common, locale) => ({
-    title: t('review.title', { no, year: annualWords(report, locale).year }),
-    request: t('review.request'),
-    changes: [
-      ...unmeasuredSummary(report.unmeasured, locale),
-      typeof tickets === 'number' && t('review.tickets', { count: tickets }),
-      targets && targets.whole > 0 && t('review.targets', targets),
-      t('review.availability', { text: coveredText(availability, locale) }),
-      obligations.length > 0 && t('review.services', { count: obligations.length, done, overdue }),
-      plan.length > 0 && t('review.plan', { count: plan.length }),
-    ],
-    money: [
-      common('noMoney'),
-      whole.credits !== 0 && t('review.credits', { amount: amountText(whole.credits, currency, locale) }),
-    ],
-    time: [isFinal ? t('review.final') : t('review.interim', { date: dateAt(contract.timeZone, until) })],
-    risk: [corrects && t('review.corrects'), t('review.risk')],
-    unchecked: [untracked > 0 && t('review.untracked', { count: untracked }), t('review.unchecked')],
-    refusal: [t('review.refusal')],
-  }));
+  return summarize(messages, (t, _, locale) => {
+    const { work, setbacks, credits, limits } = highlightsOf(reportedYear(report), locale, titles);
+    return {
+      title: t('review.title', { no, year: annualWords(report, locale).year }),
+      request: t('review.request'),
+      changes: [
+        ...work,
+        availability.value !== null && t('review.availability', { text: coveredText(availability, locale) }),
+        plan.length > 0 && t('review.plan', { count: plan.length }),
+      ],
+      money: [t('review.noMoney'), ...credits],
+      time: [
+        isFinal ? t('review.final') : t('review.interim', { date: dateAt(contract.timeZone, until) }),
+        ...limits,
+      ],
+      risk: [
+        ...setbacks,
+        overdue > 0 && t('review.overdue', { count: overdue }),
+        corrects && t('review.corrects'),
+        report.renewal.feeAdjustment && t('review.risk'),
+      ],
+      unchecked: [],
+      refusal: [t('review.refusal')],
+    };
+  });
 };
 
 /** What has come to light since the report. */
@@ -76,7 +78,7 @@ export const renewalSummary = (
     return {
       title: t('renewal.title', words),
       request: t('renewal.request', words),
-      changes: [isAmended && t('renewal.amended'), ...(option === 1 ? [t('renewal.same')] : targets)],
+      changes: [isAmended && t('renewal.amended'), ...(targets.length === 0 ? [t('renewal.same')] : targets)],
       money: [
         t('renewal.fee', { fee: fee === undefined ? words.fee : money(fee).amount }),
         contract.annualFee && t('renewal.feeBefore', money(contract.annualFee.amount)),
@@ -85,7 +87,7 @@ export const renewalSummary = (
       ],
       time: [t('renewal.time', words)],
       risk: [t('renewal.risk')],
-      unchecked: [...unmeasuredSummary(report.unmeasured, locale), t('renewal.unchecked')],
+      unchecked: [targets.length > 0 && t('renewal.unchecked')],
       refusal: [t('renewal.refusal')],
     };
   });

@@ -7,7 +7,8 @@ import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';
 import { findContract } from '../contract/api/index.ts';
-import { correctReport, signedReports } from './actions/signed-reports.ts';
+import { correctReport } from './actions/correct.ts';
+import { signedReports } from './queries/signed-reports.ts';
 
 const report = z
   .string()

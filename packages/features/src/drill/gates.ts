@@ -3,6 +3,7 @@ import { isoIn } from '@perennial/domain/calendar/iso';
 import { fact } from '@perennial/feature-kit/gate/facts';
 import type { Describe, GatesOf } from '../gate.ts';
 import { recoveryTexts } from '../protection/messages.ts';
+import { sendSignedReport } from './actions/send-report.ts';
 import type { meta } from './meta.ts';
 import { manualResult } from './rules/manual.ts';
 
@@ -41,5 +42,8 @@ const describeDrill: Describe = async (store, scope, { subject }) => {
 };
 
 export const gates: GatesOf<typeof meta> = {
-  drill: { facts: { permission: 'recovery.read', describe: describeDrill } },
+  drill: {
+    facts: { permission: 'recovery.read', describe: describeDrill },
+    afterSignature: sendSignedReport,
+  },
 };

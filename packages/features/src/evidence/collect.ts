@@ -22,3 +22,10 @@ export const collectEvidence = async (query: EvidenceQuery): Promise<Evidence[]>
     .filter(({ at, about = at }) => from <= about && about < to && at <= asOf)
     .sort((a, b) => a.at - b.at || a.id.localeCompare(b.id));
 };
+
+/** Reports and decisions about the contract are not work done for the customer. */
+const paperwork = /^(opening\/)?(quarterly-report|annual-review|renewal|renewed|lost|version-plan)[/.]/;
+
+/** What was delivered in a period besides tickets, including what was signed or entered since. */
+export const deliveredWork = async (query: EvidenceQuery): Promise<Evidence[]> =>
+  (await collectEvidence({ ...query, deliveriesOnly: true })).filter(({ id }) => !paperwork.test(id));

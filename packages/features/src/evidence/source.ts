@@ -15,6 +15,8 @@ export type EvidenceQuery = {
   asOf: number;
   /** Only pieces that have a `kind` are needed. */
   kindsOnly?: boolean | undefined;
+  /** Tickets and monthly availability are not needed. */
+  deliveriesOnly?: boolean | undefined;
 };
 
 /**

@@ -13,6 +13,7 @@ import { type EvidenceSource, untranslated, withoutObligation } from './source.t
 /** The service desk's tickets are counted by month. A request for another service is a piece of its own. */
 const tickets: EvidenceSource = async (query) => {
   const { store, scope, contract, from, to, asOf } = query;
+  if (query.deliveriesOnly) return [];
   const closed = await store.yearReads.closedTickets(scope, contract, { from, to: Math.min(to, asOf + 1) });
   const byService = Map.groupBy(closed, ({ type, requestKind }) => serviceOf(type, requestKind));
   const desk = monthsIn(query).flatMap((month): Evidence | [] => {
@@ -42,6 +43,28 @@ const tickets: EvidenceSource = async (query) => {
     ),
   );
   return [...desk, ...requests];
+};
+
+/** Tickets that were resolved before their import, by month. */
+const earlierTickets: EvidenceSource = async (query) => {
+  const { store, scope, contract, from, to } = query;
+  const found = query.deliveriesOnly
+    ? []
+    : await store.openings.unmeasuredTickets(scope, contract, { from, to });
+  const times = found.flatMap(({ isHistory, resolvedAt }) => (isHistory && resolvedAt) || []);
+  return monthsIn(query).flatMap((month): Evidence | [] => {
+    const { startsAt, endsAt } = spanOf(contract.timeZone, month);
+    const own = times.filter((at) => startsAt <= at && at < endsAt);
+    if (own.length === 0) return [];
+    return {
+      id: `earlier-tickets/${month.from}`,
+      service: 'desk',
+      basis: 'entered',
+      at: own.reduce((last, at) => Math.max(last, at)),
+      title: inBoth((t) => t('evidence.earlierTickets', { count: own.length })),
+      link: `/reports?contract=${contract.id}&period=${month.from}..${month.to}`,
+    };
+  });
 };
 
 const upgrades: EvidenceSource = async ({ store, scope }) => {
@@ -98,6 +121,7 @@ const improvements: EvidenceSource = async ({ store, scope, contract }) =>
 
 export const workEvidence: EvidenceSource[] = [
   tickets,
+  earlierTickets,
   improvements,
   ...[upgrades, migrations, changes].map(underOneContract),
 ].map(withoutObligation);

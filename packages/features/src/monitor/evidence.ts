@@ -9,34 +9,36 @@ import { contractAvailability } from './queries/availability.ts';
 import { monitoringFigures } from './queries/figures.ts';
 
 const availabilityEvidence: EvidenceSource = async (query) => {
-  const { store, scope, contract, asOf, kindsOnly } = query;
-  const months = (kindsOnly ? [] : monthsIn(query)).map(async (month): Promise<Evidence[]> => {
-    const { startsAt: from, endsAt: to } = spanOf(contract.timeZone, month);
-    const { sites, percent, coverage } = await contractAvailability(
-      store,
-      scope,
-      contract,
-      { from, to },
-      asOf,
-    );
-    if (percent === undefined || !isConclusive(coverage)) return [];
-    return [
-      {
-        id: `availability/${month.from}`,
-        service: 'operations',
-        basis: 'measured',
-        at: Math.min(to - 1, asOf),
-        title: inBoth((t) =>
-          t('evidence.availability', {
-            percent,
-            sites: sites.length,
-            share: Math.floor((coverage.measured * 100) / coverage.whole),
-          }),
-        ),
-        link: `/prevention?tab=availability&period=${month.from}..${month.to}`,
-      },
-    ];
-  });
+  const { store, scope, contract, asOf, kindsOnly, deliveriesOnly } = query;
+  const months = (kindsOnly || deliveriesOnly ? [] : monthsIn(query)).map(
+    async (month): Promise<Evidence[]> => {
+      const { startsAt: from, endsAt: to } = spanOf(contract.timeZone, month);
+      const { sites, percent, coverage } = await contractAvailability(
+        store,
+        scope,
+        contract,
+        { from, to },
+        asOf,
+      );
+      if (percent === undefined || !isConclusive(coverage)) return [];
+      return [
+        {
+          id: `availability/${month.from}`,
+          service: 'operations',
+          basis: 'measured',
+          at: Math.min(to - 1, asOf),
+          title: inBoth((t) =>
+            t('evidence.availability', {
+              percent,
+              sites: sites.length,
+              share: Math.floor((coverage.measured * 100) / coverage.whole),
+            }),
+          ),
+          link: `/prevention?tab=availability&period=${month.from}..${month.to}`,
+        },
+      ];
+    },
+  );
   return (await Promise.all(months)).flat();
 };
 
@@ -50,7 +52,8 @@ const figures = async ({ store, scope, contract, from, to }: FiguresQuery): Prom
   );
   if (availabilityPct !== null) return { coverage, availabilityPct, ...monitoring };
   // A target that nothing has measured is reported as that.
-  return { ...(contract.availability && { coverage }), interfaceFailures: monitoring.interfaceFailures };
+  const { outages, interfaceFailures } = monitoring;
+  return { ...(contract.availability && { coverage }), ...(outages > 0 && { outages }), interfaceFailures };
 };
 
 export const evidence: ServiceEvidence = { pieces: availabilityEvidence, figures };

@@ -94,7 +94,7 @@ test('a quarter without records lists the imported incidents, claims nothing, an
   expect(report.unmeasured.imported.map(({ no }) => no)).toEqual(nos);
   expect(report.figures[0]).toMatchObject({ metric: 'tickets-opened', value: null });
   for (const shown of [quarterlyDocument(report, { hash }, 'en'), quarterSummary(report)]) {
-    expect(JSON.stringify(shown)).toContain('SLA not measured before 2026-12-30');
+    expect(JSON.stringify(shown)).toContain('since 2026-12-30, so the SLA of earlier work was not measured');
     expect(JSON.stringify(shown)).not.toMatch(claims);
   }
   const ofEarlierRelease = quarterlyFigures({ ...report, unmeasured: undefined });

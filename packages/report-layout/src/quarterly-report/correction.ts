@@ -1,9 +1,10 @@
-import { differenceLines } from '@perennial/compose/correction';
+import { differenceLines, noticeLines } from '@perennial/compose/correction';
 import { currencyOf } from '@perennial/domain/contract/currency';
-import type { Corrects } from '@perennial/domain/correction/rules';
+import type { Corrects, Standing } from '@perennial/domain/correction/rules';
 import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import { correctionMessages } from '@perennial/messages/correction';
-import type { Block, Section } from '../page/model.ts';
+import type { Block, PrintedDocument, Section } from '../page/model.ts';
+import { failure } from '../page/sections.ts';
 import type { Formatter } from './format.ts';
 
 type Report = Pick<QuarterlyReport, 'contract'> & { corrects?: Corrects | undefined };
@@ -24,5 +25,16 @@ export const correctionSection = (
       ),
       { kind: 'facts', facts: [[t('original'), { text: hash, code: true }]] },
     ],
+  };
+};
+
+/** Puts the notice of a disproved report on its first page. The signed data and its hash stay. */
+export const withNotice = (document: PrintedDocument, standing: Standing | undefined): PrintedDocument => {
+  const [title, ...lines] = noticeLines(standing, document.lang);
+  if (!title) return document;
+  return {
+    ...document,
+    status: { text: document.status.text, tone: 'bad', note: title },
+    summary: [{ title, lines: lines.map(failure) }, ...(document.summary ?? [])],
   };
 };

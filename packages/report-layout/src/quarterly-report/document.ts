@@ -1,7 +1,8 @@
-import { coverageText } from '@perennial/compose/coverage';
+import type { Titles } from '@perennial/domain/work-done/rules';
+import { reportedQuarter } from '@perennial/compose/quarterly-report/highlights';
+import { periodDates } from '@perennial/domain/attainment/period';
 import { preventionFacts } from '@perennial/compose/quarterly-report/prevention';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
-import { metrics } from '@perennial/domain/metrics/dictionary';
 import type { MetricId } from '@perennial/domain/metrics/rules';
 import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import { signerMessages } from '@perennial/messages/signers';
@@ -15,25 +16,29 @@ import { channelsSection, faultsSection } from './faults.ts';
 import { feeSection } from './fee.ts';
 import { actionsSection, oversightSection } from './followed.ts';
 import { type Formatter, formatter } from './format.ts';
-import { dictionarySection, measuresSection, textOf } from './measures.ts';
+import { dictionarySection, measuresSection } from './measures.ts';
 import { attainmentSection, breachesSection } from './promises.ts';
 import { creditsSection, useSection, worthSection } from './services.ts';
 import { attainmentChart, quarterlySummary } from './summary.ts';
 import { unmeasuredSection } from './unmeasured.ts';
 import { untrackedSections } from './untracked.ts';
+import { hasContent, headlineFigures, workSections } from './work.ts';
 
-const signOff = ({ smallTeamApprovals: count }: QuarterlyReport, fmt: Formatter): Section => ({
-  title: fmt.t('signOff'),
-  ...(count !== undefined && { lead: signerMessages(fmt.lang)('quarter', { count }) }),
-  together: true,
-  blocks: [
-    {
-      kind: 'form',
-      columns: [fmt.t('name'), fmt.t('role'), fmt.t('date'), fmt.t('signature')],
-      lines: 3,
-    },
-  ],
-});
+/** Lines to sign by hand, until it is signed electronically. */
+const signOff = (
+  { smallTeamApprovals: count, corrects }: QuarterlyReport,
+  fmt: Formatter,
+  approval: ApprovalRecord | undefined,
+): Section => {
+  const lead = count === undefined ? undefined : signerMessages(fmt.lang)('quarter', { count });
+  if (approval?.state !== 'approved') {
+    const columns = [fmt.t('name'), fmt.t('role'), fmt.t('date'), fmt.t('signature')];
+    return { title: fmt.t('signOff'), lead, together: true, blocks: [{ kind: 'form', columns, lines: 2 }] };
+  }
+  // Staff sign to release it, and their summary only repeats the first page. The owner signs a correction too.
+  const signed = signaturesSection([signedItemOf(fmt.t('title'), approval)], fmt);
+  return { ...signed, lead, together: true, approvals: corrects ? signed.approvals : [] };
+};
 
 const preventionSection = ({ prevention }: QuarterlyReport, { t, lang }: Formatter): Section | undefined =>
   prevention && {
@@ -49,7 +54,6 @@ type SectionOf = (
 ) => Section | Section[] | undefined;
 
 const sections: readonly SectionOf[] = [
-  correctionSection,
   unmeasuredSection,
   measuresSection,
   attainmentSection,
@@ -65,18 +69,11 @@ const sections: readonly SectionOf[] = [
   feeSection,
   actionsSection,
   oversightSection,
-  signOff,
   dictionarySection,
 ];
 
 /** What everybody asks for first. */
-const first: readonly MetricId[] = [
-  'sla-attainment',
-  'first-response-time',
-  'resolution-time',
-  'handling-efficiency',
-  'rollback-success-rate',
-];
+const first: readonly MetricId[] = ['sla-attainment', 'first-response-time', 'resolution-time'];
 
 export type Printing = {
   /** SHA-256 of the report's canonical JSON. */
@@ -84,6 +81,7 @@ export type Printing = {
   /** Epoch ms; absent for an interim report. */
   sealedAt?: number;
   previous?: EarlierPeriod | undefined;
+  titles?: Titles;
   /** Its review, once that is requested. */
   approval?: ApprovalRecord | undefined;
 };
@@ -102,11 +100,12 @@ const statusOf = (
 /** The same input gives the same document, byte for byte. */
 export const quarterlyDocument = (
   report: QuarterlyReport,
-  { hash, sealedAt, previous, approval }: Printing,
+  { hash, sealedAt, previous, approval, titles }: Printing,
   lang: Locale,
 ): PrintedDocument => {
   const { contract, period } = report;
   const fmt = formatter(lang, contract.timeZone, report.names, report.unmeasured);
+  const reported = reportedQuarter(report);
 
   return {
     lang,
@@ -118,36 +117,27 @@ export const quarterlyDocument = (
     facts: [
       [fmt.t('customer'), fmt.name('customer', contract.customer)],
       [fmt.t('contract'), fmt.contract(contract)],
-      [fmt.t('period'), { text: `${fmt.at(period.from)} – ${fmt.at(period.to)}`, note: fmt.zone }],
+      [fmt.t('period'), { text: fmt.l('period.range', periodDates(period.name)), note: fmt.zone }],
       ...(contract.annualFee
         ? ([
             [fmt.t('fee'), fmt.money(contract.annualFee.amount, contract.annualFee.currency)],
           ] satisfies PrintedDocument['facts'])
         : []),
     ],
-    figures: report.figures
-      .filter(({ metric }) => first.includes(metric))
-      .map((figure) => ({
-        value: textOf(figure, fmt),
-        label: [
-          fmt.localized(metrics[figure.metric].name),
-          figure.of?.whole && `${figure.of.part}/${figure.of.whole}`,
-          figure.coverage?.measured && coverageText(figure.coverage, lang),
-        ]
-          .filter(Boolean)
-          .join(' · '),
-      })),
-    summary: quarterlySummary(report, fmt),
+    figures: headlineFigures(reported, first, fmt),
+    summary: quarterlySummary(report, fmt, titles),
     chart: attainmentChart(
       (report.kept?.level ?? []).map(({ key, met, due }) => ({ label: key, met, due })),
       fmt,
     ),
     sections: [
-      ...sections.flatMap((section) => section(report, fmt, previous) ?? []),
-      ...(approval?.state === 'approved'
-        ? [signaturesSection([signedItemOf(fmt.t('title'), approval)], fmt)]
-        : []),
-    ],
+      correctionSection(report, fmt) ?? [],
+      workSections(reported, fmt, titles),
+      ...sections.map((section) => section(report, fmt, previous) ?? []),
+      signOff(report, fmt, approval),
+    ]
+      .flat()
+      .filter(hasContent),
     proof: {
       title: fmt.t('proof'),
       lead: fmt.t(sealedAt === undefined ? 'draftProofLead' : 'proofLead'),

@@ -1,10 +1,13 @@
 /** The figures of the dictionary, and the dictionary itself. */
+import { informativeFigures, isInformative } from '@perennial/domain/quarterly-report/measured';
+import { isEntered } from '@perennial/domain/contract/entered';
+import { highlightMessages } from '@perennial/messages/highlights';
 import { ticketFigureText, withCoverage } from '@perennial/compose/coverage';
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import { metricIds } from '@perennial/domain/metrics/rules';
 import { arrows, trendOf } from '@perennial/domain/metrics/trend';
 import type { Figure, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
-import type { Cell, Section } from '../page/model.ts';
+import type { Block, Cell, Section } from '../page/model.ts';
 import type { EarlierPeriod } from './earlier.ts';
 import type { Formatter } from './format.ts';
 
@@ -41,8 +44,18 @@ const comparison = (
   return [previous, trend.verdict ? { text, tone: trend.verdict === 'better' ? 'good' : 'bad' } : text];
 };
 
+/** What a table of metrics covers, where that is not all the work or not the contract's terms. */
+export const scopeNotes = (
+  { contract, workDone }: Pick<QuarterlyReport, 'contract' | 'workDone'>,
+  { lang }: Formatter,
+): Block[] => {
+  const h = highlightMessages(lang);
+  const notes = [workDone?.imported && h('measuredOnly'), !isEntered(contract, 'sla') && h('ownTargetsNote')];
+  return notes.flatMap((text) => (text ? { kind: 'text', text } : []));
+};
+
 export const measuresSection = (
-  { figures }: QuarterlyReport,
+  report: QuarterlyReport,
   fmt: Formatter,
   previous?: EarlierPeriod,
 ): Section => ({
@@ -50,45 +63,54 @@ export const measuresSection = (
   lead: previous
     ? fmt.t('metricsLeadCompared', { lead: fmt.t('metricsLead'), period: fmt.period(previous.period) })
     : fmt.t('metricsLead'),
-  blocks: [
-    {
-      kind: 'table',
-      columns: [
-        { title: fmt.t('metric'), share: 26 },
-        { title: fmt.t('value'), align: 'end' },
-        ...(previous
-          ? [{ title: fmt.period(previous.period), align: 'end' } as const, { title: fmt.t('trend') }]
-          : []),
-        { title: fmt.t('basis'), align: 'end' },
-      ],
-      rows: figures.map((figure) => [
-        fmt.localized(metrics[figure.metric].name),
-        figure.value === null
-          ? { text: textOf(figure, fmt), tone: 'open' }
-          : withCoverage(textOf(figure, fmt), figure.coverage, fmt.lang),
-        ...(previous ? comparison(figure, previous, fmt) : []),
-        basisOf(figure, fmt),
-      ]),
-    },
-  ],
+  blocks:
+    informativeFigures(report.figures).length === 0
+      ? []
+      : [
+          ...scopeNotes(report, fmt),
+          {
+            kind: 'table',
+            columns: [
+              { title: fmt.t('metric'), share: 26 },
+              { title: fmt.t('value'), align: 'end' },
+              ...(previous
+                ? [{ title: fmt.period(previous.period), align: 'end' } as const, { title: fmt.t('trend') }]
+                : []),
+              { title: fmt.t('basis'), align: 'end' },
+            ],
+            rows: informativeFigures(report.figures).map((figure) => [
+              fmt.localized(metrics[figure.metric].name),
+              figure.value === null
+                ? { text: textOf(figure, fmt), tone: 'open' }
+                : withCoverage(textOf(figure, fmt), figure.coverage, fmt.lang),
+              ...(previous ? comparison(figure, previous, fmt) : []),
+              basisOf(figure, fmt),
+            ]),
+          },
+        ],
 });
 
-export const dictionarySection = (_: QuarterlyReport, fmt: Formatter): Section => ({
+export const dictionarySection = ({ figures }: QuarterlyReport, fmt: Formatter): Section => ({
   title: fmt.t('dictionary'),
   appendix: true,
-  blocks: [
-    {
-      kind: 'table',
-      columns: [
-        { title: fmt.t('metric'), share: 18 },
-        { title: fmt.t('definition'), share: 34 },
-        { title: fmt.t('formula'), share: 32 },
-        { title: fmt.t('source') },
-      ],
-      rows: metricIds.map((id) => {
-        const { name, definition, formula, source } = metrics[id];
-        return [name, definition, formula, source].map(fmt.localized);
-      }),
-    },
-  ],
+  blocks:
+    informativeFigures(figures).length === 0
+      ? []
+      : [
+          {
+            kind: 'table',
+            columns: [
+              { title: fmt.t('metric'), share: 18 },
+              { title: fmt.t('definition'), share: 34 },
+              { title: fmt.t('formula'), share: 32 },
+              { title: fmt.t('source') },
+            ],
+            rows: metricIds
+              .filter((id) => figures.every((one) => one.metric !== id || isInformative(one)))
+              .map((id) => {
+                const { name, definition, formula, source } = metrics[id];
+                return [name, definition, formula, source].map(fmt.localized);
+              }),
+          },
+        ],
 });

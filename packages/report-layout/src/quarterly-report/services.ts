@@ -48,13 +48,15 @@ export const useSection = ({ use, unmeasured }: QuarterlyReport, fmt: Formatter)
           (code) => ({ title: fmt.t(code), align: 'end' }) as const,
         ),
       ],
-      rows: use.map((one) => [
-        fmt.t(`service.${one.service}`),
-        fmt.period(one.period),
-        units(one, one.drawn, fmt),
-        one.limit === null ? fmt.t('unlimited') : units(one, one.limit, fmt),
-        units(one, one.billed, fmt),
-      ]),
+      rows: use
+        .filter(({ limit, drawn, billed }) => limit || drawn + billed > 0)
+        .map((one) => [
+          fmt.t(`service.${one.service}`),
+          fmt.period(one.period),
+          units(one, one.drawn, fmt),
+          one.limit === null ? fmt.t('unlimited') : units(one, one.limit, fmt),
+          units(one, one.billed, fmt),
+        ]),
     }),
   ],
 });

@@ -49,6 +49,8 @@ const translate = (e: unknown): unknown => {
   return isOutage(e) ? unavailable() : e;
 };
 
+const isSession = (value: unknown): boolean => value instanceof Object && 'inTransaction' in value;
+
 /** Wraps a repository so that its methods throw `store.unavailable` during an outage. */
 export const guarded = <T extends object>(repository: T): T =>
   new Proxy(repository, {
@@ -59,7 +61,8 @@ export const guarded = <T extends object>(repository: T): T =>
         try {
           return await Reflect.apply(member, target, args);
         } catch (e) {
-          throw translate(e);
+          // The caller's transaction retries a conflict, and must see it to do so.
+          throw args.some(isSession) && hasLabel(e, 'TransientTransactionError') ? e : translate(e);
         }
       };
     },

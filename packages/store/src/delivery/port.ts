@@ -41,6 +41,8 @@ export type Delivery = Traced & {
     | 'digest'
     | 'change-notice'
     | 'quarterly-report'
+    | 'annual-review'
+    | 'drill'
     | 'health-check'
     | 'dashboard'
     | 'assessment'

@@ -4,6 +4,7 @@ import type { Coverage } from '@perennial/domain/coverage/rules';
 import type { Unmeasured } from '@perennial/domain/opening/rules';
 import type { Opening, OpeningInput } from '@perennial/domain/opening/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import type { WorkTicket } from '@perennial/domain/work-done/rules';
 import type { Session } from '../core/transaction.ts';
 
 /** `_id` is `{tenant}/{contract}`. */
@@ -25,6 +26,8 @@ export interface OpeningRepository {
   recordsFrom(scope: Scope, contract: Contract): Promise<string>;
   /** The customers whose records do not cover the period. */
   gaps(scope: Scope, period: Period): Promise<Map<string, Coverage>>;
+  /** The imported and uncovered tickets that were reported or resolved in the period. */
+  unmeasuredTickets(scope: Scope, contract: Contract, period: Period): Promise<WorkTicket[]>;
   /** Undefined if everything in the period was measured. */
   unmeasured(scope: Scope, contract: Contract, period: Period): Promise<Unmeasured | undefined>;
 }

@@ -10,7 +10,7 @@ import type { StoreContext } from '../core/context.ts';
 import { recordDays } from './days.ts';
 import { customerGaps } from './gaps.ts';
 import type { OpeningRepository } from './port.ts';
-import { importedIncidents } from './tickets.ts';
+import { importedIncidents, unmeasuredTickets } from './tickets.ts';
 import { writeOpening } from './write.ts';
 
 export const openingRepository = (context: StoreContext): OpeningRepository => {
@@ -29,6 +29,8 @@ export const openingRepository = (context: StoreContext): OpeningRepository => {
       session
         ? writeOpening(context, session, scope, contract, input)
         : transact((own) => writeOpening(context, own, scope, contract, input)),
+    unmeasuredTickets: ({ tenant }, contract, period) =>
+      unmeasuredTickets({ rows, tenant, contract }, period),
     async recordsFrom(scope, contract) {
       const entered = (await get(scope, contract.id))?.recordsFrom;
       return recordsBegin(await recordDays({ rows, tenant: scope.tenant, contract }, entered), entered);

@@ -2,8 +2,10 @@
 import type { Period } from '@perennial/domain/attainment/in-period';
 import type { Contract } from '@perennial/domain/contract/rules';
 import type { ImportedIncident } from '@perennial/domain/opening/rules';
+import type { WorkTicket } from '@perennial/domain/work-done/rules';
 import { equal, placesOf, type Test } from '../archive-index/find.ts';
 import { type ArchiveIndexRow, pageSize, withoutReported } from '../archive-index/row.ts';
+import { endOf, startOf } from '../contract/effective.ts';
 import type { Collections } from '../core/collections.ts';
 import { ticketNo } from '../ticket/number.ts';
 import { reportedModule, ticketKey } from '../ticket/row.ts';
@@ -11,10 +13,20 @@ import { reportedModule, ticketKey } from '../ticket/row.ts';
 export type OfContract = { rows: Collections; tenant: string; contract: Contract };
 
 /** The archive has no index by customer, but its column index says which tickets to read. */
-const archived = async ({ rows, tenant, contract }: OfContract, opened: Period, tests: Test[] = []) => {
+const archived = async (
+  { rows, tenant, contract }: OfContract,
+  opened: Period,
+  tests: Test[] = [],
+  endedSince?: number,
+) => {
   const $in: string[] = [];
   for await (const page of rows.archiveIndex.find({ tenant }).project<ArchiveIndexRow>(withoutReported))
-    for (const place of placesOf(page, [...equal('customer', contract.customer), ...tests], opened))
+    for (const place of placesOf(
+      page,
+      [...equal('customer', contract.customer), ...tests],
+      opened,
+      endedSince,
+    ))
       $in.push(ticketKey(tenant, ticketNo(page.page * pageSize + place)));
   return { _id: { $in } };
 };
@@ -88,4 +100,48 @@ export const importedIncidents = async (
   return [...new Map([...open, ...closed].map((one) => [one.no, one])).values()].sort(
     (a, b) => a.level.localeCompare(b.level) || a.openedAt - b.openedAt || a.no.localeCompare(b.no),
   );
+};
+
+/**
+ * The imported tickets, and those that were opened without a contract, on the days of the period that are in the term.
+ * They count as work although their SLA was not measured.
+ */
+export const unmeasuredTickets = async (of: OfContract, period: Period): Promise<WorkTicket[]> => {
+  const { rows, tenant, contract } = of;
+  const days = { $gte: Math.max(period.from, startOf(contract)), $lt: Math.min(period.to, endOf(contract)) };
+  const filter = {
+    customer: contract.customer,
+    state: { $ne: 'cancelled' },
+    ...(contract.sites && { site: { $in: contract.sites } }),
+    $or: [
+      { 'record.imported': { $exists: true } },
+      { 'record.uncovered': true, openedAt: { $gte: startOf(contract) } },
+    ],
+  };
+  const fields = {
+    _id: 0,
+    no: '$record.no',
+    type: '$record.type',
+    level: 1,
+    openedAt: { $ifNull: ['$record.imported.openedAt', '$openedAt'] },
+    resolvedAt: { $ifNull: ['$record.milestones.resolvedAt', '$record.milestones.closedAt'] },
+    isImported: { $gt: ['$record.imported', null] },
+    isHistory: { $eq: ['$record.contract.id', ''] },
+  };
+  const read = (collection: Collections['tickets'], which: object): Promise<WorkTicket[]> =>
+    collection
+      .aggregate<WorkTicket>([
+        { $match: { ...which, ...filter } },
+        { $project: fields },
+        { $match: { $or: [{ openedAt: days }, { resolvedAt: days }] } },
+      ])
+      .toArray();
+  const open = await read(rows.tickets, { tenant });
+  // Only a ticket that was imported open has SLA targets.
+  const tests = (await hasImports(of)) ? [] : equal('promises', '[]');
+  const closed = await read(
+    rows.archive,
+    await archived(of, { from: -Infinity, to: Infinity }, tests, period.from),
+  );
+  return [...new Map([...open, ...closed].map((one) => [one.no, one])).values()];
 };

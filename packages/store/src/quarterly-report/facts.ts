@@ -1,5 +1,7 @@
 /** Gathers what a report is reckoned from, as it stood at an instant, from where it was written down first. */
 
+import type { Evidence } from '@perennial/domain/obligation/rules';
+import { summarizeWork } from '@perennial/domain/work-done/summarize';
 import { isOf } from '@perennial/domain/attainment/in-period';
 import { periodDates } from '@perennial/domain/attainment/period';
 import type { ChangeRecord } from '@perennial/domain/change/rules';
@@ -55,6 +57,7 @@ import type { AnyRecordTypes, RepositoriesOf } from '../record/repository.ts';
 import { ratingsIn } from '../report/ratings.ts';
 import { storyBatches } from '../report/stories.ts';
 import { namesOf } from './names.ts';
+import { workTickets } from './work-done.ts';
 
 export type FactDeps = {
   calendars: Pick<CalendarRepository, 'lookup'>;
@@ -70,6 +73,12 @@ export type FactDeps = {
     contract: Contract,
     period: { from: number; to: number },
   ) => Promise<Prevention | undefined>;
+  /** The work of a period other than tickets. */
+  deliveredWork: (
+    scope: Scope,
+    contract: Contract,
+    period: { from: number; to: number },
+  ) => Promise<Evidence[]>;
 };
 
 export type Of = { scope: Scope; contract: Contract; period: QuarterFacts['period']; until: number };
@@ -252,9 +261,10 @@ const actionsOf = async (
 };
 
 const termsOf = (contract: Contract): QuarterFacts['contract'] => {
-  const { annualFee, feeAdjustment } = contract;
+  const { annualFee, feeAdjustment, unentered } = contract;
   return {
     ...headOf(contract),
+    ...(unentered && { unentered }),
     ...(annualFee === undefined ? {} : { annualFee }),
     ...(feeAdjustment === undefined ? {} : { feeAdjustment }),
   };
@@ -284,13 +294,13 @@ export const quarterFacts =
       'customer': contract.customer,
       'record.policy.preset': 'small-team',
     });
-    const unmeasured = await openingRepository(context).unmeasured(scope, contract, {
-      from: period.from,
-      to: until,
-    });
+    const span = { from: period.from, to: until };
+    const unmeasured = await openingRepository(context).unmeasured(scope, contract, span);
+    const handled = await workTickets({ rows: context.rows, tenant: scope.tenant, contract }, tickets, span);
     return {
       v: 1,
       ...(unmeasured && { unmeasured }),
+      workDone: summarizeWork(handled, await deps.deliveredWork(scope, contract, span), span),
       contract: termsOf(contract),
       period,
       until,

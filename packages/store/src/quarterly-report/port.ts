@@ -1,6 +1,7 @@
 import type { Corrects } from '@perennial/domain/correction/rules';
 import type { QuarterFacts, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
+import type { Titles } from '@perennial/domain/work-done/rules';
 import type { Delivery } from '../delivery/port.ts';
 
 /** `period` is `2026-Q3`, or any other a contract names: `2026`, `2026-03`. */
@@ -35,6 +36,8 @@ export interface QuarterlyReportRepository {
   read(scope: Scope, key: ReportKey): Promise<StoredQuarterlyReport | undefined>;
   /** What the report would be now, even if one is sealed. */
   current(scope: Scope, key: ReportKey): Promise<QuarterlyReport | undefined>;
+  /** Of the tickets that a quarterly report or an annual review lists. The caller has read that report. */
+  titles(scope: Scope, report: Pick<QuarterlyReport, 'workDone'>): Promise<Titles>;
   /** Each report's corrections follow it. */
   sealedPeriods(scope: Scope, contract: string): Promise<string[]>;
   /**

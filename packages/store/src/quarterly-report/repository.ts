@@ -23,6 +23,7 @@ import type { QuarterlyReportRepository, ReportKey, ReportReview, StoredQuarterl
 import { noteReview, queueReview, reportReview } from './review.ts';
 import { packed, type QuarterlyRow, reportKey, sealedOf } from './row.ts';
 import { storedKey } from './stored-key.ts';
+import { titlesOf } from './work-done.ts';
 
 type Deps = FactDeps & { contracts: Pick<ContractRepository, 'get' | 'versionAt'> };
 
@@ -125,6 +126,7 @@ export const quarterlyReportRepository = (context: StoreContext, deps: Deps): Qu
       const facts = isCorrection(key.period) ? undefined : await compose(scope, key);
       return facts && madeOf(facts);
     },
+    titles: ({ tenant }, { workDone }) => titlesOf(rows, tenant, workDone),
     async current(scope, key) {
       const facts = await compose(scope, key);
       return facts && quarterlyReport(facts);

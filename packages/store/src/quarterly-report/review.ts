@@ -1,6 +1,7 @@
 /** A sealed report on its way to the customer: asked signatures for, returned or sent. */
 
 import { randomUUID } from 'node:crypto';
+import { isEntered } from '@perennial/domain/contract/entered';
 import { lastEndedPeriod } from '@perennial/domain/contract/periods';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { periodOf } from '@perennial/domain/entitlement/period';
@@ -68,6 +69,10 @@ export const queueReview = async (
   );
 };
 
+const owesReports = (contract: Contract): boolean =>
+  isEntered(contract, 'obligations') ||
+  contract.obligations?.schedule?.['quarterly-report']?.every === 'quarter';
+
 /** Whether a period ended before its contract was entered or had records. Only a person sends such a report for signature. */
 const predatesRecords = async (
   context: StoreContext,
@@ -106,7 +111,7 @@ export const reportReview = (
       }
       for await (const { tenant, id, contract } of rows.contracts.find({ latest: true })) {
         if (found.length >= limit) break;
-        if (isScratchTenant(tenant)) continue;
+        if (isScratchTenant(tenant) || !owesReports(contract)) continue;
         // A quarter in which the term ends early is reported once the whole quarter is over.
         const quarter = lastEndedPeriod({ ...contract, to: '9997-12-31' }, 'quarter', at);
         if (!quarter || quarter.from > contract.to) continue;

@@ -32,12 +32,9 @@ const bodyOf = async (path: string, report = aReport()): Promise<string> => {
 test.each([
   [
     'quarterly.html?contract=acme-2026&period=2026-Q1',
-    /<h1>季度评估报告.*2026 年第 1 季度.*服务成果.*问题与风险.*费用情况.*后续安排.*附录：.*指标字典/s,
+    /<h1>季度评估报告.*2026 年第 1 季度.*费用情况.*附录：.*指标字典/s,
   ],
-  [
-    'annual-review.html?no=acme-2026.2026',
-    /<h1>2026 年度服务评估报告.*建议续约.*class="empty"><h2><span>\d+<\/span>对口人员/s,
-  ],
+  ['annual-review.html?no=acme-2026.2026', /<h1>2026 年度服务评估报告.*续约方案/s],
   [
     'statement.html?contract=acme-2026',
     /<h1>对账单.*收款单位<\/dt><dd>北辰软件.*客户结余 ¥1,234.56.*付款单位（盖章）/s,
@@ -79,7 +76,6 @@ test('a ticket that outlasts its migration is among the next steps', async () =>
 const priced = { worth: 15_000_000, billed: 0 };
 
 test.each([
-  [{}, ['合计', '', '未知'], '部分金额未知，因此不计算净收益。'],
   [{ priced }, ['已知项目合计', '', '¥150,000.00'], '部分金额未知，因此不计算净收益。'],
   [
     { priced, downtime: { allowedMs: 3_600_000, downMs: 0 } },

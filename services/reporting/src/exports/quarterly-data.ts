@@ -1,9 +1,10 @@
+import { noticeLines } from '@perennial/compose/correction';
 import { reportInput } from '@perennial/domain/attainment/schema';
 import { metricIds } from '@perennial/domain/metrics/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { sendBytes } from '@perennial/feature-kit/report/report-file';
 import { csvOf, xlsxOf } from '@perennial/feature-kit/report/tables';
-import { loadQuarterly } from '@perennial/features/report/quarterly/load';
+import { loadQuarterly, quarterlyStanding } from '@perennial/features/report/quarterly/load';
 import type { Store } from '@perennial/features/store';
 import { locales } from '@perennial/messages/translate';
 import { type Formatter, formatter } from '@perennial/report-layout/quarterly-report/format';
@@ -30,14 +31,20 @@ type Asked = z.infer<typeof query>;
 type Made = { bytes: Uint8Array<ArrayBuffer>; rows: number };
 
 /** `rows`: without headings. */
-const make: Record<DataFormat, (of: StoredQuarterlyReport, asked: Asked, fmt: Formatter) => Promise<Made>> = {
-  xlsx: async (stored, { figure }, fmt) => {
+const make: Record<
+  DataFormat,
+  (of: StoredQuarterlyReport, asked: Asked, fmt: Formatter, notice: string[]) => Promise<Made>
+> = {
+  xlsx: async (stored, { figure }, fmt, notice) => {
     const sheets = quarterlySheets(stored, figure, fmt);
+    sheets[0]?.data.unshift(...notice.map((value) => [{ value }]));
     const rows = sheets.slice(1).reduce((sum, { data }) => sum + data.length - 1, 0);
     return { bytes: await xlsxOf(sheets), rows };
   },
-  csv: async (stored, { figure }, fmt) => {
+  csv: async (stored, { figure }, fmt, notice) => {
     const table = evidenceTable(stored, figure, fmt);
+    const blanks = table[0]?.slice(2).fill('') ?? [];
+    table.push(...notice.map((line) => ['notice', line, ...blanks]));
     return { bytes: new TextEncoder().encode(csvOf(table)), rows: table.length - 1 };
   },
 };
@@ -49,7 +56,7 @@ const make: Record<DataFormat, (of: StoredQuarterlyReport, asked: Asked, fmt: Fo
 export const quarterlyData =
   (
     format: DataFormat,
-    { store }: { store: Pick<Store, 'quarterlyReports' | 'exports'> },
+    { store }: { store: Pick<Store, 'quarterlyReports' | 'exports' | 'reportStanding'> },
   ): Handler<{ Variables: { scope: Scope } }> =>
   async (c) => {
     const asked = query.safeParse(c.req.query());
@@ -58,7 +65,8 @@ export const quarterlyData =
     const stored = await loadQuarterly(store, c.var.scope, { contract, period });
     const { hash, report } = stored;
     const fmt = formatter(lang, report.contract.timeZone, report.names);
-    const { bytes, rows } = await make[format](stored, asked.data, fmt);
+    const notice = noticeLines(await quarterlyStanding(store, c.var.scope, stored, period), lang);
+    const { bytes, rows } = await make[format](stored, asked.data, fmt, notice);
     const { customer } = report.contract;
     const noted = { what: 'quarterly-report', of: `${contract}.${period}`, rows, customer } as const;
     return sendBytes(c, bytes, { noted, format, lang, hash }, types[format], store);

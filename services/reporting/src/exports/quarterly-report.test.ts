@@ -49,10 +49,7 @@ test('the JSON is what was hashed, to the byte', async () => {
 });
 
 test.each([
-  [
-    'en',
-    ['Quarterly report', 'Annual service', '>0.0 %', 'no fee adjustment formula', 'Rollback success rate'],
-  ],
+  ['en', ['Quarterly report', 'Annual service', '>0.0 %', 'We missed 1 SLA target', 'Rollback success rate']],
   ['zh-CN', ['季度评估报告', '年度服务合同', '变更回退成功率', '培训与知识转移', '>无<']],
 ])('in %s it names what it measures, and what it could not', async (lang, words) => {
   const { app, exported } = service();

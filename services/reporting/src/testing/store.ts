@@ -151,7 +151,9 @@ export const memoryStore = () => {
       get: async ({ tenant, customer = 'acme' }, no) =>
         tenant === 'demo-vendor' && customer === 'acme' && no === aHealthCheck.no ? aHealthCheck : undefined,
     },
+    reportStanding: async () => undefined,
     quarterlyReports: {
+      titles: async () => ({}),
       read: async (scope, { contract, period }) =>
         contractOf(scope, contract) && quarters.find(({ report }) => report.period.name === period),
     },

@@ -30,7 +30,7 @@ export const askForReview =
       statement: statementOf((t, locale) =>
         t('quarterlyReport', { title: locale === 'en' ? title : titleZh, period, hash: short }),
       ),
-      summary: quarterSummary(report),
+      summary: quarterSummary(report, await quarterlyReports.titles(scopeOf(tenant), report)),
       record: { type: 'quarterly-report', id: `${contract}.${period}`, version: review.attempt, hash },
       // A correction may cost the customer something, so their owner signs it too.
       policy: report.corrects ? policies.document : policies.report,

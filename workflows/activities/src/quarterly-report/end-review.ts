@@ -1,7 +1,8 @@
+import { sameAddress } from '@perennial/domain/notice/subscribers';
+import { byEmail } from '@perennial/features/report/link/url';
 import { reportReturnedText, reportSentText } from '@perennial/compose/quarterly-report/letters';
 import type { QuarterlyReportActivities } from '@perennial/definitions/quarterly-report/contract';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
-import { isReachable } from '@perennial/domain/notice/channel';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { isAddressed, notify, type Recipient } from '@perennial/store/delivery/notify';
 import { findRecipients, ownersOf } from '@perennial/store/delivery/recipients';
@@ -32,14 +33,28 @@ const notifyCustomer = async (writing: Writing): Promise<Delivery[]> => {
   const customer = await deps.registers.get(scope, 'customers', stored.report.contract.customer);
   if (!customer) return [];
   const { locale } = customer;
-  const listed = customer.contacts.map((contacts, i) => ({ id: `contact-${i + 1}`, contacts, locale }));
+  const owners = (await ownersOf(deps, scope, customer.id)).map(byEmail);
+  const isOwner = (email: string): boolean =>
+    owners.some(({ contacts }) => sameAddress(contacts.email, email));
+  // Only an email carries a personal link, which a contact needs to open the report.
+  const listed = customer.contacts.flatMap(({ email }, i) =>
+    email && !isOwner(email) ? { id: `contact-${i + 1}`, contacts: { email }, locale } : [],
+  );
   // Those who may not see the fee cannot open the report.
   const { feeVisibleTo } = await deps.identity.vendors.settings(scope.tenant);
-  const to =
-    feeVisibleTo !== 'owner' && listed.some(isReachable) ? listed : await ownersOf(deps, scope, customer.id);
-  const { contract, period } = stored.report;
-  const url = `${deps.consoleUrl}/reports?${new URLSearchParams({ contract: contract.id, period: period.name })}`;
-  return notifyOfReport(writing, to, () => reportSentText(stored, url, locale)).filter(isAddressed);
+  const to = feeVisibleTo === 'owner' ? owners : [...owners, ...listed];
+  const { report } = stored;
+  const contract = report.contract.id;
+  // The approval's record has the name of a correction, and the report that of the original period.
+  const period = writing.approval.record.id.slice(contract.length + 1);
+  const letter = {
+    report,
+    titles: await deps.quarterlyReports.titles(scope, report),
+    url: `${deps.consoleUrl}/reports?${new URLSearchParams({ contract, period })}`,
+    customer: customer.name,
+    vendor: (await deps.identity.vendors.get(scope.tenant))?.name,
+  };
+  return notifyOfReport(writing, to, (one) => reportSentText(letter, one.locale)).filter(isAddressed);
 };
 
 const notifyProjectManagers = async (writing: Writing, signed: boolean): Promise<Delivery[]> => {
@@ -52,7 +67,7 @@ const notifyProjectManagers = async (writing: Writing, signed: boolean): Promise
   return notifyOfReport(writing, to, ({ locale }) => reportReturnedText(stored, why, locale));
 };
 
-/** Sends a signed report to the customer's contacts; otherwise tells the project managers why it was not sent. */
+/** Sends a signed report to the customer's owners and contacts; otherwise tells the project managers why it was not sent. */
 export const endReview =
   (deps: ReportDeps): QuarterlyReportActivities['endReview'] =>
   async ({ tenant, contract, period, approval: no, signed }) => {

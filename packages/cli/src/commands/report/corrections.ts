@@ -3,13 +3,13 @@ import { locale, t } from '@perennial/cli-kit/language';
 import { requireReason } from '@perennial/cli-kit/options/reason';
 import { lines } from '@perennial/cli-kit/output/format';
 import type { SignedReport } from '@perennial/client/client';
-import { differenceLines } from '@perennial/compose/correction';
+import { differenceLines, standingTitle } from '@perennial/compose/correction';
 import { correctionMessages } from '@perennial/messages/correction';
 
 const verdictOf = ({ report, differences, correction }: SignedReport, currency: string): string => {
   const c = correctionMessages(locale());
   return lines(
-    c(differences.length === 0 ? 'holds' : 'differs', { report }),
+    differences.length === 0 ? c('holds', { report }) : standingTitle({ report, differences }, locale()),
     ...differenceLines(differences, currency, locale()).map((line) => `  ${line}`),
     correction && `  ${c(correction.isSigned ? 'corrected' : 'pending', { report: correction.report })}`,
   );

@@ -1,5 +1,6 @@
 /** An annual review's job: asks for the signatures of the report and of the renewal, and acts on them. */
 
+import type { Titles } from '@perennial/domain/work-done/rules';
 import { policies } from '@perennial/domain/approval/policies';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
@@ -7,8 +8,6 @@ import { textHash } from '@perennial/domain/hash/text';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { decidingSignature, followGate } from '@perennial/feature-kit/gate/follow';
 import type { Locale } from '@perennial/messages/translate';
-import { notify } from '@perennial/store/delivery/notify';
-import { findRecipients, ownersOf } from '@perennial/store/delivery/recipients';
 import type { ApprovalDraft, Delivery } from '@perennial/store/ports';
 import type { UseCaseDeps } from '../../deps.ts';
 import { prepareContract } from '../../renewal/actions/next-contract.ts';
@@ -19,6 +18,7 @@ import { hasUnearnedRise } from '../queries/unearned.ts';
 import { draftContract } from '../rules/renewal.ts';
 import { type AnnualReview, annualReviewSubject, reportOf, type Signer } from '../rules.ts';
 import { type RenewalWarnings, renewalSummary, reviewSummary } from '../summary.ts';
+import { deliveriesOf } from './notify.ts';
 import { sourceOf } from './submit.ts';
 
 type Deps = Pick<UseCaseDeps, 'store' | 'now' | 'wake'> & { consoleUrl: string };
@@ -27,6 +27,7 @@ type Deps = Pick<UseCaseDeps, 'store' | 'now' | 'wake'> & { consoleUrl: string }
 export const approvalOf = (
   review: AnnualReview,
   warnings: RenewalWarnings = {},
+  titles?: Titles,
 ): Omit<ApprovalDraft, 'openedAt'> => {
   const { tenant, customer, no, hash } = review;
   const [report, choice] = [reportOf(review), review.state === 'accepting' ? review.choice : undefined];
@@ -44,7 +45,7 @@ export const approvalOf = (
     subject: { type: annualReviewSubject, id: no },
     title: `${annualWords(report, 'zh-CN').customer} · ${no}`.slice(-200),
     statement: { 'zh-CN': textIn('zh-CN'), 'en': textIn('en') },
-    summary: choice ? renewalSummary(no, report, choice.option, warnings) : reviewSummary(no, report),
+    summary: choice ? renewalSummary(no, report, choice.option, warnings) : reviewSummary(no, report, titles),
     record: {
       type: 'annual-review',
       id: no,
@@ -68,36 +69,17 @@ const signersOf = ({ signatures, policy: { preset } }: ApprovalRecord): Signer[]
       ...(preset && { preset }),
     }));
 
-/** Both sides hear of a success; only the vendor of a refusal. */
-const deliveriesOf = async (
-  { store, now, consoleUrl }: Deps,
-  scope: Scope,
-  review: AnnualReview,
-  approval: ApprovalRecord,
-): Promise<Delivery[]> => {
-  const { tenant, customer, no, choice } = review;
-  const isSigned = approval.state === 'approved';
-  const to = [
-    ...(await findRecipients(store, scope, { of: [null], roles: ['project-manager', 'lead'] })),
-    ...(isSigned ? await ownersOf(store, scope, customer) : []),
-  ];
-  const outcome = isSigned ? (review.state === 'accepting' ? 'accepted' : 'signed') : 'returned';
-  return notify({
-    id: `annual-review/${tenant}/${approval.no}`,
-    tenant,
-    customer,
-    about: no,
-    event: 'quarterly-report',
-    now: now(),
-    to,
-    text: ({ locale }) => {
-      const subject = annualMessages(locale)(`mail.${outcome}`, {
-        no,
-        ...annualWords(reportOf(review), locale, choice?.option),
-      });
-      return { subject, text: `${subject}\n\n${consoleUrl}/annual-reviews/${no}` };
-    },
-  });
+/** Where agreements are confirmed, the owner alone confirms the report: submitting it was the vendor's part. */
+const draftOf = async ({ store, now }: Deps, scope: Scope, review: AnnualReview): Promise<ApprovalDraft> => {
+  const warnings = {
+    isAmended: await isAmendedSince(store, scope, review),
+    isUnearned: await hasUnearnedRise(store, scope, review),
+  };
+  const titles = await store.quarterlyReports.titles(scope, reportOf(review));
+  const draft = { ...approvalOf(review, warnings, titles), openedAt: now() };
+  const isConfirmed =
+    draft.gate === 'report' && (await store.approvals.completeDraft(draft)).policy.confirmable;
+  return isConfirmed ? { ...draft, policy: policies.customer } : draft;
 };
 
 /** An amendment within a longer term stays a draft, and so does a contract that somebody has entered meanwhile. */
@@ -185,13 +167,7 @@ export const followAnnualReview = async (deps: Deps, job: Job): Promise<JobProgr
   const choice = review.state === 'accepting' ? review.choice : undefined;
   await followGate(deps, scope, {
     approvalNo: (choice ?? review).approval,
-    draft: async () => ({
-      ...approvalOf(review, {
-        isAmended: await isAmendedSince(store, scope, review),
-        isUnearned: await hasUnearnedRise(store, scope, review),
-      }),
-      openedAt: now(),
-    }),
+    draft: () => draftOf(deps, scope, review),
     onRequested: ({ no: approval }) => {
       const changed = choice ? { choice: { ...choice, approval } } : { approval };
       return store.annualReviews.update(scope, job.id, (old) =>

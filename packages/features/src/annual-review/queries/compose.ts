@@ -14,6 +14,8 @@ import { everyItem } from '@perennial/store/every-item';
 import { quarterFacts } from '@perennial/store/quarterly-report/facts';
 import { summarizeAssessments } from '../../assessment/queries/summary.ts';
 import { type ServiceDelivery, yearDelivery } from '../../contract-year/queries/delivered.ts';
+import { deliveredWork } from '../../evidence/collect.ts';
+import { monitoringFigures } from '../../monitor/queries/figures.ts';
 import { problemSummary } from '../../problem/queries/summary.ts';
 import { isCarried } from '../../statement/rules/carried.ts';
 import type { Store } from '../../store.ts';
@@ -50,10 +52,12 @@ const measured = async (context: StoreContext, store: Store, of: ReviewedYear, {
     of,
     offered.map(({ scenario }) => scenario),
   );
-  const facts = await quarterFacts(context, { ...store, prevention: async () => undefined })(
-    of,
-    replay.batches,
-  );
+  const facts = await quarterFacts(context, {
+    ...store,
+    prevention: async () => undefined,
+    deliveredWork: (scope, contract, period) =>
+      deliveredWork({ store, scope, contract, ...period, asOf: of.now }),
+  })(of, replay.batches);
   const [tally, results] = [await yearTally(context, of), replay.results()];
   tally.add(facts.promises);
   const { contract, names = {}, actions = [] } = facts;
@@ -62,6 +66,10 @@ const measured = async (context: StoreContext, store: Store, of: ReviewedYear, {
     names,
     actions,
     actual: tally.result(),
+    workDone: facts.workDone,
+    outages: (
+      await monitoringFigures(store, of.scope, of.contract, { from: of.period.from, to: of.until }, of.until)
+    ).outages,
     ...(await yearFigures(store, of, facts)),
     ...(facts.unmeasured && { unmeasured: facts.unmeasured }),
     ...(facts.concessions && { concessions: facts.concessions }),

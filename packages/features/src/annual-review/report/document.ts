@@ -1,3 +1,5 @@
+import type { Titles } from '@perennial/domain/work-done/rules';
+import { hasContent, headlineFigures, workSections } from '@perennial/report-layout/quarterly-report/work';
 import { contractTitle } from '@perennial/compose/contract-title';
 import type { Locale } from '@perennial/messages/translate';
 import type { PrintedDocument, Section } from '@perennial/report-layout/page/model';
@@ -8,21 +10,21 @@ import { feeSection } from '@perennial/report-layout/quarterly-report/fee';
 import { attainmentChart, targetsIn } from '@perennial/report-layout/quarterly-report/summary';
 import { unmeasuredSection } from '@perennial/report-layout/quarterly-report/unmeasured';
 import { untrackedSections } from '@perennial/report-layout/quarterly-report/untracked';
-import type { AnnualReport, AnnualReview, Signer } from '../rules.ts';
+import { type AnnualReport, type AnnualReview, reportedYear, type Signer } from '../rules.ts';
 import { annualFormatter, type SectionOf } from './context.ts';
 import { counterpartsSection, planSection, renewalSection, valueSection } from './outlook.ts';
-import {
-  availabilityCell,
-  causesSection,
-  figureCell,
-  quartersSection,
-  satisfactionSection,
-} from './quality.ts';
+import { causesSection, qualityFigures, quartersSection, satisfactionSection } from './quality.ts';
 import { evidenceSection, servicesSection } from './services.ts';
 import { annualSummary } from './summary.ts';
 
 /** `review` is absent for a draft. */
-export type LoadedReport = { report: AnnualReport; text: string; hash: string; review?: AnnualReview };
+export type LoadedReport = {
+  report: AnnualReport;
+  text: string;
+  hash: string;
+  review?: AnnualReview;
+  titles?: Titles;
+};
 
 const nextFeeSection: SectionOf = ({ contract, year, renewal }, fmt) =>
   feeSection(
@@ -31,13 +33,17 @@ const nextFeeSection: SectionOf = ({ contract, year, renewal }, fmt) =>
   );
 
 /** The same input gives the same document, byte for byte. */
-export const annualDocument = ({ report, hash, review }: LoadedReport, lang: Locale): PrintedDocument => {
-  const { contract, year, whole, services, summary } = report;
+export const annualDocument = (
+  { report, hash, review, titles }: LoadedReport,
+  lang: Locale,
+): PrintedDocument => {
+  const { contract, year, summary } = report;
   const fmt = annualFormatter(report, lang);
   const { a, t } = fmt;
   const { state = 'draft' as const, signers = [], choice } = review ?? {};
   const sections = [
     correctionSection,
+    () => workSections(reportedYear(report), fmt, titles),
     unmeasuredSection,
     servicesSection,
     quartersSection,
@@ -50,7 +56,7 @@ export const annualDocument = ({ report, hash, review }: LoadedReport, lang: Loc
     planSection,
     evidenceSection,
     nextFeeSection,
-    renewalSection(state === 'accepted' ? choice?.option : undefined),
+    ...(review?.hasNoOffer ? [] : [renewalSection(state === 'accepted' ? choice?.option : undefined)]),
   ];
   const opening: Section[] = summary
     ? [{ title: a('summary'), blocks: summary.split(/\n+/).map((text) => ({ kind: 'text', text })) }]
@@ -63,15 +69,19 @@ export const annualDocument = ({ report, hash, review }: LoadedReport, lang: Loc
             title,
             no,
             preset: all[0]?.preset,
-            signatures: all.map(({ name, role, at }) => ({ by: { name }, role, at })),
+            signatures: all.map(({ name, role, at, authentication }) => ({
+              by: { name },
+              role,
+              at,
+              authentication,
+            })),
           },
         ];
   const approvals = [
     ...signed(a('title'), review?.approval, signers),
     ...signed(a('renewal'), choice?.approval, choice?.signer ? [choice.signer] : []),
   ];
-  const attainment = figureCell(whole.figures, 'sla-attainment', fmt);
-  const availability = availabilityCell(whole, fmt);
+  const reported = reportedYear(report);
   const notes = [
     !report.isFinal && a('interim', { time: fmt.at(report.until) }),
     report.demo && a('demo'),
@@ -94,21 +104,8 @@ export const annualDocument = ({ report, hash, review }: LoadedReport, lang: Loc
       [a('year'), { text: a('dates', year), note: fmt.zone }],
       [t('fee'), fmt.amount(contract.annualFee?.amount)],
     ],
-    figures: [
-      {
-        value: `${services.filter(({ evidenceCount }) => evidenceCount > 0).length} / ${services.length}`,
-        label: a('servicesWithEvidence'),
-      },
-      { value: attainment.text, label: [a('attainment'), attainment.note].filter(Boolean).join(' · ') },
-      { value: availability.text, label: [a('availability'), availability.note].filter(Boolean).join(' · ') },
-      report.countsSurveys
-        ? { value: figureCell(report.whole.figures, 'satisfaction', fmt).text, label: a('satisfaction') }
-        : {
-            value: report.satisfaction.mean?.toFixed(2) ?? t('noData'),
-            label: `${a('satisfaction')} (1–5) · ${a('answers', { answered: report.satisfaction.answered, invited: report.satisfaction.invited })}`,
-          },
-    ],
-    summary: annualSummary(report, review, fmt),
+    figures: [...headlineFigures(reported, ['sla-attainment'], fmt), ...qualityFigures(report, fmt)],
+    summary: annualSummary(report, review, fmt, titles),
     chart: attainmentChart(
       report.quarters.map(({ name, figures }) => ({
         label: fmt.period(name),
@@ -121,7 +118,7 @@ export const annualDocument = ({ report, hash, review }: LoadedReport, lang: Loc
       ...opening,
       ...sections.flatMap((section) => section(report, fmt) ?? []),
       signaturesSection(approvals, fmt),
-    ],
+    ].filter(hasContent),
     proof: {
       title: t('proof'),
       lead: a('proofLead'),

@@ -1,9 +1,16 @@
 /** What the year was worth, and what comes next. */
 
+import { isEntered } from '@perennial/domain/contract/entered';
 import { label } from '@perennial/messages/labels';
 import type { Block, Cell } from '@perennial/report-layout/page/model';
 import { tableOr } from '@perennial/report-layout/page/sections';
-import type { Benefit, CostBenefit, ValueLine } from '../rules.ts';
+import {
+  type Benefit,
+  type CostBenefit,
+  offeredOptions,
+  type RenewalOption,
+  type ValueLine,
+} from '../rules.ts';
 import { type AnnualFormatter, numeric, type SectionOf } from './context.ts';
 import { targetText } from './what-if.ts';
 
@@ -27,6 +34,7 @@ const isUnknown = (line: ValueLine | Benefit): boolean =>
 
 export const valueSection: SectionOf = ({ value, services, isFinal }, fmt) => {
   const { a, amount } = fmt;
+  if (value.benefits.every((line) => !line.amount)) return { title: a('value'), blocks: [] };
   const totalOf = (lines: (ValueLine | Benefit)[], sum: number): Cell[] => {
     if (!lines.some(isUnknown)) return [fmt.t('total'), '', amount(sum)];
     return sum === 0 ? [fmt.t('total'), '', a('unknown')] : [a('knownTotal'), '', amount(sum)];
@@ -104,30 +112,67 @@ export const planSection: SectionOf = ({ actions, plan }, { a, t }) => ({
   ],
 });
 
+type Offered = RenewalOption & { option: number; title: string };
+
+const targetsTable = (options: readonly Offered[], fmt: AnnualFormatter): Block => {
+  const lines = options.flatMap(({ targets, option }) => targets.map((line) => ({ ...line, option })));
+  const targets = [
+    ...Map.groupBy(lines, ({ modules = [], level, clock }) => `${modules}/${level}/${clock}`).values(),
+  ]
+    .flatMap((same) => (same[0] ? { ...same[0], same } : []))
+    .toSorted(
+      (one, other) =>
+        String(one.modules ?? '').localeCompare(String(other.modules ?? '')) ||
+        one.level.localeCompare(other.level),
+    );
+  return {
+    kind: 'table',
+    caption: fmt.a('targets'),
+    columns: [{ title: fmt.t('slaTarget') }, ...options.map(({ title }) => ({ title }))],
+    rows: targets.map(({ level, clock, modules, same }) => [
+      {
+        text: `${level} ${fmt.clock(clock)}`,
+        ...(modules && { note: modules.map((id) => fmt.name('module', id)).join(', ') }),
+      },
+      ...options.map(({ option }) =>
+        targetText(
+          same.find((line) => line.option === option),
+          fmt.lang,
+        ),
+      ),
+    ]),
+  };
+};
+
 /** `chosen` counts from 1. */
 export const renewalSection =
   (chosen: number | undefined): SectionOf =>
   ({ renewal, contract }, fmt) => {
-    const [{ a, t, amount, lang }, { actual, options }] = [fmt, renewal];
-    const names = options.map(({ name = a('option.keep') }, i) => `${i + 1}. ${name}`);
-    const cells = ({ pct, met, due, credits }: typeof actual): Cell[] => [
-      `${pct === null ? t('noData') : fmt.attainment(pct)} (${met}/${due})`,
-      amount(credits),
+    const [{ a, t, amount }, { actual }] = [fmt, renewal];
+    const options = offeredOptions(renewal.options).map(
+      (one): Offered => ({ ...one, title: one.name ?? a('option.keep') }),
+    );
+    if (options.length === 0) return { title: a('renewal'), blocks: [] };
+    const hasSla = isEntered(contract, 'sla');
+    const ifReplayed = <T>(...values: T[]): T[] => (hasSla && actual.due > 0 ? values : []);
+    const cells = ({ pct, met, due, credits }: typeof actual): Cell[] =>
+      ifReplayed(`${pct === null ? t('noData') : fmt.attainment(pct)} (${met}/${due})`, amount(credits));
+    const rowOf = (one: Offered): Cell[] => [
+      one.option === chosen ? { text: one.title, tone: 'good', note: a('chosen') } : one.title,
+      ...cells(one),
+      {
+        text: amount(one.fee),
+        ...(one.feeChangePct !== 0 && {
+          note: `${one.feeChangePct > 0 ? '+' : ''}${one.feeChangePct}\u00a0%`,
+        }),
+      },
     ];
-    const lines = options.flatMap(({ targets }, option) => targets.map((line) => ({ ...line, option })));
-    const targets = [
-      ...Map.groupBy(lines, ({ modules = [], level, clock }) => `${modules}/${level}/${clock}`).values(),
-    ]
-      .flatMap((same) => (same[0] ? { ...same[0], same } : []))
-      .toSorted(
-        (one, other) =>
-          String(one.modules ?? '').localeCompare(String(other.modules ?? '')) ||
-          one.level.localeCompare(other.level),
-      );
     return {
       title: a('renewal'),
+      together: true,
       lead: [
         a('renewalLead', { term: a('dates', renewal) }),
+        ...ifReplayed(a('replayLead')),
         ...(renewal.isAmendment ? [a('amendment')] : []),
         ...(renewal.carriedCredits ? [a('carriedCredits', { amount: amount(renewal.carriedCredits) })] : []),
       ].join(' '),
@@ -136,40 +181,12 @@ export const renewalSection =
           kind: 'table',
           columns: [
             { title: a('option') },
-            ...numeric(a('attainment'), a('ticketCredits')),
+            ...numeric(...ifReplayed(a('attainment'), a('ticketCredits'))),
             { title: a('nextFee'), align: 'end', primary: true },
           ],
-          rows: [
-            [a('actual'), ...cells(actual), amount(contract.annualFee?.amount)],
-            ...options.map((option, i): Cell[] => [
-              i + 1 === chosen ? { text: `${names[i]}`, tone: 'good', note: a('chosen') } : `${names[i]}`,
-              ...cells(option),
-              {
-                text: amount(option.fee),
-                ...(option.feeChangePct !== 0 && {
-                  note: `${option.feeChangePct > 0 ? '+' : ''}${option.feeChangePct}\u00a0%`,
-                }),
-              },
-            ]),
-          ],
+          rows: [[a('actual'), ...cells(actual), amount(contract.annualFee?.amount)], ...options.map(rowOf)],
         },
-        {
-          kind: 'table',
-          caption: a('targets'),
-          columns: [t('slaTarget'), ...names].map((title) => ({ title })),
-          rows: targets.map(({ level, clock, modules, same }) => [
-            {
-              text: `${level} ${fmt.clock(clock)}`,
-              ...(modules && { note: modules.map((id) => fmt.name('module', id)).join(', ') }),
-            },
-            ...options.map((_, i) =>
-              targetText(
-                same.find(({ option }) => option === i),
-                lang,
-              ),
-            ),
-          ]),
-        },
+        ...(hasSla ? [targetsTable(options, fmt)] : []),
       ],
     };
   };

@@ -1,16 +1,18 @@
 /** How good the service was: service levels, satisfaction and root causes. */
 
+import { isInformative, isRepresentative } from '@perennial/domain/quarterly-report/measured';
+import { scopeNotes } from '@perennial/report-layout/quarterly-report/measures';
 import { coverageText, coveredCell, ticketFigureText } from '@perennial/compose/coverage';
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import type { MetricId } from '@perennial/domain/metrics/rules';
-import type { Block, Cell } from '@perennial/report-layout/page/model';
+import type { Block, Cell, PrintedDocument } from '@perennial/report-layout/page/model';
 import { tableOr } from '@perennial/report-layout/page/sections';
 import { attainmentSection } from '@perennial/report-layout/quarterly-report/promises';
 import { problemMessages } from '../../problem/messages.ts';
-import { type Measure, type PeriodFigures, periodMetrics } from '../rules.ts';
+import { type AnnualReport, type Measure, type PeriodFigures, periodMetrics } from '../rules.ts';
 import { type AnnualFormatter, numeric, type SectionOf } from './context.ts';
 
-export const figureCell = (
+const figureCell = (
   figures: readonly Measure[],
   metric: MetricId,
   fmt: AnnualFormatter,
@@ -23,8 +25,39 @@ export const figureCell = (
   return { text: of ? `${text} (${of.part}/${of.whole})` : text, ...note };
 };
 
-export const availabilityCell = ({ availabilityPct, coverage }: PeriodFigures, { lang }: AnnualFormatter) =>
+const availabilityCell = ({ availabilityPct, coverage }: PeriodFigures, { lang }: AnnualFormatter) =>
   coveredCell({ value: availabilityPct, coverage }, lang);
+
+/** Availability and satisfaction, if they were measured. */
+export const qualityFigures = (
+  { whole, countsSurveys, satisfaction }: AnnualReport,
+  fmt: AnnualFormatter,
+): PrintedDocument['figures'] => {
+  const { a } = fmt;
+  const { text, note } = availabilityCell(whole, fmt);
+  const { mean, answered, invited } = satisfaction;
+  const isRated = whole.figures.some((one) => one.metric === 'satisfaction' && isRepresentative(one));
+  return [
+    isRepresentative({ value: whole.availabilityPct, coverage: whole.coverage }) && {
+      value: text,
+      label: `${a('availability')} · ${note}`,
+    },
+    countsSurveys
+      ? isRated && { value: figureCell(whole.figures, 'satisfaction', fmt).text, label: a('satisfaction') }
+      : mean !== null && {
+          value: mean.toFixed(2),
+          label: `${a('satisfaction')} (1–5) · ${a('answers', { answered, invited })}`,
+        },
+  ].flatMap((figure) => figure || []);
+};
+
+const hasMeasure = ({ figures }: PeriodFigures, id: MetricId): boolean =>
+  figures.some((one) => one.metric === id && isInformative(one));
+
+const isMeasured = (period: PeriodFigures): boolean =>
+  period.availabilityPct !== null ||
+  period.credits !== 0 ||
+  periodMetrics.some((id) => hasMeasure(period, id));
 
 const alsoShown: readonly MetricId[] = [
   'handling-efficiency',
@@ -35,7 +68,10 @@ const alsoShown: readonly MetricId[] = [
 ];
 
 export const quartersSection: SectionOf = (report, fmt) => {
-  const { quarters, whole, availabilityTarget: target } = report;
+  const { whole, availabilityTarget: target } = report;
+  if (!isMeasured(whole)) return { title: fmt.a('quarters'), blocks: [] };
+  const quarters = report.quarters.filter(isMeasured);
+  const others = alsoShown.filter((id) => hasMeasure(whole, id));
   const [{ a, t }, periods] = [fmt, [...quarters, whole]];
   const availability = (period: PeriodFigures): Cell => ({
     ...availabilityCell(period, fmt),
@@ -60,6 +96,7 @@ export const quartersSection: SectionOf = (report, fmt) => {
   return {
     title: a('quarters'),
     blocks: [
+      ...scopeNotes(report, fmt),
       {
         kind: 'table',
         columns: [
@@ -75,11 +112,18 @@ export const quartersSection: SectionOf = (report, fmt) => {
       },
       { kind: 'heading', text: t('attainment') },
       ...attainmentSection(report, fmt).blocks,
-      { kind: 'heading', text: a('yearMetrics') },
-      {
-        kind: 'facts',
-        facts: alsoShown.map((id) => [fmt.localized(metrics[id].name), figureCell(whole.figures, id, fmt)]),
-      },
+      ...(others.length === 0
+        ? []
+        : ([
+            { kind: 'heading', text: a('yearMetrics') },
+            {
+              kind: 'facts',
+              facts: others.map((id) => [
+                fmt.localized(metrics[id].name),
+                figureCell(whole.figures, id, fmt),
+              ]),
+            },
+          ] satisfies Block[])),
     ],
   };
 };

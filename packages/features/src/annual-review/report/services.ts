@@ -4,12 +4,15 @@ import { yearMessages } from '@perennial/messages/contract-year';
 import { label } from '@perennial/messages/labels';
 import { openingMessages } from '@perennial/messages/opening';
 import type { Block, Cell } from '@perennial/report-layout/page/model';
-import { emptyText } from '@perennial/report-layout/page/sections';
 import type { ServiceLine } from '../rules.ts';
 import type { AnnualFormatter, SectionOf } from './context.ts';
 
 const titleOf = ({ service }: ServiceLine, i: number, { lang }: AnnualFormatter): string =>
   `${i + 1}. ${label(lang, 'service', service)}`;
+
+/** Leaves out what was neither sold, used nor owed. */
+const soldServices = (services: readonly ServiceLine[]): ServiceLine[] =>
+  services.filter(({ included, used, obligations }) => included || used > 0 || obligations.length > 0);
 
 const obligationsOf = ({ obligations: owed }: ServiceLine, { a, lang }: AnnualFormatter): Cell => {
   const y = yearMessages(lang);
@@ -35,7 +38,7 @@ const obligationsOf = ({ obligations: owed }: ServiceLine, { a, lang }: AnnualFo
 
 export const servicesSection: SectionOf = ({ services }, fmt) => {
   const [{ a, t }, y] = [fmt, yearMessages(fmt.lang)];
-  const rows = services.map((line, i): Cell[] => {
+  const rows = soldServices(services).map((line, i): Cell[] => {
     const { included, unit, promised, used, billed, entered = 0, evidenceCount: count } = line;
     const amount = (n: number): string =>
       y('amount', { value: Math.round(n * 100) / 100, unit: unit ?? 'count' });
@@ -49,9 +52,11 @@ export const servicesSection: SectionOf = ({ services }, fmt) => {
     return [
       titleOf(line, i, fmt),
       included === undefined ? y('notCounted') : included ? limit : y('excluded'),
-      included === undefined ? '–' : { text: amount(used), ...(note && { note }) },
+      included === undefined || (used === 0 && promised === undefined)
+        ? '–'
+        : { text: amount(used), ...(note && { note }) },
       obligationsOf(line, fmt),
-      count === 0 ? { text: a('noEvidence'), tone: 'open' } : a('evidenceCount', { count }),
+      count === 0 ? '–' : a('evidenceCount', { count }),
     ];
   });
   const columns = [
@@ -61,12 +66,17 @@ export const servicesSection: SectionOf = ({ services }, fmt) => {
     { title: a('obligations'), share: 28 },
     { title: y('evidence') },
   ];
-  return { title: a('services'), lead: a('servicesLead'), blocks: [{ kind: 'table', columns, rows }] };
+  return {
+    title: a('services'),
+    lead: a('servicesLead'),
+    blocks: rows.length === 0 ? [] : [{ kind: 'table', columns, rows }],
+  };
 };
 
-export const evidenceSection: SectionOf = ({ services }, fmt) => {
+export const evidenceSection: SectionOf = ({ services, workDone }, fmt) => {
   const [{ a, t }, y] = [fmt, yearMessages(fmt.lang)];
-  const blocks = services.flatMap((line, i): Block[] => {
+  // The list of work has what was delivered beyond the contract's services.
+  const blocks = (workDone ? soldServices(services) : services).flatMap((line, i): Block[] => {
     const { evidence, evidenceCount } = line;
     const heading: Block = { kind: 'heading', text: titleOf(line, i, fmt) };
     if (evidence.length === 0) return [];
@@ -85,10 +95,5 @@ export const evidenceSection: SectionOf = ({ services }, fmt) => {
       },
     ];
   });
-  const without = services
-    .filter(({ evidence }) => evidence.length === 0)
-    .map(({ service }) => label(fmt.lang, 'service', service));
-  if (blocks.length === 0) blocks.push(emptyText(a('noEvidence')));
-  else if (without.length > 0) blocks.push(emptyText(a('withoutEvidence', { names: fmt.list(without) })));
   return { title: a('evidenceTitle'), appendix: true, blocks };
 };

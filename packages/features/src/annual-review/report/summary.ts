@@ -1,9 +1,10 @@
+import type { Titles } from '@perennial/domain/work-done/rules';
 import { coveredText } from '@perennial/compose/coverage';
 import { isConclusive } from '@perennial/domain/coverage/rules';
 import type { Answer } from '@perennial/report-layout/page/model';
 import { caveat, failure, type Lines, summaryOf } from '@perennial/report-layout/page/sections';
-import { breachLines, ticketLines } from '@perennial/report-layout/quarterly-report/summary';
-import type { AnnualReport, AnnualReview } from '../rules.ts';
+import { leadingLines } from '@perennial/report-layout/quarterly-report/summary';
+import { type AnnualReport, type AnnualReview, offeredOptions, reportedYear } from '../rules.ts';
 import type { AnnualFormatter } from './context.ts';
 
 /** Only if the target was missed, or cannot be judged. */
@@ -29,16 +30,17 @@ const renewalLines = (
   };
   if (review?.state === 'declined') return [a('state.declined')];
   if (review?.state === 'accepted') return [a('summary.accepted', termsOf(review.choice?.option))];
-  const count = renewal.options.length - 1;
-  return [a('summary.renewal', termsOf()), count > 0 && a('summary.options', { count })];
+  const offered = review?.hasNoOffer ? [] : offeredOptions(renewal.options);
+  return offered.map(({ option }) => a('summary.renewal', termsOf(option)));
 };
 
 export const annualSummary = (
   report: AnnualReport,
   review: AnnualReview | undefined,
   fmt: AnnualFormatter,
+  titles?: Titles,
 ): Answer[] => {
-  const { whole, services, problems, value, actions, plan } = report;
+  const { services, problems, value, actions, plan } = report;
   const { a, l } = fmt;
   const obligations = services.flatMap((service) => service.obligations);
   const {
@@ -49,31 +51,32 @@ export const annualSummary = (
   } = Object.groupBy(obligations, ({ state }) => state);
   const unmet = overdue.length + missed.length;
   const { done: completed = [], open = [] } = Object.groupBy(actions, ({ state }) => state);
-  const evidenced = services.filter(({ evidenceCount }) => evidenceCount > 0).length;
+  const leading = leadingLines(reportedYear(report), fmt, titles);
   const recurred = problems.filter(({ effect }) => effect === 'recurred').length;
   return summaryOf(fmt.lang, {
     delivered: [
-      ...ticketLines(whole.figures, fmt),
-      a('summary.services', { count: evidenced, all: services.length }),
-      obligations.length > 0 && a('summary.obligations', { done: done.length, all: obligations.length }),
-      completed.length > 0 && a('summary.actions', { count: completed.length }),
+      ...leading.delivered,
+      done.length > 0 &&
+        a('summary.obligations', { done: done.length, all: obligations.length - untracked.length }),
+      !report.workDone && completed.length > 0 && a('summary.actions', { count: completed.length }),
     ],
     problems: [
-      ...breachLines(whole.figures, report.unmeasured, fmt),
+      ...leading.problems,
       ...availabilityLines(report, fmt),
       unmet > 0 && failure(a('summary.missed', { count: unmet })),
-      untracked.length > 0 && caveat(a('summary.untracked', { count: untracked.length })),
+
       problems.length > 0 && a('summary.problems', { count: problems.length, recurred }),
     ],
     owed: [
       ...value.costs
         .filter(({ kind, amount }) => kind !== 'credits' && amount)
         .map(({ kind, amount }) => l('labelled', { label: a(`value.${kind}`), text: fmt.amount(amount) })),
-      l('credits', { amount: fmt.amount(whole.credits) }),
+      ...leading.owed,
       l('seeStatement'),
     ],
     next: [
       ...renewalLines(report, review, fmt),
+      ...leading.next,
       ...open.map(({ what, owner, dueOn }) => l('actionDue', { what, owner: owner.name, date: dueOn })),
       ...plan.map(({ what, ownerName, dueOn }) => l('actionDue', { what, owner: ownerName, date: dueOn })),
     ],

@@ -1,5 +1,6 @@
 /** Next year's term, fee and contract. */
 
+import { withEntered } from '@perennial/domain/contract/entered';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { checkContract } from '@perennial/domain/contract/check';
@@ -45,7 +46,10 @@ export const draftContract = (
   { year, renewal }: Pick<AnnualReport, 'year'> & { renewal: DateRange & { isAmendment: boolean } },
   { scenario, fee }: Pick<RenewalOption, 'scenario' | 'fee'>,
 ): { file: Record<string, unknown>; errors: FieldFault[] } => {
-  const changed = underScenario(current, scenario);
+  const scaled = underScenario(current, scenario);
+  // Targets that the customer accepts are agreed, even if the old ones were only the vendor's own.
+  const changed =
+    canonicalText(scaled.levels) === canonicalText(current.levels) ? scaled : withEntered(scaled, 'sla');
   const next = renewal.isAmendment ? changed : renewed(changed, renewal, year);
   const file = fileOf({
     ...next,

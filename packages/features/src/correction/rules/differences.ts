@@ -30,6 +30,7 @@ export const quarterlyFigures = ({
   worth,
   use,
   prevention = {},
+  workDone,
   unmeasured,
 }: QuarterlyReport): KeyFigures => {
   const all: KeyFigures = new Map();
@@ -43,7 +44,8 @@ export const quarterlyFigures = ({
       value: prevention.availabilityPct ?? null,
       coverage: prevention.coverage,
     }),
-    outages: prevention.outages ?? 0,
+    // Earlier releases counted outages only where availability was measured.
+    outages: workDone || prevention.availabilityPct !== undefined ? (prevention.outages ?? 0) : undefined,
     inconclusive: prevention.itemsInconclusive ?? 0,
   });
   for (const { service, unit, limit, drawn, billed } of use) {
@@ -60,6 +62,7 @@ export const annualFigures = ({
   services,
   unmeasured,
   renewal,
+  outages,
 }: AnnualReport): KeyFigures => {
   const cost = (kind: string): number | undefined => value.costs.find((line) => line.kind === kind)?.amount;
   const all: KeyFigures = new Map();
@@ -68,6 +71,7 @@ export const annualFigures = ({
     ...gapsOf(unmeasured),
     nextFee: renewal.feeAdjustment?.next,
     credits: whole.credits,
+    outages,
     fee: cost('fee'),
     overage: cost('billed'),
     availability: conclusiveValue({ value: whole.availabilityPct, coverage: whole.coverage }),
@@ -91,5 +95,7 @@ export const differencesOf = (signed: KeyFigures, today: KeyFigures): Difference
         signed: signed.get(service)?.[figure] ?? null,
         now: values[figure] ?? null,
       }))
-      .filter((one) => one.signed !== one.now),
+      .filter((one) => one.signed !== one.now)
+      // A report that did not count outages is not disproved by their number.
+      .filter((one) => one.figure !== 'outages' || one.signed !== null),
   );

@@ -1,6 +1,7 @@
 /** Personal links to the reports and notices that are mailed to a customer's people. */
 import { linkToken } from '@perennial/channels/email/trace';
 import { escapeRegExp } from '@perennial/domain/text/escape-regexp';
+import type { Recipient } from '@perennial/store/delivery/notify';
 import type { Delivery } from '@perennial/store/delivery/port';
 import { ringOf } from '@perennial/store/master-key/ring';
 import type { LinkSigner, OptionalSigner } from '../../personal-link/signer.ts';
@@ -8,6 +9,8 @@ import type { LinkSigner, OptionalSigner } from '../../personal-link/signer.ts';
 /** By the event of a delivery: the start of the console path that its text links to. */
 export const consolePaths = {
   'quarterly-report': '/reports?',
+  'annual-review': '/annual-reviews/',
+  'drill': '/prevention?tab=drills&id=',
   'health-check': '/health-checks/',
   'assessment': '/assessments/',
   'change-notice': '/changes?tab=notices',
@@ -47,4 +50,10 @@ export const withDocumentLink = (
   const path = consolePaths[kind];
   const rest = path.endsWith('/') ? escapeRegExp(no) : '\\S*';
   return text.replace(new RegExp(escapeRegExp(consoleUrl + path) + rest, 'g'), () => link);
+};
+
+/** Only an email gets a personal link, so a report goes by email to whoever has an address. */
+export const byEmail = (person: Recipient): Recipient => {
+  const { email } = person.contacts;
+  return email ? { ...person, contacts: { email } } : person;
 };

@@ -1,3 +1,4 @@
+import { withNotice } from '@perennial/report-layout/quarterly-report/correction';
 import { reportInput } from '@perennial/domain/attainment/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { type FileDeps, type ReportFormat, sendReport } from '@perennial/feature-kit/report/report-file';
@@ -8,11 +9,11 @@ import type { Handler } from 'hono';
 import { z } from 'zod';
 import type { Store } from '../../store.ts';
 import { loadEarlier } from './earlier.ts';
-import { loadQuarterly } from './load.ts';
+import { loadQuarterly, quarterlyStanding } from './load.ts';
 
 const query = reportInput.extend({ lang: z.enum(locales).default('zh-CN') });
 
-type Deps = FileDeps & { store: Pick<Store, 'contracts' | 'quarterlyReports'> };
+type Deps = FileDeps & { store: Pick<Store, 'contracts' | 'quarterlyReports' | 'reportStanding'> };
 
 /**
  * GET /exports/quarterly.pdf?contract=acme-2026&period=2026-Q3[&lang=en], `.html` and `.json` likewise: the sealed report of a
@@ -30,6 +31,9 @@ export const quarterlyReport =
     const [previous] =
       format === 'json' ? [] : await loadEarlier(deps.store, c.var.scope, { contract, period }, 1);
     const sealed = sealedAt === undefined ? {} : { sealedAt };
+    const titles = await deps.store.quarterlyReports.titles(c.var.scope, report);
+    const standing =
+      format === 'json' ? undefined : await quarterlyStanding(deps.store, c.var.scope, found, period);
     return sendReport(
       c,
       {
@@ -37,7 +41,11 @@ export const quarterlyReport =
         hash,
         format,
         lang,
-        document: () => quarterlyDocument(report, { hash, previous, approval, ...sealed }, lang),
+        document: () =>
+          withNotice(
+            quarterlyDocument(report, { hash, previous, approval, titles, ...sealed }, lang),
+            standing,
+          ),
         noted: {
           what: 'quarterly-report',
           of: `${contract}.${period}`,

@@ -1,3 +1,4 @@
+import type { Standing } from '@perennial/domain/correction/rules';
 import type { ReportInput } from '@perennial/domain/attainment/schema';
 import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -15,3 +16,14 @@ export const loadQuarterly = async (
   if (!stored) throw notFound(msg('contract.notFound', { contract: key.contract }));
   return stored;
 };
+
+/** A correction is stored under the name by which it was asked for, and any other report under its own. */
+export const quarterlyStanding = async (
+  store: Pick<Store, 'reportStanding'>,
+  scope: Scope,
+  { report, sealedAt }: StoredQuarterlyReport,
+  period: string,
+): Promise<Standing | undefined> =>
+  sealedAt === undefined
+    ? undefined
+    : store.reportStanding(scope, report.contract.id, report.corrects ? period : report.period.name);

@@ -1,5 +1,6 @@
 /** The finalised reports of a year, each with the exact text that was signed. */
 
+import { withNotice } from '@perennial/report-layout/quarterly-report/correction';
 import { periodDates } from '@perennial/domain/attainment/period';
 import { textHash } from '@perennial/domain/hash/text';
 import { migrationDocument } from '@perennial/report-layout/migration-report/document';
@@ -33,7 +34,11 @@ const quarterly = async ({ store, scope, contract: { id }, year, lang }: Exporte
     if (!found || found.sealedAt === undefined) continue;
     const { text, hash, report, sealedAt, review } = found;
     const approval = review && (await store.approvals.get(scope, review.approval));
-    const document = quarterlyDocument(report, { hash, sealedAt, approval }, lang);
+    const titles = await store.quarterlyReports.titles(scope, report);
+    const document = withNotice(
+      quarterlyDocument(report, { hash, sealedAt, approval, titles }, lang),
+      await store.reportStanding(scope, id, period),
+    );
     items.push({
       folder,
       name: period,
@@ -49,17 +54,18 @@ const quarterly = async ({ store, scope, contract: { id }, year, lang }: Exporte
 
 const annual = async ({ store, scope, contract, year, lang }: ExportedYear): Promise<Item[]> => {
   const { items } = await store.annualReviews.list(scope, { contract: contract.id });
-  return items.flatMap((review): Item | [] => {
+  const found: Item[] = [];
+  for (const review of items) {
     const [{ no, text, hash, signers }, report] = [review, reportOf(review)];
-    if (signers.length === 0 || report.year.id !== year.id) return [];
-    return {
-      folder,
-      name: no,
-      subject: `${annualReviewSubject}/${no}`,
-      text,
-      document: annualDocument({ review, report, text, hash }, lang),
-    };
-  });
+    if (signers.length === 0 || report.year.id !== year.id) continue;
+    const titles = await store.quarterlyReports.titles(scope, report);
+    const document = withNotice(
+      annualDocument({ review, report, text, hash, titles }, lang),
+      await store.reportStanding(scope, contract.id, no),
+    );
+    found.push({ folder, name: no, subject: `${annualReviewSubject}/${no}`, text, document });
+  }
+  return found;
 };
 
 const healthChecks = (of: ExportedYear): Promise<Item[]> =>

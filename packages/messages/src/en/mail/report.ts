@@ -16,9 +16,8 @@ export const report = {
   'digest.unsubscribe':
     'You receive this digest as a lead. To unsubscribe, have `digest: off` set in your entry in the people register.',
 
-  'reportSent.subject': '{title}: service report for {period}',
-  'reportSent.text':
-    'The {period} report on {title} has been reviewed and signed.\nIt covers incidents, response and resolution times, SLA attainment, service credits and service usage. Every figure can be traced to its tickets.\nRead it here: {url}\nSHA-256: {hash}',
+  'reportSent.subject':
+    '{customer}: quarterly report, {period}{kind, select, correction { (corrected)} other {}}',
   'reportNoContact.subject': 'Signed but not sent: {period} report on {title}',
   'reportNoContact.text':
     'The customer has no contact with an email address. Add one to the customer register, and deliver this report yourself: {command}\n',

@@ -13,6 +13,8 @@ export const notifications = {
   'change-notice': 'Change notice',
   'quarterly-report': 'Quarterly report',
   'health-check': 'Health check report',
+  'drill': 'Recovery drill report',
+  'annual-review': 'Annual review',
   'dashboard': 'Dashboard report',
   'assessment': 'Assessment report',
   'reminder': 'Reminder',

@@ -51,6 +51,8 @@ export const personalLink = {
   'document.quarterly-report': 'Quarterly report',
   'document.health-check': 'Health check report',
   'document.assessment': 'Assessment report',
+  'document.drill': 'Recovery drill report',
+  'document.annual-review': 'Annual review',
   'document.change-notice': 'Change notice',
   'read': 'Read the report',
   'download': 'Download the PDF',

@@ -31,15 +31,13 @@ export const contractSummary = {
   'overdraw.refusal': 'The job cannot start until there is allowance again.',
   'quarter.title': '{kind, select, correction {Corrected report} other {Report}} for {period}: {contract}',
   'quarter.request': 'You have reviewed the report, and agree that it is sent to the customer.',
-  'quarter.breaches':
-    '{count, plural, =0 {It records no missed SLA target.} one {It records # missed SLA target.} other {It records # missed SLA targets.}}',
+  'quarter.noBreaches': 'The report records no SLA breach.',
   'quarter.corrects':
     'It replaces a report that was already signed. Its figures may be worse for the customer.',
   'quarter.credits':
     '{count, plural, =0 {It lists no service credit.} one {It lists # service credit; the amount is in the report.} other {It lists # service credits; the amounts are in the report.}}',
   'quarter.risk': 'A signed report cannot be edited, only corrected by another.',
-  'quarter.unchecked': 'It covers only what was recorded in this system.',
-  'quarter.refusal': 'The report is not sent, and goes back to the vendor.',
+  'quarter.refusal': 'The report is not sent, and comes back to us.',
   'amendment.term': 'The changed term reaches back to {time}.',
   'amendment.until':
     'From {time}, the clauses of an existing version apply instead, with an annual fee of {fee}.',

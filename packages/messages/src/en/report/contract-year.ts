@@ -63,6 +63,8 @@ export const contractYear = {
   'evidence.securityReview':
     'Security review {no} at {site}: {measured, number} of {whole, number} items checked',
   'evidence.tickets': '{count, plural, one {# ticket} other {# tickets}} closed',
+  'evidence.earlierTickets':
+    '{count, plural, one {# ticket} other {# tickets}} resolved, from earlier records',
   'evidence.upgrade': 'Upgrade {no}: {site} to {version}',
   'evidence.report': 'Service report {period}',
   'evidence.versionPlan': 'Version plan: {product} {version} from {date}',
@@ -78,6 +80,6 @@ export const contractYear = {
   'uncovered.subject': '{no} is not covered: contract {contract} has ended',
   'uncovered.text':
     '{site} has opened {no} ({level}): {title}\n\nContract {contract} ended on {to}. The ticket was accepted without an SLA. Please agree a renewal or a price with the customer.',
-  'basis.entered': 'Entered by the vendor',
+  'basis.entered': 'Entered by us',
   'usedWithEntered': '{amount} ({entered} entered by the vendor)',
 } as const;

@@ -24,4 +24,6 @@ export const correction = {
   'unmeasuredDays': 'Days without ticket records',
   'imported': 'Imported incidents',
   'nextFee': 'Next year’s fee by the formula',
+  'addedLater': 'Added after {report} was finalised',
+  'notice': 'Notice: this report is no longer accurate',
 } as const;

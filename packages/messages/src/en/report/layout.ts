@@ -36,14 +36,8 @@ export const layout = {
   'confirmedBy': 'Name',
   'confirmations': 'Confirmation',
   'mailed-code': 'Confirmed by mailed code',
-  'ticketsSince':
-    'Since the records began, tickets received: {opened, number}; resolved: {resolved, number}. Imported ones are not counted as received.',
-  'tickets': 'Tickets opened: {opened, number}. Resolved: {resolved, number}.',
-  'targetsMet': 'SLA targets met: {met, number} of {due, number}.',
-  'breaches': '{count, plural, one {# SLA target was} other {# SLA targets were}} breached.',
   'topFaults': 'Most faults were in {module}: {count, number}.',
   'overdueActions': 'Overdue improvement actions: {count, number}.',
-  'credits': 'Service credits for the customer: {amount}.',
   'overage': 'Billed beyond the entitlement: {services}.',
   'seeStatement': 'The statement of account has the payments and the balance.',
   'concession':

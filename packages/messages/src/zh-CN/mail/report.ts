@@ -18,9 +18,7 @@ export const report = {
   'digest.noCheckpoint': '暂无',
   'digest.unsubscribe': '您作为组长收到本日报。如需退订，请在人员主数据中将 digest 设为 off。',
 
-  'reportSent.subject': '{title}：{period} 季度评估报告',
-  'reportSent.text':
-    '您好！《{title}》{period} 季度评估报告已审阅并签署。\n报告包含故障分布、响应与解决时间、SLA 达标率、服务抵扣和服务用量，每项数据均可追溯到工单。\n查看报告：{url}\n报告哈希（SHA-256）：{hash}',
+  'reportSent.subject': '{customer}季度评估报告（{period}{kind, select, correction {，更正版} other {}}）',
   'reportNoContact.subject': '已签署但未发送：{title} {period} 季度评估报告',
   'reportNoContact.text': '该客户没有登记邮箱联系人。请在客户主数据中补充，并自行送交本期报告：{command}\n',
   'reportReturned.subject': '未发送：{title} {period} 季度评估报告',

@@ -54,6 +54,8 @@ export const personalLink = {
   'document.quarterly-report': '季度评估报告',
   'document.health-check': '巡检报告',
   'document.assessment': '评估报告',
+  'document.drill': '灾备演练报告',
+  'document.annual-review': '年度评估报告',
   'document.change-notice': '变更预告',
   'read': '在线阅读',
   'download': '下载 PDF',

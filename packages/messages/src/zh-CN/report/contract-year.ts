@@ -64,6 +64,7 @@ export const contractYear = {
     '{site} 灾备演练 {no}：{outcome, select, passed {通过} limited {有保留通过（未确认备份完整）} failed {未通过} other {无法判定}}',
   'evidence.securityReview': '{site} 安全审查 {no}：{whole, number} 项中完成检查 {measured, number} 项',
   'evidence.tickets': '已关闭 {count, number} 张工单',
+  'evidence.earlierTickets': '已解决 {count, number} 张历史工单',
   'evidence.upgrade': '升级 {no}：{site} 已升级至 {version}',
   'evidence.report': '{period} 评估报告',
   'evidence.versionPlan': '版本计划：{date} 起使用 {product} {version}',
@@ -79,6 +80,6 @@ export const contractYear = {
   'uncovered.subject': '{no} 不在服务期内：合同 {contract} 已到期',
   'uncovered.text':
     '{site} 提交了工单 {no}（{level}）：{title}\n\n合同 {contract} 已于 {to} 到期。工单已受理，但不计 SLA。请与客户商定续约或单独计费。',
-  'basis.entered': '服务商录入',
+  'basis.entered': '我司登记',
   'usedWithEntered': '{amount}（其中服务商录入 {entered}）',
 } satisfies Translation<typeof en>;

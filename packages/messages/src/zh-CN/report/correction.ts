@@ -27,4 +27,6 @@ export const correction = {
   'unmeasuredDays': '无工单记录的天数',
   'imported': '导入的历史故障',
   'nextFee': '按公式计算的下年度服务费',
+  'addedLater': '{report} 定稿后补登的服务',
+  'notice': '更正提示：本报告的部分数据已不准确',
 } satisfies Translation<typeof en>;

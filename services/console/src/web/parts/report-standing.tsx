@@ -1,7 +1,8 @@
 /** Flags a finalised report whose figures no longer hold, and leads to its correction. */
 import { Alert, List, Stack } from '@mantine/core';
 import type { SignedReport } from '@perennial/client/client';
-import { differenceLines } from '@perennial/compose/correction';
+import { differenceLines, standingTitle } from '@perennial/compose/correction';
+import { isAddedLater } from '@perennial/domain/correction/rules';
 import { correctionMessages } from '@perennial/messages/correction';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../api/client.ts';
@@ -52,7 +53,11 @@ export const ReportStanding = ({ contract, report }: Of) => {
   );
   if (differences.length === 0 && !correction) return corrects ? link(corrects, 'title') : null;
   return (
-    <Alert color="orange" role="note" title={c('differs', { report })}>
+    <Alert
+      color={isAddedLater(differences) ? 'gray' : 'orange'}
+      role="note"
+      title={standingTitle({ report, differences }, locale)}
+    >
       <Stack gap="xs" align="start">
         <List size="sm">
           {differenceLines(differences, data.currency, locale).map((line) => (

@@ -10,6 +10,7 @@ export const quarterly = procedureFor('fee.read')
     return {
       report,
       hash,
+      ...(report.workDone && { titles: await ctx.store.quarterlyReports.titles(ctx.scope, report) }),
       sealedAt: sealedAt === undefined ? null : new Date(sealedAt).toISOString(),
       ...(review && { review: { state: review.state, approval: review.approval } }),
     };

@@ -60,6 +60,6 @@ export const RecordPage = () => {
   if (params.type === 'regulations')
     return <Navigate to="/regulations/$id" params={{ id: params.id }} replace />;
   if (params.type === 'renewals') return <RenewalRedirect no={params.id} />;
-const [, type] = allRecordTypes.find(([, { path }]) => path === params.type) ?? [];
+  const [, type] = allRecordTypes.find(([, { path }]) => path === params.type) ?? [];
   return type ? <RecordDetail type={type} id={params.id} /> : <Failed error={new ApiError(404, undefined)} />;
 };

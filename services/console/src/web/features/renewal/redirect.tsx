@@ -1,9 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
-import {  Navigate } from '@tanstack/react-router';
+import { Navigate } from '@tanstack/react-router';
 import { api } from '../../api/client.ts';
 import { Failed, Loading } from '../../parts/state.tsx';
-
-
 
 /** An approval links to its renewal by number. The renewal is shown on its contract's page. */
 export const RenewalRedirect = (params: { no: string }) => {

@@ -4,6 +4,7 @@ import { Badge, Button, Code, Grid, Group, Select, Stack, Text } from '@mantine/
 import { periodText } from '@perennial/compose/period';
 import { preventionFacts } from '@perennial/compose/quarterly-report/prevention';
 import { isPeriod } from '@perennial/domain/attainment/period';
+import { informativeFigures } from '@perennial/domain/quarterly-report/measured';
 import { signerMessages } from '@perennial/messages/signers';
 import { usePrefetchQuery, useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
@@ -27,14 +28,35 @@ import { Fee } from './fee.tsx';
 import { Figures } from './figures.tsx';
 import { useReportT } from './format.ts';
 import { Actions } from './improvements.tsx';
-import { fileFormats, fileOf, metricsQuery, quarterlyQuery } from './queries.ts';
+import { fileFormats, fileOf, metricsQuery, type Quarterly, quarterlyQuery } from './queries.ts';
 import { Signing } from './signing.tsx';
 import { Attainment, Breaches, Channels, Faults } from './tables.tsx';
 import { Unmeasured } from './unmeasured.tsx';
+import { Work } from './work.tsx';
 
 const { useSearch, useNavigate } = getRouteApi('/reports');
 
 type Of = { contract: string; period: string };
+
+/** Nothing for a period in which no ticket was measured. */
+const Measured = ({ report }: Pick<Quarterly, 'report'>) =>
+  informativeFigures(report.figures).length === 0 ? null : (
+    <>
+      <Grid.Col span={{ base: 12, lg: 6 }}>
+        <Attainment report={report} />
+      </Grid.Col>
+      <Grid.Col span={{ base: 12, lg: 6 }}>
+        <Breaches report={report} />
+      </Grid.Col>
+      <Grid.Col span={12}>
+        <Kept report={report} />
+      </Grid.Col>
+      <Grid.Col span={12}>
+        <Faults report={report} />
+        <Channels report={report} />
+      </Grid.Col>
+    </>
+  );
 
 const Report = ({ of }: { of: Of }) => {
   const tReport = useReportT();
@@ -78,27 +100,16 @@ const Report = ({ of }: { of: Of }) => {
       {sealedAt === null ? null : (
         <ReportStanding contract={of.contract} report={report.corrects ? of.period : report.period.name} />
       )}
+      <Work report={report} titles={data.titles} />
       <Unmeasured report={report} />
       <Figures
         of={of}
-        figures={report.figures}
+        figures={informativeFigures(report.figures)}
         open={open}
         onOpen={(figure) => void navigate({ search: figure ? { ...of, figure } : of, replace: true })}
       />
       <Grid gap="xl">
-        <Grid.Col span={{ base: 12, lg: 6 }}>
-          <Attainment report={report} />
-        </Grid.Col>
-        <Grid.Col span={{ base: 12, lg: 6 }}>
-          <Breaches report={report} />
-        </Grid.Col>
-        <Grid.Col span={12}>
-          <Kept report={report} />
-        </Grid.Col>
-        <Grid.Col span={12}>
-          <Faults report={report} />
-          <Channels report={report} />
-        </Grid.Col>
+        <Measured report={report} />
         {report.concessions ? (
           <Grid.Col span={12}>
             <Concessions items={report.concessions} />

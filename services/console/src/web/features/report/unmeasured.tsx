@@ -1,5 +1,5 @@
 import { Alert, List } from '@mantine/core';
-import { unmeasuredLines } from '@perennial/compose/unmeasured';
+import { unlistedLines } from '@perennial/compose/unmeasured';
 import { openingMessages } from '@perennial/messages/opening';
 import { useNameOf } from '../../api/directory.ts';
 import { useLocale, useMessages } from '../../i18n/hooks.ts';
@@ -7,10 +7,11 @@ import type { Quarterly } from './queries.ts';
 
 export const Unmeasured = ({ report }: { report: Quarterly['report'] }) => {
   const [o, locale, nameOf] = [useMessages(openingMessages), useLocale(), useNameOf()];
-  return report.unmeasured ? (
+  const lines = unlistedLines(report, locale, (id) => nameOf('modules', id) ?? id);
+  return lines.length > 0 ? (
     <Alert color="gray" role="note" title={o('section')}>
       <List size="sm" translate="no">
-        {unmeasuredLines(report, locale, (id) => nameOf('modules', id) ?? id).map((line) => (
+        {lines.map((line) => (
           <List.Item key={line}>{line}</List.Item>
         ))}
       </List>

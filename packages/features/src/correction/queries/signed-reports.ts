@@ -1,16 +1,11 @@
-/** Finds the signed reports of a contract whose figures no longer hold, and opens their corrections. */
+/** Finds the signed reports of a contract whose figures no longer hold. */
 
 import { overlapsPeriod } from '@perennial/domain/access/period';
-import { originalPeriod } from '@perennial/domain/attainment/period';
 import type { Contract } from '@perennial/domain/contract/rules';
 import type { Difference } from '@perennial/domain/correction/rules';
-import { DomainError, invalidField } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { spanOf } from '@perennial/domain/time/dates';
-import { msg } from '@perennial/messages/message';
-import { submitReview } from '../../annual-review/actions/submit.ts';
 import { reportOf } from '../../annual-review/rules.ts';
-import type { UseCaseDeps } from '../../deps.ts';
 import type { Store } from '../../store.ts';
 import { annualFigures, differencesOf, quarterlyFigures } from '../rules/differences.ts';
 
@@ -106,35 +101,4 @@ export const signedReports = async (
     });
   }
   return found;
-};
-
-/** Returns the name of the correction. A repeat returns the one that waits for its signatures. */
-export const correctReport = async (
-  deps: Pick<UseCaseDeps, 'store' | 'now'>,
-  scope: Scope,
-  contract: Contract,
-  { report, reason }: { report: string; reason: string },
-): Promise<string> => {
-  const { store } = deps;
-  const [found] = await signedReports(store, scope, contract, report);
-  if (!found) throw invalidField('/report', 'unknown', msg('correction.notSigned', { report }));
-  const { hash, differences, correction } = found;
-  if (correction?.isSigned)
-    throw new DomainError(
-      'record.illegalTransition',
-      msg('correction.replaced', { report, other: correction.report }),
-    );
-  if (correction) return correction.report;
-  if (differences.length === 0)
-    throw new DomainError('record.illegalTransition', msg('correction.nothingDiffers', { report }));
-  const corrects = { report, hash, reason, differences };
-  const review = await store.annualReviews.get(scope, report);
-  if (review) return (await submitReview(deps, scope, review.year, review.input, corrects)).no;
-  const original = originalPeriod(report);
-  const earlier = (await store.quarterlyReports.sealedPeriods(scope, contract.id)).filter(
-    (one) => originalPeriod(one) === original,
-  );
-  const period = `${original}-c${earlier.length}`;
-  await store.quarterlyReports.seal(scope, { contract: contract.id, period }, corrects);
-  return period;
 };

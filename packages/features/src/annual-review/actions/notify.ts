@@ -1,0 +1,54 @@
+import { highlightsOf, reportLetter } from '@perennial/compose/quarterly-report/highlights';
+import type { ApprovalRecord } from '@perennial/domain/approval/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { notify, type Recipient } from '@perennial/store/delivery/notify';
+import { findRecipients, ownersOf } from '@perennial/store/delivery/recipients';
+import type { Delivery } from '@perennial/store/ports';
+import type { JobDeps } from '../../background.ts';
+import { byEmail } from '../../report/link/url.ts';
+import { annualMessages, annualWords } from '../messages.ts';
+import { type AnnualReview, offeredOptions, reportedYear, reportOf } from '../rules.ts';
+
+/** Both sides are notified of a success, and only the vendor of a refusal. The owner gets a personal link. */
+export const deliveriesOf = async (
+  { store, now, consoleUrl }: Pick<JobDeps, 'store' | 'now' | 'consoleUrl'>,
+  scope: Scope,
+  review: AnnualReview,
+  approval: ApprovalRecord,
+): Promise<Delivery[]> => {
+  const [{ tenant, customer, no, choice }, report] = [review, reportOf(review)];
+  const success = review.state === 'accepting' ? 'accepted' : 'signed';
+  const outcome = approval.state === 'approved' ? success : 'returned';
+  const url = `${consoleUrl}/annual-reviews/${no}`;
+  const shared = { id: `annual-review/${tenant}/${approval.no}`, tenant, customer, about: no, now: now() };
+  const notice = ({ locale }: Recipient): Delivery['payload'] => {
+    const subject = annualMessages(locale)(`mail.${outcome}`, {
+      no,
+      ...annualWords(report, locale, choice?.option),
+    });
+    return { subject, text: `${subject}\n\n${url}` };
+  };
+  const titles = await store.quarterlyReports.titles(scope, report);
+  const vendor = (await store.identity.vendors.get(tenant))?.name;
+  const letter = ({ locale }: Recipient): Delivery['payload'] => {
+    const t = annualMessages(locale);
+    const subject = t('mail.letter', annualWords(report, locale));
+    const highlights = highlightsOf(reportedYear(report), locale, titles);
+    const offers = offeredOptions(review.hasNoOffer ? [] : report.renewal.options).map(({ option }) =>
+      t('summary.renewal', annualWords(report, locale, option)),
+    );
+    const more = offers.length > 0 ? [...offers, t('mail.howToAccept')].join('\n') : undefined;
+    return { subject, text: reportLetter({ report: subject, highlights, url, vendor, more }, locale) };
+  };
+  const staff = await findRecipients(store, scope, { of: [null], roles: ['project-manager', 'lead'] });
+  const owners = outcome === 'returned' ? [] : (await ownersOf(store, scope, customer)).map(byEmail);
+  return [
+    ...notify({ ...shared, event: 'quarterly-report', to: staff, text: notice }),
+    ...notify({
+      ...shared,
+      event: 'annual-review',
+      to: owners,
+      text: outcome === 'signed' ? letter : notice,
+    }),
+  ];
+};
