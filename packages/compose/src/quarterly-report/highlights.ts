@@ -84,12 +84,14 @@ export const highlightsOf = (report: Reported, locale: Locale, titles: Titles = 
   const { contract, workDone, unmeasured, outages = 0, credited } = report;
   const { part = 0, whole = 0 } = figureOf(report, 'sla-attainment')?.of ?? {};
   const severe = workDone?.severe ?? unmeasured?.imported.filter(({ level }) => level === 'P1').length ?? 0;
+  const listed = workDone?.items.filter(({ isSevere }) => isSevere) ?? [];
+  const isOver = listed.length >= severe && listed.every(({ isOpen }) => !isOpen);
   return {
     work: workLines(report, titles, locale),
     setbacks: present(
       part < whole && t(isEntered(contract, 'sla') ? 'breaches' : 'ownBreaches', { count: whole - part }),
       outages > 0 && t('outages', { count: outages }),
-      severe > 0 && t('severe', { count: severe }),
+      severe > 0 && t('severe', { count: severe, state: isOver ? 'resolved' : 'other' }),
     ),
     credits: present(
       credited !== 0 && t('credits', { amount: amountText(credited, currencyOf(contract), locale) }),

@@ -12,8 +12,9 @@ export type Renewal = StoredRecord &
     no: string;
     customer: string;
     contract: string;
-    /** The version whose terms were offered. */
+    /** The version whose terms were offered, and its hash. */
     version: number;
+    termsHash: string;
     next: string;
     title?: string | undefined;
     fee: number;

@@ -1,3 +1,5 @@
+import { textHash } from '@perennial/domain/hash/text';
+import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { contractName } from '@perennial/compose/summary/words';
 import { policies } from '@perennial/domain/approval/policies';
 import { type SummaryParts, summarize } from '@perennial/domain/approval/summary';
@@ -8,7 +10,6 @@ import { dateAt } from '@perennial/domain/time/dates';
 import { msg } from '@perennial/messages/message';
 import { amountText } from '@perennial/messages/money';
 import type { Locale } from '@perennial/messages/translate';
-import { hashOf } from '@perennial/store/core/hash';
 import type { ApprovalDraft } from '@perennial/store/ports';
 import type { Store } from '../store.ts';
 import { feeChangeText, renewalMessages, renewalWords } from './messages.ts';
@@ -36,20 +37,23 @@ const partsOf = (renewal: Renewal, contract: Contract, locale: Locale): SummaryP
   };
 };
 
-/** The hash covers the fee, the term, and the contract version whose clauses carry over. */
+/** What the owner agrees to: the fee, the term, and the contract version whose clauses carry over. */
+export const agreedText = ({ no, fee, currency, from, to, contract, version, termsHash }: Renewal): string =>
+  canonicalText({ no, fee, currency, from, to, contract, version, termsHash });
+
 export const approvalOf = async (
   store: Store,
   scope: Scope,
   renewal: Renewal,
 ): Promise<Omit<ApprovalDraft, 'openedAt'>> => {
-  const { tenant, customer, no, fee, currency, from, to } = renewal;
+  const { tenant, customer, no } = renewal;
   const contract = await store.contracts.get(scope, renewal.contract, renewal.version);
   if (!contract) throw notFound(msg('contract.notFound', { contract: renewal.contract }));
   const statementIn = (locale: Locale): string => {
     const { request, time, money, changes } = partsOf(renewal, contract, locale);
     return [request, ...time, ...money, ...changes].filter(Boolean).join('\n');
   };
-  const hash = hashOf({ no, fee, currency, from, to, contract: hashOf(contract) });
+  const hash = textHash(agreedText(renewal));
   return {
     tenant,
     customer,

@@ -4,13 +4,14 @@ import { endReview } from '@perennial/activities/quarterly-report/end-review';
 import { isAddedLater } from '@perennial/domain/correction/rules';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { followAnnualReview } from '../annual-review/actions/follow.ts';
+import { endDrill } from '../drill/actions/end.ts';
 import { february, openFebruary } from '../testing/february.ts';
 import { withDocumentLink } from './link/url.ts';
 
 const [master, consoleUrl] = [Buffer.alloc(32, 7), 'http://localhost'];
 let t: Awaited<ReturnType<typeof openFebruary>>;
 beforeEach(async () => {
-  t = await openFebruary(() => ({ master }));
+  t = await openFebruary(() => ({ master, urls: { self: consoleUrl, namespace: 'default' } }));
   await t.store.identity.vendors.changeSettings(t.scope, { confirmByMail: true, reason: 'test' });
   await change('people', 'owen', { locale: 'zh-CN', contacts: { email: 'owen@example.com' } });
   const contacts = ['clerk@example.com', 'OWEN@example.com'].map((email) => ({ name: '联系人', email }));
@@ -110,7 +111,7 @@ test('imported tickets are the work done, and nothing unmeasured or unsold is co
     expect(form).toMatch(/我司共受理工单 12 张，解决 11 张.*月末无法结账/s);
     expect(form).toContain('紧急故障（P1）1 起');
     expect(form).toContain('此前的服务未统计 SLA');
-    expect(form).not.toMatch(/无记录|实测|未核实|服务商|0 \/ 12|数据安全与灾备|SLA 指标/);
+    expect(form).not.toMatch(/无记录|实测|未核实|服务商|0 \/ 12|数据安全与灾备|履约事项|SLA 指标/);
   }
   expect(quarter.mails.map(({ address }) => address).sort()).toEqual([
     'clerk@example.com',
@@ -157,4 +158,33 @@ test('every form names the breach, the outage and the credit; a later change sho
   outages.mockResolvedValue([outage, outage]);
   for (const mail of [quarter.mails[0], review.mail])
     expect(await pageOf(mail)).toMatch(/更正提示.*中断次数：1 → 2/s);
+});
+
+test('the owner gets a drill’s report once, when both have signed it', async () => {
+  const ago = (hours) => new Date(t.deps.now() - hours * 3_600_000).toISOString();
+  await t.say('lei', 'PUT', '/v1/sites/acme-shanghai/backup-policy', {
+    rpo: '4h',
+    rto: '4h',
+    maxBackupAge: '26h',
+    reason: 'agreed',
+  });
+  const { no } = await t.post('sites/acme-shanghai/manual-drills', {
+    outcome: 'passed',
+    backup: 'tape 7',
+    evidence: 'Counted the lots',
+    startedAt: ago(2),
+    endedAt: ago(1),
+    recoveredTo: ago(3),
+  });
+  await t.store.drills.update(t.scope, no, (old) => ({
+    record: { ...old, state: 'running' },
+    action: 'started',
+  }));
+  await endDrill(t.deps, { tenant: 'north', id: no });
+  await t.sign(`${no}.report.1`, 'lei');
+  expect(await t.mailAbout(no)).toEqual([]);
+  await t.sign(`${no}.report.1`, 'pam');
+  const mails = await t.mailAbout(no);
+  expect(mails).toMatchObject([{ recipient: 'owen' }]);
+  expect(await pageOf(mails[0])).toContain('灾备演练报告');
 });

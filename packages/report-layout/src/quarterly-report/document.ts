@@ -129,6 +129,7 @@ export const quarterlyDocument = (
     chart: attainmentChart(
       (report.kept?.level ?? []).map(({ key, met, due }) => ({ label: key, met, due })),
       fmt,
+      contract,
     ),
     sections: [
       correctionSection(report, fmt) ?? [],

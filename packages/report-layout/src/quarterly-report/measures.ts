@@ -2,7 +2,7 @@
 import { informativeFigures, isInformative } from '@perennial/domain/quarterly-report/measured';
 import { isEntered } from '@perennial/domain/contract/entered';
 import { highlightMessages } from '@perennial/messages/highlights';
-import { ticketFigureText, withCoverage } from '@perennial/compose/coverage';
+import { ticketFigureText } from '@perennial/compose/coverage';
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import { metricIds } from '@perennial/domain/metrics/rules';
 import { arrows, trendOf } from '@perennial/domain/metrics/trend';
@@ -46,11 +46,16 @@ const comparison = (
 
 /** What a table of metrics covers, where that is not all the work or not the contract's terms. */
 export const scopeNotes = (
-  { contract, workDone }: Pick<QuarterlyReport, 'contract' | 'workDone'>,
+  { contract, workDone, unmeasured }: Pick<QuarterlyReport, 'contract' | 'workDone' | 'unmeasured'>,
   { lang }: Formatter,
 ): Block[] => {
   const h = highlightMessages(lang);
-  const notes = [workDone?.imported && h('measuredOnly'), !isEntered(contract, 'sla') && h('ownTargetsNote')];
+  const notes = [
+    unmeasured &&
+      (unmeasured.coverage || workDone?.imported) &&
+      h('measuredOnly', { date: unmeasured.recordsFrom }),
+    !isEntered(contract, 'sla') && h('ownTargetsNote'),
+  ];
   return notes.flatMap((text) => (text ? { kind: 'text', text } : []));
 };
 
@@ -80,9 +85,7 @@ export const measuresSection = (
             ],
             rows: informativeFigures(report.figures).map((figure) => [
               fmt.localized(metrics[figure.metric].name),
-              figure.value === null
-                ? { text: textOf(figure, fmt), tone: 'open' }
-                : withCoverage(textOf(figure, fmt), figure.coverage, fmt.lang),
+              figure.value === null ? { text: textOf(figure, fmt), tone: 'open' } : textOf(figure, fmt),
               ...(previous ? comparison(figure, previous, fmt) : []),
               basisOf(figure, fmt),
             ]),

@@ -27,7 +27,7 @@ const cuts = ({ kept }: Pick<QuarterlyReport, 'kept'>, fmt: Formatter): Block[] 
     });
 
 export const attainmentSection = (
-  report: Pick<QuarterlyReport, 'attainment' | 'kept'>,
+  report: Pick<QuarterlyReport, 'attainment' | 'kept' | 'unmeasured'>,
   fmt: Formatter,
 ): Section => ({
   title: fmt.t('attainment'),
@@ -50,7 +50,7 @@ export const attainmentSection = (
                 ...[due, met, breached].map(fmt.count),
                 pct === null ? fmt.none(fmt.t('nothingDue')) : fmt.attainment(pct),
               ]),
-              ...levelsWithNothingDue(report.attainment).map((level) => [
+              ...(report.unmeasured?.coverage ? [] : levelsWithNothingDue(report.attainment)).map((level) => [
                 level,
                 fmt.none(fmt.t('nothingDue')),
                 '0',

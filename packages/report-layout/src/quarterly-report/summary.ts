@@ -1,5 +1,7 @@
 /** The first page of a quarterly report. The annual review shares its lines about tickets. */
 
+import { isEntered } from '@perennial/domain/contract/entered';
+import { highlightMessages } from '@perennial/messages/highlights';
 import type { Titles } from '@perennial/domain/work-done/rules';
 import {
   continuingText,
@@ -13,7 +15,7 @@ import { currencyOf } from '@perennial/domain/contract/currency';
 import type { Figure, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import { unknownPlace } from '@perennial/domain/ticket/context/rules';
 import type { Answer, BarsFigure } from '../page/model.ts';
-import { caveat, failure, summaryOf } from '../page/sections.ts';
+import { failure, summaryOf } from '../page/sections.ts';
 import type { Formatter } from './format.ts';
 
 type Figures = readonly Omit<Figure, 'evidence'>[];
@@ -29,7 +31,7 @@ export const leadingLines = (report: Reported, { t, lang }: Formatter, titles?: 
   const { met, due } = targetsIn(report.figures);
   const isClean = due > 0 && met === due && !noneText(report.unmeasured, lang);
   return {
-    delivered: [...work, ...limits.map(caveat)],
+    delivered: [...work, ...limits],
     problems: [...setbacks.map(failure), isClean && t('noBreaches')],
     owed: credits,
     next: [continuingText(report, lang, titles)],
@@ -39,18 +41,21 @@ export const leadingLines = (report: Reported, { t, lang }: Formatter, titles?: 
 /** Undefined if no target was due. */
 export const attainmentChart = (
   rows: readonly { label: string; met: number; due: number; isCovered?: boolean }[],
-  { t }: Formatter,
+  { t, lang }: Formatter,
+  contract: Reported['contract'],
 ): BarsFigure | undefined => {
   if (rows.every(({ due }) => due === 0)) return undefined;
   return {
     kind: 'bars',
-    caption: t('attainment'),
+    caption: isEntered(contract, 'sla') ? t('attainment') : highlightMessages(lang)('figure.ownTargets'),
     legend: [t('met'), t('breached')],
-    bars: rows.map(({ label, met, due, isCovered }) => ({
-      label,
-      parts: [met, due - met],
-      value: due > 0 ? `${met} / ${due}` : t(isCovered === false ? 'noRecords' : 'nothingDue'),
-    })),
+    bars: rows
+      .filter(({ due, isCovered }) => due > 0 || isCovered !== false)
+      .map(({ label, met, due }) => ({
+        label,
+        parts: [met, due - met],
+        value: due > 0 ? `${met} / ${due}` : t('nothingDue'),
+      })),
   };
 };
 

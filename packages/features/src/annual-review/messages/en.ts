@@ -204,7 +204,7 @@ export const texts = {
   'knownTotal': 'Total of the known items',
   'noBalance': 'Some amounts are unknown, so no net figure is given.',
   'partYear': 'The fee is for the whole year; the benefits are only those so far.',
-  'summary.obligations': 'Scheduled obligations done: {done} of {all}.',
+  'summary.obligations': 'Scheduled obligations done: {done}.',
   'summary.actions': 'Improvement actions completed: {count}.',
   'summary.missed': 'Obligations that are overdue or were missed: {count}.',
   'summary.problems': 'Problems recorded: {count}. Recurred after their fix: {recurred}.',

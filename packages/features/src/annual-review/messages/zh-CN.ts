@@ -197,7 +197,7 @@ export const texts = {
   'knownTotal': '已知项目合计',
   'noBalance': '部分金额未知，因此不计算净收益。',
   'partYear': '服务费按全年计，收益只计到目前为止。',
-  'summary.obligations': '计划内履约事项共 {all} 项，已完成 {done} 项。',
+  'summary.obligations': '完成计划内履约事项 {done} 项。',
   'summary.actions': '完成改进措施 {count} 项。',
   'summary.missed': '有 {count} 项履约事项逾期或未履行。',
   'summary.problems': '登记问题 {count} 个，其中 {recurred} 个在整改后复发。',

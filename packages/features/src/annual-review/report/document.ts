@@ -1,6 +1,5 @@
 import type { Titles } from '@perennial/domain/work-done/rules';
 import { hasContent, headlineFigures, workSections } from '@perennial/report-layout/quarterly-report/work';
-import { contractTitle } from '@perennial/compose/contract-title';
 import type { Locale } from '@perennial/messages/translate';
 import type { PrintedDocument, Section } from '@perennial/report-layout/page/model';
 import { type SignedItem, signaturesSection } from '@perennial/report-layout/page/signatures';
@@ -92,7 +91,7 @@ export const annualDocument = (
     no: review?.no ?? year.id,
     isUnnumbered: !review,
     headline: a('headline', { year: year.from.slice(0, 4) }),
-    title: contractTitle(contract, lang) ?? fmt.name('customer', contract.customer),
+    title: fmt.name('customer', contract.customer),
     status: {
       text: a(`state.${state}`),
       tone: state === 'returned' ? 'bad' : signers.length > 0 ? 'good' : 'open',
@@ -113,6 +112,7 @@ export const annualDocument = (
         isCovered: figures.every(({ coverage }) => !coverage),
       })),
       fmt,
+      contract,
     ),
     sections: [
       ...opening,

@@ -184,7 +184,10 @@ export const renewalSection =
             ...numeric(...ifReplayed(a('attainment'), a('ticketCredits'))),
             { title: a('nextFee'), align: 'end', primary: true },
           ],
-          rows: [[a('actual'), ...cells(actual), amount(contract.annualFee?.amount)], ...options.map(rowOf)],
+          rows: [
+            ...ifReplayed([a('actual'), ...cells(actual), amount(contract.annualFee?.amount)]),
+            ...options.map(rowOf),
+          ],
         },
         ...(hasSla ? [targetsTable(options, fmt)] : []),
       ],

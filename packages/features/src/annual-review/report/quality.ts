@@ -2,7 +2,7 @@
 
 import { isInformative, isRepresentative } from '@perennial/domain/quarterly-report/measured';
 import { scopeNotes } from '@perennial/report-layout/quarterly-report/measures';
-import { coverageText, coveredCell, ticketFigureText } from '@perennial/compose/coverage';
+import { coveredCell, ticketFigureText } from '@perennial/compose/coverage';
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import type { MetricId } from '@perennial/domain/metrics/rules';
 import type { Block, Cell, PrintedDocument } from '@perennial/report-layout/page/model';
@@ -16,13 +16,12 @@ const figureCell = (
   figures: readonly Measure[],
   metric: MetricId,
   fmt: AnnualFormatter,
-): { text: string; note?: string } => {
+): { text: string } => {
   const { value = null, currency, of, coverage } = figures.find((one) => one.metric === metric) ?? {};
-  const note = coverage?.measured ? { note: coverageText(coverage, fmt.lang) } : {};
-  if (value === null) return { text: fmt.t(coverage ? 'noRecords' : 'noData'), ...note };
+  if (value === null) return { text: coverage ? '–' : fmt.t('noData') };
   const { unit } = metrics[metric];
   const text = ticketFigureText(fmt.value(unit, value, currency), { value, coverage }, unit, fmt.lang);
-  return { text: of ? `${text} (${of.part}/${of.whole})` : text, ...note };
+  return { text: of ? `${text} (${of.part}/${of.whole})` : text };
 };
 
 const availabilityCell = ({ availabilityPct, coverage }: PeriodFigures, { lang }: AnnualFormatter) =>
@@ -80,18 +79,24 @@ export const quartersSection: SectionOf = (report, fmt) => {
       period.unknownMs >= 60_000 && { note: a('unknownTime', { time: fmt.span(period.unknownMs) }) }),
   });
   const rows: Cell[][] = [
-    ...periodMetrics.map((id) => [
-      fmt.localized(metrics[id].name),
-      ...periods.map(({ figures }) => figureCell(figures, id, fmt)),
-    ]),
-    [
-      {
-        text: a('availability'),
-        ...(target !== undefined && { note: a('availabilityTarget', { target: String(target) }) }),
-      },
-      ...periods.map(availability),
-    ],
-    [t('credits'), ...periods.map(({ credits }) => fmt.amount(credits))],
+    ...periodMetrics
+      .filter((id) => hasMeasure(whole, id))
+      .map((id) => [
+        fmt.localized(metrics[id].name),
+        ...periods.map(({ figures }) => figureCell(figures, id, fmt)),
+      ]),
+    ...(target === undefined && whole.availabilityPct === null
+      ? []
+      : [
+          [
+            {
+              text: a('availability'),
+              ...(target !== undefined && { note: a('availabilityTarget', { target: String(target) }) }),
+            },
+            ...periods.map(availability),
+          ],
+        ]),
+    ...(whole.credits === 0 ? [] : [[t('credits'), ...periods.map(({ credits }) => fmt.amount(credits))]]),
   ];
   return {
     title: a('quarters'),
@@ -110,8 +115,9 @@ export const quartersSection: SectionOf = (report, fmt) => {
         ],
         rows,
       },
-      { kind: 'heading', text: t('attainment') },
-      ...attainmentSection(report, fmt).blocks,
+      ...(report.attainment.length === 0
+        ? []
+        : [{ kind: 'heading', text: t('attainment') } as const, ...attainmentSection(report, fmt).blocks]),
       ...(others.length === 0
         ? []
         : ([

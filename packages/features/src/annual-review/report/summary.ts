@@ -43,12 +43,7 @@ export const annualSummary = (
   const { services, problems, value, actions, plan } = report;
   const { a, l } = fmt;
   const obligations = services.flatMap((service) => service.obligations);
-  const {
-    done = [],
-    overdue = [],
-    missed = [],
-    untracked = [],
-  } = Object.groupBy(obligations, ({ state }) => state);
+  const { done = [], overdue = [], missed = [] } = Object.groupBy(obligations, ({ state }) => state);
   const unmet = overdue.length + missed.length;
   const { done: completed = [], open = [] } = Object.groupBy(actions, ({ state }) => state);
   const leading = leadingLines(reportedYear(report), fmt, titles);
@@ -56,8 +51,7 @@ export const annualSummary = (
   return summaryOf(fmt.lang, {
     delivered: [
       ...leading.delivered,
-      done.length > 0 &&
-        a('summary.obligations', { done: done.length, all: obligations.length - untracked.length }),
+      done.length > 0 && a('summary.obligations', { done: done.length }),
       !report.workDone && completed.length > 0 && a('summary.actions', { count: completed.length }),
     ],
     problems: [

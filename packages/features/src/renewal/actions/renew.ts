@@ -4,6 +4,7 @@ import { DomainError, invalidField } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { type Message, msg } from '@perennial/messages/message';
 import { latestTerms } from '@perennial/store/contract/history';
+import { hashOf } from '@perennial/store/core/hash';
 import { ownersOf } from '@perennial/store/delivery/recipients';
 import type { UseCaseDeps } from '../../deps.ts';
 import type { Store } from '../../store.ts';
@@ -68,6 +69,7 @@ export const renew = async (
     customer,
     contract: id,
     version: current.version,
+    termsHash: hashOf(current),
     next: await unusedId(store, scope, contract, renewed(current, { from, to }).id),
     title,
     from,

@@ -1,11 +1,10 @@
 /** Ends offers, and the approvals that would otherwise keep reminding the owner of them. */
-import { type ApprovalCommand, commandSignal } from '@perennial/definitions/approval/contract';
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
 import { DomainError } from '@perennial/domain/errors';
-import { identityOf } from '@perennial/domain/flow/identity/rules';
-import { type Scope, systemActor, vendorOf } from '@perennial/domain/scope/rules';
+import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import type { Session } from '@perennial/store/core/transaction';
+import { signalWithdrawal } from '../../approval/actions/withdraw.ts';
 import type { JobDeps } from '../../background.ts';
 import type { Store } from '../../store.ts';
 import { renewalMessages } from '../messages.ts';
@@ -73,18 +72,9 @@ export const withdrawApproval = async (
   const scope = vendorOf({ tenant: job.tenant, requestId: job.id });
   const approval = await store.approvals.get(scope, job.id);
   if (approval?.state === 'pending') {
-    const { customer = '', workflow } = approval;
+    const { customer = '' } = approval;
     const { locale = 'zh-CN' } = (await store.registers.get(scope, 'customers', customer)) ?? {};
-    const command: ApprovalCommand = {
-      name: 'withdraw',
-      body: { reason: renewalMessages(locale)('withdrawal') },
-      id: `withdraw:${job.id}`,
-      actor: systemActor,
-      receivedAt: now(),
-      requestId: job.id,
-      target: identityOf(approval),
-    };
-    await client.workflow.getHandle(workflow.id).signal(commandSignal, command);
+    await signalWithdrawal({ client, now }, approval, renewalMessages(locale)('withdrawal'));
   }
   await store.jobs.finish('offer-withdrawal', job);
   return jobDone;

@@ -12,13 +12,13 @@ export const highlights = {
   'ownBreaches': 'We missed {count, number} of our own targets.',
   'outages': 'There {count, plural, one {was # outage} other {were # outages}}.',
   'severe':
-    'There {count, plural, one {was # critical (P1) incident} other {were # critical (P1) incidents}}.',
+    'There {count, plural, one {was # critical (P1) incident} other {were # critical (P1) incidents}}{state, select, resolved {, which we resolved} other {}}.',
   'credits': 'We owe you service credits of {amount} for this period.',
   'unmeasured':
     'We have timed responses and resolutions since {date}, so the SLA of earlier work was not measured.',
   'importedUnmeasured': 'Tickets from our earlier records were not timed, so their SLA was not measured.',
   'noRise': 'Figures from so short a time cannot raise the fee.',
-  'measuredOnly': 'These figures cover only the time in which tickets were timed.',
+  'measuredOnly': 'These figures cover only the tickets that were timed, since {date}.',
   'work': 'Work done',
   'date': 'Date',
   'what': 'Work',
