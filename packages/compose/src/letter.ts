@@ -1,6 +1,6 @@
 /** Account emails: one-time links and codes, and notifications of passkey changes. */
 
-import type { ConfirmationLetter } from '@perennial/domain/approval/confirmation';
+import type { ConfirmationLetter } from '@perennial/domain/approval/rules';
 import { confirmationMessages } from '@perennial/messages/confirmation';
 import type { VendorContact } from '@perennial/domain/vendor/rules';
 import { mailMessages } from '@perennial/messages/mail';

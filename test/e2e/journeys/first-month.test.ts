@@ -5,7 +5,7 @@ import { acceptInvitation } from '../browser/accept-invitation.ts';
 import { inspectScreen } from '../browser/inspect.ts';
 import { addDesk, openBrowser } from '../browser/open.ts';
 import { fillIn, submit } from '../console/setup.ts';
-import { button, menuEntry, openForm, pick } from '../small-team/steps.ts';
+import { button, menuEntry, openForm } from '../small-team/steps.ts';
 import { confirmFromMail } from '../vendor/confirm.ts';
 import { linkIn } from '../vendor/inbox.ts';
 import { ledgerFile, moved } from '../vendor/ledger.ts';
@@ -32,8 +32,7 @@ beforeAll(async () => {
   Object.assign(world, team);
   // By the customer's row in the ledger.
   world.owners = {};
-  for (const row of [1, 2, 3])
-    world.owners[row] = await openMailReader(stack, browser, `boss@kh${row}.example`);
+  for (const row of [2, 3]) world.owners[row] = await openMailReader(stack, browser, `boss@kh${row}.example`);
 }, 600_000);
 afterAll(async () => {
   await world.browser?.close();
@@ -116,7 +115,101 @@ test('a fee changes with three fields, and the owner confirms it from the mail',
   await page.getByRole('row', { name: '账期（天） 30' }).waitFor();
 });
 
-// JOBS
+const accountOf = async (row) => (await get(`customers/customer-${row}/account`)).balances[0];
+const startWork = async (row, name) => {
+  const page = await world.visits.open(`/customers/customer-${row}`);
+  await button(page, '发起工作').click();
+  await page.getByRole('menuitem', { name, exact: true }).click();
+  return [page, page.getByRole('dialog')];
+};
+
+test('a customization takes one form for its price and one for its delivery, and is charged once', {
+  timeout,
+}, async () => {
+  const { balance } = await accountOf(2);
+  const [page, form] = await startWork(2, '定制开发');
+  await fillIn(form, { 标题: '出库单加印批号', 需求说明: '药监检查需要。' });
+  await submit(form);
+  await world.visits.open(`/customizations/${(await get('customizations')).items[0].no}`);
+  await fillIn(await openForm(page, '提交评估'), {
+    价格: '3000',
+    工时: '16',
+    交付日期: moved('2027-02-20'),
+    范围: '两种打印模板。',
+  });
+  await inspectScreen('estimate', page);
+  await submit(form);
+  await confirm(2, '¥3,000.00');
+  expect(await accountOf(2)).toMatchObject({ balance });
+  await expect
+    .poll(async () => (await get('customizations')).items, patiently)
+    .toMatchObject([{ state: 'approved' }]);
+  await page.reload();
+  await fillIn(await openForm(page, '交付'), { 交付内容: '模板已更新。' });
+  await submit(form);
+  await confirm(2, '¥3,000.00', '模板已更新');
+  await expect.poll(() => accountOf(2), patiently).toMatchObject({ balance: balance + 300_000 });
+});
+
+test('a statement says where to pay, and its owner reads and confirms it without an account', {
+  timeout,
+}, async () => {
+  const page = await world.visits.open('/receivables');
+  const form = await openForm(page, '收款账户');
+  await fillIn(form, {
+    开户银行: '宁波银行鄞州支行',
+    银行账号: '3201 0122 0001',
+    税号: '91330212MA0000000X',
+  });
+  await submit(form);
+  await inspectScreen('receivables', page);
+  const [{ id }] = await contractsOf(3);
+  await world.visits.open(`/statements/${id}`);
+  await button(page, '提交确认').click();
+  await confirm(3, '¥16,000.00');
+  const { page: phone } = world.owners[3];
+  await phone.getByRole('link', { name: '在线阅读' }).click();
+  for (const text of ['3201 0122 0001', '邮箱验证码确认']) await phone.getByText(text).waitFor();
+});
+
+test('a renewal takes one form and one confirmation, and one payment settles both contracts', {
+  timeout,
+}, async () => {
+  const page = await openContract(3);
+  const form = await openForm(page, '续约');
+  await fillIn(form, { 续约年服务费: '37800' });
+  await inspectScreen('renewal', page);
+  await submit(form);
+  await confirm(3, '¥37,800.00');
+  await page.getByRole('link', { name: '查看新合同' }).waitFor();
+  expect((await contractsOf(3)).map(({ annualFee }) => annualFee.amount)).toEqual([3_600_000, 3_780_000]);
+
+  await world.visits.open('/customers/customer-3');
+  await fillIn(await openForm(page, '登记收款'), { 金额: '53800' });
+  await inspectScreen('payment', page);
+  await submit(form);
+  expect((await get('customers/customer-3/account')).contracts).toMatchObject([
+    { balance: 0 },
+    { balance: 0 },
+  ]);
+});
+
+test('a lost customer takes one dialog, and still owes its debt', { timeout }, async () => {
+  const page = await openContract(4);
+  await submit(await openForm(page, '登记客户流失'));
+  await page.getByText('客户已流失').waitFor();
+  expect(await accountOf(4)).toMatchObject({ unpaid: 1_000_000 });
+});
+
+test('a training takes one form, with the customer’s own people', { timeout }, async () => {
+  const [page, form] = await startWork(1, '登记培训');
+  await fillIn(form, { 培训主题: '年终盘点', 其他参加人员: '小王、小李', 价格: '800' });
+  await form.getByRole('checkbox', { name: '郑会计' }).check();
+  await expect.poll(() => form.getByRole('checkbox').count()).toBe(2);
+  await inspectScreen('training', page);
+  await submit(form);
+  await page.getByRole('row', { name: /年终盘点.*郑会计、小王、小李.*¥800.00/ }).waitFor();
+});
 
 test('no owner has needed an account, and the staff’s log has no code or link', async () => {
   expect((await get('people')).items.filter(({ customer }) => customer)).toEqual([]);

@@ -61,7 +61,7 @@ export type ApprovalPolicy = {
   barred?: readonly string[];
   /** Set if the vendor's preset adapted the policy; see `small-team.ts`. */
   preset?: Preset;
-  /** The customer's owner may use a mailed code; see `confirmation.ts`. */
+  /** The customer's owner may use a mailed code; see `isConfirmable`. */
   confirmable?: true;
 };
 
@@ -82,6 +82,18 @@ export type Signed = {
   /** Epoch ms. */
   at: number;
   void?: { at: number; why: 'revoked' | 'record-changed'; by: string };
+};
+
+/** The mail with the code. `page` is the link at which it is entered. */
+export type ConfirmationLetter = {
+  kind: 'confirmationCode';
+  name: string;
+  code: string;
+  minutes: number;
+  verdict: Signed['verdict'];
+  title: string;
+  vendorName: string;
+  page: string;
 };
 
 /** Of one seat of one approval, for [since, until). */

@@ -1,4 +1,4 @@
-import { isCommercial } from '@perennial/domain/approval/confirmation';
+import { isCommercial } from '@perennial/domain/approval/quorum/rules';
 import { dayMs } from '@perennial/domain/calendar/dates';
 import { endOf } from '../contract/effective.ts';
 import type { StoreContext } from '../core/context.ts';

@@ -1,4 +1,4 @@
-import type { ConfirmationLetter } from '@perennial/domain/approval/confirmation';
+import type { ConfirmationLetter } from '@perennial/domain/approval/rules';
 import type { Invitation } from '@perennial/domain/calendar/icalendar';
 import type { Route } from '@perennial/domain/notice/channel';
 import type { Audience, EventKind, NoticeChannel } from '@perennial/domain/notice/rules';

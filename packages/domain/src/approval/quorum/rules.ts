@@ -1,7 +1,7 @@
 /** Whether a quorum is reached, what a signature is refused for, and whom an approval waits for. */
-import { isStrongEnough } from '../confirmation.ts';
+
 import type { Role } from '../../scope/rules.ts';
-import type { ApprovalRecord, Refusal, Retrospective, Seat, Signed } from '../rules.ts';
+import type { ApprovalRecord, ApprovalSubject, Refusal, Retrospective, Seat, Signed } from '../rules.ts';
 
 /** Signatures that count for the quorum. */
 export const counted = ({ signatures }: Pick<ApprovalRecord, 'signatures'>): Signed[] =>
@@ -112,6 +112,35 @@ const ofReview = (record: ApprovalRecord, signed: Signed): Refusal | undefined =
   if (signed.by.id === executor?.id) return 'person.executor';
   return signed.verdict === 'reject' && !signed.reason ? 'reason.missing' : undefined;
 };
+
+/**
+ * A customer's owner can confirm an agreement about money or service with a mailed code. Everything else, such as a
+ * change to a production system or a regulated record, needs a signature.
+ */
+const commercialSubjects: readonly ApprovalSubject[] = [
+  'amendment',
+  'annualreview',
+  'concession',
+  // Work beyond an allowance, and a corrected quarterly report.
+  'contract',
+  'customization',
+  'renewal',
+  'statement',
+];
+
+export const isCommercial = ({ subject, policy }: Pick<ApprovalRecord, 'subject' | 'policy'>): boolean =>
+  commercialSubjects.includes(subject.type) && policy.seats.some(({ role }) => role === 'customer-owner');
+
+export const isConfirmable = (record: Pick<ApprovalRecord, 'subject' | 'policy'>): boolean =>
+  record.policy.confirmable === true && isCommercial(record);
+
+/** A mailed code fills only the owner's own seat of a confirmable approval. */
+const isStrongEnough = (
+  record: ApprovalRecord,
+  { authentication, role, purpose, onBehalfOf }: Signed,
+): boolean =>
+  authentication !== 'mailed-code' ||
+  (isConfirmable(record) && role === 'customer-owner' && purpose === 'approve' && !onBehalfOf);
 
 /** Whether an approval takes a signature that is proven to be genuine. */
 export const refusalOfSignature = (record: ApprovalRecord, signed: Signed): Refusal | undefined => {

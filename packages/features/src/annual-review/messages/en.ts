@@ -164,7 +164,7 @@ export const texts = {
   'renewal': 'Renewal proposal',
   'renewalLead': 'For {term}.',
   'mail.howToAccept':
-    'To renew, accept the offer in the portal, or tell us and we will send it for confirmation.',
+    'If you would like to renew, please let us know, and we will send you a mail to confirm it.',
   'mail.letter': '{customer}: annual service review, {year}',
   'replayLead':
     'Each option shows how this year’s tickets would have fared under its SLA, with the same response times.',

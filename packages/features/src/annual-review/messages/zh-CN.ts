@@ -159,7 +159,7 @@ export const texts = {
 
   'renewal': '续约方案',
   'renewalLead': '适用期：{term}。',
-  'mail.howToAccept': '如同意续约，可在客户门户接受方案；也可告知我司，由我司发送确认邮件。',
+  'mail.howToAccept': '如同意续约，请告知我司，我司将发送确认邮件。',
   'mail.letter': '{customer}年度服务评估报告（{year}）',
   'replayLead': '各方案的达标率和抵扣，按本年度工单的实际处理时间重新计算。',
   'amendment': '合同期尚未结束，本方案是对现有合同的变更。',

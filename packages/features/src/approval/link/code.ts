@@ -12,7 +12,7 @@ import { manifestHash } from '@perennial/domain/signature/hash';
 import type { Challenge, Manifest } from '@perennial/domain/signature/rules';
 import { notify } from '@perennial/store/delivery/notify';
 import { ringOf } from '@perennial/store/master-key/ring';
-import { countSending, takeSlot } from '../../identity/api/code-limits.ts';
+import { countSending, takeSlot } from '../../personal-link/code-limits.ts';
 import type { LinkDeps } from '../../personal-link/holder.ts';
 import { requireCurrent, ruleError } from '../api/find.ts';
 import { asSigned, manifestOf } from '../api/manifest.ts';

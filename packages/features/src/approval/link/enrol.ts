@@ -3,7 +3,7 @@ import { invitationMs } from '@perennial/domain/people/sign-in';
 import type { Markup } from '@perennial/feature-kit/http/link-page';
 import { confirmationMessages } from '@perennial/messages/confirmation';
 import { html } from 'hono/html';
-import { countSending } from '../../identity/api/code-limits.ts';
+import { countSending } from '../../personal-link/code-limits.ts';
 import { acknowledgeNotice, noticeLines } from '../../people/actions/signing-notice.ts';
 import type { LinkDeps } from '../../personal-link/holder.ts';
 import type { Visit } from '../../personal-link/route.ts';

@@ -1,6 +1,6 @@
 /** The personal link with which a customer's owner opens an approval without signing in. */
 import { linkToken } from '@perennial/channels/email/trace';
-import { isConfirmable } from '@perennial/domain/approval/confirmation';
+import { isConfirmable } from '@perennial/domain/approval/quorum/rules';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { vendorOf } from '@perennial/domain/scope/rules';
 import type { Delivery } from '@perennial/store/delivery/port';

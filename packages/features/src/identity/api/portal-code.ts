@@ -2,7 +2,7 @@
  * The mailed code with which a clerk enters the portal. The browser holds the encrypted challenge, and the store only
  * counts, alike for listed and unknown addresses.
  */
-import { countSending, takeSlot } from './code-limits.ts';
+import { countSending, takeSlot } from '../../personal-link/code-limits.ts';
 import { createHmac } from 'node:crypto';
 import { DomainError } from '@perennial/domain/errors';
 import { maxFailures, sentCode } from '@perennial/domain/people/sign-in';

@@ -1,7 +1,7 @@
 /** Limits on sending and trying mailed codes, shared by all processes. */
 import { hourMs } from '@perennial/domain/calendar/dates';
 import { sentCode } from '@perennial/domain/people/sign-in';
-import type { UseCaseDeps } from '../../deps.ts';
+import type { UseCaseDeps } from '../deps.ts';
 
 type Deps = Pick<UseCaseDeps, 'store' | 'now'>;
 
