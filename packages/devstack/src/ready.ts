@@ -15,7 +15,9 @@ export type DemoKeyName = (typeof demoKeyNames)[number];
 
 /** How one signs in; `totpSecret` is base32, as authenticator apps take it. */
 export type DemoPerson = { email: string; password: string; totpSecret: string };
-export type DemoPeople = Record<Role, DemoPerson>;
+/** The demo's lead keeps the books. */
+export type DemoRole = Exclude<Role, 'bookkeeper'>;
+export type DemoPeople = Record<DemoRole, DemoPerson> & { bookkeeper?: DemoPerson };
 
 /** What the demo seed answers. Keys are secrets of the local demo only. */
 export type Demo = {

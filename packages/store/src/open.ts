@@ -37,6 +37,7 @@ import { sendSlotRepository } from './delivery/send-slots.ts';
 import { diagnosisRepository } from './diagnosis/repository.ts';
 import { digestRepository } from './digest/repository.ts';
 import { driftRepository } from './drift/repository.ts';
+import { excludePriced } from './entitlement/exclude-priced.ts';
 import { drawsOf, type Meter, meterOf } from './entitlement/meter.ts';
 import { entitlementRepository } from './entitlement/repository.ts';
 import { erasureRepository } from './erasure/repository.ts';
@@ -223,7 +224,7 @@ export const openPlatformStore = <Types extends AnyRecordTypes>(
     wecomCallbacks: guarded(wecomCallbackRepository(context)),
     drifts: guarded(driftRepository(context)),
     jobs: guarded(jobOutbox(context)),
-    draws: drawsOf(meter),
+    draws: { ...drawsOf(meter), excludePriced: excludePriced(context, { calendars, contractOf, tickets }) },
     oversight: guarded(oversight),
     agents: guarded(agentRepository(context, wrapping)),
     agentTasks: guarded(agentTaskRepository(context)),

@@ -46,6 +46,7 @@ const vendors = new Set([
 const staffOnly = new Set([
   'GET /v1/customers/:id/account',
   'GET /v1/customers/:id/ledger',
+  'GET /v1/customers/:id/payments',
   'GET /v1/attachments/:sha256',
   'GET /v1/articles/:no',
   'GET /v1/articles/:no/images/:sha256',

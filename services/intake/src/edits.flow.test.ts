@@ -16,7 +16,7 @@ const additions = `
   loss outside-work renewal
   regulations remote-sessions request-types roles samples saved-replies saved-views security-incidents
   security-reviews surveys swaps ticket-rules tickets training-sessions updates upgrades visits
-  account-items papers people`;
+  account-items held-trainings papers people`;
 
 /** The same for previews, and for commands that the record's state allows or refuses. None writes back a form. */
 const commands = `
@@ -24,7 +24,7 @@ const commands = `
   approve assess assign attach-clock authorisation begin-execution break-glass bulk cancel cc challenge
   check check-in check-out checklist choose close confirm confirm-outage consent cutover deactivate decline
   delegate delete destroy discard dismiss dispute done draft draft-target edited effect email end erase
-  correct refile postpone
+  correct refile postpone allocate price
   execute extend-window feed finish-hypercare fix handover hold import introspect invite keep link log
   log-work major-incident mark-read measure merge oversight pause preview priority propose-again propose-fix
   prove publish quarterly query reactivate read recall record-consent record-customer-message release remove

@@ -92,7 +92,7 @@ test('an error nobody planned for is logged with the request id and never leaks'
 const procedures = [
   ['tickets.list', 'ticket.read', {}],
   ['tickets.due', 'ticket.read', {}],
-  ['tickets.directory', 'ticket.read', {}],
+  ['tickets.directory', 'contract.read', {}],
   ['tickets.board', 'ticket.read', {}],
   ['sla.attainment', 'report.read', range],
   ['sla.evidence', 'report.read', { ...range, level: 'P1', clock: 'response' }],

@@ -107,11 +107,13 @@ export const workbook: Part<undefined> = async (_, reps, say) => {
       'receivables_500_first',
       runs.map(({ usual }) => usual.firstAgeing),
       's',
+      { op: '<=', target: 1 },
     ),
     resultOf(
       'receivables_500',
       runs.map(({ usual }) => usual.ageing),
       's',
+      { op: '<=', target: 1 },
     ),
   ];
 };

@@ -78,7 +78,8 @@ const perennial = async (args: string[], password = ''): Promise<string> => {
 
 test('there is a login for every role, and each of them signs in', () => {
   expect(Object.keys(people).sort()).toEqual([...roles].sort());
-  for (const role of roles) expect(people[role].totpSecret).toMatch(/^[A-Z2-7]{16,}=*$/);
+  for (const role of roles.filter((one) => one !== 'bookkeeper'))
+    expect(people[role].totpSecret).toMatch(/^[A-Z2-7]{16,}=*$/);
 });
 
 test('invite, accept, sign in, enrol, work, revoke', async () => {

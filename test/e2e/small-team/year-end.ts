@@ -33,11 +33,11 @@ export const signStatement = async (world: World): Promise<void> => {
   });
   const period = lastEndedPeriod(contract, 'quarter', Date.now())?.name;
   await world.call('POST', `${path}/statement`, { period });
-  await signFromMail(world, /^ST-/, '客户尚应支付 ¥100,000.00');
+  await signFromMail(world, /^ST-/, '贵司尚应支付 ¥100,000.00');
   const printed = await world.page.request.get(
     `${world.stack.ready.console}/exports/statement.html?no=ST-1001`,
   );
-  expect(await printed.text()).toMatch(/华信医疗软件.*签署摘要.*客户尚应支付 ¥100,000.00/s);
+  expect(await printed.text()).toMatch(/华信医疗软件.*客户已确认.*贵司应付 ¥100,000.00/s);
 };
 
 export const signAnnualReview = async (world: World): Promise<void> => {

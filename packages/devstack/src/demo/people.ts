@@ -2,13 +2,13 @@
 import { randomBytes } from 'node:crypto';
 import { requiredCourse } from '@perennial/domain/access/training';
 import { dayMs } from '@perennial/domain/calendar/dates';
-import { isCustomerRole, type Role, roles, type Scope } from '@perennial/domain/scope/rules';
+import { isCustomerRole, roles, type Scope } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/features/store';
-import type { DemoPeople, DemoPerson } from '../ready.ts';
+import type { DemoPeople, DemoPerson, DemoRole } from '../ready.ts';
 import { askOf, enrol } from './login.ts';
 
 /** Of the demo's register of people. */
-export const personOf: Record<Role, string> = {
+export const personOf: Record<DemoRole, string> = {
   'agent': 'li-wei',
   'lead': 'chen-jie',
   'engineer': 'wu-tao',
@@ -21,7 +21,7 @@ export const personOf: Record<Role, string> = {
   'auditor': 'gao-feng',
 };
 
-const grantRole = async (store: Store, scope: Scope, role: Role, now: number): Promise<void> => {
+const grantRole = async (store: Store, scope: Scope, role: DemoRole, now: number): Promise<void> => {
   const person = personOf[role];
   const expiresAt = now + 365 * dayMs;
   const course = requiredCourse[role];
@@ -58,7 +58,7 @@ export const seedPeople = async ({
 }: PeopleSeed): Promise<DemoPeople> => {
   const ask = askOf(intake);
   const done: Partial<DemoPeople> = { ...known };
-  const seedOne = async (role: Role): Promise<readonly [Role, DemoPerson]> => {
+  const seedOne = async (role: DemoRole): Promise<readonly [DemoRole, DemoPerson]> => {
     const begun = done[role];
     if (begun?.totpSecret) return [role, begun];
     const person = personOf[role];
@@ -80,5 +80,7 @@ export const seedPeople = async ({
     save(done);
     return [role, one];
   };
-  return Object.fromEntries(await Promise.all(roles.map(seedOne))) as DemoPeople;
+  return Object.fromEntries(
+    await Promise.all(roles.filter((role) => role !== 'bookkeeper').map(seedOne)),
+  ) as DemoPeople;
 };

@@ -27,6 +27,7 @@ export type AuditGrant = {
 const exporting: ReadonlySet<Action> = new Set<Action>([
   'report.export',
   'fee.export',
+  'account.export',
   'audit.export',
   'contract-year.export',
 ]);

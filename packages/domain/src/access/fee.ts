@@ -7,6 +7,8 @@ import type { Action } from './matrix.ts';
 export const feeActions: readonly Action[] = [
   'fee.read',
   'fee.export',
+  'account.read',
+  'account.export',
   'credit.read',
   'credit.dispute',
   'credit.end-dispute',
@@ -18,6 +20,7 @@ const feeSubjects: readonly ApprovalSubject[] = [
   'amendment',
   'annualreview',
   'concession',
+  'customization',
   'renewal',
   'statement',
 ];

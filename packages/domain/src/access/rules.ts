@@ -13,6 +13,7 @@ export const requesters = [...anyone, 'qa', 'project-manager', 'customer-owner']
 /** Whoever follows the work: what they see is bounded by their scope. */
 export const readers = requesters;
 
+/** Except the bookkeeper, who sees only money. */
 export const everybody = [
   ...readers,
   'administrator',
@@ -96,16 +97,16 @@ const platform = {
   'article.vote': readers,
   'register.read': [...staff, 'qa', 'project-manager', 'administrator', 'auditor'],
   'register.write': ['lead', 'administrator'],
-  'contract.read': [...readers, 'administrator', 'auditor'],
+  'contract.read': [...readers, 'administrator', 'auditor', 'bookkeeper'],
   'contract.write': ['lead', 'administrator'],
   'calendar.read': [...readers, 'administrator', 'auditor'],
   'calendar.write': ['lead', 'administrator'],
-  'entitlement.read': [...readers, 'administrator', 'auditor'],
-  // Statements, quarterly reports and annual reviews. A vendor can withhold them from `customer`; see `fee.ts`.
+  'entitlement.read': [...readers, 'administrator', 'auditor', 'bookkeeper'],
+  // Amendments, quarterly reports and annual reviews. A vendor can withhold them from `customer`; see `fee.ts`.
   'fee.read': [...readers, 'administrator', 'auditor'],
   'fee.export': [...readers, 'administrator', 'auditor'],
-  'credit.read': [...readers, 'administrator', 'auditor'],
-  'credit.write': ['lead', 'administrator'],
+  'credit.read': [...readers, 'administrator', 'auditor', 'bookkeeper'],
+  'credit.write': ['lead', 'administrator', 'bookkeeper'],
   'credit.end-dispute': ['customer', 'customer-owner'],
   'credit.dispute': ['lead', 'administrator', 'customer', 'customer-owner'],
   // The better level in place of the money is the customer's to take.
@@ -158,7 +159,7 @@ const platform = {
   // A customer's owner gets the bundle of that customer alone.
   'audit.export': ['auditor', 'administrator', 'security-administrator', 'customer-owner'],
   // Of the caller alone, whoever that is.
-  'session.own': everybody,
+  'session.own': [...everybody, 'bookkeeper'],
   'person.read': ['lead', 'administrator', 'security-administrator', 'auditor'],
   'person.manage': ['administrator'],
   // Whoever resets a second factor is not who lets the person sign again.

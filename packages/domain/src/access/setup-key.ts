@@ -30,6 +30,7 @@ export const setupKeyActions: readonly Action[] = [
   'delivery.read',
   'report.read',
   'fee.read',
+  'account.read',
   'session.own',
   'system.read',
   ...commandNames.filter((name) => name !== 'approve').map((name) => `command:${name}` as const),

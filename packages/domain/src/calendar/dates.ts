@@ -1,5 +1,7 @@
 /** Local dates as day numbers (days since 1970-01-01) and wall times as ms of the day. No time zone is involved. */
 
+import { memo } from './memo.ts';
+
 // A `rules.ts` may import no values, so those files and workflow code define their own units.
 export const minuteMs = 60_000;
 export const hourMs = 60 * minuteMs;
@@ -7,14 +9,19 @@ export const dayMs = 24 * hourMs;
 
 const pattern = /^(\d{4})-(\d{2})-(\d{2})$/;
 
+/** Converting dates is most of the cost of a fee schedule. */
+const cachedDays = 10_000;
+
 /** The day number of a `YYYY-MM-DD`, undefined when there is no such date. */
-export const dayOf = (date: string): number | undefined => {
+export const dayOf = memo(cachedDays, (date: string): number | undefined => {
   if (!pattern.test(date)) return undefined;
   const ms = Date.parse(`${date}T00:00:00Z`);
   return Number.isNaN(ms) || dateOf(ms / dayMs) !== date ? undefined : ms / dayMs;
-};
+});
 
-export const dateOf = (day: number): string => new Date(day * dayMs).toISOString().slice(0, 10);
+export const dateOf = memo(cachedDays, (day: number): string =>
+  new Date(day * dayMs).toISOString().slice(0, 10),
+);
 
 /** 0 is Monday. */
 export const weekdayOf = (day: number): number => (((day + 3) % 7) + 7) % 7;

@@ -1,6 +1,6 @@
 /** Remembers the last `limit` answers: names come from outside, so what is kept must not grow with them. */
-export const memo = <T>(limit: number, make: (key: string) => T): ((key: string) => T) => {
-  const known = new Map<string, T>();
+export const memo = <T, Key = string>(limit: number, make: (key: Key) => T): ((key: Key) => T) => {
+  const known = new Map<Key, T>();
   return (key) => {
     const hit = known.get(key);
     if (hit !== undefined) return hit;

@@ -1,6 +1,6 @@
 /** The part of the annual fee that falls on a range of days. */
-import { monthsPer, type PeriodTerms, periodsIn, prorate } from '../contract/periods.ts';
-import { addDays, earlier, later } from '../time/dates.ts';
+import { monthsPer, overlapOf, type PeriodTerms, prorate } from '../contract/periods.ts';
+import { addDays, addMonths, daysIn } from '../time/dates.ts';
 import type { DateRange } from '../time/rules.ts';
 
 /** An annual fee in minor units, and the first day on which it applies. */
@@ -18,14 +18,23 @@ const feeOfMonth = (annual: number, index: number): number => {
  * divide a year therefore add up to that year's fee. `steps` are in ascending order.
  */
 export const feeOver = (terms: PeriodTerms, steps: readonly FeeStep[], range: DateRange): number => {
-  const months = periodsIn({ ...terms, periods: 'contract' }, 'month', { from: terms.from, to: range.to });
+  const days = overlapOf(range, terms);
+  if (days.to < days.from) return 0;
   let total = 0;
-  for (const [index, month] of months.entries())
+  // No month has more than 31 days, so this skips none of the range.
+  let index = Math.floor((daysIn({ from: terms.from, to: days.from }) - 1) / 31);
+  // A term may end on 9999-12-31, after which dates no longer sort as text.
+  for (let from = addMonths(terms.from, index); from <= days.to && from < '9998'; index += 1) {
+    const month = { from, to: addDays(addMonths(terms.from, index + 1), -1) };
     for (const [i, step] of steps.entries()) {
       const next = steps[i + 1];
-      const from = later(later(month.from, range.from), step.from);
-      const to = earlier(earlier(month.to, range.to), next ? addDays(next.from, -1) : month.to);
-      if (from <= to) total += prorate(feeOfMonth(step.annual, index), month.whole, { from, to });
+      const part = overlapOf(overlapOf(month, days), {
+        from: step.from,
+        to: next ? addDays(next.from, -1) : month.to,
+      });
+      if (part.from <= part.to) total += prorate(feeOfMonth(step.annual, index), month, part);
     }
+    from = addDays(month.to, 1);
+  }
   return total;
 };

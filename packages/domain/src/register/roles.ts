@@ -15,6 +15,7 @@ const names: Record<Role | 'manager', string> = {
   'administrator': '管理员 系统管理员 admin',
   'security-administrator': '安全管理员',
   'auditor': '审计员',
+  'bookkeeper': '财务 会计 出纳 财务人员 accountant',
   'manager': '经理',
 };
 

@@ -12,6 +12,8 @@ export const roles = [
   'administrator',
   'security-administrator',
   'auditor',
+  /** Of the vendor: money only. */
+  'bookkeeper',
 ] as const;
 export type Role = (typeof roles)[number];
 

@@ -1,3 +1,4 @@
+import { personalKeyOf } from '@perennial/domain/access/personal';
 import { isPeriod } from '@perennial/domain/attainment/period';
 import { type CreditCommandName, creditCommands, creditStates } from '@perennial/domain/credit/rules';
 import { transition } from '@perennial/domain/credit/transition';
@@ -10,11 +11,12 @@ import { bodyHash, idempotencyKey } from '@perennial/service-kit/idempotency';
 import { page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { creditRefusal } from '@perennial/store/credit/decide';
+import type { CreditRecord } from '@perennial/store/ports';
 import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';
 import { creditConcession } from '../concession/actions/credit.ts';
 import { requestConcession } from '../concession/actions/request.ts';
-import { notifyOfDispute } from './actions/notify.ts';
+import { type MailDeps, notifyOfCredit, notifyOfDispute } from './actions/notify.ts';
 import { creditBodies } from './api/body.ts';
 import { creditDetailSchema, creditSchema } from './api/responses.ts';
 import { creditDetail, creditView, procedureOf } from './api/view.ts';
@@ -91,6 +93,16 @@ const summaries: Record<CreditCommandName, string> = {
 const needsSignature = (name: CreditCommandName, { actor, key }: Scope): boolean =>
   name === 'waive' || (name === 'choose' && (actor.kind !== 'customer' || key !== undefined));
 
+const announce = async (
+  deps: MailDeps,
+  scope: Scope,
+  record: CreditRecord,
+  name: CreditCommandName,
+): Promise<void> => {
+  if (name === 'dispute' && scope.customer !== undefined) await notifyOfDispute(deps, scope, record);
+  if (name === 'agree' || name === 'apply') await notifyOfCredit(deps, scope, record);
+};
+
 const commandRoute =
   (name: CreditCommandName): Routes =>
   (app, { store, wake, now, urls }) => {
@@ -115,6 +127,7 @@ const commandRoute =
         if (!found) throw absent(id);
         const key = idempotencyKey(c);
         const command = await readBody();
+        if (name === 'end-dispute') personalKeyOf(scope);
         const request =
           key === undefined ? undefined : { key: `${name}:${key}`, bodyHash: bodyHash(command) };
         if (needsSignature(name, scope)) {
@@ -127,8 +140,7 @@ const commandRoute =
         }
         const record = await store.credits.decide(scope, id, command, request);
         if (!record) throw absent(id);
-        if (name === 'dispute' && scope.customer !== undefined)
-          await notifyOfDispute({ store, now, consoleUrl: urls.console ?? '' }, scope, record);
+        await announce({ store, now, consoleUrl: urls.console ?? '' }, scope, record, name);
         return c.json(creditDetail(record, scope));
       },
     });

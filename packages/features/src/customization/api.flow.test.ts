@@ -113,3 +113,71 @@ test('a protocol change opens one change for each customer, with the affected si
   expect((await open()).items.map(({ no }) => no)).toEqual(items.map(({ no }) => no));
   expect((await t.post('ann', '/v1/interface-changes', { ...body, kind: 'CRM' })).status).toBe(422);
 });
+
+const quote = { hours: 16, dueOn: '2026-02-01', note: 'one template' };
+const approvalOf = ({ approval }) => t.store.approvals.get(t.scope, approval);
+const charged = async (no) =>
+  (await t.store.accounts.read(t.scope, { contract: 'acme-2026' })).statement.lines.filter(
+    ({ reference, about }) => `${reference}${about}`.includes(no),
+  );
+
+test('a price is charged once, on acceptance, and uses no allowance', async () => {
+  const { no, decide, step } = await request('Priced');
+  const before = await t.used('customization');
+  const mistyped = (await step('estimate', { ...quote, price: 30_000 })).json.estimate;
+  await t.begin(mistyped.approval);
+  const estimated = await step('estimate', { ...quote, price: 300_000 });
+  expect(await step('estimate', { ...quote, price: 300_000 })).toEqual(estimated);
+  expect((await approvalOf(mistyped)).state).toBe('expired');
+  expect((await approvalOf(estimated.json.estimate)).summary['zh-CN'].money).toEqual([
+    expect.stringContaining('报价 ¥3,000.00'),
+  ]);
+  await decide(estimated);
+  const delivered = await step('deliver', { note: 'done', hours: 20 });
+  expect(await charged(no)).toEqual([]);
+  await decide(delivered);
+  expect(await charged(no)).toMatchObject([{ kind: 'charge', amount: 300_000, isPrice: true }]);
+  expect(await t.used('customization')).toEqual(before);
+});
+
+test('staff record an agreement by phone or on paper, but not against the owner’s decision', async () => {
+  const { no, step } = await request('By phone');
+  const { json } = await step('estimate', {
+    ...quote,
+    price: 50_000,
+    product: 'erp',
+    agreed: { via: 'phone', name: '钱总' },
+  });
+  expect(json).toMatchObject({
+    state: 'approved',
+    estimate: { agreed: { via: 'phone', by: { id: 'ann' } } },
+  });
+  await t.sign('owen', (await step('deliver', { note: 'done' })).json.delivery.approval, reject);
+  expect((await step('agree', { via: 'paper' })).status).toBe(409);
+  await followCustomization(t.deps, { tenant: 'north', id: no });
+  const { delivery } = (await step('deliver', { note: 'fixed' })).json;
+  await t.begin(delivery.approval);
+  const replies = await Promise.all([1, 2].map(() => step('agree', { via: 'paper' })));
+  expect(replies.map(({ status }) => status).sort()).toEqual([200, 409]);
+  expect((await approvalOf(delivery)).state).toBe('expired');
+  expect(await charged(no)).toMatchObject([{ amount: 50_000 }]);
+  expect((await t.store.registers.get(t.scope, 'sites', 'acme-shanghai')).customizations.at(-1).name).toBe(
+    'By phone',
+  );
+});
+
+test('without entered terms, only a price of 0 makes it free', async () => {
+  const moneyOf = async (price) => {
+    const { no } = (
+      await t.post('ann', '/v1/customizations', {
+        site: 'bohai-tianjin',
+        title: `${price}`,
+        description: '费用3000元',
+      })
+    ).json;
+    const { json } = await t.post('ann', `/v1/customizations/${no}/estimate`, { ...quote, price });
+    return (await approvalOf(json.estimate)).summary['zh-CN'].money.join('');
+  };
+  expect(await moneyOf(undefined)).toBe('本单未列价格，如有费用由双方另行商定。');
+  expect(await moneyOf(0)).toContain('不另收费');
+});

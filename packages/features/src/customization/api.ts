@@ -11,19 +11,26 @@ import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';
 import { meteringOf, withinContracts } from '../entitlement/api/index.ts';
 import { followCustomization } from './actions/follow.ts';
-import { deliverStep, estimateStep, withdrawStep } from './actions/steps.ts';
+import { agreeStep, deliverStep, estimateStep, withdrawStep } from './actions/steps.ts';
 import { interfaceChangeRoute } from './api/protocol-change.ts';
+import { withdrawSuperseded } from './api/withdraw-superseded.ts';
 import { customizationMessages } from './messages.ts';
 import { customizationBody } from './model.ts';
 import { customization } from './records.ts';
-import { type Customization, customizationStates } from './rules.ts';
+import { agreementChannels, type Customization, customizationStates } from './rules.ts';
+
+const person = z.object({ id: z.string(), name: z.string() });
 
 const submitted = {
   hours: z.number(),
   note: z.string(),
-  by: z.object({ id: z.string(), name: z.string() }),
+  by: person,
   at: instant,
-  approval: z.string().optional().describe('What the customer’s owner signs'),
+  approval: z.string().optional().describe('What the customer’s owner confirms'),
+  agreed: z
+    .object({ via: z.enum(agreementChannels), name: z.string().optional(), by: person, at: instant })
+    .optional()
+    .describe('The vendor’s record that the customer agreed, in place of an approval'),
 };
 
 const schema = model('Customization', {
@@ -34,19 +41,38 @@ const schema = model('Customization', {
   description: z.string(),
   state: z.enum(customizationStates),
   ticket: z.string().optional(),
-  estimate: z.object({ ...submitted, product: z.string(), dueOn: z.string() }).optional(),
+  estimate: z
+    .object({
+      ...submitted,
+      product: z.string().optional(),
+      dueOn: z.string(),
+      price: z.int().optional().describe('In minor units, as the vendor entered it'),
+      currency: z.string().optional(),
+      taxMilliPct: z.int().optional(),
+    })
+    .optional(),
   delivery: z.object({ ...submitted, worksWith: z.string().optional() }).optional(),
   remark: z.string().optional().describe('Why it was last rejected, or withdrawn'),
   openedAt: instant,
   acceptedAt: instant.optional(),
 });
 
+/** The approvals state the price too. */
+const visible = (record: Customization, { isFeeHidden }: Scope): Customization => {
+  const { estimate, delivery } = record;
+  if (!isFeeHidden || !estimate) return record;
+  const { price, currency, taxMilliPct, approval, ...rest } = estimate;
+  return { ...record, estimate: rest, delivery: delivery && { ...delivery, approval: undefined } };
+};
+
 export const routes: Routes = (app, deps) => {
   const { store, now } = deps;
   const { customizations } = store;
-  const view: View<Customization> = { schema, of: (record) => record };
+  const view: View<Customization> = { schema, of: visible };
   const around = async (scope: Scope, run: () => Promise<Customization>): Promise<Customization> => {
-    const { tenant, no } = await withinContracts(deps, scope, now(), run());
+    const record = await withinContracts(deps, scope, now(), run());
+    const { tenant, no } = record;
+    await withdrawSuperseded(deps, scope, record);
     // Its job would do this too, but the response should name the approval.
     await followCustomization(deps, { tenant, id: no });
     return findRecord(customizations, scope, no);
@@ -96,10 +122,11 @@ export const routes: Routes = (app, deps) => {
           }),
         }),
       );
-      return respond(record, 201);
+      return respond(visible(record, scope), 201);
     },
   });
   addAction(app, target, estimateStep(deps));
   addAction(app, target, deliverStep(deps));
+  addAction(app, target, agreeStep(deps));
   addAction(app, target, withdrawStep(deps));
 };

@@ -3,12 +3,16 @@ import type { BodyOf } from '@perennial/cli-kit/http/api';
 import { locale } from '@perennial/cli-kit/language';
 import { bodyOptions, required } from '@perennial/cli-kit/options/body';
 import { choice, pagedCommand } from '@perennial/cli-kit/options/common';
+import { number } from '@perennial/cli-kit/options/kinds';
 import { decimal } from '@perennial/cli-kit/options/parse';
+import { formatMoney } from '@perennial/cli-kit/output/format';
 import { facts, table } from '@perennial/cli-kit/output/table';
 import type { Customization } from '@perennial/client/client';
 import { riskClasses } from '@perennial/domain/change/rules';
-import { customizationMessages } from './messages.ts';
-import { customizationStates } from './rules.ts';
+import { agreementText, customizationMessages } from './messages.ts';
+import { agreementChannels, customizationStates } from './rules.ts';
+
+const agreed = { flags: '--agreed <via>', parse: (via: string) => ({ via }) };
 
 const rowOf = ({ no, site, state, estimate, delivery, title }: Customization) => {
   const t = customizationMessages(locale());
@@ -18,9 +22,15 @@ const rowOf = ({ no, site, state, estimate, delivery, title }: Customization) =>
     site,
     state: t(`customization.${state}`),
     estimate: hours && t('unit.h', { value: hours }),
+    amount: estimate?.currency && formatMoney(estimate.price, estimate.currency),
     due: estimate?.dueOn,
     title,
   };
+};
+
+const agreementOf = ({ estimate, delivery }: Customization): string | undefined => {
+  const part = delivery ?? estimate;
+  return part?.agreed ? agreementText(part.agreed, locale()) : part?.approval;
 };
 
 const sheet = (record: Customization): string =>
@@ -28,7 +38,7 @@ const sheet = (record: Customization): string =>
     ...rowOf(record),
     description: record.description,
     note: (record.delivery ?? record.estimate)?.note,
-    approval: (record.delivery ?? record.estimate)?.approval,
+    approval: agreementOf(record),
     reason: record.remark,
   });
 
@@ -55,7 +65,9 @@ export const commands: AddCommands = (program, cli) => {
   const estimate = parent.command('estimate').argument('<no>');
   const estimated = bodyOptions<BodyOf<'/v1/customizations/{no}/estimate'>>(estimate, cli, {
     hours: required('--hours <n>', { parse: decimal }),
-    product: required('--product <id>'),
+    price: number('--price <minor-units>'),
+    product: '--product <id>',
+    agreed,
     dueOn: required('--due <date>'),
     note: required('--note <text>'),
   });
@@ -67,11 +79,19 @@ export const commands: AddCommands = (program, cli) => {
   const delivered = bodyOptions<BodyOf<'/v1/customizations/{no}/deliver'>>(deliver, cli, {
     hours: { flags: '--hours <n>', parse: decimal },
     worksWith: '--works-with <range>',
+    agreed,
     note: required('--note <text>'),
   });
   deliver.action((no) =>
     cli.print(cli.intake.post('/v1/customizations/{no}/deliver', { no, body: delivered() }), sheet),
   );
+
+  parent
+    .command('agree')
+    .argument('<no>')
+    .addOption(choice('--via <via>', agreementChannels).makeOptionMandatory())
+    .option('--name <text>')
+    .action((no, body) => cli.print(cli.intake.post('/v1/customizations/{no}/agree', { no, body }), sheet));
 
   parent
     .command('withdraw')

@@ -10,10 +10,10 @@ import {
 
 const customizations: EvidenceSource = async ({ store, scope }) =>
   (await store.customizations.list(scope, { state: 'accepted' })).items.map(
-    ({ no, title, site, openedAt, acceptedAt = openedAt }) => ({
+    ({ no, title, site, delivery, openedAt, acceptedAt = openedAt }) => ({
       id: `customization/${no}`,
       service: 'customization',
-      basis: 'signed',
+      basis: delivery?.agreed ? 'entered' : 'signed',
       at: acceptedAt,
       site,
       title: untranslated(no, title),

@@ -2,6 +2,7 @@ import { readers, requesters } from '@perennial/domain/access/rules';
 import { defineFeature } from '@perennial/feature-kit/define';
 
 export const meta = defineFeature({
+  uses: ['statement'],
   permissions: {
     'customization.read': [...readers, 'administrator', 'auditor'],
     'customization.request': requesters,

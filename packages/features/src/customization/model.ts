@@ -8,6 +8,8 @@ import { productId, registerId } from '@perennial/domain/register/id';
 import { interfaceRow } from '@perennial/domain/register/schema';
 import { range } from '@perennial/domain/release/versions';
 import { z } from 'zod';
+import { priceBody } from '../statement/model.ts';
+import { agreementChannels } from './rules.ts';
 
 const hours = z.number().min(0.25).max(1_000).multipleOf(0.25);
 
@@ -18,9 +20,20 @@ export const customizationBody = closed({
   ticket: serviceRequestNo,
 });
 
+export const agreementBody = closed({
+  via: z.enum(agreementChannels),
+  name: text(100).optional().describe('Who agreed for the customer'),
+});
+
+const agreed = agreementBody
+  .optional()
+  .describe('The customer has agreed already, so its owner is not asked');
+
 export const estimateBody = closed({
   hours,
-  product: productId.describe('The installed product that it changes'),
+  ...priceBody.partial().shape,
+  agreed,
+  product: productId.optional().describe('The installed product that it changes. Default: the only one'),
   dueOn: date,
   note: text(4_000).describe('What will be delivered, and how it is accepted'),
 });
@@ -29,6 +42,7 @@ export const deliveryBody = closed({
   hours: hours.optional().describe('At most the approved estimate, which is the default'),
   worksWith: range.optional().describe('The product versions with which it works'),
   note: text(4_000),
+  agreed,
 });
 
 export const withdrawalBody = closed({ reason: reasonText });

@@ -1,6 +1,6 @@
-/** A small customization, from the request to the customer's signed acceptance. */
+/** A small customization, from the request to the customer's acceptance. */
 
-/** `estimated` and `delivered` wait for the customer's signature. */
+/** `estimated` and `delivered` wait for the customer's agreement. */
 export const customizationStates = [
   'requested',
   'estimated',
@@ -11,12 +11,31 @@ export const customizationStates = [
 ] as const;
 export type CustomizationState = (typeof customizationStates)[number];
 
+export const agreementChannels = ['paper', 'phone', 'wecom', 'email', 'in-person'] as const;
+
+/** The vendor's own record that the customer agreed. `name` is who agreed, and `by` who recorded it. */
+export type Agreement = {
+  via: (typeof agreementChannels)[number];
+  name?: string | undefined;
+  by: { id: string; name: string };
+  at: number;
+};
+
+/** `price` is in minor units, before the tax of `contract`. Priced work uses no allowance. */
+type Price = {
+  price?: number | undefined;
+  currency?: string | undefined;
+  contract?: string;
+  taxMilliPct?: number | undefined;
+};
+
 type Submitted = {
   hours: number;
   note: string;
   by: { id: string; name: string };
   at: number;
   approval?: string | undefined;
+  agreed?: Agreement;
 };
 
 export type Customization = {
@@ -30,7 +49,7 @@ export type Customization = {
   /** The service request that ordered it, and that draws in its place. */
   ticket?: string | undefined;
   /** `draw` names what it holds of the contract. */
-  estimate?: (Submitted & { product: string; dueOn: string; draw: string }) | undefined;
+  estimate?: (Submitted & Price & { product?: string | undefined; dueOn: string; draw: string }) | undefined;
   /** `worksWith`: the product versions with which it works. */
   delivery?: (Submitted & { worksWith?: string | undefined }) | undefined;
   /** Why the last estimate or delivery was not signed, or why it was withdrawn. */
@@ -45,9 +64,10 @@ export const customizationSubject = 'customization';
 
 /** The states in which each step is possible. */
 export const customizationSteps = {
-  estimate: ['requested', 'approved'],
+  estimate: ['requested', 'estimated', 'approved'],
+  agree: ['estimated', 'delivered'],
   deliver: ['approved'],
-  withdraw: ['requested', 'approved'],
+  withdraw: ['requested', 'estimated', 'approved', 'delivered'],
 } as const satisfies Record<string, readonly CustomizationState[]>;
 export type CustomizationStep = keyof typeof customizationSteps;
 

@@ -1,7 +1,9 @@
 import { type Cost, costLines } from '@perennial/compose/summary/words';
 import { summarize } from '@perennial/domain/approval/summary';
+import { shareOf } from '@perennial/domain/ledger/rules';
 import type { Summary } from '@perennial/domain/signature/rules';
-import { defineMessages } from '@perennial/messages/translate';
+import { amountText } from '@perennial/messages/money';
+import { defineMessages, type Locale } from '@perennial/messages/translate';
 import { summary as en } from './messages/en.ts';
 import { summary as zhCN } from './messages/zh-CN.ts';
 import type { Customization } from './rules.ts';
@@ -15,12 +17,31 @@ type Facts = Pick<Customization, 'no' | 'title' | 'description'> & {
   cost: Cost;
 };
 
+/** Empty if the vendor entered no price. */
+export const priceLines = ({ price, currency, taxMilliPct }: Facts['estimate'], locale: Locale): string[] => {
+  if (price === undefined || currency === undefined) return [];
+  const t = messages(locale);
+  if (price === 0) return [t('free')];
+  const money = (amount: number): string => amountText(amount, currency, locale);
+  const tax = taxMilliPct
+    ? [t('tax', { percent: taxMilliPct / 1_000, total: money(price + shareOf(price, taxMilliPct)) })]
+    : [];
+  return [t('price', { amount: money(price) }), ...tax];
+};
+
+const moneyLines = ({ estimate, cost }: Pick<Facts, 'estimate' | 'cost'>, locale: Locale): string[] => {
+  if (estimate.price !== undefined) return priceLines(estimate, locale);
+  return cost.held.length > 0 || cost.serviceRequest
+    ? costLines(cost, locale)
+    : [messages(locale)('unpriced')];
+};
+
 export const estimateSummary = ({ no, title, description, site, estimate, cost }: Facts): Summary =>
   summarize(messages, (t, _, locale) => ({
     title: t('estimate.title', { no, title }),
     request: t('estimate.request', { site, hours: estimate.hours }),
     changes: [t('estimate.asked', { description }), t('estimate.scope', { note: estimate.note })],
-    money: costLines(cost, locale),
+    money: moneyLines({ estimate, cost }, locale),
     time: [t('estimate.time', { dueOn: estimate.dueOn })],
     risk: [t('estimate.risk')],
     unchecked: [t('estimate.unchecked')],
@@ -35,7 +56,7 @@ export const acceptanceSummary = (
     title: t('acceptance.title', { no, title }),
     request: t('acceptance.request', { site, hours }),
     changes: [t('estimate.scope', { note: estimate.note }), t('acceptance.delivered', { note })],
-    money: costLines(cost, locale),
+    money: moneyLines({ estimate, cost }, locale),
     time: [common('atOnce')],
     risk: [t('acceptance.risk')],
     unchecked: [t('acceptance.unchecked')],

@@ -281,3 +281,25 @@ test('a key that the owner has not authorised cannot consent, and a recorded con
     text: expect.stringContaining('Chen Jie'),
   });
 });
+
+test.each(['before', 'after'])(
+  'a visit that is priced %s its ticket closes is charged once, and draws no hours',
+  async (when) => {
+    const { no, visit, step, finish } = await aVisit();
+    const price = (amount) =>
+      desk.world.as('lead', 'POST', `/v1/visits/${visit.id}/price`, { body: { price: amount } });
+    expect((await price(80_000)).status).toBe(409);
+    await ok(step('check-in'));
+    pass(60);
+    await finish();
+    pass(30);
+    await ok(desk.li.post(`/tickets/${no}/log-work`, { from: iso(30), to: iso(0), note: 'remote' }));
+    if (when === 'after') await close(no);
+    await Promise.all([8_000, 9_000].map((amount) => ok(price(amount))));
+    await Promise.all([80_000, 80_000].map((amount) => ok(price(amount))));
+    if (when === 'before') await close(no);
+    expect(await drawn(no)).toBe(0.5 * hour);
+    const { items } = await desk.world.store.accountItems.list(lead, { work: visit.id });
+    expect(items.filter(({ reversedOn }) => !reversedOn)).toMatchObject([{ amount: 80_000 }]);
+  },
+);

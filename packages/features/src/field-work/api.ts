@@ -1,4 +1,5 @@
 /** Remote sessions and on-site visits. */
+
 import { DomainError } from '@perennial/domain/errors';
 import { findRecord } from '@perennial/feature-kit/record/read-routes';
 import { msg } from '@perennial/messages/message';
@@ -7,6 +8,7 @@ import { page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { IntakeDeps, Routes } from '../api-deps.ts';
+import { addPriceRoutes } from '../statement/api/index.ts';
 import { sessionSchema, sessionView, visitSchema, visitView } from './api/responses.ts';
 import { addOpenRoute, addStepRoutes, type Kind, tag } from './api/write.ts';
 import { dispatchVisit, requestSession, sessionBodies, visitBodies } from './model.ts';
@@ -91,6 +93,12 @@ const sessionRoutes: Routes = (app, deps) => {
 };
 
 const visitRoutes: Routes = (app, deps) => {
+  addPriceRoutes(app, deps, {
+    type: visit,
+    records: deps.store.visits,
+    workOf: ({ id, purpose, customer, site, report }) => report && { no: id, title: purpose, customer, site },
+    release: (session, scope, { ticket, id }) => deps.store.draws.excludePriced(session, scope, ticket, id),
+  });
   const kind = {
     type: visit,
     records: deps.store.visits,

@@ -2,6 +2,7 @@ import { readers, staff } from '@perennial/domain/access/rules';
 import { defineFeature } from '@perennial/feature-kit/define';
 
 export const meta = defineFeature({
+  uses: ['statement'],
   permissions: {
     // Remote sessions and on-site visits.
     'field-work.read': [...readers, 'administrator', 'auditor'],

@@ -54,7 +54,7 @@ export const routes: Routes = (app, { store }) => {
       enteredRecordsFrom: recordsFrom,
       isEntered: opening !== undefined,
       currency: currencyOf(contract),
-      ...(may(scope, 'fee.read') && { paid, balance, discount, invoiced, moneyOn }),
+      ...(may(scope, 'account.read') && { paid, balance, discount, invoiced, moneyOn }),
       used,
       delivered,
     };

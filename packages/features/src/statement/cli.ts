@@ -1,24 +1,20 @@
-import { InvalidArgumentError } from '@commander-js/extra-typings';
 import type { AddCommands } from '@perennial/cli-kit/cli';
 import { formatOf, reportFormats, reportSaved } from '@perennial/cli-kit/files/write';
 import { download } from '@perennial/cli-kit/http/reporting';
-import { locale, t } from '@perennial/cli-kit/language';
+import { locale } from '@perennial/cli-kit/language';
 import { choice } from '@perennial/cli-kit/options/common';
 import { requireReason } from '@perennial/cli-kit/options/reason';
+import { addMoneyCommands, minorUnits } from './cli/money.ts';
 import { accountText, enteredText, entriesText, receivablesText, recordedText, sheet } from './cli/render.ts';
 import { accountMessages } from './messages.ts';
 
 const formats = [...reportFormats, 'xlsx'] as const;
 
-const minorUnits = (text: string): number => {
-  if (/^-?\d+$/.test(text)) return Number(text);
-  throw new InvalidArgumentError(t('statement.amountFormat'));
-};
-
 export const commands: AddCommands = (program, cli) => {
   const { intake } = cli;
   const parent = program.command('statement');
   const command = (name: string) => parent.command(name).argument('<contract>');
+  addMoneyCommands(parent, cli);
   command('show')
     .option('--period <period>')
     .option('--currency <code>')
@@ -45,8 +41,7 @@ export const commands: AddCommands = (program, cli) => {
     .action(async (id, body) => {
       const submitted = intake.post('/v1/contracts/{id}/statement', { id, body });
       await cli.print(submitted, sheet);
-      const { approval: no } = (await submitted).body;
-      if (no && !cli.flags.json && (await intake.get('/v1/approvals/{no}', { no })).body.unfillable)
+      if ((await submitted).body.hasNoSigner && !cli.flags.json)
         cli.note(accountMessages(locale())('noSigner'));
     });
   command('payments').action((id) =>

@@ -15,7 +15,7 @@ const isOutdated = async (...[store, asker, { subject, state }]: Parameters<Desc
 export const gates: GatesOf<typeof meta> = {
   statement: {
     facts: {
-      permission: 'fee.read',
+      permission: 'account.read',
       describe: async (...args) => ((await isOutdated(...args)) ? superseded : undefined),
     },
     whyStale: async (...args) => (await isOutdated(...args)) && msg('statement.outdated'),

@@ -1,12 +1,27 @@
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { defineJobs, type JobDeps } from '../background.ts';
+import { notifyOfCredit } from '../credit/actions/notify.ts';
 import { notifyVendor } from './actions/notify.ts';
 import { meta } from './meta.ts';
 import { postedLedger } from './queries/posted.ts';
 import { submittedOf } from './queries/submitted.ts';
 
+/** Long enough to cover a night on which the task did not run. */
+const announceWithinMs = 3 * dayMs;
+
 const post = async (deps: JobDeps, tenant: string, customer: string): Promise<void> => {
   const { store, now } = deps;
-  const { scope, sources } = await postedLedger(store, { tenant, requestId: 'ledgers' }, customer, now());
+  const { scope, sources, entries } = await postedLedger(
+    store,
+    { tenant, requestId: 'ledgers' },
+    customer,
+    now(),
+  );
+  for (const { id, kind, corrects, origin, knownAt } of entries) {
+    const isNew = kind === 'credit' && !corrects && !origin && now() - knownAt < announceWithinMs;
+    const credit = isNew && (await store.credits.get(scope, id.replace('credit/', '')));
+    if (credit) await notifyOfCredit(deps, scope, credit);
+  }
   for (const { contract } of sources)
     for (const one of await submittedOf(store, scope, contract.id))
       if (one.state === 'pending' && (await store.accounts.isOutdated(scope, one.record)))

@@ -1,11 +1,17 @@
+import { readers } from '@perennial/domain/access/rules';
 import { hourMs } from '@perennial/domain/calendar/dates';
 import { defineFeature } from '@perennial/feature-kit/define';
 
 export const meta = defineFeature({
   permissions: {
     // Freeze a statement of account for the customer's owner to sign.
-    'statement.submit': ['customer-owner', 'lead', 'project-manager', 'administrator'],
-    'receivable.read': ['lead', 'project-manager', 'administrator'],
+    'statement.submit': ['customer-owner', 'lead', 'project-manager', 'administrator', 'bookkeeper'],
+    'receivable.read': ['lead', 'project-manager', 'administrator', 'bookkeeper'],
+    // Statements and ledgers. They are withheld wherever the fee is.
+    'account.read': [...readers, 'administrator', 'auditor', 'bookkeeper'],
+    'account.export': [...readers, 'administrator', 'auditor', 'bookkeeper'],
+    // Price a visit or a training.
+    'price.write': ['engineer', 'lead', 'project-manager', 'administrator'],
   },
   // At 01:00 in China.
   periodicGroups: { 'ledgers': { everyMs: 24 * hourMs, offsetMs: 17 * hourMs, atStart: true } },

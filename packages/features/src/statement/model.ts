@@ -25,6 +25,7 @@ export const statementLine = postingSchema.omit({ contract: true, currency: true
     .describe('Of a credit'),
   reference: z.string().optional().describe('Of a payment, one-off charge or discount'),
   reversedOn: z.string().optional(),
+  isPrice: z.boolean().optional().describe('The charge is the vendor’s price for a piece of work'),
 });
 export type StatementLine = z.infer<typeof statementLine>;
 
@@ -79,6 +80,49 @@ export const paymentBody = z.strictObject({
   separate,
 });
 
+const shareSchema = z.strictObject({ contract: registerId, amount: paymentBody.shape.amount });
+export type Share = z.infer<typeof shareSchema>;
+
+export const allocation = z.array(shareSchema).max(100).describe('The rest settles the oldest debts');
+
+export const customerPaymentBody = paymentBody.extend({
+  reference: paymentBody.shape.reference.optional(),
+  currency: currency.optional().describe('Required if the customer’s contracts differ in it'),
+  allocation: allocation.optional(),
+});
+
+export const priceBody = z.strictObject({
+  price: z
+    .int()
+    .min(0)
+    .max(1e13)
+    .describe('Minor units; 0 means no extra charge. The contract’s tax is added'),
+  currency: currency.optional().describe('Must be the contract’s'),
+});
+
+const line = z
+  .string()
+  .trim()
+  .min(1)
+  .max(100)
+  .transform((text) => text.replace(/\s+/g, ' '));
+const code = (pattern: RegExp, message: ReturnType<typeof rule>) =>
+  z
+    .string()
+    .normalize('NFKC')
+    .trim()
+    .toUpperCase()
+    .refine((text) => pattern.test(text), message);
+
+export const payeeBody = z.strictObject({
+  accountName: line,
+  bank: line,
+  account: code(/^(?=.*\d)[A-Z\d -]{5,50}$/, rule('statement.account')),
+  taxNumber: code(/^[A-Z\d ./-]{5,30}$/, rule('statement.taxNumber')).optional(),
+});
+/** `changedOn`: when it last replaced another bank account. */
+export type Payee = z.infer<typeof payeeBody> & { changedOn?: string | undefined };
+
 export const itemBody = z.strictObject({
   kind: z.enum(['charge', 'discount', 'invoice']).describe('An invoice is only noted, and moves no balance'),
   amount: z
@@ -100,6 +144,12 @@ const balanceSchema = z.object({
   balance: z.int(),
   unconfirmed: z.int().describe('Debts of ended contracts, which count once the vendor has confirmed them'),
   ageing,
+  overdue: z.int(),
+  notYetDue: z
+    .int()
+    .describe('Includes the coming instalments of the current contract year, unless they are prepaid'),
+  prepaid: z.int(),
+  unpaid: z.int().describe('`overdue`, `notYetDue` and `unconfirmed` together'),
 });
 export type Balance = z.infer<typeof balanceSchema>;
 
@@ -111,7 +161,8 @@ export const accountSchema = z.object({
   customer: z.string(),
   balances: z.array(balanceSchema),
   contracts: z.array(
-    balanceSchema.omit({ unconfirmed: true }).extend({
+    balanceSchema.pick({ currency: true, balance: true, ageing: true }).extend({
+      upcoming: z.int().describe('The instalments of the current contract year that are not charged yet'),
       contract: z.string(),
       hasEnded: z.boolean(),
       isCounted: z.boolean().describe('Whether it is part of the customer’s balance'),
@@ -138,5 +189,7 @@ export type LoadedStatement = {
   state: (typeof confirmationStates)[number];
   no?: string | undefined;
   approval?: string | undefined;
-  signer?: { name: string; at: number } | undefined;
+  signer?: { name: string; at: number; authentication?: string } | undefined;
+  /** Always the current one, so it is not part of `text`. */
+  payee?: Payee | undefined;
 };

@@ -3,16 +3,18 @@ import { pageAt, type RecordType, type StoredRecord } from '@perennial/domain/re
 import type { z } from 'zod';
 import { texts as en } from './messages/en.ts';
 import { texts as zhCN } from './messages/zh-CN.ts';
-import type { itemBody, paymentBody, StatementLine } from './model.ts';
+import type { itemBody, Payee, paymentBody, Share, StatementLine } from './model.ts';
 
 type OfContract = StoredRecord & { no: string; customer: string; contract: string };
 
 /** Entered by a person. A wrong one is reversed, never deleted. `copy` tells separate, identical ones apart. */
 export type Entered = OfContract & { reversedOn?: string; copy?: string };
 
-export type Payment = Entered & Omit<z.infer<typeof paymentBody>, 'separate'>;
+/** With `allocation`, even an empty one, it is the customer's, and `contract` holds only what no debt needs. */
+export type Payment = Entered & Omit<z.infer<typeof paymentBody>, 'separate'> & { allocation?: Share[] };
 
-export type AccountItem = Entered & Omit<z.infer<typeof itemBody>, 'separate' | 'currency'>;
+/** `work`: the number of the customization, training or visit whose price it is. A price may be 0. */
+export type AccountItem = Entered & Omit<z.infer<typeof itemBody>, 'separate'> & { work?: string };
 
 /** The vendor's word that an ended contract's balance is really owed. `id` is the contract's. */
 type ConfirmedDebt = StoredRecord & { id: string; customer: string; balances: Record<string, number> };
@@ -59,7 +61,7 @@ const accountItem: RecordType<AccountItem> = {
   fields: {},
   title: 'reference',
   permissions: payment.permissions,
-  indexes: ['contract'],
+  indexes: ['contract', 'work'],
   unique: ['contract', 'kind', 'reference', 'date', 'amount', 'copy'],
   labels: labelsOf('accountItem', 'accountItems'),
   isOpen: ({ reversedOn }) => reversedOn === undefined,
@@ -86,7 +88,7 @@ export const submittedStatement: RecordType<SubmittedStatement> = {
   page: pageAt('/statements/'),
   fields: {},
   title: 'no',
-  permissions: { read: 'fee.read', write: 'statement.submit' },
+  permissions: { read: 'account.read', write: 'statement.submit' },
   indexes: ['contract'],
   unique: ['hash'],
   labels: labelsOf('title', 'statements'),
@@ -94,7 +96,21 @@ export const submittedStatement: RecordType<SubmittedStatement> = {
   erasure: { none: 'amounts, record numbers and payment references, which must keep their signed hash' },
 };
 
+/** `id` is the vendor's. */
+const payee: RecordType<StoredRecord & { id: string; details: Payee }> = {
+  name: 'payee',
+  path: 'payee',
+  idField: 'id',
+  fields: {},
+  title: 'id',
+  permissions: payment.permissions,
+  labels: labelsOf('bankDetails', 'bankDetails'),
+  isOpen: () => false,
+  erasure: { none: 'the vendor’s bank account and tax number' },
+};
+
 export const records = {
+  payees: payee,
   payments: payment,
   accountItems: accountItem,
   confirmedDebts: confirmedDebt,

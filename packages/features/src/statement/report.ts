@@ -19,12 +19,12 @@ import type { LoadedStatement } from './model.ts';
 import { receivablesOf } from './queries/balances.ts';
 import { ageingHeadings, ageingRows } from './report/ageing.ts';
 import { statementDocument } from './report/document.ts';
-import { accountHeadings, accountNotes, accountRows } from './report/lines.ts';
+import { accountHeadings, accountNotes, accountRows, payeeLines } from './report/lines.ts';
 import { loadStatement, statementInput } from './report/load.ts';
 
 const statementFormats = [...reportFormats, 'xlsx'] as const;
 
-const sheetOf = ({ statement, state, hash }: LoadedStatement, lang: Locale) => {
+const sheetOf = ({ statement, state, hash, payee }: LoadedStatement, lang: Locale) => {
   const { vendorName = '', customerName, contract, period, currency } = statement;
   const t = accountMessages(lang);
   return {
@@ -42,7 +42,9 @@ const sheetOf = ({ statement, state, hash }: LoadedStatement, lang: Locale) => {
       ]),
       [text(t('payee')), text(vendorName)],
       [text(t('payer')), text(customerName)],
-      ...[...accountNotes(statement, lang), t('lead')].map((note) => [text(note)]),
+      ...[...payeeLines(payee, lang), ...accountNotes(statement, lang), t('lead')].map((note) => [
+        text(note),
+      ]),
       [text('SHA-256'), text(hash)],
     ],
   };
@@ -108,6 +110,6 @@ const receivablesExport =
   };
 
 export const reports = [
-  ...defineReport('statement', statementFormats, statementExport, 'fee.export'),
+  ...defineReport('statement', statementFormats, statementExport, 'account.export'),
   ...defineReport('receivables', ['xlsx'], receivablesExport, 'receivable.read'),
 ];

@@ -38,11 +38,12 @@ export const statementSummary = (no: string, contract: Contract, statement: Stat
           t('otherCurrency', { amount: amountText(one.closing, one.currency, locale) }),
         ),
         statement.hasOtherBalances && t('hasOtherBalances'),
+        t('checkPayments'),
         t('noInvoice'),
       ],
       time: [t('time', period)],
       risk: [t('risk'), unsettled > 0 && t('unsettled', { count: unsettled })],
-      unchecked: [t('unchecked')],
+      unchecked: [],
       refusal: [t('refusal')],
     };
   });

@@ -14,6 +14,7 @@ import { facts, table } from '@perennial/cli-kit/output/table';
 import type { Standing, TrainingRecord, TrainingSession } from '@perennial/client/client';
 import { effectMethods, effectResults, trainingMethods } from '@perennial/domain/people/training/rules';
 import { addCourses } from './cli/courses.ts';
+import { addHeld } from './cli/held.ts';
 import { words } from './cli/options.ts';
 import { sessionStates } from './rules.ts';
 
@@ -82,6 +83,7 @@ export const commands: AddCommands = (program, cli) => {
   addCourses(program, cli);
   const { intake } = cli;
   const parent = program.command('training');
+  addHeld(parent, cli);
   const command = (name: string) => parent.command(name).argument('<no>');
 
   const plan = parent.command('plan').argument('<course>');

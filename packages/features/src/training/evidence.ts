@@ -30,4 +30,26 @@ export const trainingEvidence = async ({
     },
   );
 
-export const evidence: ServiceEvidence = { pieces: underOneContract(trainingEvidence) };
+const heldEvidence = async ({
+  store,
+  scope,
+  contract: { customer },
+}: EvidenceQuery): Promise<CustomerWork[]> =>
+  (await store.heldTrainings.list(scope, { state: 'held', customer })).items.map(
+    ({ no, title, countsAt, openedAt, attendees }) => ({
+      id: `held-training/${no}`,
+      service: 'training',
+      kind: 'training',
+      basis: 'entered',
+      at: openedAt,
+      about: countsAt,
+      link: `/training?tab=sessions&customer=${customer}`,
+      title: both((t) => t('evidence.held', { title, attended: attendees.length })),
+    }),
+  );
+
+export const evidence: ServiceEvidence = {
+  pieces: underOneContract(async (query) =>
+    (await Promise.all([trainingEvidence(query), heldEvidence(query)])).flat(),
+  ),
+};

@@ -2,7 +2,7 @@ import { authors, everybody } from '@perennial/domain/access/rules';
 import { defineFeature } from '@perennial/feature-kit/define';
 
 export const meta = defineFeature({
-  uses: ['document'],
+  uses: ['document', 'statement'],
   permissions: {
     'training.read': ['lead', 'qa', 'administrator', 'security-administrator', 'auditor'],
     'training.write': ['qa', 'administrator'],

@@ -7,6 +7,7 @@ import { reasonText } from '@perennial/domain/reason/schema';
 import { date, text } from '@perennial/domain/record/schema';
 import { registerId } from '@perennial/domain/register/id';
 import { z } from 'zod';
+import { priceBody } from '../statement/model.ts';
 import { maxAttendees } from './rules.ts';
 
 const minutes = z.int().min(5).max(7_200);
@@ -75,6 +76,21 @@ export const sessionResults = closed({
     .describe('One for each attendee. The score of somebody who was absent is null'),
 });
 export type SessionResults = z.output<typeof sessionResults>['results'];
+
+export const newHeldTraining = closed({
+  customer: registerId,
+  title: text(200),
+  heldOn: date,
+  hours: z.number().min(0.25).max(120).optional().describe('Required if it draws on an allowance in hours'),
+  people: distinct(registerId, maxAttendees).optional().describe('The customer’s people who attended'),
+  names: z
+    .array(text(100))
+    .max(maxAttendees)
+    .optional()
+    .describe('Others who attended. They are added to no register'),
+  ...priceBody.partial().shape,
+});
+export type NewHeldTraining = z.output<typeof newHeldTraining>;
 
 export const effectBody = closed({
   method: z.enum(effectMethods),

@@ -5,7 +5,7 @@ import type { Task } from '@perennial/domain/record/task';
 import { rolesOf, type Scope } from '@perennial/domain/scope/rules';
 import { labels as en } from './messages/en.ts';
 import { labels as zhCN } from './messages/zh-CN.ts';
-import type { Course, TrainingSession } from './rules.ts';
+import type { Course, HeldTraining, TrainingSession } from './rules.ts';
 
 const permissions = { read: 'course.read', write: 'course.write' } as const;
 
@@ -60,6 +60,24 @@ export const trainingSession: RecordType<TrainingSession> = {
   },
 };
 
+export const heldTraining: RecordType<HeldTraining> = {
+  name: 'held-training',
+  path: 'held-trainings',
+  idField: 'no',
+  prefix: 'HT-',
+  fields: { customer: { kind: 'customer' } },
+  title: 'title',
+  permissions: { read: 'competence.read', write: 'course.write' },
+  sortBy: 'countsAt',
+  newestFirst: true,
+  page: { ...pageAt('', 'title'), link: ({ customer }) => `/training?tab=sessions&customer=${customer}` },
+  indexes: ['customer'],
+  unique: ['customer', 'title', 'heldOn', 'attendees'],
+  labels: labelsOf('held-training', en, zhCN),
+  isOpen: ({ state }) => state === 'held',
+  spanOf: ({ countsAt }) => ({ from: countsAt, to: countsAt + 1 }),
+};
+
 export const assignment: RecordType<Assignment> = {
   name: 'assignment',
   path: 'assignments',
@@ -72,4 +90,9 @@ export const assignment: RecordType<Assignment> = {
   isOpen: ({ periods }) => periods.at(-1)?.to === undefined,
 };
 
-export const records = { courses: course, trainingSessions: trainingSession, assignments: assignment };
+export const records = {
+  courses: course,
+  trainingSessions: trainingSession,
+  heldTrainings: heldTraining,
+  assignments: assignment,
+};

@@ -85,6 +85,24 @@ export type TrainingSession = {
   rev: number;
 };
 
+/** A training without a course or marks, as the vendor recorded it afterwards. It qualifies nobody. */
+export type HeldTraining = {
+  tenant: string;
+  /** Such as `HT-1001`. */
+  no: string;
+  customer: string;
+  title: string;
+  heldOn: string;
+  /** The start of `heldOn` in the contract's time zone. */
+  countsAt: number;
+  hours?: number | undefined;
+  attendees: { name: string; person?: string }[];
+  state: 'held' | 'cancelled';
+  by: { id: string; name: string };
+  openedAt: number;
+  rev: number;
+};
+
 export const standingStates = ['competent', 'expiring', 'read', 'due', 'overdue', 'lapsed'] as const;
 export type StandingState = (typeof standingStates)[number];
 

@@ -115,6 +115,8 @@ export type PrintedDocument = {
   status: Rich;
   /** Printed across every page of a copy that must not be used. */
   watermark?: string;
+  /** Set tightly and without `figures`, to fit on one page. */
+  compact?: true;
   facts: [string, Cell][];
   /** The few figures everybody asks for first. */
   figures: { value: string; label: string }[];

@@ -49,7 +49,7 @@ export const documentPage = async (
 <title>${titleOf(of)}</title>
 <style>${raw(fonts + style + running(of, issuer))}</style>
 </head>
-<body>
+<body${of.compact && raw(' class="compact"')}>
 ${raw(body)}
 </body>
 </html>

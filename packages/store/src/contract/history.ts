@@ -9,23 +9,32 @@ import type { ContractRepository } from './port.ts';
 /** A version, and the instant from which it is in force. It ends where the next one starts. */
 export type VersionInForce = { since: number; contract: Contract };
 
+type StoredVersion = { version: number; effectiveFrom: number; contract: Contract | undefined };
+
 /** Oldest first. A version that was replaced from its first instant is left out. */
+export const historyFrom = (versions: readonly StoredVersion[]): VersionInForce[] => {
+  const effective = versions
+    .filter((one) => effectiveAt(versions, one.effectiveFrom) === one)
+    .toSorted((a, b) => a.effectiveFrom - b.effectiveFrom);
+  const history: VersionInForce[] = [];
+  for (const { contract, effectiveFrom } of effective) {
+    const newest = history.find((one) => one.contract.version === newestAt(versions, effectiveFrom)?.version);
+    if (contract) history.push({ since: effectiveFrom, contract: withTermOf(newest?.contract, contract) });
+  }
+  return history;
+};
+
 export const historyOf = async (
   contracts: Pick<ContractRepository, 'versions' | 'get'>,
   scope: Scope,
   id: string,
 ): Promise<VersionInForce[]> => {
   const versions = await contracts.versions(scope, id);
-  const effective = versions
-    .filter((one) => effectiveAt(versions, one.effectiveFrom) === one)
-    .toSorted((a, b) => a.effectiveFrom - b.effectiveFrom);
-  const history: VersionInForce[] = [];
-  for (const { version, effectiveFrom } of effective) {
-    const contract = await contracts.get(scope, id, version);
-    const newest = history.find((one) => one.contract.version === newestAt(versions, effectiveFrom)?.version);
-    if (contract) history.push({ since: effectiveFrom, contract: withTermOf(newest?.contract, contract) });
-  }
-  return history;
+  return historyFrom(
+    await Promise.all(
+      versions.map(async (one) => ({ ...one, contract: await contracts.get(scope, id, one.version) })),
+    ),
+  );
 };
 
 /** The version that takes effect last. It is not the newest if that was back-dated to before another amendment. */

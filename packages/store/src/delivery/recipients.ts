@@ -114,6 +114,6 @@ export const changeRecipients = async (
   }));
 };
 
-/** Those who may record payments and decide credits: the leads, or the administrators if there is none. */
+/** Those who may record payments and decide credits: bookkeepers and leads, or the administrators if there is none. */
 export const bookkeepers = (store: PeopleSource, scope: Scope): Promise<ChosenPerson[]> =>
-  firstReachableStaff(store, scope, [{ roles: ['lead'] }, { roles: ['administrator'] }]);
+  firstReachableStaff(store, scope, [{ roles: ['lead', 'bookkeeper'] }, { roles: ['administrator'] }]);

@@ -26,4 +26,6 @@ export type Draws = {
   reserve(session: Session, scope: Scope, draw: Draw): Promise<void>;
   /** Draws, or releases what is held. Never refused, and a repeat changes nothing. */
   settle(session: Session, draw: Draw, isServed: boolean): Promise<void>;
+  /** Stops counting a ticket, or one visit of it, because the vendor charges a price instead. */
+  excludePriced(session: Session, scope: Scope, ticket: string, visit?: string): Promise<void>;
 };

@@ -24,6 +24,8 @@ export type HoldingRow = HoldingState & {
   at: number;
   /** The earlier states, oldest first. */
   past: HoldingState[];
+  /** The work of a ticket that has a price of its own: the ids of visits, or `ticket` for all of it. */
+  priced?: string[];
 };
 
 /** Starts the `ticket` of the use in an opening position. That use is never billed. */

@@ -5,12 +5,21 @@ import type { Collections } from '../core/collections.ts';
 import type { HoldingRow, HoldingState } from './holding-row.ts';
 import type { Charge, UseTotal } from './port.ts';
 
-export const stateOf = ({ _id, tenant, customer, ticket, at, past, ...state }: HoldingRow): HoldingState =>
-  state;
+export const stateOf = ({
+  _id,
+  tenant,
+  customer,
+  ticket,
+  at,
+  past,
+  priced,
+  ...state
+}: HoldingRow): HoldingState => state;
 
 /** A state that is dated before earlier ones replaces them, as when a session is recorded after it was held. */
-export const withHistory = (old: HoldingRow | undefined, next: HoldingRow): HoldingRow => {
-  if (!old) return next;
+export const withHistory = (old: HoldingRow | undefined, given: HoldingRow): HoldingRow => {
+  if (!old) return given;
+  const next = { ...given, ...(old.priced && { priced: old.priced }) };
   const unchanged = { ...next, since: old.since, past: old.past };
   if (canonicalize(stateOf(unchanged)) === canonicalize(stateOf(old))) return unchanged;
   return { ...next, past: [...old.past, stateOf(old)].filter(({ since }) => since < next.since) };

@@ -174,7 +174,7 @@ export const meterOf = (store: StoreContext, { contracts, contractOf }: Deps): M
   };
 };
 
-export const drawsOf = (meter: Meter): Draws => ({
+export const drawsOf = (meter: Meter): Omit<Draws, 'excludePriced'> => ({
   async reserve(session, scope, draw) {
     await meter.reserve(session, scope, draw, draw.work, [draw.customer]);
   },

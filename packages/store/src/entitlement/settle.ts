@@ -120,11 +120,16 @@ const follow = async (book: Book, share: Share, { calendars }: Deps): Promise<vo
   if (moves) leave(book, share);
   const now = held && !moves ? held : asked && { ticket: record, use: asked, row: undefined };
   if (!now) return;
+  const { priced = [] } = held?.row ?? {};
+  // Only hours can be divided between a priced visit and the rest of its ticket.
+  const isPaidFor =
+    priced.includes(record.no) || (priced.length > 0 && now.use.unit !== 'hours' && isCounted(now.use));
+  const work = (record.work ?? []).filter(({ source = '' }) => !priced.includes(source));
   const units =
     record.state === 'closed'
-      ? unitsUsed(now.use, record, await calendars.lookup(record.tenant, hoursOf(now.use)))
+      ? unitsUsed(now.use, { work }, await calendars.lookup(record.tenant, hoursOf(now.use)))
       : unitsForeseen(now.use.unit, record);
-  count(book, share, now, units);
+  count(book, share, now, isPaidFor ? 0 : units);
 };
 
 /** Of a contract that counts nothing a ticket holds nothing, unless an earlier version of it did count. */

@@ -26,7 +26,7 @@ const bodyOf = async (path: string, report = aReport()): Promise<string> => {
   putQuarter(aQuarter());
   putReport(report);
   const page = await (await app.request(`/exports/${path}`)).text();
-  return page.slice(page.indexOf('<body>'), page.indexOf('<section class="proof">'));
+  return page.slice(page.indexOf('<body'), page.indexOf('<section class="proof">'));
 };
 
 test.each([
@@ -37,7 +37,7 @@ test.each([
   ['annual-review.html?no=acme-2026.2026', /<h1>2026 年度服务评估报告.*续约方案/s],
   [
     'statement.html?contract=acme-2026',
-    /<h1>对账单.*收款单位<\/dt><dd>北辰软件.*客户结余 ¥1,234.56.*付款单位（盖章）/s,
+    /<h1>对账单.*收款单位<\/dt><dd>北辰软件.*贵司结余 ¥1,234.56.*付款单位（盖章）/s,
   ],
   [
     'migration.html?run=M-1001',

@@ -136,7 +136,9 @@ export const memoryStore = () => {
         )?.stored;
       },
     },
-    ledgers: { customers: async () => [] },
+    ledgers: { contracts: async () => [], olderContracts: async () => [], allEntries: async () => new Map() },
+    payments: { list: async () => ({ items: [] }) },
+    accountItems: { list: async () => ({ items: [] }) },
     accounts: {
       read: async (scope, { contract }) =>
         contractOf(scope, contract) && aStatement(contractOf(scope, contract)),

@@ -34,10 +34,11 @@ test('as a table it marks who may, fits a page, and says which letters are which
     'ad',
     'sa',
     'au',
+    'bk',
   ]);
   const marks = (procedure: string) => lines.find((line) => line.startsWith(`${procedure} `))?.split(/\s+/);
-  expect(marks('key.manage')).toEqual(['key.manage', '·', '·', '·', '·', '·', '·', '·', 'x', 'x', '·']);
-  expect(marks('command:approve')).toEqual(['command:approve', '·', 'x', ...Array(8).fill('·')]);
+  expect(marks('key.manage')).toEqual(['key.manage', '·', '·', '·', '·', '·', '·', '·', 'x', 'x', '·', '·']);
+  expect(marks('command:approve')).toEqual(['command:approve', '·', 'x', ...Array(9).fill('·')]);
   expect(lines.every((line) => line.length <= 100)).toBe(true);
   for (const role of roles) expect(out).toMatch(new RegExp(`^[a-z]{2} ${role}( |$)`, 'm'));
   expect(out).toContain('customer (own records only)');

@@ -5,7 +5,7 @@ import { grid, heading } from '@perennial/cli-kit/output/table';
 import { accessMatrix } from '@perennial/domain/access/matrix';
 import { isCustomerRole, type Role, roles } from '@perennial/domain/scope/rules';
 
-/** Ten roles side by side leave two characters for each. */
+/** All roles side by side leave two characters for each. */
 const short: Record<Role, string> = {
   'agent': 'ag',
   'lead': 'ld',
@@ -17,6 +17,7 @@ const short: Record<Role, string> = {
   'administrator': 'ad',
   'security-administrator': 'sa',
   'auditor': 'au',
+  'bookkeeper': 'bk',
 };
 
 const legendOf = (role: Role): string =>

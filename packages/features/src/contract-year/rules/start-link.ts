@@ -8,6 +8,7 @@ const forms = {
   'drill': ['/prevention?tab=drills&start=drill', 'recovery.write'],
   'security-review': ['/prevention?tab=reviews&start=security-review', 'site-security.write'],
   'training': ['/training?tab=sessions&start=training', 'course.write'],
+  'held-training': ['/training?tab=sessions&start=held-training', 'course.write'],
   'document-review': ['/training?tab=documents', 'document.write'],
   'assessment': ['/prevention?tab=assessments&start=assessment', 'assessment.write'],
   'survey': ['/training?tab=surveys&start=survey', 'survey.write'],

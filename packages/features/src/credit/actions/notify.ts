@@ -1,14 +1,18 @@
+import { isCredited } from '@perennial/domain/quarterly-report/evidence';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
+import { dateAt } from '@perennial/domain/time/dates';
 import { concessionMessages } from '@perennial/messages/concession';
 import { amountText } from '@perennial/messages/money';
 import { notify } from '@perennial/store/delivery/notify';
-import { bookkeepers } from '@perennial/store/delivery/recipients';
+import { bookkeepers, ownersOf } from '@perennial/store/delivery/recipients';
 import type { CreditRecord } from '@perennial/store/ports';
 import type { UseCaseDeps } from '../../deps.ts';
 
+export type MailDeps = Pick<UseCaseDeps, 'store' | 'now'> & { consoleUrl: string };
+
 /** Tells the vendor of a customer's dispute, once. */
 export const notifyOfDispute = async (
-  { store, now, consoleUrl }: Pick<UseCaseDeps, 'store' | 'now'> & { consoleUrl: string },
+  { store, now, consoleUrl }: MailDeps,
   scope: Scope,
   { id, customer, contract, ticket, currency, credit: { amount, history } }: CreditRecord,
 ): Promise<void> => {
@@ -30,6 +34,39 @@ export const notifyOfDispute = async (
       }),
       text: `${history[step]?.reason}\n${consoleUrl}/contracts/${contract}`,
     }),
+  });
+  await store.deliveries.queue(deliveries);
+};
+
+/** Notifies the customer's owners that a credit is on their account, once for each credit. */
+export const notifyOfCredit = async (
+  { store, now, consoleUrl }: MailDeps,
+  scope: Scope,
+  { id, customer, contract, ticket, currency, timeZone, credit }: CreditRecord,
+): Promise<void> => {
+  if (!isCredited(credit) || credit.amount === 0) return;
+  const isOutage = credit.evidence.some((one) => one.kind === 'breach' && one.site);
+  const deliveries = notify({
+    id: `credit/${scope.tenant}/${id}`,
+    tenant: scope.tenant,
+    customer,
+    about: id,
+    event: 'reminder',
+    needsAnswer: false,
+    now: now(),
+    to: await ownersOf(store, vendorOf(scope), customer),
+    text: ({ locale }) => {
+      const t = concessionMessages(locale);
+      const facts = {
+        ticket,
+        date: dateAt(timeZone, credit.dueAt),
+        amount: amountText(credit.amount, currency, locale),
+      };
+      return {
+        subject: t('credited', facts),
+        text: `${t(isOutage ? 'creditedOutage' : 'creditedTicket', facts)}\n${consoleUrl}/statements/${contract}`,
+      };
+    },
   });
   await store.deliveries.queue(deliveries);
 };

@@ -22,7 +22,9 @@ export const procedureOf: Record<CreditCommandName, Procedure> = {
 
 /** What this caller may do, not what somebody could. */
 const nextFor = ({ credit }: CreditRecord, scope: Scope): CreditCommandName[] =>
-  allowedFor(credit).filter((name) => may(scope, procedureOf[name]));
+  allowedFor(credit).filter(
+    (name) => may(scope, procedureOf[name]) && (name !== 'end-dispute' || scope.key?.authorised !== false),
+  );
 
 const breachOf = ({ credit }: CreditRecord) => {
   const breach = credit.evidence.find((e) => e.kind === 'breach');

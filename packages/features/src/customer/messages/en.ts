@@ -41,6 +41,7 @@ export const texts = {
   'start.security-review': 'Security review',
   'start.assessment': 'Assessment',
   'start.training': 'Training',
+  'start.held-training': 'Record a training',
   'start.customization': 'Customization',
   'start.change': 'Change',
   'start.migration': 'Migration',

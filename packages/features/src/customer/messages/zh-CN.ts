@@ -42,6 +42,7 @@ export const texts = {
   'start.security-review': '安全审查',
   'start.assessment': '评估',
   'start.training': '培训',
+  'start.held-training': '登记培训',
   'start.customization': '定制开发',
   'start.change': '变更',
   'start.migration': '数据迁移',

@@ -2,6 +2,7 @@
 
 import { policies } from '@perennial/domain/approval/policies';
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
+import { currencyOf } from '@perennial/domain/contract/currency';
 import { textHash } from '@perennial/domain/hash/text';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
@@ -10,12 +11,14 @@ import { siteName } from '@perennial/feature-kit/gate/facts';
 import { type Decision, followGate } from '@perennial/feature-kit/gate/follow';
 import type { Locale } from '@perennial/messages/translate';
 import type { ApprovalDraft } from '@perennial/store/approval/port';
+import type { Session } from '@perennial/store/core/transaction';
 import type { Draw } from '@perennial/store/entitlement/draws';
 import type { UseCaseDeps } from '../../deps.ts';
 import { costOfWork } from '../../entitlement/queries/cost-of-work.ts';
+import { chargeFor, contractToCharge } from '../../statement/actions/price.ts';
 import { customizationMessages } from '../messages.ts';
 import { type Customization, customizationSubject } from '../rules.ts';
-import { acceptanceSummary, estimateSummary } from '../summary.ts';
+import { acceptanceSummary, estimateSummary, priceLines } from '../summary.ts';
 
 type Deps = Pick<UseCaseDeps, 'store' | 'now' | 'wake'>;
 
@@ -35,21 +38,21 @@ export const drawOf = ({
   site,
   no: estimate?.draw ?? no,
   openedAt: estimate?.at ?? openedAt,
-  metered: true,
+  ...(estimate?.price === undefined && { metered: true }),
   hours: (delivery ?? estimate)?.hours,
   ...(ticket !== undefined && { serviceRequest: { no: ticket, customer } }),
   work: { service: 'customization', kind: 'customization' },
 });
 
 /** Upgrade pre-checks read this list. */
-const enterAtSite = async (
-  { store }: Deps,
+export const enterAtSite = async (
+  { store }: Pick<Deps, 'store'>,
   scope: Scope,
   { no, site, title, estimate, delivery }: Customization,
 ): Promise<void> => {
   const basedOn = await store.registers.getMany(scope, 'sites', [site]);
   const row = basedOn.get(site);
-  if (!row || !estimate) return;
+  if (!row || !estimate?.product) return;
   const id = no.toLowerCase();
   const entry = {
     id,
@@ -62,6 +65,28 @@ const enterAtSite = async (
     reason: `${no}: ${title}`,
     basedOn,
   });
+};
+
+/** Draws the hours or charges the price, in the transaction that stores the acceptance. */
+export const settleAccepted = async (
+  deps: Pick<Deps, 'store' | 'now'>,
+  session: Session,
+  scope: Scope,
+  record: Customization,
+): Promise<void> => {
+  const { store, now } = deps;
+  const { price, currency, contract: id = '', taxMilliPct } = record.estimate ?? {};
+  if (price === undefined) return store.draws.settle(session, drawOf(record), true);
+  // After a renewal it goes on the new contract's statement, unless that would change the agreed sum.
+  const current = await contractToCharge(deps, scope, { ...record, contract: id });
+  const isAlike = currencyOf(current) === currency && current.tax?.milliPct === taxMilliPct;
+  const contract = isAlike ? current : ((await store.contracts.get(scope, id)) ?? current);
+  await (await store.accountItems.within(session)).insertAll(
+    scope,
+    [chargeFor(record, contract, { price, currency }, now())],
+    'recorded',
+  );
+  if (record.ticket) await store.draws.excludePriced(session, scope, record.ticket);
 };
 
 const applyDecision = async (
@@ -92,7 +117,8 @@ const applyDecision = async (
         : to('delivery-rejected', { state: 'approved', delivery: undefined });
     },
     async (session, { state }) => {
-      if (state !== 'approved') await draws.settle(session, drawOf(record), state === 'accepted');
+      if (state === 'accepted') await settleAccepted(deps, session, scope, record);
+      if (state === 'requested') await draws.settle(session, drawOf(record), false);
     },
   );
 };
@@ -107,7 +133,8 @@ const followPart = async (
   const submitted = record[part];
   if (!submitted || !estimate) return;
   const words = { no, title, site, hours: submitted.hours, note: submitted.note, dueOn: estimate.dueOn };
-  const textIn = (locale: Locale): string => customizationMessages(locale)(`statement.${part}`, words);
+  const textIn = (locale: Locale): string =>
+    [customizationMessages(locale)(`statement.${part}`, words), ...priceLines(estimate, locale)].join('\n');
   const summary = async (): Promise<Summary> => {
     const cost = await costOfWork(deps.store, scope, drawOf(record));
     const facts = { no, title, description, estimate, cost, site: await siteName(deps.store, scope, site) };

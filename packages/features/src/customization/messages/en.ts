@@ -5,36 +5,40 @@ export const labels = {
 
 export const summary = {
   'estimate.title': 'Estimate for “{title}” ({no})',
-  'estimate.request': 'You order this customization for {site}, for at most {hours} hours of work.',
+  'estimate.request': 'You order this customization for {site}, estimated at {hours} hours of work.',
   'estimate.asked': 'Requested: {description}',
   'estimate.scope': 'Scope: {note}',
-  'estimate.time': 'It is delivered by {dueOn}. You then sign its acceptance.',
+  'estimate.time': 'We deliver it by {dueOn}, and then ask you to accept it.',
   'estimate.risk':
-    'More hours need a new signature. A later upgrade may require the customization to be adapted.',
-  'estimate.unchecked': 'The hours are the vendor’s own estimate.',
-  'estimate.refusal': 'The work does not start, and no hours are counted. The vendor can estimate again.',
+    'We charge or count no more without your agreement. A later upgrade may require the customization to be adapted.',
+  'estimate.unchecked': 'The hours are our own estimate.',
+  'estimate.refusal': 'The work does not start, and nothing is charged. We can estimate again.',
   'acceptance.title': 'Acceptance of “{title}” ({no})',
   'acceptance.request':
     'You accept this customization for {site} as delivered, and confirm {hours} hours of work.',
   'acceptance.delivered': 'Delivered: {note}',
-  'acceptance.risk': 'The hours are final once you accept.',
-  'acceptance.unchecked': 'The result and the hours are as the vendor reports them. Try it before you sign.',
-  'acceptance.refusal': 'It goes back to the vendor to be delivered again. The hours are not settled yet.',
+  'acceptance.risk': 'The hours and any price are final once you accept.',
+  'acceptance.unchecked': 'We entered the result and the hours. Try it before you confirm.',
+  'acceptance.refusal': 'We deliver it again. Nothing is settled yet.',
+  'price': 'Our price is {amount}, charged once on acceptance. It uses none of the contract’s allowance.',
+  'tax': 'With {percent} % tax, that is {total}.',
+  'free': 'We make no extra charge for this, and it uses none of the contract’s allowance.',
+  'unpriced': 'No price is stated here. Any charge is agreed separately.',
 } as const;
 
 export const errors = {
-  'customization.cannot.estimate':
-    '{no} cannot be estimated: it is waiting for the customer’s signature, or has ended.',
+  'customization.cannot.estimate': '{no} cannot be estimated: it has been delivered, or has ended.',
   'customization.cannot.deliver':
     '{no} can be delivered only once, after the customer has approved its estimate.',
-  'customization.cannot.withdraw':
-    '{no} cannot be withdrawn: it is waiting for the customer’s signature, or has ended.',
+  'customization.cannot.withdraw': '{no} cannot be withdrawn: it has ended.',
   'customization.hours': 'The customer approved {max} hours. Submit a new estimate for more.',
   'customization.product': 'Site {site} has only these products installed: {products}.',
   'customization.kindOrInterfaces': 'Give either a kind or a list of interfaces.',
   'customization.noInterfaces':
     'No interface is affected: none matches, or all have version {version} already.',
   'customization.ownGate': 'The health check or customization requests it itself.',
+  'customization.cannot.agree': '{no} has no estimate or delivery that waits for the customer.',
+  'customization.decided': 'The request for {no} has just been decided. Reload it in a moment.',
 } as const;
 
 export const help = {
@@ -64,12 +68,17 @@ export const help = {
   'customization --risk': 'risk class',
   'customization --impact': 'impact',
   'customization --rollback-plan': 'rollback plan',
+  'customization --price': 'in minor units, charged on acceptance; 0 means no extra charge',
+  'customization --agreed': 'the customer has agreed already: paper, phone, wecom, email or in-person',
+  'customization agree': 'record that the customer agreed on paper, by phone or otherwise',
+  'customization --via': 'how the customer agreed',
+  'customization --name': 'who agreed for the customer',
 } as const;
 
 export const pages = {
   'no': 'Number',
   'state': 'State',
-  'sign': 'Review and sign',
+  'sign': 'Review and confirm',
   'approval': 'Approval',
   'rejectedBecause': 'Rejected: {reason}',
   'ticket': 'Ticket',
@@ -100,6 +109,12 @@ export const pages = {
   'protocol.risk': 'Risk',
   'protocol.impact': 'Impact',
   'protocol.rollback': 'Rollback plan',
+  'step.agree': 'Record the customer’s agreement',
+  'agreement': 'Customer’s agreement',
+  'agreedVia': 'Agreed already by',
+  'agreedVia.hint': 'Leave it empty to ask the customer’s owner.',
+  'agreedName': 'Who agreed',
+  'product.hint': 'Needed only if the site has several.',
 } as const;
 
 export const texts = {
@@ -118,4 +133,12 @@ export const texts = {
   'customization.accepted': 'Accepted',
   'customization.withdrawn': 'Withdrawn',
   'protocolChange': '{kinds} protocol {version}',
+  'via.paper': 'Signed paper',
+  'via.phone': 'Phone',
+  'via.wecom': 'WeChat',
+  'via.email': 'Email',
+  'via.in-person': 'In person',
+  'agreed': '{how} (entered by {by} for the vendor)',
+  'superseded':
+    '{state, select, estimated {A new estimate replaces it.} withdrawn {The customization was withdrawn.} other {We have recorded that you agreed in another way.}}',
 } as const;

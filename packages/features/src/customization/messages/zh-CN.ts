@@ -7,31 +7,37 @@ export const labels = {
 } satisfies Translation<typeof en.labels>;
 
 export const summary = {
-  'estimate.title': '定制开发工时评估：{title}（{no}）',
-  'estimate.request': '同意服务商为{site}开展此项定制开发，工时不超过 {hours} 小时。',
+  'estimate.title': '定制开发评估：{title}（{no}）',
+  'estimate.request': '同意我司为{site}开展此项定制开发，评估工时 {hours} 小时。',
   'estimate.asked': '需求：{description}',
   'estimate.scope': '范围：{note}',
   'estimate.time': '{dueOn} 前交付，届时再请您验收。',
-  'estimate.risk': '如需增加工时，须重新签署。今后升级时，定制内容可能需要重新适配。',
-  'estimate.unchecked': '工时由服务商自行评估。',
-  'estimate.refusal': '不开始开发，不计工时。服务商可重新评估。',
+  'estimate.risk': '如需增加费用或多占额度，我司会再请您确认。今后升级时，定制内容可能需要重新适配。',
+  'estimate.unchecked': '工时由我司评估。',
+  'estimate.refusal': '不开始开发，不计工时和费用。我司可重新评估。',
   'acceptance.title': '定制开发验收：{title}（{no}）',
   'acceptance.request': '确认{site}的此项定制开发验收合格，实际工时 {hours} 小时。',
   'acceptance.delivered': '交付内容：{note}',
-  'acceptance.risk': '验收后工时即结算，不能撤回。',
-  'acceptance.unchecked': '交付内容和工时由服务商填报，请试用后再签署。',
-  'acceptance.refusal': '退回服务商重新交付，工时暂不结算。',
+  'acceptance.risk': '验收后即结算，不能撤回。',
+  'acceptance.unchecked': '交付内容和工时由我司填报，请试用后再确认。',
+  'acceptance.refusal': '由我司整改后重新交付，暂不结算。',
+  'price': '我司报价 {amount}，验收后一次性计入对账单，不占用合同额度。',
+  'tax': '另计 {percent}% 税额，含税合计 {total}。',
+  'free': '此项我司不另收费，也不占用合同额度。',
+  'unpriced': '本单未列价格，如有费用由双方另行商定。',
 } satisfies Translation<typeof en.summary>;
 
 export const errors = {
-  'customization.cannot.estimate': '{no} 正在等待客户签署或已结束，不能评估工时。',
+  'customization.cannot.estimate': '{no} 已交付或已结束，不能再评估。',
   'customization.cannot.deliver': '{no} 须在客户批准工时评估后才能交付，且不能重复交付。',
-  'customization.cannot.withdraw': '{no} 正在等待客户签署或已结束，不能撤回。',
+  'customization.cannot.withdraw': '{no} 已结束，不能撤回。',
   'customization.hours': '客户批准的工时为 {max} 小时。如需增加，请重新提交评估。',
   'customization.product': '站点 {site} 仅安装了以下产品：{products}。',
   'customization.kindOrInterfaces': '请指定接口类型或接口列表，二者选其一。',
   'customization.noInterfaces': '没有受影响的接口：无匹配项，或均已是 {version} 版本。',
   'customization.ownGate': '该审批由巡检或定制开发自动发起。',
+  'customization.cannot.agree': '{no} 没有待客户确认的评估或交付。',
+  'customization.decided': '{no} 的确认请求刚刚有了结果，请稍后刷新查看。',
 } satisfies Translation<typeof en.errors>;
 
 export const help = {
@@ -61,12 +67,17 @@ export const help = {
   'customization --risk': '风险等级',
   'customization --impact': '影响',
   'customization --rollback-plan': '回退方案',
+  'customization --price': '价格，以分为单位，验收后计费；0 表示不另收费',
+  'customization --agreed': '客户已同意，方式为 paper、phone、wecom、email 或 in-person',
+  'customization agree': '登记客户已通过书面、电话等方式同意',
+  'customization --via': '客户同意的方式',
+  'customization --name': '客户方确认人',
 } satisfies Translation<typeof en.help>;
 
 export const pages = {
   'no': '编号',
   'state': '状态',
-  'sign': '审核并签署',
+  'sign': '查看并确认',
   'approval': '审批',
   'rejectedBecause': '驳回原因：{reason}',
   'ticket': '工单',
@@ -85,7 +96,7 @@ export const pages = {
   'step.estimate': '提交评估',
   'step.deliver': '交付',
   'step.withdraw': '撤回',
-  'estimate': '工时评估',
+  'estimate': '评估与报价',
   'delivery': '交付',
   'acceptedAt': '验收时间',
   'customizations.empty': '暂无定制开发',
@@ -97,6 +108,12 @@ export const pages = {
   'protocol.risk': '风险等级',
   'protocol.impact': '影响',
   'protocol.rollback': '回退方案',
+  'step.agree': '登记客户已同意',
+  'agreement': '客户确认',
+  'agreedVia': '客户已同意的方式',
+  'agreedVia.hint': '留空则发邮件请客户负责人确认。',
+  'agreedName': '客户方确认人',
+  'product.hint': '站点装有多个产品时才需填写。',
 } satisfies Translation<typeof en.pages>;
 
 export const texts = {
@@ -115,4 +132,12 @@ export const texts = {
   'customization.accepted': '已验收',
   'customization.withdrawn': '已撤回',
   'protocolChange': '{kinds} 接口协议变更至 {version}',
+  'via.paper': '书面签字',
+  'via.phone': '电话',
+  'via.wecom': '微信',
+  'via.email': '邮件',
+  'via.in-person': '当面',
+  'agreed': '{how}（由服务商的{by}登记）',
+  'superseded':
+    '{state, select, estimated {已由新的评估取代。} withdrawn {该定制开发已撤回。} other {我司已登记贵司通过其他方式同意。}}',
 } satisfies Translation<typeof en.texts>;

@@ -64,6 +64,8 @@ export const tenancyRows = [
   own('POST /v1/chat/messages', 422),
   own('GET /v1/diagnoses', 200),
   own('POST /v1/diagnoses', 422),
+  one('GET', '/v1/visits/:id', '/price'),
+  one('POST', '/v1/visits/:id', '/price'),
   one('GET', '/v1/diagnoses/:id'),
   one('POST', '/v1/diagnoses/:id', '/ticket'),
   { route: 'GET /v1/tickets/:no/diagnoses', path: ({ no }) => `/v1/tickets/${no}/diagnoses`, ...refused },

@@ -92,6 +92,7 @@ export const tenancyRows = [
   row('POST /v1/customizations', [422], [422], { site: 'acme-only', title: 'ours', description: 'ours' }),
   row('POST /v1/customizations/:no/estimate', [403], [404], estimate),
   row('POST /v1/customizations/:no/deliver', [403], [404], { note: 'ours' }),
+  row('POST /v1/customizations/:no/agree', [403], [404], { via: 'phone' }),
   row('POST /v1/customizations/:no/withdraw', [403], [404], { reason: 'for us' }),
   row('POST /v1/interface-changes', [403], [403, 422], {
     interfaces: ['acme-mes'],
@@ -145,6 +146,7 @@ export const reasons = {
     'POST /v1/customizations/:no/estimate',
     'POST /v1/customizations/:no/deliver',
   ),
+  'POST /v1/customizations/:no/agree': { none: 'it says how the customer agreed' },
   'POST /v1/customizations/:no/withdraw': {
     change: async ({ world }) => {
       const { no } = await aCustomization(world, crypto.randomUUID());

@@ -24,6 +24,8 @@ test('a ledger gives its date, invoiced sums and owners, and promises nothing', 
   expect(['annualFee', 'paid', 'invoiced'].map(total)).toEqual([1_773_000, 964_000, 964_000]);
   expect((await get('held-customers')).items.filter(({ owners }) => owners[0]?.email)).toHaveLength(39);
 
+  expect((await get('receivables')).totals).toMatchObject([{ unpaid: 80_900_000 }]);
+
   const stored = await get(`contracts/${contract.id}`);
   expect([stored.unentered, stored.services]).toEqual([['services', 'sla', 'obligations'], undefined]);
   const { services } = await get(`contract-years/${contract.id}.2026`);

@@ -61,7 +61,7 @@ export const planPayments = async (
   const current = isNew ? undefined : sumOf(await store.openings.get(scope, id));
   const stored = isNew
     ? []
-    : (await store.payments.list(scope, { contract: id })).items.filter(({ reversedOn }) => !reversedOn);
+    : (await store.accounts.payments(scope, contract)).filter(({ reversedOn }) => !reversedOn);
   const base = origin.payments ?? [];
   const { payments, cell } = paid;
   const isWhole = replacesEarlier(planning, paid, origin, currencyOf(contract));

@@ -35,7 +35,7 @@ export const reverse = async <R extends Entered>(
   scope: Scope,
   records: RecordRepository<R>,
   contract: Contract,
-  { no, reason }: { no: string; reason: string },
+  { no, reason }: { no: string; reason?: string | undefined },
 ): Promise<R> => {
   const reversedOn = dateAt(contract.timeZone, now());
   const found = await records.update(scope, no, (old) =>

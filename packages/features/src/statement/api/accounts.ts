@@ -1,7 +1,5 @@
-import { requireCovered } from '@perennial/domain/access/covered';
-import { DomainError, notFound } from '@perennial/domain/errors';
+import { DomainError } from '@perennial/domain/errors';
 import { entrySchema } from '@perennial/domain/ledger/schema';
-import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { instant, list, model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
@@ -10,42 +8,36 @@ import { findContract } from '../../contract/api/index.ts';
 import { accountSchema, receivablesSchema } from '../model.ts';
 import { accountOf, receivablesOf } from '../queries/balances.ts';
 import { postedLedger } from '../queries/posted.ts';
-import { tag } from './entered.ts';
+import { findCustomer, tag } from './entered.ts';
 
 const account = model('CustomerAccount', accountSchema.shape);
 const entry = model('LedgerEntry', { ...entrySchema.shape, knownAt: instant });
 
 export const accountRoutes: Routes = (app, { store, now }) => {
-  const findCustomer = async (scope: Scope, id: string): Promise<string> => {
-    const found =
-      (scope.customer ?? id) === id && (await store.registers.get(vendorOf(scope), 'customers', id));
-    if (!found) throw notFound(msg('record.notFound', { id }));
-    // A ledger spans all years. An auditor reads the statements of the granted period.
-    requireCovered(scope, id, 0, now());
-    return id;
-  };
   route(app, {
     method: 'get',
     path: '/v1/customers/:id/account',
-    permission: 'fee.read',
+    permission: 'account.read',
     summary: 'Get what a customer owes, by currency and contract',
     tag,
     response: account,
     handle: async (c, { respond }) => {
       const { scope } = c.var;
-      return respond(await accountOf(store, scope, await findCustomer(scope, c.req.param('id')), now()));
+      return respond(
+        await accountOf(store, scope, await findCustomer({ store, now }, scope, c.req.param('id')), now()),
+      );
     },
   });
   route(app, {
     method: 'get',
     path: '/v1/customers/:id/ledger',
-    permission: 'fee.read',
+    permission: 'account.read',
     summary: 'List every entry of a customer’s ledger, in the order of posting',
     tag,
     response: list(entry),
     handle: async (c, { respond }) => {
       const { scope } = c.var;
-      const customer = await findCustomer(scope, c.req.param('id'));
+      const customer = await findCustomer({ store, now }, scope, c.req.param('id'));
       return respond({ items: (await postedLedger(store, scope, customer, now())).entries });
     },
   });

@@ -1,17 +1,24 @@
 /** What the routes of payments and of account items share. */
 
+import { requireCovered } from '@perennial/domain/access/covered';
+import { notFound } from '@perennial/domain/errors';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { addDays } from '@perennial/domain/time/dates';
+import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
 import { findContract } from '../../contract/api/index.ts';
+import type { UseCaseDeps } from '../../deps.ts';
 import type { Store } from '../../store.ts';
 import { versionsOf } from '../queries/sources.ts';
 import { currencyOn, type Sources } from '../rules/postings.ts';
 
 export const tag = 'Statements of account';
 
-export const reversal = z.strictObject({ no: z.string().max(40), reason: reasonText });
+export const reversal = z.strictObject({
+  no: z.string().max(40),
+  reason: reasonText,
+});
 
 export const enteredShape = {
   no: z.string(),
@@ -49,3 +56,16 @@ export const factsOn = (
   ...(date < addDays(contract.from, -90) && { isEarly: true }),
   ...(opening?.balance !== undefined && date <= (opening.moneyOn ?? '') && { isInOpening: true }),
 });
+
+export const findCustomer = async (
+  { store, now }: Pick<UseCaseDeps, 'store' | 'now'>,
+  scope: Scope,
+  id: string,
+): Promise<string> => {
+  const found =
+    (scope.customer ?? id) === id && (await store.registers.get(vendorOf(scope), 'customers', id));
+  if (!found) throw notFound(msg('record.notFound', { id }));
+  // A ledger spans all years. An auditor reads the statements of the granted period.
+  requireCovered(scope, id, 0, now());
+  return id;
+};

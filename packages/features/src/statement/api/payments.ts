@@ -9,10 +9,15 @@ import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { enter, requirePast, reverse } from '../actions/enter.ts';
 import { paymentBody } from '../model.ts';
+import { paymentsUnder } from '../queries/payments.ts';
 import type { Payment } from '../records.ts';
 import { type Account, enteredShape, factsOn, findAccount, reversal, tag } from './entered.ts';
 
-const response = model('Payment', { ...enteredShape, paidOn: z.string() });
+const response = model('Payment', {
+  ...enteredShape,
+  paidOn: z.string(),
+  total: z.int().optional().describe('The whole payment, if `amount` is only this contract’s part'),
+});
 
 const shown = (payment: Payment, account: Account) =>
   toResponse(response, { ...factsOn(account, payment.paidOn), ...payment });
@@ -28,7 +33,7 @@ export const paymentRoutes: Routes = (app, deps) => {
     response: list(response),
     handle: async (c) => {
       const account = await findAccount(store, c.var.scope, c.req.param('id'));
-      const { items } = await store.payments.list(c.var.scope, { contract: account.contract.id });
+      const items = await paymentsUnder(store, c.var.scope, account.contract, now());
       return c.json({ items: items.map((one) => shown(one, account)) });
     },
   });
@@ -74,8 +79,13 @@ export const paymentRoutes: Routes = (app, deps) => {
     handle: async (c, { readBody }) => {
       const { scope } = c.var;
       const account = await findAccount(store, scope, c.req.param('id'));
+      const body = await readBody();
+      const shared = (await paymentsUnder(store, scope, account.contract, now())).find(
+        ({ no }) => no === body.no,
+      );
+      const recordedUnder = shared ? await findAccount(store, scope, shared.contract) : account;
       return c.json(
-        shown(await reverse(deps, scope, store.payments, account.contract, await readBody()), account),
+        shown(await reverse(deps, scope, store.payments, recordedUnder.contract, body), recordedUnder),
       );
     },
   });

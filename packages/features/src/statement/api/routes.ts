@@ -1,3 +1,4 @@
+import { blockingSeats } from '@perennial/domain/approval/signers';
 import { periodName } from '@perennial/domain/attainment/schema';
 import { notFound } from '@perennial/domain/errors';
 import { vendorOf } from '@perennial/domain/scope/rules';
@@ -14,6 +15,7 @@ import { submitStatement } from '../actions/submit.ts';
 import { accountMessages } from '../messages.ts';
 import { confirmationStates, type LoadedStatement, statementKey, statementSchema } from '../model.ts';
 import { tag } from './entered.ts';
+import { payeeResponse } from './payee.ts';
 
 const query = statementKey.omit({ contract: true }).strict();
 const body = z.strictObject({ period: periodName, currency: statementKey.shape.currency });
@@ -24,7 +26,9 @@ const response = model('AccountStatement', {
   hash: z.string().describe('Of `/exports/statement.json`'),
   no: z.string().optional(),
   approval: z.string().optional(),
-  signer: z.object({ name: z.string(), at: instant }).optional(),
+  signer: z.object({ name: z.string(), at: instant, authentication: z.string().optional() }).optional(),
+  payee: payeeResponse.optional().describe('Where to pay today. The hash does not cover it'),
+  hasNoSigner: z.boolean().optional().describe('In the response to a submission: nobody can confirm it yet'),
 });
 
 const shown = (loaded: LoadedStatement) => toResponse(response, { ...loaded, ...loaded.statement });
@@ -34,7 +38,7 @@ export const statementRoutes: Routes = (app, deps) => {
   route(app, {
     method: 'get',
     path: '/v1/contracts/:id/statement',
-    permission: 'fee.read',
+    permission: 'account.read',
     summary: 'Get a statement of account',
     description: 'Of a `period`, by default the current contract year. A confirmed statement never changes.',
     tag,
@@ -72,7 +76,11 @@ export const statementRoutes: Routes = (app, deps) => {
         if (record?.state === 'pending')
           await giveApproval(deps, author, record, { name: 'withdraw', body: { reason } }, command);
       };
-      return c.json(shown(await submitStatement({ ...deps, withdraw }, scope, contract, await readBody())));
+      const submitted = await submitStatement({ ...deps, withdraw }, scope, contract, await readBody());
+      const approval = await store.approvals.get(vendorOf(scope), submitted.approval ?? '');
+      const holders = await store.identity.grants.holders(scope.tenant, deps.now(), contract.customer);
+      const hasNoSigner = approval && blockingSeats(approval, holders, deps.now()).length > 0;
+      return c.json({ ...shown(submitted), ...(hasNoSigner && { hasNoSigner }) });
     },
   });
 };

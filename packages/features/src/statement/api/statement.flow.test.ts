@@ -56,7 +56,11 @@ test('a credit stays disputed until the customer ends the dispute', async () => 
   });
   await t.post(`credits/${id}/apply`, { reason: 'offset', invoice: '4711' });
   expect(await statusOf('lei', `credits/${id}/end-dispute`, { reason: 'enough' })).toBe(403);
+  // The vendor issued the owner's key.
+  expect(await statusOf('owen', `credits/${id}/end-dispute`, { reason: 'enough' })).toBe(403);
   expect(await shown()).toEqual(['disputed', true]);
+  const key = (await t.store.keys.list(t.scope)).find(({ person }) => person === 'owen');
+  await t.store.keys.authorise(t.world.scopeOf('acme'), key.id, true, 'our own');
   await t.post(`credits/${id}/end-dispute`, { reason: 'explained' }, 'owen');
   expect(await shown()).toEqual(['applied', false]);
   expect(await statusOf('owen', `credits/${id}/end-dispute`, { reason: 'again' })).toBe(409);

@@ -5,13 +5,14 @@ import type {
   AccountItem,
   AccountStatement,
   CustomerAccount,
+  CustomerPayment,
   Payment,
   Receivables,
 } from '@perennial/client/client';
 import type { Posting } from '@perennial/domain/ledger/schema';
 import { accountMessages } from '../messages.ts';
-import { ageingHeadings, ageingRows } from '../report/ageing.ts';
-import { accountHeadings, accountNotes, accountRows, itemText } from '../report/lines.ts';
+import { ageingRows, filledColumns } from '../report/ageing.ts';
+import { accountHeadings, accountNotes, accountRows, itemText, payeeLines } from '../report/lines.ts';
 
 export const sheet = (statement: AccountStatement): string => {
   const { no, contract, period, state, approval, currency } = statement;
@@ -32,10 +33,11 @@ export const sheet = (statement: AccountStatement): string => {
     }),
     grid(accountHeadings(locale()), rows),
     ...accountNotes(statement, locale()),
+    statement.payee && payeeLines(statement.payee, locale()).join('\n'),
   );
 };
 
-export const enteredText = (one: Payment | AccountItem): string => {
+export const enteredText = (one: Payment | CustomerPayment | AccountItem): string => {
   const { no, amount, currency, reference, reversedOn } = one;
   const a = accountMessages(locale());
   return [
@@ -43,6 +45,9 @@ export const enteredText = (one: Payment | AccountItem): string => {
     ...('kind' in one ? [one.date, a(`kind.${one.kind}`)] : [one.paidOn]),
     formatMoney(amount, currency),
     reference,
+    ...('settles' in one
+      ? one.settles.map((part) => `→ ${part.contract} ${formatMoney(part.amount, currency)}`)
+      : []),
     reversedOn && a('reversed', { date: reversedOn }),
   ]
     .filter(Boolean)
@@ -91,13 +96,15 @@ export const accountText = ({ contracts, balances, upgradeDifferences }: Custome
 };
 
 export const receivablesText = (receivables: Receivables): string => {
-  const rows = ageingRows(receivables, locale()).map(({ name, currency, amounts }) => [
-    name,
-    currency,
-    ...amounts.map((amount) => (amount === 0 ? '' : formatMoney(amount, currency))),
+  const [a, columns] = [accountMessages(locale()), filledColumns(receivables.totals, locale())];
+  const rows = ageingRows(receivables, locale()).map((row) => [
+    row.name,
+    ...columns.map(([, amountOf]) => (amountOf(row) === 0 ? '' : formatMoney(amountOf(row), row.currency))),
   ]);
   return paragraphs(
-    rows.length === 0 ? accountMessages(locale())('nothingOwed') : grid(ageingHeadings(locale()), rows),
+    rows.length === 0
+      ? a('nothingOwed')
+      : grid([a('customer'), ...columns.map(([heading]) => heading)], rows),
     ...differencesText(receivables.upgradeDifferences),
   );
 };

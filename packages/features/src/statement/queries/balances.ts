@@ -1,4 +1,5 @@
 /** What a customer owes today, and what all of them do. */
+import type { Contract } from '@perennial/domain/contract/rules';
 import { netted, totalOf } from '@perennial/domain/ledger/rules';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { inParallel } from '@perennial/service-kit/in-parallel';
@@ -6,61 +7,107 @@ import { everyItem } from '@perennial/store/every-item';
 import type { Store } from '../../store.ts';
 import type { Balance, CustomerAccount, Receivables } from '../model.ts';
 import { ageingOf, byAge } from '../rules/ageing.ts';
+import { upcomingFees } from '../rules/fees.ts';
 import { currencyOn } from '../rules/postings.ts';
-import type { CustomerScope } from './ledgers.ts';
-import { type Ledger, postedLedger } from './posted.ts';
+import { allLedgers, type Ledger, postedLedger } from './posted.ts';
 import type { DetailedSources } from './sources.ts';
-import { submittedOf } from './submitted.ts';
+import { loadSubmitted } from './submitted.ts';
 
 type OfContract = CustomerAccount['contracts'][number];
 
-/** An old contract often shows a debt only because nobody entered its payments. */
-const isDebtConfirmed = async (
-  store: Store,
-  scope: CustomerScope,
-  { contract }: DetailedSources,
-): Promise<boolean> =>
-  (await store.confirmedDebts.get(scope, contract.id)) !== undefined ||
-  (await submittedOf(store, scope, contract.id)).some(
-    ({ state, record }) => state === 'confirmed' && record.to >= contract.to,
-  );
+type IsConfirmed = (contract: Contract) => Promise<boolean>;
 
-const ofContract = async (
-  store: Store,
-  { scope, entries }: Ledger,
-  sources: DetailedSources,
-): Promise<OfContract[]> => {
-  const { contract, today, versions } = sources;
-  const own = entries.filter((entry) => entry.contract === contract.id && entry.date <= today);
-  const owed = netted(own, ({ currency }) => [currency]);
-  const hasEnded = contract.to < today;
-  const isConfirmed = !hasEnded || owed.length === 0 || (await isDebtConfirmed(store, scope, sources));
-  return (owed.length > 0 ? owed : [{ currency: currencyOn(versions, today), amount: 0 }]).map(
-    ({ currency, amount }) => ({
-      contract: contract.id,
-      currency,
-      balance: amount,
-      hasEnded,
-      isCounted: isConfirmed || amount < 0,
-      ageing: ageingOf(
-        own.filter((entry) => entry.currency === currency),
-        today,
-      ),
-    }),
-  );
+/** An old contract often shows a debt only because nobody entered its payments. Reads at the first question. */
+const debtConfirmations = (store: Store, scope: Scope): IsConfirmed => {
+  const read = () => Promise.all([store.confirmedDebts.list(scope), store.statements.list(scope)]);
+  let records: ReturnType<typeof read> | undefined;
+  return async ({ id, to }) => {
+    records ??= read();
+    const [debts, statements] = await records;
+    if (debts.items.some((one) => one.id === id)) return true;
+    const last = statements.items.filter((one) => one.contract === id && one.to >= to);
+    return (await Promise.all(last.map((one) => loadSubmitted(store, one)))).some(
+      ({ state }) => state === 'confirmed',
+    );
+  };
 };
 
-const byCurrency = (parts: readonly OfContract[]): Balance[] =>
-  [...Map.groupBy(parts, ({ currency }) => currency)].map(([currency, all]) => {
-    const sum = (isCounted: boolean, amountOf: (one: OfContract) => number): number =>
-      totalOf(all.filter((one) => one.isCounted === isCounted).map((one) => ({ amount: amountOf(one) })));
+const ofContract = async (
+  { entries }: Ledger,
+  { contract, today, versions }: DetailedSources,
+  isConfirmed: IsConfirmed,
+): Promise<OfContract[]> => {
+  const own = entries.filter((entry) => entry.contract === contract.id && entry.date <= today);
+  const owed = netted(own, ({ currency }) => [currency]);
+  const upcoming = upcomingFees(versions, today);
+  const hasEnded = contract.to < today;
+  const counts = !hasEnded || owed.length === 0 || (await isConfirmed(contract));
+  const open = [...new Set([...owed, ...upcoming].map(({ currency }) => currency))];
+  return (open.length > 0 ? open : [currencyOn(versions, today)]).map((currency) => {
+    const lines = own.filter((one) => one.currency === currency);
+    const balance = totalOf(lines);
     return {
+      contract: contract.id,
       currency,
-      balance: sum(true, ({ balance }) => balance),
-      unconfirmed: sum(false, ({ balance }) => balance),
-      ageing: byAge((age) => sum(true, ({ ageing }) => ageing[age])),
+      balance,
+      upcoming: totalOf(upcoming.filter((one) => one.currency === currency)),
+      hasEnded,
+      isCounted: counts || balance < 0,
+      ageing: ageingOf(lines, today),
     };
   });
+};
+
+const sum = <T>(all: readonly T[], amountOf: (one: T) => number): number =>
+  all.reduce((total, one) => total + amountOf(one), 0);
+
+const byCurrency = <T extends { currency: string }>(
+  all: readonly T[],
+  of: (own: T[]) => Omit<Balance, 'currency'>,
+): Balance[] =>
+  [...Map.groupBy(all, ({ currency }) => currency)].map(([currency, own]) => ({ currency, ...of(own) }));
+
+/** A prepayment covers the coming instalments of its own customer, and lowers nobody else's debt. */
+const ofCustomer = (contracts: readonly OfContract[]): Omit<Balance, 'currency'> => {
+  const counted = contracts.filter(({ isCounted }) => isCounted);
+  const ageing = byAge((age) => sum(counted, (one) => one.ageing[age]));
+  const balance = sum(counted, (one) => one.balance);
+  const unconfirmed = sum(contracts, (one) => one.balance) - balance;
+  const prepaid = Math.abs(ageing.inCredit);
+  const overdue = balance + prepaid - ageing.notDue;
+  const notYetDue = ageing.notDue + Math.max(0, sum(contracts, (one) => one.upcoming) - prepaid);
+  return {
+    balance,
+    unconfirmed,
+    ageing,
+    overdue,
+    notYetDue,
+    prepaid,
+    unpaid: overdue + notYetDue + unconfirmed,
+  };
+};
+
+const ofVendor = (customers: readonly Balance[]): Omit<Balance, 'currency'> => ({
+  balance: sum(customers, (one) => one.balance),
+  unconfirmed: sum(customers, (one) => one.unconfirmed),
+  ageing: byAge((age) => sum(customers, (one) => one.ageing[age])),
+  overdue: sum(customers, (one) => one.overdue),
+  notYetDue: sum(customers, (one) => one.notYetDue),
+  prepaid: sum(customers, (one) => one.prepaid),
+  unpaid: sum(customers, (one) => one.unpaid),
+});
+
+const accountFrom = async (ledger: Ledger, isConfirmed: IsConfirmed): Promise<CustomerAccount> => {
+  const contracts = (
+    await Promise.all(ledger.sources.map((one) => ofContract(ledger, one, isConfirmed)))
+  ).flat();
+  return {
+    customer: ledger.scope.customer,
+    balances: byCurrency(contracts, ofCustomer),
+    contracts,
+    upgradeDifferences: ledger.entries.filter(({ origin }) => origin === 'upgrade'),
+  };
+};
 
 /** The caller has checked access to the customer. */
 export const accountOf = async (
@@ -70,33 +117,26 @@ export const accountOf = async (
   now: number,
 ): Promise<CustomerAccount> => {
   const ledger = await postedLedger(store, scope, customer, now);
-  const contracts = (await Promise.all(ledger.sources.map((one) => ofContract(store, ledger, one)))).flat();
-  return {
-    customer,
-    balances: byCurrency(contracts),
-    contracts,
-    upgradeDifferences: ledger.entries.filter(({ origin }) => origin === 'upgrade'),
-  };
+  return accountFrom(ledger, debtConfirmations(store, ledger.scope));
 };
 
-/** The largest debt first. Customers with nothing open are left out. */
+/** The largest debt first. Customers with nothing unpaid or prepaid are left out. */
 export const receivablesOf = async (store: Store, scope: Scope, now: number): Promise<Receivables> => {
-  const [customers, rows] = await Promise.all([
-    store.ledgers.customers(scope.tenant),
+  const [ledgers, rows] = await Promise.all([
+    allLedgers(store, scope, now),
     everyItem((page) => store.registers.list(vendorOf(scope), 'customers', page)),
   ]);
   const names = new Map(rows.map(({ id, name }) => [id, name]));
-  const accounts = await inParallel(customers, 4, (customer) => accountOf(store, scope, customer, now));
-  const items = accounts.flatMap(({ customer, contracts }) =>
-    byCurrency(contracts.filter(({ balance }) => balance !== 0)).map((one) => ({
-      ...one,
-      customer,
-      customerName: names.get(customer) ?? customer,
-    })),
+  const isConfirmed = debtConfirmations(store, vendorOf(scope));
+  const accounts = await inParallel(ledgers, 4, (ledger) => accountFrom(ledger, isConfirmed));
+  const items = accounts.flatMap(({ customer, balances }) =>
+    balances.map((one) => ({ ...one, customer, customerName: names.get(customer) ?? customer })),
   );
   return {
-    items: items.sort((a, b) => a.currency.localeCompare(b.currency) || b.balance - a.balance),
-    totals: byCurrency(accounts.flatMap(({ contracts }) => contracts)),
+    items: items
+      .filter(({ unpaid, prepaid }) => unpaid + prepaid > 0)
+      .sort((a, b) => a.currency.localeCompare(b.currency) || b.balance - a.balance),
+    totals: byCurrency(items, ofVendor),
     upgradeDifferences: accounts.flatMap(({ upgradeDifferences }) => upgradeDifferences),
   };
 };

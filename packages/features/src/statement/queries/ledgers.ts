@@ -1,16 +1,70 @@
 /** The stored ledgers. An entry is written once, with its audit event, and never changed. */
+import type { Contract } from '@perennial/domain/contract/rules';
 import type { LedgerEntry } from '@perennial/domain/ledger/schema';
+import type { Opening } from '@perennial/domain/opening/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { appendAudit } from '@perennial/store/audit/append';
 import { entryOf } from '@perennial/store/audit/entry';
+import { historyFrom, type VersionInForce } from '@perennial/store/contract/history';
 import type { StoreContext } from '@perennial/store/core/context';
+import { chargesOf } from '@perennial/store/entitlement/ledger';
+import type { Charge } from '@perennial/store/entitlement/port';
 
 export type CustomerScope = Scope & { customer: string };
+
+export type ContractFacts = {
+  contract: Contract;
+  history: VersionInForce[];
+  opening: Opening | undefined;
+  charges: Charge[];
+};
 
 export const ledgerRepository = ({ rows, transact, now }: StoreContext) => ({
   async entries({ tenant, customer }: CustomerScope): Promise<LedgerEntry[]> {
     const found = await rows.ledgerEntries.find({ tenant, customer }).sort({ 'entry.seq': 1 }).toArray();
     return found.map(({ entry }) => entry);
+  },
+  /** Of every customer. */
+  async allEntries(tenant: string): Promise<Map<string, LedgerEntry[]>> {
+    const found = await rows.ledgerEntries.find({ tenant }).sort({ 'customer': 1, 'entry.seq': 1 }).toArray();
+    return new Map(
+      [...Map.groupBy(found, ({ customer }) => customer)].map(([id, own]) => [
+        id,
+        own.map(({ entry }) => entry),
+      ]),
+    );
+  },
+  /** The contracts in the scope with their histories, opening positions and overage, in three queries. */
+  async contracts({ tenant, customer }: Scope): Promise<ContractFacts[]> {
+    const versions = await rows.contracts
+      .find({ tenant, ...(customer !== undefined && { customer }) }, { projection: { draft: 0 } })
+      .toArray();
+    const byId = Map.groupBy(
+      versions.sort((a, b) => (a._id < b._id ? -1 : 1)),
+      ({ id }) => id,
+    );
+    const ids = { $in: [...byId.keys()] };
+    const [openings, billed] = await Promise.all([
+      rows.openings.find({ _id: { $in: ids.$in.map((id) => `${tenant}/${id}`) } }).toArray(),
+      rows.holdings
+        .find({
+          $or: [
+            { tenant, 'contract': ids, 'holding.billed': { $gt: 0 } },
+            { tenant, 'past.contract': ids, 'past.holding.billed': { $gt: 0 } },
+          ],
+        })
+        .toArray(),
+    ]);
+    const openingOf = new Map(openings.map(({ record }) => [record.contract, record]));
+    const billedTo = Map.groupBy(billed, (row) => row.customer);
+    return versions
+      .filter(({ latest }) => latest)
+      .map(({ id, contract }) => ({
+        contract,
+        history: historyFrom(byId.get(id) ?? []),
+        opening: openingOf.get(id),
+        charges: (billedTo.get(contract.customer) ?? []).flatMap((row) => chargesOf(row, id)),
+      }));
   },
   /** Returns false, and writes nothing, if somebody else has taken these numbers. */
   append(scope: CustomerScope, entries: readonly LedgerEntry[]): Promise<boolean> {
@@ -42,11 +96,15 @@ export const ledgerRepository = ({ rows, transact, now }: StoreContext) => ({
       return true;
     });
   },
-  /** The ids of the customer's contracts that a release without a ledger created. */
-  async olderContracts({ tenant, customer }: CustomerScope): Promise<string[]> {
+  /** The ids of the scope's contracts that a release without a ledger created. */
+  async olderContracts({ tenant, customer }: Scope): Promise<string[]> {
     const { ledgerSince } = (await rows.storeInfo.findOne({ _id: 'store' })) ?? {};
     if (ledgerSince === undefined) return [];
-    return rows.contracts.distinct('id', { tenant, customer, createdAt: { $lt: ledgerSince } });
+    return rows.contracts.distinct('id', {
+      tenant,
+      ...(customer !== undefined && { customer }),
+      createdAt: { $lt: ledgerSince },
+    });
   },
   /** Those with a contract. */
   customers: (tenant: string): Promise<string[]> => rows.contracts.distinct('customer', { tenant }),

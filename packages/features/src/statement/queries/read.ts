@@ -13,6 +13,8 @@ import type { Store } from '../../store.ts';
 import type { LoadedStatement, Statement } from '../model.ts';
 import { currencyOn } from '../rules/postings.ts';
 import { balancesOf, isOutdated } from '../rules/view.ts';
+import { payeeOf } from './payee.ts';
+import { paymentsUnder } from './payments.ts';
 import type { Accounts } from './port.ts';
 import { postedLedger } from './posted.ts';
 import { confirmedIn, loadSubmitted, type Submitted, submittedOf } from './submitted.ts';
@@ -120,8 +122,9 @@ export const accounts = (storeOf: () => Store, now: () => number): Accounts => (
     const found = record ? await loadSubmitted(store, record) : await ofPeriod();
     const { startsAt, endsAt } = spanOf(contract.timeZone, found.statement.period);
     requireCovered(scope, found.statement.period.name, startsAt, Math.min(endsAt, now()));
-    return found;
+    return { ...found, payee: await payeeOf(store, scope) };
   },
+  payments: (scope, contract) => paymentsUnder(storeOf(), scope, contract, now()),
   async isOutdated(scope, record) {
     const contract = await storeOf().contracts.get(scope, record.contract);
     if (!contract) return false;

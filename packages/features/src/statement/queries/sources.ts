@@ -8,18 +8,22 @@ import { totalOf } from '@perennial/domain/ledger/rules';
 import { isCredited } from '@perennial/domain/quarterly-report/evidence';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { dateAt, earlier } from '@perennial/domain/time/dates';
-import { historyOf } from '@perennial/store/contract/history';
+import { historyOf, type VersionInForce } from '@perennial/store/contract/history';
 import { successorOf } from '@perennial/store/contract/successor';
-import { creditsIn } from '@perennial/store/credit/in-period';
+import { everyItem } from '@perennial/store/every-item';
 import type { CreditRecord } from '@perennial/store/ports';
+import type { RecordRepository } from '@perennial/store/record/repository';
 import { allRecordTypes } from '../../record-types.ts';
 import type { Store } from '../../store.ts';
 import type { StatementLine } from '../model.ts';
+import type { AccountItem, Payment } from '../records.ts';
 import { goesToNextFee, isCarried } from '../rules/carried.ts';
 import type { Versions } from '../rules/fees.ts';
 import type { Sources } from '../rules/postings.ts';
+import { transferId } from '../rules/transfer.ts';
+import type { ContractFacts } from './ledgers.ts';
 
-type Detail = Pick<StatementLine, 'state' | 'reference' | 'reversedOn'>;
+type Detail = Pick<StatementLine, 'state' | 'reference' | 'reversedOn' | 'isPrice'>;
 
 /** `details`: what a statement says about an entry besides its amount, by the entry's id. */
 export type DetailedSources = Sources & { details: Map<string, Detail> };
@@ -32,6 +36,7 @@ const pages: Record<string, string> = {
   'M-': '/migrations/',
   'U-': '/upgrades/',
   'TS-': '/training/sessions/',
+  'HT-': '/training?tab=sessions#',
   'DR-': '/prevention?tab=drills&id=',
   'SR-': '/prevention?tab=reviews&id=',
 };
@@ -53,14 +58,17 @@ const carriedFrom = async (
   scope: Scope,
   from: Contract,
   all: readonly Contract[],
+  credits: readonly CreditRecord[],
 ): Promise<Carry[]> => {
-  if (!successorOf(from, all)) return [];
+  const agreed = credits.filter(({ contract, credit }) => contract === from.id && isCarried(credit));
+  if (agreed.length === 0 || !successorOf(from, all)) return [];
   const [renewal] = (await store.annualReviews.list(scope, { contract: from.id, state: 'accepted' })).items;
   const to = successorOf(from, all, renewal?.draft?.id);
   if (!to || currencyOf(to) !== currencyOf(from)) return [];
   const { startsAt } = periodOn({ ...from, periods: 'contract' }, 'year', from.to);
-  const credits = await creditsIn(store.credits, scope, from, { from: startsAt, to: Infinity });
-  const carried = credits.filter(({ credit, currency }) => isCarried(credit) && currency === currencyOf(to));
+  const carried = agreed.filter(
+    ({ credit, currency }) => credit.dueAt >= startsAt && currency === currencyOf(to),
+  );
   return [{ from, to, amount: totalOf(carried.map(({ credit }) => credit)) }];
 };
 
@@ -78,34 +86,35 @@ const carriedPostings = (contract: Contract, { from, to, amount }: Carry): Sourc
 };
 
 /** An amendment applies to the whole day on which it takes effect. */
-export const versionsOf = async (store: Store, scope: Scope, newest: Contract): Promise<Versions> => {
-  const [{ contract: first = newest } = {}, ...rest] = await historyOf(store.contracts, scope, newest.id);
+const versionsFrom = (history: readonly VersionInForce[], newest: Contract): Versions => {
+  const [{ contract: first = newest } = {}, ...rest] = history;
   return [
     { since: first.from, contract: first },
     ...rest.map(({ since, contract }) => ({ since: dateAt(contract.timeZone, since), contract })),
   ];
 };
 
-const ofContract = async (
-  store: Store,
-  scope: Scope,
-  contract: Contract,
+export const versionsOf = async (store: Store, scope: Scope, newest: Contract): Promise<Versions> =>
+  versionsFrom(await historyOf(store.contracts, scope, newest.id), newest);
+
+/** Of one customer. */
+type Records = { credits: CreditRecord[]; payments: Payment[]; items: AccountItem[] };
+
+const ofContract = (
+  { contract, history, opening, charges }: ContractFacts,
+  records: Records,
   carries: readonly Carry[],
   now: number,
-): Promise<DetailedSources> => {
+): DetailedSources => {
   const { id, timeZone } = contract;
-  const [versions, opening, charges, credits, { items: payments }, { items }] = await Promise.all([
-    versionsOf(store, scope, contract),
-    store.openings.get(scope, id),
-    store.entitlements.charges(scope, contract),
-    creditsIn(store.credits, scope, contract, { from: 0, to: Infinity }),
-    store.payments.list(scope, { contract: id }),
-    store.accountItems.list(scope, { contract: id }),
-  ]);
+  const isOwn = (record: { contract: string }): boolean => record.contract === id;
+  const [credits, items] = [records.credits.filter(isOwn), records.items.filter(isOwn)];
   const bookedOn = (at: number): string => earlier(dateAt(timeZone, at), contract.to);
   const details = new Map<string, Detail>();
-  for (const { no, reference, reversedOn } of [...payments, ...items])
-    details.set(no, { reference, reversedOn });
+  for (const { no, reference, reversedOn } of records.payments)
+    for (const entry of [no, transferId(no)]) details.set(entry, { reference, reversedOn });
+  for (const { no, reference, reversedOn, work } of items)
+    details.set(no, { reference, reversedOn, ...(work && { isPrice: true }) });
   for (const { id: credited, credit } of credits) {
     const state = reportedState(credit);
     details.set(`credit/${credited}`, {
@@ -115,9 +124,9 @@ const ofContract = async (
   return {
     contract,
     today: dateAt(timeZone, now),
-    versions,
+    versions: versionsFrom(history, contract),
     opening,
-    payments,
+    payments: records.payments.filter(isOwn),
     items,
     details,
     overage: charges.map(({ subject, service, at, amount }) => ({
@@ -146,9 +155,34 @@ const ofContract = async (
   };
 };
 
-/** One for each contract. `scope` is the system's, limited to the customer. */
+const byCustomer = <T extends { customer: string }>(all: readonly T[]): Map<string, T[]> =>
+  Map.groupBy(all, ({ customer }) => customer);
+
+/** One for each contract. `scope` is the system's, for one customer or all. The number of queries does not grow with the customers. */
 export const sourcesOf = async (store: Store, scope: Scope, now: number): Promise<DetailedSources[]> => {
-  const all = await store.contracts.list(scope);
-  const carries = (await Promise.all(all.map((one) => carriedFrom(store, scope, one, all)))).flat();
-  return Promise.all(all.map((one) => ofContract(store, scope, one, carries, now)));
+  const contracts = await store.ledgers.contracts(scope);
+  // These records are indexed by contract.
+  const queries =
+    scope.customer === undefined ? [undefined] : contracts.map(({ contract }) => ({ contract: contract.id }));
+  const listed = async <R>(records: RecordRepository<R>): Promise<R[]> =>
+    (await Promise.all(queries.map((query) => records.list(scope, query)))).flatMap((page) => page.items);
+  const [credits, payments, items] = await Promise.all([
+    everyItem((page) => store.credits.list(scope, page)).then(byCustomer),
+    listed(store.payments).then(byCustomer),
+    listed(store.accountItems).then(byCustomer),
+  ]);
+  const sources: DetailedSources[] = [];
+  for (const [id, own] of Map.groupBy(contracts, ({ contract }) => contract.customer)) {
+    const records = {
+      credits: credits.get(id) ?? [],
+      payments: payments.get(id) ?? [],
+      items: items.get(id) ?? [],
+    };
+    const all = own.map(({ contract }) => contract);
+    const carries = (
+      await Promise.all(all.map((one) => carriedFrom(store, scope, one, all, records.credits)))
+    ).flat();
+    sources.push(...own.map((one) => ofContract(one, records, carries, now)));
+  }
+  return sources;
 };

@@ -37,7 +37,11 @@ export const loadSubmitted = async (store: Store, record: SubmittedStatement): P
     record,
     approval: approval?.no,
     state: signature ? 'confirmed' : unsignedState(approval),
-    signer: signature && { name: signature.by.name, at: signature.at },
+    signer: signature && {
+      name: signature.by.name,
+      at: signature.at,
+      authentication: signature.authentication,
+    },
   };
 };
 

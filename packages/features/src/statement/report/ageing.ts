@@ -5,19 +5,47 @@ import type { Balance, Receivables } from '../model.ts';
 import { ages } from '../rules/ageing.ts';
 
 /** A total has no `customer`. */
-export type AgeingRow = { customer?: string; name: string; currency: string; amounts: number[] };
+export type AgeingRow = Balance & { customer?: string; name: string; amounts: number[] };
+
+/** `unpaid` is the sum of the next three. */
+export const headlines = ['unpaid', 'overdue', 'notYetDue', 'unconfirmed', 'prepaid'] as const;
 
 /** The names of a row's `amounts`. */
-export const amountHeadings = ['owes', ...ages.map((age) => `age.${age}` as const), 'unconfirmed'] as const;
+const amountHeadings = [
+  'owes',
+  ...ages.map((age) => `age.${age}` as const),
+  'unconfirmed',
+  'overdue',
+  'notYetDue',
+  'unpaid',
+] as const;
 
 export const ageingHeadings = (locale: Locale): string[] =>
   (['customer', 'currency', ...amountHeadings] as const).map((code) => accountMessages(locale)(code));
 
-const rowOf = (name: string, { currency, balance, ageing, unconfirmed }: Balance): AgeingRow => ({
+const rowOf = (name: string, of: Balance): AgeingRow => ({
+  ...of,
   name,
-  currency,
-  amounts: [balance, ...ages.map((age) => ageing[age]), unconfirmed],
+  amounts: [
+    of.balance,
+    ...ages.map((age) => of.ageing[age]),
+    of.unconfirmed,
+    of.overdue,
+    of.notYetDue,
+    of.unpaid,
+  ],
 });
+
+/** For a screen: the headlines, and then what is overdue by age, without the empty columns. */
+export const filledColumns = (
+  totals: readonly Balance[],
+  locale: Locale,
+): [heading: string, (of: Balance) => number][] => {
+  const t = accountMessages(locale);
+  const columns: ReturnType<typeof filledColumns> = headlines.map((name) => [t(name), (of) => of[name]]);
+  for (const age of ages.slice(1, -1)) columns.push([t(`age.${age}`), (of) => of.ageing[age]]);
+  return columns.filter(([, amountOf]) => totals.some(amountOf));
+};
 
 export const ageingRows = ({ items, totals }: Receivables, locale: Locale): AgeingRow[] => [
   ...items.map((one) => ({ ...rowOf(one.customerName, one), customer: one.customer })),

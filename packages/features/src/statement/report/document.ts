@@ -7,12 +7,12 @@ import type {
   Letterhead,
   PrintedDocument,
 } from '@perennial/report-layout/page/model';
-import { caveat, summaryOf } from '@perennial/report-layout/page/sections';
+import { caveat } from '@perennial/report-layout/page/sections';
 import { signaturesSection } from '@perennial/report-layout/page/signatures';
 import { formatter } from '@perennial/report-layout/quarterly-report/format';
 import { accountMessages } from '../messages.ts';
-import { type LoadedStatement, lineKinds, type Statement } from '../model.ts';
-import { accountHeadings, accountNotes, accountRows } from './lines.ts';
+import { type LoadedStatement, lineKinds } from '../model.ts';
+import { accountHeadings, accountNotes, accountRows, payeeLines } from './lines.ts';
 
 const tones = {
   draft: 'open',
@@ -22,27 +22,30 @@ const tones = {
   confirmed: 'good',
 } as const;
 
-const summary = (statement: Statement, state: LoadedStatement['state'], lang: Locale): Answer[] => {
+const summary = ({ statement, state, payee }: LoadedStatement, lang: Locale): Answer[] => {
   const { closing, through, currency, timeZone, lines, unknownBefore } = statement;
   const a = accountMessages(lang);
   const standing = closing > 0 ? 'due' : 'overpaid';
   const balance = { date: through, amount: formatter(lang, timeZone).money(Math.abs(closing), currency) };
   const disputed = lines.filter((line) => line.state === 'disputed').length;
-  return summaryOf(lang, {
-    problems: [disputed > 0 && caveat(a('summary.disputed', { count: disputed }))],
-    owed: [
-      !unknownBefore && a(`summary.${closing === 0 ? 'settled' : standing}`, balance),
-      ...accountNotes(statement, lang),
-    ],
-    next: [a(`next.${state}`)],
-  });
+  const owed = [
+    ...(unknownBefore ? [] : [a(`summary.${closing === 0 ? 'settled' : standing}`, balance)]),
+    ...(disputed > 0 ? [caveat(a('summary.disputed', { count: disputed }))] : []),
+    ...accountNotes(statement, lang),
+    a(`next.${state}`),
+  ];
+  return [
+    { title: a('result'), lines: owed },
+    ...(payee ? [{ title: a('payTo'), lines: payeeLines(payee, lang) }] : []),
+  ];
 };
 
 export const statementDocument = (
-  { statement, hash, no, state, signer, approval }: LoadedStatement,
+  loaded: LoadedStatement,
   lang: Locale,
   { issuer, nameOf }: Letterhead,
 ): PrintedDocument => {
+  const { statement, hash, no, state, signer } = loaded;
   const { contract, customerName, currency, timeZone, period, through, totals } = statement;
   const [a, fmt] = [accountMessages(lang), formatter(lang, timeZone)];
   const { t, money } = fmt;
@@ -71,8 +74,17 @@ export const statementDocument = (
           [
             {
               title: a('title'),
-              no: approval,
-              signatures: [{ by: signer, role: 'customer-owner', at: signer.at }],
+              // The approval's summary would only repeat this page.
+              no: undefined,
+              signatures: [
+                {
+                  by: signer,
+                  role: 'customer-owner',
+                  at: signer.at,
+                  meaning: 'approved',
+                  authentication: signer.authentication,
+                },
+              ],
             },
           ],
           fmt,
@@ -94,6 +106,7 @@ export const statementDocument = (
     no: no ?? period.name,
     isUnnumbered: no === undefined,
     title: customerName,
+    compact: true,
     status: {
       text: a(`state.${state}`),
       tone: tones[state],
@@ -110,7 +123,7 @@ export const statementDocument = (
         : amountOf(statement[name]),
       label: a(name),
     })),
-    summary: summary(statement, state, lang),
+    summary: summary(loaded, lang),
     sections: [
       {
         title: a('entries'),

@@ -3,7 +3,8 @@ import { label } from '@perennial/messages/labels';
 import { amountText } from '@perennial/messages/money';
 import type { Locale } from '@perennial/messages/translate';
 import { accountMessages } from '../messages.ts';
-import type { Statement, StatementLine } from '../model.ts';
+import type { Payee, Statement, StatementLine } from '../model.ts';
+import { isTransfer } from '../rules/transfer.ts';
 
 export type AccountRow = Pick<StatementLine, 'date'> &
   Partial<Pick<StatementLine, 'about' | 'link' | 'amount'>> & { item: string; balance: number };
@@ -11,14 +12,42 @@ export type AccountRow = Pick<StatementLine, 'date'> &
 export const accountHeadings = (locale: Locale): string[] =>
   (['date', 'item', 'evidence', 'amount', 'balance'] as const).map((code) => accountMessages(locale)(code));
 
+const nameOf = ({
+  id,
+  kind,
+  amount,
+  corrects,
+  reversedOn,
+  isPrice,
+}: StatementLine & { corrects?: number }) => {
+  // Statements of releases without a ledger tell a reversal only by its id.
+  if (id.endsWith('/reversal')) return 'reversal';
+  if (kind === 'charge' && isPrice) return 'pricedWork';
+  if (kind !== 'payment') return `kind.${kind}` as const;
+  if (isTransfer({ id })) return amount > 0 ? 'transferOut' : 'transferIn';
+  return amount > 0 && !corrects && !reversedOn ? 'refund' : 'kind.payment';
+};
+
+export const payeeFields = ['accountName', 'bank', 'account', 'taxNumber'] as const;
+
+/** Where to pay. Empty until the vendor has entered it. */
+export const payeeLines = (payee: Partial<Payee> | undefined, locale: Locale): string[] => {
+  const t = accountMessages(locale);
+  return [
+    ...payeeFields.flatMap((name) =>
+      payee?.[name] ? t('labelled', { label: t(name), text: payee[name] }) : [],
+    ),
+    ...(payee?.changedOn ? [t('accountChanged', { date: payee.changedOn })] : []),
+  ];
+};
+
 /** What a line or an entry is for. */
 export const itemText = (line: StatementLine & { corrects?: number }, locale: Locale): string => {
-  const { kind, amount, adjusts, service, state, reference, reversedOn, dueOn, corrects } = line;
+  const { amount, adjusts, service, state, reference, reversedOn, dueOn, corrects } = line;
   const t = accountMessages(locale);
-  const isRefund = kind === 'payment' && amount > 0 && !corrects && !reversedOn;
+
   const parts = [
-    // Statements of releases without a ledger tell a reversal only by its id.
-    line.id.endsWith('/reversal') ? t('reversal') : t(isRefund ? 'refund' : `kind.${kind}`),
+    t(nameOf(line)),
     adjusts &&
       t(reversedOn ? 'reverses' : 'adjusts', { kind: t(`kind.${adjusts.kind}`), date: adjusts.date }),
     service && label(locale, 'service', service),

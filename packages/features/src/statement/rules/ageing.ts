@@ -17,24 +17,35 @@ const limits: [Age, days: number][] = [
 export const byAge = <T>(of: (age: Age) => T): Record<Age, T> =>
   Object.fromEntries(ages.map((age) => [age, of(age)])) as Record<Age, T>;
 
-/** Payments and credits settle what was due first. The parts add up to the balance. */
-export const ageingOf = (entries: readonly Posting[], today: string): Record<Age, number> => {
+export type Debt = { contract: string; dueOn: string; amount: number };
+
+/** A refund, or a credit that moves to the next contract, takes back a settlement. It is no new debt. */
+const isDebt = ({ kind, amount }: Posting): boolean => amount > 0 && kind !== 'payment' && kind !== 'carried';
+
+/** What is unpaid of one contract's entries in one currency. Payments and credits settle what was due first. */
+export const openDebts = (entries: readonly Posting[]): Debt[] => {
   const lines = netted(entries, ({ id, date, dueOn }) => [id, date, dueOn]);
-  // A refund, or a credit that moves to the next contract, takes back a settlement. It is no new debt.
-  const isDebt = ({ kind, amount }: Posting): boolean =>
-    amount > 0 && kind !== 'payment' && kind !== 'carried';
-  const debts = lines
+  let paid = Math.max(0, -totalOf(lines.filter((line) => !isDebt(line))));
+  return lines
     .filter(isDebt)
-    .map(({ date, dueOn = date, amount }) => ({ dueOn, amount }))
-    .sort((a, b) => a.dueOn.localeCompare(b.dueOn));
+    .map(({ contract, date, dueOn = date, amount }) => ({ contract, dueOn, amount }))
+    .sort((a, b) => a.dueOn.localeCompare(b.dueOn))
+    .flatMap((debt) => {
+      const settled = Math.min(debt.amount, paid);
+      paid -= settled;
+      return settled === debt.amount ? [] : { ...debt, amount: debt.amount - settled };
+    });
+};
+
+/** The parts add up to the balance. */
+export const ageingOf = (entries: readonly Posting[], today: string): Record<Age, number> => {
+  const debts = openDebts(entries);
   const ageing = byAge(() => 0);
-  const settlements = totalOf(lines.filter((line) => !isDebt(line)));
-  ageing[settlements < 0 ? 'inCredit' : 'notDue'] = settlements;
+  const rest = totalOf(entries) - totalOf(debts);
+  ageing[rest < 0 ? 'inCredit' : 'notDue'] = rest;
   for (const { dueOn, amount } of debts) {
-    const settled = Math.min(amount, -ageing.inCredit);
     const overdueDays = daysIn({ from: dueOn, to: today }) - 1;
-    ageing[limits.find(([, days]) => overdueDays <= days)?.[0] ?? 'older'] += amount - settled;
-    ageing.inCredit += settled;
+    ageing[limits.find(([, days]) => overdueDays <= days)?.[0] ?? 'older'] += amount;
   }
   return ageing;
 };

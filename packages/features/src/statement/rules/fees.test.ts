@@ -83,3 +83,16 @@ test.each([
       .join(', '),
   ).toBe(expected);
 });
+
+test.each([
+  ['2026-08-31', 'month', '08-31 09-30 10-31 11-30 12-31 01-31 02-28 03-31'],
+  ['2026-12-30', 'month', '12-30 01-30 02-28 03-30'],
+  ['2026-03-31', 'quarter', '03-31 06-30 09-30 12-31 03-31'],
+])('from %s, each %s has one instalment', (from, instalments, days) => {
+  const versions = [{ since: from, contract: { ...base, from, to: '2027-12-31', instalments } }];
+  expect(
+    feePostings(versions, '2027-03-31')
+      .map(({ date }) => date.slice(5))
+      .join(' '),
+  ).toBe(days);
+});

@@ -127,9 +127,54 @@ const postingsOf = (term: Contract, versions: Versions, instalment: Instalment, 
   return postings;
 };
 
-/** An instalment is charged on its first day. A later amendment of the fee or the term adds the difference on its own day. */
-export const feePostings = (versions: Versions, today: string): Posting[] => {
+/** Whether it starts on the 1st only because the month before lacks the day on which the term began. */
+const followsShortMonth = (term: Contract, versions: Versions, { from, year }: Instalment): boolean =>
+  term.periods !== 'calendar' &&
+  term.from.slice(8) > '28' &&
+  from.endsWith('-01') &&
+  !year &&
+  monthsPer[termsOn(versions, from).instalments ?? 'year'] < monthsPer.year;
+
+const dayEarlier = ({ date, dueOn, ...posting }: Posting): Posting => ({
+  ...posting,
+  date: addDays(date, -1),
+  ...(dueOn && { dueOn: addDays(dueOn, -1) }),
+});
+
+/** Whether the ledger has this instalment on this day. */
+export type IsPosted = (instalment: string, date: string) => boolean;
+
+/**
+ * An instalment is charged on its first day, or on the last day of a month that is too short, unless an earlier release
+ * has posted it on the 1st. A later amendment of the fee or the term adds the difference on its own day.
+ */
+export const feePostings = (
+  versions: Versions,
+  through: string,
+  { isPosted, after = '' }: { isPosted?: IsPosted; after?: string } = {},
+): Posting[] => {
   const latest = (versions.at(-1) ?? versions[0]).contract;
   const term = { ...latest, to: versions.map(({ contract }) => contract.to).reduce(later) };
-  return instalmentsOf(term, versions, today).flatMap((one) => postingsOf(term, versions, one, today));
+  const nextDay = addDays(through, 1);
+  return instalmentsOf(term, versions, nextDay)
+    .filter(({ to, year }) => year || to > after)
+    .flatMap((one) => {
+      const moves = followsShortMonth(term, versions, one) && !isPosted?.(one.name, one.from);
+      return postingsOf(term, versions, one, nextDay).map((posting) =>
+        moves && posting.date === one.from ? dayEarlier(posting) : posting,
+      );
+    })
+    .filter(({ date }) => after < date && date <= through);
+};
+
+/** The instalments of the current contract year that are charged after today. */
+export const upcomingFees = (versions: Versions, today: string): Posting[] => {
+  const latest = (versions.at(-1) ?? versions[0]).contract;
+  const year = periodOn({ ...latest, periods: 'contract' }, 'year', today);
+  const through = sharesOfYear(latest, year)
+    .map(({ on }) => on)
+    .reduce(later, year.to);
+  if (through <= today) return [];
+  // The next year's first instalment may be charged on this year's last day. Its id has its own first day.
+  return feePostings(versions, through, { after: today }).filter(({ id }) => id.slice(-10) <= through);
 };

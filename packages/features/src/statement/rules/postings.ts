@@ -5,7 +5,7 @@ import { entryKinds, netted, shareOf, totalOf } from '@perennial/domain/ledger/r
 import type { LedgerEntry, Posting } from '@perennial/domain/ledger/schema';
 import type { Opening } from '@perennial/domain/opening/schema';
 import type { AccountItem, Payment } from '../records.ts';
-import { dueDate, feePostings, termsOn, type Versions } from './fees.ts';
+import { dueDate, feePostings, type IsPosted, termsOn, type Versions } from './fees.ts';
 
 /** Everything that moves a contract's balance. */
 export type Sources = {
@@ -13,9 +13,11 @@ export type Sources = {
   today: string;
   versions: Versions;
   opening: Pick<Opening, 'paid' | 'balance' | 'discount' | 'invoiced' | 'moneyOn'> | undefined;
+  /** Those that were recorded under this contract. */
   payments: Payment[];
+  isPosted?: IsPosted;
   items: AccountItem[];
-  overage: Omit<Posting, 'contract' | 'currency'>[];
+  overage: (Omit<Posting, 'contract' | 'currency'> & { currency?: string | undefined })[];
   /** Including those that are carried to or from another contract. */
   credits: Omit<Posting, 'contract'>[];
 };
@@ -34,13 +36,22 @@ const withTax = (versions: Versions, { dueOn, ...given }: Sources['overage'][num
   const net = {
     ...given,
     contract: terms.id,
-    currency: currencyOf(terms),
+    currency: given.currency ?? currencyOf(terms),
     ...(amount > 0 && { dueOn: dueOn ?? dueDate(terms, date) }),
   };
   return [net, { ...net, id: `tax/${id}`, kind: 'tax', amount: shareOf(amount, terms.tax?.milliPct ?? 0) }];
 };
 
-const oneOff = ({ no, contract, kind, date, dueOn, amount, reversedOn }: AccountItem): Sources['overage'] =>
+const oneOff = ({
+  no,
+  contract,
+  kind,
+  date,
+  dueOn,
+  amount,
+  currency,
+  reversedOn,
+}: AccountItem): Sources['overage'] =>
   kind === 'invoice' || reversedOn
     ? []
     : [
@@ -49,6 +60,7 @@ const oneOff = ({ no, contract, kind, date, dueOn, amount, reversedOn }: Account
           kind,
           date,
           dueOn,
+          currency,
           amount: kind === 'discount' ? -amount : amount,
           about: no,
           link: `/statements/${contract}#items`,
@@ -78,14 +90,18 @@ const openingPostings = ({ contract: { id }, versions, opening }: Sources, other
     : [posting];
 };
 
-export const postingsOf = (sources: Sources): Posting[] => {
+/** `shares`: its parts of the payments that belong to the customer. */
+export const postingsOf = (sources: Sources, shares: readonly Posting[] = []): Posting[] => {
   const { contract, versions, today, payments, items, overage, credits } = sources;
   const money = [
-    ...feePostings(versions, today),
+    ...feePostings(versions, today, { isPosted: sources.isPosted }),
+    ...shares,
     ...[...netted(overage, ({ id, date }) => [id, date]), ...items.flatMap(oneOff)].flatMap((one) =>
       withTax(versions, one),
     ),
-    ...payments.filter(({ reversedOn }) => !reversedOn).map((one) => paymentPosting(versions, one)),
+    ...payments
+      .filter(({ reversedOn, allocation }) => !reversedOn && !allocation)
+      .map((one) => paymentPosting(versions, one)),
   ];
   return [
     ...money,

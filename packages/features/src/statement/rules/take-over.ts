@@ -39,10 +39,11 @@ const asLastShown = (sources: Sources): Posting[] => {
 /** Replays what each statement held when it was submitted, then what was last shown, and then corrects that. */
 export const takeOver = (
   ledger: readonly LedgerEntry[],
-  sources: Sources,
+  given: Sources,
   submitted: readonly SubmittedStatement[],
   now: number,
 ): LedgerEntry[] => {
+  const sources = { ...given, isPosted: () => true };
   let entries = [...ledger];
   const reach = (wanted: Posting[], to: string, stamp: Pick<LedgerEntry, 'knownAt' | 'origin'>): void => {
     const posted = entries.filter(({ contract, date }) => contract === sources.contract.id && date <= to);

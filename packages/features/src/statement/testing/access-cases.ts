@@ -6,6 +6,8 @@ const ofContract = (method, rest, bohai) => ({
   other: [404],
 });
 
+const customerWrites = ['payments', 'payments/allocate', 'payments/reverse'];
+
 export const tenancyRows = [
   ofContract('GET', 'recalculations', 404),
   ofContract('POST', 'recalculations/request', 403),
@@ -20,12 +22,21 @@ export const tenancyRows = [
   ofContract('POST', 'account-items', 403),
   ofContract('POST', 'account-items/reverse', 403),
   ofContract('POST', 'confirm-debt', 403),
-  ...['account', 'ledger'].map((rest) => ({
+  ...['account', 'ledger', 'payments'].map((rest) => ({
     route: `GET /v1/customers/:id/${rest}`,
     path: () => `/v1/customers/acme/${rest}`,
     bohai: [404],
     other: [200, 404],
   })),
+  ...customerWrites.map((rest) => ({
+    route: `POST /v1/customers/:id/${rest}`,
+    path: () => `/v1/customers/acme/${rest}`,
+    call: { body: {} },
+    bohai: [403],
+    other: [404, 422],
+  })),
+  { route: 'GET /v1/payee', path: () => '/v1/payee', bohai: [200], other: [200] },
+  { route: 'POST /v1/payee', path: () => '/v1/payee', call: { body: {} }, bohai: [403], other: [422] },
   { route: 'GET /v1/receivables', path: () => '/v1/receivables', bohai: [403], other: [200] },
   {
     route: 'GET /v1/contract-years/:id/export',
@@ -55,6 +66,15 @@ const reversal = (collection, type, fields) => ({
 });
 
 export const reasons = {
+  ...Object.fromEntries(
+    [
+      ...customerWrites.map((rest) => `POST /v1/customers/:id/${rest}`),
+      'POST /v1/payee',
+      'POST /v1/visits/:id/price',
+      'POST /v1/training-sessions/:no/price',
+      'POST /v1/held-trainings/:no/price',
+    ].map((route) => [route, { none: 'the vendor’s own books' }]),
+  ),
   'POST /v1/contracts/:id/statement': { none: 'a signature follows' },
   'POST /v1/contracts/:id/payments': { none: 'it only creates a record' },
   'POST /v1/contracts/:id/payments/reverse': reversal('payments', 'payment', { paidOn: '2026-01-02' }),

@@ -34,6 +34,17 @@ const creditIn: Record<(typeof creditCommands)[number], Parameters<ReasonsWorld[
 };
 const settles: ReadonlySet<string> = new Set(['apply', 'reverse']);
 
+const authorisedKey = async ({ world: { store, clock }, lead }: ReasonsWorld) => {
+  const { key, secret } = await store.keys.create(lead, {
+    role: 'customer',
+    customer: 'acme',
+    name: 'clerk',
+    expiresAt: clock.now + day,
+  });
+  await store.keys.authorise({ ...lead, customer: 'acme' }, key.id, true, 'ours');
+  return { secret };
+};
+
 const credits: [string, Row][] = creditCommands.map((name) => [
   `POST /v1/credits/:id/${name}`,
   {
@@ -42,9 +53,9 @@ const credits: [string, Row][] = creditCommands.map((name) => [
       const fields = settles.has(name) ? { nextFee: true } : {};
       const isSigned = name === 'waive' || name === 'choose';
       const stream: Change['stream'] = isSigned ? (_, approval) => `concession/${approval}` : `credit/${id}`;
-      const by = name === 'end-dispute' ? 'acme' : 'lead';
-      if (by === 'acme')
-        await world.world.as(by, 'POST', `/v1/credits/${id}/dispute`, { body: { reason: 'too low' } });
+      const by = name === 'end-dispute' ? await authorisedKey(world) : 'lead';
+      if (name === 'end-dispute')
+        await world.world.as('acme', 'POST', `/v1/credits/${id}/dispute`, { body: { reason: 'too low' } });
       return { path: `/v1/credits/${id}/${name}`, by, fields, stream };
     },
   },

@@ -5,6 +5,8 @@ export const labels = {
   'training-session.plural': 'Training sessions',
   'assignment.singular': 'Assignment',
   'assignment.plural': 'Assignments',
+  'held-training.singular': 'Recorded training',
+  'held-training.plural': 'Recorded trainings',
 } as const;
 
 export const errors = {
@@ -36,6 +38,10 @@ export const errors = {
   'training.evaluated': 'The effect of this training has already been evaluated.',
   'training.dateInFuture': 'Choose today or an earlier date.',
   'training.outsidePeriod': '{date} is outside the period of your audit grant.',
+  'training.nobodyAttended': 'Choose or name at least one person who attended.',
+  'training.hoursCount': 'The contract counts training in hours. Enter the hours, or a price.',
+  'training.recordedAlready':
+    'This training is recorded as {no}, with other hours or another price. Change its price, or cancel it first.',
 } as const;
 
 export const help = {
@@ -102,6 +108,17 @@ export const help = {
   'training export': 'save who was trained on which revision on a date',
 
   'training --contract': 'the contract that it counts under, if the customer has several',
+  'training record': 'record a training that was held, without a course or marks',
+  'training record --customer': 'customer ID',
+  'training record --title': 'what was taught',
+  'training record --on': 'its day, as YYYY-MM-DD',
+  'training record --hours': 'its length in hours',
+  'training record --attendee': 'ID of a person of the customer who attended; repeatable',
+  'training record --name': 'name of another attendee; repeatable',
+  'training record --price': 'in minor units; 0 means no extra charge',
+  'training recorded': 'list the recorded trainings',
+  'training cancel-recorded': 'cancel a training that was recorded by mistake',
+  'training cancel-recorded <no>': 'its number, such as HT-1001',
 } as const;
 
 export const texts = {
@@ -256,6 +273,7 @@ export const texts = {
   'print.pageBetween': 'of',
   'print.pageAfter': '',
   'confirmedByKey': 'Confirmed by the API key “{key}”',
+  'evidence.held': '{title}: {attended} attended',
 } as const;
 
 export { pages } from './pages/en.ts';

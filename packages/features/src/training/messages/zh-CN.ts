@@ -8,6 +8,8 @@ export const labels = {
   'training-session.plural': '培训场次',
   'assignment.singular': '学习任务',
   'assignment.plural': '学习任务',
+  'held-training.singular': '已登记的培训',
+  'held-training.plural': '已登记的培训',
 } satisfies Translation<typeof en.labels>;
 
 export const errors = {
@@ -32,6 +34,9 @@ export const errors = {
   'training.evaluated': '该培训的效果已经评价过。',
   'training.dateInFuture': '请选择今天或以前的日期。',
   'training.outsidePeriod': '{date} 不在您的审计授权期间内。',
+  'training.nobodyAttended': '请至少勾选或填写一位参加人员。',
+  'training.hoursCount': '合同按小时计算培训额度，请填写课时或价格。',
+  'training.recordedAlready': '该培训已登记为 {no}，但课时或价格不同。请修改其价格，或作废后重新登记。',
 } satisfies Translation<typeof en.errors>;
 
 export const help = {
@@ -97,6 +102,17 @@ export const help = {
   'training export': '导出某日各人员所学的文件版本',
 
   'training --contract': '客户有多份合同时，计入哪一份',
+  'training record': '登记已完成的培训，无需课程和成绩',
+  'training record --customer': '客户 ID',
+  'training record --title': '培训主题',
+  'training record --on': '培训日期，格式为 YYYY-MM-DD',
+  'training record --hours': '课时（小时）',
+  'training record --attendee': '参加培训的客户人员 ID，可重复指定',
+  'training record --name': '其他参加人员的姓名，可重复指定',
+  'training record --price': '价格，以分为单位；0 表示不另收费',
+  'training recorded': '列出已登记的培训',
+  'training cancel-recorded': '作废登记有误的培训',
+  'training cancel-recorded <no>': '编号，例如 HT-1001',
 } satisfies Translation<typeof en.help>;
 
 export const texts = {
@@ -246,6 +262,7 @@ export const texts = {
   'print.pageBetween': '页，共',
   'print.pageAfter': '页',
   'confirmedByKey': '由 API 密钥“{key}”确认',
+  'evidence.held': '{title}：{attended} 人参加',
 } satisfies Translation<typeof en.texts>;
 
 export { pages } from './pages/zh-CN.ts';

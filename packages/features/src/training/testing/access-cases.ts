@@ -92,8 +92,19 @@ export const seed = async (world, word) => {
     closesAt: dates.expiresAt,
     invitations: [{ person: 'li.wei', links: [] }],
   });
+  const held = await store.heldTrainings.create(scope, {
+    customer: 'acme',
+    title: word,
+    heldOn: '2026-01-02',
+    countsAt: clock.now,
+    attendees: [{ name: word }],
+    state: 'held',
+    by: { id: 'li.wei', name: 'Li Wei' },
+    openedAt: clock.now,
+  });
   return {
     '/v1/documents/:no': no,
+    '/v1/held-trainings/:no': held.no,
     [`/v1/documents/${no}/revisions/:number`]: '1',
     '/v1/courses/:id': (await aCourse(world, 'acme-course', word)).id,
     '/v1/training-sessions/:no': (await aSession(world, word)).no,
@@ -137,6 +148,14 @@ export const tenancyRows = [
   ...['', '/cancel', '/results', '/results/import'].map((path) =>
     row(`POST /v1/training-sessions/:no${path}`, 403, 404),
   ),
+  ...['training-sessions', 'held-trainings'].flatMap((path) => [
+    row(`GET /v1/${path}/:no/price`, 404, 404),
+    row(`POST /v1/${path}/:no/price`, 403, 404),
+  ]),
+  row('GET /v1/held-trainings', 403, 200),
+  row('POST /v1/held-trainings', 403, 422),
+  row('GET /v1/held-trainings/:no', 403, 404),
+  row('POST /v1/held-trainings/:no/cancel', 403, 404),
   row('POST /v1/training/:id/effect', 403, 404),
   row('POST /v1/training/:id/confirm', 404, 404),
   row('GET /v1/surveys/:no', 404, 404),
@@ -172,6 +191,8 @@ export const reasons = {
   ...Object.fromEntries(
     ['documents', 'courses', 'training-sessions', 'surveys'].map((path) => [`POST /v1/${path}`, makes]),
   ),
+  'POST /v1/held-trainings': makes,
+  'POST /v1/held-trainings/:no/cancel': { none: 'the vendor’s own record of work done' },
   'POST /v1/documents/:no/draft': { none: 'a draft binds nobody, and a new revision needs a summary' },
   'POST /v1/documents/:no/submit': { none: 'it takes effect by two signatures' },
   'POST /v1/documents/:no/recall': documentStep('recall', {}, { state: 'in-review' }),

@@ -46,7 +46,7 @@ export const contract = {
   'entitlement.used': '{amount} used',
   'entitlement.reserved': '{amount} reserved',
   'entitlement.billed': '{amount} billed separately',
-  'entitlement.empty': 'This contract has no entitlements',
+  'entitlement.empty': 'No entitlements are entered for this contract',
   'contract.new': 'New contract',
   'contract.amend': 'Amend',
   'contract.versions': 'Versions',

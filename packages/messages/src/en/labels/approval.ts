@@ -9,6 +9,7 @@ export const approval = {
   'role.administrator': 'Administrator',
   'role.security-administrator': 'Security administrator',
   'role.auditor': 'Auditor',
+  'role.bookkeeper': 'Bookkeeper',
   'role.system': 'System',
 
   'approvalState.pending': 'Pending',

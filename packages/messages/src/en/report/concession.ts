@@ -34,4 +34,9 @@ export const concession = {
   'reason': 'Reason: {reason}',
   'diff': 'Changes:',
   'disputed': '{name} disputes the service credit of {amount} for {ticket}',
+  'creditedOutage':
+    'We missed the agreed availability in the period to {date}. Under the contract, {amount} is deducted from what you owe. You need not do anything. Your statement:',
+  'creditedTicket':
+    'We missed the agreed target of ticket {ticket} on {date}. Under the contract, {amount} is deducted from what you owe. You need not do anything. Your statement:',
+  'credited': 'We have credited {amount} to your account',
 } as const;

@@ -49,7 +49,7 @@ export const contract = {
   'entitlement.used': '已用 {amount}',
   'entitlement.reserved': '预留 {amount}',
   'entitlement.billed': '另计费 {amount}',
-  'entitlement.empty': '此合同未约定服务额度',
+  'entitlement.empty': '此合同未录入服务额度',
   'contract.new': '新建合同',
   'contract.amend': '修订',
   'contract.versions': '版本记录',

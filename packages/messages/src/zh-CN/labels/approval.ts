@@ -12,6 +12,7 @@ export const approval = {
   'role.administrator': '管理员',
   'role.security-administrator': '安全管理员',
   'role.auditor': '审计员',
+  'role.bookkeeper': '财务',
   'role.system': '系统',
 
   'approvalState.pending': '待签署',

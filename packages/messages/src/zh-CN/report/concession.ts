@@ -34,4 +34,9 @@ export const concession = {
   'reason': '原因：{reason}',
   'diff': '改动如下：',
   'disputed': '{name}对 {ticket} 的服务抵扣 {amount} 提出异议',
+  'creditedOutage':
+    '截至 {date} 的考核期内，系统可用率未达约定，我司按合同从贵司应付款中抵扣 {amount}，无需贵司办理。详见对账单：',
+  'creditedTicket':
+    '工单 {ticket} 于 {date} 超出约定时限，我司按合同从贵司应付款中抵扣 {amount}，无需贵司办理。详见对账单：',
+  'credited': '我司已为贵司记入服务抵扣 {amount}',
 } satisfies Translation<typeof en>;

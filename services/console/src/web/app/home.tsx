@@ -11,7 +11,8 @@ import { menuFor } from './pages.ts';
 export const HomePage = () => {
   const me = useMe();
   const { customer } = me;
-  // Users who cannot read tickets start on their first menu entry.
+  if (!me.can('ticket.read') && me.can('receivable.read')) return <Navigate to="/receivables" replace />;
+  // Other users who cannot read tickets start on their first menu entry.
   const [first] = menuFor(me);
   if (!me.can('ticket.read') && first) return <Navigate to={first.to} replace />;
   return (

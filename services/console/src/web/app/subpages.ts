@@ -45,7 +45,7 @@ const subpagesOf = (t: ConsoleTranslate, locale: Locale): Partial<Record<MenuPag
   ],
   contracts: [
     { label: onboardingMessages(locale)('plans'), path: '/service-plans', needs: 'contract.write' },
-    { label: t('palette.statements'), needs: 'fee.read' },
+    { label: t('palette.statements'), needs: 'account.read' },
   ],
   contractYears: [{ label: t('palette.annualReviews') }],
   monitors: [{ label: t('palette.checkSets') }],

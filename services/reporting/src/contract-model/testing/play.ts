@@ -77,7 +77,7 @@ const holdSession = (store, scope, { at }) => {
   });
 };
 
-const handleTicket = (store, scope, { kind, at, site, isMinor, answeredMinutes }, number) => {
+export const handleTicket = (store, scope, { kind, at, site, isMinor, answeredMinutes }, number) => {
   const of = {
     site,
     module: 'inventory',

@@ -4,7 +4,7 @@ import { loadStatement, statementInput } from '@perennial/features/statement/rep
 import { procedureFor } from '../trpc.ts';
 
 /** A statement of account as the document that is printed. */
-export const statement = procedureFor('fee.read')
+export const statement = procedureFor('account.read')
   .input(statementInput)
   .query(async ({ ctx, input }) => {
     const loaded = await loadStatement(ctx.store, ctx.scope, input);

@@ -28,7 +28,7 @@ const allOf = async <N extends RegisterName>(
  * sites and no `people`. For the owners and authors of its records, `names` has the names of its colleagues and of the
  * vendor's staff. Its owner also gets the `colleagues` to whom they can delegate a signature.
  */
-export const directory = procedureFor('ticket.read').query(async ({ ctx: { store, scope } }) => {
+export const directory = procedureFor('contract.read').query(async ({ ctx: { store, scope } }) => {
   const [customers, sites, modules, people, groups, contracts, products, names, staff] = await Promise.all([
     allOf(store, scope, 'customers'),
     allOf(store, scope, 'sites'),

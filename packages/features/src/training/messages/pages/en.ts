@@ -147,4 +147,16 @@ export const pages = {
   'export.json': 'JSON',
 
   'session.contract': 'Contract, if the customer has several',
+  'held.add': 'Record a training',
+  'held.instead': 'Already held, without an exam? Record it instead',
+  'held.list': 'Trainings recorded by the vendor',
+  'held.title': 'Topic',
+  'held.on': 'Date',
+  'held.hours': 'Hours',
+  'held.people': 'Attended',
+  'held.names': 'Other attendees',
+  'held.names.hint': 'Separate names with commas or new lines.',
+  'held.by': 'Recorded by',
+  'held.cancel': 'Cancel the record',
+  'held.cancel.about': 'Its price is reversed, and the allowance that it used is returned.',
 } as const;

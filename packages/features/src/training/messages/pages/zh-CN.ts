@@ -142,4 +142,16 @@ export const pages = {
   'export.json': 'JSON',
 
   'session.contract': '计入的合同（客户有多份合同时填写）',
+  'held.add': '登记培训',
+  'held.instead': '培训已完成且无需考核？直接登记',
+  'held.list': '服务商登记的培训',
+  'held.title': '培训主题',
+  'held.on': '培训日期',
+  'held.hours': '课时（小时）',
+  'held.people': '参加人员',
+  'held.names': '其他参加人员',
+  'held.names.hint': '多个姓名用顿号、逗号或换行分隔。',
+  'held.by': '登记人',
+  'held.cancel': '作废',
+  'held.cancel.about': '作废后，其费用随之冲销，占用的额度退回。',
 } satisfies Translation<typeof en.pages>;

@@ -1,5 +1,5 @@
 /** The list of contracts. */
-import { PendingTermsNotice } from './plans/enter-terms.tsx';
+
 import { Badge, Stack } from '@mantine/core';
 import { IconPlus } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
@@ -13,6 +13,7 @@ import { useMoney } from '../../parts/money.ts';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { todayIn } from '../../parts/today.ts';
 import { PlanButtons } from './plans/buttons.tsx';
+import { PendingTermsNotice } from './plans/enter-terms.tsx';
 import { type Contract, contractsQuery } from './queries.ts';
 
 const colors = { upcoming: 'blue', current: 'teal', ended: 'gray' };
@@ -74,7 +75,7 @@ export const ContractsPage = () => {
               </span>
             ),
           ],
-          ...(can('fee.read') ? [fee] : []),
+          ...(can('account.read') ? [fee] : []),
         ]}
       />
     </Stack>

@@ -1,12 +1,10 @@
 /** The page of one contract. */
 
-import { isEntered } from '@perennial/domain/contract/entered';
-import { EnterTerms } from './plans/enter-terms.tsx';
-import { lazy, Suspense } from 'react';
-import { HeldNotice } from '../customer/index.ts';
 import { Grid, Stack, Text, Title } from '@mantine/core';
+import { isEntered } from '@perennial/domain/contract/entered';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
+import { lazy, Suspense } from 'react';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useLocale, useT } from '../../i18n/hooks.ts';
@@ -18,6 +16,7 @@ import { Failed, Loading } from '../../parts/state.tsx';
 import { todayIn } from '../../parts/today.ts';
 import { UntrackedClauses } from '../../parts/untracked-clauses.tsx';
 import { Credits } from '../credit/index.ts';
+import { HeldNotice } from '../customer/index.ts';
 import { EntitlementTable, Recalculations } from '../entitlement/index.ts';
 import { OutsideWork } from '../outside-work/index.ts';
 import { Renewal } from '../renewal/index.ts';
@@ -26,6 +25,7 @@ import { ObligationCalendar } from './calendar.tsx';
 import { ContractConcessions } from './concessions.tsx';
 import { Opening } from './opening.tsx';
 import { Papers } from './papers.tsx';
+import { EnterTerms } from './plans/enter-terms.tsx';
 import { contractQuery } from './queries.ts';
 import { Stages } from './sla-targets.tsx';
 import { Terms } from './terms.tsx';
@@ -64,7 +64,7 @@ export const ContractPage = () => {
                 {t('page.contractYears')}
               </ButtonLink>
             ) : null}
-            {can('fee.read') ? (
+            {can('account.read') ? (
               <ButtonLink to="/statements/$id" params={{ id }} size="xs" variant="default">
                 {t('common.statement')}
               </ButtonLink>

@@ -9,7 +9,7 @@ import { useMessages, useT } from '../../i18n/hooks.ts';
 import { PathLink, TextLink } from '../../parts/links.tsx';
 import { Note } from '../../parts/note.tsx';
 import { Section } from '../../parts/section.tsx';
-import { ContractBalance, CustomerBalance } from '../statement/index.ts';
+import { ContractBalance, CustomerBalance, RecordPayment } from '../statement/index.ts';
 
 type Contract = CustomerOverview['contracts'][number];
 
@@ -71,6 +71,7 @@ export const Contracts = ({ id: customer, contracts }: CustomerOverview) => {
         </Stack>
       ))}
       <CustomerBalance id={customer} />
+      <RecordPayment customer={customer} />
     </Section>
   );
 };

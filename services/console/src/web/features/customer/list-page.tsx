@@ -2,7 +2,7 @@ import { Button, Group, Select, Stack, Text, TextInput } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import type { CustomerHealth } from '@perennial/client/client';
 import { customerMessages } from '@perennial/features/customer/messages';
-import { grades, signalNames } from '@perennial/features/customer/rules';
+import { grades, type Signal, type SignalName, signalNames } from '@perennial/features/customer/rules';
 import { onboardingMessages } from '@perennial/messages/onboarding';
 import { IconSearch } from '@tabler/icons-react';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
@@ -16,11 +16,16 @@ import { useInstant } from '../../parts/instant.tsx';
 import { ButtonLink, TextLink } from '../../parts/links.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { maxTextLength, someOf } from '../../parts/search.ts';
+import { Failed } from '../../parts/state.tsx';
 import { AddCustomer } from '../register/index.ts';
+import { useMoneyColumns } from '../statement/index.ts';
 import { GradeBadge, SignalValue } from './health.tsx';
 import { HeldNotice } from './held.tsx';
 
 const { useSearch, useNavigate } = getRouteApi('/customers');
+
+const hasData = (name: SignalName, { value, grade }: Signal): boolean =>
+  grade === 'risk' || (name === 'obligations' ? Boolean(value) : value !== undefined);
 
 export const CustomersPage = () => {
   const t = useT();
@@ -39,6 +44,10 @@ export const CustomersPage = () => {
     placeholderData: keepPreviousData,
     staleTime: 0,
   });
+  const money = useMoneyColumns();
+  const measured = signalNames.filter((name) =>
+    query.data?.items.some(({ signals }) => hasData(name, signals[name])),
+  );
   const columns: Column<CustomerHealth>[] = [
     [
       t('common.customer'),
@@ -49,7 +58,8 @@ export const CustomersPage = () => {
       ),
     ],
     [s('health'), (one) => <GradeBadge {...one} />],
-    ...signalNames.map(
+    ...money.columns,
+    ...measured.map(
       (name): Column<CustomerHealth> => [
         s(`signal.${name}`),
         ({ signals }) => <SignalValue name={name} signal={signals[name]} />,
@@ -72,6 +82,7 @@ export const CustomersPage = () => {
         }
       />
       <HeldNotice />
+      {money.error ? <Failed error={money.error} /> : null}
       <Group gap="xs">
         <TextInput
           size="xs"

@@ -24,6 +24,7 @@ const kinds = [
   'drill',
   'security-review',
   'assessment',
+  'held-training',
   'training',
   'survey',
   'customization',

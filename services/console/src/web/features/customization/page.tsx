@@ -1,16 +1,22 @@
 import { Alert, Stack, Text } from '@mantine/core';
 import type { Customization } from '@perennial/client/client';
-import { customizationMessages, customizationPages } from '@perennial/features/customization/messages';
-import { type CustomizationStep, mayTake } from '@perennial/features/customization/rules';
+import {
+  agreementText,
+  customizationMessages,
+  customizationPages,
+} from '@perennial/features/customization/messages';
+import { agreementChannels, type CustomizationStep, mayTake } from '@perennial/features/customization/rules';
+import { accountMessages, priceText } from '@perennial/features/statement/messages';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { api, background, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useMessages, useT } from '../../i18n/hooks.ts';
+import { useLocale, useMessages, useT } from '../../i18n/hooks.ts';
 import { BackLink } from '../../parts/back-link.tsx';
 import { Facts } from '../../parts/facts.tsx';
 import { bind } from '../../parts/form/bind.ts';
+import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Field } from '../../parts/form/fields.ts';
 import { Instant } from '../../parts/instant.tsx';
@@ -19,18 +25,39 @@ import { PageTitle } from '../../parts/page-title.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
+import { usePriceField } from '../statement/index.ts';
 import { CustomizationState } from './badge.tsx';
 
 const { useParams } = getRouteApi('/customizations/$no');
 
-const Steps = ({ record: { no, state } }: { record: Customization }) => {
+const Steps = ({ record: { no, state, customer, site, estimate } }: { record: Customization }) => {
   const s = useMessages(customizationPages);
+  const r = useMessages(customizationMessages);
+  const { field: price, currency } = usePriceField(customer, site);
+  const via: Field = {
+    kind: 'pick',
+    name: 'via',
+    label: s('agreedVia'),
+    choices: choicesOf(agreementChannels, (one) => r(`via.${one}`)),
+    half: true,
+  };
+  const name: Field = { kind: 'line', name: 'name', label: s('agreedName'), optional: true, half: true };
+  const agreed: Field[] = [
+    { ...via, name: 'agreed.via', hint: s('agreedVia.hint'), optional: true },
+    { ...name, name: 'agreed.name', when: (values) => Boolean(values['agreed.via']) },
+  ];
+  const { hours, dueOn, note, product } = estimate ?? {};
+  const last = { hours, dueOn, note, product, price: estimate?.price, currency };
   const fields: Record<CustomizationStep, Field[]> = {
+    agree: [via, name],
     estimate: [
+      price,
       { kind: 'number', name: 'hours', label: s('hours'), half: true },
       { kind: 'date', name: 'dueOn', label: s('deliverBy'), half: true },
-      { kind: 'line', name: 'product', label: s('product') },
+
       { kind: 'text', name: 'note', label: s('scope') },
+      { kind: 'line', name: 'product', label: s('product'), hint: s('product.hint'), optional: true },
+      ...agreed,
     ],
     deliver: [
       { kind: 'text', name: 'note', label: s('delivered') },
@@ -42,22 +69,23 @@ const Steps = ({ record: { no, state } }: { record: Customization }) => {
         placeholder: '>=1.2.0 <2.0.0',
         optional: true,
       },
+      ...agreed,
     ],
     withdraw: [{ kind: 'text', name: 'reason', label: s('reason') }],
   };
-  return (['deliver', 'estimate', 'withdraw'] as const)
+  return (['deliver', 'agree', 'estimate', 'withdraw'] as const)
     .filter((step) => mayTake(step, state))
     .map((step, i) => (
       <DialogButton
         key={step}
         variant={i === 0 ? 'filled' : 'default'}
         label={s(`step.${step}`)}
-        form={bind(fields[step], undefined)}
+        form={bind(fields[step], step === 'estimate' ? last : undefined)}
         edits={`customization/${no}`}
         send={(body, _key, ifMatch) =>
           postForm(`/v1/customizations/{no}/${step}`, { ifMatch, params: { no }, body })
         }
-        changes={['customizations']}
+        changes={[]}
       />
     ));
 };
@@ -72,7 +100,7 @@ const isWaiting = (record: Customization | undefined): boolean =>
   record?.state === 'estimated' || record?.state === 'delivered';
 
 export const CustomizationPage = () => {
-  const t = useT();
+  const [t, a, locale] = [useT(), useMessages(accountMessages), useLocale()];
   const s = useMessages(customizationPages);
   const r = useMessages(customizationMessages);
   const [nameOf, { can, customer }, { no }] = [useNameOf(), useMe(), useParams()];
@@ -125,11 +153,16 @@ export const CustomizationPage = () => {
             <Note>{part.note}</Note>
             <Facts
               rows={[
+                [
+                  a('price'),
+                  name === 'estimate' && estimate && can('account.read') && priceText(estimate, locale),
+                ],
                 [s('hours'), part.hours],
                 [s('product'), name === 'estimate' && nameOf('products', estimate?.product)],
                 [s('deliverBy'), name === 'estimate' && estimate?.dueOn],
                 [s('worksWith'), name === 'delivery' && delivery?.worksWith],
                 [s('by'), part.by.name],
+                [s('agreement'), part.agreed && agreementText(part.agreed, locale)],
                 [
                   s('approval'),
                   part.approval && <SubjectLink key="approval" type="approval" id={part.approval} />,

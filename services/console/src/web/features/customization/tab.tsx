@@ -1,6 +1,7 @@
 import { Group, Stack } from '@mantine/core';
 import { riskClasses } from '@perennial/domain/change/rules';
 import { customizationMessages, customizationPages } from '@perennial/features/customization/messages';
+import { accountMessages } from '@perennial/features/statement/messages';
 import { IconPuzzle } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
@@ -12,6 +13,7 @@ import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Field } from '../../parts/form/fields.ts';
+import { useMoney } from '../../parts/money.ts';
 import { Rows } from '../../parts/report-table.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
@@ -87,6 +89,7 @@ export const CustomizationsTab = () => {
   const s = useMessages(customizationPages);
   const r = useMessages(customizationMessages);
   const [nameOf, { can }] = [useNameOf(), useMe()];
+  const [a, money] = [useMessages(accountMessages), useMoney()];
   const { data, error } = useQuery({
     queryKey: ['customizations'],
     queryFn: ({ signal }) => fetchAllPages((query) => api.get('/v1/customizations', { query, signal })),
@@ -105,7 +108,7 @@ export const CustomizationsTab = () => {
         </Empty>
       ) : (
         <Rows
-          headings={[s('no'), s('titleField'), r('site'), s('state'), s('hours'), s('deliverBy')]}
+          headings={[s('no'), s('titleField'), r('site'), s('state'), s('hours'), a('price'), s('deliverBy')]}
           none=""
           minWidth={720}
           rows={data.map(({ no, title, site, state, estimate, delivery }) => ({
@@ -116,6 +119,7 @@ export const CustomizationsTab = () => {
               nameOf('sites', site),
               <CustomizationState key="state" state={state} />,
               (delivery ?? estimate)?.hours,
+              estimate?.currency && money(estimate.price ?? 0, estimate.currency),
               estimate?.dueOn,
             ],
           }))}

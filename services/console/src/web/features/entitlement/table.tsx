@@ -47,7 +47,10 @@ export const EntitlementTable = ({ id }: { id: string }) => {
   const { data, error, refetch } = useQuery(entitlementsQuery(id));
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!data) return <Loading />;
-  if (data.items.length === 0) return <Empty title={t('entitlement.empty')} />;
+  const items = data.items.filter(
+    ({ limit, reserved, drawn, billed }) => limit !== 0 || reserved + drawn + billed > 0,
+  );
+  if (items.length === 0) return <Empty title={t('entitlement.empty')} />;
   return (
     <Table.ScrollContainer minWidth={480}>
       <Table fz="sm" verticalSpacing={6}>
@@ -60,7 +63,7 @@ export const EntitlementTable = ({ id }: { id: string }) => {
           </Table.Tr>
         </Table.Thead>
         <Table.Tbody>
-          {data.items.map((use) => (
+          {items.map((use) => (
             <Table.Tr key={use.service}>
               <Table.Td>{t(`service.${use.service}`)}</Table.Td>
               <Table.Td style={{ whiteSpace: 'nowrap' }}>{use.period}</Table.Td>

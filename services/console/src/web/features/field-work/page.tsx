@@ -16,6 +16,7 @@ import { Refusal } from '../../parts/form/form.tsx';
 import { Instant } from '../../parts/instant.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
+import { Price } from '../statement/index.ts';
 import { ArrivalDue, VisitState } from './badges.tsx';
 import { OnSite } from './on-site.tsx';
 import { changes, formOf, useStep, visitQuery, visitStep } from './queries.ts';
@@ -170,6 +171,15 @@ export const VisitPage = () => {
         <OnSite key={id} visit={visit} />
       ) : (
         <Actions visit={visit} />
+      )}
+      {cancelled ? null : (
+        <Price
+          of="visits"
+          no={id}
+          customer={visit.customer}
+          site={visit.site}
+          isDone={report !== undefined}
+        />
       )}
     </Stack>
   );

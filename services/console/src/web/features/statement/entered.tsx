@@ -3,10 +3,12 @@ import { Button, Group, Stack, Text } from '@mantine/core';
 import type { Payment } from '@perennial/client/client';
 import { accountMessages } from '@perennial/features/statement/messages';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
 import { useMe } from '../../api/me.ts';
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
-import type { Form } from '../../parts/form/fields.ts';
+import { type Form, given } from '../../parts/form/fields.ts';
 import { Failed } from '../../parts/state.tsx';
 
 type Entered = Omit<Payment, 'paidOn'>;
@@ -40,18 +42,20 @@ const Repeated = ({ no, again, close }: RepeatedProps) => {
 
 type RecordProps<B extends object> = {
   label: string;
+  intro?: ReactNode;
+  start?: string;
+  variant?: string;
   form: Form<B>;
   send: (body: B & { separate?: boolean }, idempotencyKey: string) => Promise<Entered>;
 };
 
 /** Asks whether an identical record is a second one. */
-export const RecordButton = <B extends object>({ label, form, send }: RecordProps<B>) => {
+export const RecordButton = <B extends object>({ send, ...dialog }: RecordProps<B>) => {
   const [a, { can }] = [useMessages(accountMessages), useMe()];
   if (!can('credit.write')) return null;
   return (
     <DialogButton
-      label={label}
-      form={form}
+      {...dialog}
       send={async (body, key) => ({
         ...(await send(body, key)),
         again: () => send({ ...body, separate: true }, key),
@@ -68,7 +72,7 @@ export const RecordButton = <B extends object>({ label, form, send }: RecordProp
   );
 };
 
-type ReversalProps = { of: Entered; send: (body: { no: string; reason: string }) => Promise<unknown> };
+type ReversalProps = { of: Entered; send: (body: { no: string; reason?: string }) => Promise<unknown> };
 
 export const Reversal = ({ of: { no, reversedOn }, send }: ReversalProps) => {
   const [t, a, { can }] = [useT(), useMessages(accountMessages), useMe()];
@@ -79,8 +83,8 @@ export const Reversal = ({ of: { no, reversedOn }, send }: ReversalProps) => {
       label={a('reverse')}
       aria-label={`${a('reverse')}: ${no}`}
       form={{
-        fields: [{ kind: 'line', name: 'reason', label: t('common.reason') }],
-        bodyOf: ({ reason = '' }) => ({ no, reason }),
+        fields: [{ kind: 'line', name: 'reason', label: t('common.reason'), optional: isReasonOptional }],
+        bodyOf: (values) => ({ no, ...given(values, 'reason') }),
       }}
       send={send}
       changes={[]}

@@ -1,6 +1,6 @@
 import { accountMessages } from '@perennial/features/statement/messages';
 import { useQuery } from '@tanstack/react-query';
-import { api } from '../../api/client.ts';
+import { api, postForm } from '../../api/client.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { DataTable } from '../../parts/data-table.tsx';
 import { minorUnits, useMoney } from '../../parts/money.ts';
@@ -68,7 +68,7 @@ export const Items = ({ id, currency, taxMilliPct }: Props) => {
               (one) => (
                 <Reversal
                   of={one}
-                  send={(body) => api.post('/v1/contracts/{id}/account-items/reverse', { params, body })}
+                  send={(body) => postForm('/v1/contracts/{id}/account-items/reverse', { params, body })}
                 />
               ),
             ],

@@ -10,6 +10,7 @@ import { PageTitle } from '../../parts/page-title.tsx';
 import { Section } from '../../parts/section.tsx';
 import { ContractBalance, CustomerBalance, useAccount } from './balances.tsx';
 import { Entries } from './entries.tsx';
+import { Payments } from './payments.tsx';
 
 const route = getRouteApi('/ledgers/$id');
 
@@ -35,6 +36,7 @@ export const LedgerPage = () => {
         ))}
         <CustomerBalance id={id} />
       </Section>
+      <Payments customer={id} />
       <Section title={a('entries')}>
         <Note>{a('ledgerLead')}</Note>
         <Entries entries={data?.items} error={error} />

@@ -4,7 +4,7 @@ import { Badge, Button, Group, Select, Stack, Text } from '@mantine/core';
 import { periodText } from '@perennial/compose/period';
 import { later } from '@perennial/domain/time/dates';
 import { accountMessages } from '@perennial/features/statement/messages';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { getRouteApi, useNavigate } from '@tanstack/react-router';
 import { api } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
@@ -14,6 +14,7 @@ import { useLocale, useMessages } from '../../i18n/hooks.ts';
 import { BackLink } from '../../parts/back-link.tsx';
 import { Figures } from '../../parts/figures.tsx';
 import { ButtonLink } from '../../parts/links.tsx';
+import { Note } from '../../parts/note.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Sections, Summary } from '../../parts/printed.tsx';
 import { reportPeriods } from '../../parts/report-periods.ts';
@@ -21,6 +22,7 @@ import { Failed, Loading } from '../../parts/state.tsx';
 import { todayIn } from '../../parts/today.ts';
 import { Acknowledgements, contractQuery } from '../contract/index.ts';
 import { Items } from './items.tsx';
+import { MissingPayee } from './payee.tsx';
 import { Payments } from './payments.tsx';
 
 const route = getRouteApi('/statements/$id');
@@ -28,15 +30,16 @@ const colors = { good: 'teal', bad: 'red', open: 'gray' };
 const formats = { pdf: 'PDF', xlsx: 'Excel' };
 
 const Statement = ({ loaded, query }: { loaded: Answers['reports']['statement']; query: string }) => {
-  const [nameOf, locale] = [useNameOf(), useLocale()];
-  const [a, { can }, navigate] = [useMessages(accountMessages), useMe(), useNavigate()];
+  const [nameOf, locale, client] = [useNameOf(), useLocale(), useQueryClient()];
+  const [a, { can, roles }, navigate] = [useMessages(accountMessages), useMe(), useNavigate()];
   const { contract: id, period, currency, otherCurrencies, state, approval, document } = loaded;
   const { status, title, figures, sections, proof, facts } = document;
   const { data: contract, error } = useQuery(contractQuery(id));
   const submit = useMutation({
     mutationFn: () =>
       api.post('/v1/contracts/{id}/statement', { params: { id }, body: { period: period.name, currency } }),
-    onSuccess: ({ approval: no = '' }) => navigate({ to: '/approvals/$no', params: { no } }),
+    onSuccess: ({ approval: no = '' }) =>
+      can('approval.read') ? navigate({ to: '/approvals/$no', params: { no } }) : client.invalidateQueries(),
   });
   if (!contract) return error ? <Failed error={error} /> : <Loading />;
   const today = todayIn(contract.timeZone);
@@ -61,7 +64,7 @@ const Statement = ({ loaded, query }: { loaded: Answers['reports']['statement'];
       <ButtonLink to="/ledgers/$id" params={{ id: contract.customer }} size="xs" variant="default">
         {a('ledger')}
       </ButtonLink>
-      {approval ? (
+      {approval && can('approval.read') ? (
         <ButtonLink to="/approvals/$no" params={{ no: approval }} size="xs" variant="default">
           {a('openApproval')}
         </ButtonLink>
@@ -115,7 +118,9 @@ const Statement = ({ loaded, query }: { loaded: Answers['reports']['statement'];
           {[title, status.note].filter(Boolean).join(' · ')}
         </Text>
       </Group>
-      <Acknowledgements id={id} />
+      {can('fee.read') ? <Acknowledgements id={id} /> : null}
+      {submit.data?.hasNoSigner ? <Note>{a('noSigner')}</Note> : null}
+      {can('credit.write') ? <MissingPayee /> : null}
       <Figures figures={figures.map(({ label, value }) => [label, value])} />
       <Summary summary={document.summary} />
       <Sections
@@ -124,7 +129,8 @@ const Statement = ({ loaded, query }: { loaded: Answers['reports']['statement'];
           { ...proof, appendix: true, blocks: [{ kind: 'facts', facts: [...facts, ...proof.facts] }] },
         ]}
       />
-      <Payments id={id} currency={currency} />
+      {/* An auditor may not read other periods' payments. */}
+      {roles.includes('auditor') ? null : <Payments customer={contract.customer} />}
       <Items id={id} currency={currency} taxMilliPct={contract.tax?.milliPct} />
     </Stack>
   );

@@ -1,8 +1,14 @@
-import { Button, Stack, Text } from '@mantine/core';
+import { Button, Select, Stack } from '@mantine/core';
 import { accountMessages } from '@perennial/features/statement/messages';
-import { type AgeingRow, ageingRows, amountHeadings } from '@perennial/features/statement/report/ageing';
-import { useQuery } from '@tanstack/react-query';
-import { api } from '../../api/client.ts';
+import {
+  type AgeingRow,
+  ageingRows,
+  filledColumns,
+  headlines,
+} from '@perennial/features/statement/report/ageing';
+import { useNavigate } from '@tanstack/react-router';
+import { useEntries } from '../../api/directory.ts';
+import { useMe } from '../../api/me.ts';
 import { useLocale, useMessages } from '../../i18n/hooks.ts';
 import { type Column, DataTable } from '../../parts/data-table.tsx';
 import { Figures } from '../../parts/figures.tsx';
@@ -12,6 +18,8 @@ import { Note } from '../../parts/note.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Entries } from './entries.tsx';
+import { EditPayee } from './payee.tsx';
+import { AmountCell, useReceivables } from './receivables.tsx';
 
 const format = 'Excel';
 
@@ -24,23 +32,53 @@ const nameCell = ({ customer: id, name }: AgeingRow) =>
     </TextLink>
   );
 
+/** Also reaches the customers that owe nothing. */
+const FindCustomer = () => {
+  const [label, customers, navigate] = [
+    useMessages(accountMessages)('findCustomer'),
+    useEntries('customers'),
+    useNavigate(),
+  ];
+  return (
+    <Select
+      searchable
+      size="xs"
+      w={280}
+      limit={50}
+      aria-label={label}
+      placeholder={label}
+      data={customers.map(({ id, name }) => ({ value: id, label: name }))}
+      onChange={(id) => id && void navigate({ to: '/ledgers/$id', params: { id } })}
+    />
+  );
+};
+
 export const ReceivablesPage = () => {
   const [a, money, locale] = [useMessages(accountMessages), useMoney(), useLocale()];
-  const { data, error, refetch } = useQuery({
-    queryKey: ['receivables'],
-    queryFn: ({ signal }) => api.get('/v1/receivables', { signal }),
-    staleTime: 0,
-  });
-  const amountColumns = amountHeadings.map(
-    (heading, i): Column<AgeingRow> => [
-      a(heading),
-      ({ amounts, currency }) => (
-        <Text size="sm" fw={i === 0 ? 600 : undefined} style={{ whiteSpace: 'nowrap' }} translate="no">
-          {amounts[i] ? money(amounts[i], currency) : '–'}
-        </Text>
-      ),
+  const [{ data, error, refetch }, { can }] = [useReceivables(), useMe()];
+  const totals = data?.totals ?? [];
+  const columns = filledColumns(totals, locale).map(
+    ([heading, amountOf]): Column<AgeingRow> => [
+      heading,
+      (row) => <AmountCell amount={amountOf(row)} currency={row.currency} />,
     ],
   );
+  if (can('credit.write'))
+    columns.push([
+      a('kind.payment'),
+      ({ customer: id }) =>
+        id && (
+          <TextLink
+            to="/ledgers/$id"
+            params={{ id }}
+            search={{ start: 'payment' }}
+            size="sm"
+            style={{ whiteSpace: 'nowrap' }}
+          >
+            {a('record')}
+          </TextLink>
+        ),
+    ]);
   const excel = (
     <Button
       component="a"
@@ -54,20 +92,31 @@ export const ReceivablesPage = () => {
   );
   return (
     <Stack>
-      <PageTitle title={a('receivables')} actions={excel} />
-      <Note>{a('receivablesLead')}</Note>
-      <Figures
-        figures={(data?.totals ?? []).map(({ currency, balance }) => [
-          `${a('owes')} · ${currency}`,
-          money(balance, currency),
-        ])}
+      <PageTitle
+        title={a('receivables')}
+        actions={
+          <>
+            {can('credit.write') ? <EditPayee /> : null}
+            {excel}
+          </>
+        }
       />
+      <Note>{a('receivablesLead')}</Note>
+      {totals.map((total) => (
+        <Figures
+          key={total.currency}
+          figures={headlines
+            .filter((name) => name !== 'unconfirmed' || total[name] > 0)
+            .map((name) => [a(name), money(total[name], total.currency)])}
+        />
+      ))}
+      <FindCustomer />
       <DataTable
         query={{ data: data && { items: ageingRows(data, locale) }, error, refetch }}
         keyOf={({ customer, currency }) => `${customer} ${currency}`}
         none={a('nothingOwed')}
         minWidth={1100}
-        columns={[[a('customer'), nameCell], ...amountColumns]}
+        columns={[[a('customer'), nameCell], ...columns]}
       />
       {data?.upgradeDifferences.length ? (
         <Section title={a('upgradeDifferences')}>

@@ -19,6 +19,7 @@ import { PageTitle } from '../../parts/page-title.tsx';
 import { Section } from '../../parts/section.tsx';
 import { CertificateLink } from '../../parts/standings.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
+import { Price } from '../statement/index.ts';
 import { ImportResults } from './import-results.tsx';
 import { SessionBadge, useSessionFields } from './sessions.tsx';
 
@@ -152,6 +153,9 @@ export const SessionPage = () => {
             [t('common.reason'), closed?.note],
           ]}
         />
+        {customer && state !== 'cancelled' ? (
+          <Price of="training-sessions" no={no} customer={customer} isDone={state === 'held'} />
+        ) : null}
       </Section>
       <Section title={s('attendees')}>
         <DataTable

@@ -1,4 +1,5 @@
 /** The list of training sessions, and the form that plans one. */
+
 import { Badge, Button, Group, Stack } from '@mantine/core';
 import type { TrainingSession } from '@perennial/client/client';
 import { trainingMethods } from '@perennial/domain/people/training/rules';
@@ -15,8 +16,11 @@ import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Field } from '../../parts/form/fields.ts';
+import { useStart } from '../../parts/form/start.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
+import { HeldTrainings } from './held.tsx';
+import { RecordHeld } from './record-held.tsx';
 
 const [half, optional] = [true, true] as const;
 
@@ -65,6 +69,7 @@ export const PlanSession = ({ course }: { course?: string }) => {
   const r = useMessages(trainingMessages);
   const fields = useSessionFields();
   const navigate = useNavigate();
+  const { forCustomer } = useStart();
   const courses = useQuery(coursesQuery).data?.items.filter(({ retired }) => !retired) ?? [];
   const choices = courses.map(({ id, title }) => ({ value: id, label: title }));
   return (
@@ -73,13 +78,28 @@ export const PlanSession = ({ course }: { course?: string }) => {
       start="training"
       label={s('session.add')}
       intro={
-        courses.length > 0 ? (
-          s('session.about')
-        ) : (
-          <TextLink to="/training" search={{ tab: 'courses', start: 'course' }} size="sm" underline="always">
-            {s('session.noCourse')}
+        <Stack gap={4}>
+          <TextLink
+            to="/training"
+            search={{ tab: 'sessions', start: 'held-training', forCustomer }}
+            size="sm"
+            underline="always"
+          >
+            {s('held.instead')}
           </TextLink>
-        )
+          {courses.length > 0 ? (
+            s('session.about')
+          ) : (
+            <TextLink
+              to="/training"
+              search={{ tab: 'courses', start: 'course' }}
+              size="sm"
+              underline="always"
+            >
+              {s('session.noCourse')}
+            </TextLink>
+          )}
+        </Stack>
       }
       form={bind(
         [
@@ -153,13 +173,18 @@ export const SessionTable = ({ course }: { course?: string }) => {
   );
 };
 
-export const Sessions = () => (
-  <Stack gap="sm">
-    {useMe().can('course.write') ? (
-      <Group justify="end">
-        <PlanSession />
-      </Group>
-    ) : null}
-    <SessionTable />
-  </Stack>
-);
+export const Sessions = () => {
+  const { can } = useMe();
+  return (
+    <Stack gap="sm">
+      {can('course.write') ? (
+        <Group justify="end">
+          <RecordHeld />
+          <PlanSession />
+        </Group>
+      ) : null}
+      {can('competence.read') ? <HeldTrainings /> : null}
+      <SessionTable />
+    </Stack>
+  );
+};

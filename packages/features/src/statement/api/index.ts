@@ -1,0 +1,1 @@
+export { addPriceRoutes } from './prices.ts';

@@ -1,0 +1,91 @@
+/** Trainings that are recorded afterwards, and the prices of all trainings. */
+import { may, refusalOf } from '@perennial/domain/access/policy';
+import { DomainError } from '@perennial/domain/errors';
+import { closed } from '@perennial/domain/input/closed';
+import { reasonIfChanged } from '@perennial/domain/reason/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { addAction } from '@perennial/feature-kit/record/actions';
+import { addReadRoutes, tagOf } from '@perennial/feature-kit/record/read-routes';
+import { instant, model } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
+import { z } from 'zod';
+import type { Routes } from '../../api-deps.ts';
+import { priceOf, reversePrice } from '../../statement/actions/price.ts';
+import { addPriceRoutes } from '../../statement/api/index.ts';
+import { drawOfHeld, recordHeld } from '../actions/record-held.ts';
+import { drawsOf } from '../actions/schedule.ts';
+import { newHeldTraining } from '../model.ts';
+import { heldTraining, trainingSession } from '../records.ts';
+import type { HeldTraining } from '../rules.ts';
+
+const schema = model('HeldTraining', {
+  no: z.string(),
+  customer: z.string(),
+  title: z.string(),
+  heldOn: z.string(),
+  hours: z.number().optional(),
+  attendees: z.array(z.object({ name: z.string(), person: z.string().optional() })),
+  state: z.enum(['held', 'cancelled']),
+  price: z.int().optional(),
+  currency: z.string().optional(),
+  by: z.object({ id: z.string(), name: z.string() }).describe('Who recorded it'),
+  openedAt: instant,
+});
+
+const requirePricing = (scope: Scope): void => {
+  if (!may(scope, 'price.write')) throw new DomainError('auth.forbidden', refusalOf(scope, 'price.write'));
+};
+
+export const heldRoutes: Routes = (app, deps) => {
+  const { store } = deps;
+  const of = async (record: HeldTraining, scope: Scope) => {
+    const { amount: price, currency } = (await priceOf(store, scope, record.no)) ?? {};
+    return { ...record, price, currency };
+  };
+  const target = { type: heldTraining, records: store.heldTrainings, view: { schema, of } };
+  addReadRoutes(app, heldTraining, store.heldTrainings, target.view);
+  route(app, {
+    method: 'post',
+    path: '/v1/held-trainings',
+    permission: 'course.write',
+    summary: 'Record a training that was held, without a course or marks',
+    description: 'The same customer, title, day and attendees again return the first one.',
+    tag: tagOf(heldTraining),
+    body: newHeldTraining,
+    response: schema,
+    statuses: { 201: 'The training' },
+    handle: async (c, { readBody, respond }) => {
+      const [{ scope }, body] = [c.var, await readBody()];
+      if (body.price !== undefined) requirePricing(scope);
+      return respond(await of(await recordHeld(deps, scope, body), scope), 201);
+    },
+  });
+  addAction(app, target, {
+    name: 'cancel',
+    summary: 'Cancel a training that was recorded by mistake, with its price or its use of the allowance',
+    body: closed({ reason: reasonIfChanged.describe('For the audit trail') }),
+    async apply(old, { reason }, scope) {
+      if (await priceOf(store, scope, old.no)) requirePricing(scope);
+      return { record: { ...old, state: 'cancelled' as const }, action: 'cancelled', reason };
+    },
+    async also(session, { scope, old }) {
+      await store.draws.settle(session, drawOfHeld(old), false);
+      await reversePrice(deps, session, scope, old.no);
+    },
+  });
+  addPriceRoutes(app, deps, {
+    ...target,
+    workOf: (record) => (record.state === 'held' ? record : undefined),
+    release: (session, _, record) => store.draws.settle(session, drawOfHeld(record), false),
+  });
+  addPriceRoutes(app, deps, {
+    type: trainingSession,
+    records: store.trainingSessions,
+    workOf: ({ no, title, customer, contract, state }) =>
+      state === 'held' && customer ? { no, title, customer, contract } : undefined,
+    async release(session, scope, record) {
+      for (const draw of drawsOf(record)) await store.draws.settle(session, draw, false);
+      if (record.ticket) await store.draws.excludePriced(session, scope, record.ticket);
+    },
+  });
+};
