@@ -118,6 +118,8 @@ test('one target that was met makes no good year, and raises no fee', async () =
     expect(JSON.stringify(shown)).toContain('cannot raise the fee');
     expect(JSON.stringify(shown)).not.toMatch(claims);
   }
+  const withoutWork = annualFigures({ ...report, workDone: undefined, outages: undefined });
+  expect(differencesOf(withoutWork, annualFigures(report))).toEqual([]);
   const ofEarlierRelease = {
     ...report,
     unmeasured: undefined,

@@ -11,7 +11,7 @@ import { withDocumentLink } from './link/url.ts';
 const [master, consoleUrl] = [Buffer.alloc(32, 7), 'http://localhost'];
 let t: Awaited<ReturnType<typeof openFebruary>>;
 beforeEach(async () => {
-  t = await openFebruary(() => ({ master, urls: { self: consoleUrl, namespace: 'default' } }));
+  t = await openFebruary(() => ({ master }));
   await t.store.identity.vendors.changeSettings(t.scope, { confirmByMail: true, reason: 'test' });
   await change('people', 'owen', { locale: 'zh-CN', contacts: { email: 'owen@example.com' } });
   const contacts = ['clerk@example.com', 'OWEN@example.com'].map((email) => ({ name: '联系人', email }));
@@ -28,9 +28,12 @@ const change = async (register, id, fields) =>
   );
 
 const pageOf = async (mail) => {
-  const [link] = withDocumentLink({ master, consoleUrl, now: t.deps.now }, mail, mail.payload.text).match(
-    /http\S+/,
-  );
+  const [origin] = mail.payload.text.match(/https?:\/\/[^/]+/);
+  const [link] = withDocumentLink(
+    { master, consoleUrl: origin, now: t.deps.now },
+    mail,
+    mail.payload.text,
+  ).match(/http\S+/);
   const page = await (await t.world.app.request(`${link}?format=html`)).text();
   return page.slice(page.indexOf('<body>'));
 };

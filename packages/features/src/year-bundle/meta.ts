@@ -11,6 +11,7 @@ export const meta = defineFeature({
     'health-check',
     'monitor',
     'protection',
+    'renewal',
     'revalidation',
     'security-review',
     'statement',

@@ -21,7 +21,7 @@ export const summary = {
   'manual.title': '{site}：确认人工灾备演练（{no}）',
   'manual.request': '确认此次演练已按记录实施，并同意计入合同额度。',
   'manual.time': '演练于 {time} 结束。',
-  'manual.unchecked': '结论和时间均由服务商登记，未经系统测量。',
+  'manual.unchecked': '结论和时间均由我司登记，未经系统测量。',
   'manual.refusal': '此次演练不计入合同。',
   'report.title': '{site}：灾备演练报告（{no}）',
   'report.request': '确认已审阅此报告，认可演练结论。',

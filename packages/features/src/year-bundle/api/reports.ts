@@ -20,6 +20,7 @@ import { securityTexts } from '../../protection/messages.ts';
 import { type ExportedYear, fromEvidence, type Item } from './item.ts';
 import { withPage } from './pages/page.ts';
 import { securityReviewPage } from './pages/security-review.ts';
+import { renewals } from './renewals.ts';
 
 const folder = 'reports';
 
@@ -144,6 +145,7 @@ const securityReviews = (of: ExportedYear): Promise<Item[]> =>
 export const reportSources = [
   quarterly,
   annual,
+  renewals,
   healthChecks,
   assessments,
   drills,

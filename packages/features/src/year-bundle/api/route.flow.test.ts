@@ -1,3 +1,4 @@
+import { followRenewal } from '../../renewal/actions/follow.ts';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -361,6 +362,17 @@ test('a contract whose text was scrubbed still verifies, with a note', async () 
   expect(
     spawnSync('grep', ['-rl', '--exclude-dir=reports', 'Quirina', dir], { encoding: 'utf8' }),
   ).toMatchObject({ status: 1, stdout: '' });
+});
+
+test('a confirmed renewal is in the bundle with its signature', async () => {
+  await t.giveAddress('owen');
+  const { no } = await t.post('contracts/feb/renewal', { fee: 12_600_000, from: '2027-03-01' });
+  await followRenewal(t.deps, { tenant: 'north', id: no });
+  await t.sign(`${no}.renewal.1`);
+  await followRenewal(t.deps, { tenant: 'north', id: no });
+  const dir = await exported('owen');
+  expect(verify(dir)).toMatchObject({ status: 0 });
+  expect(read(dir, `reports/${no}.html`)).toContain('126,000.00');
 });
 
 test('records that were edited in the database do not verify, though the vendor’s key signed the bundle', async () => {
