@@ -1,9 +1,10 @@
 /** What every form of a report says about the time before a contract's records begin. */
-import type { WorkDone } from '@perennial/domain/work-done/rules';
+
 import { localAt } from '@perennial/domain/calendar/zone';
 import { type Coverage, isConclusive } from '@perennial/domain/coverage/rules';
 import { percentText } from '@perennial/domain/metrics/percent';
 import type { Unmeasured } from '@perennial/domain/opening/rules';
+import type { WorkDone } from '@perennial/domain/work-done/rules';
 import { openingMessages } from '@perennial/messages/opening';
 import type { Locale } from '@perennial/messages/translate';
 import { coverageText, ticketFigureText, withCoverage } from './coverage.ts';

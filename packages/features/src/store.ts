@@ -1,6 +1,6 @@
 import type { Standing } from '@perennial/domain/correction/rules';
-import type { Scope } from '@perennial/domain/scope/rules';
 import type { StandardRecord } from '@perennial/domain/record/define';
+import type { Scope } from '@perennial/domain/scope/rules';
 import type { CustomerLog } from '@perennial/store/audit/customer-log';
 import type { PlatformStore } from '@perennial/store/ports';
 import type { RecordRepository, RepositoriesOf } from '@perennial/store/record/repository';

@@ -1,13 +1,13 @@
 /** Emails about a quarterly report: to the customer once it is signed, and to the vendor if it cannot be sent. */
 
-import type { Titles } from '@perennial/domain/work-done/rules';
-import { periodText } from '../period.ts';
-import { highlightsOf, reportedQuarter, reportLetter } from './highlights.ts';
 import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
+import type { Titles } from '@perennial/domain/work-done/rules';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
 import { lines } from '../lines.ts';
 import type { NoticeText } from '../notice.ts';
+import { periodText } from '../period.ts';
+import { highlightsOf, reportedQuarter, reportLetter } from './highlights.ts';
 
 type Facts = { report: Pick<QuarterlyReport, 'contract' | 'period'> };
 

@@ -1,17 +1,17 @@
 /** The summaries of work beyond an allowance, a recalculation, and a quarterly report. */
 
-import type { Titles } from '@perennial/domain/work-done/rules';
-import { highlightsOf, reportedQuarter } from '../quarterly-report/highlights.ts';
 import { summarize } from '@perennial/domain/approval/summary';
 import type { Contract } from '@perennial/domain/contract/rules';
 import type { Overdraw } from '@perennial/domain/entitlement/overdraw';
 import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import { costOf, type RecalculationLine } from '@perennial/domain/recalculation/schema';
 import type { Summary } from '@perennial/domain/signature/rules';
+import type { Titles } from '@perennial/domain/work-done/rules';
 import { contractSummaryMessages } from '@perennial/messages/contract-summary';
 import { label } from '@perennial/messages/labels';
 import { amountText } from '@perennial/messages/money';
 import { periodText } from '../period.ts';
+import { highlightsOf, reportedQuarter } from '../quarterly-report/highlights.ts';
 import { noneText } from '../unmeasured.ts';
 import { contractName, unitsText } from './words.ts';
 

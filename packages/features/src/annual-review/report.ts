@@ -1,4 +1,3 @@
-import { withNotice } from '@perennial/report-layout/quarterly-report/correction';
 import type { Scope } from '@perennial/domain/scope/rules';
 import {
   type FileDeps,
@@ -7,6 +6,7 @@ import {
   sendReport,
 } from '@perennial/feature-kit/report/report-file';
 import { locales } from '@perennial/messages/translate';
+import { withNotice } from '@perennial/report-layout/quarterly-report/correction';
 import { readQuery } from '@perennial/service-kit/body';
 import type { Handler } from 'hono';
 import { z } from 'zod';

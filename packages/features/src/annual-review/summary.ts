@@ -1,11 +1,11 @@
-import type { Titles } from '@perennial/domain/work-done/rules';
-import { highlightsOf } from '@perennial/compose/quarterly-report/highlights';
 import { coveredText } from '@perennial/compose/coverage';
 import { formatDuration } from '@perennial/compose/duration';
+import { highlightsOf } from '@perennial/compose/quarterly-report/highlights';
 import { summarize } from '@perennial/domain/approval/summary';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import type { Summary } from '@perennial/domain/signature/rules';
 import { dateAt } from '@perennial/domain/time/dates';
+import type { Titles } from '@perennial/domain/work-done/rules';
 import { labelOrId } from '@perennial/messages/labels';
 import { amountText } from '@perennial/messages/money';
 import { defineMessages } from '@perennial/messages/translate';

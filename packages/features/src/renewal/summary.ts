@@ -1,11 +1,11 @@
-import { textHash } from '@perennial/domain/hash/text';
-import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { contractName } from '@perennial/compose/summary/words';
 import { policies } from '@perennial/domain/approval/policies';
 import { type SummaryParts, summarize } from '@perennial/domain/approval/summary';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { notFound } from '@perennial/domain/errors';
+import { textHash } from '@perennial/domain/hash/text';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { dateAt } from '@perennial/domain/time/dates';
 import { msg } from '@perennial/messages/message';
 import { amountText } from '@perennial/messages/money';

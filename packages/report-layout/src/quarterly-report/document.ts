@@ -1,10 +1,10 @@
-import type { Titles } from '@perennial/domain/work-done/rules';
 import { reportedQuarter } from '@perennial/compose/quarterly-report/highlights';
-import { periodDates } from '@perennial/domain/attainment/period';
 import { preventionFacts } from '@perennial/compose/quarterly-report/prevention';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
+import { periodDates } from '@perennial/domain/attainment/period';
 import type { MetricId } from '@perennial/domain/metrics/rules';
 import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
+import type { Titles } from '@perennial/domain/work-done/rules';
 import { signerMessages } from '@perennial/messages/signers';
 import type { Locale } from '@perennial/messages/translate';
 import type { PrintedDocument, Section } from '../page/model.ts';

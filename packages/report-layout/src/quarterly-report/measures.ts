@@ -1,12 +1,13 @@
 /** The figures of the dictionary, and the dictionary itself. */
-import { informativeFigures, isInformative } from '@perennial/domain/quarterly-report/measured';
-import { isEntered } from '@perennial/domain/contract/entered';
-import { highlightMessages } from '@perennial/messages/highlights';
+
 import { ticketFigureText } from '@perennial/compose/coverage';
+import { isEntered } from '@perennial/domain/contract/entered';
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import { metricIds } from '@perennial/domain/metrics/rules';
 import { arrows, trendOf } from '@perennial/domain/metrics/trend';
+import { informativeFigures, isInformative } from '@perennial/domain/quarterly-report/measured';
 import type { Figure, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
+import { highlightMessages } from '@perennial/messages/highlights';
 import type { Block, Cell, Section } from '../page/model.ts';
 import type { EarlierPeriod } from './earlier.ts';
 import type { Formatter } from './format.ts';

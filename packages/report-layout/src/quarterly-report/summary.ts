@@ -1,8 +1,5 @@
 /** The first page of a quarterly report. The annual review shares its lines about tickets. */
 
-import { isEntered } from '@perennial/domain/contract/entered';
-import { highlightMessages } from '@perennial/messages/highlights';
-import type { Titles } from '@perennial/domain/work-done/rules';
 import {
   continuingText,
   figureOf,
@@ -12,8 +9,11 @@ import {
 } from '@perennial/compose/quarterly-report/highlights';
 import { noneText } from '@perennial/compose/unmeasured';
 import { currencyOf } from '@perennial/domain/contract/currency';
+import { isEntered } from '@perennial/domain/contract/entered';
 import type { Figure, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import { unknownPlace } from '@perennial/domain/ticket/context/rules';
+import type { Titles } from '@perennial/domain/work-done/rules';
+import { highlightMessages } from '@perennial/messages/highlights';
 import type { Answer, BarsFigure } from '../page/model.ts';
 import { failure, summaryOf } from '../page/sections.ts';
 import type { Formatter } from './format.ts';

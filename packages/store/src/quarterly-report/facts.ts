@@ -1,7 +1,5 @@
 /** Gathers what a report is reckoned from, as it stood at an instant, from where it was written down first. */
 
-import type { Evidence } from '@perennial/domain/obligation/rules';
-import { summarizeWork } from '@perennial/domain/work-done/summarize';
 import { isOf } from '@perennial/domain/attainment/in-period';
 import { periodDates } from '@perennial/domain/attainment/period';
 import type { ChangeRecord } from '@perennial/domain/change/rules';
@@ -10,6 +8,7 @@ import { headOf } from '@perennial/domain/contract/head';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { reportedState } from '@perennial/domain/credit/dispute';
 import { feeOver } from '@perennial/domain/fee/earned';
+import type { Evidence } from '@perennial/domain/obligation/rules';
 import { isTold } from '@perennial/domain/quarterly-report/is-told';
 import type { Prevention } from '@perennial/domain/quarterly-report/prevention/rules';
 import { promiseFacts } from '@perennial/domain/quarterly-report/promise-facts';
@@ -30,6 +29,7 @@ import {
 } from '@perennial/domain/quarterly-report/ticket-fact';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { allRounds } from '@perennial/domain/sla/rounds';
+import { summarizeWork } from '@perennial/domain/work-done/summarize';
 import { approvalKey } from '../approval/row.ts';
 import { concessionRepository } from '../concession/repository.ts';
 import { bookingSpan } from '../contract/effective.ts';

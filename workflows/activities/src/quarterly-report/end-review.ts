@@ -1,9 +1,9 @@
-import { sameAddress } from '@perennial/domain/notice/subscribers';
-import { byEmail } from '@perennial/features/report/link/url';
 import { reportReturnedText, reportSentText } from '@perennial/compose/quarterly-report/letters';
 import type { QuarterlyReportActivities } from '@perennial/definitions/quarterly-report/contract';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
+import { sameAddress } from '@perennial/domain/notice/subscribers';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { byEmail } from '@perennial/features/report/link/url';
 import { isAddressed, notify, type Recipient } from '@perennial/store/delivery/notify';
 import { findRecipients, ownersOf } from '@perennial/store/delivery/recipients';
 import type { Delivery, StoredQuarterlyReport } from '@perennial/store/ports';

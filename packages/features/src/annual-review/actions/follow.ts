@@ -1,11 +1,11 @@
 /** An annual review's job: asks for the signatures of the report and of the renewal, and acts on them. */
 
-import type { Titles } from '@perennial/domain/work-done/rules';
 import { policies } from '@perennial/domain/approval/policies';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
 import { textHash } from '@perennial/domain/hash/text';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import type { Titles } from '@perennial/domain/work-done/rules';
 import { decidingSignature, followGate } from '@perennial/feature-kit/gate/follow';
 import type { Locale } from '@perennial/messages/translate';
 import type { ApprovalDraft, Delivery } from '@perennial/store/ports';

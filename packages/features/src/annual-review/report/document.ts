@@ -1,5 +1,4 @@
 import type { Titles } from '@perennial/domain/work-done/rules';
-import { hasContent, headlineFigures, workSections } from '@perennial/report-layout/quarterly-report/work';
 import type { Locale } from '@perennial/messages/translate';
 import type { PrintedDocument, Section } from '@perennial/report-layout/page/model';
 import { type SignedItem, signaturesSection } from '@perennial/report-layout/page/signatures';
@@ -9,6 +8,7 @@ import { feeSection } from '@perennial/report-layout/quarterly-report/fee';
 import { attainmentChart, targetsIn } from '@perennial/report-layout/quarterly-report/summary';
 import { unmeasuredSection } from '@perennial/report-layout/quarterly-report/unmeasured';
 import { untrackedSections } from '@perennial/report-layout/quarterly-report/untracked';
+import { hasContent, headlineFigures, workSections } from '@perennial/report-layout/quarterly-report/work';
 import { type AnnualReport, type AnnualReview, reportedYear, type Signer } from '../rules.ts';
 import { annualFormatter, type SectionOf } from './context.ts';
 import { counterpartsSection, planSection, renewalSection, valueSection } from './outlook.ts';

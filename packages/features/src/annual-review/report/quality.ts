@@ -1,12 +1,12 @@
 /** How good the service was: service levels, satisfaction and root causes. */
 
-import { isInformative, isRepresentative } from '@perennial/domain/quarterly-report/measured';
-import { scopeNotes } from '@perennial/report-layout/quarterly-report/measures';
 import { coveredCell, ticketFigureText } from '@perennial/compose/coverage';
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import type { MetricId } from '@perennial/domain/metrics/rules';
+import { isInformative, isRepresentative } from '@perennial/domain/quarterly-report/measured';
 import type { Block, Cell, PrintedDocument } from '@perennial/report-layout/page/model';
 import { tableOr } from '@perennial/report-layout/page/sections';
+import { scopeNotes } from '@perennial/report-layout/quarterly-report/measures';
 import { attainmentSection } from '@perennial/report-layout/quarterly-report/promises';
 import { problemMessages } from '../../problem/messages.ts';
 import { type AnnualReport, type Measure, type PeriodFigures, periodMetrics } from '../rules.ts';

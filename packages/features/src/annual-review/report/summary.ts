@@ -1,6 +1,6 @@
-import type { Titles } from '@perennial/domain/work-done/rules';
 import { coveredText } from '@perennial/compose/coverage';
 import { isConclusive } from '@perennial/domain/coverage/rules';
+import type { Titles } from '@perennial/domain/work-done/rules';
 import type { Answer } from '@perennial/report-layout/page/model';
 import { caveat, failure, type Lines, summaryOf } from '@perennial/report-layout/page/sections';
 import { leadingLines } from '@perennial/report-layout/quarterly-report/summary';

@@ -1,15 +1,15 @@
 /** Next year's term, fee and contract. */
 
-import { withEntered } from '@perennial/domain/contract/entered';
-import { currencyOf } from '@perennial/domain/contract/currency';
-import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { checkContract } from '@perennial/domain/contract/check';
+import { currencyOf } from '@perennial/domain/contract/currency';
+import { withEntered } from '@perennial/domain/contract/entered';
 import type { ContractDraft } from '@perennial/domain/contract/rules';
 import type { FieldFault } from '@perennial/domain/errors';
+import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { addDays, addMonths, earlier } from '@perennial/domain/time/dates';
 import type { DateRange } from '@perennial/domain/time/rules';
-import type { AnnualReport, RenewalOption, ReviewInput } from '../rules.ts';
 import { fileOf, renewed } from '../../renewal/rules/next-contract.ts';
+import type { AnnualReport, RenewalOption, ReviewInput } from '../rules.ts';
 import { underScenario } from './scenario.ts';
 
 /** `termsOn`: the day whose SLA carries on if nothing is changed. */

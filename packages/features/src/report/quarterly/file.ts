@@ -1,8 +1,8 @@
-import { withNotice } from '@perennial/report-layout/quarterly-report/correction';
 import { reportInput } from '@perennial/domain/attainment/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { type FileDeps, type ReportFormat, sendReport } from '@perennial/feature-kit/report/report-file';
 import { locales } from '@perennial/messages/translate';
+import { withNotice } from '@perennial/report-layout/quarterly-report/correction';
 import { quarterlyDocument } from '@perennial/report-layout/quarterly-report/document';
 import { faultsOf, invalid } from '@perennial/service-kit/problem';
 import type { Handler } from 'hono';

@@ -1,5 +1,5 @@
-import type { Standing } from '@perennial/domain/correction/rules';
 import type { ReportInput } from '@perennial/domain/attainment/schema';
+import type { Standing } from '@perennial/domain/correction/rules';
 import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';

@@ -1,9 +1,9 @@
 /** The finalised reports of a year, each with the exact text that was signed. */
 
-import { withNotice } from '@perennial/report-layout/quarterly-report/correction';
 import { periodDates } from '@perennial/domain/attainment/period';
 import { textHash } from '@perennial/domain/hash/text';
 import { migrationDocument } from '@perennial/report-layout/migration-report/document';
+import { withNotice } from '@perennial/report-layout/quarterly-report/correction';
 import { quarterlyDocument } from '@perennial/report-layout/quarterly-report/document';
 import { approvalFor } from '@perennial/store/approval/find';
 import { annualDocument } from '../../annual-review/report/document.ts';

@@ -1,4 +1,3 @@
-import { followRenewal } from '../../renewal/actions/follow.ts';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -11,6 +10,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { submitReview } from '../../annual-review/actions/submit.ts';
 import { sealOnce } from '../../audit/actions/sealer.ts';
 import { reviewSite } from '../../monitor/actions/review.ts';
+import { followRenewal } from '../../renewal/actions/follow.ts';
 import { followSignature } from '../../revalidation/actions/sign.ts';
 import { aSpec, upgraded } from '../../revalidation/testing/facts.ts';
 import { storedRevalidation } from '../../revalidation/testing/stored.ts';
