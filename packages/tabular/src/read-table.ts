@@ -11,7 +11,7 @@ import { dateOrders } from './dates.ts';
 import { decodeText } from './decode.ts';
 import { TableError } from './error.ts';
 import { type Grid, type GridRow, type HeaderScore, headerSearchRows, type Note, someOf } from './grid.ts';
-import { isFootnote, isTotalRow } from './summary-rows.ts';
+import { isFootnote, isTotalIn } from './summary-rows.ts';
 import { amountCellText, displayedText, roundedDateText } from './workbook/cell.ts';
 import { isCompoundFile, isZip } from './workbook/open.ts';
 import { columnLetters } from './workbook/sheet.ts';
@@ -194,7 +194,7 @@ export const tableOf = <C extends string>(
     other = [],
   } = Object.groupBy(grid.rows.slice(at + 1), (row) => {
     const texts = textsOf(row);
-    if (isTotalRow(texts)) return 'total';
+    if (isTotalIn(texts, (i) => columns[i] !== undefined)) return 'total';
     return isFootnote(texts) || texts.join('\0') === headerText ? 'other' : 'body';
   });
   if (body.length > maxRows) throw tooManyRows(maxRows);

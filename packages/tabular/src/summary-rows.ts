@@ -22,6 +22,13 @@ export const isTotalRow = (cells: readonly (string | null)[]): boolean => {
   );
 };
 
+/** Also with a remark in a column that is not read, or with 合计 after the numbers. No name is just 合计. */
+export const isTotalIn = (cells: readonly string[], isRead: (column: number) => boolean): boolean => {
+  if (isTotalRow(cells)) return true;
+  const at = cells.findIndex((cell) => /^\s*[合总小]\s*计/.test(cell));
+  return at >= 0 && isTotalRow([cells[at] ?? '', ...cells.filter((_, i) => i !== at && isRead(i))]);
+};
+
 /** A comment or a signature line: `# note`, `制表人：…`, `Exported on …`. */
 export const isFootnote = (cells: readonly string[]): boolean =>
   cells.every((cell) => cell === '' || footnote.test(halfWidth(cell)));

@@ -1,25 +1,25 @@
-import { newCustomerBody } from '@perennial/domain/register/new-customer';
-import { addCustomer } from './actions/add-customer.ts';
-import { enteredSchema, termsRoutes } from './api/terms.ts';
-import { requireAction } from '@perennial/service-kit/may';
-import { syncMonitors } from '../product/actions/sync-monitors.ts';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { requireReason } from '@perennial/domain/reason/wanted';
 import { registerId } from '@perennial/domain/register/id';
+import { newCustomerBody } from '@perennial/domain/register/new-customer';
 import { planContractBody, planHead, planName, servicePlanFile } from '@perennial/domain/service-plan/schema';
 import { readFileBody } from '@perennial/feature-kit/http/read-file';
 import { localized } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
 import { localeOf } from '@perennial/service-kit/language';
+import { requireAction } from '@perennial/service-kit/may';
 import { readReason } from '@perennial/service-kit/reason';
 import { list, model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';
 import { contractResultSchema, contractSchema } from '../contract/api/index.ts';
+import { syncMonitors } from '../product/actions/sync-monitors.ts';
 import { addPlanContract } from './actions/add-contract.ts';
+import { addCustomer } from './actions/add-customer.ts';
 import { applyPlan, contractsByPlan } from './actions/apply.ts';
 import { findPlan, listPlans, planFaults, planFileOf, savePlan } from './actions/plans.ts';
+import { enteredSchema, termsRoutes } from './api/terms.ts';
 
 const planSchema = model('ServicePlan', {
   ...planHead.shape,

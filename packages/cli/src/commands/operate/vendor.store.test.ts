@@ -92,6 +92,9 @@ test('the set-up key adds a customer once, and opens a ticket under its contract
   const open = 'ticket open --title 无法出库 --description 报错 --module inventory --site kangda-suzhou';
   const { out } = await cli(key, `${open} --impact site --urgency critical --requester 王芳 --json`);
   expect(JSON.parse(out)).toMatchObject({ level: 'P1', clocks: [{ name: 'response', targetMs: 3_600_000 }] });
+  expect((await cli(key, 'contract pending-terms')).out).toContain('Not entered');
+  expect(await cli(key, 'contract enter-terms --includes desk,training=2')).toMatchObject({ code: 0 });
+  expect((await cli(key, 'contract pending-terms')).out).not.toContain('kangda');
 });
 
 test('the set-up key neither signs nor creates lasting access', async () => {

@@ -114,7 +114,10 @@ export const settle = (given: (Column | undefined)[]): (Column | undefined)[] =>
     const owners = column && ownersOwn[column];
     if (!column || !owners) return column;
     // In 联系人, 电话, 负责人, 电话, each number belongs to the person before it.
-    const isOwners = isAfterOwner && (seen.has(column) || !columns.slice(0, i).includes('contact'));
+    const isOwners =
+      isAfterOwner &&
+      !columns.includes(owners) &&
+      (seen.has(column) || !columns.slice(0, i).includes('contact'));
     const settled = isOwners ? owners : column;
     if (seen.has(settled)) return undefined;
     seen.add(settled);

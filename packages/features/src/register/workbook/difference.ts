@@ -1,12 +1,13 @@
 /** Compares the sums paid and unpaid with the fee, and asks what a difference means. */
-import { amountText } from '@perennial/messages/money';
+
 import { currencyOf } from '@perennial/domain/contract/currency';
-import { shareOf } from '@perennial/domain/ledger/rules';
-import { addDays, addMonths, earlier } from '@perennial/domain/time/dates';
 import { monthsPer, splitRange } from '@perennial/domain/contract/periods';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { feeOver } from '@perennial/domain/fee/earned';
+import { shareOf } from '@perennial/domain/ledger/rules';
+import { addDays, addMonths, earlier } from '@perennial/domain/time/dates';
 import { msg } from '@perennial/messages/message';
+import { amountText } from '@perennial/messages/money';
 import type { Difference } from '../records.ts';
 import { answerAt } from './options.ts';
 import type { Row } from './read.ts';

@@ -1,6 +1,5 @@
 /** Imports a workbook of customers with their sites, contacts, contracts and payments, in one transaction. */
-import { readAsOf } from './read-as-of.ts';
-import { resolveNames } from './similar-names.ts';
+
 import { requireReason } from '@perennial/domain/reason/wanted';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { dateAt } from '@perennial/domain/time/dates';
@@ -17,8 +16,10 @@ import type { WorkbookOptions } from './options.ts';
 import { planCustomers } from './plan-customers.ts';
 import { loadCustomers, startPlanning } from './planning.ts';
 import { readRows } from './read.ts';
+import { readAsOf } from './read-as-of.ts';
 import { readContacts } from './read-contacts.ts';
 import { readContracts } from './read-contracts.ts';
+import { resolveNames } from './similar-names.ts';
 
 /** One transaction must fit MongoDB's cache and its limit of 60 s. `entries` are contracts and dated payments. */
 const limits = { customers: 1_000, entries: 2_000 };

@@ -171,3 +171,11 @@ test('a shortened name is asked about, keeps the full name, and is remembered', 
     { name },
   ]);
 });
+
+test('a total with a remark is no contract', async () => {
+  const { contract } = await load(
+    `序号,${head},备注\n1,甲,${term},100,\n合计,,,,90000,700,已核对`,
+    'dryRun=true',
+  );
+  expect(contract).toMatchObject({ annualFee: 3_000_000, paid: 10_000 });
+});

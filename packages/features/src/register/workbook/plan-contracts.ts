@@ -1,8 +1,5 @@
 /** Finds the stored contract of each one in a workbook, and plans its terms and payments. */
-import type { Account } from './difference.ts';
-import { planOpening } from './plan-opening.ts';
-import { readInvoiced } from './read-invoiced.ts';
-import { readLastDay } from './read-status.ts';
+
 import { currencyOf } from '@perennial/domain/contract/currency';
 import type { Contract } from '@perennial/domain/contract/rules';
 import type { Customer, Site } from '@perennial/domain/register/schema';
@@ -14,12 +11,16 @@ import { nameKey } from '../../ticket-import/actions/directory.ts';
 import type { ImportedContract } from '../api/responses.ts';
 import type { ContractOrigin, CustomerOrigin } from '../records.ts';
 import { bothAre, isSame, pairUp } from './compare.ts';
+import type { Account } from './difference.ts';
+import { planOpening } from './plan-opening.ts';
 import { planPayments } from './plan-payments.ts';
 import { correctContract, createContract } from './plan-terms.ts';
 import { type CustomerEntry, isCorrection, type Planning } from './planning.ts';
 import { findPredecessor } from './predecessor.ts';
 import { type ContractEntry, overlaps, sitesOf } from './read-contracts.ts';
+import { readInvoiced } from './read-invoiced.ts';
 import { readPaid, wholeFee } from './read-money.ts';
+import { readLastDay } from './read-status.ts';
 
 /** With the term that the last import gave it. */
 type Known = Pick<Contract, 'from' | 'to' | 'sites'> & {

@@ -1,5 +1,5 @@
 /** Finds the stored customer of each one in a workbook, and plans all that belongs to it. */
-import { isShortName } from './similar-names.ts';
+
 import { setImmediate } from 'node:timers/promises';
 import { faultsOf } from '@perennial/domain/input/faults';
 import { type Customer, customerRow } from '@perennial/domain/register/schema';
@@ -13,6 +13,7 @@ import { planContracts } from './plan-contracts.ts';
 import { hashed, planContacts, planOwners } from './plan-people.ts';
 import { planSites } from './plan-sites.ts';
 import { type CustomerEntry, isCorrection, mergeFields, type Planning } from './planning.ts';
+import { isShortName } from './similar-names.ts';
 
 /** One mistyped character, or a short form. */
 const isNearly = (a: string, b: string): boolean =>

@@ -1,10 +1,11 @@
 /** What a workbook adds to an opening position besides the sum paid: a discount, the sum invoiced, and their date. */
-import { amountText } from '@perennial/messages/money';
+
 import { currencyOf } from '@perennial/domain/contract/currency';
-import { addDays } from '@perennial/domain/time/dates';
 import type { Contract } from '@perennial/domain/contract/rules';
 import type { Opening, OpeningMoney } from '@perennial/domain/opening/rules';
+import { addDays } from '@perennial/domain/time/dates';
 import { msg } from '@perennial/messages/message';
+import { amountText } from '@perennial/messages/money';
 import type { ContractOrigin } from '../records.ts';
 import { mergeFields, type Planning } from './planning.ts';
 import type { Row } from './read.ts';

@@ -1,15 +1,15 @@
 /** Creates a contract from its row and plan, or corrects an existing one from its start. */
-import { yearRangesOf } from '@perennial/domain/contract/years';
-import type { PlanTerms } from '@perennial/domain/service-plan/rules';
-import { isEntered } from '@perennial/domain/contract/entered';
-import { withStatedTerms } from '../../service-plan/actions/stated-terms.ts';
+
 import { checkContract } from '@perennial/domain/contract/check';
+import { isEntered } from '@perennial/domain/contract/entered';
 import { pinCalendars } from '@perennial/domain/contract/pin';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { standardHead } from '@perennial/domain/contract/standard';
 import { writableFile } from '@perennial/domain/contract/writable';
+import { yearRangesOf } from '@perennial/domain/contract/years';
 import { DomainError, type FieldFault } from '@perennial/domain/errors';
 import type { Customer } from '@perennial/domain/register/schema';
+import type { PlanTerms } from '@perennial/domain/service-plan/rules';
 import { msg } from '@perennial/messages/message';
 import { amountText } from '@perennial/messages/money';
 import { startOf } from '@perennial/store/contract/effective';
@@ -17,6 +17,7 @@ import { historyOf } from '@perennial/store/contract/history';
 import { fieldChanges } from '@perennial/store/register/changes-of';
 import { planContract, runOf } from '../../contract/api/index.ts';
 import { withPlanClauses } from '../../service-plan/actions/clauses.ts';
+import { withStatedTerms } from '../../service-plan/actions/stated-terms.ts';
 import type { ServicePlan } from '../../service-plan/records.ts';
 import type { ContractOrigin, ImportedTerms } from '../records.ts';
 import type { Column } from './columns.ts';

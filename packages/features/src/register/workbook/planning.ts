@@ -1,6 +1,5 @@
 /** The state of an import while it works out its changes. Nothing is written meanwhile. */
 
-import type { SimilarNames } from './similar-names.ts';
 import { freeId } from '@perennial/domain/register/free-id';
 import type { Customer, Person } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -17,6 +16,7 @@ import type { CustomerRows } from './group.ts';
 import type { ContactEntry } from './read-contacts.ts';
 import type { ContractEntry } from './read-contracts.ts';
 import type { Reading } from './read-term.ts';
+import type { SimilarNames } from './similar-names.ts';
 
 export type CustomerEntry = CustomerRows & { contacts: ContactEntry[]; contracts: ContractEntry[] };
 

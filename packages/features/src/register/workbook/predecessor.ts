@@ -1,7 +1,7 @@
 /** The clauses of a new contract: those of the customer's previous contract, or of a plan. */
-import { isEntered } from '@perennial/domain/contract/entered';
-import { clausesWithoutPlan, withStatedTerms } from '../../service-plan/actions/stated-terms.ts';
+
 import { movedToTerm } from '@perennial/domain/contract/carry-over';
+import { isEntered } from '@perennial/domain/contract/entered';
 import type { Contract, ContractDraft } from '@perennial/domain/contract/rules';
 import { writableFile } from '@perennial/domain/contract/writable';
 import { yearRangesOf } from '@perennial/domain/contract/years';
@@ -10,6 +10,7 @@ import type { DateRange } from '@perennial/domain/time/rules';
 import { msg } from '@perennial/messages/message';
 import { historyOf } from '@perennial/store/contract/history';
 import { withPlanClauses } from '../../service-plan/actions/clauses.ts';
+import { clausesWithoutPlan, withStatedTerms } from '../../service-plan/actions/stated-terms.ts';
 import type { ServicePlan } from '../../service-plan/records.ts';
 import type { CustomerOrigin, ImportedTerms } from '../records.ts';
 import type { Planning } from './planning.ts';

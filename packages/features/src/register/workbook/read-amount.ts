@@ -5,7 +5,7 @@ import { msg } from '@perennial/messages/message';
 import { unguarded } from '../api/cell-value.ts';
 import type { Column } from './columns.ts';
 import type { Row } from './read.ts';
-import { type Reading } from './read-term.ts';
+import type { Reading } from './read-term.ts';
 
 export const readAmount = (
   row: Row,

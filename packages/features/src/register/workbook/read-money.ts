@@ -1,16 +1,17 @@
 /** A contract's fee and payments, from all of its rows. */
-import { readAmount, shareIn } from './read-amount.ts';
-import { type Account, settleDifference } from './difference.ts';
+
 import { monthsPer, periodsIn } from '@perennial/domain/contract/periods';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { feeOver } from '@perennial/domain/fee/earned';
-import { type Money } from '@perennial/domain/input/money';
+import type { Money } from '@perennial/domain/input/money';
 import { shareOf } from '@perennial/domain/ledger/rules';
 import { addDays, addMonths, daysIn, periodsOf } from '@perennial/domain/time/dates';
 import type { DateRange } from '@perennial/domain/time/rules';
 import { msg } from '@perennial/messages/message';
 import type { DatedPayment, Difference, OpeningSum } from '../records.ts';
+import { type Account, settleDifference } from './difference.ts';
 import type { Row } from './read.ts';
+import { readAmount, shareIn } from './read-amount.ts';
 import { lenient, type Reading, readDate } from './read-term.ts';
 
 /** In minor units. A smaller fee was probably typed in 万. */

@@ -1,6 +1,3 @@
-import type { Store } from '../../store.ts';
-import { findPlan } from './plans.ts';
-import { clausesWithoutPlan } from './stated-terms.ts';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { standardHead } from '@perennial/domain/contract/standard';
 import { contractWarnings } from '@perennial/domain/contract/warnings';
@@ -15,6 +12,9 @@ import type { z } from 'zod';
 import { checkContractFile, planContract } from '../../contract/api/index.ts';
 import type { UseCaseDeps } from '../../deps.ts';
 import { noChanges } from '../../register/workbook/changes.ts';
+import type { Store } from '../../store.ts';
+import { findPlan } from './plans.ts';
+import { clausesWithoutPlan } from './stated-terms.ts';
 
 type Body = z.output<typeof planContractBody>;
 

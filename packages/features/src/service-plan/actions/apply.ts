@@ -1,6 +1,5 @@
 /** Brings the running contracts of a plan up to date, each by an ordinary amendment from now on. */
 
-import { contractOrigins } from './origins.ts';
 import type { Change } from '@perennial/domain/audit/rules';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { writableFile } from '@perennial/domain/contract/writable';
@@ -13,6 +12,7 @@ import { amendContract, checkContractFile, planContract } from '../../contract/a
 import type { UseCaseDeps } from '../../deps.ts';
 import type { ServicePlan } from '../records.ts';
 import { withPlanClauses } from './clauses.ts';
+import { contractOrigins } from './origins.ts';
 
 /** The contracts that have not ended, by plan. A renewal has the plan of the contract before it. */
 export const contractsByPlan = async (

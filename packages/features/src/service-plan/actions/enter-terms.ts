@@ -1,5 +1,5 @@
 /** Enters, confirms or corrects the service terms of many contracts, each in a transaction of its own. */
-import { startOf } from '@perennial/store/contract/effective';
+
 import type { VersionOf } from '@perennial/domain/contract/pin';
 import { writableFile } from '@perennial/domain/contract/writable';
 import { DomainError, type FieldFault, invalidField } from '@perennial/domain/errors';
@@ -7,6 +7,7 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import type { enterTermsBody } from '@perennial/domain/service-plan/schema';
 import { msg } from '@perennial/messages/message';
 import { inParallel } from '@perennial/service-kit/in-parallel';
+import { startOf } from '@perennial/store/contract/effective';
 import { draftOf, historyOf, inForceAt } from '@perennial/store/contract/history';
 import type { z } from 'zod';
 import { requestConcession } from '../../concession/actions/request.ts';

@@ -1,4 +1,5 @@
 /** Reads tickets from a CSV or Excel file, one per row. */
+import { isTotalIn } from '@perennial/tabular/summary-rows';
 import { type ColumnMap, fields } from '@perennial/domain/ticket-import/column-map';
 import { msg } from '@perennial/messages/message';
 import { type DateOrder, dateOrderOf } from '@perennial/tabular/dates';
@@ -65,6 +66,10 @@ export async function* readTableTickets(source: TableSource, options: TableOptio
   const read = rowReader({ header, columns, map, times, system, accounts, hasFiles, warn });
   let isOrderKnown = times.stated;
   for await (const row of table.rows((line) => warn(msg('ticketImport.rowIgnored'), line))) {
+    if (!row.fault && isTotalIn(row.cells, (i) => used.has(i))) {
+      warn(msg('ticketImport.rowIgnored'), row.line);
+      continue;
+    }
     let entry = read(row);
     if (!isOrderKnown && entry.errors.some(({ code }) => code === 'ambiguousDate')) {
       isOrderKnown = true;

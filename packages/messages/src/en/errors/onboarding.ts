@@ -5,6 +5,7 @@ export const onboarding = {
     'The new fee, tax and payment terms apply from today. Instalments that were charged keep their dates. If the contract has always said this, give {from} as the effective date.',
   'contract.extraDay':
     'The term {from} to {to} includes both days, so its last day starts another contract year, with a fee and allowances of its own. Is the last day meant to be {last}?',
+  'contract.creditsWithoutSla': 'Late tickets earn no credit until the contract’s SLA is entered.',
   'servicePlan.unknown': 'There is no service plan "{text}". Add it first, or use one of: {plans}.',
   'servicePlan.nameTaken': 'Another service plan is named {name}.',
   'servicePlan.notFollowed': 'Contract {id} has ended, or was not made from the service plan {name}.',

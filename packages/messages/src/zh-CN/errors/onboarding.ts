@@ -8,6 +8,7 @@ export const onboarding = {
     '新的服务费、税率和付款条件自今天起适用，已计费的各期仍按原日期。如果合同一开始就是这样约定的，请把生效日期填为 {from}。',
   'contract.extraDay':
     '合同期 {from} 至 {to} 含首尾两天，比整年多一天；这一天会另算一个合同年度，单独计费并发放额度。到期日是否应为 {last}？',
+  'contract.creditsWithoutSla': '本合同尚未录入 SLA；录入之前，工单超时不会产生服务抵扣。',
   'servicePlan.unknown': '服务套餐“{text}”不存在。请先新增该套餐，或改用：{plans}。',
   'servicePlan.nameTaken': '已有名为“{name}”的服务套餐。',
   'servicePlan.notFollowed': '合同 {id} 已到期，或并非按服务套餐 {name} 创建。',

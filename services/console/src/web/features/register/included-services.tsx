@@ -1,5 +1,5 @@
 /** Ticks the services that a contract includes. The value is the API's notation, such as `desk,training=2`. */
-import { Checkbox, Group, Input, NumberInput, SimpleGrid } from '@mantine/core';
+import { Checkbox, Fieldset, Group, Input, NumberInput, SimpleGrid } from '@mantine/core';
 import { type ServiceKey, serviceKeys } from '@perennial/domain/entitlement/rules';
 import { onboardingMessages } from '@perennial/messages/onboarding';
 import { useMessages, useT } from '../../i18n/hooks.ts';
@@ -24,7 +24,7 @@ export const IncludedServices = ({
   const set = (key: ServiceKey, entry: string | undefined): void =>
     onChange(serviceKeys.flatMap((one) => (one === key ? entry : entryOf(one)) ?? []).join(','));
   return (
-    <div role="group" aria-label={o('terms.includes')}>
+    <Fieldset variant="unstyled" aria-label={o('terms.includes')}>
       <Input.Description mb={6}>{o('terms.includesHint')}</Input.Description>
       <SimpleGrid cols={{ base: 1, sm: 2 }} verticalSpacing={2} maw={640}>
         {serviceKeys.map((key) => {
@@ -61,6 +61,6 @@ export const IncludedServices = ({
           );
         })}
       </SimpleGrid>
-    </div>
+    </Fieldset>
   );
 };
