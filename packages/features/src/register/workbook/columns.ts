@@ -116,7 +116,7 @@ export const settle = (given: (Column | undefined)[]): (Column | undefined)[] =>
     // In 联系人, 电话, 负责人, 电话, each number belongs to the person before it.
     const isOwners =
       isAfterOwner &&
-      !columns.includes(owners) &&
+      !given.includes(owners) &&
       (seen.has(column) || !columns.slice(0, i).includes('contact'));
     const settled = isOwners ? owners : column;
     if (seen.has(settled)) return undefined;
