@@ -20,10 +20,13 @@ const feeSubjects: readonly ApprovalSubject[] = [
   'amendment',
   'annualreview',
   'concession',
-  'customization',
+
   'renewal',
   'statement',
 ];
+
+/** The type of an approved record. An estimate without a price stays visible. */
+export const pricedCustomization = 'priced-customization';
 
 export const visibleContract = ({ isFeeHidden }: Scope, contract: Contract): Contract => {
   if (!isFeeHidden) return contract;
@@ -35,6 +38,8 @@ export const visibleContract = ({ isFeeHidden }: Scope, contract: Contract): Con
 /** An owner who delegates a signature shows that one approval to the delegate. */
 export const isApprovalVisible = (
   { isFeeHidden, actor }: Scope,
-  { subject, delegations }: ApprovalRecord,
+  { subject, record, delegations }: ApprovalRecord,
 ): boolean =>
-  !isFeeHidden || !feeSubjects.includes(subject.type) || delegations.some(({ to }) => to.id === actor.id);
+  !isFeeHidden ||
+  !(feeSubjects.includes(subject.type) || record.type === pricedCustomization) ||
+  delegations.some(({ to }) => to.id === actor.id);

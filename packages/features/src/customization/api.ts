@@ -60,7 +60,7 @@ const schema = model('Customization', {
 /** The approvals state the price too. */
 const visible = (record: Customization, { isFeeHidden }: Scope): Customization => {
   const { estimate, delivery } = record;
-  if (!isFeeHidden || !estimate) return record;
+  if (!isFeeHidden || estimate?.price === undefined) return record;
   const { price, currency, taxMilliPct, approval, ...rest } = estimate;
   return { ...record, estimate: rest, delivery: delivery && { ...delivery, approval: undefined } };
 };

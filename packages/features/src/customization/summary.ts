@@ -44,7 +44,7 @@ export const estimateSummary = ({ no, title, description, site, estimate, cost }
     money: moneyLines({ estimate, cost }, locale),
     time: [t('estimate.time', { dueOn: estimate.dueOn })],
     risk: [t('estimate.risk')],
-    unchecked: [t('estimate.unchecked')],
+    unchecked: [],
     refusal: [t('estimate.refusal')],
   }));
 
@@ -58,7 +58,7 @@ export const acceptanceSummary = (
     changes: [t('estimate.scope', { note: estimate.note }), t('acceptance.delivered', { note })],
     money: moneyLines({ estimate, cost }, locale),
     time: [common('atOnce')],
-    risk: [t('acceptance.risk')],
-    unchecked: [t('acceptance.unchecked')],
+    risk: [t('acceptance.tryFirst'), t('acceptance.risk')],
+    unchecked: [],
     refusal: [t('acceptance.refusal')],
   }));

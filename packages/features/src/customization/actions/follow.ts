@@ -1,5 +1,6 @@
 /** A customization's job: asks for the customer's signature, and acts on it. */
 
+import { pricedCustomization } from '@perennial/domain/access/fee';
 import { policies } from '@perennial/domain/approval/policies';
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
 import { currencyOf } from '@perennial/domain/contract/currency';
@@ -149,7 +150,7 @@ const followPart = async (
     statement: { 'zh-CN': textIn('zh-CN'), 'en': textIn('en') },
     summary: await summary(),
     record: {
-      type: 'customization',
+      type: estimate.price === undefined ? 'customization' : pricedCustomization,
       id: no,
       version: rev,
       hash: textHash(canonicalText({ no, site, title, description, estimate, delivery })),

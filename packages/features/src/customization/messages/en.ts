@@ -11,14 +11,13 @@ export const summary = {
   'estimate.time': 'We deliver it by {dueOn}, and then ask you to accept it.',
   'estimate.risk':
     'We charge or count no more without your agreement. A later upgrade may require the customization to be adapted.',
-  'estimate.unchecked': 'The hours are our own estimate.',
   'estimate.refusal': 'The work does not start, and nothing is charged. We can estimate again.',
   'acceptance.title': 'Acceptance of “{title}” ({no})',
   'acceptance.request':
     'You accept this customization for {site} as delivered, and confirm {hours} hours of work.',
   'acceptance.delivered': 'Delivered: {note}',
   'acceptance.risk': 'The hours and any price are final once you accept.',
-  'acceptance.unchecked': 'We entered the result and the hours. Try it before you confirm.',
+  'acceptance.tryFirst': 'We entered the result and the hours. Try it before you confirm.',
   'acceptance.refusal': 'We deliver it again. Nothing is settled yet.',
   'price': 'Our price is {amount}, charged once on acceptance. It uses none of the contract’s allowance.',
   'tax': 'With {percent} % tax, that is {total}.',

@@ -18,7 +18,7 @@ export const summary = {
   'expires': '{days} 天内未答复，视为不同意。',
   'smallTeam': '服务商适用小团队审批：申请人不得签署，但可执行；空缺角色由同事代签。',
   'noMoney': '本次签署不确认任何费用。',
-  'atOnce': '签署完成后立即生效。',
+  'atOnce': '各方同意后立即生效。',
   'reason': '原因：{text}',
   'units': '{unit, select, hours {{n} 小时} days {{n} 天} other {{n} 次}}',
   'cost.included': '包含在合同内，不另收费。',
