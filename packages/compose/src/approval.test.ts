@@ -36,7 +36,7 @@ test('a request has the summary, who is missing, and the link last', () => {
 
 同意改用新系统。
 
-签署内容：
+内容：
 - 物料
 - 库存
 费用：另收 ¥800.00。

@@ -1,7 +1,6 @@
 /** The notification about an event of an approval. */
 
-import { isConfirmable } from '@perennial/domain/approval/quorum/rules';
-import { awaitsReview, reviewOf } from '@perennial/domain/approval/quorum/rules';
+import { awaitsReview, isConfirmable, reviewOf } from '@perennial/domain/approval/quorum/rules';
 import type { ApprovalEvent, ApprovalEventKind, ApprovalRecord } from '@perennial/domain/approval/rules';
 import { label } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';

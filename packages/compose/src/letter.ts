@@ -1,8 +1,8 @@
 /** Account emails: one-time links and codes, and notifications of passkey changes. */
 
 import type { ConfirmationLetter } from '@perennial/domain/approval/rules';
-import { confirmationMessages } from '@perennial/messages/confirmation';
 import type { VendorContact } from '@perennial/domain/vendor/rules';
+import { confirmationMessages } from '@perennial/messages/confirmation';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
 import { formatInstant } from './format.ts';

@@ -2,8 +2,9 @@
  * Reads the audit reason of a request whose body is a file or empty. A JSON body carries its own, as `reasonText` or
  * `reasonIfChanged`.
  */
-import { noReason } from '@perennial/domain/reason/optional';
+
 import type { FieldFault } from '@perennial/domain/errors';
+import { noReason } from '@perennial/domain/reason/optional';
 import { maxReason } from '@perennial/domain/reason/schema';
 import { reasonWanted, requireReason } from '@perennial/domain/reason/wanted';
 import { type Message, msg } from '@perennial/messages/message';

@@ -1,4 +1,3 @@
-import { optionalReasons } from './optional-reasons.ts';
 import { agentMessageRoute } from '@perennial/features/agent/api/messages';
 import { alertPath } from '@perennial/features/alert/api';
 import type { IntakeDeps, Routes } from '@perennial/features/api-deps';
@@ -23,6 +22,7 @@ import { guard } from '@perennial/service-kit/may-guard';
 import { limitAddresses, limitCallers, limitRefused } from '@perennial/service-kit/rate-limit';
 import { refusalNotes } from '@perennial/service-kit/refusals';
 import { provideVersions } from '@perennial/service-kit/versions';
+import { optionalReasons } from './optional-reasons.ts';
 import { demoPageRoute, pageRoutes } from './pages/routes.ts';
 import { widgetRoutes } from './pages/widget.ts';
 import { addOutboxMetrics } from './relay/metrics.ts';

@@ -1,4 +1,6 @@
 /** A new vendor's commercial jobs and what each may cost. Its customers' owners have a phone, and no account. */
+
+import { nextCode } from '@perennial/devstack/demo/login';
 import { startStack } from '@perennial/testkit/stack/start';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { acceptInvitation } from '../browser/accept-invitation.ts';
@@ -11,7 +13,6 @@ import { linkIn } from '../vendor/inbox.ts';
 import { ledgerFile, moved } from '../vendor/ledger.ts';
 import { openMailReader } from '../vendor/mail-reader.ts';
 import { foundTeam, password } from '../vendor/team.ts';
-import { nextCode } from '@perennial/devstack/demo/login';
 
 const timeout = 240_000;
 const patiently = { timeout: 60_000 };

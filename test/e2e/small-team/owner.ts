@@ -1,11 +1,12 @@
 /** The customer's owner, who has a phone and uses nothing but the links in her mail. */
-import { confirmFromMail } from '../vendor/confirm.ts';
+
 import { nextCode } from '@perennial/devstack/demo/login';
 import type { Locator } from 'playwright-core';
 import { expect } from 'vitest';
 import { acceptInvitation } from '../browser/accept-invitation.ts';
 import { overflowOf } from '../browser/look-over.ts';
 import { forgetSession } from '../browser/sign-in.ts';
+import { confirmFromMail } from '../vendor/confirm.ts';
 import { linkIn } from '../vendor/inbox.ts';
 import { password } from '../vendor/team.ts';
 import type { World } from './world.ts';

@@ -1,7 +1,7 @@
 /** Finds the clauses of an amendment that may be worse for the customer. A change that cannot be ranked counts as worse. */
 
-import { isEntered } from '../contract/entered.ts';
 import { msOf } from '../contract/duration/parse.ts';
+import { isEntered } from '../contract/entered.ts';
 import { monthsPer } from '../contract/periods.ts';
 import {
   type ClockPolicyOf,

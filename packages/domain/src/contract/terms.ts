@@ -1,6 +1,6 @@
-import { isEntered } from './entered.ts';
 import { type EscalationStep, type Hours, isSameDay, sameDay } from '../sla/policy/rules.ts';
 import { dateAt } from '../time/dates.ts';
+import { isEntered } from './entered.ts';
 import {
   type ByLevel,
   type Contract,

@@ -1,9 +1,9 @@
-import { availabilityClock } from '../availability/rules.ts';
-import { isEntered } from './entered.ts';
-import type { Contract } from './rules.ts';
 import { msg } from '@perennial/messages/message';
+import { availabilityClock } from '../availability/rules.ts';
 import type { FieldFault } from '../errors.ts';
 import { addDays } from '../time/dates.ts';
+import { isEntered } from './entered.ts';
+import type { Contract } from './rules.ts';
 import { endsOnAnniversary } from './term-length.ts';
 
 /** What is valid in a contract, but probably not meant. */

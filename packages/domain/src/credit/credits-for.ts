@@ -1,5 +1,5 @@
-import { isEntered } from '../contract/entered.ts';
 import { currencyOf } from '../contract/currency.ts';
+import { isEntered } from '../contract/entered.ts';
 import type { PeriodTerms } from '../contract/periods.ts';
 import type { Contract } from '../contract/rules.ts';
 import { amountFor, baseAmount, isZero } from './amount.ts';

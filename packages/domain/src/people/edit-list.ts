@@ -1,6 +1,7 @@
 /** Turns an edit of a customer's list of people into the register rows that store it. Unchanged rows keep their identity. */
-import { roleCode } from '../register/roles.ts';
+
 import { hasLeft, sameAddress } from '../notice/subscribers.ts';
+import { roleCode } from '../register/roles.ts';
 import { type Person, personRow } from '../register/schema.ts';
 import { type Contact, type ListedPerson, listPeople, type PeopleRows, unusedPersonId } from './list.ts';
 

@@ -1,8 +1,8 @@
-import { reasonText } from '../reason/schema.ts';
-import { includedText } from './included.ts';
 import { z } from 'zod';
 import { contractFile } from '../contract/file/schema.ts';
+import { reasonText } from '../reason/schema.ts';
 import { registerId } from '../register/id.ts';
+import { includedText } from './included.ts';
 import { ownFields } from './rules.ts';
 
 const name = z.string().trim().min(1).max(100);

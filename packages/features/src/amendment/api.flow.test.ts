@@ -1,8 +1,8 @@
-import { followPaper } from './actions/withdraw.ts';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { february, openFebruary } from '../testing/february.ts';
 import { stepJobs } from '../testing/step-jobs.ts';
 import { notifyOwner } from './actions/notify.ts';
+import { followPaper } from './actions/withdraw.ts';
 
 let t: Awaited<ReturnType<typeof openFebruary>>;
 const runJobs = () => stepJobs('amendment-notice', t.deps, (job) => notifyOwner(t.deps, job));

@@ -1,8 +1,8 @@
-import { acknowledgementsOf } from './queries/acknowledgements.ts';
 import { msg } from '@perennial/messages/message';
 import type { Describe, GatesOf } from '../gate.ts';
 import { amendmentMessages } from './messages.ts';
 import type { meta } from './meta.ts';
+import { acknowledgementsOf } from './queries/acknowledgements.ts';
 import { papersOf } from './queries/papers.ts';
 
 const describe: Describe = async (store, scope, { subject }) => {

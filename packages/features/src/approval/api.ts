@@ -1,4 +1,3 @@
-import { ownerLinkRoutes } from './link/routes.ts';
 import type { Routes } from '../api-deps.ts';
 import { beginExecutionRoute } from './api/begin-execution.ts';
 import { challengeRoute } from './api/challenge.ts';
@@ -9,6 +8,7 @@ import { requestRoute } from './api/request.ts';
 import { revokeRoute } from './api/revoke.ts';
 import { signRoutes } from './api/sign.ts';
 import { signersRoute } from './api/signers.ts';
+import { ownerLinkRoutes } from './link/routes.ts';
 
 const parts = [
   requestRoute,

@@ -1,9 +1,9 @@
 /** Imported customers, who get no unprompted messages until the vendor releases them. */
 
-import type { Person } from '@perennial/domain/register/schema';
 import { invalidField } from '@perennial/domain/errors';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { registerId } from '@perennial/domain/register/id';
+import type { Person } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { dateAt } from '@perennial/domain/time/dates';
 import { msg } from '@perennial/messages/message';

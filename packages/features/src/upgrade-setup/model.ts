@@ -1,8 +1,9 @@
 /** The answers that the set-up asks for. Each field is also a CLI option of that name. */
-import { productId } from '@perennial/domain/register/id';
+
 import { weeklyWindow } from '@perennial/domain/freeze/schema';
 import { rule } from '@perennial/domain/input/rule';
 import { webUrl } from '@perennial/domain/input/web-url';
+import { productId } from '@perennial/domain/register/id';
 import { customerRow, personRow, siteRow } from '@perennial/domain/register/schema';
 import { releaseKinds } from '@perennial/domain/release/rules';
 import { range, version } from '@perennial/domain/release/versions';

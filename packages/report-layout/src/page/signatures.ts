@@ -1,6 +1,6 @@
-import { authentications } from '@perennial/domain/signature/rules';
 import { type ReviewState, reviewStateOf } from '@perennial/domain/approval/quorum/rules';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
+import { authentications } from '@perennial/domain/signature/rules';
 import { labelOrId } from '@perennial/messages/labels';
 import { layoutMessages } from '@perennial/messages/report-layout';
 import { withEmergencyMark, withPresetName } from '@perennial/messages/signers';

@@ -1,5 +1,5 @@
 /** Adds what depends on the vendor to a new approval: its preset, the owner's method, and the parties' names. */
-import { withConfirmation } from './confirmable.ts';
+
 import { completeSummary } from '@perennial/domain/approval/summary';
 import { customerRow } from '@perennial/domain/register/schema';
 import type { SummaryText } from '@perennial/domain/signature/rules';
@@ -10,6 +10,7 @@ import type { StoreContext } from '../core/context.ts';
 import { registerKey } from '../register/references.ts';
 import { readSettings } from '../vendor/read-settings.ts';
 import { vendorRepository } from '../vendor/repository.ts';
+import { withConfirmation } from './confirmable.ts';
 import type { ApprovalDraft, ApprovalRepository } from './port.ts';
 import { signerCheck } from './signers.ts';
 

@@ -1,5 +1,5 @@
-import { noReason } from '@perennial/domain/reason/optional';
 import type { AuditEvent, PersonalValue } from '@perennial/domain/audit/rules';
+import { noReason } from '@perennial/domain/reason/optional';
 import type { Collections, Rows } from '../core/collections.ts';
 import { hashOf } from '../core/hash.ts';
 import type { Session } from '../core/transaction.ts';

@@ -1,6 +1,6 @@
-import type { ServiceKey } from '@perennial/domain/entitlement/rules';
 import type { Clause } from '@perennial/domain/concession/weakened';
 import type { Contract, ContractDraft } from '@perennial/domain/contract/schema';
+import type { ServiceKey } from '@perennial/domain/entitlement/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { SiteCover } from './site-cover.ts';
 

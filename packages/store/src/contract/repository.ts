@@ -1,8 +1,8 @@
-import { serviceKeys } from '@perennial/domain/entitlement/rules';
 import { overlapsPeriod } from '@perennial/domain/access/period';
 import { localDate } from '@perennial/domain/contract/local-date';
 import type { Contract } from '@perennial/domain/contract/schema';
 import { contractsAtSites } from '@perennial/domain/contract/sites';
+import { serviceKeys } from '@perennial/domain/entitlement/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { includes } from '@perennial/domain/time/dates';
 import { sharedRead } from '../core/batch.ts';

@@ -1,5 +1,5 @@
 /** Records the vendor's changes to the accounts of a customer's people, and notifies the customer. */
-import { listedOwners } from './listed-owners.ts';
+
 import { randomUUID } from 'node:crypto';
 import type { AccountChange } from '@perennial/domain/people/account-change';
 import { type Person, personRow } from '@perennial/domain/register/schema';
@@ -13,6 +13,7 @@ import { notify } from '../delivery/notify.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
 import { registerKey } from '../register/references.ts';
 import type { RowWrite } from '../register/write-row.ts';
+import { listedOwners } from './listed-owners.ts';
 import type { IdentityStore } from './port.ts';
 
 /** An owner who was removed this recently is still notified, so that replacing them cannot go unnoticed. */

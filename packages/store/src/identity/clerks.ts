@@ -1,5 +1,5 @@
 /** Who may enter the portal with a mailed code alone. */
-import { listedOwners } from './listed-owners.ts';
+
 import { isPending, rolesAt } from '@perennial/domain/people/roles';
 import { roleCode } from '@perennial/domain/register/roles';
 import { personRow } from '@perennial/domain/register/schema';
@@ -9,6 +9,7 @@ import { sha256 } from '../core/hash.ts';
 import { listedSenders } from '../inbound/senders.ts';
 import { readSettings } from '../vendor/read-settings.ts';
 import { settingsKey } from '../vendor/row.ts';
+import { listedOwners } from './listed-owners.ts';
 import type { Clerk, ClerkRepository } from './port.ts';
 
 /** Whether anybody with this address is staff, has another role, has lost access, or signs in with another address. */

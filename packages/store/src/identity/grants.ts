@@ -1,4 +1,3 @@
-import { listedOwners } from './listed-owners.ts';
 import { randomUUID } from 'node:crypto';
 import { requiredCourse } from '@perennial/domain/access/training';
 import { DomainError } from '@perennial/domain/errors';
@@ -8,6 +7,7 @@ import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import { noteAccountChange, ownersSince } from './account-changes.ts';
 import { roleHolders } from './holders.ts';
+import { listedOwners } from './listed-owners.ts';
 import { note } from './note.ts';
 import type { GrantRepository, NewGrant } from './port.ts';
 import { refuseDeactivated } from './refuse-deactivated.ts';

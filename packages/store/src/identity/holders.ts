@@ -1,7 +1,7 @@
-import { listedOwners } from './listed-owners.ts';
 import type { RoleHolder } from '@perennial/domain/approval/signers';
 import { rolesAt } from '@perennial/domain/people/roles';
 import type { StoreContext } from '../core/context.ts';
+import { listedOwners } from './listed-owners.ts';
 
 /** Implements `GrantRepository.holders`. */
 export const roleHolders = async (

@@ -1,7 +1,7 @@
-import type { RowWrite } from '../register/write-row.ts';
 import { personRow } from '@perennial/domain/register/schema';
 import type { Collections } from '../core/collections.ts';
 import type { Session } from '../core/transaction.ts';
+import type { RowWrite } from '../register/write-row.ts';
 import { readSettings } from '../vendor/read-settings.ts';
 import { noteAccountChange, ownersSince } from './account-changes.ts';
 import { isListedAsOwner, listedOwners } from './listed-owners.ts';

@@ -1,4 +1,3 @@
-import { noteOwnerChanges } from '../identity/owner-changes.ts';
 import { DomainError } from '@perennial/domain/errors';
 import { requireReason } from '@perennial/domain/reason/wanted';
 import { builtInRow } from '@perennial/domain/register/built-in';
@@ -14,6 +13,7 @@ import type { Session } from '../core/transaction.ts';
 import { refuseErased } from '../erasure/refuse-erased.ts';
 import { noteAddressChanges } from '../identity/account-changes.ts';
 import { cancelMisaddressedInvitations } from '../identity/cancel-invitations.ts';
+import { noteOwnerChanges } from '../identity/owner-changes.ts';
 import type { Wrapper } from '../secret/wrap.ts';
 import { placeSecret } from '../webhook/place.ts';
 import { secretSealer, withoutSecret } from '../webhook/sealed.ts';

@@ -1,10 +1,10 @@
 /** Turns events into deliveries and deliveries into letters. At least once: a repeat carries the same key. */
 
-import { type OwnerLinkDeps, withApprovalLink } from '@perennial/features/approval/link/url';
 import { DeliveryFailed } from '@perennial/channels/port';
 import type { Channels } from '@perennial/channels/registry';
 import { letterText } from '@perennial/compose/letter';
 import { isPersonalChannel } from '@perennial/domain/notice/channel';
+import { type OwnerLinkDeps, withApprovalLink } from '@perennial/features/approval/link/url';
 import { withDocumentLink } from '@perennial/features/report/link/url';
 import type { Store } from '@perennial/features/store';
 import { withTicketLink } from '@perennial/features/ticket/link/url';

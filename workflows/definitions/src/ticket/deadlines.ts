@@ -1,11 +1,12 @@
 /** A ticket's deadlines, and what happens when one is reached. */
-import { endHold } from './commands/resume.ts';
+
 import { fire, nextInstant, stepsDue, warningsDue } from '@perennial/domain/sla/clock/rules';
 import type { Clock } from '@perennial/domain/sla/rules';
 import { lacksChangeRecord } from '@perennial/domain/ticket/record/rules';
 import { isEnded } from '@perennial/domain/ticket/rules';
 import { queueCall } from './calls.ts';
 import { copyingUntil, openDuties } from './clocks.ts';
+import { endHold } from './commands/resume.ts';
 import type { Draft } from './draft.ts';
 import { clockDue } from './settle-clocks.ts';
 import type { TicketState } from './state.ts';

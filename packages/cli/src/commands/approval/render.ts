@@ -1,4 +1,3 @@
-import { confirmationMessages } from '@perennial/messages/confirmation';
 import { locale, named, t } from '@perennial/cli-kit/language';
 import { pageColumns, wrap } from '@perennial/cli-kit/output/fit';
 import { formatTime, paragraphs, shortHash, versioned } from '@perennial/cli-kit/output/format';
@@ -8,6 +7,7 @@ import type { Approval, ApprovalDetail, SignatureManifest } from '@perennial/cli
 import { briefIn, requestIn, summaryText, titleIn } from '@perennial/compose/summary/read';
 import { oneLine } from '@perennial/domain/text/rules';
 import { accountChangeMessages } from '@perennial/messages/account-change';
+import { confirmationMessages } from '@perennial/messages/confirmation';
 import { signerMessages } from '@perennial/messages/signers';
 
 const missingText = ({ missing }: Approval): string =>

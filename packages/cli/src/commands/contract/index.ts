@@ -1,4 +1,3 @@
-import { addServiceTerms } from './terms.ts';
 import type { AddCommands } from '@perennial/cli-kit/cli';
 import { printExample } from '@perennial/cli-kit/files/example';
 import { importCommand, invalidFile, localFaults, readUpload } from '@perennial/cli-kit/files/read';
@@ -14,6 +13,7 @@ import { addContractDiff } from './diff.ts';
 import { addOpening } from './opening.ts';
 import { appliedSheet, concessionsTable, contractsTable, versionsTable, warningsText } from './render.ts';
 import { calendarsIn, contractSheet } from './sheet.ts';
+import { addServiceTerms } from './terms.ts';
 
 export const addContracts: AddCommands = (program, cli) => {
   const { intake } = cli;

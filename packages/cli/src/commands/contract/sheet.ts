@@ -1,6 +1,5 @@
 /** The terms of a contract: SLA targets, phases, entitlements, credits, fee adjustment and contacts. */
 
-import { isEntered } from '@perennial/domain/contract/entered';
 import { locale, named, t } from '@perennial/cli-kit/language';
 import { formatMoney, joined, labelled, paragraphs } from '@perennial/cli-kit/output/format';
 import { facts, heading, type Row, table } from '@perennial/cli-kit/output/table';
@@ -8,6 +7,7 @@ import type { CreditClause, ServiceHours, SlaTarget } from '@perennial/client/cl
 import { bandText, paymentFacts, reminderText } from '@perennial/compose/contract-terms';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import { formatDuration as formatTerm } from '@perennial/domain/contract/duration/format';
+import { isEntered } from '@perennial/domain/contract/entered';
 import { serviceKeys } from '@perennial/domain/entitlement/rules';
 import { levels } from '@perennial/domain/ticket/rules';
 import { contractTermsMessages } from '@perennial/messages/contract-terms';

@@ -1,4 +1,3 @@
-import { productId } from '../../register/id.ts';
 import { z } from 'zod';
 import { policyIds } from '../../approval/rules.ts';
 import { riskClasses } from '../../change/rules.ts';
@@ -9,6 +8,7 @@ import { oneOf } from '../../input/one-of.ts';
 import { rule } from '../../input/rule.ts';
 import { webUrl } from '../../input/web-url.ts';
 import { expectedStatus, httpRequestFields } from '../../probe/http-schema.ts';
+import { productId } from '../../register/id.ts';
 import { registerId } from '../../register/schema.ts';
 import { deliveredArtefact } from '../../release/artefacts.ts';
 import { exclusions, mayChange, siteData } from '../../site-data/schema.ts';

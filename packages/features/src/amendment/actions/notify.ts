@@ -1,4 +1,3 @@
-import { withdrawNeedless } from './withdraw.ts';
 import { contractName, timeText } from '@perennial/compose/summary/words';
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
@@ -10,6 +9,7 @@ import { amendmentParts } from '../../concession/actions/amendment-texts.ts';
 import { amendmentMessages } from '../messages.ts';
 import { type Applied, appliedAmendment } from '../queries/amendment.ts';
 import { requestAcknowledgement } from './request.ts';
+import { withdrawNeedless } from './withdraw.ts';
 
 type Deps = Pick<JobDeps, 'store' | 'client' | 'wake' | 'now' | 'consoleUrl'>;
 

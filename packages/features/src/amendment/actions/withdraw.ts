@@ -1,10 +1,10 @@
+import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { everyItem } from '@perennial/store/every-item';
 import { signalWithdrawal } from '../../approval/actions/withdraw.ts';
+import type { JobDeps } from '../../background.ts';
 import { amendmentMessages } from '../messages.ts';
 import { acknowledgementsOf } from '../queries/acknowledgements.ts';
-import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
-import type { JobDeps } from '../../background.ts';
 
 type Deps = Pick<JobDeps, 'store' | 'client' | 'now'>;
 

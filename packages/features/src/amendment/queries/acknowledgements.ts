@@ -1,13 +1,13 @@
-import { dateAt } from '@perennial/domain/time/dates';
-import { worseClauses } from '@perennial/domain/concession/weakened';
-import type { ContractVersion } from '@perennial/store/contract/port';
-import type { Paper } from '../records.ts';
-import { papersOf } from './papers.ts';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
+import { worseClauses } from '@perennial/domain/concession/weakened';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
+import { dateAt } from '@perennial/domain/time/dates';
+import type { ContractVersion } from '@perennial/store/contract/port';
 import { everyItem } from '@perennial/store/every-item';
 import { z } from 'zod';
 import type { Store } from '../../store.ts';
+import type { Paper } from '../records.ts';
+import { papersOf } from './papers.ts';
 
 export const acknowledgement = z.object({
   version: z.int(),

@@ -1,4 +1,3 @@
-import { acknowledgementsOf } from './acknowledgements.ts';
 import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
@@ -6,6 +5,7 @@ import { historyOf, inForceAt } from '@perennial/store/contract/history';
 import { amendmentFacts } from '../../concession/actions/amendment.ts';
 import type { Amendment } from '../../concession/actions/amendment-texts.ts';
 import type { Store } from '../../store.ts';
+import { acknowledgementsOf } from './acknowledgements.ts';
 
 export type Applied = Amendment & { actor: string };
 

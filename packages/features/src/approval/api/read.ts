@@ -1,4 +1,3 @@
-import { ownerLinkOf } from '../link/url.ts';
 import { waitsFor } from '@perennial/domain/approval/quorum/rules';
 import { approvalsQuery } from '@perennial/domain/approval/schema';
 import { blockingSeats } from '@perennial/domain/approval/signers';
@@ -6,6 +5,7 @@ import { rolesOf } from '@perennial/domain/scope/rules';
 import { page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../api-deps.ts';
+import { ownerLinkOf } from '../link/url.ts';
 import { readBasis } from './basis/read.ts';
 import { findApproval, tag } from './find.ts';
 import { approvalDetailSchema, approvalSchema } from './responses.ts';

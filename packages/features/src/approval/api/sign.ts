@@ -1,6 +1,5 @@
 /** Signing: the person is proven anew, the challenge is used up, and the workflow is told the signature's id. */
 
-import { submitSignature } from './submit.ts';
 import { type SignatureUpdate, signatureUpdates } from '@perennial/definitions/approval/contract';
 import { type ApprovalRecord, refusals } from '@perennial/domain/approval/rules';
 import { signBody } from '@perennial/domain/approval/schema';
@@ -14,6 +13,7 @@ import type { IntakeDeps, Routes } from '../../api-deps.ts';
 import type { Store } from '../../store.ts';
 import { approvalDeps, findApproval, requireCurrent, requirePerson, ruleError, tag } from './find.ts';
 import { signedApprovalSchema } from './responses.ts';
+import { submitSignature } from './submit.ts';
 import { approvalView } from './view.ts';
 
 type Body = z.output<typeof signBody>;

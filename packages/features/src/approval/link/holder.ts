@@ -1,10 +1,10 @@
-import { mailChannels } from '../../email/actions/mailboxes.ts';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import type { Person } from '@perennial/domain/register/schema';
 import { vendorOf } from '@perennial/domain/scope/rules';
 import type { AppEnv } from '@perennial/service-kit/app-env';
 import { ownersOf } from '@perennial/store/delivery/recipients';
 import type { Context } from 'hono';
+import { mailChannels } from '../../email/actions/mailboxes.ts';
 import { findHolder, type Holder, type LinkDeps } from '../../personal-link/holder.ts';
 import { claimsOf } from './url.ts';
 

@@ -1,7 +1,8 @@
 /** An owner without an account confirms from the mailed link, and can do nothing else with it. */
-import { platformSubjects } from '@perennial/domain/approval/rules';
+
 import { policies } from '@perennial/domain/approval/policies';
 import { refusalOfSignature } from '@perennial/domain/approval/quorum/rules';
+import { platformSubjects } from '@perennial/domain/approval/rules';
 import { subjectLinks } from '@perennial/domain/generated/features';
 import { requestSignature } from '@perennial/feature-kit/gate/request';
 import { afterAll, beforeEach, expect, test } from 'vitest';

@@ -1,5 +1,5 @@
 /** What the owner reads behind the link: the summary, the report that it is about, and the outcome. */
-import { summaryMessages } from '@perennial/messages/summary';
+
 import { requestIn, type SummaryFact, summaryFacts } from '@perennial/compose/summary/read';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { timeText } from '@perennial/feature-kit/gate/facts';
@@ -7,6 +7,7 @@ import type { Markup } from '@perennial/feature-kit/http/link-page';
 import { accountChangeMessages } from '@perennial/messages/account-change';
 import { confirmationMessages } from '@perennial/messages/confirmation';
 import { linkMessages } from '@perennial/messages/personal-link';
+import { summaryMessages } from '@perennial/messages/summary';
 import { html } from 'hono/html';
 import type { Visit } from '../../personal-link/route.ts';
 import { readBasis } from '../api/basis/read.ts';

@@ -1,7 +1,6 @@
 /** The page behind an owner's mailed link. The link shows the approval; deciding it also needs the mailbox. */
 import { titleIn } from '@perennial/compose/summary/read';
-import { isConfirmable } from '@perennial/domain/approval/quorum/rules';
-import { waitsFor } from '@perennial/domain/approval/quorum/rules';
+import { isConfirmable, waitsFor } from '@perennial/domain/approval/quorum/rules';
 import { DomainError } from '@perennial/domain/errors';
 import { confirmationMessages } from '@perennial/messages/confirmation';
 import { html } from 'hono/html';

@@ -1,7 +1,5 @@
 /** What the owner reads and signs of an amendment. */
 
-import { dateAt } from '@perennial/domain/time/dates';
-import { noReason } from '@perennial/domain/reason/optional';
 import { type DiffContext, diffRows } from '@perennial/compose/contract-diff/rows';
 import { formatInstant } from '@perennial/compose/format';
 import { contractName, listOf, timeText } from '@perennial/compose/summary/words';
@@ -11,6 +9,8 @@ import type { Clause } from '@perennial/domain/concession/weakened';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { shareOf } from '@perennial/domain/ledger/rules';
+import { noReason } from '@perennial/domain/reason/optional';
+import { dateAt } from '@perennial/domain/time/dates';
 import { concessionMessages } from '@perennial/messages/concession';
 import { contractSummaryMessages } from '@perennial/messages/contract-summary';
 import { labelOrId } from '@perennial/messages/labels';

@@ -1,10 +1,10 @@
 /** Applies a contract: a new version and the run that brings its open tickets under it, or only what that would do. */
 
-import { noReason } from '@perennial/domain/reason/optional';
 import type { Change as Difference } from '@perennial/domain/audit/rules';
 import { diffContracts } from '@perennial/domain/contract/diff';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { DomainError } from '@perennial/domain/errors';
+import { noReason } from '@perennial/domain/reason/optional';
 import { requireReason } from '@perennial/domain/reason/wanted';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';

@@ -1,8 +1,8 @@
 /** A contract's file against the rules, the registers and the calendars: all of its faults at once. */
 
-import { isEntered, withEntered } from '@perennial/domain/contract/entered';
-import { diffContracts } from '@perennial/domain/contract/diff';
 import { checkContract } from '@perennial/domain/contract/check';
+import { diffContracts } from '@perennial/domain/contract/diff';
+import { isEntered, withEntered } from '@perennial/domain/contract/entered';
 import { pinCalendars, type VersionOf } from '@perennial/domain/contract/pin';
 import type { ContractDraft, ContractOf } from '@perennial/domain/contract/rules';
 import { contractFile } from '@perennial/domain/contract/schema';

@@ -1,6 +1,5 @@
 /** Turns a raw mail into an inbound message, and stores its files. The same for IMAP and for gateways. */
 
-import { withoutConfirmationCode } from './hide-code.ts';
 import { forwardedIn } from '@perennial/channels/email/forward';
 import { type Mail, readEnvelope, readMail } from '@perennial/channels/email/read';
 import { receiptTime } from '@perennial/channels/email/received';
@@ -15,6 +14,7 @@ import type { Logger } from '@perennial/service-kit/logger';
 import type { MasterKey } from '@perennial/store/master-key/ring';
 import { storeFile } from '../../inbound/actions/store-file.ts';
 import type { Store } from '../../store.ts';
+import { withoutConfirmationCode } from './hide-code.ts';
 import type { MailChannel } from './mailboxes.ts';
 import { bouncedDelivery, staffReplyOf, threadOf } from './trace.ts';
 

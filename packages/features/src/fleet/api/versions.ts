@@ -1,6 +1,6 @@
-import { productId } from '@perennial/domain/register/id';
 import { isDrift } from '@perennial/domain/fleet/versions';
 import { rule } from '@perennial/domain/input/rule';
+import { productId } from '@perennial/domain/register/id';
 import { registerId } from '@perennial/domain/register/schema';
 import { page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';

@@ -2,7 +2,7 @@
  * The mailed code with which a clerk enters the portal. The browser holds the encrypted challenge, and the store only
  * counts, alike for listed and unknown addresses.
  */
-import { countSending, takeSlot } from '../../personal-link/code-limits.ts';
+
 import { createHmac } from 'node:crypto';
 import { DomainError } from '@perennial/domain/errors';
 import { maxFailures, sentCode } from '@perennial/domain/people/sign-in';
@@ -12,6 +12,7 @@ import { notify } from '@perennial/store/delivery/notify';
 import type { Clerk } from '@perennial/store/identity/port';
 import { z } from 'zod';
 import type { UseCaseDeps } from '../../deps.ts';
+import { countSending, takeSlot } from '../../personal-link/code-limits.ts';
 
 type Deps = Pick<UseCaseDeps, 'store' | 'now'>;
 

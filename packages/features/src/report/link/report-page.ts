@@ -1,10 +1,11 @@
 /** Offers a report's files. */
-import { findReport, formatOf, reportFile } from './file.ts';
+
 import { may } from '@perennial/domain/access/policy';
 import { linkMessages } from '@perennial/messages/personal-link';
 import { html } from 'hono/html';
 import type { Visit } from '../../personal-link/route.ts';
 import type { Store } from '../../store.ts';
+import { findReport, formatOf, reportFile } from './file.ts';
 import type { DocumentHolder } from './holder.ts';
 import { consolePaths } from './url.ts';
 

@@ -1,6 +1,7 @@
 /** Nobody signs an edition whose records have changed. */
-import { signalWithdrawal } from '../../approval/actions/withdraw.ts';
+
 import { type Message, msg } from '@perennial/messages/message';
+import { signalWithdrawal } from '../../approval/actions/withdraw.ts';
 import type { JobDeps } from '../../background.ts';
 import type { Store } from '../../store.ts';
 import { inBoth } from '../messages.ts';

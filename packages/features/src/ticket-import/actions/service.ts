@@ -1,5 +1,5 @@
 /** What an imported ticket that is still open gets from the contract in force: terms, clocks and routing. */
-import { nearestContract } from '../../ticket/actions/uncovered.ts';
+
 import type { ContractTerms } from '@perennial/domain/contract/rules';
 import { counterpartOf, termsFor } from '@perennial/domain/contract/terms';
 import { invalidField } from '@perennial/domain/errors';
@@ -12,6 +12,7 @@ import { msg } from '@perennial/messages/message';
 import type { Store } from '../../store.ts';
 import { gatherContext, placeOf } from '../../ticket/actions/gather-context.ts';
 import { hoursIn, withoutSlaClocks } from '../../ticket/actions/open-ticket.ts';
+import { nearestContract } from '../../ticket/actions/uncovered.ts';
 import type { Place } from './directory.ts';
 
 export type Service = {

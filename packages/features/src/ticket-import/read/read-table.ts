@@ -1,9 +1,10 @@
 /** Reads tickets from a CSV or Excel file, one per row. */
-import { isTotalIn } from '@perennial/tabular/summary-rows';
+
 import { type ColumnMap, fields } from '@perennial/domain/ticket-import/column-map';
 import { msg } from '@perennial/messages/message';
 import { type DateOrder, dateOrderOf } from '@perennial/tabular/dates';
 import { openTableFile, type TableFile, type TableSource } from '@perennial/tabular/stream/table-file';
+import { isTotalIn } from '@perennial/tabular/summary-rows';
 import { type Columns, checkColumns, columnsIn, systemOf } from './column-map.ts';
 import type { Entry, Warn } from './entry.ts';
 import { accountColumns, readAccounts } from './jira-accounts.ts';

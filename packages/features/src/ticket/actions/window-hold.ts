@@ -1,8 +1,8 @@
 import { nextWindow } from '@perennial/domain/freeze/windows';
-import { siteSchedule } from '@perennial/store/site/schedule';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { CommandBodies } from '@perennial/domain/ticket/commands/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { siteSchedule } from '@perennial/store/site/schedule';
 import type { UseCaseDeps } from '../../deps.ts';
 
 /** A hold for a maintenance window ends with the site's next one. Without such a window, it pauses no clock. */

@@ -1,7 +1,7 @@
-import { confirmationMessages } from '@perennial/messages/confirmation';
 import { coveredText } from '@perennial/compose/coverage';
 import { periodText } from '@perennial/compose/period';
 import { unmeasuredLines } from '@perennial/compose/unmeasured';
+import { confirmationMessages } from '@perennial/messages/confirmation';
 import type { Block, Cell, PrintedDocument, Section } from '@perennial/report-layout/page/model';
 import { caveat, tableOr } from '@perennial/report-layout/page/sections';
 import { formatter } from '@perennial/report-layout/quarterly-report/format';

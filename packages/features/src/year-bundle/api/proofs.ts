@@ -1,10 +1,10 @@
 /** The log entries that vouch for a bundle's files. They may lie outside the year, as a report is signed after its period. */
 
-import type { Authentication } from '@perennial/domain/signature/rules';
 import { counted } from '@perennial/domain/approval/quorum/rules';
 import { textHash } from '@perennial/domain/hash/text';
 import { vendorOf } from '@perennial/domain/scope/rules';
 import { canonicalize } from '@perennial/domain/signature/canonicalize';
+import type { Authentication } from '@perennial/domain/signature/rules';
 import { everyItem } from '@perennial/store/every-item';
 import type { ExportedYear, Item } from './item.ts';
 

@@ -1,10 +1,10 @@
 /** The signed-in user: name, roles and permissions. */
 
-import { setOptionalReasons } from './optional-reasons.ts';
 import { ApiError, type Me } from '@perennial/client/client';
 import type { Action } from '@perennial/domain/access/matrix';
 import { queryOptions, useSuspenseQuery } from '@tanstack/react-query';
 import { api } from './client.ts';
+import { setOptionalReasons } from './optional-reasons.ts';
 import { toSignIn } from './sign-in.ts';
 import { setUserZone } from './user-time.ts';
 

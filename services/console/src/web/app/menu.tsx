@@ -1,10 +1,9 @@
 /** The main menu, and the row of links to the pages of its current entry. */
 
-import { IconDots } from '@tabler/icons-react';
-import { Fragment } from 'react';
-import { isInMenu } from './short-menu.ts';
 import { Menu, UnstyledButton } from '@mantine/core';
+import { IconDots } from '@tabler/icons-react';
 import { useLocation } from '@tanstack/react-router';
+import { Fragment } from 'react';
 import { useMe } from '../api/me.ts';
 import { TriageCount } from '../features/inbound/badge.tsx';
 import { InboxCount } from '../features/inbox/count.tsx';
@@ -12,6 +11,7 @@ import { useT } from '../i18n/hooks.ts';
 import { PathLink } from '../parts/links.tsx';
 import { type MenuPage, menuFor, pagesFor } from './pages.ts';
 import classes from './shell.module.css';
+import { isInMenu } from './short-menu.ts';
 
 /** The location as `pages` spells it. */
 const usePlace = (): string =>

@@ -1,8 +1,8 @@
-import { isInMenu } from './short-menu.ts';
 import { accessMatrix } from '@perennial/domain/access/matrix';
 import { loadConsoleMessages } from '@perennial/messages/console';
 import { expect, test } from 'vitest';
 import { menuFor, pagesFor } from './pages.ts';
+import { isInMenu } from './short-menu.ts';
 import { subpagesFor } from './subpages.ts';
 
 const may = accessMatrix.map(({ action }) => action);

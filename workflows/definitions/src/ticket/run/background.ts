@@ -1,10 +1,11 @@
 /** Work that may take minutes runs beside the main loop. Its result comes back as an event. */
-import { reasonOf } from '../../flow/reason.ts';
+
 import type { Display } from '@perennial/domain/flow/display/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { getExternalWorkflowHandle, workflowInfo } from '@temporalio/workflow';
 import { type ApprovalCommand, commandSignal } from '../../approval/contract.ts';
 import { startApproval } from '../../flow/approvals.ts';
+import { reasonOf } from '../../flow/reason.ts';
 import type { FixToApprove } from '../activities.ts';
 import { stepRequestOf } from '../calls.ts';
 import type { ReducerEvent } from '../state.ts';

@@ -1,15 +1,15 @@
 /** What the person behind a mailed link does with it: choose the password of a new account, or a new one. */
 
-import type { Person } from '@perennial/domain/register/schema';
-import { locales } from '@perennial/messages/translate';
-import { acknowledgeNotice, noticeLines } from '../../../people/actions/signing-notice.ts';
 import { DomainError } from '@perennial/domain/errors';
 import { rule } from '@perennial/domain/input/rule';
+import type { Person } from '@perennial/domain/register/schema';
 import { msg } from '@perennial/messages/message';
+import { locales } from '@perennial/messages/translate';
 import { route } from '@perennial/service-kit/route';
 import type { Link } from '@perennial/store/identity/link';
 import type { Cause } from '@perennial/store/identity/port';
 import { z } from 'zod';
+import { acknowledgeNotice, noticeLines } from '../../../people/actions/signing-notice.ts';
 import { refuseCommonPassword } from '../common-password.ts';
 import { assertionShape } from '../passkeys/assertion.ts';
 import { factorsOf, requireFactor } from '../recovery/factors.ts';

@@ -1,10 +1,10 @@
 /** The terms of one contract version that concern the customer. */
 
-import { isEntered } from '@perennial/domain/contract/entered';
 import { creditText, paymentFacts } from '@perennial/compose/contract-terms';
 import { formatDuration } from '@perennial/compose/duration';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import { msOf } from '@perennial/domain/contract/duration/parse';
+import { isEntered } from '@perennial/domain/contract/entered';
 import type { Contract, LevelTerms } from '@perennial/domain/contract/rules';
 import { capFor } from '@perennial/domain/credit/amount';
 import { type ServiceClause, serviceKeys } from '@perennial/domain/entitlement/rules';

@@ -19,11 +19,11 @@ import { NobodyCanSign } from '../../parts/signer-check.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
 import { Basis, SignedReports, Superseded } from './basis.tsx';
+import { Decision } from './decision.tsx';
 import { Delegations } from './delegate.tsx';
 import { approvalColors, History } from './history.tsx';
 import { type Approval, approvalQuery } from './queries.ts';
 import { Seats } from './signatures.tsx';
-import { Decision } from './decision.tsx';
 import { Statement } from './statement.tsx';
 import { Brief, Request } from './summary.tsx';
 

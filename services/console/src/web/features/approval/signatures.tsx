@@ -1,9 +1,9 @@
 /** The signatures of an approval: given, void and missing. */
 
-import { confirmationMessages } from '@perennial/messages/confirmation';
 import { Badge, Button, Group, Stack, Text, Timeline } from '@mantine/core';
 import { spareOf } from '@perennial/domain/approval/signers';
 import { accountChangeMessages } from '@perennial/messages/account-change';
+import { confirmationMessages } from '@perennial/messages/confirmation';
 import { useState } from 'react';
 import { useMe } from '../../api/me.ts';
 import { useLocale, useT } from '../../i18n/hooks.ts';

@@ -1,5 +1,5 @@
 /** Writes a metric mapping, with a trial run before it is saved. */
-import { isReasonOptional } from '../../api/optional-reasons.ts';
+
 import { Button, Stack } from '@mantine/core';
 import type { MetricMapping } from '@perennial/client/client';
 import { yamlOf } from '@perennial/domain/input/yaml/edit';
@@ -8,6 +8,7 @@ import { type ErpMetricId, erpMetricIds, metricOf } from '@perennial/features/bi
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useEffect, useRef } from 'react';
 import { api, problemOf, reasonHeader } from '../../api/client.ts';
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { choicesOf, databaseEngines } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';

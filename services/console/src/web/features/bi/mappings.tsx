@@ -1,4 +1,3 @@
-import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { Alert, Box, Button, Code, Stack, Text } from '@mantine/core';
 import type { MetricMapping } from '@perennial/client/client';
 import { biMessages, biPages, figureNotes, valueText } from '@perennial/features/bi/messages';
@@ -8,6 +7,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api, fetchAllPages, postForm, reasonHeader } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { useMessages } from '../../i18n/hooks.ts';
 import { download } from '../../parts/download.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';

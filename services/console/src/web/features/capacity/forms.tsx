@@ -1,8 +1,8 @@
-import { isReasonOptional } from '../../api/optional-reasons.ts';
 import type { CapacityForecast } from '@perennial/client/client';
 import { capacityMessages, capacityPages } from '@perennial/features/capacity/messages';
 import { kindOf } from '@perennial/features/capacity/rules';
 import { api, postForm, reasonHeader } from '../../api/client.ts';
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';

@@ -1,10 +1,10 @@
-import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { Alert, Badge, Button, Group, Paper, Stack, Text, Title } from '@mantine/core';
 import { inboundMessages } from '@perennial/messages/inbound';
 import { setupMessages } from '@perennial/messages/setup';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { api, reasonHeader } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';

@@ -1,10 +1,10 @@
-import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { Text } from '@mantine/core';
 import { inboundMessages } from '@perennial/messages/inbound';
 import { setupMessages } from '@perennial/messages/setup';
 import { useMemo } from 'react';
 import { api } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { FormDialog } from '../../parts/form/dialog-button.tsx';

@@ -1,10 +1,10 @@
-import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { type ButtonProps, Group } from '@mantine/core';
 import { absentEtag } from '@perennial/domain/version/rules';
 import { withInstalled } from '@perennial/features/upgrade-setup/rules';
 import { useQuery } from '@tanstack/react-query';
 import { api, reasonHeader } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { Facts } from '../../parts/facts.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { documentField, yamlFile } from '../../parts/form/document-editor.tsx';

@@ -1,5 +1,5 @@
 /** A contract's opening position, and its form. */
-import { isReasonOptional } from '../../api/optional-reasons.ts';
+
 import { Group, Text, Title } from '@mantine/core';
 import type { OpeningPosition } from '@perennial/client/client';
 import { openingFacts } from '@perennial/compose/opening';
@@ -10,6 +10,7 @@ import { openingMessages } from '@perennial/messages/opening';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { useLocale, useMessages, useT } from '../../i18n/hooks.ts';
 import { Facts } from '../../parts/facts.tsx';
 import { bind } from '../../parts/form/bind.ts';

@@ -1,9 +1,9 @@
-import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { Anchor, Group, Title } from '@mantine/core';
 import { amendmentMessages } from '@perennial/features/amendment/messages';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { linesOf } from '../../parts/form/fields.ts';

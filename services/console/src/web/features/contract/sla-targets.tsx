@@ -1,11 +1,11 @@
 /** The SLA targets of each level, by SLA phase. */
 
-import { isEntered } from '@perennial/domain/contract/entered';
-import { contractTermsMessages } from '@perennial/messages/contract-terms';
-import { useMe } from '../../api/me.ts';
 import { Badge, Group, Stack, Table, Text, Title } from '@mantine/core';
+import { isEntered } from '@perennial/domain/contract/entered';
 import { levels } from '@perennial/domain/ticket/rules';
+import { contractTermsMessages } from '@perennial/messages/contract-terms';
 import { useNameOf } from '../../api/directory.ts';
+import { useMe } from '../../api/me.ts';
 import { useClockName, useLocale, useMessages, useT } from '../../i18n/hooks.ts';
 import { useDuration } from '../../parts/duration.ts';
 import { LevelBadge } from '../../parts/level-badge.tsx';

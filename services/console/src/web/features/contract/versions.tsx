@@ -1,6 +1,7 @@
 /** A contract's versions, newest first. */
-import { noReason } from '@perennial/domain/reason/optional';
+
 import { Stack, Text } from '@mantine/core';
+import { noReason } from '@perennial/domain/reason/optional';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';

@@ -1,5 +1,5 @@
 /** A customer's one list of people, with or without an account. */
-import { isReasonOptional } from '../../api/optional-reasons.ts';
+
 import { Badge, Button, Group, Text, TextInput } from '@mantine/core';
 import type { CustomerPerson } from '@perennial/client/client';
 import { customerMessages } from '@perennial/features/customer/messages';
@@ -8,6 +8,7 @@ import { postForm } from '../../api/client.ts';
 import { personLabel, useCustomerPeople } from '../../api/customer-people.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { bind, type Json, valueAt } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';

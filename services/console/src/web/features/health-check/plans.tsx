@@ -1,4 +1,3 @@
-import { isReasonOptional } from '../../api/optional-reasons.ts';
 import type { HealthCheckPlan } from '@perennial/client/client';
 import { resourceKinds } from '@perennial/features/capacity/rules';
 import { healthCheckMessages, healthCheckPages } from '@perennial/features/health-check/messages';
@@ -8,6 +7,7 @@ import { useQuery } from '@tanstack/react-query';
 import { api, fetchAllPages, reasonHeader } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';

@@ -1,6 +1,6 @@
-import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { defaultPatchDays } from '@perennial/features/advisory/rules/severity';
 import type { RecoveryT, SecurityT } from '@perennial/features/protection/messages';
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { valueAt } from '../../parts/form/bind.ts';
 import type { DocumentForm } from '../../parts/form/document-draft.ts';
 import { type Field, linesOf, type Values } from '../../parts/form/fields.ts';

@@ -1,9 +1,10 @@
 /** The buttons that add and update a standard record, with forms built from its fields. */
-import { isReasonOptional } from '../../api/optional-reasons.ts';
+
 import type { ButtonProps } from '@mantine/core';
 import { fieldValue, idOf, type StandardType } from '@perennial/domain/record/define';
 import { useQuery } from '@tanstack/react-query';
 import { useNameOf } from '../../api/directory.ts';
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';

@@ -1,9 +1,9 @@
 /** Adds a customer together with its first site and, if wanted, its owner and a contract. */
-import { postForm } from '../../api/client.ts';
+
 import type { ButtonProps } from '@mantine/core';
 import { onboardingMessages } from '@perennial/messages/onboarding';
-
 import { IconPlus } from '@tabler/icons-react';
+import { postForm } from '../../api/client.ts';
 import { useMessages } from '../../i18n/hooks.ts';
 import { languages, timeZones } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';

@@ -1,5 +1,5 @@
 /** Imports a file in two steps: choosing it shows a preview, or the questions that it raises; a button then stores it. */
-import { needsAnswer, OpenQuestions, type Question } from './open-questions.tsx';
+
 import { Alert, Button, FileButton, Group, Stack, Text } from '@mantine/core';
 import { onboardingMessages } from '@perennial/messages/onboarding';
 import { IconUpload } from '@tabler/icons-react';
@@ -8,6 +8,7 @@ import { type ReactNode, useState } from 'react';
 import { problemOf } from '../../api/client.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { Refusal } from '../../parts/form/form.tsx';
+import { needsAnswer, OpenQuestions, type Question } from './open-questions.tsx';
 
 /** By the code of the error that asks. Each answer is a query parameter and its value. */
 const questions = {

@@ -1,11 +1,12 @@
 /** The preview of a rota's edit, and the button that retires a rota. */
-import { isReasonOptional } from '../../api/optional-reasons.ts';
+
 import { Stack, Table, Text } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import type { ShiftChange } from '@perennial/client/client';
 import type { Rota } from '@perennial/domain/register/schema';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { api, reasonHeader } from '../../api/client.ts';
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import type { Json } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { Refusal } from '../../parts/form/form.tsx';

@@ -1,13 +1,14 @@
 /** The buttons that add and edit a row of any register. */
-import { isReasonOptional } from '../../api/optional-reasons.ts';
-import { isOwnRegister } from '@perennial/domain/reason/optional';
+
 import { Button, type ButtonProps } from '@mantine/core';
+import { isOwnRegister } from '@perennial/domain/reason/optional';
 import { freeId } from '@perennial/domain/register/free-id';
 import type { RegisterName } from '@perennial/domain/register/schema';
 import { type SetupTranslate, setupMessages } from '@perennial/messages/setup';
 import { IconPlus } from '@tabler/icons-react';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { bind, valueAt } from '../../parts/form/bind.ts';
 import { DialogButton, FormDialog } from '../../parts/form/dialog-button.tsx';

@@ -1,5 +1,5 @@
 /** Imports a workbook of customers, and shows what it makes of each. */
-import { isOpenQuestion } from './open-questions.tsx';
+
 import { Badge, Button, Table, Text } from '@mantine/core';
 import type { ImportedCustomer } from '@perennial/client/client';
 import { importedFieldName, onboardingMessages, workbookTemplate } from '@perennial/messages/onboarding';
@@ -8,6 +8,7 @@ import { useLocale, useMessages, useT } from '../../i18n/hooks.ts';
 import { download } from '../../parts/download.ts';
 import { useMoney } from '../../parts/money.ts';
 import { FileImport, type Upload } from './file-import.tsx';
+import { isOpenQuestion } from './open-questions.tsx';
 import { usePlanChoices } from './plan-contract.ts';
 import { type ImportResult, importRegister } from './queries.ts';
 import { RegisterResult } from './result.tsx';

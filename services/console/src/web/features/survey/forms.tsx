@@ -1,11 +1,12 @@
 /** Sends a survey now, and plans the later ones. */
-import { isReasonOptional } from '../../api/optional-reasons.ts';
+
 import type { SurveyPlan } from '@perennial/client/client';
 import { surveyMessages, surveyPages } from '@perennial/features/survey/messages';
 import { surveyIntervals, surveyKinds } from '@perennial/features/survey/rules';
 import { trainingMessages } from '@perennial/features/training/messages';
 import { api, postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
+import { isReasonOptional } from '../../api/optional-reasons.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { usePeople } from '../../parts/audience.tsx';
 import { bind } from '../../parts/form/bind.ts';

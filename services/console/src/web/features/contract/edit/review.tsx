@@ -1,15 +1,15 @@
 /** The second step of saving a contract: its changes and their impact, then the confirmation. */
 
-import { useState } from 'react';
-import { isReasonOptional } from '../../../api/optional-reasons.ts';
 import { Alert, Checkbox, Stack, Text, Title } from '@mantine/core';
 import type { ContractResult } from '@perennial/client/client';
 import { shareSites } from '@perennial/domain/contract/sites';
 import { concessionMessages } from '@perennial/messages/concession';
 import { useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
+import { useState } from 'react';
 import { api, reasonHeader } from '../../../api/client.ts';
 import { useMe } from '../../../api/me.ts';
+import { isReasonOptional } from '../../../api/optional-reasons.ts';
 import { useLocale } from '../../../i18n/hooks.ts';
 import { ConcessionStatement } from '../../../parts/concessions.tsx';
 import { Facts } from '../../../parts/facts.tsx';

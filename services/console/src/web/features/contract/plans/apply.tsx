@@ -1,5 +1,5 @@
 /** Shows what a plan's current terms would change in its contracts, and amends the chosen ones. */
-import { isReasonOptional } from '../../../api/optional-reasons.ts';
+
 import { Alert, Stack, Text } from '@mantine/core';
 import type { PlanAmendment } from '@perennial/client/client';
 import { onboardingMessages } from '@perennial/messages/onboarding';
@@ -7,6 +7,7 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api, postForm } from '../../../api/client.ts';
 import { useNameOf } from '../../../api/directory.ts';
+import { isReasonOptional } from '../../../api/optional-reasons.ts';
 import { useMessages, useT } from '../../../i18n/hooks.ts';
 import { choicesOf } from '../../../parts/form/choices.ts';
 import { linesOf } from '../../../parts/form/fields.ts';

@@ -1,9 +1,9 @@
-import { EnterTerms } from './enter-terms.tsx';
 import { onboardingMessages } from '@perennial/messages/onboarding';
 import { useMessages } from '../../../i18n/hooks.ts';
 import { DialogButton } from '../../../parts/form/dialog-button.tsx';
 import { ButtonLink } from '../../../parts/links.tsx';
 import { addPlanContract, usePlanFields, useRegisterContext } from '../../register/index.ts';
+import { EnterTerms } from './enter-terms.tsx';
 
 export const PlanButtons = () => {
   const { t, timeZone } = useRegisterContext();

@@ -1,9 +1,9 @@
-import { isReasonOptional } from '../../../api/optional-reasons.ts';
 import type { ServicePlan } from '@perennial/client/client';
 import { editYaml, readYaml } from '@perennial/domain/input/yaml/edit';
 import { ownFields, planTermsOf } from '@perennial/domain/service-plan/rules';
 import { onboardingMessages } from '@perennial/messages/onboarding';
 import { api, reasonHeader } from '../../../api/client.ts';
+import { isReasonOptional } from '../../../api/optional-reasons.ts';
 import { useMessages } from '../../../i18n/hooks.ts';
 import { DialogButton } from '../../../parts/form/dialog-button.tsx';
 import { documentField, yamlFile } from '../../../parts/form/document-editor.tsx';

@@ -1,6 +1,5 @@
 /** The forms of ticket commands. */
 
-import { choicesOf } from '../../../parts/form/choices.ts';
 import {
   holdTargets,
   messageChannels,
@@ -10,6 +9,7 @@ import {
 } from '@perennial/domain/ticket/rules';
 import { instantOf } from '../../../api/user-time.ts';
 import type { Translate } from '../../../i18n/hooks.ts';
+import { choicesOf } from '../../../parts/form/choices.ts';
 import { type Form, given } from '../../../parts/form/fields.ts';
 import { accepted, type FormContext } from './form-context.ts';
 import { close, fix, respond, triage, verify } from './step-forms.ts';

@@ -1,10 +1,10 @@
 /** The forms of a ticket's steps, from triage to closing. */
 
-import { choicesOf } from '../../../parts/form/choices.ts';
 import { lacksChangeRecord } from '@perennial/domain/ticket/record/rules';
 import { checkKinds, faultClasses, requestKinds } from '@perennial/domain/ticket/rules';
 import { instantOf, localTimeOf } from '../../../api/user-time.ts';
 import type { Translate } from '../../../i18n/hooks.ts';
+import { choicesOf } from '../../../parts/form/choices.ts';
 import { type Field, type Form, given, type Values } from '../../../parts/form/fields.ts';
 import { accepted, type FormContext, knownValue } from './form-context.ts';
 
