@@ -4,7 +4,7 @@ import { type SignatureUpdate, signatureUpdates } from '@perennial/definitions/a
 import { type ApprovalRecord, refusals } from '@perennial/domain/approval/rules';
 import { signBody } from '@perennial/domain/approval/schema';
 import { DomainError, invalidField } from '@perennial/domain/errors';
-import { type Scope } from '@perennial/domain/scope/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
 import type { Challenge, Signature } from '@perennial/domain/signature/rules';
 import { msg } from '@perennial/messages/message';
 import { route } from '@perennial/service-kit/route';
