@@ -43,7 +43,7 @@ const headline = (event: ApprovalEvent, record: ApprovalRecord, locale: Locale):
   const t = mailMessages(locale);
   if (event.kind === 'rejected' && event.actor.kind === 'system') return t('approval.unsigned');
   if (isConfirmable(record) && event.kind === 'approved') return t('approval.confirmed');
-  if (isConfirmable(record) && event.kind === 'expired') return t('approval.confirmEnded');
+
   const [kind, review] = [notified.find((one) => one === event.kind), reviewOf(record)];
   const due = review ? formatInstant(review.reviewDueAt, timeZone) : '';
   return lines(
@@ -84,10 +84,16 @@ export const approvalText = (event: ApprovalEvent, record: ApprovalRecord, reade
   const state = isSigner
     ? t(awaitsReview(record) ? 'approval.pleaseReview' : 'approval.pleaseSign')
     : label(locale, 'approvalState', record.state);
+  const title = titleIn(record, locale);
+  // An offer that is withdrawn must not be read once more as an offer.
+  const body =
+    isConfirmable(record) && event.kind === 'expired'
+      ? [t('approval.confirmEnded'), title]
+      : [headline(event, record, locale), briefMessage(record, locale) ?? summaryText(record, locale)];
   // The link is last, where chat channels keep it when they cut the text.
   const link = `${t(isSigner ? 'approval.signAt' : 'approval.readAt')}\n${url}`;
   return {
-    subject: t('approval.subject', { state, title: titleIn(record, locale) }),
-    text: `${[headline(event, record, locale), briefMessage(record, locale) ?? summaryText(record, locale), link].join('\n\n')}\n`,
+    subject: t('approval.subject', { state, title }),
+    text: `${[...body, link].join('\n\n')}\n`,
   };
 };

@@ -214,7 +214,9 @@ export const tableOf = <C extends string>(
       const isError = (typeof cell === 'object' && cell.kind === 'error') || errorValue.test(text);
       if (isError && !options.lenientColumns?.includes(column)) {
         const place = `${columnLetters(i)}${line}`;
-        const message = msg('table.errorCell', { place, column, text });
+        const message = text.startsWith('#')
+          ? msg('table.errorCell', { place, column, text })
+          : msg('table.uncalculatedCell', { place, column });
         throw new TableError('cellError', message, line);
       }
       values[column] = text;

@@ -77,7 +77,7 @@ fromPage(
   switchViews,
 );
 fromInbox('a contract’s schedule, escalation and fee formula are amended', amendContract, 12);
-test('the owner acknowledges it', { timeout }, () => signFromMail(its(), /version-2/, '不以本次确认为前提'));
+test('the owner acknowledges it', { timeout }, () => signFromMail(its(), /version-2/, '新条款已登记为'));
 fromInbox('a site is connected through its agent', connectByAgent, 25);
 fromInbox('a site is connected directly', connectDirectly, 12);
 fromInbox('a question is asked and answered', answerQuestion, 7);

@@ -1,5 +1,4 @@
 /** Translates the parts of a contract's diff that the API words in English, because the audit log stores them so. */
-import { serviceTerms } from '@perennial/domain/contract/rules';
 import { arguedFrom } from '@perennial/domain/fee/rules';
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import { frequencies } from '@perennial/domain/obligation/rules';
@@ -40,10 +39,6 @@ export const clauseText = (context: Context, path: string, text: string): string
     case 'every': {
       const every = [...frequencies, 'week' as const, 'once' as const].find((one) => one === text);
       return every && c(`every.${every}`);
-    }
-    case 'unentered': {
-      const term = serviceTerms.find((one) => one === text);
-      return term && c(`unentered.${term}`);
     }
     case 'metric': {
       const id = arguedFrom.find((one) => one === text);

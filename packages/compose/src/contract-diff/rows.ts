@@ -1,5 +1,6 @@
 /** What an amendment changes, clause by clause. The vendor's preview and the owner's summary show the same rows. */
 
+import { serviceTerms } from '@perennial/domain/contract/rules';
 import { contractTermsMessages } from '@perennial/messages/contract-terms';
 import { type LabelGroup, labelOrId } from '@perennial/messages/labels';
 import { amountText } from '@perennial/messages/money';
@@ -103,10 +104,21 @@ const valueText = (context: DiffContext, path: string, value: unknown): string =
   );
 };
 
-export const diffRows = (
-  diff: readonly FieldChange[],
-  context: DiffContext,
-): [clause: string, old: string, next: string][] => {
+type Row = [clause: string, old: string, next: string];
+
+/** One row for each term that was entered or withdrawn. */
+const enteredRows = (change: FieldChange, locale: Locale): Row[] => {
+  const c = contractTermsMessages(locale);
+  return serviceTerms
+    .map((term): Row => {
+      const stateIn = (list: unknown): string =>
+        c(Array.isArray(list) && list.includes(term) ? 'diff.unentered' : 'diff.entered');
+      return [c(`unentered.${term}`), stateIn(change.old), stateIn(change.new)];
+    })
+    .filter(([, old, next]) => old !== next);
+};
+
+export const diffRows = (diff: readonly FieldChange[], context: DiffContext): Row[] => {
   const before = { ...context, currency: context.oldCurrency ?? context.currency };
   return diff
     .flatMap((change) =>
@@ -114,9 +126,9 @@ export const diffRows = (
         ({ path }) => context.withDetails || path === change.path || !isDetail.test(path),
       ),
     )
-    .map(({ path, old, new: next }) => [
-      clauseLabel(context, path),
-      valueText(before, path, old),
-      valueText(context, path, next),
-    ]);
+    .flatMap((change): Row[] => {
+      const { path, old, new: next } = change;
+      if (path === '/unentered') return enteredRows(change, context.locale);
+      return [[clauseLabel(context, path), valueText(before, path, old), valueText(context, path, next)]];
+    });
 };

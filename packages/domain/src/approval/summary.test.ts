@@ -21,6 +21,6 @@ test('the policy adds its deadline and its preset', () => {
   expect(completeSummary(aSummary(), { requester: '远航软件' }, policy)['zh-CN']).toMatchObject({
     requester: '远航软件',
     risk: [expect.stringContaining('小团队')],
-    refusal: ['继续使用旧系统。', '14 天内未完成签署，视为不同意。'],
+    refusal: ['继续使用旧系统。', '14 天内未答复，视为不同意。'],
   });
 });

@@ -29,8 +29,26 @@ export const includedServices = (text: string): ServicesFile => {
   return eachService((key): ServicesFile[typeof key] => {
     const [listed, , amount, letter] = entries.find((one) => one?.[1] === key) ?? [];
     if (!listed) return { included: false, atZero: 'bill' };
-    if (!amount) return { included: true };
+    if (!amount) return { included: true, atZero: 'bill' };
     const unit = letter === 'h' ? 'hours' : letter === 'd' ? 'days' : 'count';
     return { included: true, entitlement: { unit, amount: Number(amount), per: 'year' }, atZero: 'bill' };
   });
+};
+
+/** A listed service keeps its rate, and its limit unless the text gives one. */
+export const withIncluded = (entered: Partial<ServicesFile>, text: string): Partial<ServicesFile> => {
+  const listed = includedServices(text);
+  const added = serviceKeys
+    .filter((key) => listed[key].included)
+    .map((key) => {
+      const { entitlement } = listed[key];
+      const old = entered[key];
+      return [
+        key,
+        old?.included
+          ? { ...old, ...(entitlement && { entitlement }) }
+          : { ...old, entitlement, ...listed[key] },
+      ];
+    });
+  return { ...entered, ...Object.fromEntries(added) };
 };

@@ -30,6 +30,7 @@ export const planContractBody = contractFile
 export const enterTermsBody = z.strictObject({
   contracts: z.union([z.literal('pending'), z.array(registerId).min(1).max(5_000)]),
   includes: includedText.optional(),
+  only: z.boolean().optional().describe('Removes the entered services that `includes` does not list'),
   sla: planName.optional().describe('The plan whose SLA targets are agreed'),
   plan: planName.optional().describe('The plan whose services, targets and obligations are all agreed'),
   keep: z.boolean().optional().describe('Confirms the terms of the built-in plan as they are'),

@@ -19,6 +19,16 @@ beforeAll(async () => {
 });
 afterAll(() => t.close());
 
+test.each([
+  [240_000, 'request'],
+  [60_000, 'notice'],
+])('a preview of a fee of %d says what is owed, and that the owner gets a %s', async (yuan, ownerMail) => {
+  expect(await t.post(`contracts?dryRun=true&effectiveFrom=${february.from}`, withFee(yuan))).toMatchObject({
+    feeByYearEnd: { old: 12_000_000, next: yuan * 100 },
+    ownerMail,
+  });
+});
+
 test('without an owner to reach, whoever amends is asked to pass it on', async () => {
   await t.post('contracts?reason=goodwill', withFee(110_000));
   await runJobs();

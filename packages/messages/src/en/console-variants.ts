@@ -109,7 +109,7 @@ export const consoleVariants = {
   'workbook.inviteOwner':
     '{name} has no invitation at {email} and cannot sign yet. After the import, have an administrator select “Invite” on this person’s page, and grant the owner’s role there if it is missing.',
   'ticketImport.noSite': 'The ticket names no customer and no site.',
-  'ticketImport.moduleAssumed': 'Tickets that name no module get {module}.',
+  'ticketImport.moduleAssumed': 'Tickets that name no module show it as unknown.',
   'ticketImport.idTaken':
     '{id} of source "{source}" was already imported as {no}, with another title and opening time. Give this ticket another number.',
   'ticketImport.missingColumn':

@@ -291,7 +291,7 @@ export const moduleErrors = {
   "statement.zero": "Enter an amount other than 0. A refund is negative.",
   "statement.which": "Give a contract, or the number of a statement.",
   "statement.busy": "Others are changing this customer’s account. Try again.",
-  "statement.beforeOpening": "Payments up to {date} were entered as one sum, so an earlier balance is not known. Submit a period that includes that day, or replace the sum in the opening position with dated payments.",
+  "statement.beforeOpening": "Payments up to {date} were entered as one sum, so an earlier balance is not known. If the sum is as of an earlier day, correct that date in the opening position, or import the sheet again with its date. Otherwise submit a period that includes that day, or replace the sum with dated payments.",
   "statement.otherCurrency": "This contract has never been in {currency}.",
   "statement.dueOn": "Only a charge has a due date, on or after its own date.",
   "statement.running": "This contract has not ended, so its balance counts already.",

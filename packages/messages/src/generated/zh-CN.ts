@@ -291,7 +291,7 @@ export const moduleErrors = {
   "statement.zero": "金额不能为 0，退款请填负数。",
   "statement.which": "请填写合同，或对账单编号。",
   "statement.busy": "该客户的账目正在被他人修改，请重试。",
-  "statement.beforeOpening": "{date} 及之前的收款只登记了合计数，无法确定更早的余额。请提交包含该日的期间，或清空期初数据中的金额，改为逐笔登记收款。",
+  "statement.beforeOpening": "{date} 及之前的收款只登记了合计数，无法确定更早的余额。如果该金额其实截至更早的日期，请在合同的期初数据中更正“金额截止日”，或在台账标题中写明截止日期后重新导入；否则请提交包含该日的期间，或清空期初数据中的金额，改为逐笔登记收款。",
   "statement.otherCurrency": "本合同从未以 {currency} 计价。",
   "statement.dueOn": "只有一次性费用可以填到期日，且不能早于费用日期。",
   "statement.running": "合同尚未到期，其余额已计入客户欠款，无需确认。",

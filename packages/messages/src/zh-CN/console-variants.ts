@@ -93,7 +93,7 @@ export const consoleVariants = {
   'workbook.inviteOwner':
     '尚未向{name}的邮箱 {email} 发出邀请，其暂时无法签署。导入后请由管理员在该人员的页面点击“邀请”；如尚无客户负责人角色，请一并授予。',
   'ticketImport.noSite': '该工单未填写客户和站点。',
-  'ticketImport.moduleAssumed': '未填写模块的工单归入 {module}。',
+  'ticketImport.moduleAssumed': '未填写模块的工单，模块显示为未知。',
   'ticketImport.idTaken':
     '来源“{source}”的 {id} 已导入为 {no}，但标题和创建时间不同。请为此工单改用其他编号。',
   'ticketImport.missingColumn':

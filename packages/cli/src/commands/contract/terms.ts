@@ -23,6 +23,7 @@ export const addServiceTerms: AddCommands = (contract, cli) => {
     .command('enter-terms')
     .argument('[ids...]')
     .option('--includes <services>')
+    .option('--only')
     .option('--sla <plan>')
     .option('--plan <plan>')
     .option('--keep')

@@ -21,7 +21,7 @@ export const help = {
 export const texts = {
   'title': 'Acknowledge the amendment of {contract}',
   'request': 'The vendor has entered these changes. You confirm that they are what you agreed.',
-  'applies': 'It applies from {time}, and does not wait for this confirmation.',
+  'applies': 'The new terms are recorded as applying from {time}.',
   'refusal': 'The contract shows your objection. The amendment applies until the vendor changes it.',
   'subject': '{contract} has been amended',
   'lead':

@@ -24,7 +24,7 @@ export const help = {
 export const texts = {
   'title': '《{contract}》的修订',
   'request': '我司已登记以下修订，请确认与双方的约定一致。',
-  'applies': '系统自 {time} 起按新条款执行，不以本次确认为前提。',
+  'applies': '新条款已登记为自 {time} 起执行。',
   'refusal': '合同上会标明客户有异议；我司改回之前，系统仍按新条款执行。',
   'subject': '《{contract}》已修订',
   'lead': '自 {time} 起执行以下修订，无需确认。如与约定不符，请联系我司。',

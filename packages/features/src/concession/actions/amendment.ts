@@ -106,6 +106,25 @@ const namesOf = async ({ registers }: Store, scope: Scope): Promise<DiffContext[
 /** The contract before an amendment. `replaced` is in force on the day on which that takes effect. */
 type Before = { history: VersionInForce[]; newest: Contract; replaced: Contract };
 
+export const feesOwed = (
+  proposal: Proposal,
+  history: VersionInForce[],
+  newest: Contract,
+): Pick<Amendment, 'earned' | 'byYearEnd'> => {
+  const { contract, now } = proposal;
+  const today = dateAt(newest.timeZone, now);
+  const feeBy = (date: string): Amendment['earned'] => ({
+    date,
+    old: feeThrough(newest, history, date),
+    next: feeThrough(contract, withVersion(history, proposal), date),
+  });
+  return {
+    earned: feeBy(today),
+    // An early end is compared with the whole year that it cuts short.
+    byYearEnd: feeBy(periodOn({ ...contract, to: later(contract.to, newest.to) }, 'year', today).to),
+  };
+};
+
 /** What an amendment changes, and what that costs. */
 export const amendmentFacts = async (
   store: Store,
@@ -119,11 +138,6 @@ export const amendmentFacts = async (
   const before = (await store.contracts.draft(scope, contract.id, replaced.version)) ?? replaced;
   const changes = changesOf(newest, before, draft);
   const edgeOf = changes.some(({ path }) => path !== '/to' && termPaths.includes(path)) ? startOf : endOf;
-  const feeBy = (date: string): Amendment['earned'] => ({
-    date,
-    old: feeThrough(newest, history, date),
-    next: feeThrough(contract, amended, date),
-  });
   return {
     contract,
     replaced,
@@ -134,9 +148,7 @@ export const amendmentFacts = async (
       : effectiveFrom,
     successor: amended.find(({ since }) => since > effectiveFrom),
     now,
-    earned: feeBy(today),
-    // An early end is compared with the whole year that it cuts short.
-    byYearEnd: feeBy(periodOn({ ...contract, to: later(contract.to, newest.to) }, 'year', today).to),
+    ...feesOwed(proposal, history, newest),
     reason,
     nameOf: await namesOf(store, scope),
     calendars: await store.calendars.list(scope),

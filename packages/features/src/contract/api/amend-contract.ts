@@ -16,7 +16,8 @@ import type { ContractVersion } from '@perennial/store/contract/port';
 import { isHeldRow } from '@perennial/store/register/held';
 import type { NewRun, RunTarget } from '@perennial/store/run/port';
 import type { IntakeDeps } from '../../api-deps.ts';
-import { amendmentConcession, clausesToAcknowledge } from '../../concession/actions/amendment.ts';
+import { amendmentConcession, clausesToAcknowledge, feesOwed } from '../../concession/actions/amendment.ts';
+import type { Amendment } from '../../concession/actions/amendment-texts.ts';
 import { requestConcession } from '../../concession/actions/request.ts';
 import { newRun, untilWritten } from '../../sla/actions/new-run.ts';
 import { targetsOf } from '../../sla/actions/targets.ts';
@@ -39,6 +40,7 @@ export type ContractPlan = {
   worse?: ContractVersion['worse'];
   /** The vendor may record the concession as already agreed. */
   mayRecordAgreed?: boolean;
+  feeByYearEnd?: Amendment['byYearEnd'];
 };
 
 export type How = {
@@ -122,6 +124,7 @@ export const planContract = async (
     items,
     concession: agreed && mayRecordAgreed ? undefined : concession,
     mayRecordAgreed,
+    feeByYearEnd: old && feesOwed(proposal, history, old).byYearEnd,
     worse:
       isFirst || (isCorrection && effectiveFrom === startOf(given))
         ? undefined

@@ -102,6 +102,8 @@ export const applyContractRoutes: Routes = (app, deps) => {
           ...warned(plan),
           ...(!plan.isNew && { unchanged: true }),
           statement: plan.concession?.statement,
+          feeByYearEnd: plan.feeByYearEnd,
+          ownerMail: plan.worse && (plan.worse.length > 0 ? 'request' : 'notice'),
           ...(plan.mayRecordAgreed && { mayRecordAgreed: true }),
         });
       }

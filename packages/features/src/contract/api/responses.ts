@@ -273,6 +273,14 @@ export const contractResultSchema = model('ContractResult', {
   statement: concessionSchema.shape.statement
     .optional()
     .describe('What the customer’s owner must sign first'),
+  feeByYearEnd: z
+    .object({ date: z.string(), old: z.int(), next: z.int() })
+    .optional()
+    .describe('In a dry run: the fees through the end of the contract year, before and after'),
+  ownerMail: z
+    .enum(['request', 'notice'])
+    .optional()
+    .describe('In a dry run: whether the customer’s owner will be asked to confirm it, or only told'),
   mayRecordAgreed: z
     .boolean()
     .optional()

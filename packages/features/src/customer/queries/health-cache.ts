@@ -4,18 +4,29 @@ import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import type { Store } from '../../store.ts';
 import { type Health, measureHealth } from './health.ts';
 
-type Snapshot = { asOf: number; items: Health[] };
+type Snapshot = { asOf: number; items: Health[]; basis: string };
 
 const maxUncachedCustomers = 20;
 const refreshAfterMs = 60_000;
 const maxAgeMs = 15 * 60_000;
+
+/** Whoever adds, renews or loses a customer expects to see that at once. */
+const basisOf = async ({ lookupReads, customerLosses }: Store, scope: Scope): Promise<string> =>
+  JSON.stringify(
+    await Promise.all([
+      lookupReads.countCustomers(scope.tenant),
+      lookupReads.countContractVersions(scope.tenant),
+      customerLosses.list(vendorOf(scope)),
+    ]),
+  );
 
 export const healthCache = (store: Store, now: () => number, onError: (error: unknown) => void) => {
   const snapshots = new Map<string, Snapshot>();
   const refreshing = new Set<string>();
   const measure = async (scope: Scope): Promise<Snapshot> => {
     const asOf = now();
-    const snapshot = { asOf, items: await measureHealth(store, vendorOf(scope), asOf) };
+    const basis = await basisOf(store, scope);
+    const snapshot = { asOf, basis, items: await measureHealth(store, vendorOf(scope), asOf) };
     if (snapshot.items.length > maxUncachedCustomers) snapshots.set(scope.tenant, snapshot);
     return snapshot;
   };
@@ -23,7 +34,7 @@ export const healthCache = (store: Store, now: () => number, onError: (error: un
     const { tenant } = scope;
     const known = snapshots.get(tenant);
     if (!known || now() - known.asOf > maxAgeMs) return measure(scope);
-    if (known.items.length !== (await store.lookupReads.countCustomers(tenant))) return measure(scope);
+    if (known.basis !== (await basisOf(store, scope))) return measure(scope);
     if (now() - known.asOf > refreshAfterMs && !refreshing.has(tenant)) {
       refreshing.add(tenant);
       void measure(scope)

@@ -117,6 +117,8 @@ export const lookupReads = ({ rows }: StoreContext) => {
     countCustomers: (tenant: string): Promise<number> =>
       rows.registers.countDocuments({ tenant, register: 'customers' }),
 
+    countContractVersions: (tenant: string): Promise<number> => rows.contracts.countDocuments({ tenant }),
+
     /** Returns ids, because only the repository knows which contracts an auditor may read. */
     async contracts(scope: Scope, { text, limit }: LookupQuery): Promise<string[]> {
       const own = reach(scope, 'contract.read');

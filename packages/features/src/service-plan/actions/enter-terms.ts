@@ -111,6 +111,7 @@ export const enterTerms = async (
   if (stranger) throw invalidField('/contracts', 'unknown', msg('contract.notFound', { contract: stranger }));
   const stated: Stated = {
     includes,
+    replacesServices: body.only,
     standard: await findPlan(store, scope, 'standard'),
     ...(plan && { plan: await findPlan(store, scope, plan) }),
     ...(sla && { sla: await findPlan(store, scope, sla) }),

@@ -1,11 +1,17 @@
 /** Turns what the vendor has stated about a contract's service terms into clauses, and marks the rest as unentered. */
 import { type ServiceTerm, serviceTerms } from '@perennial/domain/contract/rules';
-import { includedServices } from '@perennial/domain/service-plan/included';
+import { includedServices, withIncluded } from '@perennial/domain/service-plan/included';
 import type { PlanTerms } from '@perennial/domain/service-plan/rules';
 import type { ServicePlan } from '../records.ts';
 
 /** `plan` states all terms, and `sla` only its targets. `standard` has the vendor's own targets. */
-export type Stated = { standard: ServicePlan; plan?: ServicePlan; includes?: string; sla?: ServicePlan };
+export type Stated = {
+  standard: ServicePlan;
+  plan?: ServicePlan;
+  includes?: string;
+  replacesServices?: boolean;
+  sla?: ServicePlan;
+};
 
 const only = (terms: PlanTerms, fields: string[]): PlanTerms =>
   Object.fromEntries(Object.entries(terms).filter(([field]) => fields.includes(field)));
@@ -18,16 +24,21 @@ const commitments = ['availability', 'credits', 'changeNotice', 'recovery', 'obl
 export const termsIn = ({ plan, includes, sla }: Stated): ServiceTerm[] =>
   serviceTerms.filter((term) => plan || (term === 'services' && includes) || (term === 'sla' && sla));
 
+const servicesOf = (entered: unknown, { includes, replacesServices, plan }: Stated): unknown => {
+  if (!includes) return plan ? plan.terms.services : entered;
+  return entered && !replacesServices ? withIncluded(entered, includes) : includedServices(includes);
+};
+
 /** Those of the `open` terms that are not stated become unentered. What the customer pays never changes. */
 export const withStatedTerms = (file: PlanTerms, open: readonly ServiceTerm[], stated: Stated): PlanTerms => {
-  const { standard, plan, includes, sla = plan } = stated;
+  const { standard, plan, sla = plan } = stated;
   const unentered = open.filter((term) => !termsIn(stated).includes(term));
   const kept = open.includes('services') ? undefined : file.services;
   return {
     ...(plan && only(plan.terms, commitments)),
     ...file,
     ...((sla || open.includes('sla')) && only((sla ?? standard).terms, targets)),
-    services: includes ? includedServices(includes) : plan ? plan.terms.services : kept,
+    services: servicesOf(kept, stated),
     unentered,
   };
 };

@@ -81,7 +81,16 @@ test('services alone agree no SLA or schedule, refuse no work, and survive a lat
   expect(await openTicket('some', { type: 'request', requestKind: 'report' })).toMatchObject({
     ownTargets: true,
   });
-  await enter(id, { includes: 'desk' });
+  expect(await enter(id, { includes: 'training' })).toBe('unchanged');
+  await enter(id, { includes: 'maintenance', sla: 'standard' });
+  expect(await worseIn(id)).toEqual([]);
+  expect((await get(`contracts/${id}`)).services).toMatchObject({
+    desk: { included: true },
+    maintenance: { included: true },
+    training: { entitlement: { amount: 2 } },
+    reports: { included: false },
+  });
+  await enter(id, { includes: 'desk', only: true });
   expect(await worseIn(id)).toEqual(['services']);
 });
 
@@ -110,4 +119,13 @@ test.each([
   expect([(await get(`contracts/${id}`)).unentered, await worseIn(id)]).toEqual([unentered, undefined]);
   expect((await pending(id))?.assumed ?? []).toEqual([]);
   expect((await store.contracts.versionAt(scope, id, Date.parse('2026-07-01'))).version).toBe(1);
+});
+
+test('a long list of customers shows a new contract at once', async () => {
+  const rows = Array.from({ length: 21 }, (_, i) => `ended-${i},2024/6/1`);
+  await load(`客户,开始日期\n${rows.join('\n')}`, 'similar=add');
+  const daysLeft = async () => (await get('customers?q=ended-20')).items[0].signals.renewal.value;
+  expect(await daysLeft()).toBeLessThan(0);
+  await load('客户,开始日期\nended-20,2024/6/1\nended-20,2026/6/1');
+  expect(await daysLeft()).toBeGreaterThan(0);
 });

@@ -158,6 +158,7 @@ export const signIn = {
   'error.signature.replayed': 'This signing request has already been used. Start again.',
   'error.signature.expired': 'The signing request expired after two minutes. Start again.',
   'error.signature.duplicate': 'This signature has already been submitted.',
+  'error.signature.required': 'This approval needs an electronic signature. Sign in to sign it.',
   'error.role.notHeld': 'You do not have the required role.',
   'error.role.notAsked': 'Your role is not required to sign this approval.',
   'error.role.seatTaken': 'This role already has all the signatures it needs.',

@@ -31,6 +31,8 @@ export const table = {
   'table.empty': 'The file is empty. Its first line must be the header.',
   'table.noRows': 'There are no rows below the header.',
   'table.errorCell': 'Cell {place} ({column}) holds {text}. Correct or clear it.',
+  'table.uncalculatedCell':
+    'Cell {place} ({column}) holds a formula without a saved result. Open the file in Excel or WPS, and save it again.',
   'table.damaged': 'Cannot read the workbook: it is damaged ({detail}). Save it again as .xlsx.',
   'table.tooManyEntries':
     'Cannot read the workbook: it has {count} entries, and the limit is {limit}. Save the sheet as .csv.',

@@ -128,6 +128,8 @@ export const contractTerms = {
   'unentered.obligations': 'Scheduled services',
   'unentered.sla': 'SLA targets',
   'unentered.services': 'Included services',
+  'diff.entered': 'Stated',
+  'diff.unentered': 'Not stated',
   'unentered': 'Terms not entered',
   'every.once': 'Once for the whole term',
   'reminder.repeating': '{every}, from {on}',

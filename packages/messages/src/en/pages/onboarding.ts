@@ -95,7 +95,8 @@ export const onboarding = {
   'terms.how.unknown': 'Not known yet: withdraw the built-in terms',
   'terms.how.keep': 'The built-in terms are right',
   'terms.how.plan': 'Everything in a service plan',
-  'terms.how.list': 'These services',
+  'terms.how.list': 'These services, besides any that are entered',
+  'terms.how.only': 'Only these services: remove the others',
   'terms.unlimited': 'Any',
   'terms.times': 'a year',
   'terms.days': 'days/yr',
@@ -106,7 +107,7 @@ export const onboarding = {
   'terms.pending': 'Pending ({count})',
   'terms.which': 'Apply to',
   'terms.intro':
-    'Enter what the signed contracts say. A first entry needs no confirmation; replacing entered terms is an amendment.',
+    'Enter what the signed contracts say. A first entry needs no confirmation; changing entered terms is an amendment, and is mailed to the owner.',
   'terms.save': 'Save terms',
   'terms.enter': 'Enter service terms',
   'answerFirst': 'Answer the questions above first.',

@@ -149,6 +149,7 @@ export const signIn = {
   'error.signature.replayed': '此次签署已使用。请重新开始。',
   'error.signature.expired': '超过两分钟未签署。请重新开始。',
   'error.signature.duplicate': '该签名已提交。',
+  'error.signature.required': '该审批须电子签名，请登录后签署。',
   'error.role.notHeld': '您不具备所需角色。',
   'error.role.notAsked': '此审批不需要您的角色签署。',
   'error.role.seatTaken': '该角色的签名已齐。',

@@ -29,6 +29,8 @@ export const table = {
   'table.empty': '文件为空，第一行应为表头。',
   'table.noRows': '表头下没有数据行。',
   'table.errorCell': '单元格 {place}（{column}）的内容为 {text}，请更正或清空。',
+  'table.uncalculatedCell':
+    '单元格 {place}（{column}）的公式没有保存计算结果。请用 Excel 或 WPS 打开后重新保存。',
   'table.damaged': '工作簿已损坏（{detail}），请重新另存为 .xlsx。',
   'table.tooManyEntries': '工作簿包含 {count} 个条目，超过 {limit} 个的上限，请将工作表另存为 .csv。',
   'table.password': '工作簿有密码保护，无法读取。',

@@ -127,6 +127,8 @@ export const contractTerms = {
   'unentered.obligations': '定期服务安排',
   'unentered.sla': 'SLA 指标',
   'unentered.services': '服务内容',
+  'diff.entered': '已列明',
+  'diff.unentered': '未列明',
   'unentered': '未录入的条款',
   'every.once': '一次性',
   'reminder.repeating': '自 {on} 起，{every}',

@@ -103,6 +103,7 @@ export const contract = {
   'contract enter-terms <ids>': 'contract IDs (default: all that pending-terms lists)',
   'contract enter-terms --includes':
     'included services with yearly limits, e.g. desk,training=2,customization=5d',
+  'contract enter-terms --only': 'remove the entered services that --includes does not list',
   'contract enter-terms --sla': 'the plan whose SLA targets are agreed',
   'contract enter-terms --plan': 'the plan whose services, targets and obligations are all agreed',
   'contract enter-terms --keep': 'confirm the terms of the built-in plan as they are',

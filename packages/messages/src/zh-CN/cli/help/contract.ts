@@ -102,6 +102,7 @@ export const contract = {
   'contract enter-terms': '批量录入、确认或更正合同的服务条款',
   'contract enter-terms <ids>': '合同 ID（默认为 pending-terms 列出的全部合同）',
   'contract enter-terms --includes': '包含的服务及每年额度，例如 desk,training=2,customization=5d',
+  'contract enter-terms --only': '取消已录入但未在 --includes 中列出的服务',
   'contract enter-terms --sla': '合同约定的 SLA 与哪个套餐相同',
   'contract enter-terms --plan': '服务内容、SLA 和定期服务均按此套餐',
   'contract enter-terms --keep': '确认内置套餐的条款无误',

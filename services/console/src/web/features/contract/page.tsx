@@ -1,7 +1,7 @@
 /** The page of one contract. */
 
 import { Grid, Stack, Text, Title } from '@mantine/core';
-import { isEntered } from '@perennial/domain/contract/entered';
+import { serviceKeys } from '@perennial/domain/entitlement/rules';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { lazy, Suspense } from 'react';
@@ -97,9 +97,12 @@ export const ContractPage = () => {
               {t('contract.entitlements')}
             </Title>
             <EntitlementTable id={id} />
-            {can('contract.write') && !(isEntered(contract, 'services') && isEntered(contract, 'sla')) ? (
+            {can('contract.write') && contract.unentered?.length ? (
               <div>
-                <EnterTerms contract={id} />
+                <EnterTerms
+                  contract={id}
+                  entered={serviceKeys.filter((key) => contract.services?.[key]?.included)}
+                />
               </div>
             ) : null}
             {can('fee.read') ? <Recalculations id={id} /> : null}

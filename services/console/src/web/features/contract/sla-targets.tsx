@@ -14,7 +14,7 @@ import type { Contract } from './queries.ts';
 type Levels = Contract['levels'];
 
 /** Leaves out the vendor's internal targets (OLAs). */
-const Promises = ({ of }: { of: Partial<Levels> }) => {
+export const Promises = ({ of }: { of: Partial<Levels> }) => {
   const t = useT();
   const duration = useDuration();
   const clockName = useClockName();

@@ -1,8 +1,9 @@
 /** A contract's entitlements: used, reserved and remaining. */
 
 import { Badge, Progress, Table, Text } from '@mantine/core';
+import { periodText } from '@perennial/compose/period';
 import { useQuery } from '@tanstack/react-query';
-import { useT } from '../../i18n/hooks.ts';
+import { useLocale, useT } from '../../i18n/hooks.ts';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { useAmount } from './amount.ts';
 import { type Entitlements, entitlementsQuery } from './queries.ts';
@@ -44,6 +45,7 @@ const Bar = ({ use, name }: { use: Use; name: string }) => {
 export const EntitlementTable = ({ id }: { id: string }) => {
   const t = useT();
   const amount = useAmount();
+  const locale = useLocale();
   const { data, error, refetch } = useQuery(entitlementsQuery(id));
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!data) return <Loading />;
@@ -66,7 +68,7 @@ export const EntitlementTable = ({ id }: { id: string }) => {
           {items.map((use) => (
             <Table.Tr key={use.service}>
               <Table.Td>{t(`service.${use.service}`)}</Table.Td>
-              <Table.Td style={{ whiteSpace: 'nowrap' }}>{use.period}</Table.Td>
+              <Table.Td style={{ whiteSpace: 'nowrap' }}>{periodText(use.period, locale)}</Table.Td>
               <Table.Td>
                 <Bar use={use} name={t(`service.${use.service}`)} />
               </Table.Td>

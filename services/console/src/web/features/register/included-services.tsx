@@ -14,9 +14,12 @@ const units: Partial<Record<ServiceKey, '' | 'd'>> = {
 
 export const IncludedServices = ({
   value = '',
+  entered = [],
   onChange,
 }: {
   value?: string;
+  /** Those that stay included. */
+  entered?: ServiceKey[];
   onChange: (value: string) => void;
 }) => {
   const [t, o] = [useT(), useMessages(onboardingMessages)];
@@ -34,7 +37,8 @@ export const IncludedServices = ({
             <Group key={key} gap="xs" mih={30} wrap="nowrap" justify="space-between">
               <Checkbox
                 label={name}
-                checked={entry !== undefined}
+                checked={entry !== undefined || entered.includes(key)}
+                disabled={entered.includes(key)}
                 onChange={() => set(key, entry ? undefined : key)}
               />
               {entry && unit !== undefined ? (

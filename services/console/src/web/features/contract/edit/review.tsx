@@ -55,9 +55,10 @@ export const Review = ({ application, preview, others, onBack, onSaved }: Props)
   const [instant, money, client, navigate] = [useInstant(), useMoney(), useQueryClient(), useNavigate()];
   const c = concessionMessages(useLocale());
   const [isAgreed, setAgreed] = useState(false);
-  const { contract, diff, mayRecordAgreed } = preview;
+  const { contract, diff, mayRecordAgreed, feeByYearEnd: owed, ownerMail } = preview;
   const statement = isAgreed ? undefined : preview.statement;
   const { id, customer, from, to, annualFee, version, timeZone } = contract;
+  const currency = annualFee?.currency ?? 'CNY';
   const stored = others.find((one) => one.id === id);
   if (preview.unchanged)
     return (
@@ -106,8 +107,17 @@ export const Review = ({ application, preview, others, onBack, onSaved }: Props)
             diff={diff}
             creditClauses={[contract, stored].flatMap((one) => one.credits?.clauses ?? [])}
             feeTerms={[contract, stored].flatMap((one) => one.feeAdjustment?.terms ?? [])}
-            currency={annualFee?.currency ?? 'CNY'}
+            currency={currency}
           />
+          {owed && owed.old !== owed.next ? (
+            <Text size="sm" fw={600}>
+              {s('terms.feeByYearEnd', {
+                date: owed.date,
+                old: money(owed.old, stored.annualFee?.currency ?? currency),
+                next: money(owed.next, currency),
+              })}
+            </Text>
+          ) : null}
           {heading(s('terms.impact'))}
           <ImpactTable impact={preview} />
         </>
@@ -133,6 +143,7 @@ export const Review = ({ application, preview, others, onBack, onSaved }: Props)
           <ConcessionStatement statement={statement} />
         </Alert>
       ) : null}
+      {ownerMail && !statement ? <Text size="sm">{s(`terms.ownerMail.${ownerMail}`)}</Text> : null}
       <FieldsForm
         form={{
           fields: stored

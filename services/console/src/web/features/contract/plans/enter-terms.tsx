@@ -1,6 +1,8 @@
 /** The dialog that enters, confirms or corrects service terms, for one contract or many. */
+
 import { Alert, Stack, Text } from '@mantine/core';
 import type { EnteredTerms } from '@perennial/client/client';
+import type { ServiceKey } from '@perennial/domain/entitlement/rules';
 import { onboardingMessages } from '@perennial/messages/onboarding';
 import { useQuery } from '@tanstack/react-query';
 import { api, postForm } from '../../../api/client.ts';
@@ -10,8 +12,9 @@ import { choicesOf } from '../../../parts/form/choices.ts';
 import { DialogButton } from '../../../parts/form/dialog-button.tsx';
 import { type Field, given, linesOf, type Values } from '../../../parts/form/fields.ts';
 import { Failed } from '../../../parts/state.tsx';
-import { IncludedServices, usePlanChoices } from '../../register/index.ts';
+import { IncludedServices, plansQuery, usePlanChoices } from '../../register/index.ts';
 import { contractsQuery } from '../queries.ts';
+import { Promises } from '../sla-targets.tsx';
 
 const usePending = () =>
   useQuery({
@@ -20,10 +23,23 @@ const usePending = () =>
     staleTime: 0,
   });
 
+const isList = ({ how = 'list' }: Values): boolean => how === 'list' || how === 'only';
+
 const statedIn = (values: Values): object => {
   const { how = 'list' } = values;
-  if (how === 'list') return given({ ...values, includes: values.services ?? '' }, 'includes', 'sla');
+  if (isList(values))
+    return {
+      ...given({ ...values, includes: values.services ?? '' }, 'includes', 'sla'),
+      only: how === 'only',
+    };
   return how === 'plan' ? given(values, 'plan') : { [how]: true };
+};
+
+const planIn = (values: Values): string | undefined => values[isList(values) ? 'sla' : 'plan'];
+
+const PlanTargets = ({ id }: { id: string | undefined }) => {
+  const levels = useQuery(plansQuery).data?.items.find((one) => one.id === id)?.file.levels;
+  return levels ? <Promises of={levels} /> : null;
 };
 
 const Exceptions = ({ items }: { items: EnteredTerms[] }) => {
@@ -45,7 +61,7 @@ const Exceptions = ({ items }: { items: EnteredTerms[] }) => {
 };
 
 /** Without `contract`, the form asks which ones. */
-export const EnterTerms = ({ contract }: { contract?: string }) => {
+export const EnterTerms = ({ contract, entered }: { contract?: string; entered?: ServiceKey[] }) => {
   const [t, o, nameOf, plans] = [useT(), useMessages(onboardingMessages), useNameOf(), usePlanChoices()];
   const pending = usePending().data?.items.filter((one) => one.contract === (contract ?? one.contract)) ?? [];
   const all = useQuery({ ...contractsQuery, enabled: !contract }).data?.map(({ id }) => id) ?? [];
@@ -72,7 +88,7 @@ export const EnterTerms = ({ contract }: { contract?: string }) => {
       when: (values) => values.which === 'some',
     },
   ];
-  const isList = ({ how }: Values): boolean => how === 'list';
+
   const fields: Field[] = [
     ...(contract ? [] : which),
     {
@@ -80,8 +96,9 @@ export const EnterTerms = ({ contract }: { contract?: string }) => {
       name: 'how',
       label: o('terms.includes'),
       initially: 'list',
-      choices: choicesOf((['list', 'plan', 'keep', 'unknown'] as const).slice(0, hasAssumed ? 4 : 2), (how) =>
-        o(`terms.how.${how}`),
+      choices: choicesOf(
+        (['list', 'only', 'plan', 'keep', 'unknown'] as const).slice(0, hasAssumed ? 5 : 3),
+        (how) => o(`terms.how.${how}`),
       ),
     },
     {
@@ -90,7 +107,11 @@ export const EnterTerms = ({ contract }: { contract?: string }) => {
       label: o('terms.includes'),
       when: isList,
       render: (values, onChange) => (
-        <IncludedServices value={values.services} onChange={(value) => onChange('services', value)} />
+        <IncludedServices
+          value={values.services}
+          entered={values.how === 'only' || hasAssumed ? [] : entered}
+          onChange={(value) => onChange('services', value)}
+        />
       ),
     },
     {
@@ -109,6 +130,13 @@ export const EnterTerms = ({ contract }: { contract?: string }) => {
       hint: o('terms.planHint'),
       choices: plans,
       when: ({ how }) => how === 'plan',
+    },
+    {
+      kind: 'slot',
+      name: 'targets',
+      label: t('contract.slaTargets'),
+      when: (values) => Boolean(planIn(values)),
+      render: (values) => <PlanTargets id={planIn(values)} />,
     },
   ];
   const chosen = (values: Values): string[] =>
