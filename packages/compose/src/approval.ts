@@ -61,18 +61,22 @@ type Reader = {
   isGroup: boolean;
   /** Set if the reader is the customer's owner. */
   ownerName?: string | undefined;
+  /** For a signer, before the link. It is not signed. */
+  note?: string | undefined;
 };
+
+const paragraphs = (...all: (string | false | undefined)[]): string => all.filter(Boolean).join('\n\n');
 
 const confirmationRequest = (
   { kind }: ApprovalEvent,
   record: ApprovalRecord,
-  { locale, url, ownerName: name = '' }: Reader,
+  { locale, url, ownerName: name = '', note }: Reader,
 ): NoticeText => {
   const t = mailMessages(locale);
   const lead = t(kind === 'reminded' ? 'approval.confirmReminder' : 'approval.confirmLead', { name });
   return {
     subject: t('approval.subject', { state: t('approval.pleaseConfirm'), title: titleIn(record, locale) }),
-    text: `${lead}\n\n${summaryText(record, locale)}\n\n${t('approval.confirmAt')}\n${url}\n`,
+    text: `${paragraphs(lead, summaryText(record, locale), note)}\n\n${t('approval.confirmAt')}\n${url}\n`,
   };
 };
 
@@ -94,6 +98,6 @@ export const approvalText = (event: ApprovalEvent, record: ApprovalRecord, reade
   const link = `${t(isSigner ? 'approval.signAt' : 'approval.readAt')}\n${url}`;
   return {
     subject: t('approval.subject', { state, title }),
-    text: `${[...body, link].join('\n\n')}\n`,
+    text: `${paragraphs(...body, isSigner && reader.note, link)}\n`,
   };
 };

@@ -134,7 +134,7 @@ test('a customization takes one form for its price and one for its delivery, and
   await world.visits.open(`/customizations/${(await get('customizations')).items[0].no}`);
   await fillIn(await openForm(page, '提交评估'), {
     价格: '3000',
-    工时: '16',
+
     交付日期: moved('2027-02-20'),
     范围: '两种打印模板。',
   });
@@ -164,10 +164,21 @@ test('a statement says where to pay, and its owner reads and confirms it without
   });
   await submit(form);
   await inspectScreen('receivables', page);
+  await page.setViewportSize({ width: 1280, height: 800 });
+  const links = page.getByRole('row').nth(1).getByRole('link');
+  const [name, action] = [await links.first().boundingBox(), await links.last().boundingBox()];
+  expect(name.height).toBeLessThan(50);
+  expect(action.x + action.width).toBeLessThan(1280);
   const [{ id }] = await contractsOf(3);
   await world.visits.open(`/statements/${id}`);
-  await button(page, '提交确认').click();
-  await confirm(3, '¥16,000.00');
+  await page.getByRole('button', { name: /^(提交确认|发送截至今天的对账单)$/ }).click();
+  await form.getByText(/期间：.+期末余额：¥16,000.00.+收件人：/s).waitFor();
+  await inspectScreen('statement-preview', page);
+  await submit(form);
+  await page.getByRole('link', { name: /最近发出.*待客户确认/ }).waitFor();
+  const mail = await world.owners[3].next('确认或提出异议');
+  expect(mail.text).toMatch(/3201 0122 0001.*PDF/s);
+  await confirmFromMail(world.owners[3], mail, '¥16,000.00');
   const { page: phone } = world.owners[3];
   await phone.getByRole('link', { name: '在线阅读' }).click();
   for (const text of ['3201 0122 0001', '邮箱验证码确认']) await phone.getByText(text).waitFor();

@@ -15,6 +15,7 @@ export const postingSchema = z.object({
   about: z.string().describe('The period, ticket, run, contract or payment'),
   link: z.string().describe('The console page with its evidence'),
   service: z.enum(serviceKeys).optional(),
+  isAmendment: z.boolean().optional().describe('The difference that an amendment makes to an instalment'),
 });
 export type Posting = z.infer<typeof postingSchema>;
 

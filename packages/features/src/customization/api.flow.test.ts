@@ -181,3 +181,20 @@ test('without entered terms, only a price of 0 makes it free', async () => {
   expect(await moneyOf(undefined)).toBe('本单未列价格，如有费用由双方另行商定。');
   expect(await moneyOf(0)).toContain('不另收费');
 });
+
+test('a price needs no hours, and leads both summaries', async () => {
+  const { no, decide, step } = await request('Fixed price');
+  const terms = { ...quote, product: 'erp', hours: undefined };
+  expect((await step('estimate', terms)).status).toBe(422);
+  for (const [name, body] of [
+    ['estimate', { ...terms, price: 600_000 }],
+    ['deliver', { note: 'done' }],
+  ]) {
+    const sent = await step(name, body);
+    const { summary, statement } = await approvalOf(sent.json.delivery ?? sent.json.estimate);
+    expect(summary['zh-CN'].request).toContain('价格 ¥6,000.00');
+    expect(JSON.stringify([summary, statement])).not.toContain('小时');
+    await decide(sent);
+  }
+  expect(await charged(no)).toMatchObject([{ amount: 600_000 }]);
+});

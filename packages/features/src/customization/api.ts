@@ -22,7 +22,7 @@ import { agreementChannels, type Customization, customizationStates } from './ru
 const person = z.object({ id: z.string(), name: z.string() });
 
 const submitted = {
-  hours: z.number(),
+  hours: z.number().optional().describe('Priced work may have none'),
   note: z.string(),
   by: person,
   at: instant,

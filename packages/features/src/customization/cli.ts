@@ -64,7 +64,7 @@ export const commands: AddCommands = (program, cli) => {
 
   const estimate = parent.command('estimate').argument('<no>');
   const estimated = bodyOptions<BodyOf<'/v1/customizations/{no}/estimate'>>(estimate, cli, {
-    hours: required('--hours <n>', { parse: decimal }),
+    hours: { flags: '--hours <n>', parse: decimal },
     price: number('--price <minor-units>'),
     product: '--product <id>',
     agreed,

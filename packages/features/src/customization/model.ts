@@ -30,7 +30,7 @@ const agreed = agreementBody
   .describe('The customer has agreed already, so its owner is not asked');
 
 export const estimateBody = closed({
-  hours,
+  hours: hours.optional().describe('Required without a price'),
   ...priceBody.partial().shape,
   agreed,
   product: productId.optional().describe('The installed product that it changes. Default: the only one'),

@@ -30,7 +30,8 @@ type Price = {
 };
 
 type Submitted = {
-  hours: number;
+  /** Priced work may have none. */
+  hours?: number | undefined;
   note: string;
   by: { id: string; name: string };
   at: number;

@@ -36,10 +36,25 @@ const moneyLines = ({ estimate, cost }: Pick<Facts, 'estimate' | 'cost'>, locale
     : [messages(locale)('unpriced')];
 };
 
+/** Leads with what the customer pays: the price, or else the hours. */
+const requestOf = (
+  step: 'estimate' | 'acceptance',
+  { site, estimate, hours = 0 }: Pick<Facts, 'site' | 'estimate'> & { hours: number | undefined },
+  locale: Locale,
+): string => {
+  const [t, { price, currency, taxMilliPct = 0 }] = [messages(locale), estimate];
+  if (price === undefined || currency === undefined) return t(`${step}.request`, { site, hours });
+  const amount = amountText(price + shareOf(price, taxMilliPct), currency, locale);
+  return t(`${step}.priced`, {
+    site,
+    price: price === 0 ? t('atNoCharge') : t(taxMilliPct ? 'atGrossPrice' : 'atPrice', { amount }),
+  });
+};
+
 export const estimateSummary = ({ no, title, description, site, estimate, cost }: Facts): Summary =>
   summarize(messages, (t, _, locale) => ({
     title: t('estimate.title', { no, title }),
-    request: t('estimate.request', { site, hours: estimate.hours }),
+    request: requestOf('estimate', { site, estimate, hours: estimate.hours }, locale),
     changes: [t('estimate.asked', { description }), t('estimate.scope', { note: estimate.note })],
     money: moneyLines({ estimate, cost }, locale),
     time: [t('estimate.time', { dueOn: estimate.dueOn })],
@@ -54,7 +69,7 @@ export const acceptanceSummary = (
 ): Summary =>
   summarize(messages, (t, common, locale) => ({
     title: t('acceptance.title', { no, title }),
-    request: t('acceptance.request', { site, hours }),
+    request: requestOf('acceptance', { site, estimate, hours }, locale),
     changes: [t('estimate.scope', { note: estimate.note }), t('acceptance.delivered', { note })],
     money: moneyLines({ estimate, cost }, locale),
     time: [common('atOnce')],

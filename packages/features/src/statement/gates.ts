@@ -22,8 +22,12 @@ export const gates: GatesOf<typeof meta> = {
     async afterSignature({ store, now, urls }, signer, { subject }) {
       const record = await store.statements.get(vendorOf(signer), subject.id);
       const loaded = record && (await loadSubmitted(store, record));
-      if (loaded?.state === 'confirmed')
-        await notifyVendor({ store, now, consoleUrl: urls.console ?? '' }, loaded, 'confirmed');
+      if (loaded?.state === 'confirmed' || loaded?.objection)
+        await notifyVendor(
+          { store, now, consoleUrl: urls.console ?? '' },
+          loaded,
+          loaded.objection ? 'disputed' : 'confirmed',
+        );
     },
   },
 };

@@ -192,4 +192,14 @@ export type LoadedStatement = {
   signer?: { name: string; at: number; authentication?: string } | undefined;
   /** Always the current one, so it is not part of `text`. */
   payee?: Payee | undefined;
+  /** Paid under the contract and not included in `closing`. Not part of `text` either. */
+  paidSince?: number | undefined;
+  /** The owner's reason for returning it. */
+  objection?: string | undefined;
+  /** The names of the owners who would be asked to confirm it. */
+  recipients?: string[];
+  /** The contract's last submitted statement, of any period. */
+  latest?:
+    | (Pick<LoadedStatement, 'state' | 'objection'> & { no: string; period: Statement['period'] })
+    | undefined;
 };

@@ -24,7 +24,7 @@ import { loadStatement, statementInput } from './report/load.ts';
 
 const statementFormats = [...reportFormats, 'xlsx'] as const;
 
-const sheetOf = ({ statement, state, hash, payee }: LoadedStatement, lang: Locale) => {
+const sheetOf = ({ statement, state, hash, payee, paidSince }: LoadedStatement, lang: Locale) => {
   const { vendorName = '', customerName, contract, period, currency } = statement;
   const t = accountMessages(lang);
   return {
@@ -42,9 +42,9 @@ const sheetOf = ({ statement, state, hash, payee }: LoadedStatement, lang: Local
       ]),
       [text(t('payee')), text(vendorName)],
       [text(t('payer')), text(customerName)],
-      ...[...payeeLines(payee, lang), ...accountNotes(statement, lang), t('lead')].map((note) => [
-        text(note),
-      ]),
+      ...[...payeeLines(payee, lang), ...accountNotes({ ...statement, paidSince }, lang), t('lead')].map(
+        (note) => [text(note)],
+      ),
       [text('SHA-256'), text(hash)],
     ],
   };

@@ -1,3 +1,4 @@
+import { contractName } from '@perennial/compose/summary/words';
 import { summarize } from '@perennial/domain/approval/summary';
 import type { Contract } from '@perennial/domain/contract/rules';
 import type { Summary } from '@perennial/domain/signature/rules';
@@ -5,11 +6,15 @@ import { amountText } from '@perennial/messages/money';
 import { defineMessages } from '@perennial/messages/translate';
 import { summary as en } from './messages/en.ts';
 import { summary as zhCN } from './messages/zh-CN.ts';
-import { lineKinds, type Statement } from './model.ts';
+import { type LoadedStatement, lineKinds } from './model.ts';
 
 const messages = defineMessages(en, zhCN);
 
-export const statementSummary = (no: string, contract: Contract, statement: Statement): Summary => {
+export const statementSummary = (
+  no: string,
+  contract: Contract,
+  { statement, paidSince }: LoadedStatement,
+): Summary => {
   const { period, currency, opening, totals, closing, lines, otherCurrencies = [] } = statement;
   const unsettled = lines.filter(({ state }) => state === 'proposed' || state === 'disputed').length;
   return summarize(messages, (t, common, locale) => {
@@ -17,10 +22,10 @@ export const statementSummary = (no: string, contract: Contract, statement: Stat
     const balance = { to: period.to, amount: money(Math.abs(closing)) };
     return {
       title: t('title', { no, ...period }),
-      request: t('request', { from: contract.from }),
+      request: t('request', { contract: contractName(contract, locale) }),
       changes: [
         common('labelled', {
-          label: t(statement.isOpeningUnknown ? 'undeducted' : 'opening'),
+          label: t(statement.isOpeningUnknown ? 'earlier' : 'opening'),
           text: money(opening),
         }),
         ...lineKinds.flatMap((kind) =>
@@ -34,6 +39,7 @@ export const statementSummary = (no: string, contract: Contract, statement: Stat
       ],
       money: [
         closing === 0 ? t('settled', balance) : t(closing > 0 ? 'owed' : 'overpaid', balance),
+        paidSince !== undefined && t('paidSince', { amount: money(paidSince) }),
         ...otherCurrencies.map((one) =>
           t('otherCurrency', { amount: amountText(one.closing, one.currency, locale) }),
         ),

@@ -3,16 +3,18 @@ import type { ApprovalActivities } from '@perennial/definitions/approval/activit
 import type { ApprovalEvent, ApprovalEventKind, ApprovalRecord } from '@perennial/domain/approval/rules';
 import { isPersonalChannel } from '@perennial/domain/notice/channel';
 import type { EventKind } from '@perennial/domain/notice/rules';
+import { type MailNoteSource, statementMailNote } from '@perennial/features/statement/queries/mail-note';
 import { notify } from '@perennial/store/delivery/notify';
 import type { ApprovalRepository, Delivery } from '@perennial/store/ports';
 import { addresseesOf, type Registers } from './recipients.ts';
 
-export type ProjectDeps = Registers & {
-  approvals: Pick<ApprovalRepository, 'flush'>;
-  origin: () => { workflowId: string; runId: string };
-  now: () => number;
-  consoleUrl: string;
-};
+export type ProjectDeps = Registers &
+  MailNoteSource & {
+    approvals: Pick<ApprovalRepository, 'flush'>;
+    origin: () => { workflowId: string; runId: string };
+    now: () => number;
+    consoleUrl: string;
+  };
 
 /** As the list of deliveries names them. */
 const told: Partial<Record<ApprovalEventKind, EventKind>> = {
@@ -40,6 +42,7 @@ const lettersOf = async (
   const { tenant, customer, no, workflow } = record;
   const url = `${deps.consoleUrl}/approvals/${encodeURIComponent(no)}`;
   const to = await addresseesOf(deps, event, record);
+  const noteIn = await statementMailNote(deps, record);
   return notify({
     id: `${workflow.id}/${event.seq}`,
     tenant,
@@ -58,6 +61,7 @@ const lettersOf = async (
         url,
         isSigner,
         ownerName,
+        note: noteIn?.(locale),
         isGroup: !isPersonalChannel(channel),
       }),
       card: { url },

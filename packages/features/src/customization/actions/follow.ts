@@ -133,9 +133,15 @@ const followPart = async (
   const { tenant, customer, no, site, title, description, estimate, delivery, rev } = record;
   const submitted = record[part];
   if (!submitted || !estimate) return;
-  const words = { no, title, site, hours: submitted.hours, note: submitted.note, dueOn: estimate.dueOn };
+  const words = { no, title, site, hours: submitted.hours ?? 0, note: submitted.note, dueOn: estimate.dueOn };
   const textIn = (locale: Locale): string =>
-    [customizationMessages(locale)(`statement.${part}`, words), ...priceLines(estimate, locale)].join('\n');
+    [
+      customizationMessages(locale)(
+        estimate.price === undefined ? `statement.${part}` : `pricedStatement.${part}`,
+        words,
+      ),
+      ...priceLines(estimate, locale),
+    ].join('\n');
   const summary = async (): Promise<Summary> => {
     const cost = await costOfWork(deps.store, scope, drawOf(record));
     const facts = { no, title, description, estimate, cost, site: await siteName(deps.store, scope, site) };

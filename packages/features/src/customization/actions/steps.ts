@@ -86,12 +86,14 @@ export const estimateStep = (deps: Deps): Step<typeof estimateBody> => ({
   async apply(old, { agreed, price, currency, ...body }, scope) {
     const { store, now } = deps;
     const { no, site, customer } = old;
+    if (price === undefined && body.hours === undefined)
+      throw invalidField('/hours', 'required', msg('customization.priceOrHours'));
     const product = await productFor(deps, scope, site, body.product);
     const contract = price !== undefined && (await contractToCharge(deps, scope, old, currency));
     if (!contract && !(await store.contracts.inForce(scope, customer, now(), site)))
       throw invalidField('', 'noContract', msg('contract.noneInForce', { customer }));
     await requireStep(deps, scope, 'estimate', old);
-    const terms = { ...body, product, price };
+    const terms = { ...body, hours: body.hours, product, price };
     if (
       old.state === 'estimated' &&
       !agreed &&
@@ -131,9 +133,9 @@ export const deliverStep = (deps: Deps): Step<typeof deliveryBody> => ({
   body: deliveryBody,
   async apply(old, { agreed, ...body }, scope) {
     await requireStep(deps, scope, 'deliver', old);
-    const { hours: max = 0, price } = old.estimate ?? {};
+    const { hours: max, price } = old.estimate ?? {};
     const { hours = max } = body;
-    if (hours > max && price === undefined)
+    if (hours && max && hours > max && price === undefined)
       throw invalidField('/hours', 'tooLarge', msg('customization.hours', { max }));
     const delivery = { ...body, hours, by: await authorOf(deps.store, scope), at: deps.now() };
     const record: Customization = { ...old, state: 'delivered', delivery, remark: undefined };

@@ -17,12 +17,17 @@ export const summary = {
     'You accept this customization for {site} as delivered, and confirm {hours} hours of work.',
   'acceptance.delivered': 'Delivered: {note}',
   'acceptance.risk': 'The hours and any price are final once you accept.',
-  'acceptance.tryFirst': 'We entered the result and the hours. Try it before you confirm.',
+  'acceptance.tryFirst': 'We entered these details. Try the result before you confirm.',
   'acceptance.refusal': 'We deliver it again. Nothing is settled yet.',
   'price': 'Our price is {amount}, charged once on acceptance. It uses none of the contract’s allowance.',
   'tax': 'With {percent} % tax, that is {total}.',
   'free': 'We make no extra charge for this, and it uses none of the contract’s allowance.',
   'unpriced': 'No price is stated here. Any charge is agreed separately.',
+  'estimate.priced': 'You order this customization for {site} {price}.',
+  'acceptance.priced': 'You accept this customization for {site} as delivered, {price}.',
+  'atPrice': 'at a price of {amount}',
+  'atGrossPrice': 'at a price of {amount} including tax',
+  'atNoCharge': 'at no extra charge',
 } as const;
 
 export const errors = {
@@ -38,6 +43,7 @@ export const errors = {
   'customization.ownGate': 'The health check or customization requests it itself.',
   'customization.cannot.agree': '{no} has no estimate or delivery that waits for the customer.',
   'customization.decided': 'The request for {no} has just been decided. Reload it in a moment.',
+  'customization.priceOrHours': 'Enter a price or the hours.',
 } as const;
 
 export const help = {
@@ -114,6 +120,7 @@ export const pages = {
   'agreedVia.hint': 'Leave it empty to ask the customer’s owner.',
   'agreedName': 'Who agreed',
   'product.hint': 'Needed only if the site has several.',
+  'hoursOrPrice': 'Not needed with a price.',
 } as const;
 
 export const texts = {
@@ -140,4 +147,7 @@ export const texts = {
   'agreed': '{how} (entered by {by} for the vendor)',
   'superseded':
     '{state, select, estimated {A new estimate replaces it.} withdrawn {The customization was withdrawn.} other {We have recorded that you agreed in another way.}}',
+  'pricedStatement.estimate':
+    'I order customization {no} ({title}) at site {site}, to be delivered by {dueOn}. Scope: {note}',
+  'pricedStatement.delivery': 'I accept customization {no} ({title}) at site {site}. Delivered: {note}',
 } as const;

@@ -18,12 +18,17 @@ export const summary = {
   'acceptance.request': '确认{site}的此项定制开发验收合格，实际工时 {hours} 小时。',
   'acceptance.delivered': '交付内容：{note}',
   'acceptance.risk': '验收后即结算，不能撤回。',
-  'acceptance.tryFirst': '交付内容和工时由我司填报，请试用后再确认。',
+  'acceptance.tryFirst': '交付情况由我司填报，请试用后再确认。',
   'acceptance.refusal': '由我司整改后重新交付，暂不结算。',
   'price': '我司报价 {amount}，验收后一次性计入对账单，不占用合同额度。',
   'tax': '另计 {percent}% 税额，含税合计 {total}。',
   'free': '此项我司不另收费，也不占用合同额度。',
   'unpriced': '本单未列价格，如有费用由双方另行商定。',
+  'estimate.priced': '同意我司为{site}开展此项定制开发，{price}。',
+  'acceptance.priced': '确认{site}的此项定制开发验收合格，{price}。',
+  'atPrice': '价格 {amount}',
+  'atGrossPrice': '含税价格 {amount}',
+  'atNoCharge': '不另收费',
 } satisfies Translation<typeof en.summary>;
 
 export const errors = {
@@ -37,6 +42,7 @@ export const errors = {
   'customization.ownGate': '该审批由巡检或定制开发自动发起。',
   'customization.cannot.agree': '{no} 没有待客户确认的评估或交付。',
   'customization.decided': '{no} 的确认请求刚刚有了结果，请稍后刷新查看。',
+  'customization.priceOrHours': '请填写价格或工时。',
 } satisfies Translation<typeof en.errors>;
 
 export const help = {
@@ -113,6 +119,7 @@ export const pages = {
   'agreedVia.hint': '留空则发邮件请客户负责人确认。',
   'agreedName': '客户方确认人',
   'product.hint': '站点装有多个产品时才需填写。',
+  'hoursOrPrice': '已填价格的可不填。',
 } satisfies Translation<typeof en.pages>;
 
 export const texts = {
@@ -139,4 +146,6 @@ export const texts = {
   'agreed': '{how}（由服务商的{by}登记）',
   'superseded':
     '{state, select, estimated {已由新的评估取代。} withdrawn {该定制开发已撤回。} other {我司已登记贵司通过其他方式同意。}}',
+  'pricedStatement.estimate': '本人同意站点 {site} 的定制开发 {no}（{title}），{dueOn} 前交付。范围：{note}',
+  'pricedStatement.delivery': '本人验收站点 {site} 的定制开发 {no}（{title}）。交付内容：{note}',
 } satisfies Translation<typeof en.texts>;

@@ -1,3 +1,4 @@
+import { periodDates } from '@perennial/domain/attainment/period';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { DomainError } from '@perennial/domain/errors';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
@@ -18,8 +19,8 @@ type Deps = Pick<UseCaseDeps, 'store' | 'now' | 'wake'> & {
 };
 
 /**
- * Freezes the statement of an ended period, withdraws the pending ones that overlap it, and asks the customer's owner
- * to sign it. Safe to repeat.
+ * Freezes the statement of a period, at most up to today, withdraws the pending ones that overlap it, and asks the
+ * customer's owner to sign it. Safe to repeat.
  */
 export const submitStatement = async (
   { store, now, wake, withdraw }: Deps,
@@ -27,18 +28,29 @@ export const submitStatement = async (
   contract: Contract,
   asked: Asked,
 ): Promise<LoadedStatement> => {
-  const draft = await draftStatement(store, scope, contract, asked, now());
+  const [days, today] = [periodDates(asked.period), dateAt(contract.timeZone, now())];
+  if (days.from > today)
+    throw new DomainError('report.early', msg('statement.periodOpen', { period: asked.period }));
+  const period = days.to > today ? `${days.from}..${today}` : asked.period;
+  const draft = await draftStatement(store, scope, contract, { ...asked, period }, now());
   const known = submissionOf(draft);
   if (known?.state === 'confirmed' || known?.state === 'pending') return known;
-  const { statement, text, hash, lastEntry, submitted } = draft;
-  const { name: period, from, to } = statement.period;
-  if (to >= dateAt(contract.timeZone, now()))
-    throw new DomainError('report.early', msg('statement.periodOpen', { period }));
+  const { statement, text, hash, entries, paidSince, submitted } = draft;
+  const { from, to } = statement.period;
   if (statement.unknownBefore)
     throw new DomainError('report.early', msg('statement.beforeOpening', { date: statement.unknownBefore }));
   const record = await store.statements.create(
     scope,
-    { customer: contract.customer, contract: contract.id, from, to, text, hash, lastEntry, openedAt: now() },
+    {
+      customer: contract.customer,
+      contract: contract.id,
+      from,
+      to,
+      text,
+      hash,
+      lastEntry: entries.length,
+      openedAt: now(),
+    },
     'submitted',
   );
   for (const { state, approval, statement: other } of submitted) {
@@ -58,10 +70,10 @@ export const submitStatement = async (
     ...confirmationOf(record),
     title: `${record.no} · ${contract.id} · ${period}`,
     statement: { 'zh-CN': textIn('zh-CN'), 'en': textIn('en') },
-    summary: statementSummary(record.no, contract, statement),
+    summary: statementSummary(record.no, contract, draft),
     // An author cannot sign, and the owner may have submitted it.
     author: { id: systemActor.id, name: 'Perennial' },
     openedAt: now(),
   });
-  return loadSubmitted(store, record);
+  return { ...(await loadSubmitted(store, record)), paidSince };
 };

@@ -1,8 +1,10 @@
 /** A customer's ledger through the API. The expected amounts were worked out on paper. */
+
 import { vendorOf } from '@perennial/domain/scope/rules';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { february, openFebruary } from '../../testing/february.ts';
 import { jobs } from '../jobs.ts';
+import { statementDocument } from '../report/document.ts';
 
 const first = '2026-02-15..2026-05-14';
 let t: Awaited<ReturnType<typeof openFebruary>>;
@@ -134,6 +136,13 @@ test('a sum paid before moving in counts from its day, and no earlier balance ca
   expect(await statement('moved', first)).toMatchObject({ unknownBefore: '2026-12-29' });
   expect(await statusOf('contracts/moved/statement', { period: first })).toBe(409);
   expect(await statement('moved', '2026-Q4')).toMatchObject({ isOpeningUnknown: true, closing: 3_000_000 });
+  const { no, approval } = await t.post('contracts/moved/statement', { period: '2026-Q4' });
+  const document = statementDocument(await t.store.accounts.read(t.scope, { no }), 'zh-CN', {
+    issuer: {},
+    nameOf: (_, id) => id,
+  });
+  expect(document.figures).toEqual([{ label: '期末余额', value: '¥30,000.00' }]);
+  expect(JSON.stringify([document, await get(`approvals/${approval}`)])).not.toMatch(/无法确定|未扣除/);
   await open({ balance: 1_000_000 });
   expect(await pay('moved', 300)).toMatchObject({ isInOpening: true });
   await pay('moved', 400_000, { paidOn: '2026-12-30' });

@@ -28,6 +28,10 @@ const response = model('AccountStatement', {
   approval: z.string().optional(),
   signer: z.object({ name: z.string(), at: instant, authentication: z.string().optional() }).optional(),
   payee: payeeResponse.optional().describe('Where to pay today. The hash does not cover it'),
+  paidSince: z
+    .int()
+    .optional()
+    .describe('Paid later, and not deducted from `closing`. The hash does not cover it'),
   hasNoSigner: z.boolean().optional().describe('In the response to a submission: nobody can confirm it yet'),
 });
 
@@ -56,12 +60,13 @@ export const statementRoutes: Routes = (app, deps) => {
     path: '/v1/contracts/:id/statement',
     permission: 'statement.submit',
     summary: 'Submit a statement for the customer’s owner to confirm',
-    description: 'It withdraws a pending statement that covers any of the same days.',
+    description:
+      'A running period is cut off at today. It withdraws a pending statement that covers any of the same days.',
     tag,
     body,
     statuses: {
       200: 'The statement with its approval',
-      409: 'The period has not ended, or ends before the opening position',
+      409: 'The period has not begun, or ends before the opening position',
     },
     response,
     handle: async (c, { readBody }) => {

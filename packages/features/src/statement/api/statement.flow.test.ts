@@ -76,8 +76,8 @@ test.each([
   expect(await statusOf('lei', 'contracts/feb/payments', { ...payment, ...over })).toBe(422);
 });
 
-test('only the customer’s owner confirms, and only a period that has ended', async () => {
-  expect(await statusOf('lei', 'contracts/feb/statement', { period: first })).toBe(409);
+test('only the customer’s owner confirms, and only a period that has begun', async () => {
+  expect(await statusOf('lei', 'contracts/feb/statement', { period: second })).toBe(409);
   t.goTo('2026-05-20');
   const { approval } = await t.post('contracts/feb/statement', { period: first });
   await expect(t.sign(approval, 'lei')).rejects.toThrow();

@@ -11,7 +11,7 @@ import type {
 } from '@perennial/client/client';
 import type { Posting } from '@perennial/domain/ledger/schema';
 import { accountMessages } from '../messages.ts';
-import { ageingRows, filledColumns } from '../report/ageing.ts';
+import { ageingRows, balanceLines, filledColumns } from '../report/ageing.ts';
 import { accountHeadings, accountNotes, accountRows, itemText, payeeLines } from '../report/lines.ts';
 
 export const sheet = (statement: AccountStatement): string => {
@@ -90,7 +90,9 @@ export const accountText = ({ contracts, balances, upgradeDifferences }: Custome
       formatMoney(balance, currency),
       isCounted ? '' : a('notCounted'),
     ]),
-    ...balances.map(({ balance, currency }) => [a('owes'), formatMoney(balance, currency), '']),
+    ...balances.flatMap((one) =>
+      balanceLines(one, locale()).map(({ label, amount }) => [label, formatMoney(amount, one.currency), '']),
+    ),
   ];
   return paragraphs(grid([a('contract'), a('balance'), ''], rows), ...differencesText(upgradeDifferences));
 };

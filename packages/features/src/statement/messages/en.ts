@@ -1,5 +1,5 @@
 export const errors = {
-  'statement.periodOpen': 'Period {period} has not ended, so its statement cannot be confirmed yet.',
+  'statement.periodOpen': 'Period {period} has not begun, so it has no statement to confirm.',
   'statement.outdated':
     'An entry or the balance has changed since this statement was submitted. Reject it, so that the vendor submits the current one.',
   'statement.future': 'The date cannot be in the future.',
@@ -26,7 +26,7 @@ export const errors = {
 
 export const summary = {
   'title': 'Statement of account, {from} to {to} ({no})',
-  'request': 'You confirm that this account of the contract that began on {from} is correct.',
+  'request': 'You confirm that this account is correct. Contract: {contract}.',
   'opening': 'Opening balance',
   'fee': 'Service fee',
   'overage': 'Extra charges',
@@ -48,9 +48,10 @@ export const summary = {
   'tax': 'Tax',
   'entered': 'Brought forward from our books',
   'otherCurrency': 'A separate balance of {amount} is not part of this statement.',
-  'undeducted': 'Earlier periods, before payments without dates',
   'hasOtherBalances': 'Other contracts have balances of their own, which are not included.',
   'checkPayments': 'We entered the payments. Please compare them with your records.',
+  'earlier': 'From earlier periods (payments follow)',
+  'paidSince': 'We have since received {amount} from you, which is not deducted above.',
 } as const;
 
 export const help = {
@@ -200,7 +201,7 @@ export const texts = {
   'customer': 'Customer',
   'owes': 'Owed in total',
   'unconfirmed': 'Ended contracts, to be confirmed',
-  'notCounted': 'Ended; not in the total until the vendor confirms it',
+  'notCounted': 'The contract has ended, and the vendor has not confirmed this debt',
   'confirmDebt': 'Confirm the debt',
   'confirmDebtLead':
     '{amount} is open under this ended contract. If it was paid, record the payment instead.',
@@ -269,4 +270,18 @@ export const texts = {
   'noPrice': 'None entered',
   'free': 'No extra charge',
   'enteredPrice': '{price} (entered by the vendor)',
+  'earlier': 'From earlier periods (payments follow)',
+  'paidSince': 'We have since received {amount} from you, which this statement does not deduct.',
+  'feeAdjustment': 'Fee adjustment (difference after an amendment)',
+  'submitToday': 'Send the statement up to today',
+  'upToToday': '{period} (up to today)',
+  'recipients': 'Sent to',
+  'latest': 'Last sent: {no}, {from} to {to}',
+  'state.disputed': 'Disputed by the customer',
+  'objection': 'Objection: {reason}',
+  'mail.disputed': '{customer} disputes statement {no}',
+  'ofWhich': 'Of which: {part}',
+  'receivedSince': 'Received since, noted separately',
+  'mail.payTo': 'Please pay any amount due to:',
+  'mail.pdf': 'The itemized statement and its PDF are at the link below.',
 } as const;

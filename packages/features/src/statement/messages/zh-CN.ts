@@ -2,7 +2,7 @@ import type { Translation } from '@perennial/messages/translate';
 import type * as en from './en.ts';
 
 export const errors = {
-  'statement.periodOpen': '期间 {period} 尚未结束，暂不能确认对账单。',
+  'statement.periodOpen': '期间 {period} 尚未开始，不能提交对账单。',
   'statement.outdated': '提交此对账单后，本期账目已有变动。请驳回，由服务商重新提交。',
   'statement.future': '日期不能晚于今天。',
   'statement.zero': '金额不能为 0，退款请填负数。',
@@ -27,7 +27,7 @@ export const errors = {
 
 export const summary = {
   'title': '对账单：{from} 至 {to}（{no}）',
-  'request': '确认服务合同（{from} 起）本期的以下账目无误。',
+  'request': '确认“{contract}”本期的以下账目无误。',
   'opening': '期初余额',
   'fee': '服务费',
   'overage': '超额费用',
@@ -48,9 +48,10 @@ export const summary = {
   'tax': '税额',
   'entered': '前期收款或结余（据我司台账）',
   'otherCurrency': '另有余额 {amount}，不在本对账单内。',
-  'undeducted': '以前各期小计（未扣除无日期的已收款）',
   'hasOtherBalances': '其他合同另有余额，不在本对账单内。',
   'checkPayments': '收款由我司登记，请与贵司付款记录核对。',
+  'earlier': '前期账款（已收款见下）',
+  'paidSince': '此后已收到贵司付款 {amount}，未从上述金额中扣除。',
 } satisfies Translation<typeof en.summary>;
 
 export const help = {
@@ -196,7 +197,7 @@ export const texts = {
   'customer': '客户',
   'owes': '欠款合计',
   'unconfirmed': '到期合同欠款（待确认）',
-  'notCounted': '合同已到期，经服务商确认后计入合计',
+  'notCounted': '合同已到期，欠款待服务商确认',
   'confirmDebt': '确认欠款',
   'confirmDebtLead': '该合同已到期，尚有 {amount} 未结清。如客户实际已付款，请改为登记收款。',
   'confirmedDebt': '欠款确认',
@@ -262,4 +263,18 @@ export const texts = {
   'noPrice': '未填写',
   'free': '不另收费',
   'enteredPrice': '{price}（服务商录入）',
+  'earlier': '前期账款（已收款见下）',
+  'paidSince': '此后已收到贵司付款 {amount}，未从本对账单中扣除。',
+  'feeAdjustment': '服务费调整（合同修订后的差额）',
+  'submitToday': '发送截至今天的对账单',
+  'upToToday': '{period}（截至今天）',
+  'recipients': '收件人',
+  'latest': '最近发出：{no}，{from} 至 {to}',
+  'state.disputed': '客户有异议',
+  'objection': '异议内容：{reason}',
+  'mail.disputed': '{customer}对对账单 {no} 提出异议',
+  'ofWhich': '其中：{part}',
+  'receivedSince': '此后已收款（另行注明）',
+  'mail.payTo': '应付款项请汇至：',
+  'mail.pdf': '对账明细和 PDF 对账单可通过下方链接查看、下载。',
 } satisfies Translation<typeof en.texts>;

@@ -5,6 +5,7 @@ import type { Contract } from '@perennial/domain/contract/rules';
 import { notFound } from '@perennial/domain/errors';
 import { textHash } from '@perennial/domain/hash/text';
 import { netted, totalOf } from '@perennial/domain/ledger/rules';
+import type { LedgerEntry } from '@perennial/domain/ledger/schema';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { addDays, earlier, spanOf } from '@perennial/domain/time/dates';
@@ -12,17 +13,31 @@ import { msg } from '@perennial/messages/message';
 import type { Store } from '../../store.ts';
 import type { LoadedStatement, Statement } from '../model.ts';
 import { currencyOn } from '../rules/postings.ts';
-import { balancesOf, isOutdated } from '../rules/view.ts';
+import { balancesOf, isOutdated, paidAfter } from '../rules/view.ts';
 import { payeeOf } from './payee.ts';
 import { paymentsUnder } from './payments.ts';
 import type { Accounts } from './port.ts';
 import { postedLedger } from './posted.ts';
+import { sendingOf } from './sending.ts';
 import { confirmedIn, loadSubmitted, type Submitted, submittedOf } from './submitted.ts';
 
 /** `restated`: late entries stay on their own dates, even if a part of this period is confirmed. */
 export type Asked = { period: string; currency?: string | undefined; restated?: true };
 
-type Draft = LoadedStatement & { lastEntry: number; submitted: Submitted[] };
+type Draft = LoadedStatement & { entries: LedgerEntry[]; submitted: Submitted[] };
+
+const entriesOf = ({ contract, currency }: Statement, entries: readonly LedgerEntry[]): LedgerEntry[] =>
+  entries.filter((one) => one.contract === contract && one.currency === currency);
+
+const withPaidSince = (
+  one: Submitted,
+  entries: readonly LedgerEntry[],
+  all: readonly Submitted[],
+): Submitted => {
+  const { statement, record } = one;
+  const frozen = [record, ...confirmedIn(all, statement.currency)];
+  return { ...one, paidSince: paidAfter(entriesOf(statement, entries), statement.through, frozen) };
+};
 
 /** From the ledger as it is now. */
 export const draftStatement = async (
@@ -45,11 +60,16 @@ export const draftStatement = async (
   const through = earlier(period.to, today);
   const { currency = currencyOn(versions, period.from) } = asked;
   const own = ledger.entries.filter(({ contract }) => contract === id);
+  // A running period shows what was entered after today's confirmation at once, not only as tomorrow's adjustment.
+  const closedIn = (code: string) =>
+    confirmedIn(submitted, code).filter(
+      ({ to }) => (!asked.restated || to < period.from) && (to < today || period.to <= today),
+    );
   const balancesIn = (code: string) =>
     balancesOf(
       own.filter((entry) => entry.currency === code && entry.date <= through),
       { from: period.from, to: through },
-      confirmedIn(submitted, code).filter(({ to }) => !asked.restated || to < period.from),
+      closedIn(code),
     );
   const balances = balancesIn(currency);
   const otherCurrencies = [...new Set(own.map((entry) => entry.currency))].flatMap((code) => {
@@ -88,24 +108,30 @@ export const draftStatement = async (
     text,
     hash: textHash(text),
     state: 'draft',
-    lastEntry: ledger.entries.length,
+    entries: ledger.entries,
+    paidSince: paidAfter(entriesOf(statement, ledger.entries), through, closedIn(currency)),
     submitted,
   };
 };
 
 /** The confirmed statement of the draft's period, or else the draft as it was submitted. */
-export const submissionOf = ({ statement: current, hash, submitted }: Draft): Submitted | undefined => {
+export const submissionOf = ({
+  statement: current,
+  hash,
+  submitted,
+  entries,
+}: Draft): Submitted | undefined => {
   const { period, currency } = current;
   const same = submitted.filter(
     ({ record, statement }) =>
       record.from === period.from && record.to === period.to && statement.currency === currency,
   );
-  return (
+  const found =
     same.findLast(({ state }) => state === 'confirmed') ??
     same.findLast(
-      (one) => one.hash === hash || (one.state === 'pending' && !isOutdated(one.statement, current)),
-    )
-  );
+      (one) => one.hash === hash || (one.state !== 'withdrawn' && !isOutdated(one.statement, current)),
+    );
+  return found && withPaidSince(found, entries, submitted);
 };
 
 export const accounts = (storeOf: () => Store, now: () => number): Accounts => ({
@@ -119,10 +145,21 @@ export const accounts = (storeOf: () => Store, now: () => number): Accounts => (
       const draft = await draftStatement(store, scope, contract, { period: name, currency }, now());
       return submissionOf(draft) ?? draft;
     };
-    const found = record ? await loadSubmitted(store, record) : await ofPeriod();
+    const found = record
+      ? withPaidSince(
+          await loadSubmitted(store, record),
+          (await postedLedger(store, scope, contract.customer, now())).entries,
+          await submittedOf(store, vendorOf(scope), contract.id),
+        )
+      : await ofPeriod();
     const { startsAt, endsAt } = spanOf(contract.timeZone, found.statement.period);
     requireCovered(scope, found.statement.period.name, startsAt, Math.min(endsAt, now()));
-    return { ...found, payee: await payeeOf(store, scope) };
+    const [payee, sending] = await Promise.all([
+      payeeOf(store, scope),
+      sendingOf(store, scope, found.statement),
+    ]);
+    // An auditor may not read other periods' payments.
+    return { ...found, ...(scope.period && { paidSince: undefined }), ...sending, payee };
   },
   payments: (scope, contract) => paymentsUnder(storeOf(), scope, contract, now()),
   async isOutdated(scope, record) {

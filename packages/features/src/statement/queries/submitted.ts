@@ -36,6 +36,7 @@ export const loadSubmitted = async (store: Store, record: SubmittedStatement): P
     hash,
     record,
     approval: approval?.no,
+    objection: approval?.signatures.findLast((one) => one.verdict === 'reject' && !one.void)?.reason,
     state: signature ? 'confirmed' : unsignedState(approval),
     signer: signature && {
       name: signature.by.name,

@@ -10,6 +10,8 @@ export type AgeingRow = Balance & { customer?: string; name: string; amounts: nu
 /** `unpaid` is the sum of the next three. */
 export const headlines = ['unpaid', 'overdue', 'notYetDue', 'unconfirmed', 'prepaid'] as const;
 
+export const overdueAges = ages.slice(1, -1);
+
 /** The names of a row's `amounts`. */
 const amountHeadings = [
   'owes',
@@ -36,14 +38,14 @@ const rowOf = (name: string, of: Balance): AgeingRow => ({
   ],
 });
 
-/** For a screen: the headlines, and then what is overdue by age, without the empty columns. */
+/** For the terminal: the headlines, and then what is overdue by age, without the empty columns. */
 export const filledColumns = (
   totals: readonly Balance[],
   locale: Locale,
 ): [heading: string, (of: Balance) => number][] => {
   const t = accountMessages(locale);
   const columns: ReturnType<typeof filledColumns> = headlines.map((name) => [t(name), (of) => of[name]]);
-  for (const age of ages.slice(1, -1)) columns.push([t(`age.${age}`), (of) => of.ageing[age]]);
+  for (const age of overdueAges) columns.push([t(`age.${age}`), (of) => of.ageing[age]]);
   return columns.filter(([, amountOf]) => totals.some(amountOf));
 };
 
@@ -51,3 +53,14 @@ export const ageingRows = ({ items, totals }: Receivables, locale: Locale): Agei
   ...items.map((one) => ({ ...rowOf(one.customerName, one), customer: one.customer })),
   ...(items.length === 0 ? [] : totals.map((one) => rowOf(accountMessages(locale)('total'), one))),
 ];
+
+/** One customer's row of the receivables as a list: what is unpaid with its parts, and what is prepaid. */
+export const balanceLines = (of: Balance, locale: Locale): { label: string; amount: number }[] => {
+  const t = accountMessages(locale);
+  return headlines
+    .filter((name) => of[name] > 0 || (name === 'unpaid' && of.prepaid === 0))
+    .map((name) => ({
+      label: name === 'unpaid' || name === 'prepaid' ? t(name) : t('ofWhich', { part: t(name) }),
+      amount: of[name],
+    }));
+};

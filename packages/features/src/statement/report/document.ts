@@ -22,7 +22,7 @@ const tones = {
   confirmed: 'good',
 } as const;
 
-const summary = ({ statement, state, payee }: LoadedStatement, lang: Locale): Answer[] => {
+const summary = ({ statement, state, payee, paidSince }: LoadedStatement, lang: Locale): Answer[] => {
   const { closing, through, currency, timeZone, lines, unknownBefore } = statement;
   const a = accountMessages(lang);
   const standing = closing > 0 ? 'due' : 'overpaid';
@@ -31,7 +31,7 @@ const summary = ({ statement, state, payee }: LoadedStatement, lang: Locale): An
   const owed = [
     ...(unknownBefore ? [] : [a(`summary.${closing === 0 ? 'settled' : standing}`, balance)]),
     ...(disputed > 0 ? [caveat(a('summary.disputed', { count: disputed }))] : []),
-    ...accountNotes(statement, lang),
+    ...accountNotes({ ...statement, paidSince }, lang),
     a(`next.${state}`),
   ];
   return [
@@ -108,7 +108,7 @@ export const statementDocument = (
     title: customerName,
     compact: true,
     status: {
-      text: a(`state.${state}`),
+      text: a(`state.${loaded.objection ? 'disputed' : state}`),
       tone: tones[state],
       ...(through < period.to && { note: a('through', { date: through }) }),
     },
@@ -117,12 +117,10 @@ export const statementDocument = (
       [t('contract'), nameOf('contract', contract)],
       [t('period'), fmt.l('period.range', period)],
     ],
-    figures: (['opening', 'closing'] as const).map((name) => ({
-      value: statement[name === 'opening' ? 'isOpeningUnknown' : 'unknownBefore']
-        ? a('unknown')
-        : amountOf(statement[name]),
-      label: a(name),
-    })),
+    figures: [
+      ...(statement.isOpeningUnknown ? [] : [{ value: amountOf(statement.opening), label: a('opening') }]),
+      { value: statement.unknownBefore ? a('unknown') : amountOf(statement.closing), label: a('closing') },
+    ],
     summary: summary(loaded, lang),
     sections: [
       {

@@ -3,7 +3,7 @@ import { label } from '@perennial/messages/labels';
 import { amountText } from '@perennial/messages/money';
 import type { Locale } from '@perennial/messages/translate';
 import { accountMessages } from '../messages.ts';
-import type { Payee, Statement, StatementLine } from '../model.ts';
+import type { LoadedStatement, Payee, Statement, StatementLine } from '../model.ts';
 import { isTransfer } from '../rules/transfer.ts';
 
 export type AccountRow = Pick<StatementLine, 'date'> &
@@ -19,10 +19,12 @@ const nameOf = ({
   corrects,
   reversedOn,
   isPrice,
+  isAmendment,
 }: StatementLine & { corrects?: number }) => {
   // Statements of releases without a ledger tell a reversal only by its id.
   if (id.endsWith('/reversal')) return 'reversal';
   if (kind === 'charge' && isPrice) return 'pricedWork';
+  if (kind === 'fee' && isAmendment) return 'feeAdjustment';
   if (kind !== 'payment') return `kind.${kind}` as const;
   if (isTransfer({ id })) return amount > 0 ? 'transferOut' : 'transferIn';
   return amount > 0 && !corrects && !reversedOn ? 'refund' : 'kind.payment';
@@ -62,12 +64,20 @@ export const itemText = (line: StatementLine & { corrects?: number }, locale: Lo
 
 /** What a reader must know beside the balance. */
 export const accountNotes = (
-  { unknownBefore, hasOtherBalances, otherCurrencies = [], invoiced, currency }: Omit<Statement, 'totals'>,
+  {
+    unknownBefore,
+    hasOtherBalances,
+    otherCurrencies = [],
+    invoiced,
+    currency,
+    paidSince,
+  }: Omit<Statement, 'totals'> & Pick<LoadedStatement, 'paidSince'>,
   locale: Locale,
 ): string[] => {
   const t = accountMessages(locale);
   return [
     ...(unknownBefore ? [t('unknownBefore', { date: unknownBefore })] : []),
+    ...(paidSince ? [t('paidSince', { amount: amountText(paidSince, currency, locale) })] : []),
     ...otherCurrencies.map((one) =>
       t('otherCurrency', { amount: amountText(one.closing, one.currency, locale) }),
     ),
@@ -82,6 +92,7 @@ export const accountRows = (
   locale: Locale,
 ): AccountRow[] => {
   const t = accountMessages(locale);
+  const partial = unknownBefore ? 'undeducted' : 'earlier';
   let balance = opening;
   const entries = lines.map((line) => {
     const { date, about, link, amount } = line;
@@ -91,7 +102,7 @@ export const accountRows = (
   return [
     {
       date: earlier(period.from, through),
-      item: t(isOpeningUnknown ? 'undeducted' : 'opening'),
+      item: t(isOpeningUnknown ? partial : 'opening'),
       balance: opening,
     },
     ...entries,

@@ -113,10 +113,12 @@ const postingsOf = (term: Contract, versions: Versions, instalment: Instalment, 
     const taken = postings.map(({ kind, currency, amount }) => ({ kind, currency, amount: -amount }));
     const charged = chargedBy(term, versions.slice(0, last + 1), instalment, date);
     const dueOn = shareDates.includes(date) ? date : dueDate(termsOn(versions, date), date);
+    const isAmendment = date !== from && !shareDates.includes(date);
     for (const sum of netted([...charged, ...taken], ({ kind, currency }) => [kind, currency]))
       postings.push({
         ...sum,
         ...(sum.amount > 0 && { dueOn }),
+        ...(isAmendment && { isAmendment }),
         id: `${sum.kind}/${name}/${date}`,
         contract: term.id,
         date,

@@ -57,6 +57,18 @@ export const balancesOf = (
   return { opening, lines, totals, closing: opening + totalOf(lines) };
 };
 
+/** The payments that a balance on `through` does not include, if they exceed the refunds and reversals. */
+export const paidAfter = (
+  entries: readonly LedgerEntry[],
+  through: string,
+  frozen: readonly Confirmed[],
+): number | undefined => {
+  const paid = -totalOf(
+    entries.filter((entry) => entry.kind === 'payment' && lineOf(entry, frozen).date > through),
+  );
+  return paid > 0 ? paid : undefined;
+};
+
 const claimsOf = ({ opening, closing, invoiced, unknownBefore, lines }: Statement): string =>
   JSON.stringify([
     [opening, closing, invoiced, unknownBefore],

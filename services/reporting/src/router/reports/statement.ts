@@ -8,13 +8,19 @@ export const statement = procedureFor('account.read')
   .input(statementInput)
   .query(async ({ ctx, input }) => {
     const loaded = await loadStatement(ctx.store, ctx.scope, input);
-    const { contract, period, currency, otherCurrencies } = loaded.statement;
+    const { contract, period, currency, otherCurrencies, through, closing, unknownBefore } = loaded.statement;
     const letterhead = await loadLetterhead(ctx.store, ctx.scope, input.lang);
     return {
       contract,
       period,
       currency,
       otherCurrencies,
+      through,
+      closing,
+      unknownBefore,
+      paidSince: loaded.paidSince,
+      recipients: loaded.recipients ?? [],
+      latest: loaded.latest,
       state: loaded.state,
       approval: loaded.approval,
       document: statementDocument(loaded, input.lang, letterhead),

@@ -52,7 +52,14 @@ const Steps = ({ record: { no, state, customer, site, estimate } }: { record: Cu
     agree: [via, name],
     estimate: [
       price,
-      { kind: 'number', name: 'hours', label: s('hours'), half: true },
+      {
+        kind: 'number',
+        name: 'hours',
+        label: s('hours'),
+        hint: s('hoursOrPrice'),
+        optional: true,
+        half: true,
+      },
       { kind: 'date', name: 'dueOn', label: s('deliverBy'), half: true },
 
       { kind: 'text', name: 'note', label: s('scope') },

@@ -1,11 +1,13 @@
 /** What a customer owes under each contract, and in total. */
+
 import { Group, Stack, Text } from '@mantine/core';
 import { accountMessages } from '@perennial/features/statement/messages';
+import { balanceLines } from '@perennial/features/statement/report/ageing';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { api } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
-import { useMessages } from '../../i18n/hooks.ts';
+import { useLocale, useMessages } from '../../i18n/hooks.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { useMoney } from '../../parts/money.ts';
@@ -32,7 +34,7 @@ export const ContractBalance = ({ customer, id, label }: { customer: string; id:
   const own = useAccount(customer).data?.contracts.filter(({ contract }) => contract === id);
   return own?.map(({ currency, balance, isCounted }) => (
     <Stack key={currency} gap={4}>
-      <Amount text={money(balance, currency)}>
+      <Amount text={balance < 0 ? `${a('prepaid')} ${money(-balance, currency)}` : money(balance, currency)}>
         <TextLink to="/statements/$id" params={{ id }} search={own.length > 1 ? { currency } : {}} size="sm">
           {label}
         </TextLink>
@@ -58,13 +60,21 @@ export const ContractBalance = ({ customer, id, label }: { customer: string; id:
 };
 
 export const CustomerBalance = ({ id }: { id: string }) => {
-  const [a, money, { data, error }] = [useMessages(accountMessages), useMoney(), useAccount(id)];
+  const [locale, money, { data, error }] = [useLocale(), useMoney(), useAccount(id)];
   if (error) return <Failed error={error} />;
-  return data?.balances.map(({ currency, balance }) => (
-    <Amount key={currency} text={money(balance, currency)}>
-      <TextLink to="/ledgers/$id" params={{ id }} size="sm" fw={600}>
-        {a('owes')}
-      </TextLink>
-    </Amount>
-  ));
+  return data?.balances.flatMap((one) =>
+    balanceLines(one, locale).map(({ label, amount }, i) => (
+      <Amount key={`${one.currency} ${label}`} text={money(amount, one.currency)}>
+        {i === 0 ? (
+          <TextLink to="/ledgers/$id" params={{ id }} size="sm" fw={600}>
+            {label}
+          </TextLink>
+        ) : (
+          <Text size="sm" c="dimmed">
+            {label}
+          </Text>
+        )}
+      </Amount>
+    )),
+  );
 };

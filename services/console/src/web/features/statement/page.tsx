@@ -2,11 +2,12 @@
 
 import { Badge, Button, Group, Select, Stack, Text } from '@mantine/core';
 import { periodText } from '@perennial/compose/period';
+import { periodDates } from '@perennial/domain/attainment/period';
 import { later } from '@perennial/domain/time/dates';
 import { accountMessages } from '@perennial/features/statement/messages';
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { getRouteApi, useNavigate } from '@tanstack/react-router';
-import { api } from '../../api/client.ts';
+import { useState } from 'react';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { type Answers, queries } from '../../api/reporting.ts';
@@ -24,29 +25,27 @@ import { Acknowledgements, contractQuery } from '../contract/index.ts';
 import { Items } from './items.tsx';
 import { MissingPayee } from './payee.tsx';
 import { Payments } from './payments.tsx';
+import { LatestStatement, SubmitStatement } from './submit.tsx';
 
 const route = getRouteApi('/statements/$id');
 const colors = { good: 'teal', bad: 'red', open: 'gray' };
 const formats = { pdf: 'PDF', xlsx: 'Excel' };
 
 const Statement = ({ loaded, query }: { loaded: Answers['reports']['statement']; query: string }) => {
-  const [nameOf, locale, client] = [useNameOf(), useLocale(), useQueryClient()];
+  const [nameOf, locale] = [useNameOf(), useLocale()];
   const [a, { can, roles }, navigate] = [useMessages(accountMessages), useMe(), useNavigate()];
-  const { contract: id, period, currency, otherCurrencies, state, approval, document } = loaded;
+  const { contract: id, period, currency, otherCurrencies, approval, document } = loaded;
   const { status, title, figures, sections, proof, facts } = document;
   const { data: contract, error } = useQuery(contractQuery(id));
-  const submit = useMutation({
-    mutationFn: () =>
-      api.post('/v1/contracts/{id}/statement', { params: { id }, body: { period: period.name, currency } }),
-    onSuccess: ({ approval: no = '' }) =>
-      can('approval.read') ? navigate({ to: '/approvals/$no', params: { no } }) : client.invalidateQueries(),
-  });
+  const [hasNoSigner, setHasNoSigner] = useState(false);
   if (!contract) return error ? <Failed error={error} /> : <Loading />;
   const today = todayIn(contract.timeZone);
   // Payments go on after the term has ended.
   const periods = reportPeriods({ ...contract, to: later(contract.to, today) }, today);
-  const maySubmit =
-    can('statement.submit') && period.to < today && state !== 'pending' && state !== 'confirmed';
+  const labelOf = (name: string): string =>
+    periodDates(name).to > today
+      ? a('upToToday', { period: periodText(name, locale) })
+      : periodText(name, locale);
   const actions = (
     <>
       {Object.entries(formats).map(([format, name]) => (
@@ -69,11 +68,7 @@ const Statement = ({ loaded, query }: { loaded: Answers['reports']['statement'];
           {a('openApproval')}
         </ButtonLink>
       ) : null}
-      {maySubmit ? (
-        <Button size="xs" loading={submit.isPending} onClick={() => submit.mutate()}>
-          {a('submit')}
-        </Button>
-      ) : null}
+      {can('statement.submit') ? <SubmitStatement loaded={loaded} onSent={setHasNoSigner} /> : null}
     </>
   );
   return (
@@ -86,17 +81,17 @@ const Statement = ({ loaded, query }: { loaded: Answers['reports']['statement'];
           {status.text}
         </Badge>
       </PageTitle>
-      {submit.error ? <Failed error={submit.error} /> : null}
+      <LatestStatement loaded={loaded} />
       <Group gap="xs">
         <Select
           size="xs"
-          w={220}
+          w={290}
           allowDeselect={false}
           aria-label={a('period')}
           value={period.name}
           data={[...new Set([...periods, period.name])].map((value) => ({
             value,
-            label: periodText(value, locale),
+            label: labelOf(value),
           }))}
           onChange={(next) =>
             void navigate({ to: '/statements/$id', params: { id }, search: { period: next ?? period.name } })
@@ -119,7 +114,7 @@ const Statement = ({ loaded, query }: { loaded: Answers['reports']['statement'];
         </Text>
       </Group>
       {can('fee.read') ? <Acknowledgements id={id} /> : null}
-      {submit.data?.hasNoSigner ? <Note>{a('noSigner')}</Note> : null}
+      {hasNoSigner ? <Note>{a('noSigner')}</Note> : null}
       {can('credit.write') ? <MissingPayee /> : null}
       <Figures figures={figures.map(({ label, value }) => [label, value])} />
       <Summary summary={document.summary} />

@@ -1,10 +1,10 @@
-import { Button, Select, Stack } from '@mantine/core';
+import { Button, Select, Stack, Text } from '@mantine/core';
 import { accountMessages } from '@perennial/features/statement/messages';
 import {
   type AgeingRow,
   ageingRows,
-  filledColumns,
   headlines,
+  overdueAges,
 } from '@perennial/features/statement/report/ageing';
 import { useNavigate } from '@tanstack/react-router';
 import { useEntries } from '../../api/directory.ts';
@@ -27,10 +27,22 @@ const nameCell = ({ customer: id, name }: AgeingRow) =>
   id === undefined ? (
     <b>{name}</b>
   ) : (
-    <TextLink to="/ledgers/$id" params={{ id }} size="sm" translate="no">
+    <TextLink to="/ledgers/$id" params={{ id }} size="sm" translate="no" display="block" miw="13em">
       {name}
     </TextLink>
   );
+
+/** In one cell, because a column for each age does not fit a laptop's screen. */
+const Ages = ({ row: { ageing, currency } }: { row: AgeingRow }) => {
+  const [a, money] = [useMessages(accountMessages), useMoney()];
+  return overdueAges
+    .filter((age) => ageing[age] > 0)
+    .map((age) => (
+      <Text key={age} size="xs" c="dimmed" style={{ whiteSpace: 'nowrap' }} translate="no">
+        {a('labelled', { label: a(`age.${age}`), text: money(ageing[age], currency) })}
+      </Text>
+    ));
+};
 
 /** Also reaches the customers that owe nothing. */
 const FindCustomer = () => {
@@ -57,12 +69,19 @@ export const ReceivablesPage = () => {
   const [a, money, locale] = [useMessages(accountMessages), useMoney(), useLocale()];
   const [{ data, error, refetch }, { can }] = [useReceivables(), useMe()];
   const totals = data?.totals ?? [];
-  const columns = filledColumns(totals, locale).map(
-    ([heading, amountOf]): Column<AgeingRow> => [
-      heading,
-      (row) => <AmountCell amount={amountOf(row)} currency={row.currency} />,
-    ],
-  );
+  const columns = headlines
+    .filter((name) => totals.some((total) => total[name]))
+    .map(
+      (name): Column<AgeingRow> => [
+        a(name),
+        (row) => (
+          <>
+            <AmountCell amount={row[name]} currency={row.currency} />
+            {name === 'overdue' ? <Ages row={row} /> : null}
+          </>
+        ),
+      ],
+    );
   if (can('credit.write'))
     columns.push([
       a('kind.payment'),
@@ -115,7 +134,7 @@ export const ReceivablesPage = () => {
         query={{ data: data && { items: ageingRows(data, locale) }, error, refetch }}
         keyOf={({ customer, currency }) => `${customer} ${currency}`}
         none={a('nothingOwed')}
-        minWidth={1100}
+        minWidth={860}
         columns={[[a('customer'), nameCell], ...columns]}
       />
       {data?.upgradeDifferences.length ? (

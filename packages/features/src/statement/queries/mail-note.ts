@@ -1,0 +1,23 @@
+import type { ApprovalRecord } from '@perennial/domain/approval/rules';
+import { vendorOf } from '@perennial/domain/scope/rules';
+import type { Locale } from '@perennial/messages/translate';
+import type { Store } from '../../store.ts';
+import { accountMessages } from '../messages.ts';
+import { statementSubject } from '../model.ts';
+import { payeeLines } from '../report/lines.ts';
+import { payeeOf } from './payee.ts';
+
+export type MailNoteSource = Pick<Store, 'payees'>;
+
+/** What a request to confirm a statement adds to the signed summary. Read for each mail, so a reminder has the current bank account. */
+export const statementMailNote = async (
+  store: MailNoteSource,
+  { tenant, no, subject }: ApprovalRecord,
+): Promise<((locale: Locale) => string) | undefined> => {
+  if (subject.type !== statementSubject) return undefined;
+  const payee = await payeeOf(store, vendorOf({ tenant, requestId: no }));
+  return (locale) => {
+    const t = accountMessages(locale);
+    return [...(payee ? [t('mail.payTo'), ...payeeLines(payee, locale), ''] : []), t('mail.pdf')].join('\n');
+  };
+};

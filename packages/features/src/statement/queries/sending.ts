@@ -1,0 +1,26 @@
+import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
+import { ownersOf } from '@perennial/store/delivery/recipients';
+import type { Store } from '../../store.ts';
+import type { Statement } from '../model.ts';
+import { submittedOf } from './submitted.ts';
+
+/** Who would get a statement, and what became of the contract's last one. The caller has checked access to it. */
+export const sendingOf = async (store: Store, scope: Scope, { contract, customer, currency }: Statement) => {
+  const [owners, submitted] = await Promise.all([
+    ownersOf(store, vendorOf(scope), customer),
+    // An auditor may not read other periods' statements.
+    scope.period ? [] : submittedOf(store, scope, contract),
+  ]);
+  const last = submitted.findLast(
+    ({ statement, state }) => statement.currency === currency && state !== 'withdrawn',
+  );
+  return {
+    recipients: owners.map(({ name }) => name),
+    latest: last && {
+      no: last.record.no,
+      period: last.statement.period,
+      state: last.state,
+      objection: last.objection,
+    },
+  };
+};
