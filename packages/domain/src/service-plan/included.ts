@@ -36,12 +36,12 @@ export const includedServices = (text: string): ServicesFile => {
 };
 
 /** A listed service keeps its rate, and its limit unless the text gives one. */
-export const withIncluded = (entered: Partial<ServicesFile>, text: string): Partial<ServicesFile> => {
+export const withIncluded = (entered: ServicesFile, text: string): ServicesFile => {
   const listed = includedServices(text);
   const added = serviceKeys
-    .filter((key) => listed[key].included)
+    .filter((key) => listed[key]?.included)
     .map((key) => {
-      const { entitlement } = listed[key];
+      const { entitlement } = listed[key] ?? {};
       const old = entered[key];
       return [
         key,

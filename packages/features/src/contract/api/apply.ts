@@ -103,7 +103,7 @@ export const applyContractRoutes: Routes = (app, deps) => {
           ...(!plan.isNew && { unchanged: true }),
           statement: plan.concession?.statement,
           feeByYearEnd: plan.feeByYearEnd,
-          ownerMail: plan.worse && (plan.worse.length > 0 ? 'request' : 'notice'),
+          ownerMail: plan.worse && (plan.worse.length > 0 ? ('request' as const) : ('notice' as const)),
           ...(plan.mayRecordAgreed && { mayRecordAgreed: true }),
         });
       }
