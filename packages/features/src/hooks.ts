@@ -11,6 +11,15 @@ import type { Store } from './store.ts';
 /** `isAsSigned`: it takes effect on the signed day, on terms that are no worse. */
 export type RenewalCheck = { no: string; worse: Clause[]; hasOtherTerm: boolean; isAsSigned: boolean };
 
+type OpenOffer = {
+  no: string;
+  from: string;
+  to: string;
+  currency: string;
+  fees: number[];
+  remark?: string | undefined;
+};
+
 export type Reading = { store: Store; scope: Scope; locale: Locale; now: number };
 
 export type WorkQuery = Reading & {
@@ -34,6 +43,8 @@ export type Hooks = {
     draft: ContractDraft,
     effectiveFrom: number,
   ) => Promise<RenewalCheck | undefined>;
+  /** A module's proposal to renew a contract, while it can still be accepted. */
+  openOffer?: (store: Store, scope: Scope, contract: string) => Promise<OpenOffer | undefined>;
   /** @throws DomainError `request.invalid` if a release affects records that do not exist. */
   checkAffected?: (store: Store, scope: Scope, affects: Affects | undefined) => Promise<void>;
   /** The requirements that an upgrade of a product must test for these customers. */

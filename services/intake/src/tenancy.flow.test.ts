@@ -113,6 +113,19 @@ const table: Row[] = [
     other: [404],
   },
   {
+    route: 'POST /v1/reports/quarterly/send',
+    path: () => '/v1/reports/quarterly/send',
+    call: { body: { contract: 'acme-secret', period: '2025-Q1' } },
+    bohai: [403],
+    other: [404],
+  },
+  {
+    route: 'GET /v1/contracts/:id/report-recipients',
+    path: () => '/v1/contracts/acme-secret/report-recipients',
+    bohai: [403],
+    other: [404],
+  },
+  {
     route: 'POST /v1/oversight',
     path: () => '/v1/oversight',
     call: {

@@ -116,7 +116,15 @@ export type ServiceLine = {
   evidenceCount: number;
 };
 
-export const valueKinds = ['fee', 'billed', 'credits', 'services', 'downtime', 'recommendations'] as const;
+export const valueKinds = [
+  'fee',
+  'billed',
+  'extras',
+  'credits',
+  'services',
+  'downtime',
+  'recommendations',
+] as const;
 
 /** `amount` is absent if the data or the assumption for it is. */
 export type ValueLine = { kind: (typeof valueKinds)[number]; amount?: number | undefined };

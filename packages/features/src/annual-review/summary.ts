@@ -11,12 +11,18 @@ import { amountText } from '@perennial/messages/money';
 import { defineMessages } from '@perennial/messages/translate';
 import { summary as en } from './messages/en.ts';
 import { summary as zhCN } from './messages/zh-CN.ts';
-import { annualWords } from './messages.ts';
-import { type AnnualReport, reportedYear } from './rules.ts';
+import { annualMessages, annualWords } from './messages.ts';
+import { type AnnualReport, offeredOptions, reportedYear } from './rules.ts';
 
 const messages = defineMessages(en, zhCN);
 
-export const reviewSummary = (no: string, report: AnnualReport, titles?: Titles): Summary => {
+export const reviewSummary = (
+  no: string,
+  report: AnnualReport,
+  titles?: Titles,
+  hasNoOffer = false,
+): Summary => {
+  const offered = hasNoOffer ? [] : offeredOptions(report.renewal.options);
   const { whole, services, plan, corrects, isFinal, until, contract } = report;
   const obligations = services.flatMap((service) => service.obligations);
   const overdue = obligations.filter(({ state }) => state === 'overdue' || state === 'missed').length;
@@ -27,11 +33,18 @@ export const reviewSummary = (no: string, report: AnnualReport, titles?: Titles)
       title: t('review.title', { no, year: annualWords(report, locale).year }),
       request: t('review.request'),
       changes: [
+        report.summary,
         ...work,
         availability.value !== null && t('review.availability', { text: coveredText(availability, locale) }),
         plan.length > 0 && t('review.plan', { count: plan.length }),
       ],
-      money: [t('review.noMoney'), ...credits],
+      money: [
+        t('review.noMoney'),
+        ...credits,
+        ...offered.map(({ option }) =>
+          annualMessages(locale)('summary.renewal', annualWords(report, locale, option)),
+        ),
+      ],
       time: [
         isFinal ? t('review.final') : t('review.interim', { date: dateAt(contract.timeZone, until) }),
         ...limits,

@@ -10,10 +10,10 @@ import type { EvidenceSource } from './source.ts';
 
 export const quarterlyReportEvidence: EvidenceSource = async ({ store, scope, contract }) =>
   (await store.yearReads.sentReports(scope, contract.id)).map(
-    ({ period, at }): Evidence => ({
+    ({ period, at, isSigned }): Evidence => ({
       id: `quarterly-report/${period}`,
       service: 'improvement',
-      basis: 'signed',
+      basis: isSigned ? 'signed' : 'recorded',
       at,
       kind:
         /Q\d$/.test(period) || periodOn(contract, 'quarter', periodDates(period).from).name === period

@@ -139,6 +139,20 @@ test('the owner confirms the corrected fee of a renewal on paper, never the mist
   expect(await follow()).toMatchObject({ state: 'confirmed', fee: 12_600_000, isUnconfirmed: false });
 });
 
+test('a correction and the signed paper each wake a renewal on paper at once', async () => {
+  await offer(1_260_000, { onPaper: true });
+  const { file } = await t.get(`contracts/${next}/source`, 'lei');
+  await t.post('contracts?reason=typo', { ...file, annualFee: { currency: 'CNY', amount: 12_600_000 } });
+  const { summary } = await t.store.approvals.get(t.scope, (await follow()).approval);
+  expect(summary['zh-CN'].title).toContain('¥126,000.00');
+  const { sha256 } = await t.store.attachments.put(t.scope, {
+    bytes: Buffer.from('sealed'),
+    type: 'text/plain',
+  });
+  await t.post(`contracts/${next}/papers`, { sha256 });
+  expect(await follow()).toMatchObject({ state: 'entered' });
+});
+
 test('a loss ends the reminders and offers, keeps the debt, and can be undone', async () => {
   const { approval } = await offer(126_000);
   const review = await signedReview({});

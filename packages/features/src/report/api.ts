@@ -4,6 +4,7 @@ import { msg } from '@perennial/messages/message';
 import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../api-deps.ts';
 import { sealedReportSchema } from './api/responses.ts';
+import { sendRoutes } from './api/send.ts';
 import { documentLinkRoutes } from './link/routes.ts';
 
 /** Sealing is a write, and on record; the report itself is reporting's to show. */
@@ -37,4 +38,4 @@ const sealRoute: Routes = (app, { store }) => {
   });
 };
 
-export const routes: Routes[] = [sealRoute, documentLinkRoutes];
+export const routes: Routes[] = [sealRoute, sendRoutes, documentLinkRoutes];

@@ -1,11 +1,15 @@
 /** What a customer reads in a quarterly report and an annual review: in print, before agreeing, and by mail. */
+
 import { askForReview } from '@perennial/activities/quarterly-report/ask-for-review';
 import { endReview } from '@perennial/activities/quarterly-report/end-review';
 import { isAddedLater } from '@perennial/domain/correction/rules';
+import { serviceKeys } from '@perennial/domain/entitlement/rules';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { followAnnualReview } from '../annual-review/actions/follow.ts';
 import { endDrill } from '../drill/actions/end.ts';
+import { chargeFor } from '../statement/actions/price.ts';
 import { february, openFebruary } from '../testing/february.ts';
+import { stepJobs } from '../testing/step-jobs.ts';
 import { withDocumentLink } from './link/url.ts';
 
 const [master, consoleUrl] = [Buffer.alloc(32, 7), 'http://localhost'];
@@ -161,6 +165,95 @@ test('every form names the breach, the outage and the credit; a later change sho
   outages.mockResolvedValue([outage, outage]);
   for (const mail of [quarter.mails[0], review.mail])
     expect(await pageOf(mail)).toMatch(/更正提示.*中断次数：1 → 2/s);
+});
+
+const due = async () => (await t.store.quarterlyReports.due(10)).filter(({ tenant }) => tenant === 'north');
+const send = (period) => t.post('reports/quarterly/send', { contract: 'feb', period });
+
+test('one person sends any ended quarter once, whether or not it was sealed', async () => {
+  t.goTo('2027-01-10');
+  expect(await due()).toEqual([]);
+  expect((await t.get('contracts/feb/report-recipients', 'lei')).recipients).toEqual([
+    { name: expect.any(String), email: 'owen@example.com' },
+    { name: '联系人', email: 'clerk@example.com' },
+  ]);
+  const sealed = ['2026-Q3', '2026-05-15..2026-08-14'];
+  for (const period of sealed) await t.post('reports/quarterly', { contract: 'feb', period });
+  for (const period of [...sealed, '2026-Q1', '2026-Q4', '2026-02-15..2026-05-14']) {
+    const [{ hash }] = await Promise.all([send(period), send(period)]);
+    const mails = await t.mailAbout(`feb:${period}`);
+    expect(mails).toHaveLength(2);
+    const page = await pageOf(mails[0]);
+    expect(page).toContain(hash);
+    expect(page).not.toMatch(/审核与签署|标价金额/);
+  }
+  expect(await due()).toEqual([]);
+  await expect(send('2027-Q1')).rejects.toThrow('report.early');
+  for (const period of ['2026', '2025-Q4', '2026-Q4-c1'])
+    await expect(send(period)).rejects.toThrow('/period');
+});
+
+test('sending withdraws a request for signatures, unless the contract or the vendor demands them', async () => {
+  t.goTo('2027-01-10');
+  const key = { tenant: 'north', contract: 'feb', period: '2026-02-15..2026-05-14' };
+  const record = await askForReview(t.store)(key);
+  await expect(send(key.period)).rejects.toThrow('Try again');
+  await t.store.approvals.flush({
+    workflowId: record.workflow.id,
+    runId: 'r',
+    record,
+    events: [],
+    deliveries: [],
+  });
+  await send(key.period);
+  expect(await t.store.jobs.lease(t.deps.now(), 1, 9, 'offer-withdrawal')).toMatchObject([{ id: record.no }]);
+  await endReview({ ...t.store, ...t.deps })({ ...key, approval: record.no, signed: false });
+  expect((await t.store.quarterlyReports.read(t.scope, key)).review.state).toBe('sent');
+
+  await t.post('contracts?reason=agreed', { ...february, signaturesOnly: true });
+  await expect(send('2026-Q4')).rejects.toThrow('need signatures');
+  expect(await due()).toMatchObject([{ contract: 'feb' }]);
+  await t.store.identity.vendors.changeSettings(t.scope, { confirmByMail: false, reason: 'test' });
+  await expect(
+    t.post('reports/quarterly/send', { contract: 'acme-2026', period: '2026-Q1' }),
+  ).rejects.toThrow('need signatures');
+});
+
+test('a review has the imported tickets and priced work, and its one offer leads to the renewal', async () => {
+  await t.post('contracts?reason=imported&effectiveFrom=2026-02-15', {
+    ...february,
+    services: Object.fromEntries(serviceKeys.map((key) => [key, { included: key === 'desk' }])),
+  });
+  t.goTo('2027-01-02');
+  for (const [i, month] of ['2026-09', '2026-10', '2026-11'].entries())
+    await importTickets([history[i]], month);
+  const contract = await t.store.contracts.get(t.scope, 'feb');
+  const charge = (no, more = {}) =>
+    t.store.accountItems.create(t.scope, {
+      ...chargeFor({ no, title: '二维码', customer: 'acme' }, contract, { price: 750_000 }, t.deps.now()),
+      ...more,
+    });
+  await charge('CU-1');
+  await charge('CU-2', { reversedOn: '2027-01-02' });
+  const {
+    no,
+    forms: [page, letter, request],
+  } = await confirmReview('feb.2026', { summary: '全年运行平稳', nextFee: 12_600_000, autoApply: true });
+  expect(page).toMatch(/另行收费的服务：¥7,500.00.*3 张工单/s);
+  expect(page).not.toContain('张历史工单');
+  expect(request).toMatch(/全年运行平稳.*¥126,000.00/);
+  expect(letter).not.toContain('请告知我司');
+  expect((await t.get('contracts/feb/renewal')).reviewOffer).toMatchObject({ no, fees: [12_600_000] });
+  await charge('CU-3', { openedAt: t.deps.now() - 3_600_000 });
+  expect((await t.get('contracts/feb/signed-reports')).items).toMatchObject([{ differences: [] }]);
+
+  const follow = () => stepJobs('annual-review', t.deps, (job) => followAnnualReview(t.deps, job));
+  await follow();
+  await t.sign((await t.get(`annual-reviews/${no}`)).choice.approval);
+  await follow();
+  const { next, reviewOffer } = await t.get('contracts/feb/renewal');
+  expect(reviewOffer).toBeUndefined();
+  expect((await t.store.contracts.get(t.scope, next)).annualFee.amount).toBe(12_600_000);
 });
 
 test('the owner gets a drill’s report once, when both have signed it', async () => {

@@ -24,11 +24,11 @@ const running = (of: PrintedDocument, { name = '' }: Issuer): string => {
   return `@page {
 ${box('top-left', cssString(titleOf(of)))}
   ${box('top-right', cssString(name))}
-${box('bottom-left', cssString(`SHA-256 ${proof.hash.slice(0, 16)}`))}
+${box('bottom-left', cssString(`SHA-256 ${of.hasProofInFooter ? proof.hash : proof.hash.slice(0, 16)}`))}
 ${box('bottom-right', `${cssString(before)} counter(page) ${cssString(between)} counter(pages) ${cssString(after)}`)}
 }
 @page :first { @top-left { content: none; } @top-right { content: none; } }
-`;
+${of.hasProofInFooter ? '@media print { .proof { display: none; } }' : ''}`;
 };
 
 /** One file that needs no other: fonts, figures and styles lie in it, and no script does. */

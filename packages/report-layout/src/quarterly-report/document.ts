@@ -24,17 +24,15 @@ import { unmeasuredSection } from './unmeasured.ts';
 import { untrackedSections } from './untracked.ts';
 import { hasContent, headlineFigures, workSections } from './work.ts';
 
-/** Lines to sign by hand, until it is signed electronically. */
+/** An unsigned report only discloses its small-team approvals. */
 const signOff = (
   { smallTeamApprovals: count, corrects }: QuarterlyReport,
   fmt: Formatter,
   approval: ApprovalRecord | undefined,
 ): Section => {
   const lead = count === undefined ? undefined : signerMessages(fmt.lang)('quarter', { count });
-  if (approval?.state !== 'approved') {
-    const columns = [fmt.t('name'), fmt.t('role'), fmt.t('date'), fmt.t('signature')];
-    return { title: fmt.t('signOff'), lead, together: true, blocks: [{ kind: 'form', columns, lines: 2 }] };
-  }
+  if (approval?.state !== 'approved')
+    return { title: fmt.t('signOff'), blocks: lead ? [{ kind: 'text', text: lead }] : [] };
   // Staff sign to release it, and their summary only repeats the first page. The owner signs a correction too.
   const signed = signaturesSection([signedItemOf(fmt.t('title'), approval)], fmt);
   return { ...signed, lead, together: true, approvals: corrects ? signed.approvals : [] };
@@ -139,6 +137,7 @@ export const quarterlyDocument = (
     ]
       .flat()
       .filter(hasContent),
+    hasProofInFooter: true,
     proof: {
       title: fmt.t('proof'),
       lead: fmt.t(sealedAt === undefined ? 'draftProofLead' : 'proofLead'),

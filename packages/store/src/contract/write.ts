@@ -9,7 +9,7 @@ import { canonicalize } from '../core/canonicalize.ts';
 import type { Collections, Rows } from '../core/collections.ts';
 import { hashOf } from '../core/hash.ts';
 import type { Session } from '../core/transaction.ts';
-import { scheduleJob } from '../job/write.ts';
+import { scheduleJob, wakeJobs } from '../job/write.ts';
 import type { ContractVersion } from './port.ts';
 import { queueCover } from './queue-cover.ts';
 
@@ -108,6 +108,7 @@ export const writeContract = async (
   const { row, entry } = versionOf(scope, next, old, now);
   await rows.contracts.insertOne(row, { session });
   if (worse) await scheduleJob(rows, session, 'amendment-notice', { tenant, id: `${id}/${version}` }, 0);
+  if (old) await wakeJobs(rows, session, 'renewal', tenant);
   await queueCover(rows, session, tenant, [contract]);
   await appendAudit(rows, session, [entry]);
   return row;

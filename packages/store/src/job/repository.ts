@@ -2,7 +2,7 @@ import type { Job, JobKind } from '@perennial/domain/background/rules';
 import type { StoreContext } from '../core/context.ts';
 import { leaseRowsFairly } from '../core/queue.ts';
 import type { Session } from '../core/transaction.ts';
-import { removeJob, scheduleJob, setJobDue } from './write.ts';
+import { removeJob, scheduleJob, setJobDue, wakeJobs } from './write.ts';
 
 export interface JobOutbox {
   /** Tenants take turns, and each tenant's urgent jobs come first. */
@@ -11,6 +11,8 @@ export interface JobOutbox {
   setDue(kind: JobKind, job: Job, at: number): Promise<void>;
   /** Queues a one-off job in the caller's transaction. Each job needs a new id: `finish` would drop a second request. */
   queue(session: Session, kind: JobKind, job: Job): Promise<void>;
+  /** Makes all of a tenant's jobs of this kind due, in the caller's transaction. */
+  wake(session: Session, kind: JobKind, tenant: string): Promise<void>;
   /** Removes a one-off job. A job that follows a record ends when the record is closed. */
   finish(kind: JobKind, job: Job): Promise<void>;
 }
@@ -25,5 +27,6 @@ export const jobOutbox = ({ rows, transact, now }: StoreContext): JobOutbox => (
   },
   setDue: (kind, job, at) => setJobDue(rows, kind, job, at),
   queue: (session, kind, job) => scheduleJob(rows, session, kind, job, now()),
+  wake: (session, kind, tenant) => wakeJobs(rows, session, kind, tenant),
   finish: (kind, job) => transact((session) => removeJob(rows, session, kind, job)),
 });

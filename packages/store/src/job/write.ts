@@ -53,6 +53,21 @@ export const setJobDue = async (
   );
 };
 
+/** Makes all of a tenant's jobs of one kind due. Only for kinds with few jobs. */
+export const wakeJobs = async (
+  rows: Collections,
+  session: Session,
+  kind: JobKind,
+  tenant: string,
+): Promise<void> => {
+  const prefix = jobKey(kind, { tenant, id: '' });
+  await rows.jobs.updateMany(
+    { _id: { $gt: prefix, $lt: `${prefix}\uffff` } },
+    { $set: { dueAt: 0 }, $inc: { writes: 1 } },
+    { session },
+  );
+};
+
 /** Makes the jobs of a saved record due, or removes them if it is closed. */
 export const syncRecordJobs = async (
   rows: Collections,

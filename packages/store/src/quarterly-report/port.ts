@@ -9,7 +9,8 @@ export type ReportKey = { contract: string; period: string };
 
 /**
  * Where a sealed report stands on its way to the customer: `asked` for signatures, `returned` by who should have signed,
- * `open` again after that, or `sent`. Each attempt is an approval of its own, `approval` its number.
+ * `open` again after that, or `sent`. Each attempt is an approval of its own, `approval` its number. It is empty for a
+ * report that was sent without signatures.
  */
 export type ReportReview = {
   state: 'asked' | 'returned' | 'open' | 'sent';
@@ -49,7 +50,7 @@ export interface QuarterlyReportRepository {
   seal(scope: Scope, key: ReportKey, corrects?: Corrects): Promise<StoredQuarterlyReport | undefined>;
   /**
    * Of every vendor, reports that nobody has asked signatures for: of the last quarter, under contracts that were here
-   * before it ended, and those that are open again.
+   * before it ended, and those that are open again. A report that needs no signatures waits for a person to send it.
    */
   due(limit: number): Promise<DueReport[]>;
   /** Seals the report and notes that signatures are asked for; repeating it answers the same attempt. */
@@ -57,6 +58,10 @@ export interface QuarterlyReportRepository {
     scope: Scope,
     key: ReportKey,
   ): Promise<(StoredQuarterlyReport & { review: ReportReview }) | undefined>;
+  /** Seals the report like `seal`, but requests no signatures. */
+  freeze(scope: Scope, key: ReportKey): Promise<StoredQuarterlyReport | undefined>;
+  /** Queues a sealed report's mail without signatures, once, and withdraws a pending request for them. */
+  send(scope: Scope, key: ReportKey, letters: readonly Delivery[]): Promise<void>;
   /** Ends the attempt and queues its letters with it, once. */
   reviewed(
     scope: Scope,

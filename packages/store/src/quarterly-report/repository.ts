@@ -22,6 +22,7 @@ import { type FactDeps, quarterFacts } from './facts.ts';
 import type { QuarterlyReportRepository, ReportKey, ReportReview, StoredQuarterlyReport } from './port.ts';
 import { noteReview, queueReview, reportReview } from './review.ts';
 import { packed, type QuarterlyRow, reportKey, sealedOf } from './row.ts';
+import { sendUnsigned } from './send.ts';
 import { storedKey } from './stored-key.ts';
 import { titlesOf } from './work-done.ts';
 
@@ -61,6 +62,7 @@ export const quarterlyReportRepository = (context: StoreContext, deps: Deps): Qu
     scope: Scope,
     asked: ReportKey,
     corrects?: Corrects,
+    { isUnsigned = false } = {},
   ): Promise<StoredQuarterlyReport | undefined> => {
     const key = await storedKey(rows, scope, asked);
     const current = await compose(scope, key);
@@ -73,13 +75,15 @@ export const quarterlyReportRepository = (context: StoreContext, deps: Deps): Qu
         msg('report.periodOpen', { period: key.period, end: new Date(to).toISOString() }),
       );
     const { hash, text } = madeOf(facts);
-    const isRequested = await requestsReview(scope, key);
+    const isRequested = !isUnsigned && (await requestsReview(scope, key));
     const open: ReportReview = { state: 'open', attempt: 0, approval: '', at: now() };
+    const opensReview = ({ review }: QuarterlyRow): boolean =>
+      review ? review.state === 'returned' && !isUnsigned : isRequested;
     return transact(async (session) => {
       const _id = reportKey(scope, key);
       const first = await rows.quarterlyReports.findOne({ _id }, { session });
       const due = { tenant: scope.tenant, ...key };
-      if (first && (first.review ? first.review.state === 'returned' : isRequested)) {
+      if (first && opensReview(first)) {
         await queueReview(context, session, due);
         const review: ReportReview = { ...(first.review ?? open), state: 'open', at: now() };
         return sealedOf(await noteReview(context, session, scope, first, review));
@@ -118,6 +122,8 @@ export const quarterlyReportRepository = (context: StoreContext, deps: Deps): Qu
   return {
     ...reportReview(context, seal),
     seal,
+    freeze: (scope, key) => seal(scope, key, undefined, { isUnsigned: true }),
+    send: sendUnsigned(context),
     async read(scope, asked) {
       const key = await storedKey(rows, scope, asked);
       if (!(await deps.contracts.get(scope, key.contract))) return undefined;

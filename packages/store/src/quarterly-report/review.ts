@@ -6,6 +6,7 @@ import { lastEndedPeriod } from '@perennial/domain/contract/periods';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { periodOf } from '@perennial/domain/entitlement/period';
 import { reviewGate, reviewNumber } from '@perennial/domain/quarterly-report/review';
+import { sendsUnsigned } from '@perennial/domain/quarterly-report/sending';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { instantOn } from '@perennial/domain/time/dates';
 import { isScratchTenant } from '@perennial/domain/vendor/scratch';
@@ -18,6 +19,7 @@ import type { Session } from '../core/transaction.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
 import { attemptSeries, type Guarded, highestAttempt, numberGuard } from '../number/guard.ts';
 import { openingRepository } from '../opening/repository.ts';
+import { readSettings } from '../vendor/read-settings.ts';
 import type { DueReport, QuarterlyReportRepository, ReportKey, ReportReview } from './port.ts';
 import { type QuarterlyRow, reportKey, sealedOf } from './row.ts';
 import { storedKey } from './stored-key.ts';
@@ -73,13 +75,14 @@ const owesReports = (contract: Contract): boolean =>
   isEntered(contract, 'obligations') ||
   contract.obligations?.schedule?.['quarterly-report']?.every === 'quarter';
 
-/** Whether a period ended before its contract was entered or had records. Only a person sends such a report for signature. */
-const predatesRecords = async (
+/** Only a person sends a report that needs no signatures, or whose period ended before its contract was entered or had records. */
+const waitsForPerson = async (
   context: StoreContext,
   tenant: string,
   contract: Contract,
   end: number,
 ): Promise<boolean> => {
+  if (sendsUnsigned(await readSettings(context.rows, tenant), contract)) return true;
   const first = await context.rows.contracts.findOne({ _id: contractKey(tenant, contract.id, 1) });
   if (!first || first.createdAt >= end) return true;
   const scope = { tenant, actor: systemActor, requestId: 'quarterly-report' };
@@ -122,7 +125,7 @@ export const reportReview = (
         const byCalendar = { ...due, period: periodOf('quarter', lastDay, contract.timeZone) };
         const isKnown = found.some((one) => JSON.stringify(one) === JSON.stringify(due));
         if (isKnown || !(await isDue(due)) || !(await isDue(byCalendar))) continue;
-        if (!(await predatesRecords({ ...context, numbers }, tenant, contract, to))) found.push(due);
+        if (!(await waitsForPerson({ ...context, numbers }, tenant, contract, to))) found.push(due);
       }
       return found;
     },

@@ -16,6 +16,11 @@ export const askForReview =
     const sealed = await quarterlyReports.review(scopeOf(tenant), { contract, period });
     if (!sealed) throw ApplicationFailure.nonRetryable(`there is no contract ${contract}`, 'notFound');
     const { hash, report, review } = sealed;
+    if (!review.approval)
+      throw ApplicationFailure.nonRetryable(
+        `report ${contract}.${period} was already sent without signatures`,
+        'report.sent',
+      );
     const { customer, title = contract, titleZh = title } = report.contract;
     const short = hash.slice(0, 12);
     return pendingApproval({

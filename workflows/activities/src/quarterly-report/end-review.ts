@@ -1,11 +1,10 @@
-import { reportReturnedText, reportSentText } from '@perennial/compose/quarterly-report/letters';
+import { reportReturnedText } from '@perennial/compose/quarterly-report/letters';
 import type { QuarterlyReportActivities } from '@perennial/definitions/quarterly-report/contract';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
-import { sameAddress } from '@perennial/domain/notice/subscribers';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { byEmail } from '@perennial/features/report/link/url';
+import { reportMail, reportRecipients } from '@perennial/features/report/quarterly/mail';
 import { isAddressed, notify, type Recipient } from '@perennial/store/delivery/notify';
-import { findRecipients, ownersOf } from '@perennial/store/delivery/recipients';
+import { findRecipients } from '@perennial/store/delivery/recipients';
 import type { Delivery, StoredQuarterlyReport } from '@perennial/store/ports';
 import { type ReportDeps, scopeOf } from './deps.ts';
 
@@ -29,32 +28,16 @@ const notifyOfReport = (
   });
 
 const notifyCustomer = async (writing: Writing): Promise<Delivery[]> => {
-  const { deps, scope, stored } = writing;
-  const customer = await deps.registers.get(scope, 'customers', stored.report.contract.customer);
-  if (!customer) return [];
-  const { locale } = customer;
-  const owners = (await ownersOf(deps, scope, customer.id)).map(byEmail);
-  const isOwner = (email: string): boolean =>
-    owners.some(({ contacts }) => sameAddress(contacts.email, email));
-  // Only an email carries a personal link, which a contact needs to open the report.
-  const listed = customer.contacts.flatMap(({ email }, i) =>
-    email && !isOwner(email) ? { id: `contact-${i + 1}`, contacts: { email }, locale } : [],
-  );
-  // Those who may not see the fee cannot open the report.
-  const { feeVisibleTo } = await deps.identity.vendors.settings(scope.tenant);
-  const to = feeVisibleTo === 'owner' ? owners : [...owners, ...listed];
-  const { report } = stored;
-  const contract = report.contract.id;
+  const {
+    deps,
+    scope,
+    stored: { report },
+    approval,
+  } = writing;
   // The approval's record has the name of a correction, and the report that of the original period.
-  const period = writing.approval.record.id.slice(contract.length + 1);
-  const letter = {
-    report,
-    titles: await deps.quarterlyReports.titles(scope, report),
-    url: `${deps.consoleUrl}/reports?${new URLSearchParams({ contract, period })}`,
-    customer: customer.name,
-    vendor: (await deps.identity.vendors.get(scope.tenant))?.name,
-  };
-  return notifyOfReport(writing, to, (one) => reportSentText(letter, one.locale)).filter(isAddressed);
+  const period = approval.record.id.slice(report.contract.id.length + 1);
+  const to = await reportRecipients(deps, scope, report.contract.customer);
+  return notifyOfReport(writing, to, await reportMail(deps, scope, report, period)).filter(isAddressed);
 };
 
 const notifyProjectManagers = async (writing: Writing, signed: boolean): Promise<Delivery[]> => {

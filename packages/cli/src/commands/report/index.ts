@@ -18,10 +18,12 @@ export const addReports: AddCommands = (program, cli) => {
     .addOption(choice('--format <format>', formats))
     .option('--out <file>')
     .option('--seal')
-    .action(async ({ contract, period, seal, ...options }) => {
+    .option('--send')
+    .action(async ({ contract, period, seal, send, ...options }) => {
       const format = formatOf(options, formats);
       const file = options.out ?? `${contract}-${period}-${locale()}.${format}`;
-      if (seal) await cli.intake.post('/v1/reports/quarterly', { body: { contract, period } });
+      if (send) await cli.intake.post('/v1/reports/quarterly/send', { body: { contract, period } });
+      else if (seal) await cli.intake.post('/v1/reports/quarterly', { body: { contract, period } });
       await download(cli, `quarterly.${format}`, { contract, period }, file);
       cli.printResult({ contract, period, format, lang: locale(), file }, reportSaved);
       if (seal && !cli.flags.json && !(await query(cli, 'reports.quarterly', { contract, period })).review)

@@ -57,8 +57,10 @@ export const paperRoutes: Routes = (app, { store, now }) => {
         scope,
         draft,
         'attached',
-        (session, { no, tenant }) =>
-          store.jobs.queue(session, 'amendment-paper', { tenant, id: `${id}/${no}` }),
+        async (session, { no, tenant }) => {
+          await store.jobs.queue(session, 'amendment-paper', { tenant, id: `${id}/${no}` });
+          await store.jobs.wake(session, 'renewal', tenant);
+        },
       );
       return respond(attached);
     },

@@ -14,6 +14,7 @@ import { prepareContract } from '../../renewal/actions/next-contract.ts';
 import { nextContractOf } from '../../renewal/queries/next.ts';
 import { annualMessages, annualWords } from '../messages.ts';
 import { isAmendedSince } from '../queries/amended.ts';
+import { soleOfferOf } from '../queries/sole-offer.ts';
 import { hasUnearnedRise } from '../queries/unearned.ts';
 import { draftContract } from '../rules/renewal.ts';
 import { type AnnualReview, annualReviewSubject, reportOf, type Signer } from '../rules.ts';
@@ -45,7 +46,9 @@ export const approvalOf = (
     subject: { type: annualReviewSubject, id: no },
     title: `${annualWords(report, 'zh-CN').customer} · ${no}`.slice(-200),
     statement: { 'zh-CN': textIn('zh-CN'), 'en': textIn('en') },
-    summary: choice ? renewalSummary(no, report, choice.option, warnings) : reviewSummary(no, report, titles),
+    summary: choice
+      ? renewalSummary(no, report, choice.option, warnings)
+      : reviewSummary(no, report, titles, review.hasNoOffer),
     record: {
       type: 'annual-review',
       id: no,
@@ -133,22 +136,23 @@ const changesOf = async (
   return { state: 'signed', signers };
 };
 
-/** Takes the outcome of the approval that the review waits for. Safe to repeat. */
+/** Takes the outcome of the approval that the review waits for. The owner is asked to confirm `option` next. Safe to repeat. */
 export const applyOutcome = async (
   deps: Deps,
   scope: Scope,
   review: AnnualReview,
   approval: ApprovalRecord,
-  deliveries: Delivery[] = [],
+  { deliveries = [], option }: { deliveries?: Delivery[]; option?: number | undefined } = {},
 ): Promise<AnnualReview | undefined> => {
   const changed = await changesOf(deps, scope, review, approval);
+  const chosen: Partial<AnnualReview> = option ? { state: 'accepting', choice: { option, round: 1 } } : {};
   return deps.store.annualReviews.update(
     scope,
     review.no,
     (old) =>
       old.rev === review.rev
         ? {
-            record: { ...old, ...changed },
+            record: { ...old, ...changed, ...chosen },
             action: approval.state === 'approved' ? String(changed.state) : 'returned',
             reason: changed.remark,
             deliveries,
@@ -176,8 +180,11 @@ export const followAnnualReview = async (deps: Deps, job: Job): Promise<JobProgr
           : undefined,
       );
     },
-    onDecided: async ({ approval }) =>
-      applyOutcome(deps, scope, review, approval, await deliveriesOf(deps, scope, review, approval)),
+    onDecided: async ({ approval }) => {
+      const option = await soleOfferOf(store, scope, review, approval);
+      const deliveries = await deliveriesOf(deps, scope, review, approval, option !== undefined);
+      return applyOutcome(deps, scope, review, approval, { deliveries, option });
+    },
   });
   return jobDone;
 };

@@ -15,10 +15,12 @@ export const deliveriesOf = async (
   scope: Scope,
   review: AnnualReview,
   approval: ApprovalRecord,
+  isRenewalNext: boolean,
 ): Promise<Delivery[]> => {
   const [{ tenant, customer, no, choice }, report] = [review, reportOf(review)];
   const success = review.state === 'accepting' ? 'accepted' : 'signed';
-  const outcome = approval.state === 'approved' ? success : 'returned';
+  const failure = review.state === 'accepting' ? 'notAccepted' : 'returned';
+  const outcome = approval.state === 'approved' ? success : failure;
   const url = `${consoleUrl}/annual-reviews/${no}`;
   const shared = { id: `annual-review/${tenant}/${approval.no}`, tenant, customer, about: no, now: now() };
   const notice = ({ locale }: Recipient): Delivery['payload'] => {
@@ -37,11 +39,14 @@ export const deliveriesOf = async (
     const offers = offeredOptions(review.hasNoOffer ? [] : report.renewal.options).map(({ option }) =>
       t('summary.renewal', annualWords(report, locale, option)),
     );
-    const more = offers.length > 0 ? [...offers, t('mail.howToAccept')].join('\n') : undefined;
+    const more =
+      offers.length > 0
+        ? [...offers, t(isRenewalNext ? 'mail.confirmNext' : 'mail.howToAccept')].join('\n')
+        : undefined;
     return { subject, text: reportLetter({ report: subject, highlights, url, vendor, more }, locale) };
   };
   const staff = await findRecipients(store, scope, { of: [null], roles: ['project-manager', 'lead'] });
-  const owners = outcome === 'returned' ? [] : (await ownersOf(store, scope, customer)).map(byEmail);
+  const owners = outcome === failure ? [] : (await ownersOf(store, scope, customer)).map(byEmail);
   return [
     ...notify({ ...shared, event: 'quarterly-report', to: staff, text: notice }),
     ...notify({

@@ -16,7 +16,7 @@ export const summary = {
   'review.corrects': 'It replaces a report that was already signed.',
   'review.risk': 'The renewal offer and next year’s fee are based on this report.',
   'review.refusal': 'The report comes back to us. The contract is not affected.',
-  'renewal.title': 'Renewal for {term} ({no})',
+  'renewal.title': 'Renewal for {term}, annual fee {fee} ({no})',
   'renewal.request': 'You accept the offer “{option}” for the next contract year.',
   'renewal.same': 'The other terms are those of the contract when the report was made.',
   'renewal.unearned':
@@ -139,6 +139,10 @@ export const texts = {
   'balance': 'Benefit less cost: {amount}',
   'value.fee': 'Annual fee',
   'value.billed': 'Work beyond the entitlements',
+  'ticketCount': '{count, plural, one {# ticket} other {# tickets}}',
+  'importedTickets': 'Imported tickets that were resolved by this day; see the list of work',
+  'basis.extras': 'The prices charged in this year.',
+  'value.extras': 'Separately priced work',
   'value.credits': 'Service credits',
   'value.services': 'Services used',
   'value.downtime': 'Downtime avoided',
@@ -165,6 +169,8 @@ export const texts = {
   'renewalLead': 'For {term}.',
   'mail.howToAccept':
     'If you would like to renew, please let us know, and we will send you a mail to confirm it.',
+  'mail.notAccepted': '{customer} refused the renewal offer of {no}, or did not answer in time',
+  'mail.confirmNext': 'To renew, please use the link in our separate mail about the renewal.',
   'mail.letter': '{customer}: annual service review, {year}',
   'replayLead':
     'Each option shows how this year’s tickets would have fared under its SLA, with the same response times.',

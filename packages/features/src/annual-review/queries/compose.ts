@@ -92,6 +92,15 @@ const pricedWork = async (store: Store, { scope, contract, period, now }: Review
   };
 };
 
+const extrasOf = async (store: Store, { scope, contract, period, now }: ReviewedYear): Promise<number> => {
+  const { from, to } = bookingSpan(contract, period);
+  const { items } = await store.accountItems.list(scope, { contract: contract.id });
+  return items
+    .filter(({ work, reversedOn, currency }) => work && !reversedOn && currency === currencyOf(contract))
+    .filter(({ openedAt }) => from <= openedAt && openedAt < to && openedAt <= now)
+    .reduce((sum, { amount }) => sum + amount, 0);
+};
+
 export const composeReport = async (
   context: StoreContext,
   store: Store,
@@ -158,6 +167,7 @@ export const composeReport = async (
         fee: annualFee && feeOver(contract, feeStepsOf(of.history), year),
         credits: figures.whole.credits,
         priced: await pricedWork(store, of),
+        extras: await extrasOf(store, of),
         downtime,
         recommendations,
       },

@@ -119,6 +119,7 @@ export const annualDocument = (
       ...sections.flatMap((section) => section(report, fmt) ?? []),
       signaturesSection(approvals, fmt),
     ].filter(hasContent),
+    hasProofInFooter: true,
     proof: {
       title: t('proof'),
       lead: a('proofLead'),

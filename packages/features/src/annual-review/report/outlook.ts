@@ -61,7 +61,9 @@ export const valueSection: SectionOf = ({ value, services, isFinal }, fmt) => {
     unpriced.map(({ service }) => label(fmt.lang, 'service', service)),
   );
   // While a delivered service has no price, the difference would understate what the customer got.
-  const isComplete = unpriced.length === 0 && ![...value.costs, ...value.benefits].some(isUnknown);
+  const hasExtras = value.costs.some(({ kind }) => kind === 'extras');
+  const isComplete =
+    unpriced.length === 0 && !hasExtras && ![...value.costs, ...value.benefits].some(isUnknown);
   const texts = isComplete
     ? [a('balance', { amount: amount(value.benefit - value.cost) }), !isFinal && a('partYear')]
     : [names && a('unpriced', { names }), a('noBalance')];

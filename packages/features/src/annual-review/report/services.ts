@@ -4,7 +4,7 @@ import { yearMessages } from '@perennial/messages/contract-year';
 import { label } from '@perennial/messages/labels';
 import { openingMessages } from '@perennial/messages/opening';
 import type { Block, Cell } from '@perennial/report-layout/page/model';
-import type { ServiceLine } from '../rules.ts';
+import type { AnnualReport, ServiceLine } from '../rules.ts';
 import type { AnnualFormatter, SectionOf } from './context.ts';
 
 const titleOf = ({ service }: ServiceLine, i: number, { lang }: AnnualFormatter): string =>
@@ -13,6 +13,19 @@ const titleOf = ({ service }: ServiceLine, i: number, { lang }: AnnualFormatter)
 /** Leaves out what was neither sold, used nor owed. */
 const soldServices = (services: readonly ServiceLine[]): ServiceLine[] =>
   services.filter(({ included, used, obligations }) => included || used > 0 || obligations.length > 0);
+
+/** The list of work already has the imported tickets, so their monthly records become one. */
+const servicesOf = ({ services, workDone }: AnnualReport, { a }: AnnualFormatter): ServiceLine[] =>
+  services.map((line) => {
+    const monthly = line.evidence.filter(({ id }) => id.startsWith('earlier-tickets/'));
+    if (!workDone || monthly.length < 2) return line;
+    const text = a('importedTickets');
+    const evidence = line.evidence.flatMap((one) => {
+      if (one === monthly.at(-1)) return { ...one, title: { zh: text, en: text } };
+      return monthly.includes(one) ? [] : one;
+    });
+    return { ...line, evidence, evidenceCount: line.evidenceCount - monthly.length + 1 };
+  });
 
 const obligationsOf = ({ obligations: owed }: ServiceLine, { a, lang }: AnnualFormatter): Cell => {
   const y = yearMessages(lang);
@@ -36,7 +49,11 @@ const obligationsOf = ({ obligations: owed }: ServiceLine, { a, lang }: AnnualFo
   };
 };
 
-export const servicesSection: SectionOf = ({ services }, fmt) => {
+export const servicesSection: SectionOf = (report, fmt) => {
+  const [services, received] = [servicesOf(report, fmt), report.workDone?.received];
+  // Imported tickets draw on no allowance.
+  const undrawn = ({ service }: ServiceLine): string =>
+    service === 'desk' && received ? fmt.a('ticketCount', { count: received }) : '–';
   const [{ a, t }, y] = [fmt, yearMessages(fmt.lang)];
   const rows = soldServices(services).map((line, i): Cell[] => {
     const { included, unit, promised, used, billed, entered = 0, evidenceCount: count } = line;
@@ -53,7 +70,7 @@ export const servicesSection: SectionOf = ({ services }, fmt) => {
       titleOf(line, i, fmt),
       included === undefined ? y('notCounted') : included ? limit : y('excluded'),
       included === undefined || (used === 0 && promised === undefined)
-        ? '–'
+        ? undrawn(line)
         : { text: amount(used), ...(note && { note }) },
       obligationsOf(line, fmt),
       count === 0 ? '–' : a('evidenceCount', { count }),
@@ -73,7 +90,8 @@ export const servicesSection: SectionOf = ({ services }, fmt) => {
   };
 };
 
-export const evidenceSection: SectionOf = ({ services, workDone }, fmt) => {
+export const evidenceSection: SectionOf = (report, fmt) => {
+  const [services, { workDone }] = [servicesOf(report, fmt), report];
   const [{ a, t }, y] = [fmt, yearMessages(fmt.lang)];
   // The list of work has what was delivered beyond the contract's services.
   const blocks = (workDone ? soldServices(services) : services).flatMap((line, i): Block[] => {

@@ -5,6 +5,8 @@ export type ValueFacts = {
   /** For the days of this year. */
   fee?: number | undefined;
   credits: number;
+  /** The prices of customizations, trainings and visits. */
+  extras?: number;
   /** The year's work at the rates then in force, and its overage. Absent if the contract has no rates. */
   priced?: { worth: number; billed: number } | undefined;
   /** Over the measured time of the sites that have a target. */
@@ -20,12 +22,13 @@ export const costBenefit = (
   facts: ValueFacts,
   { downtimeCostPerHour: costPerHour, benefits: own }: ReviewInput,
 ): CostBenefit => {
-  const { fee, credits, priced, recommendations } = facts;
+  const { fee, credits, priced, extras, recommendations } = facts;
   const downtime =
     facts.downtime && costPerHour !== undefined ? { ...facts.downtime, costPerHour } : undefined;
   const costs: ValueLine[] = [
     { kind: 'fee', amount: fee },
     { kind: 'billed', amount: priced?.billed },
+    ...(extras ? [{ kind: 'extras', amount: extras } as const] : []),
     { kind: 'credits', amount: 0 - credits },
   ];
   const measured: ValueLine[] = [

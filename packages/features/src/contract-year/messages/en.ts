@@ -51,7 +51,7 @@ export const pages = {
   'overdueCount': '{count} overdue',
   'viewContract': 'View contract',
   'servicesEvidenced': 'Services with evidence',
-  'grid': 'Twelve services by month',
+  'grid': 'Services by month',
   'pending': 'Open obligations',
   'nothingPending': 'Nothing is open.',
   'obligations': 'Obligations',

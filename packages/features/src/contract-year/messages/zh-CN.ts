@@ -54,7 +54,7 @@ export const pages = {
   'overdueCount': '{count} 项逾期',
   'viewContract': '查看合同',
   'servicesEvidenced': '有证据的服务',
-  'grid': '十二项服务逐月情况',
+  'grid': '各项服务逐月情况',
   'pending': '待办履约事项',
   'nothingPending': '没有待办事项。',
   'obligations': '履约事项',

@@ -185,7 +185,10 @@ export const yearReads = ({ rows, now }: StoreContext) => {
         'updatedAt',
       ]),
 
-    async sentReports(scope: Scope, contract: string): Promise<{ period: string; at: number }[]> {
+    async sentReports(
+      scope: Scope,
+      contract: string,
+    ): Promise<{ period: string; at: number; isSigned: boolean }[]> {
       const prefix = `${scope.tenant}/${contract}`;
       const found = await rows.quarterlyReports
         // The character after `/` is `0`.
@@ -195,7 +198,9 @@ export const yearReads = ({ rows, now }: StoreContext) => {
         )
         .toArray();
       return found.flatMap(({ _id, review }) =>
-        review?.state === 'sent' ? { period: _id.slice(prefix.length + 1), at: review.at } : [],
+        review?.state === 'sent'
+          ? { period: _id.slice(prefix.length + 1), at: review.at, isSigned: review.approval !== '' }
+          : [],
       );
     },
 

@@ -7,16 +7,17 @@ import type { WorkQuery } from '../../hooks.ts';
 import { startOfObligation } from '../rules/start-link.ts';
 import type { PendingYear } from './pending.ts';
 
-type Reader = { locale: Locale; lead: string | undefined };
+type Reader = { locale: Locale; lead: string | undefined; confirmByMail: boolean };
 type DueWork = Work & { dueOn: string };
 
-const workOf = (year: PendingYear, { locale, lead }: Reader): DueWork[] => {
+const workOf = (year: PendingYear, { locale, lead, confirmByMail }: Reader): DueWork[] => {
   const t = yearMessages(locale);
   return year.obligations.map((obligation) => {
     const { id: part, kind, site, dueOn, owner = lead, observed, state } = obligation;
     const { link, permission } = startOfObligation(year, obligation);
+    const isSentByHand = confirmByMail && kind === 'quarterly-report';
     // A Schedule starts this one, so it needs a person only once it is late.
-    const isAutomatic = observed && state === 'open';
+    const isAutomatic = observed && !isSentByHand && state === 'open';
     return {
       kind: 'obligation',
       kindName: t('obligation'),
@@ -41,7 +42,7 @@ const cache = new WeakMap<PendingYear, Record<string, DueWork[]>>();
 const cachedWorkOf = (year: PendingYear, reader: Reader): DueWork[] => {
   const byReader = cache.get(year) ?? {};
   cache.set(year, byReader);
-  const key = `${reader.locale}/${reader.lead ?? ''}`;
+  const key = `${reader.locale}/${reader.lead ?? ''}/${reader.confirmByMail}`;
   byReader[key] ??= workOf(year, reader);
   return byReader[key];
 };
@@ -54,11 +55,12 @@ export const obligationWork = async ({
   through,
 }: WorkQuery): Promise<Work[]> => {
   if (scope.customer !== undefined || !may(scope, 'contract-year.read')) return [];
-  const [years, lead] = await Promise.all([
+  const [years, lead, { confirmByMail }] = await Promise.all([
     store.yearReads.pending(scope.tenant, customer, through),
     store.yearReads.defaultOwner(scope.tenant),
+    store.identity.vendors.settings(scope.tenant),
   ]);
   return years.flatMap((year) =>
-    cachedWorkOf(year, { locale, lead }).filter(({ dueOn }) => dueOn <= through),
+    cachedWorkOf(year, { locale, lead, confirmByMail }).filter(({ dueOn }) => dueOn <= through),
   );
 };

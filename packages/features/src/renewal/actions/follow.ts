@@ -15,7 +15,7 @@ import { endRenewal, queueWithdrawal } from './withdraw.ts';
 
 type Deps = Pick<JobDeps, 'store' | 'now' | 'wake' | 'consoleUrl'>;
 
-/** Nothing wakes the job when a paper is attached or a contract is amended. */
+/** A paper or an amendment wakes the job, but a next contract that is entered by hand does not. */
 const recheckMs = hourMs;
 
 const outcomeOf = ({ isApproved, signature }: Decision): Pick<Renewal, 'state' | 'signer' | 'remark'> => {

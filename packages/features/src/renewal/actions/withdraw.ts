@@ -74,7 +74,8 @@ export const withdrawApproval = async (
   if (approval?.state === 'pending') {
     const { customer = '' } = approval;
     const { locale = 'zh-CN' } = (await store.registers.get(scope, 'customers', customer)) ?? {};
-    await signalWithdrawal({ client, now }, approval, renewalMessages(locale)('withdrawal'));
+    const reason = approval.record.type === 'quarterly-report' ? 'reportWithdrawal' : 'withdrawal';
+    await signalWithdrawal({ client, now }, approval, renewalMessages(locale)(reason));
   }
   await store.jobs.finish('offer-withdrawal', job);
   return jobDone;

@@ -4,6 +4,7 @@ import { instant, model } from '@perennial/service-kit/response';
 import { ownersOf } from '@perennial/store/delivery/recipients';
 import { isHeldRow } from '@perennial/store/register/held';
 import { z } from 'zod';
+import { hooks } from '../../registry/hooks.ts';
 import type { Store } from '../../store.ts';
 import { asEntered, isAgreed, isUnconfirmed, latestRenewal, nextContractOf } from '../queries/next.ts';
 import { type Renewal, renewalStates } from '../records.ts';
@@ -37,6 +38,17 @@ export const statusSchema = model('RenewalStatus', {
   latest: renewalSchema.optional().describe('The newest renewal of this contract'),
   origin: renewalSchema.optional().describe('The renewal that created this contract'),
   next: z.string().optional().describe('The contract that continues it'),
+  reviewOffer: z
+    .object({
+      no: z.string(),
+      from: z.string(),
+      to: z.string(),
+      currency: z.string(),
+      fees: z.array(z.number()),
+      remark: z.string().optional(),
+    })
+    .optional()
+    .describe('The open proposal of an annual review'),
   hasOwner: z.boolean().describe('Whether an offer can reach an owner'),
   isHeld: z.boolean().describe('Whether mail to the customer is still held after an import'),
 });
@@ -49,6 +61,7 @@ export const statusView = async (store: Store, scope: Scope, contract: Contract)
     latest: latest && (await renewalView(store, scope, latest)),
     origin: origin && (await renewalView(store, scope, origin)),
     next: (await nextContractOf(store, scope, contract))?.id,
+    reviewOffer: (await Promise.all(hooks.map((one) => one.openOffer?.(store, scope, id)))).find(Boolean),
     hasOwner: (await ownersOf(store, scope, customer)).length > 0,
     isHeld: isHeldRow(await store.registers.get(scope, 'customers', customer)),
   };

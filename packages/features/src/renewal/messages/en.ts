@@ -55,7 +55,7 @@ export const texts = {
   'fee.same': 'The fee does not change.',
   'fee.higher': 'That is {amount} ({percent, number} %) more than the previous {old}.',
   'fee.lower': 'That is {amount} ({percent, number} %) less than the previous {old}.',
-  'summary.title': 'Renewal for {from} to {to}',
+  'summary.title': 'Renewal for {from} to {to} at {fee} a year',
   'summary.request': 'You agree to renew {contract} for {fee} a year.',
   'summary.paperRequest':
     'We have recorded the renewal of {contract} for {fee} a year. You confirm that this is what we agreed.',
@@ -67,6 +67,10 @@ export const texts = {
   'summary.refusal': 'The contract is not renewed on these terms. Its last day is {to}.',
   'summary.paperRefusal': 'The new contract shows your objection, and applies until we change it.',
   'withdrawal': 'This renewal no longer needs your answer.',
+  'paperRise':
+    'Because the fee rises, the customer’s owner is asked by mail to confirm it, until you attach the signed paper to the new contract.',
+  'reviewOffer': 'Renewal offered in annual review {no}',
+  'reportWithdrawal': 'The report was sent to the customer, and no longer needs signatures.',
   'mail.confirmed': '{customer} has confirmed the renewal',
   'mail.refused': '{customer} has refused the renewal',
   'mail.expired': '{customer} has not answered about the renewal',

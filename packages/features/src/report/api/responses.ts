@@ -8,3 +8,8 @@ export const sealedReportSchema = model('SealedReport', {
   sealedAt: instant,
   period: z.string(),
 });
+
+export const recipientsSchema = model('ReportRecipients', {
+  recipients: z.array(z.object({ name: z.string().optional(), email: z.string() })),
+  isHeld: z.boolean().describe('Whether mail to the customer is still held after an import'),
+});

@@ -16,6 +16,8 @@ const queryOf = async (
   { ref: { kind, no }, scope }: DocumentHolder,
 ): Promise<Query | undefined> => {
   if (kind !== 'quarterly-report') return { no };
+  const [id, period] = no.split(':');
+  if (id && period) return { contract: id, period };
   const approval = await store.approvals.get(scope, no);
   if (approval?.record.type !== 'quarterly-report') return undefined;
   const contract = approval.subject.id;

@@ -20,7 +20,7 @@ export type DocumentKind = keyof typeof consolePaths;
 
 export const isDocumentKind = (kind: string): kind is DocumentKind => Object.hasOwn(consolePaths, kind);
 
-/** A quarterly report has the number of its approval. */
+/** A quarterly report has the number of its approval, or `{contract}:{period}` if it was sent without one. */
 export type DocumentRef = { tenant: string; customer: string; kind: DocumentKind; no: string };
 
 /** The number may have dots and mixed case, so the token signs it without containing it. */

@@ -135,6 +135,7 @@ export const reasonTable: Record<string, Row> = {
   'POST /v1/tickets': { none: makes },
   'POST /v1/tickets/bulk': { none: 'the command takes a reason where it does for one ticket' },
   'POST /v1/major-incidents/:no/updates': { none: makes },
+  'POST /v1/reports/quarterly/send': { none: 'it is the vendor’s own report' },
   'POST /v1/reports/quarterly': { none: 'it freezes what is there, and changes nothing of it' },
   'POST /v1/oversight': { none: 'what was found stands in `note`' },
   ...featureReasons,

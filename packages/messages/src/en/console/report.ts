@@ -24,4 +24,13 @@ export const report = {
   'reportPage.seal': 'Seal report',
   'reportPage.sealHint':
     'The period has ended. After sealing, the report and its data no longer change. A quarter’s report is then signed and sent to the customer.',
+  'reportSend.open': 'Send to customer',
+  'reportSend.submit': 'Send report',
+  'reportSend.hint': 'The quarter has ended. Its report has not been sent yet.',
+  'reportSend.intro':
+    'Each of these people gets a personal link by mail: {recipients}. A sent report is sealed, and its figures no longer change.',
+  'reportSend.nobody': 'To send this report, add an owner with an email address on the customer’s page.',
+  'reportSend.held':
+    'This customer gets no mail until you turn on their notifications on the customer’s page.',
+  'reportSend.sent': 'Sent to the customer.',
 } as const;

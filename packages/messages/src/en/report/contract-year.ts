@@ -19,7 +19,7 @@ export const contractYear = {
   'needs.document-review': 'a signed review of a controlled document',
   'needs.assessment': 'a signed assessment',
   'needs.survey': 'a finished survey round',
-  'needs.quarterly-report': 'the signed report, sent to the customer',
+  'needs.quarterly-report': 'the report, sent to the customer',
   'needs.annual-review': 'the signed annual report',
   'needs.renewal': 'a decision on the renewal proposal',
 

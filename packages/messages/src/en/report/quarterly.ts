@@ -166,10 +166,6 @@ export const quarterly = {
   'awaitingReview': 'Awaiting review',
 
   'signOff': 'Review and signature',
-  'name': 'Name',
-  'role': 'Role',
-  'date': 'Date',
-  'signature': 'Signature',
 
   'dictionary': 'Definitions of the metrics',
   'definition': 'Definition',

@@ -24,4 +24,11 @@ export const report = {
   'reportPage.emptyHint': '导入合同后，其季度报告会显示在这里。',
   'reportPage.seal': '封存报告',
   'reportPage.sealHint': '期间已结束。封存后，数据和报告不再变化；季度报告随即发起签署，签署后发给客户。',
+  'reportSend.open': '发送给客户',
+  'reportSend.submit': '发送报告',
+  'reportSend.hint': '本季度已结束，报告尚未发给客户。',
+  'reportSend.intro': '报告的专属链接将通过邮件发给：{recipients}。发出的报告即已封存，数据不再变化。',
+  'reportSend.nobody': '如需发送报告，请先在客户页面添加负责人及其邮箱。',
+  'reportSend.held': '该客户的通知尚未启用，暂时收不到邮件。请到客户页面启用。',
+  'reportSend.sent': '已发给客户。',
 } satisfies Translation<typeof en>;

@@ -22,7 +22,7 @@ export const contractYear = {
   'needs.document-review': '已签署的受控文件评审',
   'needs.assessment': '已签署的评估报告',
   'needs.survey': '已结束的满意度调查',
-  'needs.quarterly-report': '报告已签署并发送给客户',
+  'needs.quarterly-report': '报告已发送给客户',
   'needs.annual-review': '已签署的年度报告',
   'needs.renewal': '续约方案已有结论',
 

@@ -163,10 +163,6 @@ export const quarterly = {
   'awaitingReview': '待复核',
 
   'signOff': '审核与签署',
-  'name': '姓名',
-  'role': '角色',
-  'date': '日期',
-  'signature': '签名',
 
   'dictionary': '指标字典',
   'definition': '定义',

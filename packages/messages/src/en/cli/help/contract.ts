@@ -76,6 +76,7 @@ export const contract = {
     'save the service report of a period; xlsx and csv include the records behind every metric',
   'report quarterly --out': 'output file (default: named after the contract, period and language)',
   'report quarterly --seal': 'seal the report of a completed period first, so that it can no longer change',
+  'report quarterly --send': 'seal an ended quarter’s report and mail it to the customer, without signatures',
   'report figures': 'show the metrics of a service report and the resulting fee',
   'report evidence': 'list the records behind a metric',
   'report evidence <figure>': 'metric ID from `report figures`',

@@ -77,6 +77,7 @@ export const contract = {
   'report quarterly': '保存某期间的服务报告；xlsx 和 csv 格式包含各指标的明细记录',
   'report quarterly --out': '输出文件（默认按合同、期间和语言命名）',
   'report quarterly --seal': '先封存已结束期间的报告，此后不再变动',
+  'report quarterly --send': '封存已结束季度的报告并发给客户，无须签署',
   'report figures': '查看服务报告的指标及调整后的年服务费',
   'report evidence': '列出某项指标的明细记录',
   'report evidence <figure>': '指标 ID，见 `report figures`',

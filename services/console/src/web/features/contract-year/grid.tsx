@@ -1,7 +1,9 @@
-/** The twelve services by the year's months. A cell opens its obligations and evidence. */
+/** The services by the year's months. A cell opens its obligations and evidence. */
+
 import { Anchor, Group, Table, Text, UnstyledButton } from '@mantine/core';
 import type { ContractYear, ServiceDelivery } from '@perennial/client/client';
 import { contractYearPages } from '@perennial/features/contract-year/messages';
+import { relevantServices } from '@perennial/features/contract-year/rules/relevant';
 import { promisedText, usedText, yearMessages } from '@perennial/messages/contract-year';
 import { useLocale, useMessages, useT } from '../../i18n/hooks.ts';
 import { todayIn } from '../../parts/today.ts';
@@ -112,7 +114,7 @@ export const YearGrid = ({
           </Table.Tr>
         </Table.Thead>
         <Table.Tbody>
-          {year.services.map((row) => (
+          {relevantServices(year.services).map((row) => (
             <Table.Tr key={row.service}>
               <Table.Th scope="row">
                 <Anchor

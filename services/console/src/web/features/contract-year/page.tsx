@@ -1,8 +1,10 @@
 /** One contract year. The vendor and the customer see the same page. */
+
 import { Anchor, Button, Drawer, Group, Select, Stack, Text } from '@mantine/core';
 import type { ContractYear } from '@perennial/client/client';
 import { contractYearPages } from '@perennial/features/contract-year/messages';
 import { isPending } from '@perennial/features/contract-year/rules';
+import { evidencedServices } from '@perennial/features/contract-year/rules/relevant';
 import { yearMessages } from '@perennial/messages/contract-year';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
@@ -106,6 +108,7 @@ export const YearPage = () => {
   const row = services.find(({ service }) => service === search.service);
   const month = months.find((one) => one.from === search.month);
   const close = t('common.close');
+  const { done, total } = evidencedServices(services);
   return (
     <Stack>
       {me.customer === undefined ? <BackLink to="/contract-years">{s('title')}</BackLink> : null}
@@ -162,13 +165,7 @@ export const YearPage = () => {
       </Text>
       <Figures
         figures={[
-          [
-            s('servicesEvidenced'),
-            s('done', {
-              done: services.filter(({ evidence }) => evidence.length > 0).length,
-              total: services.length,
-            }),
-          ],
+          [s('servicesEvidenced'), total === undefined ? done : s('done', { done, total })],
           [y('state.done'), summary.done],
           [y('state.open'), summary.open],
           [y('state.untracked'), summary.untracked],

@@ -30,7 +30,7 @@ const FeeChange = ({ fee, contract: { annualFee } }: { fee: number; contract: Co
 
 export const Renew = ({
   contract,
-  status: { latest, hasOwner, isHeld },
+  status: { latest, reviewOffer, hasOwner, isHeld },
 }: {
   contract: Contract;
   status: RenewalStatus;
@@ -39,7 +39,7 @@ export const Renew = ({
   const currency = currencyOf(contract);
   const codec = scaled(minorUnits(currency));
   const term = latest && latest.from > contract.to ? latest : nextTerm(contract);
-  const fee = latest?.fee ?? contract.annualFee?.amount;
+  const fee = reviewOffer?.fees[0] ?? latest?.fee ?? contract.annualFee?.amount;
   const title = contractTitle(contract, locale);
   const fields: Field[] = [
     {
@@ -66,6 +66,15 @@ export const Renew = ({
       optional: true,
     },
     { kind: 'flag', name: 'onPaper', label: r('field.onPaper'), optional: true },
+    {
+      kind: 'note',
+      name: 'paperRise',
+      label: r('paperRise'),
+      when: (values) =>
+        hasOwner &&
+        Boolean(values.onPaper) &&
+        Number(codec.write(values.fee ?? '')) > (contract.annualFee?.amount ?? 0),
+    },
     {
       kind: 'note',
       name: 'unreachable',

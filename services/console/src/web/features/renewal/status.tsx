@@ -1,7 +1,7 @@
 /** The renewal that created a contract, and the one that continues it. */
 import { Alert, Group, Text } from '@mantine/core';
 import type { Contract, Renewal as RenewalRecord, RenewalStatus } from '@perennial/client/client';
-import { renewalLines, renewalMessages } from '@perennial/features/renewal/messages';
+import { renewalLines, renewalMessages, renewalWords } from '@perennial/features/renewal/messages';
 import { useQuery } from '@tanstack/react-query';
 import { api, background } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
@@ -55,6 +55,30 @@ const State = ({
   );
 };
 
+const ReviewOffer = ({ id, offer }: { id: string; offer: NonNullable<RenewalStatus['reviewOffer']> }) => {
+  const [r, locale, { can }] = [useMessages(renewalMessages), useLocale(), useMe()];
+  const { no, fees, remark } = offer;
+  const terms = fees.map((fee) => r('terms', renewalWords({ ...offer, fee }, locale))).join(' ');
+  return (
+    <Alert color={remark ? 'orange' : 'gray'} role="note" title={r('reviewOffer', { no })} translate="no">
+      <Group gap="xs">
+        <Text size="sm">
+          {terms} {remark ? r('remark', { remark }) : null}
+        </Text>
+        {can('contract.write') ? (
+          <DialogButton
+            label={r('withdraw')}
+            intro={terms}
+            form={{ fields: [], bodyOf: () => ({}) }}
+            send={() => api.post('/v1/contracts/{id}/renewal/withdraw', { params: { id } })}
+            changes={[]}
+          />
+        ) : null}
+      </Group>
+    </Alert>
+  );
+};
+
 export const Renewal = ({ contract }: { contract: Contract }) => {
   const [r, { can }] = [useMessages(renewalMessages), useMe()];
   const { id, customer } = contract;
@@ -68,11 +92,12 @@ export const Renewal = ({ contract }: { contract: Contract }) => {
     enabled: can('fee.read'),
   });
   if (!data) return error ? <Failed error={error} /> : null;
-  const { origin, latest, next } = data;
+  const { origin, latest, next, reviewOffer } = data;
   return (
     <>
       {origin && (!latest || origin.isUnconfirmed) ? <State renewal={origin} status={data} /> : null}
       {latest && latest.state !== 'withdrawn' ? <State renewal={latest} status={data} /> : null}
+      {reviewOffer && !next ? <ReviewOffer id={id} offer={reviewOffer} /> : null}
       {next ? (
         <Group>
           <ButtonLink to="/contracts/$id" params={{ id: next }} size="xs" variant="default">

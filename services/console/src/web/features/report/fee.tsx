@@ -56,17 +56,19 @@ export const Fee = ({ report }: { report: Quarterly['report'] }) => {
           {feeAdjustment ? <Steps of={feeAdjustment} /> : null}
         </Section>
       </Grid.Col>
-      <Grid.Col span={{ base: 12, lg: 5 }}>
-        <Section title={tReport('worth')}>
-          <Facts
-            rows={[
-              [tReport('worthTotal'), worth && sum(worth.total)],
-              [tReport('worthFee'), worth?.fee === undefined ? tReport('noFee') : sum(worth.fee)],
-              [tReport('worthShare'), share === null ? undefined : percent(share)],
-            ]}
-          />
-        </Section>
-      </Grid.Col>
+      {worth?.lines.length ? (
+        <Grid.Col span={{ base: 12, lg: 5 }}>
+          <Section title={tReport('worth')}>
+            <Facts
+              rows={[
+                [tReport('worthTotal'), sum(worth.total)],
+                [tReport('worthFee'), worth.fee === undefined ? tReport('noFee') : sum(worth.fee)],
+                [tReport('worthShare'), share === null ? undefined : percent(share)],
+              ]}
+            />
+          </Section>
+        </Grid.Col>
+      ) : null}
     </Grid>
   );
 };

@@ -29,7 +29,7 @@ import { Figures } from './figures.tsx';
 import { useReportT } from './format.ts';
 import { Actions } from './improvements.tsx';
 import { fileFormats, fileOf, metricsQuery, type Quarterly, quarterlyQuery } from './queries.ts';
-import { Signing } from './signing.tsx';
+import { NextStep } from './signing.tsx';
 import { Attainment, Breaches, Channels, Faults } from './tables.tsx';
 import { Unmeasured } from './unmeasured.tsx';
 import { Work } from './work.tsx';
@@ -58,7 +58,7 @@ const Measured = ({ report }: Pick<Quarterly, 'report'>) =>
     </>
   );
 
-const Report = ({ of }: { of: Of }) => {
+const Report = ({ of, contract }: { of: Of; contract: Contract }) => {
   const tReport = useReportT();
   const { can, customer } = useMe();
   const [formatInstant, locale] = [useInstant(), useLocale()];
@@ -96,7 +96,7 @@ const Report = ({ of }: { of: Of }) => {
           </Text>
         ) : null}
       </Group>
-      {report.final ? <Signing of={of} quarterly={data} /> : null}
+      {report.final ? <NextStep of={of} contract={contract} quarterly={data} /> : null}
       {sealedAt === null ? null : (
         <ReportStanding contract={of.contract} report={report.corrects ? of.period : report.period.name} />
       )}
@@ -204,7 +204,7 @@ const Chosen = ({ contracts, first }: { contracts: readonly Contract[]; first: C
           onChange={(next) => void navigate({ search: { ...of, ...(next ? { period: next } : {}) } })}
         />
       </Group>
-      <Report key={`${of.contract} ${of.period}`} of={of} />
+      <Report key={`${of.contract} ${of.period}`} of={of} contract={contract} />
     </Stack>
   );
 };

@@ -1,20 +1,18 @@
 /** How far the report of an ended period has come, and its next step. */
+
 import { Alert, Button, Group, Text } from '@mantine/core';
 import type { ReportInput } from '@perennial/domain/attainment/schema';
+import { isQuarterOf, sendsUnsigned } from '@perennial/domain/quarterly-report/sending';
 import { useMutation } from '@tanstack/react-query';
 import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { ButtonLink } from '../../parts/links.tsx';
 import { Failed } from '../../parts/state.tsx';
+import type { Contract } from '../contract/index.ts';
 import { type Quarterly, useSeal } from './queries.ts';
+import { Sending } from './sending.tsx';
 
-export const Signing = ({
-  of,
-  quarterly: { sealedAt, review },
-}: {
-  of: ReportInput;
-  quarterly: Quarterly;
-}) => {
+const Signing = ({ of, quarterly: { sealedAt, review } }: { of: ReportInput; quarterly: Quarterly }) => {
   const [t, { can }] = [useT(), useMe()];
   const { mutate, isPending, error } = useMutation({ mutationFn: useSeal(of) });
   if (!review && !can('report.seal')) return null;
@@ -38,5 +36,32 @@ export const Signing = ({
       </Group>
       {error ? <Failed error={error} /> : null}
     </Alert>
+  );
+};
+
+export const NextStep = ({
+  of,
+  contract,
+  quarterly,
+}: {
+  of: ReportInput;
+  contract: Contract;
+  quarterly: Quarterly;
+}) => {
+  const [t, me] = [useT(), useMe()];
+  const { state, approval } = quarterly.review ?? {};
+  if (state === 'sent' && !approval)
+    return (
+      <Alert color="gray" role="status">
+        {t('reportSend.sent')}
+      </Alert>
+    );
+  const maySend = me.can('report.seal') && sendsUnsigned(me, contract) && isQuarterOf(contract, of.period);
+  if (!maySend || state === 'sent') return <Signing of={of} quarterly={quarterly} />;
+  return (
+    <>
+      <Sending of={of} />
+      {state ? <Signing of={of} quarterly={quarterly} /> : null}
+    </>
   );
 };
