@@ -234,12 +234,19 @@ test('a review has the imported tickets and priced work, and its one offer leads
       ...more,
     });
   await charge('CU-1');
+  for (const kind of ['charge', 'invoice'])
+    await t.post('contracts/feb/account-items', {
+      kind,
+      amount: 80_000,
+      date: '2026-12-20',
+      reference: '盘点',
+    });
   await charge('CU-2', { reversedOn: '2027-01-02' });
   const {
     no,
     forms: [page, letter, request],
   } = await confirmReview('feb.2026', { summary: '全年运行平稳', nextFee: 12_600_000, autoApply: true });
-  expect(page).toMatch(/另行收费的服务：¥7,500.00.*3 张工单/s);
+  expect(page).toMatch(/另行收费的服务：¥8,300.00.*3 张工单/s);
   expect(page).not.toContain('张历史工单');
   expect(request).toMatch(/全年运行平稳.*¥126,000.00/);
   expect(letter).not.toContain('请告知我司');

@@ -6,7 +6,7 @@ import { notFound } from '@perennial/domain/errors';
 import { adjustFee } from '@perennial/domain/fee/adjust';
 import { feeOver } from '@perennial/domain/fee/earned';
 import { msg } from '@perennial/messages/message';
-import { bookingSpan, upTo } from '@perennial/store/contract/effective';
+import { bookingSpan, startOf, upTo } from '@perennial/store/contract/effective';
 import { feeStepsOf, inForceAt } from '@perennial/store/contract/history';
 import type { StoreContext } from '@perennial/store/core/context';
 import { creditsIn } from '@perennial/store/credit/in-period';
@@ -96,8 +96,14 @@ const extrasOf = async (store: Store, { scope, contract, period, now }: Reviewed
   const { from, to } = bookingSpan(contract, period);
   const { items } = await store.accountItems.list(scope, { contract: contract.id });
   return items
-    .filter(({ work, reversedOn, currency }) => work && !reversedOn && currency === currencyOf(contract))
-    .filter(({ openedAt }) => from <= openedAt && openedAt < to && openedAt <= now)
+    .filter(
+      ({ kind, reversedOn, currency }) =>
+        kind === 'charge' && !reversedOn && currency === currencyOf(contract),
+    )
+    .filter(({ date, openedAt }) => {
+      const at = startOf({ ...contract, from: date });
+      return from <= at && at < to && openedAt <= now;
+    })
     .reduce((sum, { amount }) => sum + amount, 0);
 };
 

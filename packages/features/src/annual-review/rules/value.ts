@@ -5,7 +5,7 @@ export type ValueFacts = {
   /** For the days of this year. */
   fee?: number | undefined;
   credits: number;
-  /** The prices of customizations, trainings and visits. */
+  /** The prices of customizations, trainings and visits, and other charges. */
   extras?: number;
   /** The year's work at the rates then in force, and its overage. Absent if the contract has no rates. */
   priced?: { worth: number; billed: number } | undefined;

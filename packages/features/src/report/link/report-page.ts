@@ -1,5 +1,6 @@
 /** Offers a report's files. */
 
+import { periodText } from '@perennial/compose/period';
 import { may } from '@perennial/domain/access/policy';
 import { linkMessages } from '@perennial/messages/personal-link';
 import { html } from 'hono/html';
@@ -37,7 +38,8 @@ export const reportPage = async (
   if (!file || !query) return undefined;
   if (!may(scope, file.permission)) return show(title, html`<p>${t('ownerOnly')}</p>`, 403);
   if (!format) {
-    const [name, rest] = 'no' in query ? [query.no, query.no] : [query.period, new URLSearchParams(query)];
+    const [name, rest] =
+      'no' in query ? [query.no, query.no] : [periodText(query.period, locale), new URLSearchParams(query)];
     return show(
       `${title} ${name}`,
       html`<p><a class="button" href="${path}?format=html">${t('read')}</a></p>

@@ -20,6 +20,8 @@ const Bar = ({ use, name }: { use: Use; name: string }) => {
     reserved > 0 && t('entitlement.reserved', { amount: amount(reserved, unit) }),
     billed > 0 && t('entitlement.billed', { amount: amount(billed, unit) }),
   ].filter(Boolean);
+  // Imported and recorded work draws on no allowance, so zero would not mean that nothing was done.
+  if (limit === null && texts.length === 0) return '–';
   return (
     <>
       {limit === null ? null : (
