@@ -76,10 +76,10 @@ const perennial = async (args: string[], password = ''): Promise<string> => {
   return (await promisify(execFile)(process.execPath, [cliPath, ...args], { env })).stdout;
 };
 
-test('there is a login for every role, and each of them signs in', () => {
-  expect(Object.keys(people).sort()).toEqual([...roles].sort());
-  for (const role of roles.filter((one) => one !== 'bookkeeper'))
-    expect(people[role].totpSecret).toMatch(/^[A-Z2-7]{16,}=*$/);
+test('there is a login for every role but the bookkeeper, and each of them signs in', () => {
+  const demoRoles = roles.filter((one) => one !== 'bookkeeper');
+  expect(Object.keys(people).sort()).toEqual(demoRoles.toSorted());
+  for (const role of demoRoles) expect(people[role].totpSecret).toMatch(/^[A-Z2-7]{16,}=*$/);
 });
 
 test('invite, accept, sign in, enrol, work, revoke', async () => {

@@ -1,4 +1,3 @@
-import { contractName } from '@perennial/compose/summary/words';
 import { summarize } from '@perennial/domain/approval/summary';
 import type { Contract } from '@perennial/domain/contract/rules';
 import type { Summary } from '@perennial/domain/signature/rules';
@@ -22,7 +21,8 @@ export const statementSummary = (
     const balance = { to: period.to, amount: money(Math.abs(closing)) };
     return {
       title: t('title', { no, ...period }),
-      request: t('request', { contract: contractName(contract, locale) }),
+      // Not by its title, which may name a person: signed text cannot be erased.
+      request: t('request', { from: contract.from }),
       changes: [
         common('labelled', {
           label: t(statement.isOpeningUnknown ? 'earlier' : 'opening'),

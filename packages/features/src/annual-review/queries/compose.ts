@@ -97,7 +97,7 @@ const extrasOf = async (store: Store, { scope, contract, period, now }: Reviewed
   const { items } = await store.accountItems.list(scope, { contract: contract.id });
   return items
     .filter(
-      ({ kind, reversedOn, currency }) =>
+      ({ kind, reversedOn, currency = currencyOf(contract) }) =>
         kind === 'charge' && !reversedOn && currency === currencyOf(contract),
     )
     .filter(({ date, openedAt }) => {

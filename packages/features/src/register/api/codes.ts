@@ -83,6 +83,19 @@ const faultOf = (path: string, text: string, target: Target, { codes, find }: Vo
   };
 };
 
+/** A sheet's codes are read in lower case, but a product's may have capitals. */
+const withInstalledProducts = async (
+  store: Pick<Store, 'registers'>,
+  scope: Scope,
+  plans: readonly unknown[],
+): Promise<unknown[]> => {
+  const sites = await rowsIn(store, scope, 'sites');
+  const installed = [...new Set(textsAt(sites, ['*', 'installed', '*', 'product']))];
+  const spellingOf = (text: string): string =>
+    installed.includes(text) ? text : (installed.find((one) => one.toLowerCase() === text) ?? text);
+  return plans.map((plan) => mapAt(plan, ['product'], '', spellingOf));
+};
+
 export type CodeOptions = {
   rows: readonly unknown[];
   at: At;
@@ -98,7 +111,7 @@ export const resolveCodes = async (
   register: RegisterName,
   { rows: given, at, allowUnknown, stored }: CodeOptions,
 ): Promise<{ rows: readonly unknown[]; faults: FieldFault[]; warnings: FieldFault[] }> => {
-  let rows = given;
+  let rows = register === 'version-plans' ? await withInstalledProducts(store, scope, given) : given;
   const faults: FieldFault[] = [];
   const warnings: FieldFault[] = [];
   for (const [field, target] of Object.entries(codedFields[register])) {

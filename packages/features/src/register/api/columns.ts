@@ -26,6 +26,7 @@ export type Column = { type: ColumnType; isList: boolean; choices: string[] };
 const byName: Record<string, ColumnType> = {
   'timeZone': 'timeZone',
   'on': 'date',
+  'product': 'id',
   'when.from': 'dateOrInstant',
   'when.to': 'dateOrInstant',
   'handover': 'time',

@@ -169,6 +169,12 @@ test('codes that name no row are folded too, and exports keep their digits', asy
   expect(await row('people', 'wang.fang')).toMatchObject({ contacts: { phone: '13800000001' } });
 });
 
+test('a product keeps the capitals with which it is installed', async () => {
+  await send('sites', 'id,installed\nacme-shanghai,"[{""product"":""甬信ERP"",""version"":""8.1.0""}]"\n');
+  await send('version-plans', 'id,客户,产品,版本,日期\nnext,acme,甬信ERP,8.5.0,2026/9/30\n');
+  expect((await row('version-plans', 'next')).product).toBe('甬信ERP');
+});
+
 test('a phone number in scientific notation is refused', async () => {
   expect((await send('people', 'id,电话\nli.wei,1.38E+10\n')).json.errors).toMatchObject([
     { code: 'rounded' },

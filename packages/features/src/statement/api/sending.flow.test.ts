@@ -25,7 +25,7 @@ test('the mail names the contract, later payments, the current bank account and 
       { ...record, policy: { ...record.policy, confirmable } },
       { locale: 'zh-CN', url: '', isSigner: true, ownerName: 'Owen', note },
     );
-    expect(text).toMatch(/Agreed with Quirina.*此后已收到贵司付款 ¥8,000.00.*3201 0122.*PDF/s);
+    expect(text).toMatch(/此后已收到贵司付款 ¥8,000.00.*Agreed with Quirina.*3201 0122.*PDF/s);
   }
 });
 

@@ -26,7 +26,7 @@ export const errors = {
 
 export const summary = {
   'title': 'Statement of account, {from} to {to} ({no})',
-  'request': 'You confirm that this account is correct. Contract: {contract}.',
+  'request': 'You confirm that this account of the contract that began on {from} is correct.',
   'opening': 'Opening balance',
   'fee': 'Service fee',
   'overage': 'Extra charges',

@@ -27,7 +27,7 @@ export const errors = {
 
 export const summary = {
   'title': '对账单：{from} 至 {to}（{no}）',
-  'request': '确认“{contract}”本期的以下账目无误。',
+  'request': '确认服务合同（{from} 起）本期的以下账目无误。',
   'opening': '期初余额',
   'fee': '服务费',
   'overage': '超额费用',

@@ -1,3 +1,4 @@
+import { contractTitle } from '@perennial/compose/contract-title';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { vendorOf } from '@perennial/domain/scope/rules';
 import type { Locale } from '@perennial/messages/translate';
@@ -7,7 +8,7 @@ import { statementSubject } from '../model.ts';
 import { payeeLines } from '../report/lines.ts';
 import { payeeOf } from './payee.ts';
 
-export type MailNoteSource = Pick<Store, 'payees'>;
+export type MailNoteSource = Pick<Store, 'payees' | 'contracts' | 'statements'>;
 
 /** What a request to confirm a statement adds to the signed summary. Read for each mail, so a reminder has the current bank account. */
 export const statementMailNote = async (
@@ -15,9 +16,19 @@ export const statementMailNote = async (
   { tenant, no, subject }: ApprovalRecord,
 ): Promise<((locale: Locale) => string) | undefined> => {
   if (subject.type !== statementSubject) return undefined;
-  const payee = await payeeOf(store, vendorOf({ tenant, requestId: no }));
+  const scope = vendorOf({ tenant, requestId: no });
+  const [payee, submitted] = await Promise.all([
+    payeeOf(store, scope),
+    store.statements.get(scope, subject.id),
+  ]);
+  const contract = submitted && (await store.contracts.get(scope, submitted.contract));
   return (locale) => {
     const t = accountMessages(locale);
-    return [...(payee ? [t('mail.payTo'), ...payeeLines(payee, locale), ''] : []), t('mail.pdf')].join('\n');
+    const title = contract && contractTitle(contract, locale);
+    return [
+      ...(title ? [t('labelled', { label: t('contract'), text: title }), ''] : []),
+      ...(payee ? [t('mail.payTo'), ...payeeLines(payee, locale), ''] : []),
+      t('mail.pdf'),
+    ].join('\n');
   };
 };
