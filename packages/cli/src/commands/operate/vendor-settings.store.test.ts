@@ -50,6 +50,9 @@ test('only a new vendor hides the fee, and mails only subscribers', async () => 
   expect((await cli('vendor', 'show')).out).toContain('The customer’s owner only');
   expect(await world.store.identity.vendors.settings('north')).toEqual({
     feeVisibleTo: 'everybody',
+    confirmByMail: false,
+    optionalReasons: false,
+    shortMenu: false,
     subscribeContacts: true,
     idleMinutes: 15,
     signInCodes: false,
