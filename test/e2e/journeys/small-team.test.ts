@@ -59,7 +59,7 @@ const fromPage = (name: string, path: string, step: Step) =>
     await step(its());
   });
 
-fromInbox('a customer is added', addCustomer, 11);
+fromInbox('a customer is added with a plan', addCustomer, 13);
 test('the owner enrols on her phone', { timeout }, () => enrolOwner(its()));
 fromPage(
   'a health check of an unconnected site links to its connection',
@@ -76,7 +76,7 @@ fromPage(
   `/contracts/new?forCustomer=${customer.id}`,
   switchViews,
 );
-fromInbox('a contract’s schedule, escalation and fee formula are amended', amendContract, 12);
+fromInbox('a contract’s schedule, escalation and fee formula are amended', amendContract, 13);
 test('the owner acknowledges it', { timeout }, () => signFromMail(its(), /version-2/, '新条款已登记为'));
 fromInbox('a site is connected through its agent', connectByAgent, 25);
 fromInbox('a site is connected directly', connectDirectly, 12);

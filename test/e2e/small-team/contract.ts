@@ -8,7 +8,8 @@ export const amendContract = async (world: World): Promise<void> => {
   const form = page.locator('#content');
   await openCustomer(world);
   await page.getByRole('region', { name: '合同' }).getByRole('link', { name: customer.name }).click();
-  await page.getByRole('link', { name: /^(修订|变更合同)/ }).click();
+  await button(page, '修订').click();
+  await page.getByRole('menuitem', { name: '全部条款或上传文件' }).click();
   await button(form, '服务计划').click();
   await pick(form, '灾备演练 · 频率', '每半年');
   await pick(form, '功能版本 · 单位', '秒');
