@@ -59,7 +59,7 @@ const fromPage = (name: string, path: string, step: Step) =>
     await step(its());
   });
 
-fromInbox('a customer is added with a plan', addCustomer, 13);
+fromInbox('a customer is added with a plan', addCustomer, 12);
 test('the owner enrols on her phone', { timeout }, () => enrolOwner(its()));
 fromPage(
   'a health check of an unconnected site links to its connection',
