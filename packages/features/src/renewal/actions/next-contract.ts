@@ -1,13 +1,11 @@
 import { weakenedClauses } from '@perennial/domain/concession/weakened';
-import { checkContract } from '@perennial/domain/contract/check';
-import { pinCalendars } from '@perennial/domain/contract/pin';
 import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
-import { invalid } from '@perennial/service-kit/problem';
 import { startOf } from '@perennial/store/contract/effective';
 import { draftOf, latestTerms } from '@perennial/store/contract/history';
 import type { Session } from '@perennial/store/core/transaction';
+import { pinnedContract } from '../../service-plan/actions/plans.ts';
 import { calendarVersions } from '../../sla/actions/pinning.ts';
 import type { Store } from '../../store.ts';
 import type { Renewal } from '../records.ts';
@@ -43,11 +41,7 @@ export const prepareContract = async (
   scope: Scope,
   file: unknown,
 ): Promise<(session: Session, agreement: { no: string }) => Promise<void>> => {
-  const checked = checkContract(file);
-  if ('errors' in checked) throw invalid(checked.errors);
-  const pinned = pinCalendars(checked.contract, await calendarVersions(store, scope));
-  if ('errors' in pinned) throw invalid(pinned.errors);
-  const contract = { ...pinned.contract, version: 1 };
-  const first = { contract, draft: checked.contract, effectiveFrom: startOf(contract) };
+  const { draft, contract } = pinnedContract(file, await calendarVersions(store, scope));
+  const first = { contract: { ...contract, version: 1 }, draft, effectiveFrom: startOf(contract) };
   return (session, { no }) => store.addContract(session, scope, { ...first, reason: no });
 };

@@ -47,8 +47,8 @@ const draftOf = (file: unknown) => {
   return checked.contract;
 };
 
-/** For a file that is made from a plan, and names nothing else that could be unknown. @throws DomainError `request.invalid` */
-export const pinnedContract = (file: object, versionOf: VersionOf) => {
+/** For a file that is made from a plan or a stored contract, and names nothing else that could be unknown. @throws DomainError `request.invalid` */
+export const pinnedContract = (file: unknown, versionOf: VersionOf) => {
   const checked = checkContract(file);
   if ('errors' in checked) throw invalid(checked.errors);
   const pinned = pinCalendars(checked.contract, versionOf);
