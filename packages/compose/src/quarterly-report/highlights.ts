@@ -19,7 +19,7 @@ export type Reported = Pick<QuarterlyReport, 'contract' | 'workDone' | 'unmeasur
   credited: number;
 };
 
-/** `limits` say why figures are missing. Whoever shows `work` also shows `setbacks` and `credits`. */
+/** `limits` say why figures are missing. A caller that shows `work` must also show `setbacks` and `credits`. */
 export type Highlights = Record<'work' | 'setbacks' | 'credits' | 'limits', string[]>;
 
 const namedItems = 3;

@@ -124,9 +124,9 @@ export type PrintedDocument = {
   /** Printed with the summary. */
   chart?: Figure | undefined;
   sections: Section[];
-  /** The canonical JSON it is made of. */
   /** On paper, the whole hash in each footer replaces the proof, which could otherwise take a page of its own. */
   hasProofInFooter?: boolean;
+  /** The canonical JSON it is made of. */
   proof: { title: string; lead: string; hash: string; facts: [string, Cell][] };
   /** `Page 1 of 7`: what stands before, between and after the two numbers. */
   pages: string[];

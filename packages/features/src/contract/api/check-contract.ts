@@ -90,7 +90,7 @@ const calendarFaults = (value: unknown, versionOf: VersionOf, path = ''): FieldF
 /** Not the warnings and escalation steps, which are the vendor's own affair. */
 const targetPath = /^\/phases|^\/levels\/P\d(\/clocks\/[^/]+(\/(target|hours))?)?$/;
 
-/** Whoever replaces the vendor's own targets in a contract has entered its SLA. */
+/** Replacing the vendor's own targets in a contract enters its SLA. */
 const withEditedSla = async (
   { contracts }: Pick<Store, 'contracts'>,
   scope: Scope,

@@ -280,7 +280,7 @@ export const contractResultSchema = model('ContractResult', {
   ownerMail: z
     .enum(['request', 'notice'])
     .optional()
-    .describe('In a dry run: whether the customer’s owner will be asked to confirm it, or only told'),
+    .describe('In a dry run: whether the customer’s owner will be asked to confirm it, or only notified'),
   mayRecordAgreed: z
     .boolean()
     .optional()

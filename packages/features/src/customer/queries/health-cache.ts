@@ -10,7 +10,7 @@ const maxUncachedCustomers = 20;
 const refreshAfterMs = 60_000;
 const maxAgeMs = 15 * 60_000;
 
-/** Whoever adds, renews or loses a customer expects to see that at once. */
+/** Changes when a customer is added, renewed or lost, which the list must show at once. */
 const basisOf = async ({ lookupReads, customerLosses }: Store, scope: Scope): Promise<string> =>
   JSON.stringify(
     await Promise.all([

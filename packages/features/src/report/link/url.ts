@@ -52,7 +52,7 @@ export const withDocumentLink = (
   return text.replace(new RegExp(escapeRegExp(consoleUrl + path) + rest, 'g'), () => link);
 };
 
-/** Only an email gets a personal link, so a report goes by email to whoever has an address. */
+/** Only an email gets a personal link, so a report goes by email to every recipient with an address. */
 export const byEmail = (person: Recipient): Recipient => {
   const { email } = person.contacts;
   return email ? { ...person, contacts: { email } } : person;

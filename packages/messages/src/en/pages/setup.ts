@@ -339,7 +339,7 @@ export const setup = {
   'terms.effectiveFrom': 'Amendment effective from',
   'terms.effectiveHint': 'If empty, it takes effect at once.',
   'terms.agreed': 'We have already agreed on this. Apply it now, and show it as unconfirmed.',
-  'terms.ownerMail.notice': 'When you save, the customer’s owner is told by mail.',
+  'terms.ownerMail.notice': 'When you save, the customer’s owner is notified by mail.',
   'terms.ownerMail.request': 'When you save, the customer’s owner is asked by mail to confirm it.',
   'terms.feeByYearEnd': 'By {date}, the customer’s service fees add up to {next} instead of {old}.',
   'terms.reasonHint': 'The customer’s owner reads it.',
