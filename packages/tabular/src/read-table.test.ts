@@ -84,7 +84,7 @@ test.each<[string, string | Uint8Array, RegExp]>([
   ['an unquoted comma', 'id,name\n1,a,b\n', /Line 2: Column 3 has no heading/],
   ['two headings for one column', 'id,编号\n1,2\n', /Columns 1 and 2 are both id/],
   ['no id', 'name\n张三\n', /no column id \/ 编号/],
-  ['an error value', 'id,name\n1,#N/A\n', /B2 \(name\) holds #N\/A/],
+  ['an error value', 'id,姓名\n1,#N/A\n', /B2 \(姓名\) holds #N\/A/],
   ['a row too many', `id\n${'1\n'.repeat(6)}`, /more than 5 rows/],
   [
     'a formula without a result',

@@ -214,9 +214,10 @@ export const tableOf = <C extends string>(
       const isError = (typeof cell === 'object' && cell.kind === 'error') || errorValue.test(text);
       if (isError && !options.lenientColumns?.includes(column)) {
         const place = `${columnLetters(i)}${line}`;
+        const heading = textOf(header.cells[i]);
         const message = text.startsWith('#')
-          ? msg('table.errorCell', { place, column, text })
-          : msg('table.uncalculatedCell', { place, column });
+          ? msg('table.errorCell', { place, column: heading, text })
+          : msg('table.uncalculatedCell', { place, column: heading });
         throw new TableError('cellError', message, line);
       }
       values[column] = text;
