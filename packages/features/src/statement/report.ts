@@ -17,7 +17,7 @@ import type { Store } from '../store.ts';
 import { accountMessages } from './messages.ts';
 import type { LoadedStatement } from './model.ts';
 import { receivablesOf } from './queries/balances.ts';
-import { ageingHeadings, ageingRows } from './report/ageing.ts';
+import { ageingRows, amountColumns } from './report/ageing.ts';
 import { statementDocument } from './report/document.ts';
 import { accountHeadings, accountNotes, accountRows, payeeLines } from './report/lines.ts';
 import { loadStatement, statementInput } from './report/load.ts';
@@ -93,14 +93,16 @@ const receivablesExport =
   async (c) => {
     const { lang } = readQuery(c, statementInput.pick({ lang: true }));
     const receivables = await receivablesOf(store, c.var.scope, now());
-    const headings = ageingHeadings(lang);
-    const rows = ageingRows(receivables, lang).map(({ name, currency, amounts }) => [
-      text(name),
-      text(currency),
-      ...amounts.map((amount) => money(amount, currency)),
+    const t = accountMessages(lang);
+    const amounts = amountColumns(lang);
+    const headings = [t('customer'), t('currency'), ...amounts.map((column) => column.heading)];
+    const rows = ageingRows(receivables, lang).map((row) => [
+      text(row.name),
+      text(row.currency),
+      ...amounts.map(({ amountOf }) => money(amountOf(row), row.currency)),
     ]);
     const sheet = {
-      sheet: accountMessages(lang)('receivables'),
+      sheet: t('receivables'),
       columns: headings.map((_, i) => ({ width: i === 0 ? 36 : 16 })),
       data: [headings.map(heading), ...rows],
     };

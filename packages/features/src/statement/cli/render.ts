@@ -11,7 +11,7 @@ import type {
 } from '@perennial/client/client';
 import type { Posting } from '@perennial/domain/ledger/schema';
 import { accountMessages } from '../messages.ts';
-import { ageingRows, balanceLines, filledColumns } from '../report/ageing.ts';
+import { ageingRows, amountColumns, balanceLines } from '../report/ageing.ts';
 import { accountHeadings, accountNotes, accountRows, itemText, payeeLines } from '../report/lines.ts';
 
 export const sheet = (statement: AccountStatement): string => {
@@ -98,15 +98,16 @@ export const accountText = ({ contracts, balances, upgradeDifferences }: Custome
 };
 
 export const receivablesText = (receivables: Receivables): string => {
-  const [a, columns] = [accountMessages(locale()), filledColumns(receivables.totals, locale())];
+  const a = accountMessages(locale());
+  const columns = amountColumns(locale()).filter(({ amountOf }) => receivables.totals.some(amountOf));
   const rows = ageingRows(receivables, locale()).map((row) => [
     row.name,
-    ...columns.map(([, amountOf]) => (amountOf(row) === 0 ? '' : formatMoney(amountOf(row), row.currency))),
+    ...columns.map(({ amountOf }) => (amountOf(row) === 0 ? '' : formatMoney(amountOf(row), row.currency))),
   ]);
   return paragraphs(
     rows.length === 0
       ? a('nothingOwed')
-      : grid([a('customer'), ...columns.map(([heading]) => heading)], rows),
+      : grid([a('customer'), ...columns.map(({ heading }) => heading)], rows),
     ...differencesText(receivables.upgradeDifferences),
   );
 };

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import { byAge } from '../rules/ageing.ts';
 import { feePostings } from '../rules/fees.ts';
-import { balanceLines } from './ageing.ts';
+import { amountColumns, balanceLines } from './ageing.ts';
 import { itemText } from './lines.ts';
 
 test('the difference after an amendment is a fee adjustment, and a dated share is not', () => {
@@ -31,4 +32,19 @@ test.each([
 ])('a customer’s total for %j reads as in the receivables', (given, expected) => {
   const lines = balanceLines({ balance: 0, unpaid: 0, prepaid: 0, ...given }, 'zh-CN');
   expect(lines.map(({ label, amount }) => `${label} ${amount}`)).toEqual(expected);
+});
+
+test('a prepayment has its own column in the receivables, and is no negative debt', () => {
+  const ageing = { ...byAge(() => 0), inCredit: -1_500 };
+  const row = {
+    balance: -1_500,
+    unpaid: 0,
+    overdue: 0,
+    notYetDue: 0,
+    unconfirmed: 0,
+    prepaid: 1_500,
+    ageing,
+  };
+  const filled = amountColumns('zh-CN').filter(({ amountOf }) => amountOf(row) !== 0);
+  expect(filled.map(({ heading, amountOf }) => [heading, amountOf(row)])).toEqual([['预收款', 1_500]]);
 });
