@@ -117,8 +117,10 @@ export const workTable = (
         dateAt(contract.timeZone, item.at),
         present(titleOf(item, titles, locale), item.isSevere && t('isSevere')).join(' · '),
         'ticket' in item ? t(item.isOpen ? 'open' : 'resolved') : t('done'),
-        present('ticket' in item && item.ticket, item.origin && t(`origin.${item.origin}`)).join(' · ') ||
-          '–',
+        present(
+          'ticket' in item && (item.formerNo ?? item.ticket),
+          item.origin && t(`origin.${item.origin}`),
+        ).join(' · ') || '–',
       ]),
     note: unlisted > 0 ? t('unlisted', { count: unlisted }) : undefined,
   };

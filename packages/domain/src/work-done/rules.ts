@@ -10,6 +10,8 @@ export type WorkTicket = {
   openedAt: number;
   resolvedAt?: number | undefined;
   isImported: boolean;
+  /** Its number in the system that it was imported from. */
+  formerNo?: string;
   /** It was already closed when it was imported. */
   isHistory?: boolean;
   /** It counts as received, as in the metrics, but is not listed. */
@@ -24,7 +26,7 @@ export type WorkItem = {
   isOpen?: true;
   /** A P1 incident. */
   isSevere?: true;
-} & ({ ticket: string } | { title: Words });
+} & ({ ticket: string; formerNo?: string } | { title: Words });
 
 export type WorkDone = {
   received: number;

@@ -26,6 +26,7 @@ export const summarizeWork = (
   });
   const ofTicket = (ticket: WorkTicket): WorkItem => ({
     ticket: ticket.no,
+    ...(ticket.formerNo && { formerNo: ticket.formerNo }),
     ...(within(ticket.resolvedAt) ? { at: ticket.resolvedAt } : { at: ticket.openedAt, isOpen: true }),
     ...(ticket.isImported && { origin: 'imported' }),
     ...(isSevere(ticket) && { isSevere: true }),

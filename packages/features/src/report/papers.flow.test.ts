@@ -77,7 +77,7 @@ const confirmReview = async (year, input = {}) => {
 const importTickets = async (titles, month) => {
   const tickets = titles.map((title, i) => ({
     source: 'old',
-    id: title,
+    id: `GD${month}-${i}`,
     title,
     level: i === 0 ? 'P1' : 'P3',
     site: 'acme-shanghai',
@@ -124,7 +124,8 @@ test('imported tickets are the work done, and nothing unmeasured or unsold is co
     'clerk@example.com',
     'owen@example.com',
   ]);
-  for (const mail of quarter.mails) expect(await pageOf(mail)).toContain('继续跟进：年结前数据检查');
+  for (const mail of quarter.mails)
+    expect(await pageOf(mail)).toMatch(/继续跟进：年结前数据检查.*GD2026-11-0 · 历史工单/s);
   expect(quarter.forms[1]).not.toMatch(/Hello|[\da-f]{64}/);
   const signed = await t.store.quarterlyReports.read(t.scope, { contract: 'feb', period: '2026-Q4' });
   expect(signed.text).not.toContain(history[0]);

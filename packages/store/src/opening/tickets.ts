@@ -125,6 +125,7 @@ export const unmeasuredTickets = async (of: OfContract, period: Period): Promise
     level: 1,
     openedAt: { $ifNull: ['$record.imported.openedAt', '$openedAt'] },
     resolvedAt: { $ifNull: ['$record.milestones.resolvedAt', '$record.milestones.closedAt'] },
+    formerNo: '$record.imported.id',
     isImported: { $gt: ['$record.imported', null] },
     isHistory: { $eq: ['$record.contract.id', ''] },
   };
