@@ -32,5 +32,6 @@ export const report = {
   'reportSend.nobody': 'To send this report, add an owner with an email address on the customer’s page.',
   'reportSend.held':
     'This customer gets no mail until you turn on their notifications on the customer’s page.',
+  'reportSend.withdraws': 'It needs no signatures, so sending it withdraws the request for them.',
   'reportSend.sent': 'Sent to the customer.',
 } as const;

@@ -30,5 +30,6 @@ export const report = {
   'reportSend.intro': '报告的专属链接将通过邮件发给：{recipients}。发出的报告即已封存，数据不再变化。',
   'reportSend.nobody': '如需发送报告，请先在客户页面添加负责人及其邮箱。',
   'reportSend.held': '该客户的通知尚未启用，暂时收不到邮件。请到客户页面启用。',
+  'reportSend.withdraws': '本报告无须签署，发送后将撤回已发起的签署请求。',
   'reportSend.sent': '已发给客户。',
 } satisfies Translation<typeof en>;

@@ -7,7 +7,7 @@ import { useLocale, useT } from '../../i18n/hooks.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { Failed } from '../../parts/state.tsx';
 
-export const Sending = ({ of }: { of: ReportInput }) => {
+export const Sending = ({ of, isAwaitingSignatures }: { of: ReportInput; isAwaitingSignatures: boolean }) => {
   const [t, locale] = [useT(), useLocale()];
   const { data, error } = useQuery({
     queryKey: ['contract', of.contract, 'report-recipients'],
@@ -24,6 +24,7 @@ export const Sending = ({ of }: { of: ReportInput }) => {
       <Group>
         <Text size="sm" flex={1}>
           {t(recipients ? 'reportSend.hint' : 'reportSend.nobody')}{' '}
+          {isAwaitingSignatures ? t('reportSend.withdraws') : null}{' '}
           {data.isHeld ? t('reportSend.held') : null}
         </Text>
         <DialogButton

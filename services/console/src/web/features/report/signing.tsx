@@ -58,10 +58,5 @@ export const NextStep = ({
     );
   const maySend = me.can('report.seal') && sendsUnsigned(me, contract) && isQuarterOf(contract, of.period);
   if (!maySend || state === 'sent') return <Signing of={of} quarterly={quarterly} />;
-  return (
-    <>
-      <Sending of={of} />
-      {state ? <Signing of={of} quarterly={quarterly} /> : null}
-    </>
-  );
+  return <Sending of={of} isAwaitingSignatures={state !== undefined && state !== 'returned'} />;
 };
