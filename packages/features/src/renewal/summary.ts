@@ -4,6 +4,7 @@ import { type SummaryParts, summarize } from '@perennial/domain/approval/summary
 import type { Contract } from '@perennial/domain/contract/rules';
 import { notFound } from '@perennial/domain/errors';
 import { textHash } from '@perennial/domain/hash/text';
+import { shareOf } from '@perennial/domain/ledger/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { dateAt } from '@perennial/domain/time/dates';
@@ -20,7 +21,7 @@ const partsOf = (renewal: Renewal, contract: Contract, locale: Locale): SummaryP
   const { onPaper, fee, currency, from, openedAt } = renewal;
   const { tax, timeZone } = contract;
   const words = { ...renewalWords(renewal, locale), contract: contractName(contract, locale) };
-  const gross = tax && Math.round((fee * (100_000 + tax.milliPct)) / 100_000);
+  const gross = tax && fee + shareOf(fee, tax.milliPct);
   return {
     title: t('summary.title', words),
     request: t(onPaper ? 'summary.paperRequest' : 'summary.request', words),

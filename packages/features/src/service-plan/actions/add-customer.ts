@@ -6,8 +6,8 @@ import { customerRow, personRow, siteRow } from '@perennial/domain/register/sche
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { startOf } from '@perennial/store/contract/effective';
-import { everyItem } from '@perennial/store/every-item';
 import type { z } from 'zod';
+import { rowsIn } from '../../register/api/vocabulary.ts';
 import { noChanges } from '../../register/workbook/changes.ts';
 import { calendarVersions } from '../../sla/actions/pinning.ts';
 import type { Store } from '../../store.ts';
@@ -22,9 +22,10 @@ export const addCustomer = async (
   reason: string | undefined,
 ) => {
   const { name, siteName, timeZone, locale, ownerName, ownerEmail, from } = body;
-  const rowsOf = (register: 'customers' | 'sites' | 'people') =>
-    everyItem((page) => store.registers.list(scope, register, page));
-  const [customers, sites] = await Promise.all([rowsOf('customers'), rowsOf('sites')]);
+  const [customers, sites] = await Promise.all([
+    rowsIn(store, scope, 'customers'),
+    rowsIn(store, scope, 'sites'),
+  ]);
   if (!body.id && customers.some((one) => nameKey(one.name) === nameKey(name)))
     throw invalidField('/name', 'duplicate', msg('newCustomer.nameTaken', { name }));
   const { id: customer = freeId(name, 'customer', customers) } = body;
@@ -45,7 +46,7 @@ export const addCustomer = async (
     old: undefined,
   });
   if (ownerName ?? ownerEmail) {
-    const id = freeId(`${customer} owner`, 'person', await rowsOf('people'));
+    const id = freeId(`${customer} owner`, 'person', await rowsIn(store, scope, 'people'));
     const owner = {
       name: ownerName ?? ownerEmail?.split('@')[0],
       contacts: ownerEmail ? { email: ownerEmail.toLowerCase() } : {},

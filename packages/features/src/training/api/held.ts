@@ -1,11 +1,9 @@
-/** Trainings that are recorded afterwards, and the prices of all trainings. */
-import { may, refusalOf } from '@perennial/domain/access/policy';
-import { DomainError } from '@perennial/domain/errors';
 import { closed } from '@perennial/domain/input/closed';
 import { reasonIfChanged } from '@perennial/domain/reason/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { addAction } from '@perennial/feature-kit/record/actions';
 import { addReadRoutes, tagOf } from '@perennial/feature-kit/record/read-routes';
+import { requireAction } from '@perennial/service-kit/may';
 import { instant, model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
@@ -32,10 +30,6 @@ const schema = model('HeldTraining', {
   openedAt: instant,
 });
 
-const requirePricing = (scope: Scope): void => {
-  if (!may(scope, 'price.write')) throw new DomainError('auth.forbidden', refusalOf(scope, 'price.write'));
-};
-
 export const heldRoutes: Routes = (app, deps) => {
   const { store } = deps;
   const of = async (record: HeldTraining, scope: Scope) => {
@@ -56,7 +50,7 @@ export const heldRoutes: Routes = (app, deps) => {
     statuses: { 201: 'The training' },
     handle: async (c, { readBody, respond }) => {
       const [{ scope }, body] = [c.var, await readBody()];
-      if (body.price !== undefined) requirePricing(scope);
+      if (body.price !== undefined) requireAction(scope, 'price.write');
       return respond(await of(await recordHeld(deps, scope, body), scope), 201);
     },
   });
@@ -65,7 +59,7 @@ export const heldRoutes: Routes = (app, deps) => {
     summary: 'Cancel a training that was recorded by mistake, with its price or its use of the allowance',
     body: closed({ reason: reasonIfChanged.describe('For the audit trail') }),
     async apply(old, { reason }, scope) {
-      if (await priceOf(store, scope, old.no)) requirePricing(scope);
+      if (await priceOf(store, scope, old.no)) requireAction(scope, 'price.write');
       return { record: { ...old, state: 'cancelled' as const }, action: 'cancelled', reason };
     },
     async also(session, { scope, old }) {
