@@ -1,7 +1,7 @@
 import type { Change, JsonValue } from '../audit/rules.ts';
 import { pointer } from '../input/faults.ts';
 import { isObject } from '../input/is-object.ts';
-import { type Tree, treeOf } from './tree.ts';
+import { hoursText, type Tree, targetText, treeOf } from './tree.ts';
 
 const same = (a: Tree | undefined, b: Tree | undefined): boolean => JSON.stringify(a) === JSON.stringify(b);
 
@@ -24,3 +24,17 @@ type Compared = Parameters<typeof treeOf>[0];
  * `null` stands for what is not there. The version number itself is left out.
  */
 export const diffContracts = (a: Compared, b: Compared): Change[] => compare(treeOf(a), treeOf(b), []);
+
+/** The time and the service hours of each SLA target, as changes from none. */
+export const slaTargets = ({ levels }: Compared): Change[] =>
+  Object.entries(levels).flatMap(([level, terms]) =>
+    (terms?.clocks ?? [])
+      .filter(({ kind }) => kind === 'sla')
+      .flatMap(({ name, target, hours }) => {
+        const clock = ['levels', level, 'clocks', name];
+        return [
+          { path: pointer([...clock, 'target']), old: null, new: targetText(target) },
+          { path: pointer([...clock, 'hours']), old: null, new: hoursText(hours) },
+        ];
+      }),
+  );

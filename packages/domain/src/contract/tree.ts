@@ -33,13 +33,13 @@ const keyed = <T>(
   treeOfItem: (item: T) => Tree,
 ): ContractTree => Object.fromEntries(items.map((item) => [keyOf(item), treeOfItem(item)]));
 
-const targetText = (target: Target): string => {
+export const targetText = (target: Target): string => {
   if ('ms' in target) return formatDuration(target.ms);
   if (isSameDay(target)) return 'same-day';
   return `${target.workingDays} working days${target.endOfDay ? ', end of day' : ''}`;
 };
 
-const hoursText = (hours: HoursRef): string => {
+export const hoursText = (hours: HoursRef): string => {
   if (hours.kind === '24x7') return '24x7';
   if (hours.kind === 'weekdays') return `mon-fri ${hours.from}-${hours.to} ${hours.tz}`;
   return hours.version === undefined ? hours.id : `${hours.id} version ${hours.version}`;

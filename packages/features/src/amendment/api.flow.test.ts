@@ -43,7 +43,7 @@ test('the owner is notified once of a better amendment, and signs nothing', asyn
   await runJobs();
   await notifyOwner(t.deps, { tenant: 'north', id: 'feb/3' });
   expect((await t.mailAbout('feb')).filter(({ recipient }) => recipient === 'owen')).toMatchObject([
-    { payload: { text: expect.stringMatching(/from \S*110,000.00 to \S*100,000.00/) } },
+    { payload: { text: expect.stringMatching(/from \S*110,000.00 to \S*100,000.00.*a twelfth/s) } },
   ]);
   expect(await amendments()).toEqual([]);
 });

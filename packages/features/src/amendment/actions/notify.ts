@@ -13,7 +13,7 @@ import { withdrawNeedless } from './withdraw.ts';
 
 type Deps = Pick<JobDeps, 'store' | 'client' | 'wake' | 'now' | 'consoleUrl'>;
 
-/** Without an owner it goes to whoever made the amendment, to pass on. */
+/** An owner may have no account, so the mail says everything. Without an owner it goes to whoever made the amendment, to pass on. */
 const noticesOf = async (
   { store, now, consoleUrl }: Deps,
   scope: Scope,
@@ -40,7 +40,7 @@ const noticesOf = async (
         t('lead', { time: timeText(effectiveFrom, timeZone, locale) }),
         ...money,
         ...changes,
-        `${consoleUrl}/contracts/${id}`,
+        owners.length === 0 && `${consoleUrl}/contracts/${id}`,
       ];
       return {
         subject: t('subject', { contract: contractName(contract, locale) }),

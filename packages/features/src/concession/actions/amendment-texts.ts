@@ -117,6 +117,8 @@ export const amendmentParts = (amendment: Amendment, locale: Locale): SummaryPar
   const { contract, replaced, byYearEnd, reason } = amendment;
   const [t, common] = [contractSummaryMessages(locale), summaryMessages(locale)];
   const { clauses, changes, money } = wordsOf(amendment, locale);
+  const feeChange = (contract.annualFee?.amount ?? 0) - (replaced.annualFee?.amount ?? 0);
+  const isProrated = ![0, feeChange].includes(byYearEnd.next - byYearEnd.old);
   return {
     title: t('amendment.title', { contract: contractName(contract, locale) }),
     request: t('amendment.request'),
@@ -130,6 +132,7 @@ export const amendmentParts = (amendment: Amendment, locale: Locale): SummaryPar
           old: amountText(byYearEnd.old, currencyOf(replaced), locale),
           next: amountText(byYearEnd.next, currencyOf(contract), locale),
         }),
+      isProrated && t('amendment.prorated'),
       ...money,
     ],
     time: timeLines(amendment, locale),

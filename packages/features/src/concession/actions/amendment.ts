@@ -9,7 +9,8 @@ import {
   worseClauses,
 } from '@perennial/domain/concession/weakened';
 import { currencyOf } from '@perennial/domain/contract/currency';
-import { diffContracts } from '@perennial/domain/contract/diff';
+import { diffContracts, slaTargets } from '@perennial/domain/contract/diff';
+import { isEntered } from '@perennial/domain/contract/entered';
 import { periodOn } from '@perennial/domain/contract/periods';
 import type { Contract, ContractDraft } from '@perennial/domain/contract/rules';
 import { invalidField } from '@perennial/domain/errors';
@@ -22,6 +23,7 @@ import { endOf, startOf } from '@perennial/store/contract/effective';
 import { feeStepsOf, historyOf, inForceAt, type VersionInForce } from '@perennial/store/contract/history';
 import { everyItem } from '@perennial/store/every-item';
 import type { RenewalCheck } from '../../hooks.ts';
+import { rowsIn } from '../../register/api/vocabulary.ts';
 import { hooks } from '../../registry/hooks.ts';
 import { targetsOf } from '../../sla/actions/targets.ts';
 import type { Store } from '../../store.ts';
@@ -83,19 +85,20 @@ const withVersion = (history: VersionInForce[], { contract, effectiveFrom }: Pro
 const termPaths = ['/from', '/to', '/timeZone', '/periods'];
 
 /** The term is compared with the newest version, and the clauses with the one that they replace. */
-const changesOf = (newest: Contract, replaced: ContractDraft, draft: ContractDraft): Change[] => [
-  ...diffContracts(newest, draft).filter(({ path }) => termPaths.includes(path)),
-  ...diffContracts(replaced, draft).filter(({ path }) => !termPaths.includes(path)),
-];
+const changesOf = (newest: Contract, replaced: ContractDraft, draft: ContractDraft): Change[] => {
+  const term = diffContracts(newest, draft).filter(({ path }) => termPaths.includes(path));
+  const clauses = diffContracts(replaced, draft).filter(({ path }) => !termPaths.includes(path));
+  if (isEntered(replaced, 'sla') || !isEntered(draft, 'sla')) return [...term, ...clauses];
+  // The vendor's own targets were never agreed, so each agreed target is new.
+  return [...term, ...clauses.filter(({ path }) => !path.startsWith('/levels/')), ...slaTargets(draft)];
+};
 
-const namesOf = async ({ registers }: Store, scope: Scope): Promise<DiffContext['nameOf']> => {
-  const rowsOf = (register: 'people' | 'groups' | 'modules' | 'sites') =>
-    everyItem((page) => registers.list(scope, register, page));
+const namesOf = async (store: Store, scope: Scope): Promise<DiffContext['nameOf']> => {
   const rows = {
-    people: await rowsOf('people'),
-    groups: await rowsOf('groups'),
-    sites: await rowsOf('sites'),
-    modules: await rowsOf('modules'),
+    people: await rowsIn(store, scope, 'people'),
+    groups: await rowsIn(store, scope, 'groups'),
+    sites: await rowsIn(store, scope, 'sites'),
+    modules: await rowsIn(store, scope, 'modules'),
   };
   return (register, id, locale) => {
     const row = rows[register].find((one) => one.id === id);

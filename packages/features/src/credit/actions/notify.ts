@@ -40,9 +40,9 @@ export const notifyOfDispute = async (
 
 /** Notifies the customer's owners that a credit is on their account, once for each credit. */
 export const notifyOfCredit = async (
-  { store, now, consoleUrl }: MailDeps,
+  { store, now }: Pick<MailDeps, 'store' | 'now'>,
   scope: Scope,
-  { id, customer, contract, ticket, currency, timeZone, credit }: CreditRecord,
+  { id, customer, ticket, currency, timeZone, credit }: CreditRecord,
 ): Promise<void> => {
   if (!isCredited(credit) || credit.amount === 0) return;
   const isOutage = credit.evidence.some((one) => one.kind === 'breach' && one.site);
@@ -64,7 +64,7 @@ export const notifyOfCredit = async (
       };
       return {
         subject: t('credited', facts),
-        text: `${t(isOutage ? 'creditedOutage' : 'creditedTicket', facts)}\n${consoleUrl}/statements/${contract}`,
+        text: t(isOutage ? 'creditedOutage' : 'creditedTicket', facts),
       };
     },
   });

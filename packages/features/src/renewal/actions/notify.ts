@@ -33,8 +33,9 @@ export const noticesOf = async (
       const lines = [
         t('terms', renewalWords(renewal, locale)),
         remark && t('remark', { remark }),
-        state === 'entered' && t('mail.object'),
-        `${consoleUrl}/contracts/${isAgreed(renewal) ? next : contract}`,
+        state === 'entered'
+          ? t('mail.object')
+          : `${consoleUrl}/contracts/${isAgreed(renewal) ? next : contract}`,
       ];
       return { subject: t(`mail.${state}`, { customer: name }), text: lines.filter(Boolean).join('\n') };
     },

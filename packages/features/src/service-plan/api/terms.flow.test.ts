@@ -1,4 +1,5 @@
 import { afterAll, expect, test } from 'vitest';
+import { notifyOwner } from '../../amendment/actions/notify.ts';
 import { openMovingVendor } from '../../register/workbook/testing/vendor.ts';
 
 const { world, get, post, load } = await openMovingVendor();
@@ -92,6 +93,18 @@ test('services alone agree no SLA or schedule, refuse no work, and survive a lat
   });
   await enter(id, { includes: 'desk', only: true });
   expect(await worseIn(id)).toEqual(['services']);
+});
+
+test('the owner’s notice of an entered SLA has its times, and no link that needs an account', async () => {
+  const { id } = (await add('times', { ownerEmail: 'boss@times.example' })).contract;
+  await openTicket('times');
+  const { version } = await amend(id, (file) => (file.levels.P1.clocks[0].target.ms *= 2));
+  const deps = { store, now: () => world.clock.now, consoleUrl: 'https://desk.example' };
+  await notifyOwner(deps, { tenant: scope.tenant, id: `${id}/${version}` });
+  const { items } = await store.deliveries.list(scope, { ticket: id });
+  expect(items).toMatchObject([{ address: 'boss@times.example' }]);
+  expect(items[0].payload.text).toMatch(/P1.*无 → 2 小时.*P3.*无 → 24 小时/s);
+  expect(items[0].payload.text).not.toContain(deps.consoleUrl);
 });
 
 test('agreed terms cannot be called unentered without the customer', async () => {

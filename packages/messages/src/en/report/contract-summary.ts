@@ -43,5 +43,7 @@ export const contractSummary = {
     'From {time}, the clauses of an existing version apply instead, with an annual fee of {fee}.',
   'amendment.byYearEnd':
     'By the end of the contract year ({date}), the fees add up to {next} instead of {old}.',
+  'amendment.prorated':
+    'Each month costs a twelfth of the annual fee then in force, and a part of a month counts by its days.',
   'amendment.withTax': 'With tax, a year costs {next} instead of {old}.',
 } as const;
