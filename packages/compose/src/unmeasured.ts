@@ -1,6 +1,5 @@
 /** What every form of a report says about the time before a contract's records begin. */
 
-import { localAt } from '@perennial/domain/calendar/zone';
 import { type Coverage, isConclusive } from '@perennial/domain/coverage/rules';
 import { percentText } from '@perennial/domain/metrics/percent';
 import type { Unmeasured } from '@perennial/domain/opening/rules';
@@ -50,8 +49,13 @@ export const unlistedLines = (
   const t = openingMessages(locale);
   const { imported, importedCount, used, delivered } = unmeasured;
   const listed = new Set(workDone?.items.flatMap((item) => ('ticket' in item ? item.ticket : [])));
+  // Swedish writes `2026-01-05 09:00`. The calendar library would slow down the start of the CLI, which imports this file.
   const time = (at: number): string =>
-    new Date(localAt(contract.timeZone, at)).toISOString().slice(0, 16).replace('T', ' ');
+    new Date(at).toLocaleString('sv-SE', {
+      timeZone: contract.timeZone,
+      dateStyle: 'short',
+      timeStyle: 'short',
+    });
   const incidents = imported
     .filter(({ no }) => !listed.has(no))
     .map(({ no, level, module, openedAt, closedAt }) => {

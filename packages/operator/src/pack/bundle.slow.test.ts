@@ -75,7 +75,7 @@ test('the CLI starts without loading the large libraries', () => {
     for (const [, path = ''] of readFileSync(file, 'utf8').matchAll(/^import .*"(\.[^"]+)";$/gm))
       loaded.add(join(file, '..', path));
   expect(loaded.size).toBeGreaterThan(1);
-  // The commands and their messages are about 910 kB. Zod would add 250 kB and the Temporal polyfill 180 kB:
+  // The commands and their messages are about 850 kB. Zod would add 250 kB and the Temporal polyfill 180 kB:
   // import such modules with `await import()` in the command that needs them.
   expect([...loaded].reduce((sum, file) => sum + statSync(file).size, 0)).toBeLessThan(980_000);
 });
