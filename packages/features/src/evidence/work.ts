@@ -96,16 +96,19 @@ const migrations: EvidenceSource = async ({ store, scope }) =>
     link: `/migrations/${no}`,
   }));
 
-const changes: EvidenceSource = async ({ store, scope }) =>
-  (await store.yearReads.closedChanges(scope)).map(({ no, title, endedAt, updatedAt, approval, sites }) => ({
-    id: `change/${no}`,
-    sites,
-    service: 'change',
-    basis: approval ? 'signed' : 'recorded',
-    at: endedAt ?? updatedAt,
-    title: untranslated(no, title),
-    link: `/changes/${no}`,
-  }));
+/** An upgrade's change record is evidence, but no second delivery beside the upgrade. */
+const changes: EvidenceSource = async ({ store, scope, deliveriesOnly }) =>
+  (await store.yearReads.closedChanges(scope))
+    .filter(({ source }) => !(deliveriesOnly && source?.type === 'upgrade'))
+    .map(({ no, title, endedAt, updatedAt, approval, sites }) => ({
+      id: `change/${no}`,
+      sites,
+      service: 'change',
+      basis: approval ? 'signed' : 'recorded',
+      at: endedAt ?? updatedAt,
+      title: untranslated(no, title),
+      link: `/changes/${no}`,
+    }));
 
 const improvements: EvidenceSource = async ({ store, scope, contract }) =>
   (await store.improvements.list(scope, { contract: contract.id, state: 'done' })).items.map(

@@ -175,12 +175,15 @@ export const yearReads = ({ rows, now }: StoreContext) => {
 
     closedChanges: (
       scope: Scope,
-    ): Promise<Pick<ChangeRecord, 'no' | 'title' | 'approval' | 'sites' | 'endedAt' | 'updatedAt'>[]> =>
+    ): Promise<
+      Pick<ChangeRecord, 'no' | 'title' | 'approval' | 'sites' | 'source' | 'endedAt' | 'updatedAt'>[]
+    > =>
       recordsOf(rows.changeRecords, { ...ownedBy(scope), state: 'closed' }, [
         'no',
         'title',
         'approval',
         'sites',
+        'source',
         'endedAt',
         'updatedAt',
       ]),
