@@ -10,7 +10,7 @@ import {
 import { mysqlMissing, mysqlTitle, startMysql } from '@perennial/connectors/testing/mysql';
 import { startPostgres, type TestPostgres } from '@perennial/connectors/testing/postgres';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { aMariadb, aPostgres, type Database } from '../testing/target-world.ts';
 import { deliveryRun } from './testing/delivery-run.ts';
 
@@ -61,7 +61,24 @@ const written =
 const lots =
   'CREATE TABLE lot (code varchar(9) CHARSET utf8mb3, at datetime(3), item bigint unsigned, PRIMARY KEY (code, at), FOREIGN KEY (item) REFERENCES `tab Item` (id))';
 
-const onEveryServer = (): void => {
+const onEveryServer = (requireKeys: string): void => {
+  it('delivers and undoes on a server that requires primary keys, also into an older table without one', async () => {
+    const old = await aPostgres(
+      postgres,
+      "CREATE TABLE item (id int PRIMARY KEY); INSERT INTO item VALUES (1); CREATE TABLE note (said text); INSERT INTO note VALUES ('a')",
+    );
+    const { sql, run } = await into(
+      old,
+      'CREATE TABLE item (id int PRIMARY KEY); CREATE TABLE note (said text); CREATE TABLE sale (id int PRIMARY KEY, item_id int)',
+    );
+    const counts = () => sql('SELECT (SELECT count(*) FROM item), count(*) FROM note');
+    await sql(`SET GLOBAL ${requireKeys} = ON`);
+    onTestFinished(() => sql(`SET GLOBAL ${requireKeys} = OFF`));
+    const one = await run();
+    expect([await one.load(), await counts()]).toEqual([[], ['1|1']]);
+    expect([await one.abort(), await counts()]).toEqual([[], ['0|0']]);
+  });
+
   it('delivers every type with an unedited draft, proves it without staged rows, and undoes it', async () => {
     const old = await aMariadb(
       server,
@@ -186,12 +203,12 @@ const starting = (start: () => Promise<TestMariadb>): void => {
 
 describe.skipIf(mysqlMissing)(mysqlTitle('a delivery into MySQL'), () => {
   starting(startMysql);
-  onEveryServer();
+  onEveryServer('sql_require_primary_key');
 });
 
 describe.skipIf(mariadbMissing)(mariadbTitle('a delivery into MariaDB'), { timeout: 120_000 }, () => {
   starting(startMariadb);
-  onEveryServer();
+  onEveryServer('innodb_force_primary_key');
 
   it('replaces a load past a run that never delivered, keeps its ids, and restores it on an abort', async () => {
     const { old, sql, run, rows } = await parties();

@@ -10,6 +10,7 @@ import { type Delivery, deliveries, listedRows } from './ledger.ts';
 import { countDelivered } from './read-back.ts';
 import { exactly } from './rows.ts';
 import type { Session } from './session.ts';
+import { rowNumberKey } from './temporary-copy.ts';
 
 /** `database`: the child's, if it is another one. */
 type Link = Reference & { database?: string };
@@ -125,11 +126,11 @@ const collectReferred = async (
   const columns = references.map(ident).join(', ');
   const rows = `SELECT ${columns} FROM ${ident(table)} t WHERE`;
   await session.query(`DROP TEMPORARY TABLE IF EXISTS ${referred}`);
-  await session.query(`CREATE TEMPORARY TABLE ${referred} (KEY (${columns})) ${rows} FALSE`);
+  await session.query(`CREATE TEMPORARY TABLE ${referred} (${rowNumberKey}, KEY (${columns})) ${rows} FALSE`);
   for (const delivery of of)
     for await (const listed of listedRows(session, delivery))
       for (const where of exactly(delivery, [...listed.keys()]))
-        await session.query(`INSERT INTO ${referred} ${rows} ${where}`);
+        await session.query(`INSERT INTO ${referred} (${columns}) ${rows} ${where}`);
 };
 
 /** Other rows that would lose their parent if these deliveries were removed. */
