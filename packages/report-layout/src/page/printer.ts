@@ -1,5 +1,6 @@
 /** Prints HTML as PDF with Chromium. */
 import type { Browser } from 'playwright-core';
+import { bundledChromium } from './bundled-chromium.ts';
 
 export type Printer = {
   print: (page: string) => Promise<Uint8Array<ArrayBuffer>>;
@@ -25,7 +26,7 @@ export const openPrinter = (executable?: string): Printer => {
     const { default: chromium } = await import('@sparticuz/chromium');
     const { chromium: browsers } = await import('playwright-core');
     const browser = await browsers.launch({
-      executablePath: executable ?? (await chromium.executablePath()),
+      executablePath: executable ?? (await bundledChromium()),
       args: chromium.args.filter((arg) => !lax.test(arg)),
       headless: true,
     });
