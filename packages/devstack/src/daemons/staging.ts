@@ -8,6 +8,7 @@ import { promisify } from 'node:util';
 import type { Place } from '../place.ts';
 import type { ChildSpec } from '../process/supervised.ts';
 import { ensureProgram } from '../programs.ts';
+import { reachableByAll } from './reachable.ts';
 
 export const stagingFolder = 'staging';
 const passwordFile = 'perennial-password';
@@ -55,7 +56,8 @@ export const prepareStaging = async (
   place: Place,
   port: number,
 ): Promise<{ spec: ChildSpec; url: string }> => {
-  const postgres = await ensureProgram('postgres', place.root);
+  const installed = await ensureProgram('postgres', place.root);
+  const postgres = account ? await reachableByAll(installed, '/var/cache/perennial') : installed;
   const folder = join(place.dir, stagingFolder);
   if (!existsSync(folder)) await initialise(postgres, folder);
   const password = await readFile(join(folder, passwordFile), 'utf8');
