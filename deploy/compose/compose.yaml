@@ -139,6 +139,8 @@ services:
     environment:
       <<: [*urls, *store, *key, *workflows, *staging]
       PORT: 4400
+      # Its first interface may be on the staging network, which intake cannot reach.
+      WORKER_INTERNAL_URL: http://worker:4400
     networks: [services, mongodb, temporal, staging]
     # Uploaded source files are read from /tmp, so that is on disk instead of in memory.
     tmpfs: []
@@ -151,6 +153,7 @@ services:
     environment:
       <<: [*urls, *store, *key, *workflows, *staging]
       PORT: 4401
+      WORKER_INTERNAL_URL: http://copy-worker:4401
     networks: [services, mongodb, temporal, staging]
     # Profiling a large table spills its keys to /tmp, so that is on disk instead of in memory.
     tmpfs: []
