@@ -26,6 +26,7 @@ export const consoleVariants = {
   'link.noAgent':
     'The connection string names site agent {agent}, which does not exist or was revoked. Enrol one under the site’s “Connect ERP”.',
   'load.ownRows.remedy': 'To replace them and keep their ids, use “Reload” on that migration.',
+  'migration.checklist.incomplete': 'Confirm every item of the checklist.',
   'migration.approvalPending':
     'Approval {no} is waiting for signatures ({seats}). Once it is signed, send the same request again.',
   'migration.approvalRequested':

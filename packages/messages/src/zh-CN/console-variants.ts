@@ -26,6 +26,7 @@ export const consoleVariants = {
   'holidays.severalYears': '文件包含多个年份（{years}），请在表单中选择一个。',
   'link.noAgent': '连接串指定的站点代理 {agent} 不存在或已吊销，请在站点的“接入 ERP”页面登记代理。',
   'load.ownRows.remedy': '如需替换这些数据并保留 ID，请在该迁移中选择“重新载入”。',
+  'migration.checklist.incomplete': '请逐项确认检查清单。',
   'migration.approvalPending': '审批 {no} 正在等待签署（{seats}）。签署后请原样再次提交。',
   'migration.approvalRequested': '已发起审批 {no}（{seats}）。签署后请原样再次提交。',
   'product.noCommands':

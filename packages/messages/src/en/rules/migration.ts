@@ -14,7 +14,7 @@ export const migration = {
   'migration.phase.notFlipped': 'There has been no cutover yet. Abort the migration instead.',
   'migration.approval.missing': 'The approval of this gate is not complete. Have it signed first.',
   'migration.person.executor': 'The executor cannot be the author of the plan or one of its approvers.',
-  'migration.checklist.incomplete': 'Confirm every item of the checklist by its ID.',
+  'migration.checklist.incomplete': 'Confirm each item of the checklist with `--done` and its ID.',
   'migration.blocker.open': 'The migration is blocked. See its list of blockers.',
   'migration.finding.none': 'This table has no such finding that can be accepted as a risk.',
   'migration.risk.unsigned': 'The signature does not cover this finding of this table in this migration.',

@@ -15,7 +15,7 @@ export const migration = {
   'migration.phase.notFlipped': '尚未割接，请改为中止迁移。',
   'migration.approval.missing': '该关口的审批尚未完成，请先完成签署。',
   'migration.person.executor': '执行人不能是方案的申请人或审批人。',
-  'migration.checklist.incomplete': '请按标识逐项确认检查清单。',
+  'migration.checklist.incomplete': '请用 `--done` 加标识，逐项确认检查清单。',
   'migration.blocker.open': '迁移仍有阻塞项，请先处理。',
   'migration.finding.none': '该表没有可作为风险接受的此项发现。',
   'migration.risk.unsigned': '该签名不适用于本次迁移中该表的此项发现。',
