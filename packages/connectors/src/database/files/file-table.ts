@@ -9,7 +9,7 @@ export type FileTable = {
   /** Of a text file: its title and header lines. */
   linesAbove?: number;
   /** Of a workbook's sheet. */
-  formatting?: Pick<SheetFacts, 'merged' | 'codes'>;
+  formatting?: Pick<SheetFacts, 'merged' | 'codes' | 'doubts'>;
   sheet?: SheetFacts;
   totalRows?: number;
   upperBound: () => Promise<string | undefined>;

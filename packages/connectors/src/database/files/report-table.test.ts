@@ -92,3 +92,24 @@ test('a merged number under an unknown heading counts once, and a merged year is
     '合同,年度,质保/甲,2026,5000/乙,2026,',
   );
 });
+
+test('codes with stray spaces, and numbers that Excel has cut, are found with their rows', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'report-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const texts = sheetOf([
+    ['编码', '银行账号'],
+    ['E1', '6222021102003450000'],
+    ['E1\u3000', '1'],
+  ]);
+  const numeric = '<row r="4"><c r="B4" t="n"><v>6.22202110200345E+18</v></c></row>';
+  writeFileSync(join(folder, 'a.xlsx'), xlsxOf({ sheets: { s: texts + numeric } }));
+  writeFileSync(join(folder, 'b.csv'), '编码,银行账号\nE1,6.22202E+18\n');
+  const { tables } = await (await fileSource({ folder })).introspect();
+  expect(tables.map(({ sheet }) => sheet.doubts)).toEqual([
+    [
+      { kind: 'cut', column: '银行账号', rows: [4], example: '6222021102003450000' },
+      { kind: 'spaces', column: '编码', rows: [3], example: 'E1' },
+    ],
+    [{ kind: 'cut', column: '银行账号', rows: [2], example: '6.22202E+18' }],
+  ]);
+});

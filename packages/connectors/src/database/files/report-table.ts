@@ -63,6 +63,8 @@ const openWith = async (report: Report, given: SheetSettings, drafting: boolean)
     .filter(({ number }) => number <= (detected.skip ?? 0))
     .flatMap(({ cells }) => cells);
   const unit = largeUnit.exec([...titles, ...table.columns].join(' '))?.[0];
+  const { doubts: ofCells = [], ...formatting } = table.formatting ?? {};
+  const doubts = [...ofCells, ...(summary.doubts ?? [])];
   const sheet: SheetFacts = {
     ...(unit && { unit }),
     ...header,
@@ -70,9 +72,10 @@ const openWith = async (report: Report, given: SheetSettings, drafting: boolean)
     wrongTotals,
     merged: [],
     codes: [],
-    ...table.formatting,
+    ...formatting,
+    ...(doubts.length > 0 && { doubts }),
   };
-  const isReport = [Object.keys(header), summaryRows, sheet.merged, sheet.codes, unit ?? ''].some(
+  const isReport = [Object.keys(header), summaryRows, sheet.merged, sheet.codes, doubts, unit ?? ''].some(
     (list) => list.length > 0,
   );
   const isLeftOut = settings.summaryRows === 'check' || settings.summaryRows === 'omit';

@@ -5,10 +5,11 @@ import type { SheetFacts } from '@perennial/domain/migration/schema-info/rules';
 import { parseDisplayedAmount } from '@perennial/domain/migration/value/amount';
 import type { MergedRange } from '@perennial/tabular/workbook/sheet';
 import { mayBeAmountColumn } from './column-meaning.ts';
+import { addDoubt, type Doubts } from './doubtful-cells.ts';
 import { cellsOf, type StoredRow } from './stored-sheets.ts';
 
 type Formatting = {
-  found: Pick<SheetFacts, 'merged' | 'codes'>;
+  found: Pick<SheetFacts, 'merged' | 'codes' | 'doubts'>;
   /** A row's cells as the settings say to read them. */
   read: (row: StoredRow) => (string | null)[];
 };
@@ -31,6 +32,9 @@ export const sheetFormatting = (
     const row = coded.find((one) => one.codes?.[i]);
     return row ? [{ column, stored: cellsOf(row)[i] ?? '', displayed: row.codes?.[i] ?? '' }] : [];
   });
+  const doubts: Doubts = [];
+  for (const row of rows)
+    for (const i of row.cut ?? []) addDoubt(doubts, 'cut', names[i] ?? '', row.number, cellsOf(row)[i] ?? '');
 
   const tall = ranges.filter(({ firstRow, lastRow }) => lastRow > firstRow);
   const indexes = new Map(tall.length > 0 ? rows.map(({ number }, i) => [number, i]) : []);
@@ -52,7 +56,7 @@ export const sheetFormatting = (
   }
 
   return {
-    found: { merged: [...merged].map(([column, isAmount]) => ({ column, isAmount })), codes },
+    found: { merged: [...merged].map(([column, isAmount]) => ({ column, isAmount })), codes, doubts },
     read: (row) => {
       const cells = ownCells(row);
       for (const [column, value] of fills.get(row) ?? []) cells[column] ||= value;

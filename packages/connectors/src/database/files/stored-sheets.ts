@@ -21,6 +21,8 @@ export type StoredRow = {
   error?: string;
   /** By column: the displayed text of numbers that are padded with zeros. */
   codes?: Record<number, string>;
+  /** The columns with a whole number of more digits than Excel keeps. */
+  cut?: number[];
 };
 
 export type StoredSheet = { name: string; rows: StoredRow[]; merged?: readonly MergedRange[] };
@@ -53,13 +55,22 @@ const codesOf = ({ cells }: SheetRow): Pick<StoredRow, 'codes'> => {
   return codes.length > 0 ? { codes: Object.fromEntries(codes) } : {};
 };
 
+const cutOf = ({ cells }: SheetRow): Pick<StoredRow, 'cut'> => {
+  const cut = cells.flatMap((cell, i) =>
+    cell?.kind === 'number' && Math.abs(Number(cell.value)) >= 1e15 && /^-?\d{15}0+$/.test(storedText(cell))
+      ? i
+      : [],
+  );
+  return cut.length > 0 ? { cut } : {};
+};
+
 const parse = async (bytes: Uint8Array): Promise<StoredSheet[]> => {
   const sheets: StoredSheet[] = [];
   for (const { name, rows: stream } of await openWorkbook(bytes, limits)) {
     const rows: StoredRow[] = [];
     const layout: SheetLayout = { hiddenColumns: new Set(), merged: [] };
     for await (const batch of stream(layout))
-      for (const row of batch) rows.push({ ...storedRow(row), ...codesOf(row) });
+      for (const row of batch) rows.push({ ...storedRow(row), ...codesOf(row), ...cutOf(row) });
     if (rows.length > 0) sheets.push({ name, rows, merged: layout.merged });
   }
   return sheets;

@@ -5,11 +5,14 @@ import { type SheetFacts, unlabelled } from '@perennial/domain/migration/schema-
 import { shorten } from '@perennial/domain/text/rules';
 import { isReportFooter, totalLikelihood } from '@perennial/tabular/summary-rows';
 import { isCodeColumn } from './column-meaning.ts';
+import { codeChecker, type Doubts } from './doubtful-cells.ts';
 import type { FileTable } from './file-table.ts';
 import { pickRows } from './pick-rows.ts';
 import { runningTotals } from './running-totals.ts';
 
-export type Summary = Pick<SheetFacts, 'summaryRows' | 'wrongTotals'> & { positions: ReadonlySet<string> };
+export type Summary = Pick<SheetFacts, 'summaryRows' | 'wrongTotals' | 'doubts'> & {
+  positions: ReadonlySet<string>;
+};
 type Row = { position: string; row: number; cells: (string | null)[] };
 
 const maxListed = 20;
@@ -36,6 +39,8 @@ export const findSummary = async ({ columns, read, linesAbove }: FileTable): Pro
   const totals = runningTotals(columns);
   const found: Row[] = [];
   const wrongTotals: Summary['wrongTotals'] = [];
+  const doubts: Doubts = [];
+  const checkCodes = codeChecker(columns, doubts);
   const leading: Row[] = [];
   let footers: Row[] = [];
   let line = linesAbove ?? 0;
@@ -67,6 +72,7 @@ export const findSummary = async ({ columns, read, linesAbove }: FileTable): Pro
     else if (!likelihood || !takeTotal(one, likelihood === 'certain')) {
       footers = [];
       totals.add(cells);
+      checkCodes(one.row, cells);
     }
   };
 
@@ -87,6 +93,7 @@ export const findSummary = async ({ columns, read, linesAbove }: FileTable): Pro
     positions: new Set(all.map(({ position }) => position)),
     summaryRows: named.slice(-maxListed).map((one) => ({ row: one.row, label: labelOf(one) })),
     wrongTotals: wrongTotals.slice(0, maxListed),
+    doubts,
   };
 };
 

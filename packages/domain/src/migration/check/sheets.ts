@@ -77,6 +77,14 @@ const findingsOf = (
     ...readings(table, sheet, given).map((message) =>
       warning(path, 'notice', message, msg('sheet.checkReading')),
     ),
+    ...(sheet.doubts ?? []).map(({ kind, rows, ...doubt }) =>
+      warning(
+        path,
+        'notice',
+        msg(`sheet.reading.${kind}`, { table, ...doubt, rows: rows.join(', ') }),
+        msg(`sheet.correct.${kind}`),
+      ),
+    ),
     ...sheet.codes.flatMap((code) => {
       const choice = given.codes?.[code.column];
       if (!choice) return [];
@@ -88,6 +96,15 @@ const findingsOf = (
       );
     }),
   ];
+};
+
+/** Whether every entry that copies the sheet has a rule that trims all of its values. */
+const isTrimmed = ({ tables }: Plan, sheet: string): boolean => {
+  const entries = tables.filter(({ from }) => from === sheet);
+  return (
+    entries.length > 0 &&
+    entries.every(({ rules = [] }) => rules.some((rule) => 'fix' in rule && rule.fix === 'trim'))
+  );
 };
 
 export const sheetFindings = (plan: Plan, source: SchemaInfo): Finding[] => {
@@ -103,7 +120,14 @@ export const sheetFindings = (plan: Plan, source: SchemaInfo): Finding[] => {
     ...source.tables.flatMap(({ name, sheet }) => {
       if (!sheet || !(read.has(name) || queried.has(name))) return [];
       const isUsed = ({ column }: { column: string }): boolean => !isExcluded('columns', `${name}.${column}`);
-      const used = { ...sheet, merged: sheet.merged.filter(isUsed), codes: sheet.codes.filter(isUsed) };
+      const used = {
+        ...sheet,
+        merged: sheet.merged.filter(isUsed),
+        codes: sheet.codes.filter(isUsed),
+        doubts:
+          sheet.doubts?.filter((one) => isUsed(one) && !(one.kind === 'spaces' && isTrimmed(plan, name))) ??
+          [],
+      };
       return findingsOf(plan, name, used, sheets[name]);
     }),
   ];

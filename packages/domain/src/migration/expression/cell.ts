@@ -41,6 +41,8 @@ export type Scope = {
   ) => ReadonlyMap<string, string | null>;
   /** Set for a column's value, whose changes are counted. `exact` refuses a conversion that would round. */
   changes?: 'counted' | 'exact' | undefined;
+  /** The source is a sheet, where date cells stand beside typed dates. */
+  isSheet?: boolean;
   /** Absent in a reverse mapping, as is `id`. */
   targetLookup?: Scope['lookup'];
   /** `table` is undefined for the table's own id map. */

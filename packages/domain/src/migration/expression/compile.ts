@@ -163,7 +163,7 @@ export const compileExpression = (expression: Expression, scope: Scope): Evaluat
   if ('idOf' in expression) return newId(expression.idOf.table, expression.idOf.key.map(operand), scope);
   if ('codes' in expression) return codes(expression, operand(expression.codes.of), scope);
   if ('convert' in expression) return convert(expression, operand(expression.convert.of), scope);
-  if ('date' in expression) return compileDate(expression.date, operand(expression.date.of));
+  if ('date' in expression) return compileDate(expression.date, operand(expression.date.of), scope.isSheet);
   const { is, then, else: otherwise } = expression.when;
   const holds = compileCondition(is, operand);
   const yes = operand(then);

@@ -2,7 +2,8 @@ import { msg } from '@perennial/messages/message';
 import { isTimeZone } from '../../calendar/zone.ts';
 import type { Expression } from '../plan/rules.ts';
 import { dateText, eraText, Moment, offsetText, timeText } from '../value/moment.ts';
-import { isZeroDate } from '../value/read-iso.ts';
+import { isZeroDate, readDateTime } from '../value/read-iso.ts';
+import { isoDateIn } from '../value/sheet-cell.ts';
 import { type ZoneClock, zoneClock } from '../value/zone-clock.ts';
 import { type Evaluate, UnusablePlan } from './cell.ts';
 import { compileDateFormat } from './date-format.ts';
@@ -16,7 +17,11 @@ export const clockOf = (zone: string | undefined): ZoneClock | undefined => {
 };
 
 /** Text of the plan's format to ISO text; with a zone, to the instant in UTC. */
-export const compileDate = ({ format, zone, zero }: DateExpression, of: Evaluate): Evaluate => {
+export const compileDate = (
+  { format, zone, zero }: DateExpression,
+  of: Evaluate,
+  isSheet = false,
+): Evaluate => {
   const compiled = compileDateFormat(format);
   if ('fault' in compiled)
     throw new UnusablePlan(msg('plan.unusableFormat', { format, why: compiled.fault }));
@@ -25,7 +30,7 @@ export const compileDate = ({ format, zone, zero }: DateExpression, of: Evaluate
   return (row, cell) => {
     const text = of(row, cell);
     if (text === null) return null;
-    const read = compiled.read(text, moment);
+    const read = compiled.read(text, moment) || (isSheet && readDateTime(isoDateIn(text), moment));
     if (text.trim() === '' || isZeroDate(text) || (read && moment.year + moment.month + moment.day === 0))
       return zero === 'null' ? null : cell.refuse('value.zero-date', msg('row.zeroDateOption'));
     if (!read) return cell.refuse('date.format', msg('row.dateFormat', { format }));

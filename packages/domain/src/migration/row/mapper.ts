@@ -8,11 +8,11 @@ import { clockOf } from '../expression/date.ts';
 import type { IdResolver } from '../expression/ids.ts';
 import { lookupId } from '../expression/lookup.ts';
 import type { ColumnPlan, Split, TablePlan } from '../plan/rules.ts';
-import { isNumeric } from '../reconciliation/amount-names.ts';
 import { compileConditions, compileTableFixes } from '../rule/compile.ts';
 import type { SchemaInfo, TableInfo } from '../schema-info/rules.ts';
 import { tableNamed } from '../schema-info/table-named.ts';
-import { conversionOf, fromDisplayed } from '../value/conversion.ts';
+import { conversionOf } from '../value/conversion.ts';
+import { sheetReaderFor } from '../value/sheet-cell.ts';
 import { compileColumn, type MapColumn, Verdicts, validate } from './column-mapper.ts';
 import { passingOf } from './passing.ts';
 import type { ColumnSource, Notice, RowMapper, RowOutcome, SourceRow, TargetRow } from './rules.ts';
@@ -29,7 +29,7 @@ export type MapperSpec = {
   lookups?: ReadonlyMap<string, ReadonlyMap<string, string | null>>;
   targetLookups?: MapperSpec['lookups'];
   ids?: IdResolver;
-  /** `convert` may round only where the column is `lossy`, and a file's amounts may have separators. */
+  /** `convert` may round only where the column is `lossy`, and a file's amounts and dates are read as a sheet shows them. */
   isVersion3?: boolean;
   /** Zone of timestamps that carry none. */
   timeZone?: string | undefined;
@@ -133,7 +133,9 @@ export const mapperOf = ({
       if (map === undefined) throw new UnusablePlan(msg('plan.lookupNotLoaded', { value, name }));
       return map;
     };
+  const isSheet = isVersion3 === true && engine === 'files';
   const scope: Scope = {
+    isSheet,
     column: (name) => columns.read(name),
     lookup: mapIn(lookups),
     targetLookup: mapIn(targetLookups),
@@ -151,8 +153,7 @@ export const mapperOf = ({
       throw new UnusablePlan(msg('plan.noColumn', { table: info.name, column: plan.to }));
     const { from, printed, untouched } = passingOf(plan, column, known) ?? {};
     const origin = 'from' in plan.value ? columns.infoOf(plan.value.from) : undefined;
-    const isDisplayed = isVersion3 && engine === 'files' && isNumeric(column);
-    const convert = isDisplayed ? fromDisplayed : origin && conversionOf(origin, column)?.forward;
+    const convert = isSheet ? sheetReaderFor(column) : origin && conversionOf(origin, column)?.forward;
     const changes = isVersion3 && plan.lossy === undefined ? 'exact' : 'counted';
     const { made, needs } = columns.during(() =>
       compileColumn(plan, column, { ...within, changes }, clock, printed, convert),

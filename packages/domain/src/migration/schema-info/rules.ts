@@ -48,6 +48,8 @@ export type ColumnInfo = {
 
 export type ForeignKey = { columns: string[]; table: string; references: string[] };
 
+export const doubtKinds = ['spaces', 'cut'] as const;
+
 /** What makes a file an exported report instead of a plain table. */
 export type SheetFacts = {
   /** Set if the header is not simply the first row. */
@@ -63,6 +65,8 @@ export type SheetFacts = {
   merged: { column: string; isAmount: boolean }[];
   /** Columns with numbers that are displayed with leading zeros, each with an example. */
   codes: { column: string; stored: string; displayed: string }[];
+  /** Codes with spaces around them, and numbers that have lost digits in Excel. `rows` are the first few. */
+  doubts?: { kind: (typeof doubtKinds)[number]; column: string; rows: number[]; example: string }[];
 };
 
 /** The label of a total row that has none. */

@@ -2,7 +2,6 @@
 
 import { msg } from '@perennial/messages/message';
 import type { ColumnInfo } from '../schema-info/rules.ts';
-import { amountText, parseDisplayedAmount } from './amount.ts';
 import { arrayItems, arrayText } from './array.ts';
 import type { Canonical } from './trace.ts';
 
@@ -36,10 +35,4 @@ export const conversionOf = (from: Type, to: Type): Conversion | undefined => {
   if (from.kind === 'bits' && (to.kind === 'integer' || to.kind === 'decimal'))
     return bitsToNumber(from.length);
   return undefined;
-};
-
-/** For a sheet's text. What is no amount is left for the column to refuse. */
-export const fromDisplayed: Canonical = (text) => {
-  const amount = /[^\d.eE+-]|-$/.test(text) ? parseDisplayedAmount(text) : undefined;
-  return amount ? amountText(amount) : text;
 };

@@ -118,5 +118,11 @@ export const source = {
     'A number in {table} {column} that is merged over several rows goes to the first row only.',
   'sheet.reading.filled':
     'A number in {table} {column} that is merged over several rows is counted for each of them.',
+  'sheet.reading.spaces':
+    'Codes in {table} {column} have spaces around them, so "{example}" with and without them are different codes. First rows: {rows}.',
+  'sheet.reading.cut':
+    'Excel has dropped the last digits of long numbers in {table} {column}, such as {example}. First rows: {rows}.',
+  'sheet.correct.spaces': 'Remove the spaces in the sheet, or give the entry a rule with fix: trim.',
+  'sheet.correct.cut': 'Export the column as text.',
   'sheet.checkReading': 'If that is wrong, correct the file, source.sheets or the column’s conversion.',
 } as const;

@@ -97,5 +97,10 @@ export const source = {
   'sheet.reading.total': '{table} 第 {rows} 行没有名称且恰好等于上方各行之和，已视为合计行，不迁移。',
   'sheet.reading.once': '{table} {column} 中跨行合并的数值只计入第一行。',
   'sheet.reading.filled': '{table} {column} 中跨行合并的数值在每一行各计一次。',
+  'sheet.reading.spaces':
+    '{table} {column} 的编码前后带有空格（第 {rows} 行等），带空格的“{example}”会被当作另一个编码。',
+  'sheet.reading.cut': '{table} {column} 的长数字已被 Excel 截去末尾几位（第 {rows} 行等），如 {example}。',
+  'sheet.correct.spaces': '请删除表格中的空格，或为该条目添加 fix: trim 规则。',
+  'sheet.correct.cut': '请将该列按文本格式重新导出。',
   'sheet.checkReading': '如与实际不符，请修改文件、source.sheets 或该字段的换算。',
 } satisfies Translation<typeof en>;

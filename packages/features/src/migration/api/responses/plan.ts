@@ -2,6 +2,7 @@ import { ruleActions } from '@perennial/domain/migration/plan/column/rules';
 import { sourceKinds } from '@perennial/domain/migration/plan/source-kind';
 import { textSettings } from '@perennial/domain/migration/plan/text-schema';
 import {
+  doubtKinds,
   featureKinds,
   objectKinds,
   tablePrivileges,
@@ -79,6 +80,16 @@ export const databaseTableSchema = model('DatabaseTable', {
       ),
       merged: z.array(z.object({ column: z.string(), isAmount: z.boolean() })),
       codes: z.array(z.object({ column: z.string(), stored: z.string(), displayed: z.string() })),
+      doubts: z
+        .array(
+          z.object({
+            kind: z.enum(doubtKinds),
+            column: z.string(),
+            rows: z.array(z.number()),
+            example: z.string(),
+          }),
+        )
+        .optional(),
     })
     .optional(),
 });
