@@ -15,10 +15,11 @@ export const titleOf = ({ zh, en }: ReportTotal, { locale }: Reader): string => 
 
 export const explanationOf = (total: ReportTotal, { locale, evidence }: Reader): string => {
   const t = reconciliationMessages(locale);
-  const { sum, explained, groups, differing } = total;
+  const { sum, explained, groups, differing, groupedBy } = total;
   if (!sum) return evidence(total);
-  if (differing === 0) return groups > 1 && !explained ? t('groupsEqual', { groups }) : t('equal');
-  if (!explained) return t('total.groupsDiffer', { differing, groups });
+  if (differing === 0)
+    return groups > 1 && (!explained || groupedBy) ? t('groupsEqual', { groups }) : t('equal');
+  if (!explained?.length) return t('total.groupsDiffer', { differing, groups });
   const signed = (amount: string): string => money(amount.startsWith('-') ? amount : `+${amount}`);
   return explained
     .map(({ cause, amount, factor = '' }) => t(`cause.${cause}`, { amount: signed(amount), factor }))
@@ -27,7 +28,8 @@ export const explanationOf = (total: ReportTotal, { locale, evidence }: Reader):
 
 const totalLine = (total: ReportTotal, reader: Reader): string => {
   const t = reconciliationMessages(reader.locale);
-  const named = { title: titleOf(total, reader), why: explanationOf(total, reader) };
+  const title = [titleOf(total, reader), total.into].filter(Boolean).join(' → ');
+  const named = { title, why: explanationOf(total, reader) };
   const { source = null, target = null } = total.sum ?? {};
   return t('total.line', { ...named, source: money(source), target: money(target) });
 };
@@ -82,9 +84,13 @@ const valueLine = (change: ValueChange, locale: Locale): string => {
   });
 };
 
+/** What the totals could not confirm. It leads every summary. */
+export const limitsIn = ({ limits }: Reconciliation, { evidence }: Reader): string[] =>
+  limits.filter(({ evidenceCode }) => evidenceCode?.startsWith('accounting.')).map(evidence);
+
 /** Whatever makes the new system differ from the old, beginning with what is least likely to be intended. */
 export const differencesIn = (
-  { totals, rows, values, limits, notices, leftOut, untotalled, isSourceLive }: Reconciliation,
+  { totals, rows, values, notices, leftOut, untotalled, isSourceLive }: Reconciliation,
   reader: Reader,
 ): string[] => {
   const { locale, evidence } = reader;
@@ -97,7 +103,7 @@ export const differencesIn = (
     const losesRows = one.filtered && !(one.filtered === one.elsewhere && isPart(one, rows));
     if (one.dropped || one.repeated || (losesRows && one.filteredNull) || (one.unaccounted && !isSourceLive))
       return 'odd';
-    return losesRows || one.held || one.merged ? 'usual' : 'none';
+    return losesRows || one.held || (one.merged && !one.addsUp) ? 'usual' : 'none';
   });
   const listed = (code: 'amountsLeft' | 'untotalled', sums: typeof leftOut): string[] => {
     const list = sums
@@ -109,7 +115,6 @@ export const differencesIn = (
     .filter((one) => one.differing > 0)
     .sort((a, b) => Number(a.verdict === 'passed') - Number(b.verdict === 'passed'));
   return [
-    ...limits.filter(({ evidenceCode }) => evidenceCode?.startsWith('accounting.')).map(evidence),
     ...differing.map((one) => totalLine(one, reader)),
     ...odd.map(rowLine),
     ...notices

@@ -34,6 +34,7 @@ const notesOf = (account: RowAccount, { locale }: Reader): string => {
   const t = reconciliationMessages(locale);
   return [
     ...countedParts(account, locale, ['filteredNull', 'elsewhere', 'repeated', 'totalRows']),
+    account.view && t('row.view', { view: account.view }),
     account.filter && t('row.filter', { text: account.filter }),
     ...(['dropped', 'repeated'] as const).map((kind) => {
       const text = account.allowed?.[kind];
@@ -76,6 +77,17 @@ export const reconciliationTables = (of: Reconciliation, reader: Reader): Reconc
       ]),
     ),
     table(
+      'groups',
+      [t('item'), t('group'), ...sides.map((side) => t(side))],
+      grouped.flatMap((one) =>
+        one.rows.map((row) => [
+          titleOf(one, reader),
+          row.group.map((value) => value ?? '–').join(' / '),
+          ...amounts(row),
+        ]),
+      ),
+    ),
+    table(
       'rows',
       [t('table'), t('rows.all'), ...outcomes.map((name) => t(`rows.${name}`)), t('notes')],
       of.rows.map((one) => [
@@ -116,20 +128,13 @@ export const reconciliationTables = (of: Reconciliation, reader: Reader): Reconc
     table(
       'caveats',
       [t('notes')],
-      [...of.limits.map(evidence), ...gapsIn(of, reader), ...shortened, ...of.notices.map(evidence)].map(
-        (line) => [line],
-      ),
-    ),
-    table(
-      'groups',
-      [t('item'), t('group'), ...sides.map((side) => t(side))],
-      grouped.flatMap((one) =>
-        one.rows.map((row) => [
-          titleOf(one, reader),
-          row.group.map((value) => value ?? '–').join(' / '),
-          ...amounts(row),
-        ]),
-      ),
+      [
+        ...(of.amounts ? [t('amounts', of.amounts)] : []),
+        ...of.limits.map(evidence),
+        ...gapsIn(of, reader),
+        ...shortened,
+        ...of.notices.map(evidence),
+      ].map((line) => [line]),
     ),
   ].filter(({ rows }) => rows.length > 0);
 };

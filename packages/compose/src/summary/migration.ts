@@ -18,7 +18,13 @@ import { formatDuration } from '../duration.ts';
 import { differingTotals } from '../mapping-statement.ts';
 import { exclusionReason } from '../migration-statement.ts';
 import { readerOf } from '../reconciliation/reader.ts';
-import { differencesIn, equalTotalsIn, gapsIn, replacementIn } from '../reconciliation/sentences.ts';
+import {
+  differencesIn,
+  equalTotalsIn,
+  gapsIn,
+  limitsIn,
+  replacementIn,
+} from '../reconciliation/sentences.ts';
 import { type Cost, costLines, listOf, startWithin } from './words.ts';
 
 /** `site` is a name. */
@@ -57,7 +63,7 @@ const dataLines = (
   const linesOf = (part: typeof differencesIn): string[] =>
     reconciliation ? part(reconciliation, readerOf(locale)) : [];
   return {
-    differences: [...linesOf(differencesIn), ...linesOf(replacementIn)],
+    differences: [...linesOf(limitsIn), ...linesOf(differencesIn), ...linesOf(replacementIn)],
     equalTotals: linesOf(equalTotalsIn),
     changes: [
       rows && t('migration.rows', { ...rows, source, tables: plan.tables.length }),

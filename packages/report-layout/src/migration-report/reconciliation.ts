@@ -1,7 +1,7 @@
 /** The opening balance reconciliation (期初对账单) as a document. */
 
 import { readerOf } from '@perennial/compose/reconciliation/reader';
-import { differencesIn } from '@perennial/compose/reconciliation/sentences';
+import { differencesIn, limitsIn } from '@perennial/compose/reconciliation/sentences';
 import {
   entryText,
   type ReconciliationTable,
@@ -46,6 +46,11 @@ const sectionOf = ({ id, title, headings, rows }: ReconciliationTable): Section 
   };
 };
 
+const textSection = (title: string, lines: string[]): Section => ({
+  title,
+  blocks: lines.map((text) => ({ kind: 'text', text })),
+});
+
 /** For the migration's report, which has sections of its own for the rest. */
 export const accountingSections = ({ reconciliation }: MigrationReport, { lang }: Formatter): Section[] =>
   reconciliation?.load === 'load'
@@ -74,10 +79,15 @@ export const reconciliationDocument = (
 ): PrintedDocument => {
   const { report, reconciliation, hash, approval, signOff } = issued;
   const [t, fmt, reader] = [reconciliationMessages(lang), formatter(lang, nameOf), readerOf(lang)];
-  const differences = [
+  const limits = [
     ...(signOff && signOff !== 'unchecked' ? [t(`signed.${signOff}`)] : []),
-    ...differencesIn(reconciliation, reader),
+    ...limitsIn(reconciliation, reader),
   ];
+  const differences = differencesIn(reconciliation, reader);
+  const { totals = [], details = [] } = Object.groupBy(
+    reconciliationTables(reconciliation, reader),
+    ({ id }) => (id === 'totals' ? 'totals' : 'details'),
+  );
   const signed = approval ? [{ ...approval, title: fmt.name('gate', approval.gate) }] : [];
   return {
     lang,
@@ -93,14 +103,10 @@ export const reconciliationDocument = (
     ],
     figures: [],
     sections: [
-      {
-        title: t('differences'),
-        blocks: (differences.length > 0 ? differences : [t('noDifferences')]).map((text) => ({
-          kind: 'text',
-          text,
-        })),
-      },
-      ...reconciliationTables(reconciliation, reader).map(sectionOf),
+      ...(limits.length > 0 ? [textSection(t('limits'), limits)] : []),
+      ...totals.map(sectionOf),
+      textSection(t('differences'), differences.length > 0 ? differences : [t('noDifferences')]),
+      ...details.map(sectionOf),
       ...(report.risks.length > 0 ? [risksSection(report, fmt)] : []),
       signaturesSection(signed, fmt),
     ],

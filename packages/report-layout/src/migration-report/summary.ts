@@ -1,5 +1,5 @@
 import { readerOf } from '@perennial/compose/reconciliation/reader';
-import { differencesIn } from '@perennial/compose/reconciliation/sentences';
+import { differencesIn, limitsIn } from '@perennial/compose/reconciliation/sentences';
 import type { MigrationReport } from '@perennial/domain/migration/report/rules';
 import { isEnded } from '@perennial/domain/ticket/rules';
 import { evidenceIn } from '@perennial/messages/message';
@@ -44,7 +44,10 @@ export const migrationSummary = (report: MigrationReport, fmt: Formatter): Answe
     isLive && t('summary.live', { time: fmt.at(cutover.endedAt), downtime: fmt.span(cutover.downtimeMs) }),
     Boolean(scope?.excluded.length) && caveat(t('summary.excluded')),
     ...(report.reconciliation?.load === 'load'
-      ? differencesIn(report.reconciliation, readerOf(lang)).map(caveat)
+      ? [
+          ...limitsIn(report.reconciliation, readerOf(lang)),
+          ...differencesIn(report.reconciliation, readerOf(lang)),
+        ].map(caveat)
       : []),
   ];
   return summaryOf(lang, {

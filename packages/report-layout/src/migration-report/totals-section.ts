@@ -40,9 +40,9 @@ export const totalsSections = (
   { totals = [], reconciliation }: MigrationReport,
   fmt: Formatter,
 ): Section[] => {
-  // The reconciliation's table has those without groups.
+  // The reconciliation's table has those without groups, and its document has the breakdowns.
   const blocks = totals
-    .filter(({ rows }) => reconciliation?.load !== 'load' || rows.length > 0)
+    .filter(({ rows, groupedBy }) => reconciliation?.load !== 'load' || (rows.length > 0 && !groupedBy))
     .flatMap((total) => blocksOf(total, fmt));
   return blocks.length === 0 ? [] : [{ title: fmt.t('totals'), lead: fmt.t('totalsLead'), blocks }];
 };

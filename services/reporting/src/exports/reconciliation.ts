@@ -1,5 +1,5 @@
 import { readerOf } from '@perennial/compose/reconciliation/reader';
-import { differencesIn } from '@perennial/compose/reconciliation/sentences';
+import { differencesIn, limitsIn } from '@perennial/compose/reconciliation/sentences';
 import { reconciliationTables } from '@perennial/compose/reconciliation/tables';
 import { notFound } from '@perennial/domain/errors';
 import { reconciliationHash } from '@perennial/domain/migration/reconciliation/compose';
@@ -75,6 +75,7 @@ const workbookOf = (
   const cover = [
     ...[[no, status], ...facts, ...proof.facts].map((row) => row.map(textOf)),
     ...signatures.map(({ by, at }) => [t('signed'), `${by.name} · ${fmt.at(at)}`]),
+    ...limitsIn(reconciliation, reader).map((line) => [t('limits'), line]),
     ...differencesIn(reconciliation, reader).map((line) => [t('differences'), line]),
   ];
   const tables = reconciliationTables(reconciliation, reader).map((table) => ({

@@ -4,6 +4,9 @@ import { mirrorState } from '@perennial/connectors/database/delivery/mirror-stat
 import { verifyCount } from '@perennial/connectors/database/verify/verify-count';
 import { verifySince } from '@perennial/connectors/database/verify/verify-since';
 import type { Jobs } from '@perennial/domain/migration/job/rules';
+import { limitsOfEarlierRun } from '@perennial/domain/migration/reconciliation/earlier-run';
+import type { Accounting } from '@perennial/domain/migration/reconciliation/rules';
+import type { Measured } from '@perennial/domain/migration/report/rules';
 import { newest } from '@perennial/domain/migration/report/scope';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
 import { asEvidence, msg } from '@perennial/messages/message';
@@ -77,6 +80,25 @@ const proveSealed = async (run: OpenRun, ended: boolean): Promise<Proof> => {
   };
 };
 
+const accountingLimits = async (
+  { reports }: StepDeps,
+  run: OpenRun,
+  { tenant, no }: { tenant: string; no: string },
+  fresh: readonly Measured[],
+): Promise<Accounting['limits']> => {
+  const stored = await reports.measured(tenant, no, 'accounting');
+  const accounting = newest([...stored, ...fresh], 'accounting')?.accounting;
+  if (accounting?.amounts) return accounting.limits;
+  const { plan } = run;
+  const totals = newest(await reports.measured(tenant, no, 'totals'), 'totals')?.totals ?? [];
+  const mapping = { plan, source: await run.sourceInfo(), target: await run.targetInfo() };
+  const unaccounted = accounting ? [] : (plan.queries ?? []);
+  return [
+    ...unaccounted.map(({ name }) => asEvidence(msg('accounting.absent', { name }))),
+    ...limitsOfEarlierRun(mapping, accounting, totals),
+  ];
+};
+
 export const prove = async (
   deps: StepDeps,
   run: OpenRun,
@@ -90,12 +112,7 @@ export const prove = async (
   ];
   const [results, measured] = [proofs.flatMap((one) => one.results), proofs.flatMap((one) => one.measured)];
   const { results: covered, coverage } = await proveCoverage(deps, run, { ...of, inService, deep });
-  const stored = await deps.reports.measured(of.tenant, of.no, 'accounting');
-  const accounting = newest([...stored, ...measured], 'accounting')?.accounting;
-  const unaccounted = (run.plan.queries ?? []).map(({ name }) =>
-    asEvidence(msg('accounting.absent', { name })),
-  );
-  coverage.limits.unshift(...(accounting?.limits ?? unaccounted));
+  coverage.limits.unshift(...(await accountingLimits(deps, run, of, measured)));
   const compared = deep && hasRows ? await proveDeep(run, inService) : [];
   return { results: [...results, ...covered, ...compared], measured, coverage };
 };

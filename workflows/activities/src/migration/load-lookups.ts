@@ -10,27 +10,38 @@ export const maxLookupRows = 200_000;
 
 const never = new AbortController().signal;
 
+/** An empty map that matches keys as the source does, and the columns of its key. */
+export const emptyLookup = async (
+  source: SourcePort,
+  { tables }: SchemaInfo,
+  { table, by, value }: Omit<Lookup, 'id'>,
+  exactKeys = false,
+): Promise<{ map: CollatedMap; key: readonly string[] }> => {
+  const info = tables.find((one) => one.name === table);
+  const key = by ?? info?.primaryKey ?? [];
+  if (key.length === 0) throw permanentFailure(msg('run.lookupKey', { table, value }), 'migration.plan');
+  const folds = await Promise.all(
+    (exactKeys ? [] : key).map(async (name) =>
+      foldOf(
+        info?.columns.find((one) => one.name === name),
+        info?.query ? undefined : await source.collationOf?.(table, name),
+      ),
+    ),
+  );
+  return { map: new CollatedMap(folds), key };
+};
+
 /** The maps that expressions look values up in, by their ids. */
 export const loadLookups = async (
   source: SourcePort,
-  { tables }: SchemaInfo,
+  info: SchemaInfo,
   lookups: readonly Lookup[],
   exactKeys = false,
 ): Promise<Map<string, Map<string, string | null>>> => {
   const maps = new Map<string, Map<string, string | null>>();
-  for (const { id, table, by, value } of lookups) {
-    const info = tables.find((one) => one.name === table);
-    const key = by ?? info?.primaryKey ?? [];
-    if (key.length === 0) throw permanentFailure(msg('run.lookupKey', { table, value }), 'migration.plan');
-    const folds = await Promise.all(
-      (exactKeys ? [] : key).map(async (name) =>
-        foldOf(
-          info?.columns.find((one) => one.name === name),
-          info?.query ? undefined : await source.collationOf?.(table, name),
-        ),
-      ),
-    );
-    const map = new CollatedMap(folds);
+  for (const lookup of lookups) {
+    const { id, table, value } = lookup;
+    const { map, key } = await emptyLookup(source, info, lookup, exactKeys);
     const spec = { table, columns: [...key, value], key: [] };
     for await (const batch of source.read(spec, {}, never)) {
       batch.each((row) => {

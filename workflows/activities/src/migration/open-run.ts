@@ -14,7 +14,7 @@ import type { StepDeps } from './deps.ts';
 import { expandRun } from './expand-run.ts';
 import { type Heartbeat, withHeartbeat } from './heartbeat.ts';
 import { preparing } from './mapping/new-ids.ts';
-import { readsAsBefore } from './reads-as-before.ts';
+import { isEarlierRun, readsAsBefore } from './reads-as-before.ts';
 import { retryThroughOutage } from './retry-through-outage.ts';
 import type { OpenRun, OpenTarget, Session } from './run-context.ts';
 import { plannedTarget } from './target-info.ts';
@@ -196,6 +196,7 @@ const withTarget = async <T>(
       schema,
       liveSchema,
       readsAsBefore: await readsAsBefore(deps, { tenant, no }, plan),
+      isEarlierRun: () => isEarlierRun(deps, { tenant, no }),
       namesOnly,
       skip,
       targetInfo: once(

@@ -63,12 +63,26 @@ const keyPlan = ({ name, from, to, columns, rules = [] }: TablePlan, key: readon
   rules: rules.filter(({ action }) => action === 'fix'),
 });
 
+type OnLookup = (id: string, key: string) => void;
+
+/** Makes each map report the keys that are asked for. */
+const watch = (lookups: ReadonlyMap<string, Map<string, string | null>>, onLookup: OnLookup): void => {
+  for (const [id, map] of lookups) {
+    const get = map.get.bind(map);
+    map.get = (key) => {
+      onLookup(id, key);
+      return get(key);
+    };
+  }
+};
+
 /** Builds a table's read spec, mapper and write specs from the plan and the current schemas. */
-export const openTable = async (run: OpenRun, name: string): Promise<OpenTable> => {
+export const openTable = async (run: OpenRun, name: string, onLookup?: OnLookup): Promise<OpenTable> => {
   const table = tablePlanOf(run.plan, name);
   const [source, target] = await Promise.all([run.sourceInfo(), run.targetInfo()]);
   const sourceTable = infoOf(source.tables, table.from, 'source');
   const lookups = await loadLookups(run.source, source, lookupsOf(table), run.readsAsBefore);
+  if (onLookup) watch(lookups, onLookup);
   const ids = await openNewIds(run, table);
   const shared = {
     source: sourceTable,

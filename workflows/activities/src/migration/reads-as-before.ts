@@ -10,7 +10,9 @@ type Run = { tenant: string; no: string };
 
 /** Call it when a run begins, or begins again. */
 export const markCurrentReads = ({ reports }: StepDeps, { tenant, no }: Run): Promise<void> =>
-  reports.note(tenant, no, [{ load: 'source', part: 'reads', table: '', at: Date.now(), checks: [] }]);
+  reports.note(tenant, no, [
+    { load: 'source', part: 'reads', table: '', at: Date.now(), checks: [], listsAmounts: true },
+  ]);
 
 export const readsAsBefore = async (
   { reports }: Partial<StepDeps>,
@@ -21,3 +23,7 @@ export const readsAsBefore = async (
   if (plan.source.kind !== 'mysql' && !plan.tables.some((table) => lookupsOf(table).length > 0)) return false;
   return !(await reports.measured(tenant, no, 'reads')).some(({ part }) => part === 'reads');
 };
+
+/** Whether a release without the list of amounts began the run. What the list finds then limits its proof, and does not stop it. */
+export const isEarlierRun = async ({ reports }: Partial<StepDeps>, { tenant, no }: Run): Promise<boolean> =>
+  !(await reports?.measured(tenant, no, 'reads'))?.some(({ listsAmounts }) => listsAmounts);

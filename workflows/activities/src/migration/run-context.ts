@@ -32,6 +32,7 @@ export type OpenTarget = {
   skip?: readonly CatalogPart[] | undefined;
   /** See reads-as-before.ts. */
   readsAsBefore?: boolean;
+  isEarlierRun: () => Promise<boolean>;
   /** Set by `migrate prove`, which allocates no ids and, once in service, looks values up as of the cutover. */
   proving?: { inService: boolean };
 };

@@ -17,19 +17,35 @@ import { textRows } from '../postgres/session.ts';
 import { correctionsOf, type OfTable } from '../quarantine/corrections.ts';
 import { settledRows } from '../quarantine/settled-rows.ts';
 
-type Written = { schema: string; table: string; column: ColumnInfo; shared: Shared | undefined };
+export type Written = { schema: string; table: string; column: ColumnInfo; shared: Shared | undefined };
+
+/** A direct cast would cut a float to 6 or 15 digits. */
+const exactValue = ({ name, kind }: ColumnInfo): string =>
+  `t.${ident(name)}${kind === 'float' ? '::text' : ''}::numeric`;
 
 export const sumOfWritten = async (
   client: pg.Client,
   { schema, table, column, shared }: Written,
 ): Promise<Amount | undefined> => {
-  // A direct cast would cut a float to 6 or 15 digits.
-  const value = `t.${ident(column.name)}${column.kind === 'float' ? '::text' : ''}::numeric`;
   const [row] = await textRows(
     client,
-    `SELECT sum(${value}) FROM ${qualified(schema, table)} t WHERE ${ownRows(shared)}`,
+    `SELECT sum(${exactValue(column)}) FROM ${qualified(schema, table)} t WHERE ${ownRows(shared)}`,
   );
   return parseAmount(row?.[0] ?? '');
+};
+
+/** One row for each group: its values, and then its sum. */
+export const groupsOfWritten = (
+  client: pg.Client,
+  { schema, table, column, shared }: Written,
+  groupBy: readonly string[],
+): Promise<(string | null)[][]> => {
+  const groups = groupBy.map((name) => `t.${ident(name)}`).join(', ');
+  return textRows(
+    client,
+    `SELECT ${groups}, sum(${exactValue(column)}) FROM ${qualified(schema, table)} t
+     WHERE ${ownRows(shared)} AND t.${ident(column.name)} IS NOT NULL GROUP BY ${groups}`,
+  );
 };
 
 const amountOf = (field: unknown): Amount =>
@@ -53,6 +69,17 @@ export const sumsInQuarantine = async (
     isCorrected: rows.some(([, before, after]) => before !== after),
   };
 };
+
+export const hasCorrections = async (
+  client: pg.Client,
+  { run, name }: { run: string; name: string },
+): Promise<boolean> =>
+  (
+    await textRows(client, 'SELECT FROM perennial.correction WHERE run = $1 AND name = $2 LIMIT 1', [
+      run,
+      name,
+    ])
+  ).length > 0;
 
 /** What those corrections add. It reads the source, because a later change of a row there replaces its correction. */
 export const sumOfCorrections = async (

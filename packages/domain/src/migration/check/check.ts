@@ -20,7 +20,7 @@ import { sheetFindings } from './sheets.ts';
 import { stagingFindings } from './staging.ts';
 import { stateFindings } from './state.ts';
 import { tableFindings } from './table.ts';
-import { totalFindings } from './totals.ts';
+import { crossingFindings, totalFindings } from './totals.ts';
 
 /** The first version with OVERRIDING SYSTEM VALUE. */
 const oldestTarget = 10;
@@ -95,6 +95,7 @@ export const checkPlan = (
     ...referenceFindings(plan, target, facts),
     ...mappingFindings(plan, source, target, facts),
     ...totalFindings(plan, source, target),
+    ...crossingFindings(plan, source, target),
     ...accountingFindings(plan, source, target),
     ...(plan.loadOnly ? [] : deltaFindings(plan, source, target, facts)),
     ...stateFindings(plan, source, target, facts),

@@ -1,6 +1,7 @@
 import { planFinding } from '../message.ts';
 import type { Plan } from '../plan/rules.ts';
 import { isNumeric } from '../reconciliation/amount-names.ts';
+import { crossedPairs } from '../reconciliation/crossed.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';
 import { columnOf, tableOf, unknownColumn, unknownTable } from './find.ts';
 import type { Finding } from './rules.ts';
@@ -21,4 +22,13 @@ export const totalFindings = ({ verify, tables }: Plan, source: SchemaInfo, targ
     return column && isNumeric(column)
       ? []
       : planFinding('error', `${path}/target`, 'accounting.totalTarget', { id, ...to });
+  });
+
+/** The run stops for these; `validate` says so beforehand. */
+export const crossingFindings = (plan: Plan, source: SchemaInfo, target: SchemaInfo): Finding[] =>
+  plan.tables.flatMap((entry, i) => {
+    const pairs = crossedPairs({ plan, source, target }, entry);
+    return pairs
+      ? planFinding('warning', `/tables/${i}`, 'accounting.crossed', { entry: entry.name, pairs })
+      : [];
   });

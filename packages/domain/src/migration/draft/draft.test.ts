@@ -350,3 +350,28 @@ test('a key that the target numbers itself takes the old numbers, or another key
   const both = { ...kept.plan, tables: kept.plan.tables.map((one) => ({ ...one, upsertKey: ['code'] })) };
   expect(errorsOf(both, { source: numbered, target })).toEqual([]);
 });
+
+test('a given pair is drafted even if no column is alike, and a name is not guessed for an id', () => {
+  const sheet = (name, ...columns) =>
+    table(
+      name,
+      columns.map((one) => col(one, 'text')),
+      { primaryKey: [] },
+    );
+  const from = { ...legacy, tables: [sheet('物料', '物料名称', '物料类别'), sheet('批次库存', '批号')] };
+  const material = table('erp_material', [col('name', 'text'), col('category_id', 'bigint')]);
+  const to = { ...fresh, tables: [material, table('erp_depot_item', [col('oper_number', 'bigint')])] };
+  const pairs = new Map([
+    ['erp_material', '物料'],
+    ['erp_depot_item', '批次库存'],
+  ]);
+  const { plan, text } = draftPlan(from, to, { pairs });
+  expect(
+    Object.fromEntries(plan.tables.map(({ from, columns }) => [from, columns.map(({ to }) => to)])),
+  ).toEqual({
+    物料: ['name'],
+    批次库存: [],
+  });
+  expect(text).toContain('open: category_id (bigint): is it a lookup of 物料类别?');
+  expect(text).toContain('open: oper_number');
+});

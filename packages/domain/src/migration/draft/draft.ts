@@ -64,7 +64,7 @@ const draftTables = (
     const one = from
       ? draftTable(from, to, { name, tables: pairs, renamed: renames.get(to.name) }, sides)
       : undefined;
-    if (one && one.table.columns.length > 0) {
+    if (one && (one.table.columns.length > 0 || given?.has(to.name))) {
       taken.add(name);
       const why = given?.has(to.name) ? undefined : loose.get(to.name);
       drafted.push(why === undefined ? one : { ...one, head: guesses[why] });
@@ -145,7 +145,7 @@ export const draftPlan = (source: SchemaInfo, target: SchemaInfo, asked: DraftOp
     ...(lossy.length > 0 && { irreversible: lossy }),
     ...(options.created && { createTarget: options.created.createTarget }),
   };
-  const { totals } = proposeTotals(outline, source, target);
+  const totals = proposeTotals({ plan: outline, source, target });
   if (totals.length > 0) outline.verify = { ...outline.verify, totals };
   const finished = sorted.map((one) =>
     options.loadOnly ? loadedOnly(one) : withReverseMode(outline, one, sides),

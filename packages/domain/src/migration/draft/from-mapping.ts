@@ -138,7 +138,7 @@ export const draftFromMapping = (
     );
   for (const [name, value] of Object.entries(additions)) doc.set(name, doc.createNode(value));
   doc.setIn(['verify', 'level'], verify.level);
-  const { totals } = proposeTotals(expandPlan(outline.plan, source, target), source, target);
+  const totals = proposeTotals({ plan: expandPlan(outline.plan, source, target), source, target });
   if (totals.length > 0 && !verify.totals) doc.setIn(['verify', 'totals'], doc.createNode([]));
   for (const total of totals.slice(verify.totals?.length))
     doc.addIn(['verify', 'totals'], doc.createNode(total, { flow: true }));

@@ -7,7 +7,8 @@ import { isFileKind } from '../plan/source-kind.ts';
 import type { SchemaInfo, TableInfo } from '../schema-info/rules.ts';
 import { guessColumn } from './guess.ts';
 import { keyPair, referencePairs } from './keys.ts';
-import { columnPrefix, exactMatches, type Guessed, matchNames, type Renamed } from './names.ts';
+import { wordsOf } from './meaning.ts';
+import { columnPrefix, exactMatches, type Guessed, type Matches, matchNames, type Renamed } from './names.ts';
 
 export type DraftTable = {
   table: TablePlan;
@@ -56,6 +57,21 @@ const viewKey = (
   return from.view && key.length > 0 && key.length === to.primaryKey.length ? { key } : {};
 };
 
+const isId = (name: string): boolean => wordsOf(name).at(-1) === 'id' || /(内码|ID)$/.test(name);
+
+/** A category's name has the meaning of `category_id`, but needs a lookup. Such a pair becomes a question. */
+const withoutNamesForIds = (matches: Matches, from: TableInfo, to: TableInfo): Matches => {
+  const [pairs, unclear] = [new Map(matches.pairs), new Map(matches.unclear)];
+  for (const [target, source] of matches.pairs) {
+    const isName = columnOf(from, source)?.kind === 'text' && !isId(source);
+    const takesId = columnOf(to, target)?.kind === 'integer' && isId(target);
+    if (matches.loose.get(target) !== 'meaning' || !isName || !takesId) continue;
+    pairs.delete(target);
+    unclear.set(target, [`a lookup of ${source}`]);
+  }
+  return { ...matches, pairs, unclear };
+};
+
 export const guesses: Record<Guessed | 'key' | 'reference', string> = {
   end: 'matched by the end of its name alone: is it this one?',
   meaning: 'matched by what its name means: is it this one?',
@@ -79,7 +95,7 @@ export const draftTable = (
     own: table.name,
   });
   const matches = renamed ? exactMatches(names(to), renamed) : matchNames(side(from), side(to));
-  const { pairs: named, loose, unclear } = matches;
+  const { pairs: named, loose, unclear } = withoutNamesForIds(matches, from, to);
   const keys = keyPair(from, to, named);
   const known = new Map([...named, ...keys]);
   const references = referencePairs(from, to, { columns: known, tables });

@@ -103,8 +103,8 @@ export type TablePlan = {
   mode?: 'copy' | 'upsert';
   /** A condition in the source's SQL; what it leaves out is counted as excluded. */
   where?: string;
-  /** The author's reasons why a join may lose rows, or count them more than once. */
-  allow?: { dropped?: string; repeated?: string };
+  /** The author's reasons why amounts may be lost, counted more than once, or written to a field of the opposite name. */
+  allow?: { dropped?: string; repeated?: string; crossed?: string };
   columns: ColumnPlan[];
   /** Columns that `columns` does not write are copied from the source's columns of the same names. */
   otherColumns?: 'same-name';

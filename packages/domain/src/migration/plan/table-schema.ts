@@ -95,7 +95,7 @@ export const tablePlan = closed({
   upsertKey: z.array(identifier).max(64).optional(),
   mode: z.enum(['copy', 'upsert']).optional(),
   where: sql.optional(),
-  allow: closed({ dropped: text.optional(), repeated: text.optional() }).optional(),
+  allow: closed({ dropped: text.optional(), repeated: text.optional(), crossed: text.optional() }).optional(),
   columns: someColumns,
   otherColumns: z.literal('same-name').optional(),
   splits: z.array(split).max(20).optional(),

@@ -55,6 +55,14 @@ export type Joined = {
 
 const joinWords = ', join straight_join inner left right full outer cross natural';
 
+/** Servers print a view's joins as `((a JOIN b) JOIN c)`. Joins bind from the left, so these brackets change nothing. */
+const withoutLeadingBrackets = (tokens: readonly Token[]): readonly Token[] => {
+  if (tokens[0]?.text !== '(' || tokens.some(({ text }) => text === 'select')) return tokens;
+  const next = outermost(tokens)[0] ?? tokens.length;
+  const hasAlias = next < tokens.length && !isOneOf(tokens[next], joinWords);
+  return hasAlias ? tokens : withoutLeadingBrackets([...tokens.slice(1, next - 1), ...tokens.slice(next)]);
+};
+
 const joinsOf = (tokens: readonly Token[]): Joined[] => {
   const isOperator = (at: number): boolean =>
     isOneOf(tokens[at], joinWords) && !(isOneOf(tokens[at], 'left right') && tokens[at + 1]?.text === '(');
@@ -104,7 +112,7 @@ const selectOf = (tokens: readonly Token[]): Select | undefined => {
     !columns.some((token) => isOneOf(token, 'select over'));
   return {
     items: split(columns, (at) => columns[at]?.text === ','),
-    joins: joinsOf(from.slice(1)),
+    joins: joinsOf(withoutLeadingBrackets(from.slice(1))),
     where: conditionsOf(where.slice(1)),
     isGrouped: isDistinct || isSummed || group.length > 0,
     ...(having.length > 0 && {

@@ -6,7 +6,7 @@ const amount =
   /qty|quantity|amount|amt\b|balance|total|\bf?owed|debit|credit|receivable|payable|paid\b|money|freight|stock$|on ?hand|\b(sl|je|ye)\b|数量|金额|余额|税额|总额|合计|应收|应付|预收|预付|欠款|结存|库存量?$|现存|借方|贷方|原值|净值|[费款金]$/;
 
 const notAdditive =
-  /(?<!(total|all) ?)price|rate|ratio|percent|factor|\bper\b|limit|discount|(\b|^f)(id|no|code|type|date|time|flag|min|max)\b|单价|价格|率|上限|下限|额度|编码|编号|代码|日期|科目|单位$/;
+  /(?<!(total|all) ?)price|rate|ratio|percent|factor|\bper\b|^(f )?(is|has)\b|是否|limit|discount|(\b|^f)(id|no|code|type|date|time|flag|min|max)\b|单价|价格|率|上限|下限|额度|编码|编号|代码|日期|科目|单位$/;
 
 const spaced = (name: string): string => wordsOf(name).join(' ');
 

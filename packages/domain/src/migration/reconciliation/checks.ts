@@ -1,87 +1,142 @@
-/** Decides which gaps in the accounting stop a run, and which limit its proof. */
+/** The verdict on a load's rows and amounts: which gaps stop a run, and which limit its proof. */
 
 import { asEvidence, evidenceIn, type Message, msg } from '@perennial/messages/message';
-import { isOneOf } from '../../sql/tokens.ts';
-import { isColumnTotal, type Plan, type Total } from '../plan/rules.ts';
-import { tablesIn, tokensIn } from '../query/tables.ts';
-import type { ReportTotal } from '../report/rules.ts';
-import type { SchemaInfo } from '../schema-info/rules.ts';
+import { explained } from '../message.ts';
+import { isColumnTotal } from '../plan/rules.ts';
+import type { MeasuredTotal } from '../report/totals.ts';
 import { type CheckResult, checkId } from '../verdict/rules.ts';
+import { type AmountFacts, judgeAmounts } from './amounts.ts';
+import { crossedPairs } from './crossed.ts';
 import { earlierReadLimits, unallowedChanges } from './released.ts';
 import type { Accounting, RowAccount } from './rules.ts';
+import { readsAlone } from './sql-totals.ts';
 
-export type MeasuredTotal = { total: Total; result: ReportTotal };
+type Facts = AmountFacts &
+  Pick<Accounting, 'values'> & {
+    readsAsBefore?: boolean | undefined;
+    /** An earlier release began the run, and its signers were not promised the list of amounts. */
+    isEarlierRun: boolean;
+  };
 
-/** A total that repeats the query's joins or filters would repeat its mistakes. */
-const readsAlone = ({ source: side }: Total, table: string, source: SchemaInfo): boolean => {
-  if (typeof side !== 'string') return side.from === table;
-  const tokens = tokensIn(source, side);
-  const names = tablesIn(source, tokens).map(({ name }) => name);
-  return names.join() === table && !tokens.some((token) => isOneOf(token, 'join limit fetch distinct union'));
-};
+/** `withRemedy` replaces `why` where the fault stops the run. `isOfList`: earlier releases did not look for it. */
+type Fault = { id: string; why: Message; withRemedy?: Message; isOfList?: boolean; verdict?: 'inconclusive' };
 
-const joinFaults = ({ role, table, entry, allowed, ...counts }: RowAccount) =>
+const valueFaults = ({ plan, values, isSourceLive }: Facts): Fault[] =>
+  (isSourceLive && plan.version >= 3 ? [] : unallowedChanges(plan, values)).map(
+    ({ table, column, kind, rows: count }) => ({
+      id: checkId('values', table, kind),
+      why:
+        kind === 'rounded'
+          ? msg('accounting.rounded', { table, column, count })
+          : msg('accounting.disagreed', { table, count }),
+    }),
+  );
+
+const rowFaults = ({ role, table, entry, allowed, keys, view, ...counts }: RowAccount): Fault[] =>
   (['dropped', 'repeated'] as const)
     .filter((kind) => role === 'strict' && counts[kind] && !allowed?.[kind])
-    .map((kind) => ({
-      id: checkId('rows', kind, entry, table),
-      kind,
-      fault: msg(`accounting.${kind}`, { table, entry, count: counts[kind] ?? 0, rows: counts.rows }),
-    }));
+    .map((kind) => {
+      const facts = { table, entry, count: counts[kind] ?? 0, rows: counts.rows };
+      const named = keys?.[kind]?.join('; ');
+      const why =
+        named === undefined
+          ? msg(`accounting.${kind}`, facts)
+          : msg(`accounting.lookup.${kind}`, { ...facts, keys: named });
+      return {
+        id: checkId('rows', kind, entry, table),
+        why,
+        withRemedy: msg(named === undefined ? 'accounting.joinFault' : 'accounting.lookupFault', {
+          why,
+          setting: kind,
+        }),
+        isOfList: named !== undefined || view !== undefined,
+      };
+    });
 
-type Facts = Pick<Accounting, 'rows' | 'values' | 'isSourceLive'> & {
-  readsAsBefore?: boolean | undefined;
-  totals: readonly MeasuredTotal[];
-  source: SchemaInfo;
-};
+const crossingFaults = (facts: Facts): Fault[] =>
+  facts.plan.tables.flatMap((entry) => {
+    const pairs = crossedPairs(facts, entry);
+    if (!pairs) return [];
+    const named = { entry: entry.name, pairs };
+    return {
+      id: checkId('crossed', entry.name),
+      why: msg('accounting.crossed', named),
+      withRemedy: explained('accounting.crossed', named),
+      isOfList: true,
+    };
+  });
 
-export const judgeAccounting = (
-  plan: Plan,
-  { rows, values, totals, source, isSourceLive, readsAsBefore }: Facts,
-): { checks: CheckResult[]; limits: Accounting['limits'] } => {
-  const checks: CheckResult[] = [];
-  const limits: Message[] = readsAsBefore ? earlierReadLimits(plan, source) : [];
-  const { version } = plan;
-  for (const { table, column, kind, rows: count } of unallowedChanges(plan, values)) {
-    const fault =
-      kind === 'rounded'
-        ? msg('accounting.rounded', { table, column, count })
-        : msg('accounting.disagreed', { table, count });
-    if (version < 3) limits.push(fault);
-    else if (!isSourceLive)
-      checks.push({
-        level: 'L3',
-        id: checkId('values', table, kind),
-        verdict: 'failed',
-        ...asEvidence(fault),
-      });
-  }
-  for (const { role, table, entry } of rows) {
+const hasError = ({ total, result }: MeasuredTotal): boolean =>
+  isColumnTotal(total) && !result.sum && result.evidenceCode !== 'accounting.nothing';
+
+const errorFault = ({ result }: MeasuredTotal): Fault => ({
+  id: `total.${result.id}`,
+  why: msg('accounting.totalError', { id: result.id, why: evidenceIn(result) }),
+  verdict: 'inconclusive',
+  isOfList: true,
+});
+
+const untracedLimits = ({ rows, totals, source }: Facts): Message[] =>
+  rows.flatMap(({ role, table, entry }) => {
     const covers = ({ total, result }: MeasuredTotal): boolean =>
       result.verdict === 'passed' &&
       readsAlone(total, table, source) &&
       (!isColumnTotal(total) || total.target.table === entry);
-    if (role === 'untraced' && !totals.some(covers))
-      limits.push(msg('accounting.untraced', { table, entry }));
-  }
-  for (const { id, kind, fault } of rows.flatMap(joinFaults))
-    if (version < 3) limits.push(fault);
-    else
-      checks.push({
-        level: 'L3',
-        id,
-        verdict: 'failed',
-        ...asEvidence(msg('accounting.joinFault', { why: fault, setting: kind })),
-      });
+    return role === 'untraced' && !totals.some(covers) ? msg('accounting.untraced', { table, entry }) : [];
+  });
+
+/** The check of each total that was measured. */
+export const judgeTotals = ({
+  plan,
+  totals,
+  isSourceLive,
+}: Pick<Facts, 'plan' | 'totals' | 'isSourceLive'>): { checks: CheckResult[]; limits: Message[] } => {
+  const checks: CheckResult[] = [];
+  const limits: Message[] = [];
   for (const { total, result } of totals) {
     const { id, verdict, evidenceCode } = result;
     // Totals differ while users work in the source. Signers are notified, and the freeze decides.
     if (verdict === 'failed' && isSourceLive) continue;
-    // An empty column or a formula is no mistake. The reconciliation shows it as inconclusive.
+    // The list of amounts judges these.
     if (verdict === 'inconclusive' && isColumnTotal(total)) continue;
-    if (version < 3 && evidenceCode === 'accounting.nothing')
+    if (plan.version < 3 && evidenceCode === 'accounting.nothing')
       limits.push(msg('accounting.emptyTotal', { id }));
     else checks.push({ level: 'L3', id: `total.${id}`, verdict, ...asEvidence(evidenceIn(result)) });
   }
-  return { checks, limits: limits.map(asEvidence) };
+  return { checks, limits };
+};
+
+export type Judgement = Required<Pick<Accounting, 'limits' | 'amounts'>> &
+  Pick<ReturnType<typeof judgeAmounts>, 'unmeasured'> & { checks: CheckResult[] };
+
+/** A fault stops a run, unless its plan was signed before that rule existed. It then limits the proof. */
+export const judgeAccounting = (facts: Facts): Judgement => {
+  const { plan, source, rows, totals, readsAsBefore, isEarlierRun } = facts;
+  const faults = [
+    ...valueFaults(facts),
+    ...rows.flatMap(rowFaults),
+    ...crossingFaults(facts),
+    ...totals.filter(hasError).map(errorFault),
+  ];
+  const { stopping = [], limiting = [] } = Object.groupBy(faults, ({ isOfList }) =>
+    plan.version < 3 || (isOfList && isEarlierRun) ? 'limiting' : 'stopping',
+  );
+  const measured = judgeTotals(facts);
+  const { amounts, unmeasured, limits: unconfirmed } = judgeAmounts(facts);
+  const limits = [
+    ...(readsAsBefore ? earlierReadLimits(plan, source) : []),
+    ...untracedLimits(facts),
+    ...limiting.map(({ why }) => why),
+    ...measured.limits,
+    ...unconfirmed,
+  ];
+  const failed = stopping.map(
+    ({ id, why, withRemedy = why, verdict }): CheckResult => ({
+      level: 'L3',
+      id,
+      verdict: verdict ?? 'failed',
+      ...asEvidence(withRemedy),
+    }),
+  );
+  return { checks: [...failed, ...measured.checks], limits: limits.map(asEvidence), amounts, unmeasured };
 };

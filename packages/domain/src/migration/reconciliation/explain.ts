@@ -26,8 +26,8 @@ export type TotalFacts = {
   isInexact?: boolean;
   /** The most that rounding can have changed the sum by. */
   rounding: number;
-  /** What the plan does to this column that cannot be measured apart from it. */
-  otherwise: 'merged' | 'computed' | 'live' | 'unexplained';
+  /** What a remainder is. `computed`: a formula or query that cannot be traced may have caused it. */
+  otherwise: 'computed' | 'live' | 'unexplained';
 };
 
 /** Without the zeros that a factor adds beyond `decimals`. */
@@ -73,8 +73,7 @@ export const explainTotal = (total: ColumnTotal, given: TotalFacts): ReportTotal
   const name = `${total.source.from}.${total.source.sum[0]}`;
   const outcomes = {
     rounded: ['passed', msg('accounting.explained', figures)],
-    merged: ['passed', msg('accounting.explained', figures)],
-    computed: ['inconclusive', msg('accounting.computed', figures)],
+    computed: ['inconclusive', msg('accounting.untracedRest', figures)],
     live: ['inconclusive', msg('accounting.live', figures)],
     unexplained: ['failed', msg('accounting.unexplained', { name, ...figures })],
   } as const;

@@ -1,7 +1,9 @@
 /** Entries that divide one source table between them are shown as one total, since none of them has lost the others' rows. */
+
 import { asEvidence, msg } from '@perennial/messages/message';
 import { isColumnTotal } from '../plan/rules.ts';
 import type { ReportTotal } from '../report/rules.ts';
+import type { MeasuredTotal } from '../report/totals.ts';
 import { lineOf } from '../report/totals.ts';
 import {
   type Amount,
@@ -12,7 +14,6 @@ import {
   zeroAmount,
 } from '../value/amount.ts';
 import { verdictOf } from '../verdict/rules.ts';
-import type { MeasuredTotal } from './checks.ts';
 import { type Explanation, isPart, type RowAccount } from './rules.ts';
 
 const sumOf = (texts: readonly (string | null | undefined)[]): Amount =>

@@ -67,6 +67,12 @@ export type RowAccount = Partial<Record<(typeof rowOutcomes)[number], number>> &
   rows: number;
   /** `table` is a query, and these are the rows of its result. */
   isResult?: true;
+  /** The view that reads the table. */
+  view?: string;
+  /** Of a table that amounts are looked up in: the first few keys that no row fetches, or that several rows do. */
+  keys?: { dropped?: string[]; repeated?: string[] };
+  /** `mergeOn` adds up the amounts of the merged rows. */
+  addsUp?: true;
   /** Of `filtered`: the condition is neither true nor false. */
   filteredNull?: number;
   /** Of `filtered`: another entry's filter selects them. */
@@ -121,6 +127,8 @@ export type Accounting = {
   untotalled: ColumnSum[];
   /** Quantities and money in the source's tables that reach no column of the target. */
   leftOut: ColumnSum[];
+  /** Columns of quantities or money. Each `unconfirmed` one is named in a limit. Absent in runs of earlier releases. */
+  amounts?: Record<'confirmed' | 'excluded' | 'unconfirmed', number>;
   limits: Caveats['limits'];
   /** Users could still write to the source, so both sides are of slightly different moments. */
   isSourceLive: boolean;

@@ -1,12 +1,20 @@
 /** Lists the source tables that an entry of a plan reads, and how it reads each. */
 import { tableOf } from '../check/find.ts';
 import { columnsRead } from '../check/reads.ts';
-import { lookupsOf } from '../expression/lookup.ts';
+import { expressionsOf, lookupId, lookupsOf } from '../expression/lookup.ts';
 import type { SourceQuery, TablePlan } from '../plan/rules.ts';
 import { type TracedSelect, type TracedTable, traceQuery } from '../query/trace.ts';
 import type { TableInfo } from '../schema-info/rules.ts';
-import { isAmountName } from './amount-names.ts';
-import { amountInputs, isAmountOutput, type Sources } from './origins.ts';
+import { isAmountName, isNotAdditive } from './amount-names.ts';
+import {
+  amountInputs,
+  isAmountMapping,
+  isAmountOutput,
+  type LookupExpression,
+  type Origin,
+  originsOf,
+  type Sources,
+} from './origins.ts';
 import type { TableRole } from './rules.ts';
 
 /** Quotes names in the source's dialect. */
@@ -21,6 +29,10 @@ export type Use = {
   traced?: TracedTable;
   /** Such as a bill's head, which appears once for each of its lines. */
   mayRepeat?: boolean;
+  /** The view that reads the table. */
+  view?: string;
+  /** Set if the entry fetches an amount from the table, so that each of its rows must be fetched once. */
+  lookup?: LookupExpression;
 };
 
 /** The tables whose amounts reach the result. In a product, only a quantity's table counts: a price is meant to repeat. */
@@ -99,20 +111,57 @@ const copyUses = (entry: TablePlan, { source }: Sources, { relation, ident }: Sq
   return [own, ...joined];
 };
 
+/** The origins of an entry's quantities and amounts. */
+const amountOrigins = (entry: TablePlan, sources: Sources): Origin[] =>
+  entry.columns.flatMap((mapping) => {
+    const origins = originsOf(sources, entry, mapping);
+    return isAmountMapping(mapping.to, origins) && !isNotAdditive(mapping.to) ? origins : [];
+  });
+
+export const idOfLookup = ({ table, by, value }: LookupExpression): string => lookupId(table, by, value);
+
+/** The lookups whose values arrive unchanged as amounts. One that the entry uses with several keys cannot be counted. */
+export const amountLookups = (entry: TablePlan, sources: Sources): LookupExpression[] => {
+  const all = expressionsOf(entry).flatMap((one) => ('lookup' in one ? one.lookup : []));
+  if (all.length === 0) return [];
+  const hasOneKey = (lookup: LookupExpression): boolean =>
+    all.every(
+      (one) =>
+        idOfLookup(one) !== idOfLookup(lookup) || JSON.stringify(one.key) === JSON.stringify(lookup.key),
+    );
+  const plain = amountOrigins(entry, sources).flatMap(({ lookup, isPlain }) => (isPlain && lookup) || []);
+  return [...new Map(plain.filter(hasOneKey).map((one) => [idOfLookup(one), one])).values()];
+};
+
+const lookupUses = (entry: TablePlan, sources: Sources): Use[] => {
+  const counted = amountLookups(entry, sources);
+  return [...Map.groupBy(lookupsOf(entry), ({ table }) => table)].flatMap(([table, lookups]): Use[] => {
+    const query = sources.plan.queries?.find(({ name }) => name === table);
+    const values = lookups.map(({ value }) => value);
+    const fetched = counted
+      .filter((lookup) => lookup.table === table)
+      .map((lookup): Use => ({ table, role: 'strict', outcome: 'moved', lookup }));
+    if (query) return [...queryUses(query, values, sources), ...fetched];
+    return fetched.length > 0 ? fetched : [{ table, role: 'reference', outcome: 'referenced' }];
+  });
+};
+
+/** The tables behind the views that amounts pass through. */
+const viewUses = (entry: TablePlan, sources: Sources): Use[] => {
+  if (!sources.views?.size) return [];
+  const passed = amountOrigins(entry, sources).flatMap(({ views = [] }) => views);
+  return [...Map.groupBy(passed, ({ table }) => table)].flatMap(([view, columns]) => {
+    const query = { name: view, sql: sources.views?.get(view) ?? '' };
+    const read = columns.map(({ column }) => column);
+    return queryUses(query, read, sources).map((use) => ({ ...use, view }));
+  });
+};
+
 export const usesOf = (entry: TablePlan, sources: Sources, names: SqlNames): Use[] => {
-  const queryNamed = (table: string) => sources.plan.queries?.find(({ name }) => name === table);
-  const own = queryNamed(entry.from);
-  const lookedUp = [...Map.groupBy(lookupsOf(entry), ({ table }) => table)].flatMap(
-    ([table, lookups]): Use[] => {
-      const query = queryNamed(table);
-      const values = lookups.map(({ value }) => value);
-      return query
-        ? queryUses(query, values, sources)
-        : [{ table, role: 'reference', outcome: 'referenced' }];
-    },
-  );
+  const query = sources.plan.queries?.find(({ name }) => name === entry.from);
   return [
-    ...(own ? queryUses(own, columnsRead(entry), sources) : copyUses(entry, sources, names)),
-    ...lookedUp,
+    ...(query ? queryUses(query, columnsRead(entry), sources) : copyUses(entry, sources, names)),
+    ...lookupUses(entry, sources),
+    ...viewUses(entry, sources),
   ];
 };

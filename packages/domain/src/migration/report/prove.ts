@@ -14,19 +14,27 @@ const substanceOf = ({ verdict, evidence }: Check): string =>
   JSON.stringify([verdict, evidence.match(/\d+|"[^"]*"/g)?.toSorted()]);
 
 /** Puts fresh measurements in place of the stored ones. Checks that the report does not have are not compared. */
-const inPlaceOf = (known: readonly Measured[], fresh: readonly Measured[]): Measured[] =>
-  known.map((one) => {
+const inPlaceOf = (known: readonly Measured[], fresh: readonly Measured[]): Measured[] => {
+  // An earlier release accounted for fewer tables and explained totals differently, so only its sums are compared.
+  const isEarlier = known.some(
+    ({ load, accounting }) => load === 'load' && accounting && !accounting.amounts,
+  );
+  return known.map((one) => {
     const now = fresh.find((other) => isSame(one, other));
     // A source in use has moved on since it was accounted for.
-    if (!now || one.accounting?.isSourceLive) return one;
+    if (!now || (one.accounting && (one.accounting.isSourceLive || isEarlier))) return one;
     const checks = one.checks.map((check) => {
       const again = now.checks.find(({ level, id }) => level === check.level && id === check.id);
       return again && substanceOf(again) !== substanceOf(check) ? again : check;
     });
     const { rules: _, ...rest } = now;
-    const totals = one.totals?.map((total) => now.totals?.find(({ id }) => id === total.id) ?? total);
+    const totals = one.totals?.map((total) => {
+      const again = now.totals?.find(({ id }) => id === total.id) ?? total;
+      return isEarlier && total.explained ? { ...total, sum: again.sum } : again;
+    });
     return { ...(one.rules ? now : rest), at: one.at, checks, ...(totals && { totals }) };
   });
+};
 
 /** Erasure can remove text from the audit trail that the report still has. No figure depends on it. */
 const isErased = ({ path, recomputed }: ReportDifference): boolean =>

@@ -5,6 +5,7 @@ import { reportText } from './hash.ts';
 import { proveReport } from './prove.ts';
 import { latestRuleCounts } from './rule-counts.ts';
 import type { LaterWrites, Measured } from './rules.ts';
+import { aReconciliation } from './testing/a-reconciliation.ts';
 import {
   after,
   aReport,
@@ -184,6 +185,21 @@ test('a report that an earlier release worded differently is proven by its numbe
   expect(prove('All 64 checksums match (97 rows of items).').map(({ path }) => path)).toContain(
     '/verification/tables/items/checks/checksum/evidence',
   );
+});
+
+test('an earlier release’s accounting is proven by its sums, although today’s explains them differently', () => {
+  const { totals, ...accounting } = aReconciliation();
+  const head = { load: 'load', table: '', at: 1, checks: [] };
+  const parts = (total, more = {}) => [
+    { ...head, part: 'totals', totals: [total] },
+    { ...head, part: 'accounting', accounting: { ...accounting, ...more } },
+  ];
+  const measured = [...someMeasured(), ...parts(totals[0])];
+  const amounts = { confirmed: 1, excluded: 0, unconfirmed: 0 };
+  const prove = (total) =>
+    proveReport(aReport({ measured }), someSources({ measured }), parts(total, { amounts, rows: [] }));
+  expect(prove({ ...totals[0], explained: [] })).toEqual([]);
+  expect(prove({ ...totals[0], sum: { ...totals[0].sum, target: '0' } })).not.toEqual([]);
 });
 
 test('a number that was changed anywhere is named by its place, with both values', () => {

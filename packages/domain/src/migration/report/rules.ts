@@ -89,6 +89,8 @@ export type ReportTotal = LocalizedText &
     /** Of a column total, as is `into`: the target's `table.column`. */
     explained?: Explanation[];
     into?: string;
+    /** The source's columns by which the run has broken a column total down. */
+    groupedBy?: string[];
   };
 
 /** A tuple, because one document holds the columns of all tables. */
@@ -158,6 +160,8 @@ export type Measured = {
   coverage?: Coverage;
   /** The caveats of `coverage` that came from the plan's check or the profile, which run only once. */
   checked?: Caveats;
+  /** Of part `reads`: the run began with a release that judges it by the list of amounts. */
+  listsAmounts?: true;
   /** Of part `sequences`. */
   positions?: SequencePosition[];
 };

@@ -15,6 +15,8 @@ import type { ReportTotal, TotalLine } from './rules.ts';
 /** The grouping values, followed by the amount. */
 export type TotalRows = readonly (readonly (string | null)[])[];
 
+export type MeasuredTotal = { total: Total; result: ReportTotal };
+
 export const maxTotalRows = 200_000;
 
 /** Groups that a report lists for each total, and the length to which it cuts their values. */

@@ -12,6 +12,29 @@ export const accounting = {
   'accounting.joinFault': '{why} Correct the condition, or give the reason in the entry’s allow.{setting}.',
   'accounting.untraced':
     'The rows of {table} could not be traced into "{entry}", and no total from that table alone confirms them. Rows may be missing or counted twice.',
+  'accounting.untracedRest':
+    'Old total {source}, new total {target}. A difference of {rest} could not be traced.',
+  'accounting.lookup.dropped':
+    'No row of "{entry}" looks up {count} of the {rows} rows of {table}, so their amounts are lost ({keys}).',
+  'accounting.lookup.repeated':
+    '"{entry}" looks up {count} of the {rows} rows of {table} more than once, which multiplies their amounts ({keys}).',
+  'accounting.lookupFault':
+    '{why} Correct the data or the key, or give the reason in the entry’s allow.{setting}.',
+  'accounting.crossed': '"{entry}" writes amounts into fields of another meaning: {pairs}.',
+  'accounting.crossed.remedy': 'Correct the mapping, or give the reason in the entry’s allow.crossed.',
+  'accounting.totalError': 'The total "{id}" could not be measured. {why}',
+  'accounting.unconfirmed': 'No total confirms {count} of the quantities and amounts: {list}.',
+  'accounting.unconfirmedTotal':
+    '{into} is not confirmed: its total is {target}, and that of {name} is {source}.',
+  'accounting.forgotten': '{count} of the quantities and amounts are neither migrated nor excluded: {list}.',
+  'accounting.opaqueView':
+    '{name} is not confirmed, because the view {view} could not be traced to its tables.',
+  'accounting.viewFilter':
+    'The view {view} changes the total of {name} by {amount} with a filter that the plan does not state.',
+  'accounting.nullFilter':
+    'The total of {name} changes by {amount}, because a filter is NULL for some rows and leaves them out.',
+  'accounting.mergedAway':
+    'The total of {name} changes by {amount}, because merged rows count once. The plan sets no onMerge for it.',
   'accounting.totalSource':
     'The total "{id}" has a column as its target, so its source must be the sum of a whole table.',
   'accounting.totalSource.remedy': 'Give a table in from, leave groupBy empty, and name one column in sum.',

@@ -16,6 +16,9 @@ export const reconciliation = {
   'semicolon': '; ',
   'comma': ', ',
   'empty': '(empty)',
+  'limits': 'Limits of the proof',
+  'amounts':
+    'Columns of quantities or money: {confirmed, number} confirmed, {excluded, number} excluded by the plan, {unconfirmed, number} not confirmed.',
   'totals': 'Totals',
   'item': 'Item',
   'source': 'Old system',
@@ -39,7 +42,7 @@ export const reconciliation = {
   'cause.converted': 'converted by × {factor}: {amount}',
   'cause.rounded': 'rounding {amount}',
   'cause.merged': 'merged rows counted once {amount}',
-  'cause.computed': 'from a formula, not checked separately {amount}',
+  'cause.computed': 'could not be traced {amount}',
   'cause.unexplained': 'UNEXPLAINED {amount}',
   'rows': 'Rows',
   'table': 'Source table',
@@ -66,6 +69,7 @@ export const reconciliation = {
   'row.repeated': '{count, number} counted more than once',
   'row.totalRows':
     '{count, plural, one {# total or footer row} other {# total or footer rows}} of the sheet not counted',
+  'row.view': 'read through the view {view}',
   'row.filter': 'condition: {text}',
   'row.allowed': 'allowed by the plan: {text}',
   'values': 'Changed values',

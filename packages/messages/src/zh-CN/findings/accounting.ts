@@ -13,6 +13,23 @@ export const accounting = {
   'accounting.joinFault': '{why}请修正条件；如确属有意，请在该条目的 allow.{setting} 中写明理由。',
   'accounting.untraced':
     '无法追踪 {table} 的各行在“{entry}”中的去向，也没有单独取自该表的合计可以佐证，可能存在遗漏或重复。',
+  'accounting.untracedRest': '旧系统合计 {source}，新系统合计 {target}，其中差额 {rest} 未能查明。',
+  'accounting.lookup.dropped':
+    '{table} 的 {rows} 行中有 {count} 行在“{entry}”中没有对应记录，其数量或金额未迁入（{keys}）。',
+  'accounting.lookup.repeated':
+    '{table} 的 {rows} 行中有 {count} 行被“{entry}”多次取用，其数量或金额重复计算（{keys}）。',
+  'accounting.lookupFault': '{why}请更正数据或查找键；如确属有意，请在该条目的 allow.{setting} 中写明理由。',
+  'accounting.crossed': '“{entry}”把数量或金额写入了含义不同的字段：{pairs}。',
+  'accounting.crossed.remedy': '请更正映射；如确属有意，请在该条目的 allow.crossed 中写明理由。',
+  'accounting.totalError': '合计“{id}”取数失败。{why}',
+  'accounting.unconfirmed': '有 {count} 项数量或金额未经合计核对：{list}。',
+  'accounting.unconfirmedTotal': '{into} 未能核对一致：其合计为 {target}，而 {name} 的合计为 {source}。',
+  'accounting.forgotten': '有 {count} 项数量或金额既未迁移，也未在方案中排除：{list}。',
+  'accounting.opaqueView': '无法追踪视图 {view} 所读的表，因此 {name} 未经核对。',
+  'accounting.viewFilter': '视图 {view} 的筛选条件使 {name} 的合计变动 {amount}，而方案中未写明该条件。',
+  'accounting.nullFilter': '部分记录因筛选条件的字段为空而被筛除，使 {name} 的合计变动 {amount}。',
+  'accounting.mergedAway':
+    '合并的记录只计一次，使 {name} 的合计变动 {amount}，而方案未设置该字段的 onMerge。',
   'accounting.totalSource': '合计“{id}”的目标是单个字段，其来源必须是整张源表的合计。',
   'accounting.totalSource.remedy': '请在 from 中填写源表，groupBy 留空，并在 sum 中填写一个字段。',
   'accounting.totalTarget': '合计“{id}”要求方案中有条目“{table}”，且其目标表有数值字段 {column}。',

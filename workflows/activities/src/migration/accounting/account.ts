@@ -1,9 +1,13 @@
 /** Accounts for the rows and amounts of a load, for its checks and its reconciliation. */
 
 import { sourceSql } from '@perennial/connectors/database/accounting/source';
+import { viewDefinitions } from '@perennial/connectors/database/accounting/views';
+import { tableOf } from '@perennial/domain/migration/check/find';
+import { tablesRead } from '@perennial/domain/migration/check/reads';
 import { isColumnTotal } from '@perennial/domain/migration/plan/rules';
 import { isFileSource } from '@perennial/domain/migration/plan/source-kind';
-import { judgeAccounting } from '@perennial/domain/migration/reconciliation/checks';
+import { tablesOfQuery } from '@perennial/domain/migration/query/tables';
+import { judgeAccounting, judgeTotals } from '@perennial/domain/migration/reconciliation/checks';
 import { combineParts } from '@perennial/domain/migration/reconciliation/parts';
 import { proposeTotals } from '@perennial/domain/migration/reconciliation/propose';
 import type { Measured } from '@perennial/domain/migration/report/rules';
@@ -15,6 +19,7 @@ import type { OpenRun } from '../run-context.ts';
 import { sumsWritten } from './column-total.ts';
 import type { AccountedRun } from './context.ts';
 import { amountsLeftOut } from './left-out.ts';
+import { accountLookups } from './lookups.ts';
 import { accountRows } from './rows.ts';
 import { measureTotals } from './totals.ts';
 import { valueChanges } from './value-changes.ts';
@@ -25,11 +30,17 @@ const contextOf = async (opened: OpenRun): Promise<AccountedRun> => {
   const source = await run.sourceInfo();
   const counts = new Map((await accountsOf(run)).map((one) => [one.name, one]));
   const schema = isFileSource(plan.source) ? undefined : plan.source.schema;
+  const sql = sourceSql(run.source, querySource(run), source.engine, schema);
+  const read = [
+    ...plan.tables.flatMap((entry) => [...tablesRead(entry)]).flatMap((name) => tableOf(source, name) ?? []),
+    ...(plan.queries ?? []).flatMap((query) => tablesOfQuery(query, source)),
+  ];
   return {
     run,
     plan,
     source,
-    sql: sourceSql(run.source, querySource(run), source.engine, schema),
+    sql,
+    views: await viewDefinitions(sql, source, read),
     ledger: (entry) => counts.get(entry) ?? { read: 0, written: 0, quarantined: 0, merged: 0 },
   };
 };
@@ -40,30 +51,36 @@ export const accountLoad = async (
   { load, frozen = false }: { load: string; frozen?: boolean },
 ): Promise<{ checks: CheckResult[]; measured: Measured[] }> => {
   const context = await contextOf(opened);
-  const { run, plan, source } = context;
+  const { run, plan } = context;
   const mayDrift = !frozen && !plan.loadOnly && run.source.freezing !== undefined;
   // A proof reports pending changes as differences.
   const isSourceLive = mayDrift && !run.proving;
-  const rows = await accountRows(context, frozen);
-  const counted = { ...context, rows, mayDrift };
+  const lookups = await accountLookups(context);
+  const rows = await accountRows(context, lookups, frozen);
+  const counted = { ...context, rows, lookups, mayDrift };
   const values = await valueChanges(context);
+  const mapping = { ...context, target: await run.targetInfo() };
   // Columns that were mapped after the draft get their totals too.
-  const { totals: wanted, untotalled: computed } =
-    plan.version < 3
-      ? { totals: plan.verify.totals ?? [], untotalled: [] }
-      : proposeTotals(plan, source, await run.targetInfo());
-  const totals = await measureTotals(counted, wanted);
-  const { checks, limits } = judgeAccounting(plan, {
+  const wanted = plan.version < 3 ? (plan.verify.totals ?? []) : proposeTotals(mapping);
+  // A breakdown reads whole tables, which would lengthen a freeze.
+  const totals = await measureTotals(counted, wanted, plan.loadOnly === true);
+  // An earlier plan's account may lack the privilege to read a column that it excludes.
+  const leftOut = plan.version < 3 ? [] : await amountsLeftOut(counted);
+  const { checks, limits, amounts, unmeasured } = judgeAccounting({
+    ...mapping,
     rows,
     values,
     totals,
-    source,
+    leftOut,
     isSourceLive,
     readsAsBefore: run.readsAsBefore,
+    isEarlierRun: await run.isEarlierRun(),
   });
-  // An earlier plan's account may lack the privilege to read a column that it excludes.
-  const leftOut = plan.version < 3 ? [] : await amountsLeftOut(counted);
-  const untotalled = await sumsWritten(counted, computed);
+  const computed = plan.version < 3 ? [] : unmeasured;
+  const untotalled = await sumsWritten(
+    counted,
+    computed.map(({ entry, mapping: { to } }) => ({ table: entry.name, column: to })),
+  );
   const head = { load, table: '', at: Date.now(), checks: [] };
   return {
     checks,
@@ -72,7 +89,7 @@ export const accountLoad = async (
       {
         ...head,
         part: 'accounting',
-        accounting: { rows, values, untotalled, leftOut, limits, isSourceLive },
+        accounting: { rows, values, untotalled, leftOut, amounts, limits, isSourceLive },
       },
     ],
   };
@@ -83,12 +100,12 @@ export const accountLoad = async (
  * which may be in use again since.
  */
 export const remeasureSqlTotals = async (run: OpenRun, load: string): ReturnType<typeof accountLoad> => {
-  const context = { ...(await contextOf(run)), rows: [], mayDrift: false };
+  const context = { ...(await contextOf(run)), rows: [], lookups: () => undefined, mayDrift: false };
   const totals = await measureTotals(
     context,
     (run.plan.verify.totals ?? []).filter((total) => !isColumnTotal(total)),
   );
-  const { checks } = judgeAccounting(run.plan, { ...context, values: [], totals, isSourceLive: false });
+  const { checks } = judgeTotals({ plan: run.plan, totals, isSourceLive: false });
   const results = totals.map(({ result }) => result);
   return {
     checks,

@@ -86,7 +86,8 @@ describe.each(Object.entries(sources))('from %s', (_, from) => {
       },
     );
     expect(leading).toEqual([
-      't_move fqty: old system 63.00, new system 100.00 (filtered out +30.00; filtered out for an empty value -40.00; in quarantined rows +47.00).',
+      'The total of t_move.fqty changes by -40.00, because a filter is NULL for some rows and leaves them out.',
+      't_move fqty → stock.qty: old system 63.00, new system 100.00 (filtered out +30.00; filtered out for an empty value -40.00; in quarantined rows +47.00).',
       't_move has 5 rows: 2 moved, 2 filtered, 1 of them because the condition is NULL, 1 held.',
     ]);
   });
@@ -109,6 +110,7 @@ test('a released plan runs on, with a limited proof', async () => {
   expect(await limitsOf(run)).toEqual([
     expect.stringContaining('drops 2 of the 5 rows'),
     expect.stringContaining('more than once'),
+    'No total confirms 1 of the quantities and amounts: stock.qty.',
   ]);
 });
 
@@ -155,11 +157,14 @@ test('an amount that the mapping forgets leads the summary, although the draft e
   expect(leading).toEqual(['These quantities or amounts are not migrated: t_move fqty 63.00.']);
 });
 
-test('so does one that a query only tests', async () => {
+test('one that a query only tests also limits the proof', async () => {
   const { leading } = await load(
     querying('SELECT fitem FROM t_move WHERE fqty <> 0', { columns: columns.slice(0, 1) }),
   );
-  expect(leading).toEqual(['These quantities or amounts are not migrated: t_move fqty 63.00.']);
+  expect(leading).toEqual([
+    '1 of the quantities and amounts are neither migrated nor excluded: t_move.fqty.',
+    'These quantities or amounts are not migrated: t_move fqty 63.00.',
+  ]);
 });
 
 test.each([
@@ -203,6 +208,7 @@ test('a computed amount is named until a total in SQL covers it', async () => {
     target: 'SELECT sum(qty) FROM stock',
   };
   expect((await accountedRun(from, await emptied(), mapping)).leading).toEqual([
+    'No total confirms 1 of the quantities and amounts: stock.qty.',
     expect.stringContaining('stock qty 3.00'),
   ]);
   expect(

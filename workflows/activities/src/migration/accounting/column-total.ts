@@ -9,22 +9,39 @@ import {
 import { columnOf } from '@perennial/domain/migration/check/find';
 import { allExpressions } from '@perennial/domain/migration/expression/lookup';
 import type { ColumnTotal, TablePlan } from '@perennial/domain/migration/plan/rules';
+import { isShared } from '@perennial/domain/migration/plan/shared-tables';
 import {
   explainTotal,
   significantDecimals,
   type TotalFacts,
 } from '@perennial/domain/migration/reconciliation/explain';
-import { type Origin, originsOf } from '@perennial/domain/migration/reconciliation/origins';
-import type { ColumnSum } from '@perennial/domain/migration/reconciliation/rules';
+import {
+  type Origin,
+  originsOf,
+  type SourceColumn,
+} from '@perennial/domain/migration/reconciliation/origins';
+import { type ColumnSum, causes } from '@perennial/domain/migration/reconciliation/rules';
 import { usesOf } from '@perennial/domain/migration/reconciliation/uses';
 import type { ReportTotal } from '@perennial/domain/migration/report/rules';
 import type { ColumnInfo, TableInfo } from '@perennial/domain/migration/schema-info/rules';
-import { amountText, roundAmount, zeroAmount } from '@perennial/domain/migration/value/amount';
+import {
+  type Amount,
+  addAmounts,
+  amountText,
+  parseDisplayedAmount,
+  roundAmount,
+  subtractAmounts,
+  zeroAmount,
+} from '@perennial/domain/migration/value/amount';
 import { CodedError } from '@perennial/messages/coded-error';
 import { msg } from '@perennial/messages/message';
 import { shareOf } from '../mapping/shared-tables.ts';
 import { infoOf, openTable, tablePlanOf } from '../open-table.ts';
+import { withBreakdown } from './breakdown.ts';
 import type { CountedRun } from './context.ts';
+import { scanEntry } from './scan-entry.ts';
+
+type Causes = TotalFacts['measured'];
 
 const columnIn = (table: TableInfo, name = ''): ColumnInfo => {
   const column = columnOf(table, name);
@@ -32,58 +49,80 @@ const columnIn = (table: TableInfo, name = ''): ColumnInfo => {
   return column;
 };
 
-const quarantineCauses = async (
-  run: CountedRun['run'],
-  name: string,
-  column: string,
-): Promise<TotalFacts['measured']> => {
+const quarantineCauses = async (run: CountedRun['run'], name: string, column: string): Promise<Causes> => {
   const { held, isCorrected } = await sumsInQuarantine(run.target, { run: run.run, name, column });
   if (!isCorrected) return { held };
   const { spec } = await openTable(run, name);
   return { held, corrected: await sumOfCorrections({ ...run, name, spec }, column) };
 };
 
+/** The sum of the rows that `mergeOn` leaves out, as a negative amount. */
+const mergedAway = async ({ run }: CountedRun, entry: TablePlan, column: string): Promise<Amount> => {
+  let sum = zeroAmount;
+  await scanEntry(run, entry.name, ({ outcome, field }) => {
+    const text = outcome === 'merged' ? field(column) : null;
+    if (typeof text === 'string') sum = subtractAmounts(sum, parseDisplayedAmount(text) ?? zeroAmount);
+  });
+  return sum;
+};
+
+/** What the filters and joins on one table or view add to its column's sum. Undefined if its rows cannot be traced. */
+const sqlCauses = async (
+  context: CountedRun,
+  entry: TablePlan,
+  { table, column }: SourceColumn,
+): Promise<Causes | undefined> => {
+  const { sql, rows, source } = context;
+  const [use, twin] = usesOf(entry, context, sql).filter(
+    (one) => one.table === table && !one.lookup && (one.traced || one.role !== 'reference'),
+  );
+  const account = rows.find((one) => one.entry === entry.name && one.table === table);
+  if (!use || twin || use.role === 'untraced' || account?.failure) return undefined;
+  // Tracing is the costly part, and most tables have no row to explain.
+  const deviates = account?.filtered || account?.dropped || account?.repeated || use.mayRepeat;
+  if (!use.traced || !deviates) return {};
+  const found = await deviationsOf(sql, use.traced, columnIn(infoOf(source.tables, table, 'source'), column));
+  return Object.fromEntries(Object.entries(found).map(([cause, { amount }]) => [cause, amount]));
+};
+
+const sumOfCauses = (parts: readonly Causes[]): Causes =>
+  Object.fromEntries(
+    causes.map((cause) => [
+      cause,
+      parts.map((part) => part[cause] ?? zeroAmount).reduce(addAmounts, zeroAmount),
+    ]),
+  );
+
+/** Measures each step of an amount's way: its table, the views over it, the lookup, the quarantine and the merge. */
 const causesOf = async (
   context: CountedRun,
   entry: TablePlan,
   origin: Origin,
-  column: ColumnInfo,
 ): Promise<Pick<TotalFacts, 'measured' | 'otherwise' | 'factor'>> => {
-  const { run, sql, ledger, rows } = context;
-  const uses = usesOf(entry, context, sql).filter(
-    ({ table, traced, role }) => table === origin.table && (traced || role !== 'reference'),
-  );
-  const [use, twin] = uses;
-  if (!use || twin || use.role === 'untraced') return { measured: {}, otherwise: 'computed' };
-  const account = rows.find((one) => one.entry === entry.name && one.table === use.table);
-  // Tracing is the costly part, and most tables have no row to explain.
-  const deviates = account?.filtered || account?.dropped || account?.repeated || use.mayRepeat;
-  const found = use.traced && deviates ? Object.entries(await deviationsOf(sql, use.traced, column)) : [];
-  const measured = Object.fromEntries(
-    found
-      .filter(([cause]) => origin.isPlain || cause !== 'repeated')
-      .map(([cause, { amount }]) => [cause, amount]),
-  );
-  const read = use.outcome === 'copied' ? origin.column : origin.read;
-  const held = read ? await quarantineCauses(run, entry.name, read) : {};
-  const unknown = context.mayDrift ? 'live' : 'unexplained';
-  const plain = ledger(entry.name).merged > 0 && !origin.isMergedBySum ? 'merged' : unknown;
-  return {
-    measured: { ...measured, ...held },
-    factor: origin.factor,
-    otherwise: origin.isPlain ? plain : 'computed',
-  };
+  const { run, plan, ledger, lookups, mayDrift } = context;
+  const { lookup, read, factor, isPlain, isMergedBySum, views = [] } = origin;
+  const steps: (Causes | undefined)[] = lookup ? [lookups(entry, lookup)?.causes] : [];
+  for (const step of isPlain ? [origin, ...views] : [origin])
+    if (step.table !== lookup?.table) steps.push(await sqlCauses(context, entry, step));
+  if (!steps.every((step) => step !== undefined)) return { measured: {}, otherwise: 'computed' };
+  if (read) steps.push(await quarantineCauses(run, entry.name, read));
+  // A formula may give a repeated row any weight.
+  if (!isPlain)
+    return { measured: { ...sumOfCauses(steps), repeated: zeroAmount }, factor, otherwise: 'computed' };
+  const merges = ledger(entry.name).merged > 0 && !isMergedBySum;
+  if (merges && read) steps.push({ merged: await mergedAway(context, entry, read) });
+  const measured = sumOfCauses(steps);
+  // Rows may also have been merged into those of another entry.
+  if (merges && isShared(plan, entry.to)) return { measured, factor, otherwise: 'computed' };
+  return { measured, factor, otherwise: mayDrift ? 'live' : 'unexplained' };
 };
 
 const writtenTo = async ({ run }: CountedRun, { table, column }: ColumnTotal['target']) => {
   const entry = tablePlanOf(run.plan, table);
   const to = columnIn(infoOf((await run.targetInfo()).tables, entry.to, 'target'), column);
   const shared = await shareOf(run, entry.name, entry.to);
-  return {
-    entry,
-    to,
-    sum: await sumOfWritten(run.target, { schema: run.schema, table: entry.to, column: to, shared }),
-  };
+  const written = { schema: run.schema, table: entry.to, column: to, shared };
+  return { entry, to, written, sum: await sumOfWritten(run.target, written) };
 };
 
 export const sumsWritten = async (
@@ -105,10 +144,16 @@ export const sumsWritten = async (
 /** The relative precision of a single-precision float's text. */
 const floatError = 1e-6;
 
-export const measureColumnTotal = async (context: CountedRun, total: ColumnTotal): Promise<ReportTotal> => {
-  const { sql, ledger } = context;
-  const { entry, to, sum: target } = await writtenTo(context, total.target);
-  const table = infoOf(context.source.tables, total.source.from, 'source');
+export const measureColumnTotal = async (
+  counted: CountedRun,
+  total: ColumnTotal,
+  breaksDown: boolean,
+): Promise<ReportTotal> => {
+  const { sql, ledger } = counted;
+  const { entry, to, written, sum: target } = await writtenTo(counted, total.target);
+  const table = infoOf(counted.source.tables, total.source.from, 'source');
+  // A total that sums a view starts there.
+  const context = table.view ? { ...counted, views: undefined } : counted;
   const from = columnIn(table, total.source.sum[0]);
   const source = await sumOfTable(sql, table, from);
 
@@ -133,7 +178,11 @@ export const measureColumnTotal = async (context: CountedRun, total: ColumnTotal
     target,
     isInexact: context.source.engine === 'files' || isFloat,
     rounding: perRow * ledger(entry.name).read + (isFloat ? size * floatError : 0),
-    ...(origin ? await causesOf(context, entry, origin, from) : { measured: {}, otherwise: 'unexplained' }),
+    ...(origin ? await causesOf(context, entry, origin) : { measured: {}, otherwise: 'unexplained' }),
   });
-  return { ...result, into: `${entry.to}.${to.name}` };
+  const named = { ...result, into: `${entry.to}.${to.name}` };
+  const isEqual = result.verdict === 'passed' && result.differing === 0;
+  return breaksDown && isEqual && origin
+    ? withBreakdown(context, { total, result: named }, { entry, origin, written })
+    : named;
 };

@@ -1,4 +1,7 @@
 import type { SourceSql } from '@perennial/connectors/database/accounting/source';
+import type { TablePlan } from '@perennial/domain/migration/plan/rules';
+import type { TotalFacts } from '@perennial/domain/migration/reconciliation/explain';
+import type { LookupExpression, Sources } from '@perennial/domain/migration/reconciliation/origins';
 import type { RowAccount } from '@perennial/domain/migration/reconciliation/rules';
 import type { RowCounts } from '@perennial/domain/migration/run/rules';
 import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
@@ -10,9 +13,22 @@ export type AccountedRun = {
   plan: OpenRun['plan'];
   source: SchemaInfo;
   sql: SourceSql;
+  views: Sources['views'];
   /** By the entry's name. */
   ledger: (entry: string) => RowCounts;
 };
 
+export type LookupAccount = {
+  counts: Partial<RowAccount> & { rows: number };
+  causes: TotalFacts['measured'];
+};
+
+/** Undefined for a lookup that is not counted. */
+export type LookupAccounts = (entry: TablePlan, lookup: LookupExpression) => LookupAccount | undefined;
+
 /** `mayDrift`: users still write to the source, so the target is always a little behind. */
-export type CountedRun = AccountedRun & { rows: readonly RowAccount[]; mayDrift: boolean };
+export type CountedRun = AccountedRun & {
+  rows: readonly RowAccount[];
+  lookups: LookupAccounts;
+  mayDrift: boolean;
+};

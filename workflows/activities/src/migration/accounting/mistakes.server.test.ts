@@ -6,7 +6,7 @@ import { pick, seeded } from '@perennial/testkit/random';
 import { afterAll, expect, test } from 'vitest';
 import { aMariadb, aPostgres } from '../testing/target-world.ts';
 import { accountedRun } from './testing/accounted-run.ts';
-import { correctMapping, mistakes, newSystem, oldSystem } from './testing/mistakes.ts';
+import { correctMapping, mistakes, newSystem, oldSystem, statedMistakes } from './testing/mistakes.ts';
 
 const random = seeded(wholeNumber('FAULT_SEED', 1));
 const [postgres, mariadb] = await Promise.all([startPostgres(), mariadbMissing ? undefined : startMariadb()]);
@@ -16,13 +16,15 @@ const script = oldSystem((n) => Math.floor(random() * n));
 const sources = [await aPostgres(postgres, script), ...(mariadb ? [await aMariadb(mariadb, script)] : [])];
 const target = await aPostgres(postgres);
 const books = await sources[0].sql(`SELECT count(*), count(funit), sum(fgrams)::numeric(14,3),
-  (SELECT sum(famount) FROM t_invoice), (SELECT count(*) || ' ' || sum(fqty) FROM t_stock) FROM t_item`);
+  (SELECT sum(famount) FROM t_invoice), (SELECT count(*) || ' ' || sum(fqty) FROM t_stock),
+  (SELECT concat_ws(' ', sum(fprepaid), sum(fdebit), sum(fcredit)) FROM t_deposit) FROM t_item`);
 
 const load = async (from, mapping) => {
   await target.sql(`drop schema if exists perennial, public cascade; create schema public; ${newSystem}`);
   const result = await accountedRun(from, target, mapping);
   const loaded = await target.sql(`SELECT count(*), count(unit), sum(grams),
-    (SELECT sum(owed) FROM receivable), (SELECT count(*) || ' ' || sum(qty) FROM stock) FROM item`);
+    (SELECT sum(owed) FROM receivable), (SELECT count(*) || ' ' || sum(qty) FROM stock),
+    (SELECT concat_ws(' ', (SELECT sum(prepaid) FROM receivable), sum(debit), sum(credit)) FROM turnover) FROM item`);
   return { ...result, loaded };
 };
 
@@ -35,14 +37,36 @@ test.each(sources)(
   },
 );
 
-test.each(
-  Object.entries(mistakes).flatMap(([kind, some]) =>
+const casesOf = (byKind) =>
+  Object.entries(byKind).flatMap(([kind, some]) =>
     some.map(([right, wrong, names]) => ({ kind, right, wrong, names, from: pick(random, sources) })),
-  ),
-)('a wrong $kind stops the run or leads the summary: $wrong', async ({ right, wrong, names, from }) => {
+  );
+
+const loadWrong = async ({ right, wrong, from }) => {
   expect(correctMapping).toContain(right);
-  const { stops, leading, loaded } = await load(from, correctMapping.replace(right, wrong));
+  const result = await load(from, correctMapping.replace(right, wrong));
   // A plan that is refused outright would show nothing about the accounting.
-  expect(stops).not.toContain('probe failed');
-  if (loaded[0] !== books[0]) expect(leading[0]).toContain(names);
+  expect(result.stops).not.toContain('probe failed');
+  return result;
+};
+
+test.each(casesOf(mistakes))('a wrong $kind stops the run or limits its proof: $wrong', async (mistake) => {
+  const { stops, loaded, reconciliation } = await loadWrong(mistake);
+  const limits = reconciliation.limits.map(({ evidence }) => evidence);
+  if (loaded[0] !== books[0]) expect([...stops, ...limits].join()).toContain(mistake.names);
+});
+
+test.each(casesOf(statedMistakes))('a wrong $kind leads the summary: $wrong', async (mistake) => {
+  const { leading, loaded } = await loadWrong(mistake);
+  if (loaded[0] !== books[0]) expect(leading[0]).toContain(mistake.names);
+});
+
+test.each(sources)('a total whose query fails in $kind stops the run', async (from) => {
+  const total = `{ id: books, title: { zh: 总账, en: Ledger }, source: { from: v_ledger, groupBy: [], sum: [fclosing] },
+    target: { table: receivables, column: owed } }`;
+  const { stops } = await loadWrong({ right: 'totals: []', wrong: `totals: [${total}]`, from });
+  expect(stops).toEqual([
+    'verifyInvariants inconclusive',
+    expect.stringContaining('"books" could not be measured'),
+  ]);
 });

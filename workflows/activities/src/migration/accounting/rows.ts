@@ -11,7 +11,7 @@ import type { RowAccount } from '@perennial/domain/migration/reconciliation/rule
 import { type Use, usesOf } from '@perennial/domain/migration/reconciliation/uses';
 import type { RowCounts } from '@perennial/domain/migration/run/rules';
 import { countSmallTables } from '../count-small-tables.ts';
-import type { AccountedRun } from './context.ts';
+import type { AccountedRun, LookupAccounts } from './context.ts';
 
 type Counts = Partial<RowAccount>;
 
@@ -20,10 +20,11 @@ const countRows = async ({ run, source }: AccountedRun, table: string, where?: s
   return Number(await run.source.count({ table, columns: [], key: [], where, hasUserSql }));
 };
 
-const fromLedger = ({ written, merged, quarantined }: RowCounts): Counts => ({
+const fromLedger = ({ columns }: TablePlan, { written, merged, quarantined }: RowCounts): Counts => ({
   moved: written,
   summed: merged,
   merged,
+  ...(merged > 0 && columns.some(({ onMerge }) => onMerge === 'sum') && { addsUp: true }),
   held: quarantined,
 });
 
@@ -76,12 +77,13 @@ const countsOf = async (context: AccountedRun, entry: TablePlan, use: Use, rows:
     if (use.outcome === 'copied')
       return {
         ...left,
-        ...fromLedger(ledger),
+        ...fromLedger(entry, ledger),
         unaccounted: passing - ledger.read,
         ...(await sharedRows(context, entry)),
       };
-    const isOneToOne = use.outcome === 'moved' && !use.mayRepeat && !left.repeated && passing === ledger.read;
-    return { ...left, ...(isOneToOne ? fromLedger(ledger) : { [use.outcome]: passing }) };
+    const isOneToOne =
+      use.outcome === 'moved' && !use.view && !use.mayRepeat && !left.repeated && passing === ledger.read;
+    return { ...left, ...(isOneToOne ? fromLedger(entry, ledger) : { [use.outcome]: passing }) };
   } catch (error) {
     if (isUnavailable(error)) throw error;
     return { role: 'untraced', unaccounted: rows, failure: reasonOf(error) };
@@ -93,7 +95,11 @@ const withoutZeros = (counts: Counts): Counts =>
   Object.fromEntries(Object.entries(counts).filter(([, value]) => value));
 
 /** `isCounted`: the step before has compared the count of each unfiltered table with the ledger. */
-export const accountRows = async (context: AccountedRun, isCounted: boolean): Promise<RowAccount[]> => {
+export const accountRows = async (
+  context: AccountedRun,
+  lookups: LookupAccounts,
+  isCounted: boolean,
+): Promise<RowAccount[]> => {
   const { run, plan, source, sql, ledger } = context;
   const small = isCounted ? undefined : await countSmallTables(run, plan.tables);
   const sizes = new Map<string, number>();
@@ -104,11 +110,15 @@ export const accountRows = async (context: AccountedRun, isCounted: boolean): Pr
   const accounts: RowAccount[] = [];
   for (const entry of plan.tables) {
     for (const use of usesOf(entry, context, sql)) {
-      const { table, role } = use;
-      const rows = sizes.get(table) ?? (await countRows(context, table));
+      const { table, role, view, lookup } = use;
+      const { query, totalRows } = tableOf(source, table) ?? {};
+      const fetched = lookup && lookups(entry, lookup)?.counts;
+      const rows = fetched?.rows ?? sizes.get(table) ?? (await countRows(context, table));
       sizes.set(table, rows);
-      const counts = await countsOf(context, entry, use, rows);
-      const notes = { totalRows: tableOf(source, table)?.totalRows, allowed: entry.allow };
+      const counts = fetched
+        ? { ...fetched, isResult: query && (true as const) }
+        : await countsOf(context, entry, use, rows);
+      const notes = { totalRows, view, allowed: entry.allow };
       accounts.push({ table, entry: entry.name, role, rows, ...withoutZeros({ ...counts, ...notes }) });
     }
     const result = ledger(entry.name);
@@ -119,7 +129,7 @@ export const accountRows = async (context: AccountedRun, isCounted: boolean): Pr
         role: 'shown',
         isResult: true,
         rows: result.read,
-        ...withoutZeros(fromLedger(result)),
+        ...withoutZeros(fromLedger(entry, result)),
       });
   }
   return accounts;

@@ -1,11 +1,12 @@
 /** Measures the plan's business totals on both sides. */
 
+import { isDeepStrictEqual } from 'node:util';
 import { isUnavailable } from '@perennial/connectors/database/is-unavailable';
 import { aggregateRows } from '@perennial/connectors/database/query/aggregate';
 import { reasonOf } from '@perennial/connectors/errors';
 import { isColumnTotal, type Total } from '@perennial/domain/migration/plan/rules';
-import type { MeasuredTotal } from '@perennial/domain/migration/reconciliation/checks';
 import type { ReportTotal } from '@perennial/domain/migration/report/rules';
+import type { MeasuredTotal } from '@perennial/domain/migration/report/totals';
 import {
   compareTotal,
   maxTotalRows,
@@ -30,10 +31,10 @@ const sourceRows = async (run: OpenRun, { source }: Total): Promise<TotalRows> =
   );
 };
 
-const measureTotal = async (context: CountedRun, total: Total): Promise<ReportTotal> => {
+const measureTotal = async (context: CountedRun, total: Total, breaksDown: boolean): Promise<ReportTotal> => {
   const { run } = context;
   try {
-    if (isColumnTotal(total)) return await measureColumnTotal(context, total);
+    if (isColumnTotal(total)) return await measureColumnTotal(context, total, breaksDown);
     const source = await sourceRows(run, total);
     return compareTotal(total, {
       source,
@@ -45,11 +46,18 @@ const measureTotal = async (context: CountedRun, total: Total): Promise<ReportTo
   }
 };
 
+/** With `breaksDown`, each source column is also compared by customer or lot, once. */
 export const measureTotals = async (
   context: CountedRun,
   totals: readonly Total[],
+  breaksDown = false,
 ): Promise<MeasuredTotal[]> => {
   const measured: MeasuredTotal[] = [];
-  for (const total of totals) measured.push({ total, result: await measureTotal(context, total) });
+  for (const total of totals) {
+    const isFirst = !measured.some(
+      (one) => one.result.groupedBy && isDeepStrictEqual(one.total.source, total.source),
+    );
+    measured.push({ total, result: await measureTotal(context, total, breaksDown && isFirst) });
+  }
   return measured;
 };

@@ -4,11 +4,13 @@ import { compareGroups } from '@perennial/connectors/database/verify/compare-gro
 import { allExpressions } from '@perennial/domain/migration/expression/lookup';
 import type { ColumnPlan, TablePlan } from '@perennial/domain/migration/plan/rules';
 import { isShared } from '@perennial/domain/migration/plan/shared-tables';
+import { originsOf } from '@perennial/domain/migration/reconciliation/origins';
 import {
   changeRules,
   type ValueChange,
   valueChangeKinds,
 } from '@perennial/domain/migration/reconciliation/rules';
+import { amountLookups, idOfLookup } from '@perennial/domain/migration/reconciliation/uses';
 import { oneLine } from '@perennial/domain/text/rules';
 import { openTable } from '../open-table.ts';
 import type { OpenRun } from '../run-context.ts';
@@ -65,6 +67,15 @@ const unresolvedMerges = async (
     : [{ table: name, column: '*', source: from, kind: 'mergeDisagreed', rows, examples: [] }];
 };
 
+/** A row for which a lookup of amounts finds nothing has no such amount. The lookup's own rows are accounted for. */
+const isNoBalance = (context: AccountedRun, entry: TablePlan, mapping: ColumnPlan, rule: string): boolean => {
+  if (rule !== changeRules.lookupMissed && rule !== changeRules.defaulted) return false;
+  const counted = amountLookups(entry, context).map(idOfLookup);
+  return originsOf(context, entry, mapping).some(
+    ({ lookup, isPlain }) => isPlain && lookup && counted.includes(idOfLookup(lookup)),
+  );
+};
+
 export const valueChanges = async (context: AccountedRun): Promise<ValueChange[]> => {
   const { run, plan } = context;
   const counts = Map.groupBy(await ruleTotals(run.target, run.run), ({ name }) => name);
@@ -75,8 +86,8 @@ export const valueChanges = async (context: AccountedRun): Promise<ValueChange[]
     for (const { rule, column, fixed: rows } of counts.get(table) ?? []) {
       const isDefault = rules.some((one) => one.id === rule && 'default' in one);
       const kind = isDefault ? 'defaulted' : valueChangeKinds.find((one) => changeRules[one] === rule);
-      if (!kind || rows === 0) continue;
       const mapping = columns.find(({ to }) => to === column);
+      if (!kind || rows === 0 || (mapping && isNoBalance(context, entry, mapping, rule))) continue;
       changes.push({
         table,
         column,

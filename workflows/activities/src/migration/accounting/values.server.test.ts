@@ -43,9 +43,9 @@ describe.skipIf(mariadbMissing)('from MariaDB', () => {
       caseFile('query-time-zone.mapping.yaml'),
       released,
     );
-    expect(await limitsOf(run)).toEqual([]);
+    expect(await limitsOf(run)).toEqual(['accounting.unconfirmed']);
     run.measured = run.measured.filter(({ part }) => part !== 'reads');
-    expect(await limitsOf(run)).toEqual(['accounting.earlierReads']);
+    expect(await limitsOf(run)).toEqual(['accounting.earlierReads', 'accounting.unconfirmed']);
     expect((await run.prove()).results.map(({ verdict }) => verdict)).toContain('failed');
   });
 
@@ -90,7 +90,7 @@ describe.skipIf(mariadbMissing)('from MariaDB', () => {
     const { stops, run } = await accountedRun(...(await ofCase('ordinary-mistakes')), mistaken, released);
     expect(stops).toEqual([]);
     expect(await limitsOf(run)).toEqual(
-      ['rounded', 'disagreed', 'dropped', 'repeated'].map((code) => `accounting.${code}`),
+      ['rounded', 'disagreed', 'dropped', 'repeated', 'unconfirmed'].map((code) => `accounting.${code}`),
     );
   });
 

@@ -1,5 +1,5 @@
 import { readerOf } from '@perennial/compose/reconciliation/reader';
-import { differencesIn, equalTotalsIn } from '@perennial/compose/reconciliation/sentences';
+import { differencesIn, equalTotalsIn, limitsIn } from '@perennial/compose/reconciliation/sentences';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import type { MigrationReport } from '@perennial/domain/migration/report/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -27,7 +27,10 @@ export const reconciliationFacts = async (
     return [
       {
         label: t('title'),
-        lines: capped(d, [...differencesIn(shown, reader), ...equalTotalsIn(shown, reader)]),
+        lines: capped(
+          d,
+          [limitsIn, differencesIn, equalTotalsIn].flatMap((linesOf) => linesOf(shown, reader)),
+        ),
         files: ['pdf', 'xlsx'].map((type) => ({
           name: `${t('title')} ${type.toUpperCase()}`,
           path: `/exports/reconciliation.${type}?${query}`,

@@ -31,6 +31,7 @@ export const businessTotalSchema = model('BusinessTotal', {
   rows: z.array(totalLineSchema.extend({ group: z.array(z.string().nullable()) })),
   sum: totalLineSchema.optional(),
   into: z.string().optional().describe('The target column of a column total'),
+  groupedBy: z.array(z.string()).optional().describe('The source columns of a column total’s `rows`'),
   explained: z
     .array(z.object({ cause: z.enum(causes), amount: z.string(), factor: z.string().optional() }))
     .optional()
@@ -61,7 +62,13 @@ const sourceRowsSchema = model('SourceRows', {
   totalRows: count,
   filter: text,
   failure: text,
-  allowed: z.object({ dropped: text, repeated: text }).optional(),
+  view: text.describe('The view that reads the table'),
+  addsUp: z.literal(true).optional().describe('The amounts of the merged rows are added up'),
+  keys: z
+    .object({ dropped: z.array(z.string()).optional(), repeated: z.array(z.string()).optional() })
+    .optional()
+    .describe('Of a lookup of amounts: the first keys that no row fetches, or that several rows do'),
+  allowed: z.object({ dropped: text, repeated: text, crossed: text }).optional(),
 });
 
 export const reconciliationSchema = model('OpeningBalances', {
@@ -71,6 +78,10 @@ export const reconciliationSchema = model('OpeningBalances', {
   totals: z.array(businessTotalSchema.omit({ at: true })),
   untotalled: columnSums,
   leftOut: columnSums,
+  amounts: z
+    .object({ confirmed: z.int(), excluded: z.int(), unconfirmed: z.int() })
+    .optional()
+    .describe('Columns of quantities or money. `limits` names the unconfirmed ones'),
   rows: z.array(sourceRowsSchema),
   values: z.array(
     z.object({

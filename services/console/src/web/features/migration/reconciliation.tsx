@@ -1,6 +1,6 @@
 /** The opening balance reconciliation of the latest rehearsal or load. */
 import { Alert, Anchor, Group, List, Stack, Table, Text } from '@mantine/core';
-import { differencesIn, type Reader } from '@perennial/compose/reconciliation/sentences';
+import { differencesIn, limitsIn, type Reader } from '@perennial/compose/reconciliation/sentences';
 import {
   entryText,
   type ReconciliationTable,
@@ -53,6 +53,17 @@ const Part = ({ title, headings, rows }: ReconciliationTable) => {
   );
 };
 
+const Findings = ({ title, lines }: { title: string; lines: string[] }) =>
+  lines.length === 0 ? null : (
+    <Alert color="orange" role="note" title={title}>
+      <List size="sm">
+        {[...new Set(lines)].map((line) => (
+          <List.Item key={line}>{line}</List.Item>
+        ))}
+      </List>
+    </Alert>
+  );
+
 const formats = { pdf: 'PDF', xlsx: 'Excel' };
 
 export const ReconciliationTab = ({ no }: { no: string }) => {
@@ -65,7 +76,11 @@ export const ReconciliationTab = ({ no }: { no: string }) => {
   const reconciliation = data.document.report?.reconciliation as Reconciliation | undefined;
   if (!reconciliation) return <Empty title={t('pending')} />;
   const reader: Reader = { locale, evidence: ({ evidence }) => evidence };
-  const differences = [...new Set(differencesIn(reconciliation, reader))];
+  const differences = differencesIn(reconciliation, reader);
+  const { totals = [], details = [] } = Object.groupBy(
+    reconciliationTables(reconciliation, reader),
+    ({ id }) => (id === 'totals' ? 'totals' : 'details'),
+  );
   return (
     <Stack>
       {reconciliation.load === 'load' ? null : <Text size="sm">{t('rehearsed')}</Text>}
@@ -83,18 +98,13 @@ export const ReconciliationTab = ({ no }: { no: string }) => {
           ))}
         </Group>
       ) : null}
-      {differences.length === 0 ? (
-        <Text size="sm">{t('noDifferences')}</Text>
-      ) : (
-        <Alert color="orange" role="note" title={t('differences')}>
-          <List size="sm">
-            {differences.map((line) => (
-              <List.Item key={line}>{line}</List.Item>
-            ))}
-          </List>
-        </Alert>
-      )}
-      {reconciliationTables(reconciliation, reader).map((table) => (
+      <Findings title={t('limits')} lines={limitsIn(reconciliation, reader)} />
+      {totals.map((table) => (
+        <Part key={table.id} {...table} />
+      ))}
+      {differences.length === 0 ? <Text size="sm">{t('noDifferences')}</Text> : null}
+      <Findings title={t('differences')} lines={differences} />
+      {details.map((table) => (
         <Part key={table.id} {...table} />
       ))}
     </Stack>
