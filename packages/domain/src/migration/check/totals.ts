@@ -1,5 +1,6 @@
 import { planFinding } from '../message.ts';
 import type { Plan } from '../plan/rules.ts';
+import { amountColumnsOf } from '../reconciliation/amount-columns.ts';
 import { isNumeric } from '../reconciliation/amount-names.ts';
 import { crossedPairs } from '../reconciliation/crossed.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';
@@ -27,7 +28,7 @@ export const totalFindings = ({ verify, tables }: Plan, source: SchemaInfo, targ
 /** The run stops for these; `validate` says so beforehand. */
 export const crossingFindings = (plan: Plan, source: SchemaInfo, target: SchemaInfo): Finding[] =>
   plan.tables.flatMap((entry, i) => {
-    const pairs = crossedPairs({ plan, source, target }, entry);
+    const pairs = crossedPairs(entry, amountColumnsOf({ plan, source, target }, entry));
     return pairs
       ? planFinding('warning', `/tables/${i}`, 'accounting.crossed', { entry: entry.name, pairs })
       : [];

@@ -372,6 +372,6 @@ test('a given pair is drafted even if no column is alike, and a name is not gues
     物料: ['name'],
     批次库存: [],
   });
-  expect(text).toContain('open: category_id (bigint): is it a lookup of 物料类别?');
+  expect(text).toContain('open: category_id (bigint, must be given): is it a lookup of 物料类别?');
   expect(text).toContain('open: oper_number');
 });

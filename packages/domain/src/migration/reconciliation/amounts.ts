@@ -9,9 +9,9 @@ import { excluder } from '../coverage/exclusions.ts';
 import type { Plan } from '../plan/rules.ts';
 import type { ReportTotal } from '../report/rules.ts';
 import type { MeasuredTotal } from '../report/totals.ts';
-import { type AmountColumn, amountColumnsOf, type Mapping } from './amount-columns.ts';
-import { isNotAdditive } from './amount-names.ts';
-import type { Origin } from './origins.ts';
+import { type AmountColumn, isWholeCopy, type Mapping } from './amount-columns.ts';
+import { isAmountName, isNotAdditive, isNumeric } from './amount-names.ts';
+import { type Origin, originsOf } from './origins.ts';
 import { isTotalOf } from './propose.ts';
 import { type Accounting, type Cause, type ColumnSum, isPart } from './rules.ts';
 import { isCoveredInSql } from './sql-totals.ts';
@@ -56,7 +56,10 @@ const unstatedLoss = (
 };
 
 /** Each value is copied from a table's own row, so the checksums have compared it. */
-const isComparedByRow = ({ plan }: AmountFacts, { entry, origins }: AmountColumn): boolean =>
+const isComparedByRow = (
+  { plan }: AmountFacts,
+  { entry, origins }: Pick<AmountColumn, 'entry' | 'origins'>,
+): boolean =>
   plan.verify.level !== 'L0' &&
   !entry.mergeOn &&
   origins.every(({ table, isPlain, lookup }) => table === entry.from && isPlain && !lookup);
@@ -85,32 +88,60 @@ const doubtAbout = (facts: AmountFacts, amount: AmountColumn): Doubt | undefined
   return msg('accounting.unconfirmedTotal', { name: nameOf(origin), into: targetOf(amount), ...figures });
 };
 
+/** Amounts that no total can follow: they only go into a price, a text, a key or a split. */
+const absorbedAmounts = (facts: AmountFacts, columns: readonly AmountColumn[]): string[] => {
+  const { plan, source } = facts;
+  const followed = new Set(
+    columns.flatMap(({ mapping, origins }) =>
+      origins.length > 1 && isNotAdditive(mapping.to) ? [] : origins.map(nameOf),
+    ),
+  );
+  const used: Origin[] = [];
+  for (const entry of plan.tables.filter((one) => one.splits || !isWholeCopy(facts, one))) {
+    for (const mapping of entry.columns) {
+      const origins = originsOf(facts, entry, mapping);
+      if (isComparedByRow(facts, { entry, origins })) for (const one of origins) followed.add(nameOf(one));
+      else used.push(...origins);
+    }
+    for (const split of entry.splits ?? [])
+      used.push(...split.columns.flatMap((one) => originsOf(facts, entry, one)));
+  }
+  const isAmount = ({ table, column }: Origin): boolean =>
+    isAmountName(column) &&
+    tableOf(source, table)?.columns.some((one) => one.name === column && isNumeric(one)) === true;
+  return [...new Set(used.filter(isAmount).map(nameOf)).difference(followed)];
+};
+
+/** `columns` are those of all entries. */
 export const judgeAmounts = (
   facts: AmountFacts,
+  columns: readonly AmountColumn[],
 ): { amounts: NonNullable<Accounting['amounts']>; limits: Message[]; unmeasured: AmountColumn[] } => {
   const { plan, leftOut } = facts;
-  const migrated = plan.tables
-    .flatMap((entry) => amountColumnsOf(facts, entry))
-    .map((amount) => ({ amount, doubt: doubtAbout(facts, amount) }));
-  const unmeasured = migrated.flatMap(({ amount, doubt }) => (doubt === 'unmeasured' ? amount : []));
   const isExcluded = excluder(plan);
-  const forgotten = leftOut.filter(
-    (one) => !isExcluded('tables', one.table) && !isExcluded('columns', nameOf(one)),
-  );
-  const limits = migrated.flatMap(({ doubt }) => (typeof doubt === 'object' ? doubt : []));
-  if (unmeasured.length > 0)
-    limits.push(
-      msg('accounting.unconfirmed', { count: unmeasured.length, list: listOf(unmeasured.map(targetOf)) }),
-    );
-  if (forgotten.length > 0)
-    limits.push(
-      msg('accounting.forgotten', { count: forgotten.length, list: listOf(forgotten.map(nameOf)) }),
-    );
-  const confirmed = migrated.filter(({ doubt }) => !doubt).length;
-  const amounts = {
-    confirmed,
-    excluded: leftOut.length - forgotten.length,
-    unconfirmed: migrated.length - confirmed + forgotten.length,
+  const doubts = columns.map((amount) => doubtAbout(facts, amount));
+  const unmeasured = columns.filter((_, i) => doubts[i] === 'unmeasured');
+  const withoutTotal = [
+    ...unmeasured.map(targetOf),
+    ...absorbedAmounts(facts, columns).filter((name) => !isExcluded('columns', name)),
+  ];
+  const forgotten = leftOut
+    .filter((one) => !isExcluded('tables', one.table) && !isExcluded('columns', nameOf(one)))
+    .map(nameOf);
+  const doubted = doubts.filter((doubt) => typeof doubt === 'object');
+  const listed = (code: 'accounting.unconfirmed' | 'accounting.forgotten', names: string[]): Message[] =>
+    names.length === 0 ? [] : [msg(code, { count: names.length, list: listOf(names) })];
+  return {
+    amounts: {
+      confirmed: doubts.filter((doubt) => !doubt).length,
+      excluded: leftOut.length - forgotten.length,
+      unconfirmed: doubted.length + withoutTotal.length + forgotten.length,
+    },
+    limits: [
+      ...doubted,
+      ...listed('accounting.unconfirmed', withoutTotal),
+      ...listed('accounting.forgotten', forgotten),
+    ],
+    unmeasured,
   };
-  return { amounts, limits, unmeasured };
 };

@@ -5,6 +5,7 @@ import { explained } from '../message.ts';
 import { isColumnTotal } from '../plan/rules.ts';
 import type { MeasuredTotal } from '../report/totals.ts';
 import { type CheckResult, checkId } from '../verdict/rules.ts';
+import { type AmountColumn, amountColumnsOf } from './amount-columns.ts';
 import { type AmountFacts, judgeAmounts } from './amounts.ts';
 import { crossedPairs } from './crossed.ts';
 import { earlierReadLimits, unallowedChanges } from './released.ts';
@@ -53,9 +54,9 @@ const rowFaults = ({ role, table, entry, allowed, keys, view, ...counts }: RowAc
       };
     });
 
-const crossingFaults = (facts: Facts): Fault[] =>
-  facts.plan.tables.flatMap((entry) => {
-    const pairs = crossedPairs(facts, entry);
+const crossingFaults = (columns: readonly AmountColumn[]): Fault[] =>
+  [...Map.groupBy(columns, ({ entry }) => entry)].flatMap(([entry, own]) => {
+    const pairs = crossedPairs(entry, own);
     if (!pairs) return [];
     const named = { entry: entry.name, pairs };
     return {
@@ -112,17 +113,18 @@ export type Judgement = Required<Pick<Accounting, 'limits' | 'amounts'>> &
 /** A fault stops a run, unless its plan was signed before that rule existed. It then limits the proof. */
 export const judgeAccounting = (facts: Facts): Judgement => {
   const { plan, source, rows, totals, readsAsBefore, isEarlierRun } = facts;
+  const columns = plan.tables.flatMap((entry) => amountColumnsOf(facts, entry));
   const faults = [
     ...valueFaults(facts),
     ...rows.flatMap(rowFaults),
-    ...crossingFaults(facts),
+    ...crossingFaults(columns),
     ...totals.filter(hasError).map(errorFault),
   ];
   const { stopping = [], limiting = [] } = Object.groupBy(faults, ({ isOfList }) =>
     plan.version < 3 || (isOfList && isEarlierRun) ? 'limiting' : 'stopping',
   );
   const measured = judgeTotals(facts);
-  const { amounts, unmeasured, limits: unconfirmed } = judgeAmounts(facts);
+  const { amounts, unmeasured, limits: unconfirmed } = judgeAmounts(facts, columns);
   const limits = [
     ...(readsAsBefore ? earlierReadLimits(plan, source) : []),
     ...untracedLimits(facts),

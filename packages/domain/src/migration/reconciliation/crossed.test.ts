@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { amountColumnsOf } from './amount-columns.ts';
 import { crossedPairs } from './crossed.ts';
 
 const schemaOf = (names) => ({
@@ -10,7 +11,7 @@ const crossed = (pairs, allow) => {
   const columns = Object.entries(pairs).map(([from, to]) => ({ to, value: { from } }));
   const entry = { name: 't', from: 't', to: 't', columns, allow };
   const sides = { source: schemaOf(Object.keys(pairs)), target: schemaOf(Object.values(pairs)) };
-  return crossedPairs({ plan: { tables: [entry] }, ...sides }, entry);
+  return crossedPairs(entry, amountColumnsOf({ plan: { tables: [entry] }, ...sides }, entry));
 };
 
 test.each([

@@ -1,7 +1,7 @@
 /** Finds amounts that a plan writes into each other's fields. Their totals are equal, so only the names can show it. */
 import { meaningOf, wordsOf } from '../draft/meaning.ts';
 import type { TablePlan } from '../plan/rules.ts';
-import { type AmountColumn, amountColumnsOf, type Mapping } from './amount-columns.ts';
+import type { AmountColumn } from './amount-columns.ts';
 
 const opposites: [RegExp, RegExp][] = [
   [/receivable|need ?get|应收/, /payable|need ?pay|应付/],
@@ -25,9 +25,9 @@ const isSame = (a: string, b: string): boolean => (meaningOf(a) ?? a) === (meani
 type Pair = { from: string; to: string };
 
 /** Such as `payable → receivable`. Empty if there is none. */
-export const crossedPairs = (of: Mapping, entry: TablePlan): string => {
+export const crossedPairs = (entry: TablePlan, amounts: readonly AmountColumn[]): string => {
   if (entry.allow?.crossed) return '';
-  const pairs = amountColumnsOf(of, entry).flatMap((amount): Pair | [] => {
+  const pairs = amounts.flatMap((amount): Pair | [] => {
     const from = sourceName(amount);
     return from ? { from, to: amount.mapping.to } : [];
   });

@@ -116,6 +116,16 @@ test('stock is listed by item and lot, with the old codes for new ids', async ()
   ]);
 });
 
+test('a quantity that only goes into a text limits the proof', async () => {
+  const lot = { to: 'lot', value: { concat: [{ from: 'lot_no' }, { from: 'qty' }], separator: ' × ' } };
+  const { run } = await load({
+    tables: [
+      { name: 'stock', from: 'lots', to: 'stock', columns: [{ to: 'id', value: { from: 'id' } }, lot] },
+    ],
+  });
+  expect(await limitsOf(run)).toEqual(['No total confirms 1 of the quantities and amounts: lots.qty.']);
+});
+
 const given = { id: 'given', action: 'reject', unless: { not: { null: { from: '$value' } } } };
 const fromView = (more = {}) => ({
   tables: [
