@@ -112,10 +112,11 @@ const absorbedAmounts = (facts: AmountFacts, columns: readonly AmountColumn[]): 
   return [...new Set(used.filter(isAmount).map(nameOf)).difference(followed)];
 };
 
-/** `columns` are those of all entries. */
+/** `columns` are those of all entries. No amount of a `faulty` entry is confirmed; its fault says why. */
 export const judgeAmounts = (
   facts: AmountFacts,
   columns: readonly AmountColumn[],
+  faulty: ReadonlySet<string>,
 ): { amounts: NonNullable<Accounting['amounts']>; limits: Message[]; unmeasured: AmountColumn[] } => {
   const { plan, leftOut } = facts;
   const isExcluded = excluder(plan);
@@ -129,13 +130,17 @@ export const judgeAmounts = (
     .filter((one) => !isExcluded('tables', one.table) && !isExcluded('columns', nameOf(one)))
     .map(nameOf);
   const doubted = doubts.filter((doubt) => typeof doubt === 'object');
+  const { sound = [], spoiled = [] } = Object.groupBy(
+    columns.filter((_, i) => !doubts[i]),
+    ({ entry }) => (faulty.has(entry.name) ? 'spoiled' : 'sound'),
+  );
   const listed = (code: 'accounting.unconfirmed' | 'accounting.forgotten', names: string[]): Message[] =>
     names.length === 0 ? [] : [msg(code, { count: names.length, list: listOf(names) })];
   return {
     amounts: {
-      confirmed: doubts.filter((doubt) => !doubt).length,
+      confirmed: sound.length,
       excluded: leftOut.length - forgotten.length,
-      unconfirmed: doubted.length + withoutTotal.length + forgotten.length,
+      unconfirmed: spoiled.length + doubted.length + withoutTotal.length + forgotten.length,
     },
     limits: [
       ...doubted,

@@ -19,8 +19,17 @@ type Facts = AmountFacts &
     isEarlierRun: boolean;
   };
 
-/** `withRemedy` replaces `why` where the fault stops the run. `isOfList`: earlier releases did not look for it. */
-type Fault = { id: string; why: Message; withRemedy?: Message; isOfList?: boolean; verdict?: 'inconclusive' };
+type Fault = {
+  id: string;
+  why: Message;
+  /** Replaces `why` where the fault stops the run. */
+  withRemedy?: Message;
+  /** Earlier releases did not look for it. */
+  isOfList?: boolean;
+  /** The entry whose amounts it puts in doubt. */
+  entry?: string;
+  verdict?: 'inconclusive';
+};
 
 const valueFaults = ({ plan, values, isSourceLive }: Facts): Fault[] =>
   (isSourceLive && plan.version >= 3 ? [] : unallowedChanges(plan, values)).map(
@@ -37,7 +46,7 @@ const rowFaults = ({ role, table, entry, allowed, keys, view, ...counts }: RowAc
   (['dropped', 'repeated'] as const)
     .filter((kind) => role === 'strict' && counts[kind] && !allowed?.[kind])
     .map((kind) => {
-      const facts = { table, entry, count: counts[kind] ?? 0, rows: counts.rows };
+      const facts = { table, entry: view ? `${view} → ${entry}` : entry, count: counts[kind] ?? 0, rows: counts.rows };
       const named = keys?.[kind]?.join('; ');
       const why =
         named === undefined
@@ -46,6 +55,7 @@ const rowFaults = ({ role, table, entry, allowed, keys, view, ...counts }: RowAc
       return {
         id: checkId('rows', kind, entry, table),
         why,
+        entry,
         withRemedy: msg(named === undefined ? 'accounting.joinFault' : 'accounting.lookupFault', {
           why,
           setting: kind,
@@ -62,6 +72,7 @@ const crossingFaults = (columns: readonly AmountColumn[]): Fault[] =>
     return {
       id: checkId('crossed', entry.name),
       why: msg('accounting.crossed', named),
+      entry: entry.name,
       withRemedy: explained('accounting.crossed', named),
       isOfList: true,
     };
@@ -124,11 +135,13 @@ export const judgeAccounting = (facts: Facts): Judgement => {
     plan.version < 3 || (isOfList && isEarlierRun) ? 'limiting' : 'stopping',
   );
   const measured = judgeTotals(facts);
-  const { amounts, unmeasured, limits: unconfirmed } = judgeAmounts(facts, columns);
+  const faulty = new Set(faults.flatMap(({ entry }) => entry ?? []));
+  const { amounts, unmeasured, limits: unconfirmed } = judgeAmounts(facts, columns, faulty);
   const limits = [
     ...(readsAsBefore ? earlierReadLimits(plan, source) : []),
     ...untracedLimits(facts),
-    ...limiting.map(({ why }) => why),
+    // The reconciliation of a stopped run must not read as if all were well.
+    ...[...limiting, ...stopping.filter(({ isOfList }) => isOfList)].map(({ why }) => why),
     ...measured.limits,
     ...unconfirmed,
   ];

@@ -57,7 +57,7 @@ export const reconciliation = {
   'rows.referenced': '供引用',
   'rows.unaccounted': '不明',
   'notes': '说明',
-  'result': '查询 {table} 的结果',
+  'result': '查询 {table}',
   'row.line': '{table} 共 {rows, number} 条：{list}。',
   'row.moved': '迁入 {count, number} 条',
   'row.summed': '汇总或合并 {count, number} 条',

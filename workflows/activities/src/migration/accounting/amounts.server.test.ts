@@ -48,9 +48,11 @@ const limitsOf = async (run, inService) =>
   (await run.prove(inService)).coverage.limits.map(({ evidence }) => evidence);
 
 test('a balance that no customer looks up stops the run, and is named', async () => {
-  const { stops, leading } = await load(summing('open_item', {}));
+  const { stops, leading, reconciliation } = await load(summing('open_item', {}));
   expect(stops).toEqual(['verifyInvariants failed', expect.stringContaining('(K9: 15600.00)')]);
-  expect(leading[0]).toContain('old system 25,300.00, new system 9,700.00 (no matching row -15,600.00)');
+  expect(leading[0]).toContain('(K9: 15600.00)');
+  expect(leading[1]).toContain('old system 25,300.00, new system 9,700.00 (no matching row -15,600.00)');
+  expect(reconciliation.amounts).toEqual({ confirmed: 0, excluded: 0, unconfirmed: 1 });
 });
 
 test('the plan can give a reason for it', async () => {
