@@ -109,7 +109,7 @@ const absorbedAmounts = (facts: AmountFacts, columns: readonly AmountColumn[]): 
   const isAmount = ({ table, column }: Origin): boolean =>
     isAmountName(column) &&
     tableOf(source, table)?.columns.some((one) => one.name === column && isNumeric(one)) === true;
-  return [...new Set(used.filter(isAmount).map(nameOf)).difference(followed)];
+  return [...new Set(used.filter(isAmount).map(nameOf))].filter((name) => !followed.has(name));
 };
 
 /** `columns` are those of all entries. No amount of a `faulty` entry is confirmed; its fault says why. */
