@@ -46,7 +46,12 @@ const rowFaults = ({ role, table, entry, allowed, keys, view, ...counts }: RowAc
   (['dropped', 'repeated'] as const)
     .filter((kind) => role === 'strict' && counts[kind] && !allowed?.[kind])
     .map((kind) => {
-      const facts = { table, entry: view ? `${view} → ${entry}` : entry, count: counts[kind] ?? 0, rows: counts.rows };
+      const facts = {
+        table,
+        entry: view ? `${view} → ${entry}` : entry,
+        count: counts[kind] ?? 0,
+        rows: counts.rows,
+      };
       const named = keys?.[kind]?.join('; ');
       const why =
         named === undefined

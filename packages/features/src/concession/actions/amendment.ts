@@ -23,7 +23,7 @@ import { endOf, startOf } from '@perennial/store/contract/effective';
 import { feeStepsOf, historyOf, inForceAt, type VersionInForce } from '@perennial/store/contract/history';
 import { everyItem } from '@perennial/store/every-item';
 import type { RenewalCheck } from '../../hooks.ts';
-import { rowsIn } from '../../register/api/vocabulary.ts';
+import { rowsIn } from '../../register/rows.ts';
 import { hooks } from '../../registry/hooks.ts';
 import { targetsOf } from '../../sla/actions/targets.ts';
 import type { Store } from '../../store.ts';

@@ -8,8 +8,9 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { withZh } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
 import type { Store } from '../../store.ts';
+import { rowsIn } from '../rows.ts';
 import { type At, maxFaults } from './check-rows.ts';
-import { roleVocabulary, rowsIn, termOf, type Vocabulary, vocabularyOf } from './vocabulary.ts';
+import { roleVocabulary, termOf, type Vocabulary, vocabularyOf } from './vocabulary.ts';
 
 type Target = RegisterName | 'roles';
 

@@ -4,13 +4,14 @@ import { memberOf } from '@perennial/domain/input/salvage';
 import type { RegisterName } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Store } from '../../store.ts';
+import { rowsIn } from '../rows.ts';
 import type { Callable } from './callable.ts';
 import { checkRows } from './check-rows.ts';
 import { resolveCodes } from './codes.ts';
 import { columnsOf } from './columns.ts';
 import type { ImportFile } from './import-file.ts';
 import { mergeRow } from './merge.ts';
-import { rowsIn, termOf, vocabularyOf } from './vocabulary.ts';
+import { termOf, vocabularyOf } from './vocabulary.ts';
 
 type Stores = Pick<Store, 'registers' | 'contracts' | 'calendars'>;
 

@@ -3,9 +3,7 @@ import { halfWidth } from '@perennial/domain/input/half-width';
 import { plainName } from '@perennial/domain/input/nearest';
 import { memberOf } from '@perennial/domain/input/salvage';
 import { roleCode, standardRoles } from '@perennial/domain/register/roles';
-import type { RegisterName } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { everyItem } from '@perennial/store/every-item';
 import type { Store } from '../../store.ts';
 
 export type Vocabulary = {
@@ -41,12 +39,6 @@ export const termOf = (row: unknown): Term => {
   const halves = /^([^ -~]+) ([ -~]+)$/.exec(typeof name === 'string' ? name : '')?.slice(1) ?? [];
   return { code: String(memberOf(row, 'id')), names: [name, memberOf(row, 'nameZh'), ...halves] };
 };
-
-export const rowsIn = <N extends RegisterName>(
-  { registers }: Pick<Store, 'registers'>,
-  scope: Scope,
-  name: N,
-) => everyItem((page) => registers.list(scope, name, page));
 
 const rolesNamedIn = (value: unknown): string[] =>
   typeof value !== 'object' || value === null

@@ -9,7 +9,7 @@ import type { FieldChange } from '@perennial/store/register/port';
 import { findPlan, listPlans } from '../../service-plan/actions/plans.ts';
 import { calendarVersions } from '../../sla/actions/pinning.ts';
 import type { Store } from '../../store.ts';
-import { rowsIn } from '../api/vocabulary.ts';
+import { rowsIn } from '../rows.ts';
 import { noChanges } from './changes.ts';
 import { mergeOutcome } from './compare.ts';
 import type { CustomerRows } from './group.ts';
