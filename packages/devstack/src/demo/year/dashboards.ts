@@ -66,7 +66,9 @@ const seed = async (past: Past, { runQueries }: DemoErp): Promise<void> => {
           deliveredAt: at,
         });
       });
-    await changeDashboard(deps, scope, dashboard, { delivery: { every: 'month', day: 1, hour: 10, to } });
+    const delivery = { every: 'month' as const, day: 1, hour: 10, to };
+    // The recipients got their roles after the history ended.
+    await past.at(Date.now(), () => changeDashboard(deps, scope, dashboard, { delivery }));
   }
 };
 
