@@ -1,5 +1,9 @@
 /** A reconciliation in sentences, for the signers' summary and the first page. */
-import { isPart, type RowAccount, type ValueChange } from '@perennial/domain/migration/reconciliation/rules';
+import {
+  filtersAway,
+  type RowAccount,
+  type ValueChange,
+} from '@perennial/domain/migration/reconciliation/rules';
 import type { Reconciliation, ReportTotal } from '@perennial/domain/migration/report/rules';
 import { groupedDigits, moneyText } from '@perennial/domain/migration/value/amount';
 import type { Coded } from '@perennial/messages/plain';
@@ -100,7 +104,7 @@ export const differencesIn = (
     t('row.line', { table: nameOf(one), rows: one.rows, list: countedParts(one, locale).join(t('comma')) });
   const { odd = [], usual = [] } = Object.groupBy(rows, (one) => {
     if (one.role === 'reference' || one.role === 'untraced') return 'none';
-    const losesRows = one.filtered && !(one.filtered === one.elsewhere && isPart(one, rows));
+    const losesRows = filtersAway(one, rows);
     if (one.dropped || one.repeated || (losesRows && one.filteredNull) || (one.unaccounted && !isSourceLive))
       return 'odd';
     return losesRows || one.held || (one.merged && !one.addsUp) ? 'usual' : 'none';

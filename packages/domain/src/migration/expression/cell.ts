@@ -41,7 +41,7 @@ export type Scope = {
   ) => ReadonlyMap<string, string | null>;
   /** Set for a column's value, whose changes are counted. `exact` refuses a conversion that would round. */
   changes?: 'counted' | 'exact' | undefined;
-  /** The source is a sheet, where date cells stand beside typed dates. */
+  /** The source is a sheet, where a column may mix date cells and typed dates. */
   isSheet?: boolean;
   /** Absent in a reverse mapping, as is `id`. */
   targetLookup?: Scope['lookup'];

@@ -13,7 +13,7 @@ import { type AmountColumn, isWholeCopy, type Mapping } from './amount-columns.t
 import { isAmountName, isNotAdditive, isNumeric } from './amount-names.ts';
 import { type Origin, originsOf } from './origins.ts';
 import { isTotalOf } from './propose.ts';
-import { type Accounting, type Cause, type ColumnSum, isPart } from './rules.ts';
+import { type Accounting, type Cause, type ColumnSum, filtersAway } from './rules.ts';
 import { isCoveredInSql } from './sql-totals.ts';
 
 export type AmountFacts = Mapping &
@@ -46,10 +46,7 @@ const unstatedLoss = (
   const [merged, unknown, filtered] = [loss('merged'), loss('filteredNull'), loss('filtered')];
   if (merged && !mapping.onMerge) return msg('accounting.mergedAway', merged);
   if (entry.allow?.dropped) return undefined;
-  const losing = rows.filter(
-    (one) =>
-      one.entry === entry.name && one.filtered && !(one.filtered === one.elsewhere && isPart(one, rows)),
-  );
+  const losing = rows.filter((one) => one.entry === entry.name && filtersAway(one, rows));
   if (unknown && losing.some((one) => one.filteredNull)) return msg('accounting.nullFilter', unknown);
   const view = losing.find((one) => one.view && one.role === 'strict')?.view;
   return filtered && view ? msg('accounting.viewFilter', { ...filtered, view }) : undefined;

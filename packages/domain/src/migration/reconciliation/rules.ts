@@ -133,3 +133,7 @@ export type Accounting = {
   /** Users could still write to the source, so both sides are of slightly different moments. */
   isSourceLive: boolean;
 };
+
+/** A filter leaves out rows of the table that no other entry takes. */
+export const filtersAway = (one: RowAccount, all: readonly RowAccount[]): boolean =>
+  Boolean(one.filtered) && !(one.filtered === one.elsewhere && isPart(one, all));

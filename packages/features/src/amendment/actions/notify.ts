@@ -13,7 +13,7 @@ import { withdrawNeedless } from './withdraw.ts';
 
 type Deps = Pick<JobDeps, 'store' | 'client' | 'wake' | 'now' | 'consoleUrl'>;
 
-/** An owner may have no account, so the mail says everything. Without an owner it goes to whoever made the amendment, to pass on. */
+/** An owner may have no account, so the mail says everything. Without an owner it goes to the amendment's author, to pass on. */
 const noticesOf = async (
   { store, now, consoleUrl }: Deps,
   scope: Scope,
