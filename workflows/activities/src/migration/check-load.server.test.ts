@@ -19,7 +19,7 @@ const unused = (): Promise<never> => Promise.reject(new Error('no report is writ
 const steps = migrationSteps({
   planOf: async () => plan,
   resolveSecret: async (name) => urls[name] ?? '',
-  reports: { note: async () => undefined, measured: unused, sources: unused, seal: unused },
+  reports: { note: async () => undefined, measured: async () => [], sources: unused, seal: unused },
 });
 const others = Array.from({ length: 10 }, (_, i) => `t${i}`);
 const tables = ['item', 'lot', ...others];
