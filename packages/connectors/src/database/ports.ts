@@ -70,6 +70,11 @@ export type SourcePort = {
   ) => Promise<readonly string[] | undefined>;
   /** Rows of a range in the order of the key, streamed; memory stays bounded whatever the range. */
   read: (spec: ReadSpec, range: ChunkRange, signal: AbortSignal) => AsyncIterable<RowBatch>;
+  /**
+   * Until `close`, `read` returns the tables as they are now, provided that no two reads overlap. A plan's SQL queries
+   * still see later changes. Absent for files.
+   */
+  holdSnapshot?: () => Promise<void>;
   /** Exact row count. */
   count: (spec: ReadSpec) => Promise<bigint>;
   /** Counts whole tables in one statement. A table that is missing from the result needs `count`. */

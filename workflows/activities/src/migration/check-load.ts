@@ -10,7 +10,6 @@ import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
 import { capped } from '../flow/capped.ts';
 import { accountLoad } from './accounting/account.ts';
 import { grantApplication } from './application.ts';
-import { catchUpRehearsal } from './catch-up-rehearsal.ts';
 import { trySequences } from './compare-sequences.ts';
 import { advanceTarget } from './counters.ts';
 import { accountsOf } from './counts-of.ts';
@@ -54,10 +53,8 @@ const trySmokeChecks = async (run: OpenRun, isRehearsal: boolean): Promise<Check
 export const checkLoad =
   (deps: StepDeps): MigrationStepActivities['checkLoad'] =>
   (of) =>
-    stepOfRun(deps, skipping(of, 'sizes'), async (run, beats) => {
+    stepOfRun(deps, skipping(of, 'sizes'), async (run) => {
       const isRehearsal = of.load !== loadName;
-      const before = new Set(isRehearsal ? (await accountsOf(run)).map((one) => JSON.stringify(one)) : []);
-      if (isRehearsal) await catchUpRehearsal(run, beats);
       const accounts = isRehearsal ? await accountsOf(run) : [];
       // The go/no-go includes the reconciliation, so it is brought up to date.
       if (!isRehearsal) await deps.reports.note(of.tenant, of.no, (await accountLoad(run, of)).measured);
@@ -73,7 +70,6 @@ export const checkLoad =
         ...stepResultOf(smoke.filter(({ verdict }) => verdict !== 'skipped')).findings,
         ...thresholdFindings(run.plan, accounts),
       ];
-      const changed = accounts.filter((one) => !before.has(JSON.stringify(one)));
       const verdict = findings.length === 0 ? 'passed' : 'failed';
-      return { verdict, findings: capped(findings), accounts: changed };
+      return { verdict, findings: capped(findings) };
     });

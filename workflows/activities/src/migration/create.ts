@@ -1,6 +1,7 @@
 import type { CopyActivities, MigrationStepActivities } from '@perennial/definitions/migration/activities';
 import { reconcile } from './accounting/reconcile.ts';
 import { barrier } from './barrier.ts';
+import { withCatchUp } from './catch-up-steps.ts';
 import { checkLoad } from './check-load.ts';
 import { checkTarget } from './check-target.ts';
 import { clearStaging } from './clear-staging.ts';
@@ -64,4 +65,4 @@ const engineSteps = (deps: StepDeps): MigrationStepActivities =>
   });
 
 export const migrationSteps = (deps: StepDeps): MigrationStepActivities =>
-  withFileChecks(deps, withReload(deps, withDelivery(deps, engineSteps(deps))));
+  withFileChecks(deps, withReload(deps, withDelivery(deps, withCatchUp(deps, engineSteps(deps)))));

@@ -25,7 +25,10 @@ import type { VerifyTable } from '../verify/verify-table.ts';
 import { claimDelta, type DeltaClaim, lockDelta, type Net, settleDelta } from './claim.ts';
 import { quarantineNewRows, settleEntries } from './quarantine.ts';
 
-export type Reconcile = Omit<VerifyTable, 'level' | 'merges'>;
+export type Reconcile = Omit<VerifyTable, 'level' | 'merges'> & {
+  /** Tries the quarantined rows again. A row that is still refused gets a new entry, without its waiver. */
+  retriesQuarantined?: true;
+};
 type Work = Reconcile & { hash: XXHashAPI; hold: DeltaClaim; net: Net };
 
 /** A row of the source that the target lacks. */
@@ -126,10 +129,11 @@ export const reconcileTable = async (job: Reconcile): Promise<number> => {
   const hold = await claimDelta(target, { run, name, owner: run });
   return inTransaction(target, async () => {
     const work = { ...job, hold, hash: await loadHash(), net: await lockDelta(target, hold) };
-    const settled = settledRows(await correctionsOf(job), await Array.fromAsync(refusedRows(job)));
+    const refused = await Array.fromAsync(refusedRows(job));
+    const settled = settledRows(await correctionsOf(job), job.retriesQuarantined ? [] : refused);
     const there = await rowsThere(work);
     const lacking = await rowsLacking(work, there, settled);
-    const [surplus, gone] = [there.left, settled.unmet()];
+    const [surplus, gone] = [there.left, job.retriesQuarantined ? refused : settled.unmet()];
     if (surplus > 0) await deleteSurplus(work, there);
     if (lacking.length > 0) await writeLacking(work, lacking);
     await settleEntries(target, hold, gone, 'the source has this row no more');

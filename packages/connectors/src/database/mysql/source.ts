@@ -55,6 +55,11 @@ export const batchOf = ({ bytes, ends }: RowBlock, readers: readonly FieldReader
   };
 };
 
+const snapshotStatements = [
+  'SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ',
+  'START TRANSACTION WITH CONSISTENT SNAPSHOT',
+];
+
 /**
  * Tables with a key are read in chunks. MySQL has no row IDs, so a keyless table is one chunk, written in one
  * transaction, with no upper bound to exclude concurrent inserts.
@@ -90,6 +95,9 @@ export const mysqlSource = async (options: MysqlSourceOptions): Promise<SourcePo
   const clientPool = new SessionPool(connectionString, asClient);
   const isZoned = (spec?: ReadSpec): boolean => Boolean(asClient && spec?.hasUserSql);
   const poolOf = (spec?: ReadSpec): SessionPool => (isZoned(spec) ? clientPool : pool);
+  /** After `holdSnapshot`, a pool of one session each replaces `pool` and `clientPool` for reading. */
+  const snapshotPools = new Map<SessionPool, SessionPool>();
+  const readPoolOf = (spec: ReadSpec): SessionPool => snapshotPools.get(poolOf(spec)) ?? poolOf(spec);
   const rowsOf = (sql: string, spec?: ReadSpec) => poolOf(spec).use((client) => textRows(client, sql));
   const listOf = (key: readonly KeyColumn[]): string => key.map((column) => column.select).join(', ');
   const values = (row: readonly (string | null)[] | undefined) => row?.map((value) => value ?? '');
@@ -127,7 +135,7 @@ export const mysqlSource = async (options: MysqlSourceOptions): Promise<SourcePo
         showsScale: asClient !== undefined,
       });
       const sql = `${select}${conditionsOf(key, range, spec.where)}${orderOf(key)}`;
-      const { client, giveBack } = await poolOf(spec).take();
+      const { client, giveBack } = await readPoolOf(spec).take();
       let whole = false;
       try {
         for await (const block of streamRows(client, sql, signal)) yield batchOf(block, readers);
@@ -136,6 +144,13 @@ export const mysqlSource = async (options: MysqlSourceOptions): Promise<SourcePo
       } finally {
         giveBack(whole);
       }
+    },
+    holdSnapshot: async () => {
+      snapshotPools.set(pool, new SessionPool(connectionString));
+      snapshotPools.set(clientPool, new SessionPool(connectionString, asClient));
+      // Connects first, so that both snapshots are taken at nearly the same time.
+      for (const statement of snapshotStatements)
+        for (const held of snapshotPools.values()) await held.use((client) => textRows(client, statement));
     },
     count: async (spec) => {
       const [row] = await rowsOf(`SELECT COUNT(*)${from(spec)}${conditionsOf([], {}, spec.where)}`, spec);
@@ -150,6 +165,7 @@ export const mysqlSource = async (options: MysqlSourceOptions): Promise<SourcePo
     freezing: mysqlFreezing(connectionString, database),
     sequences: mariadbSequences(pool, database),
     counters: { read: (tables) => pool.use((client) => readCounters(client, database, tables)) },
-    close: async () => void (await Promise.all([pool.close(), clientPool.close()])),
+    close: async () =>
+      void (await Promise.all([pool, clientPool, ...snapshotPools.values()].map((one) => one.close()))),
   };
 };

@@ -47,6 +47,7 @@ export const postgresSource = async (options: PostgresSourceOptions): Promise<So
   const control = await open('UTF8');
   const { raw, decode } = await rowDecoder(control, options);
   const idle: pg.Client[] = [];
+  const takeReader = async (): Promise<pg.Client> => idle.pop() ?? open(raw ? 'SQL_ASCII' : 'UTF8');
   const sql = tableSql(control, schema, raw);
   const one = async (text: string): Promise<string[] | undefined> => {
     const [row] = await textRows(control, text);
@@ -97,7 +98,7 @@ export const postgresSource = async (options: PostgresSourceOptions): Promise<So
       const key = await sql.key(spec);
       const order = key[0] === ctid ? '' : orderOf(key);
       const query = `${await sql.select(spec)}${conditionsOf(key, range, spec.where)}${order}`;
-      const client = idle.pop() ?? (await open(raw ? 'SQL_ASCII' : 'UTF8'));
+      const client = await takeReader();
       let whole = false;
       try {
         yield* decode(copyOut(client, query, signal), spec);
@@ -106,6 +107,12 @@ export const postgresSource = async (options: PostgresSourceOptions): Promise<So
         if (whole) idle.push(client);
         else await client.end();
       }
+    },
+    holdSnapshot: async () => {
+      // The next read takes the session that was returned last.
+      const client = await takeReader();
+      idle.push(client);
+      await client.query('BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SELECT 1');
     },
     count: async (spec) =>
       BigInt(

@@ -4,6 +4,7 @@ import * as mysql from '@perennial/connectors/database/mysql/session';
 import { openSession, textRows } from '@perennial/connectors/database/postgres/session';
 import type { TestMariadb } from '@perennial/connectors/testing/mariadb';
 import type { TestPostgres } from '@perennial/connectors/testing/postgres';
+import type { StepResult } from '@perennial/definitions/migration/activities';
 import { draftPlan } from '@perennial/domain/migration/draft/draft';
 import { withSuggestedEncodings } from '@perennial/domain/migration/draft/text-settings';
 import type { Jobs } from '@perennial/domain/migration/job/rules';
@@ -72,6 +73,8 @@ export type DraftedRun = {
   plan: Plan;
   text: string;
   measured: Measured[];
+  /** The row counts that steps have returned to the workflow. */
+  accounts: NonNullable<StepResult['accounts']>;
   /** For jobs about this run. */
   asking: {
     jobs: ReturnType<typeof jobHandlers>;
@@ -85,6 +88,8 @@ export type DraftedRun = {
   ) => Promise<string[]>;
   /** `afterTable` runs after each table was copied. */
   rehearse: (afterTable?: (name: string) => Promise<unknown>) => Promise<string[]>;
+  /** Like `rehearse`, but keeps the scratch copy. */
+  copyRehearsal: (afterTable?: (name: string) => Promise<unknown>) => Promise<string[]>;
   load: (afterTable?: (name: string) => Promise<unknown>) => Promise<string[]>;
   /** The steps inside the freeze, with the source left writable. */
   cutOver: () => Promise<string[]>;
@@ -147,7 +152,8 @@ export const draftedRun = async (
     const found: string[] = [];
     for (const name of names) {
       const of = { ...ref, load: 'load', ...more } as Parameters<Steps[Step]>[0] & never;
-      const { verdict, findings } = await asActivity(() => steps[name](of));
+      const { verdict, findings, accounts = [] } = await asActivity(() => steps[name](of));
+      run.accounts.push(...accounts);
       if (verdict !== 'passed') found.push(`${name} ${verdict}`, ...findings.map(({ evidence }) => evidence));
     }
     return found;
@@ -178,11 +184,13 @@ export const draftedRun = async (
     plan: parsed.plan,
     text,
     measured: [],
+    accounts: [],
     asking: { jobs, of: ref, job },
     step: (...names) => take(names),
     stepWith: (name, input) => take([name], input),
+    copyRehearsal: (afterTable) => copy('rehearsal-1', 'prepareRehearsal', [], afterTable),
     rehearse: async (afterTable) => [
-      ...(await copy('rehearsal-1', 'prepareRehearsal', [], afterTable)),
+      ...(await run.copyRehearsal(afterTable)),
       ...(await take(['endRehearsal'], { load: 'rehearsal-1' })),
     ],
     load: (afterTable) => copy('load', 'startDelta', ['applyDelta'], afterTable),
