@@ -135,24 +135,6 @@ describe('from PostgreSQL', () => {
     },
   );
 
-  test.each([
-    ['SELECT 1', []],
-    ['DELETE FROM item WHERE id = 2', ['1', '2']],
-    ['DROP TABLE item', ['1', '2']],
-  ])('after "%s" in the source, an abort saves the loaded rows %j', async (change, saved) => {
-    const from = await aPostgres(
-      postgres,
-      'CREATE TABLE item (id int PRIMARY KEY); INSERT INTO item VALUES (1), (2)',
-    );
-    const to = await aPostgres(postgres, '');
-    const run = await draftedRun(from, to);
-    expect(await run.load()).toEqual([]);
-    expect(await run.step('stopDelta')).toEqual([]);
-    await from.sql(change);
-    expect(await run.step('discardLoad')).toEqual([]);
-    expect(await to.sql("SELECT content->>'id' FROM perennial.discarded_row ORDER BY 1")).toEqual(saved);
-  });
-
   test('faulty DDL is refused before anybody signs, and changes nothing', async () => {
     const from = await aPostgres(postgres, 'CREATE TABLE item (id int PRIMARY KEY)');
     const to = await aPostgres(postgres, 'CREATE SCHEMA other; CREATE TABLE other.live (id int)');

@@ -1,18 +1,18 @@
 import { type Discarded, discardLoad as discard } from '@perennial/connectors/database/cutover/discard-load';
 import { hasSwitched } from '@perennial/connectors/database/cutover/flip';
+import { tablesWithVanishedRows } from '@perennial/connectors/database/cutover/vanished-rows';
 import { createLedger } from '@perennial/connectors/database/ledger/tables';
 import { type TableTotals, totalsOf } from '@perennial/connectors/database/ledger/totals';
 import { isRefusal } from '@perennial/connectors/database/target/run-ddl';
 import { reasonOf } from '@perennial/connectors/errors';
 import type { MigrationStepActivities, StepResult } from '@perennial/definitions/migration/activities';
 import { evidenceOf } from '@perennial/domain/migration/message';
-import type { Plan } from '@perennial/domain/migration/plan/rules';
 import { asEvidence, msg, type Text } from '@perennial/messages/message';
 import { log } from '@temporalio/activity';
-import { countSmallTables } from './count-small-tables.ts';
 import type { StepDeps } from './deps.ts';
 import { discardLargeObjects } from './large-objects.ts';
 import { stepOfTarget, withSource } from './open-run.ts';
+import { openTable } from './open-table.ts';
 import { newChanges, openCapturePlan } from './reverse-plan.ts';
 import type { OpenRun, OpenTarget } from './run-context.ts';
 import { passed, stepResultOf } from './step-result.ts';
@@ -28,28 +28,32 @@ const failed = (id: string, evidence: Text): StepResult =>
 
 const referredTo = (tables: string): StepResult => failed('references', msg('run.loadReferred', { tables }));
 
-/** The target's tables whose source has fewer rows than were read from it. */
-const shrunkTables = async (run: OpenRun, totals: readonly TableTotals[]): Promise<string[]> => {
-  const read = new Map(totals.map((one) => [one.name, one.read]));
-  const counts = await countSmallTables(run, run.plan.tables);
-  const tables: Plan['tables'] = [];
-  for (const table of run.plan.tables) {
-    const expected = read.get(table.name) ?? 0n;
-    if (expected === 0n) continue;
-    const rows =
-      counts.get(table.name) ?? (await run.source.count({ table: table.from, columns: [], key: [] }));
-    if (rows < expected) tables.push(table);
-  }
-  return writtenTables({ ...run.plan, tables });
+/** The target's tables with a loaded row that the source has deleted or changed since. */
+const lastCopiesIn = async (
+  opened: OpenRun,
+  totals: readonly TableTotals[],
+  signal: AbortSignal,
+): Promise<string[]> => {
+  // Like a proof, the comparison allocates no new ids.
+  const run = { ...opened, proving: { inService: false } };
+  const tables: string[] = [];
+  for (const { name } of totals.filter(({ written }) => written > 0n))
+    tables.push(...(await tablesWithVanishedRows({ ...run, ...(await openTable(run, name)), name, signal })));
+  return tables;
 };
 
-const removeLoad = async (target: OpenTarget, totals: readonly TableTotals[]): Promise<Discarded> => {
+const removeLoad = async (
+  target: OpenTarget,
+  totals: readonly TableTotals[],
+  signal: AbortSignal,
+): Promise<Discarded> => {
   // With the source, the plan's tables are put in the order of their foreign keys.
   const { plan, lastCopies } = await withSource(target, async (run) => ({
     plan: run.plan,
-    lastCopies: await shrunkTables(run, totals),
+    lastCopies: await lastCopiesIn(run, totals, signal),
   })).catch((error: unknown) => {
-    log.warn('failed to count the source; every loaded row is saved', {
+    signal.throwIfAborted();
+    log.warn('failed to compare the load with the source; every loaded row is saved', {
       run: target.run,
       cause: reasonOf(error),
     });
@@ -63,7 +67,7 @@ const removeLoad = async (target: OpenTarget, totals: readonly TableTotals[]): P
 export const discardLoad =
   (deps: StepDeps): MigrationStepActivities['discardLoad'] =>
   (of) =>
-    stepOfTarget(deps, of, async (run, _, reached) => {
+    stepOfTarget(deps, of, async (run, { signal }, reached) => {
       reached();
       // Only a record from an old backup does not know of its cutover. The rows are the users' by now.
       if (await hasSwitched(run.target, run.run)) {
@@ -78,7 +82,7 @@ export const discardLoad =
       if (run.plan.rollback?.strategy === 'restore' && totals.length > 0)
         return failed('restore', msg('run.restoreTarget'));
       try {
-        const discarded = await removeLoad(run, totals);
+        const discarded = await removeLoad(run, totals, signal);
         if ('referring' in discarded) return referredTo(discarded.referring.join(', '));
         await discardLargeObjects(run);
         return passed({ counts: discarded });

@@ -1,5 +1,6 @@
 /** Nothing keeps people out of a target while it is loaded, so an abort saves the rows that the bulk load did not write. */
 import type pg from 'pg';
+import { literal } from '../postgres/identifier.ts';
 import { textRows } from '../postgres/session.ts';
 import { hasDdlLedger } from '../target/ledger.ts';
 
@@ -13,7 +14,9 @@ CREATE TABLE IF NOT EXISTS perennial.discarded_row (
   PRIMARY KEY (run, version)
 )`;
 
-const isNotFromSource = 'NOT EXISTS (SELECT FROM perennial.chunk c WHERE c.run = $1 AND c.xmin = t.xmin)';
+/** SQL: a chunk commits together with its rows, so a row `t` with its transaction id is unchanged since it came from the source. */
+export const bulkLoadedRows = (run: string): string =>
+  `EXISTS (SELECT FROM perennial.chunk c WHERE c.run = ${literal(run)} AND c.xmin = t.xmin)`;
 
 const createdTables = async (client: pg.Client, run: string): Promise<(string | null)[]> => {
   if (!(await hasDdlLedger(client))) return [];
@@ -24,7 +27,6 @@ const createdTables = async (client: pg.Client, run: string): Promise<(string | 
 
 /**
  * Covers the tables that the run created, and `emptied`: for each, the condition on `t` under which a row is deleted.
- * A chunk commits together with its rows, so a row with its transaction id is unchanged since it came from the source.
  * Of the tables in `whole`, every deleted row is saved. Returns how many rows the run has saved in all.
  */
 export const saveDiscarded = async (
@@ -46,7 +48,7 @@ export const saveDiscarded = async (
     await client.query(
       `INSERT INTO perennial.discarded_row
        SELECT $1, $2, concat_ws(' ', t.tableoid, t.ctid, t.xmin), to_json(t.*) FROM ${table} t
-       WHERE ${whole.includes(name ?? '') ? 'true' : isNotFromSource} AND ${conditions.get(table)}
+       WHERE ${whole.includes(name ?? '') ? 'true' : `NOT ${bulkLoadedRows(run)}`} AND ${conditions.get(table)}
        ON CONFLICT DO NOTHING`,
       [run, name],
     );
