@@ -94,7 +94,7 @@ type WithContacts = { contacts?: readonly { email?: string | undefined }[] | und
 
 /** Who hears of changes: the contacts of the customer and of these sites, or the owners if none has an email address. */
 export const changeRecipients = async (
-  store: Registers,
+  store: PeopleSource,
   scope: Scope,
   customer: WithContacts & Pick<Recipient, 'id' | 'locale'>,
   sites: readonly (WithContacts | undefined)[],
@@ -112,6 +112,20 @@ export const changeRecipients = async (
     locale,
     contacts: { email },
   }));
+};
+
+/** Who may work at a site: the customer's people and the recipients of the site's change notices, each address once. */
+export const siteUsers = async (
+  store: PeopleSource,
+  scope: Scope,
+  customer: WithContacts & Pick<Recipient, 'id' | 'locale'>,
+  site: WithContacts,
+): Promise<Recipient[]> => {
+  const contacts = await changeRecipients(store, scope, customer, [site]);
+  const people = await findRecipients(store, scope, { of: [customer.id] });
+  // A person replaces a contact with the same address, because only people have their own language.
+  const all: Recipient[] = [...contacts, ...people];
+  return [...new Map(all.map((one) => [one.contacts.email?.toLowerCase() ?? one.id, one])).values()];
 };
 
 /** Those who may record payments and decide credits: bookkeepers and leads, or the administrators if there is none. */

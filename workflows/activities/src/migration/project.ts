@@ -6,6 +6,7 @@ import { systemActor } from '@perennial/domain/scope/rules';
 import type { MigrationRepository, RegisterRepository } from '@perennial/store/ports';
 import { runNotifications } from '../flow/notifications.ts';
 import type { RiskDeps } from './check-risk.ts';
+import { customerMail } from './customer-mail.ts';
 import type { GateDeps } from './draft-gate-approval.ts';
 
 /** Events that trigger a notification. */
@@ -38,12 +39,20 @@ export const projectMigration =
     if (stored?.rev !== since) return 'unknown';
     const { record, events } = joined(projection, parts, stored && { record: stored, events: [] });
     const { tenant, customer, no, author, workflow } = record;
-    const deliveries = await runNotifications(
+    const toUsers = await customerMail(deps, record, events);
+    const toTeam = await runNotifications(
       deps,
       { tenant, customer, no, author: author.id, workflowId: workflow.id },
       events.filter(({ kind }) => notifiedKinds.has(kind)),
       (event, locale) => migrationText(event, record, locale),
     );
+    // The customer's project managers are in both groups.
+    const deliveries = [
+      ...toUsers,
+      ...toTeam.filter(
+        ({ seq, recipient }) => !toUsers.some((one) => one.seq === seq && one.recipient === recipient),
+      ),
+    ];
     await deps.migrations.flush({ ...deps.origin(), record, events, deliveries });
     return 'written';
   };

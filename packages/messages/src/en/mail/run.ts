@@ -15,6 +15,26 @@ export const run = {
   'migration.closed': 'The migration is complete.',
   'migration.rolled-back': 'The migration was rolled back. The old system is in service.',
   'migration.aborted': 'The migration was aborted.',
+  'cutover.cutover-called.subject': '{site}: stop work in the old system by {freezeAt}',
+  'cutover.cutover-called':
+    '{site} is moving to the new system. Please save your work and stop using the old system by {freezeAt}. It accepts no entries after that.\nWe will tell you when you can work again.',
+  'cutover.cut-over.subject': '{site}: the new system is open',
+  'cutover.cut-over':
+    '{site} has moved to the new system. Please work there from now on. The old system no longer accepts entries.',
+  'cutover.backed-out.subject': '{site}: the move is cancelled, continue in the old system',
+  'cutover.backed-out':
+    'The move of {site} to the new system was cancelled. Please continue to work in the old system. We will tell you before another attempt.',
+  'cutover.rollback-called.subject': '{site}: stop work in the new system now',
+  'cutover.rollback-called':
+    '{site} is returning to the old system. Please save your work and stop using the new system now.\nWe will tell you when you can work again.',
+  'cutover.rollback-called-off.subject': '{site}: continue in the new system',
+  'cutover.rollback-called-off':
+    'The return of {site} to the old system was cancelled. Please continue to work in the new system.',
+  'cutover.rolled-back.subject': '{site}: the old system is open again',
+  'cutover.rolled-back':
+    '{site} has returned to the old system. Please work there from now on, and no longer in the new system.',
+  'cutover.checkEntries':
+    'If you entered anything in the new system, check that the old system has it, and tell us if it is missing.',
 
   'upgrade.start-missed':
     'The upgrade was scheduled for {at}, but its plan is not signed. Do one of the following:\n- Sign it: perennial upgrade approve {no} (if it was never started, run perennial upgrade start {no} first). It begins once the notice period ends and a window opens.\n- Reschedule it: perennial upgrade replan {no}\n- Abort it: perennial upgrade abort {no}',

@@ -18,6 +18,21 @@ export const run = {
   'migration.closed': '迁移已完成。',
   'migration.rolled-back': '迁移已回退，旧系统继续使用。',
   'migration.aborted': '迁移已中止。',
+  'cutover.cutover-called.subject': '{site}：请在 {freezeAt} 前停止使用旧系统',
+  'cutover.cutover-called':
+    '{site} 即将切换到新系统。请在 {freezeAt} 前保存数据并退出旧系统，届时旧系统将无法录入。\n恢复使用时，我们会另行通知。',
+  'cutover.cut-over.subject': '{site}：新系统已启用',
+  'cutover.cut-over': '{site} 已切换到新系统，即刻起请在新系统中办理业务。旧系统已停止录入。',
+  'cutover.backed-out.subject': '{site}：切换已取消，请继续使用旧系统',
+  'cutover.backed-out': '{site} 本次系统切换已取消，请继续使用旧系统。再次切换前，我们会另行通知。',
+  'cutover.rollback-called.subject': '{site}：请立即停止使用新系统',
+  'cutover.rollback-called':
+    '{site} 即将切回旧系统。请立即保存数据并退出新系统。\n恢复使用时，我们会另行通知。',
+  'cutover.rollback-called-off.subject': '{site}：请继续使用新系统',
+  'cutover.rollback-called-off': '{site} 不再切回旧系统，请继续使用新系统。',
+  'cutover.rolled-back.subject': '{site}：旧系统已恢复使用',
+  'cutover.rolled-back': '{site} 已切回旧系统，即刻起请在旧系统中办理业务，不要再使用新系统。',
+  'cutover.checkEntries': '如您曾在新系统中录入数据，请到旧系统中核对；如有缺失，请联系我们。',
 
   'upgrade.start-missed':
     '升级原定于 {at} 开始，但方案尚未签署。请选择以下一种方式处理：\n- 签署方案：perennial upgrade approve {no}（尚未启动的先执行 perennial upgrade start {no}）。预告期结束且维护窗口开启后即开始升级。\n- 改期：perennial upgrade replan {no}\n- 中止：perennial upgrade abort {no}',
