@@ -71,6 +71,17 @@ test.concurrent('paused, no lane begins another turn; resumed, it goes on from t
   expect(turns).toBeGreaterThanOrEqual(6);
 });
 
+test.concurrent('the summary in Temporal UI names the roles that must sign', async () => {
+  const m = await world.open();
+  await m.say('start', {});
+  await m.phase('approval');
+  const handle = world.client.workflow.getHandle(m.record().workflow.id);
+  await waitFor('the signers to be shown', async () => {
+    const { currentDetails } = await handle.query<{ currentDetails: string }>('__temporal_workflow_metadata');
+    return currentDetails.includes('须由质量负责人');
+  });
+});
+
 test.concurrent('a table that fails is parked, the others go on; retried, the run ends', async () => {
   const m = await world.open();
   let broken = true;

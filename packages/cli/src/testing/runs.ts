@@ -19,6 +19,7 @@ export const aMigration = (over: object = {}) => ({
   site: 'acme-shanghai',
   terms: { checklist: [] },
   tables: [],
+  rehearsals: [],
   next: [],
   ...over,
 });

@@ -3,9 +3,11 @@ import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { getExternalWorkflowHandle, log, patched } from '@temporalio/workflow';
 import { type MissingSigners, signersSignal } from './contract.ts';
 
-/** Only an upgrade's summary shows the missing signers. */
+/** The summaries of upgrades and migrations show the roles of the missing signers. */
 export const reportsSigners = ({ state }: ApprovalRecord, parent: string): boolean =>
-  state === 'pending' && parent.startsWith('upgrade/') && patched('report-signers');
+  state === 'pending' &&
+  ((parent.startsWith('upgrade/') && patched('report-signers')) ||
+    (parent.startsWith('migration/') && patched('report-migration-signers')));
 
 export const reportSigners = (record: ApprovalRecord, parent: string): Promise<void> => {
   const {

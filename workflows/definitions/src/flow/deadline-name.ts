@@ -6,7 +6,7 @@ import { workflowDisplay } from './describe.ts';
 
 /** Keyed by the end of a label. What precedes it is the name of a phase, clock, wave or table. */
 const endings: Record<string, string> = {
-  'at 80 %': '已用时 80%',
+  'warn at 80 %': '用时达 80% 时预警',
   'due': '到期',
   'warning': '预警',
   'escalated': '超时升级',
@@ -53,7 +53,7 @@ const chineseName = (name: string): string =>
 const inChinese = (label: string): string => {
   const found = Object.entries(endings).find(([end]) => label === end || label.endsWith(` ${end}`));
   if (!found) return label;
-  const name = label.slice(0, -found[0].length).trimEnd();
+  const name = label.slice(0, -found[0].length).replace(/:? $/, '');
   return name === '' ? found[1] : `${chineseName(name)}：${found[1]}`;
 };
 

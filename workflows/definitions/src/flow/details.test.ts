@@ -124,7 +124,7 @@ test('a phase without planned time is neither due nor late', () => {
 
 test.each([
   ['response due', '首次响应：到期'],
-  ['load at 80 %', '载入：已用时 80%'],
+  ['load: warn at 80 %', '载入：用时达 80% 时预警'],
   ['canary has soaked', 'canary：观察期结束'],
   ['window opens', '维护窗口开启'],
   ['constructor due', 'constructor：到期'],
@@ -153,4 +153,17 @@ test('a migration leads with downtime, progress, tasks and the next phase', () =
   expect(seen[0]).toMatch(/^- Offline: no site\n- Tables: .*\n- To do: nothing\n- Next: /);
   expect(seen).toContainEqual(expect.stringMatching(/^- \S+ is offline: ..since .*, due back by /));
   expect(firstRows(migrationDetails(game.state(), 0, english))).toMatch(/^- Offline: no site/);
+});
+
+test('a migration labels a rehearsal’s figures, and names the roles that have yet to sign', () => {
+  const game = playMigration().through('approval');
+  const no = game.record().approvals[0]?.no ?? '';
+  game.feed({ type: 'signers', missing: { no, roles: ['customer-owner'] } });
+  expect(migrationDetails(game.state(), 0, english)).toMatch(
+    /^- Tables \\?\(rehearsal.*^- Customer.*owner must sign: .*^- Rows \\?\(rehearsal/ms,
+  );
+  expect(migrationDetails(game.state(), 0, defaultDisplay)).toMatch(
+    /表（演练）.*须由客户负责人签署.*行（演练）/s,
+  );
+  expect(migrationDetails(game.through('go-no-go').state(), 0, english)).not.toContain('(rehearsal');
 });

@@ -5,16 +5,16 @@ import type { PhaseClock } from '@perennial/domain/flow/rules';
 export type PhaseDeadline = { at: number; kind: 'warning' | 'late' | 'escalated'; label: string };
 
 const steps = [
-  ['warnedAt', 'warningAt', 'warning', 'at 80 %'],
-  ['lateAt', 'dueAt', 'late', 'due'],
-  ['escalatedAt', 'escalatesAt', 'escalated', 'escalated'],
+  ['warnedAt', 'warningAt', 'warning', ': warn at 80 %'],
+  ['lateAt', 'dueAt', 'late', ' due'],
+  ['escalatedAt', 'escalatesAt', 'escalated', ' escalated'],
 ] as const;
 
 export const phaseDeadlines = (clock: PhaseClock, name: string): PhaseDeadline[] => {
   const due = dueOf(clock);
   if (!due) return [];
-  return steps.flatMap(([field, at, kind, label]) =>
-    clock[field] === undefined ? [{ at: due[at], kind, label: `${name} ${label}` }] : [],
+  return steps.flatMap(([field, at, kind, ending]) =>
+    clock[field] === undefined ? [{ at: due[at], kind, label: `${name}${ending}` }] : [],
   );
 };
 

@@ -55,6 +55,9 @@ const handleEvent = (draft: Draft, what: Exclude<ReducerEvent, FlushEvent>): voi
     case 'approval':
       handleOutcome(draft, what.outcome);
       return;
+    case 'signers':
+      draft.state.signers = { ...draft.state.signers, [what.missing.no]: what.missing };
+      return;
     case 'asked':
       handleApprovalOpened(draft, what);
       return;

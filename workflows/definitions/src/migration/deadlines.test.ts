@@ -25,7 +25,11 @@ test('a phase warns at 80 %, is late at 100, escalates at 150, each at its insta
   const game = begun();
   game.wait(8 * hour - 1);
   expect(sla(game)).toEqual([]);
-  expect(game.next()).toEqual({ at: opening + 8 * hour, kind: 'warning', label: 'requirements at 80 %' });
+  expect(game.next()).toEqual({
+    at: opening + 8 * hour,
+    kind: 'warning',
+    label: 'requirements: warn at 80 %',
+  });
   game.wait(1);
   expect(sla(game)).toEqual([['phase-warning', 8]]);
   game.wait(30 * hour);
@@ -57,7 +61,11 @@ test('a phase that waits for people has no deadline before the calendar has answ
   const dueAt = game.plan();
   // Monday 09:00 in China, and nine hours are open each day.
   expect(dueAt).toBe(opening + 25 * hour);
-  expect(game.next()).toEqual({ at: opening + 8 * hour, kind: 'warning', label: 'requirements at 80 %' });
+  expect(game.next()).toEqual({
+    at: opening + 8 * hour,
+    kind: 'warning',
+    label: 'requirements: warn at 80 %',
+  });
   game.wait(8 * hour);
   game.say('pause', { reason: 'month end' });
   game.wait(20 * hour);

@@ -1,6 +1,7 @@
 /** A migration's current details in Temporal UI. */
 
 import type { Display } from '@perennial/domain/flow/display/rules';
+import { showsRehearsal } from '@perennial/domain/migration/progress/rehearsal';
 import type { MigrationRecord, TableRun, TableState } from '@perennial/domain/migration/run/rules';
 import { rowCountsText } from '../copy-table/details.ts';
 import { workflowDisplay } from '../flow/describe.ts';
@@ -148,13 +149,19 @@ export const detailsOf = (
     ),
   );
   const risks = record.risks.map(({ table, finding, by }) => `${table ?? '*'}/${finding} (${by})`);
+  const isRehearsal = showsRehearsal(record);
   return w.render(
     [no, customer, site, title],
     [
       ...w.overview({
         offline: offlineRows(w, frozenSites(record)),
-        progress: [t('表', 'Tables'), tables(w, record)],
-        tasks: outcome ? undefined : [...runTasks(w, record, blockers), cutoverTask(w, record)],
+        progress: [
+          isRehearsal ? t('表（演练）', 'Tables (rehearsal)') : t('表', 'Tables'),
+          tables(w, record),
+        ],
+        tasks: outcome
+          ? undefined
+          : [...runTasks(w, record, blockers, state.signers), cutoverTask(w, record)],
         next: nextPhase(w, record),
       }),
       [t('割接', 'Cutover'), cutover(w, record)],
@@ -163,7 +170,7 @@ export const detailsOf = (
       [t('回退', 'Rollback'), rollback(w, record)],
       [t('中止原因', 'Abort reason'), record.abort?.reason],
       w.approvals(record.approvals),
-      [t('行', 'Rows'), rows(w, record)],
+      [isRehearsal ? t('行（演练）', 'Rows (rehearsal)') : t('行', 'Rows'), rows(w, record)],
       [t('增量', 'Changes'), changes(w, record)],
       [t('演练', 'Rehearsals'), w.sentences(rehearsals)],
       [t('已接受的风险', 'Accepted risks'), w.list(risks)],

@@ -3,10 +3,11 @@
 import type { MigrationCommand } from '@perennial/domain/migration/run/commands/rules';
 import type { MigrationEvent, MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { Coded } from '@perennial/messages/plain';
-import type { Outcome } from '../approval/contract.ts';
+import type { MissingSigners, Outcome } from '../approval/contract.ts';
 import type { FlushEvent } from '../flow/flush.ts';
 import type { OutgoingSignal } from '../flow/gates.ts';
 import type { PhasePlanned } from '../flow/plan-phase.ts';
+import type { Signers } from '../flow/run-tasks.ts';
 import type { StepResult } from './activities.ts';
 import type { TableProgress } from './table-progress.ts';
 
@@ -37,6 +38,7 @@ export type WorkflowState = {
   /** Approvals to be opened. */
   asking: string[];
   tell: OutgoingSignal[];
+  signers?: Signers;
   risks: RiskRequest[];
   /** Commands whose signature was refused, with the reason. */
   refusedRisks: { id: string; reason: string }[];
@@ -49,6 +51,7 @@ export type ReducerEvent =
   | { type: 'progress'; progress: TableProgress }
   | { type: 'lost'; table: string; attempt: number; load: string; reason: string }
   | { type: 'approval'; outcome: Outcome }
+  | { type: 'signers'; missing: MissingSigners }
   /** `failed`: it could not be opened, and why. */
   | { type: 'asked'; no: string; failed?: string }
   /** `gone`: the approval workflow has already ended. */

@@ -14,7 +14,7 @@ import {
   setHandler,
   workflowInfo,
 } from '@temporalio/workflow';
-import { type Outcome, outcomeSignal } from '../approval/contract.ts';
+import { type MissingSigners, type Outcome, outcomeSignal, signersSignal } from '../approval/contract.ts';
 import { withStaticDetails } from '../flow/describe.ts';
 import { eventLoop } from '../flow/event-loop.ts';
 import { handleCommands } from '../flow/handle-commands.ts';
@@ -82,6 +82,7 @@ const run = async (input: MigrationInput, outside: CancellationScope): Promise<M
     },
   });
   setHandler(defineSignal<[Outcome]>(outcomeSignal), (outcome) => feed({ type: 'approval', outcome }));
+  setHandler(defineSignal<[MissingSigners]>(signersSignal), (missing) => feed({ type: 'signers', missing }));
   setHandler(defineSignal<[TableProgress]>(progressSignal), (progress) =>
     feed({ type: 'progress', progress }),
   );

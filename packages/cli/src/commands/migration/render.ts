@@ -12,6 +12,7 @@ import {
 import { facts, grid, table } from '@perennial/cli-kit/output/table';
 import type { Cutover, Migration, MigrationCheck, MigrationDetail, Throttle } from '@perennial/client/client';
 import { maxListedTables, notableFirst } from '@perennial/domain/migration/progress/notable';
+import { showsRehearsal } from '@perennial/domain/migration/progress/rehearsal';
 import { cleanUpText } from '@perennial/messages/abort';
 import { reloadMessages, replacedCounts } from '@perennial/messages/reload';
 import { blockersSheet, blockerText } from './blockers.ts';
@@ -166,6 +167,7 @@ export const migrationSheet = (run: Run, allTables = false): string => {
     cleanUpText(locale(), run.abort),
     reloadSheet(run),
     blockersSheet(run),
+    showsRehearsal(run) && t('migration.rehearsalOnly'),
     tablesSheet(run, allTables),
     run.tickets &&
       table(
