@@ -98,11 +98,8 @@ const exists = ({ year, month, day }: Day): boolean => {
   return date.getUTCFullYear() === year && date.getUTCMonth() === month - 1 && date.getUTCDate() === day;
 };
 
-const notADate = (text: string): DateFault => ({
-  fault: {
-    code: 'date',
-    ...withZh(msg('table.badDate', { text })),
-  },
+export const dateFault = (code: DateFault['fault']['code'], text: string): DateFault => ({
+  fault: { code, ...withZh(msg(code === 'date' ? 'table.badDate' : 'table.ambiguousDate', { text })) },
 });
 
 /**
@@ -112,23 +109,17 @@ const notADate = (text: string): DateFault => ({
 export const parseDateTime = (given: string, order?: DateOrder): DateTime | DateFault => {
   const text = clean(given);
   const day = dayIn(text, order);
-  if (day === 'ambiguous')
-    return {
-      fault: {
-        code: 'ambiguousDate',
-        ...withZh(msg('table.ambiguousDate', { text: given })),
-      },
-    };
-  if (day === undefined || !exists(day)) return notADate(given);
+  if (day === 'ambiguous') return dateFault('ambiguousDate', given);
+  if (day === undefined || !exists(day)) return dateFault('date', given);
   const date = `${day.year}-${pad(day.month)}-${pad(day.day)}`;
   const rest = text.slice(day.length).replace(/^[T,\s]+/i, '');
   if (rest === '') return { date };
   const zone = zoneSuffix.exec(rest);
   const time = parseTime(rest.slice(0, zone?.index));
-  if (time === undefined) return notADate(given);
+  if (time === undefined) return dateFault('date', given);
   if (zone === null) return { date, time };
   const [, sign, hours = '', minutes = '00'] = zone;
-  if (Number(hours) > 23 || Number(minutes) > 59) return notADate(given);
+  if (Number(hours) > 23 || Number(minutes) > 59) return dateFault('date', given);
   return { date, time, offset: sign === undefined ? 'Z' : `${sign}${pad(hours)}:${minutes}` };
 };
 

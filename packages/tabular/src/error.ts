@@ -1,6 +1,6 @@
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, type FieldFault, invalid } from '@perennial/domain/errors';
 import { withZh } from '@perennial/messages/localize';
-import { type Message, msg } from '@perennial/messages/message';
+import { type Message, messageOf, msg } from '@perennial/messages/message';
 
 /** A message, with its Chinese text in the released field `zh`. */
 export type BilingualMessage = Message & { zh: string };
@@ -18,3 +18,32 @@ export class TableError extends DomainError {
     this.fault = { ...fault, ...(line === undefined ? {} : { line }) };
   }
 }
+
+/** Where a value is, besides its row. `sheet` is set if the workbook has several. */
+export type Place = { sheet?: string | undefined; heading?: string | undefined };
+
+/** Starts the message with the sheet and the heading: `人员 / 工号: …`. The fault's other fields stay. */
+export const placed = <Fault extends Message & Pick<FieldFault, 'zh'>>(
+  { sheet, heading }: Place,
+  fault: Fault,
+): Fault => {
+  const cells = [sheet, heading].filter(Boolean).join(' / ');
+  if (cells === '') return fault;
+  const message = msg('workbook.at', { cells, cause: messageOf(fault) });
+  return { ...fault, ...(fault.zh === undefined ? message : withZh(message)) };
+};
+
+/** Names the sheet in any TableError that `read` throws. */
+export const inSheet = <T>(sheet: string | undefined, read: () => T): T => {
+  try {
+    return read();
+  } catch (error) {
+    if (!(error instanceof TableError) || sheet === undefined) throw error;
+    const { code, line } = error.fault;
+    throw new TableError(code, placed({ sheet }, messageOf(error.fault)), line);
+  }
+};
+
+/** The error at the path `/SHEET`, for an import that reads several sheets. */
+export const sheetError = (sheet: string, { fault, text }: TableError): DomainError =>
+  invalid([{ path: `/${sheet}`, code: fault.code, ...text }]);

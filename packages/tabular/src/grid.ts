@@ -11,6 +11,8 @@ export type Note = BilingualMessage & { code: 'sheet' | 'column' | 'row' };
 export type Grid = {
   /** Absent for a CSV file. */
   sheet?: string;
+  /** Whether the workbook has other sheets with data, so that errors must name this one. */
+  hasOtherSheets?: boolean;
   /** Without empty rows. */
   rows: GridRow[];
   hiddenColumns?: ReadonlySet<number>;

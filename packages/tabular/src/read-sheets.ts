@@ -1,8 +1,9 @@
 /** Opens a file whose data may be spread over several sheets. The caller decides from each header whether to read it. */
+import { columnFinder } from './columns.ts';
 import { csvRows } from './csv.ts';
 import { decodeText } from './decode.ts';
 import type { Grid, GridRow, Note } from './grid.ts';
-import { columnFinder, headerIndex, scoreBy, spareRows, type TableOptions, textsOf } from './read-table.ts';
+import { headerIndex, scoreBy, spareRows, type TableOptions, textsOf } from './read-table.ts';
 import { isCompoundFile, isZip } from './workbook/open.ts';
 import { visibleGrid, visibleGrids } from './workbook/visible-grid.ts';
 

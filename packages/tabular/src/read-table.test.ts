@@ -123,3 +123,18 @@ test('cells are read as displayed, dates to the second, merged cells for each ro
   ]);
   expect(await notesOf(file)).toEqual(['Hidden or filtered rows were not read: 4.']);
 });
+
+test('a long number keeps its digits if the file has them all', async () => {
+  const digits = '6222021234567890123';
+  const s = `${sheetOf([['id', 'name']])}<row><c><v>${digits}</v></c></row>`;
+  expect(await valuesOf(xlsxOf({ sheets: { s } }))).toMatchObject([{ id: digits }]);
+  expect(await valuesOf(`id,name\n${digits},20260105.12345678`)).toEqual([
+    { id: digits, name: '20260105.12345678' },
+  ]);
+});
+
+test('a cut number is noted once where the importer can do without it', async () => {
+  expect(await notesOf('id,姓名\n1,6.22202E+18\n2,6.22203E+18', { mayLoseDigits: ['name'] })).toEqual([
+    expect.stringMatching(/^Line 2: 姓名: 6\.22202E\+18 has lost digits/),
+  ]);
+});

@@ -2,19 +2,26 @@
  * Reads a CSV or Excel file that a person has prepared. Finds the header, maps headings to the caller's columns, and
  * reports everything that it leaves out.
  */
-import { halfWidth } from '@perennial/domain/input/half-width';
 import { withZh } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
+import {
+  cellReference,
+  cellText,
+  cutNumberMessage,
+  errorCellMessage,
+  isCutNumber,
+  isErrorText,
+  type ReadAs,
+} from './cell-text.ts';
+import { checkSingle, columnFinder, type Headings, listHeadings } from './columns.ts';
 import { csvRows } from './csv.ts';
 import { dateOrders } from './dates.ts';
 import { decodeText } from './decode.ts';
-import { TableError } from './error.ts';
+import { inSheet, type Place, placed, TableError } from './error.ts';
 import { type Grid, type GridRow, type HeaderScore, headerSearchRows, type Note, someOf } from './grid.ts';
 import { isFootnote, isTotalIn } from './summary-rows.ts';
-import { amountCellText, displayedText, roundedDateText } from './workbook/cell.ts';
 import { isCompoundFile, isZip } from './workbook/open.ts';
-import { columnLetters } from './workbook/sheet.ts';
 import { visibleGrid } from './workbook/visible-grid.ts';
 
 /** The query parameters that the error messages name. `dateOrder` is for `parseDateTime`. */
@@ -25,8 +32,8 @@ export const fileOptions = {
 };
 
 export type TableOptions<C extends string> = {
-  /** The accepted headings of each column, besides its own name. Case, width, spaces and `_-.*:` do not matter. */
-  headings: Readonly<Record<C, readonly string[]>>;
+  /** The accepted headings of each column, besides its own name. */
+  headings: Headings<C>;
   required?: readonly NoInfer<C>[];
   /** Date cells in these columns come as `YYYY-MM-DD HH:MM:SS` (or one half of it) instead of as displayed. */
   dateColumns?: readonly NoInfer<C>[];
@@ -34,6 +41,8 @@ export type TableOptions<C extends string> = {
   amountColumns?: readonly NoInfer<C>[];
   /** An error value such as #REF! in these columns comes as text, instead of refusing the file. */
   lenientColumns?: readonly NoInfer<C>[];
+  /** A number that has lost digits in these columns is only noted, instead of refusing the file. */
+  mayLoseDigits?: readonly NoInfer<C>[];
   /** Reassigns columns whose meaning depends on the others. Undefined leaves one out. */
   settle?: (columns: (NoInfer<C> | undefined)[]) => (NoInfer<C> | undefined)[];
   maxRows: number;
@@ -48,28 +57,11 @@ export type Table<C extends string> = {
   header: { line: number; columns: C[] };
   rows: TableRow<C>[];
   notes: Note[];
+  /** For `placed`. Without a heading if the file lacks the column. */
+  placeOf: (column: string) => Place;
 };
 
-export const headingKey = (heading: string): string =>
-  halfWidth(heading)
-    .toLowerCase()
-    .replaceAll(/[\s_.*:'"“”-]/g, '');
-
-const textOf = (cell: GridRow['cells'][number], isDate = false): string => {
-  if (typeof cell !== 'object') return cell?.trim() ?? '';
-  return (isDate && cell.kind === 'date' ? roundedDateText(cell) : displayedText(cell)).trim();
-};
-
-export const textsOf = ({ cells }: GridRow): string[] => Array.from(cells, (cell) => textOf(cell));
-
-export const columnFinder = <C extends string>(headings: TableOptions<C>['headings']) => {
-  const columns = new Map<string, C>();
-  for (const column in headings)
-    for (const heading of [column, ...headings[column]]) columns.set(headingKey(heading), column);
-  // Templates add hints: 姓名（必填）, "Phone (mobile)".
-  return (heading: string): C | undefined =>
-    columns.get(headingKey(heading)) ?? columns.get(headingKey(heading).replace(/\([^(]*\)$/, ''));
-};
+export const textsOf = ({ cells }: GridRow): string[] => Array.from(cells, (cell) => cellText(cell));
 
 export const scoreBy =
   (columnOf: (heading: string) => string | undefined): HeaderScore =>
@@ -81,8 +73,6 @@ export const headerIndex = ({ rows }: Grid, score: HeaderScore): number => {
   const scores = rows.slice(0, headerSearchRows).map(score);
   return scores.indexOf(Math.max(...scores));
 };
-
-const errorValue = /^#(N\/A|REF!|VALUE!|DIV\/0!|NAME\?|NUM!|NULL!|SPILL!|CALC!|#+)$/;
 
 /** Maps each position of the header to a column, or to undefined with a note. */
 const mapHeader = <C extends string>(
@@ -103,19 +93,8 @@ const mapHeader = <C extends string>(
     });
     return undefined;
   });
-  columns.forEach((column, i) => {
-    const first = columns.indexOf(column);
-    if (column === undefined || first === i) return;
-    const message = msg('table.duplicateColumn', {
-      first: first + 1,
-      second: i + 1,
-      column,
-      firstHeading: headings[first] ?? '',
-      secondHeading: headings[i] ?? '',
-    });
-
-    throw new TableError('duplicate', message, header.line);
-  });
+  for (const [column, positions] of Map.groupBy(columns.keys(), (i) => columns[i]))
+    if (column !== undefined) checkSingle({ line: header.line, headings }, column, positions);
   return columns;
 };
 
@@ -127,7 +106,7 @@ const checkRequired = <C extends string>(
   const missing = required.filter((column) => !columns.includes(column));
   if (missing.length === 0 && columns.some((column) => column !== undefined)) return;
   const wanted = missing.map((column) => [column, ...headings[column].slice(0, 1)].join(' / ')).join(', ');
-  const found = someOf(textsOf(header).map((text) => `"${text.slice(0, 40)}"`));
+  const found = listHeadings({ line: header.line, headings: textsOf(header) });
   throw new TableError(
     'header',
     wanted ? msg('table.missingColumn', { wanted, found }) : msg('table.noKnownColumn', { found }),
@@ -138,7 +117,7 @@ const checkRequired = <C extends string>(
 /** A value without a heading usually means that a separator inside a cell has shifted the row. */
 const checkUnheaded = (header: GridRow, body: readonly GridRow[], notes: Note[]): void => {
   const headings = textsOf(header);
-  const isRowIndex = headings[0] === '' && body.every(({ cells }) => /^\d+$/.test(textOf(cells[0])));
+  const isRowIndex = headings[0] === '' && body.every(({ cells }) => /^\d+$/.test(cellText(cells[0])));
   if (isRowIndex)
     notes.push({
       code: 'column',
@@ -146,7 +125,7 @@ const checkUnheaded = (header: GridRow, body: readonly GridRow[], notes: Note[])
     });
   for (const { line, cells } of body) {
     const i = cells.findIndex(
-      (cell, at) => !headings[at] && !(isRowIndex && at === 0) && textOf(cell) !== '',
+      (cell, at) => !headings[at] && !(isRowIndex && at === 0) && cellText(cell) !== '',
     );
     if (i === -1) continue;
     const message = msg('table.noHeading', { column: i + 1, line });
@@ -171,12 +150,39 @@ export const tooManyRows = (maxRows: number): TableError => {
 /** Titles, totals and repeated headers do not count towards `maxRows`, up to this many. */
 export const spareRows = 2_000;
 
+/** Returns a function that reads one cell below the header. It adds to the grid's notes. */
+const cellReader = <C extends string>(header: GridRow, { notes }: Grid, options: TableOptions<C>) => {
+  const headings = textsOf(header);
+  const noted = new Set<C>();
+  const readAs = (column: C): ReadAs => {
+    if (options.amountColumns?.includes(column)) return 'amount';
+    return options.dateColumns?.includes(column) ? 'date' : 'displayed';
+  };
+  return ({ line, cells }: GridRow, position: number, column: C): string => {
+    const [cell, heading = ''] = [cells[position], headings[position]];
+    const text = cellText(cell, readAs(column));
+    const isError = (typeof cell === 'object' && cell.kind === 'error') || isErrorText(text);
+    if (isError && !options.lenientColumns?.includes(column))
+      throw new TableError('cellError', errorCellMessage(text, cellReference(position, line), heading), line);
+    if (isCutNumber(text) && readAs(column) !== 'amount' && !noted.has(column)) {
+      const cause = placed({ heading }, cutNumberMessage(text));
+      if (!options.mayLoseDigits?.includes(column)) throw new TableError('rounded', cause, line);
+      noted.add(column);
+      notes.push({ code: 'row', ...withZh(msg('table.atLine', { line, cause })) });
+    }
+    return text;
+  };
+};
+
 /** `positions`: the column at each position of the header. */
-export const tableOf = <C extends string>(
+type MappedTable<C extends string> = Table<C> & { positions: (C | undefined)[] };
+
+const mapGrid = <C extends string>(
   grid: Grid,
+  sheet: string | undefined,
   options: TableOptions<C>,
-): Table<C> & { positions: (C | undefined)[] } => {
-  const { maxRows, dateColumns = [], amountColumns = [] } = options;
+): MappedTable<C> => {
+  const { maxRows } = options;
   const columnOf = columnFinder(options.headings);
   const isWorkbook = grid.sheet !== undefined;
   if (grid.rows.length >= maxRows + spareRows) throw tooManyRows(maxRows);
@@ -187,7 +193,8 @@ export const tableOf = <C extends string>(
   const columns = mapHeader(header, grid, columnOf, options);
   checkRequired(header, columns, options);
 
-  const headerText = textsOf(header).join('\0');
+  const headings = textsOf(header);
+  const headerText = headings.join('\0');
   const {
     body = [],
     total = [],
@@ -201,32 +208,20 @@ export const tableOf = <C extends string>(
   if (body.length === 0) throw new TableError('empty', msg('table.noRows'));
   checkUnheaded(header, body, grid.notes);
 
-  const rows = body.map(({ line, cells }): TableRow<C> => {
+  const readCell = cellReader(header, grid, options);
+  const rows = body.map((row): TableRow<C> => {
     const values: TableRow<C>['values'] = {};
     columns.forEach((column, i) => {
       // A CSV record that ends early, as in a truncated file, says nothing about its remaining columns.
-      if (column === undefined || (!isWorkbook && i >= cells.length)) return;
-      const cell = cells[i];
-      const text =
-        typeof cell === 'object' && amountColumns.includes(column)
-          ? amountCellText(cell).trim()
-          : textOf(cell, dateColumns.includes(column));
-      const isError = (typeof cell === 'object' && cell.kind === 'error') || errorValue.test(text);
-      if (isError && !options.lenientColumns?.includes(column)) {
-        const place = `${columnLetters(i)}${line}`;
-        const heading = textOf(header.cells[i]);
-        const message = text.startsWith('#')
-          ? msg('table.errorCell', { place, column: heading, text })
-          : msg('table.uncalculatedCell', { place, column: heading });
-        throw new TableError('cellError', message, line);
-      }
-      values[column] = text;
+      if (column !== undefined && (isWorkbook || i < row.cells.length))
+        values[column] = readCell(row, i, column);
     });
-    return { line, values };
+    return { line: row.line, values };
   });
   return {
     header: { line: header.line, columns: columns.filter((column) => column !== undefined) },
     positions: columns,
+    placeOf: (column) => ({ sheet, heading: headings.find((_, i) => columns[i] === column) }),
     rows,
     notes: [
       ...ignoredLines(grid.rows.slice(0, at), 'table.ignoredTitle'),
@@ -235,6 +230,12 @@ export const tableOf = <C extends string>(
       ...ignoredLines(other, 'table.ignoredComments'),
     ],
   };
+};
+
+/** @throws TableError, which names the sheet if the workbook has several. */
+export const tableOf = <C extends string>(grid: Grid, options: TableOptions<C>): MappedTable<C> => {
+  const sheet = grid.hasOtherSheets ? grid.sheet : undefined;
+  return inSheet(sheet, () => mapGrid(grid, sheet, options));
 };
 
 /** @throws TableError with the cause, and the option that settles it where there is one. */
@@ -248,6 +249,5 @@ export const readTable = async <C extends string>(
     isZip(bytes) || isCompoundFile(bytes)
       ? await visibleGrid(bytes, options.sheet, score, limit)
       : { rows: csvRows(decodeText(bytes, options.encoding), score, limit), notes: [] };
-  const { header, rows, notes } = tableOf(grid, options);
-  return { header, rows, notes };
+  return tableOf(grid, options);
 };

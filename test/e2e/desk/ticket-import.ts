@@ -33,7 +33,7 @@ test('tickets are imported, continued, found and exported with their files', asy
   const command = ['import', 'tickets', 'old.csv', '--site', 'acme-shanghai', '--module', 'inventory'];
   const first = await perennial(...command);
   expect(first.code).toBe(1);
-  expect(first.out).toContain('old.csv:4 /openedAt "2021/2/30" is not a valid date');
+  expect(first.out).toContain('old.csv:4 /openedAt 创建时间: "2021/2/30" is not a valid date');
   expect(first.out).toContain('Imported: 2 (1 closed, 1 open). Already imported: 0. Failed: 1.');
   expect(JSON.parse((await perennial(...command, '--json')).out)).toMatchObject({
     imported: 0,

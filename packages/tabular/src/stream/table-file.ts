@@ -1,13 +1,13 @@
 /** Streams the rows of a CSV or Excel file that is too large for `readTable`. A row that cannot be read fails alone. */
 import { open, readFile, stat } from 'node:fs/promises';
 import { type Message, msg } from '@perennial/messages/message';
+import { cellText } from '../cell-text.ts';
 import { declaredSeparator, separatorCandidates } from '../csv.ts';
 import { decodeText } from '../decode.ts';
 import { TableError } from '../error.ts';
 import { headerSearchRows, someOf } from '../grid.ts';
 import { isFootnote, isTotalRow } from '../summary-rows.ts';
 import { uploadLimits } from '../workbook/archive.ts';
-import { type Cell, displayedText, roundedDateText } from '../workbook/cell.ts';
 import { isCompoundFile, isZip, openWorkbook } from '../workbook/open.ts';
 import { csvSplitter } from './csv-records.ts';
 import { openTextFile } from './text-file.ts';
@@ -17,6 +17,8 @@ export type FileRow = { line: number; progress: number; cells: string[]; fault?:
 
 export type TableFile = {
   header: { line: number; headings: string[] };
+  /** Set if the workbook has several sheets. */
+  sheet: string | undefined;
   /** What was not read, such as other sheets. */
   notes: Message[];
   /** The rows below the header. May be called again. `skip` gets the lines of totals, footnotes and repeated headers. */
@@ -30,7 +32,12 @@ export type TableFileOptions = {
   sheet?: string | undefined;
 };
 
-type Source = { rows: () => AsyncGenerator<FileRow>; notes: Message[]; isCsv: boolean };
+type Source = {
+  rows: () => AsyncGenerator<FileRow>;
+  notes: Message[];
+  isCsv: boolean;
+  sheet?: string | undefined;
+};
 
 const workbookLimits = { ...uploadLimits, totalBytes: 2_000_000_000 };
 
@@ -59,7 +66,7 @@ const csvSources = async (input: TableSource, encoding: string | undefined): Pro
     const split = csvSplitter(separators);
     const rowsIn = (text: string, bytes: number, isLast: boolean): FileRow[] =>
       split(text, isLast).flatMap(({ line, cells }): FileRow[] => {
-        const row = { line, progress: bytes / size, cells: cells?.map((cell) => cell.trim()) ?? [] };
+        const row = { line, progress: bytes / size, cells: cells?.map((cell) => cellText(cell)) ?? [] };
         if (declared !== undefined && line === 1) return [];
         if (!cells) return [{ ...row, fault: msg('table.unbalancedQuotes') }];
         const isDamaged = file.damaged && cells.some((cell) => cell.includes('\uFFFD'));
@@ -74,9 +81,6 @@ const csvSources = async (input: TableSource, encoding: string | undefined): Pro
     isCsv: true,
   }));
 };
-
-const textOf = (cell: Cell | undefined): string =>
-  cell === undefined ? '' : (cell.kind === 'date' ? roundedDateText(cell) : displayedText(cell)).trim();
 
 const sheetSources = async (input: TableSource, wanted: string | undefined): Promise<Source[]> => {
   const sheets =
@@ -96,6 +100,7 @@ const sheetSources = async (input: TableSource, wanted: string | undefined): Pro
     );
   return chosen.map((sheet) => ({
     isCsv: false,
+    sheet: sheets.length > 1 ? sheet.name : undefined,
     notes: chosen.filter((other) => other !== sheet).map(({ name }) => msg('table.otherSheet', { name })),
     async *rows() {
       const layout = { hiddenColumns: new Set<number>(), merged: [], lastRow: 0 };
@@ -104,7 +109,7 @@ const sheetSources = async (input: TableSource, wanted: string | undefined): Pro
           const row = {
             line: number,
             progress: number > layout.lastRow ? 0 : number / layout.lastRow,
-            cells: Array.from(cells, textOf),
+            cells: Array.from(cells, (cell) => cellText(cell, 'date')),
           };
           if (row.cells.some((cell) => cell !== '')) yield row;
         }
@@ -151,6 +156,7 @@ export const openTableFile = async (
     above.length === 0 ? [] : [msg('table.ignoredTitle', { count: above.length, lines: someOf(above) })];
   return {
     header: { line: header.line, headings },
+    sheet: source.sheet,
     notes: [...title, ...source.notes],
     async *rows(skip) {
       for await (const row of source.rows()) {

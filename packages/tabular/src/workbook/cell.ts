@@ -11,6 +11,9 @@ export type Cell =
   /** `format` is absent for built-in formats, which depend on the reader's country. */
   | { kind: 'date'; value: string; format?: string; since1904: boolean };
 
+/** The value of an `error` cell whose formula was saved without its result. */
+export const uncalculated = 'a formula without a saved result';
+
 /** Expands an exponent: `1.5E-7` becomes `0.00000015`. */
 const plain = (text: string): string => {
   const match = /^(-?)(\d+)(?:\.(\d*))?e([+-]?\d+)$/i.exec(text);

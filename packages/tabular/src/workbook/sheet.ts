@@ -2,7 +2,7 @@
 
 import { msg } from '@perennial/messages/message';
 import { type Archive, unreadable } from './archive.ts';
-import type { Cell } from './cell.ts';
+import { type Cell, uncalculated } from './cell.ts';
 import type { Style } from './styles.ts';
 
 /** `number` counts from 1, as in Excel. `cells` has holes where cells are empty. */
@@ -45,7 +45,7 @@ type Pending = { type: string | undefined; style: number; value: string | undefi
 const cellOf = ({ type, style, value, hasFormula }: Pending, book: WorkbookContext): Cell | undefined => {
   if (value !== undefined && (type === 'str' || type === 'inlineStr'))
     return { kind: 'text', value: unescapeText(value) };
-  if (!value) return hasFormula ? { kind: 'error', value: 'a formula without a saved result' } : undefined;
+  if (!value) return hasFormula ? { kind: 'error', value: uncalculated } : undefined;
   if (type === 's') {
     const shared = book.strings[Number(value)];
     if (shared === undefined) throw unreadable(msg('table.stringMissing', { value }));

@@ -70,8 +70,9 @@ export const visibleGrids = async (
   const sheets = await openWorkbook(bytes);
   const grids: Grid[] = [];
   for (const sheet of sheets) if (!sheet.hidden) grids.push(await gridOf(sheet, limit, []));
+  const filled = grids.filter(({ rows }) => rows.length > 0);
   return {
-    grids: grids.filter(({ rows }) => rows.length > 0),
+    grids: filled.map((grid) => ({ ...grid, hasOtherSheets: filled.length > 1 })),
     notes: sheets.filter(({ hidden }) => hidden).map(skipped),
   };
 };
@@ -104,9 +105,6 @@ export const visibleGrid = async (
         : msg('table.noSuchSheet', { wanted, names }),
     );
   }
-  return gridOf(
-    chosen.sheet,
-    limit,
-    filled.filter((one) => one !== chosen).map(({ sheet }) => skipped(sheet)),
-  );
+  const notes = filled.filter((one) => one !== chosen).map(({ sheet }) => skipped(sheet));
+  return { ...(await gridOf(chosen.sheet, limit, notes)), hasOtherSheets: filled.length > 1 };
 };

@@ -7,6 +7,7 @@ import { CliFailure, causeOf, failure, usage } from '@perennial/cli-kit/failure'
 import { invalidFile } from '@perennial/cli-kit/files/read';
 import { t } from '@perennial/cli-kit/language';
 import { isTimeZone } from '@perennial/domain/calendar/zone';
+import type { FieldFault } from '@perennial/domain/errors';
 import type { ColumnMap } from '@perennial/domain/ticket-import/column-map';
 import { maxTicketBytes, newImportId } from '@perennial/domain/ticket-import/schema';
 import type { Entry, Warn } from '@perennial/features/ticket-import/read/entry';
@@ -85,7 +86,7 @@ const entriesOf = async (
       });
 };
 
-type Queued = Pick<Entry, 'line' | 'progress' | 'errors'> & Sendable;
+type Queued = Pick<Entry, 'line' | 'progress' | 'errors' | 'locate'> & Sendable;
 
 export const importTickets = async (cli: Cli, file: string, options: Options): Promise<void> => {
   // On a machine with much memory, V8 would let the garbage of past batches grow to several times the live data.
@@ -106,7 +107,7 @@ export const importTickets = async (cli: Cli, file: string, options: Options): P
   let hasLocalTimes = false;
 
   const prepare = async (entry: Entry): Promise<Queued> => {
-    const { line, progress, ticket, errors } = entry;
+    const { line, progress, ticket, errors, locate } = entry;
     if (source !== undefined) ticket.source = source;
     if (typeof ticket.id === 'string') {
       // Joined by JSON, which also copies the ID out of the piece of the file that it is a slice of.
@@ -132,14 +133,23 @@ export const importTickets = async (cli: Cli, file: string, options: Options): P
         code: 'tooLarge',
         ...msg('ticketImport.tooLarge', { megabytes: maxTicketBytes / 1e6 }),
       });
-    return { line, progress, errors, ...(errors.length > 0 ? { json: '', files: [] } : { json, files }) };
+    return {
+      line,
+      progress,
+      errors,
+      locate,
+      ...(errors.length > 0 ? { json: '', files: [] } : { json, files }),
+    };
   };
 
   const flush = async (batch: Queued[]): Promise<void> => {
     const results = (await send(batch.filter(({ errors }) => errors.length === 0))).values();
-    for (const { line, errors } of batch) {
+    for (const { line, errors, locate } of batch) {
       const result = errors.length === 0 ? results.next().value : undefined;
-      report.add(line, result ?? { outcome: 'failed', errors: errors.map(report.translate), warnings: [] });
+      // The server sends these faults, but the generated client leaves their message parameters untyped.
+      const found = (result?.errors as FieldFault[] | undefined) ?? errors;
+      const faults = found.map((fault) => report.translate(locate?.(fault) ?? fault));
+      report.add(line, { outcome: 'failed', warnings: [], ...result, errors: faults });
     }
     report.show(batch.at(-1)?.progress ?? 0);
   };

@@ -4,7 +4,9 @@ import { halfWidth } from '@perennial/domain/input/half-width';
 import { plainName } from '@perennial/domain/input/nearest';
 import { withZh } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
-import { type DateOrder, instantText, parseDateTime, parseTime } from '@perennial/tabular/dates';
+import { codeText, cutNumberMessage, isCutNumber, isScientific } from '@perennial/tabular/cell-text';
+import { parseDateCell } from '@perennial/tabular/date-cell';
+import { type DateOrder, instantText, parseTime } from '@perennial/tabular/dates';
 import type { BilingualMessage } from '@perennial/tabular/error';
 import type { Column } from './columns.ts';
 
@@ -50,7 +52,7 @@ const dateValue = (
   type: Column['type'],
   { dateOrder, timeZone, stored }: CellContext,
 ): CellResult => {
-  const parsed = parseDateTime(text, dateOrder);
+  const parsed = parseDateCell(text, dateOrder);
   if ('fault' in parsed) return parsed;
   if (type === 'date')
     return { value: parsed.time === undefined || /^[0:.]+$/.test(parsed.time) ? parsed.date : text };
@@ -72,41 +74,31 @@ const jsonOf = (text: string): CellResult => {
   }
 };
 
-/** Exports keep leading zeros by writing `="007"` or `'007`, and write long whole numbers as `13800000001.0`. */
-export const unguarded = (code: string): string =>
-  code
-    .replace(/^="(.*)"$/, '$1')
-    .replace(/^'/, '')
-    .replace(/^(\d{5,})\.0$/, '$1');
-
 /** An employee number such as E001 becomes the id e001. */
-export const idOf = (text: string): string => unguarded(halfWidth(text).trim()).toLowerCase();
+export const idOf = (text: string): string => codeText(text).toLowerCase();
 
 const itemOf = (text: string, { type, choices }: Column): string => {
   if (type === 'choice') return choiceOf(halfWidth(text), choices);
   return type === 'id' ? idOf(text) : text;
 };
 
+const rounded = (text: string): CellResult => ({
+  fault: { code: 'rounded', ...withZh(cutNumberMessage(text)) },
+});
+
 export const cellValue = (text: string, column: Column, context: CellContext): CellResult => {
   const { type, isList } = column;
   if (text === '') return { value: undefined };
+  if (type !== 'integer' && isCutNumber(text)) return rounded(text);
   if (type === 'text' && !isList) return { value: text };
-  const code = unguarded(halfWidth(text).trim());
+  const code = codeText(text);
   if (code === '' || placeholder.test(code)) return { value: undefined };
   if (type === 'json' || (isList && text.startsWith('["'))) return jsonOf(text);
   if (isList) {
     const items = text.split(/[;,，；、|/\r\n]/).map((item) => itemOf(item.trim(), column));
     return { value: items.filter((item) => item !== '') };
   }
-  const isScientific = /^\d(\.\d+)?E\+\d+$/i.test(code);
-  if (isScientific && type === 'integer') return { value: Number(code) };
-  if (isScientific)
-    return {
-      fault: {
-        code: 'rounded',
-        ...withZh(msg('register.scientificNotation', { text })),
-      },
-    };
+  if (isScientific(code)) return type === 'integer' ? { value: Number(code) } : rounded(text);
   switch (type) {
     case 'flag':
       return { value: flagOf(code) };

@@ -41,6 +41,14 @@ const placed = (errors: readonly FieldFault[], at: At): FieldFault[] =>
     path: fault.path.replace(/^\/rows\/(\d+)/, (_, i: string) => at(Number(i))),
   }));
 
+type Checked = {
+  rows: readonly unknown[];
+  at: At;
+  open: Callable;
+  faults: FieldFault[];
+  locate?: ((fault: FieldFault) => FieldFault) | undefined;
+};
+
 /**
  * Validates the rows and applies their defaults. `faults` are those that the caller has found already.
  * @throws DomainError `request.invalid` with the faults of all rows, one per field.
@@ -49,7 +57,7 @@ export const checkRows = async <N extends RegisterName>(
   { registers }: Pick<Store, 'registers'>,
   scope: Scope,
   name: N,
-  { rows, at, open, faults }: { rows: readonly unknown[]; at: At; open: Callable; faults: FieldFault[] },
+  { rows, at, open, faults, locate = (fault) => fault }: Checked,
 ): Promise<RegisterRow<N>[]> => {
   const { good, errors } = parseTable(name, rows, at);
   const all = [
@@ -61,6 +69,6 @@ export const checkRows = async <N extends RegisterName>(
   ];
   const byPath = new Map<string, FieldFault>();
   for (const fault of all) if (!byPath.has(fault.path)) byPath.set(fault.path, fault);
-  if (all.length > 0) throw invalid([...byPath.values()].slice(0, maxFaults));
+  if (all.length > 0) throw invalid([...byPath.values()].slice(0, maxFaults).map(locate));
   return good;
 };

@@ -1,4 +1,5 @@
 /** A file to import, whatever its format. */
+import type { FieldFault } from '@perennial/domain/errors';
 import type { BilingualMessage } from '@perennial/tabular/error';
 import type { Note } from '@perennial/tabular/grid';
 import type { At } from './check-rows.ts';
@@ -19,4 +20,10 @@ export type ImportRow = {
   ) => Patch;
 };
 
-export type ImportFile = { rows: ImportRow[]; at: At; ignored: Note[] };
+export type ImportFile = {
+  rows: ImportRow[];
+  at: At;
+  ignored: Note[];
+  /** Adds the sheet and the column's heading to an error. Absent for YAML and JSON. */
+  locate?: (fault: FieldFault) => FieldFault;
+};

@@ -38,7 +38,7 @@ export const importFile = async (
   store: Stores,
   scope: Scope,
   register: RegisterName,
-  { rows: given, at, ignored }: ImportFile,
+  { rows: given, at, ignored, locate }: ImportFile,
   { dryRun, replace, allowUnknown, reason, open }: ImportOptions,
 ) => {
   const stored = await store.registers.getMany(
@@ -66,6 +66,7 @@ export const importFile = async (
     rows,
     at,
     open,
+    locate,
     faults: [...cellFaults, ...faults],
   });
   return {

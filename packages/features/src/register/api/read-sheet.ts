@@ -1,11 +1,12 @@
 /** Reads a CSV or Excel file as changes to the rows of a register. */
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, type FieldFault } from '@perennial/domain/errors';
 import { halfWidth } from '@perennial/domain/input/half-width';
 import { memberOf } from '@perennial/domain/input/salvage';
 import type { RegisterName } from '@perennial/domain/register/schema';
 import { withZh } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
 import { type DateOrder, dateOrderOf } from '@perennial/tabular/dates';
+import { placed } from '@perennial/tabular/error';
 import { readTable, type Table } from '@perennial/tabular/read-table';
 import { isZip } from '@perennial/tabular/workbook/open';
 import { cellValue, idOf } from './cell-value.ts';
@@ -60,6 +61,8 @@ export const readSheet = async (
     headings,
     dateColumns,
     required: ['id'],
+    // `cellValue` refuses these, with an error for each field.
+    mayLoseDigits: Object.keys(headings),
     maxRows: maxImportRows,
   });
   settleAddress(register, table);
@@ -84,5 +87,15 @@ export const readSheet = async (
         }),
     }),
   );
-  return { rows, at: (i) => `/line ${table.rows[i]?.line}`, ignored: table.notes };
+  const locate = (fault: FieldFault): FieldFault => {
+    // `/line 2/contacts/0/email` is the column `contacts.email`, and `/line 2/roles/1` is `roles`.
+    const parts = fault.path
+      .split('/')
+      .slice(2)
+      .filter((part) => !/^\d+$/.test(part));
+    const column = table.header.columns.find((name) => name === parts.join('.')) ?? parts[0];
+    const { sheet, heading = parts.join('.') } = table.placeOf(column ?? '');
+    return placed({ sheet, heading }, fault);
+  };
+  return { rows, at: (i) => `/line ${table.rows[i]?.line}`, ignored: table.notes, locate };
 };

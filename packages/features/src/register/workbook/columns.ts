@@ -131,5 +131,7 @@ export const tableOptions: TableOptions<Column> = {
   dateColumns: ['from', 'to', 'term', 'paidOn', 'endedOn'],
   amountColumns: ['fee', 'total', 'paid', 'unpaid', 'balance', 'invoiced'],
   lenientColumns: minorColumns,
+  // `readContacts` refuses a phone number at its cell.
+  mayLoseDigits: [...minorColumns, 'phone', 'ownerPhone'],
   maxRows: 10_000,
 };

@@ -7,15 +7,19 @@ import { maxFaults } from '../api/check-rows.ts';
 /** `cell` is empty for a finding about the whole file. */
 type Finding = { cell: string; code: string; message: Message };
 
+export type HeadingAt = (cell: string) => string | undefined;
+
 const sheetOf = (cell = ''): string => cell.slice(0, cell.lastIndexOf('!') + 1);
 
 /** The same finding in many rows is reported once. */
-const grouped = (findings: Finding[]): FieldFault[] =>
+const grouped = (findings: Finding[], headingAt?: HeadingAt): FieldFault[] =>
   [...Map.groupBy(findings, ({ message }) => message.message).values()].flatMap((same) => {
     const all = [...new Set(same.map(({ cell }) => cell))];
-    const cells = someOf(
+    const headings = [...new Set(all.flatMap((cell) => headingAt?.(cell) || []))].join(', ');
+    const names = someOf(
       all.map((cell, i) => (sheetOf(cell) === sheetOf(all[i - 1]) ? cell.slice(sheetOf(cell).length) : cell)),
     );
+    const cells = headings === '' ? names : `${names} (${headings})`;
     return same.slice(0, 1).map(({ cell, code, message }) => ({
       path: `/${cell}`,
       code,
@@ -23,7 +27,7 @@ const grouped = (findings: Finding[]): FieldFault[] =>
     }));
   });
 
-export const collectFindings = () => {
+export const collectFindings = (headingAt: HeadingAt) => {
   const errors: Finding[] = [];
   const notes: Finding[] = [];
   return {
@@ -34,7 +38,7 @@ export const collectFindings = () => {
     warnings: (): FieldFault[] => grouped(notes),
     /** @throws DomainError `request.invalid` if there are errors. */
     check: (): void => {
-      if (errors.length > 0) throw invalid(grouped(errors).slice(0, maxFaults));
+      if (errors.length > 0) throw invalid(grouped(errors, headingAt).slice(0, maxFaults));
     },
   };
 };

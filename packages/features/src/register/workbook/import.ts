@@ -29,8 +29,8 @@ type Options = WorkbookOptions & { dryRun: boolean; reason: string | undefined }
 const runImport = async (deps: UseCaseDeps, scope: Scope, bytes: Uint8Array, options: Options) => {
   const { store } = deps;
   const { dryRun, reason } = options;
-  const { sheets, ignored, title } = await readRows(bytes, options);
-  const findings = collectFindings();
+  const { sheets, ignored, title, headingAt } = await readRows(bytes, options);
+  const findings = collectFindings(headingAt);
 
   const tooMany = () => new TableError('tooMany', msg('workbook.tooMany', limits));
   // Before the names are compared with each other. A customer may be spelled in two ways.

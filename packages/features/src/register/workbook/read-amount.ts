@@ -2,7 +2,7 @@
 import { halfWidth } from '@perennial/domain/input/half-width';
 import { type Money, parseMoney, splitCurrency } from '@perennial/domain/input/money';
 import { msg } from '@perennial/messages/message';
-import { unguarded } from '../api/cell-value.ts';
+import { codeText } from '@perennial/tabular/cell-text';
 import type { Column } from './columns.ts';
 import type { Row } from './read.ts';
 import type { Reading } from './read-term.ts';
@@ -19,7 +19,7 @@ export const readAmount = (
   const currency =
     named === undefined || named === '元' ? (feeCurrency ?? unit.currency) : splitCurrency(named).currency;
   if (!currency) return fail(row.cell('currency'), msg('contract.currency'), 'currency');
-  const plain = unguarded(text).replace(/^(免费|赠送|free)$/i, '0');
+  const plain = codeText(text).replace(/^(免费|赠送|free)$/i, '0');
   const isScientific = /^\d(\.\d+)?e[+-]?\d\d?$/i.test(plain);
   if (isScientific && Number(plain) > 0) note(row.cell(column), msg('workbook.scientific'), 'rounded');
   const money = parseMoney(isScientific ? Number(plain).toFixed(6) : plain, { ...unit, currency });

@@ -2,9 +2,10 @@
 import { halfWidth } from '@perennial/domain/input/half-width';
 import { addDays, addMonths } from '@perennial/domain/time/dates';
 import { msg } from '@perennial/messages/message';
+import { inDigits } from '@perennial/tabular/date-cell';
 import { parseDateTime } from '@perennial/tabular/dates';
 import type { Row } from './read.ts';
-import { inDigits, type Reading, readDate } from './read-term.ts';
+import { type Reading, readDate } from './read-term.ts';
 
 /** The day on which a sheet was prepared counts only if it names no other. */
 const labels = [

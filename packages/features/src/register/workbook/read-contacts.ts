@@ -1,8 +1,9 @@
 /** The people on a customer's rows. */
 import { halfWidth } from '@perennial/domain/input/half-width';
 import { msg } from '@perennial/messages/message';
+import { codeText, cutNumberMessage, isScientific } from '@perennial/tabular/cell-text';
 import { z } from 'zod';
-import { flagOf, unguarded } from '../api/cell-value.ts';
+import { flagOf } from '../api/cell-value.ts';
 import type { Contact } from '../records.ts';
 import type { Column } from './columns.ts';
 import type { Findings } from './findings.ts';
@@ -25,16 +26,11 @@ const contactIn = (
     .replace(/^mailto:|^[^@]*<|>$/g, '')
     .split(/[\s;,、/]+/)
     .filter(Boolean);
-  const phone = unguarded(
-    halfWidth(values[phoneAt] ?? '')
-      .replaceAll(/\s+/g, ' ')
-      .trim(),
-  );
+  const phone = codeText(values[phoneAt] ?? '').replaceAll(/\s+/g, ' ');
   if (email && !emailAddress.safeParse(email).success)
     return fail(cell(emailAt), msg('workbook.badEmail', { text: values[emailAt] ?? '' }), 'email');
   if (second) note(cell(emailAt), msg('workbook.firstEmail'));
-  if (/^\d(\.\d+)?E\+\d+$/i.test(phone))
-    return fail(cell(phoneAt), msg('register.scientificNotation', { text: phone }), 'rounded');
+  if (isScientific(phone)) return fail(cell(phoneAt), cutNumberMessage(phone), 'rounded');
   const name = values[nameAt] ?? email ?? phone;
   if (phone.length > 40) return fail(cell(phoneAt), msg('workbook.tooLong', { max: 40 }));
   if (name.length > 100) return fail(cell(nameAt), msg('workbook.tooLong', { max: 100 }));

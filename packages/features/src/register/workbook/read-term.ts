@@ -4,9 +4,7 @@ import { halfWidth } from '@perennial/domain/input/half-width';
 import { addDays, addMonths } from '@perennial/domain/time/dates';
 import type { DateRange } from '@perennial/domain/time/rules';
 import { msg } from '@perennial/messages/message';
-import { parseDateTime } from '@perennial/tabular/dates';
-import { dateText } from '@perennial/tabular/workbook/cell';
-import { unguarded } from '../api/cell-value.ts';
+import { inDigits, parseDateCell } from '@perennial/tabular/date-cell';
 import type { Column } from './columns.ts';
 import type { Findings } from './findings.ts';
 import type { WorkbookOptions } from './options.ts';
@@ -21,13 +19,6 @@ export const lenient = (reading: Reading): Reading => ({
   fail: (cell, cause) => reading.note(cell, msg('workbook.cellIgnored', { cause })),
 });
 
-/** 二〇二六年三月十五日 */
-export const inDigits = (text: string): string =>
-  text
-    .replaceAll(/([二三])?十([一二三四五六七八九])?/g, (_, tens = '一', ones = '〇') => tens + ones)
-    .replaceAll(/[零○]/g, '〇')
-    .replaceAll(/(?<!星期|周)[〇一二三四五六七八九]/g, (digit) => `${'〇一二三四五六七八九'.indexOf(digit)}`);
-
 export const readDate = (
   row: Row,
   column: Column,
@@ -35,9 +26,7 @@ export const readDate = (
   given = row.values[column],
 ): string | undefined => {
   if (given === undefined) return undefined;
-  const text = inDigits(unguarded(halfWidth(given).trim()));
-  // Excel shows a date as its serial number once the cell has lost its format.
-  const parsed = parseDateTime(/^[3-6]\d{4}(\.\d+)?$/.test(text) ? dateText(text, false) : text, dateOrder);
+  const parsed = parseDateCell(given, dateOrder);
   if (!('fault' in parsed) && /^(199|20)/.test(parsed.date)) return parsed.date;
   const code = 'fault' in parsed ? parsed.fault.code : 'date';
   return fail(

@@ -1,16 +1,16 @@
 /** Reads the rows of every sheet that is about customers. */
-import { invalid } from '@perennial/domain/errors';
 import { halfWidth } from '@perennial/domain/input/half-width';
 import { type MoneyUnit, splitCurrency } from '@perennial/domain/input/money';
 import { isBlank } from '@perennial/domain/ticket-import/vocabulary';
 import { withZh } from '@perennial/messages/localize';
 import { type Message, msg } from '@perennial/messages/message';
-import { TableError } from '@perennial/tabular/error';
+import { cellReference } from '@perennial/tabular/cell-text';
+import { placed, sheetError, TableError } from '@perennial/tabular/error';
 import type { Note } from '@perennial/tabular/grid';
 import { type OpenedSheet, openSheets } from '@perennial/tabular/read-sheets';
 import { tableOf } from '@perennial/tabular/read-table';
-import { columnLetters } from '@perennial/tabular/workbook/sheet';
 import { type Column, minorColumns, settle, tableOptions, topicOf } from './columns.ts';
+import type { HeadingAt } from './findings.ts';
 import type { WorkbookOptions } from './options.ts';
 
 export type Row = {
@@ -76,10 +76,19 @@ const withConsequence = (cause: Message): Message => {
   });
 };
 
+const cellName = ({ grid }: Sheet, position: number, line: number): string =>
+  `${grid.sheet === undefined ? '' : `${grid.sheet}!`}${cellReference(position, line)}`;
+
+/** Returns the heading above a cell such as `合同!D7`. */
+const headingFinder = (sheets: Sheet[]): HeadingAt => {
+  const headings = new Map(
+    sheets.flatMap((sheet) => sheet.headings.map((heading, i) => [cellName(sheet, i, 1), heading])),
+  );
+  return (cell) => headings.get(cell.replace(/\d+$/, '1'));
+};
+
 const rowsOf = (sheet: Sheet, notes: Note[], mayBeEmpty: boolean): Row[] => {
   const { grid, headings, title } = sheet;
-  const placed = (cause: Message): Message =>
-    grid.sheet === undefined ? cause : msg('workbook.at', { cells: grid.sheet, cause });
   try {
     const required: Column[] = has(sheet, 'code', 'number') ? [] : ['customer'];
     const {
@@ -90,7 +99,7 @@ const rowsOf = (sheet: Sheet, notes: Note[], mayBeEmpty: boolean): Row[] => {
     notes.push(
       ...own.map(({ code, zh: _, ...cause }) => ({
         code,
-        ...withZh(placed(code === 'column' ? withConsequence(cause) : cause)),
+        ...withZh(placed({ sheet: grid.sheet }, code === 'column' ? withConsequence(cause) : cause)),
       })),
     );
     return rows.map(({ line, values }) => ({
@@ -99,14 +108,14 @@ const rowsOf = (sheet: Sheet, notes: Note[], mayBeEmpty: boolean): Row[] => {
       ),
       cell: (...columns) => {
         const at = [...columns, 'customer' as const].map((one) => positions.indexOf(one)).find((i) => i >= 0);
-        return `${grid.sheet === undefined ? '' : `${grid.sheet}!`}${columnLetters(at ?? 0)}${line}`;
+        return cellName(sheet, at ?? 0, line);
       },
       unitOf: (column) => unitIn(headings[positions.indexOf(column)] ?? '', title),
     }));
   } catch (error) {
     if (!(error instanceof TableError) || grid.sheet === undefined) throw error;
     if (mayBeEmpty && error.fault.code === 'empty') return [];
-    throw invalid([{ path: `/${grid.sheet}`, code: error.fault.code, ...placed(error.text) }]);
+    throw sheetError(grid.sheet, error);
   }
 };
 
@@ -114,7 +123,7 @@ const rowsOf = (sheet: Sheet, notes: Note[], mayBeEmpty: boolean): Row[] => {
 export const readRows = async (
   bytes: Uint8Array,
   { encoding, sheet }: WorkbookOptions,
-): Promise<{ sheets: Row[][]; ignored: Note[]; title: string }> => {
+): Promise<{ sheets: Row[][]; ignored: Note[]; title: string; headingAt: HeadingAt }> => {
   const { sheets: all, notes } = await openSheets(bytes, { ...tableOptions, encoding, sheet });
   const fitting = all.filter(
     (one) =>
@@ -131,5 +140,5 @@ export const readRows = async (
   const sheets = chosen.map((one) => rowsOf(one, notes, chosen.length > 1));
   if (sheets.flat().length === 0) throw new TableError('empty', msg('table.noRows'));
   const title = chosen.flatMap((one) => [one.grid.sheet, one.title, ...one.headings]).join('\n');
-  return { sheets, ignored: notes, title };
+  return { sheets, ignored: notes, title, headingAt: headingFinder(chosen) };
 };

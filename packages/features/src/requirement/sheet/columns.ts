@@ -1,7 +1,7 @@
 /** The headings and words that people use in a sheet of requirements. */
 import type { RequirementRisk } from '@perennial/domain/requirement/rules';
 import type { PerformerRole } from '@perennial/domain/upgrade/manual/rules';
-import { headingKey } from '@perennial/tabular/read-table';
+import { wordFinder } from '@perennial/tabular/columns';
 
 const words = (text: string): string[] => text.split(' ');
 
@@ -47,10 +47,10 @@ export const settle = (columns: (Column | undefined)[]): (Column | undefined)[] 
 const vocabulary = <Value extends string>(
   spellings: Record<Value, string>,
 ): ((text: string) => Value | undefined) => {
-  const values = new Map<string, Value>();
+  const entries: [string, Value][] = [];
   for (const value in spellings)
-    for (const word of [value, ...words(spellings[value])]) values.set(headingKey(word), value);
-  return (text) => values.get(headingKey(text));
+    for (const word of [value, ...words(spellings[value])]) entries.push([word, value]);
+  return wordFinder(entries);
 };
 
 export const riskOf = vocabulary<RequirementRisk>({

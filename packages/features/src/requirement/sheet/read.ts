@@ -1,9 +1,9 @@
 /** Reads a CSV or Excel file with one row per requirement, or per test. */
-import { type FieldFault, invalid } from '@perennial/domain/errors';
+import type { FieldFault } from '@perennial/domain/errors';
 import { faultsOf } from '@perennial/domain/input/faults';
 import { requirementLimits } from '@perennial/domain/requirement/rules';
 import { type Message, messageOf, msg } from '@perennial/messages/message';
-import { TableError } from '@perennial/tabular/error';
+import { type Place, placed, sheetError, TableError } from '@perennial/tabular/error';
 import { openSheets } from '@perennial/tabular/read-sheets';
 import { type TableOptions, type TableRow, tableOf } from '@perennial/tabular/read-table';
 import { type RequirementInput, requirementInput } from '../model.ts';
@@ -12,7 +12,7 @@ import type { TestKind } from '../rules/merge.ts';
 import { answerOf, type Column, headings, riskOf, roleOf, settle } from './columns.ts';
 
 /** `sheet` is set if several were read. */
-type Row = TableRow<Column> & { sheet: string | undefined; headingOf: (column: string) => string };
+type Row = TableRow<Column> & { sheet: string | undefined; placeOf: (column: string) => Place };
 type Group = [Row, ...Row[]];
 type Report = (row: Row, column: string, message: Message) => void;
 type FileOptions = { encoding?: string; sheet?: string };
@@ -47,16 +47,11 @@ const readRows = async (
     ...notes,
     ...others.map(({ grid }) => msg('table.otherSheet', { name: grid.sheet ?? '' })),
   ];
-  const rows = chosen.flatMap(({ grid, headings: texts }) => {
+  const rows = chosen.flatMap(({ grid }) => {
     const sheet = chosen.length > 1 ? grid.sheet : undefined;
     try {
       const table = tableOf(grid, options);
-      ignored.push(
-        ...table.notes.map(({ code: _, zh: __, ...cause }) =>
-          sheet ? msg('workbook.at', { cells: sheet, cause }) : cause,
-        ),
-      );
-      const positions: (string | undefined)[] = table.positions;
+      ignored.push(...table.notes.map((note) => placed({ sheet }, messageOf(note))));
       return table.rows.map(
         ({ line, values }): Row => ({
           line,
@@ -67,18 +62,11 @@ const readRows = async (
               placeholder.test(text) ? '' : text.replaceAll('\r\n', '\n'),
             ]),
           ),
-          headingOf: (column) => texts[positions.indexOf(column)] ?? '',
+          placeOf: table.placeOf,
         }),
       );
     } catch (error) {
-      if (!(error instanceof TableError) || !sheet) throw error;
-      throw invalid([
-        {
-          path: `/${sheet}`,
-          code: error.fault.code,
-          ...msg('workbook.at', { cells: sheet, cause: error.text }),
-        },
-      ]);
+      throw error instanceof TableError && sheet ? sheetError(sheet, error) : error;
     }
   });
   return { rows, ignored };
@@ -181,14 +169,11 @@ const requirementIn = (rows: Group, report: Report): RequirementInput | undefine
   return parsed.data;
 };
 
-const faultAt = ({ sheet, line, headingOf }: Row, column: string, message: Message): FieldFault => ({
+const faultAt = ({ line, placeOf }: Row, column: string, message: Message): FieldFault => ({
   path: '/file',
   code: 'cell',
   line,
-  ...msg('workbook.at', {
-    cells: [sheet, headingOf(column) || headingOf('key')].filter(Boolean).join(' / '),
-    cause: messageOf(message),
-  }),
+  ...placed(placeOf(placeOf(column).heading ? column : 'key'), messageOf(message)),
 });
 
 /** @throws DomainError `request.invalid` if the file as a whole cannot be read. */
@@ -207,8 +192,8 @@ export const readSheet = async (bytes: Uint8Array, file: FileOptions): Promise<I
     return input ? { input, row: group[0] } : [];
   });
   const kindWith = (kind: TestKind, column: Column): TestKind[] =>
-    rows.every((row) => row.headingOf(column)) ? [kind] : [];
-  const placed = (fault: FieldFault): FieldFault => {
+    rows.every((row) => row.placeOf(column).heading) ? [kind] : [];
+  const atRow = (fault: FieldFault): FieldFault => {
     const [, , index, field = ''] = fault.path.split('/');
     const row = valid[Number(index)]?.row;
     return row ? faultAt(row, field, fault) : fault;
@@ -218,6 +203,6 @@ export const readSheet = async (bytes: Uint8Array, file: FileOptions): Promise<I
     replaces: [...kindWith('manual', 'instruction'), ...kindWith('junit', 'case')],
     ignored,
     locate: (errors) =>
-      [...faults.values(), ...errors.map(placed)].sort((a, b) => (a.line ?? 0) - (b.line ?? 0)),
+      [...faults.values(), ...errors.map(atRow)].sort((a, b) => (a.line ?? 0) - (b.line ?? 0)),
   };
 };

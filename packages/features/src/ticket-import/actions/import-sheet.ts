@@ -61,8 +61,10 @@ export const importSheet = async (
       const tickets = entries.slice(i, i + maxBatchTickets).map(({ ticket }) => ticket);
       results.push(...(await importTickets(deps, scope, { tickets, defaults: {}, dryRun: isDry, importId })));
     }
-    const faults = entries.flatMap(({ line, errors }, i) =>
-      (errors.length > 0 ? errors : (results[i]?.errors ?? [])).map((fault) => atLine(line, fault)),
+    const faults = entries.flatMap(({ line, errors, locate }, i) =>
+      (errors.length > 0 ? errors : (results[i]?.errors ?? [])).map((fault) =>
+        atLine(line, locate?.(fault) ?? fault),
+      ),
     );
     if (faults.length > 0) throw invalid(faults.slice(0, maxFindings));
     return results;

@@ -10,6 +10,8 @@ export type Entry = {
   progress: number;
   ticket: Record<string, unknown>;
   errors: FieldFault[];
+  /** Adds the sheet and the column's heading to an error of this ticket, the server's included. Absent for NDJSON. */
+  locate?: ((fault: FieldFault) => FieldFault) | undefined;
 };
 
 /** `line` is absent for a warning about the whole file. */

@@ -1,5 +1,5 @@
 /** Jira Cloud names a comment's author by account ID. Column pairs such as Reporter and Reporter Id give the names. */
-import { headingKey } from '@perennial/tabular/read-table';
+import { positionFinder } from '@perennial/tabular/columns';
 import type { TableFile } from '@perennial/tabular/stream/table-file';
 import type { Columns } from './column-map.ts';
 
@@ -9,13 +9,11 @@ type Pair = { name: number; id: number };
 
 /** The nth of several Watchers columns goes with the nth Watchers Id. */
 export const accountColumns = (header: readonly string[]): Pair[] => {
-  const positions = Map.groupBy(header.keys(), (i) => headingKey(header[i] ?? ''));
-  return [...positions].flatMap(([key, names]) =>
-    names.flatMap((name, nth) => {
-      const id = positions.get(`${key}id`)?.[nth];
-      return id === undefined ? [] : { name, id };
-    }),
-  );
+  const positionsOf = positionFinder(header);
+  return header.flatMap((heading, name) => {
+    const id = positionsOf(`${heading} Id`)[positionsOf(heading).indexOf(name)];
+    return id === undefined ? [] : { name, id };
+  });
 };
 
 /** Reads the whole file. Any issue's assignee is staff; other reporters and request participants are customers. */

@@ -1,10 +1,13 @@
 /** Reads tickets from a CSV or Excel file, one per row. */
 
+import type { FieldFault } from '@perennial/domain/errors';
 import { type ColumnMap, fields } from '@perennial/domain/ticket-import/column-map';
 import { msg } from '@perennial/messages/message';
 import { type DateOrder, dateOrderOf } from '@perennial/tabular/dates';
+import { inSheet, placed } from '@perennial/tabular/error';
 import { openTableFile, type TableFile, type TableSource } from '@perennial/tabular/stream/table-file';
 import { isTotalIn } from '@perennial/tabular/summary-rows';
+import { cellChecker } from './check-cells.ts';
 import { type Columns, checkColumns, columnsIn, systemOf } from './column-map.ts';
 import type { Entry, Warn } from './entry.ts';
 import { accountColumns, readAccounts } from './jira-accounts.ts';
@@ -39,6 +42,22 @@ const provenOrder = async (table: TableFile, columns: Columns): Promise<DateOrde
   return proven.size === 1 ? [...proven][0] : undefined;
 };
 
+/** The fields whose name differs from their path in a ticket. */
+const fieldsByPath: Record<string, string> = {
+  '/requester/email': 'requesterEmail',
+  '/requester/phone': 'requesterPhone',
+  '/moduleHint': 'module',
+};
+
+const faultLocator =
+  ({ sheet, header }: TableFile, columns: Columns) =>
+  (fault: FieldFault): FieldFault => {
+    const name = fieldsByPath[fault.path] ?? fault.path.split('/')[1];
+    const positions = fields.flatMap((field) => (field === name ? columns[field] : []));
+    const headings = new Set(positions.map((i) => header.headings[i]));
+    return placed({ sheet, heading: [...headings].join(', ') }, fault);
+  };
+
 /** @throws TableError if the file as a whole cannot be read. */
 export async function* readTableTickets(source: TableSource, options: TableOptions): AsyncGenerator<Entry> {
   const { map, encoding, sheet, dateOrder, timeZone, hasFiles, warn } = options;
@@ -47,7 +66,7 @@ export async function* readTableTickets(source: TableSource, options: TableOptio
   const table = await openTableFile(source, { score, encoding, sheet });
   const header = table.header.headings;
   const columns = columnsIn(header, map);
-  checkColumns(table.header, columns, map);
+  inSheet(table.sheet, () => checkColumns(table.header, columns, map));
   const system = systemOf(header);
   const pairs = system?.source === 'jira' ? accountColumns(header) : [];
   if (options.explain) {
@@ -65,6 +84,8 @@ export async function* readTableTickets(source: TableSource, options: TableOptio
   const accounts = await readAccounts(table, pairs, columns);
   const times = { order: dateOrder, stated: dateOrder !== undefined, timeZone };
   const read = rowReader({ header, columns, map, times, system, accounts, hasFiles, warn });
+  const locate = faultLocator(table, columns);
+  const checkCells = cellChecker(header, columns, warn);
   let isOrderKnown = times.stated;
   for await (const row of table.rows((line) => warn(msg('ticketImport.rowIgnored'), line))) {
     if (!row.fault && isTotalIn(row.cells, (i) => used.has(i))) {
@@ -79,6 +100,7 @@ export async function* readTableTickets(source: TableSource, options: TableOptio
       entry = read(row);
     }
     if (system) entry.ticket.source = system.source;
-    yield entry;
+    if (!row.fault) entry.errors.push(...checkCells(row));
+    yield { ...entry, locate };
   }
 }

@@ -1,8 +1,8 @@
-/** Reads the dates of ticket exports, which have more forms than `parseDateTime` accepts. */
+/** Reads the dates of ticket exports, which have more forms than `parseDateCell` accepts. */
 import { halfWidth } from '@perennial/domain/input/half-width';
 import { type Message, msg } from '@perennial/messages/message';
-import { type DateOrder, instantText, parseDateTime } from '@perennial/tabular/dates';
-import { roundedDateText } from '@perennial/tabular/workbook/cell';
+import { parseDateCell } from '@perennial/tabular/date-cell';
+import { type DateOrder, dateFault, instantText } from '@perennial/tabular/dates';
 
 const chineseMonths = ['一', '二', '三', '四', '五', '六', '七', '八', '九', '十', '十一', '十二'];
 
@@ -36,18 +36,15 @@ export const readTime = (
   { order, stated, timeZone }: TimeOptions,
 ): string | (Message & { code: string }) => {
   let text = fromJira(halfWidth(cell).replaceAll(/\s+/g, ' ').trim());
-  // Excel shows a date as its serial number once the cell has lost its format.
-  if (/^[34]\d{4}(\.\d+)?$/.test(text))
-    text = roundedDateText({ kind: 'date', value: text, since1904: false });
   if (shortYear.test(text)) {
     // In 26/01/05 the year may come first, so the file's other dates prove nothing.
     if (!stated) return { code: 'shortYear', ...msg('ticketImport.shortYear', { text: cell }) };
     text = text.replace(shortYear, (_, date, _mark, year: string) => `${date}${fullYear(year)}`);
   }
-  const parsed = parseDateTime(text, order);
+  const parsed = parseDateCell(text, order);
   if ('fault' in parsed) {
-    const { code } = parsed.fault;
-    return { code, ...msg(code === 'date' ? 'table.badDate' : 'table.ambiguousDate', { text: cell }) };
+    const { zh: _, ...fault } = dateFault(parsed.fault.code, cell).fault;
+    return fault;
   }
   const { date, time = '00:00:00', offset = '' } = parsed;
   return timeZone === undefined ? `${date}T${time}${offset}` : instantText(parsed, timeZone);

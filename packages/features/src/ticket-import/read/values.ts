@@ -1,16 +1,16 @@
 /** Reads states, levels and ratings as people and other systems write them. */
 import { halfWidth } from '@perennial/domain/input/half-width';
 import { listOf, synonyms } from '@perennial/domain/ticket-import/vocabulary';
-import { headingKey } from '@perennial/tabular/read-table';
+import { wordFinder } from '@perennial/tabular/columns';
 
 export type Choice = keyof typeof synonyms;
 
 const choices = new Map(
   Object.entries(synonyms).map(([field, values]) => [
     field,
-    new Map(
+    wordFinder(
       Object.entries(values).flatMap(([value, words]) =>
-        [value, ...listOf(words)].map((word) => [headingKey(word), value]),
+        [value, ...listOf(words)].map((word): [string, string] => [word, value]),
       ),
     ),
   ]),
@@ -18,7 +18,7 @@ const choices = new Map(
 
 /** Undefined if the field has no such value. `P1 - Critical` counts by its first word. */
 export const known = (field: string, text = ''): string | undefined =>
-  choices.get(field)?.get(headingKey(field === 'level' ? text.replace(/^(p\d)\b.*/i, '$1') : text));
+  choices.get(field)?.(field === 'level' ? text.replace(/^(p\d)\b.*/i, '$1') : text);
 
 /** `4`, `4.0`, `4/5` or `4分`; undefined for anything but 1 to 5. */
 export const readRating = (text: string): number | undefined => {

@@ -3,7 +3,8 @@ import { type FieldFault, invalid } from '@perennial/domain/errors';
 import { halfWidth } from '@perennial/domain/input/half-width';
 import type { Person } from '@perennial/domain/register/schema';
 import { type Message, msg } from '@perennial/messages/message';
-import { TableError } from '@perennial/tabular/error';
+import { cutNumberMessage, isCutNumber } from '@perennial/tabular/cell-text';
+import { placed, TableError } from '@perennial/tabular/error';
 import type { Note } from '@perennial/tabular/grid';
 import { readTable, type TableOptions, type TableRow } from '@perennial/tabular/read-table';
 import { nameKey } from '../../ticket-import/actions/directory.ts';
@@ -16,6 +17,7 @@ const headings = {
   score: ['成绩', '分数', '得分', '总分', '考核成绩', '考试成绩', '培训成绩', 'mark', 'points'],
   attended: ['出勤', '出勤情况', '签到', '是否出席', '是否参加', 'attendance', 'present'],
 };
+const personColumns = ['person', 'name', 'email'] as const;
 type Values = TableRow<keyof typeof headings>['values'];
 type Attendee = { id: string; name: string; keys: string[] };
 type Result = { person: string; name: string; score: number | null };
@@ -38,6 +40,7 @@ const attendeeOf = ({ person, name, email }: Values, attendees: readonly Attende
     .map(nameKey)
     .map((key) => attendees.filter(({ keys }) => keys.includes(key)))
     .filter(({ length }) => length > 0);
+  if (matches.length === 0 && person && isCutNumber(person)) return cutNumberMessage(person);
   if (matches.length === 0) return msg('training.notAttendee', { person: `"${cells.join(' ')}"` });
   const [found, another] = attendees.filter((one) => matches.every((some) => some.includes(one)));
   return found && !another ? found : msg('training.whichAttendee', { person: cells.join(' ') });
@@ -49,14 +52,16 @@ export const readResults = async (
   people: readonly Person[],
   options: Pick<TableOptions<string>, 'encoding' | 'sheet'>,
 ): Promise<{ results: Result[]; ignored: Note[] }> => {
-  const { header, rows, notes } = await readTable(bytes, {
+  const { header, rows, notes, placeOf } = await readTable(bytes, {
     ...options,
     headings,
     required: ['score'],
+    mayLoseDigits: ['person'],
     maxRows: maxAttendees,
   });
-  if (header.columns.every((column) => column === 'score' || column === 'attended'))
-    throw new TableError('header', msg('training.noPersonColumn'), header.line);
+  const [personColumn] = personColumns.filter((column) => header.columns.includes(column));
+  if (personColumn === undefined)
+    throw new TableError('header', placed(placeOf('person'), msg('training.noPersonColumn')), header.line);
   // A bilingual name such as "王芳 Wang Fang" is also known by either half.
   const attendees = people.map(({ id, name, contacts }) => ({
     id,
@@ -66,7 +71,11 @@ export const readResults = async (
   const results: Result[] = [];
   const errors: FieldFault[] = [];
   for (const { line, values } of rows) {
-    const fail = (path: string, message: Message) => errors.push({ path, line, code: 'invalid', ...message });
+    const namedIn = personColumns.find((column) => values[column]) ?? personColumn;
+    const fail = (path: '/person' | '/score', message: Message): void => {
+      const place = placeOf(path === '/score' ? 'score' : namedIn);
+      errors.push({ path, line, code: 'invalid', ...placed(place, message) });
+    };
     const [attendee, score] = [attendeeOf(values, attendees), scoreOf(values)];
     if (!('id' in attendee)) fail('/person', attendee);
     else if (results.some(({ person }) => person === attendee.id))

@@ -3,7 +3,8 @@ import { dateOf, dayOf } from '@perennial/domain/calendar/dates';
 import { halfWidth } from '@perennial/domain/input/half-width';
 import { withZh } from '@perennial/messages/localize';
 import { type Message, msg } from '@perennial/messages/message';
-import { type DateFault, type DateOrder, parseDateTime } from '@perennial/tabular/dates';
+import { parseDateCell } from '@perennial/tabular/date-cell';
+import type { DateFault, DateOrder } from '@perennial/tabular/dates';
 
 export type DateContext = { year?: number | undefined; order?: DateOrder | undefined };
 
@@ -26,7 +27,7 @@ const oneDate = (text: string, { year, order }: DateContext, before?: string): s
     if (of === undefined) return fault(msg('holidays.noYear', { text }));
     full = `${of}-${short[1]}-${short[2]}`;
   }
-  const parsed = parseDateTime(full, order);
+  const parsed = parseDateCell(full, order);
   if ('fault' in parsed) return parsed;
   return parsed.time === undefined || parsed.time === '00:00:00'
     ? parsed.date

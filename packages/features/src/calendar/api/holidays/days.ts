@@ -4,7 +4,7 @@ import type { FieldFault } from '@perennial/domain/errors';
 import { withZh } from '@perennial/messages/localize';
 import { messageOf, msg } from '@perennial/messages/message';
 import { type DateOrder, dateOrderOf } from '@perennial/tabular/dates';
-import type { BilingualMessage } from '@perennial/tabular/error';
+import { type BilingualMessage, placed } from '@perennial/tabular/error';
 import { type DateContext, datesIn } from './date-ranges.ts';
 import type { HolidayRow, HolidayRows } from './rows.ts';
 import { type DayKind, kindOf, kindWords, makeUpNames, namesOf } from './words.ts';
@@ -53,7 +53,8 @@ export const daysOf = (
   const seen = new Map<string, string>();
   for (const row of read.rows) {
     const line = /^\/line\/(\d+)$/.exec(row.path)?.[1];
-    const refuse = (field: string, code: string, cause: BilingualMessage): void => {
+    const refuse = (field: 'date' | 'kind' | 'name', code: string, fault: BilingualMessage): void => {
+      const cause = placed(row.places?.[field] ?? {}, fault);
       const message = line ? msg('table.atLine', { line, cause: messageOf(cause) }) : messageOf(cause);
       errors.push({ path: `${row.path}/${field}`, code, ...message, zh: cause.zh });
     };

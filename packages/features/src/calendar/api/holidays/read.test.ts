@@ -193,7 +193,7 @@ describe('a file is refused with the line and the cause', () => {
     [
       'a date of another year',
       `${csv}2028-01-01,holiday,元旦\n`,
-      /\/line\/5\/date year: Line 5: 2028-01-01 is not in 2027\./,
+      /\/line\/5\/date year: Line 5: date: 2028-01-01 is not in 2027\./,
     ],
     [
       'another year than the one asked for',
@@ -204,24 +204,24 @@ describe('a file is refused with the line and the cause', () => {
     [
       'a date given twice',
       `${csv}2027-01-01,holiday,元旦\n`,
-      /\/line\/5\/date duplicate: Line 5: 2027-01-01 already appears at \/line\/3\./,
+      /\/line\/5\/date duplicate: Line 5: date: 2027-01-01 already appears at \/line\/3\./,
     ],
     [
       'a day both off and worked',
       `${csv}2027-1-2,调休,元旦\n`,
-      /\/line\/5\/date duplicate: Line 5: 2027-01-02 already appears at \/line\/2\./,
+      /\/line\/5\/date duplicate: Line 5: date: 2027-01-02 already appears at \/line\/2\./,
     ],
     ['a make-up day on a Wednesday', `${csv}2027/2/10,调休,春节\n`, /^\/line\/5\/date weekday: .*放假/],
     ['the same in iCalendar', feed(`${days('20270210')}|SUMMARY:春节（班）`), /^\/line\/3\/date weekday/],
     [
       'an unknown kind',
       `${csv}2027-05-01,half,劳动节\n`,
-      /\/line\/5\/kind kind: Line 5: "half" is not a kind of day\./,
+      /\/line\/5\/kind kind: Line 5: kind: "half" is not a kind of day\./,
     ],
     [
       'a date that does not exist',
       `${csv}2027-02-29,holiday,春节\n`,
-      /\/line\/5\/date date: Line 5: "2027-02-29" is not a valid date\./,
+      /\/line\/5\/date date: Line 5: date: "2027-02-29" is not a valid date\./,
     ],
     ['half a day', `${csv}2027-05-04 13:00,holiday,青年节\n`, /whole days/],
     ['a range that ends before it starts', ranged('2027/1/3~2027/1/1'), /must end after/],
@@ -230,7 +230,7 @@ describe('a file is refused with the line and the cause', () => {
     [
       'a holiday without a name',
       `${csv}2027-05-01,holiday,\n`,
-      /\/line\/5\/name missing: Line 5: Give the name of the holiday, in at most 100 characters\./,
+      /\/line\/5\/name missing: Line 5: name: Give the name of the holiday, in at most 100 characters\./,
     ],
     ['too many values', `${csv}2027-05-01,holiday,劳动节,3\n`, /^\/line\/5 /],
     ['no column for the kind', 'date,name,备注\n2027-02-14,春节,补班\n', /^\/line\/1 header: .*`kind`/],

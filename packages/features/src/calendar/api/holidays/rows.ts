@@ -1,6 +1,6 @@
 /** What the readers of the three file formats return. */
 import type { FieldFault } from '@perennial/domain/errors';
-import type { BilingualMessage } from '@perennial/tabular/error';
+import type { BilingualMessage, Place } from '@perennial/tabular/error';
 
 export type HolidayRow = {
   /** `/line/3`, or a JSON pointer. */
@@ -9,6 +9,8 @@ export type HolidayRow = {
   dates: string;
   kind: string;
   name: string;
+  /** The sheet and heading of each field, for a CSV or Excel file. */
+  places?: Record<'date' | 'kind' | 'name', Place>;
 };
 
 export type HolidayRows = {

@@ -1,7 +1,7 @@
 /** Holidays in CSV or Excel: a row for each day or range, or a row for each festival with its days off and its make-up days. */
 
 import { msg } from '@perennial/messages/message';
-import { TableError } from '@perennial/tabular/error';
+import { placed, TableError } from '@perennial/tabular/error';
 import { readTable } from '@perennial/tabular/read-table';
 import type { HolidayRows } from './rows.ts';
 
@@ -31,7 +31,7 @@ export const tableRows = async (
   options: { encoding?: string | undefined; sheet?: string | undefined },
 ): Promise<HolidayRows> => {
   const dateColumns = ['date', 'end', 'daysOff', 'makeUpDays'] as const;
-  const { header, rows, notes } = await readTable(bytes, {
+  const { header, rows, notes, placeOf } = await readTable(bytes, {
     ...options,
     headings,
     dateColumns,
@@ -46,17 +46,19 @@ export const tableRows = async (
   ].find(Boolean);
   if (missing) {
     const message = msg('holidays.missingColumn', { column: missing });
-    throw new TableError('header', message, header.line);
+    throw new TableError('header', placed(placeOf(missing), message), header.line);
   }
+  const placesFor = (date: string) => ({ date: placeOf(date), kind: placeOf('kind'), name: placeOf('name') });
   return {
     rows: rows.flatMap(
       ({ line, values: { date, end, daysOff, makeUpDays = '', kind = 'holiday', name = '' } }) => {
-        const row = { path: `/line/${line}`, name };
+        const startColumn = daysOff || !header.columns.includes('date') ? 'daysOff' : 'date';
+        const row = { path: `/line/${line}`, name, places: placesFor(startColumn) };
         const start = daysOff || date || '';
         const works = !nothing.test(makeUpDays);
         return [
           ...(start === '' && works ? [] : [{ ...row, kind, dates: end ? `${start}~${end}` : start }]),
-          ...(works ? [{ ...row, kind: 'make-up', dates: makeUpDays }] : []),
+          ...(works ? [{ ...row, kind: 'make-up', dates: makeUpDays, places: placesFor('makeUpDays') }] : []),
         ];
       },
     ),

@@ -20,10 +20,10 @@ export type { ImportResult };
 export const typeOf = ({ name }: File): string =>
   /\.json$/i.test(name) ? 'application/json' : /\.ya?ml$/i.test(name) ? 'application/yaml' : 'text/csv';
 
-/** Moves a sheet's `/line 3/name` into the line number and the message, which are what a form shows. */
+/** A form shows no path. A sheet's `/line 3/name` gives the line number, and a list's `/3/name` a prefix of the message. */
 const located = (fault: FieldError): FieldError => {
   const [, line, column] = /^\/(?:line (\d+)|\d+)(?:\/(.*))?$/.exec(fault.path) ?? [];
-  const prefix = column === undefined ? '' : `${column}: `;
+  const prefix = column === undefined || line !== undefined ? '' : `${column}: `;
   return {
     ...fault,
     message: prefix + fault.message,
