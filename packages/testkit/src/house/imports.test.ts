@@ -190,3 +190,13 @@ test.each([
 ])('recipients are not chosen from the stored register: %s', (source, count) => {
   expect(checkFile(aWorkspace('activities'), 'workflows/activities/src/one.ts', source)).toHaveLength(count);
 });
+
+test.each([
+  ['training/api/read.ts', 'csv', 1],
+  ['training/api/read.ts', 'workbook/cell', 1],
+  ['training/api/read.ts', 'read-table', 0],
+  ['upgrade/results/workbook.ts', 'workbook/cell', 0],
+])('an importer reads sheets only through the column mapper: %s imports %s', (file, module, count) => {
+  const source = `import { one } from '@perennial/tabular/${module}';`;
+  expect(checkFile(aWorkspace('features'), `packages/features/src/${file}`, source)).toHaveLength(count);
+});

@@ -44,6 +44,13 @@ const siteRoutes = [
   /^@perennial\/connectors\/(probe\/site|checks\/.+|database\/link\/(direct|through-.+))$/,
 ];
 
+/** The readers below the column mapper. */
+const rawSheetReaders =
+  /^@perennial\/tabular\/(csv|report-header|workbook\/(cell|sheet|visible-grid)|stream\/(csv-records|read-records|record-scanner))$/;
+
+/** Migrations and the results of checks need each stored value exactly, and have no fixed columns. */
+const readsRawSheets = /^packages\/(connectors|features\/src\/upgrade\/results)\//;
+
 /** Plain data that imports nothing. */
 const generatedTables = /\/generated\/features(\.ts)?$/;
 
@@ -169,6 +176,16 @@ const checkSiteRoutes = (path: string, module: Module, complain: Complain): void
       complain(`imports ${from}`, 'reach a site through @perennial/connectors/gateway');
 };
 
+const checkSheetReaders = (path: string, module: Module, complain: Complain): void => {
+  if (isTest(path) || readsRawSheets.test(path)) return;
+  for (const { from } of module.imports)
+    if (rawSheetReaders.test(from))
+      complain(
+        `imports ${from}`,
+        'read a sheet through read-table, columns and cell-text of @perennial/tabular',
+      );
+};
+
 export const checkFile = (
   ws: Workspace,
   path: string,
@@ -188,6 +205,7 @@ export const checkFile = (
   checkReducer(ws, path, module, complain);
   checkSignatures(ws, path, module, complain);
   checkSiteRoutes(path, module, complain);
+  checkSheetReaders(path, module, complain);
   for (const one of module.imports) {
     const rule = isTest(path) ? undefined : featureRule(path, one.from, modules);
     if (rule) complain(`imports ${one.from}`, rule);
