@@ -33,22 +33,32 @@ const hasText = (kind: string): kind is keyof typeof codes => Object.hasOwn(code
 
 const withCause: readonly MigrationEventKind[] = ['blocked', 'table-parked', 'back-out'];
 
+const causeOf = ({ data, reason }: MigrationEvent, locale: Locale): string => {
+  const why = typeof data.reason === 'string' ? data.reason : reason;
+  return [data.table, why ? storedIn(locale, why) : data.step].filter(Boolean).join(' · ');
+};
+
+const maxCauses = 10;
+
+/** `more`: further events of the same kind, whose causes are listed too. */
 export const migrationText = (
-  { kind, data, reason }: MigrationEvent,
+  event: MigrationEvent,
   record: MigrationRecord,
   locale: Locale,
+  more: readonly MigrationEvent[] = [],
 ): NoticeText => {
+  const { kind, data } = event;
   const facts = {
     phase: label(locale, 'migrationPhase', record.phase),
     retainedMb: `${data.retainedMb}`,
     limitMb: `${data.limitMb}`,
   };
   const t = mailMessages(locale);
-  const why = typeof data.reason === 'string' ? data.reason : reason;
-  const cause = [data.table, why ? storedIn(locale, why) : data.step].filter(Boolean).join(' · ');
+  const causes = withCause.includes(kind) ? [event, ...more].map((one) => causeOf(one, locale)) : [];
   const body = lines(
     hasText(kind) && t(codes[kind], facts),
-    withCause.includes(kind) && cause && t('detail.reason', { value: cause }),
+    ...causes.slice(0, maxCauses).map((value) => value && t('detail.reason', { value })),
+    causes.length > maxCauses && t('statement.more', { count: causes.length - maxCauses }),
     kind === 'aborted' && cleanUpText(locale, record.abort),
   );
   return { subject: `${record.no} ${record.title}`, text: `${body}\n\nperennial migrate watch ${record.no}` };

@@ -128,6 +128,8 @@ const undecodable = (bytes: Uint8Array, known: string | undefined): TableError =
   );
 };
 
+export const isGbk = (bytes: Uint8Array): boolean => detect(bytes) === 'gb18030';
+
 /** Detects UTF-8, UTF-16 and GBK. @throws TableError `encoding`, which names the option that settles it. */
 export const encodingOf = (bytes: Uint8Array): string => {
   const found = detect(bytes);

@@ -13,9 +13,10 @@ export const migrationJourneys = (its: Its): void => {
     const plan = await migrationPlan(its(), 'item');
     await visits.become('engineer');
     let page = await visits.open('/migrations/new');
+    await page.getByText('Other uploads').click();
     await page.getByLabel('Name for the files').fill('exports');
     const file = { name: '物料.csv', mimeType: 'text/csv', buffer: Buffer.alloc(5_000_000, 'a\n') };
-    await page.locator('input[type=file][multiple]').setInputFiles(file);
+    await page.locator('details input[type=file]').setInputFiles(file);
     await page.getByText('upload:exports').waitFor();
     await expect
       .poll(() => aside.store.sourceUploads.list(scope.tenant))

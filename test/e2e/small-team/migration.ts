@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import { fillIn, submit } from '../console/setup.ts';
+import { lineOf, pair } from './map-sheets.ts';
 import { button, longWait, openForm, pick, sign, startWork } from './steps.ts';
 import type { World } from './world.ts';
 
@@ -7,8 +8,9 @@ const mapTables = async ({ page, inspect }: World): Promise<void> => {
   const form = await openForm(page, '映射 t_wl');
   await form.getByRole('cell', { name: '缝合线' }).waitFor();
   await pick(form, '目标表', 'item');
-  const name = form.getByRole('group', { name: '字段映射 2' });
-  await pick(name, '源列', 'mc');
+  await pair(form, { name: 'mc' });
+  const name = lineOf(form, 'name');
+  await button(name, '调整').click();
   await pick(name, '清洗', '去除首尾空格');
   await fillIn(form, { 这些列不迁移的原因: '旧备注不再使用' });
   await inspect('column-mapping');

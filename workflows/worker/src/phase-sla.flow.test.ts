@@ -29,6 +29,7 @@ import { commandSite, commandUpgrade } from '@perennial/temporal/command-upgrade
 import { siteUpgradeWorkflowId } from '@perennial/temporal/ids';
 import { startMigration } from '@perennial/temporal/start-migration';
 import { startUpgrade } from '@perennial/temporal/start-upgrade';
+import { runTermsOf } from '@perennial/domain/migration/run/terms/of-plan';
 import { aMigration, aPlan } from '@perennial/testkit/flow/a-migration';
 import { anUpgrade } from '@perennial/testkit/flow/an-upgrade';
 import { fleetPlan, seedFleet } from '@perennial/testkit/flow/fleet';
@@ -191,7 +192,8 @@ test('a phase of an upgrade that takes longer than planned: a warning, then late
 test('the same of a migration, and the letters say which phase it is, and where to look', async () => {
   const no = await store.migrations.nextNumber(tenant);
   const phases = { requirements: { workingDays: 2 } };
-  const opening = aMigration({ tenant, no, plan: aPlan({ phases }), hours });
+  const plan = aPlan({ phases });
+  const opening = aMigration({ tenant, no, plan, terms: hours && runTermsOf(plan, hours) });
   await store.migrations.open(scope, opening);
   const { record } = opening;
   const { id } = record.workflow;

@@ -5,6 +5,7 @@ import { summarize } from '@perennial/domain/approval/summary';
 import { listedBecause } from '@perennial/domain/migration/back/listed';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
 import { isFileSource } from '@perennial/domain/migration/plan/source-kind';
+import { targetTables } from '@perennial/domain/migration/plan/trial-load';
 import type { Measured, Reconciliation, ReportScope } from '@perennial/domain/migration/report/rules';
 import type { MigrationRecord, RowCounts } from '@perennial/domain/migration/run/rules';
 import type { Summary } from '@perennial/domain/signature/rules';
@@ -115,7 +116,10 @@ export const loadSummary = (facts: MigrationFacts): Summary =>
         ...data.risk,
         plan.target.kind === 'mysql' && t('load.stopped'),
         plan.staging && t(plan.staging.connection === 'built-in' ? 'load.staged' : 'load.stagedElsewhere'),
-        t(isFileSource(plan.source) ? 'load.exported' : 'load.risk'),
+        !isFileSource(plan.source) && t('load.risk'),
+        plan.notInService
+          ? t('load.trials', { count: targetTables(plan).length })
+          : isFileSource(plan.source) && t('load.exported'),
       ],
       unchecked: [!rows && t('load.unrehearsed'), ...data.unchecked],
       refusal: [t('load.refusal')],

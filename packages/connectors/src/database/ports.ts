@@ -44,6 +44,8 @@ export type RowBatch = {
   raw: (index: number) => Uint8Array;
   /** Why a row is malformed, e.g. too many fields. Absent for sources that cannot have such rows. */
   fault?: (index: number) => RowFault | undefined;
+  /** The row's number as a spreadsheet shows it. Absent for databases and very large text files. */
+  sheetRow?: (index: number) => number | undefined;
 };
 
 /** `rule` appears in the quarantine and the report. */

@@ -10,6 +10,7 @@ import { heldRowsRoute } from './api/held-rows.ts';
 import { introspectRoute } from './api/introspect.ts';
 import { laterWritesRoute } from './api/later-writes.ts';
 import { openRoute } from './api/open.ts';
+import { previewRoute } from './api/preview.ts';
 import { progressRoute } from './api/progress.ts';
 import { proveRoute } from './api/prove.ts';
 import { readRoutes } from './api/read.ts';
@@ -25,6 +26,7 @@ export const routes: Routes = (app, deps) => {
     uploadRoutes,
     introspectRoute,
     sampleRoute,
+    previewRoute,
     draftRoute,
     draftTargetRoute,
     checkRoute,

@@ -87,7 +87,7 @@ const approvalsOf = async (
 ): Promise<ApprovalRecord[]> => {
   const told = events
     .map(runEventOf)
-    .filter(isKind('approval-requested', 'risk-accepted'))
+    .filter(isKind('approval-requested', 'approval-carried-over', 'risk-accepted'))
     .flatMap(({ text }) => text('approval') ?? []);
   const found: ApprovalRecord[] = [];
   for (const no of new Set([...told, ...waiversIn(measured)])) {

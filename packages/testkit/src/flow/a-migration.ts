@@ -12,7 +12,7 @@ export type Opened = ReturnType<typeof openRun> & { plan: { hash: string; plan: 
 export const aMigration = (over: Partial<Omit<Opening, 'planHash'>> = {}, now = Date.now()): Opened => {
   const { tenant = 'north', customer = 'acme', no = 'M-1001', plan = aPlan(), requestId = 'test' } = over;
   const { author = { id: 'ann', name: 'Ann' }, workflowId = `migration/${tenant}/${no}` } = over;
-  const { hours } = over;
+  const { terms } = over;
   const hash = planHash(plan);
   return {
     ...openRun(
@@ -25,7 +25,7 @@ export const aMigration = (over: Partial<Omit<Opening, 'planHash'>> = {}, now = 
         author,
         workflowId,
         requestId,
-        ...(hours ? { hours } : {}),
+        terms,
       },
       now,
     ),

@@ -29,6 +29,8 @@ const handle = (handlers: JobHandlers, question: JobQuestion, of: Of): Promise<J
       return handlers[question.kind](question.asks, of);
     case 'sample-rows':
       return handlers[question.kind](question.asks, of);
+    case 'preview-rows':
+      return handlers[question.kind](question.asks, of);
     case 'inspect-plan':
       return handlers[question.kind](question.asks, of);
     case 'list-held':

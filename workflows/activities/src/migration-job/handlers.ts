@@ -3,6 +3,7 @@ import { isUnavailable } from '@perennial/connectors/database/is-unavailable';
 import { bucketsOf } from '@perennial/connectors/database/ledger/buckets';
 import { hasLedgerTable } from '@perennial/connectors/database/ledger/has-table';
 import { totalsOf } from '@perennial/connectors/database/ledger/totals';
+import { postgresComments, withComments } from '@perennial/connectors/database/mapping/comments';
 import { withExistingKeys } from '@perennial/connectors/database/mapping/existing-keys';
 import { isMysqlAddress } from '@perennial/connectors/database/mysql/address';
 import { openSource } from '@perennial/connectors/database/open-source';
@@ -19,11 +20,12 @@ import { type Message, msg } from '@perennial/messages/message';
 import type { StepDeps } from '../migration/deps.ts';
 import { withOldKeys } from '../migration/mapping/old-keys.ts';
 import { loadName, withLedger, withPlan, withRun } from '../migration/open-run.ts';
-import { openTable } from '../migration/open-table.ts';
+import { openTable, tablePlanOf } from '../migration/open-table.ts';
 import { factsOf } from '../migration/probe.ts';
 import type { OpenRun } from '../migration/run-context.ts';
 import type { JobHandlers } from './answer.ts';
 import { laterWritesOf } from './later-writes.ts';
+import { previewRows } from './preview-rows.ts';
 import { prove } from './prove.ts';
 import { sampleRows } from './sample-rows.ts';
 
@@ -103,10 +105,9 @@ const describeTarget = async (deps: StepDeps, database: Target, tenant: string) 
   const info = await describe(deps, database, tenant);
   const target = await openTarget(database, (name) => deps.resolveSecret(name, tenant));
   try {
-    return {
-      ...info,
-      tables: await withExistingKeys(await target.session('perennial-migration'), target.schema, info.tables),
-    };
+    const session = await target.session('perennial-migration');
+    const tables = await withExistingKeys(session, target.schema, info.tables);
+    return { ...info, tables: withComments(tables, await postgresComments(session, target.schema)) };
   } finally {
     await target.close();
   }
@@ -194,6 +195,10 @@ export const jobHandlers = (deps: StepDeps): JobHandlers => ({
     withConnectionErrors('/source/connection', () =>
       sampleRows(asks, (name, as) => deps.resolveSecret(name, tenant, as)),
     ),
+  'preview-rows': ({ plan, table }, { tenant }) =>
+    withConnectionErrors('/plan', () =>
+      withPlan(deps, { tenant, no: 'check' }, plan, (run) => previewRows(run, table)),
+    ),
   'inspect-plan': ({ plan }, { tenant }) => inspectPlan(deps, plan, tenant),
   'list-held': ({ no, planHash, load, query }, { tenant }) =>
     withLedger(deps, { tenant, no, planHash, load }, async (open) => {
@@ -206,7 +211,13 @@ export const jobHandlers = (deps: StepDeps): JobHandlers => ({
         ...(table === undefined ? {} : { name: table }),
         ...(after === undefined ? {} : { after: nameOf(after) }),
       });
-      return { rows: (await withOldKeys(open, rows)).map(({ name, ...row }) => ({ ...row, table: name })) };
+      return {
+        rows: (await withOldKeys(open, rows)).map(({ name, sheetRow, ...row }) => ({
+          ...row,
+          table: name,
+          ...(sheetRow && { place: { sheet: tablePlanOf(open.plan, name).from, row: sheetRow } }),
+        })),
+      };
     }),
   'fix-held': ({ no, planHash, row, values, ...settling }, { tenant }) =>
     withRun(deps, { tenant, no, planHash }, async (run) =>

@@ -1,5 +1,5 @@
 import { openSource } from '@perennial/connectors/database/open-source';
-import type { ReadSpec, SourcePort } from '@perennial/connectors/database/ports';
+import type { ReadSpec, RowBatch, SourcePort } from '@perennial/connectors/database/ports';
 import type { ResolveSecret } from '@perennial/connectors/database/resolve-connection';
 import { invalidField } from '@perennial/domain/errors';
 import type { Jobs } from '@perennial/domain/migration/job/rules';
@@ -10,11 +10,11 @@ import { msg } from '@perennial/messages/message';
 
 type Sample = Jobs['sample-rows'];
 
-const maxRows = 5;
+export const maxRows = 5;
 const maxLength = 200;
 const timeoutMs = 20_000;
 
-const textOf = (field: Field): string | null => {
+export const sampleText = (field: Field): string | null => {
   if (field === null) return null;
   const text =
     typeof field === 'string'
@@ -23,17 +23,22 @@ const textOf = (field: Field): string | null => {
   return shorten(text, maxLength);
 };
 
-const firstRows = async (source: SourcePort, spec: ReadSpec): Promise<Sample['answers']['rows']> => {
+/** Yields the first `count` rows, each as its batch and its index there. */
+export async function* firstRows(
+  source: SourcePort,
+  spec: ReadSpec,
+  count: number,
+): AsyncGenerator<[RowBatch, number]> {
   // With a key, the server reads only the rows that are needed.
   const last = spec.key.length > 0 ? await source.upperBound(spec) : undefined;
-  const upTo = last && (await source.cut(spec, undefined, last, maxRows));
-  const rows: Sample['answers']['rows'] = [];
+  const upTo = last && (await source.cut(spec, undefined, last, count));
+  let left = count;
   for await (const batch of source.read(spec, upTo ? { upTo } : {}, AbortSignal.timeout(timeoutMs))) {
-    for (let i = 0; i < batch.length && rows.length < maxRows; i += 1) rows.push(batch.row(i).map(textOf));
-    if (rows.length === maxRows) break;
+    for (let i = 0; i < Math.min(batch.length, left); i += 1) yield [batch, i];
+    left -= batch.length;
+    if (left <= 0) return;
   }
-  return rows;
-};
+}
 
 export const sampleRows = async (
   asks: Sample['asks'],
@@ -48,7 +53,8 @@ export const sampleRows = async (
     if (!table)
       throw invalidField('/table', 'unknown', msg('migration.noSourceTable', { table: asks.table }));
     const columns = table.columns.map(({ name }) => name);
-    return { columns, rows: await firstRows(source, { table: table.name, columns, key: table.primaryKey }) };
+    const first = firstRows(source, { table: table.name, columns, key: table.primaryKey }, maxRows);
+    return { columns, rows: await Array.fromAsync(first, ([batch, i]) => batch.row(i).map(sampleText)) };
   } finally {
     await source.close();
   }

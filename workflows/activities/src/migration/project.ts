@@ -40,11 +40,13 @@ export const projectMigration =
     const { record, events } = joined(projection, parts, stored && { record: stored, events: [] });
     const { tenant, customer, no, author, workflow } = record;
     const toUsers = await customerMail(deps, record, events);
+    // The findings that arrive together are one mail.
+    const [firstBlocked, ...moreBlocked] = events.filter(({ kind }) => kind === 'blocked');
     const toTeam = await runNotifications(
       deps,
       { tenant, customer, no, author: author.id, workflowId: workflow.id },
-      events.filter(({ kind }) => notifiedKinds.has(kind)),
-      (event, locale) => migrationText(event, record, locale),
+      events.filter((event) => notifiedKinds.has(event.kind) && !moreBlocked.includes(event)),
+      (event, locale) => migrationText(event, record, locale, event === firstBlocked ? moreBlocked : []),
     );
     // The customer's project managers are in both groups.
     const deliveries = [

@@ -32,6 +32,8 @@ const onEntry: Partial<Record<Phase, (draft: Draft) => void>> = {
   'load': (draft) => {
     resetTables(draft);
     const { record } = draft.state;
+    const { approvedBy } = record.terms;
+    if (approvedBy) draft.emit({ kind: 'approval-carried-over', data: { approval: approvedBy } });
     if (!record.terms.loadOnly) record.delta = { startedAt: draft.now, applied: 0, caughtUp: false };
   },
   // No changes were applied during verification.
@@ -87,9 +89,9 @@ const isComplete = (draft: Draft): boolean => {
 /** Skips the rehearsal if the plan has none; approvers sign that plan. */
 export const following = ({ phase, terms, rehearsals }: MigrationRecord): Phase | undefined => {
   if (phase === 'rehearsal' && rehearsals.length < terms.rehearsals) return 'rehearsal';
-  const own = phasesUnder(phases, terms);
-  const next = own[own.indexOf(phase) + 1];
-  return next === 'rehearsal' && terms.rehearsals === 0 ? 'approval' : next;
+  return phasesUnder(phases, terms).find(
+    (next) => phases.indexOf(next) > phases.indexOf(phase) && (next !== 'rehearsal' || terms.rehearsals > 0),
+  );
 };
 
 export const end = (draft: Draft, outcome: Outcome): void => {

@@ -1,7 +1,7 @@
 /** A migration's current details in Temporal UI. */
 
 import type { Display } from '@perennial/domain/flow/display/rules';
-import { showsRehearsal } from '@perennial/domain/migration/progress/rehearsal';
+import { showsRehearsal } from '@perennial/domain/migration/run/load/rules';
 import type { MigrationRecord, TableRun, TableState } from '@perennial/domain/migration/run/rules';
 import { rowCountsText } from '../copy-table/details.ts';
 import { workflowDisplay } from '../flow/describe.ts';

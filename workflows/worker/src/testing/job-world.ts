@@ -11,6 +11,7 @@ const unscripted = (): Promise<never> => Promise.reject(new Error('the test has 
 const noHandlers: JobHandlers = {
   'introspect': unscripted,
   'sample-rows': unscripted,
+  'preview-rows': unscripted,
   'draft-target': unscripted,
   'inspect-plan': unscripted,
   'list-held': unscripted,

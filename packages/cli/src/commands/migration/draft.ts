@@ -26,7 +26,7 @@ type Options = Record<Side, string> &
     >
   > &
   Partial<Record<'pair' | 'param' | 'include' | 'exclude', string[]>> &
-  Partial<Record<'createTarget' | 'loadOnly' | 'replace', true>> & {
+  Partial<Record<'createTarget' | 'loadOnly' | 'notInService' | 'replace', true>> & {
     kind: Source['kind'];
     encoding?: Encoding;
   };
@@ -147,6 +147,7 @@ export const draft = async (cli: Cli, options: Options): Promise<void> => {
     created,
     exclude: selected.exclude,
     loadOnly,
+    notInService: options.notInService,
     source,
     target,
     timeZone,

@@ -23,6 +23,7 @@ export const addMigrateInit: AddCommands = (migrate, cli) => {
     .option('--exclude <pattern...>')
     .option('--app-role <role>')
     .option('--load-only')
+    .option('--not-in-service')
     .option('--out <file>')
     .option('--replace')
     .action(async (options) => (await import('./draft.ts')).draft(cli, options));

@@ -32,11 +32,11 @@ const valueText = (value: QuarantinedRow['decoded'][string]): string =>
 
 const rowsTable = (rows: QuarantinedRow[]): string =>
   table(
-    rows.map(({ id, state, reasons, decoded }) => ({
+    rows.map(({ id, state, reasons, decoded, place }) => ({
       id,
       state: named('quarantineState', state),
       rules: reasons.map(({ rule }) => rule).join(', '),
-      reason: reasons.map(rejectionText).join('; '),
+      reason: labelled(place && t('migration.sheetRow', place), reasons.map(rejectionText).join('; ')),
       values: Object.entries(decoded)
         .map(([name, value]) => `${name}=${valueText(value)}`)
         .join(' '),

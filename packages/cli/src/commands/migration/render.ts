@@ -12,7 +12,7 @@ import {
 import { facts, grid, table } from '@perennial/cli-kit/output/table';
 import type { Cutover, Migration, MigrationCheck, MigrationDetail, Throttle } from '@perennial/client/client';
 import { maxListedTables, notableFirst } from '@perennial/domain/migration/progress/notable';
-import { showsRehearsal } from '@perennial/domain/migration/progress/rehearsal';
+import { showsRehearsal } from '@perennial/domain/migration/run/load/rules';
 import { cleanUpText } from '@perennial/messages/abort';
 import { reloadMessages, replacedCounts } from '@perennial/messages/reload';
 import { blockersSheet, blockerText } from './blockers.ts';

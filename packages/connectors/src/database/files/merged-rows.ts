@@ -88,6 +88,7 @@ export async function* mergedRows(
       each: (take) => batch.each((row, index) => take(compose(row), index)),
       row: (index) => compose(batch.row(index)),
       raw: batch.raw,
+      sheetRow: batch.sheetRow,
       fault: (index) => batch.fault?.(index) ?? faultOf(batch.row(index)),
     };
 }

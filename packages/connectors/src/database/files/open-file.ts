@@ -6,6 +6,7 @@ import { setupFault } from '../source-error.ts';
 import type { Description } from './description.ts';
 import type { FileTable } from './file-table.ts';
 import { describeFile, type FolderEntry, unreadableWorkbooks, workbook } from './folder.ts';
+import { headerEncoding } from './header-encoding.ts';
 import { type ReportOptions, reportTable } from './report-table.ts';
 import { sheetTable } from './sheet-table.ts';
 import { cellsOf, storedSheets } from './stored-sheets.ts';
@@ -40,7 +41,7 @@ export const openFile = async (
   if (unreadableWorkbooks.includes(extension)) return new Map([[table, unreadableTable(file)]]);
   if (extension !== workbook) {
     const description = await describeFile(folder, table);
-    const text = { path, extension, description, encoding };
+    const text = { path, extension, description, encoding: encoding ?? (await headerEncoding(path)) };
     const top = description.columns ? [] : await topLines(text, topRows);
     const open = (settings: Description) => textTable({ ...text, description: settings });
     return new Map([[table, await reportTable({ path, name: table, description, top, open }, options)]]);

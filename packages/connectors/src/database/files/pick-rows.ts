@@ -11,5 +11,6 @@ export const pickRows = (batch: RowBatch, indexes: readonly number[]): RowBatch 
     row,
     raw: (i) => batch.raw(indexes[i] ?? -1),
     fault: (i) => batch.fault?.(indexes[i] ?? -1),
+    sheetRow: (i) => batch.sheetRow?.(indexes[i] ?? -1),
   };
 };

@@ -68,6 +68,7 @@ export const sheetTable = (
           row: rowAt,
           raw: (index) => Buffer.from(batch[index]?.json ?? '[]'),
           fault: (index) => faultOf(cells[index] ?? [], batch[index]?.error, names.length),
+          sheetRow: (index) => batch[index]?.number,
         };
       }
     },

@@ -195,7 +195,9 @@ test('a field that is none of the encoding keeps its bytes, and its neighbours a
   expect(await readAll(source, spec('broken', ['a', 'b']), {})).toEqual([
     [{ bytes: Uint8Array.from([0x41, 0xff]), undecodable: true }, '无'],
   ]);
-  await world.put('gbk_head.csv', Buffer.from([0xce, 0xde, 0x0a]));
+  await world.put('gbk_head.csv', Buffer.from('c3fbb3c60ab5bcb9dc0a', 'hex'));
+  expect(await readAll(source, spec('gbk_head', ['名称']), {})).toEqual([['导管']]);
+  await world.put('gbk_head.csv', Buffer.from([0x41, 0xff, 0x0a]));
   await expect(source.introspect()).rejects.toThrow('gbk_head.csv: its first line is not written in utf-8');
   await world.put('gbk_head.csv', 'a\n');
 });

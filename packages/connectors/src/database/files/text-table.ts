@@ -5,6 +5,9 @@ import { type FileTable, placeOf } from './file-table.ts';
 import { fieldReader, recordBatch } from './record-batch.ts';
 import { headOf, type TextFile } from './text-head.ts';
 
+/** Rows are numbered by counting those before them, which is too slow for a larger file. */
+const maxNumberedBytes = 20_000_000;
+
 /**
  * A text file as a table. A row's position is the byte offset after it, so any range holds whole rows and a
  * chunk can be read without scanning earlier ones.
@@ -17,11 +20,19 @@ export const textTable = async (file: TextFile): Promise<FileTable> => {
     await using handle = await open(file.path);
     return (await handle.stat()).size;
   };
+  const linesAbove = skip + (header ? headerRows : 0);
+  const countUpTo = async (to: number): Promise<number> => {
+    await using handle = await open(file.path);
+    let rows = 0;
+    for await (const { starts } of readRecords(handle, new RecordScanner(dialect), { from, to, blank }))
+      rows += starts.length;
+    return rows;
+  };
   return {
     columns,
     encoding: dialect.encoding,
     bytes: await size(),
-    linesAbove: skip + (header ? headerRows : 0),
+    linesAbove,
     upperBound: async () => {
       const end = await size();
       return end <= from ? undefined : String(end);
@@ -43,24 +54,18 @@ export const textTable = async (file: TextFile): Promise<FileTable> => {
     read: async function* (places, range, signal) {
       signal.throwIfAborted();
       await using handle = await open(file.path);
-      const to = placeOf(range.upTo) ?? (await handle.stat()).size;
-      const part = { from: placeOf(range.after) ?? from, to, blank };
+      const { size: bytes } = await handle.stat();
+      const part = { from: placeOf(range.after) ?? from, to: placeOf(range.upTo) ?? bytes, blank };
       const read = fieldReader(dialect);
-      for await (const block of readRecords(handle, new RecordScanner(dialect), part, signal))
-        yield recordBatch(block, {
-          width: columns.length,
-          places,
-          scanner: new RecordScanner(dialect),
-          read,
-        });
+      const isNumbered = bytes <= maxNumberedBytes;
+      let next = linesAbove + 1 + (isNumbered ? await countUpTo(part.from) : 0);
+      for await (const block of readRecords(handle, new RecordScanner(dialect), part, signal)) {
+        const shape = { width: columns.length, places, scanner: new RecordScanner(dialect), read };
+        const first = next;
+        next += block.starts.length;
+        yield { ...recordBatch(block, shape), ...(isNumbered && { sheetRow: (index) => first + index }) };
+      }
     },
-    count: async () => {
-      await using handle = await open(file.path);
-      let rows = 0;
-      const range = { from, to: (await handle.stat()).size, blank };
-      for await (const { starts } of readRecords(handle, new RecordScanner(dialect), range))
-        rows += starts.length;
-      return BigInt(rows);
-    },
+    count: async () => BigInt(await countUpTo(await size())),
   };
 };

@@ -10,13 +10,16 @@ import type { LineSink } from './line-sink.ts';
 import { LineStore } from './line-store.ts';
 import { RuleCounts } from './rule-counts.ts';
 
-/** A quarantined row with its raw source bytes. */
-export type RejectedRow = {
-  ordinal: number;
-  raw: Uint8Array;
-  row: SourceRow;
-  reasons: Rejection[];
-};
+/** A row as the source has it. */
+type OriginalRow = { raw: Uint8Array; row: SourceRow; sheetRow?: number | undefined };
+
+export type RejectedRow = OriginalRow & { ordinal: number; reasons: Rejection[] };
+
+const originalRow = (batch: RowBatch, index: number): OriginalRow => ({
+  raw: batch.raw(index),
+  row: batch.row(index),
+  sheetRow: batch.sheetRow?.(index),
+});
 
 export type MappedRange = { read: number; heldBack: RejectedRow[]; rules: RuleCounts };
 
@@ -24,7 +27,7 @@ export type MappedChunk = MappedRange & {
   /** By target table. */
   stores: ReadonlyMap<string, LineStore>;
   /** The source's bytes of a row that was mapped, should the target refuse it. */
-  sourceOf: (row: number) => { raw: Uint8Array; row: SourceRow };
+  sourceOf: (row: number) => OriginalRow;
 };
 
 /** A rule that ends the table's load; nothing of the chunk is written. */
@@ -58,7 +61,7 @@ export const mapRange = async (
   const rules = new RuleCounts();
   let read = 0;
   const hold = (batch: RowBatch, index: number, reasons: RejectedRow['reasons']): void =>
-    void heldBack.push({ ordinal: read + index, raw: batch.raw(index), row: batch.row(index), reasons });
+    void heldBack.push({ ordinal: read + index, ...originalRow(batch, index), reasons });
   const map = batchMapper({
     mapper,
     fields: spec.columns.length,
@@ -97,7 +100,7 @@ export const mapChunk = async (job: MapChunk): Promise<MappedChunk> => {
       const found = batches.findLast(({ first }) => first <= row);
       if (found === undefined || row - found.first >= found.batch.length)
         throw new RangeError(`the chunk has no row ${row}`);
-      return { raw: found.batch.raw(row - found.first), row: found.batch.row(row - found.first) };
+      return originalRow(found.batch, row - found.first);
     },
   };
 };

@@ -1,7 +1,7 @@
 import type { SourceRow } from '@perennial/domain/migration/row/rules';
 import type pg from 'pg';
 import type { Claim } from '../ledger/claim.ts';
-import type { HexField } from '../quarantine/list.ts';
+import { type HexField, sheetRowField } from '../quarantine/list.ts';
 import type { RejectedRow } from './map-chunk.ts';
 
 /** A row's fields by column. Binary and undecodable values are hex, so that a reviewer can inspect them. */
@@ -39,7 +39,7 @@ export const quarantineRows = async (
         no,
         part.map((r) => r.ordinal),
         part.map((r) => Buffer.from(r.raw)),
-        part.map((r) => JSON.stringify(decodedOf(columns, r.row))),
+        part.map((r) => JSON.stringify({ ...decodedOf(columns, r.row), [sheetRowField]: r.sheetRow })),
         part.map((r) => storable(r.reasons)),
       ],
     );

@@ -5,11 +5,15 @@ import { textRows } from '../postgres/session.ts';
 /** A binary value if `binary` is set, otherwise undecodable text. */
 export type HexField = { hex: string; binary?: true };
 
+/** The ledger stores a sheet's row number under this name, beside the row's values. */
+export const sheetRowField = '$row';
+
 export type QuarantinedRow = {
   name: string;
   chunk: number;
   /** Place of the row within its chunk; with table and chunk it names the row. */
   ordinal: number;
+  sheetRow?: number;
   decoded: Record<string, string | null | HexField>;
   /** The bytes as the source sent them. */
   rawHex: string;
@@ -56,8 +60,9 @@ export const listQuarantine = async (
     ],
   );
   return rows.map(([json]) => {
-    const { settled, ...row } = JSON.parse(json ?? '{}');
-    return settled === null ? row : { ...row, settled };
+    const { settled, decoded: fields, ...row } = JSON.parse(json ?? '{}');
+    const { [sheetRowField]: sheetRow, ...decoded } = fields;
+    return { ...row, decoded, ...(sheetRow && { sheetRow }), ...(settled && { settled }) };
   });
 };
 

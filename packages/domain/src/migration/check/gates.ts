@@ -159,6 +159,9 @@ export const gateFindings = (plan: Plan, target: SchemaInfo): Finding[] => [
   ...(plan.loadOnly || plan.approvals.goNoGo !== undefined
     ? []
     : [planFinding('error', '/approvals/goNoGo', 'gates.noGoPolicy', {}, 'missing')]),
+  ...(plan.notInService && !(plan.loadOnly && plan.version >= 3)
+    ? [planFinding('error', '/notInService', 'loadOnly.notInService', {})]
+    : []),
   ...thresholdFindings(plan),
   ...(plan.approvals.waive === undefined
     ? [warning('/approvals', 'approvals', msg('gates.noWaive'), msg('remedy.namePolicy', { field: 'waive' }))]

@@ -133,6 +133,7 @@ export const draftPlan = (source: SchemaInfo, target: SchemaInfo, asked: DraftOp
   const outline: Plan = {
     ...frame,
     ...(options.loadOnly && { loadOnly: true }),
+    ...(options.notInService && { notInService: true }),
     tables,
     ...(existing.tables.length > 0 && { existingRows: existing.tables }),
     ...(tables.some(hasZeroDates) && { zeroDatesAsNull: true }),

@@ -33,13 +33,18 @@ export type DraftOptions = {
   created?: Omit<DraftedTarget, 'target'>;
   /** The run ends after the load, without a cutover. */
   loadOnly?: boolean;
+  /** Implies `loadOnly`. */
+  notInService?: boolean;
   /** The application's role in the target. Default: the source's, if the target has it too. */
   appRole?: string;
 };
 
-/** A MySQL target is loaded through staging, without a cutover. */
-export const forTarget = (options: DraftOptions, { engine }: SchemaInfo): DraftOptions =>
-  engine === 'mysql' ? { ...options, target: { ...options.target, kind: engine }, loadOnly: true } : options;
+/** A MySQL target is loaded through staging. Like a target that is not in service, it has no cutover. */
+export const forTarget = (options: DraftOptions, { engine }: SchemaInfo): DraftOptions => ({
+  ...options,
+  ...(engine === 'mysql' && { target: { ...options.target, kind: engine } }),
+  ...((engine === 'mysql' || options.notInService) && { loadOnly: true }),
+});
 
 export const frameOf = (
   options: DraftOptions,

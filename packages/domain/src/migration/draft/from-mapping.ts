@@ -66,6 +66,8 @@ const substitute = (
   return faults;
 };
 
+/** These are not carried over from a mapping or another customer's plan. */
+const ownSettings = ['parameters', 'replaces', 'notInService'];
 const cutoverSettings = ['cutover', 'rollback', 'hypercareMs'];
 
 /** Faults have the lines of the mapping file. */
@@ -94,8 +96,9 @@ export const draftFromMapping = (
     source: { ...written.source, ...frame.source },
     target: { ...written.target, ...frame.target },
     ...(options.loadOnly && { loadOnly: true }),
+    ...(options.notInService && { notInService: true }),
   };
-  const dropped = ['parameters', ...(options.loadOnly ? cutoverSettings : [])];
+  const dropped = [...ownSettings, ...(options.loadOnly ? cutoverSettings : [])];
   const kept = Object.fromEntries(Object.entries(written).filter(([name]) => !dropped.includes(name)));
   const outline = readPlan({
     ...loadGates,

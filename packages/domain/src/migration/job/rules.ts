@@ -16,7 +16,11 @@ import type { CheckResult } from '../verdict/rules.ts';
 /** Identifies a quarantined row by plan table, chunk and position. */
 export type HeldRowName = { table: string; chunk: number; ordinal: number };
 
+/** Where a person finds a row of an exported file. */
+export type SheetPlace = { sheet: string; row: number };
+
 export type HeldRow = HeldRowName & {
+  place?: SheetPlace;
   /** As far as it could be decoded, by the source's columns; `hex`: bytes that could not. */
   decoded: Record<string, string | null | { hex: string }>;
   /** The bytes as the source sent them. */
@@ -84,6 +88,19 @@ export type Jobs = {
   'sample-rows': {
     asks: { source: Source; table: string };
     answers: { columns: string[]; rows: (string | null)[][] };
+  };
+  /** What the first rows of one of the plan's entries would become. */
+  'preview-rows': {
+    asks: { plan: Plan; table: string };
+    answers: {
+      columns: string[];
+      rows: (string | null)[][];
+      /** How many source rows were tried, and how many of them would be quarantined. */
+      tried: number;
+      quarantined: number;
+      /** The first few of those. */
+      rejected: { place?: SheetPlace; reasons: Rejection[] }[];
+    };
   };
   /** Everything that the check of a plan needs to know of both databases. */
   'inspect-plan': {

@@ -266,6 +266,8 @@ export type Plan = {
   };
   /** The run ends once the load is verified: no change capture, no freeze, no cutover. */
   loadOnly?: boolean;
+  /** Nobody works in the target yet, so one load approval also covers the reloads into the same tables. */
+  notInService?: boolean;
   /** Id of the approval policy at each gate. Only a load-only plan has no `goNoGo`. */
   approvals: { load: PolicyId; goNoGo?: PolicyId; waive?: PolicyId; rollbackLate?: PolicyId };
   phases?: Partial<Record<Phase, PhasePlan>>;

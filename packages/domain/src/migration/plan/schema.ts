@@ -184,6 +184,7 @@ export const planFile = closed({
   }).optional(),
   capture: closed({ maxRetainedWalMb: z.int().min(16).max(100_000_000).optional() }).optional(),
   loadOnly: z.boolean().optional(),
+  notInService: z.boolean().optional(),
   approvals: closed({
     load: policy,
     goNoGo: policy.optional(),

@@ -5,9 +5,9 @@
 import type { CalendarLookup } from '../../calendar/hours.ts';
 import { type PhaseProgressOf, phaseProgress } from '../../flow/phase-progress.ts';
 import type { Phase } from '../plan/rules.ts';
+import { showsRehearsal } from '../run/load/rules.ts';
 import type { HoldUp, MigrationRecord, RowCounts, TableRun } from '../run/rules.ts';
 import { type Verdict, verdictOf } from '../verdict/rules.ts';
-import { showsRehearsal } from './rehearsal.ts';
 
 export type Share = RowCounts & {
   /** Estimate of the source; null: not known. */

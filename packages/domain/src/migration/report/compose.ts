@@ -37,6 +37,7 @@ export const waiversIn = (measured: readonly Measured[]): Set<string> =>
 const stateOf = (events: readonly RunEvent[], no: string): ReportApproval['state'] => {
   const told = events.filter(({ text }) => text('approval') === no);
   if (told.some(isKind('risk-accepted'))) return 'approved';
+  if (told.some(isKind('approval-carried-over'))) return 'executing';
   const said = told.findLast(isKind('approval-decided'))?.text('outcome');
   const state = approvalStates.find((one) => one === said) ?? 'pending';
   const at = told[0]?.at ?? 0;

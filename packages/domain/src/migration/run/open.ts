@@ -1,12 +1,10 @@
 /** Builds a run's initial record. */
 
 import type { Metering } from '../../entitlement/rules.ts';
-import type { KnownHours } from '../../flow/phase-plan/of-plan.ts';
 import type { Person } from '../../signature/rules.ts';
 import type { Plan } from '../plan/rules.ts';
 import type { MigrationEvent, MigrationRecord } from './rules.ts';
-import { runTermsOf } from './terms/of-plan.ts';
-import { termsOf } from './terms/rules.ts';
+import { type RunTerms, termsOf } from './terms/rules.ts';
 
 export type Opening = Metering & {
   tenant: string;
@@ -20,12 +18,12 @@ export type Opening = Metering & {
   author: Person;
   workflowId: string;
   requestId: string;
-  /** Working hours for phases that wait for people. If absent, all phases count elapsed time. */
-  hours?: KnownHours;
+  /** Default: the plan's own, in which all phases count elapsed time. */
+  terms?: RunTerms;
 };
 
 export const openRun = (
-  { plan, title = plan.name, author, workflowId, requestId, hours, ...ids }: Opening,
+  { plan, title = plan.name, author, workflowId, requestId, terms = termsOf(plan), ...ids }: Opening,
   now: number,
 ): { record: MigrationRecord; event: MigrationEvent } => {
   const record: MigrationRecord = {
@@ -33,7 +31,7 @@ export const openRun = (
     site: plan.site,
     title,
     planVersion: 1,
-    terms: hours ? runTermsOf(plan, hours) : termsOf(plan),
+    terms,
     author,
     state: 'ready',
     phase: 'requirements',

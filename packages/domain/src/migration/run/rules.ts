@@ -285,6 +285,7 @@ export const migrationEventKinds = [
   'rehearsed',
   'approval-requested',
   'approval-decided',
+  'approval-carried-over',
   'table-parked',
   'loaded',
   'verified',

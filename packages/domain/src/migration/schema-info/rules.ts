@@ -44,6 +44,8 @@ export type ColumnInfo = {
   generated: boolean;
   /** GENERATED ALWAYS AS IDENTITY: an insert can override it, an update cannot. */
   numbered?: boolean;
+  /** Of a target, when a plan is drafted. */
+  comment?: string;
 };
 
 export type ForeignKey = { columns: string[]; table: string; references: string[] };
@@ -87,6 +89,8 @@ export type TableInfo = {
   query?: { fault?: string };
   /** Of a target table that is not empty, when a plan is drafted: the primary keys of its first rows. */
   existingKeys?: string[];
+  /** Of a target, when a plan is drafted. */
+  comment?: string;
   columns: ColumnInfo[];
   /** Empty where the table has none. */
   primaryKey: string[];

@@ -36,6 +36,10 @@ const body = z.strictObject({
   createTarget: z.boolean().default(false).describe('The migration creates the target’s tables'),
   appRole: identifier.optional().describe('The application’s role in the target, whose grants are drafted'),
   loadOnly: z.boolean().default(false),
+  notInService: z
+    .boolean()
+    .default(false)
+    .describe('Nobody works in the target yet, so one approval covers all trial loads. Implies `loadOnly`'),
   mapping: z
     .string()
     .min(1)

@@ -1,7 +1,6 @@
 import { invalidField } from '@perennial/domain/errors';
 import { loadChanges, smokeChanges } from '@perennial/domain/migration/plan/correction';
 import { withReplaces } from '@perennial/domain/migration/plan/with-replaces';
-import { runTermsOf } from '@perennial/domain/migration/run/terms/of-plan';
 import { maxReason, reasonText } from '@perennial/domain/reason/schema';
 import { requireReason } from '@perennial/domain/reason/wanted';
 import { msg } from '@perennial/messages/message';
@@ -9,7 +8,6 @@ import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { invalid } from '@perennial/service-kit/problem';
 import { readReason } from '@perennial/service-kit/reason';
 import { route } from '@perennial/service-kit/route';
-import { knownHours } from '@perennial/store/contract/known-hours';
 import type { Routes } from '../../api-deps.ts';
 import { envelopeOf } from './command.ts';
 import { rehearsalHolds, relevantFaults, requireSameLoad, requireSameTarget } from './correction.ts';
@@ -19,6 +17,7 @@ import { faultsAmong, inspectPlan, judgeOf } from './inspect.ts';
 import { keyed } from './keyed.ts';
 import { planBody, readPlanBody } from './plan-body.ts';
 import { migrationSchema } from './responses/run.ts';
+import { termsAfter } from './terms.ts';
 import { runView } from './view.ts';
 
 /** Asked for first, so that a plan of thousands of lines is not judged in vain. */
@@ -78,10 +77,7 @@ export const editPlanRoute: Routes = (app, deps) => {
       const after = await keyed(store, scope, record, { name, key, body: { hash, reason } }, async (id) => {
         // There before the run may follow it.
         await store.migrations.putPlan(scope, { hash, plan, text }, { no, reason });
-        const terms = runTermsOf(
-          plan,
-          await knownHours(store, scope, record.customer, receivedAt, record.site),
-        );
+        const terms = await termsAfter(store, scope, record, { plan, at: receivedAt });
         const edit = {
           planHash: hash,
           planVersion: planVersion + 1,

@@ -2,6 +2,7 @@ import { serviceRequestNo } from '@perennial/domain/entitlement/schema';
 import { DomainError, invalidField } from '@perennial/domain/errors';
 import { defaultPlanName } from '@perennial/domain/migration/plan/rules';
 import { openRun } from '@perennial/domain/migration/run/open';
+import { runTermsOf } from '@perennial/domain/migration/run/terms/of-plan';
 import { msg } from '@perennial/messages/message';
 import { migrationReportMessages } from '@perennial/messages/migration-report';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
@@ -75,7 +76,7 @@ export const openRoute: Routes = (app, deps) => {
           workflowId: migrationWorkflowId(tenant, no),
           requestId,
           ...metering,
-          hours: await knownHours(store, scope, customer, receivedAt, plan.site),
+          terms: runTermsOf(plan, await knownHours(store, scope, customer, receivedAt, plan.site)),
         },
         receivedAt,
       );

@@ -4,7 +4,6 @@ import { withExistingRows, withReplaces } from '@perennial/domain/migration/plan
 import { hasBegunLoad } from '@perennial/domain/migration/run/load/rules';
 import { openRun } from '@perennial/domain/migration/run/open';
 import { isOver, type MigrationRecord, usesAllowance } from '@perennial/domain/migration/run/rules';
-import { runTermsOf } from '@perennial/domain/migration/run/terms/of-plan';
 import { reasonText } from '@perennial/domain/reason/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Person } from '@perennial/domain/signature/rules';
@@ -15,7 +14,6 @@ import { localeOf } from '@perennial/service-kit/language';
 import { invalid } from '@perennial/service-kit/problem';
 import { readReason } from '@perennial/service-kit/reason';
 import { route } from '@perennial/service-kit/route';
-import { knownHours } from '@perennial/store/contract/known-hours';
 import { migrationWorkflowId } from '@perennial/temporal/ids';
 import type { IntakeDeps, Routes } from '../../api-deps.ts';
 import { withinContracts } from '../../entitlement/api/index.ts';
@@ -27,6 +25,7 @@ import { faultsAmong, inspectPlan, judgeOf } from './inspect.ts';
 import { keyed } from './keyed.ts';
 import { type GivenPlan, planBody, readPlanBody } from './plan-body.ts';
 import { migrationSchema } from './responses/run.ts';
+import { termsAfter } from './terms.ts';
 import { runView } from './view.ts';
 
 const body = planBody.partial().extend({ reason: reasonText.optional() });
@@ -47,9 +46,6 @@ const headOf = ({ scope: { actor, requestId }, receivedAt }: Reload, id: string)
   receivedAt,
   requestId,
 });
-
-const hoursOf = ({ store }: IntakeDeps, { scope, record, receivedAt }: Reload) =>
-  knownHours(store, scope, record.customer, receivedAt, record.site);
 
 /** Returns the plan to run: a reload keeps what other runs have added to its tables since. */
 const validPlan = async (deps: IntakeDeps, reload: Reload): Promise<GivenPlan> => {
@@ -72,7 +68,8 @@ const rehearseAgain = async (deps: IntakeDeps, reload: Reload): Promise<Migratio
   const { hash, plan, text } = await validPlan(deps, reload);
   return keyed(deps.store, scope, record, { name: 'reload', key, body: { hash, reason } }, async (id) => {
     await deps.store.migrations.putPlan(scope, { hash, plan, text }, { no: record.no, reason });
-    const restart = { planHash: hash, terms: runTermsOf(plan, await hoursOf(deps, reload)) };
+    const terms = await termsAfter(deps.store, scope, record, { plan, at: reload.receivedAt });
+    const restart = { planHash: hash, terms };
     return giveMigration(deps, scope, record, envelopeOf('reload', headOf(reload, id), { reason, restart }));
   });
 };
@@ -115,7 +112,7 @@ const openSuccessor = async (deps: IntakeDeps, reload: Reload): Promise<Migratio
       requestId: scope.requestId,
       ...(metered && !usesAllowance(earlier) && { metered }),
       ...(serviceRequest && { serviceRequest }),
-      hours: await hoursOf(deps, reload),
+      terms: await termsAfter(deps.store, scope, earlier, { plan, at: receivedAt }),
     },
     receivedAt,
   );
@@ -156,7 +153,7 @@ export const reloadRoute: Routes = (app, deps) => {
     permission: 'migration.plan',
     summary: 'Rehearse a migration again, or replace its load',
     description:
-      'Reads the source again, under the given plan or the current one. Before the load, the migration starts over and its approvals become void. Afterwards, a new migration is started, which replaces the loaded rows once it is approved.',
+      'Reads the source again, under the given plan or the current one. Before the load, the migration starts over and its approvals become void. Afterwards, a new migration is started, which replaces the loaded rows once it is approved. Under `notInService`, the first load approval covers it.',
     tag,
     body,
     keyed: true,

@@ -60,7 +60,7 @@ export const tenancyRows: TenancyRow[] = [
     other: [404],
   },
   { route: 'GET /v1/migrations', path: () => '/v1/migrations?customer=acme', bohai: [200], other: [200] },
-  ...['', '/check', '/introspect', '/sample', '/draft', '/draft-target'].map(
+  ...['', '/check', '/introspect', '/sample', '/preview', '/draft', '/draft-target'].map(
     (what): TenancyRow => ({
       route: `POST /v1/migrations${what}`,
       path: () => `/v1/migrations${what}`,

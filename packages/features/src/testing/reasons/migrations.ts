@@ -74,6 +74,7 @@ export const migrationReasons: [string, Row][] = [
   ['POST /v1/migrations', { none: 'it only ever makes something' }],
   ['POST /v1/migrations/check', { none: 'it changes nothing' }],
   ['POST /v1/migrations/introspect', { none: 'it changes nothing' }],
+  ['POST /v1/migrations/preview', { none: 'it changes nothing' }],
   ['POST /v1/migrations/sample', { none: 'it changes nothing' }],
   ['POST /v1/migrations/draft', { none: 'it changes nothing' }],
   ['POST /v1/migrations/draft-target', { none: 'it changes nothing' }],

@@ -45,6 +45,14 @@ const feedbackRow = ({ kind, data: { rating, note } }: TicketEvent): Row => {
   return note ? { assignee: 'email' } : {};
 };
 
+/** A run mails its own findings. Their tickets notify people only if they are urgent or late, or somebody acts on them. */
+const isMailedByRun = ({ kind, actor }: TicketEvent, { run, type, urgency }: TicketRecord): boolean =>
+  run !== undefined &&
+  type === 'alert' &&
+  urgency === 'normal' &&
+  actor.kind === 'system' &&
+  !kind.startsWith('clock-');
+
 export const audiencesOf = (
   event: TicketEvent,
   ticket: TicketRecord,
@@ -57,6 +65,7 @@ export const audiencesOf = (
     audiences.flatMap((audience) => {
       const channel = row[audience];
       if (!channel || (isForStaff && customerAudiences.has(audience))) return [];
+      if (channel === 'email' && isMailedByRun(event, ticket)) return [];
       if (event.kind === 'corrected' && !hearsOfCorrection(audience, event, ticket)) return [];
       return [[audience, channel]];
     }),

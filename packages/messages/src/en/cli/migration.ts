@@ -23,6 +23,7 @@ export const migration = {
   'migration.newSystem': 'new system',
   'migration.allTables':
     'All tables: {count} ({states})\nTo list them all: perennial migrate show {no} --all-tables',
+  'migration.sheetRow': '{sheet}, row {row}',
   'migration.loadOnly': 'load only, no cutover',
   'migration.ruleResults': 'Rule results',
   'migration.rehearsalRuleResults': 'Rule results (rehearsal {rehearsal})',

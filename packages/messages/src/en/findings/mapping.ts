@@ -58,6 +58,10 @@ export const mapping = {
     '{from} refers to keys that were not loaded from {parentFrom}, such as {keys}. Rows of {column} without a row in {parent}: {rows}.',
   'mapping.keysUnknown.remedy':
     'Correct them in {from}, or add them to {parentFrom}. If they are there, check its filter and the quarantine.',
+  'mapping.keysUnknownInSheet':
+    '{from}, row {lines}: {keys} was not loaded from {parentFrom}. Rows affected: {count}.',
+  'mapping.keysUnknownInSheet.remedy':
+    'Correct {from}, or add it to {parentFrom}, and reload. If it is there, check the quarantined rows.',
   'mapping.groupsCompared':
     'Compared by the target’s key. Source rows: {rows}; accounted for: {read}; differences: {differing}.',
   'mapping.totalShape':

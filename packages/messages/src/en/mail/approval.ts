@@ -13,6 +13,7 @@ export const approval = {
     'There is no reverse replication: after a rollback, the old system lacks everything entered in the new one.',
   'statement.partialReverse':
     'No reverse replication for {list}: after a rollback, the old system lacks what was entered there.',
+  'statement.trialLoads': 'The target is not in service. One approval covers all trial loads into: {list}.',
   'statement.existingRows': 'Existing rows stay in the target only: {list}.',
   'statement.totalsDiffer': 'Business totals that differed when last measured: {list}.',
   'statement.notices': 'Notes: {list}',

@@ -132,5 +132,7 @@ export const runSummary = {
   'load.staged': 'A copy of the data stays on the vendor’s service platform until the migration ends.',
   'load.stagedElsewhere':
     'A copy of the data stays on the staging server named in the details until the migration ends.',
+  'load.trials':
+    'You confirm that nobody works in the new system yet. This approval also covers later trial loads into the same {count, plural, one {table} other {# tables}}, with corrected data and mappings. You check the final data in the reconciliation.',
   'load.exported': 'This approval covers the exported files as they are now.',
 } as const;

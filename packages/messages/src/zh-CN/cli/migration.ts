@@ -25,6 +25,7 @@ export const migration = {
   'migration.oldSystem': '旧系统',
   'migration.newSystem': '新系统',
   'migration.allTables': '共 {count} 张表（{states}）\n列出全部：perennial migrate show {no} --all-tables',
+  'migration.sheetRow': '{sheet} 第 {row} 行',
   'migration.loadOnly': '仅载入，不割接',
   'migration.ruleResults': '清洗规则执行结果',
   'migration.rehearsalRuleResults': '清洗规则执行结果（第 {rehearsal} 次演练）',

@@ -14,6 +14,7 @@ export const approval = {
   'statement.semicolon': '；',
   'statement.noReverse': '本次迁移没有反向同步：回退后，在新系统录入的数据不会回到旧系统。',
   'statement.partialReverse': '以下表没有反向同步，回退后其中新录入的数据不会回到旧系统：{list}。',
+  'statement.trialLoads': '目标库尚未启用，一次批准适用于以下表的各次试载入：{list}。',
   'statement.existingRows': '以下表的预置数据仅保留在目标库：{list}。',
   'statement.totalsDiffer': '最近一次核对有差额的业务合计：{list}。',
   'statement.notices': '说明：{list}',

@@ -118,5 +118,7 @@ export const runSummary = {
   'load.stopped': '载入期间须停用新系统；在新系统录入的数据不会回写旧系统。',
   'load.staged': '数据副本暂存在服务商的服务平台上，迁移结束后清除。',
   'load.stagedElsewhere': '数据副本暂存在“完整内容与凭据”所列的暂存库中，迁移结束后清除。',
+  'load.trials':
+    '您确认新系统尚未启用。更正数据或映射后向同样 {count} 张表再次试载入，不再另行批准；最终数据以您签署的期初对账单为准。',
   'load.exported': '本次批准以当前的导出文件为准。',
 } satisfies Translation<typeof en>;

@@ -6,12 +6,14 @@ import { registeredTables, verifyExistingRows } from '@perennial/connectors/data
 import { ident, qualified } from '@perennial/connectors/database/postgres/identifier';
 import { textRows } from '@perennial/connectors/database/postgres/session';
 import { newIdOf } from '@perennial/domain/migration/expression/ids';
+import { lookupKey } from '@perennial/domain/migration/expression/lookup';
 import { evidenceOf } from '@perennial/domain/migration/message';
-import type { TablePlan } from '@perennial/domain/migration/plan/rules';
+import type { Expression, Plan, TablePlan } from '@perennial/domain/migration/plan/rules';
 import { type CheckResult, checkId } from '@perennial/domain/migration/verdict/rules';
 import { shorten } from '@perennial/domain/text/rules';
 import type { OpenRun } from '../run-context.ts';
 import { shareOf } from './shared-tables.ts';
+import { firstSheetRows } from './sheet-rows.ts';
 
 const existingRowsChecks = async ({ plan, target, schema, run }: OpenRun): Promise<CheckResult[]> => {
   const results: CheckResult[] = [];
@@ -28,59 +30,90 @@ const existingRowsChecks = async ({ plan, target, schema, run }: OpenRun): Promi
 const maxKeysNamed = 10;
 const maxKeyLength = 40;
 
-type Dangling = { column: string; parent: string; rows: number };
+/** A column that `idOf` fills. `name` identifies it within its entry, and `id` is the parent's column. */
+type Link = {
+  child: TablePlan;
+  parent: TablePlan;
+  into: string;
+  to: string;
+  name: string;
+  id: string;
+  key: Expression[];
+};
 
-const danglingEvidence = async (
-  { target, run }: OpenRun,
-  child: TablePlan,
-  parent: TablePlan,
-  ids: readonly string[],
-  params: Dangling,
-) => {
-  const oldKeys = await oldKeysOf(target, { run, name: parent.name }, ids);
+const linksOf = ({ tables }: Plan, child: TablePlan): Link[] =>
+  [{ into: child.to, columns: child.columns }, ...(child.splits ?? [])].flatMap(({ into, columns }) =>
+    columns.flatMap(({ to, value }) => {
+      if (!('idOf' in value)) return [];
+      const parent = tables.find(({ name }) => name === value.idOf.table);
+      const id = parent && newIdOf(parent)?.column;
+      const name = into === child.to ? to : `${into}.${to}`;
+      return parent && id ? { child, parent, into, to, name, id, key: value.idOf.key } : [];
+    }),
+  );
+
+/** Counts the rows without a parent, and returns the first few of their old keys. */
+const danglingRows = async (run: OpenRun, { child, parent, into, to, id }: Link) => {
+  const dangling = await textRows(
+    run.target,
+    `SELECT t.${ident(to)}::text, sum(count(*)) OVER () FROM ${qualified(run.schema, into)} t
+     WHERE t.${ident(to)} IS NOT NULL AND ${ownRows(await shareOf(run, child.name, into))}
+     AND NOT EXISTS (SELECT FROM ${qualified(run.schema, parent.to)} p WHERE p.${ident(id)}::text = t.${ident(to)}::text)
+     GROUP BY t.${ident(to)} ORDER BY t.${ident(to)} LIMIT ${maxKeysNamed}`,
+  );
+  const ids = dangling.flatMap(([one]) => one ?? []);
+  const keys = ids.length === 0 ? [] : await oldKeysOf(run.target, { run: run.run, name: parent.name }, ids);
+  return { rows: Number(dangling[0]?.[1] ?? 0), keys: [...keys.values()] };
+};
+
+const quoted = (key: readonly string[]): string =>
+  key.map((part) => `"${shorten(part, maxKeyLength)}"`).join(' + ');
+
+type Counted = { column: string; parent: string; rows: number };
+
+const unknownKeysEvidence = async (run: OpenRun, link: Link, keys: readonly string[][], params: Counted) => {
   // An id that somebody has changed in the target has no old key.
-  if (oldKeys.size === 0) return evidenceOf('mapping.idsDangle', params);
-  const keys = [...oldKeys.values()]
-    .map((key) => key.map((part) => `"${shorten(part, maxKeyLength)}"`).join(' + '))
-    .sort()
-    .join(', ');
-  return evidenceOf('mapping.keysUnknown', { ...params, keys, from: child.from, parentFrom: parent.from });
+  if (keys.length === 0) return evidenceOf('mapping.idsDangle', params);
+  const named = {
+    keys: keys.map(quoted).sort().join(', '),
+    from: link.child.from,
+    parentFrom: link.parent.from,
+  };
+  const firstRows = await firstSheetRows(run, link.child, link.key);
+  const lines = keys.flatMap((key) => firstRows.get(lookupKey(key)) ?? []).sort((a, b) => a - b);
+  // An earlier run's report is compared with this text.
+  return lines.length === 0 || (await run.isEarlierRun())
+    ? evidenceOf('mapping.keysUnknown', { ...params, ...named })
+    : evidenceOf('mapping.keysUnknownInSheet', { ...named, lines: lines.join(', '), count: params.rows });
 };
 
-/** A child's key gets an id even if its parent never arrives, and the target may have no foreign key to notice that. */
-const referenceChecks = async (run: OpenRun, child: TablePlan): Promise<CheckResult[]> => {
+/**
+ * A child's key gets an id even if its parent never arrives, and the target may have no foreign key to notice that. The
+ * same unknown keys often reach several columns, and are reported for the first only.
+ */
+const referenceChecks = async (run: OpenRun): Promise<CheckResult[]> => {
   const results: CheckResult[] = [];
-  for (const { into, columns } of [{ into: child.to, columns: child.columns }, ...(child.splits ?? [])])
-    for (const { to, value } of columns) {
-      const parent =
-        'idOf' in value ? run.plan.tables.find(({ name }) => name === value.idOf.table) : undefined;
-      const id = parent && newIdOf(parent);
-      if (!parent || !id) continue;
-      const dangling = await textRows(
-        run.target,
-        `SELECT t.${ident(to)}::text, sum(count(*)) OVER () FROM ${qualified(run.schema, into)} t
-         WHERE t.${ident(to)} IS NOT NULL AND ${ownRows(await shareOf(run, child.name, into))}
-         AND NOT EXISTS (SELECT FROM ${qualified(run.schema, parent.to)} p WHERE p.${ident(id.column)}::text = t.${ident(to)}::text)
-         GROUP BY t.${ident(to)} ORDER BY t.${ident(to)} LIMIT ${maxKeysNamed}`,
-      );
-      const params = { column: `${into}.${to}`, parent: parent.to, rows: Number(dangling[0]?.[1] ?? 0) };
-      const ids = dangling.flatMap(([one]) => one ?? []);
-      const isIntact = params.rows === 0;
-      results.push({
-        level: 'L3',
-        id: checkId('new-ids', child.name, into === child.to ? to : params.column),
-        verdict: isIntact ? 'passed' : 'failed',
-        ...(isIntact
-          ? evidenceOf('mapping.idsResolve', params)
-          : await danglingEvidence(run, child, parent, ids, params)),
-      });
+  const causes = new Set<string>();
+  for (const link of run.plan.tables.flatMap((child) => linksOf(run.plan, child))) {
+    const { child, parent, into, to, name } = link;
+    const { rows, keys } = await danglingRows(run, link);
+    const check = { level: 'L3', id: checkId('new-ids', child.name, name) } as const;
+    const params = { column: `${into}.${to}`, parent: parent.to, rows };
+    if (rows === 0) {
+      results.push({ ...check, verdict: 'passed', ...evidenceOf('mapping.idsResolve', params) });
+      continue;
     }
+    const cause = JSON.stringify([child.from, parent.from, keys.map(lookupKey).sort()]);
+    const isNamedInFull = keys.length > 0 && keys.length < maxKeysNamed;
+    if (isNamedInFull && causes.has(cause)) continue;
+    causes.add(cause);
+    results.push({ ...check, verdict: 'failed', ...(await unknownKeysEvidence(run, link, keys, params)) });
+  }
   return results;
 };
 
-export const mappingChecks = async (run: OpenRun): Promise<CheckResult[]> => {
+export const mappingChecks = async (run: OpenRun): Promise<CheckResult[]> => [
   // After the cutover the existing rows are the users' to change.
-  const results = run.proving?.inService ? [] : await existingRowsChecks(run);
-  for (const table of run.plan.tables) results.push(...(await referenceChecks(run, table)));
-  return results;
-};
+  ...(run.proving?.inService ? [] : await existingRowsChecks(run)),
+  ...(await referenceChecks(run)),
+];

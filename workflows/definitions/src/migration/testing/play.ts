@@ -9,6 +9,7 @@ import type {
   MigrationCommandName,
 } from '@perennial/domain/migration/run/commands/rules';
 import { loadOf } from '@perennial/domain/migration/run/load/rules';
+import { runTermsOf } from '@perennial/domain/migration/run/terms/of-plan';
 import { openRun } from '@perennial/domain/migration/run/open';
 import type { MigrationRefusal } from '@perennial/domain/migration/run/refusals/rules';
 import type { Blocker, MigrationRecord } from '@perennial/domain/migration/run/rules';
@@ -50,7 +51,7 @@ export const anOpening = (
       author: { id: 'author', name: 'Author' },
       workflowId: `migration/${tenant}/${no}`,
       requestId: 'test',
-      ...(hours ? { hours } : {}),
+      ...(hours && { terms: runTermsOf(plan, hours) }),
     },
     opening,
   ).record;

@@ -9,6 +9,7 @@ import type {
   MigrationCommandBodies,
   MigrationCommandName,
 } from '@perennial/domain/migration/run/commands/rules';
+import { runTermsOf } from '@perennial/domain/migration/run/terms/of-plan';
 import { openRun } from '@perennial/domain/migration/run/open';
 import { aBarePlan } from '@perennial/domain/migration/testing/a-bare-plan';
 import type { Actor } from '@perennial/domain/scope/rules';
@@ -56,7 +57,7 @@ export const startMigrationWorld = async (server: Server) => {
         planHash: 'a'.repeat(64),
         author: { id: 'author', name: 'Author' },
         requestId: 'test',
-        hours: officeHours,
+        terms: runTermsOf(plan, officeHours),
       },
       Date.now(),
     );

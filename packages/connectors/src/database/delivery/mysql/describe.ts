@@ -1,7 +1,8 @@
 import { maxExistingKeys } from '@perennial/domain/migration/draft/existing-rows';
 import type { SchemaInfo, TableInfo } from '@perennial/domain/migration/schema-info/rules';
+import { withComments } from '../../mapping/comments.ts';
 import { catalogColumns } from '../../mysql/catalog.ts';
-import { ident } from '../../mysql/identifier.ts';
+import { ident, literal } from '../../mysql/identifier.ts';
 import { introspect } from '../../mysql/introspect.ts';
 import type { CatalogColumn } from '../../mysql/kinds.ts';
 import type { MirrorTable } from '../port.ts';
@@ -86,5 +87,10 @@ export const describeForDraft = async (session: Session): Promise<SchemaInfo> =>
       }),
     });
   }
-  return { ...info, tables: described };
+  const inDatabase = `TABLE_SCHEMA = ${literal(session.database)}`;
+  const comments = await session.query(
+    `SELECT TABLE_NAME, NULL, TABLE_COMMENT FROM information_schema.TABLES WHERE ${inDatabase} UNION ALL
+     SELECT TABLE_NAME, COLUMN_NAME, COLUMN_COMMENT FROM information_schema.COLUMNS WHERE ${inDatabase}`,
+  );
+  return { ...info, tables: withComments(described, comments) };
 };

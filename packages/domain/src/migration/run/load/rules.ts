@@ -16,3 +16,10 @@ export const copyTableId = (
 
 export const hasBegunLoad = ({ phases }: { phases: readonly { phase: string }[] }): boolean =>
   phases.some(({ phase }) => phase === 'load');
+
+/** A run's tables keep the rehearsal's counts and verdicts until the load begins. */
+export const showsRehearsal = ({
+  phase,
+  rehearsals,
+}: Pick<MigrationRecord, 'phase'> & { rehearsals: readonly object[] }): boolean =>
+  rehearsals.length > 0 && (phase === 'rehearsal' || phase === 'approval');

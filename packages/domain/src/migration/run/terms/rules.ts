@@ -35,6 +35,8 @@ export type RunTerms = {
   delivers?: true;
   /** The run has staged values, which are removed before it ends. */
   staged?: true;
+  /** The load approval of an earlier trial load, which covers this run too. The phase `approval` is left out. */
+  approvedBy?: string;
 };
 
 const minute = 60_000;
@@ -95,9 +97,12 @@ export const phasesUnder = (
   phases: readonly Phase[],
   terms: {
     loadOnly?: true | undefined;
+    approvedBy?: string | undefined;
     policies: { load: string; reconciliation?: string | undefined };
   },
 ): Phase[] => {
   if (!terms.loadOnly) return phases.filter((phase) => phase !== 'reconciliation');
-  return phases.slice(0, phases.indexOf(terms.policies.reconciliation ? 'reconciliation' : 'verify') + 1);
+  return phases
+    .slice(0, phases.indexOf(terms.policies.reconciliation ? 'reconciliation' : 'verify') + 1)
+    .filter((phase) => phase !== 'approval' || terms.approvedBy === undefined);
 };

@@ -40,6 +40,7 @@ export const databaseColumnSchema = model('DatabaseColumn', {
   hasDefault: z.boolean(),
   generated: z.boolean(),
   numbered: z.boolean().optional(),
+  comment: z.string().optional(),
 });
 
 const foreignKeySchema = z.object({
@@ -56,6 +57,7 @@ export const databaseTableSchema = model('DatabaseTable', {
   unlogged: z.literal(true).optional(),
   query: z.object({ fault: z.string().optional() }).optional(),
   existingKeys: z.array(z.string()).optional(),
+  comment: z.string().optional(),
   columns: z.array(databaseColumnSchema),
   primaryKey: z.array(z.string()),
   uniques: z.array(z.array(z.string())),

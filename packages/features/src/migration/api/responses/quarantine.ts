@@ -24,6 +24,19 @@ export const rejectionSchema = model('Rejection', {
   ...messageFields,
 });
 
+const sheetPlace = z
+  .object({ sheet: z.string(), row: z.number() })
+  .optional()
+  .describe('In an exported file');
+
+export const previewSchema = model('MigrationPreview', {
+  columns: z.array(z.string()),
+  rows: z.array(z.array(z.string().nullable())),
+  tried: z.number(),
+  quarantined: z.number(),
+  rejected: z.array(z.object({ place: sheetPlace, reasons: z.array(rejectionSchema) })),
+});
+
 export const fixResultSchema = model('FixResult', {
   id: z.string(),
   kind: z.enum(['unknown', 'fixed', 'settled', 'still-rejected']),
@@ -60,6 +73,7 @@ export const quarantinedRowSchema = model('QuarantinedRow', {
   table: z.string(),
   chunk: z.number(),
   ordinal: z.number(),
+  place: sheetPlace,
   decoded: z.record(z.string(), z.union([z.string(), z.object({ hex: z.string() })]).nullable()),
   rawHex: z.string(),
   reasons: z.array(rejectionSchema),

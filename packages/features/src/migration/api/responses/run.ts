@@ -228,6 +228,7 @@ export const migrationTermsSchema = model('MigrationTerms', {
   loadOnly: z.literal(true).optional(),
   delivers: z.literal(true).optional(),
   staged: z.literal(true).optional(),
+  approvedBy: z.string().optional().describe('The approval of an earlier trial load, which covers this run'),
 });
 
 export const migrationApprovalSchema = model('MigrationApproval', gateApprovalShape(gates));

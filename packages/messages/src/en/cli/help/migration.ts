@@ -21,6 +21,8 @@ export const migration = {
   'migrate init --exclude': 'skip these tables and sequences, e.g. log_* or audit.*',
   'migrate init --app-role':
     "the application's role in the target: draft its grants, and run smoke checks as it",
+  'migrate init --not-in-service':
+    'nobody uses the target yet: load only, with one approval for all trial loads',
   'migrate init --load-only': 'end after the load, without a cutover; for master data',
   'migrate init --out': 'write to this file instead of standard output',
   'migrate init --replace': 'overwrite the file if it exists',

@@ -23,6 +23,7 @@ export const migration = {
   'migrate init --include': '只迁移这些表和序列；可使用通配符 * 和 ?',
   'migrate init --exclude': '不迁移这些表和序列，如 log_* 或 audit.*',
   'migrate init --app-role': '应用在目标库使用的角色：为其生成授权，并以该角色执行冒烟检查',
+  'migrate init --not-in-service': '新系统尚未启用：仅载入，各次试载入只需批准一次',
   'migrate init --load-only': '载入后即结束，不割接；适用于主数据',
   'migrate init --out': '写入该文件，而不是标准输出',
   'migrate init --replace': '文件已存在时覆盖',

@@ -19,12 +19,12 @@ import { bind } from '../../parts/form/bind.ts';
 import { choicesOf, timeZones } from '../../parts/form/choices.ts';
 import { assignments } from '../../parts/form/codecs.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
-import { type Codec, type Field, linesOf, type Values } from '../../parts/form/fields.ts';
+import { type Field, linesOf, type Values } from '../../parts/form/fields.ts';
 import { useStart } from '../../parts/form/start.ts';
 import { idList } from '../change/index.ts';
 import { prerequisitesField } from '../readiness/index.ts';
 import { releasesQuery } from '../release/index.ts';
-import { secretsQuery } from '../secret/index.ts';
+import { useConnectionField } from './connection-field.ts';
 import { joining } from './joining.ts';
 import { useRehearsalFields } from './upgrade-editor.tsx';
 import { upgradePlanOf } from './upgrade-plan.ts';
@@ -34,11 +34,6 @@ export type DraftProps = ButtonProps & { replaces: boolean; onDraft: (text: stri
 
 const optional = true;
 const half = true;
-
-const secret: Codec = {
-  read: String,
-  write: (text) => (text.includes(':') ? text.trim() : `secret:${text.trim()}`),
-};
 
 const useWarning = (replaces: boolean): Field => ({
   kind: 'note',
@@ -52,23 +47,9 @@ export const DraftMigration = ({ replaces, onDraft, ...button }: DraftProps) => 
   const t = useT();
   const d = useMessages(deliveryMessages);
   const p = useMessages(planFormMessages);
-  const { can, timeZone } = useMe();
+  const { timeZone } = useMe();
   const [mapping, setMapping] = useState<File | null>(null);
-  const names = useQuery({ ...secretsQuery, enabled: can('secret.manage') }).data?.items.map(
-    ({ name }) => name,
-  );
   const uploads = uploadNames(useQuery(uploadsQuery).data?.items).map(connectionOf);
-  const connection = (side: 'source' | 'target'): Field => ({
-    // An engineer may name a secret, but not list them.
-    ...(names
-      ? { kind: 'pick', choices: choicesOf(side === 'source' ? [...names, ...uploads] : names) }
-      : { kind: 'line', placeholder: 'OLD_ERP' }),
-    name: `${side}.connection`,
-    label: d(`draft.${side}`),
-    hint: d('draft.secretHint'),
-    codec: secret,
-    half,
-  });
   const fields: Field[] = [
     useWarning(replaces),
     { kind: 'entry', of: 'sites', name: 'site', label: t('common.site'), half },
@@ -80,8 +61,8 @@ export const DraftMigration = ({ replaces, onDraft, ...button }: DraftProps) => 
       choices: choicesOf(sourceKinds, (kind) => d(`draft.kind.${kind}`)),
       initially: 'postgres',
     },
-    connection('source'),
-    connection('target'),
+    useConnectionField('source', uploads),
+    useConnectionField('target'),
     {
       kind: 'line',
       name: 'source.schema',

@@ -124,6 +124,13 @@ export const MigrationEditor = ({
     { kind: 'number', name: 'quarantine.maxPercent', label: p('maxQuarantine'), optional, quarter },
     policyField(t, p, 'load'),
     {
+      kind: 'flag',
+      name: 'notInService',
+      label: p('sheets.notInService'),
+      hint: p('sheets.notInServiceHint'),
+      when: () => file.loadOnly === true,
+    },
+    {
       kind: 'rows',
       name: 'verify.totals',
       label: p('totals'),

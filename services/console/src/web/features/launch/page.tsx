@@ -12,6 +12,7 @@ import { useMe } from '../../api/me.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { BackLink } from '../../parts/back-link.tsx';
 import { download } from '../../parts/download.ts';
+import { Fold } from '../../parts/fold.tsx';
 import type { EditorHandle } from '../../parts/form/document-editor.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { FieldsForm, Refusal } from '../../parts/form/form.tsx';
@@ -22,6 +23,7 @@ import { Empty, Failed } from '../../parts/state.tsx';
 import { Prerequisites } from '../readiness/index.ts';
 import { DraftMigration, DraftUpgrade } from './drafts.tsx';
 import { type Finding, Findings, Summary } from './findings.tsx';
+import { FromSheets } from './from-sheets.tsx';
 import { MigrationEditor } from './migration-editor.tsx';
 import { checkPlan, type Kind, startRun, useEditedPlan } from './plan.ts';
 import { PlanSecrets } from './secrets.tsx';
@@ -65,11 +67,15 @@ const Launch = ({ kind }: { kind: Kind }) => {
   const errors = findings.filter(({ level }) => level === 'error').length;
   const isReady = isCurrent && errors === 0;
   const Draft = kind === 'migration' ? DraftMigration : DraftUpgrade;
-  const empty = (
-    <Empty title={p('empty')} icon={IconWand}>
-      {p(`empty.${kind}`)}
-    </Empty>
-  );
+  const empty =
+    kind === 'migration' ? (
+      <FromSheets onDraft={adopt} />
+    ) : (
+      <Empty title={p('empty')} icon={IconWand}>
+        {p('empty.upgrade')}
+      </Empty>
+    );
+  const upload = /\bupload:([\w.-]+)/.exec(plan)?.[1];
   const editing = { ref: setEditor, value: plan, onChange: setPlan, empty };
 
   return (
@@ -105,7 +111,7 @@ const Launch = ({ kind }: { kind: Kind }) => {
                   )}
                 </FileButton>
                 <Draft
-                  variant={plan === '' ? 'filled' : 'default'}
+                  variant={plan === '' && kind === 'upgrade' ? 'filled' : 'default'}
                   leftSection={<IconWand {...icon} />}
                   replaces={plan !== ''}
                   onDraft={adopt}
@@ -124,7 +130,12 @@ const Launch = ({ kind }: { kind: Kind }) => {
         <Grid.Col span={{ base: 12, md: 5 }}>
           <Stack>
             <PlanSecrets plan={plan} isExpected={kind === 'migration'} />
-            {kind === 'migration' ? <SourceUploads /> : null}
+            {upload ? <SourceUploads only={upload} /> : null}
+            {kind === 'migration' && !upload ? (
+              <Fold label={p('otherUploads')}>
+                <SourceUploads />
+              </Fold>
+            ) : null}
             <Section
               title={d('plan.step2')}
               actions={

@@ -1,9 +1,9 @@
 /** The exported files that plans can read as `upload:NAME`. */
-import { Badge, Button, Code, FileButton, Group, Progress, Stack, Text, TextInput } from '@mantine/core';
+import { Badge, Code, Group, Progress, Stack, Text, TextInput } from '@mantine/core';
 import type { MigrationUpload } from '@perennial/client/client';
 import { sendInParts } from '@perennial/domain/migration/upload/parts';
 import { deliveryMessages } from '@perennial/messages/delivery';
-import { queryOptions, useMutation, useQuery } from '@tanstack/react-query';
+import { queryOptions, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api, postForm } from '../../api/client.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
@@ -12,6 +12,8 @@ import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { Refusal } from '../../parts/form/form.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Failed } from '../../parts/state.tsx';
+import { FileDrop } from './file-drop.tsx';
+import { baseName, storedNames } from './sheet-names.ts';
 
 export const uploadsQuery = queryOptions({
   queryKey: ['migration-uploads'],
@@ -52,19 +54,25 @@ const Upload = ({ id, files }: { id: string; files: MigrationUpload[] }) => {
   );
 };
 
-/** With `only`, the files of that upload are listed, and new ones go there by default. */
-export const SourceUploads = ({ only }: { only?: string }) => {
-  const d = useMessages(deliveryMessages);
-  const { data, error, refetch } = useQuery(uploadsQuery);
-  const [upload, setUpload] = useState(only ?? '');
+type Sent = { upload: string; files: readonly File[]; known: readonly string[] };
+
+/** Uploads files, under the `known` names that they resemble. Returns the names that they were stored under. */
+export const useSending = () => {
+  const client = useQueryClient();
   const [percent, setPercent] = useState(0);
   const sending = useMutation({
-    mutationFn: async (files: File[]) => {
+    // A form waits for uploads with this key.
+    mutationKey: ['form-upload'],
+    mutationFn: async ({ upload, files, known }: Sent) => {
       const total = files.reduce((sum, { size }) => sum + size, 0) || 1;
       const headers = { 'Content-Type': 'application/octet-stream' };
+      const names = storedNames(
+        files.map(({ name }) => name),
+        known,
+      );
       setPercent(0);
-      for (const file of files)
-        await sendInParts(file.name, file, async (query, body) => {
+      for (const [i, file] of files.entries())
+        await sendInParts(names[i] ?? file.name, file, async (query, body) => {
           const stored = await api.post('/v1/migration-uploads', {
             query: { ...query, upload },
             body,
@@ -73,44 +81,53 @@ export const SourceUploads = ({ only }: { only?: string }) => {
           setPercent((before) => before + (100 * body.size) / total);
           return stored;
         });
+      return names;
     },
-    onSettled: () => refetch(),
+    onSettled: () => {
+      void client.invalidateQueries({ queryKey: ['migration-schemas'] });
+      return client.invalidateQueries({ queryKey: uploadsQuery.queryKey });
+    },
   });
-  const files = (data?.items ?? []).filter(
-    (file) => only === undefined || [only, upload].includes(file.upload),
-  );
+  return { ...sending, percent };
+};
+
+/** With `only`, just that upload is listed, and new files go there. */
+export const SourceUploads = ({ only }: { only?: string | undefined }) => {
+  const d = useMessages(deliveryMessages);
+  const { data, error } = useQuery(uploadsQuery);
+  const [typed, setTyped] = useState('');
+  const sending = useSending();
+  const upload = only ?? typed;
+  const filesOf = (id: string): MigrationUpload[] => data?.items.filter((file) => file.upload === id) ?? [];
+  const known = filesOf(upload).map(({ name }) => baseName(name));
   return (
     <Section title={d('upload.title')}>
       {error ? <Failed error={error} /> : null}
-      {uploadNames(files).map((id) => (
-        <Upload key={id} id={id} files={files.filter((file) => file.upload === id)} />
+      {uploadNames(only ? filesOf(only) : data?.items).map((id) => (
+        <Upload key={id} id={id} files={filesOf(id)} />
       ))}
-      <Group gap="xs" align="flex-end">
+      {only ? null : (
         <TextInput
-          flex={1}
           size="xs"
           label={d('upload.name')}
           description={d('upload.hint')}
           placeholder="old-erp"
           translate="no"
-          value={upload}
-          onChange={({ currentTarget }) => setUpload(currentTarget.value.trim())}
+          value={typed}
+          onChange={({ currentTarget }) => setTyped(currentTarget.value.trim())}
         />
-        <FileButton key={sending.submittedAt} multiple onChange={sending.mutate}>
-          {(props) => (
-            <Button
-              {...props}
-              size="xs"
-              variant="default"
-              disabled={upload === ''}
-              loading={sending.isPending}
-            >
-              {d('upload.choose')}
-            </Button>
-          )}
-        </FileButton>
-      </Group>
-      {sending.isPending ? <Progress value={percent} aria-label={d('upload.title')} /> : null}
+      )}
+      <FileDrop
+        disabled={upload === '' || sending.isPending}
+        onFiles={(files) => sending.mutate({ upload, files, known })}
+      >
+        {sending.data ? (
+          <Text size="sm" role="status">
+            {d('upload.stored', { names: sending.data.join(', ') })}
+          </Text>
+        ) : null}
+      </FileDrop>
+      {sending.isPending ? <Progress value={sending.percent} aria-label={d('upload.title')} /> : null}
       {sending.error ? <Refusal error={sending.error} /> : null}
     </Section>
   );

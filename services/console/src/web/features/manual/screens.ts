@@ -19,7 +19,7 @@ export const screenPages: Record<string, string> = {
   '/chat': 'service-desk/chat',
   '/diagnosis': 'service-desk/chat',
   '/visits': 'service-desk/field-support',
-  '/migrations': 'delivery/migrations',
+  '/migrations': 'start/go-live-from-sheets',
   '/upgrades': 'start/upgrade-a-site',
   '/changes': 'delivery/upgrades',
   '/regulations': 'delivery/upgrades',

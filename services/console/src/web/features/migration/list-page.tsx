@@ -1,7 +1,7 @@
 /** The list of migrations. */
 
 import { Anchor, Badge, Group, Select, Stack, Table, Text } from '@mantine/core';
-import { showsRehearsal } from '@perennial/domain/migration/progress/rehearsal';
+import { showsRehearsal } from '@perennial/domain/migration/run/load/rules';
 import { runStates } from '@perennial/domain/migration/run/rules';
 import { IconPlus } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';

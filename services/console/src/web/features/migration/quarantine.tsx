@@ -34,13 +34,14 @@ const HeldRow = ({ no, row }: { no: string; row: QuarantinedRow }) => {
   const [open, setOpen] = useState<'fix' | 'waive'>();
   const close = (): void => setOpen(undefined);
   const [still, setStill] = useState<string>();
+  const name = row.place ? d('explain.sheetRow', row.place) : row.id;
   const columns = new Set(row.reasons.map(({ column }) => column));
   return (
-    <Card withBorder padding="sm" component="article" aria-label={row.id}>
+    <Card withBorder padding="sm" component="article" aria-label={name}>
       <Group justify="space-between">
         <Group gap="xs">
           <Text size="sm" fw={600}>
-            {row.id}
+            {name}
           </Text>
           <Badge size="sm" variant="light" color={row.state === 'open' ? 'orange' : 'gray'} tt="none">
             {t(`quarantineState.${row.state}`)}
@@ -94,7 +95,7 @@ const HeldRow = ({ no, row }: { no: string; row: QuarantinedRow }) => {
       <Dialog
         opened={open !== undefined}
         onClose={close}
-        title={`${open ? t(`quarantine.${open}`) : ''} ${row.id}`}
+        title={`${open ? t(`quarantine.${open}`) : ''} ${name}`}
         size="lg"
       >
         {still ? (

@@ -74,7 +74,7 @@ const textOf = (field: Field, record: unknown): string => {
   return value === undefined ? '' : codecOf(field, value).read(value);
 };
 
-const valuesOf = (fields: readonly Field[], record: unknown): Values =>
+export const valuesOf = (fields: readonly Field[], record: unknown): Values =>
   Object.fromEntries(fields.map((field) => [field.name, textOf(field, record)]));
 
 const applyValues = (fields: readonly Field[], record: unknown, values: Values): Json => {

@@ -10,6 +10,8 @@ export const valueKinds = [
   'newId',
   'idOf',
   'targetLookup',
+  'lookup',
+  'concat',
   'other',
 ] as const;
 
@@ -22,6 +24,10 @@ export type ColumnRow = {
   lookupTable?: string;
   lookupBy?: string[];
   lookupValue?: string;
+  /** A key that is not found gives NULL, instead of quarantining the row. */
+  orNull?: boolean;
+  /** The lookup adds up all rows with the key; see `sums.ts`. */
+  isSummed?: boolean;
   constant?: string;
   format?: string;
   table?: string;
@@ -47,6 +53,7 @@ const expressionOf = ({
   lookupTable = '',
   lookupBy = [],
   lookupValue = '',
+  orNull,
   constant = '',
   format = '',
   table = '',
@@ -59,6 +66,13 @@ const expressionOf = ({
   if (from === undefined) return undefined;
   const of = { from };
   const key = [of, ...moreFrom.map((name) => ({ from: name }))];
+  const lookup = {
+    table: lookupTable,
+    by: lookupBy,
+    key,
+    value: lookupValue,
+    ...(orNull && { else: 'null' as const }),
+  };
   switch (how) {
     case 'from':
       return of;
@@ -66,10 +80,12 @@ const expressionOf = ({
       return { newId: key };
     case 'idOf':
       return { idOf: { table, key } };
-    case 'targetLookup': {
-      const kept = old && 'targetLookup' in old && old.targetLookup;
-      return { targetLookup: { ...kept, table: lookupTable, by: lookupBy, key, value: lookupValue } };
-    }
+    case 'targetLookup':
+      return { targetLookup: lookup };
+    case 'lookup':
+      return { lookup };
+    case 'concat':
+      return { concat: constant === '' ? key : [{ constant }, ...key], separator: '-' };
     case 'date':
       return { date: { ...(old && 'date' in old && old.date), of, format } };
     case 'codes': {
@@ -85,16 +101,20 @@ export const rowOf = (planned: ColumnPlan): ColumnRow => {
   const { to, value, rules = [] } = planned;
   const other: ColumnRow = { to, how: 'other', fixes: fixesIn(rules), planned };
   const [from, ...moreFrom] = new Set(columnsRead(value));
+  const lookup = ('targetLookup' in value && value.targetLookup) || ('lookup' in value && value.lookup);
+  const prefix = 'concat' in value && value.concat[0];
   const row: ColumnRow = {
     ...other,
     how: valueKinds.find((kind) => kind in value) ?? 'other',
     from,
     moreFrom,
-    ...('targetLookup' in value && {
-      lookupTable: value.targetLookup.table,
-      lookupBy: value.targetLookup.by,
-      lookupValue: value.targetLookup.value,
+    ...(lookup && {
+      lookupTable: lookup.table,
+      lookupBy: lookup.by,
+      lookupValue: lookup.value,
+      orNull: lookup.else === 'null',
     }),
+    ...(prefix && 'constant' in prefix && { constant: prefix.constant ?? '' }),
     ...('constant' in value && { constant: value.constant ?? '' }),
     ...('date' in value && { format: value.date.format }),
     ...('idOf' in value && { table: value.idOf.table }),

@@ -1,23 +1,24 @@
 /** Maps the columns of one source table, beside its first rows. */
 import { Alert, Select, Stack } from '@mantine/core';
-import type { DatabaseTable } from '@perennial/client/client';
-import { fixes } from '@perennial/domain/migration/plan/column/rules';
+import { missingStaging } from '@perennial/domain/migration/plan/staging';
 import { type PlanFormTranslate, planFormMessages } from '@perennial/messages/plan-form';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { postForm } from '../../../api/client.ts';
 import { useMessages } from '../../../i18n/hooks.ts';
+import { Fold } from '../../../parts/fold.tsx';
 import { bind } from '../../../parts/form/bind.ts';
 import { choicesOf } from '../../../parts/form/choices.ts';
-import type { Field, Values } from '../../../parts/form/fields.ts';
-import { initialValues } from '../../../parts/form/fields.ts';
+import { FieldGrid } from '../../../parts/form/field-grid.tsx';
+import { type Field, type Form, initialValues, type Values } from '../../../parts/form/fields.ts';
 import { FieldsForm } from '../../../parts/form/form.tsx';
-import { Rows, Section } from '../../../parts/report-table.tsx';
+import { Section } from '../../../parts/report-table.tsx';
 import { Failed, Loading } from '../../../parts/state.tsx';
-import { valueKinds } from './columns.ts';
+import { columnFields, labelOf, namesIn } from './column-fields.ts';
+import { ColumnPairs } from './column-pairs.tsx';
+import { Preview, type Sample, SampleRows, sampleQuery } from './sample.tsx';
 import { codeColumns } from './sheet-codes.ts';
 import {
-  entriesOf,
+  entryName,
   type Pair,
   type TableModel,
   tableModel,
@@ -30,52 +31,16 @@ import {
 const optional = true;
 const half = true;
 
-const Sample = (body: { source: object; table: string }) => {
-  const p = useMessages(planFormMessages);
-  const { data, error, refetch } = useQuery({
-    queryKey: ['migration-sample', body],
-    queryFn: () => postForm('/v1/migrations/sample', { body }),
-    staleTime: 'static',
-    gcTime: 0,
-    retry: false,
-  });
-  if (!data) return error ? <Failed error={error} retry={() => void refetch()} /> : <Loading />;
-  const rows = data.rows.map((row, i) => ({ key: `${i}`, cells: row.map((cell) => cell ?? p('null')) }));
-  return (
-    <div translate="no" style={{ whiteSpace: 'pre-wrap' }}>
-      <Rows headings={data.columns} rows={rows} none={p('noRows')} minWidth={120 * data.columns.length} />
-    </div>
-  );
-};
-
-const namesIn = ({ columns }: DatabaseTable) => choicesOf(columns.map(({ name }) => name));
-
-/** Each table has its own two fields, which offer its columns once it is chosen. */
-const lookupFields = (p: PlanFormTranslate, tables: readonly DatabaseTable[]): Field[] => {
-  const isLookup = ({ how }: Values): boolean => how === 'targetLookup';
-  return [
-    {
-      kind: 'pick',
-      name: 'lookupTable',
-      label: p('lookupTable'),
-      choices: choicesOf(tables.map(({ name }) => name)),
-      when: isLookup,
-    },
-    ...tables.flatMap((table): Field[] => {
-      const choices = namesIn(table);
-      const when = (row: Values): boolean => isLookup(row) && row.lookupTable === table.name;
-      return [
-        { kind: 'many', name: 'lookupBy', label: p('lookupBy'), choices, when },
-        { kind: 'pick', name: 'lookupValue', label: p('lookupValue'), choices, when },
-      ];
-    }),
-  ];
-};
-
-const keyFields = (p: PlanFormTranslate, to: DatabaseTable): Field[] => {
+/** The settings that few tables need. */
+const moreFields = (p: PlanFormTranslate, { plan, from, to }: Pair, model: TableModel): Field[] => {
+  const codes = codeColumns(plan.source, from.name);
   const list = { kind: 'many', choices: namesIn(to), optional, half } as const;
   const merges = ({ mergeOn }: Values): boolean => Boolean(mergeOn);
+  const mayBeKeyless = (values: Values): boolean => to.primaryKey.length === 0 && !merges(values);
   return [
+    { kind: 'script', name: 'where', label: p('where'), optional, half },
+    { ...list, name: 'lossy', label: p('lossy') },
+    { kind: 'line', name: 'lossyReason', label: p('lossyReason'), when: ({ lossy }) => Boolean(lossy) },
     { ...list, name: 'mergeOn', label: p('mergeOn'), hint: p('mergeOnHint') },
     { ...list, name: 'summed', label: p('summed'), hint: p('summedHint'), when: merges },
     {
@@ -83,167 +48,108 @@ const keyFields = (p: PlanFormTranslate, to: DatabaseTable): Field[] => {
       name: 'upsertKey',
       label: p('upsertKey'),
       hint: p('upsertKeyHint'),
-      when: (values) => merges(values) || !values.keyless,
+      when: (values) => !(mayBeKeyless(values) && values.keyless),
     },
-    { kind: 'flag', name: 'keyless', label: p('keyless'), when: (values) => !merges(values) },
+    { kind: 'flag', name: 'keyless', label: p('keyless'), when: mayBeKeyless },
+    {
+      kind: 'many',
+      name: 'storedCodes',
+      label: p('storedCodes'),
+      hint: p('storedCodesHint'),
+      choices: choicesOf(codes),
+      optional,
+      when: () => codes.length > 0,
+    },
+    {
+      kind: 'flag',
+      name: 'keepRows',
+      label: p('keepRows'),
+      when: () => Boolean(model.keepRows || to.existingKeys),
+    },
   ];
 };
 
-const columnsField = (
-  p: PlanFormTranslate,
-  { plan, from, to }: Pair,
-  { columns = [] }: TableModel,
-  targets: readonly DatabaseTable[],
-): Field => {
-  const searchable = targets.filter(
-    ({ name, existingKeys }) => existingKeys || columns.some(({ lookupTable }) => lookupTable === name),
-  );
-  const is =
-    (...kinds: string[]) =>
-    ({ how = '' }: Values): boolean =>
-      kinds.includes(how);
-  const kinds = valueKinds.filter((kind) => kind !== 'other' || columns.some(({ how }) => how === kind));
-  const isRequired = (row: Values): boolean =>
-    to.columns.some((one) => one.name === row.to && !one.nullable && !one.hasDefault);
+const formOf = (p: PlanFormTranslate, pair: Pair, sample: Sample | undefined): Form<TableModel> => {
+  const model = tableModel(pair);
+  const details = columnFields(p, pair, model.columns ?? []);
+  const more = moreFields(p, pair, model);
+  const target: Field = { kind: 'line', name: 'to', label: '' };
+  const columns: Field = { kind: 'rows', name: 'columns', label: '', add: '', columns: [target, ...details] };
+  const unusedIn = (values: Values): string[] =>
+    unusedColumns(pair, writtenColumns(bind([columns], model).bodyOf(values)));
+  const hasUnused = (values: Values): boolean => unusedIn(values).length > 0;
+  const reason: Field = {
+    kind: 'line',
+    name: 'unusedReason',
+    label: p('unusedReason'),
+    hint: p('excludeHint'),
+    optional,
+    when: hasUnused,
+  };
+  const listed: Field = {
+    kind: 'flag',
+    name: 'listed',
+    label: p('listed'),
+    hint: p('listedHint'),
+    when: () => pair.plan.rollback?.strategy === 'reverse-delta',
+  };
+  const { fields, bodyOf } = bind([columns, reason, listed, ...more], model);
+  const slot = (name: string, render: Extract<Field, { kind: 'slot' }>['render']): Field => ({
+    kind: 'slot',
+    name,
+    label: '',
+    render,
+  });
+  const isDrawnBySlot = ({ name }: Field): boolean => name !== reason.name && name !== listed.name;
   return {
-    kind: 'rows',
-    name: 'columns',
-    label: p('columnMapping'),
-    add: p('addColumn'),
-    unique: 'to',
-    columns: [
-      { kind: 'pick', name: 'to', label: p('targetColumn'), choices: namesIn(to) },
+    bodyOf,
+    fields: [
+      ...fields.filter(isDrawnBySlot).map((field) => ({ ...field, when: () => false })),
+      slot('pairs', (values, onChange) => (
+        <ColumnPairs pair={pair} fields={details} sample={sample} values={values} onChange={onChange} />
+      )),
       {
-        kind: 'pick',
-        name: 'how',
-        label: p('how'),
-        choices: choicesOf(kinds, (how) => p(`how.${how}`)),
-        initially: 'from',
+        ...slot('unused', (values) => (
+          <Alert color="yellow" role="note" py="xs">
+            {p('unused', { columns: unusedIn(values).join(', ') })}
+          </Alert>
+        )),
+        when: hasUnused,
       },
-      {
-        kind: 'pick',
-        name: 'from',
-        label: p('sourceColumn'),
-        choices: namesIn(from),
-        optional: (row) => !isRequired(row),
-        when: is('from', 'codes', 'date', 'newId', 'idOf', 'targetLookup'),
-      },
-      {
-        kind: 'many',
-        name: 'moreFrom',
-        label: p('moreFrom'),
-        choices: namesIn(from),
-        optional,
-        when: is('newId', 'idOf', 'targetLookup'),
-      },
-      ...lookupFields(p, searchable),
-      { kind: 'line', name: 'constant', label: p('how.constant'), optional, when: is('constant') },
-      {
-        kind: 'many',
-        name: 'fixes',
-        label: p('fixes'),
-        choices: choicesOf(fixes, (fix) => p(`fix.${fix}`)),
-        optional,
-      },
-      { kind: 'line', name: 'format', label: p('format'), placeholder: 'YYYYMMDD', when: is('date') },
-      {
-        kind: 'pick',
-        name: 'table',
-        label: p('idTable'),
-        choices: choicesOf([...new Set(entriesOf(plan).map(({ name }) => name))]),
-        when: is('idOf'),
-      },
-      {
-        kind: 'rows',
-        name: 'codes',
-        label: p('how.codes'),
-        add: p('addCode'),
-        when: is('codes'),
-        columns: [
-          { kind: 'line', name: 'old', label: p('oldCode'), optional },
-          { kind: 'line', name: 'new', label: p('newCode'), optional },
-        ],
-      },
+      ...fields.filter((field) => !isDrawnBySlot(field)),
+      slot('more', (values, onChange) => (
+        <Fold label={p('moreSettings')}>
+          <FieldGrid fields={more} values={values} faults={[]} onChange={onChange} />
+        </Fold>
+      )),
+      slot('preview', (values) => {
+        const plan = withMapping(pair, bodyOf(values));
+        return <Preview plan={{ ...plan, ...missingStaging(plan) }} table={entryName(pair)} />;
+      }),
     ],
   };
 };
 
-const formOf = (p: PlanFormTranslate, pair: Pair, targets: readonly DatabaseTable[]) => {
-  const { plan, from, to } = pair;
-  const codes = codeColumns(plan.source, from.name);
-  const model = tableModel(pair);
-  const columns = columnsField(p, pair, model, targets);
-  const unusedIn = (values: Values): string[] =>
-    unusedColumns(pair, writtenColumns(bind([columns], model).bodyOf(values)));
-  const hasUnused = (values: Values): boolean => unusedIn(values).length > 0;
-  return bind(
-    [
-      columns,
-      {
-        kind: 'slot',
-        name: 'unused',
-        label: '',
-        when: hasUnused,
-        render: (values) => (
-          <Alert color="yellow" role="note" py="xs">
-            {p('unused', { columns: unusedIn(values).join(', ') })}
-          </Alert>
-        ),
-      },
-      {
-        kind: 'line',
-        name: 'unusedReason',
-        label: p('unusedReason'),
-        hint: p('excludeHint'),
-        optional,
-        when: hasUnused,
-      },
-      { kind: 'script', name: 'where', label: p('where'), optional, half },
-      { kind: 'many', name: 'lossy', label: p('lossy'), choices: namesIn(to), optional, half },
-      { kind: 'line', name: 'lossyReason', label: p('lossyReason'), when: ({ lossy }) => Boolean(lossy) },
-      ...keyFields(p, to),
-      {
-        kind: 'many',
-        name: 'storedCodes',
-        label: p('storedCodes'),
-        hint: p('storedCodesHint'),
-        choices: choicesOf(codes),
-        optional,
-        when: () => codes.length > 0,
-      },
-      {
-        kind: 'flag',
-        name: 'keepRows',
-        label: p('keepRows'),
-        when: () => Boolean(model.keepRows || to.existingKeys),
-      },
-      {
-        kind: 'flag',
-        name: 'listed',
-        label: p('listed'),
-        hint: p('listedHint'),
-        when: () => plan.rollback?.strategy === 'reverse-delta',
-      },
-    ],
-    model,
-  );
-};
+type Props = Omit<Pair, 'to'> & { onDone: (plan: WrittenPlan) => void; onBack: () => void };
 
-type Props = Omit<Pair, 'to'> & {
-  targets: readonly DatabaseTable[];
-  onDone: (plan: WrittenPlan) => void;
-  onBack: () => void;
-};
-
-export const TableForm = ({ plan, entry, from, targets, onDone, onBack }: Props) => {
+export const TableForm = ({ onDone, onBack, ...given }: Props) => {
   const p = useMessages(planFormMessages);
+  const { plan, entry, from, targets } = given;
   const [target, setTarget] = useState(entry?.to ?? null);
+  const { data: sample, error, refetch } = useQuery(sampleQuery({ source: plan.source, table: from.name }));
   const to = targets.find(({ name }) => name === target);
-  const pair = to && { plan, entry, from, to };
+  const pair = to && { ...given, to };
+  const form = pair && formOf(p, pair, sample);
   return (
     <Stack>
       <Section title={p('sample')}>
-        <Sample source={plan.source} table={from.name} />
+        {sample ? (
+          <SampleRows {...sample} />
+        ) : error ? (
+          <Failed error={error} retry={() => void refetch()} />
+        ) : (
+          <Loading />
+        )}
       </Section>
       <Select
         label={p('targetTable')}
@@ -251,16 +157,16 @@ export const TableForm = ({ plan, entry, from, targets, onDone, onBack }: Props)
         required
         limit={200}
         allowDeselect={false}
-        data={targets.map(({ name }) => name)}
+        data={targets.map((table) => ({ value: table.name, label: labelOf(table) }))}
         value={target}
         onChange={setTarget}
       />
-      {pair ? (
+      {pair && form ? (
         <FieldsForm
           key={target}
-          draftName={JSON.stringify(initialValues(formOf(p, pair, targets).fields))}
+          draftName={JSON.stringify(initialValues(form.fields))}
           sticky
-          form={formOf(p, pair, targets)}
+          form={form}
           button={p('apply')}
           send={async (model) => withMapping(pair, model)}
           onDone={onDone}

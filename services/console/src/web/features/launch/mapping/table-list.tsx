@@ -16,7 +16,6 @@ import { DialogButton } from '../../../parts/form/dialog-button.tsx';
 import { Rows, Section } from '../../../parts/report-table.tsx';
 import { Failed, Loading } from '../../../parts/state.tsx';
 import { joining } from '../joining.ts';
-import { TableForm } from './table-form.tsx';
 import {
   columnsOf,
   entriesOf,
@@ -24,11 +23,14 @@ import {
   type Pair,
   unusedColumns,
   type WrittenPlan,
+  withoutEntries,
   withoutTable,
 } from './tables.ts';
 
 // It brings the texts of all findings with it.
 const ExcludeRest = lazy(async () => ({ default: (await import('./exclude-rest.tsx')).ExcludeRest }));
+
+const TableForm = lazy(async () => ({ default: (await import('./table-form.tsx')).TableForm }));
 
 const pageSize = 20;
 const colors = { mapped: 'teal', derived: 'teal', open: 'orange', unmapped: 'orange', excluded: 'gray' };
@@ -73,8 +75,9 @@ const linesOf = (plan: WrittenPlan, { source, target }: Schemas): Line[] => {
     return own.map((entry) => {
       const to = byName.get(entry.to);
       if (!to) return { from, entry, status: 'unmapped', n: 0 };
-      const columns = columnsOf({ plan, entry, from, to });
-      const unused = unusedColumns({ plan, entry, from, to }, columns).length;
+      const pair = { plan, entry, from, to, sources: source.tables, targets: target.tables };
+      const columns = columnsOf(pair);
+      const unused = unusedColumns(pair, columns).length;
       return { from, entry, status: unused > 0 ? 'open' : 'mapped', n: unused || columns.length };
     });
   });
@@ -92,7 +95,7 @@ export const TableList = ({ text, onChange }: { text: string; onChange: (text: s
   const [filter, setFilter] = useState('');
   const [onlyOpen, setOnlyOpen] = useState(false);
   const [limit, setLimit] = useState(pageSize);
-  const [edited, setEdited] = useState<Line>();
+  const [edited, setEdited] = useState<Pick<Line, 'from' | 'entry'>>();
   if (!data) return error ? <Failed error={error} retry={() => void refetch()} /> : <Loading />;
   const close = (): void => setEdited(undefined);
   const save = (next: WrittenPlan): void => {
@@ -107,6 +110,9 @@ export const TableList = ({ text, onChange }: { text: string; onChange: (text: s
   const cellsOf = (line: Line) => {
     const { from, entry, status, n } = line;
     const table = from.name;
+    const own = entriesOf(plan).filter((one) => one.from === table);
+    const isFurther = entry !== undefined && entry.name !== own[0]?.name;
+    const label = isFurther ? `${table} → ${entry.to}` : table;
     return [
       table,
       entry?.to ?? '–',
@@ -117,32 +123,53 @@ export const TableList = ({ text, onChange }: { text: string; onChange: (text: s
         <Button
           size="compact-xs"
           variant="default"
-          aria-label={p('mapTable', { table })}
+          aria-label={p('mapTable', { table: label })}
           onClick={() => setEdited(line)}
         >
           {p('map')}
         </Button>
-        <DialogButton
-          size="compact-xs"
-          label={p('exclude')}
-          title={p('excludeTable', { table })}
-          aria-label={p('excludeTable', { table })}
-          submit={p('apply')}
-          form={{
-            fields: [
-              {
-                kind: 'line',
-                name: 'reason',
-                label: t('common.reason'),
-                hint: p('excludeHint'),
-                initially: exclusionOf(plan, 'tables', table),
-              },
-            ],
-            bodyOf: (values) => values,
-          }}
-          send={async ({ reason = '' }) => save(withoutTable(plan, from, reason.trim()))}
-          changes={['launch']}
-        />
+        {entry && !isFurther ? (
+          <Button
+            size="compact-xs"
+            variant="default"
+            aria-label={p('alsoIntoTable', { table })}
+            onClick={() => setEdited({ from })}
+          >
+            {p('alsoInto')}
+          </Button>
+        ) : null}
+        {isFurther ? (
+          <Button
+            size="compact-xs"
+            variant="default"
+            aria-label={p('removeEntry', { table: label })}
+            onClick={() => save(withoutEntries(plan, [entry]))}
+          >
+            {p('remove')}
+          </Button>
+        ) : (
+          <DialogButton
+            size="compact-xs"
+            label={p('exclude')}
+            title={p('excludeTable', { table })}
+            aria-label={p('excludeTable', { table })}
+            submit={p('apply')}
+            form={{
+              fields: [
+                {
+                  kind: 'line',
+                  name: 'reason',
+                  label: t('common.reason'),
+                  hint: p('excludeHint'),
+                  initially: exclusionOf(plan, 'tables', table),
+                },
+              ],
+              bodyOf: (values) => values,
+            }}
+            send={async ({ reason = '' }) => save(withoutTable(plan, from, reason.trim()))}
+            changes={['launch']}
+          />
+        )}
       </Group>,
     ];
   };
@@ -191,7 +218,17 @@ export const TableList = ({ text, onChange }: { text: string; onChange: (text: s
         title={edited && p('mapTable', { table: edited.from.name })}
       >
         {edited ? (
-          <TableForm {...edited} plan={plan} targets={data.target.tables} onDone={save} onBack={close} />
+          <Suspense fallback={<Loading />}>
+            <TableForm
+              from={edited.from}
+              entry={edited.entry}
+              plan={plan}
+              sources={data.source.tables}
+              targets={data.target.tables}
+              onDone={save}
+              onBack={close}
+            />
+          </Suspense>
         ) : null}
       </Dialog>
     </Section>

@@ -9,7 +9,14 @@ const table = (name: string, ...columns: string[]) => ({
 });
 const [from, to] = [table('item', 'id', 'name', 'memo'), table('item', 'id', 'name', 'note')];
 const plain = { version: 2, plainTables: ['item', 'lot'] };
-const pairOf = (plan) => ({ plan, from, to, entry: entriesOf(plan).find((one) => one.from === 'item') });
+const pairOf = (plan) => ({
+  plan,
+  from,
+  to,
+  sources: [from],
+  targets: [to],
+  entry: entriesOf(plan).find((one) => one.from === 'item'),
+});
 const edit = (plan, rows, more = {}) => {
   const model = tableModel(pairOf(plan));
   return withMapping(pairOf(plan), {
@@ -30,6 +37,9 @@ test.each([
   ['newId', { newId: [of, { from: 'id' }] }],
   ['idOf', { idOf: { table: 'lot', key: [of, { from: 'id' }] } }],
   ['targetLookup', { targetLookup: { table: 'unit', by: ['code'], key: [of], value: 'id', else: 'null' } }],
+  ['lookup', { lookup: { table: 'unit', by: ['code'], key: [of], value: 'name' } }],
+  ['concat', { concat: [{ constant: 'QC' }, of], separator: '-' }],
+  ['other', { concat: [of, { constant: 'QC' }] }],
   ['other', { constant: null }],
   ['other', { newId: [of, of] }],
   ['other', { date: { of: { concat: [of, of] }, format: 'YYYY' } }],

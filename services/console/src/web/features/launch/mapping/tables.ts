@@ -1,17 +1,24 @@
 /** Reads and changes the tables of a migration plan as it is written, with its shorthands. */
 import type { DatabaseTable } from '@perennial/client/client';
 import { isSameValue } from '@perennial/domain/input/yaml/edit';
+import { tablesRead } from '@perennial/domain/migration/check/reads';
 import { planName } from '@perennial/domain/migration/draft/plan-name';
+import { idMapsOf } from '@perennial/domain/migration/expression/ids';
 import { sameNameColumns } from '@perennial/domain/migration/plan/expand';
 import {
   type ColumnPlan,
   type ColumnTotal,
+  type Expression,
   isColumnTotal,
   type Plan,
+  type SourceQuery,
   type TablePlan,
 } from '@perennial/domain/migration/plan/rules';
 import { type ColumnRow, columnOf, columnsRead, rowOf } from './columns.ts';
+import { type Surroundings, suggestedRows } from './infer.ts';
+import { upsertKeyOf, withParentIds } from './keys.ts';
 import { storedCodes, withStoredCodes } from './sheet-codes.ts';
+import { withSumShown, withSumsStored } from './sums.ts';
 
 export type WrittenPlan = Omit<Plan, 'tables'> & { tables?: TablePlan[]; plainTables?: string[] };
 
@@ -21,6 +28,9 @@ export type Pair = {
   entry?: TablePlan | undefined;
   from: DatabaseTable;
   to: DatabaseTable;
+  /** All tables of both sides. */
+  sources: readonly DatabaseTable[];
+  targets: readonly DatabaseTable[];
 };
 
 export type TableModel = {
@@ -54,6 +64,13 @@ export const exclusionOf = (
   name: string,
 ): string | undefined => exclude?.find((one) => one[kind]?.includes(name))?.reason;
 
+export const surroundingsOf = ({ plan, entry, from, to, targets }: Pair): Surroundings => ({
+  from,
+  to,
+  targets,
+  others: entriesOf(plan).filter(({ name }) => name !== entry?.name),
+});
+
 const impliedColumns = ({ plan, entry, from, to }: Pair): ColumnPlan[] =>
   entry?.to !== to.name || entry.otherColumns ? sameNameColumns(plan, from, to) : [];
 
@@ -78,11 +95,13 @@ export const tableModel = (pair: Pair): TableModel => {
   const { plan, entry, from, to } = pair;
   const kept = entry?.to === to.name ? entry : undefined;
   const columns = columnsOf(pair);
-  const open = to.columns.filter(
-    ({ name, generated }) => !generated && columns.every((one) => one.to !== name),
-  );
+  const rows =
+    !kept && plan.source?.kind === 'files'
+      ? suggestedRows(surroundingsOf(pair))
+      : columns.map((column) => withSumShown(plan.queries ?? [], rowOf(column)));
+  const open = to.columns.filter(({ name, generated }) => !generated && rows.every((one) => one.to !== name));
   return {
-    columns: [...columns.map(rowOf), ...open.map(({ name }): ColumnRow => ({ to: name, how: 'from' }))],
+    columns: [...rows, ...open.map(({ name }): ColumnRow => ({ to: name, how: 'from' }))],
     where: entry?.where,
     mergeOn: kept?.mergeOn,
     summed: columns.filter(({ onMerge }) => onMerge === 'sum').map((column) => column.to),
@@ -91,7 +110,7 @@ export const tableModel = (pair: Pair): TableModel => {
     storedCodes: storedCodes(plan.source, from.name),
     lossy: columns.filter(({ lossy }) => lossy).map((column) => column.to),
     lossyReason: columns.find(({ lossy }) => lossy)?.lossy,
-    keepRows: plan.existingRows?.includes(to.name),
+    keepRows: kept ? plan.existingRows?.includes(to.name) : Boolean(to.existingKeys),
     listed: entry?.back === 'listed',
   };
 };
@@ -111,8 +130,18 @@ const withoutExclusions = (
     }))
     .filter(({ reason: _, ...lists }) => Object.values(lists).some(Boolean));
 
+/** An entry that is named after its target follows it, unless another one refers to it. */
+export const entryName = ({ plan, entry, to }: Pair): string => {
+  const entries = entriesOf(plan);
+  const isKept =
+    entry?.to === to.name ||
+    entries.some((one) => one !== entry && idMapsOf(one).includes(entry?.name ?? ''));
+  if (entry && (isKept || entry.name !== entry.to)) return entry.name;
+  return planName(to.name, new Set(entries.map(({ name }) => name)));
+};
+
 const entryOf = (pair: Pair, model: TableModel, columns: readonly ColumnPlan[]): TablePlan => {
-  const { plan, entry, from, to } = pair;
+  const { entry, from, to } = pair;
   const kept = entry?.to === to.name ? entry : undefined;
   const implied = impliedColumns(pair);
   // The shorthand would bring back a column that the user has removed.
@@ -124,12 +153,12 @@ const entryOf = (pair: Pair, model: TableModel, columns: readonly ColumnPlan[]):
   const ownBack = kept?.back === 'listed' ? undefined : kept?.back;
   return {
     ...kept,
-    name: entry?.name ?? planName(to.name, new Set(entriesOf(plan).map(({ name }) => name))),
+    name: entryName(pair),
     from: from.name,
     to: to.name,
     where: model.where,
     mergeOn: orNone(model.mergeOn),
-    upsertKey: model.keyless ? [] : orNone(model.upsertKey),
+    upsertKey: upsertKeyOf(to, columns, model.keyless ? [] : orNone(model.upsertKey)),
     columns: columns.filter((column) => !(otherColumns && isImplied(column))),
     otherColumns,
     back: model.listed ? 'listed' : ownBack,
@@ -164,13 +193,29 @@ const onMergeOf = (
   return onMerge === 'first' ? onMerge : undefined;
 };
 
+const valueIn = (columns: readonly ColumnPlan[], name: string): Expression | undefined =>
+  columns.find(({ to }) => to === name)?.value;
+
+/** Drops the sums that only `before` has read. */
+const usedQueries = (
+  queries: readonly SourceQuery[],
+  before: TablePlan | undefined,
+  entries: readonly TablePlan[],
+): SourceQuery[] | undefined => {
+  const isRead = (name: string) => (entry: TablePlan | undefined) => entry && tablesRead(entry).has(name);
+  return orNone(
+    queries.filter((one) => 'sql' in one || !isRead(one.name)(before) || entries.some(isRead(one.name))),
+  );
+};
+
 export const withMapping = (pair: Pair, model: TableModel): WrittenPlan => {
   const { plan, entry, from, to } = pair;
   const { lossy = [], lossyReason, unusedReason, keepRows } = model;
   const before = tableModel(pair);
   const reasonOf = (column: ColumnPlan) =>
     (lossyReason === before.lossyReason && column.lossy) || lossyReason;
-  const columns = writtenColumns(model).map((column) => ({
+  const { queries, rows } = withSumsStored(plan.queries ?? [], model.columns ?? []);
+  const columns = writtenColumns({ columns: rows }).map((column) => ({
     ...column,
     lossy: lossy.includes(column.to) ? reasonOf(column) : undefined,
     onMerge: onMergeOf(column, model),
@@ -181,31 +226,49 @@ export const withMapping = (pair: Pair, model: TableModel): WrittenPlan => {
   const unused = unusedColumns(pair, columns).map((name) => `${from.name}.${name}`);
   const inTarget = (names: readonly string[] = []): string[] => names.map((name) => `${to.name}.${name}`);
   const exact = inTarget(before.lossy?.filter((name) => !lossy.includes(name)));
+  const entries = withParentIds(place === -1 ? [...tables, next] : tables.with(place, next), next, pair);
+  const isLeft = (table: string): boolean => table === entry?.to && entries.every((one) => one.to !== table);
   return {
     ...plan,
     source: withStoredCodes(plan.source, from.name, model.storedCodes),
     ...(!isSameValue(next, entry) && {
       plainTables: orNone(plan.plainTables?.filter((name) => name !== entry?.name)),
-      tables: place === -1 ? [...tables, next] : tables.with(place, next),
+      tables: entries,
+      queries: usedQueries(queries, entry, entries),
     }),
     exclude: orNone([
       ...withoutExclusions(plan, from.name, columnsRead(columns)),
       ...(unusedReason && unused.length > 0 ? [{ reason: unusedReason, columns: unused }] : []),
     ]),
     existingRows: orNone(
-      keepRows ? [...existingRows, to.name] : existingRows.filter((name) => name !== to.name),
+      [...existingRows, to.name].filter((name) => (name === to.name ? keepRows : !isLeft(name))),
     ),
     irreversible: orNone([...irreversible.filter((name) => !exact.includes(name)), ...inTarget(lossy)]),
     verify: withoutTotals(
       plan,
-      ({ source, target }) =>
+      ({ target }) =>
         target.table === entry?.name &&
-        source.from === from.name &&
-        !columns.some(
-          (one) => one.to === target.column && columnsRead(one.value).includes(source.sum[0] ?? ''),
-        ),
+        (entry.to !== to.name ||
+          !isSameValue(valueIn(columns, target.column), valueIn(columnsOf(pair), target.column))),
     ),
     cutover: withSmokeTable(plan.cutover, to.name),
+  };
+};
+
+export const withoutEntries = (plan: WrittenPlan, gone: readonly TablePlan[]): WrittenPlan => {
+  const isKept = (name: string): boolean => gone.every((one) => one.name !== name);
+  const kept = entriesOf(plan).filter(({ name }) => isKept(name));
+  const dropped = gone.map(({ to }) => to).filter((to) => kept.every((one) => one.to !== to));
+  return {
+    ...plan,
+    plainTables: orNone(plan.plainTables?.filter(isKept)),
+    tables: orNone(plan.tables?.filter(({ name }) => isKept(name))),
+    queries: gone.reduce((queries, entry) => usedQueries(queries ?? [], entry, kept), plan.queries),
+    verify: withoutTotals(plan, ({ target }) => !isKept(target.table)),
+    existingRows: orNone(plan.existingRows?.filter((table) => !dropped.includes(table))),
+    irreversible: orNone(
+      plan.irreversible?.filter((column) => !dropped.some((table) => column.startsWith(`${table}.`))),
+    ),
   };
 };
 
@@ -214,26 +277,10 @@ export const withoutTable = (
   { name, columns }: DatabaseTable,
   reason: string,
 ): WrittenPlan => {
-  const entries = entriesOf(plan);
-  const dropped = entries
-    .map(({ to }) => to)
-    .filter((to) => entries.every((one) => one.to !== to || one.from === name));
+  const names = columns.map((column) => column.name);
+  const own = entriesOf(plan).filter(({ from }) => from === name);
   return {
-    ...plan,
-    plainTables: orNone(plan.plainTables?.filter((one) => one !== name)),
-    tables: orNone(plan.tables?.filter(({ from }) => from !== name)),
-    verify: withoutTotals(plan, ({ source }) => source.from === name),
-    existingRows: orNone(plan.existingRows?.filter((table) => !dropped.includes(table))),
-    irreversible: orNone(
-      plan.irreversible?.filter((column) => !dropped.some((table) => column.startsWith(`${table}.`))),
-    ),
-    exclude: [
-      ...withoutExclusions(
-        plan,
-        name,
-        columns.map((column) => column.name),
-      ),
-      { reason, tables: [name] },
-    ],
+    ...withoutEntries(plan, own),
+    exclude: [...withoutExclusions(plan, name, names), { reason, tables: [name] }],
   };
 };

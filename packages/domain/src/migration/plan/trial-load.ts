@@ -1,0 +1,29 @@
+import { tablesWritten } from '../check/reads.ts';
+import type { Plan } from './rules.ts';
+import { isFileSource } from './source-kind.ts';
+
+export const targetTables = ({ tables }: Plan): string[] => [...new Set(tables.flatMap(tablesWritten))];
+
+/** Where the rows go, and who approves that. The files and the mapping are bound by the reconciliation instead. */
+const frameOf = ({ site, source, target, staging, approvals, createTarget }: Plan): string =>
+  JSON.stringify([
+    site,
+    source.kind,
+    isFileSource(source) || source.connection,
+    [target.kind, target.connection, target.schema],
+    staging?.connection ?? 'built-in',
+    approvals.load,
+    createTarget,
+  ]);
+
+/** Whether the load approval of one plan also covers a trial load under a later one. */
+export const coversTrialLoad = (approved: Plan, later: Plan): boolean => {
+  const named = targetTables(approved);
+  return (
+    [approved, later].every(
+      ({ notInService, loadOnly, version }) => notInService && loadOnly && version >= 3,
+    ) &&
+    frameOf(approved) === frameOf(later) &&
+    targetTables(later).every((table) => named.includes(table))
+  );
+};

@@ -1,0 +1,100 @@
+/** Starts a migration's plan from exported sheets, with a new mapping or that of an earlier migration. */
+import { CloseButton, Group, Text } from '@mantine/core';
+import type { Plan } from '@perennial/domain/migration/plan/rules';
+import { planFormMessages } from '@perennial/messages/plan-form';
+import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import { api, postForm } from '../../api/client.ts';
+import { useMe } from '../../api/me.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
+import { bind, type Json } from '../../parts/form/bind.ts';
+import type { Field } from '../../parts/form/fields.ts';
+import { FieldsForm } from '../../parts/form/form.tsx';
+import { Section } from '../../parts/report-table.tsx';
+import { useConnectionField } from './connection-field.ts';
+import { FileDrop } from './file-drop.tsx';
+import { joining } from './joining.ts';
+import { connectionOf, useSending } from './uploads.tsx';
+
+/** Each attempt has its own upload, so that a file that was taken out is not read. */
+const uploadName = (site: string): string =>
+  `${site.replaceAll(/[^A-Za-z0-9._-]/g, '').slice(0, 40) || 'sheets'}-${new Date().toISOString().replaceAll(/\D/g, '').slice(0, 14)}`;
+
+/** The names of the files that a plan reads. A workbook's sheet is `FILE.SHEET`. */
+const filesRead = ({ tables = [], queries = [], source }: Partial<Plan>): string[] =>
+  [
+    ...tables.map(({ from }) => from),
+    ...queries.flatMap((query) => ('from' in query ? query.from : [])),
+    ...Object.keys((source?.kind === 'files' && source.sheets) || {}),
+  ].map((name) => name.replace(/\.\D[^.]*$/, ''));
+
+export const FromSheets = ({ onDraft }: { onDraft: (text: string) => void }) => {
+  const [t, p, { timeZone }] = [useT(), useMessages(planFormMessages), useMe()];
+  const [files, setFiles] = useState<File[]>([]);
+  const sending = useSending();
+  const runs = useQuery({ queryKey: ['migrations', 'earlier'], queryFn: () => api.get('/v1/migrations') });
+  const earlier =
+    runs.data?.items.filter(({ terms, outcome }) => terms.loadOnly && outcome !== 'aborted') ?? [];
+  const others = (some: readonly File[]): File[] =>
+    files.filter(({ name }) => some.every((one) => one.name !== name));
+  const drop = () => (
+    <FileDrop onFiles={(added) => setFiles([...others(added), ...added])}>
+      {files.map((file) => (
+        <Group key={file.name} gap={4}>
+          <Text size="sm" translate="no">
+            {file.name}
+          </Text>
+          <CloseButton
+            size="sm"
+            aria-label={p('removeEntry', { table: file.name })}
+            onClick={() => setFiles(others([file]))}
+          />
+        </Group>
+      ))}
+    </FileDrop>
+  );
+  const fields: Field[] = [
+    { kind: 'slot', name: 'files', label: '', render: drop },
+    { kind: 'entry', of: 'sites', name: 'site', label: t('common.site'), half: true },
+    useConnectionField('target'),
+    {
+      kind: 'pick',
+      name: 'earlier',
+      label: p('sheets.earlier'),
+      choices: earlier.map(({ no, title }) => ({ value: no, label: `${no} · ${title}` })),
+      optional: true,
+      when: () => earlier.length > 0,
+    },
+    {
+      kind: 'flag',
+      name: 'notInService',
+      label: p('sheets.notInService'),
+      hint: p('sheets.notInServiceHint'),
+    },
+  ];
+  const draft = async ({ earlier: no, ...values }: Json): Promise<string> => {
+    if (files.length === 0) throw new Error(p('sheets.noFiles'));
+    const reused =
+      typeof no === 'string' ? await api.get('/v1/migrations/{no}/plan', { params: { no } }) : undefined;
+    const upload = uploadName(String(values.site));
+    await sending.mutateAsync({ upload, files, known: filesRead(reused?.plan ?? {}) });
+    const source = { kind: 'files', connection: connectionOf(upload), timeZone };
+    const body = { ...values, source, loadOnly: true, mapping: reused?.text };
+    return (
+      await joining(body, (idempotencyKey) => postForm('/v1/migrations/draft', { body, idempotencyKey }))
+    ).text;
+  };
+  return (
+    <Section title={p('sheets.title')}>
+      <FieldsForm
+        form={bind(fields, { target: { kind: 'postgres' }, notInService: true })}
+        button={p('sheets.read')}
+        send={draft}
+        onDone={onDraft}
+      />
+      <Text size="sm" c="dimmed">
+        {p('empty.migration')}
+      </Text>
+    </Section>
+  );
+};
