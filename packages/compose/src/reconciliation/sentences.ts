@@ -134,6 +134,14 @@ export const differencesIn = (
 export const equalTotalsIn = ({ totals }: Reconciliation, reader: Reader): string[] =>
   totals.filter(({ sum, differing }) => sum && differing === 0).map((one) => totalLine(one, reader));
 
+/** The same under the sheets' own headings, which the customer knows. A column that fills several fields has one line. */
+export const equalSheetTotalsIn = (reconciliation: Reconciliation, reader: Reader): string[] => {
+  const equal = reconciliation.totals.filter(({ sum, differing }) => sum && differing === 0);
+  const isRepeated = ({ en, sum }: ReportTotal): boolean =>
+    equal.some((first) => en.startsWith(`${first.en} (`) && first.sum?.source === sum?.source);
+  return equal.filter((one) => !isRepeated(one)).map(({ into: _, ...one }) => totalLine(one, reader));
+};
+
 export const replacementIn = ({ replaced }: Reconciliation, { locale }: Reader): string[] => {
   const sum = (kind: 'added' | 'changed' | 'removed'): number =>
     replaced.reduce((n, one) => n + one[kind], 0);

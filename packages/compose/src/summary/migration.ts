@@ -21,6 +21,7 @@ import { exclusionReason } from '../migration-statement.ts';
 import { readerOf } from '../reconciliation/reader.ts';
 import {
   differencesIn,
+  equalSheetTotalsIn,
   equalTotalsIn,
   gapsIn,
   limitsIn,
@@ -65,7 +66,7 @@ const dataLines = (
     reconciliation ? part(reconciliation, readerOf(locale)) : [];
   return {
     differences: [...linesOf(limitsIn), ...linesOf(differencesIn), ...linesOf(replacementIn)],
-    equalTotals: linesOf(equalTotalsIn),
+    equalTotals: linesOf(plan.source.kind === 'files' ? equalSheetTotalsIn : equalTotalsIn),
     changes: [
       rows && t('migration.rows', { ...rows, source, tables: plan.tables.length }),
       // The reconciliation counts filtered rows, which says more than their condition.

@@ -1,7 +1,8 @@
 /** The PostgreSQL type and default of a MySQL column. */
 
 import { digitsOf, integerRange } from '@perennial/domain/migration/check/numbers';
-import { maxNameBytes, sqlText } from '@perennial/domain/migration/target/names';
+import { maxNameBytes } from '@perennial/domain/migration/schema-info/table-name';
+import { sqlText } from '@perennial/domain/migration/target/names';
 import type { Note } from '@perennial/domain/migration/target/rules';
 import { arrayText } from '@perennial/domain/migration/value/array';
 import { labelsOf } from '@perennial/domain/migration/value/conversion';

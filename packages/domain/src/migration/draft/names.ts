@@ -1,6 +1,6 @@
 /** Which names of two schemas mean the same thing. */
 
-import { maxNameBytes } from '../target/names.ts';
+import { maxNameBytes } from '../schema-info/table-name.ts';
 import { meaningOf, singular, wordsOf } from './meaning.ts';
 
 const plain = (name: string): string => name.toLowerCase().replaceAll(/[\s_.-]/g, '');

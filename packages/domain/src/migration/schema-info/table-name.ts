@@ -17,3 +17,6 @@ export const splitTableName = (defaultSchema: string, name: string): Place => {
     ? { schema: defaultSchema, table: name }
     : { schema, table };
 };
+
+/** PostgreSQL truncates longer names. */
+export const maxNameBytes = 63;

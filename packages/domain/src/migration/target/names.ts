@@ -1,5 +1,6 @@
 /** Names and literals in drafted DDL. People read it, so names are quoted only where PostgreSQL needs that. */
 import { createHash } from 'node:crypto';
+import { maxNameBytes } from '../schema-info/table-name.ts';
 
 /** Every keyword that `pg_get_keywords()` does not list as unreserved, up to PostgreSQL 17. */
 const keywords = new Set(
@@ -23,8 +24,6 @@ export const sqlNames = (names: readonly string[]): string => names.map(sqlName)
 
 /** Relies on standard_conforming_strings, which every session of a migration sets. */
 export const sqlText = (text: string): string => `'${text.replaceAll("'", "''")}'`;
-
-export const maxNameBytes = 63;
 
 /** PostgreSQL would cut a longer name silently. The hash keeps names apart that differ only at their end. */
 export const fitName = (name: string): string => {

@@ -104,7 +104,7 @@ export const Summary = ({ check }: { check: MigrationCheck | UpgradeCheck }) => 
     <Facts
       rows={[
         [t('migration.tables'), digits(tables.length)],
-        [d('plan.rows'), digits(tables.reduce((sum, { rows = 0 }) => sum + rows, 0))],
+        [d('plan.rows'), tables.every(({ rows }) => rows !== undefined) && digits(tables.reduce((sum, { rows = 0 }) => sum + rows, 0))],
         [d('plan.loadTime'), unknown.length === 0 && duration(Math.max(totalMs, 1_000))],
         [d('plan.downtime'), downtime?.unknown.length === 0 && duration(Math.max(downtime.ms, 1_000))],
       ]}

@@ -31,6 +31,8 @@ export const SampleRows = ({ columns, rows }: Sample) => {
   );
 };
 
+const reveal = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'center' });
+
 /** The result is shown only while the plan is the one that it was made for. */
 export const Preview = (body: { plan: WrittenPlan; table: string }) => {
   const [p, d] = [useMessages(planFormMessages), useMessages(deliveryMessages)];
@@ -47,7 +49,7 @@ export const Preview = (body: { plan: WrittenPlan; table: string }) => {
       {error ? <Refusal error={error} /> : null}
       {data?.rows.length ? <SampleRows {...data} /> : null}
       {data ? (
-        <Alert role="status" py="xs" color={data.quarantined > 0 ? 'orange' : 'teal'}>
+        <Alert ref={reveal} role="status" py="xs" color={data.quarantined > 0 ? 'orange' : 'teal'}>
           {p('previewResult', { tried: data.tried, quarantined: data.quarantined })}
           {data.rejected.map(({ place, reasons }) => {
             const text = reasons.map((reason) => explainRejection(d, reason)).join(' ');
