@@ -42,3 +42,9 @@ test('an abort says what it removed, saved and left', () => {
     'perennial_removed_rows',
   );
 });
+
+test('findings that arrive together are listed in one mail, which links to the run', () => {
+  const [first, ...more] = Array.from({ length: 12 }, (_, i) => event({ reason: `finding ${i}` }));
+  const { text } = migrationText(first, record, 'en', { more, consoleUrl: 'https://desk.example' });
+  expect(text).toMatch(/finding 0\n.*finding 9\n.*2.*\nhttps:\/\/desk.example\/migrations\/M-7$/s);
+});

@@ -24,6 +24,7 @@ const codes = {
   'frozen': 'migration.frozen',
   'cut-over': 'migration.cut-over',
   'back-out': 'migration.back-out',
+  'reconciled': 'migration.reconciled',
   'closed': 'migration.closed',
   'rolled-back': 'migration.rolled-back',
   'aborted': 'migration.aborted',
@@ -45,7 +46,7 @@ export const migrationText = (
   event: MigrationEvent,
   record: MigrationRecord,
   locale: Locale,
-  more: readonly MigrationEvent[] = [],
+  { more = [], consoleUrl }: { more?: readonly MigrationEvent[]; consoleUrl?: string | undefined } = {},
 ): NoticeText => {
   const { kind, data } = event;
   const facts = {
@@ -61,5 +62,7 @@ export const migrationText = (
     causes.length > maxCauses && t('statement.more', { count: causes.length - maxCauses }),
     kind === 'aborted' && cleanUpText(locale, record.abort),
   );
-  return { subject: `${record.no} ${record.title}`, text: `${body}\n\nperennial migrate watch ${record.no}` };
+  const { no, title } = record;
+  const where = consoleUrl ? `${consoleUrl}/migrations/${no}` : `perennial migrate watch ${no}`;
+  return { subject: `${no} ${title}`, text: `${body}\n\n${where}` };
 };

@@ -112,7 +112,9 @@ export const downtime: Part<World> = (world, _, say) =>
     const written = await writing;
     const { frozenAt = 0, downtimeMs = Number.NaN } = run.cutover ?? {};
     if (!written || written.refusedAt < frozenAt) throw new Error('the writes did not end with the freeze');
-    say(`${world.rows} rows: ${phaseLine(run)}; in the freeze ${secondsLine(await product.stepSeconds(run))}`);
+    say(
+      `${world.rows} rows: ${phaseLine(run)}; in the freeze ${secondsLine(await product.stepSeconds(run))}`,
+    );
     return [
       resultOf('writes_until_freeze', [written.rate], 'rows/s'),
       resultOf('downtime', [downtimeMs / 1_000], 's', { op: '<=', target: 5 }),

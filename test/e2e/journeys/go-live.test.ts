@@ -49,7 +49,10 @@ const drop = (root, files) => root.locator('input[type=file][multiple]').first()
 const readSheets = async (database, files, earlier) => {
   const { page } = its();
   const form = await openForm(page, '新增凭据');
-  await fillIn(form, { 名称: database.toUpperCase(), 内容: `mysql://migrator:Go-live-2027@${new URL(mariadb.url()).host}/${database}` });
+  await fillIn(form, {
+    名称: database.toUpperCase(),
+    内容: `mysql://migrator:Go-live-2027@${new URL(mariadb.url()).host}/${database}`,
+  });
   await submit(form);
   await drop(page, files);
   await pick(page.locator('#content'), '目标库连接', database.toUpperCase());
@@ -75,7 +78,12 @@ const reloadWith = async (file) => {
   await form.waitFor({ state: 'detached', ...longWait });
 };
 
-const loaded = (no) => its().page.getByRole('link', { name: `${no}.reconciliation` }).waitFor(longWait);
+const signOffButton = () => button(its().page, '请客户签署对账单');
+
+const loaded = async (no) => {
+  await its().page.getByRole('heading', { name: no }).waitFor(longWait);
+  await signOffButton().waitFor(longWait);
+};
 
 test('four sheets are mapped without YAML, in at most 60 clicks', { timeout }, async ({ annotate }) => {
   await openAsLead('/inbox');
@@ -107,7 +115,6 @@ test('an unknown item is one finding and one mail, with its sheet and row', { ti
 });
 
 test('one approval covers the load and both corrections', { timeout }, async () => {
-  const { owner } = its();
   await signFromMail(its(), /^M-1001.load/, '新系统尚未启用');
   await openAsLead('/migrations/M-1001');
   await loaded('M-1001');
@@ -116,7 +123,6 @@ test('one approval covers the load and both corrections', { timeout }, async () 
     ['M-1002', receivables(12_000, '应收余额(1).csv')],
     ['M-1003', stock('01.002')],
   ]) {
-    expect((await owner.next('签署或驳回')).subject).toContain('期初对账单');
     await reloadWith(file);
     await loaded(no);
   }
@@ -124,23 +130,32 @@ test('one approval covers the load and both corrections', { timeout }, async () 
   expect(
     await sql(`SELECT b.number, b.total, d.name, g.code, r.lot FROM erp_bill_row r JOIN erp_bill b ON b.id = header_id
       JOIN erp_goods g ON g.id = goods_id JOIN erp_depot d ON d.id = depot_id ORDER BY r.lot`),
-  ).toEqual(['成品仓|2000.00|成品仓|01.001|2601', '成品仓|2000.00|成品仓|01.001|2602', '原料仓|99.90|原料仓|01.002|2603']);
+  ).toEqual([
+    '成品仓|2000.00|成品仓|01.001|2601',
+    '成品仓|2000.00|成品仓|01.001|2602',
+    '原料仓|99.90|原料仓|01.002|2603',
+  ]);
 });
 
 test('the owner signs a reconciliation that plain SQL confirms', { timeout }, async () => {
   const { call, inspect } = its();
   const page = await openAsLead('/migrations/M-1003');
   const no = runOf(page);
-  await signFromMail(its(), /reconciliation/, '13,100.50');
+  await signOffButton().click();
+  await submit(page.getByRole('dialog'));
+  // Her next mail is this one: she was not asked about the wrong loads.
+  await signFromMail(its(), /^M-1003.reconciliation/, '13,100.50');
   await expect.poll(async () => (await recordOf(no)).state, longWait).toBe('closed');
 
   const exported = (format) =>
     page.evaluate(async (url) => (await fetch(url)).text(), `/exports/reconciliation.${format}?run=${no}`);
   const text = await exported('json');
   const { totals, files } = JSON.parse(text);
-  const [sums] = await sql(`SELECT (SELECT sum(owed) FROM erp_partner WHERE id > 1), (SELECT sum(total) FROM erp_bill),
+  const [sums] =
+    await sql(`SELECT (SELECT sum(owed) FROM erp_partner WHERE id > 1), (SELECT sum(total) FROM erp_bill),
     (SELECT sum(qty) FROM erp_on_hand), sum(qty), sum(amount) FROM erp_bill_row`);
   expect(totals.map(({ sum }) => sum.target).sort()).toEqual(sums.split('|').sort());
+  expect(totals.find(({ zh }) => zh.startsWith('应收余额')).groups).toBe(2);
   expect(files.map((file) => file.sha256).sort()).toEqual(final.map(({ buffer }) => sha256(buffer)).sort());
   expect((await call('GET', `/v1/approvals/${no}.reconciliation.1`)).statement.en).toContain(sha256(text));
   expect(await exported('html')).toContain('已签署');
@@ -168,7 +183,9 @@ test('the owner signs a reconciliation that plain SQL confirms', { timeout }, as
 
 test('a load after the sign-off needs a new approval', { timeout }, async () => {
   const { no } = await its().call('POST', '/v1/migrations/M-1003/reload', {});
-  await expect.poll(async () => (await recordOf(no)).approvals, longWait).toMatchObject([{ gate: 'load', state: 'pending' }]);
+  await expect
+    .poll(async () => (await recordOf(no)).approvals, longWait)
+    .toMatchObject([{ gate: 'load', state: 'pending' }]);
 });
 
 test('a second customer reuses the mapping, with nothing to edit', { timeout }, async () => {
@@ -181,7 +198,11 @@ test('a second customer reuses the mapping, with nothing to edit', { timeout }, 
   await submit(form);
 
   await openAsLead('/migrations/new?forSite=renhe-site-1');
-  await readSheets('second', [materials, customers, receivables(500, '应收余额_20270105.csv'), stock('01.002')], 'M-1003');
+  await readSheets(
+    'second',
+    [materials, customers, receivables(500, '应收余额_20270105.csv'), stock('01.002')],
+    'M-1003',
+  );
   await start();
   const no = runOf(its().page);
   await expect.poll(async () => (await recordOf(no)).phase, longWait).toBe('approval');

@@ -11,12 +11,15 @@ export const lineOf = (form: Locator, column: string): Locator =>
 /** Picks the source of each named target column. */
 export const pair = async (form: Locator, sources: Record<string, string>): Promise<void> => {
   for (const [column, name] of Object.entries(sources)) {
-    await lineOf(form, column).getByRole('combobox', { name: `${column} 的取值` }).click();
+    await lineOf(form, column)
+      .getByRole('combobox', { name: `${column} 的取值` })
+      .click();
     await form.page().getByRole('option', { name, exact: true }).click();
   }
 };
 
-const mergeRows = (form: Locator): Promise<void> => form.getByRole('checkbox', { name: '键相同的行合并' }).check();
+const mergeRows = (form: Locator): Promise<void> =>
+  form.getByRole('checkbox', { name: '键相同的行合并' }).check();
 
 const preview = async (form: Locator): Promise<Locator> => {
   await button(form, '预览载入结果').click();
@@ -53,6 +56,8 @@ export const mapSheets = async ({ page, inspect }: World): Promise<void> => {
 
   await open('期初库存 再写入一张表', 'erp_bill_row');
   await pair(form, { header_id: '仓库', goods_id: '物料编码', depot_id: '仓库' });
+  const lines = await preview(form);
+  await expect.poll(() => lines.textContent()).toMatch(/期初库存 第 6 行.*物料 中没有“01.099”/);
   await inspect('go-live-lines');
   await submit(form);
 

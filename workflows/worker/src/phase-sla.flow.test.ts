@@ -17,6 +17,7 @@ import type { UpgradeStepActivities } from '@perennial/definitions/upgrade/activ
 import { phaseRequest, plannedBy } from '@perennial/domain/flow/phase-clock/rules';
 import type { KnownHours } from '@perennial/domain/flow/phase-plan/of-plan';
 import type { PhaseClock } from '@perennial/domain/flow/rules';
+import { runTermsOf } from '@perennial/domain/migration/run/terms/of-plan';
 import { registers } from '@perennial/domain/register/schema';
 import { type Actor, type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { planClock } from '@perennial/domain/sla/plan';
@@ -29,7 +30,6 @@ import { commandSite, commandUpgrade } from '@perennial/temporal/command-upgrade
 import { siteUpgradeWorkflowId } from '@perennial/temporal/ids';
 import { startMigration } from '@perennial/temporal/start-migration';
 import { startUpgrade } from '@perennial/temporal/start-upgrade';
-import { runTermsOf } from '@perennial/domain/migration/run/terms/of-plan';
 import { aMigration, aPlan } from '@perennial/testkit/flow/a-migration';
 import { anUpgrade } from '@perennial/testkit/flow/an-upgrade';
 import { fleetPlan, seedFleet } from '@perennial/testkit/flow/fleet';

@@ -55,7 +55,7 @@ export const createWorkers = async (deps: FlowDeps): Promise<Worker[]> => {
   const approvals = approvalActivities(notifying);
   const { planClocks, wakeUpDelay, callStep, draftApproval, projectTicket, ...io } = activities;
   const steps = stepDepsOf(deps);
-  const records = recordActivities({ ...store, ...steps, origin, now: Date.now });
+  const records = recordActivities({ ...notifying, ...steps, origin });
   const testing = { store: deps.store, connectors, now: Date.now };
   const siteTests = jobs.flatMap((work) => work.testForPlan?.(testing) ?? []);
   const testSite: TestForPlan = async (...args) =>

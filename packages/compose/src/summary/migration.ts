@@ -50,6 +50,7 @@ const dataLines = (
   locale: Locale,
 ) => {
   const t = runSummaryMessages(locale);
+  const isSheets = plan.source.kind === 'files';
   const { excluded = [], notCarried = [], coverage } = scope ?? {};
   const objects = ({ kind, names }: { kind: string; names: string[] }): string => {
     const name = labelOrId(locale, 'databaseObject', kind);
@@ -66,9 +67,11 @@ const dataLines = (
     reconciliation ? part(reconciliation, readerOf(locale)) : [];
   return {
     differences: [...linesOf(limitsIn), ...linesOf(differencesIn), ...linesOf(replacementIn)],
-    equalTotals: linesOf(plan.source.kind === 'files' ? equalSheetTotalsIn : equalTotalsIn),
+    equalTotals: linesOf(isSheets ? equalSheetTotalsIn : equalTotalsIn),
     changes: [
-      rows && t('migration.rows', { ...rows, source, tables: plan.tables.length }),
+      // A sheet is read once for each table that it fills, so the rows read would exceed those that the customer gave.
+      rows &&
+        t(isSheets ? 'migration.written' : 'migration.rows', { ...rows, source, tables: plan.tables.length }),
       // The reconciliation counts filtered rows, which says more than their condition.
       ...excluded
         .filter(({ kind }) => kind !== 'rows' || !reconciliation)
@@ -79,7 +82,7 @@ const dataLines = (
           }),
         ),
       notCarried.length > 0 && t('migration.notCarried', { list: listOf(notCarried.map(objects), locale) }),
-      counted('merged', rows?.merged),
+      !(isSheets && reconciliation) && counted('merged', rows?.merged),
       counted('existingRows', plan.existingRows?.length),
     ],
     risk: [

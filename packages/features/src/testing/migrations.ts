@@ -23,7 +23,7 @@ export const wellAnswers: { [K in JobKind]: JobAnswer<K> } = {
     ok: { createTarget: { beforeLoad: 'CREATE TABLE item (id integer);' }, target: fresh(), tables: [] },
   },
   'sample-rows': { ok: { columns: [], rows: [] } },
-  'preview-rows': { ok: { columns: [], rows: [], tried: 0, quarantined: 0, rejected: [] } },
+  'preview-rows': { ok: { columns: [], rows: [], tried: 0, faulty: 0, rejected: [] } },
   'inspect-plan': { ok: { source: legacy(), target: fresh(), facts: facts() } },
   'list-held': { ok: { rows: [] } },
   'fix-held': { ok: { kind: 'fixed' } },

@@ -1,7 +1,7 @@
 import { migrationText } from '@perennial/compose/migration';
 import type { MigrationRecordActivities } from '@perennial/definitions/migration/activities';
 import { joined, sinceOf } from '@perennial/domain/flow/parts/rules';
-import type { MigrationEventKind } from '@perennial/domain/migration/run/rules';
+import type { MigrationEvent, MigrationEventKind } from '@perennial/domain/migration/run/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
 import type { MigrationRepository, RegisterRepository } from '@perennial/store/ports';
 import { runNotifications } from '../flow/notifications.ts';
@@ -21,6 +21,7 @@ const notifiedKinds: ReadonlySet<MigrationEventKind> = new Set([
   'frozen',
   'cut-over',
   'back-out',
+  'reconciled',
   'closed',
   'rolled-back',
   'aborted',
@@ -42,11 +43,18 @@ export const projectMigration =
     const toUsers = await customerMail(deps, record, events);
     // The findings that arrive together are one mail.
     const [firstBlocked, ...moreBlocked] = events.filter(({ kind }) => kind === 'blocked');
+    // A run that ends for a reload goes on in its successor.
+    const isNews = ({ kind }: MigrationEvent): boolean =>
+      notifiedKinds.has(kind) && !(kind === 'aborted' && record.abort?.keepsRows);
     const toTeam = await runNotifications(
       deps,
       { tenant, customer, no, author: author.id, workflowId: workflow.id },
-      events.filter((event) => notifiedKinds.has(event.kind) && !moreBlocked.includes(event)),
-      (event, locale) => migrationText(event, record, locale, event === firstBlocked ? moreBlocked : []),
+      events.filter((event) => isNews(event) && !moreBlocked.includes(event)),
+      (event, locale) =>
+        migrationText(event, record, locale, {
+          more: event === firstBlocked ? moreBlocked : [],
+          consoleUrl: deps.consoleUrl,
+        }),
     );
     // The customer's project managers are in both groups.
     const deliveries = [
@@ -64,5 +72,6 @@ export type RecordDeps = {
   registers: Pick<RegisterRepository, 'get' | 'list' | 'people'>;
   origin: () => { workflowId: string; runId: string };
   now: () => number;
+  consoleUrl?: string;
 } & RiskDeps &
   GateDeps;

@@ -26,6 +26,7 @@ const bodies = {
   'edit-plan': { planHash: 'b'.repeat(64), planVersion: 2, terms, reason: 'one more' },
   'cutover': { checklist: ['backup'] },
   'rollback': { reason: 'prices are wrong' },
+  'request-sign-off': {},
   'finish-hypercare': {},
   'add-issue': { ticket: 'T-1' },
 } as const;
@@ -109,6 +110,7 @@ const cases: Case[] = [
       play().through('hypercare', ({ step }) => (step === 'stopDelta' ? new Error('no rights') : undefined)),
     'finish-hypercare',
   ],
+  ['phase.noSignOffDue', atGo, 'request-sign-off'],
   ['phase.copied', () => play().through('go-no-go'), 'throttle'],
   ['throttle.none', () => play().through('approval'), 'throttle', { body: { off: true } }],
   ['finding.none', () => play().through('approval'), 'accept-risk'],

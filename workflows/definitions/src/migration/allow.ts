@@ -132,6 +132,9 @@ const ofCommand = (state: WorkflowState, command: MigrationCommand): MigrationRe
       return ofCutover(state, command);
     case 'rollback':
       return ofRollback(state, command);
+    case 'request-sign-off':
+      if (!record.isSignOffDue) return 'phase.noSignOffDue';
+      return record.blockers.length > 0 ? 'blocker.open' : undefined;
     case 'finish-hypercare':
       return ofFinish(state);
     case 'add-issue':

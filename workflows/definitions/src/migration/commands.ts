@@ -38,6 +38,7 @@ const beginAbort = (draft: Draft, about: About, reason: string, kept?: { keepsRo
   draft.emit({ ...about, kind: 'abort-called', reason, ...(kept && { data: { rows: 'kept' } }) });
   if (record.pausedAt !== undefined) resume(draft);
   record.blockers = [];
+  delete record.isSignOffDue;
   withdrawAll(draft, `the run is aborted: ${reason}`);
   if (record.phases.length === 0) end(draft, 'aborted');
   else if (record.phase === 'cut-over' || record.phase === 'smoke')
@@ -150,6 +151,11 @@ export const handleCommand = (draft: Draft, command: MigrationCommand): void => 
       return;
     case 'rollback':
       rollback(draft, about, command);
+      return;
+    case 'request-sign-off':
+      delete record.isSignOffDue;
+      emit({ ...about, kind: 'sign-off-requested' });
+      requestApproval(draft, 'reconciliation');
       return;
     case 'finish-hypercare':
       record.finish = { at, by: about.actor };

@@ -124,6 +124,13 @@ const cutoverTask = ({ t, task }: DetailsWriter, record: MigrationRecord): Row =
     dueTimeOf(record.phases.at(-1)),
   );
 
+const signOffTask = ({ t, task }: DetailsWriter, record: MigrationRecord): Row =>
+  task(
+    t('须由工程师提请客户签署，或重新载入', 'An engineer must request the sign-off, or reload'),
+    record.isSignOffDue === true && t('试载入已核对', 'the trial load is reconciled'),
+    dueTimeOf(record.phases.at(-1)),
+  );
+
 const nextPhase: Text = ({ name }, record) => {
   const phase = record.abort || record.rollback ? undefined : following(record);
   return phase && name('migrationPhase', phase);
@@ -161,7 +168,7 @@ export const detailsOf = (
         ],
         tasks: outcome
           ? undefined
-          : [...runTasks(w, record, blockers, state.signers), cutoverTask(w, record)],
+          : [...runTasks(w, record, blockers, state.signers), cutoverTask(w, record), signOffTask(w, record)],
         next: nextPhase(w, record),
       }),
       [t('割接', 'Cutover'), cutover(w, record)],

@@ -14,8 +14,14 @@ export const requestApproval = (draft: Draft, gate: Gate): string | undefined =>
 
 /** A run that was restarted from the store measures again, and may have asked already. */
 export const requestSignOff = (draft: Draft): void => {
-  const asked = gates.gateOf(draft.state.record, 'reconciliation')?.state;
-  if (asked !== 'pending' && asked !== 'approved') requestApproval(draft, 'reconciliation');
+  const { record } = draft.state;
+  const asked = gates.gateOf(record, 'reconciliation')?.state;
+  if (asked === 'pending' || asked === 'approved' || record.isSignOffDue) return;
+  // A retry after a rejection is itself a request.
+  if (record.terms.notInService && asked === undefined) {
+    record.isSignOffDue = true;
+    draft.emit({ kind: 'reconciled' });
+  } else requestApproval(draft, 'reconciliation');
 };
 
 const refuse = (draft: Draft, { gate, no, state }: GateApproval): void => {

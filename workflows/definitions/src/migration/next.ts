@@ -28,6 +28,7 @@ const bodiesFor = ({ blockers, terms, planHash }: MigrationRecord): MigrationCom
     'reload': { reason: '' },
     'cutover': { checklist: terms.checklist },
     'rollback': { reason: '' },
+    'request-sign-off': {},
     'finish-hypercare': {},
     'add-issue': { ticket: '' },
   };

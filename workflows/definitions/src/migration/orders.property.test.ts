@@ -49,6 +49,7 @@ test('no end without everything done or undone, no step without its signatures, 
           'reload': { reason: 'x', restart: { planHash: 'e'.repeat(64), terms } },
           'cutover': { checklist: ['backup'] },
           'rollback': { reason: 'x' },
+          'request-sign-off': {},
           'finish-hypercare': {},
           'add-issue': { ticket: 'T-1' },
         } as const;

@@ -118,3 +118,12 @@ test('before the load, a reload rehearses the same plan again and voids its appr
   });
   expect(game.through('go-no-go').say('reload', body)).toBe('phase.loaded');
 });
+
+test('the customer is asked to sign a trial load only on request', () => {
+  const game = play({ ...delivered, notInService: true }).through('go-no-go');
+  expect(game.record().approvals.map(({ gate }) => gate)).toEqual(['load']);
+  expect(nextCommands(game.record(), lead)).toContain('request-sign-off');
+  game.say('request-sign-off', {});
+  expect(game.record().approvals.at(-1)).toMatchObject({ gate: 'reconciliation', state: 'pending' });
+  expect(game.say('request-sign-off', {})).toBe('phase.noSignOffDue');
+});

@@ -287,6 +287,7 @@ test.each([
   ],
   [['cutover', 'M-1', '--done', 'backup', 'mail'], 'cutover', { checklist: ['backup', 'mail'] }],
   [['rollback', 'M-1', '--reason', 'slow'], 'rollback', { reason: 'slow' }],
+  [['request-sign-off', 'M-1'], 'request-sign-off', {}],
   [['finish-hypercare', 'M-1'], 'finish-hypercare', {}],
   [['add-issue', 'M-1', 'T-1042'], 'add-issue', { ticket: 'T-1042' }],
 ] as const)('%j', async (argv, name, body) => {

@@ -68,7 +68,8 @@ const slotText = ({ delta }: Migration): string => {
 const nextCommand = ({ no, state, phase, next, approvals, terms }: Migration): string => {
   if (state === 'paused') return `perennial migrate resume ${no}`;
   if (state !== 'running') return '';
-  if (next.includes('finish-hypercare')) return `perennial migrate finish-hypercare ${no}`;
+  const last = next.find((name) => name === 'finish-hypercare' || name === 'request-sign-off');
+  if (last) return `perennial migrate ${last} ${no}`;
   if (phase !== 'go-no-go' || !approvals.some((one) => one.gate === 'go-no-go' && one.state === 'approved'))
     return '';
   const command = joined(

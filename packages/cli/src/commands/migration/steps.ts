@@ -78,6 +78,8 @@ export const addMigrationSteps: AddCommands = (migrate, cli) => {
     .addOption(causedBy())
     .action(async (no, options) => step('rollback', no, await withRequiredReason(cli, options)));
 
+  command('request-sign-off').action((no) => step('request-sign-off', no, {}));
+
   command('finish-hypercare')
     .option('--note <text>')
     .action((no, body) => step('finish-hypercare', no, body));

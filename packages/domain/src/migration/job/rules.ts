@@ -95,9 +95,9 @@ export type Jobs = {
     answers: {
       columns: string[];
       rows: (string | null)[][];
-      /** How many source rows were tried, and how many of them would be quarantined. */
+      /** How many source rows were tried, and how many of them would be quarantined or stop the run. */
       tried: number;
-      quarantined: number;
+      faulty: number;
       /** The first few of those. */
       rejected: { place?: SheetPlace; reasons: Rejection[] }[];
     };

@@ -42,7 +42,16 @@ const valueFaults = ({ plan, values, isSourceLive }: Facts): Fault[] =>
     }),
   );
 
-const rowFaults = ({ role, table, entry, allowed, keys, view, ...counts }: RowAccount): Fault[] =>
+const rowFaults = ({
+  role,
+  table,
+  entry,
+  allowed,
+  keys,
+  view,
+  droppedFrom,
+  ...counts
+}: RowAccount): Fault[] =>
   (['dropped', 'repeated'] as const)
     .filter((kind) => role === 'strict' && counts[kind] && !allowed?.[kind])
     .map((kind) => {
@@ -57,14 +66,26 @@ const rowFaults = ({ role, table, entry, allowed, keys, view, ...counts }: RowAc
         named === undefined
           ? msg(`accounting.${kind}`, facts)
           : msg(`accounting.lookup.${kind}`, { ...facts, keys: named });
+      const inSheet =
+        kind === 'dropped' &&
+        droppedFrom &&
+        explained('accounting.droppedFromSheet', {
+          sheet: droppedFrom.sheet,
+          lines: droppedFrom.rows.join(', '),
+          keys: named ?? '',
+          count: facts.count,
+          entry,
+        });
       return {
         id: checkId('rows', kind, entry, table),
         why,
         entry,
-        withRemedy: msg(named === undefined ? 'accounting.joinFault' : 'accounting.lookupFault', {
-          why,
-          setting: kind,
-        }),
+        withRemedy:
+          inSheet ||
+          msg(named === undefined ? 'accounting.joinFault' : 'accounting.lookupFault', {
+            why,
+            setting: kind,
+          }),
         isOfList: named !== undefined || view !== undefined,
       };
     });

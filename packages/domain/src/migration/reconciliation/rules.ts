@@ -71,6 +71,8 @@ export type RowAccount = Partial<Record<(typeof rowOutcomes)[number], number>> &
   view?: string;
   /** Of a table that amounts are looked up in: the first few keys that no row fetches, or that several rows do. */
   keys?: { dropped?: string[]; repeated?: string[] };
+  /** Where the dropped `keys` first appear in an exported sheet. */
+  droppedFrom?: { sheet: string; rows: number[] } | undefined;
   /** `mergeOn` adds up the amounts of the merged rows. */
   addsUp?: true;
   /** Of `filtered`: the condition is neither true nor false. */

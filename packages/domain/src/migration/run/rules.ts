@@ -250,6 +250,8 @@ export type MigrationRecord = Metering & {
   cutover?: Cutover;
   reverse?: Reverse;
   rollback?: Rollback;
+  /** A trial load is reconciled, and waits for `request-sign-off` or a reload. */
+  isSignOffDue?: true;
   /** The request to end hypercare, which completes once reverse capture has stopped. */
   finish?: { at: number; by: Pick<Actor, 'id' | 'kind'> };
   /** The abort request. `outcome` is set once everything is undone. */
@@ -291,6 +293,8 @@ export const migrationEventKinds = [
   'verified',
   'delta-caught-up',
   'compared',
+  'reconciled',
+  'sign-off-requested',
   'slot-growing',
   'slot-lost',
   'cutover-called',

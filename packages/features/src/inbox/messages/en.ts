@@ -28,6 +28,7 @@ export const texts = {
   'action.confirm': 'Please confirm the solution',
   'action.consent': 'Consent',
   'action.contact': 'Contact them',
+  'action.request-sign-off': 'Check the trial load',
   'action.cut-over': 'Cut over',
   'action.decide': 'Decide',
   'action.deliver': 'Deliver',

@@ -30,6 +30,7 @@ export const texts = {
   'action.confirm': '确认是否解决',
   'action.consent': '授权',
   'action.contact': '另行联系',
+  'action.request-sign-off': '核对试载入',
   'action.cut-over': '割接',
   'action.decide': '去确认',
   'action.deliver': '交付',

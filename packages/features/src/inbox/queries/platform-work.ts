@@ -61,11 +61,12 @@ const approvals: Source = async (query) => {
     });
 };
 
-const runTask = ({ state, phase, author, approvals: gates }: RunHead): Task => {
+const runTask = ({ state, phase, author, approvals: gates, isSignOffDue }: RunHead): Task => {
   // Anybody who can must see a blocked run: its author may be away.
   if (state === 'blocked') return { action: 'unblock' };
   const owner = author.id;
   if (state !== 'running') return { action: state === 'ready' ? 'start' : 'resume', owner };
+  if (isSignOffDue) return { action: 'request-sign-off', owner };
   const isGo =
     phase === 'go-no-go' && gates.findLast(({ gate }) => gate === 'go-no-go')?.state === 'approved';
   return { action: isGo ? 'cut-over' : 'wait', owner };

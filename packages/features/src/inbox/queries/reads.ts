@@ -19,7 +19,8 @@ import { undeliveredReader } from './undelivered.ts';
 
 type Query = { scope: Scope; person: string | undefined; customer: string | undefined };
 
-export type RunHead = Head & Pick<MigrationRecord, 'state' | 'author' | 'approvals'> & { phase: string };
+export type RunHead = Head &
+  Pick<MigrationRecord, 'state' | 'author' | 'approvals' | 'isSignOffDue'> & { phase: string };
 
 type WaitingSite = Required<
   Pick<SiteUpgrade, 'tenant' | 'customer' | 'upgrade' | 'site' | 'planHash' | 'task'>
@@ -133,14 +134,14 @@ export const inboxReads = ({ rows, now }: StoreContext, ticketHeads = ticketHead
   migrations: (query: Query): Promise<RunHead[]> =>
     rows.migrations
       .find({ ...within(query), open: true })
-      .project<RunHead>(fields('state', 'phase', 'author', 'approvals'))
+      .project<RunHead>(fields('state', 'phase', 'author', 'approvals', 'isSignOffDue'))
       .toArray(),
 
   /** An upgrade counts as blocked if one of its sites is. */
   async upgrades({ scope: { tenant }, customer }: Query): Promise<RunHead[]> {
     const runs = await rows.upgrades
       .find({ tenant, open: true })
-      .project<RunHead>(fields('state', 'phase', 'author', 'approvals'))
+      .project<RunHead>(fields('state', 'phase', 'author', 'approvals', 'isSignOffDue'))
       .toArray();
     if (runs.length === 0) return [];
     const sites = { tenant, upgrade: { $in: runs.map(({ no }) => no) }, ...(customer && { customer }) };

@@ -34,6 +34,7 @@ const summaries: Record<PostedMigrationCommand, string> = {
   'retry': 'Retry one failed table, or all blocked steps',
   'cutover': 'Start the cutover countdown, confirming each checklist item by its id',
   'rollback': 'Switch back to the source, with the rows written since the cutover',
+  'request-sign-off': 'Ask the customer to sign the reconciliation of a trial load',
   'finish-hypercare': 'End hypercare and close the migration',
   'add-issue': 'Link a ticket to a migration',
 };

@@ -15,7 +15,7 @@ export const previewRoute: Routes = (app, deps) => {
     permission: 'migration.plan',
     summary: 'Show the first rows of a plan’s entry as they would arrive',
     description:
-      'Maps up to 10,000 rows, and returns the first 5 that would be written and the first 5 that would be quarantined. New ids are placeholders. Nothing is written, and the request is audited.',
+      'Maps up to 10,000 rows, and returns the first 5 that would be written and the first 5 with a fault. New ids are placeholders. Nothing is written, and the request is audited.',
     tag,
     body,
     statuses: { 200: 'The rows', 422: 'The plan is invalid', 503: 'No worker, or a database is unavailable' },

@@ -9,6 +9,7 @@ export const migration = {
   'migrationCommand.edit-plan': 'Edit plan',
   'migrationCommand.cutover': 'Start cutover',
   'migrationCommand.rollback': 'Roll back to the old system',
+  'migrationCommand.request-sign-off': 'Ask the customer to sign',
   'migrationCommand.finish-hypercare': 'End hypercare',
   'migrationCommand.add-issue': 'Link ticket',
 
@@ -52,6 +53,9 @@ export const migration = {
   'quarantine.waive': 'Exclude',
   'quarantine.stillInvalid': 'Still invalid: {rules}',
 
+  'migration.signOffDue':
+    'The trial load is complete. Check the reconciliation, then reload or ask the customer to sign.',
+  'migration.reloaded': 'Reloaded',
   'migration.tables': 'Tables',
   'migration.quarantine': 'Quarantine',
   'migration.verification': 'Verification',

@@ -18,6 +18,9 @@ export const accounting = {
     'No row of "{entry}" looks up {count} of the {rows} rows of {table}, so their amounts are lost ({keys}).',
   'accounting.lookup.repeated':
     '"{entry}" looks up {count} of the {rows} rows of {table} more than once, which multiplies their amounts ({keys}).',
+  'accounting.droppedFromSheet':
+    '{sheet}, row {lines}: {keys} belongs to no row of "{entry}" and would be lost. Unmatched codes: {count}.',
+  'accounting.droppedFromSheet.remedy': 'Correct the code or add the missing record, and reload.',
   'accounting.lookupFault':
     '{why} Correct the data or the key, or give the reason in the entry’s allow.{setting}.',
   'accounting.crossed': '"{entry}" writes amounts into fields of another meaning: {pairs}.',

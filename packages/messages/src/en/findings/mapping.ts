@@ -62,6 +62,7 @@ export const mapping = {
     '{from}, row {lines}: {keys} was not loaded from {parentFrom}. Rows affected: {count}.',
   'mapping.keysUnknownInSheet.remedy':
     'Correct {from}, or add it to {parentFrom}, and reload. If it is there, check the quarantined rows.',
+  'mapping.keyNotInSheet': '"{key}" is not in {parent}.',
   'mapping.groupsCompared':
     'Compared by the target’s key. Source rows: {rows}; accounted for: {read}; differences: {differing}.',
   'mapping.totalShape':

@@ -12,6 +12,8 @@ export const run = {
   'migration.frozen': 'The cutover has begun. The old system no longer accepts writes.',
   'migration.cut-over': 'The new system is live.',
   'migration.back-out': 'The cutover is being backed out.',
+  'migration.reconciled':
+    'The trial load is complete. Check the reconciliation, then reload or ask the customer to sign.',
   'migration.closed': 'The migration is complete.',
   'migration.rolled-back': 'The migration was rolled back. The old system is in service.',
   'migration.aborted': 'The migration was aborted.',

@@ -76,6 +76,7 @@ export const planForm = {
   'sheets.notInServiceHint': 'One approval then covers all trial loads.',
   'sheets.noFiles': 'Add at least one file.',
   'sheets.read': 'Read the sheets',
+  'routineFindings': 'Routine notes ({n})',
   'otherUploads': 'Other uploads',
   'alsoInto': 'Add table',
   'alsoIntoTable': 'Add table for {table}',
@@ -103,7 +104,7 @@ export const planForm = {
   'moreSettings': 'Filter, rounding and keys',
   'preview': 'Preview the result',
   'previewResult':
-    'Rows tried: {tried}. {quarantined, plural, =0 {All can be converted.} other {# would be quarantined.}}',
+    'Rows tried: {tried}. {faulty, plural, =0 {All can be converted. New IDs are examples.} other {# must be corrected.}}',
   'format': 'Date format',
   'idTable': 'Referenced table',
   'moreFrom': 'More key columns',

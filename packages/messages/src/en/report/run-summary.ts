@@ -30,7 +30,9 @@ export const runSummary = {
   'load.refusal': 'Nothing is loaded, and the migration waits.',
   'migration.rows':
     '{source, select, rehearsal {The rehearsal} other {The load}} read {read, number} rows of {tables, plural, one {# table} other {# tables}}, and wrote {written, number}.',
-  'migration.merged': '{count, number} duplicate rows were merged.',
+  'migration.merged': '{count, number} rows were merged into another with the same key.',
+  'migration.written':
+    '{source, select, rehearsal {The rehearsal} other {The load}} made {written, plural, one {# record} other {# records}} from the exported sheets.',
   'migration.quarantined':
     '{count, number} faulty rows were set aside, and were not written to the new system.',
   'migration.excluded': 'Not migrated: {what}. Reason: {reason}',

@@ -10,6 +10,7 @@ export const migration = {
   'migration.throttle.none': 'No manual throttle is set. The limits of the plan apply.',
   'migration.phase.notGoNoGo':
     'The cutover can begin only in the go/no-go phase, after all earlier phases have passed.',
+  'migration.phase.noSignOffDue': 'No trial load is waiting to be sent for signing.',
   'migration.phase.flipped': 'The cutover is done. Roll it back, or finish hypercare.',
   'migration.phase.notFlipped': 'There has been no cutover yet. Abort the migration instead.',
   'migration.approval.missing': 'The approval of this gate is not complete. Have it signed first.',

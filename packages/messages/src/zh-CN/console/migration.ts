@@ -12,6 +12,7 @@ export const migration = {
   'migrationCommand.edit-plan': '修改方案',
   'migrationCommand.cutover': '开始割接',
   'migrationCommand.rollback': '回退到旧系统',
+  'migrationCommand.request-sign-off': '请客户签署对账单',
   'migrationCommand.finish-hypercare': '结束护航期',
   'migrationCommand.add-issue': '关联工单',
 
@@ -55,6 +56,8 @@ export const migration = {
   'quarantine.waive': '排除',
   'quarantine.stillInvalid': '仍未通过校验：{rules}',
 
+  'migration.signOffDue': '试载入已完成。请核对期初对账单，有误则重新载入，无误则请客户签署。',
+  'migration.reloaded': '已重新载入',
   'migration.tables': '数据表',
   'migration.quarantine': '隔离区',
   'migration.verification': '验证',

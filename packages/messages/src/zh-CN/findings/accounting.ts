@@ -18,6 +18,9 @@ export const accounting = {
     '{table} 的 {rows} 行中有 {count} 行在“{entry}”中没有对应记录，其数量或金额未迁入（{keys}）。',
   'accounting.lookup.repeated':
     '{table} 的 {rows} 行中有 {count} 行被“{entry}”多次取用，其数量或金额重复计算（{keys}）。',
+  'accounting.droppedFromSheet':
+    '{sheet} 第 {lines} 行：{keys} 在“{entry}”中没有对应记录，其数量或金额将丢失。共有 {count} 个编码对不上。',
+  'accounting.droppedFromSheet.remedy': '请更正编码或补录缺少的记录，然后重新载入。',
   'accounting.lookupFault': '{why}请更正数据或查找键；如确属有意，请在该条目的 allow.{setting} 中写明理由。',
   'accounting.crossed': '“{entry}”把数量或金额写入了含义不同的字段：{pairs}。',
   'accounting.crossed.remedy': '请更正映射；如确属有意，请在该条目的 allow.crossed 中写明理由。',

@@ -56,6 +56,7 @@ export const mapping = {
   'mapping.keysUnknownInSheet': '{from} 第 {lines} 行：{keys} 未从 {parentFrom} 载入，共影响 {count} 行。',
   'mapping.keysUnknownInSheet.remedy':
     '请更正 {from} 或在 {parentFrom} 中补录，然后重新载入；如已存在，请查看被隔离的行。',
+  'mapping.keyNotInSheet': '{parent} 中没有“{key}”。',
   'mapping.groupsCompared': '已按目标表的键比对：源库 {rows} 行，已入账 {read} 行，差异 {differing} 处。',
   'mapping.totalShape': '业务合计的两个查询必须返回相同的列数，且最后一列为数值。',
   'mapping.totalCompared': '共核对 {groups} 组，其中 {differing} 组有差额。',

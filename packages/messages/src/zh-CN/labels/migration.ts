@@ -16,7 +16,7 @@ export const migration = {
   'migrationPhase.hypercare': '护航期',
 
   'migrationStep.compareAll': '全量比对',
-  'migrationStep.checkLoad': '隔离阈值与冒烟检查',
+  'migrationStep.checkLoad': '阈值、冒烟与替换检查',
   'migrationStep.reverse-replication': '反向同步',
   'migrationStep.setSequences': '设置序列',
   'migrationStep.probe': '连接检查',

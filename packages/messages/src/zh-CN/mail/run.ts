@@ -15,6 +15,7 @@ export const run = {
   'migration.frozen': '割接已开始，旧系统已停写。',
   'migration.cut-over': '新系统已上线。',
   'migration.back-out': '正在撤销割接。',
+  'migration.reconciled': '试载入已完成。请核对期初对账单，有误则重新载入，无误则请客户签署。',
   'migration.closed': '迁移已完成。',
   'migration.rolled-back': '迁移已回退，旧系统继续使用。',
   'migration.aborted': '迁移已中止。',

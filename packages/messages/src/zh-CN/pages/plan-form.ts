@@ -78,6 +78,7 @@ export const planForm = {
   'sheets.notInServiceHint': '多次试载入只需批准一次。',
   'sheets.noFiles': '请先添加表格文件。',
   'sheets.read': '读取表格',
+  'routineFindings': '常规提示（{n}）',
   'otherUploads': '其他上传文件',
   'alsoInto': '再写入一张表',
   'alsoIntoTable': '{table} 再写入一张表',
@@ -104,7 +105,8 @@ export const planForm = {
   'how.concat': '用连字符拼接',
   'moreSettings': '筛选、精度与唯一键',
   'preview': '预览载入结果',
-  'previewResult': '已试算 {tried} 行，{quarantined, plural, =0 {均可转换。} other {其中 # 行将被隔离。}}',
+  'previewResult':
+    '已试算 {tried} 行，{faulty, plural, =0 {均可转换。新编号仅为示意。} other {其中 # 行需要更正。}}',
   'format': '日期格式',
   'idTable': '被引用的表',
   'moreFrom': '组合键的其余列',

@@ -32,7 +32,9 @@ export const runSummary = {
   'load.refusal': '不载入数据，迁移暂停。',
   'migration.rows':
     '{source, select, rehearsal {演练} other {载入}}共读取 {tables} 张表的 {read, number} 条记录，写入 {written, number} 条。',
-  'migration.merged': '合并重复记录 {count, number} 条。',
+  'migration.merged': '有 {count, number} 条记录并入了键相同的记录。',
+  'migration.written':
+    '{source, select, rehearsal {演练} other {载入}}时由导出的表格生成了 {written, number} 条记录。',
   'migration.quarantined': '有 {count, number} 条记录因数据有问题被隔离，未写入新系统。',
   'migration.excluded': '不迁移：{what}。原因：{reason}',
   'migration.objects': '{kind} {count} 项',

@@ -11,6 +11,7 @@ export const migration = {
   'migration.phase.copied': '所有表均已复制完成，无需限速。',
   'migration.throttle.none': '当前没有手动限速，按方案执行。',
   'migration.phase.notGoNoGo': '此前各阶段全部通过并进入切换决策阶段后，才能开始割接。',
+  'migration.phase.noSignOffDue': '没有等待提请签署的试载入。',
   'migration.phase.flipped': '割接已完成，请回退或结束护航期。',
   'migration.phase.notFlipped': '尚未割接，请改为中止迁移。',
   'migration.approval.missing': '该关口的审批尚未完成，请先完成签署。',

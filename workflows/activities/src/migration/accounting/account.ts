@@ -4,9 +4,10 @@ import { sourceSql } from '@perennial/connectors/database/accounting/source';
 import { viewDefinitions } from '@perennial/connectors/database/accounting/views';
 import { tableOf } from '@perennial/domain/migration/check/find';
 import { tablesRead } from '@perennial/domain/migration/check/reads';
-import { isColumnTotal } from '@perennial/domain/migration/plan/rules';
+import { isColumnTotal, type Total } from '@perennial/domain/migration/plan/rules';
 import { isFileSource } from '@perennial/domain/migration/plan/source-kind';
 import { tablesOfQuery } from '@perennial/domain/migration/query/tables';
+import { isWholeCopy } from '@perennial/domain/migration/reconciliation/amount-columns';
 import { judgeAccounting, judgeTotals } from '@perennial/domain/migration/reconciliation/checks';
 import { combineParts } from '@perennial/domain/migration/reconciliation/parts';
 import { proposeTotals } from '@perennial/domain/migration/reconciliation/propose';
@@ -14,6 +15,7 @@ import type { Measured } from '@perennial/domain/migration/report/rules';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
 import { accountsOf } from '../counts-of.ts';
 import { expandRun } from '../expand-run.ts';
+import { tablePlanOf } from '../open-table.ts';
 import { querySource } from '../query-sides.ts';
 import type { OpenRun } from '../run-context.ts';
 import { sumsWritten } from './column-total.ts';
@@ -45,6 +47,20 @@ const contextOf = async (opened: OpenRun): Promise<AccountedRun> => {
   };
 };
 
+const maxRowsSummedInFreeze = 250_000;
+
+/**
+ * Each total scans its table on both sides while users wait. A large table that is copied as it is has had its total
+ * before the go/no-go, and counts and checksums confirm the rows that changed since.
+ */
+const isWorthFreezing =
+  (context: AccountedRun) =>
+  (total: Total): boolean => {
+    if (!isColumnTotal(total) || context.plan.verify.level === 'L0') return true;
+    const entry = tablePlanOf(context.plan, total.target.table);
+    return context.ledger(entry.name).read <= maxRowsSummedInFreeze || !isWholeCopy(context, entry);
+  };
+
 /** `frozen`: inside the freeze, after the row counts were verified. */
 export const accountLoad = async (
   opened: OpenRun,
@@ -63,7 +79,11 @@ export const accountLoad = async (
   // Columns that were mapped after the draft get their totals too.
   const wanted = plan.version < 3 ? (plan.verify.totals ?? []) : proposeTotals(mapping);
   // A breakdown reads whole tables, which would lengthen a freeze.
-  const totals = await measureTotals(counted, wanted, plan.loadOnly === true);
+  const totals = await measureTotals(
+    counted,
+    frozen ? wanted.filter(isWorthFreezing(context)) : wanted,
+    plan.loadOnly === true,
+  );
   // An earlier plan's account may lack the privilege to read a column that it excludes.
   const leftOut = plan.version < 3 ? [] : await amountsLeftOut(counted);
   const { checks, limits, amounts, unmeasured } = judgeAccounting({

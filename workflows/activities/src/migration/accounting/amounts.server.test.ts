@@ -171,3 +171,25 @@ test('a run of an earlier release is not stopped, and its stored figures limit i
     'party.owed is not confirmed: its total is 9700.00, and that of open_item.owed is 25300.00.',
   ]);
 });
+
+test('inside a freeze, only a large table that is copied as it is goes without its total', {
+  timeout: 120_000,
+}, async () => {
+  const ddl = 'create table big (id int primary key, qty int); create table small (like big including all)';
+  const old = await aPostgres(
+    postgres,
+    `${ddl}; insert into big select i, 2 from generate_series(0, 250000) i; insert into small values (1, 5)`,
+  );
+  const { run, reconciliation } = await accountedRun(old, await aPostgres(postgres, ddl), {
+    plainTables: ['big', 'small'],
+  });
+  expect(reconciliation.totals.map(({ sum }) => sum.target)).toEqual(['500002', '5']);
+  expect(await run.stepWith('verifyInvariants', { frozen: true })).toEqual([]);
+  const [{ totals }, { accounting }] = ['totals', 'accounting'].map((name) =>
+    run.measured.findLast(({ part }) => part === name),
+  );
+  expect([totals.map(({ id }) => id), accounting.amounts]).toMatchObject([
+    ['small-qty'],
+    { confirmed: 2, unconfirmed: 0 },
+  ]);
+});

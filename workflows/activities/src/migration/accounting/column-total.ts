@@ -150,12 +150,14 @@ export const measureColumnTotal = async (
   breaksDown: boolean,
 ): Promise<ReportTotal> => {
   const { sql, ledger } = counted;
-  const { entry, to, written, sum: target } = await writtenTo(counted, total.target);
   const table = infoOf(counted.source.tables, total.source.from, 'source');
   // A total that sums a view starts there.
   const context = table.view ? { ...counted, views: undefined } : counted;
   const from = columnIn(table, total.source.sum[0]);
-  const source = await sumOfTable(sql, table, from);
+  const sides = [sumOfTable(sql, table, from), writtenTo(counted, total.target)] as const;
+  // If one side fails, the other's session must be free again for the next total.
+  await Promise.allSettled(sides);
+  const [source, { entry, to, written, sum: target }] = await Promise.all(sides);
 
   const mapping = entry.columns.find((one) => one.to === to.name);
   const origin = (mapping ? originsOf(context, entry, mapping) : []).find(

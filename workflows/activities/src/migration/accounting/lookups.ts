@@ -14,16 +14,19 @@ import {
 } from '@perennial/domain/migration/value/amount';
 import { oneLine } from '@perennial/domain/text/rules';
 import { emptyLookup } from '../load-lookups.ts';
+import { firstSheetRows } from '../mapping/sheet-rows.ts';
 import type { AccountedRun, LookupAccount, LookupAccounts } from './context.ts';
 import { scanEntry } from './scan-entry.ts';
 
 /** `key` is undefined if a part of it is empty, so that nothing can fetch the row. */
-type LookupRow = { key: string | undefined; label: string; amount: Amount };
+type LookupRow = { key: string | undefined; label: string; amount: Amount; sheetRow: number | undefined };
 
 /** `arrivals` counts, by the key of a row of the lookup, the entry's rows that have written its value. */
 type Fetches = {
   entry: TablePlan;
   id: string;
+  /** The table itself, or the one that it adds up. */
+  sheet: string;
   rows: LookupRow[];
   arrivals: Map<string, number>;
   held: Set<string>;
@@ -45,6 +48,10 @@ const countFetches = async (
     { table, by, value },
     run.readsAsBefore,
   );
+  const query = run.plan.queries?.find(({ name }) => name === table);
+  const isSumByKey = query && 'from' in query && columns.every((name) => query.groupBy.includes(name));
+  const sheet = isSumByKey ? query.from : table;
+  const sheetRows = await firstSheetRows(run, { from: sheet }, columns);
   const rows: LookupRow[] = [];
   for await (const batch of run.source.read({ table, columns: [value, ...columns], key: [] }, {}, signal))
     batch.each(([text, ...parts]) => {
@@ -53,6 +60,7 @@ const countFetches = async (
       rows.push({
         key,
         label,
+        sheetRow: sheetRows.get(lookupKey(parts.map(String))),
         amount: parseDisplayedAmount(typeof text === 'string' ? text : '') ?? zeroAmount,
       });
       if (key !== undefined) exactKeys.set(key, key);
@@ -63,7 +71,7 @@ const countFetches = async (
       (one) => one.isMergedBySum && one.lookup && idOfLookup(one.lookup) === id,
     ),
   );
-  const fetches: Fetches = { entry, id, rows, arrivals: new Map(), held: new Set() };
+  const fetches: Fetches = { entry, id, sheet, rows, arrivals: new Map(), held: new Set() };
   await scanEntry(run, entry.name, ({ outcome, keys }) => {
     const asked = keys.get(id);
     const key = asked === undefined ? undefined : exactKeys.get(asked);
@@ -75,14 +83,15 @@ const countFetches = async (
 };
 
 /** `siblings` divide the same table, or fill the same one. A row that only they fetch counts as filtered. */
-const accountOf = ({ rows, arrivals, held }: Fetches, siblings: readonly Fetches[]): LookupAccount => {
+const accountOf = ({ sheet, rows, arrivals, held }: Fetches, siblings: readonly Fetches[]): LookupAccount => {
   const counts = { moved: 0, held: 0, filtered: 0, dropped: 0, referenced: 0, repeated: 0 };
   const causes: LookupAccount['causes'] = {};
   const keys: RowAccount['keys'] = {};
+  const droppedRows: number[] = [];
   const seen = new Set<string | undefined>([undefined]);
   const deviate = (
     cause: 'held' | 'filtered' | 'dropped' | 'repeated',
-    { label, amount }: LookupRow,
+    { label, amount, sheetRow }: LookupRow,
     times: number,
   ) => {
     counts[cause] += 1;
@@ -92,6 +101,7 @@ const accountOf = ({ rows, arrivals, held }: Fetches, siblings: readonly Fetches
     );
     if ((cause === 'dropped' || cause === 'repeated') && counts[cause] <= maxNamed)
       keys[cause] = [...(keys[cause] ?? []), `${oneLine(label, 24)}: ${amountText(amount)}`];
+    if (cause === 'dropped' && sheetRow && counts[cause] <= maxNamed) droppedRows.push(sheetRow);
   };
   for (const row of rows) {
     // A lookup holds one value for each key, so further rows of that key never arrive.
@@ -107,7 +117,8 @@ const accountOf = ({ rows, arrivals, held }: Fetches, siblings: readonly Fetches
       deviate('filtered', row, -1);
     else deviate('dropped', row, -1);
   }
-  return { counts: { rows: rows.length, ...counts, elsewhere: counts.filtered, keys }, causes };
+  const droppedFrom = droppedRows.length > 0 ? { sheet, rows: droppedRows } : undefined;
+  return { counts: { rows: rows.length, ...counts, elsewhere: counts.filtered, keys, droppedFrom }, causes };
 };
 
 export const accountLookups = async (context: AccountedRun): Promise<LookupAccounts> => {

@@ -13,7 +13,7 @@ import { type CheckResult, checkId } from '@perennial/domain/migration/verdict/r
 import { shorten } from '@perennial/domain/text/rules';
 import type { OpenRun } from '../run-context.ts';
 import { shareOf } from './shared-tables.ts';
-import { firstSheetRows } from './sheet-rows.ts';
+import { firstSheetRows, plainColumns } from './sheet-rows.ts';
 
 const existingRowsChecks = async ({ plan, target, schema, run }: OpenRun): Promise<CheckResult[]> => {
   const results: CheckResult[] = [];
@@ -41,7 +41,7 @@ type Link = {
   key: Expression[];
 };
 
-const linksOf = ({ tables }: Plan, child: TablePlan): Link[] =>
+export const linksOf = ({ tables }: Plan, child: TablePlan): Link[] =>
   [{ into: child.to, columns: child.columns }, ...(child.splits ?? [])].flatMap(({ into, columns }) =>
     columns.flatMap(({ to, value }) => {
       if (!('idOf' in value)) return [];
@@ -79,7 +79,7 @@ const unknownKeysEvidence = async (run: OpenRun, link: Link, keys: readonly stri
     from: link.child.from,
     parentFrom: link.parent.from,
   };
-  const firstRows = await firstSheetRows(run, link.child, link.key);
+  const firstRows = await firstSheetRows(run, link.child, plainColumns(link.key));
   const lines = keys.flatMap((key) => firstRows.get(lookupKey(key)) ?? []).sort((a, b) => a - b);
   // An earlier run's report is compared with this text.
   return lines.length === 0 || (await run.isEarlierRun())

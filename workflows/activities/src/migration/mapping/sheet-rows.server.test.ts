@@ -25,6 +25,7 @@ const files = {
   'lots.csv': lots.map((cells) => cells.join()).join('\n'),
 };
 const itemId = '{ idOf: { table: items, key: [{ from: 物料 }] } }';
+const owed = '{ lookup: { table: sums, by: [code], key: [{ from: code }], value: amount } }';
 const plan = `
 version: 3
 name: opening
@@ -33,8 +34,9 @@ source: { kind: files, connection: env:OLD, sheets: { lots: { skip: 1, summaryRo
 target: { kind: postgres, connection: env:NEW }
 loadOnly: true
 chunk: { rows: 2 }
+queries: [{ name: sums, from: debts, groupBy: [code], sum: [amount] }]
 tables:
-  - { name: items, from: items, to: item, columns: [{ to: id, value: { newId: [{ from: code }] } }] }
+  - { name: items, from: items, to: item, columns: [{ to: id, value: { newId: [{ from: code }] } }, { to: owed, value: ${owed} }] }
   - name: stock
     from: lots
     to: lot
@@ -50,21 +52,22 @@ test.each(Object.entries(files))('%s', async (name, content) => {
   const url = await mkdtemp(join(tmpdir(), 'sheet-rows-'));
   onTestFinished(() => rm(url, { recursive: true }));
   await writeFile(join(url, 'items.csv'), 'code\nA\n');
+  await writeFile(join(url, 'debts.csv'), 'code,amount\nA,1\nA,2\nZ,40\nZ,2\n');
   await writeFile(join(url, name), content);
   const target = await aPostgres(
     postgres,
-    `CREATE TABLE item (id int PRIMARY KEY); CREATE TABLE lot (no text PRIMARY KEY, item int, sold_as int, qty int);
+    `CREATE TABLE item (id int PRIMARY KEY, owed int); CREATE TABLE lot (no text PRIMARY KEY, item int, sold_as int, qty int);
      COMMENT ON COLUMN lot.qty IS '数量'`,
   );
   const run = await draftedRun({ kind: 'files', url }, target, 'public', plan);
   const { jobs, of, job } = run.asking;
-  const places = [7, 8].map((row) => ({ place: { sheet: 'lots', row } }));
+  const places = (...rows) => rows.map((row) => ({ place: { sheet: 'lots', row } }));
 
   const { tables } = await jobs.introspect({ database: run.plan.target, asTarget: true }, job);
   expect(tables.find((table) => table.name === 'lot').columns.at(-1).comment).toBe('数量');
   const preview = await jobs['preview-rows']({ plan: run.plan, table: 'stock' }, job);
-  expect(preview).toMatchObject({ tried: 5, quarantined: 2, rejected: places });
-  expect(preview.rows.map(([no, , , qty]) => `${no} ${qty}`)).toEqual(['L1 1', 'L2 2', 'L3 4']);
+  expect(preview).toMatchObject({ tried: 5, faulty: 3, rejected: places(6, 7, 8) });
+  expect(preview.rows.map(([no, , , qty]) => `${no} ${qty}`)).toEqual(['L1 1', 'L2 2']);
   await expect(jobs['preview-rows']({ plan: run.plan, table: 'none' }, job)).rejects.toMatchObject({
     code: 'request.invalid',
   });
@@ -74,7 +77,8 @@ test.each(Object.entries(files))('%s', async (name, content) => {
   expect(findings.filter((text) => text.includes('"X"'))).toEqual([
     expect.stringContaining('lots, row 6: "X" was not loaded from items'),
   ]);
+  expect(findings).toContainEqual(expect.stringContaining('debts, row 4: Z: 42 belongs to no row'));
   const { rows } = await jobs['list-held']({ ...of, load: 'load', query: { limit: 9 } }, job);
-  expect(rows).toMatchObject(places);
+  expect(rows).toMatchObject(places(7, 8));
   expect(Object.keys(rows[0].decoded).sort()).toEqual(['批号', '数量', '物料']);
 });

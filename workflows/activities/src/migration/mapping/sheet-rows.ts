@@ -1,19 +1,25 @@
+import type { ReadSpec } from '@perennial/connectors/database/ports';
 import { lookupKey } from '@perennial/domain/migration/expression/lookup';
 import type { Expression, TablePlan } from '@perennial/domain/migration/plan/rules';
 import type { OpenRun } from '../run-context.ts';
 
 const { signal } = new AbortController();
 
-/** The first row of an entry's sheet that has each key, by `lookupKey`. Empty unless the key is made of a sheet's own columns. */
+/** Undefined unless the key is made of source columns as they are. */
+export const plainColumns = (key: readonly Expression[]): string[] | undefined => {
+  const columns = key.flatMap((part) => ('from' in part && !part.from.startsWith('$') ? part.from : []));
+  return columns.length === key.length ? columns : undefined;
+};
+
+/** The first row of a sheet that has each value of `columns`, by `lookupKey`. Empty for any other source. */
 export const firstSheetRows = async (
   { plan, source }: OpenRun,
-  { from: table, where, merge }: TablePlan,
-  key: readonly Expression[],
+  { from: table, where, merge }: Pick<TablePlan, 'from' | 'where' | 'merge'>,
+  columns: readonly string[] | undefined,
 ): Promise<Map<string, number>> => {
   const rows = new Map<string, number>();
-  const columns = key.flatMap((part) => ('from' in part && !part.from.startsWith('$') ? part.from : []));
-  if (plan.source.kind !== 'files' || columns.length < key.length) return rows;
-  const spec = {
+  if (plan.source.kind !== 'files' || !columns) return rows;
+  const spec: ReadSpec = {
     table,
     columns,
     key: [],

@@ -9,10 +9,10 @@ import type {
   MigrationCommandName,
 } from '@perennial/domain/migration/run/commands/rules';
 import { loadOf } from '@perennial/domain/migration/run/load/rules';
-import { runTermsOf } from '@perennial/domain/migration/run/terms/of-plan';
 import { openRun } from '@perennial/domain/migration/run/open';
 import type { MigrationRefusal } from '@perennial/domain/migration/run/refusals/rules';
 import type { Blocker, MigrationRecord } from '@perennial/domain/migration/run/rules';
+import { runTermsOf } from '@perennial/domain/migration/run/terms/of-plan';
 import { aBarePlan } from '@perennial/domain/migration/testing/a-bare-plan';
 import type { Actor } from '@perennial/domain/scope/rules';
 import { planClock } from '@perennial/domain/sla/plan';

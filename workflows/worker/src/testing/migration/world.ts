@@ -9,8 +9,8 @@ import type {
   MigrationCommandBodies,
   MigrationCommandName,
 } from '@perennial/domain/migration/run/commands/rules';
-import { runTermsOf } from '@perennial/domain/migration/run/terms/of-plan';
 import { openRun } from '@perennial/domain/migration/run/open';
+import { runTermsOf } from '@perennial/domain/migration/run/terms/of-plan';
 import { aBarePlan } from '@perennial/domain/migration/testing/a-bare-plan';
 import type { Actor } from '@perennial/domain/scope/rules';
 import { migrationWorkflowId } from '@perennial/temporal/ids';

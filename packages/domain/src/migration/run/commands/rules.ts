@@ -36,6 +36,8 @@ export type MigrationCommandBodies = {
   'cutover': { checklist: string[] };
   /** After the flip. */
   'rollback': { reason: string; causedBy?: RollbackParty };
+  /** After a trial load: asks the customer to sign its reconciliation. */
+  'request-sign-off': Record<never, never>;
   'finish-hypercare': { note?: string };
   /** A ticket that belongs to the run. */
   'add-issue': { ticket: string };
@@ -54,6 +56,7 @@ export const migrationCommands = [
   'reload',
   'cutover',
   'rollback',
+  'request-sign-off',
   'finish-hypercare',
   'add-issue',
 ] as const satisfies MigrationCommandName[];

@@ -47,6 +47,7 @@ export const migrationBodies = {
     checklist: z.array(text(200), rule('migration.checklistFormat')).max(200),
   }),
   'rollback': z.strictObject({ reason: reasonText, causedBy }),
+  'request-sign-off': z.strictObject({}),
   'finish-hypercare': z.strictObject({ note }),
   'add-issue': z.strictObject({
     ticket: z.string().regex(/^T-\d{1,12}$/, rule('ticket.numberFormat')),

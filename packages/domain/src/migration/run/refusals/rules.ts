@@ -15,6 +15,7 @@ export const refusals = {
   'phase.copied': msg('migration.phase.copied'),
   'throttle.none': msg('migration.throttle.none'),
   'phase.notGoNoGo': msg('migration.phase.notGoNoGo'),
+  'phase.noSignOffDue': msg('migration.phase.noSignOffDue'),
   'phase.flipped': msg('migration.phase.flipped'),
   'phase.notFlipped': msg('migration.phase.notFlipped'),
   'approval.missing': msg('migration.approval.missing'),

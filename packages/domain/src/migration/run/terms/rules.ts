@@ -35,6 +35,8 @@ export type RunTerms = {
   delivers?: true;
   /** The run has staged values, which are removed before it ends. */
   staged?: true;
+  /** A load may be a trial, so the customer is asked to sign its reconciliation only after `request-sign-off`. */
+  notInService?: true;
   /** The load approval of an earlier trial load, which covers this run too. The phase `approval` is left out. */
   approvedBy?: string;
 };
@@ -88,6 +90,7 @@ export const termsOf = (plan: Plan): RunTerms => {
     fullChecks: true,
     ...(plan.loadOnly ? { loadOnly: true } : {}),
     ...(plan.target.kind === 'mysql' ? { delivers: true } : {}),
+    ...(plan.notInService ? { notInService: true } : {}),
     ...(plan.staging ? { staged: true } : {}),
   };
 };

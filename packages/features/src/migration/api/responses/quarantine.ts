@@ -33,7 +33,7 @@ export const previewSchema = model('MigrationPreview', {
   columns: z.array(z.string()),
   rows: z.array(z.array(z.string().nullable())),
   tried: z.number(),
-  quarantined: z.number(),
+  faulty: z.number(),
   rejected: z.array(z.object({ place: sheetPlace, reasons: z.array(rejectionSchema) })),
 });
 

@@ -68,6 +68,10 @@ const sourceRowsSchema = model('SourceRows', {
     .object({ dropped: z.array(z.string()).optional(), repeated: z.array(z.string()).optional() })
     .optional()
     .describe('Of a lookup of amounts: the first keys that no row fetches, or that several rows do'),
+  droppedFrom: z
+    .object({ sheet: z.string(), rows: z.array(z.number()) })
+    .optional()
+    .describe('Where the dropped keys first appear in an exported sheet'),
   allowed: z.object({ dropped: text, repeated: text, crossed: text }).optional(),
 });
 

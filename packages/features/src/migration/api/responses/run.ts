@@ -228,6 +228,7 @@ export const migrationTermsSchema = model('MigrationTerms', {
   loadOnly: z.literal(true).optional(),
   delivers: z.literal(true).optional(),
   staged: z.literal(true).optional(),
+  notInService: z.literal(true).optional(),
   approvedBy: z.string().optional().describe('The approval of an earlier trial load, which covers this run'),
 });
 
@@ -287,6 +288,7 @@ export const migrationSchema = model('Migration', {
     }),
   ),
   rev: z.number(),
+  isSignOffDue: z.literal(true).optional().describe('A trial load waits for `request-sign-off` or a reload'),
   next: z.array(z.enum(migrationCommands)),
   links: migrationLinksSchema,
 });

@@ -59,6 +59,7 @@ export const migration = {
   'migrate rollback': 'return to the old system after the cutover, keeping the writes made since',
   'migrate rollback.after':
     'Rows written in the new system are first replicated to the old one. Users are switched back only after\nboth systems are verified to match. Any failure before that cancels the rollback, and the new system\nstays live. Rows that the old system rejects are reported by table: accept the risk with signatures,\nthen run the command again. After the reverse replication window closes, a second approval is required.\nFollow the progress with `perennial migrate watch NO`.',
+  'migrate request-sign-off': 'ask the customer to sign the reconciliation of a trial load',
   'migrate finish-hypercare': 'end hypercare and complete the migration',
   'migrate add-issue': 'link a ticket to a migration',
   'migrate add-issue <ticket>': 'ticket number, e.g. T-1042',

@@ -56,6 +56,7 @@ export const migration = {
   'migrate rollback': '割接后回退到旧系统，并保留割接后写入的数据',
   'migrate rollback.after':
     '新系统中写入的行会先反向同步到旧系统，校验两边一致后才把用户切回。\n在此之前任何一步失败都会取消回退，新系统继续使用。\n旧系统拒绝的行将按表列出：签署接受风险后，再次执行本命令。\n反向同步窗口关闭后，回退须再次审批。\n可用 `perennial migrate watch NO` 查看进度。',
+  'migrate request-sign-off': '提请客户签署试载入的期初对账单',
   'migrate finish-hypercare': '结束护航期，完成迁移',
   'migrate add-issue': '将工单关联到迁移',
   'migrate add-issue <ticket>': '工单编号，如 T-1042',

@@ -19,6 +19,7 @@ const colors = { error: 'red', warning: 'orange', info: 'gray' };
 export type Finding = {
   level: keyof typeof colors;
   path: string;
+  code?: string;
   message: string;
   remedy?: string;
   line?: number;
@@ -104,7 +105,11 @@ export const Summary = ({ check }: { check: MigrationCheck | UpgradeCheck }) => 
     <Facts
       rows={[
         [t('migration.tables'), digits(tables.length)],
-        [d('plan.rows'), tables.every(({ rows }) => rows !== undefined) && digits(tables.reduce((sum, { rows = 0 }) => sum + rows, 0))],
+        [
+          d('plan.rows'),
+          tables.every(({ rows }) => rows !== undefined) &&
+            digits(tables.reduce((sum, { rows = 0 }) => sum + rows, 0)),
+        ],
         [d('plan.loadTime'), unknown.length === 0 && duration(Math.max(totalMs, 1_000))],
         [d('plan.downtime'), downtime?.unknown.length === 0 && duration(Math.max(downtime.ms, 1_000))],
       ]}

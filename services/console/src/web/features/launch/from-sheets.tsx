@@ -1,5 +1,6 @@
 /** Starts a migration's plan from exported sheets, with a new mapping or that of an earlier migration. */
 import { CloseButton, Group, Text } from '@mantine/core';
+import { editYaml, readYaml } from '@perennial/domain/input/yaml/edit';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
 import { planFormMessages } from '@perennial/messages/plan-form';
 import { useQuery } from '@tanstack/react-query';
@@ -14,6 +15,7 @@ import { Section } from '../../parts/report-table.tsx';
 import { useConnectionField } from './connection-field.ts';
 import { FileDrop } from './file-drop.tsx';
 import { joining } from './joining.ts';
+import { entriesOf, type WrittenPlan, withoutEntries } from './mapping/tables.ts';
 import { connectionOf, useSending } from './uploads.tsx';
 
 /** Each attempt has its own upload, so that a file that was taken out is not read. */
@@ -80,9 +82,12 @@ export const FromSheets = ({ onDraft }: { onDraft: (text: string) => void }) => 
     await sending.mutateAsync({ upload, files, known: filesRead(reused?.plan ?? {}) });
     const source = { kind: 'files', connection: connectionOf(upload), timeZone };
     const body = { ...values, source, loadOnly: true, mapping: reused?.text };
-    return (
-      await joining(body, (idempotencyKey) => postForm('/v1/migrations/draft', { body, idempotencyKey }))
-    ).text;
+    const { text } = await joining(body, (idempotencyKey) =>
+      postForm('/v1/migrations/draft', { body, idempotencyKey }),
+    );
+    // A draft guesses from names alone. The table's form knows more, and shows its guesses beside the values.
+    const plan = readYaml(text) as WrittenPlan;
+    return reused ? text : editYaml(text, plan, withoutEntries(plan, entriesOf(plan)));
   };
   return (
     <Section title={p('sheets.title')}>

@@ -32,6 +32,9 @@ import { SourceUploads } from './uploads.tsx';
 
 const icon = { size: 16, stroke: 1.75 };
 
+/** Every plan for uploaded sheets gets these warnings, and the preview and the rehearsal settle them. */
+const routineCodes = ['values', 'collide', 'unmeasured', 'notice'];
+
 const Launch = ({ kind }: { kind: Kind }) => {
   const t = useT();
   const d = useMessages(deliveryMessages);
@@ -60,10 +63,14 @@ const Launch = ({ kind }: { kind: Kind }) => {
 
   const result = checking.data;
   const isCurrent = result?.plan === plan;
-  const findings = foldFindings<Finding>(result?.findings ?? [], (params) => ({
+  const upload = /\bupload:([\w.-]+)/.exec(plan)?.[1];
+  const folded = foldFindings<Finding>(result?.findings ?? [], (params) => ({
     message: d('plan.routine', params),
     remedy: d('plan.routineRemedy'),
   }));
+  const { findings = [], routine = [] } = Object.groupBy(folded, ({ level, code = '' }) =>
+    upload && level !== 'error' && routineCodes.includes(code) ? 'routine' : 'findings',
+  );
   const errors = findings.filter(({ level }) => level === 'error').length;
   const isReady = isCurrent && errors === 0;
   const Draft = kind === 'migration' ? DraftMigration : DraftUpgrade;
@@ -75,7 +82,6 @@ const Launch = ({ kind }: { kind: Kind }) => {
         {p('empty.upgrade')}
       </Empty>
     );
-  const upload = /\bupload:([\w.-]+)/.exec(plan)?.[1];
   const editing = { ref: setEditor, value: plan, onChange: setPlan, empty };
 
   return (
@@ -166,6 +172,11 @@ const Launch = ({ kind }: { kind: Kind }) => {
                 </Text>
               )}
               {editor && findings.length > 0 ? <Findings findings={findings} editor={editor} /> : null}
+              {editor && routine.length > 0 ? (
+                <Fold label={p('routineFindings', { n: routine.length })}>
+                  <Findings findings={routine} editor={editor} />
+                </Fold>
+              ) : null}
             </Section>
             <Section title={d('plan.step3')}>
               {isReady && result.check ? <Summary check={result.check} /> : null}

@@ -18,6 +18,7 @@ const order = [
   'start',
   'resume',
   'cutover',
+  'request-sign-off',
   'finish-hypercare',
   'pause',
   'edit-plan',
@@ -27,7 +28,7 @@ const order = [
 ] as const satisfies RunCommand[];
 
 /** Shown as primary buttons. */
-const onward: readonly RunCommand[] = ['start', 'resume', 'cutover', 'finish-hypercare'];
+const onward: readonly RunCommand[] = ['start', 'resume', 'cutover', 'request-sign-off', 'finish-hypercare'];
 const undoing: readonly RunCommand[] = ['rollback', 'abort'];
 
 /** The API types a stored plan as plain JSON. It was validated when it was stored. */

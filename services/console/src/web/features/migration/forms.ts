@@ -51,6 +51,7 @@ export const formsOf = (t: Translate, { plan, checklist }: PlanFacts): Record<Ru
       fields: [...reasoned.fields, causedByField(t)],
       bodyOf: (values) => ({ ...given(values, 'reason'), ...causedByOf(values) }),
     },
+    'request-sign-off': bare,
     'finish-hypercare': noted,
     'cutover': {
       fields: [

@@ -40,7 +40,7 @@ const Row = ({ run }: { run: Migration }) => {
       </Table.Td>
       <Table.Td>
         <Badge size="sm" variant="light" color={flowColors[run.state]} tt="none">
-          {t(`runState.${run.state}`)}
+          {t(run.abort?.keepsRows ? 'migration.reloaded' : `runState.${run.state}`)}
         </Badge>
       </Table.Td>
       <Table.Td>{run.outcome === undefined ? t(`migrationPhase.${run.phase}`) : '–'}</Table.Td>

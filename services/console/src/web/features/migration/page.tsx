@@ -87,7 +87,7 @@ export const MigrationPage = () => {
         actions={<Files no={no} temporal={run.links.temporalSummary} />}
       >
         <Badge variant="light" color={flowColors[progress.state]} tt="none">
-          {t(`runState.${progress.state}`)}
+          {t(run.abort?.keepsRows ? 'migration.reloaded' : `runState.${progress.state}`)}
         </Badge>
       </PageTitle>
       <Actions run={run} />
@@ -98,6 +98,7 @@ export const MigrationPage = () => {
         </Alert>
       ) : null}
       <Blockers run={run} />
+      {run.isSignOffDue ? <Alert role="status">{t('migration.signOffDue')}</Alert> : null}
       <PhaseLine
         phases={phasesUnder(phases, run.terms)}
         nameOf={(phase) => t(`migrationPhase.${phase}`)}

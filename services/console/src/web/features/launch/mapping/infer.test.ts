@@ -16,8 +16,9 @@ const table = (name, columns, more = {}) => ({
 });
 const sources = [
   sheet('物料', '物料编码', '物料名称', '类别'),
+  sheet('导出', '物料编码', '物料名称'),
   sheet('库存', '仓库', '物料编码'),
-  sheet('客户', '客户名称', '客户编码'),
+  sheet('往来', '客户名称', '客户编码'),
   sheet('应收', '客户名称', '客户编码', '余额'),
 ];
 const filled = { existingKeys: ['1'] };
@@ -37,7 +38,9 @@ const map = (plan, from, to, picks = {}) => {
   const model = tableModel(pair);
   const columns = model.columns.map((row) => {
     const [other, heading] = picks[row.to] ?? [];
-    return other ? inferRow(surroundingsOf(pair), named(pair.to.columns, row.to), named(sources, other), heading) : row;
+    return other
+      ? inferRow(surroundingsOf(pair), named(pair.to.columns, row.to), named(sources, other), heading)
+      : row;
   });
   return withMapping(pair, { ...model, columns });
 };
@@ -46,30 +49,42 @@ const empty = { source: { kind: 'files' } };
 test('a name is paired, and a category is looked up in the table that belongs to the item', () => {
   expect(map(empty, '物料', 't_item').tables).toMatchObject([
     {
-      upsertKey: [],
       columns: [
+        { to: 'id', value: { newId: [{ from: '物料编码' }] } },
         { to: 'name', value: { from: '物料名称' } },
-        { to: 'category_id', value: { targetLookup: { table: 't_item_category', by: ['name'], value: 'id' } } },
+        {
+          to: 'category_id',
+          value: { targetLookup: { table: 't_item_category', by: ['name'], value: 'id' } },
+        },
       ],
     },
   ]);
 });
 
 test('a table gets new ids once another refers to it', () => {
-  const [items, stock] = map(map(empty, '物料', 't_item'), '库存', 't_stock', { item_id: ['库存', '物料编码'] }).tables;
+  const [items, stock] = map(map(empty, '导出', 't_item'), '库存', 't_stock', {
+    item_id: ['库存', '物料编码'],
+  }).tables;
   const key = [{ from: '物料编码' }];
   expect([items.upsertKey, items.columns[0]]).toEqual([undefined, { to: 'id', value: { newId: key } }]);
   expect(stock.columns).toMatchObject([{ value: { idOf: { table: 't_item', key } } }]);
 });
 
 test('an amount of another sheet is added up by the shared code, for as long as it is mapped', () => {
-  const plan = map(empty, '客户', 't_party', { owed: ['应收', '余额'] });
+  const plan = map(empty, '往来', 't_party', { owed: ['应收', '余额'] });
   expect(plan).toMatchObject({
     existingRows: ['t_party'],
     queries: [{ name: '应收-余额', from: '应收', groupBy: ['客户编码'], sum: ['余额'] }],
-    tables: [{ columns: [{ value: { lookup: { table: '应收-余额', by: ['客户编码'], else: 'null' } } }] }],
+    tables: [
+      {
+        columns: [
+          { value: { newId: [{ from: '客户编码' }] } },
+          { value: { lookup: { table: '应收-余额', by: ['客户编码'], else: 'null' } } },
+        ],
+      },
+    ],
   });
-  expect(map(plan, '客户', 't_party')).toEqual(plan);
-  expect(map(plan, '客户', 't_party', { owed: ['客户', '客户编码'] }).queries).toBeUndefined();
+  expect(map(plan, '往来', 't_party')).toEqual(plan);
+  expect(map(plan, '往来', 't_party', { owed: ['往来', '客户编码'] }).queries).toBeUndefined();
   expect(withoutEntries(plan, plan.tables)).toEqual(empty);
 });

@@ -14,6 +14,8 @@ export type Surroundings = {
   others: readonly TablePlan[];
 };
 
+const idKinds: readonly DatabaseColumn['kind'][] = ['integer', 'uuid'];
+
 const namesOf = ({ columns }: DatabaseTable): string[] => columns.map(({ name }) => name);
 
 const isCode = (name: string): boolean => meaningOf(name)?.endsWith('number') === true;
@@ -57,7 +59,7 @@ const lookUpIn = ({ name, columns, primaryKey }: DatabaseTable, from: string): O
 const ownValue = (around: Surroundings, column: DatabaseColumn, from: string): Omit<ColumnRow, 'to'> => {
   const { from: sheet, to, others } = around;
   const isText = sheet.columns.some(({ name, kind }) => name === from && kind === 'text');
-  if (!isText || !['integer', 'uuid'].includes(column.kind)) return { how: 'from', from };
+  if (!isText || !idKinds.includes(column.kind)) return { how: 'from', from };
   if (to.primaryKey.join() === column.name) return { how: 'newId', from };
   const table = referencedTable(around, column.name);
   const written = others.find((entry) => entry.to === table?.name);
@@ -94,18 +96,34 @@ export const inferRow = (
   };
 };
 
-/** Pairs a sheet's headings with the columns whose comments or names clearly mean the same. */
+/**
+ * Pairs a sheet's headings with the columns whose comments or names clearly mean the same. The sheet's own code makes the
+ * ids, so that its rows keep them in a reload and the reconciliation can list them.
+ */
 export const suggestedRows = (around: Surroundings): ColumnRow[] => {
   const { from, to } = around;
   const side = (names: string[], own: string) => ({ names, own, prefix: columnPrefix(names, own) });
-  const sheet = side(namesOf(from), from.name);
-  const comments = to.columns.flatMap(({ comment }) => comment ?? []);
-  const byComment = matchNames(sheet, side(comments, to.name)).pairs;
-  const byName = matchNames(sheet, side(namesOf(to), to.name)).pairs;
-  const taken = new Set(byComment.values());
-  return to.columns.flatMap((column) => {
-    const named = byName.get(column.name);
-    const picked = byComment.get(column.comment ?? '') ?? (named && !taken.has(named) ? named : undefined);
-    return picked && !column.generated ? inferRow(around, column, from, picked) : [];
+  const columns = to.columns.filter(({ generated }) => !generated);
+  const picks = new Map<DatabaseColumn, string>();
+  const pairBy = (labelOf: (column: DatabaseColumn) => string | undefined): void => {
+    const open = columns.filter((column) => !picks.has(column));
+    const free = namesOf(from).filter((name) => ![...picks.values()].includes(name));
+    const labels = open.flatMap((column) => labelOf(column) ?? []);
+    const { pairs } = matchNames(side(free, from.name), side(labels, to.name));
+    for (const column of open) {
+      const picked = pairs.get(labelOf(column) ?? '');
+      if (picked) picks.set(column, picked);
+    }
+  };
+  pairBy(({ comment }) => comment);
+  // `unit` goes before `unit_id`.
+  pairBy(({ name }) => (isIdName(name) ? undefined : name));
+  pairBy(({ name }) => name);
+  const id = columns.find(({ name, kind }) => to.primaryKey.join() === name && idKinds.includes(kind));
+  const code = namesOf(from).find((name) => meaningOf(name, from.name) === 'number');
+  if (id && code && !picks.has(id)) picks.set(id, code);
+  return columns.flatMap((column) => {
+    const picked = picks.get(column);
+    return picked ? inferRow(around, column, from, picked) : [];
   });
 };

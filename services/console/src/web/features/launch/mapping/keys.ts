@@ -2,7 +2,7 @@
 import type { DatabaseTable } from '@perennial/client/client';
 import { newIdOf } from '@perennial/domain/migration/expression/ids';
 import type { ColumnPlan, TablePlan } from '@perennial/domain/migration/plan/rules';
-import { columnsRead } from './columns.ts';
+import { type ColumnRow, columnOf, columnsRead } from './columns.ts';
 
 const isMapped = (key: readonly string[], columns: readonly ColumnPlan[]): boolean =>
   key.every((name) => columns.some(({ to }) => to === name));
@@ -41,3 +41,17 @@ export const withParentIds = (
       columns: [{ to: id, value: { newId: key } }, ...parent.columns],
     };
   });
+
+/** A row that fetches a balance is identified by the same key, unless its id is mapped. */
+export const withIdOfBalance = (
+  { primaryKey, columns: all }: DatabaseTable,
+  rows: readonly ColumnRow[],
+): ColumnRow[] => {
+  const balance = rows.find(({ how, isSummed }) => how === 'lookup' && isSummed);
+  const id = all.find(({ name, kind }) => primaryKey.join() === name && kind === 'integer');
+  return rows.map((row) =>
+    balance && row.to === id?.name && !columnOf(row)
+      ? { to: row.to, how: 'newId', from: balance.from, moreFrom: balance.moreFrom }
+      : row,
+  );
+};

@@ -49,8 +49,8 @@ export const Preview = (body: { plan: WrittenPlan; table: string }) => {
       {error ? <Refusal error={error} /> : null}
       {data?.rows.length ? <SampleRows {...data} /> : null}
       {data ? (
-        <Alert ref={reveal} role="status" py="xs" color={data.quarantined > 0 ? 'orange' : 'teal'}>
-          {p('previewResult', { tried: data.tried, quarantined: data.quarantined })}
+        <Alert ref={reveal} role="status" py="xs" color={data.faulty > 0 ? 'orange' : 'teal'}>
+          {p('previewResult', { tried: data.tried, faulty: data.faulty })}
           {data.rejected.map(({ place, reasons }) => {
             const text = reasons.map((reason) => explainRejection(d, reason)).join(' ');
             return (

@@ -16,7 +16,7 @@ import {
 } from '@perennial/domain/migration/plan/rules';
 import { type ColumnRow, columnOf, columnsRead, rowOf } from './columns.ts';
 import { type Surroundings, suggestedRows } from './infer.ts';
-import { upsertKeyOf, withParentIds } from './keys.ts';
+import { upsertKeyOf, withIdOfBalance, withParentIds } from './keys.ts';
 import { storedCodes, withStoredCodes } from './sheet-codes.ts';
 import { withSumShown, withSumsStored } from './sums.ts';
 
@@ -214,7 +214,7 @@ export const withMapping = (pair: Pair, model: TableModel): WrittenPlan => {
   const before = tableModel(pair);
   const reasonOf = (column: ColumnPlan) =>
     (lossyReason === before.lossyReason && column.lossy) || lossyReason;
-  const { queries, rows } = withSumsStored(plan.queries ?? [], model.columns ?? []);
+  const { queries, rows } = withSumsStored(plan.queries ?? [], withIdOfBalance(to, model.columns ?? []));
   const columns = writtenColumns({ columns: rows }).map((column) => ({
     ...column,
     lossy: lossy.includes(column.to) ? reasonOf(column) : undefined,
