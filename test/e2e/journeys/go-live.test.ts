@@ -121,7 +121,7 @@ test('one approval covers the load and both corrections', { timeout }, async () 
   expect(await partners()).toEqual(['零售客户|7.00', '市第一医院|1500.00', '合计医疗|800.50', '城东诊所|']);
   for (const [no, file] of [
     ['M-1002', receivables(12_000, '应收余额(1).csv')],
-    ['M-1003', stock('01.002')],
+    ['M-1003', final[3]],
   ]) {
     await reloadWith(file);
     await loaded(no);

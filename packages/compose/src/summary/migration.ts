@@ -113,7 +113,11 @@ export const loadSummary = (facts: MigrationFacts): Summary =>
     return {
       title: t('load.title', { no, site }),
       request: t('load.request'),
-      changes: [...data.differences, t(plan.loadOnly ? 'load.only' : 'load.thenCutover'), ...data.changes],
+      changes: [
+        ...data.differences,
+        !plan.notInService && t(plan.loadOnly ? 'load.only' : 'load.thenCutover'),
+        ...data.changes,
+      ],
       money: costLines(cost, locale),
       time: [t('load.time')],
       risk: [

@@ -14,6 +14,7 @@ export const taskActions = [
   'consent',
   'contact',
   'cut-over',
+  'request-sign-off',
   'decide',
   'deliver',
   'end',
