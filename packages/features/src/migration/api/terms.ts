@@ -9,6 +9,13 @@ import type { IntakeDeps } from '../../api-deps.ts';
 
 type Store = IntakeDeps['store'];
 
+/** Asks the approvals themselves: a run that is reloaded before it closes records even a signed one as withdrawn. */
+const isSignedOff = async (store: Store, scope: Scope, { approvals }: MigrationRecord): Promise<boolean> => {
+  const asked = approvals.filter(({ gate }) => gate === 'reconciliation');
+  const stored = await Promise.all(asked.map(({ no }) => store.approvals.get(scope, no)));
+  return stored.some((approval) => approval?.state === 'approved');
+};
+
 /** Searches a run and those that it reloads. A signed reconciliation ends the trial loads, and so the search. */
 const coveringApproval = async (
   store: Store,
@@ -17,10 +24,7 @@ const coveringApproval = async (
   plan: Plan,
 ): Promise<string | undefined> => {
   if (!run || !plan.notInService) return undefined;
-  const isSignedOff = run.approvals.some(
-    ({ gate, state }) => gate === 'reconciliation' && (state === 'approved' || state === 'executing'),
-  );
-  if (isSignedOff) return undefined;
+  if (await isSignedOff(store, scope, run)) return undefined;
   const approval = run.approvals.findLast(({ gate, state }) => gate === 'load' && state === 'executing');
   const approved = approval && (await store.migrations.plan(run.tenant, approval.planHash));
   if (approved && coversTrialLoad(approved.plan, plan)) return approval.no;
