@@ -172,7 +172,7 @@ test('the owner signs a reconciliation that plain SQL confirms', { timeout }, as
     expect((await readFile(await download.path())).toString('latin1', 0, 2)).toBe(start);
   }
   await inspect('go-live-reconciliation');
-  const report = await call('GET', `/v1/migrations/${no}/report`);
+  const { report } = (await call('GET', `/v1/migrations/${no}/report`)).document;
   expect(report.approvals.map((one) => [one.no, one.signatures.length])).toEqual([
     ['M-1001.load.1', 2],
     [`${no}.reconciliation.1`, 1],
