@@ -73,7 +73,7 @@ const ownerReads = async (game: Game): Promise<Delivery['payload'][]> => {
 const subjectsAfterCall = async (game: Game): Promise<string[]> =>
   (await ownerReads(game)).slice(1).map(({ subject }) => subject);
 
-test('everybody at the site is told once when to stop, in their language and without a link', async () => {
+test('everybody at the site is notified once when to stop, in their language and without a link', async () => {
   const game = play().through('cut-over');
   const called = game.state().events.filter(({ kind }) => kind === 'cutover-called');
   const mails = await mailsOf(game, called);
