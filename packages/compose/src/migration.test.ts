@@ -18,7 +18,9 @@ test('what stands in the way is said in both languages, with the phase', () => {
   expect(migrationText(blocked, record, 'zh-CN').text).toContain(
     '“载入”需要人工处理。\n原因：item · 3 rows are held back',
   );
-  expect(migrationText(blocked, record, 'en').subject).toBe('M-7 Acme to 9.0');
+  expect(migrationText(blocked, record, 'en').subject).toBe(
+    'M-7 Acme to 9.0 · Action is required in the phase "Load"',
+  );
 });
 
 test('a sentence without its detail does not end at a colon', () => {

@@ -12,6 +12,7 @@ import { storedIn } from '@perennial/messages/stored/read';
 import type { Locale } from '@perennial/messages/translate';
 import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';
+import { runSubject } from './run-subject.ts';
 
 const codes = {
   'blocked': 'run.blocked',
@@ -56,13 +57,14 @@ export const migrationText = (
   };
   const t = mailMessages(locale);
   const causes = withCause.includes(kind) ? [event, ...more].map((one) => causeOf(one, locale)) : [];
+  const news = hasText(kind) && t(codes[kind], facts);
   const body = lines(
-    hasText(kind) && t(codes[kind], facts),
+    news,
     ...causes.slice(0, maxCauses).map((value) => value && t('detail.reason', { value })),
     causes.length > maxCauses && t('statement.more', { count: causes.length - maxCauses }),
     kind === 'aborted' && cleanUpText(locale, record.abort),
   );
-  const { no, title } = record;
+  const { no } = record;
   const where = consoleUrl ? `${consoleUrl}/migrations/${no}` : `perennial migrate watch ${no}`;
-  return { subject: `${no} ${title}`, text: `${body}\n\n${where}` };
+  return { subject: runSubject(record, news), text: `${body}\n\n${where}` };
 };

@@ -24,6 +24,7 @@ import type { Locale } from '@perennial/messages/translate';
 import { formatInstant } from './format.ts';
 import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';
+import { runSubject } from './run-subject.ts';
 import { finalLossOf } from './site-outcome.ts';
 import { hasFindings, holdParagraph, notableHolds, warnedSteps } from './site-warnings.ts';
 
@@ -72,8 +73,6 @@ export const isUrgentSiteEvent = (event: SiteEvent): boolean =>
 
 const textOf = (value: JsonValue | undefined): string => (typeof value === 'string' ? value : '');
 
-const firstSentence = (text: string): string => text.split(/\.(?:\s|$)|。/)[0] ?? text;
-
 const email = (
   no: string,
   title: string,
@@ -90,8 +89,7 @@ const email = (
     .filter(Boolean)
     .join(' · ');
   const body = lines(sentence, hasCause && value && mailMessages(locale)('detail.reason', { value }));
-  const outcome = sentence ? ` · ${firstSentence(sentence)}` : '';
-  return { subject: `${no} ${title}${outcome}`, text: `${body}\n\nperennial upgrade watch ${no}` };
+  return { subject: runSubject({ no, title }, sentence), text: `${body}\n\nperennial upgrade watch ${no}` };
 };
 
 export const upgradeText = (
