@@ -7,7 +7,7 @@ import type { Jobs } from '@perennial/domain/migration/job/rules';
 import type { Rejection, RowOutcome, SourceRow } from '@perennial/domain/migration/row/rules';
 import { coded, msg } from '@perennial/messages/message';
 import { ApplicationFailure } from '@temporalio/activity';
-import { linksOf } from '../migration/mapping/checks.ts';
+import { linksOf } from '../migration/mapping/references.ts';
 import { firstSheetRows, plainColumns } from '../migration/mapping/sheet-rows.ts';
 import { type OpenTable, openTable } from '../migration/open-table.ts';
 import type { OpenRun } from '../migration/run-context.ts';

@@ -5,13 +5,12 @@ import { ownRows } from '@perennial/connectors/database/mapping/ownership';
 import { registeredTables, verifyExistingRows } from '@perennial/connectors/database/mapping/shared-tables';
 import { ident, qualified } from '@perennial/connectors/database/postgres/identifier';
 import { textRows } from '@perennial/connectors/database/postgres/session';
-import { newIdOf } from '@perennial/domain/migration/expression/ids';
 import { lookupKey } from '@perennial/domain/migration/expression/lookup';
 import { evidenceOf } from '@perennial/domain/migration/message';
-import type { Expression, Plan, TablePlan } from '@perennial/domain/migration/plan/rules';
 import { type CheckResult, checkId } from '@perennial/domain/migration/verdict/rules';
 import { shorten } from '@perennial/domain/text/rules';
 import type { OpenRun } from '../run-context.ts';
+import { type Link, linksOf } from './references.ts';
 import { shareOf } from './shared-tables.ts';
 import { firstSheetRows, plainColumns } from './sheet-rows.ts';
 
@@ -29,28 +28,6 @@ const existingRowsChecks = async ({ plan, target, schema, run }: OpenRun): Promi
 
 const maxKeysNamed = 10;
 const maxKeyLength = 40;
-
-/** A column that `idOf` fills. `name` identifies it within its entry, and `id` is the parent's column. */
-type Link = {
-  child: TablePlan;
-  parent: TablePlan;
-  into: string;
-  to: string;
-  name: string;
-  id: string;
-  key: Expression[];
-};
-
-export const linksOf = ({ tables }: Plan, child: TablePlan): Link[] =>
-  [{ into: child.to, columns: child.columns }, ...(child.splits ?? [])].flatMap(({ into, columns }) =>
-    columns.flatMap(({ to, value }) => {
-      if (!('idOf' in value)) return [];
-      const parent = tables.find(({ name }) => name === value.idOf.table);
-      const id = parent && newIdOf(parent)?.column;
-      const name = into === child.to ? to : `${into}.${to}`;
-      return parent && id ? { child, parent, into, to, name, id, key: value.idOf.key } : [];
-    }),
-  );
 
 /** Counts the rows without a parent, and returns the first few of their old keys. */
 const danglingRows = async (run: OpenRun, { child, parent, into, to, id }: Link) => {
