@@ -45,6 +45,15 @@ export const approvalPaths: ApprovalPath[] = [
     },
   },
   {
+    name: 'reported-to-a-migration',
+    shows: ['requested', 'signed', 'signed', 'approved'],
+    asked: { parent: 'migration/nobody/M-1' },
+    play: async (a) => {
+      await a.sign(qa);
+      await a.sign(owner);
+    },
+  },
+  {
     name: 'delegated-revoked-edited-rejected',
     shows: [
       'requested',
