@@ -45,6 +45,7 @@ test.each([
   '仓库,名称,数量/甲,导丝,1/甲,球囊,2/甲 汇总,,3/仓库,名称,数量/乙,导管,4',
   '仓库,名称,数量/合计,,7/甲,导丝,1/甲,球囊,2/乙,导管,4',
   `${plain}/,,7`,
+  `${plain}/,,/,,`,
   `${plain}/库存合计,,7.0000000000000009`,
 ])('only the data is read of %s', async (text) => {
   for (const merged of [undefined, []])

@@ -75,9 +75,10 @@ const openWith = async (report: Report, given: SheetSettings, drafting: boolean)
     ...formatting,
     ...(doubts.length > 0 && { doubts }),
   };
-  const isReport = [Object.keys(header), summaryRows, sheet.merged, sheet.codes, doubts, unit ?? ''].some(
-    (list) => list.length > 0,
-  );
+  // Excel saves a cleared row as a line of separators. In a described dump, such a line is a row of NULLs.
+  const hasEmptyRows = summary.positions.size > 0 && !report.description.columns;
+  const signs = [Object.keys(header), summaryRows, sheet.merged, sheet.codes, doubts, unit ?? ''];
+  const isReport = hasEmptyRows || signs.some((list) => list.length > 0);
   const isLeftOut = settings.summaryRows === 'check' || settings.summaryRows === 'omit';
   return { ...(isLeftOut ? withoutSummary(table, summary) : table), ...(isReport && { sheet }) };
 };
