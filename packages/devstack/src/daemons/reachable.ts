@@ -1,29 +1,25 @@
-/** Lets another user run a downloaded program. Root's cache is in its home folder, which only root may enter. */
-import { randomUUID } from 'node:crypto';
+/** Installs a program that another user must run. Root's cache is in its home folder, which only root may enter. */
+import { execFile } from 'node:child_process';
 import { existsSync, realpathSync, statSync } from 'node:fs';
-import { chmod, cp, mkdir, rename, rm } from 'node:fs/promises';
-import { basename, dirname, join } from 'node:path';
+import { dirname } from 'node:path';
+import { promisify } from 'node:util';
+import { ensureProgram } from '../programs.ts';
+import { type DaemonKey, daemonBinary } from '../setup/daemons.mjs';
 
-const mayAllEnter = (path: string): boolean =>
-  (statSync(path).mode & 0o001) !== 0 && (dirname(path) === path || mayAllEnter(dirname(path)));
+const mayAllExecute = (path: string): boolean =>
+  (statSync(path).mode & 0o001) !== 0 && (dirname(path) === path || mayAllExecute(dirname(path)));
 
-/** `program` is in the `bin` folder of its installation, which is copied into `shared` if other users cannot reach it. */
-export const reachableByAll = async (program: string, shared: string): Promise<string> => {
-  const installation = dirname(dirname(program));
-  if (mayAllEnter(dirname(realpathSync(installation)))) return program;
-  const copy = join(shared, basename(installation));
-  if (!existsSync(copy)) {
-    await mkdir(shared, { recursive: true });
-    await chmod(shared, 0o755);
-    const part = `${copy}.${randomUUID()}`;
-    try {
-      await cp(installation, part, { recursive: true, verbatimSymlinks: true });
-      await chmod(part, 0o755);
-      // Another installation may have made the same copy meanwhile.
-      if (!existsSync(copy)) await rename(part, copy);
-    } finally {
-      await rm(part, { recursive: true, force: true });
-    }
-  }
-  return join(copy, 'bin', basename(program));
+const isReachable = (program: string): boolean => existsSync(program) && mayAllExecute(realpathSync(program));
+
+/**
+ * Returns the program under `root` if every user can run it there, and otherwise installs it under `shared`. A copy would
+ * not work, because conda writes the installation's path into its binaries.
+ */
+export const ensureProgramForAll = async (key: DaemonKey, root: string, shared: string): Promise<string> => {
+  const present = [root, shared].map((folder) => daemonBinary(folder, key)).find(isReachable);
+  if (present) return present;
+  const program = await ensureProgram(key, shared);
+  // Root's umask may have made the files private.
+  await promisify(execFile)('chmod', ['-R', 'a+rX', shared]);
+  return program;
 };

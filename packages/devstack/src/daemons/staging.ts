@@ -8,7 +8,7 @@ import { promisify } from 'node:util';
 import type { Place } from '../place.ts';
 import type { ChildSpec } from '../process/supervised.ts';
 import { ensureProgram } from '../programs.ts';
-import { reachableByAll } from './reachable.ts';
+import { ensureProgramForAll } from './reachable.ts';
 
 export const stagingFolder = 'staging';
 const passwordFile = 'perennial-password';
@@ -56,8 +56,9 @@ export const prepareStaging = async (
   place: Place,
   port: number,
 ): Promise<{ spec: ChildSpec; url: string }> => {
-  const installed = await ensureProgram('postgres', place.root);
-  const postgres = account ? await reachableByAll(installed, '/var/cache/perennial') : installed;
+  const postgres = account
+    ? await ensureProgramForAll('postgres', place.root, '/var/cache/perennial-staging')
+    : await ensureProgram('postgres', place.root);
   const folder = join(place.dir, stagingFolder);
   if (!existsSync(folder)) await initialise(postgres, folder);
   const password = await readFile(join(folder, passwordFile), 'utf8');
