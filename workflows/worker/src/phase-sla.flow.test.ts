@@ -206,7 +206,7 @@ test('the same of a migration, and the letters say which phase it is, and where 
   const texts = items.filter(({ recipient }) => recipient === 'mia').map(({ payload }) => payload);
   expect(texts).toEqual([
     {
-      subject: `${no} ${record.title}`,
+      subject: `${no} ${record.title} · 阶段“需求确认”已超出计划时长 50% 以上`,
       text: expect.stringMatching(/需求确认.*50% 以上.*migrate watch M-/s),
     },
   ]);
