@@ -23,8 +23,8 @@ const facts = (over: Partial<DigestFacts> = {}): DigestFacts => ({
     { no: 'T-3', title: 'Waits', level: 'P3', dueAt: null },
   ],
   more: 4,
-  credits: [{ id: 'T-1.4.late', customer: 'acme' }],
-  approvals: [{ no: 'M-7.cutover.1', title: 'cut over', missing: [{ role: 'qa', count: 1 }], mine: true }],
+  credits: [{ ticket: 'T-1', customerName: 'Acme Medical' }],
+  approvals: [{ title: 'cut over', missing: [{ role: 'qa', count: 1 }], mine: true }],
   checkpoint,
   ...over,
 });
@@ -40,10 +40,10 @@ test('the text in English', () => {
     - and 4 more
 
     Service credits awaiting a decision (1)
-    - T-1.4.late (acme)
+    - T-1 Acme Medical
 
     Approvals awaiting signatures (1)
-    - M-7.cutover.1 cut over - awaiting QA; needs your signature
+    - cut over - awaiting QA; needs your signature
 
     Audit checkpoint: perennial/north 41 BwcHBwcHBwcH
     perennial/north

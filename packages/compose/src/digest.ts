@@ -16,8 +16,8 @@ export type DigestFacts = {
   /** Sorted by time to breach. `more` counts the tickets that are not listed. */
   tickets: readonly { no: string; title: string; level: string; dueAt: number | null }[];
   more: number;
-  credits: readonly { id: string; customer: string }[];
-  approvals: readonly { no: string; title: string; missing: ApprovalRecord['missing']; mine: boolean }[];
+  credits: readonly { ticket: string; customerName: string }[];
+  approvals: readonly { title: string; missing: ApprovalRecord['missing']; mine: boolean }[];
   /** The latest audit checkpoint, for the reader to keep. */
   checkpoint?: PrintedCheckpoint | undefined;
 };
@@ -45,14 +45,14 @@ const sectionsOf = (facts: DigestFacts, t: Translate, locale: Locale): Section[]
   {
     title: t('digest.credits'),
     count: facts.credits.length,
-    lines: facts.credits.map(({ id, customer }) => `${id} (${customer})`),
+    lines: facts.credits.map(({ ticket, customerName }) => `${ticket} ${customerName}`),
   },
   {
     title: t('digest.approvals'),
     count: facts.approvals.length,
     lines: facts.approvals.map(
-      ({ no, title, missing, mine }) =>
-        `${no} ${title} - ${t(mine ? 'digest.awaitingYou' : 'digest.awaiting', { missing: missingSigners(missing, locale) })}`,
+      ({ title, missing, mine }) =>
+        `${title} - ${t(mine ? 'digest.awaitingYou' : 'digest.awaiting', { missing: missingSigners(missing, locale) })}`,
     ),
   },
 ];

@@ -54,7 +54,8 @@ test('a rejected estimate and a withdrawal release the hours', async () => {
 
 test('an accepted customization draws its hours once, and upgrade pre-checks see it', async () => {
   const { no, estimate, decide, step } = await request('Label');
-  expect(await t.mails(no)).toMatchObject([{ recipient: 'lei' }]);
+  const text = expect.stringContaining(`/customizations/${no}`);
+  expect(await t.mails(no)).toMatchObject([{ recipient: 'lei', payload: { text } }]);
   const estimated = await estimate(6);
   expect((await step('deliver', { note: 'done' })).status).toBe(409);
   expect((await decide(estimated)).state).toBe('approved');

@@ -66,7 +66,7 @@ const visible = (record: Customization, { isFeeHidden }: Scope): Customization =
 };
 
 export const routes: Routes = (app, deps) => {
-  const { store, now } = deps;
+  const { store, now, urls } = deps;
   const { customizations } = store;
   const view: View<Customization> = { schema, of: visible };
   const around = async (scope: Scope, run: () => Promise<Customization>): Promise<Customization> => {
@@ -118,7 +118,7 @@ export const routes: Routes = (app, deps) => {
           to: await staffOrLeads(store, { ...vendor, actor: systemActor }, [accountManager]),
           text: ({ locale }) => ({
             subject: customizationMessages(locale)('requested', { no, title, site: site.name }),
-            text: description,
+            text: `${description}\n\n${urls.console ?? urls.self}/customizations/${no}`,
           }),
         }),
       );

@@ -77,7 +77,7 @@ test('nothing before the morning; then each lead who wants it, once, and after t
   const { short, line, signature, root } = printCheckpoint(note) ?? expect.fail('it is not printed');
   for (const body of [text, html]) {
     expect(body).toContain(`${record.no} ${record.level}`);
-    expect(body).toContain('M-7.cutover.1');
+    expect(body).toContain('cut over to 9.0');
     for (const part of [short, line, signature, root]) expect(body).toContain(part);
   }
 });

@@ -35,13 +35,9 @@ const warnVendor = async ({ store, now, consoleUrl }: Deps, tenant: string): Pro
       text: ({ locale }) => {
         const s = signerMessages(locale);
         const nobody = s('nobody', { roles: missingSigners(seats, locale) });
-        const paragraphs = [
-          nobody,
-          s('mail.text', { no, title: titleIn(approval, locale) }),
-          s('why'),
-          `${consoleUrl}/approvals/${no}`,
-        ];
-        return { subject: `[${no}] ${nobody}`, text: paragraphs.join('\n\n') };
+        const title = titleIn(approval, locale);
+        const paragraphs = [nobody, s('mail.text', { title }), s('why'), `${consoleUrl}/approvals/${no}`];
+        return { subject: s('mail.subject', { title }), text: paragraphs.join('\n\n') };
       },
     });
     await store.deliveries.queue(deliveries);

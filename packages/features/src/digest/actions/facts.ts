@@ -11,7 +11,7 @@ import { unresolvedStates } from '@perennial/domain/ticket/rules';
 import { everyItem } from '@perennial/store/every-item';
 import type { Store } from '../../store.ts';
 
-export type FactsStore = Pick<Store, 'tickets' | 'credits' | 'approvals' | 'seals'>;
+export type FactsStore = Pick<Store, 'tickets' | 'credits' | 'approvals' | 'seals' | 'registers'>;
 
 const listed = 20;
 const maxRecords = 2_000;
@@ -29,7 +29,7 @@ const byDue = (a: { no: string; dueAt: number | null }, b: { no: string; dueAt: 
   (a.dueAt ?? Number.MAX_SAFE_INTEGER) - (b.dueAt ?? Number.MAX_SAFE_INTEGER) || (a.no < b.no ? -1 : 1);
 
 export const digestFacts = async (
-  { tickets, credits, approvals, seals }: FactsStore,
+  { tickets, credits, approvals, seals, registers }: FactsStore,
   scope: Scope,
   { id, timeZone, locale }: Person,
   { day, now }: { day: string; now: number },
@@ -50,6 +50,9 @@ export const digestFacts = async (
     (page) => credits.list(scope, { ...page, state: ['proposed', 'disputed'] }),
     maxRecords,
   );
+  const names = new Map<string, string | undefined>();
+  for (const customer of new Set(proposed.map((credit) => credit.customer)))
+    names.set(customer, (await registers.get(scope, 'customers', customer))?.name);
   const pending = await everyItem((page) => approvals.list(scope, { ...page, state: 'pending' }), maxRecords);
   const note = await seals.checkpoint(scope.tenant);
   return {
@@ -58,9 +61,11 @@ export const digestFacts = async (
     now,
     tickets: open.slice(0, listed),
     more: Math.max(0, open.length - listed),
-    credits: proposed.map((credit) => ({ id: credit.id, customer: credit.customer })),
+    credits: proposed.map(({ ticket, customer }) => ({
+      ticket,
+      customerName: names.get(customer) ?? customer,
+    })),
     approvals: pending.map((record) => ({
-      no: record.no,
       title: titleIn(record, locale),
       missing: record.missing,
       mine: waitsFor(record, id, ['lead'], now),

@@ -11,7 +11,7 @@ import { digestFacts, type FactsStore } from './facts.ts';
 import { digestReaders } from './readers.ts';
 
 export type DigestDeps = {
-  store: FactsStore & Pick<Store, 'registers' | 'digests' | 'deliveries'>;
+  store: FactsStore & Pick<Store, 'digests' | 'deliveries'>;
   now: () => number;
   logger: Logger;
 };

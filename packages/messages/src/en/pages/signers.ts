@@ -16,6 +16,7 @@ export const signer = {
   'grant': 'Grant a role',
   'askAdministrator': 'Ask the vendor’s administrator to grant the role.',
   'reviewer': 'Role that signs the report',
+  'mail.subject': 'Nobody can sign: {title}',
   'mail.text':
-    'Approval {no} ({title}) cannot be completed. An administrator can grant the role under Administration > People.',
+    'The approval “{title}” cannot be completed. An administrator can grant the role under Administration > People.',
 } as const;

@@ -17,5 +17,6 @@ export const signer = {
   'grant': '前往授予角色',
   'askAdministrator': '请联系服务商管理员授予该角色。',
   'reviewer': '报告签署角色',
-  'mail.text': '审批 {no}（{title}）目前无法完成。请管理员在“系统管理 > 人员”中授予该角色。',
+  'mail.subject': '无人可签署：{title}',
+  'mail.text': '审批“{title}”目前无法完成。请管理员在“系统管理 > 人员”中授予该角色。',
 } satisfies Translation<typeof en>;
