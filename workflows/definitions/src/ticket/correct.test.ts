@@ -2,6 +2,7 @@ import { ticketFact } from '@perennial/domain/quarterly-report/ticket-fact';
 import { aPolicy } from '@perennial/testkit/flow/a-ticket';
 import { aPlan } from '@perennial/testkit/flow/command';
 import { expect, test } from 'vitest';
+import { offerOf } from './forecast.ts';
 import { day, hour, minute, opening, play, someTerms } from './testing/play.ts';
 
 const termsWith = (...clocks) => someTerms({ levels: { ...someTerms().levels, P3: { clocks } } });
@@ -62,4 +63,14 @@ test('a refiled ticket announces only the breaches that its copied steps leave',
   expect(ticket.state().events.filter(({ kind }) => kind.includes('breach'))).toMatchObject([
     { at: opening + 9 * hour, data: { clock: 'resolution' } },
   ]);
+});
+
+test('a requester is offered a correction only while the ticket has a question for them', () => {
+  const ticket = open();
+  const isOffered = (asRequester) =>
+    offerOf(ticket.state(), { kind: 'person', id: 'ann' }, opening, asRequester).commands.includes('correct');
+  ticket.record().sources = { site: 'stated', module: 'unknown', impact: 'stated', dataScope: 'stated' };
+  expect([isOffered(true), isOffered(false)]).toEqual([true, true]);
+  ticket.record().sources.module = 'stated';
+  expect([isOffered(true), isOffered(false)]).toEqual([false, true]);
 });

@@ -1,6 +1,7 @@
 /** Asks the workflow's own rules what a ticket would accept and do. Menus and previews use it. */
 import type { Actor } from '@perennial/domain/scope/rules';
 import type { AnyEnvelope, CommandBodies } from '@perennial/domain/ticket/commands/rules';
+import { sourcedFields } from '@perennial/domain/ticket/context/rules';
 import { levels, type PostedCommand, postedCommands, selectableTypes } from '@perennial/domain/ticket/rules';
 import { attachable, refusal } from './allow.ts';
 import type { TicketState } from './state.ts';
@@ -25,7 +26,12 @@ export type Offer = {
 };
 
 /** The commands that this actor can give now with some body. Roles are the caller's concern. */
-export const offerOf = (state: TicketState, actor: Actor, receivedAt: number): Offer => {
+export const offerOf = (
+  state: TicketState,
+  actor: Actor,
+  receivedAt: number,
+  asRequester: boolean,
+): Offer => {
   const accepts = (name: PostedCommand, body: object): boolean =>
     !refusal(state, { name, body, actor, receivedAt, id: '', requestId: '' } as AnyEnvelope);
   const clocks = state.record.clocks.map(({ name }) => name);
@@ -36,8 +42,10 @@ export const offerOf = (state: TicketState, actor: Actor, receivedAt: number): O
     'stop-clock': clocks.filter((clock) => accepts('stop-clock', { clock })),
   };
   const chosen: Partial<Record<PostedCommand, string[]>> = choices;
-  const commands = postedCommands.filter(
-    (name) => chosen[name]?.length ?? accepts(name, samples[name] ?? {}),
-  );
-  return { commands, choices };
+  const isOffered = (name: PostedCommand): boolean => {
+    if (name === 'correct' && asRequester)
+      return sourcedFields.some((field) => accepts(name, { [field]: '', byRequester: {} }));
+    return chosen[name] ? chosen[name].length > 0 : accepts(name, samples[name] ?? {});
+  };
+  return { commands: postedCommands.filter(isOffered), choices };
 };

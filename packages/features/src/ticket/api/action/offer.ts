@@ -31,7 +31,7 @@ export const offerTo = async (
   // The samples have no files, so they need no preparation.
   const accepts = ([first, ...following]: Posted[]): boolean =>
     isAgent(scope) && !actionRefusal(state, { ...head, ...first, following } as AnyEnvelope);
-  const { commands, choices } = offerOf(state, actor, head.receivedAt);
+  const { commands, choices } = offerOf(state, actor, head.receivedAt, !isAgent(scope));
   const sampleFix = {
     summary: 'Sample summary',
     class: ticket.class ?? 'data',
