@@ -15,6 +15,12 @@ const withNumericDurations = (document: Document): Document => ({
   }),
 });
 
+/** The generator leaves the flag of `/^…$/u` in the pattern, which then matches nothing. */
+const withoutRegexFlags = (document: Document): Document =>
+  JSON.parse(JSON.stringify(document), (name, value) =>
+    name === 'pattern' && typeof value === 'string' ? value.replace(/\$\/u$/, '$') : value,
+  );
+
 /** Serves `/openapi.json`. Returns a function that builds the document, once all routes are added. */
 export const serveOpenApi = (app: App, title: string, about: string, url = '/'): (() => Document) => {
   app.openAPIRegistry.registerComponent('securitySchemes', 'key', {
@@ -26,7 +32,7 @@ export const serveOpenApi = (app: App, title: string, about: string, url = '/'):
   const head = { openapi: '3.1.0', info: { title, version: '1', description }, servers: [{ url }] };
   let built: Document | undefined;
   const document = (): Document => {
-    built ??= withNumericDurations(app.getOpenAPI31Document(head));
+    built ??= withoutRegexFlags(withNumericDurations(app.getOpenAPI31Document(head)));
     return built;
   };
   declareRoute(app, 'get', '/openapi.json', publicDocs);

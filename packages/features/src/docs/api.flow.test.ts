@@ -27,6 +27,13 @@ test('the description has every route for programs, and no other', async () => {
   expect(described.sort()).toEqual([...new Set(registered)].sort());
 });
 
+test('no pattern of the description keeps the flag of its regular expression', async () => {
+  const { text } = await world.as(undefined, 'GET', '/openapi.json');
+  const patterns = [...text.matchAll(/"pattern":("(?:[^"\\]|\\.)*")/g)].map(([, one]) => JSON.parse(one));
+  expect(patterns).toContain(String.raw`^\P{Cc}*$`);
+  expect(patterns.filter((one) => /\/[a-z]+$/.test(one))).toEqual([]);
+});
+
 test('the page shows them and asks nothing of the internet', async () => {
   const { status, text, headers } = await world.as(undefined, 'GET', '/docs');
   expect(status).toBe(200);
