@@ -2,7 +2,7 @@
 
 import { withZh } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
-import { CsvError, parse } from 'csv-parse/sync';
+import { CsvError, type Options, parse } from 'csv-parse/sync';
 import { TableError } from './error.ts';
 import { type GridRow, type HeaderScore, headerSearchRows } from './grid.ts';
 
@@ -14,6 +14,20 @@ export const separatorCandidates = [[','], [';'], ['\t'], ['|'], [',', '，'], [
 
 const lineEnds = (text: string): number => text.match(/\r\n|\r|\n/g)?.length ?? 0;
 
+/**
+ * Rows may differ in length. The parser still creates an error for each that differs from the first, as all do below a
+ * title, and recording those errors' stacks would take two thirds of its time.
+ */
+const parseRagged = (text: string, options: Options): string[][] => {
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = 0;
+  try {
+    return parse(text, { ...options, recordDelimiter: ['\r\n', '\n', '\r'], relaxColumnCount: true });
+  } finally {
+    Error.stackTraceLimit = stackTraceLimit;
+  }
+};
+
 /** Stops the parser. */
 class Enough extends Error {}
 
@@ -21,10 +35,8 @@ const split = (text: string, delimiter: string[], limit: number): { rows: GridRo
   const rows: GridRow[] = [];
   let line = 1;
   try {
-    parse(text, {
+    parseRagged(text, {
       delimiter,
-      recordDelimiter: ['\r\n', '\n', '\r'],
-      relaxColumnCount: true,
       relaxQuotes: true,
       trim: true,
       onRecord: (cells: string[]) => {
@@ -81,7 +93,7 @@ export const verbatimRecords = (text: string, delimiter: string): string[][] => 
   const unquoted = (): string[][] => text.split(/\r\n|\r|\n/).map((line) => line.split(delimiter));
   if (!text.includes('"')) return unquoted();
   try {
-    return parse(`${text}\n`, { delimiter, recordDelimiter: ['\r\n', '\n', '\r'], relaxColumnCount: true });
+    return parseRagged(`${text}\n`, { delimiter });
   } catch (error) {
     if (error instanceof CsvError) return unquoted();
     throw error;
