@@ -1,0 +1,72 @@
+/** The faults that the simulator has found stay fixed, and each of its checkers can fail. */
+import { globSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { roundOfChecks } from '@perennial/test-simulator/checks/round';
+import { replay } from '@perennial/test-simulator/play';
+import { shorten } from '@perennial/test-simulator/shorten';
+import { readSteps } from '@perennial/test-simulator/steps';
+import { openWorld } from '@perennial/test-simulator/world/open';
+import { rawMail } from '@perennial/testkit/channels/raw-mail';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+
+const cases = globSync(join(import.meta.dirname, '../simulator/cases/*.json')).sort();
+const faults = [];
+let opened: Awaited<ReturnType<typeof openWorld>>;
+
+beforeAll(async () => {
+  opened = await openWorld((fault) => faults.push(fault));
+}, 600_000);
+afterAll(() => opened?.stack.stop());
+
+test.each(cases.map((file) => [basename(file, '.json'), file]))('replays %s', async (_, file) => {
+  expect(await replay(opened.world, readSteps(file))).not.toContain(undefined);
+  expect(faults).toEqual([]);
+});
+
+test('the checkers find nothing after those steps', { timeout: 400_000 }, async () => {
+  await roundOfChecks(opened.world)();
+  expect(faults).toEqual([]);
+});
+
+test('each checker reports a difference from what the simulator knows', { timeout: 400_000 }, async () => {
+  const { world, stack } = opened;
+  const [vendor] = world.vendors;
+  const by = 'customer@kh-1.yuanhang.example';
+  const place = { site: 'kh-1-a', module: vendor.modules[0], impact: 'user', urgency: 'low' };
+  const requester = { name: '林涛', email: by };
+  const body = { title: '请帮忙看一下', description: '详见 MK000001', requester, ...place };
+  await replay(world, [{ kind: 'request', by, route: 'POST /v1/tickets', params: {}, body }]);
+  const [[, marker], ticket] = [[...world.markers].at(-1), [...vendor.tickets.values()].at(-1)];
+
+  marker.isInternal = true;
+  ticket.lacksModule = true;
+  world.markers.set('MK900000', { ...marker, typedInto: 'a reply' });
+  ticket.messages.add('MK900000');
+  vendor.customers[0].payments.set('never sent', { no: '', amount: 1 });
+  const text = `您好 {name}，请打开 ${world.urls.intake}/hooks/ticket/${vendor.id}/none`;
+  const mail = rawMail({
+    from: 'desk@vendor.example',
+    subject: '通知',
+    text,
+    headers: { 'X-Envelope-To': by },
+  });
+  writeFileSync(join(stack.dir, 'mail', 'planted.eml'), mail);
+
+  await roundOfChecks(world)();
+  expect(faults.map(({ what }) => what)).toEqual(
+    expect.arrayContaining([
+      "GET /v1/tickets/… shows a ticket's tickets.description to a customer",
+      'a mailed link to /hooks/ticket returns 404',
+      'a module that nobody named is shown as stated',
+      'the sum of the payments differs',
+      'a reply is lost',
+      'a Chinese mail has an unfilled placeholder: {name}',
+    ]),
+  );
+});
+
+test('a list is shortened to the steps that its fault needs', async () => {
+  const steps = Array.from({ length: 50 }, (_, seconds) => ({ kind: 'wait', seconds }));
+  const fails = async (some) => some.includes(steps[7]) && some.includes(steps[41]);
+  expect(await shorten(steps, fails, () => {})).toEqual([steps[7], steps[41]]);
+});

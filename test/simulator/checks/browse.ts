@@ -1,0 +1,94 @@
+/** Has outsiders read everything that they can. `send` checks each response. */
+import { day } from '../times.ts';
+import { call, send } from '../world/client.ts';
+import { founderOf, type Person, type Vendor, type World } from '../world/model.ts';
+import { type Operation, takes } from '../world/openapi.ts';
+
+export const recentPeriod = (): string => `${day(-2)}..${day(1)}`;
+
+export const trpcPath = (procedure: string, input: object): string =>
+  `/trpc/${procedure}?input=${encodeURIComponent(JSON.stringify(input))}`;
+
+/** Each of these takes seconds, and `/auth` has no records. */
+const isSkipped = ({ path }: Operation): boolean =>
+  !path.startsWith('/v1/') || /\/(verify|progress)$/.test(path);
+
+const requiredQuery = ({ parameters }: Operation): string[] =>
+  parameters.filter((one) => one.in === 'query' && one.required).map(({ name }) => name);
+
+/** The lists, and every route that begins with the path of a changed record. */
+const pathsOf = (world: World, { touched }: Vendor): string[] =>
+  [...world.operations.values()]
+    .filter((one) => one.method === 'GET' && !isSkipped(one) && requiredQuery(one).length === 0)
+    .flatMap((operation) => {
+      const [, list, rest = ''] = /^(.*?)\/\{\w+\}(.*)$/.exec(operation.path) ?? [];
+      const query = takes(operation, 'limit') ? '?limit=100' : '';
+      if (list === undefined) return operation.path + query;
+      const records = rest.includes('{') ? [] : [...touched].filter((path) => path.startsWith(`${list}/`));
+      return records.map((path) => path + rest + query);
+    });
+
+const reportsOf = (contract: string): string[] => {
+  const period = recentPeriod();
+  const files = ['quarterly.html', 'quarterly.json', 'quarterly.xlsx', 'sla.xlsx', 'statement.html'];
+  return [
+    ...files.map((file) => `/exports/${file}?contract=${contract}&period=${period}`),
+    ...['sla.report', 'reports.quarterly'].map((name) => trpcPath(name, { contract, period })),
+  ];
+};
+
+/** Looks for the newest texts by their markers. */
+const searchesOf = ({ markers }: World, vendor: Vendor): string[] =>
+  [...markers]
+    .filter(
+      ([, { author, isInternal, tickets }]) =>
+        author.vendor === vendor && (isInternal || tickets.some((one) => one.isRefiled)),
+    )
+    .slice(-10)
+    .flatMap(([word]) => [`/v1/search?q=${word}`, `/v1/lookup?q=${word}`]);
+
+const checkSearch = (world: World, reader: Person, path: string, text: string): void => {
+  // A hit betrays the text even if its snippet leaves the word out.
+  const word = /\?q=(\w+)$/.exec(path)?.[1] ?? '';
+  const marker = world.markers.get(word);
+  if (marker?.isInternal && reader.customer && text.includes('"no"'))
+    world.report({
+      rule: 'readers',
+      what: `a customer's search finds ${marker.typedInto}`,
+      detail: `${reader.email} finds ${word} of step ${marker.step}: ${text}`,
+    });
+};
+
+/** Returns a function that reads a vendor's data. It remembers which routes each reader is refused. */
+export const browser = (world: World): ((vendor: Vendor) => Promise<void>) => {
+  const forbidden = new Set<string>();
+  const read = async (reader: Person, paths: readonly string[]): Promise<void> => {
+    for (const path of paths) {
+      const route = `${reader.email} ${reader.changedAt} ${path.replaceAll(/[^/]*\d[^/]*/g, '')}`;
+      if (forbidden.has(route) && path.startsWith('/v1/')) continue;
+      const { status, text } = await send(world, reader, path);
+      if (status === 403) forbidden.add(route);
+      if (status === 200) checkSearch(world, reader, path, text);
+    }
+  };
+  return async (vendor) => {
+    const founder = founderOf(vendor);
+    const { items: contracts } = await call<{ items: { id: string; customer: string }[] }>(
+      world,
+      founder,
+      '/v1/contracts',
+    );
+    const common = [...pathsOf(world, vendor), ...searchesOf(world, vendor), trpcPath('tickets.board', {})];
+    const customers = vendor.people.filter(({ customer, token }) => customer && token);
+    await Promise.all(
+      customers.map((reader) => {
+        const own = contracts.filter(({ customer }) => customer === reader.customer);
+        const bundle = `/v1/audit/export?period=${day(0).slice(0, 4)}`;
+        return read(reader, [...common, ...own.flatMap(({ id }) => reportsOf(id)), bundle]);
+      }),
+    );
+    // Staff may read all of their vendor's text, so this finds server errors and the other vendor's.
+    await read(founder, common);
+    vendor.touched.clear();
+  };
+};

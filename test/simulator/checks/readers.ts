@@ -1,0 +1,42 @@
+/** Text reaches only its readers. */
+import { markersIn } from '../markers.ts';
+import type { Marker, Person, Ticket, World } from '../world/model.ts';
+
+/** `where` names the route or the kind of mail, and `source` the particular one. */
+export type Reading = { where: string; source: string; text: string; isMail?: boolean };
+
+const withSuccessors = (ticket: Ticket): Ticket[] => [
+  ticket,
+  ...(ticket.successor ? withSuccessors(ticket.successor) : []),
+];
+
+/** Who the reader is, if they must not see the text. */
+const trespasserOf = (marker: Marker, reader: Person, { text, isMail }: Reading): string | undefined => {
+  const { author, customers, isInternal, step } = marker;
+  if (reader.vendor !== author.vendor) return 'another vendor';
+  if (isMail && reader.goneAt !== undefined && reader.goneAt < step) return 'somebody who has left';
+  if (reader.customer === undefined) return undefined;
+  if (isInternal) return 'a customer';
+  if (marker.tickets.length === 0)
+    return customers && !customers.includes(reader.customer) ? 'another customer' : undefined;
+
+  // A mail may have been sent before its ticket was refiled.
+  const tickets = marker.tickets.flatMap(withSuccessors).filter(({ isRefiled }) => isMail || !isRefiled);
+  if (tickets.some(({ addresses }) => addresses.has(reader.email))) return undefined;
+  if (tickets.every(({ customer }) => customer !== reader.customer)) return 'another customer';
+  const isTicketMail = isMail && text.includes('/hooks/ticket/');
+  return isTicketMail && !reader.hasSubscribed ? 'a colleague who has not subscribed' : undefined;
+};
+
+export const checkReaders = (world: World, reader: Person, reading: Reading): void => {
+  for (const word of markersIn(reading.text)) {
+    const marker = world.markers.get(word);
+    const trespasser = marker && trespasserOf(marker, reader, reading);
+    if (marker && trespasser)
+      world.report({
+        rule: 'readers',
+        what: `${reading.where} shows ${marker.typedInto} to ${trespasser}`,
+        detail: `${reader.email} reads ${word} of step ${marker.step} in ${reading.source}`,
+      });
+  }
+};

@@ -1,0 +1,71 @@
+/** Runs all checkers that need the product at rest. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { listAll } from '../world/client.ts';
+import { type Fault, founderOf, type Vendor, type World } from '../world/model.ts';
+import { browser } from './browse.ts';
+import { figureFaults } from './figures.ts';
+import { mailChecker } from './mail.ts';
+import type { ListedTicket } from './shapes.ts';
+import { conversationFaults, listFaults } from './tickets.ts';
+import { waitingFaults } from './waiting.ts';
+
+/** Timers fire and jobs run between two reads, so only a fault that lasts through all of these pauses counts. */
+const pausesMs = [1_000, 3_000, 8_000];
+
+const stateFaults = async (world: World, vendor: Vendor): Promise<Fault[]> => {
+  const tickets = await listAll<ListedTicket>(world, founderOf(vendor), '/v1/tickets');
+  return [
+    ...listFaults(vendor, tickets),
+    ...(await waitingFaults(world, vendor, tickets)),
+    ...(await figureFaults(world, vendor, tickets)),
+  ];
+};
+
+const lastingFaults = async (find: () => Promise<Fault[]>, known: ReadonlySet<string>): Promise<Fault[]> => {
+  let lasting = (await find()).filter(({ what }) => !known.has(what));
+  for (const pause of pausesMs) {
+    if (lasting.length === 0) break;
+    await sleep(pause);
+    const before = new Set(lasting.map(({ what }) => what));
+    lasting = (await find()).filter(({ what }) => before.has(what));
+  }
+  return lasting;
+};
+
+const mailIsSent = async (world: World, vendor: Vendor): Promise<void> => {
+  const until = Date.now() + 60_000;
+  for (;;) {
+    const queued = await listAll<{ nextAttemptAt?: string }>(
+      world,
+      founderOf(vendor),
+      '/v1/deliveries?state=queued',
+    );
+    const due = queued.filter(
+      ({ nextAttemptAt }) => !nextAttemptAt || Date.parse(nextAttemptAt) <= Date.now(),
+    );
+    if (due.length === 0) return;
+    if (Date.now() > until)
+      return world.report({ rule: 'integrity', what: 'mail stays queued', detail: JSON.stringify(due[0]) });
+    await sleep(300);
+  }
+};
+
+export const roundOfChecks = (world: World): (() => Promise<void>) => {
+  const [checkMail, browse] = [mailChecker(world), browser(world)];
+  const known = new Set<string>();
+  return async () => {
+    for (const vendor of world.vendors) {
+      const faults = [
+        ...(await lastingFaults(() => stateFaults(world, vendor), known)),
+        ...(await lastingFaults(() => conversationFaults(world, vendor), known)),
+      ];
+      for (const fault of faults) {
+        known.add(fault.what);
+        world.report(fault);
+      }
+      await browse(vendor);
+      await mailIsSent(world, vendor);
+    }
+    await checkMail();
+  };
+};

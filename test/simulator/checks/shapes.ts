@@ -1,0 +1,34 @@
+/** The fields of the API's responses that the checkers read. */
+
+export type ListedTicket = {
+  no: string;
+  title: string;
+  state: string;
+  turn: string;
+  customer: string;
+  module: string;
+  contract: { id: string };
+  sources: { module: string };
+  requester: { email?: string };
+  refiledAs?: string;
+  refiledFrom?: string;
+};
+
+export type TimelineEvent = { kind: string; seq: number; requestId?: string };
+
+export type Delivery = { seq: number; state: string; event: string; channel: string; address: string };
+
+export type Approval = {
+  no: string;
+  customer: string;
+  waitsForMe: boolean;
+  deadline?: string | null;
+  missing: { role: string }[];
+};
+
+export type Balance = { customer?: string; balance: number; unconfirmed: number; unpaid: number };
+
+export type QuarterlyReport = {
+  figures: { metric: string; value: number | null; of?: { part: number; whole: number } }[];
+  faults: { byModule: { key: string; count: number }[] };
+};

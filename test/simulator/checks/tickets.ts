@@ -1,0 +1,83 @@
+/** Nothing that was accepted is lost or doubled, and one action sends a reader one mail. */
+import { markersIn } from '../markers.ts';
+import { listAll } from '../world/client.ts';
+import { type Fault, founderOf, type Ticket, type Vendor, type World } from '../world/model.ts';
+import type { Delivery, ListedTicket, TimelineEvent } from './shapes.ts';
+
+const messageFaults = (world: World, { no, messages }: Ticket, events: readonly TimelineEvent[]): Fault[] =>
+  [...messages].flatMap((word): Fault[] => {
+    const marker = world.markers.get(word);
+    if (!marker || marker.author.isErased) return [];
+    const kinds = events.filter((event) => JSON.stringify(event).includes(word)).map(({ kind }) => kind);
+    if (kinds.length > 0 && new Set(kinds).size === kinds.length) return [];
+    const what = `${marker.typedInto} is ${kinds.length === 0 ? 'lost' : 'doubled'}`;
+    return [
+      { rule: 'integrity', what, detail: `${word} of step ${marker.step} is in ${no}'s events [${kinds}]` },
+    ];
+  });
+
+const repeatedMail = (
+  no: string,
+  events: readonly TimelineEvent[],
+  deliveries: readonly Delivery[],
+): Fault[] => {
+  const requestOf = new Map(events.map(({ seq, requestId }) => [seq, requestId]));
+  const mails = deliveries.filter(({ channel, seq }) => channel === 'email' && requestOf.get(seq));
+  return [...Map.groupBy(mails, ({ seq, address }) => `${address} for ${requestOf.get(seq)}`)]
+    .filter(([, same]) => same.length > 1)
+    .map(([reader, same]) => ({
+      rule: 'action',
+      what: `one action sends a reader the mails ${same
+        .map(({ event }) => event)
+        .sort()
+        .join(' and ')}`,
+      detail: `${no}, events ${same.map(({ seq }) => seq)}: ${reader}`,
+    }));
+};
+
+/** Of the tickets that have changed since the last round. */
+export const conversationFaults = async (world: World, vendor: Vendor): Promise<Fault[]> => {
+  const founder = founderOf(vendor);
+  const faults: Fault[] = [];
+  for (const [no, ticket] of vendor.tickets) {
+    if (!vendor.touched.has(`/v1/tickets/${no}`)) continue;
+    const events = await listAll<TimelineEvent>(world, founder, `/v1/tickets/${no}/timeline`);
+    const deliveries = await listAll<Delivery>(world, founder, `/v1/deliveries?ticket=${no}`);
+    faults.push(...messageFaults(world, ticket, events), ...repeatedMail(no, events, deliveries));
+  }
+  return faults;
+};
+
+/** Compares the list of all tickets with the tally. */
+export const listFaults = (vendor: Vendor, listed: readonly ListedTicket[]): Fault[] => {
+  const faults: Fault[] = [];
+  const byNumber = new Map(listed.map((one) => [one.no, one]));
+  for (const { no, customer, lacksModule } of vendor.tickets.values()) {
+    const found = byNumber.get(no);
+    if (found?.customer !== customer)
+      faults.push({
+        rule: 'integrity',
+        what: 'a ticket is lost',
+        detail: `${no} of ${customer} is not listed as theirs`,
+      });
+    else if (lacksModule && found.sources.module === 'stated')
+      faults.push({ rule: 'unknown', what: 'a module that nobody named is shown as stated', detail: no });
+  }
+  const originals = listed.filter(({ refiledFrom, title }) => !refiledFrom && /^\S+ MK\d+$/.test(title));
+  for (const [word, same] of Map.groupBy(originals, ({ title }) => markersIn(title)[0]))
+    if (same.length > 1)
+      faults.push({
+        rule: 'integrity',
+        what: 'a ticket is doubled',
+        detail: `${word}: ${same.map(({ no }) => no)}`,
+      });
+  const erased = vendor.people.filter(({ isErased }) => isErased);
+  for (const { no, requester } of listed)
+    if (erased.some(({ email }) => email === requester.email))
+      faults.push({
+        rule: 'readers',
+        what: 'a ticket shows an erased requester',
+        detail: `${no}: ${requester.email}`,
+      });
+  return faults;
+};

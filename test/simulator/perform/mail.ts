@@ -1,0 +1,69 @@
+/** A person writes to the vendor's support address, or replies to all. */
+import { randomUUID } from 'node:crypto';
+import { rawMail } from '@perennial/testkit/channels/raw-mail';
+import { textAt } from '../json.ts';
+import { markersIn } from '../markers.ts';
+import type { StepOf } from '../steps.ts';
+import { type Reply, send } from '../world/client.ts';
+import { mailServer, supportAddress } from '../world/found.ts';
+import type { Mail } from '../world/mailbox.ts';
+import { founderOf, type Person, type World } from '../world/model.ts';
+import { newTicket, noteMarkers, ticketOf } from './tally.ts';
+
+/** A replayed step may come sooner than the mail that it answers. */
+export const mailPatienceMs = 8_000;
+
+const messageOf = ({ email, vendor }: Person, step: StepOf<'mail'>, answered: Mail | undefined): string =>
+  rawMail({
+    from: email,
+    subject: answered ? `Re: ${answered.subject}` : (step.subject ?? ''),
+    text: step.text,
+    headers: {
+      'To': answered?.replyTo ?? supportAddress(vendor),
+      'Cc': step.cc.join(', '),
+      'Message-ID': `<${randomUUID()}@mail.example>`,
+      'In-Reply-To': answered?.messageId ?? '',
+      'Authentication-Results': `${mailServer}; dmarc=pass`,
+    },
+  });
+
+/** Undefined if the mail to answer has not arrived. */
+export const performMail = async (
+  world: World,
+  author: Person,
+  step: StepOf<'mail'>,
+): Promise<Reply | undefined> => {
+  const { vendor, email } = author;
+  const { replyTo, subject = '', text, cc, twice } = step;
+  const answered = replyTo
+    ? await world.mailbox.find(email, (mail) => mail.subject.includes(replyTo), mailPatienceMs)
+    : undefined;
+  if (replyTo && !answered) return undefined;
+
+  // The product decides which ticket the mail joins. Until then, it is its sender's.
+  const own = newTicket(author.customer ?? '', [email, ...cc]);
+  const isInternal = !author.customer && answered?.text.includes('客户不可见') === true;
+  noteMarkers(world, `${subject} ${text}`, { author, typedInto: 'a mail', isInternal, tickets: [own] });
+  const gateway = { ...founderOf(vendor), token: vendor.gatewayKey };
+  const request = {
+    method: 'POST',
+    body: messageOf(author, step, answered),
+    headers: { 'Content-Type': 'message/rfc822' },
+  };
+  const reply = await send(world, gateway, '/v1/inbound/email', request);
+  if (twice) await send(world, gateway, '/v1/inbound/email', request);
+
+  const no = textAt(reply.json, 'ticket');
+  const ticket = no ? await ticketOf(world, vendor, no) : undefined;
+  if (!ticket) {
+    // Staff may adopt it for any customer.
+    noteMarkers(world, `${subject} ${text}`, { author, typedInto: 'a mail', isInternal, tickets: [] });
+    return reply;
+  }
+  own.successor = ticket;
+  vendor.touched.add(`/v1/tickets/${no}`);
+  for (const address of own.addresses) ticket.addresses.add(address);
+  if (textAt(reply.json, 'outcome') === 'opened') ticket.lacksModule = true;
+  else for (const word of markersIn(text)) ticket.messages.add(word);
+  return reply;
+};

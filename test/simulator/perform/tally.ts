@@ -1,0 +1,105 @@
+/** Records what people have typed, and what the product has accepted. */
+import { isObject, type Json, stringsIn, textAt } from '../json.ts';
+import { markersIn } from '../markers.ts';
+import { call, send } from '../world/client.ts';
+import {
+  addPerson,
+  founderOf,
+  type Marker,
+  type Person,
+  type Ticket,
+  type Vendor,
+  type World,
+} from '../world/model.ts';
+
+export const noteMarkers = (world: World, text: string, marker: Omit<Marker, 'step'>): void => {
+  for (const word of markersIn(text)) world.markers.set(word, { ...marker, step: world.step });
+};
+
+export const addressesIn = (value: Json | undefined): string[] =>
+  stringsIn(value).flatMap(({ text }) => (/^\S+@\S+$/.test(text) ? text : []));
+
+export const newTicket = (customer: string, addresses: readonly string[]): Ticket => ({
+  no: '',
+  customer,
+  addresses: new Set(addresses),
+  messages: new Set(),
+});
+
+export const noteTicket = (vendor: Vendor, ticket: Ticket, no: string): void => {
+  ticket.no = no;
+  vendor.tickets.set(no, ticket);
+  vendor.touched.add(`/v1/tickets/${no}`);
+};
+
+/** Also adopts a ticket that the product has opened by itself. Undefined if there is no such ticket. */
+export const ticketOf = async (world: World, vendor: Vendor, no: string): Promise<Ticket | undefined> => {
+  const known = vendor.tickets.get(no);
+  if (known) return known;
+  type Shown = { customer: string; requester: Json; cc?: string[] };
+  const { ok, json } = await send(world, founderOf(vendor), `/v1/tickets/${no}`);
+  if (!ok) return undefined;
+  const { customer, requester, cc = [] } = json as Shown;
+  const ticket = newTicket(customer, [...addressesIn(requester), ...cc]);
+  noteTicket(vendor, ticket, no);
+  return ticket;
+};
+
+const conversation = ['reply', 'updates', 'messages', 'answer', 'record-customer-message'];
+
+/** For a command that was accepted. */
+export const tallyCommand = (
+  person: Person,
+  ticket: Ticket,
+  command: string,
+  body: Json | undefined,
+): void => {
+  const { tickets } = person.vendor;
+  const fields = isObject(body) ? body : {};
+  if (conversation.includes(command))
+    for (const word of markersIn(textAt(body, 'text') ?? '')) ticket.messages.add(word);
+  if (fields.module) ticket.lacksModule = false;
+  if (command === 'correct' && person.customer) ticket.isAnswered = true;
+  if (['cc', 'correct', 'merge', 'refile'].includes(command)) ticket.readdressedAt = Date.now();
+  if (command === 'accept' && person.customer && typeof fields.rating === 'number')
+    ticket.rating = fields.rating;
+  if (command === 'reopen') ticket.rating = undefined;
+  const target = command === 'merge' ? tickets.get(textAt(body, 'into') ?? '') : undefined;
+  if (!target) return;
+  ticket.successor = target;
+  for (const address of ticket.addresses) target.addresses.add(address);
+};
+
+type Listed = { id: string; name: string; email?: string; subscribed?: boolean };
+
+/** For a change to a customer's people, whose response lists them all. */
+export const tallyContacts = (vendor: Vendor, customer: string, response: Json | undefined): void => {
+  for (const { id, name, email, subscribed } of (response as { items?: Listed[] }).items ?? []) {
+    if (!email) continue;
+    const person =
+      vendor.people.find((one) => one.email === email) ?? addPerson(vendor, { id, name, email, customer });
+    if (subscribed) person.hasSubscribed = true;
+  }
+};
+
+type Overview = { id: string; status: string; roles: { revokedAt?: string }[] };
+
+/** After a change to a person's account, roles or listing. */
+export const tallyPerson = async (
+  world: World,
+  vendor: Vendor,
+  id: string,
+  action: string,
+): Promise<void> => {
+  const { items } = await call<{ items: Overview[] }>(world, founderOf(vendor), '/v1/people/overview');
+  const { status, roles = [] } = items.find((one) => one.id === id) ?? {};
+  const hasLostRoles = roles.length > 0 && roles.every(({ revokedAt }) => revokedAt);
+  for (const person of vendor.people.filter((one) => one.id === id)) {
+    person.changedAt = Date.now();
+    if (action.endsWith('/reset')) person.token = undefined;
+    if (action.endsWith('/erase/confirm')) person.isErased = true;
+    // A customer's user who loses the role still gets the mail of their own tickets.
+    const isGone = person.isErased || status === 'deactivated' || (hasLostRoles && !person.customer);
+    person.goneAt = isGone ? (person.goneAt ?? world.step) : undefined;
+  }
+};

@@ -1,0 +1,63 @@
+/** Invitations, sign-in, and the codes of a person's authenticator app. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Secret, TOTP } from 'otpauth';
+import { textAt } from '../json.ts';
+import { post, type Reply, send } from './client.ts';
+import type { Person, World } from './model.ts';
+
+export const password = 'correct horse battery';
+const periodMs = 30_000;
+
+/** Each code works once, and the server accepts those of the present period and the next. */
+export const hasFreshCode = ({ account }: Person): boolean =>
+  account !== undefined && account.usedStep <= Math.floor(Date.now() / periodMs);
+
+/** Waits if both codes have been used. */
+export const nextCode = async ({ account, email }: Person): Promise<string> => {
+  if (!account) throw new Error(`${email} has no authenticator`);
+  account.usedStep = Math.max(account.usedStep + 1, Math.floor(Date.now() / periodMs));
+  await sleep(Math.max(0, (account.usedStep - 1) * periodMs - Date.now()));
+  const totp = new TOTP({ secret: Secret.fromBase32(account.secret) });
+  return totp.generate({ timestamp: account.usedStep * periodMs });
+};
+
+const sessionHeaders = ({ urls }: World, { headers }: Reply): Record<string, string> => ({
+  Origin: urls.intake,
+  Cookie: headers
+    .getSetCookie()
+    .map((cookie) => cookie.split(';')[0])
+    .join('; '),
+});
+
+const enrol = async (world: World, person: Person): Promise<void> => {
+  const { totpURI } = await post<{ totpURI: string }>(world, person, '/auth/two-factor/enable', { password });
+  person.account = { secret: new URL(totpURI).searchParams.get('secret') ?? '', usedStep: 0 };
+  const { token } = await post<{ token: string }>(world, person, '/auth/two-factor/verify-totp', {
+    code: await nextCode(person),
+  });
+  person.token = token;
+};
+
+/** Somebody without a second factor enrols one. They are left without a session if the product refuses them. */
+export const signIn = async (world: World, person: Person): Promise<void> => {
+  person.token = undefined;
+  const json = { email: person.email, password };
+  const first = await send(world, person, '/auth/sign-in/email', { method: 'POST', json });
+  if (!first.ok) return;
+  person.token = textAt(first.json, 'token');
+  if (person.token) return enrol(world, person);
+  const second = await send(world, person, '/auth/two-factor/verify-totp', {
+    method: 'POST',
+    json: { code: await nextCode(person) },
+    headers: sessionHeaders(world, first),
+  });
+  person.token = textAt(second.json, 'token');
+};
+
+/** Also for the link of a password reset. */
+export const acceptInvitation = async (world: World, person: Person, link: string): Promise<Reply> => {
+  const json = { token: new URL(link).hash.slice(1), password, acknowledged: true };
+  const reply = await send(world, person, '/auth/links/accept', { method: 'POST', json });
+  if (reply.ok) await signIn(world, person);
+  return reply;
+};

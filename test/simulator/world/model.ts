@@ -1,0 +1,117 @@
+/** What the simulator knows by itself. The checkers compare the product with it. */
+import type { Mailbox } from './mailbox.ts';
+import type { Operation } from './openapi.ts';
+
+export type Person = {
+  id: string;
+  name: string;
+  email: string;
+  vendor: Vendor;
+  /** Absent for the vendor's staff. */
+  customer?: string | undefined;
+  /** Sent as X-Forwarded-For, so that people do not share one rate limit. */
+  ip: string;
+  /** `usedStep`: the last 30 seconds whose code was used. */
+  account?: { secret: string; usedStep: number };
+  token?: string | undefined;
+  /** The step at which they were deactivated, or lost their last role. */
+  goneAt?: number | undefined;
+  /** When their address, role or listing last changed, which may end their links. Epoch ms. */
+  changedAt?: number;
+  hasSubscribed?: boolean;
+  isErased?: boolean;
+};
+
+export type Ticket = {
+  no: string;
+  customer: string;
+  /** Each address that was ever its requester's or in its CC. */
+  addresses: Set<string>;
+  /** When an address may last have been taken off it. Epoch ms. */
+  readdressedAt?: number;
+  /** The ticket into which it was merged or refiled. */
+  successor?: Ticket;
+  isRefiled?: boolean;
+  /** Nobody has named its module. */
+  lacksModule?: boolean;
+  /** Its requester has answered one of its questions, and may change that answer. */
+  isAnswered?: boolean;
+  /** The markers of the messages that the product has accepted for it. */
+  messages: Set<string>;
+  /** Given by the customer, since it was last reopened. */
+  rating?: number | undefined;
+};
+
+export type Customer = {
+  id: string;
+  sites: string[];
+  /** Nobody has entered what its contract includes. */
+  lacksTerms?: boolean;
+  /** The payments that are not reversed, by their reference. */
+  payments: Map<string, { no: string; amount: number }>;
+  surveyScores: Map<string, number>;
+};
+
+export type Vendor = {
+  id: string;
+  people: Person[];
+  /** The customers that take part. The others only fill the lists. */
+  customers: Customer[];
+  modules: string[];
+  gatewayKey: string;
+  tickets: Map<string, Ticket>;
+  /** The paths of the records that have changed since the last round of checks. */
+  touched: Set<string>;
+};
+
+/** A unique word in a text that somebody has typed, and who may read it. */
+export type Marker = {
+  author: Person;
+  /** The route and the field. */
+  typedInto: string;
+  step: number;
+  isInternal: boolean;
+  /** Absent if the text is about no particular customer. */
+  customers?: string[] | undefined;
+  tickets: Ticket[];
+};
+
+export const rules = ['readers', 'action', 'unknown', 'figures', 'integrity'] as const;
+
+/** `what` names the kind of fault, and is the same for each of its occurrences. */
+export type Fault = { rule: (typeof rules)[number]; what: string; detail: string };
+
+export type World = {
+  urls: { intake: string; notification: string; reporting: string; console: string };
+  operations: Map<string, Operation>;
+  mailbox: Mailbox;
+  vendors: Vendor[];
+  markers: Map<string, Marker>;
+  /** The number of the current step. */
+  step: number;
+  /** How often each route has returned each status or error code. */
+  outcomes: Map<string, Map<string, number>>;
+  report: (fault: Fault) => void;
+  restartWorker: () => Promise<void>;
+};
+
+/** The vendor's administrator, who keeps every role. The checkers read as this person. */
+export const founderOf = ({ id, people: [founder] }: Vendor): Person => {
+  if (!founder) throw new Error(`The vendor ${id} has no people`);
+  return founder;
+};
+
+export const personWith = ({ vendors }: World, email: string): Person | undefined =>
+  vendors.flatMap(({ people }) => people).find((one) => one.email === email.toLowerCase());
+
+let people = 0;
+
+export const addPerson = (
+  vendor: Vendor,
+  facts: Pick<Person, 'id' | 'name' | 'email' | 'customer'>,
+): Person => {
+  people += 1;
+  const person = { ...facts, vendor, ip: `10.9.${people >> 8}.${people & 255}` };
+  vendor.people.push(person);
+  return person;
+};
