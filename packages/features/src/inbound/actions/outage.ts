@@ -2,6 +2,7 @@
 
 import type { InboundMessage } from '@perennial/domain/inbound/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
+import type { CommandBodies } from '@perennial/domain/ticket/commands/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { listLimits } from '@perennial/domain/ticket/rules';
 import { mailMessages } from '@perennial/messages/mail';
@@ -12,30 +13,32 @@ import { slaFrom } from '../../ticket/actions/stricter-sla.ts';
 import { isRefusal, vendorScope } from './deps.ts';
 
 /** The P1 clocks start when the message arrived. A target that is due sooner, or was missed, stays. */
+export const raisingToP1 = async (
+  deps: UseCaseDeps,
+  message: InboundMessage,
+  ticket: TicketRecord,
+): Promise<{ name: 'priority'; body: CommandBodies['priority'] }> => {
+  const scope = vendorScope(message);
+  const at = message.receivedAt;
+  const customer = await deps.store.registers.get(scope, 'customers', ticket.customer);
+  const { clocks = [] } = (await slaFrom(deps, scope, ticket, at, () => 'P1')) ?? {};
+  const reason = mailMessages(customer?.locale ?? 'zh-CN')('inbound.outage');
+  return { name: 'priority', body: { level: 'P1', reason, outage: { at, clocks } } };
+};
+
 export const raiseToP1 = async (
   deps: UseCaseDeps,
   { actor, requestId }: Scope,
   message: InboundMessage,
   ticket: TicketRecord,
-): Promise<TicketRecord> => {
-  const { store } = deps;
-  const scope = vendorScope(message);
-  const at = message.receivedAt;
-  const customer = await store.registers.get(scope, 'customers', ticket.customer);
-  const { clocks = [] } = (await slaFrom(deps, scope, ticket, at, () => 'P1')) ?? {};
-  return giveCommand(deps, ticket, {
-    name: 'priority',
+): Promise<TicketRecord> =>
+  giveCommand(deps, ticket, {
+    ...(await raisingToP1(deps, message, ticket)),
     id: `outage:${message.id}`,
     actor,
     receivedAt: deps.now(),
     requestId,
-    body: {
-      level: 'P1',
-      reason: mailMessages(customer?.locale ?? 'zh-CN')('inbound.outage'),
-      outage: { at, clocks },
-    },
   });
-};
 
 /** Links the ticket to the first other report of its site's outage. */
 export const linkToSameOutage = async (

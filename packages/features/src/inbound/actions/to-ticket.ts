@@ -19,7 +19,7 @@ import { bodyOf } from './body.ts';
 import type { Decision } from './decide.ts';
 import { type InboundDeps, recorderOf, senderScope } from './deps.ts';
 import { inferContext } from './infer-context.ts';
-import { raiseToP1 } from './outage.ts';
+import { raisingToP1 } from './outage.ts';
 import { addNote, noteForward, noteStaffMail } from './staff-message.ts';
 import { followUpKey } from './thread.ts';
 
@@ -150,7 +150,9 @@ export const appendTo = async (
     ...trustOf(message),
   };
   const body = { text, ...(attachments.length > 0 && { attachments }), inbound };
-  const head = { id: `inbound:${id}`, actor, receivedAt, requestId };
+  const isRaised = message.confirmsOutage && takesOutageConfirmation(ticket);
+  const following = isRaised && { following: [await raisingToP1(deps, message, ticket)] };
+  const head = { id: `inbound:${id}`, actor, receivedAt, requestId, ...following };
   const after = await giveCommand(
     deps,
     ticket,
@@ -158,8 +160,6 @@ export const appendTo = async (
       ? { ...head, name: 'record-customer-message', body: { text, channel: 'phone', from: sender.name } }
       : { ...head, name: 'messages', body },
   );
-  if (message.confirmsOutage && takesOutageConfirmation(after))
-    await raiseToP1(deps, senderScope(message, sender), message, after);
   await noteForward(deps, message, after, locale);
   return ticket.no;
 };
