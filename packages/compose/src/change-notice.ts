@@ -5,7 +5,6 @@ import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
 import { formatDuration } from './duration.ts';
 import { formatInstant } from './format.ts';
-import { inBoth } from './in-both.ts';
 import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';
 
@@ -35,27 +34,25 @@ export const noticeFacts = ({ notice, timeZone }: Facts, locale: Locale) => ({
 
 const toCustomer =
   (name: 'changeNotice' | 'changeCancelled') =>
-  (facts: Facts & { url: string }, first: Locale): NoticeText =>
-    inBoth((locale) => {
-      const [t, params] = [mailMessages(locale), { ...noticeFacts(facts, locale), url: facts.url }];
-      return { subject: t(`${name}.subject`, params), text: t(`${name}.text`, params) };
-    }, first);
+  (facts: Facts & { url: string }, locale: Locale): NoticeText => {
+    const [t, params] = [mailMessages(locale), { ...noticeFacts(facts, locale), url: facts.url }];
+    return { subject: t(`${name}.subject`, params), text: `${t(`${name}.text`, params)}\n` };
+  };
 
 export const changeNoticeText = toCustomer('changeNotice');
 export const calledOffText = toCustomer('changeCancelled');
 
-export const silenceText = (facts: Facts, first: Locale): NoticeText =>
-  inBoth((locale) => {
-    const [t, params] = [mailMessages(locale), noticeFacts(facts, locale)];
-    const cause = t(
-      facts.notice.told?.letters === 0 ? 'unacknowledged.noContact' : 'unacknowledged.text',
-      params,
-    );
-    return {
-      subject: t('unacknowledged.subject', params),
-      text: `${cause}\n${t('unacknowledged.action', params)}`,
-    };
-  }, first);
+export const silenceText = (facts: Facts, locale: Locale): NoticeText => {
+  const [t, params] = [mailMessages(locale), noticeFacts(facts, locale)];
+  const cause = t(
+    facts.notice.told?.letters === 0 ? 'unacknowledged.noContact' : 'unacknowledged.text',
+    params,
+  );
+  return {
+    subject: t('unacknowledged.subject', params),
+    text: `${cause}\n${t('unacknowledged.action', params)}\n`,
+  };
+};
 
 export const assessText = ({ no, title }: { no: string; title: string }, locale: Locale): NoticeText => {
   const t = mailMessages(locale);

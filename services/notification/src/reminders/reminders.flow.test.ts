@@ -76,19 +76,19 @@ const turn = async (): Promise<Message[]> => {
 };
 const receivers = async () => (await turn()).map(({ to }) => to).sort();
 
-test('the customer is told in both languages; its silence is told to the account manager, once', async () => {
+test('the customer gets a notice in its own language, and the account manager hears once of its silence', async () => {
   const { no, acknowledgeBy } = await store.changeNotices.give(scope, aNotice({ sentAt: now }));
   const [letter, ...others] = await turn();
   expect(others).toEqual([]);
   expect(letter?.to).toBe('chen@acme.example');
   for (const words of [
     '变更预告',
-    'Change notice',
     '站点：Shanghai',
     'http://console/changes?tab=notices',
     '2026-01-19 09:00:00',
   ])
     expect(`${letter?.subject}\n${letter?.text}`).toContain(words);
+  expect(`${letter?.subject}\n${letter?.text}`).not.toMatch(/Change notice|We plan/);
   now = acknowledgeBy - 1;
   expect(await turn()).toEqual([]);
   now = acknowledgeBy;

@@ -23,7 +23,6 @@ const toContacts = async (
     ...notice.sites.map((id) => registers.get(scope, 'sites', id)),
   ]);
   if (!row) return [];
-  const { locale } = row;
   const timeZone = sites[0]?.timeZone ?? 'Asia/Shanghai';
   const named = { ...notice, sites: notice.sites.map((id, i) => sites[i]?.name ?? id) };
   const facts = { notice: named, timeZone, url: `${deps.consoleUrl}/changes?tab=notices` };
@@ -35,7 +34,7 @@ const toContacts = async (
     about: no,
     now,
     to: await changeRecipients(deps.store, scope, row, sites),
-    text: () => (what === 'told' ? changeNoticeText : calledOffText)(facts, locale),
+    text: ({ locale }) => (what === 'told' ? changeNoticeText : calledOffText)(facts, locale),
   });
 };
 
