@@ -74,3 +74,13 @@ test('a requester is offered a correction only while the ticket has a question f
   ticket.record().sources.module = 'stated';
   expect([isOffered(true), isOffered(false)]).toEqual([false, true]);
 });
+
+test('while a fix is verified, neither its site nor its module is offered for correction', () => {
+  const ticket = open();
+  const offer = (asRequester) => offerOf(ticket.state(), { kind: 'person', id: 'ann' }, opening, asRequester);
+  ticket.record().sources = { site: 'stated', module: 'unknown', impact: 'stated', dataScope: 'stated' };
+  expect(offer(true).choices.correct).toEqual(['module']);
+  ticket.record().state = 'verifying';
+  expect(offer(true).commands).not.toContain('correct');
+  expect(offer(false).choices.correct).toEqual(['impact', 'dataScope']);
+});

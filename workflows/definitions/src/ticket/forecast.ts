@@ -1,7 +1,7 @@
 /** Asks the workflow's own rules what a ticket would accept and do. Menus and previews use it. */
 import type { Actor } from '@perennial/domain/scope/rules';
 import type { AnyEnvelope, CommandBodies } from '@perennial/domain/ticket/commands/rules';
-import { sourcedFields } from '@perennial/domain/ticket/context/rules';
+import { type SourcedField, sourcedFields } from '@perennial/domain/ticket/context/rules';
 import { levels, type PostedCommand, postedCommands, selectableTypes } from '@perennial/domain/ticket/rules';
 import { attachable, refusal } from './allow.ts';
 import type { TicketState } from './state.ts';
@@ -21,8 +21,8 @@ const samples: Samples = {
 
 export type Offer = {
   commands: PostedCommand[];
-  /** The accepted values of the commands that take one of a few. */
-  choices: Record<'priority' | 'retype' | 'attach-clock' | 'stop-clock', string[]>;
+  /** The accepted values of the commands that take one of a few, and which guessed fields can be corrected. */
+  choices: Record<'priority' | 'retype' | 'attach-clock' | 'stop-clock' | 'correct', string[]>;
 };
 
 /** The commands that this actor can give now with some body. Roles are the caller's concern. */
@@ -34,18 +34,22 @@ export const offerOf = (
 ): Offer => {
   const accepts = (name: PostedCommand, body: object): boolean =>
     !refusal(state, { name, body, actor, receivedAt, id: '', requestId: '' } as AnyEnvelope);
-  const clocks = state.record.clocks.map(({ name }) => name);
+  const { record } = state;
+  const clocks = record.clocks.map(({ name }) => name);
+  const correctionOf = (field: SourcedField): object => ({
+    [field]: '',
+    ...((field === 'site' || field === 'module') && { move: { from: record } }),
+    ...(asRequester && { byRequester: {} }),
+  });
   const choices: Offer['choices'] = {
     'priority': levels.filter((level) => accepts('priority', { level })),
     'retype': selectableTypes.filter((type) => accepts('retype', { type })),
     'attach-clock': attachable(state).filter((clock) => accepts('attach-clock', { clock })),
     'stop-clock': clocks.filter((clock) => accepts('stop-clock', { clock })),
+    'correct': sourcedFields.filter((field) => accepts('correct', correctionOf(field))),
   };
   const chosen: Partial<Record<PostedCommand, string[]>> = choices;
-  const isOffered = (name: PostedCommand): boolean => {
-    if (name === 'correct' && asRequester)
-      return sourcedFields.some((field) => accepts(name, { [field]: '', byRequester: {} }));
-    return chosen[name] ? chosen[name].length > 0 : accepts(name, samples[name] ?? {});
-  };
+  const isOffered = (name: PostedCommand): boolean =>
+    chosen[name] ? chosen[name].length > 0 : accepts(name, samples[name] ?? {});
   return { commands: postedCommands.filter(isOffered), choices };
 };

@@ -351,7 +351,9 @@ export const ticketDetailSchema = model('TicketDetail', {
       commands: z.array(z.enum(commandNames)),
       choices: z
         .record(z.string(), z.array(z.string()))
-        .describe('The accepted levels, types and clocks, by command'),
+        .describe(
+          'The accepted levels, types and clocks, by command. For `correct`: which of `sources` can change',
+        ),
       replyOutcomes: z.array(z.enum(replyOutcomes)),
       holdAfterReply: z
         .boolean()

@@ -43,7 +43,7 @@ export const offerTo = async (
     ),
     choices: isAgent(scope)
       ? choices
-      : { 'priority': [], 'retype': [], 'attach-clock': [], 'stop-clock': [] },
+      : { ...choices, 'priority': [], 'retype': [], 'attach-clock': [], 'stop-clock': [] },
     replyOutcomes: replyOutcomes.filter((outcome) =>
       accepts(replyCommands(ticket, { text: '', outcome }, 'en')),
     ),

@@ -19,7 +19,7 @@ import { Failed, Loading } from '../../../parts/state.tsx';
 import { callerField, requesterKeys } from '../caller-picker.tsx';
 import { ActionForm } from '../plan/action-form.tsx';
 import { type TicketDetail, type TimelineEvent, timelineQuery } from '../queries.ts';
-import { knownValue } from './form-context.ts';
+import { accepted, knownValue } from './form-context.ts';
 
 type Props = { ticket: TicketDetail; onClose: () => void };
 
@@ -43,6 +43,7 @@ export const CorrectionForm = ({ ticket: current, onClose }: Props) => {
     name,
     label: s(`field.${name}`),
     half,
+    when: () => accepted(ticket, 'correct').includes(name),
     ...knownValue(ticket, name),
   });
   const plain = (name: 'title' | 'description' | 'urgency' | 'channel') => ({
