@@ -1,7 +1,7 @@
 /** What is withheld from a customer's user who may not see the fee. Credits reveal it too, being percentages of it. */
 import type { ApprovalRecord, ApprovalSubject } from '../approval/rules.ts';
 import type { Contract } from '../contract/rules.ts';
-import type { Scope } from '../scope/rules.ts';
+import { rolesOf, type Scope } from '../scope/rules.ts';
 import type { Action } from './matrix.ts';
 
 export const feeActions: readonly Action[] = [
@@ -35,11 +35,13 @@ export const visibleContract = ({ isFeeHidden }: Scope, contract: Contract): Con
   return visible;
 };
 
-/** An owner who delegates a signature shows that one approval to the delegate. */
-export const isApprovalVisible = (
-  { isFeeHidden, actor }: Scope,
-  { subject, record, delegations }: ApprovalRecord,
-): boolean =>
-  !isFeeHidden ||
-  !(feeSubjects.includes(subject.type) || record.type === pricedCustomization) ||
-  delegations.some(({ to }) => to.id === actor.id);
+const isAboutMoney = ({ subject, record }: ApprovalRecord): boolean =>
+  feeSubjects.includes(subject.type) || record.type === pricedCustomization;
+
+/** A bookkeeper sees only money. An owner who delegates a signature shows that one approval to the delegate. */
+export const isApprovalVisible = ({ isFeeHidden, actor }: Scope, approval: ApprovalRecord): boolean => {
+  const roles = rolesOf(actor);
+  if (roles.length === 1 && roles[0] === 'bookkeeper')
+    return ['concession', 'statement'].includes(approval.subject.type);
+  return !isFeeHidden || !isAboutMoney(approval) || approval.delegations.some(({ to }) => to.id === actor.id);
+};

@@ -111,7 +111,8 @@ const platform = {
   'credit.dispute': ['lead', 'administrator', 'customer', 'customer-owner'],
   // The better level in place of the money is the customer's to take.
   'credit.choose': ['lead', 'administrator', 'customer', 'customer-owner'],
-  'approval.read': [...anyone, ...signers, 'administrator', 'auditor'],
+  // A bookkeeper reads only those about money; see `fee.ts`.
+  'approval.read': [...everybody, 'bookkeeper'],
   'approval.request': [...staff, 'project-manager'],
   // Who may sign which approval, its policy says; a delegate may hold any of these roles.
   'approval.sign': [...anyone, ...signers],

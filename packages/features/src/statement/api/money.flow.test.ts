@@ -112,14 +112,23 @@ test('receivables keep overdue, not yet due and prepaid apart', async () => {
 });
 
 test('a bookkeeper submits statements, and reaches nothing but money', async () => {
-  expect((await call('POST', 'contracts/feb/statement', { period: '2026-Q2' })).json.state).toBe('pending');
-  for (const path of [
-    'tickets/T-1001',
-    'approvals',
-    'contracts/feb/signed-reports',
-    'registers/people',
-    'documents',
-  ])
+  const { state, approval } = (await call('POST', 'contracts/feb/statement', { period: '2026-Q2' })).json;
+  expect([state, (await get(`approvals/${approval}`)).state]).toEqual(['pending', 'pending']);
+  const other = await t.post('approvals', {
+    subject: { type: 'document', id: 'plan' },
+    gate: 'review',
+    customer: 'acme',
+    title: 'Plan',
+    statement: { 'zh-CN': '同意', 'en': 'Agreed' },
+    record: { type: 'plan', id: 'plan', version: 1, hash: 'a'.repeat(64) },
+    policy: 'change',
+  });
+  await expect
+    .poll(async () => (await t.get('approvals', 'lei')).items.map(({ no }) => no))
+    .toContain(other.no);
+  expect((await call('GET', `approvals/${other.no}`)).status).toBe(404);
+  expect((await get('approvals')).items.map(({ no }) => no)).toEqual([approval]);
+  for (const path of ['tickets/T-1001', 'contracts/feb/signed-reports', 'registers/people', 'documents'])
     expect((await call('GET', path)).status, path).toBe(403);
   expect((await call('POST', 'contracts', february)).status).toBe(403);
 });
