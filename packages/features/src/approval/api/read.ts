@@ -2,12 +2,15 @@ import { waitsFor } from '@perennial/domain/approval/quorum/rules';
 import { approvalsQuery } from '@perennial/domain/approval/schema';
 import { blockingSeats } from '@perennial/domain/approval/signers';
 import { rolesOf } from '@perennial/domain/scope/rules';
+import { localize } from '@perennial/messages/localize';
+import { localeOf, surfaceOf } from '@perennial/service-kit/language';
 import { page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../api-deps.ts';
 import { ownerLinkOf } from '../link/url.ts';
 import { readBasis } from './basis/read.ts';
 import { findApproval, tag } from './find.ts';
+import { gateOf } from './gates.ts';
 import { approvalDetailSchema, approvalSchema } from './responses.ts';
 import { approvalView } from './view.ts';
 
@@ -57,11 +60,14 @@ export const readRoutes: Routes = (app, { store, now, urls, master }) => {
       // Only a session has `roles`; the vendor has seen every API key.
       const isOwnersTurn =
         scope.actor.roles && scope.customer && waitsFor(record, scope.actor.id, ['customer-owner'], now());
-      const signer = { store, master, now, consoleUrl: urls.console ?? urls.self };
+      const signer = { store, master, now, consoleUrl: urls.console };
+      const stale =
+        record.state === 'pending' && (await gateOf(record.subject).whyStale?.(store, scope, record));
       return c.json({
         ...approvalView(record, scope, urls, now(), await store.identity.accountChanges(scope, signers)),
         basis: await readBasis(store, scope, record),
         ownerUrl: isOwnersTurn ? await ownerLinkOf(signer, record, scope.actor.id) : undefined,
+        ...(stale && { outdated: localize(stale, localeOf(c), surfaceOf(c)) }),
         ...(unfillable.length > 0 && { unfillable }),
       });
     },

@@ -187,6 +187,7 @@ export const approvalDetailSchema = model('ApprovalDetail', {
     .string()
     .optional()
     .describe('For a signed-in owner: the page on which they confirm, or enrol to sign'),
+  outdated: z.string().optional().describe('Why it can only be rejected, if its subject has changed'),
   unfillable: z
     .array(seatSchema)
     .optional()

@@ -59,7 +59,10 @@ test('the vendor hears when a reversed invoice outdates a statement, and when th
   });
   const submit = () => t.post('contracts/feb/statement', { period: first });
   const outdated = await submit();
+  const whyOutdated = async () => (await t.get(`approvals/${outdated.approval}`, 'owen')).outdated;
+  expect(await whyOutdated()).toBeUndefined();
   await t.post('contracts/feb/account-items/reverse', { no, reason: 'mistyped' });
+  expect(await whyOutdated()).toContain('has changed');
   await expect(t.sign(outdated.approval)).rejects.toThrow('has changed');
   await jobs.tasks.postLedgers({ ...t.deps, logger: console });
   const current = await submit();

@@ -7,6 +7,7 @@ export type Approval = {
   state: string;
   closed: boolean;
   waitsForMe: boolean;
+  outdated?: string;
   customer: string;
   statement: { 'zh-CN': string; 'en': string };
   summary?: Summary;

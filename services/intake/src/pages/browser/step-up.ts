@@ -66,14 +66,16 @@ const radio = (name: string, value: string, text: string, checked: boolean): HTM
 const group = (legend: string, ...choices: HTMLElement[]): HTMLElement =>
   el('fieldset', {}, el('legend', {}, legend), ...choices);
 
-const choices = (passkeys: readonly Passkey[]): HTMLElement[] => [
+const choices = ({ outdated }: Approval, passkeys: readonly Passkey[]): HTMLElement[] => [
   ...(purpose === 'break-glass'
     ? []
     : [
         group(
           t('verdict'),
-          radio('verdict', 'approve', t('approve'), given('verdict') !== 'reject'),
-          radio('verdict', 'reject', t('reject'), given('verdict') === 'reject'),
+          outdated
+            ? el('p', { class: 'note' }, outdated)
+            : radio('verdict', 'approve', t('approve'), given('verdict') !== 'reject'),
+          radio('verdict', 'reject', t('reject'), Boolean(outdated) || given('verdict') === 'reject'),
         ),
       ]),
   group(
@@ -109,7 +111,7 @@ const choose = (approval: Approval, passkeys: readonly Passkey[]): void =>
             value: given('reason') ?? '',
           },
         ],
-        more: choices(passkeys),
+        more: choices(approval, passkeys),
         button: t('continueToSigning'),
         submit: async ({ verdict = 'approve', how, reason }) => {
           const shown = await ask<Challenge>('POST', `${api}/challenge`, {

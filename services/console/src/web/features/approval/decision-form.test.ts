@@ -54,3 +54,11 @@ test('what leaves no choice is not asked', () => {
     'reason',
   ]);
 });
+
+test('an outdated approval offers only its rejection', () => {
+  const { fields } = askForm([{ purpose: 'approve' }], [], t, { isOutdated: true });
+  expect(fields.find(({ name }) => name === 'verdict')).toMatchObject({
+    choices: [{ value: 'reject' }],
+    initially: 'reject',
+  });
+});

@@ -13,12 +13,18 @@ const nameOf = ({ purpose, onBehalfOf }: Way, t: Translate): string => {
 
 const withPassword = 'password';
 
-/** `isRisk`: the approval accepts a risk, and the signer's reason is the only record of why. */
+type Options = {
+  /** The approval accepts a risk, and the signer's reason is the only record of why. */
+  isRisk?: boolean;
+  /** It can only be rejected. */
+  isOutdated?: boolean;
+};
+
 export const askForm = (
   ways: readonly Way[],
   passkeys: readonly Passkey[],
   t: Translate,
-  isRisk = false,
+  { isRisk = false, isOutdated = false }: Options = {},
 ): Form<Asked> => {
   const wayOf = ({ way }: Values): Way | undefined => ways[Number(way)];
   const needsReason = (values: Values): boolean =>
@@ -27,6 +33,7 @@ export const askForm = (
     ...passkeys.map(({ id, name }) => ({ value: id, label: t('decision.byPasskey', { name }) })),
     { value: withPassword, label: t('decision.byPassword') },
   ];
+  const verdicts = isOutdated ? (['reject'] as const) : (['approve', 'reject'] as const);
   return {
     fields: [
       {
@@ -41,11 +48,8 @@ export const askForm = (
         kind: 'choice',
         name: 'verdict',
         label: t('common.decision'),
-        choices: [
-          { value: 'approve', label: t('decision.approve') },
-          { value: 'reject', label: t('decision.reject') },
-        ],
-        initially: 'approve',
+        choices: verdicts.map((value) => ({ value, label: t(`decision.${value}`) })),
+        initially: verdicts[0],
         when: (values) => wayOf(values)?.purpose !== 'break-glass',
       },
       { kind: 'text', name: 'reason', label: t('common.reason'), optional: (values) => !needsReason(values) },

@@ -1,4 +1,4 @@
-import { Button, Text } from '@mantine/core';
+import { Alert, Button, Text } from '@mantine/core';
 import type { ApprovalDetail } from '@perennial/client/client';
 import { confirmationMessages } from '@perennial/messages/confirmation';
 import { useMe } from '../../api/me.ts';
@@ -10,15 +10,20 @@ import { Signing } from './signing.tsx';
 export const Decision = ({ approval }: { approval: ApprovalDetail }) => {
   const c = useMessages(confirmationMessages);
   const me = useMe();
-  const { ownerUrl, policy, state, missing, waitsForMe, customer } = approval;
+  const { ownerUrl, policy, state, missing, waitsForMe, customer, outdated } = approval;
   const awaitsOwner =
     !me.customer && state === 'pending' && missing.some(({ role }) => role === 'customer-owner');
   const awaitsConfirmation = awaitsOwner && policy.confirmable;
   return (
     <>
+      {outdated ? (
+        <Alert color="orange" role="note">
+          {outdated}
+        </Alert>
+      ) : null}
       {awaitsOwner && me.can('register.read') ? <HeldNotice customer={customer} /> : null}
       {awaitsConfirmation ? <Text size="sm">{c('forStaff')}</Text> : null}
-      {ownerUrl ? (
+      {ownerUrl && !outdated ? (
         <Button component="a" href={ownerUrl} w="fit-content">
           {c(policy.confirmable ? 'withCode' : 'invite')}
         </Button>

@@ -2,6 +2,7 @@
 
 import { Alert, Button, Stack, Text } from '@mantine/core';
 import { useMediaQuery } from '@mantine/hooks';
+import type { ApprovalDetail } from '@perennial/client/client';
 import { deliveryMessages } from '@perennial/messages/delivery';
 import { IconAlertTriangle } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
@@ -14,10 +15,10 @@ import { Section } from '../../parts/section.tsx';
 import { type Way, waysFor, whyNot } from './capacities.ts';
 import { askForm } from './decision-form.ts';
 import { Delegate } from './delegate.tsx';
-import { type Approval, askChallenge, type Challenge, passkeysQuery, useApprovalCommand } from './queries.ts';
+import { askChallenge, type Challenge, passkeysQuery, useApprovalCommand } from './queries.ts';
 import { SigningSheet } from './sheet.tsx';
 
-export const Signing = ({ approval }: { approval: Approval }) => {
+export const Signing = ({ approval }: { approval: ApprovalDetail }) => {
   const t = useT();
   const d = useMessages(deliveryMessages);
   const me = useMe();
@@ -29,15 +30,16 @@ export const Signing = ({ approval }: { approval: Approval }) => {
   const all = waysFor(approval, me, Date.now());
   const ways = all.filter(({ purpose }) => purpose !== 'break-glass');
   const emergency = all.filter(({ purpose }) => purpose === 'break-glass');
+  const isOutdated = approval.outdated !== undefined;
   const close = (): void => setChallenge(undefined);
   const formOf = (chosen: Way[], button: string, onBack?: () => void) =>
     passkeys && (
       <FieldsForm
         // Resets the form when the capacities change. The dialog below stays open.
-        key={JSON.stringify(chosen)}
+        key={JSON.stringify([chosen, isOutdated])}
         button={button}
         onBack={onBack}
-        form={askForm(chosen, passkeys, t, approval.gate.startsWith('risk'))}
+        form={askForm(chosen, passkeys, t, { isRisk: approval.gate.startsWith('risk'), isOutdated })}
         onDone={setChallenge}
         send={(asked) => askChallenge(approval.no, asked)}
       />
