@@ -189,6 +189,7 @@ export const route = <
     description,
     tags: [tag],
     security: [{ key: [] }],
+    ...(typeof permission === 'string' && { 'x-permission': permission }),
     request: {
       ...(body && { body: { content: { [bodyType]: { schema: body } }, required: true } }),
       query,
