@@ -19,7 +19,7 @@ import type { Identity } from './identity/api/identity.ts';
 import type { VerifyStepUp } from './identity/api/step-up.ts';
 import type { InboundDeps } from './inbound/actions/deps.ts';
 
-export type Urls = { self: string; console?: string; temporalUi?: string; namespace: string };
+export type Urls = { self: string; console: string; temporalUi?: string; namespace: string };
 
 export type ApprovalDeps = {
   /** Re-authenticates the signer. A TOTP code is valid once. */

@@ -98,7 +98,7 @@ test('without a store it is not ready; its other figures are still there, these 
     command: () => Promise.reject(new Error('nobody gives commands here')),
     now: () => morning,
     logger: createLogger('intake', 'silent'),
-    urls: { self: 'http://intake', namespace: 'default' },
+    urls: { self: 'http://intake', console: 'http://intake', namespace: 'default' },
     wake: () => {},
     softChecks: { temporal: temporalCheck(temporal) },
   });

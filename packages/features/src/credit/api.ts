@@ -140,7 +140,7 @@ const commandRoute =
         }
         const record = await store.credits.decide(scope, id, command, request);
         if (!record) throw absent(id);
-        await announce({ store, now, consoleUrl: urls.console ?? '' }, scope, record, name);
+        await announce({ store, now, consoleUrl: urls.console }, scope, record, name);
         return c.json(creditDetail(record, scope));
       },
     });

@@ -118,7 +118,7 @@ export const routes: Routes = (app, deps) => {
           to: await staffOrLeads(store, { ...vendor, actor: systemActor }, [accountManager]),
           text: ({ locale }) => ({
             subject: customizationMessages(locale)('requested', { no, title, site: site.name }),
-            text: `${description}\n\n${urls.console ?? urls.self}/customizations/${no}`,
+            text: `${description}\n\n${urls.console}${customization.page?.link(record)}`,
           }),
         }),
       );

@@ -93,7 +93,7 @@ export const addPersonalLink = <H extends Holder>(
   link: PersonalLink<H>,
 ): void => {
   const { master, urls } = intake;
-  const deps = master && { ...intake, master, consoleUrl: urls.console ?? urls.self };
+  const deps = master && { ...intake, master, consoleUrl: urls.console };
   const handle = async (c: Context<AppEnv>): Promise<Response> => {
     const holder = deps && (await link.holderOf(deps, c));
     if (!deps || !holder) return invalidPage(c);

@@ -23,7 +23,7 @@ export const routes: Routes = (app, deps) => {
   const around = async (scope: Scope, run: () => Promise<Revalidation>): Promise<Revalidation> => {
     // Its job would do this too, but the response should name the approval.
     const record = await refresh(store, await run());
-    await followSignature({ ...deps, consoleUrl: deps.urls.console ?? '' }, record);
+    await followSignature({ ...deps, consoleUrl: deps.urls.console }, record);
     return findRecord(records, scope, record.no);
   };
   const target = { type: revalidation, records, view, around };

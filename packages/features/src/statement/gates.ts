@@ -24,7 +24,7 @@ export const gates: GatesOf<typeof meta> = {
       const loaded = record && (await loadSubmitted(store, record));
       if (loaded?.state === 'confirmed' || loaded?.objection)
         await notifyVendor(
-          { store, now, consoleUrl: urls.console ?? '' },
+          { store, now, consoleUrl: urls.console },
           loaded,
           loaded.objection ? 'disputed' : 'confirmed',
         );

@@ -108,7 +108,7 @@ export const openPeople = async (
       command: () => Promise.reject(new Error('nobody gives commands here')),
       now,
       logger: createLogger('intake', 'silent'),
-      urls: { self, namespace: 'default', temporalUi },
+      urls: { self, console: self, namespace: 'default', temporalUi },
       latestRun: async (workflowId) => (workflowId.endsWith('-1001') ? 'run-2' : undefined),
       wake: () => {},
       webhookAllow: allow,

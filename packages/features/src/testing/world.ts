@@ -142,7 +142,12 @@ export const openWorld = async (
       now,
       ...more(store, now),
       logger: createLogger('intake', 'silent'),
-      urls: { self: 'http://intake', namespace: 'default', temporalUi: 'http://ui' },
+      urls: {
+        self: 'http://intake',
+        console: 'http://intake',
+        namespace: 'default',
+        temporalUi: 'http://ui',
+      },
       wake: () => {
         wakes.count += 1;
       },

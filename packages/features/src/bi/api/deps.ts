@@ -12,5 +12,5 @@ export const biDeps = ({ store, now, runQueries = noWorker, urls }: IntakeDeps):
   store,
   now,
   runQueries,
-  consoleUrl: urls.console ?? urls.self,
+  consoleUrl: urls.console,
 });

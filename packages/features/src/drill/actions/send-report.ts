@@ -20,7 +20,7 @@ export const sendSignedReport = async (
   const { tenant, customer, no } = drill;
   const summary = drillReportSummary(drill, drill.result);
   const vendor = (await store.identity.vendors.get(tenant))?.name;
-  const url = `${urls.console ?? urls.self}${consolePaths.drill}${no}`;
+  const url = `${urls.console}${consolePaths.drill}${no}`;
   await store.deliveries.queue(
     notify({
       id: `drill-report/${tenant}/${no}`,

@@ -18,7 +18,7 @@ beforeAll(async () => {
     command: (workflowId, envelope) => flow.answer({ workflowId, envelope }),
     now: () => world.clock.now,
     logger: createLogger('intake', 'silent'),
-    urls: { self: 'http://intake', namespace: 'default' },
+    urls: { self: 'http://intake', console: 'http://intake', namespace: 'default' },
     wake: () => {},
   };
   const plan = { id: 'spring', customer: 'acme', product: 'erp', version: '1.2.0', on: '2026-01-01' };

@@ -22,7 +22,7 @@ const deps = (): IntakeDeps => ({
   command: (workflowId, envelope) => m.world.flow.answer({ workflowId, envelope }),
   now: () => m.world.clock.now,
   logger: createLogger('intake', 'silent'),
-  urls: { self: 'http://intake', namespace: 'default' },
+  urls: { self: 'http://intake', console: 'http://intake', namespace: 'default' },
   wake: () => {},
 });
 const track = async (): Promise<void> => {

@@ -37,9 +37,7 @@ export const handoverRoutes: Routes = (app, deps) => {
     handle: async (c, { readBody }) => {
       const { scope } = c.var;
       const person = await findPerson(store, scope, c.req.param('id'));
-      return c.json(
-        await handOver({ deps, scope, ...(await readBody()) }, person, urls.console ?? urls.self),
-      );
+      return c.json(await handOver({ deps, scope, ...(await readBody()) }, person, urls.console));
     },
   });
 };

@@ -39,7 +39,7 @@ export const sendQuarterly = async (
   if (review?.state === 'asked' && !(await store.approvals.get(vendor, review.approval)))
     throw conflict(msg('report.beingRequested'));
   const about = `${id}:${period}`;
-  const text = await reportMail({ ...store, consoleUrl: urls.console ?? urls.self }, vendor, report, period);
+  const text = await reportMail({ ...store, consoleUrl: urls.console }, vendor, report, period);
   const letters = notify({
     id: `quarterly-report/${tenant}/${about}`,
     tenant,

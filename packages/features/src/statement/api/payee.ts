@@ -34,7 +34,7 @@ export const payeeRoutes: Routes = (app, { store, now, urls }) => {
     description: 'The administrators are notified of a new bank account.',
     body: payeeBody,
     handle: async (c, { readBody, respond }) => {
-      await setPayee({ store, now, consoleUrl: urls.console ?? '' }, c.var.scope, await readBody());
+      await setPayee({ store, now, consoleUrl: urls.console }, c.var.scope, await readBody());
       return respond((await payeeOf(store, c.var.scope)) ?? {});
     },
   });

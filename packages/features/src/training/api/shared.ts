@@ -14,7 +14,7 @@ export const trainingDeps = ({ store, now, wake, urls }: IntakeDeps): TrainingDe
   store,
   now,
   wake,
-  consoleUrl: urls.console ?? urls.self,
+  consoleUrl: urls.console,
 });
 
 /** Identifies a request and its repeats. Without an Idempotency-Key, nothing is a repeat. */
