@@ -1,7 +1,7 @@
 /** Plays drawn steps or a stored list, with a round of checks now and then. */
 import { roundOfChecks } from './checks/round.ts';
 import { diceFor } from './draw/dice.ts';
-import { drawStep, noteRefusal, signInAgain } from './draw/step.ts';
+import { drawStep, signInAgain } from './draw/step.ts';
 import { textAt } from './json.ts';
 import { renumberMarkers } from './markers.ts';
 import { perform } from './perform/step.ts';
@@ -9,7 +9,7 @@ import { editStep, type Step } from './steps.ts';
 import type { Reply } from './world/client.ts';
 import { personWith, type World } from './world/model.ts';
 
-const stepsPerRound = 400;
+const stepsPerRound = 1_000;
 
 /** The number of the record that a step has created, if it is not one that the step names. */
 const madeBy = (step: Step, reply: Reply | undefined): string | undefined => {
@@ -40,8 +40,6 @@ export const playSeed = async (
     onReply(step, reply);
     const made = madeBy(step, reply);
     if (made) Object.assign(step, { made });
-    const person = step.kind === 'request' ? personWith(world, step.by) : undefined;
-    if (person && step.kind === 'request' && reply?.status === 403) noteRefusal(person, step.route);
     if (taken % stepsPerRound === 0 || taken === steps) await check();
   }
 };
@@ -49,7 +47,7 @@ export const playSeed = async (
 /** Several lists can be replayed in one world. Returns each step's status, or undefined where it was not taken. */
 export const replay = async (world: World, steps: readonly Step[]): Promise<(number | undefined)[]> => {
   const markersBefore = Number([...world.markers.keys()].sort().at(-1)?.slice(2) ?? 0);
-  /** By the vendor's domain and the stored number. */
+  /** By the vendor and the stored number. */
   const numbers = new Map<string, string>();
   const statuses: (number | undefined)[] = [];
   for (const stored of steps) {

@@ -48,6 +48,8 @@ const signStep = z.strictObject({
   approval: z.string(),
   /** Why the signer rejects it. Absent for an approval. */
   objection: z.string().optional(),
+  /** Why the signer takes the emergency path. */
+  emergency: z.string().optional(),
   ...actor,
 });
 

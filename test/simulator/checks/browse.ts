@@ -1,6 +1,6 @@
 /** Has outsiders read everything that they can. `send` checks each response. */
 import { day } from '../times.ts';
-import { call, send } from '../world/client.ts';
+import { call, routeOf, send } from '../world/client.ts';
 import { founderOf, type Person, type Vendor, type World } from '../world/model.ts';
 import { type Operation, takes } from '../world/openapi.ts';
 
@@ -59,15 +59,23 @@ const checkSearch = (world: World, reader: Person, path: string, text: string): 
     });
 };
 
+/** Of the records of one kind that a reader cannot open, this many are also tried through their other routes. */
+const hiddenRecordsTried = 5;
+
 /** Returns a function that reads a vendor's data. It remembers which routes each reader is refused. */
 export const browser = (world: World): ((vendor: Vendor) => Promise<void>) => {
   const forbidden = new Set<string>();
   const read = async (reader: Person, paths: readonly string[]): Promise<void> => {
-    for (const path of paths) {
+    const hidden: string[] = [];
+    // A record's own path comes before those of its parts.
+    for (const path of paths.toSorted()) {
       const route = `${reader.email} ${reader.changedAt} ${path.replaceAll(/[^/]*\d[^/]*/g, '')}`;
-      if (forbidden.has(route) && path.startsWith('/v1/')) continue;
+      const record = /^\/v1\/[\w-]+\/[^/?]+/.exec(path)?.[0];
+      const rank = hidden.filter((one) => routeOf(one) === routeOf(record ?? '')).indexOf(record ?? '');
+      if ((forbidden.has(route) && path.startsWith('/v1/')) || rank >= hiddenRecordsTried) continue;
       const { status, text } = await send(world, reader, path);
       if (status === 403) forbidden.add(route);
+      if (status === 404 && path === record) hidden.push(path);
       if (status === 200) checkSearch(world, reader, path, text);
     }
   };

@@ -47,7 +47,7 @@ const moneyFaults = async (subject: Subject): Promise<Fault[]> => {
     sum(rows.map(({ balance, unconfirmed }) => balance + unconfirmed));
   return [
     ...disagreement(subject, 'the sum of the payments', {
-      tally: sum([...payments.values()].map(({ amount }) => amount)),
+      ...(subject.vendor.isTallied && { tally: sum([...payments.values()].map(({ amount }) => amount)) }),
       list: sum(listed.filter(({ reversedOn }) => !reversedOn).map(({ amount }) => amount)),
       ledger: 0 - sum(entries.filter(({ kind }) => kind === 'payment').map(({ amount }) => amount)),
     }),
@@ -79,32 +79,56 @@ const countFaults = async (subject: Subject): Promise<Fault[]> => {
 const amountsIn = (page: string): string =>
   [...new Set(page.match(/\d[\d,]*\.\d\d(?![\d%])/g))].sort().join(' ');
 
+/** The customer's page counts the scores under all of its contracts, and a report those under one. */
+const satisfactionFaults = async (
+  subject: Subject,
+  contract: string,
+  { health }: Overview,
+  reported: number,
+): Promise<Fault[]> => {
+  const { world, vendor, customer, tickets } = subject;
+  const surveys = await listAll<{ no: string }>(world, founderOf(vendor), `/v1/surveys?contract=${contract}`);
+  const rated = tickets.filter(({ no }) => vendor.tickets.get(no)?.rating);
+  const answers = [...customer.surveyScores.keys()];
+  return [
+    ...disagreement(subject, "the number of a customer's satisfaction scores", {
+      tally: rated.length + answers.length,
+      page: health?.signals.satisfaction.count ?? 0,
+    }),
+    ...disagreement(subject, "the number of a contract's satisfaction scores", {
+      tally:
+        rated.filter((one) => one.contract.id === contract).length +
+        answers.filter((answer) => surveys.some(({ no }) => answer.startsWith(`${no} `))).length,
+      report: reported,
+    }),
+  ];
+};
+
 const reportFaults = async (subject: Subject, contract: string, overview: Overview): Promise<Fault[]> => {
-  const { vendor, customer, tickets } = subject;
+  const { vendor, tickets } = subject;
   const period = recentPeriod();
   const file = (name: string): string => `/exports/${name}?contract=${contract}&period=${period}`;
   const report = await read<QuarterlyReport>(subject, file('quarterly.json'));
   const figure = (metric: string) => report.figures.find((one) => one.metric === metric);
-  const sla = await read<{ result: { data: { rows: { met: number }[] } } }>(
+  const sla = await read<{ result: { data: { rows: { kind: string; met: number }[] } } }>(
     subject,
     trpcPath('sla.report', { contract, period }),
   );
-  const ratings = [...vendor.tickets.values()].filter((one) => one.customer === customer.id && one.rating);
   const faults = [
     ...disagreement(subject, 'the number of opened tickets', {
-      list: tickets.filter((one) => one.contract.id === contract).length,
+      list: tickets.filter((one) => one.contract.id === contract && one.openedAt >= period.slice(0, 10))
+        .length,
       report: figure('tickets-opened')?.value ?? 0,
     }),
     ...disagreement(subject, 'the number of SLA targets that were met', {
-      slaReport: sum(sla.result.data.rows.map(({ met }) => met)),
+      slaReport: sum(sla.result.data.rows.filter(({ kind }) => kind === 'sla').map(({ met }) => met)),
       report: figure('sla-attainment')?.of?.part ?? 0,
     }),
-    ...disagreement(subject, 'the number of satisfaction scores', {
-      tally: ratings.length + customer.surveyScores.size,
-      page: overview.health?.signals.satisfaction.count ?? 0,
-      report: figure('satisfaction')?.of?.whole ?? 0,
-    }),
   ];
+  if (vendor.isTallied)
+    faults.push(
+      ...(await satisfactionFaults(subject, contract, overview, figure('satisfaction')?.of?.whole ?? 0)),
+    );
   for (const name of ['quarterly.html', 'statement.html'])
     faults.push(
       ...disagreement(subject, `an amount in ${name}`, {

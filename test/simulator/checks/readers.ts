@@ -14,7 +14,15 @@ const withSuccessors = (ticket: Ticket): Ticket[] => [
 const trespasserOf = (marker: Marker, reader: Person, { text, isMail }: Reading): string | undefined => {
   const { author, customers, isInternal, step } = marker;
   if (reader.vendor !== author.vendor) return 'another vendor';
-  if (isMail && reader.goneAt !== undefined && reader.goneAt < step) return 'somebody who has left';
+  // Somebody who has left one customer can still be named on another's ticket.
+  const isNamedElsewhere = marker.tickets
+    .flatMap(withSuccessors)
+    .some(
+      ({ customer, addresses }) =>
+        reader.customer && customer !== reader.customer && addresses.has(reader.email),
+    );
+  if (isMail && reader.goneAt !== undefined && reader.goneAt < step && !isNamedElsewhere)
+    return 'somebody who has left';
   if (reader.customer === undefined) return undefined;
   if (isInternal) return 'a customer';
   if (marker.tickets.length === 0)

@@ -21,7 +21,11 @@ const stateFaults = async (world: World, vendor: Vendor): Promise<Fault[]> => {
   ];
 };
 
-const lastingFaults = async (find: () => Promise<Fault[]>, known: ReadonlySet<string>): Promise<Fault[]> => {
+/** Those that `find` reports each time, except the `known` kinds. */
+export const lastingFaults = async (
+  find: () => Promise<Fault[]>,
+  known: ReadonlySet<string>,
+): Promise<Fault[]> => {
   let lasting = (await find()).filter(({ what }) => !known.has(what));
   for (const pause of pausesMs) {
     if (lasting.length === 0) break;

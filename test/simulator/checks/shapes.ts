@@ -3,8 +3,10 @@
 export type ListedTicket = {
   no: string;
   title: string;
+  description: string;
   state: string;
   turn: string;
+  openedAt: string;
   customer: string;
   module: string;
   contract: { id: string };

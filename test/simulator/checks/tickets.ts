@@ -1,5 +1,6 @@
 /** Nothing that was accepted is lost or doubled, and one action sends a reader one mail. */
 import { markersIn } from '../markers.ts';
+import { isFollowUp } from '../perform/tally.ts';
 import { listAll } from '../world/client.ts';
 import { type Fault, founderOf, type Ticket, type Vendor, type World } from '../world/model.ts';
 import type { Delivery, ListedTicket, TimelineEvent } from './shapes.ts';
@@ -8,7 +9,10 @@ const messageFaults = (world: World, { no, messages }: Ticket, events: readonly 
   [...messages].flatMap((word): Fault[] => {
     const marker = world.markers.get(word);
     if (!marker || marker.author.isErased) return [];
-    const kinds = events.filter((event) => JSON.stringify(event).includes(word)).map(({ kind }) => kind);
+    // `changes` also has the values that an event has replaced.
+    const kinds = events
+      .filter((event) => JSON.stringify({ ...event, changes: [] }).includes(word))
+      .map(({ kind }) => kind);
     if (kinds.length > 0 && new Set(kinds).size === kinds.length) return [];
     const what = `${marker.typedInto} is ${kinds.length === 0 ? 'lost' : 'doubled'}`;
     return [
@@ -22,7 +26,11 @@ const repeatedMail = (
   deliveries: readonly Delivery[],
 ): Fault[] => {
   const requestOf = new Map(events.map(({ seq, requestId }) => [seq, requestId]));
-  const mails = deliveries.filter(({ channel, seq }) => channel === 'email' && requestOf.get(seq));
+  // A receipt or a reminder belongs to no event, whatever its `seq` says.
+  const mails = deliveries.filter(
+    ({ channel, seq, event }) =>
+      channel === 'email' && requestOf.get(seq) && events.some(({ kind }) => kind === event),
+  );
   return [...Map.groupBy(mails, ({ seq, address }) => `${address} for ${requestOf.get(seq)}`)]
     .filter(([, same]) => same.length > 1)
     .map(([reader, same]) => ({
@@ -35,14 +43,32 @@ const repeatedMail = (
     }));
 };
 
+const timelineOf = (world: World, vendor: Vendor, no: string): Promise<TimelineEvent[]> =>
+  listAll(world, founderOf(vendor), `/v1/tickets/${no}/timeline`);
+
+const deliveriesOf = (world: World, vendor: Vendor, no: string): Promise<Delivery[]> =>
+  listAll(world, founderOf(vendor), `/v1/deliveries?ticket=${no}`);
+
+export const repeatedMailFaults = async (
+  world: World,
+  vendor: Vendor,
+  tickets: readonly { no: string }[],
+): Promise<Fault[]> => {
+  const faults: Fault[] = [];
+  for (const { no } of tickets)
+    faults.push(
+      ...repeatedMail(no, await timelineOf(world, vendor, no), await deliveriesOf(world, vendor, no)),
+    );
+  return faults;
+};
+
 /** Of the tickets that have changed since the last round. */
 export const conversationFaults = async (world: World, vendor: Vendor): Promise<Fault[]> => {
-  const founder = founderOf(vendor);
   const faults: Fault[] = [];
   for (const [no, ticket] of vendor.tickets) {
     if (!vendor.touched.has(`/v1/tickets/${no}`)) continue;
-    const events = await listAll<TimelineEvent>(world, founder, `/v1/tickets/${no}/timeline`);
-    const deliveries = await listAll<Delivery>(world, founder, `/v1/deliveries?ticket=${no}`);
+    const events = await timelineOf(world, vendor, no);
+    const deliveries = await deliveriesOf(world, vendor, no);
     faults.push(...messageFaults(world, ticket, events), ...repeatedMail(no, events, deliveries));
   }
   return faults;
@@ -63,7 +89,10 @@ export const listFaults = (vendor: Vendor, listed: readonly ListedTicket[]): Fau
     else if (lacksModule && found.sources.module === 'stated')
       faults.push({ rule: 'unknown', what: 'a module that nobody named is shown as stated', detail: no });
   }
-  const originals = listed.filter(({ refiledFrom, title }) => !refiledFrom && /^\S+ MK\d+$/.test(title));
+  const originals = listed.filter(
+    ({ refiledFrom, description, title }) =>
+      !refiledFrom && !isFollowUp(description) && /^\S+ MK\d+$/.test(title),
+  );
   for (const [word, same] of Map.groupBy(originals, ({ title }) => markersIn(title)[0]))
     if (same.length > 1)
       faults.push({

@@ -10,9 +10,9 @@ const proseOf = ({ subject, text }: Mail): string =>
     .replaceAll(/\bperennial [ -~]+/g, ' ');
 
 const flaws = {
-  'an unfilled placeholder': /\{\w+[},]|\b(undefined|NaN|null|Invalid Date)\b|\[object /,
-  'an English sentence': /\b[A-Za-z]+(,? [a-z]+){3,}\b/,
-  'a raw id': /(?<![\w./-])[a-z]+(-[a-z\d]+)+(?![\w-])/,
+  'an unfilled placeholder': /\{\w+[},]|\b(undefined|NaN|null|Invalid Date)\b|\[object /g,
+  'an English sentence': /\b[A-Za-z]+(,? [a-z]+){3,}\b/g,
+  'a raw id': /(?<![\w./-])[a-z]+(-[a-z\d]+)+(?![\w-])/g,
 };
 
 /** A subject without its numbers and users' words, which names the kind of mail in a fault. */
@@ -23,11 +23,17 @@ export const kindOfMail = ({ subject }: Mail): string =>
     .slice(0, 40)
     .trim()}"`;
 
+/** Whether we wrote these words, and not a user. */
+export type IsOurs = (flaw: keyof typeof flaws, words: string) => boolean;
+
 /** `ids` are those without a hyphen, which look like words. */
-export const wordingFaults = (mail: Mail, ids: readonly string[] = []): Fault[] => {
+export const wordingFaults = (mail: Mail, ids: readonly string[], isOurs: IsOurs = () => true): Fault[] => {
+  if (mail.html.includes('<html lang="en"')) return [];
   const prose = proseOf(mail);
-  if (!/\p{Script=Han}/u.test(prose)) return [];
-  const found = Object.entries(flaws).map(([flaw, pattern]) => ({ flaw, words: pattern.exec(prose)?.[0] }));
+  const found = (Object.keys(flaws) as (keyof typeof flaws)[]).map((flaw) => ({
+    flaw,
+    words: prose.match(flaws[flaw])?.find((words) => isOurs(flaw, words)),
+  }));
   const id = { flaw: 'a raw id', words: prose.match(/[\w-]+/g)?.find((word) => ids.includes(word)) };
   return [...found, id].flatMap(({ flaw, words }): Fault[] => {
     if (!words) return [];

@@ -101,11 +101,22 @@ export const fillers: Record<string, Filler> = {
   'reply': fromList('/v1/saved-replies'),
   'macro': fromList('/v1/saved-replies'),
   'key': fromList('/v1/inbox', 'key'),
+  'dismiss key': async (scene) =>
+    (await offered(scene, '/v1/inbox')).find(({ action }) => action === 'read')?.key,
+  'none': ({ dice }) => (dice.chance(20) ? dice.text() : undefined),
   'no': fromList(({ path }) => path.replace(/\/[\w-]+$/, '')),
   'report': fromList(({ path }) => path.replace(/corrections$/, 'signed-reports'), 'report'),
   'amendments/request version': fromList(({ path }) => path.replace(/\/request$/, ''), 'version'),
-  'signature': ofRecord('signatures', 'id'),
-  'clock': () => 'report',
+  'signature': ({ record: { signatures }, person }) =>
+    textAt(
+      Array.isArray(signatures)
+        ? signatures.find((one) => isObject(one) && textAt(one.by, 'id') === person.id)
+        : undefined,
+      'id',
+    ),
+  'attach-clock clock': offeredChoice('attach-clock'),
+  'stop-clock clock': offeredChoice('stop-clock'),
+  'answer value': leftOut,
   'retype type': offeredChoice('retype'),
   'priority level': offeredChoice('priority'),
   'messages': () => 1,
@@ -139,19 +150,21 @@ export const fillers: Record<string, Filler> = {
   'ownerName': personName,
   'customers name': ({ dice }) => `嘉禾${dice.between(1, 99_999)}号医疗`,
   'customers site': leftOut,
-  'service-plans/contracts from': futureDay,
+  'service-plans/contracts from': ({ dice }) => relative('day', dice.pick([-800, 25, 400]) ?? 0),
   'requestType': leftOut,
   'set-fields requestType': fromList('/v1/request-types'),
   'customers from': () => relative('day', -30),
   'siteName': () => '总部',
   'phone': () => '13800138000',
   'roles role': ({ dice, record }) =>
-    record.customer ? 'customer' : dice.pick(['agent', 'engineer', 'lead']),
-  'delegate role': ofRecord('missing', 'role'),
+    record.customer
+      ? dice.pick(['customer', 'customer', 'customer-owner'])
+      : dice.pick(['agent', 'engineer', 'lead']),
+  'delegate role': ({ dice }) => dice.pick(['lead', 'lead', 'qa']),
   'verify checks': ({ dice }) =>
     ['function', 'data', 'regression'].map((kind) => ({
       kind,
-      result: dice.chance(92) ? 'pass' : 'fail',
+      result: dice.chance(88) ? 'pass' : 'fail',
       note: dice.text(),
     })),
   'propose-fix rollback': ({ dice }) => ({ instructions: dice.text() }),
@@ -173,7 +186,7 @@ export const fillers: Record<string, Filler> = {
   'allocation': async (scene) => [{ contract: (await contractOf(scene))?.id ?? '', amount: 5_000 }],
   'hours': smallNumber,
   'rating': smallNumber,
-  'option': () => 0,
+  'option': ({ dice }) => dice.between(1, 2),
   'openDays': smallNumber,
   'paidOn': pastDay,
   'heldOn': pastDay,
@@ -182,13 +195,13 @@ export const fillers: Record<string, Filler> = {
   'outside-work on': pastDay,
   'dueOn': futureDay,
   'reportedAt': pastTime,
-  'log-work from': () => relative('minute', -1),
-  'log-work to': () => relative('minute', 0),
   'by': futureTime,
   'until': futureTime,
   'expiresAt': nextYear,
   'approvals subject': async (scene) => ({ type: 'ticket', id: (await ticketNo(scene)) ?? '' }),
   'gate': () => 'review',
+  'approvals policy': ({ dice }) =>
+    dice.pick(['standard-change', 'emergency-change', 'two-of-three', 'change']),
   'hash': ({ dice }) => `${dice.between(1, 9)}`.repeat(64),
   'record': ({ dice, operation }) => ({
     ...(operation.path === '/v1/approvals' && { type: 'plan', id: '方案' }),
@@ -202,5 +215,5 @@ export const fillers: Record<string, Filler> = {
 /** Optional fields that people nearly always fill in, or that the product needs in most cases. */
 export const usualFields = new Set(
   `text class changeRecord rollback add assignee incident levelReason reference email price names rating plan reason
-  requester value customer invoice`.split(/\s+/),
+  requester value customer invoice remember from requestType onPaper`.split(/\s+/),
 );

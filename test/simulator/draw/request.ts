@@ -8,6 +8,7 @@ import { drawBody } from './body.ts';
 import type { Dice } from './dice.ts';
 import { isTicketCommand, weightOf, writingRoutes } from './routes.ts';
 import { offered } from './scene.ts';
+import { endedStates, isFilled, suggests } from './suggestions.ts';
 
 type Choice = { world: World; dice: Dice; person: Person };
 type Target = { params: Record<string, string>; record: JsonObject };
@@ -16,6 +17,7 @@ type RequestStep = StepOf<'request'>;
 /** Where a route's records are listed, if that is not the path before their parameter. */
 const lists: Record<string, string> = {
   '/v1/people': '/v1/people/overview',
+  '/v1/inbound': '/v1/inbound?outcome=triage',
   '/v1/survey-plans': '/v1/contracts',
 };
 
@@ -25,35 +27,34 @@ const idOf = (name: string, item: JsonObject): string | undefined => {
   return id === undefined ? undefined : `${id}`;
 };
 
-const endedStates = ['closed', 'cancelled', 'aborted', 'rolled-back', 'withdrawn', 'expired', 'rejected'];
-
-/** The founder, the first lead and QA stay, so that the work can go on. */
-const mayChange = ({ people }: Vendor, item: JsonObject): boolean =>
-  people.slice(0, 3).every(({ id }) => id !== item.id);
+/** The founder, the first lead, QA and the owner who signs upgrades stay, so that the work can go on. */
+const mayChange = ({ people }: Vendor, { id }: JsonObject): boolean =>
+  id !== 'customer-owner-kh-2' && people.slice(0, 3).every((one) => one.id !== id);
 
 const isOfPlayers = ({ customers }: Vendor, list: string, item: JsonObject): boolean => {
   const customer = list === '/v1/customers' ? item.id : item.customer;
   return !customer || customers.some(({ id }) => id === customer);
 };
 
-/** Whether the list suggests that the action applies to this record. */
-const suggests = (action: string, item: JsonObject): boolean => {
-  if (Array.isArray(item.next)) return item.next.includes(action);
-  if (action === 'reactivate') return item.status === 'deactivated';
-  return !endedStates.includes(`${item.state}`) && !item.revokedAt && item.status !== 'deactivated';
-};
-
-const drawRecord = async (choice: Choice, list: string, action: string): Promise<JsonObject | undefined> => {
+/** Now and then one to which the action does not apply. */
+const drawRecord = async (
+  choice: Choice,
+  list: string,
+  action: string,
+  parameter: string,
+): Promise<JsonObject | undefined> => {
   const { dice, person } = choice;
   const path = /\/erase\/\w+$/.test(action) ? '/v1/erasures' : (lists[list] ?? list);
   const items = (await offered(choice, list === '/v1/customers' ? `${path}?limit=100` : path))
     .map((item) => (path === '/v1/erasures' ? { ...item, id: item.person ?? '' } : item))
     .filter(
       (item) =>
-        isOfPlayers(person.vendor, list, item) && (list !== '/v1/people' || mayChange(person.vendor, item)),
+        isOfPlayers(person.vendor, list, item) &&
+        (!list.endsWith('/people') || mayChange(person.vendor, item)),
     );
-  const suggested = items.filter((item) => suggests(action.split('/').at(-1) ?? '', item));
-  return dice.pick(suggested.length > 0 && dice.chance(90) ? suggested : items);
+  return dice.pick(
+    dice.chance(92) ? items.filter((item) => suggests(action, parameter, item, person)) : items,
+  );
 };
 
 /** Undefined if the person is shown no record that the route could act on. */
@@ -63,10 +64,10 @@ const drawTarget = async (choice: Choice, { path }: Operation): Promise<Target |
     const list = fillPath(path.slice(0, index), target.params);
     if (list.endsWith('/tasks')) {
       const { json } = await send(choice.world, choice.person, list);
-      if (!isObject(json) || !isObject(json.task)) return undefined;
+      if (!isObject(json) || !isObject(json.task) || !isFilled(json.task.mayReport)) return undefined;
       return { params: { ...target.params, [name]: `${json.task.number}` }, record: json };
     }
-    const record = await drawRecord(choice, list, path);
+    const record = await drawRecord(choice, list, path, name);
     const id = record && idOf(name, record);
     if (!record || !id) return undefined;
     target.params[name] = id;
@@ -82,7 +83,7 @@ const fillIn = async (
 ): Promise<RequestStep | undefined> => {
   const { dice, person } = choice;
   const { customers } = person.vendor;
-  const own = person.customer ?? textAt(record, 'customer') ?? record.id;
+  const own = person.customer ?? textAt(record, 'customer') ?? params.id;
   const customer =
     customers.find(({ id }) => id === own) ?? dice.pick([...customers, ...customers.slice(0, 2)]);
   if (!customer) return undefined;
@@ -112,17 +113,25 @@ export const drawRequest = async (choice: Choice, operation: Operation): Promise
 
 type Offer = { commands: string[]; refile: boolean };
 
+/** Tickets come faster than they are finished, so people also look at those that are further on. */
+const laterStates = ['in-progress', 'approving', 'verifying', 'resolved'];
+
 /** One of the newest tickets, and mostly a command that its page offers. */
 export const drawTicketCommand = async (
   world: World,
   dice: Dice,
   vendor: Vendor,
 ): Promise<RequestStep | undefined> => {
-  const tickets = await offered({ world, person: founderOf(vendor) }, '/v1/tickets?limit=10');
-  const { no, customer } =
+  const filter = dice.chance(35) ? `&state=${dice.pick(laterStates)}` : '';
+  const tickets = await offered({ world, person: founderOf(vendor) }, `/v1/tickets?limit=8${filter}`);
+  const { no, customer, state } =
     dice.weighted(tickets, ({ state }) => (endedStates.includes(`${state}`) ? 1 : 6)) ?? {};
   const present = vendor.people.filter((one) => one.token && (!one.customer || one.customer === customer));
-  const person = dice.weighted(present, ({ id }) => (['qian-hui', 'sun-qian'].includes(id) ? 1 : 4));
+  const ofSide = (isCustomer: boolean): Person[] =>
+    present.filter((one) => Boolean(one.customer) === isCustomer);
+  const person = dice.weighted(ofSide(dice.chance(state === 'resolved' ? 60 : 12)), ({ id }) =>
+    ['qian-hui', 'sun-qian'].includes(id) ? 1 : 4,
+  );
   const shown = no && person ? (await send(world, person, `/v1/tickets/${no}`)).json : undefined;
   if (!person || !isObject(shown) || !shown.offer) return undefined;
   const { commands, refile } = shown.offer as Offer;

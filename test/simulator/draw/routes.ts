@@ -16,12 +16,12 @@ export const isTicketCommand = ({ path }: Operation): boolean => path.startsWith
 
 /** A signature has a step of its own, because it takes two requests. */
 export const isSigning = ({ path }: Operation): boolean =>
-  /\/approvals\/\{no\}\/(challenge|sign)$/.test(path);
+  /\/approvals\/\{no\}\/(challenge|sign|break-glass|review)$/.test(path);
 
 /** By the end of the route. Any other weighs 4. */
 const weights: Record<string, number> = {
-  '/v1/tickets': 130,
-  '/tasks/{number}/submit': 170,
+  '/v1/tickets': 50,
+  '/tasks/{number}/submit': 140,
   '/v1/upgrades': 10,
   '/v1/upgrades/{no}/start': 14,
   '/v1/upgrades/{no}/abort': 1,
@@ -30,6 +30,7 @@ const weights: Record<string, number> = {
   '/sites/{site}/retry': 10,
   '/sites/{site}/skip': 1,
   '/v1/releases/{id}/withdraw': 1,
+  '/v1/approvals': 12,
   '/payments': 12,
   '/v1/customizations': 8,
   '/estimate': 10,
@@ -39,23 +40,27 @@ const weights: Record<string, number> = {
   '/reset': 2,
   '/tickets/{no}/actions': 16,
   '/triage': 10,
-  '/respond': 20,
-  '/start': 16,
-  '/propose-fix': 24,
-  '/approve': 30,
-  '/verify': 40,
+  '/respond': 30,
+  '/start': 40,
+  '/tickets/{no}/answer': 12,
+  '/propose-fix': 70,
+  '/approve': 60,
+  '/verify': 120,
   '/tickets/{no}/rollback': 30,
-  '/tickets/{no}/resume': 16,
-  '/accept': 24,
-  '/close': 8,
+  '/tickets/{no}/resume': 40,
+  '/tickets/{no}/accept': 30,
+  '/close': 16,
   '/reopen': 6,
   '/tickets/{no}/cancel': 1,
   '/merge': 2,
   '/refile': 2,
 };
 
-/** A route weighs more until it has succeeded once. */
+const maxAttempts = 12;
+
+/** A route weighs more until it has succeeded, or has been refused too often. */
 export const weightOf = (world: World, { route, path }: Operation): number => {
   const weight = Object.entries(weights).find(([ending]) => path.endsWith(ending))?.[1] ?? 4;
-  return hasSucceeded(world, route) || weight < 4 ? weight : weight + 6;
+  const attempts = [...(world.outcomes.get(route)?.values() ?? [])].reduce((sum, count) => sum + count, 0);
+  return hasSucceeded(world, route) || attempts >= maxAttempts ? weight : weight + 16;
 };

@@ -1,4 +1,5 @@
 /** Chooses what happens next. */
+import { isObject } from '../json.ts';
 import { invitationIn } from '../perform/step.ts';
 import type { Step } from '../steps.ts';
 import { hasFreshCode, signIn } from '../world/accounts.ts';
@@ -6,6 +7,7 @@ import { send } from '../world/client.ts';
 import { formsIn } from '../world/forms.ts';
 import type { Mail } from '../world/mailbox.ts';
 import type { Person, Vendor, World } from '../world/model.ts';
+import type { Operation } from '../world/openapi.ts';
 import type { Dice } from './dice.ts';
 import { drawRequest, drawTicketCommand } from './request.ts';
 import { isSigning, isTicketCommand, weightOf, writingRoutes } from './routes.ts';
@@ -14,20 +16,22 @@ import { offered } from './scene.ts';
 type Turn = { world: World; dice: Dice; vendor: Vendor };
 type Draw = (turn: Turn) => Promise<Step | undefined> | Step | undefined;
 
-/** Who was refused which route, since their roles last changed. */
-const refused = new Set<string>();
-const refusalKey = ({ email, changedAt }: Person, route: string): string => `${email} ${changedAt} ${route}`;
+const mayUse = async (world: World, person: Person, { permission }: Operation): Promise<boolean> => {
+  person.may ??= ((await send(world, person, '/v1/me')).json as { may?: string[] }).may ?? [];
+  return !permission || person.may.includes(permission);
+};
 
-export const noteRefusal = (person: Person, route: string): void =>
-  void refused.add(refusalKey(person, route));
-
-const otherRequest: Draw = ({ world, dice, vendor }) => {
+/** Mostly by somebody to whom the console would show the button. */
+const otherRequest: Draw = async ({ world, dice, vendor }) => {
   const routes = writingRoutes(world).filter((one) => !isTicketCommand(one) && !isSigning(one));
   const operation = dice.weighted(routes, (one) => weightOf(world, one));
   if (!operation) return undefined;
-  const present = vendor.people.filter((one) => one.token && !refused.has(refusalKey(one, operation.route)));
+  const isByAnybody = dice.chance(3);
+  const able: Person[] = [];
+  for (const one of vendor.people)
+    if (one.token && (isByAnybody || (await mayUse(world, one, operation)))) able.push(one);
   // The founder and the first lead do most of the work.
-  const person = dice.weighted(present, (one) => (vendor.people.indexOf(one) < 2 ? 8 : 1));
+  const person = dice.weighted(able, (one) => (vendor.people.indexOf(one) < 2 && !isByAnybody ? 4 : 1));
   return person && drawRequest({ world, dice, person }, operation);
 };
 
@@ -50,14 +54,21 @@ const colleagues = ({ dice, vendor }: Turn, { customer, email }: Person): string
   return dice.chance(20) ? [dice.pick(others)?.email ?? []].flat() : [];
 };
 
+/** The product takes the first for an outage, and asks a person about the second. */
+const alarms = ['系统挂了', '系统好像有点不对劲'];
+
 const newMail: Draw = (turn) => {
   const { dice, vendor } = turn;
-  const person = dice.pick(vendor.people.filter(({ customer, isErased }) => customer && !isErased));
+  const writers = vendor.people.filter(({ isErased }) => !isErased);
+  const person = dice.weighted(writers, ({ id, customer }) => {
+    if (!customer) return 1;
+    return id ? 4 : 30;
+  });
   if (!person) return undefined;
   return {
     kind: 'mail',
     by: person.email,
-    subject: dice.text(),
+    subject: dice.chance(30) ? `${dice.pick(alarms)} ${dice.marker()}` : dice.text(),
     text: dice.text(),
     cc: colleagues(turn, person),
   };
@@ -82,7 +93,7 @@ const followLink =
     const buttons = formsIn((await send(world, person, link)).text).flatMap((form) => form.buttons);
     const button = dice.weighted(
       buttons.filter((one) => one !== 'action=confirm'),
-      (one) => (one === 'action=reject' ? 1 : 5),
+      (one) => (['action=reject', 'action=reply'].includes(one) ? 1 : 5),
     );
     // A link ends with its secret. Those of a ticket have no number before it.
     const [, , hook = '', , ...record] = new URL(link).pathname.split('/');
@@ -101,9 +112,13 @@ const followLink =
 
 const signature: Draw = async ({ world, dice, vendor }) => {
   const person = dice.pick(vendor.people.filter((one) => one.token && hasFreshCode(one)));
-  const no = person && dice.pick(await offered({ world, person }, '/v1/approvals?waitingFor=me'))?.no;
-  if (!person || typeof no !== 'string') return undefined;
-  return { kind: 'sign', by: person.email, approval: no, ...(dice.chance(10) && { objection: dice.text() }) };
+  const waiting = person && dice.pick(await offered({ world, person }, '/v1/approvals?waitingFor=me'));
+  if (!person || !waiting) return undefined;
+  const step = { kind: 'sign', by: person.email, approval: `${waiting.no}` } as const;
+  const hasEmergencyPath =
+    waiting.state === 'pending' && isObject(waiting.policy) && waiting.policy.breakGlass;
+  if (hasEmergencyPath && dice.chance(60)) return { ...step, emergency: dice.text() };
+  return { ...step, ...(dice.chance(10) && { objection: dice.text() }) };
 };
 
 const answeredInvitations = new WeakSet<Mail>();
@@ -113,7 +128,7 @@ const invitation: Draw = async (turn) => {
     (await recentMail(turn, (one) => Boolean(invitationIn(one)) && !answeredInvitations.has(one))) ?? {};
   if (!mail || !person) return undefined;
   answeredInvitations.add(mail);
-  return person.token ? undefined : { kind: 'accept-invitation', by: person.email };
+  return person.token || !person.id ? undefined : { kind: 'accept-invitation', by: person.email };
 };
 
 const triedAt = new WeakMap<Person, number | undefined>();
@@ -129,11 +144,11 @@ export const signInAgain = async (world: World): Promise<void> => {
 };
 
 const draws: [weight: number, draw: Draw][] = [
-  [4_000, ({ world, dice, vendor }) => drawTicketCommand(world, dice, vendor)],
+  [4_500, ({ world, dice, vendor }) => drawTicketCommand(world, dice, vendor)],
   [6_000, otherRequest],
-  [150, newMail],
-  [300, replyByMail],
-  [700, followLink(/^(ticket|subscription|outage)$/)],
+  [110, newMail],
+  [150, replyByMail],
+  [400, followLink(/^(ticket|subscription|outage)$/)],
   [700, followLink(/^(approval|survey|document)$/)],
   [1_500, signature],
   [100, invitation],

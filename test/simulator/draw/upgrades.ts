@@ -16,6 +16,7 @@ const plan: Filler = async (scene) => {
   return (
     release && {
       ...rest,
+      name: `erp-${release.version}`,
       release: { product: 'erp', version: release.version ?? '' },
       reason: dice.text(),
       impact: dice.text(),
@@ -38,7 +39,11 @@ const finding: Filler = ({ dice, record }) =>
   textAt(dice.pick(Array.isArray(record.blockers) ? record.blockers : []), 'finding');
 
 export const upgradeFields: Record<string, Filler> = {
-  'upgrades plan': plan,
+  // A site takes one upgrade at a time.
+  'upgrades plan': async (scene) =>
+    (await offered(scene, '/v1/upgrades?open=true')).length === 0 || scene.dice.chance(5)
+      ? plan(scene)
+      : undefined,
   'check plan': plan,
   'replan plan': plan,
   'upgrades ticket': () => undefined,
@@ -46,7 +51,7 @@ export const upgradeFields: Record<string, Filler> = {
   'file': () => undefined,
   'wave': () => undefined,
   'finding': finding,
-  'submit result': ({ dice }) => (dice.chance(97) ? 'passed' : 'failed'),
+  'submit result': ({ dice }) => (dice.chance(94) ? 'passed' : 'failed'),
   'submit value': shownVersion,
 };
 

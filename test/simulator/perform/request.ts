@@ -1,5 +1,6 @@
 /** Sends a step's request to the API, and tallies its effect. */
 import { randomUUID } from 'node:crypto';
+import { checkOffer } from '../checks/offer.ts';
 import { isObject, type Json, stringsIn, textAt } from '../json.ts';
 import { isInternalField } from '../markers.ts';
 import type { StepOf } from '../steps.ts';
@@ -11,6 +12,7 @@ import {
   newTicket,
   noteMarkers,
   noteTicket,
+  tallyAdoption,
   tallyCommand,
   tallyContacts,
   tallyPerson,
@@ -145,6 +147,7 @@ const tally = async (
   const { vendor } = person;
   const { route, params, body } = step;
   tallyTickets(person, step, subject, reply);
+  if (route.endsWith('/adopt')) await tallyAdoption(world, vendor, body, reply.json);
   tallyPayment(vendor, step, subject, reply);
   if (route.includes('/customers/{id}/people')) tallyContacts(vendor, params.id ?? '', reply.json);
   const changed = route.includes(' /v1/people/') ? params.id : params.person;
@@ -156,31 +159,6 @@ const tally = async (
     if (/service-terms|service-plans\/apply|\/v1\/contracts$/.test(route) && reply.text.includes(customer.id))
       customer.lacksTerms = false;
   }
-};
-
-type Shown = { offer?: { commands: string[] }; sources: Record<string, string> };
-
-/** A refusal for the ticket's state or the caller's role, as opposed to one for what was typed. */
-const checkOffer = async (
-  world: World,
-  person: Person,
-  step: RequestStep,
-  { record, tickets: [ticket] }: Subject,
-  reply: Reply,
-): Promise<void> => {
-  const command = /^POST \/v1\/tickets\/\{no\}\/([\w-]+)$/.exec(step.route)?.[1];
-  const refusals = ['auth.forbidden', 'ticket.illegalTransition', 'ticket.archived'];
-  if (!record || !command || !refusals.includes(reply.code ?? '')) return;
-  const { offer, sources } = (await send(world, person, record)).json as Shown;
-  if (!offer?.commands.includes(command)) return;
-  // A requester may correct some fields and not others.
-  const hasQuestions = ticket?.isAnswered || Object.values(sources).some((source) => source !== 'stated');
-  if (command === 'correct' && reply.status === 403 && hasQuestions) return;
-  world.report({
-    rule: 'action',
-    what: `a ticket offers ${command}, and refuses it with ${reply.code}`,
-    detail: `${record} for ${person.email}: ${textAt(reply.json, 'detail')}`,
-  });
 };
 
 export const performRequest = async (world: World, person: Person, step: RequestStep): Promise<Reply> => {
@@ -203,6 +181,6 @@ export const performRequest = async (world: World, person: Person, step: Request
   for (const path of [subject.record ?? [], subject.tickets.map(({ no }) => `/v1/tickets/${no}`)].flat())
     person.vendor.touched.add(path);
   if (reply.ok) await tally(world, person, step, subject, reply);
-  else await checkOffer(world, person, step, subject, reply);
+  else if (subject.record) await checkOffer(world, person, step, subject.record, reply);
   return reply;
 };

@@ -7,21 +7,37 @@ import type { Person, World } from '../world/model.ts';
 import { countOutcome } from './outcomes.ts';
 import { noteMarkers } from './tally.ts';
 
+type Shown = { customer?: string; state?: string; waitsForMe?: boolean; outdated?: string };
+
+/** What the approval's page offers: a review once it is approved, and only a rejection once it is outdated. */
+const decisionOf = ({ objection, emergency }: StepOf<'sign'>, { state, outdated }: Shown): JsonObject => {
+  if (emergency && !outdated) return { purpose: 'break-glass', verdict: 'approve', reason: emergency };
+  const purpose = state === 'pending' ? 'approve' : 'review';
+  const reason = objection ?? (outdated && '内容已变化');
+  return reason ? { purpose, verdict: 'reject', reason } : { purpose, verdict: 'approve' };
+};
+
 export const performSigning = async (world: World, person: Person, step: StepOf<'sign'>): Promise<Reply> => {
-  const { approval, objection } = step;
+  const { approval, objection, emergency } = step;
   const path = `/v1/approvals/${approval}`;
-  const shown = (await send(world, person, path)).json;
-  const customer = textAt(shown, 'customer');
-  const marker = { author: person, typedInto: "a signer's objection", isInternal: false, tickets: [] };
-  noteMarkers(world, objection ?? '', { ...marker, customers: customer ? [customer] : undefined });
+  const read = async (): Promise<Shown> => (await send(world, person, path)).json as Shown;
+  const shown = await read();
+  const marker = { author: person, typedInto: "a signer's reason", isInternal: false, tickets: [] };
+  const customers = shown.customer ? [shown.customer] : undefined;
+  noteMarkers(world, objection ?? emergency ?? '', { ...marker, customers });
   person.vendor.touched.add(path);
 
-  const decision: JsonObject = objection ? { verdict: 'reject', reason: objection } : { verdict: 'approve' };
-  const issued = await send(world, person, `${path}/challenge`, { method: 'POST', json: decision });
-  countOutcome(world, 'POST /v1/approvals/{no}/challenge', issued);
+  const post = async (action: string, json: JsonObject): Promise<Reply> => {
+    const reply = await send(world, person, `${path}/${action}`, { method: 'POST', json });
+    countOutcome(world, `POST /v1/approvals/{no}/${action}`, reply);
+    return reply;
+  };
+  const { purpose = '', ...decision } = decisionOf(step, shown);
+  const issued = await post('challenge', { purpose, ...decision });
   if (!issued.ok) {
-    const { waitsForMe } = (await send(world, person, path)).json as { waitsForMe?: boolean };
-    if (waitsForMe)
+    const { waitsForMe, outdated } = await read();
+    // Not every signer may take the emergency path.
+    if (waitsForMe && outdated === shown.outdated && purpose !== 'break-glass')
       world.report({
         rule: 'action',
         what: `an approval waits for somebody who gets ${issued.code}`,
@@ -30,6 +46,6 @@ export const performSigning = async (world: World, person: Person, step: StepOf<
     return issued;
   }
   const { challenge, manifest } = issued.json as { challenge: string; manifest: { meaning: string } };
-  const json = { ...decision, challenge, meaning: manifest.meaning, password, totp: await nextCode(person) };
-  return send(world, person, `${path}/sign`, { method: 'POST', json });
+  const proof = { challenge, meaning: manifest.meaning, password, totp: await nextCode(person) };
+  return post(purpose === 'approve' ? 'sign' : `${purpose}`, { ...decision, ...proof });
 };

@@ -30,7 +30,6 @@ const act = async (world: World, person: Person, step: PersonStep): Promise<Repl
 
 const nameOf = (step: PersonStep): string => {
   if (step.kind === 'request') return step.route;
-  if (step.kind === 'sign') return 'POST /v1/approvals/{no}/sign';
   return step.kind === 'link' ? `${step.hook} link, ${step.button}` : step.kind;
 };
 

@@ -32,17 +32,38 @@ export const noteTicket = (vendor: Vendor, ticket: Ticket, no: string): void => 
   vendor.touched.add(`/v1/tickets/${no}`);
 };
 
+/** A follow-up has the title of the ticket that it continues, and names that ticket. */
+export const isFollowUp = (description: string): boolean => /\bT-\d+/.test(description);
+
 /** Also adopts a ticket that the product has opened by itself. Undefined if there is no such ticket. */
 export const ticketOf = async (world: World, vendor: Vendor, no: string): Promise<Ticket | undefined> => {
   const known = vendor.tickets.get(no);
   if (known) return known;
-  type Shown = { customer: string; requester: Json; cc?: string[] };
+  type Shown = { customer: string; title: string; description: string; requester: Json; cc?: string[] };
   const { ok, json } = await send(world, founderOf(vendor), `/v1/tickets/${no}`);
   if (!ok) return undefined;
-  const { customer, requester, cc = [] } = json as Shown;
+  const { customer, title, description, requester, cc = [] } = json as Shown;
   const ticket = newTicket(customer, [...addressesIn(requester), ...cc]);
   noteTicket(vendor, ticket, no);
+  if (isFollowUp(description))
+    for (const word of markersIn(title)) world.markers.get(word)?.tickets.push(ticket);
   return ticket;
+};
+
+/** Staff have put a waiting message on a ticket of their choice. Its subject may be another ticket's title. */
+export const tallyAdoption = async (
+  world: World,
+  vendor: Vendor,
+  typed: Json | undefined,
+  message: Json | undefined,
+): Promise<void> => {
+  const ticket = await ticketOf(world, vendor, textAt(message, 'ticket') ?? '');
+  if (!ticket) return;
+  for (const address of addressesIn(message)) ticket.addresses.add(address);
+  for (const word of markersIn(`${textAt(message, 'subject')} ${JSON.stringify(typed)}`)) {
+    const marker = world.markers.get(word);
+    if (marker) marker.tickets = [...marker.tickets, ticket];
+  }
 };
 
 const conversation = ['reply', 'updates', 'messages', 'answer', 'record-customer-message'];
@@ -59,7 +80,6 @@ export const tallyCommand = (
   if (conversation.includes(command))
     for (const word of markersIn(textAt(body, 'text') ?? '')) ticket.messages.add(word);
   if (fields.module) ticket.lacksModule = false;
-  if (command === 'correct' && person.customer) ticket.isAnswered = true;
   if (['cc', 'correct', 'merge', 'refile'].includes(command)) ticket.readdressedAt = Date.now();
   if (command === 'accept' && person.customer && typeof fields.rating === 'number')
     ticket.rating = fields.rating;
@@ -72,12 +92,21 @@ export const tallyCommand = (
 
 type Listed = { id: string; name: string; email?: string; subscribed?: boolean };
 
+/** The earlier address stays on its tickets, and is then nobody's in the register. */
+const changeAddress = (earlier: Person, person: Person): void => {
+  const { account, token, goneAt, hasSubscribed = false } = earlier;
+  Object.assign(person, { account, token, goneAt, hasSubscribed });
+  Object.assign(earlier, { id: '', account: undefined, token: undefined, changedAt: Date.now() });
+};
+
 /** For a change to a customer's people, whose response lists them all. */
 export const tallyContacts = (vendor: Vendor, customer: string, response: Json | undefined): void => {
   for (const { id, name, email, subscribed } of (response as { items?: Listed[] }).items ?? []) {
     if (!email) continue;
     const person =
       vendor.people.find((one) => one.email === email) ?? addPerson(vendor, { id, name, email, customer });
+    const earlier = vendor.people.find((one) => one.id === id && one !== person);
+    if (earlier) changeAddress(earlier, person);
     if (subscribed) person.hasSubscribed = true;
   }
 };
@@ -96,6 +125,7 @@ export const tallyPerson = async (
   const hasLostRoles = roles.length > 0 && roles.every(({ revokedAt }) => revokedAt);
   for (const person of vendor.people.filter((one) => one.id === id)) {
     person.changedAt = Date.now();
+    person.may = undefined;
     if (action.endsWith('/reset')) person.token = undefined;
     if (action.endsWith('/erase/confirm')) person.isErased = true;
     // A customer's user who loses the role still gets the mail of their own tickets.

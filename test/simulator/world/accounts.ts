@@ -31,7 +31,11 @@ const sessionHeaders = ({ urls }: World, { headers }: Reply): Record<string, str
 
 const enrol = async (world: World, person: Person): Promise<void> => {
   const { totpURI } = await post<{ totpURI: string }>(world, person, '/auth/two-factor/enable', { password });
-  person.account = { secret: new URL(totpURI).searchParams.get('secret') ?? '', usedStep: 0 };
+  person.account = {
+    login: person.email,
+    secret: new URL(totpURI).searchParams.get('secret') ?? '',
+    usedStep: 0,
+  };
   const { token } = await post<{ token: string }>(world, person, '/auth/two-factor/verify-totp', {
     code: await nextCode(person),
   });
@@ -41,7 +45,7 @@ const enrol = async (world: World, person: Person): Promise<void> => {
 /** Somebody without a second factor enrols one. They are left without a session if the product refuses them. */
 export const signIn = async (world: World, person: Person): Promise<void> => {
   person.token = undefined;
-  const json = { email: person.email, password };
+  const json = { email: person.account?.login ?? person.email, password };
   const first = await send(world, person, '/auth/sign-in/email', { method: 'POST', json });
   if (!first.ok) return;
   person.token = textAt(first.json, 'token');

@@ -6,7 +6,16 @@ import { day, instant } from '../times.ts';
 import { acceptInvitation } from './accounts.ts';
 import { call, listAll, post } from './client.ts';
 import { quickContract } from './contract.ts';
-import { addPerson, type Customer, founderOf, type Person, type Vendor, type World } from './model.ts';
+import {
+  addPerson,
+  type Customer,
+  founderOf,
+  newCustomer,
+  newVendor,
+  type Person,
+  type Vendor,
+  type World,
+} from './model.ts';
 
 export type Founding = {
   id: string;
@@ -61,8 +70,7 @@ const addCustomer = async (world: World, vendor: Vendor, id: string, name: strin
     siteName: `${name}一厂`,
     ...terms,
   });
-  const customer: Customer = { id, sites: [plant], payments: new Map(), surveyScores: new Map() };
-  return customer;
+  return newCustomer(id, [plant]);
 };
 
 const addContact = async (
@@ -119,7 +127,7 @@ const addQuickCustomer = async (world: World, vendor: Vendor): Promise<Customer>
   await addPortalUser(world, vendor, id, '许峰', 'customer-owner');
   await addPortalUser(world, vendor, id, '韩梅', 'customer');
   await addContact(world, vendor, id, '邓超', { isContact: true });
-  return { id, sites: ['kh-2-a'], payments: new Map(), surveyScores: new Map() };
+  return newCustomer(id, ['kh-2-a']);
 };
 
 const addCustomerWithoutTerms = async (world: World, vendor: Vendor): Promise<Customer> => {
@@ -141,15 +149,7 @@ const openMailGateway = async (world: World, vendor: Vendor): Promise<string> =>
 /** `cli` is the command line that runs `perennial` on the stack's data. */
 export const foundVendor = async (world: World, cli: string[], founding: Founding): Promise<void> => {
   const { id, name, staff, idleCustomers } = founding;
-  const vendor: Vendor = {
-    id,
-    people: [],
-    customers: [],
-    modules: [],
-    gatewayKey: '',
-    tickets: new Map(),
-    touched: new Set(),
-  };
+  const vendor = newVendor(id);
   world.vendors.push(vendor);
   const founder = addPerson(vendor, { id: '', name: '周敏', email: `founder@${id}.example` });
   const init = `init --small-team --vendor ${id} --name ${name} --admin-name 周敏 --admin-email ${founder.email} --json`;
@@ -168,6 +168,8 @@ export const foundVendor = async (world: World, cli: string[], founding: Foundin
     vendor.customers.push(await add(world, vendor));
   for (let i = 4; i < 4 + idleCustomers; i += 1)
     await addCustomer(world, vendor, `kh-${i}`, `恒润第${i}分公司`, { plan: '标准', ...term(8 * i) });
+  // The product does not know this person.
+  addPerson(vendor, { id: '', name: '郑洁', email: `visitor@mail.${id}.example`, customer: 'none' });
   await post(world, founder, '/v1/request-types', { name: '咨询', type: 'question' });
   vendor.gatewayKey = await openMailGateway(world, vendor);
   vendor.modules = (await listAll<{ id: string }>(world, founder, '/v1/registers/modules')).map(

@@ -3,6 +3,7 @@ import type { Mailbox } from './mailbox.ts';
 import type { Operation } from './openapi.ts';
 
 export type Person = {
+  /** Empty for an address that the register does not list. */
   id: string;
   name: string;
   email: string;
@@ -11,9 +12,11 @@ export type Person = {
   customer?: string | undefined;
   /** Sent as X-Forwarded-For, so that people do not share one rate limit. */
   ip: string;
-  /** `usedStep`: the last 30 seconds whose code was used. */
-  account?: { secret: string; usedStep: number };
+  /** `login`: the address that they sign in with. `usedStep`: the last 30 seconds whose code was used. */
+  account?: { login: string; secret: string; usedStep: number } | undefined;
   token?: string | undefined;
+  /** The permissions that the product has listed for them. Undefined until it is asked again. */
+  may?: string[] | undefined;
   /** The step at which they were deactivated, or lost their last role. */
   goneAt?: number | undefined;
   /** When their address, role or listing last changed, which may end their links. Epoch ms. */
@@ -34,8 +37,6 @@ export type Ticket = {
   isRefiled?: boolean;
   /** Nobody has named its module. */
   lacksModule?: boolean;
-  /** Its requester has answered one of its questions, and may change that answer. */
-  isAnswered?: boolean;
   /** The markers of the messages that the product has accepted for it. */
   messages: Set<string>;
   /** Given by the customer, since it was last reopened. */
@@ -49,6 +50,7 @@ export type Customer = {
   lacksTerms?: boolean;
   /** The payments that are not reversed, by their reference. */
   payments: Map<string, { no: string; amount: number }>;
+  /** By the survey's number and the person's address, with a space between them. */
   surveyScores: Map<string, number>;
 };
 
@@ -59,6 +61,8 @@ export type Vendor = {
   customers: Customer[];
   modules: string[];
   gatewayKey: string;
+  /** The simulator has seen everything that its people did. */
+  isTallied: boolean;
   tickets: Map<string, Ticket>;
   /** The paths of the records that have changed since the last round of checks. */
   touched: Set<string>;
@@ -103,6 +107,24 @@ export const founderOf = ({ id, people: [founder] }: Vendor): Person => {
 
 export const personWith = ({ vendors }: World, email: string): Person | undefined =>
   vendors.flatMap(({ people }) => people).find((one) => one.email === email.toLowerCase());
+
+export const newVendor = (id: string): Vendor => ({
+  id,
+  people: [],
+  customers: [],
+  modules: [],
+  gatewayKey: '',
+  isTallied: true,
+  tickets: new Map(),
+  touched: new Set(),
+});
+
+export const newCustomer = (id: string, sites: string[]): Customer => ({
+  id,
+  sites,
+  payments: new Map(),
+  surveyScores: new Map(),
+});
 
 let people = 0;
 

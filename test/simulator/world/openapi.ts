@@ -27,7 +27,8 @@ type Document = {
     Record<
       string,
       {
-        tags?: string[];
+        'tags'?: string[];
+        'x-permission'?: string;
         parameters?: Parameter[];
         requestBody?: { content: Record<string, { schema?: Schema }> };
       }
@@ -42,6 +43,8 @@ export type Operation = {
   method: string;
   path: string;
   tag: string;
+  /** Absent for a public route. */
+  permission: string | undefined;
   parameters: Parameter[];
   body: Schema | undefined;
 };
@@ -56,11 +59,12 @@ const inlined = (schema: Schema, named: Record<string, Schema>, depth = 3): Sche
 export const readOperations = async (service: string): Promise<Map<string, Operation>> => {
   const { paths, components } = (await (await fetch(`${service}/openapi.json`)).json()) as Document;
   const operations = Object.entries(paths).flatMap(([path, methods]) =>
-    Object.entries(methods).map(([name, { tags = [], parameters = [], requestBody }]): Operation => {
+    Object.entries(methods).map(([name, described]): Operation => {
+      const { tags: [tag = ''] = [], parameters = [], requestBody, 'x-permission': permission } = described;
       const method = name.toUpperCase();
       const schema = requestBody?.content['application/json']?.schema;
       const body = schema && inlined(schema, components.schemas);
-      return { route: `${method} ${path}`, method, path, tag: tags[0] ?? '', parameters, body };
+      return { route: `${method} ${path}`, method, path, tag, permission, parameters, body };
     }),
   );
   return new Map(operations.map((one) => [one.route, one]));

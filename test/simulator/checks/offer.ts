@@ -1,0 +1,38 @@
+/** What a record offers to a person is accepted. */
+import { isObject, textAt } from '../json.ts';
+import type { StepOf } from '../steps.ts';
+import { type Reply, send } from '../world/client.ts';
+import type { Person, World } from '../world/model.ts';
+
+type Offer = { commands: string[]; choices: { correct: string[] } };
+type Shown = { offer?: Offer; next?: string[] };
+
+/** For the record's state or the caller's role, as opposed to what was typed. */
+const refusals = /^auth\.forbidden$|\.illegalTransition$|^ticket\.archived$/;
+
+/** Staff may correct any field but a site or module that is not listed. A requester may correct only listed ones. */
+const offersCorrection = ({ choices }: Offer, { customer }: Person, { body }: StepOf<'request'>): boolean =>
+  Object.keys(isObject(body) ? body : {})
+    .filter((field) => (customer ? field !== 'reason' : field === 'site' || field === 'module'))
+    .every((field) => choices.correct.includes(field));
+
+/** After a refusal. `record` is the path of the record that the step acts on. */
+export const checkOffer = async (
+  world: World,
+  person: Person,
+  step: StepOf<'request'>,
+  record: string,
+  reply: Reply,
+): Promise<void> => {
+  const [, kind, command] = /^POST \/v1\/([\w-]+)\/\{\w+\}\/([\w-]+)$/.exec(step.route) ?? [];
+  if (!command || !refusals.test(reply.code ?? '')) return;
+  const { offer, next } = ((await send(world, person, record)).json ?? {}) as Shown;
+  const offered = kind === 'tickets' ? offer?.commands : next;
+  if (!Array.isArray(offered) || !offered.includes(command)) return;
+  if (offer && command === 'correct' && !offersCorrection(offer, person, step)) return;
+  world.report({
+    rule: 'action',
+    what: `one of the ${kind} offers ${command}, and refuses it with ${reply.code}`,
+    detail: `${record} for ${person.email}: ${textAt(reply.json, 'detail')}`,
+  });
+};
