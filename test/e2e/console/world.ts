@@ -12,6 +12,7 @@ import { afterAll, beforeAll, vi } from 'vitest';
 import { isolateTests } from '../browser/isolate.ts';
 import { addDesk, openBrowser } from '../browser/open.ts';
 import { type Visits, visitsTo } from '../browser/visits.ts';
+import { checkedStopMs, stopChecked } from '../stop-checked.ts';
 
 /** One pair of databases for each migration, because a plan must cover every table of its source. */
 const databaseNames = ['item_old', 'item_new', 'lot_old', 'lot_new'] as const;
@@ -112,9 +113,10 @@ const openWorld = async (): Promise<World> => {
     close: async () => {
       await browser.close();
       await aside.close();
-      await stack.stop();
-      await databases.stop();
-      await rm(folder, { recursive: true, force: true });
+      await stopChecked(stack).finally(async () => {
+        await databases.stop();
+        await rm(folder, { recursive: true, force: true });
+      });
     },
   };
 };
@@ -129,7 +131,7 @@ export const setUpWorld = (): Its => {
   beforeAll(async () => {
     world = await openWorld();
   }, 360_000);
-  afterAll(() => world?.close());
+  afterAll(() => world?.close(), checkedStopMs);
   isolateTests(its);
   return its;
 };

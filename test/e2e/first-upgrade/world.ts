@@ -12,6 +12,7 @@ import { addDesk, openBrowser } from '../browser/open.ts';
 import { visitsTo } from '../browser/visits.ts';
 import { startErp } from '../small-team/erp.ts';
 import { button, openForm } from '../small-team/steps.ts';
+import { checkedStopMs, stopChecked } from '../stop-checked.ts';
 import { inboxOf, linkIn } from '../vendor/inbox.ts';
 import { callerOf, password } from '../vendor/team.ts';
 import { atTerminal } from './terminal.ts';
@@ -38,7 +39,7 @@ export const openWorld = async () => {
   await writeFile(join(erp.home, '8.2.sql'), 'UPDATE stock SET quantity = quantity + 1');
   await writeFile(join(erp.home, '8.3.sql'), 'UPDATE stock SET quantity = quantity + 100');
   const stack = await startStack({ services: true, disposable: true });
-  onTestFinished(stack.stop, 120_000);
+  onTestFinished(() => stopChecked(stack), checkedStopMs);
   const browser = await openBrowser();
   onTestFinished(() => browser.close());
   const [people, faults, steps] = [{}, [], []];

@@ -1,9 +1,10 @@
 /** Journeys that need only the demo. They share one stack, because starting it takes longer than any of them. */
 import { afterAll, beforeAll, describe } from 'vitest';
 import { sharedStack } from '../desk/stack.ts';
+import { checkedStopMs, stopChecked } from '../stop-checked.ts';
 
 beforeAll(async () => void (await sharedStack()));
-afterAll(async () => (await sharedStack()).stop());
+afterAll(async () => stopChecked(await sharedStack()), checkedStopMs);
 
 describe('identity', async () => void (await import('../desk/identity.ts')));
 describe('passkeys', async () => void (await import('../desk/passkey.ts')));

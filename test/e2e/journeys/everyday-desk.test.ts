@@ -5,6 +5,7 @@ import { inspectScreen } from '../browser/inspect.ts';
 import { overflowOf } from '../browser/look-over.ts';
 import { openBrowser } from '../browser/open.ts';
 import { button } from '../small-team/steps.ts';
+import { checkedStopMs, stopChecked } from '../stop-checked.ts';
 import { linkIn } from '../vendor/inbox.ts';
 import { openMailGateway } from '../vendor/mail-gateway.ts';
 import { openMailReader } from '../vendor/mail-reader.ts';
@@ -30,8 +31,8 @@ beforeAll(async () => {
 }, 600_000);
 afterAll(async () => {
   await world.browser?.close();
-  await world.stack?.stop();
-});
+  await stopChecked(world.stack, world.leadKey);
+}, checkedStopMs);
 
 const ticketOf = (no) => world.call('GET', `/v1/tickets/${no}`);
 

@@ -8,6 +8,7 @@ import { inspectScreen } from '../browser/inspect.ts';
 import { addDesk, openBrowser } from '../browser/open.ts';
 import { fillIn, submit } from '../console/setup.ts';
 import { button, menuEntry, openForm } from '../small-team/steps.ts';
+import { checkedStopMs, stopChecked } from '../stop-checked.ts';
 import { confirmFromMail } from '../vendor/confirm.ts';
 import { linkIn } from '../vendor/inbox.ts';
 import { ledgerFile, moved } from '../vendor/ledger.ts';
@@ -37,8 +38,8 @@ beforeAll(async () => {
 }, 600_000);
 afterAll(async () => {
   await world.browser?.close();
-  await world.stack?.stop();
-});
+  await stopChecked(world.stack, world.leadKey);
+}, checkedStopMs);
 
 const get = (path) => world.call('GET', `/v1/${path}`);
 const contractsOf = async (row) =>

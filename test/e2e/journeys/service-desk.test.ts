@@ -12,6 +12,7 @@ import { overflowOf } from '../browser/look-over.ts';
 import { openBrowser, openDesk } from '../browser/open.ts';
 import { pasteScreenshot } from '../browser/paste.ts';
 import { forgetSession } from '../browser/sign-in.ts';
+import { checkedStopMs, stopChecked } from '../stop-checked.ts';
 import { correctPayment, readReports } from '../vendor/accounts.ts';
 import { correctFee, improvePlan, moveIn, takeTicket } from '../vendor/move-in.ts';
 import { openOrdinaryVendor } from '../vendor/ordinary.ts';
@@ -22,7 +23,7 @@ let stack: TestStack;
 beforeAll(async () => {
   stack = await startStack({ services: true, disposable: true });
 }, 300_000);
-afterAll(() => stack?.stop());
+afterAll(() => stopChecked(stack), checkedStopMs);
 
 test('a ticket goes from the portal to closure, becomes an article, and both are found by a word in a message', async () => {
   const init =

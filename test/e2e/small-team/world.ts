@@ -8,6 +8,7 @@ import { afterAll, beforeAll } from 'vitest';
 import { inspectScreen } from '../browser/inspect.ts';
 import { isolateTests } from '../browser/isolate.ts';
 import { addDesk, type Desk, openBrowser } from '../browser/open.ts';
+import { checkedStopMs, stopChecked } from '../stop-checked.ts';
 import { openMailReader } from '../vendor/mail-reader.ts';
 import { foundTeam } from '../vendor/team.ts';
 import { countEffort } from './effort.ts';
@@ -28,7 +29,8 @@ const openWorld = async (cleanUps: (() => Promise<unknown>)[]) => {
     disposable: true,
     serviceEnv: { PERENNIAL_SITE_FOLDERS: erp.folderOf('staging'), PERENNIAL_SITE_ALLOW: erp.hosts.join() },
   });
-  cleanUps.push(stack.stop);
+  let leadKey: string | undefined;
+  cleanUps.push(() => stopChecked(stack, leadKey));
   const browser = await openBrowser();
   cleanUps.push(() => browser.close());
   const faults: string[] = [];
@@ -38,7 +40,7 @@ const openWorld = async (cleanUps: (() => Promise<unknown>)[]) => {
     await effort.watch(desk.page);
     return desk;
   };
-  const { visits, call, people } = await foundTeam(stack, newDesk, {
+  const team = await foundTeam(stack, newDesk, {
     id: 'huaxin',
     name: '华信医疗软件',
     domain: 'example.com',
@@ -46,6 +48,8 @@ const openWorld = async (cleanUps: (() => Promise<unknown>)[]) => {
     lead: { id: 'li-wei', name: '李伟' },
     qa: { id: 'sun-qian', name: '孙倩' },
   });
+  const { visits, call, people } = team;
+  leadKey = team.leadKey;
   const owner = await openMailReader(stack, browser, 'ma-li@example.com');
   await effort.watch(owner.page);
 
@@ -83,8 +87,9 @@ export const setUpWorld = (): (() => World) => {
     world = await openWorld(cleanUps);
   }, 360_000);
   afterAll(async () => {
-    for (const cleanUp of cleanUps.toReversed()) await cleanUp();
-  });
+    await using all = new AsyncDisposableStack();
+    for (const cleanUp of cleanUps) all.defer(async () => void (await cleanUp()));
+  }, checkedStopMs);
   isolateTests(() => world);
   return () => world;
 };
