@@ -1,6 +1,7 @@
 import { policies } from '@perennial/domain/approval/policies';
 import { requestBody } from '@perennial/domain/approval/schema';
 import { DomainError, invalidField } from '@perennial/domain/errors';
+import type { Scope } from '@perennial/domain/scope/rules';
 import { requestSignature } from '@perennial/feature-kit/gate/request';
 import { msg } from '@perennial/messages/message';
 import { bodyHash, idempotencyKey } from '@perennial/service-kit/idempotency';
@@ -8,6 +9,7 @@ import { route } from '@perennial/service-kit/route';
 import type { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { nameOf } from '../../people/actions/name-of.ts';
+import type { Store } from '../../store.ts';
 import { requirePerson, tag } from './find.ts';
 import { ownCommand } from './own-gate.ts';
 import { approvalSchema } from './responses.ts';
@@ -20,6 +22,12 @@ const checkGate = (asked: Asked): void => {
   if (remedy === undefined) return;
   const message = msg('approval.gateReserved', { gate: asked.gate, type: asked.subject.type, remedy });
   throw invalidField('/gate', 'reserved', message);
+};
+
+/** A ticket that was refiled is hidden from the wrong customer, whose owner could not open the approval. */
+const checkTicket = async (store: Store, scope: Scope, { subject }: Asked): Promise<void> => {
+  const no = subject.type === 'ticket' && (await store.tickets.get(scope, subject.id))?.record.refiledAs;
+  if (no) throw invalidField('/subject/id', 'refiled', msg('ticket.alreadyRefiled', { no }));
 };
 
 export const requestRoute: Routes = (app, { store, now, urls, wake }) => {
@@ -40,6 +48,7 @@ export const requestRoute: Routes = (app, { store, now, urls, wake }) => {
       const key = idempotencyKey(c);
       const body = await readBody();
       checkGate(body);
+      await checkTicket(store, scope, body);
       const { policy, window, ...rest } = body;
       if (!(await store.registers.get(scope, 'customers', body.customer))) {
         const message = msg('customer.notFound', { customer: body.customer });
