@@ -195,6 +195,8 @@ export const fillers: Record<string, Filler> = {
   'outside-work on': pastDay,
   'dueOn': futureDay,
   'reportedAt': pastTime,
+  'log-work to': () => relative('minute', 0),
+  'log-work from': () => relative('minute', -1),
   'by': futureTime,
   'until': futureTime,
   'expiresAt': nextYear,

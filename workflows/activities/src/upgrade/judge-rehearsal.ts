@@ -21,7 +21,9 @@ const faultOf = (site: SiteUpgrade | undefined): UpgradeFinding | undefined => {
     id: 'rehearsal',
     verdict: 'failed',
     waivable: false,
-    ...clippedEvidence(msg('site.rehearsalFailed', { site: site?.site ?? '-', why: reason })),
+    ...clippedEvidence(
+      msg('site.rehearsalFailed', { site: site?.siteName ?? site?.site ?? '-', why: reason }),
+    ),
   };
 };
 

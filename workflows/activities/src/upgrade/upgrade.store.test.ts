@@ -114,8 +114,10 @@ test('a rehearsal passes after upgrade and rollback, if the windows are long eno
   await steps.planSites({ ...of, after: 0 });
   // A site signals its end before the store has it.
   await expect(steps.judgeRehearsal(of)).rejects.toThrow('fleet-staging is not written yet');
-  await become('fleet-staging', { state: 'skipped', outcome: 'skipped' });
-  expect((await steps.judgeRehearsal(of)).findings).toMatchObject([{ id: 'rehearsal' }]);
+  await become('fleet-staging', { state: 'skipped', outcome: 'skipped', siteName: 'Test plant' });
+  expect((await steps.judgeRehearsal(of)).findings).toMatchObject([
+    { id: 'rehearsal', evidence: expect.stringContaining('The rehearsal at Test plant failed') },
+  ]);
   const back = { state: 'rolled-back', outcome: 'rolled-back', rollback: rehearsed } as const;
   await become('fleet-staging', { ...back, downtimeMs: 600_000 });
   expect(await steps.judgeRehearsal(of)).toEqual({ findings: [], rehearsedMs: 600_000 });
