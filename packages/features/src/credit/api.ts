@@ -114,6 +114,7 @@ const commandRoute =
       description: 'An Idempotency-Key makes a retry safe, unless the command was refused.',
       tag,
       body: creditBodies[name],
+      keyed: true,
       statuses: {
         200: 'The credit',
         ...moreStatuses(name),

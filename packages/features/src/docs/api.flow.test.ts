@@ -34,6 +34,16 @@ test('no pattern of the description keeps the flag of its regular expression', a
   expect(patterns.filter((one) => /\/[a-z]+$/.test(one))).toEqual([]);
 });
 
+test.each([
+  '/v1/contracts/{id}/payments',
+  '/v1/customers/{id}/payments',
+  '/v1/contracts/{id}/account-items',
+  '/v1/credits/{id}/apply',
+])('the description says that %s takes an Idempotency-Key', async (path) => {
+  const { json } = await world.as(undefined, 'GET', '/openapi.json');
+  expect(json.paths[path].post.parameters.map(({ name }) => name)).toContain('Idempotency-Key');
+});
+
 test('the page shows them and asks nothing of the internet', async () => {
   const { status, text, headers } = await world.as(undefined, 'GET', '/docs');
   expect(status).toBe(200);

@@ -68,6 +68,7 @@ export const customerPaymentRoutes: Routes = (app, deps) => {
     summary: 'Record a customer’s payment, which settles the oldest debts',
     description: 'The same amount, date and reference again return the first one, unless `separate` is set.',
     body: customerPaymentBody,
+    keyed: true,
     statuses: { 201: 'The payment' },
     handle: async (c, { readBody, respond }) => {
       const [{ scope }, id] = [c.var, c.req.param('id')];

@@ -48,6 +48,7 @@ export const itemRoutes: Routes = (app, deps) => {
     description: 'The same amount, date and reference again return the first one, unless `separate` is set.',
     tag,
     body: itemBody,
+    keyed: true,
     statuses: { 201: 'The item' },
     response,
     handle: async (c, { readBody }) => {

@@ -45,6 +45,7 @@ export const paymentRoutes: Routes = (app, deps) => {
     description: 'The same amount, date and reference again return the first one, unless `separate` is set.',
     tag,
     body: paymentBody,
+    keyed: true,
     statuses: { 201: 'The payment' },
     response,
     handle: async (c, { readBody }) => {
