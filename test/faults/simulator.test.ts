@@ -19,7 +19,8 @@ beforeAll(async () => {
 afterAll(() => opened?.stack.stop());
 
 test.each(cases.map((file) => [basename(file, '.json'), file]))('replays %s', async (_, file) => {
-  expect(await replay(opened.world, readSteps(file))).not.toContain(undefined);
+  const steps = readSteps(file);
+  expect(await replay(opened.world, steps)).toEqual(steps.map(({ status }) => status));
   expect(faults).toEqual([]);
 });
 
@@ -42,7 +43,8 @@ test('each checker reports a difference from what the simulator knows', { timeou
   ticket.lacksModule = true;
   world.markers.set('MK900000', { ...marker, typedInto: 'a reply' });
   ticket.messages.add('MK900000');
-  vendor.customers[0].payments.set('never sent', { no: '', amount: 1 });
+  vendor.customers[0].payments.set('never sent', 1);
+  vendor.customers[0].lacksTerms = true;
   const text = `您好 {name}，请打开 ${world.urls.intake}/hooks/ticket/${vendor.id}/none`;
   const mail = rawMail({
     from: 'desk@vendor.example',
@@ -60,6 +62,7 @@ test('each checker reports a difference from what the simulator knows', { timeou
       'a module that nobody named is shown as stated',
       'the sum of the payments differs',
       'a reply is lost',
+      'a contract promises services that nobody entered',
       'a Chinese mail has an unfilled placeholder: {name}',
     ]),
   );

@@ -9,6 +9,8 @@ const actor = {
   twice: z.literal(true).optional(),
   /** The number or id that the step's new record got. A replay substitutes its own in later steps. */
   made: z.string().optional(),
+  /** In a stored case: the HTTP status that the step must get. */
+  status: z.int().optional(),
 };
 
 const requestStep = z.strictObject({

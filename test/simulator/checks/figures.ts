@@ -47,7 +47,7 @@ const moneyFaults = async (subject: Subject): Promise<Fault[]> => {
     sum(rows.map(({ balance, unconfirmed }) => balance + unconfirmed));
   return [
     ...disagreement(subject, 'the sum of the payments', {
-      ...(subject.vendor.isTallied && { tally: sum([...payments.values()].map(({ amount }) => amount)) }),
+      ...(subject.vendor.isTallied && { tally: sum([...payments.values()]) }),
       list: sum(listed.filter(({ reversedOn }) => !reversedOn).map(({ amount }) => amount)),
       ledger: 0 - sum(entries.filter(({ kind }) => kind === 'payment').map(({ amount }) => amount)),
     }),
@@ -114,10 +114,12 @@ const reportFaults = async (subject: Subject, contract: string, overview: Overvi
     subject,
     trpcPath('sla.report', { contract, period }),
   );
+  const opened = tickets.filter(
+    (one) => one.contract.id === contract && !one.imported && one.openedAt >= period.slice(0, 10),
+  );
   const faults = [
     ...disagreement(subject, 'the number of opened tickets', {
-      list: tickets.filter((one) => one.contract.id === contract && one.openedAt >= period.slice(0, 10))
-        .length,
+      list: opened.length,
       report: figure('tickets-opened')?.value ?? 0,
     }),
     ...disagreement(subject, 'the number of SLA targets that were met', {
@@ -156,10 +158,10 @@ const inventedTerms = async (subject: Subject, contract: string): Promise<Fault[
     subject,
     `/v1/contracts/${contract}/entitlements`,
   );
-  const detail = `${contract}: ${items.map(({ service }) => service)}`;
-  return items.length === 0
-    ? []
-    : [{ rule: 'unknown', what: 'a contract promises services that nobody entered', detail }];
+  const { services = {} } = await read<{ services?: object }>(subject, `/v1/contracts/${contract}`);
+  const promised = [...items.map(({ service }) => service), ...Object.keys(services)];
+  const what = 'a contract promises services that nobody entered';
+  return promised.length === 0 ? [] : [{ rule: 'unknown', what, detail: `${contract}: ${promised}` }];
 };
 
 export const figureFaults = async (

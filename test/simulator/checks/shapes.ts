@@ -7,6 +7,7 @@ export type ListedTicket = {
   state: string;
   turn: string;
   openedAt: string;
+  imported?: object;
   customer: string;
   module: string;
   contract: { id: string };

@@ -90,8 +90,10 @@ export const listFaults = (vendor: Vendor, listed: readonly ListedTicket[]): Fau
       faults.push({ rule: 'unknown', what: 'a module that nobody named is shown as stated', detail: no });
   }
   const originals = listed.filter(
-    ({ refiledFrom, description, title }) =>
-      !refiledFrom && !isFollowUp(description) && /^\S+ MK\d+$/.test(title),
+    ({ no, refiledFrom, description, title }) =>
+      !refiledFrom &&
+      !(vendor.tickets.get(no)?.isFollowUp ?? isFollowUp(description)) &&
+      /^\S+ MK\d+$/.test(title),
   );
   for (const [word, same] of Map.groupBy(originals, ({ title }) => markersIn(title)[0]))
     if (same.length > 1)

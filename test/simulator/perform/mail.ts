@@ -55,12 +55,10 @@ export const performMail = async (
 
   const no = textAt(reply.json, 'ticket');
   const ticket = no ? await ticketOf(world, vendor, no) : undefined;
-  if (!ticket) {
-    // Staff may adopt it for any customer.
-    noteMarkers(world, `${subject} ${text}`, { author, typedInto: 'a mail', isInternal, tickets: [] });
-    return reply;
-  }
-  own.successor = ticket;
+  // Staff may adopt a message without a ticket for any customer.
+  const tickets = ticket ? [ticket] : [];
+  noteMarkers(world, `${subject} ${text}`, { author, typedInto: 'a mail', isInternal, tickets });
+  if (!ticket) return reply;
   vendor.touched.add(`/v1/tickets/${no}`);
   for (const address of own.addresses) ticket.addresses.add(address);
   if (textAt(reply.json, 'outcome') === 'opened') ticket.lacksModule = true;

@@ -105,13 +105,8 @@ const tallyPayment = (
 ): void => {
   const payments = customers.find(({ id }) => subject.customers?.includes(id))?.payments;
   if (route.endsWith('/payments') && isObject(body))
-    payments?.set(textAt(body, 'reference') ?? '', {
-      no: textAt(json, 'no') ?? '',
-      amount: Number(body.amount),
-    });
-  if (route.endsWith('/payments/reverse'))
-    for (const [reference, { no }] of payments ?? [])
-      if (no === textAt(body, 'no')) payments?.delete(reference);
+    payments?.set(textAt(json, 'no') ?? '', Number(body.amount));
+  if (route.endsWith('/payments/reverse')) payments?.delete(textAt(body, 'no') ?? '');
 };
 
 const tallyTickets = (

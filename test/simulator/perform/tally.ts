@@ -45,8 +45,8 @@ export const ticketOf = async (world: World, vendor: Vendor, no: string): Promis
   const { customer, title, description, requester, cc = [] } = json as Shown;
   const ticket = newTicket(customer, [...addressesIn(requester), ...cc]);
   noteTicket(vendor, ticket, no);
-  if (isFollowUp(description))
-    for (const word of markersIn(title)) world.markers.get(word)?.tickets.push(ticket);
+  ticket.isFollowUp = isFollowUp(description);
+  if (ticket.isFollowUp) for (const word of markersIn(title)) world.markers.get(word)?.tickets.push(ticket);
   return ticket;
 };
 

@@ -35,6 +35,7 @@ export type Ticket = {
   /** The ticket into which it was merged or refiled. */
   successor?: Ticket;
   isRefiled?: boolean;
+  isFollowUp?: boolean;
   /** Nobody has named its module. */
   lacksModule?: boolean;
   /** The markers of the messages that the product has accepted for it. */
@@ -48,8 +49,8 @@ export type Customer = {
   sites: string[];
   /** Nobody has entered what its contract includes. */
   lacksTerms?: boolean;
-  /** The payments that are not reversed, by their reference. */
-  payments: Map<string, { no: string; amount: number }>;
+  /** The amounts of the payments that are not reversed, by their numbers. */
+  payments: Map<string, number>;
   /** By the survey's number and the person's address, with a space between them. */
   surveyScores: Map<string, number>;
 };
