@@ -225,6 +225,8 @@ const expected = (route: Declared, action: Action, role: Role, side: Side): Outc
   if (ownOnly.has(name)) return 404;
   if (staffOnly.has(name) && isCustomerRole(role)) return 404;
   if (side === 'other vendor') return 404;
+  // This approval is not about money.
+  if (name === 'GET /v1/approvals/:no' && role === 'bookkeeper') return 404;
   // They did not open this ticket.
   if (action.startsWith('command:') && (role === 'qa' || role === 'project-manager')) return 403;
   // The customer's owner has not authorised these keys.
