@@ -24,3 +24,7 @@ test.each([
     expect(written).toHaveLength(stamps);
   },
 );
+
+test('changes within one millisecond get different positions', () => {
+  expect(new Set(Array.from({ length: 4_096 }, () => positionAt(1_000))).size).toBe(4_096);
+});

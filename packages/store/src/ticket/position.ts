@@ -1,11 +1,18 @@
 /**
- * A change position orders a tenant's changes: epoch ms times 4096, plus a random part that makes ties rare. To avoid
+ * A change position orders a tenant's changes: epoch ms times 4096, plus a counter that makes ties rare. To avoid
  * skipping uncommitted writes, readers stay `settleMs` behind and slower writers restamp their rows.
  */
 const fine = 4096;
 export const settleMs = 200;
 
-export const positionAt = (now: number): number => now * fine + Math.floor(Math.random() * fine);
+/** Each process starts elsewhere. Caches take a position for a version, so one process must not repeat it. */
+let counter = Math.floor(Math.random() * fine);
+
+export const positionAt = (now: number): number => {
+  counter = (counter + 1) % fine;
+  return now * fine + counter;
+};
+
 /** The highest position a reader may show at `now`. */
 export const settled = (now: number): number => (now - settleMs) * fine;
 const msOf = (position: number): number => Math.floor(position / fine);
