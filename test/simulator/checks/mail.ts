@@ -11,8 +11,8 @@ const inTransitMs = 5_000;
 const isPersonal = (link: string): boolean => new URL(link).pathname.startsWith('/hooks/');
 
 /** A link ends when its person or its ticket's addresses change. */
-const mayHaveEnded = ({ changedAt = 0, vendor }: Person, { at, subject }: Mail, link: string): boolean => {
-  const ticket = vendor.tickets.get(/T-\d+/.exec(`${subject} ${link}`)?.[0] ?? '');
+const mayHaveEnded = ({ changedAt = 0, vendor }: Person, { at, subject }: Mail): boolean => {
+  const ticket = vendor.tickets.get(/T-\d+/.exec(subject)?.[0] ?? '');
   return Math.max(changedAt, ticket?.readdressedAt ?? 0) > at - inTransitMs;
 };
 
@@ -44,9 +44,7 @@ export const mailChecker = (world: World): (() => Promise<void>) => {
   const checkLinks = async (reader: Person, mail: Mail): Promise<void> => {
     for (const link of mail.links.filter((one) => !opened.has(`${reader.email} ${one}`))) {
       opened.add(`${reader.email} ${link}`);
-      const failure = mayHaveEnded(reader, mail, link)
-        ? undefined
-        : await failureOf(world, reader, mail, link);
+      const failure = mayHaveEnded(reader, mail) ? undefined : await failureOf(world, reader, mail, link);
       if (failure)
         world.report({
           rule: 'action',
