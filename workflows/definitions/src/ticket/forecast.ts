@@ -49,7 +49,8 @@ export const offerOf = (
     'correct': sourcedFields.filter((field) => accepts('correct', correctionOf(field))),
   };
   const chosen: Partial<Record<PostedCommand, string[]>> = choices;
-  const isOffered = (name: PostedCommand): boolean =>
-    chosen[name] ? chosen[name].length > 0 : accepts(name, samples[name] ?? {});
-  return { commands: postedCommands.filter(isOffered), choices };
+  const commands = postedCommands.filter(
+    (name) => chosen[name]?.length ?? accepts(name, samples[name] ?? {}),
+  );
+  return { commands, choices };
 };
