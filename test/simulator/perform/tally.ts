@@ -96,7 +96,13 @@ type Listed = { id: string; name: string; email?: string; subscribed?: boolean }
 const changeAddress = (earlier: Person, person: Person): void => {
   const { account, token, goneAt, hasSubscribed = false } = earlier;
   Object.assign(person, { account, token, goneAt, hasSubscribed });
-  Object.assign(earlier, { id: '', account: undefined, token: undefined, changedAt: Date.now() });
+  Object.assign(earlier, {
+    id: '',
+    formerId: person.id,
+    account: undefined,
+    token: undefined,
+    changedAt: Date.now(),
+  });
 };
 
 /** For a change to a customer's people, whose response lists them all. */
@@ -123,11 +129,12 @@ export const tallyPerson = async (
   const { items } = await call<{ items: Overview[] }>(world, founderOf(vendor), '/v1/people/overview');
   const { status, roles = [] } = items.find((one) => one.id === id) ?? {};
   const hasLostRoles = roles.length > 0 && roles.every(({ revokedAt }) => revokedAt);
+  if (action.endsWith('/erase/confirm'))
+    for (const person of vendor.people) if ([person.id, person.formerId].includes(id)) person.isErased = true;
   for (const person of vendor.people.filter((one) => one.id === id)) {
     person.changedAt = Date.now();
     person.may = undefined;
     if (action.endsWith('/reset')) person.token = undefined;
-    if (action.endsWith('/erase/confirm')) person.isErased = true;
     // A customer's user who loses the role still gets the mail of their own tickets.
     const isGone = person.isErased || status === 'deactivated' || (hasLostRoles && !person.customer);
     person.goneAt = isGone ? (person.goneAt ?? world.step) : undefined;

@@ -5,6 +5,8 @@ import type { Operation } from './openapi.ts';
 export type Person = {
   /** Empty for an address that the register does not list. */
   id: string;
+  /** Of an address that was replaced: the id of the person who had it. */
+  formerId?: string;
   name: string;
   email: string;
   vendor: Vendor;
