@@ -10,7 +10,7 @@ import type { PlatformStore } from '../ports.ts';
 import { contactRowsOf } from './contact-rows.ts';
 import type { Delivery } from './port.ts';
 
-export type AccessStore = Pick<PlatformStore, 'registers' | 'identity' | 'tickets'>;
+export type AccessStore = Pick<PlatformStore, 'registers' | 'identity' | 'tickets' | 'approvals'>;
 
 /** These warn of a takeover, so they also go to a former address or a former owner. */
 const securityNotices: readonly Delivery['event'][] = [
@@ -28,6 +28,16 @@ const isVisibleToCustomer = async (
   scope: Scope,
   { no, customer }: TicketRecord,
 ): Promise<boolean> => (await tickets.get({ ...scope, customer }, no)) !== undefined;
+
+/** A refiled ticket's approvals are hidden from the customer under whom it was misfiled. */
+const isHiddenApproval = async (
+  { approvals }: AccessStore,
+  scope: Scope,
+  no: string,
+  customer: string,
+): Promise<boolean> =>
+  (await approvals.get(scope, no))?.subject.type === 'ticket' &&
+  (await approvals.get({ ...scope, customer }, no)) === undefined;
 
 /** Narrower than `isTicketReader`: a colleague may open the ticket, but is mailed only while they follow it. */
 const followsTicket = async (
@@ -96,7 +106,7 @@ export const mayReceive = async (store: AccessStore, delivery: Delivery): Promis
   if (ticket && customerAudiences.has(audience)) return followsTicket(store, scope, delivery, ticket.record);
   if (!person) return !/^contact-\d+$/.test(recipient) || isListedContact(store, scope, delivery);
   if (!isStillRecipient(person, delivery)) return false;
-  if (!ticket) return true;
+  if (!ticket) return !(person.customer && (await isHiddenApproval(store, scope, about, person.customer)));
   if (person.customer !== undefined) return isVisibleToCustomer(store, scope, ticket.record);
   return (await store.registers.ticketStaff(scope, [recipient])).has(recipient);
 };

@@ -1,5 +1,6 @@
 import { notify } from '@perennial/store/delivery/notify';
 import { bookkeepers, changeRecipients } from '@perennial/store/delivery/recipients';
+import { anApproval } from '@perennial/testkit/flow/an-approval';
 import { afterAll, expect, test } from 'vitest';
 import { openMailDesk } from '../testing/mail-desk.ts';
 
@@ -90,6 +91,27 @@ test.each(['requester', 'cc'])(
     expect(await mailed()).toEqual(['a@acme.example']);
   },
 );
+
+test('an owner is not mailed about the approval of a ticket that was refiled to another customer', async () => {
+  const contacts = { email: 'ma@acme.example' };
+  await desk.put('people', { id: 'ma', name: 'Ma', customer: 'acme', roles: ['customer-owner'], contacts });
+  const no = await desk.li.open({ impact: 'user', urgency: 'low' });
+  const draft = anApproval({ tenant: 'north', customer: 'acme', subject: { type: 'ticket', id: no } });
+  const { record } = await store.approvals.request(scope, draft, {
+    workflowIdOf: (id) => `approval/north/${id}`,
+  });
+  const remind = async () => {
+    await mailed();
+    await queue(record.no, await store.registers.people(scope, { ids: ['ma'] }));
+    return mailed();
+  };
+  expect(await remind()).toEqual(['ma@acme.example']);
+  const [{ id: site }] = (
+    await store.registers.list(scope, 'sites', { limit: 1, where: { customer: 'bohai' } })
+  ).items;
+  await desk.li.post(`/tickets/${no}/refile`, { site, requester: { name: '赵强' }, messages: [] });
+  expect(await remind()).toEqual([]);
+});
 
 test('a reminder that can reach nobody is in the inbox until it is dismissed', async () => {
   await queue('PB-9', await store.registers.people(scope, { ids: ['zhao.min'] }));
