@@ -27,6 +27,15 @@ const proofOf = async (link: string) => /name="proof" value="(\w+)"/.exec((await
 const answer = (as: string, no: string, overall: number, comment?: string) =>
   t.post(as, `surveys/${no}/answer`, { scores: { overall }, comment });
 
+test('no survey is sent under a contract that has not started', async () => {
+  const { clock } = t.world;
+  const today = clock.now;
+  clock.now = Date.parse('2025-12-31T23:00:00+08:00');
+  const { json } = await t.post('lei', 'surveys', { contract: 'acme-2026' });
+  clock.now = today;
+  expect(json.errors).toMatchObject([{ path: '/contract', code: 'notStarted' }]);
+});
+
 test('a link needs no sign-in, a scanner cannot answer it, and it takes one answer', async () => {
   const no = await send();
   expect(await send()).toBe(no);

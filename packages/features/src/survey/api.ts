@@ -1,10 +1,11 @@
 import { isWithinPeriod, narrowedTo } from '@perennial/domain/access/period';
 import { may } from '@perennial/domain/access/policy';
 import { dayMs } from '@perennial/domain/calendar/dates';
-import { notFound } from '@perennial/domain/errors';
+import { invalidField, notFound } from '@perennial/domain/errors';
 import { date } from '@perennial/domain/record/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { startOfDay } from '@perennial/domain/time/china';
+import { dateAt } from '@perennial/domain/time/dates';
 import { msg } from '@perennial/messages/message';
 import { page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
@@ -99,6 +100,13 @@ const ownRoutes: Routes = (app, deps) => {
       const { scope } = c.var;
       const { kind, ...given } = await readBody();
       const found = await findContract(deps, scope, given.contract);
+      // The reports of the contract in force would leave its scores out.
+      if (dateAt(found.timeZone, now()) < found.from)
+        throw invalidField(
+          '/contract',
+          'notStarted',
+          msg('survey.contractNotStarted', { contract: found.id, from: found.from }),
+        );
       const settings = await settingsOf(deps, scope, found, given);
       // One that has just expired would still count as open.
       for (const old of (await store.surveys.list(scope, { contract: found.id })).items)

@@ -6,6 +6,8 @@ export const labels = {
 } as const;
 
 export const errors = {
+  'survey.contractNotStarted':
+    'Contract {contract} starts on {from}. Send the survey under the contract that is in force.',
   'survey.noRecipients': 'Customer {customer} has nobody to survey. Add its people to the people register.',
   'survey.tooManyRecipients':
     'A survey can have at most {max} recipients. Name them in the survey or its plan.',

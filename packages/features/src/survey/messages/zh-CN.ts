@@ -9,6 +9,7 @@ export const labels = {
 } satisfies Translation<typeof en.labels>;
 
 export const errors = {
+  'survey.contractNotStarted': '合同 {contract} 于 {from} 才生效，请在现行合同下发送调查。',
   'survey.noRecipients': '客户 {customer} 没有可调查的人员，请先在人员名录中添加。',
   'survey.tooManyRecipients': '每次调查最多 {max} 人，请在调查或调查计划中指定人员。',
   'survey.notInvited': '您不在调查 {no} 的邀请名单中。',
