@@ -306,6 +306,7 @@ export const moduleErrors = {
   "statement.notFinished": "{no} is not finished work for a customer, so it cannot be charged.",
   "statement.account": "Enter 5 to 50 digits, letters, spaces or hyphens.",
   "statement.taxNumber": "Enter a tax number of 5 to 30 digits and letters.",
+  "survey.contractNotStarted": "Contract {contract} starts on {from}. Send the survey under the contract that is in force.",
   "survey.noRecipients": "Customer {customer} has nobody to survey. Add its people to the people register.",
   "survey.tooManyRecipients": "A survey can have at most {max} recipients. Name them in the survey or its plan.",
   "survey.notInvited": "You were not invited to survey {no}.",

@@ -306,6 +306,7 @@ export const moduleErrors = {
   "statement.notFinished": "{no} 不是已完成的客户服务，不能计费。",
   "statement.account": "请填写 5 至 50 位账号，只能包含数字、字母、空格和连字符。",
   "statement.taxNumber": "请填写 5 至 30 位由数字和字母组成的税号。",
+  "survey.contractNotStarted": "合同 {contract} 于 {from} 才生效，请在现行合同下发送调查。",
   "survey.noRecipients": "客户 {customer} 没有可调查的人员，请先在人员名录中添加。",
   "survey.tooManyRecipients": "每次调查最多 {max} 人，请在调查或调查计划中指定人员。",
   "survey.notInvited": "您不在调查 {no} 的邀请名单中。",

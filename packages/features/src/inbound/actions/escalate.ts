@@ -125,11 +125,12 @@ export const confirmReview = async (
   const ticket = await ticketOf(deps.store, message);
   if (!ticket || triage?.reason !== 'maybeOutage' || triage.handled)
     throw new DomainError('inbound.handled', msg('inbound.notInReview'));
-  if (!isUnresolved(ticket))
+  if (!isUnresolved(ticket) && !ticket.next.includes('reopen'))
     throw new DomainError('inbound.refused', msg('inbound.reopenFirst', { no: ticket.no }));
   // A ticket has one paging at a time, and the P1 must start its own.
   await deps.store.pagings.end(scope, messagePagingId(id));
-  const raised = ticket.level === 'P1' ? ticket : await raiseToP1(deps, scope, message, ticket);
+  const raised =
+    ticket.level === 'P1' && isUnresolved(ticket) ? ticket : await raiseToP1(deps, scope, message, ticket);
   await linkToSameOutage(deps, message, raised);
   await dismissInbound(deps.store, scope, id, { reason: 'P1', sameSender: false });
 };

@@ -4,7 +4,7 @@ import type { InboundMessage } from '@perennial/domain/inbound/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { CommandBodies } from '@perennial/domain/ticket/commands/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import { listLimits } from '@perennial/domain/ticket/rules';
+import { isUnresolved, listLimits } from '@perennial/domain/ticket/rules';
 import { mailMessages } from '@perennial/messages/mail';
 import type { UseCaseDeps } from '../../deps.ts';
 import { giveCommand } from '../../ticket/actions/give-command.ts';
@@ -26,19 +26,19 @@ export const raisingToP1 = async (
   return { name: 'priority', body: { level: 'P1', reason, outage: { at, clocks } } };
 };
 
+/** Reopens the ticket first if it is resolved or closed. */
 export const raiseToP1 = async (
   deps: UseCaseDeps,
   { actor, requestId }: Scope,
   message: InboundMessage,
   ticket: TicketRecord,
-): Promise<TicketRecord> =>
-  giveCommand(deps, ticket, {
-    ...(await raisingToP1(deps, message, ticket)),
-    id: `outage:${message.id}`,
-    actor,
-    receivedAt: deps.now(),
-    requestId,
-  });
+): Promise<TicketRecord> => {
+  const head = { id: `outage:${message.id}`, actor, receivedAt: deps.now(), requestId };
+  const raise = await raisingToP1(deps, message, ticket);
+  if (isUnresolved(ticket)) return giveCommand(deps, ticket, { ...head, ...raise });
+  const reopen = { name: 'reopen', body: { reason: raise.body.reason } } as const;
+  return giveCommand(deps, ticket, { ...head, ...reopen, following: ticket.level === 'P1' ? [] : [raise] });
+};
 
 /** Links the ticket to the first other report of its site's outage. */
 export const linkToSameOutage = async (

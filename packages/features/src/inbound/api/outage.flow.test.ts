@@ -101,6 +101,19 @@ test('a doubtful mail opens a ticket, asks a person at once, and pages if nobody
   expect(await waiting()).toEqual([]);
 });
 
+test('confirming an outage reopens its resolved ticket, but not a cancelled one', async () => {
+  const [answered, cancelled] = [await box.receive(doubtful), await box.receive(doubtful)];
+  await box.li.post(`/tickets/${answered.ticket}/answer`, { text: 'It works again.' });
+  await box.li.post(`/tickets/${cancelled.ticket}/cancel`, { reason: 'sent in error' });
+  expect((await box.ticket(answered.ticket)).state).toBe('resolved');
+
+  expect((await box.li.post(`/inbound/${answered.id}/confirm-outage`)).status).toBe(200);
+  expect(await box.ticket(answered.ticket)).toMatchObject({ level: 'P1', state: 'in-progress' });
+  expect((await box.li.post(`/inbound/${cancelled.id}/confirm-outage`)).json.code).toBe('inbound.refused');
+  await box.li.post(`/inbound/${cancelled.id}/dismiss`, { reason: 'sent in error' });
+  await box.li.post(`/tickets/${answered.ticket}/cancel`, { reason: 'over' });
+});
+
 test.each(['acknowledge', 'dismiss'])('an assignment is no review, and %s stops the page', async (action) => {
   const { id, ticket: no } = await box.receive(doubtful);
   expect((await box.li.post(`/tickets/${no}/assign`, { assignee: 'li.wei' })).status).toBe(200);

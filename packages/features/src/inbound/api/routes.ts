@@ -102,7 +102,7 @@ export const inboundRoutes: Routes = (app, deps) => {
     permission: 'inbound.triage',
     summary: 'Confirm that a message reports an outage',
     description:
-      'For the triage reason `maybeOutage`. Its ticket becomes a P1, counted from when the message arrived.',
+      'For the triage reason `maybeOutage`. Its ticket becomes a P1, counted from when the message arrived. A resolved one is reopened.',
     tag,
     response: inboundSchema,
     handle: async (c, { respond }) => {

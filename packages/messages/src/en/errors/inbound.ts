@@ -25,5 +25,5 @@ export const inbound = {
   'channel.tooMany': 'A vendor can have at most {max} channels.',
   'inbound.notInReview':
     'This message is not waiting for an outage check. Change the level on its ticket instead.',
-  'inbound.reopenFirst': 'Ticket {no} is resolved or has ended. Reopen it first.',
+  'inbound.reopenFirst': 'Ticket {no} has ended and cannot be reopened. Open a new ticket for the outage.',
 } as const;

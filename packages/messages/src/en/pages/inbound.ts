@@ -123,7 +123,7 @@ export const inbound = {
     'Forwarded by {name}. This remark becomes an internal note; the customer will see the text below it.',
   'message.staffOnly': 'Its text and files become an internal note.',
   'review.confirm': 'Raise to P1',
-  'review.confirmHint': 'The P1 targets count from when the message arrived.',
+  'review.confirmHint': 'The P1 targets count from when the message arrived. A resolved ticket is reopened.',
   'review.noOutage': 'No outage',
   'review.dismissHint': 'The ticket keeps its level.',
   'adopt.publicText': 'Text that the customer will see',

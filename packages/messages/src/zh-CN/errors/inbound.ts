@@ -27,5 +27,5 @@ export const inbound = {
   'channel.kindFixed': '渠道 {id} 的类型为 {kind}，不能修改，请新建渠道。',
   'channel.tooMany': '每个服务商最多可配置 {max} 个渠道。',
   'inbound.notInReview': '该消息不在待核实状态，请直接在工单上调整级别。',
-  'inbound.reopenFirst': '工单 {no} 已解决或已结束，请先重新打开。',
+  'inbound.reopenFirst': '工单 {no} 已结束，无法重新打开。请为此次宕机新建工单。',
 } satisfies Translation<typeof en>;

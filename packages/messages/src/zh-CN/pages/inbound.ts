@@ -122,7 +122,7 @@ export const inbound = {
   'message.remark': '由 {name} 转发。此附言将记为内部备注，下方正文对客户可见。',
   'message.staffOnly': '其正文和附件将记为内部备注。',
   'review.confirm': '升级为 P1',
-  'review.confirmHint': 'P1 时限从收到该消息时起算。',
+  'review.confirmHint': 'P1 时限从收到该消息时起算；已解决的工单将重新打开。',
   'review.noOutage': '不是宕机',
   'review.dismissHint': '工单级别保持不变。',
   'adopt.publicText': '客户可见的正文',
