@@ -8,7 +8,7 @@ import { addPerson, type Fault, newCustomer, newVendor, type World } from '../wo
 import { figureFaults } from './figures.ts';
 import { lastingFaults } from './round.ts';
 import type { ListedTicket } from './shapes.ts';
-import { repeatedMailFaults } from './tickets.ts';
+import { conversationFaults } from './tickets.ts';
 import { type IsOurs, wordingFaults } from './wording.ts';
 
 /** Each costs about two seconds. */
@@ -45,7 +45,11 @@ const recordFaults = async (world: World, key: string): Promise<Fault[]> => {
   vendor.customers = customers.map((id) => newCustomer(id, []));
   return [
     ...(await figureFaults(world, vendor, tickets)),
-    ...(await repeatedMailFaults(world, vendor, tickets)),
+    ...(await conversationFaults(
+      world,
+      vendor,
+      tickets.map(({ no }) => no),
+    )),
   ];
 };
 

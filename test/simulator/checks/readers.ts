@@ -10,18 +10,18 @@ const withSuccessors = (ticket: Ticket): Ticket[] => [
   ...(ticket.successor ? withSuccessors(ticket.successor) : []),
 ];
 
+/** Somebody who has left one customer can still be named on another's ticket. */
+const isNamedElsewhere = ({ tickets }: Marker, reader: Person): boolean =>
+  reader.customer !== undefined &&
+  tickets
+    .flatMap(withSuccessors)
+    .some(({ customer, addresses }) => customer !== reader.customer && addresses.has(reader.email));
+
 /** Who the reader is, if they must not see the text. */
 const trespasserOf = (marker: Marker, reader: Person, { text, isMail }: Reading): string | undefined => {
   const { author, customers, isInternal, step } = marker;
   if (reader.vendor !== author.vendor) return 'another vendor';
-  // Somebody who has left one customer can still be named on another's ticket.
-  const isNamedElsewhere = marker.tickets
-    .flatMap(withSuccessors)
-    .some(
-      ({ customer, addresses }) =>
-        reader.customer && customer !== reader.customer && addresses.has(reader.email),
-    );
-  if (isMail && reader.goneAt !== undefined && reader.goneAt < step && !isNamedElsewhere)
+  if (isMail && reader.goneAt !== undefined && reader.goneAt < step && !isNamedElsewhere(marker, reader))
     return 'somebody who has left';
   if (reader.customer === undefined) return undefined;
   if (isInternal) return 'a customer';

@@ -59,9 +59,10 @@ export const roundOfChecks = (world: World): (() => Promise<void>) => {
   const known = new Set<string>();
   return async () => {
     for (const vendor of world.vendors) {
+      const changed = [...vendor.tickets.keys()].filter((no) => vendor.touched.has(`/v1/tickets/${no}`));
       const faults = [
         ...(await lastingFaults(() => stateFaults(world, vendor), known)),
-        ...(await lastingFaults(() => conversationFaults(world, vendor), known)),
+        ...(await lastingFaults(() => conversationFaults(world, vendor, changed), known)),
       ];
       for (const fault of faults) {
         known.add(fault.what);

@@ -43,33 +43,21 @@ const repeatedMail = (
     }));
 };
 
-const timelineOf = (world: World, vendor: Vendor, no: string): Promise<TimelineEvent[]> =>
-  listAll(world, founderOf(vendor), `/v1/tickets/${no}/timeline`);
-
-const deliveriesOf = (world: World, vendor: Vendor, no: string): Promise<Delivery[]> =>
-  listAll(world, founderOf(vendor), `/v1/deliveries?ticket=${no}`);
-
-export const repeatedMailFaults = async (
+/** For the tickets with these numbers. */
+export const conversationFaults = async (
   world: World,
   vendor: Vendor,
-  tickets: readonly { no: string }[],
+  numbers: readonly string[],
 ): Promise<Fault[]> => {
   const faults: Fault[] = [];
-  for (const { no } of tickets)
+  for (const no of numbers) {
+    const events = await listAll<TimelineEvent>(world, founderOf(vendor), `/v1/tickets/${no}/timeline`);
+    const deliveries = await listAll<Delivery>(world, founderOf(vendor), `/v1/deliveries?ticket=${no}`);
+    const ticket = vendor.tickets.get(no);
     faults.push(
-      ...repeatedMail(no, await timelineOf(world, vendor, no), await deliveriesOf(world, vendor, no)),
+      ...(ticket ? messageFaults(world, ticket, events) : []),
+      ...repeatedMail(no, events, deliveries),
     );
-  return faults;
-};
-
-/** Of the tickets that have changed since the last round. */
-export const conversationFaults = async (world: World, vendor: Vendor): Promise<Fault[]> => {
-  const faults: Fault[] = [];
-  for (const [no, ticket] of vendor.tickets) {
-    if (!vendor.touched.has(`/v1/tickets/${no}`)) continue;
-    const events = await timelineOf(world, vendor, no);
-    const deliveries = await deliveriesOf(world, vendor, no);
-    faults.push(...messageFaults(world, ticket, events), ...repeatedMail(no, events, deliveries));
   }
   return faults;
 };
