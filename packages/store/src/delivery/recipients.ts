@@ -1,9 +1,10 @@
 /** Chooses the recipients of every feature's notifications, by the roles that people hold now. */
 
+import { mayCall, type Procedure } from '@perennial/domain/access/rules';
 import { isReachable } from '@perennial/domain/notice/channel';
 import { hasLeft } from '@perennial/domain/notice/subscribers';
 import type { Person } from '@perennial/domain/register/schema';
-import type { Scope } from '@perennial/domain/scope/rules';
+import { roles as accessRoles, type Scope } from '@perennial/domain/scope/rules';
 import type { TicketStaff } from '@perennial/domain/ticket/staff';
 import type { PlatformStore } from '../ports.ts';
 import type { PeopleFilter, RegisterRepository } from '../register/port.ts';
@@ -19,17 +20,23 @@ export type ChosenPerson = Person & Pick<Recipient, 'requiredRoles'>;
 type Wanted = Pick<PeopleFilter, 'of'> & {
   named?: readonly (string | undefined)[];
   roles?: readonly string[];
+  /** Leaves out those whose roles lack it. */
+  permission?: Procedure;
 };
+
+/** Somebody without a role that gives access, such as a manager who only reads mail, is not refused anything. */
+const lacks = ({ roles: held }: Person, permission: Procedure): boolean =>
+  accessRoles.some((role) => held.includes(role)) && !mayCall[permission].some((role) => held.includes(role));
 
 /** Returns active people only. Somebody who is chosen for a role must still hold it when the message is sent. */
 export const findRecipients = async (
   { registers }: PeopleSource,
   scope: Scope,
-  { of, named, roles }: Wanted,
+  { of, named, roles, permission }: Wanted,
 ): Promise<ChosenPerson[]> => {
   const ids = roles ? undefined : named?.filter((id) => id !== undefined);
   return (await registers.people(scope, { of, ids })).flatMap(({ isActive, ...person }) => {
-    if (!isActive) return [];
+    if (!isActive || (permission && lacks(person, permission))) return [];
     if (!roles || named?.includes(person.id)) return person;
     return roles.some((role) => person.roles.includes(role)) ? { ...person, requiredRoles: roles } : [];
   });
@@ -50,12 +57,17 @@ const firstReachableStaff = async (
   return unreachable;
 };
 
-/** The given members of staff, or else the leads. */
+/**
+ * The given members of staff, or else the leads. `permission` opens the record that the message is about. Those who read
+ * tickets may read the records of all services.
+ */
 export const staffOrLeads = (
   store: PeopleSource,
   scope: Scope,
   ids: readonly string[],
-): Promise<ChosenPerson[]> => firstReachableStaff(store, scope, [{ named: ids }, { roles: ['lead'] }]);
+  permission: Procedure = 'ticket.read',
+): Promise<ChosenPerson[]> =>
+  firstReachableStaff(store, scope, [{ named: ids, permission }, { roles: ['lead'] }]);
 
 /** For what customers write: the assignee while they can work on tickets, or else the leads, or else all who can. */
 export const assigneeOrLeads = async (

@@ -1,5 +1,5 @@
 import { notify } from '@perennial/store/delivery/notify';
-import { bookkeepers, changeRecipients } from '@perennial/store/delivery/recipients';
+import { bookkeepers, changeRecipients, staffOrLeads } from '@perennial/store/delivery/recipients';
 import { anApproval } from '@perennial/testkit/flow/an-approval';
 import { afterAll, expect, test } from 'vitest';
 import { openMailDesk } from '../testing/mail-desk.ts';
@@ -67,6 +67,20 @@ test.each([
   await change(id, grant);
   expect(await mailed()).toEqual(['li.wei@vendor.example']);
   expect(await inbox(id)).toEqual([]);
+});
+
+test('a named person who could not open the record is replaced by the leads', async () => {
+  for (const role of ['bookkeeper', 'manager'])
+    await desk.put('people', {
+      id: role,
+      name: role,
+      roles: [role],
+      contacts: { email: `${role}@vendor.example` },
+    });
+  const chosen = async (...wanted) => (await staffOrLeads(store, scope, ...wanted)).map(({ id }) => id);
+  expect(await chosen(['bookkeeper'])).toEqual(await chosen([]));
+  expect(await chosen(['bookkeeper'], 'contract.read')).toEqual(['bookkeeper']);
+  expect(await chosen(['bookkeeper', 'manager'])).toEqual(['manager']);
 });
 
 test('a queued notice does not reach a removed contact', async () => {

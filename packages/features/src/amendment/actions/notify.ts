@@ -31,7 +31,7 @@ const noticesOf = async (
     seq: version,
     event: 'reminder',
     now: now(),
-    to: owners.length > 0 ? owners : await staffOrLeads(store, scope, [actor]),
+    to: owners.length > 0 ? owners : await staffOrLeads(store, scope, [actor], 'contract.read'),
     text: ({ locale }) => {
       const t = amendmentMessages(locale);
       const { changes, money } = amendmentParts(amendment, locale);

@@ -31,7 +31,7 @@ const warnVendor = async ({ store, now, consoleUrl }: Deps, tenant: string): Pro
       event: 'reminder',
       about: no,
       now: now(),
-      to: await staffOrLeads(store, scope, [author.id, ...administrators]),
+      to: await staffOrLeads(store, scope, [author.id, ...administrators], 'approval.read'),
       text: ({ locale }) => {
         const s = signerMessages(locale);
         const nobody = s('nobody', { roles: missingSigners(seats, locale) });

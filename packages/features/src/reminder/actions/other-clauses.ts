@@ -48,7 +48,7 @@ const remindOf = async (deps: ReminderDeps, tenant: string, id: string): Promise
       event: 'reminder',
       about: id,
       now,
-      to: await staffOrLeads(store, scope, await ownersOf(deps, scope, contract)),
+      to: await staffOrLeads(store, scope, await ownersOf(deps, scope, contract), 'contract.read'),
       text: ({ locale }) => {
         const c = contractTermsMessages(locale);
         return { subject: c('reminder.subject', words), text: c('reminder.body', words) };

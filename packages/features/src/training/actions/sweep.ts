@@ -46,7 +46,7 @@ const remindOwners = async (
         event: 'reminder',
         about: id,
         now: now(),
-        to: await staffOrLeads(store, scope, [owner]),
+        to: await staffOrLeads(store, scope, [owner], 'document.read'),
         text: ({ locale }) => {
           const t = trainingMessages(locale);
           const words = { id, value, title: oneLine(title, 120), url: `${consoleUrl}${path}` };
