@@ -143,6 +143,9 @@ const tally = async (
   const { route, params, body } = step;
   tallyTickets(person, step, subject, reply);
   if (route.endsWith('/adopt')) await tallyAdoption(world, vendor, body, reply.json);
+  const confirmed =
+    route.endsWith('/confirm-outage') && vendor.tickets.get(textAt(reply.json, 'ticket') ?? '');
+  if (confirmed) tallyCommand(person, confirmed, 'reopen', undefined);
   tallyPayment(vendor, step, subject, reply);
   if (route.includes('/customers/{id}/people')) tallyContacts(vendor, params.id ?? '', reply.json);
   const changed = route.includes(' /v1/people/') ? params.id : params.person;
