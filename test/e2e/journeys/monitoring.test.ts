@@ -10,6 +10,7 @@ import { seedRegisters } from '@perennial/devstack/demo/seed';
 import { openStore } from '@perennial/features/open-store';
 import { startStack, type TestStack } from '@perennial/testkit/stack/start';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { checkedStopMs, stopChecked } from '../stop-checked.ts';
 
 const eventually = (read) => expect.poll(read, { timeout: 60_000, interval: 200 });
 const listen = async (server) => {
@@ -79,10 +80,10 @@ beforeAll(async () => {
   });
 }, 180_000);
 afterAll(async () => {
-  await stack?.stop();
   erp.closeAllConnections();
   erp.close();
-});
+  await stopChecked(stack);
+}, checkedStopMs);
 
 test('an outage opens a P1 beside a hanging probe, and its recovery is noted', async () => {
   const http = (url, timeoutMs) => ({ how: 'http', url, timeoutMs });
