@@ -34,7 +34,8 @@ const enrol = async (world: World, person: Person): Promise<void> => {
   person.account = {
     login: person.email,
     secret: new URL(totpURI).searchParams.get('secret') ?? '',
-    usedStep: 0,
+    // The server remembers the last code across a reset.
+    usedStep: person.account?.usedStep ?? 0,
   };
   const { token } = await post<{ token: string }>(world, person, '/auth/two-factor/verify-totp', {
     code: await nextCode(person),
