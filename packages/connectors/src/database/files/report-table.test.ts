@@ -74,6 +74,12 @@ test('the settings fit a longer export, whose wrong totals are found', async () 
   expect((await read(['序号,名称,单位,数量/1,甲,支,1/2,合计,,3'])).wrong).toEqual([3]);
 });
 
+test('thousands of wrong totals are found without comparing each with every earlier one exactly', async () => {
+  const groups = Array.from({ length: 3_000 }, (_, i) => `甲,导丝${i},2/甲,小计,0.5`).join('/');
+  const { text, wrong } = await read([`仓库,名称,数量/${groups}/乙,导管,4/合计,,6004`]);
+  expect([text.split('/').length, wrong.slice(0, 2)]).toEqual([3_002, [3, 5]]);
+});
+
 test('repeated headings get their group, and a merged amount counts once', async () => {
   const text = '单号,期初,,期末,/,数量,金额,数量,运费/A,1,2,3,9/,1,2,3,/合计,2,4,6,9';
   expect(await read([text], ['A1:A2', 'B1:C1', 'D1:E1', 'A3:A4', 'E3:E4'])).toEqual({
