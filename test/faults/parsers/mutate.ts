@@ -43,7 +43,7 @@ const edits: Edit[] = [
   (text, at, _, choice) => replacedMatch(text, at, /\d+/, () => pick(extremes, choice)),
   (text, at, _, choice) =>
     replacedMatch(text, at, /"[^"]*"/, () => `"${pick([...extremes, 'ZZZZ9', 'constructor'], choice)}"`),
-  (text, at) => replacedMatch(text, at, /.+\r?\n/, () => ''),
+  (text, at) => replacedMatch(text, at, /\n[^\n]*(?=\n)/, () => ''),
   // Long repetitions find work that grows faster than the input.
   (text, at, length) => replaced(text, at, 0, many(text.slice(at, at + length))),
   (text, at, _, choice) => replaced(text, at, 0, many(pick(fragments, choice))),
