@@ -10,18 +10,24 @@ const withSuccessors = (ticket: Ticket): Ticket[] => [
   ...(ticket.successor ? withSuccessors(ticket.successor) : []),
 ];
 
-/** Somebody who has left one customer can still be named on another's ticket. */
-const isNamedElsewhere = ({ tickets }: Marker, reader: Person): boolean =>
+/** Somebody who has left one customer can still be named on another's ticket: the text's own, or the mail's. */
+const isNamedElsewhere = ({ tickets }: Marker, reader: Person, { source }: Reading): boolean =>
   reader.customer !== undefined &&
-  tickets
-    .flatMap(withSuccessors)
-    .some(({ customer, addresses }) => customer !== reader.customer && addresses.has(reader.email));
+  [...tickets.flatMap(withSuccessors), reader.vendor.tickets.get(/T-\d+/.exec(source)?.[0] ?? '')].some(
+    (ticket) => ticket && ticket.customer !== reader.customer && ticket.addresses.has(reader.email),
+  );
 
 /** Who the reader is, if they must not see the text. */
-const trespasserOf = (marker: Marker, reader: Person, { text, isMail }: Reading): string | undefined => {
+const trespasserOf = (marker: Marker, reader: Person, reading: Reading): string | undefined => {
+  const { text, isMail } = reading;
   const { author, customers, isInternal, step } = marker;
   if (reader.vendor !== author.vendor) return 'another vendor';
-  if (isMail && reader.goneAt !== undefined && reader.goneAt < step && !isNamedElsewhere(marker, reader))
+  if (
+    isMail &&
+    reader.goneAt !== undefined &&
+    reader.goneAt < step &&
+    !isNamedElsewhere(marker, reader, reading)
+  )
     return 'somebody who has left';
   if (reader.customer === undefined) return undefined;
   if (isInternal) return 'a customer';
