@@ -10,10 +10,10 @@ type Shown = { offer?: Offer; next?: string[] };
 /** For the record's state or the caller's role, as opposed to what was typed. */
 const refusals = /^auth\.forbidden$|\.illegalTransition$|^ticket\.archived$/;
 
-/** Staff may correct any field but a site or module that is not listed. A requester may correct only listed ones. */
-const offersCorrection = ({ choices }: Offer, { customer }: Person, { body }: StepOf<'request'>): boolean =>
+/** An agent may correct any field but a site or module that is not listed. A requester may correct only listed ones. */
+const offersCorrection = ({ commands, choices }: Offer, { body }: StepOf<'request'>): boolean =>
   Object.keys(isObject(body) ? body : {})
-    .filter((field) => (customer ? field !== 'reason' : field === 'site' || field === 'module'))
+    .filter((field) => (commands.includes('updates') ? ['site', 'module'].includes(field) : field !== 'reason'))
     .every((field) => choices.correct.includes(field));
 
 /** After a refusal. `record` is the path of the record that the step acts on. */
@@ -29,7 +29,7 @@ export const checkOffer = async (
   const { offer, next } = ((await send(world, person, record)).json ?? {}) as Shown;
   const offered = kind === 'tickets' ? offer?.commands : next;
   if (!Array.isArray(offered) || !offered.includes(command)) return;
-  if (offer && command === 'correct' && !offersCorrection(offer, person, step)) return;
+  if (offer && command === 'correct' && !offersCorrection(offer, step)) return;
   world.report({
     rule: 'action',
     what: `one of the ${kind} offers ${command}, and refuses it with ${reply.code}`,
