@@ -29,6 +29,14 @@ test('a guess is not stated as a fact, and a robot gets no description', () => {
   expect(textFor('robot')).not.toContain('过账转圈');
 });
 
+test.each([
+  ['T-1007', '最近变更：T-1007 升级（'],
+  ['c-1004', '最近变更：升级（'],
+])('the last change %s is named by a number, but not by an id', (no, line) => {
+  const ticket = { ...record, context: { ...record.context, lastChange: { no, what: '升级', at: 0 } } };
+  expect(staffNoticeText([event], { ...view, ticket }, 'staff').text).toContain(line);
+});
+
 test('the time left shows overdue targets and the next one, but none that has stopped', () => {
   const clock = (minutes, state, more = {}) => ({
     name: 'response',

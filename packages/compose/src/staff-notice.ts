@@ -67,8 +67,8 @@ export const reportText = ({ ticket, locale }: StaffView): string => {
     attachments.length > 0 && s('files', { count: attachments.length }),
     change &&
       s('lastChange', {
-        no: change.no,
-        what: oneLine(change.what, 200),
+        // An entry of the register has only an id, which means nothing to a reader.
+        what: oneLine(/^[A-Z]+-\d+$/.test(change.no) ? `${change.no} ${change.what}` : change.what, 200),
         at: formatDeadline(change.at, context.timeZone, locale),
       }),
   );

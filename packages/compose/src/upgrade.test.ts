@@ -18,7 +18,17 @@ test('what stands in the way is said in both languages, with its phase', () => {
     subject: 'U-7 ERP 1.3 · Action is required in the phase "Rollout"',
     text: expect.stringContaining('in the phase "Rollout".\nReason: wave 2 · two sites failed'),
   });
-  expect(upgradeText(blocked, record, 'zh-CN').text).toContain('“分批升级”需要人工处理。\n原因：wave 2');
+  expect(upgradeText(blocked, record, 'zh-CN').text).toContain('“分批升级”需要人工处理。\n原因：批次 2');
+});
+
+test.each([
+  ['pre-flight', '升级前检查'],
+  ['window', '维护窗口'],
+  ['run install', '执行 install'],
+  ['site.survey', '站点勘查'],
+])('a Chinese mail names the step %s in Chinese', (step, name) => {
+  const blocked = { ...about, kind: 'blocked', data: { step }, reason: '超时' } as const;
+  expect(siteText(blocked, site, 'zh-CN').text).toContain(`原因：${name} · 超时`);
 });
 
 test('a site that turns back is named with the reason', () => {

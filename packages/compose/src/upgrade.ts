@@ -21,6 +21,7 @@ import { textsOf } from '@perennial/messages/message';
 import { findingIn } from '@perennial/messages/stored/finding';
 import { storedIn } from '@perennial/messages/stored/read';
 import type { Locale } from '@perennial/messages/translate';
+import { stepName } from '@perennial/messages/upgrade-step';
 import { formatInstant } from './format.ts';
 import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';
@@ -83,7 +84,7 @@ const email = (
   const hasCause =
     kind === 'blocked' || kind === 'wave-stopped' || kind === 'rollback-called' || isOfflineAlert(kind);
   const value = [
-    data.step !== interruptedStep && labelOrId(locale, 'upgradeStep', textOf(data.step)),
+    data.step !== interruptedStep && stepName(locale, textOf(data.step)),
     reason && storedIn(locale, reason),
   ]
     .filter(Boolean)

@@ -7,13 +7,13 @@ import type { HeldRollback, SiteBlocker, SiteProgress, SiteUpgrade, Upgrade } fr
 import { oneLine } from '@perennial/domain/text/rules';
 import { siteLabel } from '@perennial/domain/upgrade/site/rules';
 import { openHold } from '@perennial/domain/upgrade/writer-hold/rules';
-import { labelOrId } from '@perennial/messages/labels';
 import { manualStepMessages } from '@perennial/messages/manual-step';
+import { stepName } from '@perennial/messages/upgrade-step';
 import { lossText } from './loss.ts';
 
 export const blockerLine = ({ step, reason }: SiteBlocker): string => {
   const wave = /^wave (\d+)$/.exec(step)?.[1];
-  const name = wave ? t('upgrade.wave', { wave }) : labelOrId(locale(), 'upgradeStep', step);
+  const name = wave ? t('upgrade.wave', { wave }) : stepName(locale(), step);
   return labelled(name === step ? named('siteStage', step) : name, reason);
 };
 

@@ -3,7 +3,7 @@ export const staff = {
   'customer': 'Customer: {name}',
   'site': 'Site: {source, select, unknown {not known yet} inferred {{name} (inferred)} other {{name}}}',
   'module': 'Module: {source, select, unknown {not known yet} inferred {{name} (inferred)} other {{name}}}',
-  'lastChange': 'Last change: {no} {what} ({at})',
+  'lastChange': 'Last change: {what} ({at})',
   'left': '{clock}: {time} left, due {due}',
   'overdue': '{clock}: overdue by {time}, was due {due}',
   'paused': 'The SLA clocks are paused.',

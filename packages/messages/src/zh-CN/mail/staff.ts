@@ -6,7 +6,7 @@ export const staff = {
   'customer': '客户：{name}',
   'site': '站点：{source, select, unknown {待确认} inferred {{name}（推测）} other {{name}}}',
   'module': '模块：{source, select, unknown {待确认} inferred {{name}（推测）} other {{name}}}',
-  'lastChange': '最近变更：{no} {what}（{at}）',
+  'lastChange': '最近变更：{what}（{at}）',
   'left': '{clock}：剩余 {time}，{due} 到期',
   'overdue': '{clock}：已超时 {time}，{due} 到期',
   'paused': 'SLA 计时已暂停。',

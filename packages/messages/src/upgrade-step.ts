@@ -1,0 +1,32 @@
+/** Names what an upgrade does or waits at. The ids of a plan's steps stay as their author wrote them. */
+import { labelOrId } from './labels.ts';
+import type { Locale } from './translate.ts';
+
+/** By the whole name, or by its first word. The names themselves are English. */
+const chinese = new Map(
+  Object.entries({
+    'run': '执行',
+    'undo': '撤销',
+    'before': '升级前核对',
+    'after': '升级后核对',
+    'deliver': '分发安装包',
+    'pre-flight': '升级前检查',
+    'invariants': '记录升级前数据',
+    'compare': '数据比对',
+    'verify': '验证',
+    'watch': '健康检查',
+    'window': '维护窗口',
+    'wave': '批次',
+    'rollback': '回退',
+    'count-loss': '统计将丢弃的数据',
+    'release writers': '恢复其他写入方',
+    'site.writers restored': '恢复快照后暂停其他写入方',
+  }),
+);
+
+export const stepName = (locale: Locale, name: string): string => {
+  if (locale === 'en') return labelOrId(locale, 'upgradeStep', name);
+  const [first = '', ...rest] = name.split(' ');
+  const verb = chinese.get(first) ?? labelOrId(locale, 'upgradeStep', first);
+  return chinese.get(name) ?? [verb, ...rest].join(' ');
+};
