@@ -61,6 +61,16 @@ test('without a summary it has the statement, with reason and due instant', () =
   expect(text).toContain('同意切换。');
 });
 
+test.each([
+  ['Ticket T-1089 was cancelled.', '工单 T-1089 已取消。'],
+  ['Ticket T-1099 was merged into T-1101.', '工单 T-1099 已合并到 T-1101。'],
+  ['The migration was aborted: 客户要求', '迁移已中止：客户要求'],
+  ['no longer wanted', 'no longer wanted'],
+])('a withdrawal for the reason "%s" is explained in the reader’s language', (reason, shown) => {
+  const { text } = approvalText(event('expired', { reason }), record, reader('zh-CN', { isSigner: false }));
+  expect(text).toContain(`原因：${shown}\n`);
+});
+
 test('a group chat gets only the link', () => {
   expect(approvalText(event('requested'), summarized, reader('en', { isGroup: true }))).toEqual({
     subject: 'An approval has been updated',

@@ -4,6 +4,7 @@ import { awaitsReview, isConfirmable, reviewOf } from '@perennial/domain/approva
 import type { ApprovalEvent, ApprovalEventKind, ApprovalRecord } from '@perennial/domain/approval/rules';
 import { label } from '@perennial/messages/labels';
 import { mailMessages } from '@perennial/messages/mail';
+import { storedIn } from '@perennial/messages/stored/read';
 import type { Locale } from '@perennial/messages/translate';
 import { formatInstant } from './format.ts';
 import { lines } from './lines.ts';
@@ -46,9 +47,11 @@ const headline = (event: ApprovalEvent, record: ApprovalRecord, locale: Locale):
 
   const [kind, review] = [notified.find((one) => one === event.kind), reviewOf(record)];
   const due = review ? formatInstant(review.reviewDueAt, timeZone) : '';
+  // A ticket or a run withdraws its approval in the name of the person who ended it, with a sentence of ours.
+  const reason = event.reason && kind === 'expired' ? storedIn(locale, event.reason) : event.reason;
   return lines(
     kind && t(`approval.${kind}`, { actor: nameOf(record, event.actor.id), due }),
-    event.reason && event.actor.kind !== 'system' && t('detail.reason', { value: event.reason }),
+    reason && event.actor.kind !== 'system' && t('detail.reason', { value: reason }),
     record.state === 'pending' && t('approval.awaiting', { missing: missingSigners(record.missing, locale) }),
   );
 };

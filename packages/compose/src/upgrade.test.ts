@@ -25,7 +25,7 @@ test.each([
   ['pre-flight', '升级前检查'],
   ['window', '维护窗口'],
   ['run install', '执行 install'],
-  ['site.survey', '站点勘查'],
+  ['site.tickets', '未结故障工单'],
 ])('a Chinese mail names the step %s in Chinese', (step, name) => {
   const blocked = { ...about, kind: 'blocked', data: { step }, reason: '超时' } as const;
   expect(siteText(blocked, site, 'zh-CN').text).toContain(`原因：${name} · 超时`);

@@ -11,8 +11,8 @@ const proseOf = ({ subject, text }: Mail): string =>
 
 const flaws = {
   'an unfilled placeholder': /\{\w+[},]|\b(undefined|NaN|null|Invalid Date)\b|\[object /g,
-  'an English sentence': /\b[A-Za-z]+(,? [a-z]+){3,}\b/g,
-  'a raw id': /(?<![\w./-])[a-z]+(-[a-z\d]+)+(?![\w-])/g,
+  'an English sentence': /\b[A-Za-z]+(,? ([a-z]+|[A-Z]+-\d+)){3,}\b/g,
+  'a raw id': /(?<![\w./-])[a-z]+((-[a-z\d]+)+|\.[a-z][A-Za-z]{4,})(?![\w-])/g,
 };
 
 /** A subject without its numbers and users' words, which names the kind of mail in a fault. */

@@ -126,7 +126,7 @@ test('a cancelled ticket withdraws its approval: nobody is asked any more', asyn
   await t.say('cancel', { reason: 'opened twice' });
   expect(await a.handle.result()).toMatchObject({ state: 'expired' });
   const [last] = (await a.stream()).slice(-1);
-  expect(last).toMatchObject({ action: 'approval.expired', reason: 'ticket T-1001 was cancelled' });
+  expect(last).toMatchObject({ action: 'approval.expired', reason: 'Ticket T-1001 was cancelled.' });
 });
 
 test.each([

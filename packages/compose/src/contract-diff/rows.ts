@@ -93,6 +93,7 @@ const valueText = (context: DiffContext, path: string, value: unknown): string =
   if (key === 'modules' || key === 'sites') return nameOf(key, text, locale) ?? text;
   if (key === 'hours') return notationText(text, locale) ?? calendarText(context, text);
   if (key === 'kind' && (text === 'sla' || text === 'ola')) return c(`diff.${text}`);
+  if (key === 'kind' && text === 'regulatory') return labelOrId(locale, 'clockKind', text);
   const group = labelGroups[key];
   if (group) return labelOrId(locale, group, text);
   const words = { c, locale, recipientName: (recipient: string) => recipientName(context, recipient) };

@@ -39,7 +39,7 @@ const beginAbort = (draft: Draft, about: About, reason: string, kept?: { keepsRo
   if (record.pausedAt !== undefined) resume(draft);
   record.blockers = [];
   delete record.isSignOffDue;
-  withdrawAll(draft, `the run is aborted: ${reason}`);
+  withdrawAll(draft, english('withdrawn.runAborted', { reason }));
   if (record.phases.length === 0) end(draft, 'aborted');
   else if (record.phase === 'cut-over' || record.phase === 'smoke')
     backOut(draft, msg('run.aborted', { reason }));

@@ -2,6 +2,7 @@
 
 import type { PolicyId } from '@perennial/domain/approval/rules';
 import { workStateOf } from '@perennial/domain/ticket/rules';
+import { english } from '@perennial/messages/plain';
 import type { Outcome } from '../approval/contract.ts';
 import { endHold } from './commands/resume.ts';
 import type { Draft } from './draft.ts';
@@ -37,7 +38,7 @@ export const handleOpened = (draft: Draft, no: string): void => {
   const { record, wanted } = draft.state;
   if (wanted.approval?.no === no) delete wanted.approval;
   if (record.pendingApproval?.no === no || record.fix?.approval?.no === no) return;
-  withdraw(draft, no, `ticket ${record.no} is ${record.state}`, draft.now);
+  withdraw(draft, no, english('withdrawn.ticketMovedOn'), draft.now);
 };
 
 export const handleSignalSent = ({ state: { wanted } }: Draft, id: string): void => {
@@ -72,7 +73,7 @@ const handleRevocation = (draft: Draft, { no, state }: Outcome): void => {
   endHold(draft, at);
   delete fix.approval;
   draft.emit({ kind: 'rejected', at, data: { attempt: fix.attempt, approval: no, outcome: state } });
-  if (state === 'pending') withdraw(draft, no, 'its fix is proposed anew', at);
+  if (state === 'pending') withdraw(draft, no, english('withdrawn.fixRevoked'), at);
   beginRollback(draft, fix, at);
 };
 

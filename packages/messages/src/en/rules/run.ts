@@ -18,6 +18,11 @@ export const run = {
   'run.interruptedSwitched':
     'Its workflow was lost after users were switched to the new system. Retry to run the smoke checks, or abort to switch them back.',
   'run.workflowLost': 'Its workflow was lost.',
+  'withdrawn.ticketCancelled': 'Ticket {no} was cancelled.',
+  'withdrawn.ticketMerged': 'Ticket {no} was merged into {into}.',
+  'withdrawn.ticketMovedOn': 'Its ticket no longer waits for it.',
+  'withdrawn.fixRevoked': 'Its fix must be proposed again.',
+  'withdrawn.runAborted': 'The migration was aborted: {reason}',
   'run.cancelledInTemporal': 'Cancelled in Temporal.',
   'run.approvalLapsed': 'Its approval is {approvalState}.',
   'run.cutoverCancelled': 'The cutover was cancelled ({why}). Retry to request a new approval.',

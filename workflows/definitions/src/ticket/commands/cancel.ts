@@ -1,3 +1,4 @@
+import { english } from '@perennial/messages/plain';
 import { withdrawApproval } from '../approval.ts';
 import { cancelClocks, isMissed } from '../clocks.ts';
 import type { Draft } from '../draft.ts';
@@ -28,6 +29,6 @@ export const cancel: Handler<'cancel'> = (draft, { reason, refiledAs }, at) => {
       if (!clock.breachFired && isMissed(draft.state, clock, at)) clockDue(draft, clock);
     draft.state.stoppedAt = at;
   }
-  endAsCancelled(draft, `ticket ${draft.state.record.no} was cancelled`, at);
+  endAsCancelled(draft, english('withdrawn.ticketCancelled', { no: draft.state.record.no }), at);
   draft.emit({ kind: 'cancelled', at, reason });
 };

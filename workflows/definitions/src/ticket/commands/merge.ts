@@ -1,6 +1,7 @@
 import type { CommandBodies } from '@perennial/domain/ticket/commands/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { isEnded, listLimits } from '@perennial/domain/ticket/rules';
+import { english } from '@perennial/messages/plain';
 import { causeOf, isLive } from '../clocks.ts';
 import { fireBreaches } from '../deadlines.ts';
 import type { Emission } from '../draft.ts';
@@ -17,7 +18,7 @@ export const merge: Handler<'merge'> = (draft, { into }, at) => {
     (clock) => clock.kind === 'sla' && isLive(clock) && !clock.breachFired,
   );
   record.merged = { into, at, clocks: running.map(({ name }) => name) };
-  endAsCancelled(draft, `ticket ${record.no} was merged into ${into}`, at);
+  endAsCancelled(draft, english('withdrawn.ticketMerged', { no: record.no, into }), at);
   draft.emit({ kind: 'cancelled', at, data: { mergedInto: into } });
 };
 

@@ -1,34 +1,15 @@
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
-import { deliveryMessages } from '@perennial/messages/delivery';
+import { labels } from '@perennial/messages/labels';
 import { useQuery } from '@tanstack/react-query';
-import { useLocalized, useMessages } from '../../i18n/hooks.ts';
+import { useLocale, useLocalized } from '../../i18n/hooks.ts';
 import { upgradePlanQuery } from './queries.ts';
 
-const builtInChecks = [
-  'site.data',
-  'site.requirements',
-  'site.loss',
-  'site.copy',
-  'site.writers',
-  'site.writersReleased',
-  'site.identity',
-  'site.survey',
-  'site.staging',
-  'site.artefacts',
-  'site.version',
-  'site.tickets',
-  'site.test',
-  'site.syntax',
-  'site.prerequisites',
-  'site.tables',
-  'site.agent',
-  'site.characterSet',
-] as const;
+const prefix = 'upgradeStep.';
 
-/** The titles that an upgrade's plan gives its steps and checks, by id. */
+/** The titles of the built-in checks, and those that an upgrade's plan gives its steps and checks, by id. */
 export const useTitles = (no: string): ReadonlyMap<string, string> => {
   const localized = useLocalized();
-  const d = useMessages(deliveryMessages);
+  const builtIn = Object.entries(labels[useLocale()]).filter(([code]) => code.startsWith(`${prefix}site.`));
   // The API types a stored plan as plain JSON. It was validated when it was stored.
   const {
     recipe,
@@ -37,7 +18,7 @@ export const useTitles = (no: string): ReadonlyMap<string, string> => {
     invariants = [],
   }: Partial<UpgradePlan> = useQuery(upgradePlanQuery(no)).data?.plan ?? {};
   const all = [...(recipe ? Object.values(recipe).flat() : []), ...checks, ...regression, ...invariants];
-  const titles = new Map<string, string>(builtInChecks.map((id) => [id, d(id)]));
+  const titles = new Map<string, string>(builtIn.map(([code, name]) => [code.slice(prefix.length), name]));
   for (const { id, title } of all) if (title) titles.set(id, localized(title));
   return titles;
 };
