@@ -13,7 +13,9 @@ const refusals = /^auth\.forbidden$|\.illegalTransition$|^ticket\.archived$/;
 /** An agent may correct any field but a site or module that is not listed. A requester may correct only listed ones. */
 const offersCorrection = ({ commands, choices }: Offer, { body }: StepOf<'request'>): boolean =>
   Object.keys(isObject(body) ? body : {})
-    .filter((field) => (commands.includes('updates') ? ['site', 'module'].includes(field) : field !== 'reason'))
+    .filter((field) =>
+      commands.includes('updates') ? ['site', 'module'].includes(field) : field !== 'reason',
+    )
     .every((field) => choices.correct.includes(field));
 
 /** After a refusal. `record` is the path of the record that the step acts on. */
