@@ -1,3 +1,4 @@
+import { contractTitle } from '@perennial/compose/contract-title';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { yearMessages } from '@perennial/messages/contract-year';
 import { notify } from '@perennial/store/delivery/notify';
@@ -16,6 +17,7 @@ export const noticeDeliveries = async (
 ): Promise<Delivery[]> => {
   if (notices.length === 0) return [];
   const customerName = (await store.registers.get(scope, 'customers', customer))?.name ?? customer;
+  const titled = (await store.contracts.get(scope, contract)) ?? {};
   const all = notices.map(async ({ kind, at, obligation }) => {
     const owner = obligation.owner ? await store.registers.get(scope, 'people', obligation.owner) : undefined;
     const recipient = kind === 'escalation' ? (policy.escalateTo ?? owner?.manager) : owner?.id;
@@ -34,7 +36,7 @@ export const noticeDeliveries = async (
           subject: t(`mail.${kind}`, words),
           text: t('mail.text', {
             ...words,
-            contract,
+            contract: contractTitle(titled, locale) ?? contract,
             owner: owner?.name ?? t('leads'),
             evidence: t(`needs.${obligation.kind}`),
             url: `${consoleUrl}/contract-years/${id}`,

@@ -40,6 +40,7 @@ const toContacts = async (
 
 const toManager = async ({ deps, scope, notice, now }: Writing): Promise<Delivery[]> => {
   const { tenant, no, customer, sites } = notice;
+  const { name = customer } = (await deps.store.registers.get(scope, 'customers', customer)) ?? {};
   return notify({
     id: `notice/${tenant}/${no}/silent`,
     tenant,
@@ -48,7 +49,7 @@ const toManager = async ({ deps, scope, notice, now }: Writing): Promise<Deliver
     about: no,
     now,
     to: await staffOrLeads(deps.store, scope, await accountManagers(deps.store, scope, sites)),
-    text: ({ locale, timeZone }) => silenceText({ notice, timeZone }, locale),
+    text: ({ locale, timeZone }) => silenceText({ notice: { ...notice, customer: name }, timeZone }, locale),
   });
 };
 

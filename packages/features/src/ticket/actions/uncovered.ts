@@ -1,4 +1,5 @@
 /** A request that arrives after the site's contract has ended, or from a site that no contract names. */
+import { contractTitle } from '@perennial/compose/contract-title';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
@@ -40,7 +41,7 @@ export const uncoveredNotices = async (
 ): Promise<Delivery[]> => {
   const { tenant, customer, no, site, level, title, openedAt, context } = record;
   const scope = { tenant, requestId: no, actor: systemActor };
-  const words = { no, level, title, site: context.siteName, contract: contract.id, to: contract.to };
+  const facts = { no, level, title, site: context.siteName, to: contract.to };
   const why = contract.sites?.includes(site) === false ? 'unnamedSite' : 'uncovered';
   return notify({
     id: `uncovered/${tenant}/${no}`,
@@ -50,9 +51,10 @@ export const uncoveredNotices = async (
     event: 'reminder',
     now: openedAt,
     to: await staffOrLeads(store, scope, await accountManagers(store, scope, [site])),
-    text: ({ locale }) => ({
-      subject: yearMessages(locale)(`${why}.subject`, words),
-      text: yearMessages(locale)(`${why}.text`, words),
-    }),
+    text: ({ locale }) => {
+      const t = yearMessages(locale);
+      const words = { ...facts, contract: contractTitle(contract, locale) ?? contract.id };
+      return { subject: t(`${why}.subject`, words), text: t(`${why}.text`, words) };
+    },
   });
 };
