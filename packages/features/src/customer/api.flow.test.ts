@@ -94,6 +94,9 @@ test('a long list states its age, shows a new customer at once, and is refreshed
   expect((await list()).total).toBe(total + 1);
   const measuredAt = t.clock.now;
   t.clock.now += 120_000;
+  expect(Date.parse((await t.get('ann', 'customers/acme')).json.asOf)).toBe(t.clock.now);
   expect(Date.parse((await list()).asOf)).toBe(measuredAt);
   await expect.poll(async () => Date.parse((await list()).asOf)).toBe(t.clock.now);
+  const { items } = (await t.get('ann', 'customers')).json;
+  for (const id of ['acme', 'bohai']) expect(await healthOf(id)).toEqual(items.find((one) => one.id === id));
 });

@@ -1,4 +1,5 @@
 import { registerId } from '@perennial/domain/register/id';
+import { vendorOf } from '@perennial/domain/scope/rules';
 import { localeOf } from '@perennial/service-kit/language';
 import { instant, list, model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
@@ -6,6 +7,7 @@ import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';
 import { entrySchema } from '../lookup/model.ts';
 import { peopleRoutes } from './api/people.ts';
+import { measureHealth } from './queries/health.ts';
 import { healthCache } from './queries/health-cache.ts';
 import { overviewOf } from './queries/overview.ts';
 import { grades } from './rules.ts';
@@ -102,11 +104,13 @@ export const routes: Routes = (app, deps) => {
     response: overviewSchema,
     handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
-      const [overview, { asOf, items }] = await Promise.all([
-        overviewOf({ store, scope, locale: localeOf(c), now: now() }, c.req.param('id'), readQuery().site),
-        healthOf(scope),
+      const [customer, asOf] = [c.req.param('id'), now()];
+      const [overview, [health]] = await Promise.all([
+        overviewOf({ store, scope, locale: localeOf(c), now: asOf }, customer, readQuery().site),
+        // Not from the list's cache, so that the page agrees with a report that is made beside it.
+        measureHealth(store, { ...vendorOf(scope), customer }, asOf),
       ]);
-      return respond({ ...overview, asOf, health: items.find(({ id }) => id === overview.id) });
+      return respond({ ...overview, asOf, health });
     },
   });
 };
