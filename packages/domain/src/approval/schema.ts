@@ -43,7 +43,7 @@ export const challengeBody = z.strictObject({
   reason: text(1000).optional(),
   /** Default: the first missing role that the signer holds. */
   role: z.enum(roles).optional(),
-  /** Id of the person who has delegated the role. */
+  /** Id of the person who has delegated the role. Default: the only one, if the signer holds no missing role. */
   onBehalfOf: registerId.optional(),
   authentication: z.enum(signingMethods).default('password+totp'),
   /** Which passkey will answer; needed where the person has several. */

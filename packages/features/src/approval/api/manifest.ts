@@ -29,6 +29,23 @@ const roleFor = (record: ApprovalRecord, { actor }: Scope, body: Body): Role => 
   return role;
 };
 
+/** Somebody who holds no wanted role, and has a delegation from one person, can only mean to sign for that person. */
+const withPrincipal = (record: ApprovalRecord, { actor }: Scope, body: Body, now: number): Body => {
+  const wanted = wantedRoles(record, body);
+  const isStated = (body.role ?? body.onBehalfOf) !== undefined;
+  if (isStated || body.purpose !== 'approve' || rolesOf(actor).some((role) => wanted.includes(role)))
+    return body;
+  const [principal, ...others] = new Set(
+    record.delegations
+      .filter(
+        ({ to, role, since, until }) =>
+          to.id === actor.id && wanted.includes(role) && since <= now && now < until,
+      )
+      .map(({ from }) => from.id),
+  );
+  return others.length === 0 ? { ...body, onBehalfOf: principal } : body;
+};
+
 const meaningOf = ({ policy }: ApprovalRecord, { purpose, verdict }: Body): Meaning => {
   if (purpose === 'review') return 'reviewed';
   return verdict === 'reject' ? 'rejected' : policy.meaning;
@@ -43,7 +60,7 @@ const principalOf = ({ delegations }: ApprovalRecord, { onBehalfOf }: Body): Per
 export const manifestOf = (
   record: ApprovalRecord,
   scope: Scope,
-  body: Body,
+  given: Body,
   { name, now, credential }: { name: string; now: number; credential?: string | undefined },
 ): Manifest => {
   const { workflow, policy, statement, summary, no, tenant } = record;
@@ -51,6 +68,7 @@ export const manifestOf = (
     throw new DomainError('flow.notStarted', msg('approval.starting'), {
       retryAfterS: 2,
     });
+  const body = withPrincipal(record, scope, given, now);
   const onBehalfOf = principalOf(record, body);
   const { actor, customer } = scope;
   return {
