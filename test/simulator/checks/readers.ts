@@ -38,6 +38,7 @@ const trespasserOf = (marker: Marker, reader: Person, reading: Reading): string 
   const tickets = marker.tickets.flatMap(withSuccessors).filter(({ isRefiled }) => isMail || !isRefiled);
   if (tickets.some(({ addresses }) => addresses.has(reader.email))) return undefined;
   if (tickets.every(({ customer }) => customer !== reader.customer)) return 'another customer';
+  if (reader.isRepresentative && tickets.some(({ isForCompany }) => isForCompany)) return undefined;
   const isTicketMail = isMail && text.includes('/hooks/ticket/');
   return isTicketMail && !reader.hasSubscribed ? 'a colleague who has not subscribed' : undefined;
 };

@@ -121,6 +121,7 @@ const tallyTickets = (
     opened.lacksModule = stringsIn(step.body).some(
       ({ field, text }) => field === 'unknown' && text === 'module',
     );
+    opened.isForCompany = textAt(step.body, 'type') === 'alert' && addressesIn(step.body).length === 0;
     noteTicket(person.vendor, opened, textAt(json, 'no') ?? '');
     return;
   }

@@ -90,7 +90,14 @@ export const tallyCommand = (
   for (const address of ticket.addresses) target.addresses.add(address);
 };
 
-type Listed = { id: string; name: string; email?: string; subscribed?: boolean };
+type Listed = {
+  id: string;
+  name: string;
+  email?: string;
+  subscribed?: boolean;
+  isContact: boolean;
+  roles: string[];
+};
 
 /** The earlier address stays on its tickets, and is then nobody's in the register. */
 const changeAddress = (earlier: Person, person: Person): void => {
@@ -107,13 +114,15 @@ const changeAddress = (earlier: Person, person: Person): void => {
 
 /** For a change to a customer's people, whose response lists them all. */
 export const tallyContacts = (vendor: Vendor, customer: string, response: Json | undefined): void => {
-  for (const { id, name, email, subscribed } of (response as { items?: Listed[] }).items ?? []) {
+  for (const { id, name, email, subscribed, isContact, roles } of (response as { items?: Listed[] }).items ??
+    []) {
     if (!email) continue;
     const person =
       vendor.people.find((one) => one.email === email) ?? addPerson(vendor, { id, name, email, customer });
     const earlier = vendor.people.find((one) => one.id === id && one !== person);
     if (earlier) changeAddress(earlier, person);
     if (subscribed) person.hasSubscribed = true;
+    if (isContact || roles.includes('customer-owner')) person.isRepresentative = true;
   }
 };
 

@@ -2,6 +2,7 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import type { JsonObject } from '../json.ts';
+import { tallyContacts } from '../perform/tally.ts';
 import { day, instant } from '../times.ts';
 import { acceptInvitation } from './accounts.ts';
 import { call, listAll, post } from './client.ts';
@@ -83,13 +84,7 @@ const addContact = async (
   const email = `user${vendor.people.length}@${customer}.${vendor.id}.example`;
   const path = `/v1/customers/${customer}/people`;
   const json = { name, email, ...flags };
-  const { items } = await post<{ items: { id: string; email?: string }[] }>(
-    world,
-    founderOf(vendor),
-    path,
-    json,
-  );
-  addPerson(vendor, { id: items.find((one) => one.email === email)?.id ?? '', name, email, customer });
+  tallyContacts(vendor, customer, await post(world, founderOf(vendor), path, json));
 };
 
 const addPortalUser = (world: World, vendor: Vendor, customer: string, name: string, role: string) => {

@@ -24,6 +24,8 @@ export type Person = {
   /** When their address, role or listing last changed, which may end their links. Epoch ms. */
   changedAt?: number;
   hasSubscribed?: boolean;
+  /** Was ever the customer's owner or one of its contacts. */
+  isRepresentative?: boolean;
   isErased?: boolean;
 };
 
@@ -38,6 +40,8 @@ export type Ticket = {
   successor?: Ticket;
   isRefiled?: boolean;
   isFollowUp?: boolean;
+  /** An alert that was opened without a requester's address. It is addressed to the company. */
+  isForCompany?: boolean;
   /** Nobody has named its module. */
   lacksModule?: boolean;
   /** The markers of the messages that the product has accepted for it. */
