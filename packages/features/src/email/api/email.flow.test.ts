@@ -143,7 +143,8 @@ test('a reply finds its ticket by token or reference; a forged token, or another
     from: 'sun@bohai.example',
     headers: { To: `support+${token}@vendor.example` },
   });
-  expect([forged.ticket, foreign.ticket]).not.toContain(ticket);
+  expect(forged.ticket).not.toBe(ticket);
+  expect(foreign).toEqual({ outcome: 'triage' });
   expect(
     await send({ from: 'who@else.example', headers: { To: `support+${token}@vendor.example` } }),
   ).toEqual({ outcome: 'triage' });

@@ -84,7 +84,9 @@ test('a token, a reference or a number threads, but only for a sender who may se
   for (const way of ways) {
     expect(await box.receive({ ...way, text: 'own' })).toMatchObject({ outcome: 'appended', ticket: no });
     const other = await box.receive({ ...way, address: 'zhao@bohai.example' });
-    expect(await box.ticket(other.ticket)).toMatchObject({ customer: 'bohai' });
+    // A token shows that the message quotes our mail about that ticket.
+    if (way.thread) expect(other).toMatchObject({ outcome: 'triage', triage: { reason: 'unclear' } });
+    else expect(await box.ticket(other.ticket)).toMatchObject({ customer: 'bohai' });
     expect(await box.receive({ ...way, address: 'stranger@example.org' })).toMatchObject({
       outcome: 'triage',
     });
