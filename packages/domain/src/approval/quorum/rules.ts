@@ -73,11 +73,16 @@ const hasActed = (record: ApprovalRecord, persons: string[]): boolean =>
     .filter((s) => s.void === undefined)
     .some((s) => personsOf(s).some((id) => persons.includes(id)));
 
+/** The delegations to this person that are in force. */
+export const delegationsTo = (
+  { delegations }: ApprovalRecord,
+  person: string,
+  at: number,
+): ApprovalRecord['delegations'] =>
+  delegations.filter(({ to, since, until }) => to.id === person && since <= at && at < until);
+
 const delegated = (record: ApprovalRecord, { by, onBehalfOf, role, at }: Signed): boolean =>
-  record.delegations.some(
-    (d) =>
-      d.from.id === onBehalfOf?.id && d.to.id === by.id && d.role === role && d.since <= at && at < d.until,
-  );
+  delegationsTo(record, by.id, at).some((d) => d.from.id === onBehalfOf?.id && d.role === role);
 
 const ofQuorum = (record: ApprovalRecord, signed: Signed): Refusal | undefined => {
   const { policy, state, author } = record;
@@ -172,13 +177,6 @@ export const waitsFor = (
   return missing.some(
     ({ role }) =>
       held.includes(role) ||
-      record.delegations.some(
-        (d) =>
-          d.to.id === person &&
-          d.role === role &&
-          d.since <= at &&
-          at < d.until &&
-          !hasActed(record, [d.from.id]),
-      ),
+      delegationsTo(record, person, at).some((d) => d.role === role && !hasActed(record, [d.from.id])),
   );
 };

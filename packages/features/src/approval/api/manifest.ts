@@ -1,6 +1,7 @@
 /** What this person would sign now. */
 
 import { randomBytes } from 'node:crypto';
+import { delegationsTo } from '@perennial/domain/approval/quorum/rules';
 import type { ApprovalRecord, Signed } from '@perennial/domain/approval/rules';
 import type { challengeBody } from '@perennial/domain/approval/schema';
 import { DomainError } from '@perennial/domain/errors';
@@ -36,11 +37,8 @@ const withPrincipal = (record: ApprovalRecord, { actor }: Scope, body: Body, now
   if (isStated || body.purpose !== 'approve' || rolesOf(actor).some((role) => wanted.includes(role)))
     return body;
   const [principal, ...others] = new Set(
-    record.delegations
-      .filter(
-        ({ to, role, since, until }) =>
-          to.id === actor.id && wanted.includes(role) && since <= now && now < until,
-      )
+    delegationsTo(record, actor.id, now)
+      .filter(({ role }) => wanted.includes(role))
       .map(({ from }) => from.id),
   );
   return others.length === 0 ? { ...body, onBehalfOf: principal } : body;
