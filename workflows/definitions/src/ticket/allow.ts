@@ -56,7 +56,7 @@ export const attachable = ({ terms, record }: TicketState): string[] =>
     .map((p) => p.name);
 
 /** Closing a ticket does not stop a regulatory clock. It must be stopped explicitly, once the report is filed. */
-const overDuties = (state: TicketState): Refusal | undefined => {
+export const overDuties = (state: TicketState): Refusal | undefined => {
   const duties = openDuties(state);
   return duties.length === 0
     ? undefined
@@ -204,8 +204,9 @@ const ofCommand = (state: TicketState, command: AnyEnvelope): Refusal | undefine
     case 'rollback':
       return record.pendingRollback ? undefined : illegal(state, msg('ticket.noRollbackPending'));
     case 'accept':
-      if (record.milestones.acceptedAt !== undefined) return illegal(state, msg('ticket.alreadyAccepted'));
-      return lacksChangeRecord(record) ? undefined : overDuties(state);
+      return record.milestones.acceptedAt === undefined
+        ? undefined
+        : illegal(state, msg('ticket.alreadyAccepted'));
     case 'mark-read':
       return record.unreadSince === undefined ? illegal(state, msg('ticket.noUnread')) : undefined;
     case 'close':

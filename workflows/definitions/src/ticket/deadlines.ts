@@ -2,10 +2,10 @@
 
 import { fire, nextInstant, stepsDue, warningsDue } from '@perennial/domain/sla/clock/rules';
 import type { Clock } from '@perennial/domain/sla/rules';
-import { lacksChangeRecord } from '@perennial/domain/ticket/record/rules';
 import { isEnded } from '@perennial/domain/ticket/rules';
 import { queueCall } from './calls.ts';
-import { copyingUntil, openDuties } from './clocks.ts';
+import { copyingUntil } from './clocks.ts';
+import { closeUnlessOwed } from './close-unless-owed.ts';
 import { endHold } from './commands/resume.ts';
 import type { Draft } from './draft.ts';
 import { clockDue } from './settle-clocks.ts';
@@ -101,25 +101,6 @@ export const fireBreaches = (draft: Draft): void => {
   for (const clock of draft.state.record.clocks) if (isDue(clock, draft.now)) clockDue(draft, clock);
 };
 
-const autoClose = (draft: Draft, at: number): void => {
-  const { state } = draft;
-  const { record } = state;
-  if (lacksChangeRecord(record)) {
-    state.recordAskedFor = record.milestones.resolvedAt;
-    draft.emit({ kind: 'record-missing', at });
-    return;
-  }
-  const duties = openDuties(state);
-  if (duties.length > 0) {
-    state.recordAskedFor = record.milestones.resolvedAt;
-    draft.emit({ kind: 'record-missing', at, data: { clocks: duties }, reason: duties.join(', ') });
-    return;
-  }
-  record.state = 'closed';
-  record.milestones.closedAt = at;
-  draft.emit({ kind: 'closed', at, data: { by: 'silence' } });
-};
-
 const archive = (draft: Draft, at: number): void => {
   draft.state.record.milestones.archivedAt = at;
   draft.emit({ kind: 'archived', at });
@@ -130,6 +111,6 @@ export const fireDeadlines = (draft: Draft): void => {
   for (const { at } of resuming(draft.state))
     if (at <= draft.now) endHold(draft, Math.max(at, draft.state.lastCommandAt));
   if (!isEnded(draft.state.record.state)) fireClocks(draft);
-  for (const { at } of closing(draft.state)) if (at <= draft.now) autoClose(draft, at);
+  for (const { at } of closing(draft.state)) if (at <= draft.now) closeUnlessOwed(draft, at, 'silence');
   for (const { at } of archiving(draft.state)) if (at <= draft.now) archive(draft, at);
 };

@@ -47,7 +47,7 @@ describe('regulatory', () => {
     }
   });
 
-  test('prevents manual and automatic closing until the report is filed', () => {
+  test.each([false, true])('prevents closing until the report is filed (accepted: %s)', (isAccepted) => {
     const game = play({ terms });
     game.say('triage', { class: 'data' }, opening);
     game.say('respond', aPlan, opening);
@@ -60,11 +60,13 @@ describe('regulatory', () => {
     }));
     game.say('verify', { checks }, opening + hour);
     expect(game.record().state).toBe('resolved');
-    for (const name of ['accept', 'close'] as const)
-      expect(game.say(name, {}, opening + 2 * hour)).toMatchObject({
-        code: 'ticket.missing',
-        details: { missing: ['clock authority'] },
-      });
+    expect(game.say('close', {}, opening + 2 * hour)).toMatchObject({
+      code: 'ticket.missing',
+      details: { missing: ['clock authority'] },
+    });
+    // The customer does not see this clock, and can still confirm and rate.
+    if (isAccepted) expect(game.say('accept', { rating: 4 }, opening + 2 * hour)).toBeUndefined();
+    expect(game.record().rating).toBe(isAccepted ? 4 : undefined);
     game.until(opening + 6 * day);
     expect(game.record().state).toBe('resolved');
     expect(game.kinds().filter((k) => k === 'record-missing')).toHaveLength(1);

@@ -17,15 +17,18 @@ import { type Outcome, outcomeSignal } from '../../approval/contract.ts';
 import { refusalFailure } from '../../flow/refusal.ts';
 import { requireTarget } from '../../flow/require-target.ts';
 import { actionRefusal } from '../action.ts';
-import { applied } from '../allow.ts';
+import { applied, overDuties, type Refusal } from '../allow.ts';
 import { type CommandResult, flushUpdate, recordQuery, recoverSignal, reflushSignal } from '../contract.ts';
 import type { Machine } from './machine.ts';
-import { patchOf } from './patches.ts';
+import { acceptDuringDuty, patchOf } from './patches.ts';
+
+const refuse = (refused: Refusal | undefined): void => {
+  if (refused) throw refusalFailure(refused.code, messageOf(refused), refused.details);
+};
 
 const validate = ({ state }: Machine, command: AnyEnvelope): void => {
   requireTarget(state.record, command);
-  const refused = applied(state, command) ? undefined : actionRefusal(state, command);
-  if (refused) throw refusalFailure(refused.code, messageOf(refused), refused.details);
+  if (!applied(state, command)) refuse(actionRefusal(state, command));
 };
 
 /** After a reset, the store may have another event under the number. Unconfirmed events are compared when they are written. */
@@ -43,6 +46,7 @@ const handle = async (machine: Machine, command: AnyEnvelope): Promise<CommandRe
   if (!applied(machine.state, command)) {
     const patch = patchOf(machine.state, command);
     const beforePatch = patch !== undefined && !patched(patch);
+    if (beforePatch && patch === acceptDuringDuty) refuse(overDuties(machine.state));
     machine.dispatch({ type: 'command', envelope: command, beforePatch });
   }
   const { seq } = machine.state.record;
