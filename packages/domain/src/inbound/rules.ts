@@ -98,6 +98,7 @@ export const triageReasons = [
   'leftChat',
   'afterClosing',
   'maybeOutage',
+  'otherCustomer',
 ] as const;
 export type TriageReason = (typeof triageReasons)[number];
 

@@ -46,9 +46,9 @@ const fromText = (message: InboundMessage, thread: Thread, content: NewContent, 
   const isQuery = isOnlyText && !isReply && !automatic && asksForStatus(`${subject} ${words}`);
   if (intent && !adoption ? intent.kind === 'status' : isQuery)
     return { action: 'status', sender, no: ticket?.no ?? thread.named ?? ticketNumbersIn(text)[0] };
-  // It answers our mail about another customer's ticket. A new ticket would show that title to the sender's colleagues.
-  if (!ticket && message.thread !== undefined && !adoption)
-    return { action: 'triage', reason: 'unclear', sender, no: message.thread };
+  // A new ticket would show the other ticket's title to the sender's colleagues.
+  if (!ticket && thread.foreign && !adoption)
+    return { action: 'triage', reason: 'otherCustomer', sender, no: thread.foreign };
   if (!ticket)
     return `${subject}${text}`.trim() === '' && attachments.length === 0
       ? { action: 'triage', reason: 'unclear', sender }

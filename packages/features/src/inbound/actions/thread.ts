@@ -14,6 +14,8 @@ export type Thread = Known & {
   tickets: TicketRecord[];
   /** The number that the message names first, whether or not the sender may see it. */
   named: string | undefined;
+  /** A ticket whose mail it answers, but which its sender may not see. */
+  foreign?: string | undefined;
   /** Open tickets that it may belong to. */
   similar: string[];
 };
@@ -125,6 +127,7 @@ export const findThread = async (deps: InboundDeps, message: InboundMessage): Pr
     sender: senders.length === 1 ? senders[0] : undefined,
     tickets: [],
     named: numbers[0],
+    foreign: message.thread,
     similar: [],
   };
   for (const no of numbers) {
@@ -132,7 +135,9 @@ export const findThread = async (deps: InboundDeps, message: InboundMessage): Pr
       const sender =
         senders.find(({ customer }) => customer === tickets[0]?.customer) ??
         (isStaff ? undefined : tickets.flatMap((ticket) => participant(message, ticket) ?? [])[0]);
-      if (sender || (isStaff && tickets.length > 0)) return { ...thread, sender, tickets };
+      if (sender || (isStaff && tickets.length > 0))
+        return { ...thread, foreign: undefined, sender, tickets };
+      if (tickets.some(({ title }) => message.subject?.includes(title))) thread.foreign ??= no;
     }
   }
   if (!thread.sender || message.adoption || message.intent) return thread;

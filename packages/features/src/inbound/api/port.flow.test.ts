@@ -84,13 +84,18 @@ test('a token, a reference or a number threads, but only for a sender who may se
   for (const way of ways) {
     expect(await box.receive({ ...way, text: 'own' })).toMatchObject({ outcome: 'appended', ticket: no });
     const other = await box.receive({ ...way, address: 'zhao@bohai.example' });
-    // A token shows that the message quotes our mail about that ticket.
-    if (way.thread) expect(other).toMatchObject({ outcome: 'triage', triage: { reason: 'unclear' } });
+    // The first two have that ticket's title as their subject.
+    if (!way.subject) expect(other).toMatchObject({ outcome: 'triage', triage: { reason: 'otherCustomer' } });
     else expect(await box.ticket(other.ticket)).toMatchObject({ customer: 'bohai' });
     expect(await box.receive({ ...way, address: 'stranger@example.org' })).toMatchObject({
       outcome: 'triage',
     });
   }
+  const subject = `回复：[${no}] ${(await box.ticket(no)).title}`;
+  expect(await box.receive({ subject, address: 'zhao@bohai.example' })).toMatchObject({
+    ticket: no,
+    triage: { reason: 'otherCustomer' },
+  });
   await box.receive({ thread: no, address: 'friend@example.org', text: 'cc' });
   await box.receive({ thread: no, address: 'consultant@example.org', text: 'consultant' });
   expect(await texts(no)).toEqual(['own', 'own', 'own', 'cc', 'consultant']);

@@ -128,3 +128,11 @@ test('an unverified emergency pages at a limited rate, until somebody handles it
   box.world.clock.now += 3_600_001;
   expect((await outage('c@example.org')).pagedAt).toBeDefined();
 });
+
+test("an adopted reply to another customer's ticket has neither its title nor its quoted text", async () => {
+  const { ticket: no } = await box.receive({ subject: 'secret title' });
+  const reply = { thread: no, subject: `Re: [${no}] secret title`, text: 'us too', quoted: 'secret text' };
+  const held = await box.receive({ ...reply, address: 'zhao@bohai.example' });
+  const opened = await box.ticket((await adopt(held, { customer: 'bohai' })).json.ticket);
+  expect(opened).toMatchObject({ title: 'us too', description: 'us too' });
+});

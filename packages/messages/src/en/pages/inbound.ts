@@ -115,6 +115,9 @@ export const inbound = {
   'automatic.generated': 'Sent by a program; not answered automatically',
   'reason.afterClosing': 'Reply to an ended ticket',
   'reason.maybeOutage': 'Check its urgency',
+  'reason.otherCustomer': "Reply to another customer's ticket",
+  'why.otherCustomer':
+    "The sender is not on this ticket. A new ticket would show its title to the sender's colleagues.",
   'why.afterClosing': 'The ticket has ended, and this may be only thanks or a receipt.',
   'why.maybeOutage':
     'This message is on a ticket, and may report an outage. If it is not checked in time, the person on call is paged.',

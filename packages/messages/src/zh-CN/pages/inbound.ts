@@ -116,6 +116,8 @@ export const inbound = {
   'automatic.generated': '由程序发送，未自动答复',
   'reason.afterClosing': '回复已结束的工单',
   'reason.maybeOutage': '待核实紧急程度',
+  'reason.otherCustomer': '回复其他客户的工单',
+  'why.otherCustomer': '发件人不是该工单的相关人员。如据此新建工单，其同事将看到原工单的标题。',
   'why.afterClosing': '工单已结束，这条消息可能只是致谢或回执。',
   'why.maybeOutage': '这条消息已记入工单，但疑似报告系统宕机。超时未核实将呼叫值班人员。',
   'message.unsure': '疑似宕机',
