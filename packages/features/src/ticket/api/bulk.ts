@@ -18,7 +18,7 @@ import type { Routes } from '../../api-deps.ts';
 import type { Store } from '../../store.ts';
 import { checkShared } from './check-shared.ts';
 import { type Posted, postedOf } from './posted.ts';
-import { prepare } from './prepare.ts';
+import { type Prepared, prepare } from './prepare.ts';
 import { requireLive, type SendDeps, sendCommands } from './send.ts';
 
 const resultSchema = model('BulkResult', {
@@ -39,6 +39,13 @@ const concurrency = 10;
 
 type Target = { no: string; record?: TicketRecord; archived?: boolean };
 
+/** The same command, if it mentions nobody. */
+const withoutMentions = (command: Prepared): Prepared => {
+  if (command.name !== 'updates' || !command.body.mentions?.length) return command;
+  const { mentions: _, ...body } = command.body;
+  return { ...command, body };
+};
+
 const sendToAll = async (
   deps: SendDeps,
   c: Context<AppEnv>,
@@ -54,11 +61,14 @@ const sendToAll = async (
     targets.flatMap(({ record }) => record ?? []),
     prepared,
   );
-  const send = async ({ no, record, archived = false }: Target): Promise<Result['items'][number]> => {
+  const send = async (
+    { no, record, archived = false }: Target,
+    command: Prepared,
+  ): Promise<Result['items'][number]> => {
     try {
       if (!record) throw notFound(msg('ticket.notFound', { no }));
       requireLive(archived);
-      await sendCommands(deps, caller, record, posted, [prepared]);
+      await sendCommands(deps, caller, record, posted, [command]);
       return { no, ok: true };
     } catch (e) {
       if (!(e instanceof DomainError)) throw e;
@@ -66,8 +76,15 @@ const sendToAll = async (
     }
   };
   const items: Result['items'] = [];
-  for (let i = 0; i < targets.length; i += concurrency)
-    items.push(...(await Promise.all(targets.slice(i, i + concurrency).map(send))));
+  const forOthers = withoutMentions(prepared);
+  // Only the first ticket that takes the text has its mentions, so that each of those people gets one mail.
+  for (const target of forOthers === prepared ? [] : targets) {
+    const item = await send(target, prepared);
+    items.push(item);
+    if (item.ok) break;
+  }
+  for (let i = items.length; i < targets.length; i += concurrency)
+    items.push(...(await Promise.all(targets.slice(i, i + concurrency).map((one) => send(one, forOthers)))));
   const succeeded = items.filter(({ ok }) => ok).length;
   return { succeeded, failed: items.length - succeeded, items };
 };

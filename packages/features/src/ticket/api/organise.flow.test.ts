@@ -141,6 +141,17 @@ test('a bulk command reports each ticket, and a retry with its key repeats nothi
   expect((await li.post('/tickets/bulk', { ...body, tickets })).status).toBe(422);
 });
 
+test('a note for many tickets mentions a colleague once', async () => {
+  const { li } = desk;
+  const tickets = [await li.open(), await li.open(), await li.open()];
+  await li.post(`/tickets/${tickets[0]}/cancel`, { reason: 'a mistake' });
+  const body = { text: 'see these', visibility: 'internal', mentions: ['wang.fang'] };
+  expect((await li.post('/tickets/bulk', { tickets, action: 'updates', body })).json.succeeded).toBe(2);
+  const noteOf = async (no) => (await li.get(`/tickets/${no}/timeline`)).json.items.at(-1).data;
+  expect(await noteOf(tickets[1])).toMatchObject({ text: 'see these', mentions: ['wang.fang'] });
+  expect(await noteOf(tickets[2])).toEqual({ text: 'see these' });
+});
+
 test("a major incident updates its tickets together, and no customer learns of another's", async () => {
   const { li, acme, bohai } = desk;
   const [ours, theirs, apart] = [
