@@ -38,10 +38,12 @@ export const visibleContract = ({ isFeeHidden }: Scope, contract: Contract): Con
 const isAboutMoney = ({ subject, record }: ApprovalRecord): boolean =>
   feeSubjects.includes(subject.type) || record.type === pricedCustomization;
 
-/** A bookkeeper sees only money. An owner who delegates a signature shows that one approval to the delegate. */
+/** Somebody who is only a bookkeeper sees only the approvals of money. */
+export const isHiddenFromRoles = (roles: readonly string[], { subject }: ApprovalRecord): boolean =>
+  roles.length === 1 && roles[0] === 'bookkeeper' && !['concession', 'statement'].includes(subject.type);
+
+/** An owner who delegates a signature shows that one approval to the delegate. */
 export const isApprovalVisible = ({ isFeeHidden, actor }: Scope, approval: ApprovalRecord): boolean => {
-  const roles = rolesOf(actor);
-  if (roles.length === 1 && roles[0] === 'bookkeeper')
-    return ['concession', 'statement'].includes(approval.subject.type);
+  if (isHiddenFromRoles(rolesOf(actor), approval)) return false;
   return !isFeeHidden || !isAboutMoney(approval) || approval.delegations.some(({ to }) => to.id === actor.id);
 };

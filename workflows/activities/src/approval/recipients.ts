@@ -1,5 +1,6 @@
 /** Who is written to about an approval: whose signature is missing, whose work it is, and whom the policy names. */
 
+import { isHiddenFromRoles } from '@perennial/domain/access/fee';
 import { awaitsReview, waitsFor } from '@perennial/domain/approval/quorum/rules';
 import type { ApprovalEvent, ApprovalRecord } from '@perennial/domain/approval/rules';
 import { isReachable } from '@perennial/domain/notice/channel';
@@ -57,7 +58,8 @@ export const addresseesOf = async (
   record: ApprovalRecord,
 ): Promise<(Recipient & { isSigner: boolean; ownerName: string | undefined })[]> => {
   const scope: Scope = { tenant: record.tenant, actor: systemActor, requestId: `${record.no}/${event.seq}` };
-  const people = await findRecipients({ registers }, scope, { of: [null, record.customer ?? null] });
+  const everybody = await findRecipients({ registers }, scope, { of: [null, record.customer ?? null] });
+  const people = everybody.filter((one) => !isHiddenFromRoles(one.roles, record));
   // A refusal must reach somebody, also if Perennial or an API key asked, or the author has left.
   const hasNoAuthor = !people.some((one) => one.id === record.author.id && isReachable(one));
   const isRefusal = event.kind === 'rejected' || event.kind === 'expired';

@@ -200,6 +200,9 @@ test('a seat is handed on, signed on behalf, and taken back by its owner', async
     refusal('delegation.self'),
   );
   expect(await post('lei', 'delegate', { ...body, to: 'ann' })).toMatchObject(refusal('delegation.notHeld'));
+  expect((await post('qiu', 'delegate', { ...body, to: 'aud' })).json.errors).toMatchObject([
+    { path: '/to', code: 'cannotSign' },
+  ]);
   // A customer's user knows nobody of the vendor's staff.
   const seat = { ...body, role: 'customer-owner', to: 'lei' };
   expect(await post('owen', 'delegate', seat)).toMatchObject({

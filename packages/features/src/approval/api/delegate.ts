@@ -1,14 +1,30 @@
+import { mayCall } from '@perennial/domain/access/rules';
 import { delegateBody } from '@perennial/domain/approval/schema';
 import { invalidField } from '@perennial/domain/errors';
+import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../api-deps.ts';
 import { findPerson } from '../../people/actions/name-of.ts';
+import type { Store } from '../../store.ts';
 import { giveApproval } from './command.ts';
 import { findApproval, requirePerson, tag } from './find.ts';
 import { approvalSchema } from './responses.ts';
 import { approvalView } from './view.ts';
+
+const findDelegate = async (
+  store: Store,
+  scope: Scope,
+  id: string,
+): Promise<{ id: string; name: string }> => {
+  const person = await findPerson(store, scope, id);
+  if (!person) throw invalidField('/to', 'unknown', msg('person.notFound', { person: id }));
+  const [current] = await store.registers.people(vendorOf(scope), { ids: [id] });
+  if (!mayCall['approval.sign'].some((role) => current?.roles.includes(role)))
+    throw invalidField('/to', 'cannotSign', msg('approval.delegateCannotSign', { name: person.name }));
+  return { id, name: person.name };
+};
 
 export const delegateRoute: Routes = (app, deps) => {
   const { store, now, urls } = deps;
@@ -28,14 +44,13 @@ export const delegateRoute: Routes = (app, deps) => {
       const record = await findApproval(store, scope, c.req.param('no'));
       const key = idempotencyKey(c);
       const { to, since, ...body } = await readBody();
-      const person = await findPerson(store, scope, to);
-      if (!person) {
-        const message = msg('person.notFound', { person: to });
-        throw invalidField('/to', 'unknown', message);
-      }
       const what = {
         name: 'delegate',
-        body: { ...body, to: { id: to, name: person.name }, ...(since === undefined ? {} : { since }) },
+        body: {
+          ...body,
+          to: await findDelegate(store, scope, to),
+          ...(since === undefined ? {} : { since }),
+        },
       } as const;
       await giveApproval(deps, scope, record, what, { key, receivedAt });
       return c.json(approvalView(await findApproval(store, scope, record.no), scope, urls, now()));

@@ -20,6 +20,7 @@ export const approval = {
   'approval.noPasskey': 'You have no passkey. Register one, or sign with your password and a code.',
   'approval.foreignPasskey': 'This is not one of your passkeys. GET /auth/passkeys lists them.',
   'approval.choosePasskey': 'You have several passkeys. Name the one that you will use.',
+  'approval.delegateCannotSign': '{name} has no role that can sign approvals. Choose another person.',
   'approval.gateReserved': 'The gate {gate} of a {type} is reserved. {remedy}',
   'approval.windowOver': 'The window has already ended.',
   'approval.inProgress': 'Approval {no} is in progress. Wait until it ends, or change its record.',

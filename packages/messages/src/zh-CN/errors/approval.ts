@@ -21,6 +21,7 @@ export const approval = {
   'approval.noPasskey': '您还没有通行密钥，请先注册，或使用密码和验证码签署。',
   'approval.foreignPasskey': '这不是您的通行密钥，可通过 GET /auth/passkeys 查看。',
   'approval.choosePasskey': '您有多个通行密钥，请指定要使用的一个。',
+  'approval.delegateCannotSign': '{name}没有可签署审批的角色，请选择其他人。',
   'approval.gateReserved': '{type} 的关口 {gate} 为系统保留。{remedy}',
   'approval.windowOver': '该时间窗口已结束。',
   'approval.inProgress': '审批 {no} 正在进行，请等待其结束，或修改被审批的记录。',
