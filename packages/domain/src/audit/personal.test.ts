@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { commitmentOf, commitmentsIn, isCommitment, personalValuesError } from './personal.ts';
+import { commitmentOf, commitmentsIn, isCommitment, personalValuesError, shownValues } from './personal.ts';
 
 const of = (value: string) => ({ commit: commitmentOf('5a17', value), salt: '5a17', value });
 const [name, old, why] = [of('Wang Fang'), of('Li Wei'), of('she married')];
@@ -41,4 +41,12 @@ test('a changed value, a changed salt and a value of another event are named', (
   expect(personalValuesError(event, [name, { ...old, value: 'Li Lei' }])).toBe(changed);
   expect(personalValuesError(event, [{ ...old, salt: '00' }])).toBe(changed);
   expect(personalValuesError(event, [of('Zhao')])).toBe('a value lies beside it that it does not commit to');
+});
+
+test("a customer reads the reason of a site's rollback, but not of its postponement", () => {
+  const shown = (action, customer) =>
+    shownValues({ ...event, stream: 'site-upgrade/U-1', action }, [name, why], customer);
+  expect(shown('site-upgrade.rollback-called', 'acme')).toEqual([why]);
+  expect(shown('site-upgrade.postponed', 'acme')).toEqual([]);
+  expect(shown('site-upgrade.postponed', undefined)).toEqual([name, why]);
 });

@@ -84,13 +84,15 @@ export const revealedEvent = (event: AuditEvent, values: readonly PersonalValue[
   return { ...readEvent(event, values), changes };
 };
 
-/** Customers see only an event's reason, and on tickets and their quality reviews only their own. */
+/** Customers see only an event's reason: on tickets and their quality reviews only their own, and never a postponement's. */
 export const shownValues = (
   event: AuditEvent,
   values: readonly PersonalValue[],
   customer: string | undefined,
 ): PersonalValue[] => {
   if (customer === undefined) return [...values];
-  const isInternal = /^(ticket|oversight)\//.test(event.stream) && !isByCustomer(event);
+  const isInternal =
+    event.action === 'site-upgrade.postponed' ||
+    (/^(ticket|oversight)\//.test(event.stream) && !isByCustomer(event));
   return isInternal ? [] : values.filter(({ commit }) => commit === event.reason?.commit);
 };
