@@ -40,7 +40,7 @@ export const playSeed = async (
     onReply(step, reply);
     const made = madeBy(step, reply);
     if (made) Object.assign(step, { made });
-    if (taken % stepsPerRound === 0 || taken === steps) await check();
+    if (taken % stepsPerRound === 0 || taken === steps) await signInAgain(world, true).then(check);
   }
 };
 

@@ -6,7 +6,7 @@ import { listAll } from '../world/client.ts';
 import { openMailbox } from '../world/mailbox.ts';
 import { addPerson, type Fault, newCustomer, newVendor, type World } from '../world/model.ts';
 import { figureFaults } from './figures.ts';
-import { lastingFaults } from './round.ts';
+import { lastingFaults } from './lasting.ts';
 import type { ListedTicket } from './shapes.ts';
 import { conversationFaults } from './tickets.ts';
 import { type IsOurs, wordingFaults } from './wording.ts';
@@ -67,7 +67,7 @@ export const journeyFaults = async ({ ready, dir }: TestStack, key?: string): Pr
     report: (fault) => faults.push(fault),
     restartWorker: () => Promise.reject(new Error('The checkers restart nothing')),
   };
-  if (key) faults.push(...(await lastingFaults(() => recordFaults(world, key), new Set())));
+  if (key) faults.push(...(await lastingFaults(() => recordFaults(world, key))));
   const isOurs = ourWords();
   for (const mail of await world.mailbox.all()) faults.push(...wordingFaults(mail, [], isOurs));
   return [...faults, ...serverErrors(dir)];

@@ -1,7 +1,7 @@
 /** Each mail goes to its readers, reads well, and has links that work for its recipient. */
 import { routeOf, send } from '../world/client.ts';
 import type { Mail } from '../world/mailbox.ts';
-import { type Person, personWith, type World } from '../world/model.ts';
+import { type Person, personWith, ticketIn, type World } from '../world/model.ts';
 import { checkReaders } from './readers.ts';
 import { kindOfMail, wordingFaults } from './wording.ts';
 
@@ -10,9 +10,18 @@ const inTransitMs = 5_000;
 
 const isPersonal = (link: string): boolean => new URL(link).pathname.startsWith('/hooks/');
 
-/** A link ends when its person or its ticket's addresses change. */
-const mayHaveEnded = ({ changedAt = 0, vendor }: Person, { at, subject }: Mail): boolean => {
-  const ticket = vendor.tickets.get(/T-\d+/.exec(subject)?.[0] ?? '');
+/** An approval's number begins with its ticket's. */
+const isOfMisfiled = ({ vendor, customer }: Person, link: string): boolean => {
+  const ticket = vendor.tickets.get(/\/(T-\d+)\./.exec(link)?.[1] ?? '');
+  return (
+    ticket?.isRefiled === true && ticket.customer === customer && ticket.successor?.customer !== customer
+  );
+};
+
+/** A link ends when its person or its ticket's addresses change, and an approval's when its ticket leaves the customer. */
+const mayHaveEnded = (reader: Person, { at, subject }: Mail, link: string): boolean => {
+  const { changedAt = 0, vendor } = reader;
+  const ticket = vendor.tickets.get(ticketIn(isOfMisfiled(reader, link) ? link : subject) ?? '');
   return Math.max(changedAt, ticket?.readdressedAt ?? 0) > at - inTransitMs;
 };
 
@@ -44,7 +53,9 @@ export const mailChecker = (world: World): (() => Promise<void>) => {
   const checkLinks = async (reader: Person, mail: Mail): Promise<void> => {
     for (const link of mail.links.filter((one) => !opened.has(`${reader.email} ${one}`))) {
       opened.add(`${reader.email} ${link}`);
-      const failure = mayHaveEnded(reader, mail) ? undefined : await failureOf(world, reader, mail, link);
+      const failure = mayHaveEnded(reader, mail, link)
+        ? undefined
+        : await failureOf(world, reader, mail, link);
       if (failure)
         world.report({
           rule: 'action',

@@ -2,7 +2,8 @@
 import { isObject, textAt } from '../json.ts';
 import type { StepOf } from '../steps.ts';
 import { type Reply, send } from '../world/client.ts';
-import type { Person, World } from '../world/model.ts';
+import type { Fault, Person, World } from '../world/model.ts';
+import { lastingFaults } from './lasting.ts';
 
 type Offer = { commands: string[]; choices: { correct: string[] } };
 type Shown = { offer?: Offer; next?: string[] };
@@ -28,13 +29,15 @@ export const checkOffer = async (
 ): Promise<void> => {
   const [, kind, command] = /^POST \/v1\/([\w-]+)\/\{\w+\}\/([\w-]+)$/.exec(step.route) ?? [];
   if (!command || !refusals.test(reply.code ?? '')) return;
-  const { offer, next } = ((await send(world, person, record)).json ?? {}) as Shown;
-  const offered = kind === 'tickets' ? offer?.commands : next;
-  if (!Array.isArray(offered) || !offered.includes(command)) return;
-  if (offer && command === 'correct' && !offersCorrection(offer, step)) return;
-  world.report({
-    rule: 'action',
-    what: `one of the ${kind} offers ${command}, and refuses it with ${reply.code}`,
-    detail: `${record} for ${person.email}: ${textAt(reply.json, 'detail')}`,
-  });
+  const find = async (): Promise<Fault[]> => {
+    const { offer, next } = ((await send(world, person, record)).json ?? {}) as Shown;
+    const offered = kind === 'tickets' ? offer?.commands : next;
+    if (!Array.isArray(offered) || !offered.includes(command)) return [];
+    if (offer && command === 'correct' && !offersCorrection(offer, step)) return [];
+    const what = `one of the ${kind} offers ${command}, and refuses it with ${reply.code}`;
+    return [
+      { rule: 'action', what, detail: `${record} for ${person.email}: ${textAt(reply.json, 'detail')}` },
+    ];
+  };
+  for (const fault of await lastingFaults(find)) world.report(fault);
 };

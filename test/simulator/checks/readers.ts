@@ -1,6 +1,6 @@
 /** Text reaches only its readers. */
 import { markersIn } from '../markers.ts';
-import type { Marker, Person, Ticket, World } from '../world/model.ts';
+import { type Marker, type Person, type Ticket, ticketIn, type World } from '../world/model.ts';
 
 /** `where` names the route or the kind of mail, and `source` the particular one. */
 export type Reading = { where: string; source: string; text: string; isMail?: boolean };
@@ -13,7 +13,7 @@ const withSuccessors = (ticket: Ticket): Ticket[] => [
 /** Somebody who has left one customer can still be named on another's ticket: the text's own, or the mail's. */
 const isNamedElsewhere = ({ tickets }: Marker, reader: Person, { source }: Reading): boolean =>
   reader.customer !== undefined &&
-  [...tickets.flatMap(withSuccessors), reader.vendor.tickets.get(/T-\d+/.exec(source)?.[0] ?? '')].some(
+  [...tickets.flatMap(withSuccessors), reader.vendor.tickets.get(ticketIn(source) ?? '')].some(
     (ticket) => ticket && ticket.customer !== reader.customer && ticket.addresses.has(reader.email),
   );
 

@@ -4,13 +4,11 @@ import { listAll } from '../world/client.ts';
 import { type Fault, founderOf, type Vendor, type World } from '../world/model.ts';
 import { browser } from './browse.ts';
 import { figureFaults } from './figures.ts';
+import { lastingFaults } from './lasting.ts';
 import { mailChecker } from './mail.ts';
 import type { ListedTicket } from './shapes.ts';
 import { conversationFaults, listFaults } from './tickets.ts';
 import { waitingFaults } from './waiting.ts';
-
-/** Timers fire and jobs run between two reads, so only a fault that lasts through all of these pauses counts. */
-const pausesMs = [1_000, 3_000, 8_000];
 
 const stateFaults = async (world: World, vendor: Vendor): Promise<Fault[]> => {
   const tickets = await listAll<ListedTicket>(world, founderOf(vendor), '/v1/tickets');
@@ -19,21 +17,6 @@ const stateFaults = async (world: World, vendor: Vendor): Promise<Fault[]> => {
     ...(await waitingFaults(world, vendor, tickets)),
     ...(await figureFaults(world, vendor, tickets)),
   ];
-};
-
-/** Those that `find` reports each time, except the `known` kinds. */
-export const lastingFaults = async (
-  find: () => Promise<Fault[]>,
-  known: ReadonlySet<string>,
-): Promise<Fault[]> => {
-  let lasting = (await find()).filter(({ what }) => !known.has(what));
-  for (const pause of pausesMs) {
-    if (lasting.length === 0) break;
-    await sleep(pause);
-    const before = new Set(lasting.map(({ what }) => what));
-    lasting = (await find()).filter(({ what }) => before.has(what));
-  }
-  return lasting;
 };
 
 const mailIsSent = async (world: World, vendor: Vendor): Promise<void> => {

@@ -19,7 +19,14 @@ export type ListedTicket = {
 
 export type TimelineEvent = { kind: string; seq: number; requestId?: string };
 
-export type Delivery = { seq: number; state: string; event: string; channel: string; address: string };
+export type Delivery = {
+  seq: number;
+  state: string;
+  event: string;
+  channel: string;
+  address: string;
+  recipient: string;
+};
 
 export type Approval = {
   no: string;

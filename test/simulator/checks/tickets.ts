@@ -31,7 +31,13 @@ const repeatedMail = (
     ({ channel, seq, event }) =>
       channel === 'email' && requestOf.get(seq) && events.some(({ kind }) => kind === event),
   );
-  return [...Map.groupBy(mails, ({ seq, address }) => `${address} for ${requestOf.get(seq)}`)]
+  // An erasure removes the address.
+  return [
+    ...Map.groupBy(
+      mails,
+      ({ seq, address, recipient }) => `${address || recipient} for ${requestOf.get(seq)}`,
+    ),
+  ]
     .filter(([, same]) => same.length > 1)
     .map(([reader, same]) => ({
       rule: 'action',

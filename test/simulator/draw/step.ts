@@ -1,12 +1,13 @@
 /** Chooses what happens next. */
 import { isObject } from '../json.ts';
+import { subjectOfLink } from '../perform/link.ts';
 import { invitationIn } from '../perform/step.ts';
 import type { Step } from '../steps.ts';
 import { hasFreshCode, signIn } from '../world/accounts.ts';
 import { send } from '../world/client.ts';
 import { formsIn } from '../world/forms.ts';
 import type { Mail } from '../world/mailbox.ts';
-import type { Person, Vendor, World } from '../world/model.ts';
+import { type Person, ticketIn, type Vendor, type World } from '../world/model.ts';
 import type { Operation } from '../world/openapi.ts';
 import type { Dice } from './dice.ts';
 import { drawRequest, drawTicketCommand } from './request.ts';
@@ -45,8 +46,6 @@ const recentMail = async ({ world, dice, vendor }: Turn, test: (mail: Mail) => b
   return dice.pick(received.slice(-12));
 };
 
-const ticketIn = ({ subject }: Mail): string | undefined => /T-\d+/.exec(subject)?.[0];
-
 const colleagues = ({ dice, vendor }: Turn, { customer, email }: Person): string[] => {
   const others = vendor.people.filter(
     (one) => customer && one.customer === customer && one.email !== email && !one.isErased,
@@ -75,8 +74,8 @@ const newMail: Draw = (turn) => {
 };
 
 const replyByMail: Draw = async (turn) => {
-  const { mail, person } = (await recentMail(turn, (one) => Boolean(ticketIn(one)))) ?? {};
-  const replyTo = mail && ticketIn(mail);
+  const { mail, person } = (await recentMail(turn, (one) => Boolean(ticketIn(one.subject)))) ?? {};
+  const replyTo = mail && ticketIn(mail.subject);
   if (!person || !replyTo || person.isErased) return undefined;
   return { kind: 'mail', by: person.email, replyTo, text: turn.dice.text(), cc: colleagues(turn, person) };
 };
@@ -95,9 +94,8 @@ const followLink =
       buttons.filter((one) => one !== 'action=confirm'),
       (one) => (['action=reject', 'action=reply'].includes(one) ? 1 : 5),
     );
-    // A link ends with its secret. Those of a ticket have no number before it.
-    const [, , hook = '', , ...record] = new URL(link).pathname.split('/');
-    const about = record.at(-2) ?? ticketIn(mail);
+    const [, , hook = ''] = new URL(link).pathname.split('/');
+    const about = subjectOfLink(link, mail);
     if (!button || !about) return undefined;
     return {
       kind: 'link',
@@ -133,10 +131,14 @@ const invitation: Draw = async (turn) => {
 
 const triedAt = new WeakMap<Person, number | undefined>();
 
-/** Somebody whose session has ended tries to sign in, once after each change to their account. It is not a step. */
-export const signInAgain = async (world: World): Promise<void> => {
+/**
+ * Somebody whose session has ended tries to sign in, once after each change to their account. It is not a step.
+ * `mayWait`: for their next code, so that a round of checks finds them signed in.
+ */
+export const signInAgain = async (world: World, mayWait = false): Promise<void> => {
   for (const person of world.vendors.flatMap(({ people }) => people)) {
-    const mayTry = !person.token && hasFreshCode(person) && person.goneAt === undefined;
+    const mayTry =
+      person.account && !person.token && (mayWait || hasFreshCode(person)) && person.goneAt === undefined;
     if (!mayTry || (triedAt.has(person) && triedAt.get(person) === person.changedAt)) continue;
     triedAt.set(person, person.changedAt);
     await signIn(world, person);

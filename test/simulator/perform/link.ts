@@ -1,10 +1,11 @@
 /** A person opens a link from their mail, fills in its form and presses a button. */
+import { lastingFaults } from '../checks/lasting.ts';
 import { markersIn } from '../markers.ts';
 import type { StepOf } from '../steps.ts';
 import { type Reply, send } from '../world/client.ts';
 import { type Form, formsIn } from '../world/forms.ts';
 import type { Mail } from '../world/mailbox.ts';
-import type { Person, Ticket, World } from '../world/model.ts';
+import { type Fault, type Person, type Ticket, ticketIn, type World } from '../world/model.ts';
 import { mailPatienceMs } from './mail.ts';
 import { noteMarkers, tallyCommand, ticketOf } from './tally.ts';
 
@@ -73,8 +74,18 @@ const tallyLink = (
 /** A merged ticket's link acts on the target. */
 const lastOf = (ticket: Ticket): Ticket => (ticket.successor ? lastOf(ticket.successor) : ticket);
 
-const buttonsAt = async ({ world, person, link }: Visit): Promise<string[]> =>
-  formsIn((await send(world, person, link)).text).flatMap(({ buttons }) => buttons);
+/** After a refusal. */
+const offerFaults = async ({ world, person, link }: Visit, { button, about }: LinkStep): Promise<Fault[]> => {
+  const isOffered = formsIn((await send(world, person, link)).text).some(({ buttons }) =>
+    buttons.includes(button),
+  );
+  const what = `a ticket's link offers ${button}, and refuses it`;
+  return isOffered ? [{ rule: 'action', what, detail: `${about}: ${person.email}` }] : [];
+};
+
+/** The number of a link's record. A link ends with its secret, and those of a ticket have no number before it. */
+export const subjectOfLink = (link: string, { subject }: Mail): string | undefined =>
+  new URL(link).pathname.split('/').slice(4).at(-2) ?? ticketIn(subject);
 
 /** Undefined if the mail has not arrived, or its page no longer has the button. */
 export const performLink = async (
@@ -83,8 +94,8 @@ export const performLink = async (
   step: LinkStep,
 ): Promise<Reply | undefined> => {
   const { hook, about, button, text, twice } = step;
-  const linkIn = ({ subject, links }: Mail): string | undefined =>
-    links.find((one) => one.includes(`/hooks/${hook}/`) && `${subject} ${one}`.includes(about));
+  const linkIn = (mail: Mail): string | undefined =>
+    mail.links.find((one) => one.includes(`/hooks/${hook}/`) && subjectOfLink(one, mail) === about);
   const mail = await world.mailbox.find(person.email, (one) => Boolean(linkIn(one)), mailPatienceMs);
   const link = mail && linkIn(mail);
   const form = link
@@ -108,11 +119,7 @@ export const performLink = async (
   const reply = await submit(visit, form, step);
   if (twice) await submit(visit, form, step);
   if (reply.status < 400) tallyLink(person, step, ticket);
-  else if (hook === 'ticket' && reply.status === 409 && (await buttonsAt(visit)).includes(button))
-    world.report({
-      rule: 'action',
-      what: `a ticket's link offers ${button}, and refuses it`,
-      detail: `${about}: ${person.email}`,
-    });
+  else if (hook === 'ticket' && reply.status === 409)
+    for (const fault of await lastingFaults(() => offerFaults(visit, step))) world.report(fault);
   return (hook === 'approval' && reply.status < 400 && (await enterCode(visit, earlier))) || reply;
 };

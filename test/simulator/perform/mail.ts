@@ -7,7 +7,7 @@ import type { StepOf } from '../steps.ts';
 import { type Reply, send } from '../world/client.ts';
 import { mailServer, supportAddress } from '../world/found.ts';
 import type { Mail } from '../world/mailbox.ts';
-import { founderOf, type Person, type World } from '../world/model.ts';
+import { founderOf, type Person, ticketIn, type World } from '../world/model.ts';
 import { newTicket, noteMarkers, ticketOf } from './tally.ts';
 
 /** A replayed step may come sooner than the mail that it answers. */
@@ -36,12 +36,12 @@ export const performMail = async (
   const { vendor, email } = author;
   const { replyTo, subject = '', text, cc, twice } = step;
   const answered = replyTo
-    ? await world.mailbox.find(email, (mail) => mail.subject.includes(replyTo), mailPatienceMs)
+    ? await world.mailbox.find(email, (mail) => ticketIn(mail.subject) === replyTo, mailPatienceMs)
     : undefined;
   if (replyTo && !answered) return undefined;
 
   // The product decides which ticket the mail joins. Until then, it is its sender's.
-  const own = newTicket(author.customer ?? '', [email, ...cc]);
+  const own = newTicket(author.customer ?? '', [email, author.linkedTo ?? [], cc].flat());
   const isInternal = !author.customer && answered?.text.includes('客户不可见') === true;
   noteMarkers(world, `${subject} ${text}`, { author, typedInto: 'a mail', isInternal, tickets: [own] });
   const gateway = { ...founderOf(vendor), token: vendor.gatewayKey };

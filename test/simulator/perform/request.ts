@@ -121,7 +121,9 @@ const tallyTickets = (
     opened.lacksModule = stringsIn(step.body).some(
       ({ field, text }) => field === 'unknown' && text === 'module',
     );
-    opened.isForCompany = textAt(step.body, 'type') === 'alert' && addressesIn(step.body).length === 0;
+    opened.isAlert = textAt(step.body, 'type') === 'alert';
+    opened.isForCompany = opened.isAlert && addressesIn(step.body).length === 0;
+    if (person.customer) opened.openedBy = person.id;
     noteTicket(person.vendor, opened, textAt(json, 'no') ?? '');
     return;
   }
@@ -131,6 +133,9 @@ const tallyTickets = (
     : [];
   for (const ticket of tickets.filter(({ no }) => refused.every((one) => one.no !== no)))
     for (const { command, body } of commandsOf(step)) tallyCommand(person, ticket, command, body);
+  // A reply that waits for the customer reopens a resolved ticket.
+  const [answered] = /\/(actions|apply-reply)$/.test(step.route) ? tickets : [];
+  if (answered && textAt(json, 'state') === 'waiting') tallyCommand(person, answered, 'reopen', undefined);
 };
 
 const tally = async (

@@ -1,5 +1,5 @@
 /** A person signs an approval with their password and a code. */
-import { type JsonObject, textAt } from '../json.ts';
+import { type Json, type JsonObject, stringsIn, textAt } from '../json.ts';
 import type { StepOf } from '../steps.ts';
 import { nextCode, password } from '../world/accounts.ts';
 import { type Reply, send } from '../world/client.ts';
@@ -7,7 +7,15 @@ import type { Person, World } from '../world/model.ts';
 import { countOutcome } from './outcomes.ts';
 import { noteMarkers } from './tally.ts';
 
-type Shown = { customer?: string; state?: string; waitsForMe?: boolean; outdated?: string };
+type Delegation = { from: { id: string }; to: { id: string } };
+type Shown = {
+  customer?: string;
+  state?: string;
+  waitsForMe?: boolean;
+  outdated?: string;
+  delegations?: Delegation[];
+  signatures?: Json;
+};
 
 /** What the approval's page offers: a review once it is approved, and only a rejection once it is outdated. */
 const decisionOf = ({ objection, emergency }: StepOf<'sign'>, { state, outdated }: Shown): JsonObject => {
@@ -15,6 +23,13 @@ const decisionOf = ({ objection, emergency }: StepOf<'sign'>, { state, outdated 
   const purpose = state === 'pending' ? 'approve' : 'review';
   const reason = objection ?? (outdated && '内容已变化');
   return reason ? { purpose, verdict: 'reject', reason } : { purpose, verdict: 'approve' };
+};
+
+/** A delegate of several people chooses one who has not signed. */
+const principalOf = ({ id }: Person, { delegations = [], signatures }: Shown): JsonObject => {
+  const principals = new Set(delegations.filter(({ to }) => to.id === id).map(({ from }) => from.id));
+  const onBehalfOf = [...principals].find((one) => stringsIn(signatures).every(({ text }) => text !== one));
+  return principals.size > 1 && onBehalfOf ? { onBehalfOf } : {};
 };
 
 export const performSigning = async (world: World, person: Person, step: StepOf<'sign'>): Promise<Reply> => {
@@ -33,7 +48,8 @@ export const performSigning = async (world: World, person: Person, step: StepOf<
     return reply;
   };
   const { purpose = '', ...decision } = decisionOf(step, shown);
-  const issued = await post('challenge', { purpose, ...decision });
+  const principal = purpose === 'approve' ? principalOf(person, shown) : {};
+  const issued = await post('challenge', { purpose, ...decision, ...principal });
   if (!issued.ok) {
     const { waitsForMe, outdated } = await read();
     // Not every signer may take the emergency path.

@@ -7,6 +7,7 @@ import {
   founderOf,
   type Marker,
   type Person,
+  personWith,
   type Ticket,
   type Vendor,
   type World,
@@ -57,9 +58,14 @@ export const tallyAdoption = async (
   typed: Json | undefined,
   message: Json | undefined,
 ): Promise<void> => {
+  const { from, sender } = isObject(message) ? message : {};
+  const writer = personWith(world, textAt(from, 'address') ?? '');
+  if (writer && isObject(typed) && typed.remember) writer.linkedTo = textAt(sender, 'email');
   const ticket = await ticketOf(world, vendor, textAt(message, 'ticket') ?? '');
   if (!ticket) return;
   for (const address of addressesIn(message)) ticket.addresses.add(address);
+  const isReply = textAt(message, 'subject')?.startsWith('Re: ');
+  if (isReply && textAt(message, 'outcome') === 'opened') ticket.isFollowUp = true;
   for (const word of markersIn(`${textAt(message, 'subject')} ${JSON.stringify(typed)}`)) {
     const marker = world.markers.get(word);
     if (marker) marker.tickets = [...marker.tickets, ticket];
@@ -81,6 +87,13 @@ export const tallyCommand = (
     for (const word of markersIn(textAt(body, 'text') ?? '')) ticket.messages.add(word);
   if (fields.module) ticket.lacksModule = false;
   if (['cc', 'correct', 'merge', 'refile'].includes(command)) ticket.readdressedAt = Date.now();
+  if (
+    command === 'correct' &&
+    ticket.isAlert &&
+    fields.requester &&
+    addressesIn(fields.requester).length === 0
+  )
+    ticket.isForCompany = true;
   if (command === 'accept' && person.customer && typeof fields.rating === 'number')
     ticket.rating = fields.rating;
   if (command === 'reopen') ticket.rating = undefined;
@@ -103,6 +116,8 @@ type Listed = {
 const changeAddress = (earlier: Person, person: Person): void => {
   const { account, token, goneAt, hasSubscribed = false } = earlier;
   Object.assign(person, { account, token, goneAt, hasSubscribed });
+  for (const ticket of person.vendor.tickets.values())
+    if (ticket.openedBy === person.id) ticket.addresses.add(person.email);
   Object.assign(earlier, {
     id: '',
     formerId: person.id,
@@ -126,7 +141,8 @@ export const tallyContacts = (vendor: Vendor, customer: string, response: Json |
   }
 };
 
-type Overview = { id: string; status: string; roles: { revokedAt?: string }[] };
+/** `roles` are those that have not ended. */
+type Overview = { id: string; status: string; roles: Json[]; accounts: Json[] };
 
 /** After a change to a person's account, roles or listing. */
 export const tallyPerson = async (
@@ -136,10 +152,12 @@ export const tallyPerson = async (
   action: string,
 ): Promise<void> => {
   const { items } = await call<{ items: Overview[] }>(world, founderOf(vendor), '/v1/people/overview');
-  const { status, roles = [] } = items.find((one) => one.id === id) ?? {};
-  const hasLostRoles = roles.length > 0 && roles.every(({ revokedAt }) => revokedAt);
+  const { status, roles = [], accounts = [] } = items.find((one) => one.id === id) ?? {};
+  const hasLostRoles = accounts.length > 0 && roles.length === 0;
   if (action.endsWith('/erase/confirm'))
-    for (const person of vendor.people) if ([person.id, person.formerId].includes(id)) person.isErased = true;
+    for (const person of vendor.people)
+      if ([person.id, person.formerId].includes(id))
+        Object.assign(person, { isErased: true, changedAt: Date.now() });
   for (const person of vendor.people.filter((one) => one.id === id)) {
     person.changedAt = Date.now();
     person.may = undefined;

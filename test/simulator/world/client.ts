@@ -1,6 +1,6 @@
 /** Sends a person's requests. Every response is checked for server errors, and for text that is not theirs. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { strFromU8, unzipSync } from 'fflate';
+import { gunzipSync, strFromU8, unzipSync } from 'fflate';
 import { checkReaders } from '../checks/readers.ts';
 import { type Json, textAt } from '../json.ts';
 import type { Person, World } from './model.ts';
@@ -10,7 +10,7 @@ export type Reply = {
   ok: boolean;
   /** The error code of a problem document. */
   code: string | undefined;
-  /** Of a ZIP file, such as a workbook: the text of all its parts. */
+  /** Of an archive, such as a workbook or an audit bundle: the text of all its parts. */
   text: string;
   json: Json | undefined;
   headers: Headers;
@@ -31,11 +31,17 @@ const serviceOf = ({ urls }: World, path: string): string => {
   return /^\/v1\/(deliveries|dead-letters)/.test(path) ? urls.notification : urls.intake;
 };
 
+const partsOf = (bytes: Uint8Array): Uint8Array[] => {
+  if (bytes[0] === 0x1f && bytes[1] === 0x8b) return [gunzipSync(bytes)];
+  return strFromU8(bytes.subarray(0, 4)) === 'PK\x03\x04' ? Object.values(unzipSync(bytes)) : [bytes];
+};
+
 const readReply = async (response: Response): Promise<Reply> => {
   const { status, ok, headers } = response;
   const bytes = new Uint8Array(await response.arrayBuffer());
-  const parts = strFromU8(bytes.subarray(0, 4)) === 'PK\x03\x04' ? Object.values(unzipSync(bytes)) : [bytes];
-  const text = parts.map((part) => strFromU8(part)).join('\n');
+  const text = partsOf(bytes)
+    .map((part) => strFromU8(part))
+    .join('\n');
   const json = /\bjson\b/.test(headers.get('Content-Type') ?? '') ? (JSON.parse(text) as Json) : undefined;
   return { status, ok, code: ok ? undefined : textAt(json, 'code'), text, json, headers };
 };

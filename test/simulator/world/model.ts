@@ -23,6 +23,8 @@ export type Person = {
   goneAt?: number | undefined;
   /** When their address, role or listing last changed, which may end their links. Epoch ms. */
   changedAt?: number;
+  /** The registered address of the person to whom staff have linked this one. It joins the tickets that they write to. */
+  linkedTo?: string | undefined;
   hasSubscribed?: boolean;
   /** Was ever the customer's owner or one of its contacts. */
   isRepresentative?: boolean;
@@ -36,11 +38,14 @@ export type Ticket = {
   addresses: Set<string>;
   /** When an address may last have been taken off it. Epoch ms. */
   readdressedAt?: number;
+  /** The id of the customer's user who opened it. It follows them to a new address. */
+  openedBy?: string;
   /** The ticket into which it was merged or refiled. */
   successor?: Ticket;
   isRefiled?: boolean;
   isFollowUp?: boolean;
-  /** An alert that was opened without a requester's address. It is addressed to the company. */
+  isAlert?: boolean;
+  /** An alert that has had no requester's address. It is addressed to the company. */
   isForCompany?: boolean;
   /** Nobody has named its module. */
   lacksModule?: boolean;
@@ -114,6 +119,9 @@ export const founderOf = ({ id, people: [founder] }: Vendor): Person => {
 
 export const personWith = ({ vendors }: World, email: string): Person | undefined =>
   vendors.flatMap(({ people }) => people).find((one) => one.email === email.toLowerCase());
+
+/** The first ticket number in a text. */
+export const ticketIn = (text: string): string | undefined => /T-\d+/.exec(text)?.[0];
 
 export const newVendor = (id: string): Vendor => ({
   id,
