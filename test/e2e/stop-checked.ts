@@ -6,12 +6,15 @@ import { expect } from 'vitest';
 /** For the hook that calls `stopChecked`. */
 export const checkedStopMs = 300_000;
 
-/** `leadKey` is an API key with the role `lead`. It is the demo's by default, and figures are compared only with one and the reporting service. */
+/** `leadKey` is an API key with the role `lead`, and the demo's by default. Figures are compared only with one. */
 export const stopChecked = async (stack: TestStack | undefined, leadKey = stack?.ready.keys?.lead) => {
   if (!stack) return;
   try {
-    expect(await journeyFaults(stack, stack.pids().reporting ? leadKey : undefined)).toEqual([]);
+    expect(await journeyFaults(stack, leadKey)).toEqual([]);
   } finally {
     await stack.stop();
   }
 };
+
+/** For a stack without the reporting service, which has the figures. */
+export const stopCheckedWithoutFigures = (stack: TestStack | undefined) => stopChecked(stack, '');

@@ -10,7 +10,7 @@ import { seedRegisters } from '@perennial/devstack/demo/seed';
 import { openStore } from '@perennial/features/open-store';
 import { startStack, type TestStack } from '@perennial/testkit/stack/start';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { checkedStopMs, stopChecked } from '../stop-checked.ts';
+import { checkedStopMs, stopCheckedWithoutFigures } from '../stop-checked.ts';
 
 const eventually = (read) => expect.poll(read, { timeout: 60_000, interval: 200 });
 const listen = async (server) => {
@@ -82,7 +82,7 @@ beforeAll(async () => {
 afterAll(async () => {
   erp.closeAllConnections();
   erp.close();
-  await stopChecked(stack);
+  await stopCheckedWithoutFigures(stack);
 }, checkedStopMs);
 
 test('an outage opens a P1 beside a hanging probe, and its recovery is noted', async () => {

@@ -22,7 +22,7 @@ import { contextOf, withClient } from '@perennial/store/core/bulk-client';
 import { cliPath } from '@perennial/testkit/programs';
 import { startStack, type TestStack } from '@perennial/testkit/stack/start';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { checkedStopMs, stopChecked } from '../stop-checked.ts';
+import { checkedStopMs, stopCheckedWithoutFigures } from '../stop-checked.ts';
 
 let stack: TestStack;
 let env: Record<string, string>;
@@ -41,7 +41,7 @@ beforeAll(async () => {
     AUDIT_ANCHORS: join(stack.dir, 'anchors'),
   };
 }, 300_000);
-afterAll(() => stopChecked(stack), checkedStopMs);
+afterAll(() => stopCheckedWithoutFigures(stack), checkedStopMs);
 
 const withRows = (work) => withClient(stack.ready.mongodb, (client) => work(contextOf(client).rows));
 

@@ -12,7 +12,7 @@ import { snapshot } from '@perennial/store/audit/testing/snapshot';
 import { cliPath } from '@perennial/testkit/programs';
 import { startStack, type TestStack } from '@perennial/testkit/stack/start';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { checkedStopMs, stopChecked } from '../stop-checked.ts';
+import { checkedStopMs, stopCheckedWithoutFigures } from '../stop-checked.ts';
 
 let stack: TestStack;
 beforeAll(async () => {
@@ -23,7 +23,7 @@ beforeAll(async () => {
     seed: (addresses, dir) => seedDemo({ ...addresses, dir, stories: false }),
   });
 });
-afterAll(() => stopChecked(stack), checkedStopMs);
+afterAll(() => stopCheckedWithoutFigures(stack), checkedStopMs);
 
 const call = async (as: DemoKeyName, path: string, body?: object) => {
   const response = await fetch(`${stack.ready.intake}/v1/tickets${path}`, {
