@@ -31,6 +31,21 @@ test.each([
   expect(siteText(blocked, site, 'zh-CN').text).toContain(`原因：${name} · 超时`);
 });
 
+test("a mail has the titles of a plan's steps and the names of sites, and leaves English words alone", () => {
+  const names = {
+    steps: new Map([['restore-check', '验证备份']]),
+    sites: new Map([
+      ['kh-2-a', '苏州工厂'],
+      ['test', '测试环境'],
+    ]),
+  };
+  const reason = 'kh-2-a: 超时; test: the smoke test failed';
+  const blocked = { ...about, kind: 'blocked', data: { step: 'run restore-check' }, reason } as const;
+  expect(upgradeText(blocked, record, 'zh-CN', names).text).toContain(
+    '原因：执行 验证备份 · 苏州工厂: 超时; 测试环境: the smoke test failed',
+  );
+});
+
 test('a site that turns back is named with the reason', () => {
   const back = { ...about, kind: 'rollback-called', data: {}, reason: 'a column is missing' } as const;
   expect(siteText(back, site, 'en').text).toContain(

@@ -74,18 +74,25 @@ export const isUrgentSiteEvent = (event: SiteEvent): boolean =>
 
 const textOf = (value: JsonValue | undefined): string => (typeof value === 'string' ? value : '');
 
+/** The display names of what an event gives by id: the plan's `steps`, and the `sites` in its reason. */
+type Names = Partial<Record<'steps' | 'sites', ReadonlyMap<string, string>>>;
+
+/** Those of a reason's words that may be ids. A site may be called `test`, so the words of an English sentence are not. */
+const idsInReason = /(?<![\w.-]|[a-z] )[a-z\d](?:[\w.-]*[a-z\d])?(?![\w-]| [a-z])/g;
+
 const email = (
   no: string,
   title: string,
   sentence: string | false,
   { kind, data, reason }: UpgradeEvent | SiteEvent,
   locale: Locale,
+  { steps, sites }: Names,
 ): NoticeText => {
   const hasCause =
     kind === 'blocked' || kind === 'wave-stopped' || kind === 'rollback-called' || isOfflineAlert(kind);
   const value = [
-    data.step !== interruptedStep && stepName(locale, textOf(data.step)),
-    reason && storedIn(locale, reason),
+    data.step !== interruptedStep && stepName(locale, textOf(data.step), steps),
+    reason && storedIn(locale, reason).replaceAll(idsInReason, (id) => sites?.get(id) ?? id),
   ]
     .filter(Boolean)
     .join(' · ');
@@ -97,6 +104,7 @@ export const upgradeText = (
   event: UpgradeEvent,
   { no, title, phase, sites }: UpgradeRecord,
   locale: Locale,
+  names: Names = {},
 ): NoticeText => {
   const { kind, data, at } = event;
   const facts = {
@@ -106,21 +114,12 @@ export const upgradeText = (
     wave: textOf(data.name),
     at: formatInstant(at, 'Asia/Shanghai'),
   };
-  if (kind === 'closed' && sites.done < sites.total)
-    return email(
-      no,
-      title,
-      mailMessages(locale)('upgrade.closedInPart', { done: sites.done, total: sites.total }),
-      event,
-      locale,
-    );
-  return email(
-    no,
-    title,
-    isNotifiedRunEvent(kind) && mailMessages(locale)(runCodes[kind], facts),
-    event,
-    locale,
-  );
+  const t = mailMessages(locale);
+  const sentence =
+    kind === 'closed' && sites.done < sites.total
+      ? t('upgrade.closedInPart', { done: sites.done, total: sites.total })
+      : isNotifiedRunEvent(kind) && t(runCodes[kind], facts);
+  return email(no, title, sentence, event, locale, names);
 };
 
 const siteSentence = ({ kind, data }: SiteEvent, record: SiteUpgrade, locale: Locale): string | false => {
@@ -169,11 +168,18 @@ const copiesText = (
   );
 };
 
-const resultDetails = ({ kind }: SiteEvent, record: SiteUpgrade, locale: Locale): string | false => {
+const resultDetails = (
+  { kind }: SiteEvent,
+  record: SiteUpgrade,
+  locale: Locale,
+  { steps }: Names,
+): string | false => {
   const { outcome, from, rollback, safetyCopies = [] } = record;
   if (kind !== outcome) return false;
   const t = mailMessages(locale);
-  const warned = new Set(warnedSteps(record).map(({ id }) => labelOrId(locale, 'upgradeStep', id)));
+  const warned = new Set(
+    warnedSteps(record).map(({ id }) => steps?.get(id) ?? labelOrId(locale, 'upgradeStep', id)),
+  );
   const loss = finalLossOf(record);
   const caveats = safetyCopies
     .filter(({ at }) => kind !== 'done' && rollback && at >= rollback.calledAt)
@@ -187,15 +193,21 @@ const resultDetails = ({ kind }: SiteEvent, record: SiteUpgrade, locale: Locale)
   );
 };
 
-export const siteText = (event: SiteEvent, record: SiteUpgrade, locale: Locale): NoticeText =>
+export const siteText = (
+  event: SiteEvent,
+  record: SiteUpgrade,
+  locale: Locale,
+  names: Names = {},
+): NoticeText =>
   email(
     record.upgrade,
     `${record.from} → ${record.to}`,
     lines(
       (isCopyAlert(event) ? copyAlert : siteSentence)(event, record, locale),
       copiesText(event, record, locale),
-      resultDetails(event, record, locale),
+      resultDetails(event, record, locale, names),
     ),
     event,
     locale,
+    names,
   );

@@ -1,4 +1,4 @@
-/** Names what an upgrade does or waits at. The ids of a plan's steps stay as their author wrote them. */
+/** Names what an upgrade does or waits at. */
 import { labelOrId } from './labels.ts';
 import type { Locale } from './translate.ts';
 
@@ -24,9 +24,10 @@ const chinese = new Map(
   }),
 );
 
-export const stepName = (locale: Locale, name: string): string => {
-  if (locale === 'en') return labelOrId(locale, 'upgradeStep', name);
+/** `titles` are those of the plan's steps and checks. A step without one keeps the id that its author wrote. */
+export const stepName = (locale: Locale, name: string, titles?: ReadonlyMap<string, string>): string => {
+  const verbs = locale === 'en' ? undefined : chinese;
   const [first = '', ...rest] = name.split(' ');
-  const verb = chinese.get(first) ?? labelOrId(locale, 'upgradeStep', first);
-  return chinese.get(name) ?? [verb, ...rest].join(' ');
+  const verb = verbs?.get(first) ?? titles?.get(first) ?? labelOrId(locale, 'upgradeStep', first);
+  return verbs?.get(name) ?? [verb, ...rest.map((id) => titles?.get(id) ?? id)].join(' ');
 };

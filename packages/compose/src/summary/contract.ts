@@ -10,10 +10,11 @@ import type { Titles } from '@perennial/domain/work-done/rules';
 import { contractSummaryMessages } from '@perennial/messages/contract-summary';
 import { label } from '@perennial/messages/labels';
 import { amountText } from '@perennial/messages/money';
+import { contractName } from '../contract-title.ts';
 import { periodText } from '../period.ts';
 import { highlightsOf, reportedQuarter } from '../quarterly-report/highlights.ts';
 import { noneText } from '../unmeasured.ts';
-import { contractName, unitsText } from './words.ts';
+import { unitsText } from './words.ts';
 
 export const overdrawSummary = ({ service, period, unit, units }: Overdraw): Summary =>
   summarize(contractSummaryMessages, (t, common, locale) => ({

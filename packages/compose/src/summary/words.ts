@@ -7,7 +7,6 @@ import { amountText } from '@perennial/messages/money';
 import { runSummaryMessages } from '@perennial/messages/run-summary';
 import { summaryMessages } from '@perennial/messages/summary';
 import type { Locale } from '@perennial/messages/translate';
-import { contractTitle, type Titled } from '../contract-title.ts';
 import { formatInstant } from '../format.ts';
 
 export const listOf = (items: readonly string[], locale: Locale): string =>
@@ -23,9 +22,6 @@ export const timeText = (at: number, timeZone: string, locale: Locale): string =
   const text = formatInstant(at, timeZone).replace(/:\d\d /, ' ');
   return locale === 'en' ? text : text.replace(' (UTC+08:00)', '');
 };
-
-export const contractName = (contract: Titled, locale: Locale): string =>
-  contractTitle(contract, locale) ?? summaryMessages(locale)('contract');
 
 export const startWithin = ({ validForMs }: ApprovalPolicy, locale: Locale): string =>
   validForMs === undefined

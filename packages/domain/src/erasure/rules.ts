@@ -89,6 +89,9 @@ export type Obstacle = Message & {
 
 export const pseudonymOf = (person: string): string => `erased person ${person}`;
 
+/** Matches every pseudonym. A full stop after one is not part of its id. */
+export const pseudonyms = /erased person [a-z\d](?:[\w.-]*[a-z\d])?/g;
+
 /** In place of a whole text the person wrote. */
 export const erasedText = '[erased]';
 

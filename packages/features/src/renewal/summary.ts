@@ -1,4 +1,4 @@
-import { contractName } from '@perennial/compose/summary/words';
+import { contractName } from '@perennial/compose/contract-title';
 import { policies } from '@perennial/domain/approval/policies';
 import { type SummaryParts, summarize } from '@perennial/domain/approval/summary';
 import type { Contract } from '@perennial/domain/contract/rules';

@@ -105,6 +105,18 @@ test('a change follows its approval, is verified, and stands as the last change 
   expect(await store.audit.verify(tenant, `change/${no}`)).toEqual({ events: 6 });
 });
 
+test("a site's history says in the customer's language that a change was rolled back", async () => {
+  const no = await opened();
+  const decide = await approvalOf(no);
+  await decide('approved');
+  await decide('executing');
+  const rollback = { name: 'rollback', result: 'equal', reason: 'slower' } as const;
+  await store.changes.step(staff, no, rollback, { id: 'r', at: at + 10 });
+  expect((await store.registers.get(acme, 'changes', no.toLowerCase()))?.what).toBe(
+    `${content.title} · 已回退`,
+  );
+});
+
 test('a step that is not possible is refused with those that are, and changes nothing', async () => {
   const no = await opened();
   await expect(store.changes.step(staff, no, { name: 'close' }, { id: 'c', at })).rejects.toMatchObject({

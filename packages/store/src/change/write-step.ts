@@ -1,7 +1,8 @@
 /** One step of a change in somebody's transaction: the record, its event, and what tickets show of it. */
 import { applyStep } from '@perennial/domain/change/machine';
 import type { ChangeRecord, ChangeStep } from '@perennial/domain/change/rules';
-import { changeRow } from '@perennial/domain/register/schema';
+import { changeRow, customerRow } from '@perennial/domain/register/schema';
+import { label } from '@perennial/messages/labels';
 import { appendAudit } from '../audit/append.ts';
 import { type Cause, entryOf } from '../audit/entry.ts';
 import type { Collections } from '../core/collections.ts';
@@ -13,6 +14,20 @@ import { type ChangeRow, rowOf } from './row.ts';
 /** How many ids of steps are kept: a repeat comes soon, or never. */
 const remembered = 32;
 
+/** In the customer's language, because an entry of the register has one text for all readers. */
+const titleAfterRollback = async (
+  rows: Collections,
+  session: Session,
+  { tenant, customer = '', title }: ChangeRecord,
+): Promise<string> => {
+  const found = await rows.registers.findOne(
+    { _id: registerKey(tenant, 'customers', customer) },
+    { session },
+  );
+  const locale = found ? customerRow.parse(found.row).locale : 'zh-CN';
+  return `${title} · ${label(locale, 'changeState', 'rolled-back')}`;
+};
+
 /** The entries that tickets at the sites show as their last change. */
 const noteAtSites = async (
   rows: Collections,
@@ -23,12 +38,13 @@ const noteAtSites = async (
 ): Promise<void> => {
   const { tenant, no, title, impact, modules, executor, author, state } = record;
   const [module, ...others] = modules;
+  const what = state === 'rolled-back' ? await titleAfterRollback(rows, session, record) : title;
   for (const [i, site] of record.sites.entries()) {
     const row = changeRow.parse({
       id: `${no.toLowerCase()}${record.sites.length === 1 ? '' : `-${i + 1}`}`,
       site,
       ...(module === undefined || others.length > 0 ? {} : { module }),
-      what: state === 'rolled-back' ? `${title} (rolled back)` : title,
+      what,
       impact,
       at: new Date(at).toISOString(),
       by: (executor ?? author).name,

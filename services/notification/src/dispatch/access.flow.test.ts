@@ -135,3 +135,12 @@ test('a reminder that can reach nobody is in the inbox until it is dismissed', a
   await world.as('lead', 'POST', '/v1/inbox/dismiss', { body: { key } });
   expect(await inbox('PB-9')).toEqual([]);
 });
+
+test('a mail names an erased person in words, without the id', async () => {
+  await desk.hire('yan');
+  const text = () => ({ subject: '[erased]', text: '处理人：erased person li.wei-2.' });
+  await queue('ST-9', await staffOrLeads(store, scope, ['yan']), { text });
+  expect(await desk.mails()).toMatchObject([
+    { subject: '[已删除]', text: expect.stringContaining('处理人：[已删除的人员].') },
+  ]);
+});

@@ -21,7 +21,7 @@ import type { NoticeRow } from '@perennial/store/notice/port';
 import type { Delivery } from '@perennial/store/ports';
 import { backOffMs, fallBackAfterMs, maxBackOffMs, retryPeriodMs } from './back-off.ts';
 import { type DisableStore, disableWebhook } from './disable-webhook.ts';
-import { type ErasedStore, reportUnsent } from './erased.ts';
+import { type ErasedStore, reportUnsent, withErasuresInWords } from './erased.ts';
 import type { MailRate } from './mail-rate.ts';
 
 export type DispatchDeps = ExpandDeps &
@@ -153,7 +153,9 @@ const sendOne = async (deps: DispatchDeps, pauses: Pauses, delivery: Delivery, s
     const [at, error] = [now(), msg('sender.noAccess')];
     return settle(deps, delivery, { error, at, retryAt: at, park: true, attempted: false });
   }
-  const { path, ...payload }: Delivery['payload'] = letter ? letterText(locale, letter) : delivery.payload;
+  const { path, ...payload }: Delivery['payload'] = letter
+    ? letterText(locale, letter)
+    : withErasuresInWords(delivery);
   if (path) payload.text += `\n${deps.consoleUrl}${path}\n`;
   payload.text = withTicketLink(deps, delivery, withDocumentLink(deps, delivery, payload.text));
   try {

@@ -1,5 +1,6 @@
-/** Reports a message that was not sent because its recipient has been erased. */
+/** Messages to people who have been erased, and about them. */
 import { dayMs } from '@perennial/domain/calendar/dates';
+import { erasedText, pseudonyms } from '@perennial/domain/erasure/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/features/store';
 import { mailMessages } from '@perennial/messages/mail';
@@ -9,7 +10,16 @@ import type { Delivery } from '@perennial/store/ports';
 
 export type ErasedStore = Pick<Store, 'erasures' | 'tickets' | 'registers' | 'deliveries'>;
 
-/** Notifies the ticket's assignee, or else the leads, at most once a day. */
+/** Replaces what an erasure has stored, which is English and has the person's id. A webhook gets the stored values. */
+export const withErasuresInWords = ({ channel, locale, payload }: Delivery): Delivery['payload'] => {
+  if (channel === 'webhook') return payload;
+  const t = mailMessages(locale);
+  const reworded = (text: string): string =>
+    text.replaceAll(pseudonyms, t('erased.person')).replaceAll(erasedText, t('erased.text'));
+  return { ...payload, subject: reworded(payload.subject), text: reworded(payload.text) };
+};
+
+/** Reports a message that was not sent to the ticket's assignee, or else the leads, at most once a day. */
 export const reportUnsent = async (
   { store, now, consoleUrl }: { store: ErasedStore; now: () => number; consoleUrl: string },
   { tenant, ticket: no }: Delivery,

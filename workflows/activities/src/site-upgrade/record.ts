@@ -8,6 +8,7 @@ import { interruptedStep } from '@perennial/domain/flow/interruption/rules';
 import { inParts, joined } from '@perennial/domain/flow/parts/rules';
 import { nextWindow } from '@perennial/domain/freeze/windows';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { stepTitles } from '@perennial/domain/upgrade/manual/describe';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import { copiedSite, rehearsalId } from '@perennial/domain/upgrade/rehearsal/rules';
 import { renewalOf } from '@perennial/domain/upgrade/site/renewal/renew';
@@ -15,6 +16,7 @@ import { isRehearsal, type SiteEvent, type SiteUpgrade } from '@perennial/domain
 import { followingTerms, siteTermsOf, termsOf } from '@perennial/domain/upgrade/site/terms/rules';
 import { outcomeOf, storedApprovals } from '@perennial/features/recovery/stored-approvals';
 import { refreshSite } from '@perennial/features/revalidation/actions/refresh';
+import { planOfSite } from '@perennial/features/upgrade/tasks/view';
 import { asText, msg, type Text } from '@perennial/messages/message';
 import { siteSchedule } from '@perennial/store/site/schedule';
 import { permanentFailure } from '../flow/failure.ts';
@@ -119,9 +121,14 @@ const projectSite =
     const run = notified.length + alerts.length === 0 ? undefined : await store.upgrades.get(scope, upgrade);
     const about = { tenant, customer, no: upgrade, workflowId: workflow.id, author: run?.author.id ?? '' };
     const site = (run && (await store.registers.get(scope, 'sites', record.site)))?.name ?? record.site;
+    const plan = run && (await planOfSite(store, record));
+    const sites = new Map([[record.site, site]]);
     const deliveriesOf = (some: typeof events, isUrgent: boolean) =>
       runNotifications({ registers: store.registers, now }, { ...about, isUrgent }, some, (event, locale) =>
-        siteText(event, { ...record, site }, locale),
+        siteText(event, { ...record, site }, locale, {
+          sites,
+          ...(plan && { steps: stepTitles(plan, locale) }),
+        }),
       );
     const deliveries = [
       ...(await deliveriesOf(notified, false)),

@@ -6,6 +6,7 @@ import type { UpgradeDeps } from './deps.ts';
 import { draftUpgradeApproval } from './draft-approval.ts';
 import { missedStartRecipients, type RecipientDeps } from './missed-start-recipients.ts';
 import { scopeOf } from './open-upgrade.ts';
+import { siteNamesIn } from './site-names.ts';
 import { openWave } from './time-waves.ts';
 
 export type UpgradeRecordDeps = RecipientDeps & { origin: () => { workflowId: string; runId: string } };
@@ -39,11 +40,12 @@ const projectUpgrade =
       ? { 'start-missed': await missedStartRecipients(deps, record) }
       : {};
     const about = { tenant, customer, no, author: author.id, workflowId: workflow.id, others };
+    const sites = await siteNamesIn(store.registers, record, notified);
     const deliveries = await runNotifications(
       { registers: store.registers, now },
       about,
       notified,
-      (event, locale) => upgradeText(event, record, locale),
+      (event, locale) => upgradeText(event, record, locale, { sites }),
     );
     await store.upgrades.flush({ ...origin(), record, events, deliveries });
     if (record.outcome === 'aborted') await cancelNotices(deps, { tenant, no });

@@ -44,3 +44,15 @@ export const describeTask = (
     query: probe && 'query' in probe ? probe.query : undefined,
   };
 };
+
+/** The titles that the plan gives to its steps and checks, by their ids. */
+export const stepTitles = (
+  { recipe, checks, regression, invariants }: UpgradePlan,
+  locale: Locale,
+): Map<string, string> =>
+  new Map(
+    [recipeSteps(recipe), recipe.version ?? [], checks, regression, invariants].flat().flatMap((step) => {
+      const title = 'title' in step ? step.title?.[locale === 'en' ? 'en' : 'zh'] : undefined;
+      return title ? [[step.id, title] as const] : [];
+    }),
+  );

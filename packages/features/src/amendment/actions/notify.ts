@@ -1,4 +1,5 @@
-import { contractName, timeText } from '@perennial/compose/summary/words';
+import { contractName } from '@perennial/compose/contract-title';
+import { timeText } from '@perennial/compose/summary/words';
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { notify } from '@perennial/store/delivery/notify';

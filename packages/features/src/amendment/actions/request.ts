@@ -1,4 +1,5 @@
-import { contractName, timeText } from '@perennial/compose/summary/words';
+import { contractName } from '@perennial/compose/contract-title';
+import { timeText } from '@perennial/compose/summary/words';
 import { policies } from '@perennial/domain/approval/policies';
 import { type SummaryParts, summarize } from '@perennial/domain/approval/summary';
 import type { Scope } from '@perennial/domain/scope/rules';

@@ -1,8 +1,9 @@
 /** What the owner reads and signs of an amendment. */
 
 import { type DiffContext, diffRows } from '@perennial/compose/contract-diff/rows';
+import { contractName } from '@perennial/compose/contract-title';
 import { formatInstant } from '@perennial/compose/format';
-import { contractName, listOf, timeText } from '@perennial/compose/summary/words';
+import { listOf, timeText } from '@perennial/compose/summary/words';
 import { type SummaryParts, summarize } from '@perennial/domain/approval/summary';
 import type { Change } from '@perennial/domain/audit/rules';
 import type { Clause } from '@perennial/domain/concession/weakened';

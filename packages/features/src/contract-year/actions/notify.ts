@@ -1,4 +1,4 @@
-import { contractTitle } from '@perennial/compose/contract-title';
+import { contractName } from '@perennial/compose/contract-title';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { yearMessages } from '@perennial/messages/contract-year';
 import { notify } from '@perennial/store/delivery/notify';
@@ -36,7 +36,7 @@ export const noticeDeliveries = async (
           subject: t(`mail.${kind}`, words),
           text: t('mail.text', {
             ...words,
-            contract: contractTitle(titled, locale) ?? contract,
+            contract: contractName(titled, locale),
             owner: owner?.name ?? t('leads'),
             evidence: t(`needs.${obligation.kind}`),
             url: `${consoleUrl}/contract-years/${id}`,

@@ -1,5 +1,5 @@
 /** Sends the reminders of the clauses that a contract keeps as text. */
-import { contractTitle } from '@perennial/compose/contract-title';
+import { contractName } from '@perennial/compose/contract-title';
 import { nextReminder } from '@perennial/domain/contract/other-clause/reminder';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
@@ -51,7 +51,7 @@ const remindOf = async (deps: ReminderDeps, tenant: string, id: string): Promise
       to: await staffOrLeads(store, scope, await ownersOf(deps, scope, contract), 'contract.read'),
       text: ({ locale }) => {
         const c = contractTermsMessages(locale);
-        const words = { customer: name, contract: contractTitle(contract, locale) ?? id, title, text, date };
+        const words = { customer: name, contract: contractName(contract, locale), title, text, date };
         return { subject: c('reminder.subject', words), text: c('reminder.body', words) };
       },
     });

@@ -1,5 +1,5 @@
 /** A request that arrives after the site's contract has ended, or from a site that no contract names. */
-import { contractTitle } from '@perennial/compose/contract-title';
+import { contractName } from '@perennial/compose/contract-title';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
@@ -53,7 +53,7 @@ export const uncoveredNotices = async (
     to: await staffOrLeads(store, scope, await accountManagers(store, scope, [site])),
     text: ({ locale }) => {
       const t = yearMessages(locale);
-      const words = { ...facts, contract: contractTitle(contract, locale) ?? contract.id };
+      const words = { ...facts, contract: contractName(contract, locale) };
       return { subject: t(`${why}.subject`, words), text: t(`${why}.text`, words) };
     },
   });

@@ -1,8 +1,9 @@
-/** What an event's ids are called, looked up once for all who are told of it. */
+/** Looks up the names of an action's people, groups and modules, once for all of its recipients. */
 
 import type { NameOf } from '@perennial/compose/notice';
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import { isObject } from '@perennial/domain/input/is-object';
+import { memberOf } from '@perennial/domain/input/salvage';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Locale } from '@perennial/messages/translate';
@@ -14,23 +15,31 @@ const ownersIn = ({ data: { nextSteps } }: TicketEvent): string[] =>
     isObject(step) && typeof step.owner === 'string' ? [step.owner] : [],
   );
 
+/** One action may set a field twice, so its events can name others than the ticket does now. */
+const valuesOf = (
+  field: 'assignee' | 'group' | 'module',
+  events: readonly TicketEvent[],
+  ticket: TicketRecord,
+): string[] =>
+  [ticket, ...events.flatMap(({ data }) => [data, data.values])]
+    .map((one) => memberOf(one, field))
+    .filter((id) => typeof id === 'string');
+
 export const namesOf = async (
   { registers }: Registers,
   scope: Scope,
   events: readonly TicketEvent[],
-  { assignee, group, module }: TicketRecord,
+  ticket: TicketRecord,
 ): Promise<(locale: Locale) => NameOf> => {
-  const ids = new Set([
-    ...(assignee ? [assignee] : []),
-    ...events.flatMap((event) => [event.actor.id, ...ownersIn(event)]),
-  ]);
+  const rowsOf = <Name extends Parameters<NameOf>[0]>(register: Name, ids: string[]) =>
+    Promise.all([...new Set(ids)].map((id) => registers.get(scope, register, id)));
+  const involved = events.flatMap((event) => [event.actor.id, ...ownersIn(event)]);
   // Requested together, they are one query.
-  const [people, groupRow, moduleRow] = await Promise.all([
-    Promise.all([...ids].map((id) => registers.get(scope, 'people', id))),
-    group === undefined ? undefined : registers.get(scope, 'groups', group),
-    registers.get(scope, 'modules', module),
+  const [people, groups, modules] = await Promise.all([
+    rowsOf('people', [...valuesOf('assignee', events, ticket), ...involved]),
+    rowsOf('groups', valuesOf('group', events, ticket)),
+    rowsOf('modules', valuesOf('module', events, ticket)),
   ]);
-  const [groups, modules] = [[groupRow], [moduleRow]];
   return (locale) => (kind, id) => {
     if (kind === 'modules') {
       const found = modules.find((one) => one?.id === id);

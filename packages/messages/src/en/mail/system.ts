@@ -45,6 +45,8 @@ export const system = {
   'restarted.subject': 'The workflow of {name} was restarted',
   'restarted.text':
     '{name} was restarted from its stored record, because {problem}.\n\nA ticket or approval continues by itself. A migration or upgrade that was under way waits for a person’s decision.\n{link}\n\nFurther restarts in the next ten minutes may appear only in the log of intake.\n',
+  'erased.person': '[erased person]',
+  'erased.text': '[erased]',
   'erasedRecipient.subject': '{no}: a message was not sent',
   'erasedRecipient.text':
     'The requester of {no}, or somebody in its Cc, was erased and gets no more messages. If the customer needs your replies, add another contact to Cc.\n{link}',

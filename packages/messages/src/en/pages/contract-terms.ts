@@ -135,7 +135,7 @@ export const contractTerms = {
   'reminder.repeating': '{every}, from {on}',
   'reminder.subject': '[{customer}] Contract reminder: {title}',
   'reminder.body':
-    'Contract {contract} with {customer} has a reminder for {date}.\n\n{title}\n{text}\n\nPerennial does not track whether this clause is fulfilled.\n',
+    'This clause of {contract} with {customer} has a reminder for {date}.\n\n{title}\n{text}\n\nPerennial does not track whether this clause is fulfilled.\n',
   'untracked': 'Clauses that are not tracked',
   'untrackedHint': 'These clauses are kept as text. Whether they are fulfilled is not measured.',
   'credit.below': 'availability below {percent}%: {amount}',

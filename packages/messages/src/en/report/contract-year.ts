@@ -76,10 +76,10 @@ export const contractYear = {
     'Contract: {contract} ({customer})\nObligation: {what}\nDue: {due}\nOwner: {owner}\nIt is completed by {evidence}.\n\n{url}',
   'unnamedSite.subject': '[{no}] No contract covers {site}',
   'unnamedSite.text':
-    '{site} has opened the {level} ticket {no}: {title}\n\nNo contract in force names this site, so the ticket has no SLA. To cover the site, add it to a contract such as {contract}.\n',
-  'uncovered.subject': '{no} is not covered: contract {contract} has ended',
+    '{site} has opened the {level} ticket {no}: {title}\n\nNo contract in force names this site, so the ticket has no SLA. To cover the site, add it to {contract} or another contract.\n',
+  'uncovered.subject': '{no} is not covered: {contract} has ended',
   'uncovered.text':
-    '{site} has opened {no} ({level}): {title}\n\nContract {contract} ended on {to}. The ticket was accepted without an SLA. Please agree a renewal or a price with the customer.',
+    '{site} has opened {no} ({level}): {title}\n\nThe term of {contract} ended on {to}. The ticket was accepted without an SLA. Please agree a renewal or a price with the customer.',
   'basis.entered': 'Entered by us',
   'usedWithEntered': '{amount} ({entered} entered by the vendor)',
 } as const;

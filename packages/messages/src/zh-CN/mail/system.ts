@@ -47,6 +47,8 @@ export const system = {
   'restarted.subject': '{name} 的工作流已自动重启',
   'restarted.text':
     '系统已按保存的记录重启 {name}，原因：{problem}。\n\n工单和审批会自动继续；进行中的迁移或升级须由人工决定下一步。\n{link}\n\n十分钟内如再有重启，可能只记入 intake 日志，不再另行通知。\n',
+  'erased.person': '[已删除的人员]',
+  'erased.text': '[已删除]',
   'erasedRecipient.subject': '{no}：有消息未发出',
   'erasedRecipient.text':
     '工单 {no} 的请求人或某位抄送人的个人信息已删除，不会再收到消息。如需让客户收到回复，请抄送其他联系人。\n{link}',

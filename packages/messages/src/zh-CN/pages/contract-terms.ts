@@ -134,7 +134,7 @@ export const contractTerms = {
   'reminder.repeating': '自 {on} 起，{every}',
   'reminder.subject': '[{customer}] 合同条款提醒：{title}',
   'reminder.body':
-    '{customer} 的合同 {contract} 中，以下条款的提醒日期为 {date}。\n\n{title}\n{text}\n\n系统不跟踪该条款的履行情况，请自行跟进。\n',
+    '{customer}的《{contract}》中，以下条款的提醒日期为 {date}。\n\n{title}\n{text}\n\n系统不跟踪该条款的履行情况，请自行跟进。\n',
   'untracked': '未跟踪的条款',
   'untrackedHint': '以下条款仅以文字保存，系统不统计其履行情况。',
   'credit.below': '可用率低于 {percent}%：{amount}',

@@ -76,10 +76,10 @@ export const contractYear = {
     '合同：{contract}（{customer}）\n履约事项：{what}\n截止日期：{due}\n责任人：{owner}\n完成条件：{evidence}。\n\n{url}',
   'unnamedSite.subject': '[{no}] {site} 不在任何合同的服务范围内',
   'unnamedSite.text':
-    '{site} 提交了 {level} 工单 {no}：{title}\n\n生效中的合同均未列入该站点，因此本工单不计 SLA。如需纳入服务范围，请将该站点加入合同（如 {contract}）。\n',
-  'uncovered.subject': '{no} 不在服务期内：合同 {contract} 已到期',
+    '{site} 提交了 {level} 工单 {no}：{title}\n\n生效中的合同均未列入该站点，因此本工单不计 SLA。如需纳入服务范围，请将该站点加入合同（如《{contract}》）。\n',
+  'uncovered.subject': '{no} 不在服务期内：《{contract}》已到期',
   'uncovered.text':
-    '{site} 提交了工单 {no}（{level}）：{title}\n\n合同 {contract} 已于 {to} 到期。工单已受理，但不计 SLA。请与客户商定续约或单独计费。',
+    '{site} 提交了工单 {no}（{level}）：{title}\n\n《{contract}》已于 {to} 到期。工单已受理，但不计 SLA。请与客户商定续约或单独计费。',
   'basis.entered': '我司登记',
   'usedWithEntered': '{amount}（其中服务商录入 {entered}）',
 } satisfies Translation<typeof en>;
