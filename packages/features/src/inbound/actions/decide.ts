@@ -97,7 +97,7 @@ export const decide = (
   if (!sender) {
     const reason = senders.length > 1 ? 'severalCustomers' : isStaff ? 'fromStaff' : 'unknownSender';
     // A hint for the agent only: the sender learns nothing from it.
-    return { action: 'triage', reason, no: ticket?.no ?? message.thread };
+    return { action: 'triage', reason, no: ticket?.no ?? thread.foreign };
   }
   if (intent?.kind === 'open')
     return {

@@ -2,7 +2,7 @@
 
 import { type Conversation, type Folded, foldQuotes } from '@perennial/channels/email/fold';
 import { isKnownSubject } from '@perennial/channels/email/quote-header';
-import type { InboundMessage } from '@perennial/domain/inbound/rules';
+import type { InboundMessage, Sender } from '@perennial/domain/inbound/rules';
 import { bareSubject } from '@perennial/domain/inbound/subject';
 import { typedIn } from '@perennial/domain/search/ticket-text';
 import { maskLinks } from '@perennial/domain/text/mask-links';
@@ -12,7 +12,7 @@ import { locales } from '@perennial/messages/translate';
 import { everyItem } from '@perennial/store/every-item';
 import { deliveriesOf } from '../../email/actions/trace.ts';
 import type { Store } from '../../store.ts';
-import { vendorScope } from './deps.ts';
+import { senderScope, vendorScope } from './deps.ts';
 
 /** `subject` is empty if the ticket has it already. */
 export type NewContent = Folded & { subject: string };
@@ -89,4 +89,19 @@ export const newContentOf = async (
     ...foldQuotes(quoted ? `${text}\n\n${quoted}` : text, conversation),
     subject: isKnownSubject(conversation, subject) ? '' : bareSubject(subject),
   };
+};
+
+/** An adopted reply to another customer's ticket keeps only its own words: that ticket's title and quotes go. */
+export const withoutForeignText = async (
+  store: Store,
+  message: InboundMessage,
+  sender: Sender | undefined,
+): Promise<InboundMessage> => {
+  const { adoption, ticket: no } = message;
+  if (!adoption || !sender || !no || (await store.tickets.get(senderScope(message, sender), no)))
+    return message;
+  const foreign = await store.tickets.get(vendorScope(message), no);
+  if (!foreign) return message;
+  const { added } = await newContentOf(store, message, [foreign.record]);
+  return { ...message, subject: '', text: added, quoted: '' };
 };

@@ -17,7 +17,7 @@ import { recordBounce } from './bounce.ts';
 import { type Decision, decide } from './decide.ts';
 import { type InboundDeps, isRefusal, senderScope, vendorScope } from './deps.ts';
 import { escalate } from './escalate.ts';
-import { newContentOf } from './new-content.ts';
+import { newContentOf, withoutForeignText } from './new-content.ts';
 import type { ReplyAudience } from './staff-audience.ts';
 import { noteStaffMail, postStaffReply } from './staff-message.ts';
 import { followUpStaffReply } from './staff-receipt.ts';
@@ -114,15 +114,17 @@ const handle = async (deps: InboundDeps, stored: InboundMessage): Promise<Inboun
   const pageReceipts = thread.staff && !stored.thread && (await answerTriagePage(deps, stored, thread.staff));
   // Its subject repeats the reported outage, which must not page again.
   if (pageReceipts) return deps.store.inbound.finish(stored, toTriage(stored, 'fromStaff'), pageReceipts);
-  const content = await newContentOf(deps.store, stored, thread.tickets);
+  const own = await withoutForeignText(deps.store, stored, thread.sender);
+  const content = await newContentOf(deps.store, own, thread.tickets);
   const whole = { ...stored, ...urgencyOf(stored, content, thread) };
   const folded = { ...whole, text: content.text, quoted: content.quoted };
-  const decision = decide(folded, thread, content, deps.converse !== undefined);
+  const shown = own === stored ? folded : { ...folded, subject: '' };
+  const decision = decide(shown, thread, content, deps.converse !== undefined);
   const {
     answers = [],
     posted,
     ...result
-  } = await carryOut(deps, folded, decision).catch((e: unknown): Done => {
+  } = await carryOut(deps, shown, decision).catch((e: unknown): Done => {
     if (!isRefusal(e)) throw e;
     return toTriage(folded, 'refused', e.message);
   });

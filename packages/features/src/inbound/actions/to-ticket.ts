@@ -105,17 +105,6 @@ const open = async (
   return (await openTicket(deps, scope, request, receivedAt, key)).record;
 };
 
-/** An adopted reply to another customer's ticket loses that ticket's title and quoted text. */
-const withoutForeignText = async (
-  { store }: InboundDeps,
-  message: InboundMessage,
-  { sender }: Opening,
-): Promise<InboundMessage> => {
-  const answered = message.adoption && message.ticket;
-  const isForeign = answered && !(await store.tickets.get(senderScope(message, sender), answered));
-  return isForeign ? { ...message, subject: '', quoted: '' } : message;
-};
-
 export const openFrom = async (
   deps: InboundDeps,
   message: InboundMessage,
@@ -126,8 +115,7 @@ export const openFrom = async (
   const { locale } = customer;
   // The customer sees only the subject of a colleague's mail, unless the agent wrote a description.
   const isInternal = staff && message.adoption?.text === undefined;
-  const own = await withoutForeignText(deps, message, opening);
-  const shown = isInternal ? { ...own, text: '', quoted: '', attachments: [], cc: [] } : own;
+  const shown = isInternal ? { ...message, text: '', quoted: '', attachments: [], cc: [] } : message;
   const ticket = await open(deps, shown, opening, customer);
   if (isInternal) await noteStaffMail(deps, message, ticket, staff);
   await noteForward(deps, message, ticket, locale);
