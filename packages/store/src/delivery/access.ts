@@ -1,7 +1,7 @@
 /** Tests a recipient's access as a delivery is sent, which may be days after it was queued. */
 import { addressOn, isPersonalChannel } from '@perennial/domain/notice/channel';
 import { customerAudiences } from '@perennial/domain/notice/rules';
-import { contactsToNotify, hasLeft, sameAddress } from '@perennial/domain/notice/subscribers';
+import { contactsToNotify, hasLeft, knownContacts, sameAddress } from '@perennial/domain/notice/subscribers';
 import type { CurrentPerson } from '@perennial/domain/people/current';
 import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
@@ -10,7 +10,7 @@ import type { PlatformStore } from '../ports.ts';
 import { contactRowsOf } from './contact-rows.ts';
 import type { Delivery } from './port.ts';
 
-export type AccessStore = Pick<PlatformStore, 'registers' | 'identity' | 'tickets' | 'approvals'>;
+export type AccessStore = Pick<PlatformStore, 'registers' | 'identity' | 'tickets' | 'approvals' | 'senders'>;
 
 /** These warn of a takeover, so they also go to a former address or a former owner. */
 const securityNotices: readonly Delivery['event'][] = [
@@ -51,6 +51,9 @@ const followsTicket = async (
     isVisibleToCustomer(store, scope, ticket),
   ]);
   if (!isVisible || hasLeft(rows, address)) return false;
+  const isListed = knownContacts(rows).some(({ email }) => sameAddress(email, address));
+  const mayBeStaff = channel === 'email' && !isListed;
+  if (mayBeStaff && (await store.senders.find(scope.tenant, channel, address)).isFormerStaff) return false;
   // It goes to the colleague who has just asked.
   if (event === 'answer') return true;
   const people = [

@@ -10,7 +10,13 @@ import type { StoreContext } from '../core/context.ts';
 import { linkId, type SenderLink } from './row.ts';
 
 /** `senders` has at most one entry for each customer. `staff` is the member of staff with the address. */
-export type Known = { senders: Sender[]; isStaff: boolean; staff?: Person | undefined };
+export type Known = {
+  senders: Sender[];
+  isStaff: boolean;
+  staff?: Person | undefined;
+  /** The address is only that of a deactivated member of staff. */
+  isFormerStaff?: true;
+};
 
 export interface SenderRepository {
   find(tenant: string, channel: InboundChannel, address: string): Promise<Known>;
@@ -90,7 +96,9 @@ export const listedSenders = async (
     return [site === undefined || more.length > 0 ? sender : { ...sender, site }];
   });
   const staff = active.find((person) => person.customer === undefined);
-  return { senders, isStaff: staff !== undefined, staff };
+  const isFormerStaff =
+    !staff && senders.length === 0 && people.some(({ customer }) => customer === undefined);
+  return { senders, isStaff: staff !== undefined, staff, ...(isFormerStaff && { isFormerStaff }) };
 };
 
 export const senderRepository = ({ rows, transact, now }: StoreContext): SenderRepository => {

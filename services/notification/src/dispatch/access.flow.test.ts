@@ -106,6 +106,21 @@ test.each(['requester', 'cc'])(
   },
 );
 
+test('a colleague who reported a ticket gets its mail only until they leave', async () => {
+  await desk.hire('tao');
+  const email = 'tao@vendor.example';
+  const no = await desk.key.open({ requester: { name: 'Tao', email }, impact: 'user', urgency: 'low' });
+  const update = async () => {
+    await mailed();
+    const to = [{ id: 'requester', locale: 'en', contacts: { email } }];
+    await queue(no, to, { audience: 'requester', event: 'update-posted' });
+    return mailed();
+  };
+  expect(await update()).toEqual([email]);
+  await store.identity.activation.deactivate(scope, 'tao', 'left');
+  expect(await update()).toEqual([]);
+});
+
 test('an owner is not mailed about the approval of a ticket that was refiled to another customer', async () => {
   const contacts = { email: 'ma@acme.example' };
   await desk.put('people', { id: 'ma', name: 'Ma', customer: 'acme', roles: ['customer-owner'], contacts });

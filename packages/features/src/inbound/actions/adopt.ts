@@ -53,10 +53,10 @@ const senderOf = async (
       ...(phone && { phone }),
     };
   }
-  const { senders, isStaff } = await store.senders.find(scope.tenant, channel, from.address);
+  const { senders, isStaff, isFormerStaff } = await store.senders.find(scope.tenant, channel, from.address);
   const known = [...senders, from.identity].find((one) => one?.customer === customer);
   const own =
-    isStaff || from.address === ''
+    isStaff || isFormerStaff || from.address === ''
       ? {}
       : channel === 'email'
         ? { email: from.address }
@@ -104,8 +104,9 @@ export const concludeAdoption = async (
       msg('inbound.refused', { detail: triage?.detail ?? triage?.reason ?? '' }),
     );
   if (!remember || !sender || from.identity || from.address === '') return message;
-  const { senders, isStaff } = await store.senders.find(scope.tenant, channel, from.address);
-  if (senders.length === 0 && !isStaff) await store.senders.link(scope, channel, from.address, sender);
+  const { senders, isStaff, isFormerStaff } = await store.senders.find(scope.tenant, channel, from.address);
+  if (senders.length === 0 && !isStaff && !isFormerStaff)
+    await store.senders.link(scope, channel, from.address, sender);
   return message;
 };
 

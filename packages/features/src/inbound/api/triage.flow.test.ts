@@ -129,10 +129,35 @@ test('an unverified emergency pages at a limited rate, until somebody handles it
   expect((await outage('c@example.org')).pagedAt).toBeDefined();
 });
 
-test("an adopted reply to another customer's ticket has neither its title nor its quoted text", async () => {
-  const { ticket: no } = await box.receive({ subject: 'secret title' });
-  const reply = { thread: no, subject: `Re: [${no}] secret title`, text: 'us too', quoted: 'secret text' };
-  const held = await box.receive({ ...reply, address: 'zhao@bohai.example' });
-  const opened = await box.ticket((await adopt(held, { customer: 'bohai' })).json.ticket);
-  expect(opened).toMatchObject({ title: 'us too', description: 'us too' });
+test.each([
+  ['a known sender, as a new ticket', 'zhao@bohai.example', false],
+  ['a stranger, as a new ticket', 'stranger@example.org', false],
+  ['a known sender, onto a ticket', 'zhao@bohai.example', true],
+])("an adopted reply shows nothing of another customer's ticket: %s", async (_, address, isAppended) => {
+  const secret = 'The secret stock report shows the wrong lots since Monday.';
+  const { ticket: no } = await box.receive({ subject: 'secret title', text: secret });
+  const text = `us too\n\nOn Monday, Support wrote:\n> ${secret}`;
+  const held = await box.receive({ subject: `Re: [${no}] secret title`, text, address });
+  const target = isAppended ? { ticket: (await box.receive({ address })).ticket } : { customer: 'bohai' };
+  const { ticket } = (await adopt(held, target)).json;
+  const shown = JSON.stringify([await box.ticket(ticket), await box.timeline(ticket)]);
+  expect(shown).toContain('us too');
+  expect(shown).not.toContain('secret');
+});
+
+test("a former colleague's address does not become a customer's", async () => {
+  const { store, scopeOf } = box.world;
+  const email = 'gone@vendor.example';
+  const person = { id: 'gone', name: 'Gone', roles: [], groups: [], locale: 'en', timeZone: 'Asia/Shanghai' };
+  await store.registers.put(
+    scopeOf('administrator'),
+    'people',
+    [{ ...person, contacts: { email } }],
+    undefined,
+  );
+  await store.identity.activation.deactivate(scopeOf('administrator'), 'gone', 'left');
+  const held = await box.receive({ address: email });
+  const { ticket } = (await adopt(held, { customer: 'acme', remember: true })).json;
+  expect((await box.ticket(ticket)).requester.email).toBeUndefined();
+  expect((await box.receive({ address: email })).outcome).toBe('triage');
 });

@@ -47,6 +47,6 @@ export const ticketHolderOf = async (
     if (!target) break;
     current = target;
   }
-  const { isStaff } = await store.senders.find(tenant, 'email', address);
-  return current && { ...holder, ...current, isStaff };
+  const { isStaff, isFormerStaff } = await store.senders.find(tenant, 'email', address);
+  return current && !isFormerStaff ? { ...holder, ...current, isStaff } : undefined;
 };
