@@ -50,3 +50,9 @@ test("a customer reads the reason of a site's rollback, but not of its postponem
   expect(shown('site-upgrade.postponed', 'acme')).toEqual([]);
   expect(shown('site-upgrade.postponed', undefined)).toEqual([name, why]);
 });
+
+test('a customer reads their own reason on a ticket until it is refiled', () => {
+  const own = { ...event, stream: 'ticket/T-1', actor: { id: 'wang', kind: 'customer' } };
+  expect(shownValues(own, [why], 'acme', new Set(['T-2']))).toEqual([why]);
+  expect(shownValues(own, [why], 'acme', new Set(['T-1']))).toEqual([]);
+});

@@ -84,15 +84,21 @@ export const revealedEvent = (event: AuditEvent, values: readonly PersonalValue[
   return { ...readEvent(event, values), changes };
 };
 
-/** Customers see only an event's reason: on tickets and their quality reviews only their own, and never a postponement's. */
+/**
+ * Customers see only an event's reason, and not a postponement's. On tickets and their quality reviews they see only their own,
+ * and none on a ticket that was `refiled`.
+ */
 export const shownValues = (
   event: AuditEvent,
   values: readonly PersonalValue[],
   customer: string | undefined,
+  refiled?: ReadonlySet<string>,
 ): PersonalValue[] => {
   if (customer === undefined) return [...values];
+  const [, ticket] = /^(?:ticket|oversight)\/(.*)/.exec(event.stream) ?? [];
   const isInternal =
-    event.action === 'site-upgrade.postponed' ||
-    (/^(ticket|oversight)\//.test(event.stream) && !isByCustomer(event));
+    ticket === undefined
+      ? event.action === 'site-upgrade.postponed'
+      : !isByCustomer(event) || refiled?.has(ticket);
   return isInternal ? [] : values.filter(({ commit }) => commit === event.reason?.commit);
 };

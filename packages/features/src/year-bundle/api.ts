@@ -102,7 +102,13 @@ export const routes: Routes = (app, deps) => {
         fileOf('proofs.json', JSON.stringify(proofs)),
         ...(await readableFiles({ tenant, customer, period })),
       ];
-      return sendBundle(c, deps, id, bundleFiles(source, { customer, period, leaves, readable, stored }));
+      const refiled = await store.tickets.refiled(tenant);
+      return sendBundle(
+        c,
+        deps,
+        id,
+        bundleFiles(source, { customer, refiled, period, leaves, readable, stored }),
+      );
     },
   });
 };

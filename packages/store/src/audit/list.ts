@@ -2,6 +2,7 @@ import { shownValues } from '@perennial/domain/audit/personal';
 import type { StoreContext } from '../core/context.ts';
 import { numberCursor, pageOf } from '../core/cursor.ts';
 import type { AuditRepository } from '../ports.ts';
+import { refiledTickets } from '../ticket/refiled.ts';
 import { ofTenant } from './marker.ts';
 import { numberOf, placeOf } from './place.ts';
 
@@ -30,6 +31,7 @@ export const listEvents =
       .sort({ place: 1 })
       .limit(limit + 1)
       .toArray();
+    const refiled = customer === undefined ? undefined : await refiledTickets(rows, tenant);
     return pageOf(
       found,
       limit,
@@ -37,7 +39,7 @@ export const listEvents =
         leaf: numberOf(place),
         hash,
         event,
-        values: shownValues(event, personal, customer),
+        values: shownValues(event, personal, customer, refiled),
       }),
       ({ place = '' }) => numberOf(place),
     );

@@ -41,6 +41,8 @@ export type StoredFile = { path: string; sha256: string; read: () => Promise<Uin
 
 export type BundleWish = {
   customer?: string;
+  /** The vendor's refiled tickets, whose texts a customer's bundle leaves out. */
+  refiled?: ReadonlySet<string>;
   period: Statement['period'];
   leaves: Range;
   /** For people, and the verifier: path and content. */
@@ -59,14 +61,14 @@ async function* partFiles(
   part: number,
   leaves: readonly (Entry & { leaf: number })[],
   source: BundleSource,
-  whose: { customer: string; tag: string } | undefined,
+  whose: { customer: string; tag: string; refiled: BundleWish['refiled'] } | undefined,
 ): AsyncGenerator<BundleFile & { events?: number; readable?: true }> {
   const own = leaves.filter((entry) => !whose || entry.tag === whose.tag);
   const found = await source.events(own.map(({ id }) => id));
   const events = found.flatMap((stored, i) => {
     if (!stored) return [];
     const { event } = stored;
-    const values = shownValues(event, stored.values, whose?.customer);
+    const values = shownValues(event, stored.values, whose?.customer, whose?.refiled);
     return [{ event, values, leaf: own[i]?.leaf ?? 0 }];
   });
   yield file(leavesPath(part), leaves.map(writeLeaf).join(''));
@@ -83,8 +85,8 @@ async function* partFiles(
 
 export async function* bundleFiles(source: BundleSource, wish: BundleWish): AsyncGenerator<BundleFile> {
   const { tenant, key, size } = source;
-  const { customer, period, leaves: range } = wish;
-  const whose = customer === undefined ? undefined : { customer, tag: key.tag(customer) };
+  const { customer, refiled, period, leaves: range } = wish;
+  const whose = customer === undefined ? undefined : { customer, tag: key.tag(customer), refiled };
   const files = new Map(wish.readable.map(({ path, bytes }) => [path, hashOf(bytes)]));
   let events = 0;
   yield file(paths.key, `${verifierText(key.verifier)}\n`);

@@ -95,6 +95,17 @@ test('the wrong customer finds no trace of a refiled ticket, open or archived', 
   }
 });
 
+test("a refiled ticket's fix is not the last change of the wrong customer's site", async () => {
+  const no = await li.open(minor);
+  await give(li, no, 'actions', {
+    steps: [{ command: 'fix', body: { class: 'data', summary: 'Raised the salary' } }],
+  });
+  const later = await li.open(minor);
+  expect(await read(acme, `/tickets/${later}`)).toContain('Raised the salary');
+  await give(li, no, 'refile', { site: 'bohai-tianjin', requester: { name: '赵强' }, messages: [1] });
+  expect(await read(acme, `/tickets/${later}`, '/tickets')).not.toContain('Raised the salary');
+});
+
 test('within one customer, only the replacement counts, and it is drawn for review', async () => {
   const no = await li.open(minor);
   await requestSession(no);

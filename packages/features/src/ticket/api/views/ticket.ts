@@ -97,11 +97,19 @@ const detailOf = (clock: Clock, iso: Reader['iso']) => ({
 });
 
 /** Customers see neither the vendor's routing nor its checks, nor Temporal UI. */
-const contextView = ({ context }: TicketRecord, staff: boolean, iso: (at: number) => string) => {
+const contextView = (
+  { context }: TicketRecord,
+  staff: boolean,
+  iso: (at: number) => string,
+  refiled: ReadonlySet<string>,
+) => {
   const { routing, automatedChecks, rollbackSteps, lastChange, ...rest } = context;
   return {
     ...rest,
-    ...(lastChange ? { lastChange: { ...lastChange, at: iso(lastChange.at) } } : {}),
+    openTickets: context.openTickets.filter((no) => !refiled.has(no)),
+    ...(lastChange && !refiled.has(lastChange.no)
+      ? { lastChange: { ...lastChange, at: iso(lastChange.at) } }
+      : {}),
     ...(staff
       ? {
           routing: Object.fromEntries(Object.entries(routing).map(([k, g]) => [k, g.id])),
@@ -179,10 +187,7 @@ export const ticketView = (
     estimate: record.estimate,
     assignee: record.assignee,
     group: record.group,
-    context: {
-      ...contextView(record, staff, iso),
-      openTickets: record.context.openTickets.filter((no) => !refiled.has(no)),
-    },
+    context: contextView(record, staff, iso, refiled),
     sources: {
       site: sourceOf(record, 'site'),
       module: sourceOf(record, 'module'),
