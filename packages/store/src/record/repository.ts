@@ -1,6 +1,7 @@
 /** The repository of a record type: tenant and customer scope, revisions, audit and paging. */
 
 import { overlapsPeriod } from '@perennial/domain/access/period';
+import { DomainError } from '@perennial/domain/errors';
 import type { improvement } from '@perennial/domain/improvement/record';
 import {
   fieldValue,
@@ -13,6 +14,7 @@ import { perRecordType, type RecordCollection } from '@perennial/domain/record/l
 import type { Edit } from '@perennial/domain/record/lifecycle';
 import type { RecordQuery } from '@perennial/domain/record/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import type { Model, mongo } from 'mongoose';
 import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
@@ -199,6 +201,11 @@ const recordRepository = <R extends StoredRecord>(
       const records = await Promise.all(drafts.map((draft) => numbered(scope, draft)));
       const prepared = records.map((record) => prepare({ record, action }));
       await transact(async (session) => {
+        // A number is new, but an id may have been taken since the caller looked.
+        const ids = prepared.map(({ row }) => row._id);
+        const taken = prefix ? undefined : await findOne(scope, { _id: { $in: ids } }, session);
+        if (taken)
+          throw new DomainError('revision.conflict', msg('record.exists', { id: idOf(type, taken) }));
         await (await model()).insertMany(
           prepared.map(({ row }) => row),
           { session },

@@ -142,3 +142,10 @@ test('a long list of customers shows a new contract at once', async () => {
   await load('客户,开始日期\nended-20,2024/6/1\nended-20,2026/6/1');
   expect(await daysLeft()).toBeGreaterThan(0);
 });
+
+test('a record whose id was taken meanwhile is a conflict, not a server error', async () => {
+  const draft = { id: 'twice', customer: 'twice', openedAt: world.clock.now };
+  const insert = () => store.customerOrigins.insertAll(scope, [draft], 'created');
+  const results = await Promise.allSettled([insert(), insert()]);
+  expect(results.flatMap(({ reason }) => reason?.code ?? [])).toEqual(['revision.conflict']);
+});
