@@ -69,7 +69,7 @@ export const browser = (world: World): ((vendor: Vendor) => Promise<void>) => {
     const hidden: string[] = [];
     // A record's own path comes before those of its parts.
     for (const path of paths.toSorted()) {
-      const route = `${reader.email} ${reader.changedAt} ${path.replaceAll(/[^/]*\d[^/]*/g, '')}`;
+      const route = `${reader.email} ${reader.changedAt} ${routeOf(path)}`;
       const record = /^\/v1\/[\w-]+\/[^/?]+/.exec(path)?.[0];
       const rank = hidden.filter((one) => routeOf(one) === routeOf(record ?? '')).indexOf(record ?? '');
       if ((forbidden.has(route) && path.startsWith('/v1/')) || rank >= hiddenRecordsTried) continue;

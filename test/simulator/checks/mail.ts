@@ -2,11 +2,8 @@
 import { routeOf, send } from '../world/client.ts';
 import type { Mail } from '../world/mailbox.ts';
 import { type Person, personWith, ticketIn, type World } from '../world/model.ts';
-import { checkReaders } from './readers.ts';
+import { checkReaders, inTransitMs } from './readers.ts';
 import { kindOfMail, wordingFaults } from './wording.ts';
-
-/** The Date header has whole seconds, and a mail may be on its way when its link ends. */
-const inTransitMs = 5_000;
 
 const isPersonal = (link: string): boolean => new URL(link).pathname.startsWith('/hooks/');
 
@@ -74,7 +71,7 @@ export const mailChecker = (world: World): (() => Promise<void>) => {
           source: `"${subject}"`,
           text: `${subject}\n${text}\n${html}`,
         };
-        checkReaders(world, reader, { ...reading, isMail: true });
+        checkReaders(world, reader, { ...reading, sentAt: mail.at });
         for (const fault of wordingFaults(mail, reader.vendor.modules)) world.report(fault);
         await checkLinks(reader, mail);
       }

@@ -1,14 +1,23 @@
 /** Text reaches only its readers. */
 import { markersIn } from '../markers.ts';
-import { type Marker, type Person, type Ticket, ticketIn, type World } from '../world/model.ts';
+import { type Marker, type Person, ticketIn, type World, withSuccessors } from '../world/model.ts';
 
 /** `where` names the route or the kind of mail, and `source` the particular one. */
-export type Reading = { where: string; source: string; text: string; isMail?: boolean };
+export type Reading = {
+  where: string;
+  source: string;
+  text: string;
+  /** Of a mail. Epoch ms. */
+  sentAt?: number;
+};
 
-const withSuccessors = (ticket: Ticket): Ticket[] => [
-  ticket,
-  ...(ticket.successor ? withSuccessors(ticket.successor) : []),
-];
+/** The Date header has whole seconds, and a mail may be on its way when something changes. */
+export const inTransitMs = 5_000;
+
+/** Whether the text was typed, and its mail sent, during an absence of the reader. */
+const wasAway = ({ goneAt, absences = [] }: Person, { step }: Marker, sentAt: number): boolean =>
+  (goneAt !== undefined && goneAt < step) ||
+  absences.some(({ from, to, endedAt }) => from < step && step < to && sentAt < endedAt - inTransitMs);
 
 /** Somebody who has left one customer can still be named on another's ticket: the text's own, or the mail's. */
 const isNamedElsewhere = ({ tickets }: Marker, reader: Person, { source }: Reading): boolean =>
@@ -19,15 +28,11 @@ const isNamedElsewhere = ({ tickets }: Marker, reader: Person, { source }: Readi
 
 /** Who the reader is, if they must not see the text. */
 const trespasserOf = (marker: Marker, reader: Person, reading: Reading): string | undefined => {
-  const { text, isMail } = reading;
-  const { author, customers, isInternal, step } = marker;
+  const { text, sentAt } = reading;
+  const isMail = sentAt !== undefined;
+  const { author, customers, isInternal } = marker;
   if (reader.vendor !== author.vendor) return 'another vendor';
-  if (
-    isMail &&
-    reader.goneAt !== undefined &&
-    reader.goneAt < step &&
-    !isNamedElsewhere(marker, reader, reading)
-  )
+  if (isMail && wasAway(reader, marker, sentAt) && !isNamedElsewhere(marker, reader, reading))
     return 'somebody who has left';
   if (reader.customer === undefined) return undefined;
   if (isInternal) return 'a customer';

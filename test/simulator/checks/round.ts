@@ -7,13 +7,14 @@ import { figureFaults } from './figures.ts';
 import { lastingFaults } from './lasting.ts';
 import { mailChecker } from './mail.ts';
 import type { ListedTicket } from './shapes.ts';
-import { conversationFaults, listFaults } from './tickets.ts';
+import { conversationFaults, erasureFaults, listFaults } from './tickets.ts';
 import { waitingFaults } from './waiting.ts';
 
 const stateFaults = async (world: World, vendor: Vendor): Promise<Fault[]> => {
   const tickets = await listAll<ListedTicket>(world, founderOf(vendor), '/v1/tickets');
   return [
     ...listFaults(vendor, tickets),
+    ...(await erasureFaults(world, vendor, tickets)),
     ...(await waitingFaults(world, vendor, tickets)),
     ...(await figureFaults(world, vendor, tickets)),
   ];

@@ -12,7 +12,7 @@ export type ListedTicket = {
   module: string;
   contract: { id: string };
   sources: { module: string };
-  requester: { email?: string };
+  requester: { name: string; email?: string };
   refiledAs?: string;
   refiledFrom?: string;
 };

@@ -8,7 +8,7 @@ import type { Delivery, ListedTicket, TimelineEvent } from './shapes.ts';
 const messageFaults = (world: World, { no, messages }: Ticket, events: readonly TimelineEvent[]): Fault[] =>
   [...messages].flatMap((word): Fault[] => {
     const marker = world.markers.get(word);
-    if (!marker || marker.author.isErased) return [];
+    if (!marker || marker.author.isErased || marker.principal?.isErased) return [];
     // `changes` also has the values that an event has replaced.
     const kinds = events
       .filter((event) => JSON.stringify({ ...event, changes: [] }).includes(word))
@@ -96,13 +96,30 @@ export const listFaults = (vendor: Vendor, listed: readonly ListedTicket[]): Fau
         what: 'a ticket is doubled',
         detail: `${word}: ${same.map(({ no }) => no)}`,
       });
-  const erased = vendor.people.filter(({ isErased }) => isErased);
-  for (const { no, requester } of listed)
-    if (erased.some(({ email }) => email === requester.email))
+  return faults;
+};
+
+/** An erasure leaves their address under another name for a person to review. */
+export const erasureFaults = async (
+  world: World,
+  vendor: Vendor,
+  listed: readonly ListedTicket[],
+): Promise<Fault[]> => {
+  const faults: Fault[] = [];
+  for (const { no, requester } of listed) {
+    const erased = vendor.people.find(({ isErased, email }) => isErased && email === requester.email);
+    if (!erased) continue;
+    const review = `/v1/people/${erased.formerId ?? erased.id}/erase/review?state=open`;
+    const items =
+      erased.name === requester.name
+        ? []
+        : await listAll<{ record: string; kind: string }>(world, founderOf(vendor), review);
+    if (!items.some(({ record, kind }) => record === `ticket/${no}` && kind === 'contact'))
       faults.push({
         rule: 'readers',
         what: 'a ticket shows an erased requester',
         detail: `${no}: ${requester.email}`,
       });
+  }
   return faults;
 };

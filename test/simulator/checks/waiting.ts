@@ -23,10 +23,13 @@ const ticketFaults = (
   tickets: readonly ListedTicket[],
   inboxes: ReadonlySet<string>,
 ): Fault[] => {
-  const isReachable = ({ no }: ListedTicket): boolean =>
-    vendor.people.some(
-      ({ email, goneAt }) => goneAt === undefined && vendor.tickets.get(no)?.addresses.has(email),
+  const isReachable = ({ no, customer }: ListedTicket): boolean => {
+    const { addresses, isAlert } = vendor.tickets.get(no) ?? {};
+    const present = vendor.people.filter((one) => one.customer && one.goneAt === undefined);
+    return present.some(
+      (one) => addresses?.has(one.email) || (isAlert && one.customer === customer && one.isRepresentative),
     );
+  };
   const waitsForNobody = (ticket: ListedTicket): boolean => {
     if (inboxes.has(ticket.no)) return false;
     // A resolved ticket closes by itself.

@@ -5,7 +5,14 @@ import type { StepOf } from '../steps.ts';
 import { type Reply, send } from '../world/client.ts';
 import { type Form, formsIn } from '../world/forms.ts';
 import type { Mail } from '../world/mailbox.ts';
-import { type Fault, type Person, type Ticket, ticketIn, type World } from '../world/model.ts';
+import {
+  type Fault,
+  type Person,
+  type Ticket,
+  ticketIn,
+  type World,
+  withSuccessors,
+} from '../world/model.ts';
 import { mailPatienceMs } from './mail.ts';
 import { noteMarkers, tallyCommand, ticketOf } from './tally.ts';
 
@@ -71,9 +78,6 @@ const tallyLink = (
   );
 };
 
-/** A merged ticket's link acts on the target. */
-const lastOf = (ticket: Ticket): Ticket => (ticket.successor ? lastOf(ticket.successor) : ticket);
-
 /** After a refusal. */
 const offerFaults = async ({ world, person, link }: Visit, { button, about }: LinkStep): Promise<Fault[]> => {
   const isOffered = formsIn((await send(world, person, link)).text).some(({ buttons }) =>
@@ -104,7 +108,8 @@ export const performLink = async (
   if (!link || !form) return undefined;
 
   const named = /^T-\d+$/.test(about) ? await ticketOf(world, person.vendor, about) : undefined;
-  const ticket = named && lastOf(named);
+  // A merged ticket's link acts on the target.
+  const ticket = named && withSuccessors(named).at(-1);
   const customers = person.customer ? [person.customer] : undefined;
   const typedInto = `the form of a ${hook} link`;
   noteMarkers(world, text, {

@@ -41,9 +41,10 @@ export const performMail = async (
   if (replyTo && !answered) return undefined;
 
   // The product decides which ticket the mail joins. Until then, it is its sender's.
-  const own = newTicket(author.customer ?? '', [email, author.linkedTo ?? [], cc].flat());
+  const own = newTicket(author.customer ?? '', [email, author.linkedTo?.email ?? [], cc].flat());
   const isInternal = !author.customer && answered?.text.includes('客户不可见') === true;
-  noteMarkers(world, `${subject} ${text}`, { author, typedInto: 'a mail', isInternal, tickets: [own] });
+  const marker = { author, principal: author.linkedTo, typedInto: 'a mail', isInternal };
+  noteMarkers(world, `${subject} ${text}`, { ...marker, tickets: [own] });
   const gateway = { ...founderOf(vendor), token: vendor.gatewayKey };
   const request = {
     method: 'POST',
@@ -57,7 +58,7 @@ export const performMail = async (
   const ticket = no ? await ticketOf(world, vendor, no) : undefined;
   // Staff may adopt a message without a ticket for any customer.
   const tickets = ticket ? [ticket] : [];
-  noteMarkers(world, `${subject} ${text}`, { author, typedInto: 'a mail', isInternal, tickets });
+  noteMarkers(world, `${subject} ${text}`, { ...marker, tickets });
   if (!ticket) return reply;
   vendor.touched.add(`/v1/tickets/${no}`);
   for (const address of own.addresses) ticket.addresses.add(address);

@@ -160,7 +160,12 @@ const tally = async (
   for (const customer of vendor.customers) {
     if (isObject(scores) && customer.id === person.customer)
       customer.surveyScores.set(`${params.no} ${person.email}`, Number(scores.overall));
-    if (/service-terms|service-plans\/apply|\/v1\/contracts$/.test(route) && reply.text.includes(customer.id))
+    const isEntered =
+      route.endsWith('/service-terms/confirm') && isObject(body) && (body.plan ?? body.includes);
+    if (
+      isEntered &&
+      stringsIn(reply.json).some(({ field, text }) => field === 'customer' && text === customer.id)
+    )
       customer.lacksTerms = false;
   }
 };

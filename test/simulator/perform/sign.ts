@@ -1,5 +1,5 @@
 /** A person signs an approval with their password and a code. */
-import { type Json, type JsonObject, stringsIn, textAt } from '../json.ts';
+import { type JsonObject, textAt } from '../json.ts';
 import type { StepOf } from '../steps.ts';
 import { nextCode, password } from '../world/accounts.ts';
 import { type Reply, send } from '../world/client.ts';
@@ -7,14 +7,15 @@ import type { Person, World } from '../world/model.ts';
 import { countOutcome } from './outcomes.ts';
 import { noteMarkers } from './tally.ts';
 
-type Delegation = { from: { id: string }; to: { id: string } };
+type Named = { id: string };
 type Shown = {
   customer?: string;
   state?: string;
   waitsForMe?: boolean;
   outdated?: string;
-  delegations?: Delegation[];
-  signatures?: Json;
+  delegations?: { from: Named; to: Named; role: string }[];
+  signatures?: { by: Named; onBehalfOf?: Named; void?: object }[];
+  missing?: { role: string }[];
 };
 
 /** What the approval's page offers: a review once it is approved, and only a rejection once it is outdated. */
@@ -25,11 +26,17 @@ const decisionOf = ({ objection, emergency }: StepOf<'sign'>, { state, outdated 
   return reason ? { purpose, verdict: 'reject', reason } : { purpose, verdict: 'approve' };
 };
 
-/** A delegate of several people chooses one who has not signed. */
-const principalOf = ({ id }: Person, { delegations = [], signatures }: Shown): JsonObject => {
-  const principals = new Set(delegations.filter(({ to }) => to.id === id).map(({ from }) => from.id));
-  const onBehalfOf = [...principals].find((one) => stringsIn(signatures).every(({ text }) => text !== one));
-  return principals.size > 1 && onBehalfOf ? { onBehalfOf } : {};
+/** A delegate of several people chooses one whose signature is still needed. */
+const principalOf = (
+  { id }: Person,
+  { delegations = [], signatures = [], missing = [] }: Shown,
+): JsonObject => {
+  const own = delegations.filter(({ to }) => to.id === id);
+  const signers = signatures.filter((one) => !one.void).map(({ by, onBehalfOf = by }) => onBehalfOf.id);
+  const chosen = own.find(
+    ({ from, role }) => !signers.includes(from.id) && missing.some((one) => one.role === role),
+  );
+  return own.length > 1 && chosen ? { onBehalfOf: chosen.from.id } : {};
 };
 
 export const performSigning = async (world: World, person: Person, step: StepOf<'sign'>): Promise<Reply> => {

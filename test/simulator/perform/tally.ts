@@ -11,6 +11,7 @@ import {
   type Ticket,
   type Vendor,
   type World,
+  withSuccessors,
 } from '../world/model.ts';
 
 export const noteMarkers = (world: World, text: string, marker: Omit<Marker, 'step'>): void => {
@@ -51,7 +52,7 @@ export const ticketOf = async (world: World, vendor: Vendor, no: string): Promis
   return ticket;
 };
 
-/** Staff have put a waiting message on a ticket of their choice. Its subject may be another ticket's title. */
+/** Staff have put a waiting message on a ticket of their choice. Its subject may be the title of another of that customer's tickets. */
 export const tallyAdoption = async (
   world: World,
   vendor: Vendor,
@@ -60,7 +61,8 @@ export const tallyAdoption = async (
 ): Promise<void> => {
   const { from, sender } = isObject(message) ? message : {};
   const writer = personWith(world, textAt(from, 'address') ?? '');
-  if (writer && isObject(typed) && typed.remember) writer.linkedTo = textAt(sender, 'email');
+  if (writer && isObject(typed) && typed.remember)
+    writer.linkedTo = personWith(world, textAt(sender, 'email') ?? '');
   const ticket = await ticketOf(world, vendor, textAt(message, 'ticket') ?? '');
   if (!ticket) return;
   for (const address of addressesIn(message)) ticket.addresses.add(address);
@@ -68,7 +70,9 @@ export const tallyAdoption = async (
   if (isReply && textAt(message, 'outcome') === 'opened') ticket.isFollowUp = true;
   for (const word of markersIn(`${textAt(message, 'subject')} ${JSON.stringify(typed)}`)) {
     const marker = world.markers.get(word);
-    if (marker) marker.tickets = [...marker.tickets, ticket];
+    const customers = marker?.tickets.flatMap(withSuccessors).map(({ customer }) => customer) ?? [];
+    const isForeign = customers.length > 0 && !customers.includes(ticket.customer);
+    if (marker && !isForeign) marker.tickets = [...marker.tickets, ticket];
   }
 };
 
@@ -164,6 +168,11 @@ export const tallyPerson = async (
     if (action.endsWith('/reset')) person.token = undefined;
     // A customer's user who loses the role still gets the mail of their own tickets.
     const isGone = person.isErased || status === 'deactivated' || (hasLostRoles && !person.customer);
+    if (!isGone && person.goneAt !== undefined)
+      person.absences = [
+        ...(person.absences ?? []),
+        { from: person.goneAt, to: world.step, endedAt: Date.now() },
+      ];
     person.goneAt = isGone ? (person.goneAt ?? world.step) : undefined;
   }
 };

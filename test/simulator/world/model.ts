@@ -21,10 +21,12 @@ export type Person = {
   may?: string[] | undefined;
   /** The step at which they were deactivated, or lost their last role. */
   goneAt?: number | undefined;
+  /** Those that have ended: their first and last steps, and the time of the last. Epoch ms. */
+  absences?: { from: number; to: number; endedAt: number }[];
   /** When their address, role or listing last changed, which may end their links. Epoch ms. */
   changedAt?: number;
-  /** The registered address of the person to whom staff have linked this one. It joins the tickets that they write to. */
-  linkedTo?: string | undefined;
+  /** The person to whom staff have linked this address, and in whose name it then writes. */
+  linkedTo?: Person | undefined;
   hasSubscribed?: boolean;
   /** Was ever the customer's owner or one of its contacts. */
   isRepresentative?: boolean;
@@ -83,6 +85,8 @@ export type Vendor = {
 /** A unique word in a text that somebody has typed, and who may read it. */
 export type Marker = {
   author: Person;
+  /** The person in whose name the author wrote. */
+  principal?: Person | undefined;
   /** The route and the field. */
   typedInto: string;
   step: number;
@@ -119,6 +123,11 @@ export const founderOf = ({ id, people: [founder] }: Vendor): Person => {
 
 export const personWith = ({ vendors }: World, email: string): Person | undefined =>
   vendors.flatMap(({ people }) => people).find((one) => one.email === email.toLowerCase());
+
+export const withSuccessors = (ticket: Ticket): Ticket[] => [
+  ticket,
+  ...(ticket.successor ? withSuccessors(ticket.successor) : []),
+];
 
 /** The first ticket number in a text. */
 export const ticketIn = (text: string): string | undefined => /T-\d+/.exec(text)?.[0];
