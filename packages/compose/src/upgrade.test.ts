@@ -46,6 +46,18 @@ test("a mail has the titles of a plan's steps and the names of sites, and leaves
   );
 });
 
+test.each(['/srv/acme/backup', 'acme.log is missing', 'root@acme', 'acme:5432', '"acme"', '有 2 个错误'])(
+  'no name of a site is put into %s',
+  (reason) => {
+    const sites = new Map([
+      ['acme', '苏州工厂'],
+      ['2', '二厂'],
+    ]);
+    const blocked = { ...about, kind: 'blocked', data: {}, reason } as const;
+    expect(upgradeText(blocked, record, 'zh-CN', { sites }).text).toContain(`原因：${reason}`);
+  },
+);
+
 test('a site that turns back is named with the reason', () => {
   const back = { ...about, kind: 'rollback-called', data: {}, reason: 'a column is missing' } as const;
   expect(siteText(back, site, 'en').text).toContain(

@@ -77,8 +77,8 @@ const textOf = (value: JsonValue | undefined): string => (typeof value === 'stri
 /** The display names of what an event gives by id: the plan's `steps`, and the `sites` in its reason. */
 type Names = Partial<Record<'steps' | 'sites', ReadonlyMap<string, string>>>;
 
-/** Those of a reason's words that may be ids. A site may be called `test`, so the words of an English sentence are not. */
-const idsInReason = /(?<![\w.-]|[a-z] )[a-z\d](?:[\w.-]*[a-z\d])?(?![\w-]| [a-z])/g;
+/** The words of a reason that may be ids: not numbers, parts of paths or, as a site may be called `test`, words of an English sentence. */
+const idsInReason = /(?<![!-~]|[a-z] )(?=[\d_.-]*[a-z])[\w.-]*[a-z\d](?=[:,;.]?(?:$|[^!-~]))(?! [a-z])/g;
 
 const email = (
   no: string,

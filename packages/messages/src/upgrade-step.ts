@@ -2,7 +2,8 @@
 import { labelOrId } from './labels.ts';
 import type { Locale } from './translate.ts';
 
-/** By the whole name, or by its first word. The names themselves are English. */
+// Both are by the whole name, or by its first word. The other names are English as they are.
+const english = new Map([['site.writers restored', 'Writer hold after the restore']]);
 const chinese = new Map(
   Object.entries({
     'run': '执行',
@@ -26,8 +27,8 @@ const chinese = new Map(
 
 /** `titles` are those of the plan's steps and checks. A step without one keeps the id that its author wrote. */
 export const stepName = (locale: Locale, name: string, titles?: ReadonlyMap<string, string>): string => {
-  const verbs = locale === 'en' ? undefined : chinese;
+  const verbs = locale === 'en' ? english : chinese;
   const [first = '', ...rest] = name.split(' ');
-  const verb = verbs?.get(first) ?? titles?.get(first) ?? labelOrId(locale, 'upgradeStep', first);
-  return verbs?.get(name) ?? [verb, ...rest.map((id) => titles?.get(id) ?? id)].join(' ');
+  const verb = verbs.get(first) ?? titles?.get(first) ?? labelOrId(locale, 'upgradeStep', first);
+  return verbs.get(name) ?? [verb, ...rest.map((id) => titles?.get(id) ?? id)].join(' ');
 };

@@ -16,7 +16,6 @@ import { isRehearsal, type SiteEvent, type SiteUpgrade } from '@perennial/domain
 import { followingTerms, siteTermsOf, termsOf } from '@perennial/domain/upgrade/site/terms/rules';
 import { outcomeOf, storedApprovals } from '@perennial/features/recovery/stored-approvals';
 import { refreshSite } from '@perennial/features/revalidation/actions/refresh';
-import { planOfSite } from '@perennial/features/upgrade/tasks/view';
 import { asText, msg, type Text } from '@perennial/messages/message';
 import { siteSchedule } from '@perennial/store/site/schedule';
 import { permanentFailure } from '../flow/failure.ts';
@@ -121,7 +120,7 @@ const projectSite =
     const run = notified.length + alerts.length === 0 ? undefined : await store.upgrades.get(scope, upgrade);
     const about = { tenant, customer, no: upgrade, workflowId: workflow.id, author: run?.author.id ?? '' };
     const site = (run && (await store.registers.get(scope, 'sites', record.site)))?.name ?? record.site;
-    const plan = run && (await planOfSite(store, record));
+    const plan = run && (await store.upgrades.plan(tenant, record.planHash))?.plan;
     const sites = new Map([[record.site, site]]);
     const deliveriesOf = (some: typeof events, isUrgent: boolean) =>
       runNotifications({ registers: store.registers, now }, { ...about, isUrgent }, some, (event, locale) =>

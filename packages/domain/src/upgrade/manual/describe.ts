@@ -47,12 +47,11 @@ export const describeTask = (
 
 /** The titles that the plan gives to its steps and checks, by their ids. */
 export const stepTitles = (
-  { recipe, checks, regression, invariants }: UpgradePlan,
+  { recipe, checks = [], regression = [], invariants = [] }: UpgradePlan,
   locale: Locale,
 ): Map<string, string> =>
   new Map(
-    [recipeSteps(recipe), recipe.version ?? [], checks, regression, invariants].flat().flatMap((step) => {
-      const title = 'title' in step ? step.title?.[locale === 'en' ? 'en' : 'zh'] : undefined;
-      return title ? [[step.id, title] as const] : [];
-    }),
+    [...Object.values(recipe).flat(), ...checks, ...regression, ...invariants].flatMap(({ id, title }) =>
+      title ? [[id, locale === 'en' ? title.en : title.zh]] : [],
+    ),
   );

@@ -1,4 +1,5 @@
 import { lossRecordType } from '@perennial/domain/upgrade/loss/rules';
+import { stepTitles } from '@perennial/domain/upgrade/manual/describe';
 import { asRehearsed } from '@perennial/domain/upgrade/site/rules';
 import { capped, fact, maxLines, siteName, superseded, timeText } from '@perennial/feature-kit/gate/facts';
 import { explain } from '@perennial/messages/explain';
@@ -19,8 +20,7 @@ export const describeUpgrade: Describe = async (store, scope, { no, subject, rec
   const stored = run && (await store.upgrades.plan(run.tenant, run.planHash));
   if (!run || !stored) return undefined;
   const { risk, release, approvals, planHash } = run;
-  const { reason, impact, recipe, checks = [], regression = [], invariants = [] } = stored.plan;
-  const steps = [...Object.values(recipe).flat(), ...checks, ...regression, ...invariants];
+  const { reason, impact, recipe } = stored.plan;
   const warnings = (await store.upgrades.warnings(run)).find((one) => one.planHash === planHash);
   const sites = await everyItem((page) => store.siteUpgrades.list(scope, run.no, page));
   const live = sites.filter(({ wave }) => wave > 0);
@@ -44,9 +44,7 @@ export const describeUpgrade: Describe = async (store, scope, { no, subject, rec
       name: `${one.no} ${one.siteName}`,
       path: `/exports/revalidation.pdf?${new URLSearchParams({ no: one.no, lang: locale })}`,
     }));
-    const titles = new Map(
-      steps.flatMap(({ id, title }) => (title ? [[id, locale === 'en' ? title.en : title.zh]] : [])),
-    );
+    const titles = stepTitles(stored.plan, locale);
     const inWords = (text: Text): string => explain(d, findingIn(locale, text, 'console'), titles);
     const warned = localizeFindings(warnings?.items ?? [], locale, 'console');
     return [
