@@ -128,7 +128,8 @@ export const senderRepository = ({ rows, transact, now }: StoreContext): SenderR
       const known = await listedSenders(rows, tenant, channel, key);
       if (known.senders.length > 0) return known;
       const senders = await linked(tenant, linkId(channel, address));
-      if (senders.length > 0 || known.isStaff || channel !== 'phone') return { ...known, senders };
+      if (senders.length > 0) return { senders, isStaff: known.isStaff, staff: known.staff };
+      if (known.isStaff || channel !== 'phone') return known;
       return listedSenders(rows, tenant, channel, key, (entry) => listsPhone(entry, address));
     },
     link: (scope, channel, address, sender) =>

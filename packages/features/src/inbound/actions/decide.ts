@@ -75,7 +75,8 @@ export const decide = (
   const { sender, senders, isStaff } = thread;
   const ticket = thread.tickets.at(-1);
   const intent = adoption?.intent ?? message.intent;
-  const about = { sender, no: ticket?.no };
+  // Another customer's ticket is a hint for the agent and for an adoption. The sender learns nothing from it.
+  const about = { sender, no: ticket?.no ?? thread.foreign };
   const staff = channel === 'email' && !confirmsOutage ? thread.staff : undefined;
   if (!adoption) {
     if (automatic === 'auto-reply' && emergency) return { action: 'triage', reason: 'unclear', ...about };
@@ -96,8 +97,7 @@ export const decide = (
   if (intent?.kind === 'triage') return { action: 'triage', reason: intent.reason, ...about };
   if (!sender) {
     const reason = senders.length > 1 ? 'severalCustomers' : isStaff ? 'fromStaff' : 'unknownSender';
-    // A hint for the agent only: the sender learns nothing from it.
-    return { action: 'triage', reason, no: ticket?.no ?? thread.foreign };
+    return { action: 'triage', reason, ...about };
   }
   if (intent?.kind === 'open')
     return {

@@ -120,7 +120,7 @@ const bySubject = async (
 
 export const findThread = async (deps: InboundDeps, message: InboundMessage): Promise<Thread> => {
   const known = await sendersOf(deps, message);
-  const { senders, isStaff } = known;
+  const { senders, isStaff, isFormerStaff } = known;
   const numbers = await candidates(deps, message);
   const thread: Thread = {
     ...known,
@@ -134,7 +134,9 @@ export const findThread = async (deps: InboundDeps, message: InboundMessage): Pr
     for (const tickets of await chainsFrom(deps, message, no)) {
       const sender =
         senders.find(({ customer }) => customer === tickets[0]?.customer) ??
-        (isStaff ? undefined : tickets.flatMap((ticket) => participant(message, ticket) ?? [])[0]);
+        (isStaff || isFormerStaff
+          ? undefined
+          : tickets.flatMap((ticket) => participant(message, ticket) ?? [])[0]);
       if (sender || (isStaff && tickets.length > 0))
         return { ...thread, foreign: undefined, sender, tickets };
       if (tickets.some(({ title }) => message.subject?.includes(title))) thread.foreign ??= no;

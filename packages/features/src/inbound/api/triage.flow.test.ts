@@ -133,17 +133,21 @@ test.each([
   ['a known sender, as a new ticket', 'zhao@bohai.example', false],
   ['a stranger, as a new ticket', 'stranger@example.org', false],
   ['a known sender, onto a ticket', 'zhao@bohai.example', true],
-])("an adopted reply shows nothing of another customer's ticket: %s", async (_, address, isAppended) => {
-  const secret = 'The secret stock report shows the wrong lots since Monday.';
-  const { ticket: no } = await box.receive({ subject: 'secret title', text: secret });
-  const text = `us too\n\nOn Monday, Support wrote:\n> ${secret}`;
-  const held = await box.receive({ subject: `Re: [${no}] secret title`, text, address });
-  const target = isAppended ? { ticket: (await box.receive({ address })).ticket } : { customer: 'bohai' };
-  const { ticket } = (await adopt(held, target)).json;
-  const shown = JSON.stringify([await box.ticket(ticket), await box.timeline(ticket)]);
-  expect(shown).toContain('us too');
-  expect(shown).not.toContain('secret');
-});
+  ['a known sender, whose mail was too large', 'zhao@bohai.example', false, 'tooLarge'],
+])(
+  "an adopted reply shows nothing of another customer's ticket: %s",
+  async (_, address, isAppended, fault) => {
+    const secret = 'The secret stock report shows the wrong lots since Monday.';
+    const { ticket: no } = await box.receive({ subject: 'secret title', text: secret });
+    const text = `us too\n\nOn Monday, Support wrote:\n> ${secret}`;
+    const held = await box.receive({ subject: `Re: [${no}] secret title`, text, address, fault });
+    const target = isAppended ? { ticket: (await box.receive({ address })).ticket } : { customer: 'bohai' };
+    const { ticket } = (await adopt(held, target)).json;
+    const shown = JSON.stringify([await box.ticket(ticket), await box.timeline(ticket)]);
+    expect(shown).toContain('us too');
+    expect(shown).not.toContain('secret');
+  },
+);
 
 test("a former colleague's address does not become a customer's", async () => {
   const { store, scopeOf } = box.world;
@@ -160,4 +164,7 @@ test("a former colleague's address does not become a customer's", async () => {
   const { ticket } = (await adopt(held, { customer: 'acme', remember: true })).json;
   expect((await box.ticket(ticket)).requester.email).toBeUndefined();
   expect((await box.receive({ address: email })).outcome).toBe('triage');
+  await box.li.post(`/tickets/${ticket}/cc`, { add: [email] });
+  expect((await box.ticket(ticket)).cc).toEqual([email]);
+  expect((await box.receive({ address: email, thread: ticket })).outcome).toBe('triage');
 });
