@@ -56,3 +56,9 @@ test('a customer reads their own reason on a ticket until it is refiled', () => 
   expect(shownValues(own, [why], 'acme', new Set(['T-2']))).toEqual([why]);
   expect(shownValues(own, [why], 'acme', new Set(['T-1']))).toEqual([]);
 });
+
+test("a customer reads the reasons on a ticket's approval until the ticket is refiled", () => {
+  const objection = { ...event, stream: 'approval/T-1.fix.1' };
+  expect(shownValues(objection, [why], 'acme', new Set(['T-2']))).toEqual([why]);
+  expect(shownValues(objection, [why], 'acme', new Set(['T-1']))).toEqual([]);
+});

@@ -86,7 +86,7 @@ export const revealedEvent = (event: AuditEvent, values: readonly PersonalValue[
 
 /**
  * Customers see only an event's reason, and not a postponement's. On tickets and their quality reviews they see only their own,
- * and none on a ticket that was `refiled`.
+ * and none on a ticket that was `refiled`, or its approvals.
  */
 export const shownValues = (
   event: AuditEvent,
@@ -95,10 +95,9 @@ export const shownValues = (
   refiled?: ReadonlySet<string>,
 ): PersonalValue[] => {
   if (customer === undefined) return [...values];
-  const [, ticket] = /^(?:ticket|oversight)\/(.*)/.exec(event.stream) ?? [];
-  const isInternal =
-    ticket === undefined
-      ? event.action === 'site-upgrade.postponed'
-      : !isByCustomer(event) || refiled?.has(ticket);
-  return isInternal ? [] : values.filter(({ commit }) => commit === event.reason?.commit);
+  // An approval's number begins with its subject's.
+  const [kind, no = ''] = event.stream.split(/[/.]/);
+  const isOfTicket = kind === 'ticket' || kind === 'oversight';
+  const isInternal = event.action === 'site-upgrade.postponed' || (isOfTicket && !isByCustomer(event));
+  return isInternal || refiled?.has(no) ? [] : values.filter(({ commit }) => commit === event.reason?.commit);
 };

@@ -11,6 +11,7 @@ import { openStates } from '@perennial/domain/ticket/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import type { StoreContext } from '@perennial/store/core/context';
 import { readTicketStaff } from '@perennial/store/register/ticket-staff';
+import { notOfMisfiled } from '@perennial/store/ticket/refiled';
 import type { Head } from '../../lookup/queries/platform-entry.ts';
 import type { Contact } from '../rules.ts';
 import { lastMessageReader } from './last-messages.ts';
@@ -199,8 +200,10 @@ export const inboxReads = ({ rows, now }: StoreContext, ticketHeads = ticketHead
       })
       .toArray(),
 
-  approvals: async (query: Query): Promise<ApprovalRecord[]> =>
-    (await rows.approvals.find({ ...within(query), open: true }).toArray()).map(({ record }) => record),
+  async approvals(query: Query): Promise<ApprovalRecord[]> {
+    const filter = { ...within(query), ...(await notOfMisfiled(rows, query.scope)), open: true };
+    return (await rows.approvals.find(filter).toArray()).map(({ record }) => record);
+  },
 
   notices: async (query: Query) => {
     const waiting = { 'notice.acknowledged': { $exists: false }, 'notice.calledOff': { $exists: false } };

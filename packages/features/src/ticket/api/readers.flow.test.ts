@@ -83,14 +83,17 @@ test('the wrong customer finds no trace of a refiled ticket, open or archived', 
   await store.approvals.request(lead, approval, { workflowIdOf: (id) => `approval/north/${id}` });
   const owner = { ...lead, customer: 'acme', actor: { id: 'ma', kind: 'customer', role: 'customer-owner' } };
   const approvals = async () => (await store.approvals.list(owner, { limit: 9 })).items;
-  expect(await approvals()).toHaveLength(1);
+  const inInbox = () => store.inboxReads.approvals({ scope: owner });
+  expect([await approvals(), await inInbox()]).toMatchObject([{ length: 1 }, { length: 1 }]);
   expect(await read(acme, '/remote-sessions')).toContain(no);
   await give(li, no, 'refile', { site, requester: { name: '赵强' }, messages: [1] });
   for (const step of [() => sweepProblems(deps), () => archive(no)]) {
     await step();
     expect((await acme.get(`/tickets/${no}`)).status).toBe(404);
     expect(await read(acme, '/tickets', '/search?q=salary', '/remote-sessions', '/inbox')).not.toContain(no);
-    expect(JSON.stringify([await report(), await problems(), await approvals()])).not.toContain(no);
+    expect(
+      JSON.stringify([await report(), await problems(), await approvals(), await inInbox()]),
+    ).not.toContain(no);
     expect(await read(li, '/search?q=salary')).toContain(no);
   }
 });
