@@ -68,6 +68,18 @@ test('a ticket waits for its own requester, and for colleagues only once the req
   await write({ state: 'closed' });
 });
 
+test('staff must call about an alert without an address only if they wait for an answer', async () => {
+  const { no, write } = await storedTicket(t, 'P3', {
+    type: 'alert',
+    state: 'resolved',
+    requester: { name: 'Monitoring' },
+  });
+  expect(await whoMust(no)).not.toHaveProperty('ann');
+  await write({ state: 'waiting', hold: { on: 'customer' }, clocks: [] });
+  expect(await whoMust(no)).toMatchObject({ ann: 'contact' });
+  await write({ state: 'closed' });
+});
+
 test('the ticket of somebody who has left returns to everybody who may handle it', async () => {
   await t.person('gone', 'agent');
   const { no, write } = await storedTicket(t, 'P3', { assignee: 'gone' });

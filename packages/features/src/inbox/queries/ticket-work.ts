@@ -50,13 +50,12 @@ const sidesOf = (ticket: TicketHead, locale: Locale): Sides => {
 /** An entry lasts as long as the store caches that version of its ticket. */
 const caches: Record<Locale, WeakMap<TicketHead, Sides>> = { en: new WeakMap(), 'zh-CN': new WeakMap() };
 
-/** Alerts and runs have no requester to call. */
+/** Alerts and runs have no requester to call, unless staff wait for an answer. */
 const reachesNobody = (
-  { type, run, customer, requester, replyTo, cc = [] }: TicketHead,
+  { type, run, state, customer, requester, replyTo, cc = [] }: TicketHead,
   ended: Set<string>,
 ): boolean =>
-  type !== 'alert' &&
-  run === undefined &&
+  (state === 'waiting' || (type !== 'alert' && run === undefined)) &&
   replyTo === undefined &&
   [requester.email, ...cc].every((email) => !email || ended.has(`${customer}/${email.toLowerCase()}`));
 
