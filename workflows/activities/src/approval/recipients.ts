@@ -59,7 +59,8 @@ export const addresseesOf = async (
 ): Promise<(Recipient & { isSigner: boolean; ownerName: string | undefined })[]> => {
   const scope: Scope = { tenant: record.tenant, actor: systemActor, requestId: `${record.no}/${event.seq}` };
   const everybody = await findRecipients({ registers }, scope, { of: [null, record.customer ?? null] });
-  const people = everybody.filter((one) => !isHiddenFromRoles(one.roles, record));
+  // A customer's person who has lost every role is still active, but cannot open the approval.
+  const people = everybody.filter(({ roles }) => roles.length > 0 && !isHiddenFromRoles(roles, record));
   // A refusal must reach somebody, also if Perennial or an API key asked, or the author has left.
   const hasNoAuthor = !people.some((one) => one.id === record.author.id && isReachable(one));
   const isRefusal = event.kind === 'rejected' || event.kind === 'expired';
