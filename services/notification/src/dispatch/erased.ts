@@ -16,7 +16,13 @@ export const withErasuresInWords = ({ channel, locale, payload }: Delivery): Del
   const t = mailMessages(locale);
   const reworded = (text: string): string =>
     text.replaceAll(pseudonyms, t('erased.person')).replaceAll(erasedText, t('erased.text'));
-  return { ...payload, subject: reworded(payload.subject), text: reworded(payload.text) };
+  const { subject, text, html } = payload;
+  return {
+    ...payload,
+    subject: reworded(subject),
+    text: reworded(text),
+    ...(html && { html: reworded(html) }),
+  };
 };
 
 /** Reports a message that was not sent to the ticket's assignee, or else the leads, at most once a day. */

@@ -89,7 +89,7 @@ export const ticket = {
   'ticketEvent.rolled-back': 'Rolled back',
   'ticketEvent.rollback-failed': 'Rollback failed',
   'ticketEvent.resolved': 'Resolved',
-  'ticketEvent.record-missing': 'Change record missing',
+  'ticketEvent.record-missing': 'Change record or report missing',
   'ticketEvent.accepted': 'Accepted',
   'ticketEvent.closed': 'Closed',
   'ticketEvent.reopened': 'Reopened',

@@ -92,7 +92,7 @@ export const ticket = {
   'ticketEvent.rolled-back': '已回退',
   'ticketEvent.rollback-failed': '回退失败',
   'ticketEvent.resolved': '解决',
-  'ticketEvent.record-missing': '缺少变更记录',
+  'ticketEvent.record-missing': '缺少变更记录或监管报告',
   'ticketEvent.accepted': '客户确认',
   'ticketEvent.closed': '关闭',
   'ticketEvent.reopened': '重新打开',
