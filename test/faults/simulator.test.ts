@@ -58,6 +58,8 @@ test('each checker reports a difference from what the simulator knows', { timeou
   expect(faults.map(({ what }) => what)).toEqual(
     expect.arrayContaining([
       "GET /v1/tickets/… shows a ticket's tickets.description to a customer",
+      "GET /v1/tickets shows a ticket's tickets.description to a customer",
+      "a customer's search finds a ticket's tickets.description",
       'a mailed link to /hooks/ticket returns 404',
       'a module that nobody named is shown as stated',
       'the sum of the payments differs',

@@ -25,7 +25,10 @@ const ticketFaults = (
 ): Fault[] => {
   const isReachable = ({ no, customer }: ListedTicket): boolean => {
     const { addresses, isAlert } = vendor.tickets.get(no) ?? {};
-    const present = vendor.people.filter((one) => one.customer && one.goneAt === undefined);
+    // Leaving one customer does not end an address on another's ticket.
+    const present = vendor.people.filter(
+      (one) => one.customer && (one.goneAt === undefined || (one.customer !== customer && !one.isErased)),
+    );
     return present.some(
       (one) => addresses?.has(one.email) || (isAlert && one.customer === customer && one.isRepresentative),
     );

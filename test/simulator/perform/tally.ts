@@ -14,8 +14,10 @@ import {
   withSuccessors,
 } from '../world/model.ts';
 
+/** A text that is sent again keeps the step at which it was typed. */
 export const noteMarkers = (world: World, text: string, marker: Omit<Marker, 'step'>): void => {
-  for (const word of markersIn(text)) world.markers.set(word, { ...marker, step: world.step });
+  for (const word of markersIn(text))
+    world.markers.set(word, { ...marker, step: world.markers.get(word)?.step ?? world.step });
 };
 
 export const addressesIn = (value: Json | undefined): string[] =>
