@@ -1,4 +1,5 @@
 /** Upgrades on the real server, their sites in memory: to the end, and back. */
+import { recordQuery } from '@perennial/definitions/site-upgrade/contract';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { temporalAddress } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
@@ -35,6 +36,18 @@ test('one site, and a day of soak that the server skips', async () => {
   expect(record).toMatchObject({ state: 'done', attempt: 1, blockers: [] });
   const soak = record?.stages.find(({ stage }) => stage === 'soak');
   expect((soak?.endedAt ?? 0) - (soak?.startedAt ?? 0)).toBeGreaterThanOrEqual(day);
+});
+
+test('a replay gives a site the times that it had, although its writes are slow', async ({
+  onTestFinished,
+}) => {
+  world.script.slowStore(200);
+  onTestFinished(() => world.script.slowStore(0));
+  const site = await world.openSite();
+  await site.handle.result();
+  // A new worker must replay the history to answer.
+  await (await world.dismiss())();
+  expect((await site.handle.query(recordQuery)).stages).toEqual(site.record().stages);
 });
 
 test('other writers are held during the downtime', async () => {
@@ -148,11 +161,12 @@ test('a command that cannot be taken is refused at once, with its rule', async (
   });
   expect(await site.handle.result()).toEqual({ site: 'acme', outcome: 'rolled-back' });
   // Of all that was written, only the command, the safety copy and the end were left to the server: they have to be in the history first.
+  // So was the first write, beside the search for a window.
   const { events } = await site.handle.fetchHistory();
   const written = (events ?? []).filter(
     (e) => e.activityTaskScheduledEventAttributes?.activityType?.name === 'projectSite',
   );
-  expect(written).toHaveLength(3);
+  expect(written).toHaveLength(4);
 });
 
 test('each of its workflows goes on as another run when its history is full: nothing it knew is lost, and no command', async () => {

@@ -4,6 +4,7 @@ import { onceOf } from '@perennial/domain/upgrade/site/rules';
 import {
   type ActivityOptions,
   isCancellation,
+  patched,
   proxyActivities,
   proxyLocalActivities,
 } from '@temporalio/workflow';
@@ -32,11 +33,22 @@ export const recordsOf = ({ tenant, upgrade, site }: Of): SiteRecords => {
     return joined(first, rest);
   };
   const { projectSite } = proxyActivities<SiteRecordActivities>(options(`write ${upgrade} ${site}`));
-  const { nextWindow } = proxyLocalActivities<SiteRecordActivities>({
+  const windows = proxyLocalActivities<SiteRecordActivities>({
     startToCloseTimeout: '10s',
     retry,
     summary: `windows of ${site}`,
   });
+  let windowsAsked = 0;
+  const nextWindow: SiteRecords['nextWindow'] = async (of) => {
+    windowsAsked += 1;
+    try {
+      return await windows.nextWindow(of);
+    } finally {
+      windowsAsked -= 1;
+    }
+  };
+  /** A replay gives overlapping local activities the end time of the last, which would move the site's deadlines. */
+  const wouldOverlap = (): boolean => windowsAsked > 0 && patched('one-local-activity');
   const here = proxyLocalActivities<SiteRecordActivities>({
     startToCloseTimeout: '5s',
     retry: { maximumAttempts: 1 },
@@ -49,8 +61,10 @@ export const recordsOf = ({ tenant, upgrade, site }: Of): SiteRecords => {
    */
   const projectWithin: SiteRecords['projectSite'] = async (projection) => {
     const sent = inParts(projection);
-    if (projection.events.some((event) => event.requestId !== undefined || onceOf(event) === undefined))
-      return projectSite(...sent);
+    const isRepeatable = projection.events.every(
+      (event) => event.requestId === undefined && onceOf(event) !== undefined,
+    );
+    if (!isRepeatable || wouldOverlap()) return projectSite(...sent);
     try {
       await here.projectSite(...sent);
     } catch (e) {

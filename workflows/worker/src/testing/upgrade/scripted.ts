@@ -1,4 +1,5 @@
 /** The activities of upgrades in memory: every site passes unless a test says else, and what was asked is written down. */
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { ApprovalActivities } from '@perennial/definitions/approval/activities';
 import type {
   SiteActivities,
@@ -33,6 +34,7 @@ export const scriptedUpgrade = () => {
   const following = new Set<string>();
   const away = new Map<string, number>();
   let says: Says = () => undefined;
+  let writeMs = 0;
 
   const planOf = (no: string) => {
     const found = plans.get(no);
@@ -103,6 +105,7 @@ export const scriptedUpgrade = () => {
       const left = away.get(record.upgrade) ?? 0;
       away.set(record.upgrade, left - 1);
       if (left > 0) throw new Error('the store is away');
+      if (writeMs > 0) await sleep(writeMs);
       sites.set(`${record.upgrade}/${record.site}`, record);
     },
     openWave: async ({ no, wave, at }) => ({
@@ -168,6 +171,10 @@ export const scriptedUpgrade = () => {
     /** So many times nothing can be written of its sites. */
     loseStore: (no: string, times: number): void => {
       away.set(no, times);
+    },
+    /** Each write of a site takes this long. */
+    slowStore: (ms: number): void => {
+      writeMs = ms;
     },
     run: (no: string) => runs.get(no),
     site: (no: string, site: string) => sites.get(`${no}/${site}`),
