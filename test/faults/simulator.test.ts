@@ -53,6 +53,7 @@ test('each checker reports a difference from what the simulator knows', { timeou
     headers: { 'X-Envelope-To': by },
   });
   writeFileSync(join(stack.dir, 'mail', 'planted.eml'), mail);
+  writeFileSync(join(stack.dir, 'log', 'planted.log'), '[TMPRL1100] Nondeterminism error');
 
   await roundOfChecks(world)();
   expect(faults.map(({ what }) => what)).toEqual(
@@ -64,6 +65,7 @@ test('each checker reports a difference from what the simulator knows', { timeou
       'a module that nobody named is shown as stated',
       'the sum of the payments differs',
       'a reply is lost',
+      'a workflow does not replay',
       'a contract promises services that nobody entered',
       'a Chinese mail has an unfilled placeholder: {name}',
     ]),

@@ -1,5 +1,4 @@
 /** The checkers that need no markers and no tally, for the stack of any test that has used the product. */
-import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { TestStack } from '@perennial/testkit/stack/start';
 import { listAll } from '../world/client.ts';
@@ -7,17 +6,13 @@ import { openMailbox } from '../world/mailbox.ts';
 import { addPerson, type Fault, newCustomer, newVendor, type World } from '../world/model.ts';
 import { figureFaults } from './figures.ts';
 import { lastingFaults } from './lasting.ts';
+import { logFaults, textOf } from './logs.ts';
 import type { ListedTicket } from './shapes.ts';
 import { conversationFaults } from './tickets.ts';
 import { type IsOurs, wordingFaults } from './wording.ts';
 
 /** Each costs about two seconds. */
 const maxCustomers = 4;
-
-const textOf = (cwd: string, pattern: string): string =>
-  globSync(pattern, { cwd })
-    .map((file) => readFileSync(join(cwd, file), 'utf8'))
-    .join('\n');
 
 /** A journey's users also write English, and choose ids. Ours are the words of our English mail, and generated ids. */
 const ourWords = (): IsOurs => {
@@ -30,12 +25,6 @@ const ourWords = (): IsOurs => {
     return flaw !== 'a raw id' || /-[\da-f]{10,}$/.test(words);
   };
 };
-
-const serverErrors = (dir: string): Fault[] =>
-  textOf(dir, 'log/*.log')
-    .split('\n')
-    .filter((line) => line.includes('request failed with an unexpected error'))
-    .map((detail) => ({ rule: 'integrity', what: 'a request returns 500', detail }));
 
 const recordFaults = async (world: World, key: string): Promise<Fault[]> => {
   const vendor = { ...newVendor(''), isTallied: false };
@@ -58,6 +47,7 @@ export const journeyFaults = async ({ ready, dir }: TestStack, key?: string): Pr
   const faults: Fault[] = [];
   const world: World = {
     urls: ready,
+    dir,
     operations: new Map(),
     mailbox: openMailbox(join(dir, 'mail')),
     vendors: [],
@@ -70,5 +60,5 @@ export const journeyFaults = async ({ ready, dir }: TestStack, key?: string): Pr
   if (key) faults.push(...(await lastingFaults(() => recordFaults(world, key))));
   const isOurs = ourWords();
   for (const mail of await world.mailbox.all()) faults.push(...wordingFaults(mail, [], isOurs));
-  return [...faults, ...serverErrors(dir)];
+  return [...faults, ...logFaults(dir)];
 };

@@ -5,6 +5,7 @@ import { type Fault, founderOf, type Vendor, type World } from '../world/model.t
 import { browser } from './browse.ts';
 import { figureFaults } from './figures.ts';
 import { lastingFaults } from './lasting.ts';
+import { logFaults } from './logs.ts';
 import { mailChecker } from './mail.ts';
 import type { ListedTicket } from './shapes.ts';
 import { conversationFaults, erasureFaults, listFaults } from './tickets.ts';
@@ -56,5 +57,6 @@ export const roundOfChecks = (world: World): (() => Promise<void>) => {
       await mailIsSent(world, vendor);
     }
     await checkMail();
+    for (const fault of logFaults(world.dir)) world.report(fault);
   };
 };

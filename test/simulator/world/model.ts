@@ -103,6 +103,8 @@ export type Fault = { rule: (typeof rules)[number]; what: string; detail: string
 
 export type World = {
   urls: { intake: string; notification: string; reporting: string; console: string };
+  /** The stack's folder, with its logs. */
+  dir: string;
   operations: Map<string, Operation>;
   mailbox: Mailbox;
   vendors: Vendor[];

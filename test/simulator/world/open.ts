@@ -37,6 +37,7 @@ const killWorker = async ({ pids }: TestStack): Promise<void> => {
 const populate = async (stack: TestStack, report: World['report']): Promise<World> => {
   const world: World = {
     urls: stack.ready,
+    dir: stack.dir,
     operations: await readOperations(stack.ready.intake),
     mailbox: openMailbox(join(stack.dir, 'mail')),
     vendors: [],
