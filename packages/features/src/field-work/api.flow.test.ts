@@ -238,7 +238,10 @@ test('a remote session starts only after consent, and its time is drawn', async 
     state: 'ended',
     timeLogged: true,
   });
-  expect((await customer.get(`/tickets/${no}/timeline`)).text).toContain('Cleared the queue');
+  const timeline = await customer.get(`/tickets/${no}/timeline`);
+  expect(timeline.text).toContain('Cleared the queue');
+  const [requested, ended] = timeline.json.items.filter(({ kind }) => kind === 'update-posted');
+  expect(ended.requestId).not.toBe(requested.requestId);
   await close(no);
   expect(await drawn(no)).toBe(hour / 2);
 });

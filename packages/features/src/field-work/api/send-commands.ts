@@ -21,7 +21,9 @@ const sendOne = async (
 ): Promise<{ timeLogged?: boolean; arrivalDueAt?: number }> => {
   try {
     const { record } = await findTicket(deps.store, scope, no);
-    const envelope = envelopeOf(name, { id, actor, receivedAt: at, requestId: scope.requestId }, body);
+    // The commands of one step are one action. Their ids differ only in the last part.
+    const requestId = id.slice(0, id.lastIndexOf('/'));
+    const envelope = envelopeOf(name, { id, actor, receivedAt: at, requestId }, body);
     const { clocks } = await giveCommand(deps, record, envelope);
     const dueAt = clocks.find((clock) => clock.name === arrivalClock)?.dueAt;
     if (name === 'stop-clock' && dueAt) return { arrivalDueAt: dueAt };
