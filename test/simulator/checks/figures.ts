@@ -104,6 +104,9 @@ const satisfactionFaults = async (
   ];
 };
 
+/** As the report defines its figure. */
+const isReported = ({ imported, run, uncovered }: ListedTicket): boolean => !imported && !run && !uncovered;
+
 const reportFaults = async (subject: Subject, contract: string, overview: Overview): Promise<Fault[]> => {
   const { vendor, tickets } = subject;
   const period = recentPeriod();
@@ -115,7 +118,7 @@ const reportFaults = async (subject: Subject, contract: string, overview: Overvi
     trpcPath('sla.report', { contract, period }),
   );
   const opened = tickets.filter(
-    (one) => one.contract.id === contract && !one.imported && one.openedAt >= period.slice(0, 10),
+    (one) => one.contract.id === contract && isReported(one) && one.openedAt >= period.slice(0, 10),
   );
   const faults = [
     ...disagreement(subject, 'the number of opened tickets', {

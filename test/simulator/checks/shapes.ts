@@ -8,6 +8,8 @@ export type ListedTicket = {
   turn: string;
   openedAt: string;
   imported?: object;
+  run?: string;
+  uncovered?: boolean;
   customer: string;
   module: string;
   contract: { id: string };

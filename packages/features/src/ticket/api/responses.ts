@@ -236,6 +236,10 @@ export const ticketSchema = model('Ticket', {
     .literal(true)
     .optional()
     .describe('Its clocks run on the vendor’s own targets, not on an agreed SLA'),
+  run: z
+    .string()
+    .optional()
+    .describe('The work that it belongs to, such as a migration. No quarterly report counts it'),
   uncovered: z.boolean().optional().describe('Opened after the contract had ended, so it has no SLA'),
   unverified: z.boolean().optional().describe('The channel could not prove who opened it'),
   cc: z.array(z.string()).optional(),

@@ -171,6 +171,7 @@ export const ticketView = (
       refiledAs: record.refiledAs,
       replyChannel: record.replyTo?.channel,
     }),
+    run: record.run,
     uncovered: record.uncovered,
     ownTargets: record.ownTargets,
     unverified: record.unverified,
