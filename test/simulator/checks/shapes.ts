@@ -15,6 +15,7 @@ export type ListedTicket = {
   contract: { id: string };
   sources: { module: string };
   requester: { name: string; email?: string };
+  cc?: string[];
   refiledAs?: string;
   refiledFrom?: string;
 };

@@ -72,7 +72,7 @@ export const conversationFaults = async (
 export const listFaults = (vendor: Vendor, listed: readonly ListedTicket[]): Fault[] => {
   const faults: Fault[] = [];
   const byNumber = new Map(listed.map((one) => [one.no, one]));
-  for (const { no, customer, lacksModule } of vendor.tickets.values()) {
+  for (const { no, customer, lacksModule, removedCc } of vendor.tickets.values()) {
     const found = byNumber.get(no);
     if (found?.customer !== customer)
       faults.push({
@@ -82,6 +82,8 @@ export const listFaults = (vendor: Vendor, listed: readonly ListedTicket[]): Fau
       });
     else if (lacksModule && found.sources.module === 'stated')
       faults.push({ rule: 'unknown', what: 'a module that nobody named is shown as stated', detail: no });
+    for (const address of found?.cc?.filter((one) => removedCc.has(one)) ?? [])
+      faults.push({ rule: 'readers', what: 'a removed address is in CC again', detail: `${no}: ${address}` });
   }
   const originals = listed.filter(
     ({ no, refiledFrom, description, title }) =>

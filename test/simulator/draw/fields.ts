@@ -216,6 +216,6 @@ export const fillers: Record<string, Filler> = {
 
 /** Optional fields that people nearly always fill in, or that the product needs in most cases. */
 export const usualFields = new Set(
-  `text class changeRecord rollback add assignee incident levelReason reference email price names rating plan reason
+  `text class changeRecord rollback add remove assignee incident levelReason reference email price names rating plan reason
   requester value customer invoice remember from requestType onPaper`.split(/\s+/),
 );

@@ -77,7 +77,8 @@ const replyByMail: Draw = async (turn) => {
   const { mail, person } = (await recentMail(turn, (one) => Boolean(ticketIn(one.subject)))) ?? {};
   const replyTo = mail && ticketIn(mail.subject);
   if (!person || !replyTo || person.isErased) return undefined;
-  return { kind: 'mail', by: person.email, replyTo, text: turn.dice.text(), cc: colleagues(turn, person) };
+  const cc = [...mail.cc, ...colleagues(turn, person)];
+  return { kind: 'mail', by: person.email, replyTo, text: turn.dice.text(), cc };
 };
 
 const followLink =

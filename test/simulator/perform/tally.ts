@@ -27,6 +27,7 @@ export const newTicket = (customer: string, addresses: readonly string[]): Ticke
   no: '',
   customer,
   addresses: new Set(addresses),
+  removedCc: new Set(),
   messages: new Set(),
 });
 
@@ -92,6 +93,10 @@ export const tallyCommand = (
   if (conversation.includes(command))
     for (const word of markersIn(textAt(body, 'text') ?? '')) ticket.messages.add(word);
   if (fields.module) ticket.lacksModule = false;
+  if (command === 'cc') {
+    for (const address of addressesIn(fields.remove)) ticket.removedCc.add(address);
+    for (const address of addressesIn(fields.add)) ticket.removedCc.delete(address);
+  }
   if (['cc', 'correct', 'merge', 'refile'].includes(command)) ticket.readdressedAt = Date.now();
   if (
     command === 'correct' &&

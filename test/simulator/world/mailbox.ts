@@ -6,6 +6,8 @@ import PostalMime from 'postal-mime';
 
 export type Mail = {
   to: string[];
+  /** The addresses in its Cc header. */
+  cc: string[];
   /** Epoch ms. */
   at: number;
   messageId: string;
@@ -31,12 +33,14 @@ const readMail = async (path: string): Promise<Mail> => {
     date = '',
     messageId = '',
     replyTo,
+    cc = [],
     subject = '',
     text = '',
     html = '',
   } = await PostalMime.parse(await readFile(path));
   return {
     to: headers.filter(({ key }) => key === 'x-envelope-to').map(({ value }) => value.toLowerCase()),
+    cc: cc.flatMap(({ address }) => address ?? []),
     at: Date.parse(date),
     messageId,
     replyTo: replyTo?.[0]?.address,

@@ -38,6 +38,8 @@ export type Ticket = {
   customer: string;
   /** Each address that was ever its requester's or in its CC. */
   addresses: Set<string>;
+  /** The addresses that were taken off its CC, and that nobody has put back. */
+  removedCc: Set<string>;
   /** When an address may last have been taken off it. Epoch ms. */
   readdressedAt?: number;
   /** The id of the customer's user who opened it. It follows them to a new address. */
