@@ -38,8 +38,12 @@ test('each checker reports a difference from what the simulator knows', { timeou
   const body = { title: '请帮忙看一下', description: '详见 MK000001', requester, ...place };
   await replay(world, [{ kind: 'request', by, route: 'POST /v1/tickets', params: {}, body }]);
   const [[, marker], ticket] = [[...world.markers].at(-1), [...vendor.tickets.values()].at(-1)];
+  const copied = 'user9@kh-1.yuanhang.example';
+  const route = 'POST /v1/tickets/{no}/cc';
+  await replay(world, [{ kind: 'request', by, route, params: { no: ticket.no }, body: { add: [copied] } }]);
 
   marker.isInternal = true;
+  ticket.removedCc.add(copied);
   ticket.lacksModule = true;
   world.markers.set('MK900000', { ...marker, typedInto: 'a reply' });
   ticket.messages.add('MK900000');
@@ -65,6 +69,7 @@ test('each checker reports a difference from what the simulator knows', { timeou
       'a module that nobody named is shown as stated',
       'the sum of the payments differs',
       'a reply is lost',
+      'a removed address is in CC again',
       'a workflow does not replay',
       'a contract promises services that nobody entered',
       'a Chinese mail has an unfilled placeholder: {name}',
