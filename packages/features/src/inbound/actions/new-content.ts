@@ -13,6 +13,7 @@ import { everyItem } from '@perennial/store/every-item';
 import { deliveriesOf } from '../../email/actions/trace.ts';
 import type { Store } from '../../store.ts';
 import { senderScope, vendorScope } from './deps.ts';
+import { quotedTickets } from './thread.ts';
 
 /** `subject` is empty if the ticket has it already. */
 export type NewContent = Folded & { subject: string };
@@ -97,11 +98,11 @@ export const withoutForeignText = async (
   message: InboundMessage,
   sender: Sender | undefined,
 ): Promise<InboundMessage> => {
-  const { adoption, ticket: no } = message;
-  if (!adoption || !sender || !no || (await store.tickets.get(senderScope(message, sender), no)))
-    return message;
-  const foreign = await store.tickets.get(vendorScope(message), no);
-  if (!foreign) return message;
-  const { added } = await newContentOf(store, message, [foreign.record]);
+  if (!message.adoption || !sender) return message;
+  const foreign: TicketRecord[] = [];
+  for (const ticket of await quotedTickets(store, message))
+    if (!(await store.tickets.get(senderScope(message, sender), ticket.no))) foreign.push(ticket);
+  if (foreign.length === 0) return message;
+  const { added } = await newContentOf(store, message, foreign);
   return { ...message, subject: '', text: added, quoted: '' };
 };

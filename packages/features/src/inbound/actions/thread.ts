@@ -6,6 +6,7 @@ import { bareSubject, isReplySubject, ticketsMeantBy } from '@perennial/domain/i
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { isEnded, openStates } from '@perennial/domain/ticket/rules';
 import type { Known } from '@perennial/store/inbound/senders';
+import type { Store } from '../../store.ts';
 import { type InboundDeps, vendorScope } from './deps.ts';
 
 export type Thread = Known & {
@@ -82,14 +83,29 @@ const participant = (
   return cc.includes(email) ? { customer, name: from.name ?? email, email } : undefined;
 };
 
+/** The ticket whose mail the message answers, by its reply token or its references. */
+const referencedBy = async (store: Store, message: InboundMessage): Promise<string | undefined> =>
+  message.thread ?? (await store.inbound.ticketOf(message, message.references ?? []));
+
+/** The tickets whose title or text the message may repeat, whoever may see them. */
+export const quotedTickets = async (store: Store, message: InboundMessage): Promise<TicketRecord[]> => {
+  const { ticket, subject = '' } = message;
+  const answered = [ticket, await referencedBy(store, message)].filter((no) => no !== undefined);
+  const numbers = new Set([...answered, ...ticketsMeantBy(subject).slice(0, maxNumbers)]);
+  const found = await Promise.all([...numbers].map((no) => store.tickets.get(vendorScope(message), no)));
+  return found
+    .flatMap((one) => one?.record ?? [])
+    .filter(({ no, title }) => answered.includes(no) || subject.includes(title));
+};
+
 /** Tickets that the message may be about, the strongest evidence first. */
 const candidates = async ({ store }: InboundDeps, message: InboundMessage): Promise<string[]> => {
   const intent = message.adoption?.intent ?? message.intent;
   if (intent?.kind === 'open' && message.triage?.reason === 'afterClosing' && message.ticket)
     return [message.ticket];
   if (intent) return 'ticket' in intent && intent.ticket ? [intent.ticket] : [];
-  const { thread, references = [], subject, text } = message;
-  const referenced = thread ?? (await store.inbound.ticketOf(message, references));
+  const { subject, text } = message;
+  const referenced = await referencedBy(store, message);
   const named = subject === undefined ? ticketNumbersIn(text) : ticketsMeantBy(subject);
   return [...(referenced ? [referenced] : []), ...named.slice(0, maxNumbers)];
 };
