@@ -149,6 +149,23 @@ test.each([
   },
 );
 
+test("a colleague's reply that an ended ticket refused shows another customer nothing of it", async () => {
+  const { store, scopeOf, clock } = box.world;
+  const address = 'chen@vendor.example';
+  await box.put('people', { id: 'chen', name: 'Chen', contacts: { email: address } });
+  const grant = { person: 'chen', role: 'agent', from: clock.now, expiresAt: clock.now + 60_000 };
+  await store.identity.grants.grant(scopeOf('administrator'), { ...grant, reason: 'test' });
+  const { ticket: no } = await box.receive({ subject: 'secret title' });
+  await box.li.post(`/tickets/${no}/cancel`, { reason: 'a duplicate' });
+  const reply = { address, thread: no, staffReply: 'public', text: 'one more' };
+  const held = await box.receive({ ...reply, subject: `Re: [P1] [${no}] secret title` });
+  expect(held.triage.reason).toBe('refused');
+  const { ticket } = (await adopt(held, { customer: 'bohai' })).json;
+  const shown = JSON.stringify([await box.ticket(ticket), await box.timeline(ticket)]);
+  expect(shown).toContain('one more');
+  expect(shown).not.toContain('secret');
+});
+
 test("a former colleague's address does not become a customer's", async () => {
   const { store, scopeOf } = box.world;
   const email = 'gone@vendor.example';
