@@ -7,6 +7,9 @@ export const idHash = (key: string): string => createHash('sha256').update(key).
 export const idHashIn = (messageId: string): string | undefined =>
   /^[\da-f]{40}(?=[.@])/.exec(messageId)?.[0];
 
+/** Whether it is the id of one of our threads, or of a mail that we sent without a reply token. */
+export const isOwnMessageId = (messageId: string): boolean => /^[\da-f]{40}@/.test(messageId);
+
 /** All mails with a confirmation code share this thread, by which a bounce or reply that quotes one is recognised. */
 export const confirmationThread = 'confirmation';
 

@@ -2,6 +2,8 @@
 
 import { type Conversation, type Folded, foldQuotes } from '@perennial/channels/email/fold';
 import { isKnownSubject } from '@perennial/channels/email/quote-header';
+import { quotedLines } from '@perennial/channels/email/quotes';
+import { isOwnMessageId } from '@perennial/channels/email/trace';
 import type { InboundMessage, Sender } from '@perennial/domain/inbound/rules';
 import { bareSubject } from '@perennial/domain/inbound/subject';
 import { typedIn } from '@perennial/domain/search/ticket-text';
@@ -92,17 +94,33 @@ export const newContentOf = async (
   };
 };
 
-/** An adopted reply to another customer's ticket keeps only its own words: that ticket's title and quotes go. */
+/** Where a quote is marked with `>`, an answer below it stays. */
+const withoutQuotes = (text: string): string => {
+  const lines = text.split('\n');
+  const isMarked = lines.map((line) => line.trimStart().startsWith('>'));
+  const isQuoted = isMarked.includes(true) ? isMarked : quotedLines(lines);
+  return lines
+    .filter((_, at) => !isQuoted[at])
+    .join('\n')
+    .trim();
+};
+
+/**
+ * An adopted reply loses its subject and quotes if they may be about another customer. That is so for a reply to their
+ * ticket, and for one to any mail of ours that belongs to no ticket, such as a page or a report.
+ */
 export const withoutForeignText = async (
   store: Store,
   message: InboundMessage,
   sender: Sender | undefined,
 ): Promise<InboundMessage> => {
   if (!message.adoption || !sender) return message;
+  const quoted = await quotedTickets(store, message);
   const foreign: TicketRecord[] = [];
-  for (const ticket of await quotedTickets(store, message))
+  for (const ticket of quoted)
     if (!(await store.tickets.get(senderScope(message, sender), ticket.no))) foreign.push(ticket);
-  if (foreign.length === 0) return message;
+  const mayBeForeign = quoted.length > 0 ? foreign.length > 0 : message.references?.some(isOwnMessageId);
+  if (!mayBeForeign) return message;
   const { added } = await newContentOf(store, message, foreign);
-  return { ...message, subject: '', text: added, quoted: '' };
+  return { ...message, subject: '', text: withoutQuotes(added), quoted: '' };
 };

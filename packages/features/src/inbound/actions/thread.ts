@@ -91,7 +91,7 @@ const referencedBy = async (store: Store, message: InboundMessage): Promise<stri
 export const quotedTickets = async (store: Store, message: InboundMessage): Promise<TicketRecord[]> => {
   const { ticket, subject = '' } = message;
   const answered = [ticket, await referencedBy(store, message)].filter((no) => no !== undefined);
-  const numbers = new Set([...answered, ...ticketsMeantBy(subject).slice(0, maxNumbers)]);
+  const numbers = new Set([...answered, ...ticketNumbersIn(subject).slice(0, maxNumbers)]);
   const found = await Promise.all([...numbers].map((no) => store.tickets.get(vendorScope(message), no)));
   return found
     .flatMap((one) => one?.record ?? [])

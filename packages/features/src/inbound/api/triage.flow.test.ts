@@ -166,6 +166,39 @@ test("a colleague's reply that an ended ticket refused shows another customer no
   expect(shown).not.toContain('secret');
 });
 
+test.each([
+  ['a page that names a ticket', 'li.wei@vendor.example', true, []],
+  ['a page about a waiting message', 'li.wei@vendor.example', false, [`${'a'.repeat(40)}@vendor.example`]],
+  ['a report', 'consultant@example.org', false, [`${'b'.repeat(40)}@vendor.example`]],
+])(
+  'an adopted reply to %s shows another customer nothing of it',
+  async (_, address, isTicket, references) => {
+    const no = isTicket ? (await box.receive({ subject: 'secret title' })).ticket : '';
+    const text = 'a new question\n\nOn Monday, Support wrote:\n> secret title';
+    const held = await box.receive({
+      address,
+      subject: `Re: 疑似宕机：${no} secret title`,
+      text,
+      references,
+    });
+    const { ticket } = (await adopt(held, { customer: 'bohai' })).json;
+    const shown = JSON.stringify([await box.ticket(ticket), await box.timeline(ticket)]);
+    expect(shown).toContain('a new question');
+    expect(shown).not.toContain('secret');
+  },
+);
+
+test('an adopted reply to somebody else keeps its subject and quote', async () => {
+  const references = [`${'c'.repeat(40)}.camel@example.org`];
+  const text = 'see below\n\n> the printer jams';
+  const held = await box.receive({ address: 'new@example.org', subject: 'Re: Labels', text, references });
+  const { ticket } = (await adopt(held, { customer: 'bohai' })).json;
+  expect(await box.ticket(ticket)).toMatchObject({
+    title: 'Labels',
+    description: expect.stringContaining('jams'),
+  });
+});
+
 test("a former colleague's address does not become a customer's", async () => {
   const { store, scopeOf } = box.world;
   const email = 'gone@vendor.example';
