@@ -58,6 +58,9 @@ export const page = <Item extends z.ZodType>(item: Item) =>
 /** Lets a record with readonly arrays be checked against a schema's type. */
 export type Frozen<T> = unknown extends T ? T : { readonly [K in keyof T]: Frozen<T[K]> };
 
+/** What a handler passes to `respond`. It may have further fields, which the response leaves out. */
+export type ViewOf<Schema> = Frozen<z.output<Schema>>;
+
 type FormatInstant = (ms: number) => string;
 
 const project = (schema: z.core.$ZodType, value: unknown, format: FormatInstant): unknown => {
@@ -86,6 +89,6 @@ const project = (schema: z.core.$ZodType, value: unknown, format: FormatInstant)
  */
 export const present = <Schema extends z.ZodType>(
   schema: Schema,
-  record: Frozen<z.output<Schema>>,
+  record: ViewOf<Schema>,
   format: FormatInstant = (ms) => new Date(ms).toISOString(),
 ): z.input<Schema> => project(schema, record, format) as z.input<Schema>;

@@ -7,7 +7,7 @@ import type { AppEnv } from './app-env.ts';
 import { readBody, readQuery } from './body.ts';
 import { declareRoute, type Method, type Permission } from './may-declare.ts';
 import { reasonHeader, reasonQuery } from './reason.ts';
-import { type Frozen, messageFields, model } from './response.ts';
+import { messageFields, model, type ViewOf } from './response.ts';
 import { toResponse } from './to-response.ts';
 import { type Versioned, versioned } from './versions.ts';
 
@@ -39,10 +39,6 @@ const problemSchema = z
 /** The schema of a JSON body, the media type of any other body, or null for no body. */
 type ResponseBody = z.ZodType | `${string}/${string}` | null;
 
-/** `c.json()` returns its argument's type as `_data`, so the compiler checks it against the schema. */
-type Reply<Body> = Response &
-  (Body extends z.ZodType ? { _data?: Frozen<z.input<Body>> } | { _format: 'body' } : unknown);
-
 /**
  * The route's schemas, bound to one request. Input is validated when the handler reads it, so a handler that looks up
  * its record first reports 403 or 404 before 422.
@@ -56,7 +52,7 @@ type BoundSchemas<Body, Query, Result> = {
    */
   checkVersion: () => Promise<boolean>;
   /** Responds with the fields that `response` declares, and with instants at +08:00. */
-  respond: (record: Frozen<z.output<Result>>, status?: ContentfulStatusCode) => Reply<Result>;
+  respond: (record: ViewOf<Result>, status?: ContentfulStatusCode) => Response;
 };
 
 type Route<Path extends string, Body, Query, Result> = Versioned & {
@@ -84,7 +80,7 @@ type Route<Path extends string, Body, Query, Result> = Versioned & {
   handle: (
     c: Context<AppEnv, Path>,
     schemas: BoundSchemas<Body, Query, Result>,
-  ) => Promise<Reply<NoInfer<Result>>> | Reply<NoInfer<Result>>;
+  ) => Promise<Response> | Response;
 };
 
 const idempotencyKey = z
@@ -172,13 +168,8 @@ export const route = <
         checkVersion,
         readBody: () => readBody(c, body ?? undeclared('body')),
         readQuery: () => readQuery(c, definition.query ?? undeclared('query')),
-        respond: (result, status) => {
-          const reply: Response = c.json(
-            toResponse(responseSchema ?? undeclared('response'), result),
-            status,
-          );
-          return reply as Reply<Result>;
-        },
+        respond: (result, status) =>
+          c.json(toResponse(responseSchema ?? undeclared('response'), result), status),
       }),
     ),
   );

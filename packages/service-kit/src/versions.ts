@@ -36,11 +36,15 @@ export const mayEditType = (app: Routed, scope: Scope, type: string): boolean =>
       record?.startsWith(`${type}/`) && typeof permission === 'string' && may(scope, permission),
   );
 
-/** A proxy that compresses responses marks their ETags as weak, and shells drop quotes. */
+/**
+ * A proxy that compresses a response changes its ETag: nginx marks it as weak, and Caddy and Apache append the
+ * encoding. Shells drop quotes.
+ */
 const etagsIn = (header: string | undefined): string[] | undefined =>
   header
     ?.split(',')
     .map((one) => one.trim().replaceAll(/^W\/|"/g, ''))
+    .map((one) => one.replace(/-(gzip|br|zstd)$/, ''))
     .map((one) => (one === '*' ? one : `"${one}"`));
 
 export const versioned = (

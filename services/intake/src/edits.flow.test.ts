@@ -125,6 +125,13 @@ test('"0" only creates, * only replaces, and lists and weak ETags match', async 
   expect((await putCustomer('forms', 'c', `"other", W/${headers.get('etag')}`)).status).toBe(200);
 });
 
+test.each(['gzip', 'br', 'zstd'])('an ETag matches after a proxy has appended -%s', async (encoding) => {
+  const id = `proxied-${encoding}`;
+  const etag = (await putCustomer(id, 'a', '"0"')).headers.get('etag').replace(/"$/, `-${encoding}"`);
+  expect((await putCustomer(id, 'b', etag)).status).toBe(200);
+  expect((await putCustomer(id, 'c', etag)).status).toBe(409);
+});
+
 test('a missing record is a 404, whatever If-Match says', async () => {
   const call = { body: { title: 'x', reason: 'x' }, headers: { 'if-match': '"stale"' } };
   expect((await world.as('lead', 'POST', '/v1/problems/PB-999/edit', call)).status).toBe(404);

@@ -9,7 +9,7 @@ import { route } from '@perennial/service-kit/route';
 import type { Session } from '@perennial/store/core/transaction';
 import type { RecordRepository } from '@perennial/store/record/repository';
 import type { z } from 'zod';
-import { findRecord, show, tagOf, type View } from './read-routes.ts';
+import { findRecord, tagOf, type View } from './read-routes.ts';
 
 /** `also`: work for the same transaction that depends on the request. */
 type ActionEdit<R> = Edit<R> & { also?: (session: Session) => Promise<void> };
@@ -80,14 +80,14 @@ export const addAction = <R extends StoredRecord, Body>(
     reason,
     body: action.body,
     response: view.schema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const id = c.req.param(type.idField) ?? '';
       // A 404 precedes a 422.
       await findRecord(records, scope, id);
       const body = await readBody();
       const record = await around(scope, () => runAction(records, action, { scope, id, body }));
-      return c.json(await show(view, record, scope));
+      return respond(await view.of(record, scope));
     },
   });
 };

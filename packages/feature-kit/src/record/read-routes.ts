@@ -7,7 +7,6 @@ import { msg } from '@perennial/messages/message';
 import type { App } from '@perennial/service-kit/app';
 import { page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
-import { toResponse } from '@perennial/service-kit/to-response';
 import type { RecordRepository } from '@perennial/store/record/repository';
 import type { z } from 'zod';
 
@@ -22,9 +21,6 @@ export const findRecord = async <R>(records: RecordRepository<R>, scope: Scope, 
   if (!record) throw notFound(msg('record.notFound', { id }));
   return record;
 };
-
-export const show = async <R>({ schema, of }: View<R>, record: R, scope: Scope): Promise<object> =>
-  Object(toResponse(schema, await of(record, scope)));
 
 export const addReadRoutes = <R extends StoredRecord>(
   app: App,
@@ -42,10 +38,10 @@ export const addReadRoutes = <R extends StoredRecord>(
     summary: `List ${labels.en.plural.toLowerCase()} in order of \`${sortBy}\``,
     query,
     response: page(view.schema),
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { items, nextCursor } = await records.list(c.var.scope, readQuery());
-      return c.json({
-        items: await Promise.all(items.map((one) => show(view, one, c.var.scope))),
+      return respond({
+        items: await Promise.all(items.map((one) => view.of(one, c.var.scope))),
         nextCursor,
       });
     },
@@ -56,9 +52,9 @@ export const addReadRoutes = <R extends StoredRecord>(
     record: `${type.name}/:${idField}`,
     summary: `Get one ${labels.en.singular.toLowerCase()}`,
     response: detail.schema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
-      return c.json(await show(detail, await findRecord(records, scope, c.req.param(idField) ?? ''), scope));
+      return respond(await detail.of(await findRecord(records, scope, c.req.param(idField) ?? ''), scope));
     },
   });
 };

@@ -6,7 +6,6 @@ import { siteOf } from '@perennial/feature-kit/http/sites';
 import { msg } from '@perennial/messages/message';
 import { instant, model, page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
-import { toResponse } from '@perennial/service-kit/to-response';
 import type { Context } from 'hono';
 import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';
@@ -116,7 +115,7 @@ export const routes: Routes = (app, deps) => {
     tag,
     query: listQuery,
     response: page(summarySchema),
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { site } = readQuery();
       if (site !== undefined) await siteOf(store, c.var.scope, site);
       const { vulnerabilities, viewOf } = await load(c.var.scope, site);
@@ -128,7 +127,7 @@ export const routes: Routes = (app, deps) => {
             b.unknownSites - a.unknownSites ||
             severities.indexOf(a.severity) - severities.indexOf(b.severity),
         );
-      return c.json({ items: items.map((one) => toResponse(summarySchema, one)) });
+      return respond({ items });
     },
   });
 

@@ -23,7 +23,7 @@ export const routes: Routes = (app, deps) => {
     tag: 'Hooks',
     body: alertGroup,
     response: list(outcomeSchema.extend({ fingerprint: z.string().optional() })),
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope, receivedAt } = c.var;
       const group = await readBody();
       const parsed = group.alerts.map((given) => alert.safeParse(given));
@@ -47,7 +47,7 @@ export const routes: Routes = (app, deps) => {
             errors.push({ ...fault, path: `/alerts/${at}${fault.path}` });
         else items.push({ fingerprint: result.data?.fingerprint, ...outcome });
       }
-      if (errors.length === 0) return c.json({ items });
+      if (errors.length === 0) return respond({ items });
       const { code, text: message } = invalid(errors);
       throw new DomainError(
         code,

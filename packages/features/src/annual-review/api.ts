@@ -95,12 +95,12 @@ export const routes: Routes = (app, deps) => {
     tag,
     response: contractSourceSchema,
     statuses: { 200: 'The draft', 409: 'The proposal has not been accepted' },
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const { no, contract, draft } = await findRecord(store.annualReviews, scope, c.req.param('no'));
       if (!draft) throw new DomainError('record.illegalTransition', msg('annualReview.noDraft', { no }));
       const amended = draft.id === contract ? await store.contracts.get(scope, contract) : undefined;
-      return c.json({ version: amended?.version ?? 0, file: draft });
+      return respond({ version: amended?.version ?? 0, file: draft });
     },
   });
 };

@@ -3,7 +3,6 @@ import { addReadRoutes, findRecord, tagOf } from '@perennial/feature-kit/record/
 import type { AppEnv } from '@perennial/service-kit/app-env';
 import { instant, model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
-import { toResponse } from '@perennial/service-kit/to-response';
 import type { Context } from 'hono';
 import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';
@@ -78,7 +77,6 @@ export const routes: Routes = (app, deps) => {
     response: schema,
   } as const;
   const find = (c: Context<AppEnv>) => findRecord(store.assessments, c.var.scope, c.req.param('no') ?? '');
-  const shown = (one: Assessment) => toResponse(schema, of(one));
 
   addReadRoutes(app, assessment, store.assessments, { schema, of });
   route(app, {
@@ -88,7 +86,7 @@ export const routes: Routes = (app, deps) => {
     body: assessmentBody,
     keyed: true,
     statuses: { 201: 'The draft', 409: 'The contract has no consulting left' },
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const body = await readBody();
       const site = await store.registers.get(scope, 'sites', body.site);
@@ -98,7 +96,7 @@ export const routes: Routes = (app, deps) => {
         customers: site ? [site.customer] : [],
       });
       const opening = openAssessment(deps, scope, { ...body, serviceRequest, key: requestKey(c, body) });
-      return c.json(shown(await withinContracts(deps, scope, now(), opening)), 201);
+      return respond(of(await withinContracts(deps, scope, now(), opening)), 201);
     },
   });
   route(app, {
@@ -107,22 +105,22 @@ export const routes: Routes = (app, deps) => {
     record: 'assessment/:no',
     summary: 'Write a draft’s summary, ratings and findings',
     body: assessmentChange,
-    handle: async (c, { readBody }) =>
-      c.json(shown(await editAssessment(deps, c.var.scope, await find(c), await readBody()))),
+    handle: async (c, { readBody, respond }) =>
+      respond(of(await editAssessment(deps, c.var.scope, await find(c), await readBody()))),
   });
   route(app, {
     ...shared,
     path: '/v1/assessments/:no/submit',
     summary: 'Submit a draft for an engineer’s signature, after which the customer gets it',
-    handle: async (c) => c.json(shown(await submitAssessment(deps, c.var.scope, await find(c)))),
+    handle: async (c, { respond }) => respond(of(await submitAssessment(deps, c.var.scope, await find(c)))),
   });
   route(app, {
     ...shared,
     path: '/v1/assessments/:no/withdraw',
     summary: 'Withdraw a draft, which releases what it reserved',
     body: withdrawBody,
-    handle: async (c, { readBody }) =>
-      c.json(shown(await withdrawAssessment(deps, c.var.scope, await find(c), (await readBody()).reason))),
+    handle: async (c, { readBody, respond }) =>
+      respond(of(await withdrawAssessment(deps, c.var.scope, await find(c), (await readBody()).reason))),
   });
   route(app, {
     ...shared,
@@ -130,7 +128,7 @@ export const routes: Routes = (app, deps) => {
     permission: 'assessment.decide',
     summary: 'Accept or decline a recommendation. An accepted one becomes an improvement action',
     body: decisionBody,
-    handle: async (c, { readBody }) =>
-      c.json(shown(await decide(deps, c.var.scope, await find(c), await readBody()))),
+    handle: async (c, { readBody, respond }) =>
+      respond(of(await decide(deps, c.var.scope, await find(c), await readBody()))),
   });
 };

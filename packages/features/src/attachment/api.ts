@@ -33,7 +33,7 @@ export const routes: Routes = (app, { store }) => {
     bodyType: 'application/octet-stream',
     statuses: { 201: 'The hash, size and media type' },
     response: attachmentSchema,
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { name } = readQuery();
       const bytes = new Uint8Array(await c.req.arrayBuffer());
       if (bytes.length === 0) throw invalid([{ path: '', code: 'empty', ...msg('attachment.empty') }]);
@@ -45,7 +45,7 @@ export const routes: Routes = (app, { store }) => {
         type,
         ...(name === undefined ? {} : { name }),
       });
-      return c.json({ ...meta, createdAt: new Date(meta.createdAt).toISOString() }, 201);
+      return respond({ ...meta, createdAt: new Date(meta.createdAt).toISOString() }, 201);
     },
   });
   const find = async (c: Context<AppEnv>, sha256: string) => {

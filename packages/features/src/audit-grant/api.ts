@@ -46,8 +46,8 @@ export const routes: Routes = (app, { store, now }) => {
     description: 'Includes expired ones. `inForce` marks the active ones.',
     tag,
     response: list(auditGrantSchema),
-    handle: async (c) =>
-      c.json({ items: (await auditGrants.list(c.var.scope)).map((grant) => view(grant, now())) }),
+    handle: async (c, { respond }) =>
+      respond({ items: (await auditGrants.list(c.var.scope)).map((grant) => view(grant, now())) }),
   });
   route(app, {
     method: 'post',
@@ -59,7 +59,7 @@ export const routes: Routes = (app, { store, now }) => {
     body: auditGrantBody,
     statuses: { 201: 'The grant' },
     response: auditGrantSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const draft = await readBody();
       const faults = grantFaults(draft, scope.actor.id, now());
@@ -68,7 +68,7 @@ export const routes: Routes = (app, { store, now }) => {
         const message = msg('auditGrant.unknownHolder', { person: draft.person });
         throw invalid([{ path: '/person', code: 'unknown', ...message }]);
       }
-      return c.json(view(await auditGrants.create(scope, draft), now()), 201);
+      return respond(view(await auditGrants.create(scope, draft), now()), 201);
     },
   });
   route(app, {
@@ -79,13 +79,13 @@ export const routes: Routes = (app, { store, now }) => {
     tag,
     reason: 'always',
     response: auditGrantSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const id = c.req.param('id');
       if (!(await auditGrants.get(scope, id))) throw absent(id);
       const grant = await auditGrants.revoke(scope, id, needReason(c, msg('reason.grantRevoked', { id })));
       if (!grant) throw absent(id);
-      return c.json(view(grant, now()));
+      return respond(view(grant, now()));
     },
   });
 };

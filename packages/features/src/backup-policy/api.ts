@@ -11,7 +11,6 @@ import { msg } from '@perennial/messages/message';
 import { parseJson } from '@perennial/service-kit/body';
 import { instant, model, page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
-import { toResponse } from '@perennial/service-kit/to-response';
 import { z } from 'zod';
 import type { IntakeDeps, Routes } from '../api-deps.ts';
 import { productOfSite } from '../product/queries/of-site.ts';
@@ -95,13 +94,13 @@ export const routes: Routes = (app, deps) => {
     summary: 'List the state of every site’s backups',
     tag,
     response: page(summarySchema),
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const policies = new Map((await backupPolicies.list(scope)).items.map((one) => [one.id, one]));
       const views = await Promise.all(
         (await sitesOf(store, scope)).map((site) => viewOf(deps, scope, site, policies.get(site.id))),
       );
-      return c.json({ items: views.map((view) => toResponse(summarySchema, view)) });
+      return respond({ items: views });
     },
   });
 

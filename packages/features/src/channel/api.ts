@@ -114,12 +114,12 @@ export const routes: Routes = (app, deps) => {
     summary: 'Test a channel against its provider',
     tag,
     response: channelTestSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const [{ scope }, id] = [c.var, c.req.param('id')];
       const channel = await channels.open({ tenant: scope.tenant, id });
       if (!channel) throw missing(id);
       const { result, error } = await check(channel, deps, scope);
-      return c.json({ result, ...(error && { error: findingIn(localeOf(c), error, surfaceOf(c)) }) });
+      return respond({ result, ...(error && { error: findingIn(localeOf(c), error, surfaceOf(c)) }) });
     },
   });
   route(app, {

@@ -21,7 +21,7 @@ export const routes: Routes = (app, deps) => {
     method: 'get',
     path: '/v1/chat',
     summary: 'Get the caller’s chat, with the agents’ replies',
-    handle: async (c) => c.json(await chatView(deps, await chatOf(c))),
+    handle: async (c, { respond }) => respond(await chatView(deps, await chatOf(c))),
   });
   route(app, {
     ...shared,
@@ -31,6 +31,6 @@ export const routes: Routes = (app, deps) => {
     description: 'The assistant answers in the language of `Accept-Language`.',
     keyed: true,
     body: chatMessage,
-    handle: async (c) => c.json(await postMessage(c, deps, await chatOf(c))),
+    handle: async (c, { respond }) => respond(await postMessage(c, deps, await chatOf(c))),
   });
 };

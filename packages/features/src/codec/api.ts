@@ -47,14 +47,14 @@ export const routes: Routes = (app, { store }) => {
       404: 'A key belongs to another vendor. Nothing was decrypted',
     },
     response: payloadsSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const namespace = namespaceOf(c.req.header('X-Namespace'));
       const sent = (await readBody()).payloads;
       const { payloads, keys } = await openAll(ring, scope.tenant, sent);
       await store.decodes.note(scope, { namespace, payloads: sent.length, keys });
       c.header('Cache-Control', 'no-store');
-      return c.json({ payloads });
+      return respond({ payloads });
     },
   });
   route(app, {
@@ -67,12 +67,12 @@ export const routes: Routes = (app, { store }) => {
     body: codecBody,
     statuses: { 200: 'The payloads, in request order' },
     response: payloadsSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       namespaceOf(c.req.header('X-Namespace'));
       const { payloads } = await readBody();
       const key = await ring.active(scope.tenant);
-      return c.json({ payloads: payloads.map((wire) => toWire(sealPayload(fromWire(wire), key))) });
+      return respond({ payloads: payloads.map((wire) => toWire(sealPayload(fromWire(wire), key))) });
     },
   });
 };

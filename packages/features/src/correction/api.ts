@@ -44,10 +44,10 @@ export const routes: Routes = (app, deps) => {
     tag: 'Reports',
     query,
     response: list(signedReportSchema).extend({ currency: z.string() }),
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const contract = await findContract(store, scope, c.req.param('id'));
-      return c.json({
+      return respond({
         currency: currencyOf(contract),
         items: await signedReports(store, scope, contract, readQuery().report),
       });
@@ -64,10 +64,10 @@ export const routes: Routes = (app, deps) => {
     body,
     statuses: { 201: 'The name of the correction', 409: 'No figure differs' },
     response: z.object({ report }),
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const contract = await findContract(store, scope, c.req.param('id'));
-      return c.json({ report: await correctReport(deps, scope, contract, await readBody()) }, 201);
+      return respond({ report: await correctReport(deps, scope, contract, await readBody()) }, 201);
     },
   });
 };

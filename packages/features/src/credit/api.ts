@@ -52,10 +52,10 @@ const readRoutes: Routes = (app, { store }) => {
     tag,
     query,
     response: page(creditSchema),
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const { items, nextCursor } = await store.credits.list(scope, readQuery());
-      return c.json({
+      return respond({
         items: items.map((record) => creditView(record, scope)),
         ...(nextCursor ? { nextCursor } : {}),
       });
@@ -68,12 +68,12 @@ const readRoutes: Routes = (app, { store }) => {
     summary: 'Get a credit with its evidence and history',
     tag,
     response: creditDetailSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const id = c.req.param('id');
       const record = await store.credits.get(scope, id);
       if (!record) throw absent(id);
-      return c.json(creditDetail(record, scope));
+      return respond(creditDetail(record, scope));
     },
   });
 };
@@ -121,7 +121,7 @@ const commandRoute =
         409: 'Not allowed in the current state. `allowed` lists the available commands',
       },
       response: creditDetailSchema,
-      handle: async (c, { readBody }) => {
+      handle: async (c, { readBody, respond }) => {
         const { scope } = c.var;
         const id = c.req.param('id');
         const found = await store.credits.get(scope, id);
@@ -137,12 +137,12 @@ const commandRoute =
           if (request)
             await store.tickets.claimKey(scope, `credit/${id}/${request.key}`, request.bodyHash, id);
           const approval = await requestConcession({ store, wake }, scope, creditConcession(found, command));
-          return c.json({ ...creditDetail(found, scope), approval }, 202);
+          return respond({ ...creditDetail(found, scope), approval }, 202);
         }
         const record = await store.credits.decide(scope, id, command, request);
         if (!record) throw absent(id);
         await announce({ store, now, consoleUrl: urls.console }, scope, record, name);
-        return c.json(creditDetail(record, scope));
+        return respond(creditDetail(record, scope));
       },
     });
   };

@@ -81,7 +81,7 @@ export const routes: Routes = (app, deps) => {
     body: startBody,
     response: diagnosisSchema,
     statuses: { 201: 'The diagnosis' },
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope, receivedAt: at } = c.var;
       const { tenant, actor } = scope;
       const body = await readBody();
@@ -98,7 +98,7 @@ export const routes: Routes = (app, deps) => {
         ...(collectorRun && { collectorRun }),
       };
       const diagnosis = await store.diagnoses.start(scope, draft, module.checks.length > 0);
-      return c.json(await show(scope, await checked(deps, scope, diagnosis)), 201);
+      return respond(await show(scope, await checked(deps, scope, diagnosis)), 201);
     },
   });
   route(app, {
@@ -107,10 +107,10 @@ export const routes: Routes = (app, deps) => {
     path: '/v1/diagnoses',
     summary: 'List the caller’s ten newest diagnoses, with the status of their tickets',
     response: list(diagnosisSchema),
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const own = await store.diagnoses.own(scope);
-      return c.json({ items: await Promise.all(own.map((one) => diagnosisView(store, scope, one))) });
+      return respond({ items: await Promise.all(own.map((one) => diagnosisView(store, scope, one))) });
     },
   });
   route(app, {
@@ -119,9 +119,9 @@ export const routes: Routes = (app, deps) => {
     path: '/v1/diagnoses/:id',
     summary: 'Get a diagnosis, waiting a moment if its checks are running',
     response: diagnosisSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
-      return c.json(await show(scope, await checked(deps, scope, await find(scope, c.req.param('id')))));
+      return respond(await show(scope, await checked(deps, scope, await find(scope, c.req.param('id')))));
     },
   });
   route(app, {
@@ -132,11 +132,11 @@ export const routes: Routes = (app, deps) => {
     description: 'A diagnosis opens one ticket, however often this is called.',
     body: reportBody,
     response: diagnosisSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope, receivedAt: at } = c.var;
       const found = await find(scope, c.req.param('id'));
       const request = { ...(await readBody()), locale: localeOf(c), at };
-      return c.json(await show(scope, await report(deps, scope, found, request)));
+      return respond(await show(scope, await report(deps, scope, found, request)));
     },
   });
   route(app, {
@@ -146,11 +146,11 @@ export const routes: Routes = (app, deps) => {
     permission: 'ticket.read',
     summary: 'List the self-diagnosis that opened a ticket. Staff also get its evidence',
     response: list(diagnosisSchema),
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const { inbound } = (await findTicket(store, scope, c.req.param('no'))).record;
       const found = inbound && (await store.diagnoses.ofInbound(scope, inbound));
-      return c.json({
+      return respond({
         items: found ? [await diagnosisView(store, scope, await checked(deps, scope, found))] : [],
       });
     },

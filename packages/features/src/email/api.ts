@@ -52,7 +52,7 @@ export const routes: Routes = (app, deps) => {
     bodyType: 'message/rfc822',
     statuses: { 200: 'The mail is stored', 413: 'The mail is too large' },
     response: resultSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { tenant, channelKey } = c.var.scope;
       const type = c.req.header('Content-Type') ?? 'message/rfc822';
       if (!/^message\/(rfc822|global)\b/i.test(type))
@@ -67,7 +67,7 @@ export const routes: Routes = (app, deps) => {
       release(raw);
       const { outcome = 'triage', ticket } = await receiveInbound(deps, tenant, draft);
       if (channel) await deps.store.channels.report(channel);
-      return c.json({
+      return respond({
         outcome: outcome === 'answered' ? 'ignored' : outcome,
         // In triage it is only a guess, and the sender may have no right to it.
         ...(ticket && outcome !== 'triage' && { ticket }),

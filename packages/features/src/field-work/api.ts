@@ -38,9 +38,9 @@ const addReadRoutes = <R extends FieldWork & { state: string }>(
     summary: `List ${plural.toLowerCase()}, newest first`,
     query,
     response: page(response),
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { items, nextCursor } = await records.list(c.var.scope, readQuery());
-      return c.json({
+      return respond({
         items: await Promise.all(items.map((one) => view(store, c.var.scope, one))),
         nextCursor,
       });
@@ -52,9 +52,9 @@ const addReadRoutes = <R extends FieldWork & { state: string }>(
     record: `${type.name}/:id`,
     summary: `Get one ${singular.toLowerCase()}`,
     response,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
-      return c.json(await view(store, scope, await findRecord(records, scope, c.req.param('id') ?? '')));
+      return respond(await view(store, scope, await findRecord(records, scope, c.req.param('id') ?? '')));
     },
   });
 };

@@ -21,7 +21,7 @@ export const routes: Routes = (app, { store }) => {
     body: reviewBody,
     statuses: { 200: 'The review', 409: 'You have worked on the ticket' },
     response: ticketReviewSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       requirePerson(scope);
       const body = await readBody();
@@ -32,7 +32,7 @@ export const routes: Routes = (app, { store }) => {
         throw invalid([{ path: '/ticket', code: 'notDrawn', ...message }]);
       }
       const { at, ...review } = await store.oversight.sign(scope, queue.customer, body);
-      return c.json({ ...review, at: new Date(at).toISOString() });
+      return respond({ ...review, at: new Date(at).toISOString() });
     },
   });
 };

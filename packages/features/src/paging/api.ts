@@ -3,9 +3,8 @@ import { attemptResults, pageChannels, pageEndings } from '@perennial/domain/pag
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { translateFindings } from '@perennial/service-kit/language';
-import { codeFields, instant, model } from '@perennial/service-kit/response';
+import { codeFields, instant, model, type ViewOf } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
-import { toResponse } from '@perennial/service-kit/to-response';
 import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';
 import type { Store } from '../store.ts';
@@ -36,12 +35,12 @@ const pagingsOf = async (store: Store, scope: Scope, no: string) => {
   return store.pagings.list(scope, { kind: 'ticket', id: record.no });
 };
 
-const listOf = async (store: Store, scope: Scope, no: string) => {
+const listOf = async (store: Store, scope: Scope, no: string): Promise<ViewOf<typeof listSchema>> => {
   const items = (await pagingsOf(store, scope, no)).map(({ ended, nextAt, ...paging }) => ({
     ...paging,
     ...(ended ? { ended } : { nextAt }),
   }));
-  return toResponse(listSchema, { items });
+  return { items };
 };
 
 export const routes: Routes = (app, { store }) => {
@@ -53,7 +52,7 @@ export const routes: Routes = (app, { store }) => {
     summary: 'List who was paged about a ticket, how and when',
     tag: 'Tickets',
     response: listSchema,
-    handle: async (c) => c.json(await listOf(store, c.var.scope, c.req.param('no'))),
+    handle: async (c, { respond }) => respond(await listOf(store, c.var.scope, c.req.param('no'))),
   });
   route(app, {
     method: 'post',
@@ -63,12 +62,12 @@ export const routes: Routes = (app, { store }) => {
     description: 'A ticket that is not acknowledged yet is acknowledged too, shortly afterwards.',
     tag: 'Ticket commands',
     response: listSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const [{ scope }, no] = [c.var, c.req.param('no')];
       const last = (await pagingsOf(store, scope, no)).at(-1);
       if (!last) throw new DomainError('ticket.illegalTransition', msg('paging.notRunning', { no }));
       await store.pagings.end(scope, last.id);
-      return c.json(await listOf(store, scope, no));
+      return respond(await listOf(store, scope, no));
     },
   });
 };

@@ -2,7 +2,7 @@
 import { type StandardRecord, type StandardType, statesOf } from '@perennial/domain/record/define';
 import { applyUpdate, isOverdue } from '@perennial/domain/record/lifecycle';
 import { createBody, fieldsShape, updateBody } from '@perennial/domain/record/schema';
-import { addReadRoutes, findRecord, show, tagOf, type View } from '@perennial/feature-kit/record/read-routes';
+import { addReadRoutes, findRecord, tagOf, type View } from '@perennial/feature-kit/record/read-routes';
 import type { App } from '@perennial/service-kit/app';
 import { instant, model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
@@ -56,7 +56,7 @@ const addStandardRoutes = (
     description: `If an open one has the same ${type.unique?.join(', ')}, it is returned instead.`,
     body: create,
     statuses: { 201: `The ${noun}` },
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const values = await readBody();
       const owner = await checkReferences(store, scope, type, values);
@@ -67,7 +67,7 @@ const addStandardRoutes = (
         openedAt: now(),
         openedBy: scope.actor.id,
       });
-      return c.json(await show(view, record, scope), 201);
+      return respond(await view.of(record, scope), 201);
     },
   });
   route(app, {
@@ -77,14 +77,14 @@ const addStandardRoutes = (
     summary: `Update one ${noun}`,
     description: 'When it is closed, `reason` becomes its `outcome`.',
     body: update,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const found = await findRecord(records, scope, c.req.param('no') ?? '');
       const change = await readBody();
       await checkReferences(store, scope, type, change);
       await records.update(scope, found.no, (old) => applyUpdate(type, old, change, now()));
       const record = await findRecord(records, scope, found.no);
-      return c.json(await show(view, record, scope));
+      return respond(await view.of(record, scope));
     },
   });
 };

@@ -86,7 +86,7 @@ export const routes: Routes = (app, deps) => {
     tag,
     query: listQuery,
     response: page(registerRowSchema),
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const name = nameOf(c.req.param('name'));
       const { limit, cursor, site, customer } = readQuery();
@@ -95,7 +95,7 @@ export const routes: Routes = (app, deps) => {
         ...(cursor === undefined ? {} : { cursor }),
         where: { ...(site === undefined ? {} : { site }), ...(customer === undefined ? {} : { customer }) },
       });
-      return c.json(page);
+      return respond(page);
     },
   });
   route(app, {
@@ -106,12 +106,12 @@ export const routes: Routes = (app, deps) => {
     summary: 'Get a master data row',
     tag,
     response: registerRowSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const name = nameOf(c.req.param('name'));
       const row = await store.registers.get(scope, name, c.req.param('id'));
       if (!row) throw notFound(msg('register.notFound', { id: c.req.param('id'), register: name }));
-      return c.json(row);
+      return respond(row);
     },
   });
   route(app, {
@@ -127,7 +127,7 @@ export const routes: Routes = (app, deps) => {
       reason: reasonIfChanged,
     }),
     response: registerResultSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const name = writableName(scope, c.req.param('name'));
       const body = z.strictObject({
@@ -141,7 +141,7 @@ export const routes: Routes = (app, deps) => {
       const parsed = await checkRows(store, scope, name, { ...codes, at, open });
       const result = await store.registers.put(scope, name, parsed, reason);
       await announceShifts(deps, scope, result.shifts);
-      return c.json({ ...result, ...(await afterWrite(scope, name, codes.warnings)) });
+      return respond({ ...result, ...(await afterWrite(scope, name, codes.warnings)) });
     },
   });
   route(app, {
@@ -158,7 +158,7 @@ export const routes: Routes = (app, deps) => {
     body: z.string(),
     bodyType: 'text/csv',
     response: registerImportSchema,
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const name = writableName(scope, c.req.param('name'));
       const query = readQuery();
@@ -174,16 +174,16 @@ export const routes: Routes = (app, deps) => {
         const bytes = new Uint8Array(await c.req.arrayBuffer());
         const hasContracts =
           name === 'customers' && !query.replace && (query.workbook ?? (await isWorkbook(bytes, query)));
-        if (!hasContracts) return c.json(await write(await readSheet(name, bytes, type, query)));
+        if (!hasContracts) return respond(await write(await readSheet(name, bytes, type, query)));
         requireAction(scope, 'contract.write');
 
         const result = await importWorkbook(scope, bytes, options);
-        return c.json(
+        return respond(
           query.dryRun ? result : { ...result, ...(await afterWrite(scope, 'sites', result.warnings)) },
         );
       }
       const file = await readFileBody(c, { ...query, check: listFaults });
-      return c.json(await inFile(file, () => write(rowsOf(name, file, query.dateOrder))));
+      return respond(await inFile(file, () => write(rowsOf(name, file, query.dateOrder))));
     },
   });
   route(app, {
@@ -197,7 +197,7 @@ export const routes: Routes = (app, deps) => {
     reason: 'always',
     statuses: { 200: 'The deleted row' },
     response: registerRowSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { name: given, id } = c.req.param();
       const reason = needReason(c, msg('reason.recordRemoved', { register: given, id }));
       const name = removable.find((one) => one === nameOf(given));
@@ -208,7 +208,7 @@ export const routes: Routes = (app, deps) => {
           ? await retireRota(deps, c.var.scope, id, reason)
           : await store.registers.remove(c.var.scope, name, id, reason);
       if (!row) throw notFound(msg('register.notFound', { id, register: name }));
-      return c.json(row);
+      return respond(row);
     },
   });
 };

@@ -23,12 +23,12 @@ const sealRoute: Routes = (app, { store }) => {
       409: 'The period has not ended',
     },
     response: sealedReportSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const key = await readBody();
       const sealed = await store.quarterlyReports.seal(c.var.scope, key);
       if (!sealed) throw notFound(msg('contract.notFound', { contract: key.contract }));
       const { hash, sealedAt = 0, review } = sealed;
-      return c.json({
+      return respond({
         ...key,
         hash,
         sealedAt: new Date(sealedAt).toISOString(),

@@ -22,14 +22,14 @@ export const routes: Routes = (app, { store }) => {
     tag: 'Contracts',
     query,
     response: recalculationSchema,
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const { limit, cursor } = readQuery();
       const run = await store.runs.get(scope, c.req.param('id'));
       if (!run) throw notFound(msg('run.notFound', { id: c.req.param('id') }));
       const page = { limit, ...(cursor === undefined ? {} : { cursor }) };
       const { items, nextCursor } = await store.runs.items(scope, run.id, page);
-      return c.json({
+      return respond({
         ...runView(run),
         items: linesView(scope, items, run.timeZone),
         ...(nextCursor ? { nextCursor } : {}),

@@ -33,7 +33,7 @@ export const routes: Routes = (app, { store }) => {
     tag: 'Search',
     query: searchQuerySchema,
     response: resultsSchema,
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const query = readQuery();
       const [items, indexing] = await Promise.all([
@@ -42,7 +42,7 @@ export const routes: Routes = (app, { store }) => {
         scope.customer === undefined && store.search.isIndexing(scope.tenant),
       ]);
       if (items.length === 0 && !indexing) await store.searchMisses.record(scope, query.q);
-      return c.json({ items, ...(indexing ? { indexing } : {}) });
+      return respond({ items, ...(indexing ? { indexing } : {}) });
     },
   });
 };

@@ -27,10 +27,10 @@ export const routes: Routes = (app, { store }) => {
     tag,
     query: securityQuery,
     response: page(securityEventSchema),
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const { items, nextCursor } = await store.securityEvents.list(scope, readQuery());
-      return c.json({ items: items.map(view), ...(nextCursor ? { nextCursor } : {}) });
+      return respond({ items: items.map(view), ...(nextCursor ? { nextCursor } : {}) });
     },
   });
   route(app, {
@@ -43,14 +43,14 @@ export const routes: Routes = (app, { store }) => {
     body: securityReview,
     statuses: { 200: 'The event', 409: 'The event has already been reviewed' },
     response: securityEventSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const id = c.req.param('id');
       if (!(await store.securityEvents.get(scope, id))) throw notFound(msg('securityEvent.notFound', { id }));
       const { reason } = await readBody();
       const event = await store.securityEvents.review(scope, id, reason);
       if (!event) throw notFound(msg('securityEvent.notFound', { id }));
-      return c.json(view(event));
+      return respond(view(event));
     },
   });
 };

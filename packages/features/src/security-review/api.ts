@@ -7,9 +7,8 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { readPolicy, savePolicy, siteOf } from '@perennial/feature-kit/http/sites';
 import { addReadRoutes, findRecord } from '@perennial/feature-kit/record/read-routes';
 import { msg } from '@perennial/messages/message';
-import { instant, model } from '@perennial/service-kit/response';
+import { instant, model, type ViewOf } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
-import { toResponse } from '@perennial/service-kit/to-response';
 import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';
 import { outcomes } from '../drill/rules.ts';
@@ -80,13 +79,17 @@ export const routes: Routes = (app, deps) => {
   const { store, now } = deps;
   const { securityPolicies, securityReviews } = store;
   const tag = type.labels.en.plural;
-  const showPolicy = async (scope: Scope, site: string, policy: SecurityPolicy | undefined) => {
+  const showPolicy = async (
+    scope: Scope,
+    site: string,
+    policy: SecurityPolicy | undefined,
+  ): Promise<ViewOf<typeof policySchema>> => {
     const [last] = (await securityReviews.list(scope, { site, limit: 1 })).items;
-    return toResponse(policySchema, {
+    return {
       site,
       policy: policy?.settings,
       reviewDueAt: policy && reviewDueAt(policy, last),
-    });
+    };
   };
 
   addReadRoutes(
@@ -105,10 +108,10 @@ export const routes: Routes = (app, deps) => {
     summary: 'Get a site’s security policy',
     tag,
     response: policySchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const { id } = await siteOf(store, scope, c.req.param('id'));
-      return c.json(await showPolicy(scope, id, await securityPolicies.get(scope, id)));
+      return respond(await showPolicy(scope, id, await securityPolicies.get(scope, id)));
     },
   });
 
@@ -122,11 +125,11 @@ export const routes: Routes = (app, deps) => {
     tag,
     body: policyBody,
     response: policySchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const { id, customer } = await siteOf(store, scope, c.req.param('id'));
       const { reason, ...settings } = await readPolicy(c, policyBody);
-      return c.json(
+      return respond(
         await showPolicy(
           scope,
           id,

@@ -52,13 +52,13 @@ export const routes: Routes = (app, deps) => {
       site: z.string(),
       contract: contractSchema.optional(),
     }),
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const body = await readBody();
       if (body.from ?? body.ownerName ?? body.ownerEmail) requireAction(scope, 'contract.write');
       const added = await addCustomer(store, scope, body, readReason(c));
       await syncMonitors(store, scope);
-      return c.json(added, 201);
+      return respond(added, 201);
     },
   });
   route(app, {
@@ -67,14 +67,14 @@ export const routes: Routes = (app, deps) => {
     path: '/v1/service-plans',
     summary: 'List the service plans',
     response: list(planSchema),
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const byPlan = await contractsByPlan(deps, c.var.scope);
       const items = (await listPlans(store, c.var.scope)).map((one) => ({
         ...planHead.parse(one),
         file: planFileOf(one),
         contracts: byPlan.get(one.id)?.map(({ id }) => id) ?? [],
       }));
-      return c.json({ items });
+      return respond({ items });
     },
   });
   route(app, {
@@ -101,10 +101,10 @@ export const routes: Routes = (app, deps) => {
     body: planContractBody,
     statuses: { 201: 'The contract' },
     response: contractSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const body = await readBody();
-      return c.json(await addPlanContract(deps, scope, body, readReason(c)), 201);
+      return respond(await addPlanContract(deps, scope, body, readReason(c)), 201);
     },
   });
   route(app, {
@@ -119,12 +119,12 @@ export const routes: Routes = (app, deps) => {
       reason: reasonText.optional().describe('Required, except for a dry run'),
     }),
     response: list(amendmentSchema),
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const body = await readBody();
       if (!body.dryRun) requireReason(body.reason, msg('servicePlan.amends'));
       const items = await applyPlan(deps, scope, await findPlan(store, scope, body.plan), body);
-      return c.json({
+      return respond({
         items: items.map((one) => ({
           ...one,
           errors: one.errors?.map((fault) => localized(fault, localeOf(c))),

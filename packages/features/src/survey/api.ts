@@ -51,11 +51,11 @@ const ownRoutes: Routes = (app, deps) => {
     query: listQuery,
     summary: 'List satisfaction surveys, newest first',
     response: page(surveySchema),
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const { items, nextCursor } = await store.surveys.list(scope, readQuery());
       const shown = items.filter((one) => isShown(scope, one));
-      return c.json({ items: shown.map((one) => surveyView(scope, one, now())), nextCursor });
+      return respond({ items: shown.map((one) => surveyView(scope, one, now())), nextCursor });
     },
   });
   route(app, {
@@ -65,7 +65,8 @@ const ownRoutes: Routes = (app, deps) => {
     summary: 'Get one survey',
     tag,
     response: surveySchema,
-    handle: async (c) => c.json(surveyView(c.var.scope, await find(c.var.scope, c.req.param('no')), now())),
+    handle: async (c, { respond }) =>
+      respond(surveyView(c.var.scope, await find(c.var.scope, c.req.param('no')), now())),
   });
   route(app, {
     method: 'get',
@@ -96,7 +97,7 @@ const ownRoutes: Routes = (app, deps) => {
     description: 'If the contract has an open survey of this kind, it is returned instead.',
     statuses: { 201: 'The survey' },
     response: surveySchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const { kind, ...given } = await readBody();
       const found = await findContract(deps, scope, given.contract);
@@ -117,7 +118,7 @@ const ownRoutes: Routes = (app, deps) => {
         { contract: found.id, customer: found.customer, kind },
         settings,
       );
-      return c.json(surveyView(scope, await sendLinks(trainingDeps(deps), scope, survey), now()), 201);
+      return respond(surveyView(scope, await sendLinks(trainingDeps(deps), scope, survey), now()), 201);
     },
   });
   route(app, {
@@ -129,11 +130,11 @@ const ownRoutes: Routes = (app, deps) => {
     body: answerBody,
     statuses: { 200: 'The survey', 409: 'You have already answered, or the survey has closed' },
     response: surveySchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const { no } = await find(scope, c.req.param('no'));
       await takeAnswer(deps, scope, no, { via: 'portal', ...(await readBody()) });
-      return c.json(surveyView(scope, await find(scope, no), now()));
+      return respond(surveyView(scope, await find(scope, no), now()));
     },
   });
 };

@@ -24,7 +24,7 @@ export const routes: Routes = (app, { store, now, workers }) => {
     description: 'Pending workflow starts, failed deliveries, audit sealing lag, and workers by task queue.',
     tag: 'System',
     response: systemStatusSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const [oldestStartMs, parkedStarts, sealLagMs, deliveries, queues] = await Promise.all([
         store.starts.oldestAgeMs(now()),
@@ -34,7 +34,7 @@ export const routes: Routes = (app, { store, now, workers }) => {
         // Undefined while Temporal is away: what else is known is shown all the same.
         workers?.().catch(() => undefined),
       ]);
-      return c.json({
+      return respond({
         at: iso(now()),
         oldestStartMs,
         parkedStarts: parkedStarts.length,

@@ -15,7 +15,6 @@ import { readBody } from '@perennial/service-kit/body';
 import { localeOf } from '@perennial/service-kit/language';
 import { instant, list, model, page } from '@perennial/service-kit/response';
 import { fieldErrorSchema, route } from '@perennial/service-kit/route';
-import { toResponse } from '@perennial/service-kit/to-response';
 import { fileOptions } from '@perennial/tabular/read-table';
 import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';
@@ -71,12 +70,12 @@ export const routes: Routes = (app, deps) => {
     tag,
     body: importRequestOf(exchangeTicket),
     response: list(resultSchema).extend({ importId: z.string() }),
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { importId = newImportId(), ...request } = await readBody(c, importRequest);
       const results = await importTickets(deps, c.var.scope, { ...request, importId });
       const translate = (faults: FieldFault[]): FieldFault[] =>
         faults.map((fault) => localized(fault, localeOf(c)));
-      return c.json({
+      return respond({
         importId,
         items: results.map((one) => ({
           ...one,
@@ -108,8 +107,8 @@ export const routes: Routes = (app, deps) => {
       existing: z.int(),
       warnings: z.array(fieldErrorSchema),
     }),
-    handle: async (c, { readQuery }) =>
-      c.json(await importSheet(deps, c.var.scope, new Uint8Array(await c.req.arrayBuffer()), readQuery())),
+    handle: async (c, { readQuery, respond }) =>
+      respond(await importSheet(deps, c.var.scope, new Uint8Array(await c.req.arrayBuffer()), readQuery())),
   });
   route(app, {
     method: 'get',
@@ -118,9 +117,9 @@ export const routes: Routes = (app, deps) => {
     summary: 'List the newest 200 imports',
     tag,
     response: list(importSchema),
-    handle: async (c) =>
-      c.json({
-        items: (await store.ticketImports.list(c.var.scope)).map((one) => toResponse(importSchema, one)),
+    handle: async (c, { respond }) =>
+      respond({
+        items: await store.ticketImports.list(c.var.scope),
       }),
   });
   route(app, {
@@ -137,10 +136,10 @@ export const routes: Routes = (app, deps) => {
       409: 'A ticket has been worked on or is referred to',
     },
     response: withdrawalSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { importId, dryRun, reason } = await readBody();
       if (!dryRun) requireReason(reason, msg('ticketImport.withdrawal', { id: importId }));
-      return c.json(await withdrawImport(deps, c.var.scope, importId, dryRun ? undefined : reason));
+      return respond(await withdrawImport(deps, c.var.scope, importId, dryRun ? undefined : reason));
     },
   });
   route(app, {
@@ -152,11 +151,11 @@ export const routes: Routes = (app, deps) => {
     tag,
     query: exportQuery,
     response: page(exchangeTicket),
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const { items, ...more } = await store.ticketImports.exportPage(scope, readQuery());
       await store.exports.note(scope, { what: 'tickets', format: 'json', rows: items.length });
-      return c.json({ items: items.map(exchangeTicketOf), ...more });
+      return respond({ items: items.map(exchangeTicketOf), ...more });
     },
   });
   route(app, {

@@ -28,7 +28,7 @@ export const routes: Routes = (app, { store }) => {
     body: rotation,
     reason: 'always',
     response: z.object({ earlierUntil: instant.optional(), secret: z.string() }),
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const id = c.req.param('id');
       const gone = notFound(msg('register.notFound', { id, register: 'webhooks' }));
       if (!(await store.registers.get(c.var.scope, 'webhooks', id))) throw gone;
@@ -39,7 +39,7 @@ export const routes: Routes = (app, { store }) => {
       });
       if (!rotated) throw gone;
       const { secret, earlierUntil } = rotated;
-      return c.json({
+      return respond({
         secret,
         ...(earlierUntil === undefined ? {} : { earlierUntil: new Date(earlierUntil).toISOString() }),
       });

@@ -3,6 +3,7 @@ import { posix } from 'node:path';
 import { featureRule, type Modules } from './features.ts';
 import { contractOnly, type Layer, layers, reserved } from './layers.ts';
 import { type Import, type Module, readModule } from './module.ts';
+import { retiredUses } from './retired.ts';
 
 export type Workspace = {
   /** Without the scope, e.g. `intake`. */
@@ -200,6 +201,7 @@ export const checkFile = (
   if (module.spreadsLiteral) complain('spreads an object or array literal', 'list its items directly');
   if (module.listsPeople && !isTest(path) && !peopleListings.includes(path))
     complain('lists the register of people', 'call findRecipients of @perennial/store/delivery/recipients');
+  if (!isTest(path)) for (const { what, rule } of retiredUses(path, source)) complain(what, rule);
   checkBaseline(path, module, complain);
   checkRules(path, module, complain);
   checkReducer(ws, path, module, complain);

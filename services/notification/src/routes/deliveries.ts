@@ -100,9 +100,9 @@ export const deliveryRoutes = (app: App, deliveries: DeliveryRepository): void =
       tag,
       query,
       response: page(deliverySchema),
-      handle: async (c, { readQuery }) => {
+      handle: async (c, { readQuery, respond }) => {
         const { items, nextCursor } = await deliveries.list(c.var.scope, { ...readQuery(), ...only });
-        return c.json({ items: items.map((one) => view(c, one)), nextCursor });
+        return respond({ items: items.map((one) => view(c, one)), nextCursor });
       },
     });
   route(app, {
@@ -114,9 +114,9 @@ export const deliveryRoutes = (app: App, deliveries: DeliveryRepository): void =
     body: bulkReplayBody,
     response: z.object({ replayed: z.number() }),
     statuses: { 202: 'Queued' },
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { reason, ...filter } = await readBody();
-      return c.json({ replayed: await deliveries.replayAll(c.var.scope, filter, reason) }, 202);
+      return respond({ replayed: await deliveries.replayAll(c.var.scope, filter, reason) }, 202);
     },
   });
   route(app, {
@@ -129,11 +129,11 @@ export const deliveryRoutes = (app: App, deliveries: DeliveryRepository): void =
     body: replayBody,
     response: deliverySchema,
     statuses: { 202: 'Queued' },
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const id = c.req.param('id');
       const { reason } = await readBody();
       const queued = await deliveries.replay(c.var.scope, id, reason);
-      if (queued) return c.json(view(c, queued), 202);
+      if (queued) return respond(view(c, queued), 202);
       const known = (await deliveries.list(c.var.scope, { limit: 200, ...ticketIn(id) })).items.some(
         (d) => d.id === id,
       );

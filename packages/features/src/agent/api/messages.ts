@@ -29,7 +29,7 @@ import type { SiteAgent } from '@perennial/store/ports';
 import type { IntakeDeps } from '../../api-deps.ts';
 import type { Store } from '../../store.ts';
 import { refusalOf } from './refusal.ts';
-import { tag } from './view.ts';
+import { tag } from './responses.ts';
 
 export type MessageDeps = IntakeDeps & { noteRefusal: NoteRefusal };
 

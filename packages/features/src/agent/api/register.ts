@@ -4,8 +4,7 @@ import { invalid } from '@perennial/service-kit/problem';
 import { list } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../api-deps.ts';
-import { agentSchema, registeredAgentSchema } from './responses.ts';
-import { agentView, tag } from './view.ts';
+import { agentSchema, registeredAgentSchema, tag } from './responses.ts';
 
 export const registerAgentRoute: Routes = (app, { store, urls }) => {
   route(app, {
@@ -15,9 +14,8 @@ export const registerAgentRoute: Routes = (app, { store, urls }) => {
     summary: 'List site agents and when each was last seen',
     tag,
     response: list(agentSchema),
-    handle: async (c) => {
-      const agents = await store.agents.list(c.var.scope);
-      return c.json({ items: agents.map(agentView) });
+    handle: async (c, { respond }) => {
+      return respond({ items: await store.agents.list(c.var.scope) });
     },
   });
   route(app, {
@@ -30,7 +28,7 @@ export const registerAgentRoute: Routes = (app, { store, urls }) => {
     body: registerAgentBody,
     statuses: { 201: 'The agent and its configuration', 409: 'The id is in use' },
     response: registeredAgentSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const { id, site, folder, facts, databases } = await readBody();
       const place = await store.registers.get(scope, 'sites', site);
@@ -51,7 +49,7 @@ export const registerAgentRoute: Routes = (app, { store, urls }) => {
         ...(facts === undefined ? {} : { facts }),
         ...(databases && { databases }),
       };
-      return c.json({ ...agentView(agent), config }, 201);
+      return respond({ ...agent, config }, 201);
     },
   });
 };

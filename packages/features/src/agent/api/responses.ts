@@ -1,6 +1,8 @@
 import { instant, model } from '@perennial/service-kit/response';
 import { z } from 'zod';
 
+export const tag = 'Site agents';
+
 export const agentSchema = model('Agent', {
   id: z.string(),
   site: z.string(),

@@ -3,8 +3,7 @@ import { revokeAgentBody } from '@perennial/domain/upgrade/agent/schema';
 import { msg } from '@perennial/messages/message';
 import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../api-deps.ts';
-import { agentSchema } from './responses.ts';
-import { agentView, tag } from './view.ts';
+import { agentSchema, tag } from './responses.ts';
 
 export const revokeAgentRoute: Routes = (app, { store }) => {
   route(app, {
@@ -17,14 +16,14 @@ export const revokeAgentRoute: Routes = (app, { store }) => {
     body: revokeAgentBody,
     reason: 'always',
     response: agentSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const id = c.req.param('id');
       const missing = notFound(msg('agent.notFound', { id }));
       if (!(await store.agents.list(c.var.scope)).some((agent) => agent.id === id)) throw missing;
       const { reason } = await readBody();
       const agent = await store.agents.revoke(c.var.scope, id, reason);
       if (!agent) throw missing;
-      return c.json(agentView(agent));
+      return respond(agent);
     },
   });
 };

@@ -21,7 +21,7 @@ export const beginExecutionRoute: Routes = (app, deps) => {
     body: beginExecutionBody,
     keyed: true,
     response: approvalSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope, receivedAt } = c.var;
       requirePerson(scope);
       const approval = await findApproval(store, scope, c.req.param('no'));
@@ -31,7 +31,7 @@ export const beginExecutionRoute: Routes = (app, deps) => {
       const { id } = scope.actor;
       const body = { executor: { id, name: await nameOf(store, scope, id) } };
       await giveApproval(deps, scope, approval, { name: 'begin-execution', body }, { key, receivedAt });
-      return c.json(approvalView(await findApproval(store, scope, approval.no), scope, urls, now()));
+      return respond(approvalView(await findApproval(store, scope, approval.no), scope, urls, now()));
     },
   });
 };

@@ -5,7 +5,6 @@ import { rolesOf } from '@perennial/domain/scope/rules';
 import { manifestHash } from '@perennial/domain/signature/hash';
 import { challengeTtlMs } from '@perennial/domain/signature/rules';
 import { route } from '@perennial/service-kit/route';
-import { chinaTime } from '@perennial/service-kit/to-response';
 import type { Routes } from '../../api-deps.ts';
 import { nameOf } from '../../people/actions/name-of.ts';
 import { readBasis } from './basis/read.ts';
@@ -29,7 +28,7 @@ export const challengeRoute: Routes = (app, { store, now, identity }) => {
       409: 'The approval would refuse this signature',
     },
     response: challengeSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       requirePerson(scope);
       const record = await findApproval(store, scope, c.req.param('no'));
@@ -54,13 +53,13 @@ export const challengeRoute: Routes = (app, { store, now, identity }) => {
       const hash = manifestHash(manifest);
       const expiresAt = at + challengeTtlMs;
       await store.signatures.issue(scope, { hash, manifest, issuedAt: at, expiresAt });
-      return c.json({
+      return respond({
         manifest,
         statement: record.statement,
         basis: await readBasis(store, scope, record),
         hash,
         challenge: hash,
-        expiresAt: chinaTime(expiresAt),
+        expiresAt,
         ...(passkey
           ? {
               passkey: {

@@ -38,7 +38,7 @@ export const delegateRoute: Routes = (app, deps) => {
     body: delegateBody,
     keyed: true,
     response: approvalSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope, receivedAt } = c.var;
       requirePerson(scope);
       const record = await findApproval(store, scope, c.req.param('no'));
@@ -53,7 +53,7 @@ export const delegateRoute: Routes = (app, deps) => {
         },
       } as const;
       await giveApproval(deps, scope, record, what, { key, receivedAt });
-      return c.json(approvalView(await findApproval(store, scope, record.no), scope, urls, now()));
+      return respond(approvalView(await findApproval(store, scope, record.no), scope, urls, now()));
     },
   });
 };

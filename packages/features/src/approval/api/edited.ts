@@ -20,7 +20,7 @@ export const editedRoute: Routes = (app, deps) => {
     reason: 'always',
     keyed: true,
     response: approvalSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope, receivedAt } = c.var;
       requirePerson(scope);
       const approval = await findApproval(store, scope, c.req.param('no'));
@@ -30,7 +30,7 @@ export const editedRoute: Routes = (app, deps) => {
       const { statement, ...next } = record;
       const body = { record: { ...approval.record, ...next }, reason, ...(statement ? { statement } : {}) };
       await giveApproval(deps, scope, approval, { name: 'edited', body }, { key, receivedAt });
-      return c.json(approvalView(await findApproval(store, scope, approval.no), scope, urls, now()));
+      return respond(approvalView(await findApproval(store, scope, approval.no), scope, urls, now()));
     },
   });
 };

@@ -25,7 +25,7 @@ export const readRoutes: Routes = (app, { store, now, urls, master }) => {
     tag,
     query: approvalsQuery,
     response: page(approvalSchema),
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const { waitingFor, limit, ...filter } = readQuery();
       const mine = waitingFor === 'me';
@@ -38,7 +38,7 @@ export const readRoutes: Routes = (app, { store, now, urls, master }) => {
       });
       const { actor } = scope;
       const shown = items.filter((record) => !mine || waitsFor(record, actor.id, rolesOf(actor), now()));
-      return c.json({
+      return respond({
         items: shown.map((record) => approvalView(record, scope, urls, now())),
         ...(nextCursor ? { nextCursor } : {}),
       });
@@ -51,7 +51,7 @@ export const readRoutes: Routes = (app, { store, now, urls, master }) => {
     summary: 'Get an approval with its given and missing signatures',
     tag,
     response: approvalDetailSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const record = await findApproval(store, scope, c.req.param('no'));
       const signers = record.signatures.flatMap(({ by, onBehalfOf = by }) => [by.id, onBehalfOf.id]);
@@ -63,7 +63,7 @@ export const readRoutes: Routes = (app, { store, now, urls, master }) => {
       const signer = { store, master, now, consoleUrl: urls.console };
       const stale =
         record.state === 'pending' && (await gateOf(record.subject).whyStale?.(store, scope, record));
-      return c.json({
+      return respond({
         ...approvalView(record, scope, urls, now(), await store.identity.accountChanges(scope, signers)),
         basis: await readBasis(store, scope, record),
         ownerUrl: isOwnersTurn ? await ownerLinkOf(signer, record, scope.actor.id) : undefined,

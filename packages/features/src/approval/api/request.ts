@@ -42,7 +42,7 @@ export const requestRoute: Routes = (app, { store, now, urls, wake }) => {
     keyed: true,
     statuses: { 201: 'The approval', 409: 'An approval for this subject and gate is already open' },
     response: approvalSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope, receivedAt } = c.var;
       requirePerson(scope);
       const key = idempotencyKey(c);
@@ -77,7 +77,7 @@ export const requestRoute: Routes = (app, { store, now, urls, wake }) => {
         throw new DomainError('idempotency.conflict', msg('request.idempotencyKeyReused'));
       if (asked.kind === 'open')
         throw new DomainError('approval.open', msg('approval.inProgress', { no: asked.no }));
-      return c.json(approvalView(asked.record, scope, urls, now()), 201);
+      return respond(approvalView(asked.record, scope, urls, now()), 201);
     },
   });
 };

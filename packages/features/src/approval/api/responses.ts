@@ -99,7 +99,7 @@ export const signatureSchema = model('Signature', {
     .describe('What the vendor had changed in the signer’s account before. Only when one approval is read'),
   void: z
     .object({
-      at: z.union([instant, z.number()]),
+      at: instant,
       why: z.enum(['revoked', 'record-changed']),
       by: z.string(),
     })
@@ -159,13 +159,13 @@ export const approvalSchema = model('Approval', {
   policy: approvalPolicySchema,
   signatures: z.array(signatureSchema),
   delegations: z.array(delegationSchema),
-  window: z.object({ from: z.string(), to: z.string() }).optional(),
+  window: z.object({ from: instant, to: instant }).optional(),
   breakGlass: emergencyApprovalSchema.optional(),
   retrospective: retrospectiveSchema.optional(),
   openedAt: instant,
   updatedAt: instant,
   approvedAt: instant.optional(),
-  deadline: z.string().optional(),
+  deadline: instant.optional(),
   subject: z.object({ id: z.string(), type: z.string() }),
   gate: z.string(),
   attempt: z.number(),

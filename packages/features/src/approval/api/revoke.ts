@@ -19,14 +19,14 @@ export const revokeRoute: Routes = (app, deps) => {
     body: revokeBody,
     keyed: true,
     response: approvalSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope, receivedAt } = c.var;
       requirePerson(scope);
       const record = await findApproval(store, scope, c.req.param('no'));
       const key = idempotencyKey(c);
       const body = await readBody();
       await giveApproval(deps, scope, record, { name: 'revoke', body }, { key, receivedAt });
-      return c.json(approvalView(await findApproval(store, scope, record.no), scope, urls, now()));
+      return respond(approvalView(await findApproval(store, scope, record.no), scope, urls, now()));
     },
   });
 };

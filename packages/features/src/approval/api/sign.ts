@@ -107,7 +107,7 @@ const signRoute =
         409: 'Refused; `errors` names the rule',
       },
       response: signedApprovalSchema,
-      handle: async (c, { readBody }) => {
+      handle: async (c, { readBody, respond }) => {
         const { scope } = c.var;
         requirePerson(scope);
         const record = await findApproval(store, scope, c.req.param('no'));
@@ -117,7 +117,7 @@ const signRoute =
         const proof = await prove(deps, scope, challenge, body);
         const { id, isApplied } = await submitSignature(deps, scope, record, { name, challenge, proof });
         const after = await findApproval(store, scope, record.no);
-        return c.json({ ...approvalView(after, scope, urls, now()), signature: id }, isApplied ? 200 : 202);
+        return respond({ ...approvalView(after, scope, urls, now()), signature: id }, isApplied ? 200 : 202);
       },
     });
   };

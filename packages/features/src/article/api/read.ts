@@ -42,8 +42,8 @@ export const readRoutes: Routes = (app, deps) => {
     description: 'Its text is that of the published revision, or of the latest if none is published.',
     tag,
     response: articleSchema,
-    handle: async (c) =>
-      c.json(await showArticle(deps, c.var.scope, await findArticle(store, c.var.scope, c.req.param('no')))),
+    handle: async (c, { respond }) =>
+      respond(await showArticle(deps, c.var.scope, await findArticle(store, c.var.scope, c.req.param('no')))),
   });
   route(app, {
     method: 'get',
@@ -86,7 +86,7 @@ export const readRoutes: Routes = (app, deps) => {
     tag,
     body: articleVote,
     response: articleSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const article = await findArticle(store, scope, c.req.param('no'));
       const { ticket } = await readBody();
@@ -94,7 +94,7 @@ export const readRoutes: Routes = (app, deps) => {
         throw new DomainError('revision.illegalStep', msg('article.notPublished', { no: article.no }));
       if (ticket !== undefined) await findTicket(store, scope, ticket);
       await store.articles.vote(scope, article.no, ticket);
-      return c.json(await showArticle(deps, scope, article));
+      return respond(await showArticle(deps, scope, article));
     },
   });
 };

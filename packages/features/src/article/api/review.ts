@@ -58,7 +58,7 @@ export const reviewRoutes: Routes = (app, deps) => {
       tag,
       body: stepBodies[step],
       response: articleSchema,
-      handle: async (c, { readBody }) => {
+      handle: async (c, { readBody, respond }) => {
         const { scope } = c.var;
         const found = await findArticle(store, scope, c.req.param('no') ?? '');
         const { rev, reason, reviewOn, acceptFindings }: Body = await readBody();
@@ -94,7 +94,7 @@ export const reviewRoutes: Routes = (app, deps) => {
             deliveries,
           };
         });
-        return c.json(await showArticle(deps, scope, article ?? found));
+        return respond(await showArticle(deps, scope, article ?? found));
       },
     });
 };

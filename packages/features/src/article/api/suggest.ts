@@ -86,7 +86,7 @@ export const suggestionRoutes: Routes = (app, { store }) => {
     description: 'Stores nothing. Internal notes and their files are left out.',
     tag,
     response: draftSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const { record } = await findTicket(store, scope, c.req.param('no'));
       const { no, state } = record;
@@ -95,7 +95,7 @@ export const suggestionRoutes: Routes = (app, { store }) => {
       const timeline = await everyItem((page) => store.tickets.timeline(scope, no, page));
       const events = timeline.filter(({ visibility }) => visibility === 'public');
       const content = articleFromTicket(record, events, await imagesIn(store, scope, record, events));
-      return c.json({
+      return respond({
         content,
         findings: await checkText(store, scope, `${content.title}\n${content.body}`, no),
       });

@@ -5,7 +5,7 @@ import { notFound } from '@perennial/domain/errors';
 import { allowedSteps, isPending } from '@perennial/domain/revision/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
-import { toResponse } from '@perennial/service-kit/to-response';
+import type { ViewOf } from '@perennial/service-kit/response';
 import type { z } from 'zod';
 import type { IntakeDeps } from '../../api-deps.ts';
 import type { Store } from '../../store.ts';
@@ -50,14 +50,14 @@ export const showArticle = async (
   { store, now }: IntakeDeps,
   scope: Scope,
   article: Article,
-): Promise<z.input<typeof articleSchema>> => {
+): Promise<ViewOf<typeof articleSchema>> => {
   const summary = summaryOf(article, scope, await store.articles.votes(scope, [article.no]), now());
   const { body } = currentOf(article).content;
-  if (scope.customer !== undefined) return toResponse(articleSchema, { ...summary, body });
+  if (scope.customer !== undefined) return { ...summary, body };
   const findings = isPending(article.latest.state) ? await findingsOf(store, scope, article) : [];
-  return toResponse(articleSchema, {
+  return {
     ...summary,
     body,
     editorial: { ...article, allowed: allowedSteps(article), findings },
-  });
+  };
 };

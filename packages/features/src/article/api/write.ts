@@ -44,7 +44,7 @@ export const writeRoutes: Routes = (app, deps) => {
     keyed: true,
     response: articleSchema,
     statuses: { 201: 'The article' },
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const body = await readBody();
       const { ticket, ...content } = body;
@@ -55,7 +55,7 @@ export const writeRoutes: Routes = (app, deps) => {
         key === undefined
           ? undefined
           : { key: bodyHash([scope.tenant, scope.actor.id, key]), bodyHash: bodyHash(body) };
-      return c.json(
+      return respond(
         await showArticle(deps, scope, await store.articles.create(scope, { content, ticket, request })),
         201,
       );
@@ -70,7 +70,7 @@ export const writeRoutes: Routes = (app, deps) => {
       'Replaces its unpublished revision, or starts a new one. Readers keep the published revision.',
     body: articleEdit,
     response: articleSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const found = await findArticle(store, scope, c.req.param('no'));
       const { rev, summary, ...content } = await readBody();
@@ -80,7 +80,7 @@ export const writeRoutes: Routes = (app, deps) => {
         const revised = edit(old, content, { by: scope.actor.id, at: now(), note: summary });
         return { article: { ...old, ...revised }, action: 'edited', reason: summary };
       });
-      return c.json(await showArticle(deps, scope, article ?? found));
+      return respond(await showArticle(deps, scope, article ?? found));
     },
   });
   route(app, {
@@ -90,9 +90,9 @@ export const writeRoutes: Routes = (app, deps) => {
     description: 'Stores nothing.',
     body: articleCheck,
     response: list(detailSchema),
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { text, ticket } = await readBody();
-      return c.json({ items: await checkText(store, c.var.scope, text, ticket) });
+      return respond({ items: await checkText(store, c.var.scope, text, ticket) });
     },
   });
 };

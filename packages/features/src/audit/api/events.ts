@@ -37,10 +37,10 @@ export const auditEventsRoute: Routes = (app, { store }) => {
     query: question,
     statuses: { 200: 'A page of events' },
     response: page(sealedEventSchema),
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const { from, to, ...asked } = readQuery();
-      return c.json(await store.audit.list(scope, { ...asked, ...narrowedTo(scope, { from, to }) }));
+      return respond(await store.audit.list(scope, { ...asked, ...narrowedTo(scope, { from, to }) }));
     },
   });
 };

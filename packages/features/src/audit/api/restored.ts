@@ -60,7 +60,7 @@ export const auditRestoredRoute: Routes = (app, deps) => {
       503: 'Sealing is not configured',
     },
     response: recordedRestoreSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const { reason, checkpoint } = await readBody();
       const key = await sealKeyOf(deps, scope.tenant);
@@ -68,7 +68,7 @@ export const auditRestoredRoute: Routes = (app, deps) => {
       const given = checkpoint === undefined ? undefined : noteIn(checkpoint);
       const note = newestOf(key.verifier, given, kept);
       const restore = await deps.store.seals.acknowledgeRestore(scope, key, { checkpoint: note, reason });
-      return c.json({ ...nameRestore(restore), text: restoreText(restore) }, 201);
+      return respond({ ...nameRestore(restore), text: restoreText(restore) }, 201);
     },
   });
 };

@@ -68,7 +68,7 @@ export const auditRoutes: Routes = (app, deps) => {
     query: question,
     statuses: { 200: 'The result, whether it passed or failed', 503: 'Sealing is not configured' },
     response: auditVerificationSchema,
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const { stream, checkpoint } = readQuery();
       const finding =
@@ -81,7 +81,7 @@ export const auditRoutes: Routes = (app, deps) => {
           detail: { what: stream ?? 'log' },
           gather: { by: stream ?? 'log', occurrences: 1 },
         });
-      return c.json(finding);
+      return respond(finding);
     },
   });
 };

@@ -19,7 +19,7 @@ export const versionRoute: Routes = (app, { store }) => {
       record: z.string().max(300).describe('As the edit route’s If-Match names it, such as `channel/mail`'),
     }),
     response: z.object({ etag: z.string() }),
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const { record } = readQuery();
       const [type = ''] = record.split('/');
@@ -27,7 +27,7 @@ export const versionRoute: Routes = (app, { store }) => {
         ? may(scope, 'register.read') || record === `people/${scope.actor.id}`
         : mayEditType(app, scope, type);
       if (!isAllowed) throw new DomainError('notFound', msg('record.notFound', { id: type }));
-      return c.json({ etag: await store.audit.etag(scope, record) });
+      return respond({ etag: await store.audit.etag(scope, record) });
     },
   });
 };

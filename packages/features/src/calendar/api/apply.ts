@@ -39,7 +39,7 @@ export const applyCalendarRoute: Routes = (app, { store }) => {
     reason: 'if changed',
     statuses: { 201: 'A new version', 200: 'No changes, or a dry run' },
     response: calendarResultSchema,
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope, receivedAt: now } = c.var;
       const { dryRun, ...options } = readQuery();
       const reason = readReason(c);
@@ -47,9 +47,9 @@ export const applyCalendarRoute: Routes = (app, { store }) => {
       const checked = checkCalendar(value);
       if ('errors' in checked) throw invalid(withLines(checked.errors, lineOf));
       const { file } = checked;
-      if (dryRun) return c.json(dryView(scope, await planCalendar(store, scope, file, { now })));
+      if (dryRun) return respond(dryView(scope, await planCalendar(store, scope, file, { now })));
       const applied = await amendCalendar(store, scope, { file, reason, now });
-      return c.json(appliedView(applied), applied.isNew ? 201 : 200);
+      return respond(appliedView(applied), applied.isNew ? 201 : 200);
     },
   });
 };

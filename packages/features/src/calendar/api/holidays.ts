@@ -67,7 +67,7 @@ export const importHolidaysRoute: Routes = (app, { store }) => {
     reason: 'if changed',
     statuses: { 201: 'A new version', 200: 'No changes, or a dry run' },
     response: holidayResultSchema,
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope, receivedAt: now } = c.var;
       const { dryRun, set: asked, add, replace, title, issuer, date, number, url, ...options } = readQuery();
       const reason = readReason(c);
@@ -91,10 +91,10 @@ export const importHolidaysRoute: Routes = (app, { store }) => {
         nextYears(await knownYears(store, scope, set), { ...read, set, source, mode });
       if (dryRun) {
         const plan = await planCalendar(store, scope, file, { now, holidays: await years() });
-        return c.json({ ...dryView(scope, plan), ignored });
+        return respond({ ...dryView(scope, plan), ignored });
       }
       const applied = await amendCalendar(store, scope, { file, years, reason, now });
-      return c.json({ ...appliedView(applied), ignored }, applied.isNew ? 201 : 200);
+      return respond({ ...appliedView(applied), ignored }, applied.isNew ? 201 : 200);
     },
   });
 };

@@ -17,18 +17,18 @@ export const calendarImpactRoute: Routes = (app, { store, now }) => {
       'Earliest deadline first. If there was no change yet, shows the effect of moving all contracts to the newest version.',
     tag: 'Calendars',
     response: impactSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const { id, spec } = await findCalendar(store, scope, c.req.param('id'));
       const run = await store.runs.latest(scope, `calendar/${id}`);
       if (run) {
         const { items } = await store.runs.items(scope, run.id);
-        return c.json({ run: runView(run), ...impactView(scope, items, spec.tz) });
+        return respond({ run: runView(run), ...impactView(scope, items, spec.tz) });
       }
       const moved = await repin(store, scope, await calendarVersions(store, scope), now());
       const contracts = moved.filter((m) => m.effectiveFrom <= now()).map((m) => m.contract);
       const targets = await targetsOf(store, scope.tenant, { contracts, now: now() });
-      return c.json(impactView(scope, targets, spec.tz));
+      return respond(impactView(scope, targets, spec.tz));
     },
   });
 };

@@ -25,13 +25,13 @@ export const readCalendarRoutes: Routes = (app, { store, now }) => {
     description: 'The newest version of each, and when its holiday data ends.',
     tag,
     response: list(calendarSchema),
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const calendars = await store.calendars.list(c.var.scope);
       const items = calendars.map((calendar) => {
         const { spec, ...rest } = calendar;
         return { ...rest, tz: spec.tz, holidayData: holidayCoverage(calendar, now()) };
       });
-      return c.json({ items });
+      return respond({ items });
     },
   });
   route(app, {
@@ -43,10 +43,10 @@ export const readCalendarRoutes: Routes = (app, { store, now }) => {
     tag,
     query: showQuery,
     response: calendarDetailSchema,
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const calendar = await findCalendar(store, scope, c.req.param('id'), readQuery().version);
-      return c.json({ ...calendar, tz: calendar.spec.tz, holidayData: holidayCoverage(calendar, now()) });
+      return respond({ ...calendar, tz: calendar.spec.tz, holidayData: holidayCoverage(calendar, now()) });
     },
   });
   route(app, {

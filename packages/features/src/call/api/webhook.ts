@@ -39,7 +39,7 @@ export const callWebhook: Routes = (app, deps) => {
     tag: 'Calls',
     body: callEvent,
     response: z.object({}),
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { tenant, id, token } = c.req.param();
       const channel = await store.channels.open({ tenant, id }, 'cti');
       if (!channel?.enabled || !isSame(channel.credentials.token, token))
@@ -59,7 +59,7 @@ export const callWebhook: Routes = (app, deps) => {
       // Also the call's own task, if its hang-up overtook its answer.
       if (call.answeredAt !== undefined) await endCallBacks(store, scope, call);
       await store.channels.report(channel);
-      return c.json({});
+      return respond({});
     },
   });
 };

@@ -16,13 +16,13 @@ export const acknowledgeNoticeRoute: Routes = (app, { store }) => {
     body: acknowledgeBody,
     statuses: { 200: 'The notice' },
     response: changeNoticeSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const no = c.req.param('no');
       const { scope, receivedAt: at } = c.var;
       foundNotice(no, await store.changeNotices.get(scope, no));
       const { note } = await readBody();
       const how = { at, ...(note === undefined ? {} : { note }) };
-      return c.json(noticeView(foundNotice(no, await store.changeNotices.acknowledge(scope, no, how))));
+      return respond(noticeView(foundNotice(no, await store.changeNotices.acknowledge(scope, no, how))));
     },
   });
 };

@@ -24,7 +24,7 @@ export const readNoticeRoutes: Routes = (app, { store }) => {
     tag,
     query,
     response: page(changeNoticeSchema),
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { customer, silent, limit, cursor } = readQuery();
       const { items, nextCursor } = await store.changeNotices.list(c.var.scope, {
         limit,
@@ -32,7 +32,7 @@ export const readNoticeRoutes: Routes = (app, { store }) => {
         ...(customer === undefined ? {} : { customer }),
         ...(cursor === undefined ? {} : { cursor }),
       });
-      return c.json({ items: items.map(noticeView), ...(nextCursor ? { nextCursor } : {}) });
+      return respond({ items: items.map(noticeView), ...(nextCursor ? { nextCursor } : {}) });
     },
   });
   route(app, {
@@ -43,9 +43,9 @@ export const readNoticeRoutes: Routes = (app, { store }) => {
     description: 'Includes the acknowledgement deadline and the earliest start of the change.',
     tag,
     response: changeNoticeSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const no = c.req.param('no');
-      return c.json(noticeView(foundNotice(no, await store.changeNotices.get(c.var.scope, no))));
+      return respond(noticeView(foundNotice(no, await store.changeNotices.get(c.var.scope, no))));
     },
   });
 };

@@ -24,7 +24,7 @@ export const announceChangeRoute: Routes = (app, { store }) => {
     body: announceBody,
     statuses: { 200: 'The notices', 409: 'The change has begun or was withdrawn' },
     response: list(changeNoticeSchema),
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope, receivedAt: now } = c.var;
       const record = await findOwnChange(store, scope, c.req.param('no'));
       await readBody();
@@ -46,7 +46,7 @@ export const announceChangeRoute: Routes = (app, { store }) => {
         sites: sites.map((id) => ({ id, customer })),
         now,
       });
-      return c.json({ items: notices.map(noticeView) });
+      return respond({ items: notices.map(noticeView) });
     },
   });
 };

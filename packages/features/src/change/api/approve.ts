@@ -29,12 +29,12 @@ export const approveChangeRoute: Routes = (app, { store, wake }) => {
       409: 'Not allowed in the current state',
     },
     response: changeSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope, receivedAt } = c.var;
       requirePerson(scope);
       const record = await findOwnChange(store, scope, c.req.param('no'));
       await readBody();
-      if (record.state === 'approving') return c.json(changeView(record));
+      if (record.state === 'approving') return respond(changeView(record));
       const { tenant, no, customer = '', title, author, state } = record;
       if (refusalOfStep(record, { name: 'ask', approval: '' }, scope.actor.id))
         throw new DomainError(
@@ -61,7 +61,7 @@ export const approveChangeRoute: Routes = (app, { store, wake }) => {
         author,
         openedAt: receivedAt,
       });
-      return c.json(changeView(await findChange(store, scope, no)));
+      return respond(changeView(await findChange(store, scope, no)));
     },
   });
 };

@@ -27,7 +27,7 @@ export const executeChangeRoute: Routes = (app, deps) => {
       409: 'The change is not approved, the caller wrote or signed it, or its notice period has not ended',
     },
     response: changeSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope, receivedAt } = c.var;
       requirePerson(scope);
       const record = await findOwnChange(store, scope, c.req.param('no'));
@@ -42,7 +42,7 @@ export const executeChangeRoute: Routes = (app, deps) => {
       const of = await findApproval(store, scope, approval);
       // The approval says whether; the change follows it in the same transaction.
       await giveApproval(deps, scope, of, { name: 'begin-execution', body }, { key, receivedAt });
-      return c.json(changeView(await findChange(store, scope, no)));
+      return respond(changeView(await findChange(store, scope, no)));
     },
   });
 };

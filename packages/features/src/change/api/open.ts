@@ -22,7 +22,7 @@ export const openChangeRoute: Routes = (app, { store }) => {
     keyed: true,
     statuses: { 201: 'The change. `next` lists the available steps' },
     response: changeSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope, receivedAt } = c.var;
       requirePerson(scope);
       const key = idempotencyKey(c);
@@ -30,7 +30,7 @@ export const openChangeRoute: Routes = (app, { store }) => {
       const customer = await customerOf(store, scope, body);
       const more = { ...(source ? { source } : {}), ...(repeatable ? { repeatable } : {}) };
       const of = { key, body: { ...body, ...more }, openedAt: receivedAt };
-      return c.json(changeView(await enterChange(store, scope, { ...body, ...more, customer }, of)), 201);
+      return respond(changeView(await enterChange(store, scope, { ...body, ...more, customer }, of)), 201);
     },
   });
 };

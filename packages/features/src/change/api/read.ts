@@ -30,7 +30,7 @@ export const readChangeRoutes: Routes = (app, { store }) => {
     tag,
     query,
     response: page(changeSchema),
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { state, kind, customer, model, limit, cursor } = readQuery();
       const { items, nextCursor } = await store.changes.list(c.var.scope, {
         limit,
@@ -40,7 +40,7 @@ export const readChangeRoutes: Routes = (app, { store }) => {
         ...(model === undefined ? {} : { model }),
         ...(cursor === undefined ? {} : { cursor }),
       });
-      return c.json({ items: items.map(changeView), ...(nextCursor ? { nextCursor } : {}) });
+      return respond({ items: items.map(changeView), ...(nextCursor ? { nextCursor } : {}) });
     },
   });
   route(app, {
@@ -50,6 +50,7 @@ export const readChangeRoutes: Routes = (app, { store }) => {
     summary: 'Get a change',
     tag,
     response: changeSchema,
-    handle: async (c) => c.json(changeView(await findChange(store, c.var.scope, c.req.param('no')))),
+    handle: async (c, { respond }) =>
+      respond(changeView(await findChange(store, c.var.scope, c.req.param('no')))),
   });
 };

@@ -26,7 +26,7 @@ export const repeatChangeRoute: Routes = (app, { store }) => {
     keyed: true,
     statuses: { 201: 'The new change', 409: 'This change cannot be repeated. `errors` says why' },
     response: changeSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope, receivedAt } = c.var;
       requirePerson(scope);
       const key = idempotencyKey(c);
@@ -51,7 +51,7 @@ export const repeatChangeRoute: Routes = (app, { store }) => {
       const content = repeatOf(model, { ...given, ...more });
       await customerOf(store, scope, content);
       const of = { key, body: { model: model.no, ...given, ...more }, openedAt: receivedAt };
-      return c.json(changeView(await enterChange(store, scope, content, of)), 201);
+      return respond(changeView(await enterChange(store, scope, content, of)), 201);
     },
   });
 };

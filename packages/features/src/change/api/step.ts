@@ -32,7 +32,7 @@ const stepRoute =
         409: 'Not allowed in the current state. `allowed` lists the available steps',
       },
       response: changeSchema,
-      handle: async (c, { readBody }) => {
+      handle: async (c, { readBody, respond }) => {
         const { scope, receivedAt } = c.var;
         // What came of it somebody says of an upgrade, too.
         const find = name === 'assess' ? findChange : findOwnChange;
@@ -41,7 +41,7 @@ const stepRoute =
         const id = `${name}:${scope.actor.id}:${idempotencyKey(c) ?? randomUUID()}`;
         const reason = 'reason' in step ? step.reason : undefined;
         const taken = await store.changes.step(scope, no, step, { id, at: receivedAt, reason });
-        return c.json(changeView(taken ?? (await findChange(store, scope, no))));
+        return respond(changeView(taken ?? (await findChange(store, scope, no))));
       },
     });
   };

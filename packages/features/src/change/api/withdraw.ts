@@ -21,7 +21,7 @@ export const withdrawChangeRoute: Routes = (app, deps) => {
     keyed: true,
     statuses: { 200: 'The change', 409: 'The change has begun. Roll it back instead' },
     response: changeSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope, receivedAt } = c.var;
       const { no, approval, state } = await findOwnChange(store, scope, c.req.param('no'));
       const { reason } = await readBody();
@@ -35,7 +35,7 @@ export const withdrawChangeRoute: Routes = (app, deps) => {
       const taken = await store.changes.step(scope, no, { name: 'withdraw' }, { id, at: receivedAt, reason });
       const notices = await store.changeNotices.ofSubject(scope, { type: 'change', id: no });
       for (const notice of notices) await store.changeNotices.callOff(notice);
-      return c.json(changeView(taken ?? (await findChange(store, scope, no))));
+      return respond(changeView(taken ?? (await findChange(store, scope, no))));
     },
   });
 };

@@ -78,7 +78,7 @@ export const applyContractRoutes: Routes = (app, deps) => {
       202: 'It changes the past, and takes effect when the customer’s owner signs `approval`',
     },
     response: contractResultSchema,
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope, receivedAt } = c.var;
       const { dryRun, effectiveFrom, basedOn, agreed, encoding, dateOrder } = readQuery();
       const reason = readReason(c);
@@ -95,7 +95,7 @@ export const applyContractRoutes: Routes = (app, deps) => {
       if (dryRun) {
         const plan = await planContract(store, scope, checked, how);
         const impact = impactView(scope, plan.items, plan.contract.timeZone);
-        return c.json({
+        return respond({
           contract: contractView(plan),
           diff: plan.diff,
           ...impact,
@@ -110,7 +110,7 @@ export const applyContractRoutes: Routes = (app, deps) => {
       const { run, ...applied } = await amendContract(deps, scope, checked, how);
       const { isNew: created, diff, approval, concession } = applied;
       if (approval)
-        return c.json(
+        return respond(
           {
             contract: contractView(applied),
             created: false,
@@ -121,7 +121,7 @@ export const applyContractRoutes: Routes = (app, deps) => {
           },
           202,
         );
-      return c.json(
+      return respond(
         { contract: contractView(applied), created, diff, ...warned(applied), ...(run ? { run } : {}) },
         created ? 201 : 200,
       );
@@ -137,7 +137,7 @@ export const applyContractRoutes: Routes = (app, deps) => {
     body: contractFile,
     reason: 'if changed',
     response: contractSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope, receivedAt } = c.var;
       const reason = readReason(c);
       const body = { value: await readBody(c, z.unknown()), lineOf: () => undefined };
@@ -148,7 +148,7 @@ export const applyContractRoutes: Routes = (app, deps) => {
         throw new DomainError('approval.needed', msg('concession.needed', { approval }), {
           missing: [approval],
         });
-      return c.json(contract);
+      return respond(contract);
     },
   });
 };

@@ -22,7 +22,7 @@ export const concessionsRoute: Routes = (app, { store }) => {
     description: 'Each takes effect only when the customer’s owner has signed its approval.',
     tag: 'Contracts',
     response: list(response),
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const { id, timeZone } = await findContract(store, scope, c.req.param('id'));
       const iso = isoIn(timeZone);
@@ -35,7 +35,7 @@ export const concessionsRoute: Routes = (app, { store }) => {
         requestedAt: iso(requestedAt),
         signedAt: signedAt === undefined ? undefined : iso(signedAt),
       }));
-      return c.json({ items: await Promise.all(items) });
+      return respond({ items: await Promise.all(items) });
     },
   });
 };

@@ -15,7 +15,7 @@ export const contractImpactRoute: Routes = (app, { store, now }) => {
       'Earliest deadline first. If there was no change yet, shows the effect of the newest version.',
     tag: 'Contracts',
     response: impactSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const contract = await findContract(store, scope, c.req.param('id'));
       const run = await store.runs.latest(scope, `contract/${contract.id}`);
@@ -23,10 +23,10 @@ export const contractImpactRoute: Routes = (app, { store, now }) => {
         const { items } = await store.runs.items(scope, run.id);
         // A calendar's run concerns other contracts, too.
         const own = items.filter((item) => item.contract === contract.id);
-        return c.json({ run: runView(run), ...impactView(scope, own, contract.timeZone) });
+        return respond({ run: runView(run), ...impactView(scope, own, contract.timeZone) });
       }
       const targets = await targetsOf(store, scope.tenant, { contracts: [contract], now: now() });
-      return c.json(impactView(scope, targets, contract.timeZone));
+      return respond(impactView(scope, targets, contract.timeZone));
     },
   });
 };

@@ -28,13 +28,13 @@ export const readContractRoutes: Routes = (app, { store }) => {
     tag,
     query: z.object({ latest }),
     response: list(contractSchema),
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const newest = await store.contracts.list(scope);
       const found = readQuery().latest
         ? await inParallel(newest, 8, (one) => latestTerms(store.contracts, scope, one))
         : newest;
-      return c.json({ items: found.map((one) => visibleContract(scope, one)) });
+      return respond({ items: found.map((one) => visibleContract(scope, one)) });
     },
   });
   route(app, {
@@ -47,7 +47,7 @@ export const readContractRoutes: Routes = (app, { store }) => {
     tag,
     query: versionQuery.extend({ latest }),
     response: contractDetailSchema,
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const query = readQuery();
       const asked = await findContract(store, scope, c.req.param('id'), query.version);
@@ -55,7 +55,7 @@ export const readContractRoutes: Routes = (app, { store }) => {
       const contract = visibleContract(scope, found);
       const { id, timeZone } = contract;
       const stored = (await store.contracts.versions(scope, id)).find((v) => v.version === contract.version);
-      return c.json(
+      return respond(
         stored ? { ...contract, effectiveFrom: isoIn(timeZone)(stored.effectiveFrom) } : contract,
       );
     },
@@ -67,7 +67,7 @@ export const readContractRoutes: Routes = (app, { store }) => {
     summary: 'List a contract’s versions',
     tag,
     response: list(contractVersionSchema),
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const { id, timeZone } = await findContract(store, scope, c.req.param('id'));
       const iso = isoIn(timeZone);
@@ -79,7 +79,7 @@ export const readContractRoutes: Routes = (app, { store }) => {
         // An amendment's reason often names the new fee.
         reason: scope.isFeeHidden ? null : (v.reason ?? null),
       }));
-      return c.json({ items });
+      return respond({ items });
     },
   });
   route(app, {
@@ -90,12 +90,12 @@ export const readContractRoutes: Routes = (app, { store }) => {
     tag,
     query: diffQuery,
     response: list(fieldChangeSchema),
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const { from, to } = readQuery();
       const id = c.req.param('id');
       const [a, b] = [await findContract(store, scope, id, from), await findContract(store, scope, id, to)];
-      return c.json({ items: diffContracts(visibleContract(scope, a), visibleContract(scope, b)) });
+      return respond({ items: diffContracts(visibleContract(scope, a), visibleContract(scope, b)) });
     },
   });
 };

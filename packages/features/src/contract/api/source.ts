@@ -26,11 +26,11 @@ export const contractSourceRoutes: Routes = (app, { store, now }) => {
     description: 'Unlike the contract itself, it names a calendar version only where its author did.',
     tag: 'Contracts',
     response: contractSourceSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const newest = await findContract(store, scope, c.req.param('id'));
       const draft = await draftOf(store.contracts, scope, await latestTerms(store.contracts, scope, newest));
-      return c.json({ version: newest.version, file: writableFile(draft) });
+      return respond({ version: newest.version, file: writableFile(draft) });
     },
   });
   route(app, {
@@ -41,7 +41,7 @@ export const contractSourceRoutes: Routes = (app, { store, now }) => {
     description: 'It runs for one year from today. Add `id` and `customer`.',
     tag: 'Contracts',
     response: contractSourceSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const timeZone = (await store.calendars.list(c.var.scope))[0]?.spec.tz ?? 'Asia/Shanghai';
       const from = localDate(timeZone, now());
       const checked = checkContract(standardContract({ customer: 'x', customerName: 'x', from, timeZone }));
@@ -53,7 +53,7 @@ export const contractSourceRoutes: Routes = (app, { store, now }) => {
         titleZh: _zh,
         ...file
       } = writableFile(checked.contract);
-      return c.json({ version: 0, file });
+      return respond({ version: 0, file });
     },
   });
 };

@@ -40,6 +40,7 @@ export const creditEvidenceSchema = z
       clock: z.string(),
       level: z.enum(levels),
       module: z.string(),
+      site: z.string().optional(),
       dueAt: instant,
       overrunMs: z.number(),
       lateMs: z.number().optional().describe('The overrun in elapsed time, if the clause counts that'),

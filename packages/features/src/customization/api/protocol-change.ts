@@ -24,7 +24,7 @@ export const interfaceChangeRoute: Routes = (app, { store }) => {
     keyed: true,
     statuses: { 201: 'The changes' },
     response: model('InterfaceChanges', { items: z.array(changeSchema) }),
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope, receivedAt } = c.var;
       requirePerson(scope);
       const [key, body] = [idempotencyKey(c), await readBody()];
@@ -73,7 +73,7 @@ export const interfaceChangeRoute: Routes = (app, { store }) => {
           ),
         );
       }
-      return c.json({ items }, 201);
+      return respond({ items }, 201);
     },
   });
 };

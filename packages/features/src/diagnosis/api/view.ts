@@ -9,8 +9,7 @@ import {
 import type { Scope } from '@perennial/domain/scope/rules';
 import { checkKinds, faultClasses, levels, ticketStates } from '@perennial/domain/ticket/rules';
 import { locales } from '@perennial/messages/translate';
-import { instant, model } from '@perennial/service-kit/response';
-import { toResponse } from '@perennial/service-kit/to-response';
+import { instant, model, type ViewOf } from '@perennial/service-kit/response';
 import { z } from 'zod';
 import { findAnswer, publicArticles } from '../../chat/actions/find-answer.ts';
 import { vendorScope } from '../../inbound/actions/deps.ts';
@@ -90,10 +89,10 @@ export const diagnosisView = async (
   scope: Scope,
   diagnosis: Diagnosis,
   articles?: { no: string; title: string }[],
-) => {
+): Promise<ViewOf<typeof diagnosisSchema>> => {
   const { result, symptom, run, inbound } = diagnosis;
   const isStaff = scope.customer === undefined;
-  return toResponse(diagnosisSchema, {
+  return {
     ...diagnosis,
     verdict: result && verdictOf(result),
     checkedAt: run?.at ?? (result?.findings.some(({ summary }) => summary) ? diagnosis.at : undefined),
@@ -105,5 +104,5 @@ export const diagnosisView = async (
     articles,
     reported: inbound !== undefined,
     ticket: await ticketOf(store, scope, diagnosis),
-  });
+  };
 };

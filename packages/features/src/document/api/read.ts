@@ -33,7 +33,7 @@ export const readRoutes: Routes = (app, deps) => {
     description: 'A customer’s user gets the documents that are or were distributed to them.',
     query,
     response: list(documentSchema),
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const { type, state } = readQuery();
       const { revisionsOf } = await visibilityOf(store, scope, now());
@@ -43,7 +43,7 @@ export const readRoutes: Routes = (app, deps) => {
         .map((one) => ({ ...one, revisions: revisionsOf(one) }))
         .filter(({ revisions }) => revisions.length > 0)
         .map(await documentViewer(deps, scope, false));
-      return c.json({
+      return respond({
         items: views.filter((one) =>
           state ? one.revisions.some((revision) => revision.state === state) : one.state !== 'discarded',
         ),
@@ -56,9 +56,9 @@ export const readRoutes: Routes = (app, deps) => {
     record: 'document/:no',
     summary: 'Get one controlled document with its revisions',
     response: documentSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
-      return c.json(
+      return respond(
         (await documentViewer(deps, scope))(await findDocument(store, scope, c.req.param('no'), now())),
       );
     },

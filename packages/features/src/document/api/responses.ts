@@ -1,8 +1,7 @@
 import { articleLanguages } from '@perennial/domain/article/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { dayAt } from '@perennial/domain/time/china';
-import { instant, model } from '@perennial/service-kit/response';
-import { toResponse } from '@perennial/service-kit/to-response';
+import { instant, model, type ViewOf } from '@perennial/service-kit/response';
 import { z } from 'zod';
 import type { IntakeDeps } from '../../api-deps.ts';
 import { openCauses } from '../../training/actions/causes.ts';
@@ -90,19 +89,19 @@ export const revisionView = (
 
 export const documentViewer = async ({ store, now }: IntakeDeps, scope: Scope, inFull = true) => {
   const causes = scope.customer === undefined ? await openCauses(store, scope) : undefined;
-  return (document: ControlledDocument) => {
+  return (document: ControlledDocument): ViewOf<typeof documentSchema> => {
     const shown = shownOf(document);
     const revisions = inFull ? document.revisions : [...new Set([shown, latestOf(document)])];
     const open = causes?.ofDocument(document) ?? [];
     const needsReview =
       document.reviewOn !== undefined && (open.length > 0 || document.reviewOn <= dayAt(now()));
-    return toResponse(documentSchema, {
+    return {
       ...document,
       title: shown.content.title,
       state: stateOf(shown),
       revision: shown.number,
       revisions: revisions.map((one) => revisionView(scope, one)),
       control: causes && { ...document, openCauses: open, needsReview },
-    });
+    };
   };
 };

@@ -58,11 +58,11 @@ export const writeRoutes: Routes = (app, deps) => {
     summary: 'Add a controlled document as a draft',
     body: newDocument,
     statuses: { 201: 'The document' },
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const body = await readBody();
       const document = await createDocument(deps, scope, body, requestOf(c, body));
-      return c.json((await documentViewer(deps, scope))(document), 201);
+      return respond((await documentViewer(deps, scope))(document), 201);
     },
   });
   const addStep = <Body extends Common>(
@@ -77,7 +77,7 @@ export const writeRoutes: Routes = (app, deps) => {
       permission,
       summary,
       body: schema,
-      handle: async (c, { readBody }) => {
+      handle: async (c, { readBody, respond }) => {
         const { scope } = c.var;
         const stored = await findRecord(store.documents, scope, c.req.param('no') ?? '');
         const body = await readBody();
@@ -92,7 +92,7 @@ export const writeRoutes: Routes = (app, deps) => {
         });
         const document = await followDocument(deps, scope, saved ?? found);
         if (permission === 'document.control') await distribute(deps, scope, found.no);
-        return c.json((await documentViewer(deps, scope))(document));
+        return respond((await documentViewer(deps, scope))(document));
       },
     });
   addStep(

@@ -37,9 +37,9 @@ export const recalculationRoutes: Routes = (app, deps) => {
     summary: 'Ask the customer’s owner to sign a recalculation that costs them more',
     tag: 'Contracts',
     response: z.object({ approval: z.string() }),
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
-      return c.json({
+      return respond({
         approval: await requestRecalculation(
           deps,
           scope,

@@ -25,7 +25,7 @@ export const entitlementRoutes: Routes = (app, { store, now }) => {
     tag: 'Contracts',
     query,
     response: entitlementsSchema,
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const { at = now() } = readQuery();
       const id = c.req.param('id');
@@ -33,7 +33,7 @@ export const entitlementRoutes: Routes = (app, { store, now }) => {
       const contract =
         (await store.contracts.versionAt(scope, id, at)) ?? (await store.contracts.get(scope, id));
       if (!contract) throw notFound(msg('contract.notFound', { contract: id }));
-      return c.json(entitlementsView(contract, at, await store.entitlements.use(scope, contract, at)));
+      return respond(entitlementsView(contract, at, await store.entitlements.use(scope, contract, at)));
     },
   });
 };

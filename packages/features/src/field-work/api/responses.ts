@@ -1,7 +1,6 @@
 import type { Scope } from '@perennial/domain/scope/rules';
 import { usedKeySchema } from '@perennial/feature-kit/http/schemas';
-import { instant, model } from '@perennial/service-kit/response';
-import { toResponse } from '@perennial/service-kit/to-response';
+import { instant, model, type ViewOf } from '@perennial/service-kit/response';
 import { z } from 'zod';
 import { nameOf } from '../../people/actions/name-of.ts';
 import type { Store } from '../../store.ts';
@@ -102,19 +101,29 @@ export const visitSchema = model('Visit', {
 const engineerOf = (store: Store, scope: Scope, { engineer }: FieldWork): Promise<string> =>
   nameOf(store, vendorScope(scope), engineer);
 
-export const sessionView = async (store: Store, scope: Scope, session: RemoteSession) =>
-  toResponse(sessionSchema, { ...session, engineerName: await engineerOf(store, scope, session) });
+export const sessionView = async (
+  store: Store,
+  scope: Scope,
+  session: RemoteSession,
+): Promise<ViewOf<typeof sessionSchema>> => ({
+  ...session,
+  engineerName: await engineerOf(store, scope, session),
+});
 
-export const visitView = async (store: Store, scope: Scope, visit: Visit) => {
+export const visitView = async (
+  store: Store,
+  scope: Scope,
+  visit: Visit,
+): Promise<ViewOf<typeof visitSchema>> => {
   const ticket = (await store.tickets.get(scope, visit.ticket))?.record;
   const clock = ticket?.clocks.find(({ name }) => name === arrivalClock);
   const isRunning = visit.state === 'dispatched' && clock?.state !== 'cancelled' && !clock?.stoppedAt;
-  return toResponse(visitSchema, {
+  return {
     ...visit,
     engineerName: await engineerOf(store, scope, visit),
     title: ticket?.title ?? '',
     siteName: ticket?.context.siteName ?? visit.site,
     contact: ticket?.requester,
     arrivalDueAt: isRunning ? (clock?.dueAt ?? undefined) : visit.checkIn && visit.arrivalDueAt,
-  });
+  };
 };

@@ -116,12 +116,12 @@ export const addOpenRoute = <R extends Work, Body extends z.ZodType>(
     body: schema,
     response,
     statuses: { 201: 'Created' },
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const { record: ticket } = await findTicket(store, scope, c.req.param('no') ?? '');
       const body = await readBody();
       const record = await add(scope, ticket, body, requestOf(c, body));
-      return c.json(await view(store, scope, await sendCommands(deps, records, record)), 201);
+      return respond(await view(store, scope, await sendCommands(deps, records, record)), 201);
     },
   });
 };
@@ -154,7 +154,7 @@ export const addStepRoutes = <R extends Work, Schemas extends Record<string, z.Z
       keyed: true,
       body: schema,
       response,
-      handle: async (c, { readBody }) => {
+      handle: async (c, { readBody, respond }) => {
         const { scope } = c.var;
         const found = await findRecord(records, scope, c.req.param('id') ?? '');
         if (byCustomer && !(await findPerson(store, scope, scope.actor.id)))
@@ -177,7 +177,7 @@ export const addStepRoutes = <R extends Work, Schemas extends Record<string, z.Z
             ...(reason !== undefined && { reason }),
           };
         });
-        return c.json(await view(store, scope, await sendCommands(deps, records, record ?? found)));
+        return respond(await view(store, scope, await sendCommands(deps, records, record ?? found)));
       },
     });
   };

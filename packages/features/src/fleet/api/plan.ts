@@ -19,7 +19,7 @@ export const versionPlanRoute: Routes = (app, { store: { registers }, now }) => 
     tag: 'Fleet',
     query,
     response: list(fleetPlanEntrySchema),
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const { customer } = readQuery();
       const where = customer === undefined ? {} : { where: { customer } };
@@ -27,7 +27,7 @@ export const versionPlanRoute: Routes = (app, { store: { registers }, now }) => 
         everyItem<Site>((page) => registers.list(scope, 'sites', { ...page, ...where })),
         everyItem<VersionPlan>((page) => registers.list(scope, 'version-plans', { ...page, ...where })),
       ]);
-      return c.json({ items: versionPlan(sites, plans, now()) });
+      return respond({ items: versionPlan(sites, plans, now()) });
     },
   });
 };

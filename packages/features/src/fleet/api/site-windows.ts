@@ -30,7 +30,7 @@ export const siteWindowsRoute: Routes = (app, { store, now }) => {
     tag: 'Fleet',
     query,
     response: siteWindowsSchema,
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const id = c.req.param('id');
       const { from = now(), days } = readQuery();
       const schedule = await siteSchedule(store, c.var.scope, id);
@@ -38,7 +38,7 @@ export const siteWindowsRoute: Routes = (app, { store, now }) => {
       const { timeZone } = schedule.windows;
       const to = from + days * dayMs;
       const names = new Map(schedule.freezes.map((freeze) => [freeze.id, freeze.name]));
-      return c.json(
+      return respond(
         present(
           siteWindowsSchema,
           {

@@ -27,7 +27,7 @@ export const fleetVersionsRoute: Routes = (app, { store, now }) => {
     tag: 'Fleet',
     query,
     response: page(fleetSiteSchema),
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const { customer, product, drift, limit, cursor } = readQuery();
       const page = {
@@ -42,7 +42,7 @@ export const fleetVersionsRoute: Routes = (app, { store, now }) => {
       const ticketOf = new Map(
         tickets.flatMap(({ gone, ticket, ...of }) => (gone ? [] : [[`${of.site}/${of.product}`, ticket]])),
       );
-      return c.json({
+      return respond({
         items: items.flatMap(({ site: { id: site, name, customer: of, ring }, versions }) =>
           versions
             .filter((one) => (product ?? one.product) === one.product && (drift === 'false' || isDrift(one)))

@@ -44,13 +44,13 @@ export const inboundRoutes: Routes = (app, deps) => {
     summary: 'Count the messages in the triage inbox',
     tag,
     response: inboundSummarySchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const [counts, phones] = await Promise.all([
         store.inbound.summary(scope),
         store.channels.enabled('cti', scope.tenant),
       ]);
-      return c.json({ ...counts, hasPhone: phones.length > 0 });
+      return respond({ ...counts, hasPhone: phones.length > 0 });
     },
   });
   route(app, {
@@ -90,10 +90,10 @@ export const inboundRoutes: Routes = (app, deps) => {
     tag,
     body: dismissBody,
     response: z.object({ dismissed: z.number() }),
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const [{ scope }, id] = [c.var, c.req.param('id')];
       await find(scope, id);
-      return c.json({ dismissed: await dismissInbound(store, scope, id, await readBody()) });
+      return respond({ dismissed: await dismissInbound(store, scope, id, await readBody()) });
     },
   });
   route(app, {

@@ -52,8 +52,8 @@ export const keyRoutes: Routes = (app, { store, now }) => {
     summary: 'List API keys, without their secrets',
     tag,
     response: list(apiKeySchema),
-    handle: async (c) => {
-      return c.json({ items: (await store.keys.list(c.var.scope)).map(view) });
+    handle: async (c, { respond }) => {
+      return respond({ items: (await store.keys.list(c.var.scope)).map(view) });
     },
   });
   route(app, {
@@ -66,7 +66,7 @@ export const keyRoutes: Routes = (app, { store, now }) => {
     body,
     statuses: { 201: 'The key and its secret', 403: 'The caller may not create a key with this role' },
     response: createdApiKeySchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { customer, person, channel, ...grant } = await readBody();
       const wanted = { role: grant.role, ...(person === undefined ? {} : { person }) };
       const refusal = refusalOfKey(c.var.scope.actor, wanted);
@@ -87,7 +87,7 @@ export const keyRoutes: Routes = (app, { store, now }) => {
         ...(customer === undefined ? {} : { customer }),
         ...(person === undefined ? {} : { person }),
       });
-      return c.json({ ...view(key), secret }, 201);
+      return respond({ ...view(key), secret }, 201);
     },
   });
   route(app, {
@@ -98,14 +98,14 @@ export const keyRoutes: Routes = (app, { store, now }) => {
     tag,
     reason: 'always',
     response: apiKeySchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const id = c.req.param('id');
       const absent = () => notFound(msg('key.notFound', { id }));
       if (!(await store.keys.list(scope)).some((key) => key.id === id)) throw absent();
       const key = await store.keys.revoke(scope, id, needReason(c, msg('reason.keyRevoked', { id })));
       if (!key) throw absent();
-      return c.json(view(key));
+      return respond(view(key));
     },
   });
 };

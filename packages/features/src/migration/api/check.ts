@@ -22,12 +22,12 @@ export const checkRoute: Routes = (app, deps) => {
       422: 'The plan is invalid',
     },
     response: migrationCheckSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const key = idempotencyKey(c);
       const { given } = await readPlanBody(c, planBody, judgeOf(deps, c.var.scope));
       const { findings, source, target, copied } = await inspectPlan(deps, c.var.scope, given, key);
       const summary = planSummary(given.plan, source, target, findings, copied);
-      return c.json({ planHash: given.hash, findings, summary, source, target });
+      return respond({ planHash: given.hash, findings, summary, source, target });
     },
   });
 };

@@ -32,10 +32,10 @@ export const draftTargetRoute: Routes = (app, deps) => {
       503: 'No worker, or a database is unavailable',
     },
     response: draftedTargetSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const key = idempotencyKey(c);
       const question = { kind: 'draft-target', asks: await readBody() } as const;
-      return c.json((await askWorker(deps, c.var.scope, question, { key })).answer);
+      return respond((await askWorker(deps, c.var.scope, question, { key })).answer);
     },
   });
 };

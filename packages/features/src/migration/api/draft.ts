@@ -89,7 +89,7 @@ export const draftRoute: Routes = (app, deps) => {
     keyed: true,
     statuses: { 200: 'The plan as YAML', 503: 'No worker, or a database is unavailable' },
     response: z.object({ text: z.string() }),
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const key = idempotencyKey(c);
       // A retry joins the jobs that the first attempt began.
@@ -135,7 +135,7 @@ export const draftRoute: Routes = (app, deps) => {
         ? draftFromMapping(selected.source, to, settings, { text: mapping, parameters })
         : draftPlan(selected.source, to, settings);
       if ('faults' in drafted) throw invalid(drafted.faults.map(inMappingFile));
-      return c.json({ text: drafted.text });
+      return respond({ text: drafted.text });
     },
   });
 };

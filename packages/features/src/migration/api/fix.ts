@@ -34,7 +34,7 @@ export const fixRoute: Routes = (app, deps) => {
       409: 'The row was already fixed or waived',
     },
     response: fixResultSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const record = await findRun(deps.store, scope, c.req.param('no'));
       const key = idempotencyKey(c);
@@ -51,7 +51,7 @@ export const fixRoute: Routes = (app, deps) => {
       const name = textOfRow(row);
       if (answer.kind === 'unknown') throw notFound(msg('migration.rowNotFound', { no, row: name }));
       if (answer.kind === 'settled') throw refusedSettled(name);
-      return c.json({ id: job, row: name, ...answer });
+      return respond({ id: job, row: name, ...answer });
     },
   });
 };

@@ -56,7 +56,7 @@ export const heldRowsRoute: Routes = (app, deps) => {
     tag,
     query,
     response: quarantinePageSchema,
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const record = await findRun(deps.store, scope, c.req.param('no'));
       const { no, customer, planHash } = record;
@@ -75,7 +75,7 @@ export const heldRowsRoute: Routes = (app, deps) => {
       const { rows } = answer;
       const shown = rows.slice(0, limit);
       const last = shown.at(-1);
-      return c.json({
+      return respond({
         load,
         items: shown.map(heldRowView),
         ...(rows.length > limit && last ? { nextCursor: encodeCursor(textOfRow(last)) } : {}),

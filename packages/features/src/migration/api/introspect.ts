@@ -25,7 +25,7 @@ export const introspectRoute: Routes = (app, deps) => {
     keyed: true,
     statuses: { 200: 'The schema', 503: 'No worker, or the database is unavailable' },
     response: introspectionSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const key = idempotencyKey(c);
       const asked = await readBody();
       const database = asked.source ?? asked.target;
@@ -34,7 +34,7 @@ export const introspectRoute: Routes = (app, deps) => {
         kind: 'introspect',
         asks: { database, ...(asked.target && { asTarget: true as const }) },
       } as const;
-      return c.json((await askWorker(deps, c.var.scope, question, { key })).answer);
+      return respond((await askWorker(deps, c.var.scope, question, { key })).answer);
     },
   });
 };

@@ -45,7 +45,7 @@ export const laterWritesRoute: Routes = (app, deps) => {
     tag,
     query,
     response: page(laterWriteSchema),
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { no, customer, planHash } = await findRun(deps.store, c.var.scope, c.req.param('no'));
       const { table, state, limit, cursor } = readQuery();
       const asked = {
@@ -56,7 +56,7 @@ export const laterWritesRoute: Routes = (app, deps) => {
       };
       const question = { kind: 'list-later-writes', asks: { no, planHash, query: asked } } as const;
       const { writes, next } = (await askWorker(deps, c.var.scope, question, { no, customer })).answer;
-      return c.json({
+      return respond({
         items: writes,
         ...(next ? { nextCursor: encodeCursor(JSON.stringify([next.table, ...next.key])) } : {}),
       });

@@ -20,13 +20,13 @@ export const previewRoute: Routes = (app, deps) => {
     body,
     statuses: { 200: 'The rows', 422: 'The plan is invalid', 503: 'No worker, or a database is unavailable' },
     response: previewSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { given, body: json } = await readPlanBody(c, body, async () => []);
       const question = {
         kind: 'preview-rows',
         asks: { plan: given.plan, table: json?.table ?? '' },
       } as const;
-      return c.json((await askWorker(deps, c.var.scope, question, {})).answer);
+      return respond((await askWorker(deps, c.var.scope, question, {})).answer);
     },
   });
 };

@@ -2,7 +2,6 @@ import { progressOf } from '@perennial/domain/migration/progress/progress';
 import type { HoldUp, MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { answerLive } from '@perennial/feature-kit/http/answer-live';
 import { route } from '@perennial/service-kit/route';
-import { toResponse } from '@perennial/service-kit/to-response';
 import { phaseCalendars } from '@perennial/store/calendar/of-phases';
 import type { Routes } from '../../api-deps.ts';
 import { findRun, tag } from './find.ts';
@@ -15,11 +14,6 @@ export const progressRoute: Routes = (app, { store, now, migrations }) => {
     ...record,
     heldUp: (await migrations?.holdUps(record)) ?? [],
   });
-  const shown = async ({ heldUp, ...record }: Seen): Promise<unknown> =>
-    toResponse(
-      migrationProgressSchema,
-      progressOf(record, now(), await phaseCalendars(store, record), heldUp),
-    );
   route(app, {
     method: 'get',
     path: '/v1/migrations/:no/progress',
@@ -29,7 +23,7 @@ export const progressRoute: Routes = (app, { store, now, migrations }) => {
       'With `Accept: text/event-stream`, sends a `progress` event at each change and `end` when the migration ends.',
     tag,
     response: migrationProgressSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const record = await findRun(store, scope, c.req.param('no'));
       return answerLive(c, await withHoldUps(record), {
@@ -37,7 +31,9 @@ export const progressRoute: Routes = (app, { store, now, migrations }) => {
           const next = await store.migrations.get(scope, record.no);
           return next && withHoldUps(next);
         },
-        shown,
+        schema: migrationProgressSchema,
+        shown: async ({ heldUp, ...run }) => progressOf(run, now(), await phaseCalendars(store, run), heldUp),
+        respond,
         stopping: migrations?.stopping,
       });
     },

@@ -107,7 +107,7 @@ export const proveRoute: Routes = (app, deps) => {
       200: 'Each check with its evidence, the figures that differ, and the verdict. `passed` means that everything was measured and matches, apart from `coverage.limits`. `why` names what can no longer be measured',
     },
     response: proofSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const record = await findRun(deps.store, scope, c.req.param('no'));
       const key = idempotencyKey(c);
@@ -121,7 +121,7 @@ export const proveRoute: Routes = (app, deps) => {
       const verdict = differences.length + faults.length > 0 ? 'failed' : databases;
       const { no, planHash } = record;
       const told = { no, planHash, report: hash, verdict, differences, faults };
-      return c.json({ ...proof, ...told, ...(why && toField('why', why)) });
+      return respond({ ...proof, ...told, ...(why && toField('why', why)) });
     },
   });
 };

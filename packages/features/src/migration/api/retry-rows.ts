@@ -23,7 +23,7 @@ export const retryRowsRoute: Routes = (app, deps) => {
       200: 'The result for each row: `fixed`, `still-rejected` with the rules, already `settled`, or `unknown`',
     },
     response: retriedRowsSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const record = await findRun(deps.store, scope, c.req.param('no'));
       const key = idempotencyKey(c);
@@ -33,7 +33,7 @@ export const retryRowsRoute: Routes = (app, deps) => {
       const asks = { no, planHash, rows, by: scope.actor.id, why: reason };
       const question = { kind: 'retry-held', asks } as const;
       const { job, answer } = await askWorker(deps, scope, question, { no, customer, reason, key });
-      return c.json({ id: job, items: answer.rows.map((row) => ({ id: textOfRow(row), ...row })) });
+      return respond({ id: job, items: answer.rows.map((row) => ({ id: textOfRow(row), ...row })) });
     },
   });
 };

@@ -17,9 +17,9 @@ export const sampleRoute: Routes = (app, deps) => {
     body: z.strictObject({ source: planFile.shape.source, table: identifier }),
     statuses: { 200: 'The columns and rows', 503: 'No worker, or the database is unavailable' },
     response: z.object({ columns: z.array(z.string()), rows: z.array(z.array(z.string().nullable())) }),
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const question = { kind: 'sample-rows', asks: await readBody() } as const;
-      return c.json((await askWorker(deps, c.var.scope, question, {})).answer);
+      return respond((await askWorker(deps, c.var.scope, question, {})).answer);
     },
   });
 };

@@ -45,7 +45,7 @@ export const waiveRoute: Routes = (app, deps) => {
       409: '`approval.needed`, with the approval in `missing`; or the plan allows no waivers',
     },
     response: waivedRowsSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope, receivedAt } = c.var;
       const record = await findRun(deps.store, scope, c.req.param('no'));
       const key = idempotencyKey(c);
@@ -60,7 +60,7 @@ export const waiveRoute: Routes = (app, deps) => {
         { kind: 'waive-held', asks },
         { no, customer, reason, key },
       );
-      return c.json({ id: job, items: answer.rows.map((row) => ({ id: textOfRow(row), ...row })) });
+      return respond({ id: job, items: answer.rows.map((row) => ({ id: textOfRow(row), ...row })) });
     },
   });
 };

@@ -139,7 +139,7 @@ export const availabilityRoutes: Routes = (app, deps) => {
     handle: async (c, { readQuery, respond }) => {
       const only = readQuery().site;
       const [{ scope }, now] = [c.var, deps.now()];
-      if (!coversPeriod(scope, now - 30 * dayMs, now)) return c.json({ items: [] });
+      if (!coversPeriod(scope, now - 30 * dayMs, now)) return respond({ items: [] });
       const sites = (await sitesOf(store, scope)).filter(({ id }) => id === (only ?? id));
       const ids = sites.map(({ id }) => id);
       const [all, history, maintenance, outages, reported] = await Promise.all([

@@ -19,12 +19,12 @@ export const heartbeatRoute: Routes = (app, { store }) => {
     tag,
     body: beatBody,
     response: z.object({}),
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       // Any content type: `curl -d` calls JSON a form.
       const beat = parseJson(beatBody, (await c.req.text()).trim() || '{}');
       if (!(await store.monitors.beat(c.req.param('token'), { ...beat, at: c.var.receivedAt })))
         throw new DomainError('auth.invalid', msg('monitor.badToken'));
-      return c.json({});
+      return respond({});
     },
   });
 };

@@ -106,10 +106,10 @@ export const monitorRoutes: Routes = (app, deps) => {
     tag,
     reason: 'always',
     response: savedSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { site, monitor } = await monitorAt(deps, c.var.scope, c.req.param());
       await store.monitors.save(c.var.scope, site, { remove: [monitor.id], reason: readReason(c) });
-      return c.json({ id: monitor.id, change: 'removed' as const });
+      return respond({ id: monitor.id, change: 'removed' as const });
     },
   });
   route(app, {

@@ -80,10 +80,10 @@ export const templateRoutes: Routes = (app, deps) => {
     tag,
     reason: 'always',
     response: z.object({ id: z.string() }),
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { id } = await templateOf(c.var.scope, c.req.param('id'));
       await store.monitors.putTemplate(c.var.scope, id, undefined, readReason(c));
-      return c.json({ id });
+      return respond({ id });
     },
   });
   route(app, {

@@ -21,7 +21,7 @@ export const activationRoutes: AuthRoutes = (app, { store, identity }) => {
     tag: 'People',
     body,
     response,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const { reason } = await readBody();
       const person = await activation.deactivate(scope, c.req.param('id'), reason);
@@ -31,7 +31,7 @@ export const activationRoutes: AuthRoutes = (app, { store, identity }) => {
         await sessions.revokeAll(scope, account, reason);
         await identity.accounts.deleteSessions(account);
       }
-      return c.json({ person: person.id, deactivatedAt: person.deactivatedAt });
+      return respond({ person: person.id, deactivatedAt: person.deactivatedAt });
     },
   });
   route(app, {
@@ -43,11 +43,11 @@ export const activationRoutes: AuthRoutes = (app, { store, identity }) => {
     tag: 'People',
     body,
     response,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { reason } = await readBody();
       const person = await activation.reactivate(c.var.scope, c.req.param('id'), reason);
       if (!person) throw notFound(msg('person.notFound', { person: c.req.param('id') }));
-      return c.json({ person: person.id });
+      return respond({ person: person.id });
     },
   });
 };

@@ -39,12 +39,12 @@ export const eraseRoutes: Routes = (app, { store }) => {
     description: 'What was erased, what remains, and what is retained and why.',
     tag,
     response: erasurePreviewSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const { id } = await findPerson(store, scope, c.req.param('id'));
       const erasure = await erasures.get(scope, id);
       const isPlan = erasure === undefined || erasure.state === 'asked' || erasure.state === 'cancelled';
-      return c.json(
+      return respond(
         isPlan ? planned(id, erasure, await listDuties(store, scope, id, c.var.receivedAt)) : viewOf(erasure),
       );
     },
@@ -63,11 +63,11 @@ export const eraseRoutes: Routes = (app, { store }) => {
       409: '`erasure.handOver` lists the duties to reassign first',
     },
     response: erasureSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const { id } = await findPerson(store, scope, c.req.param('id'));
       const { reason } = await readBody();
-      return c.json(viewOf(await erasures.ask(scope, id, reason)), 201);
+      return respond(viewOf(await erasures.ask(scope, id, reason)), 201);
     },
   });
   route(app, {
@@ -81,11 +81,11 @@ export const eraseRoutes: Routes = (app, { store }) => {
     reason: 'always',
     statuses: { 202: 'The erasure has started' },
     response: erasureSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const { id } = await findPerson(store, scope, c.req.param('id'));
       const { reason } = await readBody();
-      return c.json(viewOf(await erasures.confirm(scope, id, reason)), 202);
+      return respond(viewOf(await erasures.confirm(scope, id, reason)), 202);
     },
   });
   route(app, {
@@ -97,11 +97,11 @@ export const eraseRoutes: Routes = (app, { store }) => {
     body,
     reason: 'always',
     response: erasureSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const { id } = await findPerson(store, scope, c.req.param('id'));
       const { reason } = await readBody();
-      return c.json(viewOf(await erasures.cancel(scope, id, reason)));
+      return respond(viewOf(await erasures.cancel(scope, id, reason)));
     },
   });
 };

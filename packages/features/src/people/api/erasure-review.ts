@@ -46,12 +46,12 @@ export const erasureReviewRoutes: Routes = (app, { store }) => {
     reason: 'always',
     statuses: { 202: 'The decisions are being applied' },
     response: erasureSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { id } = await findPerson(store, c.var.scope, c.req.param('id'));
       const body = await readBody();
       if (body.erase.length + body.keep.length === 0)
         throw invalidField('/erase', 'required', msg('erasure.noDecision'));
-      return c.json(viewOf(await erasures.review(c.var.scope, id, body)), 202);
+      return respond(viewOf(await erasures.review(c.var.scope, id, body)), 202);
     },
   });
   route(app, {
@@ -60,7 +60,7 @@ export const erasureReviewRoutes: Routes = (app, { store }) => {
     path: '/v1/erasures',
     summary: 'List erasures',
     response: list(erasureSchema),
-    handle: async (c) => c.json({ items: (await erasures.list(c.var.scope)).map(viewOf) }),
+    handle: async (c, { respond }) => respond({ items: (await erasures.list(c.var.scope)).map(viewOf) }),
   });
   route(app, {
     ...shared,

@@ -19,10 +19,10 @@ export const handoverRoutes: Routes = (app, deps) => {
     summary: 'List everything that a person owns',
     tag: 'People',
     response: list(dutySchema),
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const { id } = await findPerson(store, scope, c.req.param('id'));
-      return c.json({ items: await listDuties(store, scope, id, now()) });
+      return respond({ items: await listDuties(store, scope, id, now()) });
     },
   });
   route(app, {
@@ -34,10 +34,10 @@ export const handoverRoutes: Routes = (app, deps) => {
     tag: 'People',
     body,
     response: z.object({ reassigned: z.array(dutySchema), remaining: z.array(dutySchema) }),
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const person = await findPerson(store, scope, c.req.param('id'));
-      return c.json(await handOver({ deps, scope, ...(await readBody()) }, person, urls.console));
+      return respond(await handOver({ deps, scope, ...(await readBody()) }, person, urls.console));
     },
   });
 };

@@ -48,7 +48,7 @@ export const peopleRoutes: AuthRoutes = (app, { store, now, identity }) => {
     summary: 'List accounts with their roles',
     tag,
     response: list(accountSchema),
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const logins = await store.identity.logins.list(scope);
       const items = logins.map(async (login) => ({
@@ -57,7 +57,7 @@ export const peopleRoutes: AuthRoutes = (app, { store, now, identity }) => {
           .filter((grant) => isPending(grant, now()))
           .map(viewOfGrant),
       }));
-      return c.json({ items: await Promise.all(items) });
+      return respond({ items: await Promise.all(items) });
     },
   });
   route(app, {
@@ -71,7 +71,7 @@ export const peopleRoutes: AuthRoutes = (app, { store, now, identity }) => {
     body,
     statuses: { 202: 'The email is queued' },
     response: invitationSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const given = await readBody();
       const person = await findPerson(store, scope, c.req.param('id'));
@@ -106,7 +106,7 @@ export const peopleRoutes: AuthRoutes = (app, { store, now, identity }) => {
           cancelEarlier,
         },
       );
-      return c.json(
+      return respond(
         { ...viewOfInvitation(link), ...(showLink ? { url: `${identity.linkPage}#${secret}` } : {}) },
         202,
       );

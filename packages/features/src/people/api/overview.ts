@@ -28,7 +28,7 @@ export const overviewRoute: AuthRoutes = (app, { store, now }) => {
     summary: 'List all people with their accounts, roles and invitations',
     tag: 'People',
     response: list(overviewSchema),
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const byPerson = <T extends { person: string }>(items: T[]) => Map.groupBy(items, (one) => one.person);
       const [people, logins, grants, invitations] = await Promise.all([
@@ -57,7 +57,7 @@ export const overviewRoute: AuthRoutes = (app, { store, now }) => {
           invitation: invitation && viewOfInvitation(invitation),
         };
       });
-      return c.json({ items });
+      return respond({ items });
     },
   });
 };

@@ -29,7 +29,7 @@ export const resetRoutes: AuthRoutes = (app, { store, now, identity }) => {
     body: resetBody,
     statuses: { 202: 'All sessions of the account have ended' },
     response: z.object({ person: z.string(), account: z.string(), what: z.enum(['password', 'totp']) }),
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const given = await readBody();
       const person = await findPerson(store, scope, c.req.param('id'));
@@ -60,7 +60,7 @@ export const resetRoutes: AuthRoutes = (app, { store, now, identity }) => {
         });
       await sessions.revokeAll(scope, login.account, given.reason);
       await identity.accounts.deleteSessions(login.account);
-      return c.json({ person: person.id, account: login.account, what: given.what }, 202);
+      return respond({ person: person.id, account: login.account, what: given.what }, 202);
     },
   });
   route(app, {
@@ -72,7 +72,7 @@ export const resetRoutes: AuthRoutes = (app, { store, now, identity }) => {
     tag,
     body: confirmBody,
     response: z.object({ person: z.string(), account: z.string() }),
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const given = await readBody();
       const person = await findPerson(store, scope, c.req.param('id'));
@@ -83,7 +83,7 @@ export const resetRoutes: AuthRoutes = (app, { store, now, identity }) => {
       if (by === scope.actor.id || person.id === scope.actor.id)
         throw new DomainError('identity.conflict', msg('person.confirmerInvolved'));
       await logins.restoreSigning(scope, login.account, given.reason);
-      return c.json({ person: person.id, account: login.account });
+      return respond({ person: person.id, account: login.account });
     },
   });
 };

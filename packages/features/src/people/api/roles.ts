@@ -42,12 +42,12 @@ export const peopleRoleRoutes: Routes = (app, { store, now }) => {
     summary: 'List a person’s role grants, including expired ones',
     tag,
     response: list(roleGrantSchema),
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const { id } = await findPerson(store, scope, c.req.param('id'));
       const found = await grants.ofPerson(scope, id);
       const shown = found.filter(({ from, expiresAt }) => overlapsPeriod(scope, from, expiresAt));
-      return c.json({ items: shown.map(viewOfGrant) });
+      return respond({ items: shown.map(viewOfGrant) });
     },
   });
   route(app, {
@@ -60,7 +60,7 @@ export const peopleRoleRoutes: Routes = (app, { store, now }) => {
     body: grantBody,
     statuses: { 201: 'The grant' },
     response: roleGrantSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const { id, customer } = await findPerson(store, scope, c.req.param('id'));
       const given = await readBody();
@@ -89,7 +89,7 @@ export const peopleRoleRoutes: Routes = (app, { store, now }) => {
         from,
         ...(customer === undefined ? {} : { customer }),
       });
-      return c.json(viewOfGrant(granted), 201);
+      return respond(viewOfGrant(granted), 201);
     },
   });
   route(app, {
@@ -100,14 +100,14 @@ export const peopleRoleRoutes: Routes = (app, { store, now }) => {
     tag,
     body: revokeBody,
     response: roleGrantSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const { grant } = c.req.param();
       const { id } = await findPerson(store, scope, c.req.param('id'));
       const given = await readBody();
       const revoked = await notifiedRoles.revoke(scope, id, grant, given.reason);
       if (!revoked) throw notFound(msg('role.grantNotFound', { person: id, grant }));
-      return c.json(viewOfGrant(revoked));
+      return respond(viewOfGrant(revoked));
     },
   });
 };

@@ -38,7 +38,7 @@ export const addReleaseRoute: Routes = (app, { store }) => {
     reason: 'if changed',
     statuses: { 201: 'The release', 200: 'The release already existed, or was replaced' },
     response: releaseSchema,
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const reason = readReason(c);
       const { sbom } = readQuery();
       const { value, lineOf } = await readFileBody(c);
@@ -52,7 +52,7 @@ export const addReleaseRoute: Routes = (app, { store }) => {
         await requireTickets(store, scope, given);
         for (const one of hooks) await one.checkAffected?.(store, scope, given.affects);
         const { outcome, release } = await store.releases.put(scope, given, reason);
-        return c.json(release, outcome === 'created' ? 201 : 200);
+        return respond(release, outcome === 'created' ? 201 : 200);
       } catch (e) {
         if (!(e instanceof DomainError) || e.details.errors === undefined) throw e;
         throw invalid(withLines(e.details.errors, lineOf));

@@ -31,7 +31,7 @@ export const artefactRoutes: Routes = (app, { store }) => {
     summary: 'List a release’s artefacts, and how much of each is uploaded',
     tag,
     response: z.object({ items: z.array(uploadSchema) }),
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const { artefacts } = await findRelease(store, scope, c.req.param('id'));
       const items = await Promise.all(
@@ -41,7 +41,7 @@ export const artefactRoutes: Routes = (app, { store }) => {
           ...(await store.artefacts.upload(scope.tenant, sha256)),
         })),
       );
-      return c.json({ items });
+      return respond({ items });
     },
   });
   route(app, {
@@ -56,7 +56,7 @@ export const artefactRoutes: Routes = (app, { store }) => {
     body: z.string().meta({ format: 'binary' }),
     bodyType: 'application/octet-stream',
     response: uploadSchema,
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const id = c.req.param('id');
       const { artefacts } = await findRelease(store, scope, id);
@@ -66,7 +66,7 @@ export const artefactRoutes: Routes = (app, { store }) => {
       if (!deliveredArtefact.shape.name.safeParse(name).success)
         throw invalidField('/name', 'format', msg('release.artefactName'));
       const data = Buffer.from(await c.req.arrayBuffer());
-      return c.json({
+      return respond({
         name,
         sha256,
         ...(await store.artefacts.putPart(scope, { name, sha256, bytes }, offset, data)),

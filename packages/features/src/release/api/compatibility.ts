@@ -23,7 +23,7 @@ export const releaseCompatibilityRoute: Routes = (app, { store, now }) => {
     tag,
     query,
     response: list(compatibilitySchema),
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const { site } = readQuery();
       const release = await findRelease(store, scope, c.req.param('id'));
@@ -37,7 +37,7 @@ export const releaseCompatibilityRoute: Routes = (app, { store, now }) => {
         const findings = compatibilityOf(release, inventoryOf(one));
         return { site: one.id, compatible: findings.every(({ level }) => level !== 'error'), findings };
       });
-      return c.json({ items });
+      return respond({ items });
     },
   });
 };

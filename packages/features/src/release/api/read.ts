@@ -24,14 +24,14 @@ export const readReleaseRoutes: Routes = (app, { store }) => {
     tag,
     query,
     response: list(releaseSchema),
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { product, kind, state } = readQuery();
       const items = await store.releases.list(c.var.scope, {
         ...(product === undefined ? {} : { product }),
         ...(kind === undefined ? {} : { kind }),
         ...(state === undefined ? {} : { state }),
       });
-      return c.json({ items });
+      return respond({ items });
     },
   });
   route(app, {
@@ -43,11 +43,11 @@ export const readReleaseRoutes: Routes = (app, { store }) => {
     description: 'The id is like `erp@1.3.0`. `components` compares it with the previous release.',
     tag,
     response: releaseDetailSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const release = await findRelease(store, scope, c.req.param('id'));
       const components = await componentsSince(store, scope, release);
-      return c.json({
+      return respond({
         ...(await withOwnFixes(store, scope, release)),
         ...(components ? { components } : {}),
       });

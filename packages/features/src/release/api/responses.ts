@@ -1,4 +1,5 @@
 import { releaseKinds, releaseStates } from '@perennial/domain/release/rules';
+import { mayChange } from '@perennial/domain/site-data/schema';
 import { componentChangesSchema, localizedTextSchema } from '@perennial/feature-kit/http/schemas';
 import { adviceFields, model } from '@perennial/service-kit/response';
 import { z } from 'zod';
@@ -49,6 +50,7 @@ export const releaseSchema = model('Release', {
     .optional(),
   migrations: z.array(z.object({ id: z.string(), title: z.string(), reversible: z.boolean() })),
   knownIssues: z.array(z.object({ id: z.string(), title: z.string(), workaround: z.string().optional() })),
+  mayChange: z.object(mayChange.shape).optional(),
   training: z.array(z.string()),
   regulations: z.array(z.string()),
   modules: z.array(z.string()).optional(),

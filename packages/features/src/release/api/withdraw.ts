@@ -17,12 +17,12 @@ export const withdrawReleaseRoute: Routes = (app, { store }) => {
     tag,
     body,
     response: releaseSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const id = c.req.param('id');
       const { reason } = await readBody();
       const release = await store.releases.withdraw(c.var.scope, refOf(id), reason);
       if (!release) throw releaseMissing(id);
-      return c.json(release);
+      return respond(release);
     },
   });
 };

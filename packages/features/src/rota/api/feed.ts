@@ -70,7 +70,7 @@ export const rotaFeedRoutes: Routes = (app, { store, now }) => {
     tag: 'On-call',
     statuses: { 201: 'The paths of the calendars' },
     response: feedSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const person = scope.actor.id;
       if (scope.actor.kind !== 'person') throw new DomainError('auth.forbidden', msg('rota.feedNeedsPerson'));
@@ -80,7 +80,7 @@ export const rotaFeedRoutes: Routes = (app, { store, now }) => {
       const grant = { role: 'agent', feed: true, person, name: '值班日历 On-call calendar' } as const;
       const secret = `cal_${randomBytes(32).toString('base64url')}`;
       await store.keys.create(scope, { ...grant, expiresAt: now() + 5 * 366 * dayMs }, secret);
-      return c.json(
+      return respond(
         { mine: `/hooks/on-call/${secret}/mine.ics`, all: `/hooks/on-call/${secret}/all.ics` },
         201,
       );

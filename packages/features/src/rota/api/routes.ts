@@ -5,9 +5,8 @@ import { reasonText } from '@perennial/domain/reason/schema';
 import { addOverride, type Changer, endOverride, period, swapShifts } from '@perennial/domain/rota/overrides';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
-import { list } from '@perennial/service-kit/response';
+import { list, type ViewOf } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
-import { toResponse } from '@perennial/service-kit/to-response';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { changeRota, type RotaChange } from '../actions/change.ts';
@@ -29,8 +28,8 @@ export const rotaRoutes: Routes = (app, deps) => {
   const tag = 'On-call';
   const read = async (scope: Scope, days: number) => {
     const now = deps.now();
-    return (await schedules(deps.store, scope, now, now + days * dayMs)).map(({ rota, shifts, gaps }) =>
-      toResponse(scheduleSchema, { ...rota, shifts, gaps }),
+    return (await schedules(deps.store, scope, now, now + days * dayMs)).map(
+      ({ rota, shifts, gaps }): ViewOf<typeof scheduleSchema> => ({ ...rota, shifts, gaps }),
     );
   };
   const change = async (scope: Scope, wanted: RotaChange) => {
@@ -47,7 +46,8 @@ export const rotaRoutes: Routes = (app, deps) => {
     tag,
     query,
     response: list(scheduleSchema),
-    handle: async (c, { readQuery }) => c.json({ items: await read(c.var.scope, readQuery().days) }),
+    handle: async (c, { readQuery, respond }) =>
+      respond({ items: await read(c.var.scope, readQuery().days) }),
   });
   route(app, {
     method: 'post',
@@ -59,10 +59,10 @@ export const rotaRoutes: Routes = (app, deps) => {
     tag,
     body: overrideBody,
     response: scheduleSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const [{ scope }, id] = [c.var, c.req.param('id')];
       const { reason = 'On-call override', ...wanted } = await readBody();
-      return c.json(
+      return respond(
         await change(scope, {
           id,
           reason,
@@ -81,10 +81,10 @@ export const rotaRoutes: Routes = (app, deps) => {
     body: swapBody,
     statuses: { 200: 'The new schedule', 409: 'A shift belongs to somebody else by now' },
     response: scheduleSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const [{ scope }, id] = [c.var, c.req.param('id')];
       const { reason = 'On-call swap', shifts } = await readBody();
-      return c.json(
+      return respond(
         await change(scope, {
           id,
           reason,
@@ -102,10 +102,10 @@ export const rotaRoutes: Routes = (app, deps) => {
     tag,
     body: overrideBody,
     response: scheduleSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const [{ scope }, id] = [c.var, c.req.param('id')];
       const { reason = 'On-call override cancelled', ...given } = await readBody();
-      return c.json(
+      return respond(
         await change(scope, {
           id,
           reason,

@@ -16,9 +16,9 @@ export const dataKeyRoutes: Routes = (app, { store }) => {
     body,
     statuses: { 201: 'The new key’s id' },
     response: z.object({ id: z.string() }),
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { reason } = await readBody();
-      return c.json(await store.dataKeys.rotate(c.var.scope, reason), 201);
+      return respond(await store.dataKeys.rotate(c.var.scope, reason), 201);
     },
   });
 };

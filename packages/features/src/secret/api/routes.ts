@@ -39,8 +39,8 @@ export const secretRoutes: Routes = (app, { store }) => {
     description: 'Values are never returned.',
     tag,
     response: list(secretSchema),
-    handle: async (c) => {
-      return c.json({ items: (await store.secrets.list(c.var.scope)).map(view) });
+    handle: async (c, { respond }) => {
+      return respond({ items: (await store.secrets.list(c.var.scope)).map(view) });
     },
   });
   route(app, {
@@ -54,10 +54,10 @@ export const secretRoutes: Routes = (app, { store }) => {
     body: secretBody,
     statuses: { 201: 'The secret was created', 200: 'The secret was replaced' },
     response: secretSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { reason, ...secret } = await readBody();
       const put = await store.secrets.put(c.var.scope, { ...secret, reason });
-      return c.json(view(put), put.rev === 1 ? 201 : 200);
+      return respond(view(put), put.rev === 1 ? 201 : 200);
     },
   });
   route(app, {
@@ -70,12 +70,12 @@ export const secretRoutes: Routes = (app, { store }) => {
     tag,
     reason: 'always',
     response: secretSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const name = c.req.param('name');
       const reason = needReason(c, msg('reason.secretRemoved', { name }));
       const deleted = await store.secrets.remove(c.var.scope, name, reason);
       if (!deleted) throw notFound(msg('secret.notFound', { name }));
-      return c.json(view(deleted));
+      return respond(view(deleted));
     },
   });
 };

@@ -54,11 +54,11 @@ export const termsRoutes: Routes = (app, deps) => {
     description: 'Replacing terms that were entered before is an ordinary amendment. Safe to repeat.',
     body: enterTermsBody,
     response: list(enteredSchema),
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const locale = localeOf(c);
       const { reason = onboardingMessages(locale)('terms.enter'), ...body } = await readBody();
       const items = await enterTerms(deps, c.var.scope, { ...body, reason });
-      return c.json({
+      return respond({
         items: items.map((one) => ({ ...one, errors: one.errors?.map((fault) => localized(fault, locale)) })),
       });
     },

@@ -1,9 +1,8 @@
 import { invalidField } from '@perennial/domain/errors';
 import { requestKey } from '@perennial/feature-kit/http/request-key';
 import { msg } from '@perennial/messages/message';
-import { list, model } from '@perennial/service-kit/response';
+import { list, model, type ViewOf } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
-import { toResponse } from '@perennial/service-kit/to-response';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { enter, requirePast, reverse } from '../actions/enter.ts';
@@ -18,12 +17,11 @@ const response = model('AccountItem', {
   dueOn: z.string().optional(),
 });
 
-const shown = (item: AccountItem, account: Account) =>
-  toResponse(response, {
-    ...factsOn(account, item.date),
-    ...item,
-    ...(item.kind === 'invoice' && { isInOpening: undefined }),
-  });
+const shown = (item: AccountItem, account: Account): ViewOf<typeof response> => ({
+  ...factsOn(account, item.date),
+  ...item,
+  ...(item.kind === 'invoice' && { isInOpening: undefined }),
+});
 
 export const itemRoutes: Routes = (app, deps) => {
   const { store, now } = deps;
@@ -34,10 +32,10 @@ export const itemRoutes: Routes = (app, deps) => {
     summary: 'List a contract’s one-off charges, discounts and noted invoices',
     tag,
     response: list(response),
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const account = await findAccount(store, c.var.scope, c.req.param('id'));
       const { items } = await store.accountItems.list(c.var.scope, { contract: account.contract.id });
-      return c.json({ items: items.map((one) => shown(one, account)) });
+      return respond({ items: items.map((one) => shown(one, account)) });
     },
   });
   route(app, {
@@ -51,7 +49,7 @@ export const itemRoutes: Routes = (app, deps) => {
     keyed: true,
     statuses: { 201: 'The item' },
     response,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const account = await findAccount(store, scope, c.req.param('id'));
       const { contract } = account;
@@ -68,7 +66,7 @@ export const itemRoutes: Routes = (app, deps) => {
         customer: contract.customer,
         openedAt: now(),
       });
-      return c.json(shown(record, account), 201);
+      return respond(shown(record, account), 201);
     },
   });
   route(app, {
@@ -81,10 +79,10 @@ export const itemRoutes: Routes = (app, deps) => {
     tag,
     body: reversal,
     response,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const account = await findAccount(store, scope, c.req.param('id'));
-      return c.json(
+      return respond(
         shown(await reverse(deps, scope, store.accountItems, account.contract, await readBody()), account),
       );
     },

@@ -2,9 +2,8 @@ import { currencyOf } from '@perennial/domain/contract/currency';
 import { invalidField } from '@perennial/domain/errors';
 import { requestKey } from '@perennial/feature-kit/http/request-key';
 import { msg } from '@perennial/messages/message';
-import { list, model } from '@perennial/service-kit/response';
+import { list, model, type ViewOf } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
-import { toResponse } from '@perennial/service-kit/to-response';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { enter, requirePast, reverse } from '../actions/enter.ts';
@@ -19,8 +18,10 @@ const response = model('Payment', {
   total: z.int().optional().describe('The whole payment, if `amount` is only this contract’s part'),
 });
 
-const shown = (payment: Payment, account: Account) =>
-  toResponse(response, { ...factsOn(account, payment.paidOn), ...payment });
+const shown = (payment: Payment, account: Account): ViewOf<typeof response> => ({
+  ...factsOn(account, payment.paidOn),
+  ...payment,
+});
 
 export const paymentRoutes: Routes = (app, deps) => {
   const { store, now } = deps;
@@ -31,10 +32,10 @@ export const paymentRoutes: Routes = (app, deps) => {
     summary: 'List a contract’s recorded payments',
     tag,
     response: list(response),
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const account = await findAccount(store, c.var.scope, c.req.param('id'));
       const items = await paymentsUnder(store, c.var.scope, account.contract, now());
-      return c.json({ items: items.map((one) => shown(one, account)) });
+      return respond({ items: items.map((one) => shown(one, account)) });
     },
   });
   route(app, {
@@ -48,7 +49,7 @@ export const paymentRoutes: Routes = (app, deps) => {
     keyed: true,
     statuses: { 201: 'The payment' },
     response,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const account = await findAccount(store, scope, c.req.param('id'));
       const { contract, versions } = account;
@@ -64,7 +65,7 @@ export const paymentRoutes: Routes = (app, deps) => {
         customer: contract.customer,
         openedAt: now(),
       });
-      return c.json(shown(record, account), 201);
+      return respond(shown(record, account), 201);
     },
   });
   route(app, {
@@ -77,7 +78,7 @@ export const paymentRoutes: Routes = (app, deps) => {
     tag,
     body: reversal,
     response,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const account = await findAccount(store, scope, c.req.param('id'));
       const body = await readBody();
@@ -85,7 +86,7 @@ export const paymentRoutes: Routes = (app, deps) => {
         ({ no }) => no === body.no,
       );
       const recordedUnder = shared ? await findAccount(store, scope, shared.contract) : account;
-      return c.json(
+      return respond(
         shown(await reverse(deps, scope, store.payments, recordedUnder.contract, body), recordedUnder),
       );
     },

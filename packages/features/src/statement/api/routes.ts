@@ -4,9 +4,8 @@ import { notFound } from '@perennial/domain/errors';
 import { vendorOf } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { locales } from '@perennial/messages/translate';
-import { instant, model } from '@perennial/service-kit/response';
+import { instant, model, type ViewOf } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
-import { toResponse } from '@perennial/service-kit/to-response';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { giveApproval } from '../../approval/api/index.ts';
@@ -35,7 +34,7 @@ const response = model('AccountStatement', {
   hasNoSigner: z.boolean().optional().describe('In the response to a submission: nobody can confirm it yet'),
 });
 
-const shown = (loaded: LoadedStatement) => toResponse(response, { ...loaded, ...loaded.statement });
+const shown = (loaded: LoadedStatement): ViewOf<typeof response> => ({ ...loaded, ...loaded.statement });
 
 export const statementRoutes: Routes = (app, deps) => {
   const { store } = deps;
@@ -48,11 +47,11 @@ export const statementRoutes: Routes = (app, deps) => {
     tag,
     query,
     response,
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const [contract, key] = [c.req.param('id'), readQuery()];
       const found = await store.accounts.read(c.var.scope, { contract, ...key });
       if (!found) throw notFound(msg('record.notFound', { id: key.no ?? contract }));
-      return c.json(shown(found));
+      return respond(shown(found));
     },
   });
   route(app, {
@@ -69,7 +68,7 @@ export const statementRoutes: Routes = (app, deps) => {
       409: 'The period has not begun, or ends before the opening position',
     },
     response,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const contract = await findContract(store, scope, c.req.param('id'));
       const withdraw = async (approval: string, no: string): Promise<void> => {
@@ -85,7 +84,7 @@ export const statementRoutes: Routes = (app, deps) => {
       const approval = await store.approvals.get(vendorOf(scope), submitted.approval ?? '');
       const holders = await store.identity.grants.holders(scope.tenant, deps.now(), contract.customer);
       const hasNoSigner = approval && blockingSeats(approval, holders, deps.now()).length > 0;
-      return c.json({ ...shown(submitted), ...(hasNoSigner && { hasNoSigner }) });
+      return respond({ ...shown(submitted), ...(hasNoSigner && { hasNoSigner }) });
     },
   });
 };

@@ -5,9 +5,8 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { dayAt } from '@perennial/domain/time/china';
 import { msg } from '@perennial/messages/message';
 import { readReason } from '@perennial/service-kit/reason';
-import { list } from '@perennial/service-kit/response';
+import { list, type ViewOf } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
-import { toResponse } from '@perennial/service-kit/to-response';
 import { changesOf } from '@perennial/store/register/changes-of';
 import type { IntakeDeps, Routes } from '../../api-deps.ts';
 import { requireKnown } from '../../training/actions/references.ts';
@@ -38,11 +37,10 @@ export const settingsOf = async (
 
 export const planRoutes: Routes = (app, deps) => {
   const { store, now } = deps;
-  const view = (plan: SurveyPlan, contract: Contract | undefined) =>
-    toResponse(planSchema, {
-      ...plan,
-      next: contract && surveyDates(plan, contract).find(({ date }) => date >= dayAt(now())),
-    });
+  const view = (plan: SurveyPlan, contract: Contract | undefined): ViewOf<typeof planSchema> => ({
+    ...plan,
+    next: contract && surveyDates(plan, contract).find(({ date }) => date >= dayAt(now())),
+  });
   route(app, {
     method: 'get',
     path: '/v1/survey-plans',
@@ -50,11 +48,11 @@ export const planRoutes: Routes = (app, deps) => {
     summary: 'List the survey plans of contracts',
     tag,
     response: list(planSchema),
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const contracts = new Map((await store.contracts.list(scope)).map((one) => [one.id, one]));
       const { items } = await store.surveyPlans.list(scope);
-      return c.json({ items: items.map((plan) => view(plan, contracts.get(plan.id))) });
+      return respond({ items: items.map((plan) => view(plan, contracts.get(plan.id))) });
     },
   });
   route(app, {
@@ -68,7 +66,7 @@ export const planRoutes: Routes = (app, deps) => {
     body: planBody,
     reason: 'if changed',
     response: planSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const contract = await findContract(deps, scope, c.req.param('id'));
       const { id, customer } = contract;
@@ -88,7 +86,7 @@ export const planRoutes: Routes = (app, deps) => {
       });
       const { every = 'quarter', annual = true } = given;
       const draft = { id, customer, every, annual, ...settings, since: now(), openedAt: now() };
-      return c.json(view(updated ?? (await store.surveyPlans.create(scope, draft, 'created')), contract));
+      return respond(view(updated ?? (await store.surveyPlans.create(scope, draft, 'created')), contract));
     },
   });
 };

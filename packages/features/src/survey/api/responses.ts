@@ -1,8 +1,7 @@
 import { may } from '@perennial/domain/access/policy';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { usedKeySchema } from '@perennial/feature-kit/http/schemas';
-import { instant, model } from '@perennial/service-kit/response';
-import { toResponse } from '@perennial/service-kit/to-response';
+import { instant, model, type ViewOf } from '@perennial/service-kit/response';
 import { z } from 'zod';
 import type { Survey } from '../model.ts';
 import { figuresOf } from '../rules/summary.ts';
@@ -77,14 +76,14 @@ export const planSchema = model('SurveyPlan', {
   next: z.object({ kind: z.enum(surveyKinds), date: z.string() }).optional(),
 });
 
-export const surveyView = (scope: Scope, survey: Survey, now: number) => {
+export const surveyView = (scope: Scope, survey: Survey, now: number): ViewOf<typeof surveySchema> => {
   const own = survey.invitations.filter(({ person }) => person === scope.actor.id);
   const isOpen = now < survey.closesAt;
-  return toResponse(surveySchema, {
+  return {
     ...survey,
     state: isOpen ? 'open' : 'closed',
     mayAnswer: isOpen && own.some(({ answer }) => !answer),
     figures: may(scope, 'survey.results') ? figuresOf([survey], now) : undefined,
     invitations: scope.customer === undefined ? survey.invitations : own,
-  });
+  };
 };

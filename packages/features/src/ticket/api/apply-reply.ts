@@ -75,7 +75,7 @@ export const applyReplyRoute: Routes = (app, deps) => {
     keyed: true,
     body,
     response: ticketSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope, receivedAt } = c.var;
       const { record, archived } = await findTicket(store, scope, c.req.param('no'));
       const { reply: no, ...given } = await readBody();
@@ -83,7 +83,7 @@ export const applyReplyRoute: Routes = (app, deps) => {
       const reply = await findSavedReply(store, scope, no);
       const caller = { scope, receivedAt, key: idempotencyKey(c) };
       if (await wasSentAlone(store, caller, record, reply))
-        return c.json(await viewAfterCommand(deps, scope, record));
+        return respond(await viewAfterCommand(deps, scope, record));
       const hasContent = given.text || given.attachments?.length;
       const text = hasContent ? given.text : await fill(store, scope, record, reply);
       const after = await runAction(deps, {
@@ -91,7 +91,7 @@ export const applyReplyRoute: Routes = (app, deps) => {
         ticket: record,
         steps: [{ command: 'reply', body: { ...given, text, macro: no } }],
       });
-      return c.json(await viewAfterCommand(deps, scope, after));
+      return respond(await viewAfterCommand(deps, scope, after));
     },
   });
 };

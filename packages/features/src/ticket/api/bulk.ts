@@ -116,12 +116,12 @@ export const bulkRoutes: Routes = (app, deps) => {
     keyed: true,
     body: bulkBody,
     response: resultSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { tickets, action, body } = await readBody();
       const targets = await Promise.all(
         [...new Set(tickets)].map(async (no) => ({ no, ...(await store.tickets.get(c.var.scope, no)) })),
       );
-      return c.json(await sendToAll(deps, c, targets, postedOf(action, body)));
+      return respond(await sendToAll(deps, c, targets, postedOf(action, body)));
     },
   });
   route(app, {
@@ -134,13 +134,13 @@ export const bulkRoutes: Routes = (app, deps) => {
     keyed: true,
     body: commandBodies.updates,
     response: resultSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const no = c.req.param('no');
       if (!(await store.majorIncidents.get(scope, no)))
         throw notFound(msg('ticket.incidentNotFound', { no }));
       const posted = postedOf('updates', await readBody());
-      return c.json(await sendToAll(deps, c, await openTicketsOf(store, scope, no), posted));
+      return respond(await sendToAll(deps, c, await openTicketsOf(store, scope, no), posted));
     },
   });
 };

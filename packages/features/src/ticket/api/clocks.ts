@@ -19,13 +19,13 @@ export const clocksRoute: Routes = (app, deps) => {
     tag: 'Tickets',
     query,
     response: ticketClocksSchema,
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const { record } = await findTicket(deps.store, scope, c.req.param('no'));
       const { asOf } = readQuery();
       const { at, clocks, calendars } = await clocksAt(deps, scope, record, asOf);
       const iso = isoIn(record.context.timeZone);
-      return c.json({
+      return respond({
         ...(asOf === undefined ? {} : { asOf: iso(at) }),
         items: clocks.map((clock) => clockDetail(clock, { now: at, calendars, iso })),
       });

@@ -67,7 +67,7 @@ const commandRoute =
       keyed: true,
       body: commandBodies[name],
       response: ticketSchema,
-      handle: async (c, { readBody, checkVersion }) => {
+      handle: async (c, { readBody, checkVersion, respond }) => {
         const { scope, receivedAt } = c.var;
         const { record, archived } = await findTicket(store, scope, c.req.param('no'));
         checkCaller(scope, record, name);
@@ -79,7 +79,7 @@ const commandRoute =
         const prepared = await prepare(store, scope, posted);
         const caller = { scope, receivedAt, key, expectedSeq };
         const after = await sendCommands(deps, caller, record, posted, [prepared]);
-        return c.json(await viewAfterCommand(deps, scope, after));
+        return respond(await viewAfterCommand(deps, scope, after));
       },
     });
   };

@@ -42,19 +42,19 @@ export const contextRoutes: Routes = (app, { store, now }) => {
       urgency: z.enum(urgencies),
     }),
     response: z.object({ level: z.enum(levels), clock: z.string(), dueAt: instant }).partial(),
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope, receivedAt: openedAt } = c.var;
       const query = readQuery();
       const { site, module } = await placeOf(store, scope, query);
       const contract = await store.contracts.inForce(scope, site.customer, openedAt, site.id);
-      if (!contract) return c.json({});
+      if (!contract) return respond({});
       const terms = await termsAt({ store }, scope, contract, module.id, openedAt);
       const level = terms.matrix[query.impact][query.urgency];
       const calendars = await store.calendars.lookup(scope.tenant, hoursIn(terms));
       const first = firstDeadline(
         firstClocks(terms, { level, openedAt, group: module.ownerGroup }, calendars),
       );
-      return c.json({
+      return respond({
         level,
         ...(first && { clock: first.clock, dueAt: isoIn(site.timeZone)(first.dueAt) }),
       });
@@ -77,13 +77,13 @@ export const contextRoutes: Routes = (app, { store, now }) => {
         }),
       ),
     }),
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const { site, openedAt, context } = (await findTicket(store, scope, c.req.param('no'))).record;
       const changes = await siteHistory(store, scope, site, { before: openedAt, limit: listedChanges });
       const iso = isoIn(context.timeZone);
       const visible = changes.filter(({ at }) => isWithinPeriod(scope, at));
-      return c.json({ items: visible.map((change) => ({ ...change, at: iso(change.at) })) });
+      return respond({ items: visible.map((change) => ({ ...change, at: iso(change.at) })) });
     },
   });
   route(app, {

@@ -34,14 +34,14 @@ export const explainRoute: Routes = (app, deps) => {
     tag: 'Tickets',
     query,
     response: ticketExplanationSchema,
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const { record } = await findTicket(deps.store, scope, c.req.param('no'));
       const { clock, asOf } = readQuery();
       const { at, clocks, calendars } = await clocksAt(deps, scope, record, asOf);
       const iso = isoIn(record.context.timeZone);
       const reader = { now: at, calendars, iso };
-      return c.json({
+      return respond({
         ticket: record.no,
         asOf: iso(at),
         clocks: named(clocks, clock).map((one) => explainView(one, reader)),

@@ -47,11 +47,11 @@ export const listRoute: Routes = (app, { store, now, urls }) => {
     tag: 'Tickets',
     query,
     response: page(ticketSchema),
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const { items, nextCursor } = await store.tickets.list(scope, readQuery());
       const reader = await readerOf({ store, now }, scope, items);
-      return c.json({
+      return respond({
         items: items.map((r) => ticketView(r, scope, reader, urls)),
         ...(nextCursor ? { nextCursor } : {}),
       });
@@ -65,6 +65,6 @@ export const listRoute: Routes = (app, { store, now, urls }) => {
     description: 'Customers see none.',
     tag: 'Tickets',
     response: z.object({ items: z.array(z.string()) }),
-    handle: async (c) => c.json({ items: await store.tickets.tags(c.var.scope) }),
+    handle: async (c, { respond }) => respond({ items: await store.tickets.tags(c.var.scope) }),
   });
 };

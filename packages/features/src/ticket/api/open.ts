@@ -24,7 +24,7 @@ export const openRoute: Routes = (app, deps) => {
     keyed: true,
     statuses: { 201: 'The ticket', 202: 'The ticket. Its workflow starts later' },
     response: ticketDetailSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope, receivedAt } = c.var;
       const key = idempotencyKey(c);
       const body = await readBody();
@@ -32,7 +32,7 @@ export const openRoute: Routes = (app, deps) => {
       const late = await deps.store.starts.waitingSince(deps.now() - promptMs);
       c.header('Location', `/v1/tickets/${record.no}`);
       const view = ticketView(record, scope, await readerOf(deps, scope, [record]), deps.urls);
-      return c.json(
+      return respond(
         { ...view, ...(entitlement ? { entitlement: ticketEntitlementView(entitlement) } : {}) },
         late ? 202 : 201,
       );

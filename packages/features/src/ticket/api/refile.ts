@@ -17,11 +17,11 @@ export const refileRoute: Routes = (app, deps) => {
     tag: 'Ticket commands',
     body: refileBody,
     response: ticketSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const { record: old } = await findTicket(deps.store, scope, c.req.param('no'));
       const ticket = await refileTicket({ deps, scope, old, body: await readBody() });
-      return c.json(ticketView(ticket, scope, await readerOf(deps, scope, [ticket]), deps.urls));
+      return respond(ticketView(ticket, scope, await readerOf(deps, scope, [ticket]), deps.urls));
     },
   });
 };

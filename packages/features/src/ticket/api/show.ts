@@ -21,7 +21,7 @@ export const showRoute: Routes = (app, { store, now, urls }) => {
     summary: 'Get a ticket',
     tag: 'Tickets',
     response: ticketDetailSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const { record } = await findTicket(store, scope, c.req.param('no'));
       const { assignee, plan, fix } = record;
@@ -38,7 +38,7 @@ export const showRoute: Routes = (app, { store, now, urls }) => {
         isAgent(scope) ? contactRowsOf(store, scope, record) : undefined,
         offerTo({ store, now }, scope, record),
       ]);
-      return c.json({
+      return respond({
         ...ticketView(record, scope, { ...reader, approval }, urls),
         files: files.map(({ sha256, name = sha256.slice(0, 12), type, bytes }) => ({
           sha256,

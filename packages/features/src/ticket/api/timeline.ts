@@ -22,7 +22,7 @@ export const timelineRoute: Routes = (app, { store }) => {
     tag: 'Tickets',
     query,
     response: page(timelineEventSchema),
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const { record } = await findTicket(store, scope, c.req.param('no'));
       const { items, nextCursor } = await store.tickets.timeline(scope, record.no, readQuery());
@@ -32,7 +32,7 @@ export const timelineRoute: Routes = (app, { store }) => {
         scope,
         items.map(({ actor }) => actor.id),
       );
-      return c.json({
+      return respond({
         items: items.map((e) => eventView(e, timeZone, names.get(e.actor.id))),
         ...(nextCursor ? { nextCursor } : {}),
       });

@@ -1,9 +1,8 @@
 import { invalidField, notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
-import { list } from '@perennial/service-kit/response';
+import { list, type ViewOf } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
-import { toResponse } from '@perennial/service-kit/to-response';
 import type { Routes } from '../../api-deps.ts';
 import { openCauses } from '../actions/causes.ts';
 import { changeCourse, createCourse } from '../actions/course.ts';
@@ -24,14 +23,13 @@ export const courseRoutes: Routes = (app, deps) => {
   };
   const viewer = async (scope: Scope) => {
     const causes = scope.customer === undefined ? await openCauses(store, scope) : undefined;
-    return (course: Course) =>
-      toResponse(courseSchema, {
-        ...course,
-        version: course.versions.length,
-        retired: course.retired === true,
-        documents: course.versions.at(-1)?.documents ?? [],
-        control: causes && { ...course, openCauses: causes.ofCourse(course) },
-      });
+    return (course: Course): ViewOf<typeof courseSchema> => ({
+      ...course,
+      version: course.versions.length,
+      retired: course.retired === true,
+      documents: course.versions.at(-1)?.documents ?? [],
+      control: causes && { ...course, openCauses: causes.ofCourse(course) },
+    });
   };
   route(app, {
     ...shared,
@@ -40,7 +38,8 @@ export const courseRoutes: Routes = (app, deps) => {
     permission: 'course.read',
     summary: 'List courses',
     response: list(courseSchema),
-    handle: async (c) => c.json({ items: (await visible(c.var.scope)).map(await viewer(c.var.scope)) }),
+    handle: async (c, { respond }) =>
+      respond({ items: (await visible(c.var.scope)).map(await viewer(c.var.scope)) }),
   });
   route(app, {
     ...shared,
@@ -49,7 +48,8 @@ export const courseRoutes: Routes = (app, deps) => {
     record: 'course/:id',
     permission: 'course.read',
     summary: 'Get one course',
-    handle: async (c) => c.json((await viewer(c.var.scope))(await find(c.var.scope, c.req.param('id')))),
+    handle: async (c, { respond }) =>
+      respond((await viewer(c.var.scope))(await find(c.var.scope, c.req.param('id')))),
   });
   route(app, {
     ...shared,
@@ -60,14 +60,14 @@ export const courseRoutes: Routes = (app, deps) => {
     description: 'It becomes due for its audience. Training records with the same course id count for it.',
     body: newCourse,
     statuses: { 201: 'The course' },
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const body = await readBody();
       if (await store.courses.get(scope, body.id))
         throw invalidField('/id', 'taken', msg('training.courseExists', { course: body.id }));
       const course = await createCourse(deps, scope, body);
       await distribute(deps, scope, course.id);
-      return c.json((await viewer(scope))(course), 201);
+      return respond((await viewer(scope))(course), 201);
     },
   });
   route(app, {
@@ -79,12 +79,12 @@ export const courseRoutes: Routes = (app, deps) => {
     summary: 'Update a course',
     description: 'Giving `retraining` or `causes`, or changing `documents`, makes a new version.',
     body: courseUpdate,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const found = await find(scope, c.req.param('id'));
       const course = await changeCourse(deps, scope, found.id, await readBody());
       await distribute(deps, scope, found.id);
-      return c.json((await viewer(scope))(course ?? found));
+      return respond((await viewer(scope))(course ?? found));
     },
   });
 };

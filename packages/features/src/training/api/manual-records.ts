@@ -39,12 +39,12 @@ export const manualRecordRoutes: Routes = (app, { store, now }) => {
     tag,
     query,
     response: list(recordSchema),
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const { person } = readQuery();
       const found = await store.identity.training.list(scope, person);
       const shown = found.filter(({ date, expiresAt }) => overlapsPeriod(scope, date, expiresAt));
-      return c.json({ items: shown.map(view) });
+      return respond({ items: shown.map(view) });
     },
   });
   route(app, {
@@ -56,7 +56,7 @@ export const manualRecordRoutes: Routes = (app, { store, now }) => {
     body,
     statuses: { 201: 'The record' },
     response: recordSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const record = await readBody();
       if (record.date > now())
@@ -68,7 +68,7 @@ export const manualRecordRoutes: Routes = (app, { store, now }) => {
           { path: '/person', code: 'unknown', ...msg('person.notFound', { person: record.person }) },
         ]);
       const recorded = { by: scope.actor.id, at: now() };
-      return c.json(view(await store.identity.training.add(scope, { ...record, recorded })), 201);
+      return respond(view(await store.identity.training.add(scope, { ...record, recorded })), 201);
     },
   });
 };

@@ -5,7 +5,6 @@ import type { TrainingRecord } from '@perennial/domain/people/roles';
 import { msg } from '@perennial/messages/message';
 import { list } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
-import { toResponse } from '@perennial/service-kit/to-response';
 import type { Routes } from '../../api-deps.ts';
 import { competenceQuery, effectBody } from '../model.ts';
 import { competenceOn } from '../queries/facts.ts';
@@ -28,9 +27,9 @@ export const competenceRoutes: Routes = (app, deps) => {
     tag,
     query: competenceQuery,
     response: list(standingSchema),
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const standings = await competenceOn(store, c.var.scope, now(), readQuery());
-      return c.json({ items: standings.map((one) => toResponse(standingSchema, one)) });
+      return respond({ items: standings });
     },
   });
   route(app, {

@@ -6,9 +6,8 @@ import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { localized } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';
 import { localeOf } from '@perennial/service-kit/language';
-import { page } from '@perennial/service-kit/response';
+import { page, type ViewOf } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
-import { toResponse } from '@perennial/service-kit/to-response';
 import { fileOptions } from '@perennial/tabular/read-table';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
@@ -43,14 +42,14 @@ const isShown = (scope: Scope, session: TrainingSession): boolean =>
 
 export const sessionRoutes: Routes = (app, deps) => {
   const { store } = deps;
-  const view = async (scope: Scope, session: TrainingSession) => {
+  const view = async (scope: Scope, session: TrainingSession): Promise<ViewOf<typeof sessionSchema>> => {
     const seesAll = may(scope, 'competence.read');
     const shown = session.attendees.filter(({ person }) => seesAll || person === scope.actor.id);
     const ids = [session.trainer, ...shown.map(({ person }) => person)];
     const people = await store.registers.getMany(vendorOf(scope), 'people', ids);
     const nameOf = (id: string): string => people.get(id)?.name ?? id;
     const attendees = shown.map((one) => ({ ...one, name: nameOf(one.person) }));
-    return toResponse(sessionSchema, { ...session, attendees, trainerName: nameOf(session.trainer) });
+    return { ...session, attendees, trainerName: nameOf(session.trainer) };
   };
   const find = async (scope: Scope, no: string): Promise<TrainingSession> => {
     const session = await store.trainingSessions.get(scope, no);
@@ -78,10 +77,10 @@ export const sessionRoutes: Routes = (app, deps) => {
       permission: 'course.write',
       summary,
       body,
-      handle: async (c, { readBody }) => {
+      handle: async (c, { readBody, respond }) => {
         const { scope } = c.var;
         const found = await find(scope, c.req.param('no') ?? '');
-        return c.json(await announce(scope, (await step(scope, found, await readBody())) ?? found));
+        return respond(await announce(scope, (await step(scope, found, await readBody())) ?? found));
       },
     });
   route(app, {
@@ -92,11 +91,11 @@ export const sessionRoutes: Routes = (app, deps) => {
     query,
     summary: 'List training sessions, the latest first',
     response: page(sessionSchema),
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const { items, nextCursor } = await store.trainingSessions.list(scope, readQuery());
       const shown = items.filter((one) => isShown(scope, one));
-      return c.json({ items: await Promise.all(shown.map((one) => view(scope, one))), nextCursor });
+      return respond({ items: await Promise.all(shown.map((one) => view(scope, one))), nextCursor });
     },
   });
   route(app, {
@@ -106,7 +105,8 @@ export const sessionRoutes: Routes = (app, deps) => {
     record: 'training-session/:no',
     permission: 'course.read',
     summary: 'Get one training session',
-    handle: async (c) => c.json(await view(c.var.scope, await find(c.var.scope, c.req.param('no')))),
+    handle: async (c, { respond }) =>
+      respond(await view(c.var.scope, await find(c.var.scope, c.req.param('no')))),
   });
   route(app, {
     ...shared,
@@ -117,7 +117,7 @@ export const sessionRoutes: Routes = (app, deps) => {
     summary: 'Plan a training session, and send calendar invitations',
     body: newSession,
     statuses: { 201: 'The session', 409: 'The contract’s training entitlement is used up' },
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope, receivedAt } = c.var;
       const body = await readBody();
       await meteringOf(deps, scope, {
@@ -126,7 +126,7 @@ export const sessionRoutes: Routes = (app, deps) => {
         customers: [body.customer ?? ''],
       });
       const planning = planSession(deps, scope, body, requestOf(c, body));
-      return c.json(await announce(scope, await withinContracts(deps, scope, receivedAt, planning)), 201);
+      return respond(await announce(scope, await withinContracts(deps, scope, receivedAt, planning)), 201);
     },
   });
   addStep('', 'Change a planned session, and update its invitations', sessionUpdate, (scope, found, body) =>
@@ -156,7 +156,7 @@ export const sessionRoutes: Routes = (app, deps) => {
     body: z.string(),
     bodyType: 'text/csv',
     response: resultsImportSchema,
-    handle: async (c, { readQuery }) => {
+    handle: async (c, { readQuery, respond }) => {
       const { scope } = c.var;
       const found = await find(scope, c.req.param('no'));
       const { dryRun, ...options } = readQuery();
@@ -172,7 +172,7 @@ export const sessionRoutes: Routes = (app, deps) => {
       );
       if (dryRun) checkResults(scope, found, results, deps.now());
       else await recordResults(deps, scope, found, results);
-      return c.json({
+      return respond({
         dryRun,
         results,
         ignored: ignored.map((note) => localized(note, localeOf(c)).message),

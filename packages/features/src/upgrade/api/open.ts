@@ -44,7 +44,7 @@ export const openRoute: Routes = (app, deps) => {
       422: 'All errors in the plan, each with a remedy',
     },
     response: openedUpgradeSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope, receivedAt } = c.var;
       const author = await authorOf(store, scope);
       const key = idempotencyKey(c);
@@ -99,7 +99,7 @@ export const openRoute: Routes = (app, deps) => {
         throw new DomainError('idempotency.conflict', msg('request.idempotencyKeyReused'));
       wake();
       const { record } = opened;
-      return c.json(
+      return respond(
         { no: record.no, planHash: record.planHash, findings, links: linksOf(record, urls) },
         201,
       );

@@ -4,7 +4,6 @@ import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { answerLive } from '@perennial/feature-kit/http/answer-live';
 import { route } from '@perennial/service-kit/route';
-import { toResponse } from '@perennial/service-kit/to-response';
 import { phaseCalendars } from '@perennial/store/calendar/of-phases';
 import type { Routes } from '../../api-deps.ts';
 import { findUpgrade, tag } from './find.ts';
@@ -34,7 +33,7 @@ export const progressRoute: Routes = (app, { store, now, upgrades }) => {
       'With `Accept: text/event-stream`, sends a `progress` event at each change and `end` when the upgrade ends.',
     tag,
     response: upgradeProgressSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const record = await findUpgrade(store, scope, c.req.param('no'));
       return answerLive(c, await withSites(scope, record), {
@@ -42,11 +41,10 @@ export const progressRoute: Routes = (app, { store, now, upgrades }) => {
           const next = await store.upgrades.get(scope, record.no);
           return next && withSites(scope, next);
         },
+        schema: upgradeProgressSchema,
         shown: async (seen) =>
-          toResponse(
-            upgradeProgressSchema,
-            upgradeProgress(seen.record, seen.sites, now(), await phaseCalendars(store, seen.record)),
-          ),
+          upgradeProgress(seen.record, seen.sites, now(), await phaseCalendars(store, seen.record)),
+        respond,
         stopping: upgrades?.stopping,
       });
     },

@@ -50,11 +50,11 @@ export const risksRoute: Routes = (app, { store }) => {
     description: 'With who accepted each, when and why. Oldest first.',
     tag,
     response: list(riskSchema),
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const record = await findUpgrade(store, scope, c.req.param('no'));
       const sites = await everyItem((page) => store.siteUpgrades.list(scope, record.no, page));
-      return c.json({ items: await acceptedRisks(store, record, sites) });
+      return respond({ items: await acceptedRisks(store, record, sites) });
     },
   });
 };

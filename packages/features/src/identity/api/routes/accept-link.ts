@@ -123,7 +123,7 @@ export const acceptLinkRoute: AuthRoutes = (app, deps) => {
         .optional()
         .describe('Present if the link needs a second factor: those that the account has'),
     }),
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const link = await requireLink((await readBody()).token);
       const { tenant, purpose, account = '' } = link;
       remember(c, 'vendor', tenant);
@@ -132,7 +132,7 @@ export const acceptLinkRoute: AuthRoutes = (app, deps) => {
         'zh-CN': noticeLines('zh-CN'),
         en: noticeLines('en'),
       };
-      return c.json({ notice, factors: login && (await factorsOf(deps, login)) });
+      return respond({ notice, factors: login && (await factorsOf(deps, login)) });
     },
   });
   route(app, {
@@ -144,7 +144,7 @@ export const acceptLinkRoute: AuthRoutes = (app, deps) => {
     tag: 'Sign-in',
     body,
     response: z.object({ person: z.string(), account: z.string(), email: z.string() }),
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const given = await readBody();
       const link = await requireLink(given.token);
       await refuseCommonPassword('/password', given.password, link);
@@ -163,7 +163,7 @@ export const acceptLinkRoute: AuthRoutes = (app, deps) => {
       const owner = given.acknowledged && (await invitedOwner(deps, link));
       if (owner) await acknowledgeNotice(deps, cause, owner);
       if (link.purpose === 'recovery') await notifyOfChange(deps, { session: { ...link, account }, cause });
-      return c.json({ person, account, email: link.email });
+      return respond({ person, account, email: link.email });
     },
   });
 };

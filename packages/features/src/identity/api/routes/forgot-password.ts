@@ -22,13 +22,13 @@ export const forgotPasswordRoute: AuthRoutes = (app, deps) => {
     }),
     statuses: { 202: 'The request is accepted' },
     response: z.object({}),
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { requestId } = c.var;
       // Not awaited: its duration or its failure would reveal that the account exists.
       void sendRecovery(deps, await readBody(), requestId).catch((err: unknown) =>
         deps.logger.error({ err, requestId }, 'failed to queue a password recovery email'),
       );
-      return c.json({}, 202);
+      return respond({}, 202);
     },
   });
 };

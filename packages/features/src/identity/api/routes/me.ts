@@ -18,7 +18,7 @@ export const meRoute: Routes = (app, { store, now }) => {
     summary: 'Get the caller’s name, roles, customer and permissions',
     tag: 'Sessions',
     response: meSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const { actor, tenant, customer } = scope;
       const person = await store.registers.get(
@@ -29,7 +29,7 @@ export const meRoute: Routes = (app, { store, now }) => {
       const { vendors } = store.identity;
       const [vendor, settings] = await Promise.all([vendors.get(tenant), vendors.settings(tenant)]);
       const session = actor.roles && (await store.identity.sessions.find(credentialOf(c)?.text ?? '', true));
-      return c.json({
+      return respond({
         id: actor.id,
         name: person?.name ?? actor.name ?? actor.id,
         email: person?.contacts.email,

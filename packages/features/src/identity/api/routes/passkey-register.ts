@@ -59,7 +59,7 @@ export const passkeyRegisterRoutes: AuthRoutes = (app, deps) => {
     tag,
     body: optionsBody,
     response: z.object({ challenge: z.string() }).loose(),
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const owner = await passkeyOwner(c, deps);
       const { password, totp } = await readBody();
       const { tenant, person, account } = owner.session;
@@ -79,7 +79,8 @@ export const passkeyRegisterRoutes: AuthRoutes = (app, deps) => {
         throw new DomainError('identity.conflict', msg('account.tooManyPasskeys', { max: most }));
       const challenge = await ceremonies.begin('register', account);
       const { email, name } = await mailOf(deps, owner);
-      return c.json(await registrationOptions(identity.party, { challenge, account, email, name, known }));
+      const options = await registrationOptions(identity.party, { challenge, account, email, name, known });
+      return respond({ ...options });
     },
   });
   route(app, {
@@ -91,7 +92,7 @@ export const passkeyRegisterRoutes: AuthRoutes = (app, deps) => {
     body: registerBody,
     statuses: { 201: 'The passkey. Its owner is notified by email' },
     response: passkeySchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const owner = await passkeyOwner(c, deps);
       const { name, credential } = await readBody();
       const { person, account, customer } = owner.session;
@@ -105,7 +106,7 @@ export const passkeyRegisterRoutes: AuthRoutes = (app, deps) => {
         { ...registered, person, account, name, ...(customer === undefined ? {} : { customer }) },
         await mailOf(deps, owner),
       );
-      return c.json(passkeyView(passkey), 201);
+      return respond(passkeyView(passkey), 201);
     },
   });
 };

@@ -31,8 +31,8 @@ export const passkeySignInRoutes: AuthRoutes = (app, deps) => {
     description: 'Returns the options for `navigator.credentials.get`.',
     tag,
     response: passkeyChallengeSchema,
-    handle: async (c) =>
-      c.json({
+    handle: async (_, { respond }) =>
+      respond({
         challenge: await ceremonies.begin('sign-in'),
         rpId: party.id,
         userVerification: 'required',

@@ -29,10 +29,10 @@ export const passkeyRoutes: AuthRoutes = (app, deps) => {
     summary: 'List your passkeys',
     tag,
     response: list(passkeySchema),
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { tenant, person, account } = (await passkeyOwner(c, deps)).session;
       const all = await passkeys.ofPerson(tenant, person);
-      return c.json({ items: all.filter((one) => one.account === account).map(passkeyView) });
+      return respond({ items: all.filter((one) => one.account === account).map(passkeyView) });
     },
   });
   route(app, {
@@ -44,13 +44,13 @@ export const passkeyRoutes: AuthRoutes = (app, deps) => {
     body: renameBody,
     reason: 'always',
     response: passkeySchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { session, cause } = await passkeyOwner(c, deps);
       const { name, reason } = await readBody();
       const id = c.req.param('id');
       const renamed = await passkeys.rename(cause, session.account, id, { name, reason });
       if (!renamed) throw absent(id);
-      return c.json(passkeyView(renamed));
+      return respond(passkeyView(renamed));
     },
   });
   route(app, {
@@ -62,7 +62,7 @@ export const passkeyRoutes: AuthRoutes = (app, deps) => {
     tag,
     reason: 'always',
     response: passkeySchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const owner = await passkeyOwner(c, deps);
       const { account } = owner.session;
       const id = c.req.param('id');
@@ -71,7 +71,7 @@ export const passkeyRoutes: AuthRoutes = (app, deps) => {
       const how = { reason, needsAnother, mail: await mailOf(deps, owner) };
       const removed = await passkeys.remove(owner.cause, account, id, how);
       if (!removed) throw absent(id);
-      return c.json(passkeyView(removed));
+      return respond(passkeyView(removed));
     },
   });
 };

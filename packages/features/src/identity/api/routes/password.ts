@@ -22,7 +22,7 @@ export const passwordRoute: AuthRoutes = (app, deps) => {
     tag: 'Sessions',
     body: z.strictObject({ password: z.string().min(1).max(128), newPassword }),
     response: z.object({ endedSessions: z.number() }),
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const owner = await passkeyOwner(c, deps);
       const { session, cause } = owner;
       const given = await readBody();
@@ -41,7 +41,7 @@ export const passwordRoute: AuthRoutes = (app, deps) => {
         return sessions.revokeAll(cause, account, 'a new password', session.id);
       });
       await notifyOfChange(deps, owner);
-      return c.json({ endedSessions });
+      return respond({ endedSessions });
     },
   });
 };

@@ -36,7 +36,7 @@ export const portalCodeRoutes: AuthRoutes = (app, deps) => {
     body: z.strictObject({ email: z.email().max(254).toLowerCase() }),
     statuses: { 202: 'The request is accepted' },
     response: z.object({ challenge: z.string() }),
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { email } = await readBody();
       await countRequest(deps, email);
       const challenge = { email, seed: randomBytes(32).toString('base64url') };
@@ -45,7 +45,7 @@ export const portalCodeRoutes: AuthRoutes = (app, deps) => {
       void mailCodes(deps, challenge).catch((err: unknown) =>
         logger.error({ err, requestId: c.var.requestId }, 'failed to queue a portal sign-in code'),
       );
-      return c.json({ challenge: sealed }, 202);
+      return respond({ challenge: sealed }, 202);
     },
   });
   route(app, {
@@ -60,7 +60,7 @@ export const portalCodeRoutes: AuthRoutes = (app, deps) => {
         .optional()
         .describe('Several customers list the address. Repeat the request with one of them'),
     }),
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { challenge: sealed, code, customer } = await readBody();
       const opened = await identity.portalChallenges.open(sealed);
       if (typeof opened === 'string') throw wrong();
@@ -69,7 +69,7 @@ export const portalCodeRoutes: AuthRoutes = (app, deps) => {
       const [clerk, ...others] = all.filter((one) => one.customer === (customer ?? one.customer));
       if (others.length > 0) {
         const rows = await Promise.all(all.map((one) => customerOf(deps, one)));
-        return c.json({ customers: rows.flatMap((row) => (row ? { id: row.id, name: row.name } : [])) });
+        return respond({ customers: rows.flatMap((row) => (row ? { id: row.id, name: row.name } : [])) });
       }
       if (!clerk || !(await spendCode(deps, challenge))) throw wrong();
       const userAgent = c.req.header('User-Agent')?.slice(0, 200);
@@ -83,7 +83,7 @@ export const portalCodeRoutes: AuthRoutes = (app, deps) => {
         secure: attributes.secure === true,
         maxAge: sessionMs / 1_000,
       });
-      return c.json({});
+      return respond({});
     },
   });
 };

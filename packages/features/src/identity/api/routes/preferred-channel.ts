@@ -43,9 +43,9 @@ export const preferredChannelRoutes: Routes = (app, { store }) => {
     ...common,
     method: 'get',
     summary: 'Get the channel on which the caller is notified',
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { person, available } = await choicesOf(store, c.var.scope);
-      return c.json({ channel: person?.preferredChannel ?? 'email', available });
+      return respond({ channel: person?.preferredChannel ?? 'email', available });
     },
   });
   route(app, {
@@ -54,7 +54,7 @@ export const preferredChannelRoutes: Routes = (app, { store }) => {
     summary: 'Choose the channel on which the caller is notified',
     description: 'Email remains the fallback. Pages ignore this choice.',
     body,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { channel } = await readBody();
       const { scope, person, available } = await choicesOf(store, c.var.scope);
       if (!person) throw notFound(msg('preferredChannel.noPerson'));
@@ -64,7 +64,7 @@ export const preferredChannelRoutes: Routes = (app, { store }) => {
         reason: 'Chosen by the person',
         basedOn: new Map([[person.id, person]]),
       });
-      return c.json({ channel, available });
+      return respond({ channel, available });
     },
   });
 };

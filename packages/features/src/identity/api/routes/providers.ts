@@ -69,8 +69,8 @@ export const identityProviderRoutes: Routes = (app, deps) => {
     summary: 'List identity providers and their sign-in URLs',
     tag,
     response: list(identityProviderSchema),
-    handle: async (c) =>
-      c.json({ items: (await providers.list(c.var.scope)).map((one) => view(urls.self, one)) }),
+    handle: async (c, { respond }) =>
+      respond({ items: (await providers.list(c.var.scope)).map((one) => view(urls.self, one)) }),
   });
   route(app, {
     method: 'put',
@@ -82,7 +82,7 @@ export const identityProviderRoutes: Routes = (app, deps) => {
     body,
     reason: 'always',
     response: identityProviderSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope } = c.var;
       const { reason: why, ...draft } = await readBody();
       const named = providerName.safeParse(c.req.param('name'));
@@ -91,7 +91,9 @@ export const identityProviderRoutes: Routes = (app, deps) => {
         : [{ path: '/name', code: 'pattern', ...msg('input.id') }];
       faults.push(...(await faultsOf(deps, scope, draft)));
       if (faults.length > 0 || !named.success) throw invalid(faults);
-      return c.json(view(urls.self, await providers.put(scope, { ...draft, name: named.data, reason: why })));
+      return respond(
+        view(urls.self, await providers.put(scope, { ...draft, name: named.data, reason: why })),
+      );
     },
   });
   route(app, {
@@ -104,12 +106,12 @@ export const identityProviderRoutes: Routes = (app, deps) => {
     tag,
     reason: 'always',
     response: identityProviderSchema,
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const name = c.req.param('name');
       const reason = needReason(c, msg('reason.providerRemoved', { name }));
       const removed = await providers.remove(c.var.scope, name, reason);
       if (!removed) throw notFound(msg('provider.notFound', { name }));
-      return c.json(view(urls.self, removed));
+      return respond(view(urls.self, removed));
     },
   });
 };

@@ -45,11 +45,11 @@ export const sentCodeRoutes: AuthRoutes = (app, deps) => {
       channels: z.array(z.enum(codeChannels)).describe('Where a code can be sent'),
       mayEnrol: z.boolean().describe('Whether this session may set up an authenticator'),
     }),
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { session } = await askingSession(c, deps);
       const { channels } = await channelsOf(deps, session);
       const hasAuthenticator = (await deps.identity.accounts.totpSecret(session.account)) !== undefined;
-      return c.json({ channels, mayEnrol: !session.needsCode && !hasAuthenticator });
+      return respond({ channels, mayEnrol: !session.needsCode && !hasAuthenticator });
     },
   });
   route(app, {
@@ -61,7 +61,7 @@ export const sentCodeRoutes: AuthRoutes = (app, deps) => {
       'At most one a minute and five an hour. It works once, for five minutes, and only in this session.',
     body: z.strictObject({ channel: z.enum(codeChannels).default('email') }),
     response: z.object({ channel: z.enum(codeChannels) }),
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { session, token } = await askingSession(c, deps);
       const { channel } = await readBody();
       const { channels, wecom } = await channelsOf(deps, session);
@@ -69,7 +69,7 @@ export const sentCodeRoutes: AuthRoutes = (app, deps) => {
       const owner = ownerOf(c, session);
       const to = { ...(await mailOf(deps, owner)), ...(channel === 'wecom' && { wecom }) };
       await attempt(deps, session.account, () => sentCodes.send(owner.cause, token, to));
-      return c.json({ channel });
+      return respond({ channel });
     },
   });
   route(app, {

@@ -34,11 +34,11 @@ export const sessionRoutes: Routes = (app, { store }) => {
     summary: 'List your active sessions',
     tag,
     response: list(sessionSchema),
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const { scope } = c.var;
       const found = await store.identity.sessions.list(scope, requirePerson(scope));
       const own = await store.identity.sessions.find(credentialOf(c)?.text ?? '', true);
-      return c.json({ items: found.map((one) => ({ ...view(one), current: one.id === own?.id })) });
+      return respond({ items: found.map((one) => ({ ...view(one), current: one.id === own?.id })) });
     },
   });
   route(app, {

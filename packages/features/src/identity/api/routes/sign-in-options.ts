@@ -29,7 +29,7 @@ export const signInOptionsRoute: AuthRoutes = (app, { store, urls }) => {
       portalCodes: z.boolean().optional().describe('Customers’ contacts can sign in with a mailed code'),
       providers: z.array(z.object({ name: z.string(), url: z.string() })),
     }),
-    handle: async (c) => {
+    handle: async (c, { respond }) => {
       const token = credentialOf(c)?.text;
       const session = token === undefined ? undefined : await sessions.find(token, true);
       if (session) remember(c, 'vendor', session.tenant);
@@ -41,13 +41,13 @@ export const signInOptionsRoute: AuthRoutes = (app, { store, urls }) => {
           ? (await clerks.tenants()).length > 0
           : (await vendors.settings(tenant)).portalCodes;
       const codes = takesCodes && { portalCodes: true };
-      if (tenant === undefined) return c.json({ ...codes, providers: [] });
+      if (tenant === undefined) return respond({ ...codes, providers: [] });
       const all = await providers.list(vendorOf({ tenant, requestId: c.var.requestId }));
       // Listing every customer's provider would publish the vendor's customers.
       const offered = all.filter(
         ({ id, active, customer }) => active && (customer === undefined || id === lastUsed?.id),
       );
-      return c.json({
+      return respond({
         ...(await vendors.contact(tenant)),
         ...codes,
         providers: offered.map(({ id, name }) => ({

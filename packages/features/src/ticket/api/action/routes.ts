@@ -53,12 +53,12 @@ export const actionRoutes: Routes = (app, deps) => {
     tag: 'Ticket commands',
     body: previewBody,
     response: planSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope, receivedAt } = c.var;
       const { record: ticket, archived } = await findTicket(store, scope, c.req.param('no'));
       const { steps } = await readBody();
       requireLive(archived);
-      return c.json(await planOf(deps, { caller: { scope, receivedAt, key: undefined }, ticket, steps }));
+      return respond(await planOf(deps, { caller: { scope, receivedAt, key: undefined }, ticket, steps }));
     },
   });
 
@@ -72,7 +72,7 @@ export const actionRoutes: Routes = (app, deps) => {
     keyed: true,
     body: actionBody,
     response: ticketSchema,
-    handle: async (c, { readBody }) => {
+    handle: async (c, { readBody, respond }) => {
       const { scope, receivedAt } = c.var;
       const { record: ticket, archived } = await findTicket(store, scope, c.req.param('no'));
       const { steps, planId } = await readBody();
@@ -81,7 +81,7 @@ export const actionRoutes: Routes = (app, deps) => {
       const after = await (planId === undefined
         ? runAction(deps, action)
         : runAsPlanned(deps, action, planId));
-      return c.json(await viewAfterCommand(deps, scope, after));
+      return respond(await viewAfterCommand(deps, scope, after));
     },
   });
 };
